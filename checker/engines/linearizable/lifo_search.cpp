@@ -34,6 +34,9 @@
 //
 // Nor is a moment looked at where one of the same level is known that differs only in fewer unknown operations that have taken effect.
 //
+// The search goes on from the latest moment, but takes one for earlier the more operations it has used before their time, and the more
+// others were reached at its layer. Depth first would try everything near the end, although what is wrong often lies deep in the stack.
+//
 // So a search that finds nothing has seen enough, and what it finds is a linearization: order_of() replays it.
 //
 // Cost: with k operations open at once at most n 2^k moments, and each of them in as many levels as it is reached in, whatever the depth of
@@ -41,6 +44,7 @@
 // Tested by tests/linearizable/containers_test.cpp and agreement_test.cpp.
 
 #include <algorithm>
+#include <bit>
 #include <string>
 #include <unordered_map>
 
@@ -162,7 +166,8 @@ class LifoSearch {
         budget_(budget),
         reservation_(budget),
         item_at_(times_.slots),
-        first_(4 * values_.size(), kNoItem) {}
+        first_(4 * values_.size(), kNoItem),
+        visits_(times_.layers() + 1) {}
 
   SearchResult run() {
     levels_.find_or_add({});
@@ -170,7 +175,8 @@ class LifoSearch {
     add({}, {});
     while (!work_.empty()) {
       if (budget_.spent()) return {};
-      const std::uint32_t node = work_.back();
+      std::pop_heap(work_.begin(), work_.end());
+      const std::uint32_t node = work_.back().node;
       const Reached from = reached_[node];
       last_layer_ = std::max(last_layer_, from.layer);
       if (from.layer == times_.layers()) return {.outcome = Search::found, .choices = choices()};
@@ -221,11 +227,17 @@ class LifoSearch {
     std::uint32_t node, pop, next;
   };
 
+  struct Work {
+    std::int64_t promise;
+    std::uint32_t node;
+    friend auto operator<=>(const Work&, const Work&) = default;
+  };
+
   /// Those that led to the last of work_. Backwards, so that what happened above a value comes between its pop and its push.
   [[nodiscard]] std::vector<Chosen> choices() const {
     std::vector<Chosen> choices;
     std::vector<std::uint32_t> returned;  // nodes whose push is still to come
-    std::uint32_t node = work_.back();
+    std::uint32_t node = work_.back().node;
     for (;;) {
       const Origin& origin = origins_[node];
       if (origin.pop != kNoItem) {
@@ -290,7 +302,11 @@ class LifoSearch {
         reached_.find_or_add(to, [](const Reached& known, const Reached& wanted) { return known.dominates(wanted); });
     if (node < origins_.size()) return;
     origins_.push_back(origin);
-    work_.push_back(node);
+    constexpr std::int64_t kEarly = 16, kUnknown = 64, kCrowded = 32;  // layers
+    const auto early = static_cast<std::int64_t>(to.used.size()), unknown = static_cast<std::int64_t>(to.unknown.size());
+    const auto crowded = static_cast<std::int64_t>(std::bit_width(++visits_[to.layer]));
+    work_.push_back({to.layer - kEarly * early - kUnknown * unknown - kCrowded * crowded, node});
+    std::push_heap(work_.begin(), work_.end());
   }
 
   /// Everything that may come next, the likely last.
@@ -362,7 +378,7 @@ class LifoSearch {
   }
   void account() {
     reservation_.set(reached_.bytes() + levels_.bytes() + origins_.capacity() * sizeof(Origin) + ends_.capacity() * sizeof(Ends) +
-                     callers_.capacity() * sizeof(Caller) + exits_.capacity() * sizeof(Exit) + work_.capacity() * sizeof(std::uint32_t));
+                     callers_.capacity() * sizeof(Caller) + exits_.capacity() * sizeof(Exit) + work_.capacity() * sizeof(Work));
   }
 
   const std::vector<StackItem>& items_;
@@ -376,12 +392,13 @@ class LifoSearch {
   std::vector<Ends> ends_;  // along levels_
   std::vector<Caller> callers_;
   std::vector<Exit> exits_;
-  std::vector<std::uint32_t> work_;
+  std::vector<Work> work_;  // a heap
   std::uint32_t layer_ = 0, arrived_ = 0, last_layer_ = 0, turns_ = 0;
   std::vector<std::uint32_t> item_at_;  // by slot
   Slots changing_, nothing_;            // open at layer_
   std::vector<std::uint32_t> first_;    // by value and role, while choices are looked for
   std::vector<std::uint32_t> open_;     // those in first_
+  std::vector<std::uint32_t> visits_;   // by layer
 };
 
 SearchResult search_levels(const StackProblem& stack, Budget& budget) {
