@@ -241,13 +241,16 @@ std::vector<Verdict> check(const BaseRelations& relations, std::span<const Model
   std::stable_sort(order.begin(), order.end(), [&](std::size_t a, std::size_t b) { return rank(*models[a]) < rank(*models[b]); });
   std::vector<const Model*> in_order;
   for (const std::size_t i : order) in_order.push_back(models[i]);
+  const auto start = Budget::Clock::now();
   const std::optional<History> built_in = as_built_in(relations.history());
   std::optional<BaseRelations> of_built_in;
   if (built_in) of_built_in.emplace(*built_in);
   Decisions decisions(relations.history(), of_built_in ? *of_built_in : relations, in_order, options);
+  const auto prepared = std::chrono::duration_cast<std::chrono::nanoseconds>(Budget::Clock::now() - start);
   std::vector<Verdict> verdicts(models.size());
   for (std::size_t n = 0; n < order.size(); ++n) {
     verdicts[order[n]] = decisions.verdict(n);
+    if (n == 0 && built_in) verdicts[order[n]].spent += prepared;
     if (options.decided) options.decided(verdicts[order[n]]);
   }
   for (const std::size_t i : order) decisions.settle(verdicts[i]);

@@ -18,11 +18,11 @@
 
 #include "adapters/objects/lua_text.hpp"
 #include "checker/history/value_bytes.hpp"
+#include "checker/support/assert.hpp"
 
 namespace clio::lua {
 namespace {
 
-constexpr std::size_t kMemoryMax = std::size_t{256} << 20;
 constexpr int kInstructionsAtOnce = 100'000, kRoundsMax = 300;  // of these: less than a second
 constexpr std::size_t kCombinationsMax = 10'000;
 constexpr std::size_t kRemembered = 256;  // requests, as tables
@@ -31,7 +31,12 @@ constexpr std::size_t kAskedTwiceAtFirst = 32, kAskedTwiceEvery = 512;
 // Addresses: of the constant `blocked`, and of what the registry holds.
 const char kBlocked = 0, kInitial = 0, kKey = 0, kDescribe = 0, kWorkload = 0;
 
-const std::string& name_of(const UserObject::Call& call) { return *call.request.member("op")->as_string(); }
+const std::string& name_of(const UserObject::Call& call) {
+  const std::string* operation = nullptr;
+  call.request.each_member([&](std::string_view name, const Value& member) { operation = name == "op" ? member.as_string() : operation; });
+  CLIO_ASSERT(operation != nullptr);
+  return *operation;
+}
 
 constexpr std::string_view kNoOperations[] = {"describe", "initial", "key", "operations", "reads", "workload"};
 
@@ -125,7 +130,8 @@ Machine::Machine(const std::string& file, const std::string& text)
       asks_who_(may_ask_who(text)),
       chooses_(may_choose(text)),
       marks_(text.find("unordered") != std::string::npos),
-      quick_(text_) {
+      program_(text_),
+      quick_(program_, asks_who_) {
   if (lua_->state == nullptr) throw std::bad_alloc();
   lua_sethook(lua_->state, Interpreter::count, LUA_MASKCOUNT, kInstructionsAtOnce);
   guarded("", [&] {
@@ -159,7 +165,7 @@ Machine::Machine(const std::string& file, const std::string& text)
                        .takes_request = about.nparams > 1 || about.isvararg != 0,
                        .only_reads = std::binary_search(reads_.begin(), reads_.end(), operations_[i]),
                        .leaves_request = takes_one && left_alone,
-                       .quick = quick_.function(operations_[i])};
+                       .quick = program_.operation(operations_[i])};
     }
   });
 }
@@ -427,13 +433,14 @@ bool Machine::reply(std::string_view state, const UserObject::Call& call, Reply&
   const bool twice = to_be_asked_twice(), reading = function.only_reads;
   const bool quick = reply_quickly(state, function, call, reply);
   // What only reads is taken at its word in between, since looking through a large state takes longer than most answers.
-  if (!quick && !reply_once(state, function, call, reading && !twice, reply)) return false;
+  if (!quick && !reply_once(state, function, call, reading && !twice && !call.doubted, reply)) return false;
   if (reading && !reply.waits) expect_same(operation, state, reply.state);
   if (!twice) return true;
   const bool waits = reply.waits;
-  const std::string answer(reply.answer), after(reply.state);
+  const auto answer_of = [&] { return reply.answer.empty() ? reply.state : reply.answer; };
+  const std::string answer(waits ? "" : answer_of()), after(waits ? "" : reply.state);
   if (!reply_once(state, function, call, false, reply) || reply.waits != waits ||
-      (!waits && (reply.answer != answer || reply.state != after)))
+      (!waits && (answer_of() != answer || reply.state != after)))
     fail_differing(operation);
   return true;
 }
@@ -442,15 +449,15 @@ bool Machine::reply(std::string_view state, const UserObject::Call& call, Reply&
 bool Machine::reply_quickly(std::string_view state, Function& function, const UserObject::Call& call, Reply& reply) {
   constexpr int kUnclearMax = 16;
   if (!function.quick || function.unclear > kUnclearMax) return false;
-  const bool clear = quick_.reply(*function.quick, state, call, asks_who_, reply);
+  const bool clear = quick_.reply(*function.quick, state, call, reply);
   function.unclear = std::max(0, function.unclear + (clear ? -1 : 4));
   return clear;
 }
 
 Machine::Function& Machine::function_of(const std::string& operation) {
   static Function nothing;
-  const auto found = std::lower_bound(operations_.begin(), operations_.end(), operation);
-  return found == operations_.end() || *found != operation ? nothing : functions_[static_cast<std::size_t>(found - operations_.begin())];
+  const auto found = std::find(operations_.begin(), operations_.end(), operation);
+  return found == operations_.end() ? nothing : functions_[static_cast<std::size_t>(found - operations_.begin())];
 }
 
 bool Machine::to_be_asked_twice() { return ++steps_ <= kAskedTwiceAtFirst || steps_ % kAskedTwiceEvery == 0; }

@@ -110,6 +110,7 @@ class Machine final : public UserObject::Server {
   bool left_ = false;                                              ///< the table of `written_` is still there
   const std::function<std::size_t(std::size_t)>* draw_ = nullptr;  ///< while the workload is asked
   StateText states_;
+  const Program program_;
   QuickObject quick_;
   std::string written_, told_;
 };

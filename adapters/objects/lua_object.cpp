@@ -1,10 +1,13 @@
-// An object's text, and the interpreters that run it: one for each search that is under way, used again by the next.
+// An object's text, and the interpreters that run it: one for each thread that has servers, however many keys these are for.
 // Tested by tests/objects/.
 #include "adapters/objects/lua_object.hpp"
 
 #include <algorithm>
 #include <filesystem>
+#include <iterator>
+#include <map>
 #include <mutex>
+#include <thread>
 #include <utility>
 
 #include "adapters/objects/lua_machine.hpp"
@@ -23,6 +26,9 @@ class LuaObject final : public UserObject, public std::enable_shared_from_this<L
     operations_ = idle_.front()->operations();
     asks_who_ = idle_.front()->asks_who();
     alike_from_ = lua::alike_from(text_);
+    const lua::Program program(text_);
+    std::copy_if(operations_.begin(), operations_.end(), std::back_inserter(joins_),
+                 [&](const std::string& operation) { return program.only_joins(operation); });
     // After a choice the object may be in several states, and what a read answers tells which: there no operation only reads.
     if (!idle_.front()->chooses()) reads_ = idle_.front()->reads();
   }
@@ -33,53 +39,58 @@ class LuaObject final : public UserObject, public std::enable_shared_from_this<L
   bool only_reads(std::string_view operation) const override { return std::binary_search(reads_.begin(), reads_.end(), operation); }
   bool asks_who() const override { return asks_who_; }
   std::size_t alike_from() const override { return alike_from_; }
-  std::string describe(const Call& call) const override {
-    std::unique_ptr<Machine> machine = idle();
-    std::string text = machine->describe(call);
-    take_back(std::move(machine));
-    return text;
-  }
-  std::unique_ptr<Server> serve() const override { return std::make_unique<Lent>(shared_from_this(), idle()); }
+  bool only_joins(std::string_view operation) const override { return std::binary_search(joins_.begin(), joins_.end(), operation); }
+  std::string describe(const Call& call) const override { return machine_of_thread()->describe(call); }
+  std::unique_ptr<Server> serve() const override { return std::make_unique<Lent>(shared_from_this()); }
 
  private:
-  /// A machine that goes back when it is no longer needed.
+  /// Passes questions on to the machine of the thread that asks.
   class Lent final : public Server {
    public:
-    Lent(std::shared_ptr<const LuaObject> owner, std::unique_ptr<Machine> machine)
-        : owner_(std::move(owner)), machine_(std::move(machine)) {}
-    ~Lent() override { owner_->take_back(std::move(machine_)); }
-    Lent(const Lent&) = delete;
-    Lent& operator=(const Lent&) = delete;
+    explicit Lent(std::shared_ptr<const LuaObject> owner) : owner_(std::move(owner)) {}
 
-    std::string initial(const Value& key, const Value& given) override { return machine_->initial(key, given); }
-    void step(std::string_view state, const Call& call, std::vector<std::string>& after) override { machine_->step(state, call, after); }
-    bool reply(std::string_view state, const Call& call, Reply& reply) override { return machine_->reply(state, call, reply); }
-    std::vector<Value> answers(std::string_view state, const Call& call) override { return machine_->answers(state, call); }
-    Value key_of(const Call& call) override { return machine_->key_of(call); }
-    std::string text_of(std::string_view state) override { return machine_->text_of(state); }
+    std::string initial(const Value& key, const Value& given) override { return machine().initial(key, given); }
+    void step(std::string_view state, const Call& call, std::vector<std::string>& after) override { machine().step(state, call, after); }
+    bool reply(std::string_view state, const Call& call, Reply& reply) override { return machine().reply(state, call, reply); }
+    std::vector<Value> answers(std::string_view state, const Call& call) override { return machine().answers(state, call); }
+    Value key_of(const Call& call) override { return machine().key_of(call); }
+    std::string text_of(std::string_view state) override { return machine().text_of(state); }
 
    private:
+    Machine& machine() {
+      if (thread_ != std::this_thread::get_id()) machine_ = owner_->machine_of_thread(), thread_ = std::this_thread::get_id();
+      return *machine_;
+    }
+
     std::shared_ptr<const LuaObject> owner_;
-    std::unique_ptr<Machine> machine_;
+    std::shared_ptr<Machine> machine_;
+    std::thread::id thread_;
   };
 
-  [[nodiscard]] std::unique_ptr<Machine> idle() const {
+  /// It becomes idle when nobody holds it any more.
+  [[nodiscard]] std::shared_ptr<Machine> machine_of_thread() const {
     const std::lock_guard lock(mutex_);
-    if (idle_.empty()) return std::make_unique<Machine>(file_, text_);
-    std::unique_ptr<Machine> machine = std::move(idle_.back());
+    std::erase_if(lent_, [](const auto& of) { return of.second.expired(); });
+    std::weak_ptr<Machine>& lent = lent_[std::this_thread::get_id()];
+    if (std::shared_ptr<Machine> held = lent.lock()) return held;
+    if (idle_.empty()) idle_.push_back(std::make_unique<Machine>(file_, text_));
+    std::unique_ptr<Machine> idle = std::move(idle_.back());
     idle_.pop_back();
+    std::shared_ptr<Machine> machine(idle.release(), [this](Machine* done) { take_back(std::unique_ptr<Machine>(done)); });
+    lent = machine;
     return machine;
   }
   void take_back(std::unique_ptr<Machine> machine) const {
     const std::lock_guard lock(mutex_);
-    if (idle_.size() < 64) idle_.push_back(std::move(machine));
+    idle_.push_back(std::move(machine));
   }
 
   std::string file_, name_, text_;
-  std::vector<std::string> operations_, reads_;
+  std::vector<std::string> operations_, reads_, joins_;
   bool asks_who_ = false;
   std::size_t alike_from_ = 0;
-  mutable std::mutex mutex_;
+  mutable std::recursive_mutex mutex_;
+  mutable std::map<std::thread::id, std::weak_ptr<Machine>> lent_;
   mutable std::vector<std::unique_ptr<Machine>> idle_;
 };
 

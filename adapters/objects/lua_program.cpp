@@ -7,11 +7,14 @@
 #include <iterator>
 #include <utility>
 
+#include "adapters/objects/lua_tokens.hpp"
+
 namespace clio::lua {
 namespace {
 
 constexpr std::uint32_t kNothing = Program::kNothing;
 constexpr int kDepthMax = 100;
+constexpr std::size_t kNodesMax = 1000;  // of a function: who runs it takes stack for each
 
 struct Unreadable {};
 
@@ -45,11 +48,12 @@ class Reader {
   Reader(const Tokens& tokens, Program& program) : t_(tokens), program_(program) {}
 
   void read() {
+    if (may_change_library()) throw Unreadable();
     while (at_ < t_.size()) read_global();
     if (means_something_else("pairs") || means_something_else("ipairs")) throw Unreadable();
     for (const Call& call : calls_) resolve(call);
     for (const auto& [node, name] : variables_) {
-      if (changes(name)) program_.nodes[node].op = Op::unclear;
+      if (changes(name) || is_defined(name)) program_.nodes[node].op = Op::unclear;
     }
     for (std::size_t i = 0; i < defined_.size(); ++i) {
       const bool global = defined_[i].second == 0;
@@ -58,7 +62,6 @@ class Reader {
   }
 
  private:
-  using Index = std::uint32_t;
   struct Call {
     Index node;
     std::string_view name;  // "table.insert"
@@ -68,6 +71,14 @@ class Reader {
     std::string_view name;
     Index constant;  // kNothing: not known
   };
+
+  /// Whether the text gets hold of a table of the library, or of its globals.
+  [[nodiscard]] bool may_change_library() const {
+    for (std::size_t i = 0; i < t_.size(); ++i) {
+      if ((t_[i] == "table" || t_[i] == "math") && !(t_[i + 1] == ".") && !(t_[i - 1] == ".")) return true;
+    }
+    return t_.contain("_ENV");
+  }
 
   // Tokens.
   [[nodiscard]] bool next_is(std::string_view written) const { return t_[at_] == written; }
@@ -123,8 +134,7 @@ class Reader {
     }
   }
   void define(std::string_view called, std::size_t visible_from) {
-    const bool again = std::any_of(defined_.begin(), defined_.end(), [&](const auto& other) { return other.first == called; });
-    if (again) changing_.push_back(called);
+    if (is_defined(called)) changing_.push_back(called);
     const Index function = read_function();
     defined_.emplace_back(called, visible_from);
     of_name_.push_back(function);
@@ -141,13 +151,29 @@ class Reader {
       declare(name());  // "..." is none
     }
     function.parameters = static_cast<Index>(locals_.size());
+    function.first = static_cast<Index>(program_.nodes.size());
     function.body = block();
     expect("end");
+    function.only_asks_members = function.parameters < 2 || only_asks_members(function.first);
+    if (program_.nodes.size() - function.first > kNodesMax) function.body = add(Op::unclear);
     function.locals = static_cast<Index>(locals_max_);
     locals_ = around;
     locals_max_ = most;
     program_.functions.push_back(function);
     return static_cast<Index>(program_.functions.size() - 1);
+  }
+  /// Whether the second local, from this node on, only stands before the name of a member that is read.
+  [[nodiscard]] bool only_asks_members(std::size_t first) const {
+    const auto is_second = [](const Program::Node& node) { return node.op == Op::local && node.a == 1; };
+    const auto is_name = [&](const Program::Node& node) {
+      return node.op == Op::constant && program_.constants[node.a].type == Datum::text;
+    };
+    std::ptrdiff_t other_uses = 0;
+    for (const Program::Node& node : std::span(program_.nodes).subspan(first)) {
+      if (is_second(node)) ++other_uses;
+      if (node.op == Op::member && is_second(program_.nodes[node.a]) && is_name(program_.nodes[node.b])) --other_uses;
+    }
+    return other_uses == 0;
   }
   Index declare(std::string_view called) {
     locals_.push_back(called);
@@ -202,7 +228,7 @@ class Reader {
     const std::vector<Index> values = take("=") ? expressions() : std::vector<Index>();
     for (std::size_t i = 0; i < names.size(); ++i)
       statements.push_back(add(Op::set_local, declare(names[i]), i < values.size() ? values[i] : kNothing));
-    for (std::size_t i = names.size(); i < values.size(); ++i) statements.push_back(add(Op::evaluate, values[i]));
+    for (std::size_t i = names.size(); i < values.size(); ++i) statements.push_back(values[i]);
   }
   Index branch() {
     if (++depth_ > kDepthMax) throw Unreadable();
@@ -226,38 +252,46 @@ class Reader {
     Index read = kNothing;
     if (take("=")) {
       const std::vector<Index> range = expressions();
+      if (range.size() < 2) throw Unreadable();
       expect("do");
       const Index number = declare(names.front());
       read = add(Op::count, number, add_list(range), block());
     } else {
       expect("in");
       const std::string_view order = t_[at_].as_written;
-      const bool known = (order == "pairs" || order == "ipairs") && t_[at_ + 1] == "(";
-      if (known) ++at_;
-      const std::vector<Index> over = expressions();
+      const bool known = (order == "pairs" || order == "ipairs") && t_[at_ + 1] == "(" && !is_local(order);
+      Index over = kNothing;
+      if (known)
+        at_ += 2, over = expression(), expect(")");
+      else
+        static_cast<void>(expressions());
       expect("do");
-      const Index key = declare(names[0]), value = declare(names.size() > 1 ? names[1] : std::string_view());
+      const Index key = declare(names[0]);
+      declare(names.size() > 1 ? names[1] : std::string_view());
+      for (std::size_t i = 2; i < names.size(); ++i) declare(names[i]);
       const Index body = block();
-      read = known && over.size() == 1 && names.size() <= 2
-                 ? add(Op::each, add_list({key, value, order == "ipairs" ? Index{1} : Index{0}}), over.front(), body)
-                 : add(Op::unclear);
+      read = known && names.size() <= 2 ? add(Op::each, key, over, body) : add(Op::unclear);
+      program_.nodes[read].d = order == "ipairs" ? 1 : 0;
     }
     expect("end");
     locals_.resize(outside);
     return read;
   }
   Index assignment_or_call() {
-    const Index target = suffixed();
-    const Program::Node node = program_.nodes[target];
-    if (!next_is("=") && !next_is(",")) return add(Op::evaluate, target);
-    while (take(",")) static_cast<void>(suffixed()), several_ = true;
+    std::vector<Index> targets;
+    do {
+      const bool own = is_local(t_[at_].as_written);
+      targets.push_back(suffixed());
+      if (!next_is("=") && !next_is(",")) return targets.back();
+      if (!own) throw Unreadable();  // what lasts from call to call, or a function of the library
+    } while (take(","));
     expect("=");
     const std::vector<Index> values = expressions();
-    if (std::exchange(several_, false) || values.size() != 1) return add(Op::unclear);
-    if (node.op == Op::local) return add(Op::set_local, node.a, values.front());
-    if (node.op == Op::member) return add(Op::set_member, node.a, node.b, values.front());
-    if (!last_name_.empty()) changing_.push_back(last_name_);
-    return add(Op::unclear);
+    if (targets.size() != 1 || values.size() != 1) return add(Op::unclear);
+    Program::Node& target = program_.nodes[targets.front()];
+    if (target.op == Op::local) return add(Op::set_local, target.a, values.front());
+    target.op = Op::set_member, target.c = values.front();
+    return targets.front();
   }
 
   // Expressions.
@@ -333,7 +367,6 @@ class Reader {
   Index suffixed() {
     std::string_view called;  // "table.insert", where it is no local
     Index node = 0;
-    last_name_ = {};
     if (take("(")) {
       node = expression();
       expect(")");
@@ -342,7 +375,7 @@ class Reader {
       const std::string_view first = name();
       node = variable(first);
       if (program_.nodes[node].op == Op::unclear) {
-        last_name_ = called = first;
+        called = first;
         if (next_is(".") && t_[at_ + 1].type == Token::name && t_[at_ + 2] == "(") {
           const std::string_view last = t_[at_ + 1].as_written;
           called = {t_[begin].as_written.data(), static_cast<std::size_t>(last.data() + last.size() - first.data())};
@@ -367,7 +400,6 @@ class Reader {
       } else {
         return node;
       }
-      last_name_ = {};
     }
   }
   std::vector<Index> arguments() {
@@ -377,6 +409,7 @@ class Reader {
     expect(")");
     return all;
   }
+  [[nodiscard]] bool is_local(std::string_view called) const { return std::find(locals_.begin(), locals_.end(), called) != locals_.end(); }
   /// A local, or what has one value for ever; else unclear.
   Index variable(std::string_view called) {
     const auto local = std::find(locals_.rbegin(), locals_.rend(), called);
@@ -386,7 +419,7 @@ class Reader {
     if (outer != outer_.rend())
       node = outer->constant == kNothing ? add(Op::unclear) : add(Op::constant, outer->constant);
     else if (called == "null" || called == "blocked")
-      node = constant(Datum::of(called == "null" ? Datum::null : Datum::blocked));
+      node = constant(Datum(called == "null" ? Datum::null : Datum::blocked));
     else
       return add(Op::unclear);
     variables_.emplace_back(node, called);
@@ -399,7 +432,10 @@ class Reader {
   /// Whether the text gives a name of the library another meaning.
   [[nodiscard]] bool means_something_else(std::string_view called) const {
     return changes(called) || std::any_of(outer_.begin(), outer_.end(), [&](const Variable& other) { return other.name == called; }) ||
-           std::any_of(defined_.begin(), defined_.end(), [&](const auto& other) { return other.first == called; });
+           is_defined(called);
+  }
+  [[nodiscard]] bool is_defined(std::string_view called) const {
+    return std::any_of(defined_.begin(), defined_.end(), [&](const auto& other) { return other.first == called; });
   }
   void resolve(const Call& call) {
     Program::Node& node = program_.nodes[call.node];
@@ -422,8 +458,6 @@ class Reader {
   Program& program_;
   std::size_t at_ = 0;
   int depth_ = 0;
-  bool several_ = false;                  // targets of an assignment
-  std::string_view last_name_;            // of a variable that is neither local nor constant, if nothing follows it
   std::vector<std::string_view> locals_;  // of the function that is being read
   std::size_t locals_max_ = 0;
   std::vector<Variable> outer_;                                    // locals outside of functions
@@ -448,6 +482,36 @@ Program::Program(std::string_view text) {
 std::optional<std::uint32_t> Program::operation(std::string_view name) const {
   const auto found = std::find_if(functions.begin(), functions.end(), [&](const Function& function) { return function.name == name; });
   return found == functions.end() ? std::nullopt : std::optional(static_cast<std::uint32_t>(found - functions.begin()));
+}
+
+/// Every text holds as a condition, and none is nil. All else that tells texts apart is an operator, an index or a call.
+bool Program::only_joins(std::string_view name) const {
+  const std::optional<Index> number = operation(name);
+  if (!number || !functions[*number].only_asks_members) return false;
+  const auto is = [&](Index node, Datum::Type type) { return nodes[node].op == Op::constant && constants[nodes[node].a].type == type; };
+  const auto harmless_name = [&](Index node) {
+    return is(node, Datum::text) && constants[nodes[node].a].as_text() != "key" && constants[nodes[node].a].as_text() != "process";
+  };
+  const Function& function = functions[*number];
+  return std::all_of(nodes.begin() + function.first, nodes.begin() + function.body + 1, [&](const Node& node) {
+    switch (node.op) {
+      case Op::member:
+      case Op::set_member: return harmless_name(node.b);
+      case Op::equal:
+      case Op::different: return is(node.a, Datum::nil) || is(node.b, Datum::nil);
+      case Op::constant:
+      case Op::local:
+      case Op::both:
+      case Op::either:
+      case Op::negation:
+      case Op::join:
+      case Op::block:
+      case Op::set_local:
+      case Op::branch:
+      case Op::give: return true;
+      default: return false;
+    }
+  });
 }
 
 }  // namespace clio::lua

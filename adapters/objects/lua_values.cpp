@@ -5,7 +5,6 @@
 #include <cmath>
 #include <cstdint>
 #include <cstring>
-#include <limits>
 #include <lua.hpp>
 #include <optional>
 
@@ -372,7 +371,7 @@ void StateText::write_plain(lua_State* state, const Plain& plain, std::string& o
     case LUA_TLIGHTUSERDATA: out += 'n'; return;
     case LUA_TBOOLEAN: out += plain.integer != 0 ? 't' : 'f'; return;
     case LUA_TSTRING:
-      if (plain.size > std::numeric_limits<std::uint32_t>::max()) return refuse(state, out, "the state holds a text of 4 GB");
+      if (out.size() + plain.size > kMemoryMax) luaL_error(state, "not enough memory");
       return value_bytes::write_text({plain.text, plain.size}, out);
     default: break;
   }
@@ -388,6 +387,7 @@ void StateText::write_table(lua_State* state, int index, std::string& out, int d
     gave_up_ = true;
     return refuse(state, out, "the state is nested more than %d tables deep: does a table hold itself?", kDepthMax);
   }
+  if (out.size() > kMemoryMax) luaL_error(state, "not enough memory");  // a table may stand in many places
   luaL_checkstack(state, 4, "the state is nested too deeply");
   const bool unordered = is_unordered(state, index);
   if (unordered || telling_ || !stands_here_alone(lua_topointer(state, index))) as_if_read_ = false;

@@ -12,6 +12,8 @@ struct lua_State;
 
 namespace clio::lua {
 
+constexpr std::size_t kMemoryMax = std::size_t{256} << 20;  ///< of an interpreter, and of the bytes of a state
+
 /// Values on their way into Lua, out of it, and into states. Whatever takes a lua_State may raise a Lua error, which jumps over C++ frames:
 /// so it runs within a protected call, and no frame between owns anything.
 ///

@@ -28,6 +28,13 @@ auto asked(const History& history, OpId op, Ask&& ask) {
   }
 }
 
+bool is_answer(const UserObject::Server::Reply& reply, const Value& answer) {
+  std::string recorded;
+  value_bytes::write(answer, recorded);
+  if (reply.in_any_order) value_bytes::sort(recorded);
+  return recorded == (reply.answer.empty() ? reply.state : reply.answer);
+}
+
 }  // namespace
 
 void step(UserObject::Server& server, std::string_view state, const History& history, OpId op, std::vector<std::string>& after) {
@@ -57,26 +64,37 @@ std::string_view object_name(const Header& header) {
   return header.object == Object::user && header.user ? std::string_view(header.user->name()) : name_of(header.object);
 }
 
-UserStates::UserStates(const History& history, KeyId key, bool quickly)
-    : history_(&history), server_(history.header().user->serve()), quickly_(quickly) {
+UserStates::UserStates(const History& history, KeyId key) : history_(&history), server_(history.header().user->serve()) {
   states_.push_back(server_->initial(history.key_name(key), history.value_at(history.initial(key))));
 }
 
-bool UserStates::is_answer(const UserObject::Server::Reply& reply, OpId op) const {
-  if (history_->status(op) != Status::ok || !history_->success(op)) return true;  // nobody knows what it was
-  std::string recorded;
-  value_bytes::write(history_->value_at(history_->value(op)), recorded);
-  if (reply.in_any_order) value_bytes::sort(recorded);
-  return recorded == (reply.answer.empty() ? reply.state : reply.answer);
+bool UserStates::apply_next(OpId op) {
+  constexpr std::size_t kIdleMax = 16;
+  const History& h = *history_;
+  const auto same = [&](OpId other) {
+    return h.expected(other) == h.expected(op) && h.value(other) == h.value(op) && h.status(other) == h.status(op) &&
+           h.success(other) == h.success(op) && (h.process(other) == h.process(op) || !h.header().user->asks_who());
+  };
+  if (std::any_of(idle_.begin(), idle_.end(), same)) return true;
+  UserObject::Server::Reply reply;
+  bool right = false;
+  const auto ask = [&](UserObject::Call call) {
+    call.doubted = true;
+    if (!server_->reply(states_.front(), call, reply)) return false;
+    right = !reply.waits && (call.answer == nullptr || is_answer(reply, *call.answer));
+    return true;
+  };
+  if (states_.size() != 1 || !asked(h, op, ask)) return apply(op);
+  if (!right) return false;
+  if (reply.state != states_.front())
+    states_.front() = reply.state, idle_.clear();
+  else if (idle_.size() < kIdleMax)
+    idle_.push_back(op);
+  return true;
 }
 
 bool UserStates::apply(OpId op) {
-  UserObject::Server::Reply reply;
-  if (quickly_ && states_.size() == 1 && clio::reply(*server_, states_.front(), *history_, op, reply)) {
-    if (reply.waits || !is_answer(reply, op)) return false;
-    if (reply.state.data() != states_.front().data()) states_.front() = reply.state;
-    return true;
-  }
+  idle_.clear();
   std::vector<std::string> after;
   for (const std::string& state : states_) step(*server_, state, *history_, op, after);
   if (after.empty()) return false;

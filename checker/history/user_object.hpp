@@ -24,6 +24,7 @@ class UserObject {
     const Value& request;  ///< an object of what was asked: {"op":"acquire","key":"backup"}
     const Value& process;
     const Value* answer = nullptr;  ///< null: any answer is right
+    bool doubted = false;           ///< what only reads is not taken at its word
   };
 
   /// A server, which one thread at a time may ask. What it throws ends the check: UserObjectError where the object is to blame.
@@ -41,7 +42,7 @@ class UserObject {
     [[nodiscard]] virtual Value key_of(const Call& call);
     /// The state, for people.
     [[nodiscard]] virtual std::string text_of(std::string_view state) = 0;
-    /// What the server does here if it has no choice. The texts are there until it is asked again.
+    /// What the server does here if it has no choice. The texts are there until this thread asks any server again.
     struct Reply {
       bool waits = false;         ///< it cannot take effect here; then the rest is not there
       std::string_view answer;    ///< as value_bytes.hpp has it; empty: the state after it, which has the same bytes
@@ -67,11 +68,15 @@ class UserObject {
   [[nodiscard]] virtual std::string describe(const Call&) const { return {}; }
   /// Whether an answer may depend on who asks.
   [[nodiscard]] virtual bool asks_who() const { return true; }
+  [[nodiscard]] virtual std::unique_ptr<Server> serve() const = 0;
+
   /// Of an object that only keeps values: it never looks at them, nor at the key or the process, and so does the same with any whole
   /// numbers and texts as `value`. The length from which on it treats all lists in its state alike, but for their elements; 0: it is no
   /// such object. Operations that cannot work with some values may raise an error instead.
   [[nodiscard]] virtual std::size_t alike_from() const { return 0; }
-  [[nodiscard]] virtual std::unique_ptr<Server> serve() const = 0;
+  /// Whether operations of this name do nothing with texts but keep them and join them: what they do depends on no text that they are given
+  /// or find, nor on the key or the process.
+  [[nodiscard]] virtual bool only_joins(std::string_view /*operation*/) const { return false; }
 };
 
 /// The object is wrong: it raised an error, ran for too long, or gave two answers for one state.
@@ -98,11 +103,12 @@ void step(UserObject::Server& server, std::string_view state, const History& his
 /// object, for who checks the engines.
 class UserStates {
  public:
-  /// `quickly`: Server::reply() is asked where it knows, and step() else; otherwise only step().
-  UserStates(const History& history, KeyId key, bool quickly = false);
+  UserStates(const History& history, KeyId key);
 
   /// Lets the operation take effect; false, and nothing happens, where it could not have its answer.
   [[nodiscard]] bool apply(OpId op);
+  /// The same for a long order: by Server::reply() where that knows, and not again what has left this state as it is.
+  [[nodiscard]] bool apply_next(OpId op);
   [[nodiscard]] std::string text() const;
   [[nodiscard]] std::size_t bytes() const;
   [[nodiscard]] const std::vector<std::string>& states() const { return states_; }  ///< sorted
@@ -111,12 +117,10 @@ class UserStates {
   friend std::strong_ordering operator<=>(const UserStates& a, const UserStates& b);
 
  private:
-  [[nodiscard]] bool is_answer(const UserObject::Server::Reply& reply, OpId op) const;
-
   const History* history_;
   std::shared_ptr<UserObject::Server> server_;
-  bool quickly_;
   std::vector<std::string> states_;
+  std::vector<OpId> idle_;  // some that have changed nothing here
 };
 
 }  // namespace clio

@@ -1,7 +1,8 @@
 #include "checker/history/value_bytes.hpp"
 
 #include <algorithm>
-#include <limits>
+#include <array>
+#include <span>
 #include <utility>
 #include <vector>
 
@@ -9,8 +10,9 @@ namespace clio::value_bytes {
 namespace {
 
 template <class T>
-void append(const T& plain, std::string& out) {
-  out.append(reinterpret_cast<const char*>(&plain), sizeof plain);
+void append(char type, const T& plain, std::string& out) {
+  std::array<char, kHeadBytesMax> bytes;
+  out.append(bytes.data(), static_cast<std::size_t>(put(type, plain, bytes.data()) - bytes.data()));
 }
 
 bool has_names_of_a_list(const Value& object, std::size_t size) {
@@ -21,15 +23,12 @@ bool has_names_of_a_list(const Value& object, std::size_t size) {
 }
 
 Value taken(std::string_view& bytes) {
-  const auto type = static_cast<unsigned char>(bytes.front());
-  bytes.remove_prefix(1);
-  if (type >= kSmall) return std::int64_t{type} - kSmall;
+  if (const std::optional<std::int64_t> integer = integer_of(bytes)) return static_cast<void>(take_value(bytes)), *integer;
+  const char type = take<char>(bytes);
   switch (type) {
     case 'n': return {};
     case 't':
     case 'f': return type == 't';
-    case 'h': return std::int64_t{take<std::uint16_t>(bytes)};
-    case 'i': return take<std::int64_t>(bytes);
     case 'd': return take<double>(bytes);
     case 's': {
       const auto size = take<std::uint32_t>(bytes);
@@ -55,25 +54,14 @@ Value taken(std::string_view& bytes) {
 }  // namespace
 
 void write_integer(std::int64_t integer, std::string& out) {
-  if (integer >= 0 && integer < std::int64_t{kSmall}) {
-    out += static_cast<char>(kSmall + integer);
-  } else if (integer >= 0 && integer <= std::numeric_limits<std::uint16_t>::max()) {
-    out += 'h';
-    append(static_cast<std::uint16_t>(integer), out);
-  } else {
-    out += 'i';
-    append(integer, out);
-  }
+  std::array<char, kHeadBytesMax> bytes;
+  for (const char byte : std::span(bytes.data(), put_integer(integer, bytes.data()))) out += byte;
 }
 
-void write_number(double number, std::string& out) {
-  out += 'd';
-  append(number, out);
-}
+void write_number(double number, std::string& out) { append('d', number, out); }
 
 void write_text(std::string_view text, std::string& out) {
-  out += 's';
-  append(static_cast<std::uint32_t>(text.size()), out);
+  append('s', static_cast<std::uint32_t>(text.size()), out);
   out += text;
 }
 
@@ -90,8 +78,7 @@ void write(const Value& value, std::string& out) {
   const std::size_t size = value.is_object() ? items->size() / 2 : items->size();
   const bool list = !value.is_object() || has_names_of_a_list(value, size);
   const auto count = static_cast<std::uint32_t>(size);
-  out += '{';
-  append(list ? Sizes{count, 0} : Sizes{0, count}, out);
+  append('{', list ? Sizes{count, 0} : Sizes{0, count}, out);
   if (list && value.is_object()) {
     for (std::size_t i = 1; i <= size; ++i) write(*value.member(std::to_string(i)), out);
   } else {
@@ -100,14 +87,6 @@ void write(const Value& value, std::string& out) {
 }
 
 Value value_of(std::string_view bytes) { return taken(bytes); }
-
-std::optional<std::int64_t> integer_of(std::string_view bytes) {
-  const auto type = static_cast<unsigned char>(bytes.front());
-  if (type >= kSmall) return std::int64_t{type} - kSmall;
-  bytes.remove_prefix(1);
-  if (type == 'h') return take<std::uint16_t>(bytes);
-  return type == 'i' ? std::optional(take<std::int64_t>(bytes)) : std::nullopt;
-}
 
 std::string_view take_value(std::string_view& bytes) {
   const std::string_view all = bytes;
@@ -139,26 +118,21 @@ void sort(std::string& list) {
   rest.remove_prefix(1);
   const auto sizes = take<Sizes>(rest);
   if (sizes.others != 0) return;
-  const std::string_view elements = rest;
-  std::string sorted = list.substr(0, 1 + sizeof(Sizes));
-  sorted.reserve(list.size());
-  std::vector<std::int64_t> numbers;  // lighter to move than texts
-  numbers.reserve(sizes.list);
-  while (!rest.empty()) {
-    const std::optional<std::int64_t> number = integer_of(rest);
-    if (!number) break;
-    numbers.push_back(*number);
-    static_cast<void>(take_value(rest));
-  }
-  if (rest.empty()) {
+  char* const elements = list.data() + 1 + sizeof sizes;
+  std::vector<std::int64_t> numbers(sizes.list);  // lighter to move than texts
+  const char* next = elements;
+  if (std::all_of(numbers.begin(), numbers.end(), [&](std::int64_t& number) { return take_integer(next, number); })) {
+    if (std::is_sorted(numbers.begin(), numbers.end())) return;
     std::sort(numbers.begin(), numbers.end());
-    for (const std::int64_t number : numbers) write_integer(number, sorted);
-  } else {
-    std::vector<std::string_view> items;
-    for (rest = elements; !rest.empty();) items.push_back(take_value(rest));
-    std::sort(items.begin(), items.end(), precedes);
-    for (const std::string_view item : items) sorted += item;
+    char* out = elements;
+    for (const std::int64_t number : numbers) out = put_integer(number, out);
+    return;
   }
+  std::vector<std::string_view> items;
+  while (!rest.empty()) items.push_back(take_value(rest));
+  std::sort(items.begin(), items.end(), precedes);
+  std::string sorted(list.data(), elements);
+  for (const std::string_view item : items) sorted += item;
   list = std::move(sorted);
 }
 

@@ -30,10 +30,22 @@ void write_integer(std::int64_t integer, std::string& out);
 void write_number(double number, std::string& out);
 void write_text(std::string_view text, std::string& out);
 
+/// The same into room that is there: at most kHeadBytesMax, without what a text or table holds. They answer the end.
+constexpr std::size_t kHeadBytesMax = 9;
+template <class T>
+char* put(char type, const T& plain, char* out) {
+  *out = type;
+  std::memcpy(out + 1, &plain, sizeof plain);
+  return out + 1 + sizeof plain;
+}
+inline char* put_integer(std::int64_t integer, char* out) {
+  const auto size = static_cast<std::uint64_t>(integer);
+  if (size < kSmall) return *out = static_cast<char>(kSmall + size), out + 1;
+  return size <= 0xffff ? put('h', static_cast<std::uint16_t>(size), out) : put('i', integer, out);
+}
+
 /// The value that these are, for people: all keys are names.
 [[nodiscard]] Value value_of(std::string_view bytes);
-/// The number, if it is a whole one.
-[[nodiscard]] std::optional<std::int64_t> integer_of(std::string_view bytes);
 
 /// What stands at the beginning, taken off the bytes.
 template <class T>
@@ -43,10 +55,25 @@ template <class T>
   bytes.remove_prefix(sizeof plain);
   return plain;
 }
+/// The same for a whole number, if that is what stands there.
+[[nodiscard]] inline bool take_integer(const char*& bytes, std::int64_t& integer) {
+  const auto type = static_cast<unsigned char>(*bytes);
+  std::uint16_t half = 0;
+  if (type >= kSmall) return integer = type - kSmall, bytes += 1, true;
+  if (type == 'h') return std::memcpy(&half, bytes + 1, sizeof half), integer = half, bytes += 1 + sizeof half, true;
+  if (type == 'i') return std::memcpy(&integer, bytes + 1, sizeof integer), bytes += 1 + sizeof integer, true;
+  return false;
+}
 /// The same for a whole value.
 [[nodiscard]] std::string_view take_value(std::string_view& bytes);
+/// The number, if it is a whole one.
+[[nodiscard]] inline std::optional<std::int64_t> integer_of(std::string_view bytes) {
+  const char* first = bytes.data();
+  std::int64_t integer = 0;
+  return take_integer(first, integer) ? std::optional(integer) : std::nullopt;
+}
 
-/// Some order of values, the same for all lists.
+/// Some order of values, the same for all lists: whole numbers come first.
 [[nodiscard]] bool precedes(std::string_view a, std::string_view b);
 /// Puts a list into that order; leaves other values alone.
 void sort(std::string& list);

@@ -48,8 +48,6 @@ class ObjectSpace {
   [[nodiscard]] virtual StateId compact(StateId keep) = 0;
   /// What the states take, for the account of a search; of what is shared, a share.
   [[nodiscard]] virtual std::size_t bytes() const = 0;
-  /// Whether the object had gone past what `later` was answered when it gave `earlier` its answer, if its answers grow. A guess: objects need not be so.
-  [[nodiscard]] virtual bool outgrown(OpId /*earlier*/, OpId /*later*/) { return false; }
   /// What it would answer to `op`, whatever was recorded; nothing where that is no value of the history or a long one, or where the object does not tell.
   [[nodiscard]] virtual std::optional<ValueId> answer(StateId /*state*/, OpId /*op*/) { return std::nullopt; }
 

@@ -1,12 +1,11 @@
 // An object that a user wrote. Its server answers once for each pair of state and request; from then on a step is a look-up, and a
-// comparison of two numbers.
+// comparison of two numbers. Searches repeat what they did a short while ago, so that stands in a small table in front.
 //
 // A correct server may have a choice, and an unknown operation any answer, so there may be several states after one. They are followed
 // together: a state of this space is the set of what the object may hold. An order is right if some choices are, which is if the set never
 // becomes empty; so every engine searches it like any other object, and none has to know of choices. Memory: the texts of the states, and
 // 24 bytes for each pair. Tested by tests/objects/.
 #include <algorithm>
-#include <array>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -100,14 +99,19 @@ bool ahead(std::string_view now, std::string_view recorded, bool in_any_order) {
   const auto sizes = take<Sizes>(now), others = take<Sizes>(recorded);
   if (sizes.others != 0 || others.others != 0) return sizes.others != 0 && others.others != 0 && has_greater_numbers(now, recorded);
   if (!in_any_order) return sizes.list > others.list || !recorded.starts_with(now);
-  while (!now.empty()) {
-    const std::string_view element = take_value(now);
-    std::string_view other;
-    do {
-      if (recorded.empty()) return true;
-      other = take_value(recorded);
-    } while (precedes(other, element));
-    if (other != element) return true;
+  // Both are sorted, and mostly begin alike.
+  for (std::int64_t number = 0, other = 0; !now.empty();) {
+    if (recorded.empty()) return true;
+    const char *mine = now.data(), *theirs = recorded.data();
+    if (take_integer(mine, number) && take_integer(theirs, other) && number == other) {
+      const auto size = static_cast<std::size_t>(mine - now.data());
+      now.remove_prefix(size), recorded.remove_prefix(size);
+      continue;
+    }
+    std::string_view rest = now;
+    const std::string_view element = take_value(rest), found = take_value(recorded);
+    if (precedes(element, found)) return true;
+    if (element == found) now = rest;
   }
   return false;
 }
@@ -134,6 +138,21 @@ struct KnownStep {
   }
 };
 
+/// An answer of the history, with its number.
+struct Recorded {
+  ValueId value;
+  bool in_any_order;
+  std::uint32_t number = 0;
+  bool operator==(const Recorded& other) const { return value == other.value && in_any_order == other.in_any_order; }
+  [[nodiscard]] std::uint64_t hash() const { return static_cast<std::uint32_t>(value); }
+};
+
+struct RecentStep {
+  StateId state{};
+  OpId op = kNoOp;
+  std::uint32_t after = kNothing;
+};
+
 /// States, and what the server did in them.
 class Found {
  public:
@@ -149,16 +168,14 @@ class Found {
   /// Of what was recorded; sorted, where its order does not matter.
   [[nodiscard]] std::uint32_t recorded(ValueId value, bool in_any_order) {
     if (ValueTable::is_small(value)) return static_cast<std::uint32_t>(value);
-    std::vector<std::uint32_t>& known = recorded_[in_any_order ? 1 : 0];
-    const std::uint32_t at = static_cast<std::uint32_t>(value) & ~kOfTable;
-    if (at >= known.size()) known.resize(values_->size(), kNothing);
-    if (known[at] == kNothing) {
-      written_.clear();
-      value_bytes::write(values_->entry(value), written_);
-      if (in_any_order) value_bytes::sort(written_);
-      known[at] = number_of(written_);
-    }
-    return known[at];
+    return recorded_[recorded_.find_or_complete({value, in_any_order},
+                                                [&](Recorded& entry) {
+                                                  written_.clear();
+                                                  value_bytes::write(values_->entry(value), written_);
+                                                  if (in_any_order) value_bytes::sort(written_);
+                                                  entry.number = number_of(written_);
+                                                })]
+        .number;
   }
   /// `small` is room for one that stands in no table.
   [[nodiscard]] std::string_view answer(std::uint32_t number, std::string& small) const {
@@ -167,9 +184,19 @@ class Found {
     value_bytes::write_integer(number, small);
     return small;
   }
+  /// The one place where a step may stand that was made a short while ago.
+  [[nodiscard]] RecentStep& recent(StateId state, OpId op) {
+    return recent_[(static_cast<std::size_t>(op) + kStride * static_cast<std::size_t>(state)) & recent_mask_];
+  }
+  void remember(const RecentStep& step) {
+    if (++remembered_ > recent_.size() / 2 && recent_.size() < kRecentMax) {
+      recent_.resize(4 * recent_.size());
+      recent_mask_ = recent_.size() - 1;
+    }
+    recent(step.state, step.op) = step;
+  }
   [[nodiscard]] std::size_t bytes() const {
-    return texts.bytes() + sets.bytes() + steps.bytes() + replies.bytes() +
-           (recorded_[0].size() + recorded_[1].size()) * sizeof(std::uint32_t);
+    return texts.bytes() + sets.bytes() + steps.bytes() + replies.bytes() + recent_.size() * sizeof(RecentStep) + recorded_.bytes();
   }
 
   Slices<char> texts;     // single states, and answers
@@ -180,8 +207,12 @@ class Found {
  private:
   static constexpr std::uint32_t kOfTable = 0x80000000u;
 
+  static constexpr std::size_t kRecentAtFirst = 16, kRecentMax = 16'384, kStride = 65;
+
   const ValueTable* values_;
-  std::array<std::vector<std::uint32_t>, 2> recorded_;
+  std::vector<RecentStep> recent_ = std::vector<RecentStep>(kRecentAtFirst);
+  std::size_t recent_mask_ = kRecentAtFirst - 1, remembered_ = 0;
+  InternTable<Recorded> recorded_;
   std::string written_;
 };
 
@@ -200,13 +231,8 @@ class UserSpace final : public ObjectSpace {
   StateId initial() override { return static_cast<StateId>(found_->texts.id_of(initial_)); }
 
   std::optional<StateId> step(StateId state, OpId op) override {
-    const bool answered = history_.status(op) == Status::ok && history_.success(op);
-    const KnownReply reply = reply_of(static_cast<std::uint32_t>(state), op);
-    std::uint32_t after = reply.after;
-    if (!reply.told)
-      after = compared(static_cast<std::uint32_t>(state), op, answered);
-    else if (answered && found_->recorded(history_.value(op), reply.in_any_order) != reply.answer)
-      after = kNothing;
+    const RecentStep& recent = found_->recent(state, op);
+    const std::uint32_t after = recent.state == state && recent.op == op ? recent.after : after_step(state, op);
     return after == kNothing ? std::nullopt : std::optional(static_cast<StateId>(after));
   }
 
@@ -217,12 +243,6 @@ class UserSpace final : public ObjectSpace {
     const std::uint32_t recorded = found_->recorded(history_.value(op), reply.in_any_order);
     std::string now, other;
     return recorded != reply.answer && ahead(found_->answer(reply.answer, now), found_->answer(recorded, other), reply.in_any_order);
-  }
-
-  bool outgrown(OpId earlier, OpId later) override {
-    const std::uint32_t number = found_->recorded(history_.value(earlier), false), second = found_->recorded(history_.value(later), false);
-    std::string small, other;
-    return number != second && ahead(found_->answer(number, small), found_->answer(second, other), false);
   }
 
   std::optional<ValueId> answer(StateId state, OpId op) override {
@@ -261,6 +281,18 @@ class UserSpace final : public ObjectSpace {
   }
 
   [[nodiscard]] std::uint32_t asker(OpId op) const { return asks_who_ ? static_cast<std::uint32_t>(history_.process(op)) : 0; }
+
+  [[gnu::noinline]] std::uint32_t after_step(StateId state, OpId op) {
+    const bool answered = history_.status(op) == Status::ok && history_.success(op);
+    const KnownReply reply = reply_of(static_cast<std::uint32_t>(state), op);
+    std::uint32_t after = reply.after;
+    if (!reply.told)
+      after = compared(static_cast<std::uint32_t>(state), op, answered);
+    else if (answered && found_->recorded(history_.value(op), reply.in_any_order) != reply.answer)
+      after = kNothing;
+    found_->remember({state, op, after});
+    return after;
+  }
 
   KnownReply reply_of(std::uint32_t state, OpId op) {
     const KnownReply asked{.state = state, .request = static_cast<std::uint32_t>(history_.expected(op)), .process = asker(op)};

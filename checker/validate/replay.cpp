@@ -56,15 +56,21 @@ class Objects {
     for (std::size_t k = 0; k < history.key_count(); ++k) {
       if (history.object() == Object::register_) {
         current_.push_back(history.initial(id_at<KeyId>(k)));
+      } else if (history.object() == Object::user) {
+        users_.emplace_back(history, id_at<KeyId>(k));
       } else {
         objects_.emplace_back(history, id_at<KeyId>(k));
       }
     }
   }
 
-  bool apply(OpId op) { return current_.empty() ? objects_[index(history_.key(op))].apply(op) : apply_register(op); }
+  bool apply(OpId op) {
+    if (!current_.empty()) return apply_register(op);
+    return users_.empty() ? objects_[index(history_.key(op))].apply(op) : users_[index(history_.key(op))].apply_next(op);
+  }
 
   [[nodiscard]] std::string state_text(KeyId key) const {
+    if (!users_.empty()) return users_[index(key)].text();
     return current_.empty() ? objects_[index(key)].state_text() : history_.value_at(current_[index(key)]).to_json();
   }
 
@@ -87,6 +93,7 @@ class Objects {
 
   const History& history_;
   std::vector<ValueId> current_;  // registers
+  std::vector<UserStates> users_;
   std::vector<Specification> objects_;
 };
 

@@ -13,7 +13,7 @@ Specification::Specification(const History& history, KeyId key) : history_(&hist
     if (const std::int64_t* start = initial.as_int()) sum_ = *start;
   }
   if (history.object() == Object::text) text_ = *history.value_at(history.initial(key)).as_string();
-  if (history.object() == Object::user) user_.emplace(history, key, true);
+  if (history.object() == Object::user) user_.emplace(history, key);
 }
 
 bool Specification::apply(OpId op) {

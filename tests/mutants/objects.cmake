@@ -3,6 +3,10 @@ mutant(NAME user_steps_forget_the_answer TESTS clio_objects_tests FILE checker/o
   FIND "else if (answered && found_->recorded(history_.value(op), reply.in_any_order) != reply.answer)"
   REPLACE "else if (answered && reply.answer == kNothing)"
   CAUGHT_BY "AsText/BuiltInObject.HasTheSameVerdictsAsItsText/register" FEW)
+mutant(NAME recent_steps_forget_the_state TESTS clio_objects_tests FILE checker/objects/user_space.cpp
+  FIND "recent.state == state && recent.op == op"
+  REPLACE "recent.op == op"
+  CAUGHT_BY "Of/EagerSearch.*")
 mutant(NAME choose_takes_the_first TESTS clio_objects_tests FILE adapters/objects/lua_machine.cpp
   FIND "if (choices_.empty()) return;"
   REPLACE "return;"
@@ -16,9 +20,19 @@ mutant(NAME left_tables_stay_marked TESTS clio_objects_tests FILE adapters/objec
   REPLACE ""
   CAUGHT_BY "LuaObject.IsAskedAsIfItsStateHadBeenReadBack")
 mutant(NAME reads_are_taken_at_their_word TESTS clio_objects_tests FILE adapters/objects/lua_machine.cpp
-  FIND "for (std::size_t i = first; reading && i < after.size(); ++i) expect_same(operation, state, after[i]);"
+  FIND " && !call.doubted"
   REPLACE ""
   CAUGHT_BY "LuaObject.IsNotBelievedByWhoeverChecksAnOrder")
+
+# Operations that run without Lua.
+mutant(NAME kept_states_are_not_as_read TESTS clio_objects_tests FILE adapters/objects/quick_data.cpp
+  FIND "    return as_if_read_;"
+  REPLACE "    return true;"
+  CAUGHT_BY "QuickObject.IsAskedAsIfItsStateHadBeenReadBack")
+mutant(NAME lasting_variables_are_constants TESTS clio_objects_tests FILE adapters/objects/lua_program.cpp
+  FIND "if (!own) throw Unreadable();"
+  REPLACE "if (!own) targets.push_back(targets.back());"
+  CAUGHT_BY "QuickObject.LeavesToLuaWhatMayMeanSomethingElse")
 
 # Which built-in object a user's object is.
 mutant(NAME values_may_be_compared TESTS clio_objects_tests FILE adapters/objects/lua_text.cpp
@@ -29,16 +43,37 @@ mutant(NAME short_lists_tell_of_long_ones TESTS clio_objects_tests FILE checker/
   FIND "if (most > alike_from && !grows_evenly(alike_from)) return std::nullopt;"
   REPLACE ""
   CAUGHT_BY "AsBuiltIn.TrustsNoStateThatCountsInAnotherWay")
+mutant(NAME one_pair_of_letters_tells_of_all TESTS clio_objects_tests FILE checker/history/as_built_in.cpp
+  FIND "x = pair == 0 ? \"a\" : \"c\""
+  REPLACE "x = \"a\""
+  CAUGHT_BY "AsBuiltIn.SeesTextsAndNothingElseForThem")
 
 # Orders of long histories.
 mutant(NAME insertion_forgets_real_time TESTS clio_objects_tests FILE checker/engines/linearizable/insertion.cpp
   FIND "return items_[i].settled < latest_call;"
   REPLACE "return i != i;"
   CAUGHT_BY "AsText/BuiltInObject.*:Of/LongHistories.*")
-mutant(NAME guesses_decide TESTS clio_objects_tests FILE checker/engines/linearizable/explore.hpp
-  FIND "stuck_ = stuck_ || system_.guesses();"
-  REPLACE ""
+set(eager checker/engines/linearizable/eager.cpp)
+mutant(NAME guesses_decide TESTS clio_objects_tests FILE ${eager}
+  FIND "return !std::exchange(put_off_, {}).empty();"
+  REPLACE "return false;"
   CAUGHT_BY "GrowingAnswers.AreOnlyAGuess")
+mutant(NAME eager_search_forgets_duties TESTS clio_objects_tests FILE ${eager}
+  FIND "return a.needs.within(b.needs) && a.spent.within(b.spent);"
+  REPLACE "return a.spent.within(b.spent);"
+  CAUGHT_BY "Of/EagerSearch.*")
+mutant(NAME eager_search_forgets_unknown_operations TESTS clio_objects_tests FILE ${eager}
+  FIND "return a.needs.within(b.needs) && a.spent.within(b.spent);"
+  REPLACE "return a.needs.within(b.needs);"
+  CAUGHT_BY "Of/EagerSearch.*")
+mutant(NAME relieved_operations_change_nothing TESTS clio_objects_tests FILE ${eager}
+  FIND "if (items_[i].observes ? config.needs.has(slot) : !config.used.has(slot)) return;"
+  REPLACE "if (config.needs.has(slot)) return;"
+  CAUGHT_BY "Of/EagerSearch.*")
+mutant(NAME unknown_answers_are_null TESTS clio_objects_tests FILE checker/engines/linearizable/object_search.cpp
+  FIND "item.optional || !history.success(op)"
+  REPLACE "false"
+  CAUGHT_BY "UnknownAnswers.AreNotTakenForNull")
 mutant(NAME names_of_a_list_are_names TESTS clio_history_tests FILE checker/history/value_bytes.cpp
   FIND "if (object.member(std::to_string(i)) == nullptr) return false;"
   REPLACE "return object.is_null();"

@@ -1,4 +1,4 @@
-// Users' objects that are queues, stacks or lists: which texts show it, and that all that follows from it is right.
+// Users' objects that are queues, stacks, lists or texts: which texts show it, and that all that follows from it is right.
 #include "checker/history/as_built_in.hpp"
 
 #include <gtest/gtest.h>
@@ -306,6 +306,47 @@ TEST(AsBuiltIn, KeepsTheNumbersOfKeysAndProcesses) {
   EXPECT_TRUE(verdict.counterexample->validated);
 }
 
+/// What an object of texts is taken for: the kinds of put, add and take.
+std::string as_text(const std::string& put, const std::string& add, const std::string& take, const Value& value = "x") {
+  const std::string text =
+      "function put(state, op) " + put + " end function add(state, op) " + add + " end function take(state) " + take + " end";
+  HistoryBuilder builder({.object = Object::user, .user = object_of(text)});
+  for (const std::string name : {"put", "add", "take"}) {
+    Value::Members asked{{"op", name}, {"key", "k"}};
+    if (name != "take") asked.emplace_back("value", value);
+    builder.add({.kind = Kind::call,
+                 .process = builder.process(0),
+                 .key = builder.key("k"),
+                 .value = builder.value(name == "take" ? Value("xx") : Value()),
+                 .expected = builder.value(Value::object(std::move(asked)))});
+  }
+  const std::optional<History> built_in = as_built_in(std::move(builder).build().value());
+  std::string kinds;
+  for (std::size_t i = 0; built_in && i < built_in->size(); ++i) kinds += std::string(name_of(built_in->kind(id_at<OpId>(i)))) + " ";
+  return kinds;
+}
+
+TEST(AsBuiltIn, SeesTextsAndNothingElseForThem) {
+  const std::string put = "state.v = op.value", add = "state.v = (state.v or '') .. op.value", take = "return state.v or ''";
+  EXPECT_EQ(as_text(put, add, take), "write append read ");
+  EXPECT_EQ(as_text(add, put, take), "append write read ");
+  EXPECT_EQ(as_text(put, "local old = state.v if old == nil then old = '' end state.v = old .. op.value", take), "write append read ");
+  EXPECT_EQ(as_text(put, add, take, 5), "") << "a number is no text";
+  for (const std::string other : {"state.v = op.value .. (state.v or '')", "state.v = (state.v or '') .. op.value .. ','",
+                                  "state.v = (state.v and 'a' or '') .. op.value", "state.v = (state.v or '') .. 'b'",
+                                  "state.old = state.v state.v = (state.v or '') .. op.value", "if not state.v then state.v = op.value end",
+                                  "if state.v then return blocked end state.v = op.value"})
+    EXPECT_EQ(as_text(put, other, take), "") << other;
+  for (const std::string looks :
+       {"if op.value == 'x' then return end ", "if #op.value > 9 then return end ", "if op.value > 'w' then return end ",
+        "if state[op.value] then return end ", "if op.key == nil then return end ", "if op.value:find('x') then return end ",
+        "if op.process then local n end "})
+    EXPECT_EQ(as_text(put, looks + add, take), "") << looks;
+  for (const std::string other : {"return state.v", "return state.v or 'none'", "local v = state.v state.v = nil return v or ''",
+                                  "return (state.v or '') .. (state.v or '')", "return state.v and 'a' or ''"})
+    EXPECT_EQ(as_text(put, add, other), "") << other;
+}
+
 struct Written {
   Object object;
   std::string text;
@@ -350,7 +391,11 @@ INSTANTIATE_TEST_SUITE_P(AsBuiltIn, WrittenAnew,
                                                  "function pop(state) local last = state[#state] state[#state] = nil return last end"},
                                          Written{Object::list,
                                                  "initial = {}\nfunction append(state, op) state[#state + 1] = op.value end\n"
-                                                 "function read(state) return state end"}),
+                                                 "function read(state) return state end"},
+                                         Written{Object::text,
+                                                 "function write(state, op) state.v = op.value end\n"
+                                                 "function append(state, op) state.v = (state.v or '') .. op.value end\n"
+                                                 "function read(state) return state.v or '' end"}),
                          [](const auto& of) { return std::string(name_of(of.param.object)); });
 
 }  // namespace

@@ -109,11 +109,13 @@ TEST(LuaObject, OnlyReadsWhereNoOperationChooses) {
 }
 
 TEST(LuaObject, IsNotBelievedByWhoeverChecksAnOrder) {
-  const std::string late =
-      "reads = { 'f' } function add(state) state.n = (state.n or 0) + 1 end "
-      "function f(state) if state.n == 100 then state.n = 0 end return 1 end";
-  const History history = history_of(late, often("add", "null") + "{\"process\":1,\"op\":\"f\",\"result\":1}\n");
-  EXPECT_THROW(static_cast<void>(check(history, kSequential)), UserObjectError);
+  for (const std::string hundred : {"100", "1e2"}) {  // only Lua reads the second
+    const std::string late =
+        "reads = { 'f' } function add(state) state.n = (state.n or 0) + 1 end function f(state) if state.n == " + hundred +
+        " then state.n = 0 end return 1 end";
+    const History history = history_of(late, often("add", "null") + "{\"process\":1,\"op\":\"f\",\"result\":1}\n");
+    EXPECT_THROW(static_cast<void>(check(history, kSequential)), UserObjectError) << hundred;
+  }
 }
 
 TEST(LuaObject, ComparesAnswersAsJson) {
@@ -160,6 +162,8 @@ TEST(LuaObject, SaysWhereAndWhyItIsWrong) {
   EXPECT_EQ(complaint("function f() while true do end end"),
             "thing.lua:1: runs for too long: does a loop never end? (operation 0, line 1)");
   EXPECT_EQ(complaint("function f() local t = {} while true do t[#t + 1] = ('x'):rep(100000) .. #t end end"),
+            "thing.lua: f: needs more than 256 MB (operation 0, line 1)");
+  EXPECT_EQ(complaint("function f(state) local t = { ('x'):rep(10000) } for i = 1, 25 do t = { t, t } end state.t = t end"),
             "thing.lua: f: needs more than 256 MB (operation 0, line 1)");
   EXPECT_NE(complaint("function f() count = 1 end").find("thing.lua:1: sets the global count"), std::string::npos);
   EXPECT_NE(complaint("local n = 0 function f() n = n + 1 return n end").find("does two different things in one state"), std::string::npos);

@@ -31,7 +31,8 @@ std::ostream& operator<<(std::ostream& out, const Effect& effect) {
 /// The same text for both.
 class Both {
  public:
-  explicit Both(const std::string& text) : text_(text), object_(object_of(text_)), server_(object_->serve()), quick_(text_) {}
+  explicit Both(const std::string& text)
+      : text_(text), object_(object_of(text_)), server_(object_->serve()), program_(text_), quick_(program_, object_->asks_who()) {}
 
   [[nodiscard]] const std::vector<std::string>& operations() const { return object_->operations(); }
   [[nodiscard]] std::string initial() { return server_->initial("k", Value()); }
@@ -50,10 +51,10 @@ class Both {
   }
   /// Nothing: it does not know.
   std::optional<Effect> quickly(const std::string& state, const Value& request) {
-    const std::optional<std::uint32_t> function = quick_.function(*request.member("op")->as_string());
+    const std::optional<std::uint32_t> function = program_.operation(*request.member("op")->as_string());
     const UserObject::Call call{.request = request, .process = process_};
     UserObject::Server::Reply reply;
-    if (!function || !quick_.reply(*function, state, call, object_->asks_who(), reply)) return std::nullopt;
+    if (!function || !quick_.reply(*function, state, call, reply)) return std::nullopt;
     if (reply.waits) return Effect{.waits = true};
     return Effect{.state = std::string(reply.state), .answer = std::string(reply.answer.empty() ? reply.state : reply.answer)};
   }
@@ -62,6 +63,7 @@ class Both {
   const std::string text_;
   std::shared_ptr<const UserObject> object_;
   std::unique_ptr<UserObject::Server> server_;
+  const lua::Program program_;
   lua::QuickObject quick_;
   const Value process_ = "p1";
 };
@@ -138,9 +140,12 @@ class Author {
   explicit Author(unsigned seed) : dice_(seed) {}
 
   std::string text() {
-    return "local LIMIT = " + number() + "\nlocal WORD = 'w'\n" + "local function helper(a, b)\n" + statements(1, false) + "return " +
-           expression(1) + "\nend\n" + "function operation(state, op)\nlocal a, b = op.value\n" + statements(2, false) + "return " +
-           expression(2) + "\nend\n";
+    // Without `op` as a parameter the second local is another table.
+    const std::string head = dice_() % 4 == 0 ? "(state)\nlocal op = { value = 2 }\n" : "(state, op)\n";
+    return "local LIMIT = " + number() + "\nlocal WORD = 'w'\n" +
+           "local function helper(a, b)\nlocal state, op = { list = { 1 }, more = {} }, { value = a }\n" + statements(1, false) +
+           "return " + expression(1) + "\nend\n" + "function operation" + head + "local a, b = op.value\n" + statements(2, false) +
+           "return " + expression(2) + "\nend\n";
   }
 
  private:
@@ -152,7 +157,7 @@ class Author {
 
   std::string place() {
     return one_of({"state.list", "state.sum", "state.name", "state.more", "state.more.x", "state.list[1]", "state[op.value]",
-                   "state.list[#state.list + 1]", "op.value", "b.x"});
+                   "state.list[#state.list + 1]", "op.value", "b.x", "op.value[1]", "state.other", "state.other[1]"});
   }
   std::string atom() {
     if (dice_() % 2 == 0) return place();
@@ -213,7 +218,7 @@ TEST(QuickObject, DoesTheSameAsLuaForTextsMadeByChance) {
     Both both(text);
     std::minstd_rand dice(seed);
     std::string now = state;
-    for (int i = 0; i < 3; ++i) {
+    for (int i = 0; i < 6; ++i) {
       const Value request = Value::object({{"op", "operation"}, {"value", any_value(dice)}});
       const std::optional<Effect> slowly = both.by_lua(now, request), quickly = both.quickly(now, request);
       right += slowly ? 1 : 0;
@@ -228,6 +233,55 @@ TEST(QuickObject, DoesTheSameAsLuaForTextsMadeByChance) {
     }
   }
   EXPECT_GT(clear, right / 2) << "of " << right;
+}
+
+/// The answer of `second` after `first`, both without Lua.
+std::string answer_after(const std::string& first, const std::string& second) {
+  Both both("function first(state, op) " + first + " end function second(state) " + second + " end");
+  std::optional<Effect> effect = both.quickly(both.initial(), Value::object({{"op", "first"}, {"value", Value::Array{"kept"}}}));
+  if (effect) effect = both.quickly(effect->state, Value::object({{"op", "second"}, {"value", Value::Array{"lost"}}}));
+  return effect ? value_bytes::value_of(effect->answer).to_json() : "unclear";
+}
+
+TEST(QuickObject, IsAskedAsIfItsStateHadBeenReadBack) {
+  EXPECT_EQ(answer_after("state.a = {} state.b = state.a", "state.a[1] = 1 return #state.b"), "0");
+  EXPECT_EQ(answer_after("state.n = 4 / 2", "return tostring(state.n)"), "\"2\"");
+  EXPECT_EQ(answer_after("state.all = unordered{ 2, 1 }", "return state.all"), "[2,1]");
+  EXPECT_EQ(answer_after("state.all = op.value", "return state.all"), "[\"kept\"]");
+  EXPECT_EQ(answer_after("op.value[2] = 1 state.n = #op.value", "local own = { value = 5 } return own.value + state.n"), "7");
+}
+
+TEST(QuickObject, KeepsAStateThatOutgrowsItsMemory) {
+  Both both("function add(state, op) state[#state + 1] = 'entry ' .. op.value return state[1] .. state[#state] end");
+  std::string state = both.initial();
+  for (int i = 0; i < 2000; ++i) {
+    const Value request = Value::object({{"op", "add"}, {"value", i}});
+    const std::optional<Effect> effect = both.quickly(state, request);
+    ASSERT_TRUE(effect) << i;
+    ASSERT_EQ(value_bytes::value_of(effect->answer), Value("entry 0entry " + std::to_string(i)));
+    if (i % 100 == 0) {
+      ASSERT_EQ(effect->state, both.by_lua(state, request).value().state);
+    }
+    state = effect->state;
+  }
+}
+
+TEST(QuickObject, LeavesToLuaWhatMayMeanSomethingElse) {
+  const auto clear = [](const std::string& text) {
+    Both both(text);
+    return both.quickly(both.initial(), Value::object({{"op", "f"}})).has_value();
+  };
+  const std::string uses = " function f(state) table.insert(state, limit) for _ in pairs(state) do end return null end";
+  EXPECT_TRUE(clear("local limit = 1" + uses));
+  for (const std::string changes :
+       {"function initial() limit = 2 end", "function g() local n n, limit = 1, limit end", "local function limit() end",
+        "function g() table.insert = table.remove end", "function g() local t = table t.insert = nil end", "function g() _ENV.x = 1 end",
+        "local function pairs() end", "local function null() end", "local table = {}"})
+    EXPECT_FALSE(clear("local limit = 1 " + changes + uses)) << changes;
+  EXPECT_FALSE(clear("function f(state, op, pairs) for _ in pairs(state) do end end"));
+  std::string sum = "1";
+  for (int i = 0; i < 100'000; ++i) sum += "+1";
+  EXPECT_FALSE(clear("function f() return " + sum + " end")) << "too deep for the stack";
 }
 
 }  // namespace

@@ -1,4 +1,4 @@
-// How orders of long histories of users' objects are found: by insertion, and by searches that guess that answers grow.
+// How orders of long histories of users' objects are found: by the eager search, which guesses that answers grow, and by insertion.
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -9,12 +9,18 @@
 #include <vector>
 
 #include "adapters/format.hpp"
+#include "adapters/formats/native/call_line.hpp"
 #include "adapters/objects/shipped.hpp"
+#include "checker/check.hpp"
+#include "checker/engines/linearizable/eager.hpp"
 #include "checker/engines/linearizable/insertion.hpp"
 #include "checker/engines/linearizable/likeness.hpp"
+#include "checker/engines/linearizable/methods.hpp"
 #include "checker/engines/linearizable/object_problem.hpp"
 #include "checker/history/user_object.hpp"
 #include "checker/objects/object_state.hpp"
+#include "checker/validate/validate.hpp"
+#include "tests/linearizable/random_histories.hpp"
 
 namespace clio {
 namespace {
@@ -151,6 +157,79 @@ TEST(Likeness, IsSeenInQueuesAndStacksAlone) {
   }
 }
 
+/// What the eager search says alone, in so many steps of the object. An order that it finds has to be right.
+Search eagerly(const History& history, std::uint64_t steps) {
+  const BaseRelations relations(history);
+  const linearizable::ObjectProblem problem = linearizable::object_problem(relations, KeyId{0});
+  const linearizable::Timeline times = linearizable::timeline_of(problem);
+  Budget budget{Limits{}};
+  linearizable::Eager<1> eager(problem, times, budget);
+  const Search outcome = eager.run(steps);
+  if (outcome == Search::found) {
+    EXPECT_EQ(check_witness(history, kLinearizable, linearizable::order_of(problem, times, eager.choices()), {}, 1).wrong, "");
+  }
+  return outcome;
+}
+
+class EagerSearch : public testing::TestWithParam<Object> {};
+
+/// Of the built-in object and of its text, which is asked as it is.
+TEST_P(EagerSearch, AgreesWithTheEnginesOfBuiltInObjects) {
+  const std::shared_ptr<const UserObject> object = object_named_or_built_in(name_of(GetParam()));
+  int violated = 0, satisfied = 0;
+  for (std::uint64_t seed = 0; seed < 2000 && !HasFailure(); ++seed) {
+    const test::Recipe recipe{.object = GetParam(),
+                              .operations_max = seed % 2 == 0 ? 8 : 18,
+                              .processes_max = 6,
+                              .values = static_cast<int>(seed % 3) + 1,
+                              .time_max = 30,
+                              .cas = GetParam() == Object::register_ ? 30 : 0,
+                              .failed_cas = 30,
+                              .unknown = 20,
+                              .plausible = 90};
+    const History built_in = test::random_history(recipe, seed);
+    const bool holds = check(built_in, kLinearizable, {.explain = false}).answer == Answer::satisfied;
+    ++(holds ? satisfied : violated);
+    const Search expected = holds ? Search::found : Search::exhausted;
+    EXPECT_EQ(eagerly(built_in, 100'000'000), expected) << "seed " << seed;
+    EXPECT_EQ(eagerly(native::as_calls(built_in, object).value(), 100'000'000), expected) << "as a text, seed " << seed;
+  }
+  EXPECT_GT(violated, 50);
+  EXPECT_GT(satisfied, 50);
+}
+
+INSTANTIATE_TEST_SUITE_P(Of, EagerSearch,
+                         testing::Values(Object::register_, Object::counter, Object::set, Object::queue, Object::stack, Object::list,
+                                         Object::mutex, Object::text),
+                         [](const auto& of) { return std::string(name_of(of.param)); });
+
+/// The first dequeue may find nothing at once, and is still open when the unknown one has to take a value.
+TEST(UnknownAnswers, AreNotTakenForNull) {
+  const std::string dequeue = "\"op\":\"dequeue\"";
+  const History history =
+      read_with_builtin_text("queue", line(0, dequeue, "null", 0, 100) + "{\"process\":1," + dequeue + ",\"call\":0,\"return\":null}\n" +
+                                          line(2, "\"op\":\"enqueue\",\"value\":1", "null", 10, 11) + line(2, dequeue, "null", 20, 21));
+  const BaseRelations relations(history);
+  for (const Path path : {Path::automatic, Path::complete}) {
+    Budget budget{Limits{}};
+    EXPECT_EQ(linearizable::decide_key(relations, KeyId{0}, budget, path).answer, Answer::satisfied);
+  }
+}
+
+TEST(GrowingAnswers, LeadTheWay) {
+  const History history = read_with_builtin_text("counter", recorded("counter", 1000, 10, 1));
+  EXPECT_EQ(eagerly(history, 60'000), Search::found);
+}
+
+TEST(FewValues, OfAStackWithManyClientsAreOrderedInTime) {
+  for (unsigned seed = 1; seed <= 3; ++seed) {
+    const History history = read_with_builtin_text("stack", recorded("stack", 600, 16, seed, 5));
+    const BaseRelations relations(history);
+    Budget budget{Limits{}};
+    EXPECT_TRUE(linearizable::order_by_likeness(linearizable::object_problem(relations, KeyId{0}), budget)) << "seed " << seed;
+  }
+}
+
 TEST(GrowingAnswers, AreOnlyAGuess) {
   std::string lines;
   Time now = 0;
@@ -164,7 +243,7 @@ TEST(GrowingAnswers, AreOnlyAGuess) {
     const History history = read_with_builtin_text("counter", lines + line(0, "\"op\":\"read\"", right ? "37" : "38", now, now + 1));
     const BaseRelations relations(history);
     Budget budget{Limits{}};
-    const linearizable::KeyFinding finding = linearizable::search_object(linearizable::object_problem(relations, KeyId{0}), budget);
+    const linearizable::KeyFinding finding = linearizable::search_user_object(linearizable::object_problem(relations, KeyId{0}), budget);
     EXPECT_EQ(finding.answer, right ? Answer::satisfied : Answer::violated);
   }
 }

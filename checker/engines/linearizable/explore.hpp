@@ -36,7 +36,6 @@
 //   dominates(a, b)                  whether a can do whatever b can; false is always sound. rank(config): a dominating one never has a greater rank
 //   group(config)                    configurations of different groups do not dominate each other
 //   trace(), account()               the latter tells the budget what the system itself holds
-//   guesses()                        (optional) whether it leaves out configurations that may be needed after all: for depth first only, which then never says that there is no solution
 //   settle(config)                   the only configuration left: whatever it does not need may be forgotten
 namespace clio::linearizable {
 
@@ -155,7 +154,6 @@ class DepthFirst {
       }
       if (count == 0 && !backtrack()) {
         stuck_ = forgetful_ || budget_.spent();
-        if constexpr (requires { system_.guesses(); }) stuck_ = stuck_ || system_.guesses();
         return stuck_ ? Search::paused : Search::exhausted;
       }
       config_ = pending_.back();

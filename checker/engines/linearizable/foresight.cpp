@@ -35,38 +35,6 @@ Foresight::Foresight(const ObjectProblem& problem, const Timeline& times) {
   if (problem.relations->history().object() == Object::counter) look_at_counter(problem, times);
 }
 
-Foresight Foresight::with_guesses(const ObjectProblem& problem, const Timeline& times) {
-  Foresight foresight(problem, times);
-  if (problem.relations->history().object() == Object::user) foresight.guess(problem, times);
-  return foresight;
-}
-
-void Foresight::guess(const ObjectProblem& problem, const Timeline& times) {
-  const History& history = problem.relations->history();
-  const std::unique_ptr<ObjectSpace> space = problem.space();
-  // Of those that ask what is asked most: whether each was answered no more than the next.
-  std::unordered_map<ValueId, std::uint32_t> asked;
-  ValueId question = kNull;
-  for (const ObjectProblem::Item& item : problem.items) {
-    if (!item.optional && ++asked[history.expected(item.op)] > asked[question]) question = history.expected(item.op);
-  }
-  const auto asks = [&](std::uint32_t i) { return !problem.items[i].optional && history.expected(problem.items[i].op) == question; };
-  std::size_t grow = 0, shrink = 0;
-  std::uint32_t before = kNoRead;
-  for (const std::uint32_t i : times.leaving) {
-    if (!asks(i) || (before != kNoRead && problem.items[before].settled >= problem.items[i].call)) continue;
-    if (before != kNoRead) ++(space->outgrown(problem.items[before].op, problem.items[i].op) ? shrink : grow);
-    before = i;
-  }
-  if (grow < 4 || 16 * shrink > grow) return;
-  guesses_ = true;
-  least_reads_.assign(times.by_call.size() + 1, kNoRead);
-  for (std::size_t p = times.by_call.size(); p-- > 0;) {
-    const std::uint32_t i = times.by_call[p], least = least_reads_[p + 1];
-    least_reads_[p] = asks(i) && (least == kNoRead || space->outgrown(problem.items[least].op, problem.items[i].op)) ? i : least;
-  }
-}
-
 void Foresight::look_at_queue(const ObjectProblem& problem, const Timeline& times) {
   const History& history = problem.relations->history();
   struct Value {

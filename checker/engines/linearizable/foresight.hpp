@@ -17,9 +17,6 @@ namespace clio::linearizable {
 class Foresight {
  public:
   Foresight(const ObjectProblem& problem, const Timeline& times);
-  /// The same, and of a user's object whose answers nearly always grow that it does not go past one that is still to come. That is a guess.
-  [[nodiscard]] static Foresight with_guesses(const ObjectProblem& problem, const Timeline& times);
-  [[nodiscard]] bool guesses() const { return guesses_; }
 
   [[nodiscard]] bool applies() const { return !leaves_from_.empty(); }
   /// Whether, if `item` takes effect now, somebody called from position `called` on would have entered too late.
@@ -37,9 +34,7 @@ class Foresight {
  private:
   void look_at_queue(const ObjectProblem& problem, const Timeline& times);
   void look_at_counter(const ObjectProblem& problem, const Timeline& times);
-  void guess(const ObjectProblem& problem, const Timeline& times);
 
-  bool guesses_ = false;
   std::vector<Time> leaves_from_;     // by item, of enqueues: the call of the value's dequeue, kNever if there is none; others: before all time
   std::vector<Time> leaves_by_;       // its settling; kNever if there is none, and for all others
   std::vector<Time> later_leaves_by_; // by position among the calls: the least of these from there on

@@ -1,8 +1,6 @@
 #include "checker/engines/linearizable/methods.hpp"
 
 #include "checker/engines/linearizable/containers.hpp"
-#include "checker/engines/linearizable/insertion.hpp"
-#include "checker/engines/linearizable/likeness.hpp"
 #include "checker/engines/linearizable/object_problem.hpp"
 #include "checker/engines/linearizable/reductions.hpp"
 #include "checker/engines/linearizable/register_problem.hpp"
@@ -48,12 +46,7 @@ KeyFinding decide_key(const BaseRelations& relations, KeyId key, Budget& budget,
   if (std::optional<KeyFinding> finding = decide_specially(relations, key, budget, path == Path::automatic)) return *std::move(finding);
   if (path == Path::fast) return KeyFinding::unknown("nothing but a search decides this key");
   const ObjectProblem problem = object_problem(relations, key);
-  if (relations.history().object() == Object::user) {  // a step of the others costs less than this saves
-    if (std::optional<KeyFinding> finding = search_shortly(problem, budget)) return *std::move(finding);
-    if (std::optional<std::vector<OpId>> order = order_by_likeness(problem, budget)) return KeyFinding::satisfied(*std::move(order));
-    if (std::optional<std::vector<OpId>> order = order_by_insertion(problem, budget)) return KeyFinding::satisfied(*std::move(order));
-  }
-  return search_object(problem, budget);
+  return relations.history().object() == Object::user ? search_user_object(problem, budget) : search_object(problem, budget);
 }
 
 }  // namespace clio::linearizable

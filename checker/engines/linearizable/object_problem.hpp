@@ -47,10 +47,9 @@ struct ObjectProblem {
 /// passed, ever more of them. All operations of a value go together, and unknown dequeues and pops always: then the rest can be taken out of any order.
 [[nodiscard]] std::vector<OpId> core_by_values(const ObjectProblem& problem, const Timeline& times, std::uint32_t last_layer, const std::function<bool(const ObjectProblem&)>& violated);
 
-/// The same with few steps, where they are enough: most short histories need no more.
-[[nodiscard]] std::optional<KeyFinding> search_shortly(const ObjectProblem& problem, Budget& budget);
-
 /// Decides it by search; complete for every object, up to kOpenAtMost operations open at once. Cost: see object_search.cpp.
 [[nodiscard]] KeyFinding search_object(const ObjectProblem& problem, Budget& budget);
+/// The same for a user's object, whose steps are dear: the ways that need the fewest come first.
+[[nodiscard]] KeyFinding search_user_object(const ObjectProblem& problem, Budget& budget);
 
 }  // namespace clio::linearizable

@@ -30,6 +30,8 @@
 #include "checker/engines/linearizable/eager.hpp"
 #include "checker/engines/linearizable/explore.hpp"
 #include "checker/engines/linearizable/foresight.hpp"
+#include "checker/engines/linearizable/insertion.hpp"
+#include "checker/engines/linearizable/likeness.hpp"
 #include "checker/engines/linearizable/object_problem.hpp"
 #include "checker/engines/linearizable/object_system.hpp"
 #include "checker/engines/linearizable/register_problem.hpp"
@@ -42,31 +44,13 @@ namespace clio::linearizable {
 namespace {
 
 template <std::size_t kWords>
-SearchResult race_with(const ObjectProblem& problem, const Timeline& times, Budget& budget, std::uint64_t steps_max) {
+SearchResult race_with(Eager<kWords>& eager, const ObjectProblem& problem, const Timeline& times, Budget& budget, std::uint64_t steps_max) {
   const Foresight foresight(problem, times);
   if (!foresight.contradicting().empty()) return {.outcome = Search::exhausted};
-  const Foresight guesses = Foresight::with_guesses(problem, times);
-  ObjectSystem<kWords> deep(problem, times, guesses, budget), broad(problem, times, foresight, budget);
-  Eager<kWords> eager(problem, times, budget);
-  // Guesses lead the first way far. Of a user's object each new state is dear, and the eager search needs the fewest.
-  Joining joining{.after = guesses.guesses() ? 256u : 4u};
-  if (problem.relations->history().object() == Object::user) joining = {.after = 0, .steps = 2048};
-  return race(deep, broad, budget, steps_max, joining, eager);
-}
-
-/// The eager search alone, while its states take little room, and so little time.
-template <std::size_t kWords>
-SearchResult walk(const ObjectProblem& problem, const Timeline& times, Budget& budget) {
-  constexpr std::uint64_t kStepsAtFirst = 4096, kStepsForEach = 4, kStepsAtOnce = 128;
-  constexpr std::size_t kBytesMax = std::size_t{96} << 10;
-  Eager<kWords> eager(problem, times, budget);
-  const std::uint64_t steps = kStepsAtFirst + kStepsForEach * problem.items.size();
-  for (std::uint64_t taken = 0; taken < steps && eager.bytes_of_states() < kBytesMax; taken += kStepsAtOnce) {
-    const Search outcome = eager.run(kStepsAtOnce);
-    if (outcome == Search::found) return {.outcome = outcome, .choices = eager.choices()};
-    if (outcome == Search::exhausted) return {.outcome = outcome, .choices = {}, .last_layer = eager.last_layer()};
-  }
-  return {};
+  ObjectSystem<kWords> deep(problem, times, foresight, budget), broad(problem, times, foresight, budget);
+  // Of a user's object each new state is dear, and the eager search needs the fewest.
+  const bool dear = problem.relations->history().object() == Object::user;
+  return race(deep, broad, budget, steps_max, dear ? Joining{.after = 0, .steps = 2048} : Joining{}, eager);
 }
 
 /// Calls `search` for masks of so many words as the open operations need.
@@ -80,7 +64,10 @@ Result with_words(const Timeline& times, const auto& search) {
 }
 
 SearchResult search(const ObjectProblem& problem, const Timeline& times, Budget& budget, std::uint64_t steps_max) {
-  return with_words<SearchResult>(times, [&](auto words) { return race_with<words()>(problem, times, budget, steps_max); });
+  return with_words<SearchResult>(times, [&](auto words) {
+    Eager<words()> eager(problem, times, budget);
+    return race_with(eager, problem, times, budget, steps_max);
+  });
 }
 
 /// Of a counter, set, list or text: what was called before the layer that nothing passed, without the observers that are still open then,
@@ -133,9 +120,45 @@ std::vector<OpId> core_of(const ObjectProblem& problem, const Timeline& times, c
   return core;
 }
 
+KeyFinding finding_of(const ObjectProblem& problem, const Timeline& times, const SearchResult& result, Budget& budget) {
+  switch (result.outcome) {
+    case Search::paused:
+    case Search::spent: break;
+    case Search::found: return KeyFinding::satisfied(order_of(problem, times, result.choices));
+    case Search::exhausted: return KeyFinding::violated(core_of(problem, times, result, budget));
+  }
+  return KeyFinding::unknown(budget.reason());
+}
+
+KeyFinding too_many_open() {
+  return KeyFinding::unknown("more than " + std::to_string(kOpenAtMost) + " operations of one key were open at once");
+}
+
+/// One that is made and not searched for.
+std::optional<std::vector<OpId>> order_made(const ObjectProblem& problem, Budget& budget) {
+  std::optional<std::vector<OpId>> order = order_by_likeness(problem, budget);
+  return order ? order : order_by_insertion(problem, budget);
+}
+
+/// The eager search alone decides most. Where it takes more steps than making an order would, that is tried in between.
+template <std::size_t kWords>
+KeyFinding search_eagerly_first(const ObjectProblem& problem, const Timeline& times, Budget& budget) {
+  constexpr std::uint64_t kStepsAtFirst = 16'384, kStepsForEach = 2;
+  constexpr std::size_t kBytesAtFirst = std::size_t{64} << 20, kBytesForEach = 1024;
+  const std::size_t size = problem.items.size();
+  Eager<kWords> eager(problem, times, budget);
+  const Search outcome = eager.run_while_quick(kStepsAtFirst + kStepsForEach * size, kBytesAtFirst + kBytesForEach * size);
+  if (outcome == Search::found) return KeyFinding::satisfied(order_of(problem, times, eager.choices()));
+  if (outcome == Search::exhausted) return finding_of(problem, times, {.outcome = outcome, .choices = {}}, budget);
+  if (budget.spent()) return KeyFinding::unknown(budget.reason());
+  if (std::optional<std::vector<OpId>> order = order_made(problem, budget)) return KeyFinding::satisfied(*std::move(order));
+  return finding_of(problem, times, race_with(eager, problem, times, budget, ~std::uint64_t{0}), budget);
+}
+
 /// What operations have in common that may change places.
 struct Alike {
   Kind kind;
+  bool any_result;
   ValueId value, expected;
   std::uint32_t whose;
   bool operator==(const Alike&) const = default;
@@ -180,10 +203,10 @@ ObjectProblem object_problem(const BaseRelations& relations, KeyId key) {
     if (item.optional && matters_if_shown && gives && !shown.contains(history.value(op))) continue;
     if (!item.optional) item.settled = std::min(relations.settled(op), kNever - 1);  // it must take effect before the end
     item.observes = ObjectSpace::only_observes(history, op);
-    const bool any_result = item.optional && (kind == Kind::dequeue || kind == Kind::pop);
+    const bool any_result = kind == Kind::call ? item.optional || !history.success(op) : item.optional && (kind == Kind::dequeue || kind == Kind::pop);
     const bool asks_who = object == Object::mutex || (object == Object::user && history.header().user->asks_who());
-    const std::uint32_t whose = asks_who ? static_cast<std::uint32_t>(history.process(op)) + 1 : any_result ? ~0u : 0;
-    item.alike = alike.find_or_add({kind, any_result ? kNull : history.value(op), history.expected(op), whose});
+    const std::uint32_t whose = asks_who ? static_cast<std::uint32_t>(history.process(op)) : 0;
+    item.alike = alike.find_or_add({kind, any_result, any_result ? kNull : history.value(op), history.expected(op), whose});
     problem.items.push_back(item);
   }
   return problem;
@@ -255,27 +278,18 @@ std::vector<OpId> core_by_values(const ObjectProblem& problem, const Timeline& t
   return {participants.begin(), participants.end()};
 }
 
-std::optional<KeyFinding> search_shortly(const ObjectProblem& problem, Budget& budget) {
-  const Timeline times = timeline_of(problem);
-  if (times.slots > kOpenAtMost) return std::nullopt;
-  const SearchResult result = with_words<SearchResult>(times, [&](auto words) { return walk<words()>(problem, times, budget); });
-  if (result.outcome == Search::found) return KeyFinding::satisfied(order_of(problem, times, result.choices));
-  if (result.outcome == Search::exhausted) return KeyFinding::violated(core_of(problem, times, result, budget));
-  return std::nullopt;
-}
-
 KeyFinding search_object(const ObjectProblem& problem, Budget& budget) {
   const Timeline times = timeline_of(problem);
-  if (times.slots > kOpenAtMost)
-    return KeyFinding::unknown("more than " + std::to_string(kOpenAtMost) + " operations of one key were open at once");
-  const SearchResult result = search(problem, times, budget, ~std::uint64_t{0});
-  switch (result.outcome) {
-    case Search::paused:
-    case Search::spent: break;
-    case Search::found: return KeyFinding::satisfied(order_of(problem, times, result.choices));
-    case Search::exhausted: return KeyFinding::violated(core_of(problem, times, result, budget));
-  }
-  return KeyFinding::unknown(budget.reason());
+  if (times.slots > kOpenAtMost) return too_many_open();
+  return finding_of(problem, times, search(problem, times, budget, ~std::uint64_t{0}), budget);
+}
+
+KeyFinding search_user_object(const ObjectProblem& problem, Budget& budget) {
+  const Timeline times = timeline_of(problem);
+  if (times.slots <= kOpenAtMost)
+    return with_words<KeyFinding>(times, [&](auto words) { return search_eagerly_first<words()>(problem, times, budget); });
+  std::optional<std::vector<OpId>> order = order_made(problem, budget);
+  return order ? KeyFinding::satisfied(*std::move(order)) : too_many_open();
 }
 
 }  // namespace clio::linearizable

@@ -81,7 +81,7 @@ bool ObjectSystem<kWords>::passed_a_read(const Config& config) const {
   const auto passed = [&](std::uint32_t read) { return space_->exceeds(config.state, problem_.items[read].op); };
   const std::uint32_t later = foresight_.least_read(arrived_);
   bool any = later != Foresight::kNoRead && passed(later);
-  config.needs.each([&](std::uint32_t slot) { any = any || ((foresight_.guesses() || problem_.items[item_at_[slot]].observes) && passed(item_at_[slot])); });
+  config.needs.each([&](std::uint32_t slot) { any = any || (problem_.items[item_at_[slot]].observes && passed(item_at_[slot])); });
   return any;
 }
 

@@ -43,8 +43,6 @@ class ObjectSystem {
   [[nodiscard]] Trace& trace() { return trace_; }
   void account();
   void settle(Config& config);
-  /// Whether it leaves out what it only guesses to be wrong.
-  [[nodiscard]] bool guesses() const { return foresight_.guesses(); }
 
  private:
   [[nodiscard]] bool spent();
