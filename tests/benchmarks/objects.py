@@ -2,13 +2,17 @@
 """Decides linearizability of objects other than registers: `clio check` beside Porcupine, on the same histories, in turn.
 
 Histories come from an object that works: clients ask it one thing after the other, at random times, and some never hear the answer. Where a row says "violated", one read late in the history misses what was added last,
-or one element is taken out twice. With --porcupine PATH, the folder of Porcupine's source, and Go, its verdicts stand beside Clio's; a row on which Clio is slower by the figures shown, with its own object or with the text, has a cross.
-Prints only; asserts nothing but that both verdicts are the same.
+or one element is taken out twice. With --porcupine PATH, the folder of Porcupine's source, and Go, its times stand beside Clio's. A row has a cross if Clio misses a target there, with its own object or with the text:
+it is slower, or gives no answer within the time limit and 2 GB. Prints only; asserts nothing but that all verdicts are the same.
 """
 import argparse
+import dataclasses
 import json
+import os
 import pathlib
 import random
+import resource
+import statistics
 import subprocess
 import sys
 
@@ -44,7 +48,15 @@ ROWS = [  # object, distinct values, operations, clients, keys, share of unknown
     ("log", False, 300, 4, 1, 0.01, False),
     ("text", True, 1_000, 16, 1, 0.01, True),
     ("stack", False, 1_000, 16, 1, 0.01, False),
+    ("lease", True, 100_000, 16, 10_000, 0.01, False),
 ]
+GRID = [  # every object, whether or not anybody can decide it; a lock and a lease have no values and are not spoiled
+    (kind, distinct, *size, 0.01, violated)
+    for kind in sorted({row[0] for row in ROWS}) for distinct in (True, False) for violated in (False, True)
+    for size in ((300, 4, 1), (1_000, 4, 1), (1_000, 8, 1), (1_000, 16, 1), (10_000, 16, 10))
+    if kind not in ("mutex", "lease") or (distinct and not violated)
+]
+BYTES_AT_MOST, PEER_BYTES_AT_MOST = 2 * 10**9, 8 * 10**9
 ADDS = {"text": "append", "stack": "push", "list": "append", "counter": "add", "queue": "enqueue", "set": "add", "register": "write"}
 TAKES = {"stack": "pop", "queue": "dequeue"}
 BUILT_IN = {*ADDS, "mutex"}
@@ -173,13 +185,41 @@ def history(kind, distinct, operations, clients, keys, unknown, violated, seed=1
     return [{"clio": 1, "object": kind}, *sorted(lines, key=lambda line: line["call"])]
 
 
-def output_of(command, limit):
-    """What it prints; nothing where it took longer or ended badly."""
-    try:
-        done = subprocess.run(command, capture_output=True, text=True, timeout=limit, check=False)
-    except subprocess.TimeoutExpired:
-        return ""
-    return done.stdout if done.returncode in (0, 1) else ""
+@dataclasses.dataclass
+class Decision:
+    verdict: str
+    seconds: float
+    bytes: int
+
+
+def decision_of(command, cpu):
+    """One run of a program that keeps its own time limit; None where it gives no answer."""
+    def limit_memory():
+        resource.setrlimit(resource.RLIMIT_DATA, (PEER_BYTES_AT_MOST, PEER_BYTES_AT_MOST))
+
+    with subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, preexec_fn=limit_memory) as process:
+        output = process.stdout.read()
+        usage = os.wait4(process.pid, 0)[2]
+    result = json.loads(output) if output else {"verdict": "unknown"}
+    result = result["results"][0] if "results" in result else result
+    if result["verdict"] == "unknown":
+        return None
+    return Decision(result["verdict"], result.get("cpu", result["seconds"]) if cpu else result["seconds"], usage.ru_maxrss * 1024)
+
+
+def best_of(commands, runs, cpu):
+    """The quickest run of each. They take turns, so that a busy machine slows all alike; what takes seconds is run once."""
+    best = [decision_of(command, cpu) for command in commands]
+    for _ in range(runs - 1):
+        for i, command in enumerate(commands):
+            again = decision_of(command, cpu) if best[i] and best[i].seconds < 2 else None
+            if again and again.seconds < best[i].seconds:
+                best[i] = again
+    return best
+
+
+def milliseconds(decision):
+    return "none" if decision is None else f"{1000 * decision.seconds:,.{1 if decision.seconds < 0.1 else 0}f}"
 
 
 def build_porcupine(source, folder):
@@ -201,50 +241,42 @@ def main():
     parser.add_argument("--timeout", type=float, default=60, help="seconds for each decision (60)")
     parser.add_argument("--runs", type=int, default=1, help="take the best of so many, on a machine that does other work (1)")
     parser.add_argument("--cpu", action="store_true", help="what one thread takes, and of Porcupine the CPU seconds of all its threads")
+    parser.add_argument("--grid", action="store_true", help=f"{len(GRID)} histories instead: each object at five sizes, with and without a wrong answer")
+    parser.add_argument("--seed", type=int, default=1, help="of the histories (1)")
     options = parser.parse_args()
     data = pathlib.Path(options.data)
     data.mkdir(parents=True, exist_ok=True)
     judge = build_porcupine(options.porcupine, data / "porcupine") if options.porcupine else None
-    columns = ["history (values; operations, clients, keys, unknown)", "verdict", "clio s"] + (["the object as a Lua text s"] if options.texts else []) + (["Porcupine s", ""] if judge else [])
+    columns = ["history (values; operations, clients, keys, unknown)", "verdict", "Clio ms"] + (["as a Lua text ms"] if options.texts else []) + ["MB"] + (["Porcupine ms", ""] if judge else [])
     print("| " + " | ".join(columns) + " |\n|" + " --- |" * len(columns))
-
-    def seconds_of(command):
-        """The decision's seconds and its verdict."""
-        best = None
-        for _ in range(options.runs):
-            output = output_of(command, options.timeout + 10)
-            if not output:
-                return None, "none"
-            result = json.loads(output)
-            result = result["results"][0] if "results" in result else result
-            if result["verdict"] == "unknown":
-                return None, "unknown"
-            seconds = result.get("cpu", result["seconds"]) if options.cpu else result["seconds"]
-            best = seconds if best is None else min(best, seconds)
-        return best, result["verdict"]
-
-    for kind, distinct, operations, clients, keys, unknown, violated in ROWS:
-        own = 0
-        path = data / f"{kind}-{'distinct' if distinct else 'repeated'}-{operations}-{clients}-{keys}.jsonl"
-        path.write_text("".join(json.dumps(line, separators=(",", ":")) + "\n" for line in history(kind, distinct, operations, clients, keys, unknown, violated)))
-        check = [options.clio, "check", "--json", "--no-explain", "--timeout", str(options.timeout), "-m", "linearizable", *(["--jobs", "1"] if options.cpu else [])]
-        seconds, verdict = seconds_of([*check, str(path)])  # what is not built in is a text already
-        cells = [f"{kind}, {'distinct' if distinct else 'repeated'}; {operations:,}, {clients}, {keys}, {unknown:.0%}", verdict, "none" if seconds is None else f"{seconds:.3f}"]
-        if options.texts:
-            own, same = seconds_of([*check, "--object", f"{options.texts}/{kind}.lua", str(path)]) if kind in BUILT_IN else (seconds, verdict)
-            if verdict == "unknown":
-                verdict = same
-            cells[1] = verdict
-            cells.append("none" if own is None else f"{own:.3f}")
-            if same not in (verdict, "none", "unknown"):
-                sys.exit(f"{path}: clio says {verdict}, and with the text {same}")
+    check = [options.clio, "check", "--json", "--no-explain", "--timeout", str(options.timeout), "-m", "linearizable", *(["--jobs", "1"] if options.cpu else [])]
+    factors, alone, neither = [], 0, 0
+    for row in GRID if options.grid else ROWS:
+        kind, distinct, operations, clients, keys, unknown, _ = row
+        path = data / "history.jsonl"
+        path.write_text("".join(json.dumps(line, separators=(",", ":")) + "\n" for line in history(*row, seed=options.seed)))
+        commands = [[*check, str(path)]]  # what is not built in is a text already
+        if options.texts and kind in BUILT_IN:
+            commands.append([*check, "--object", f"{options.texts}/{kind}.lua", str(path)])
+        decisions = best_of(commands + ([[str(judge), str(options.timeout), str(path)]] if judge else []), options.runs, options.cpu)
+        verdicts = {decision.verdict for decision in decisions if decision}
+        if len(verdicts) > 1:
+            sys.exit(f"{path}: the verdicts differ: {decisions}")
+        ours = decisions[:len(commands)]
+        held = max((decision.bytes for decision in ours if decision), default=0)
+        cells = [f"{kind}, {'distinct' if distinct else 'repeated'}; {operations:,}, {clients}, {keys:,}, {unknown:.0%}", verdicts.pop() if verdicts else "none", milliseconds(ours[0])]
+        cells += ([milliseconds(ours[-1])] if options.texts else []) + [f"{held / 1e6:,.0f}" if held else ""]
         if judge:
-            peer, other = seconds_of([str(judge), str(options.timeout), str(path)])
-            if other not in (verdict, "none", "unknown"):
-                sys.exit(f"{path}: clio says {verdict}, Porcupine {other}")
-            answered = peer is not None and other == verdict
-            cells += [f"{peer:.3f}" if answered else "none", "✗" if answered and (seconds is None or own is None or round(max(seconds, own), 3) > round(peer, 3)) else ""]
+            peer, answered = decisions[-1], all(ours) and held <= BYTES_AT_MOST
+            if answered and peer:
+                factors.append(peer.seconds / ours[-1].seconds)
+            alone += answered and not peer
+            neither += not answered and not peer
+            cells += [milliseconds(peer), "" if answered and (not peer or all(decision.seconds <= peer.seconds for decision in ours)) else "✗"]
         print("| " + " | ".join(cells) + " |", flush=True)
+    if factors:
+        print(f"\nBoth answer {len(factors)}: Clio{' with the text' if options.texts else ''} is slower on {sum(factor < 1 for factor in factors)}, and {statistics.median(factors):.1f} times as fast in the median "
+              f"(at least {min(factors):.1f} times). Clio alone answers {alone}, and neither {neither}.")
 
 
 if __name__ == "__main__":

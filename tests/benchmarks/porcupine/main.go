@@ -259,7 +259,7 @@ func main() {
 	begin, before := time.Now(), cpuSeconds()
 	result := porcupine.CheckOperationsTimeout(model, operations, time.Duration(limit*float64(time.Second)))
 	verdict := map[porcupine.CheckResult]string{porcupine.Ok: "satisfied", porcupine.Illegal: "violated", porcupine.Unknown: "unknown"}[result]
-	fmt.Printf("{\"verdict\":%q,\"seconds\":%.4f,\"cpu\":%.4f}\n", verdict, time.Since(begin).Seconds(), cpuSeconds()-before)
+	fmt.Printf("{\"verdict\":%q,\"seconds\":%.6f,\"cpu\":%.6f}\n", verdict, time.Since(begin).Seconds(), cpuSeconds()-before)
 }
 
 // Of all threads, so far.
