@@ -25,8 +25,8 @@ namespace {
 
 constexpr int kInstructionsAtOnce = 100'000, kRoundsMax = 300;  // of these: less than a second
 constexpr std::size_t kCombinationsMax = 10'000;
-constexpr std::size_t kRemembered = 256;  // requests, as tables
-constexpr std::size_t kAskedTwiceAtFirst = 32, kAskedTwiceEvery = 512;
+constexpr std::size_t kRemembered = 256;                                // requests, as tables
+constexpr std::size_t kAskedTwiceAtFirst = 12, kAskedTwiceEvery = 512;  // calls of each operation
 
 // Addresses: of the constant `blocked`, and of what the registry holds.
 const char kBlocked = 0, kInitial = 0, kKey = 0, kDescribe = 0, kWorkload = 0;
@@ -147,13 +147,13 @@ Machine::Machine(const std::string& file, const std::string& text)
     if (!std::binary_search(operations_.begin(), operations_.end(), name))
       throw UserObjectError(file_ + ": `reads` names " + Value(name).to_json() + ", which is no operation");
   }
-  functions_.resize(operations_.size());
+  functions_.resize(operations_.size() + 1);
   asked_.resize(kRemembered);
   std::string_view asked_name;  // of the parameter that was looked at last: nearly always one for all functions
   bool left_alone = false;
   guarded("", [&] {
     lua_rawgeti(lua_->state, LUA_REGISTRYINDEX, functions_at_);
-    for (std::size_t i = 0; i < functions_.size(); ++i) {
+    for (std::size_t i = 0; i < operations_.size(); ++i) {
       lua_Debug about;
       lua_getfield(lua_->state, -1, operations_[i].c_str());
       lua_pushvalue(lua_->state, -1);
@@ -405,7 +405,7 @@ void Machine::step(std::string_view state, const UserObject::Call& call, std::ve
   const bool reading = function_of(operation).only_reads;
   step_once(state, call, after);
   for (std::size_t i = first; reading && i < after.size(); ++i) expect_same(operation, state, after[i]);
-  if (!to_be_asked_twice()) return;
+  if (!function_of(operation).to_be_asked_twice()) return;
   std::vector<std::string> again;
   step_once(state, call, again);
   if (!std::equal(after.begin() + static_cast<std::ptrdiff_t>(first), after.end(), again.begin(), again.end())) fail_differing(operation);
@@ -430,7 +430,7 @@ bool Machine::reply(std::string_view state, const UserObject::Call& call, Reply&
   if (chooses_) return false;
   const std::string& operation = name_of(call);
   Function& function = function_of(operation);
-  const bool twice = to_be_asked_twice(), reading = function.only_reads;
+  const bool twice = function.to_be_asked_twice(), reading = function.only_reads;
   const bool quick = reply_quickly(state, function, call, reply);
   // What only reads is taken at its word in between, since looking through a large state takes longer than most answers.
   if (!quick && !reply_once(state, function, call, reading && !twice && !call.doubted, reply)) return false;
@@ -455,12 +455,11 @@ bool Machine::reply_quickly(std::string_view state, Function& function, const Us
 }
 
 Machine::Function& Machine::function_of(const std::string& operation) {
-  static Function nothing;
   const auto found = std::find(operations_.begin(), operations_.end(), operation);
-  return found == operations_.end() ? nothing : functions_[static_cast<std::size_t>(found - operations_.begin())];
+  return functions_[static_cast<std::size_t>(found - operations_.begin())];
 }
 
-bool Machine::to_be_asked_twice() { return ++steps_ <= kAskedTwiceAtFirst || steps_ % kAskedTwiceEvery == 0; }
+bool Machine::Function::to_be_asked_twice() { return ++calls <= kAskedTwiceAtFirst || calls % kAskedTwiceEvery == 0; }
 
 void Machine::expect_same(const std::string& operation, std::string_view before, std::string_view after) {
   if (after != before) throw UserObjectError(file_ + ": " + operation + ": changes the state, although `reads` names it");

@@ -57,6 +57,8 @@ class Machine final : public UserObject::Server {
     bool leaves_request = false;  ///< as it is, so that it can be given again
     std::optional<std::uint32_t> quick = {};
     int unclear = 0;  ///< how often it was, less how often it was clear
+    std::size_t calls = 0;
+    [[nodiscard]] bool to_be_asked_twice();
   };
   struct Asked {
     const Value* last = nullptr;  ///< which request was asked last
@@ -89,7 +91,6 @@ class Machine final : public UserObject::Server {
                                 Reply& reply);
   [[nodiscard]] bool reply_quickly(std::string_view state, Function& function, const UserObject::Call& call, Reply& reply);
   [[nodiscard]] Function& function_of(const std::string& operation);
-  [[nodiscard]] bool to_be_asked_twice();
   void expect_same(const std::string& operation, std::string_view before, std::string_view after);
   [[noreturn]] void fail_differing(const std::string& operation);
 
@@ -99,12 +100,12 @@ class Machine final : public UserObject::Server {
   const bool asks_who_, chooses_;
   const bool marks_;  ///< tables, as lists in any order
   std::vector<std::string> operations_, reads_;
-  std::vector<Function> functions_;  ///< of the operations
+  std::vector<Function> functions_;  ///< of the operations, and one for all that it lacks
   std::vector<Choice> choices_;
   std::array<Word, 32> words_;
   std::vector<Asked> asked_;
   int functions_at_ = 0, left_at_ = 0;  ///< in the registry
-  std::size_t chosen_ = 0, steps_ = 0;
+  std::size_t chosen_ = 0;
   bool choosing_ = false, tells_keys_ = false, describes_ = false, has_workload_ = false;
   bool taken_ = false;                                             ///< the state pushed last was that table
   bool left_ = false;                                              ///< the table of `written_` is still there

@@ -119,10 +119,12 @@ class Reader {
     } else if (local) {
       std::vector<std::string_view> names{name()};
       while (take(",")) names.push_back(name());
+      const std::size_t variables = variables_.size();
       const std::vector<Index> values = take("=") ? expressions() : std::vector<Index>();
+      const bool written_out = names.size() == values.size() && variables_.size() == variables;  // a variable may have changed
       for (std::size_t i = 0; i < names.size(); ++i) {
-        const Program::Node node = i < values.size() ? program_.nodes[values[i]] : Program::Node();
-        outer_.push_back({names[i], names.size() == values.size() && node.op == Op::constant ? node.a : kNothing});
+        const Program::Node node = written_out ? program_.nodes[values[i]] : Program::Node();
+        outer_.push_back({names[i], node.op == Op::constant ? node.a : kNothing});
       }
     } else {
       const std::string_view assigned = name();

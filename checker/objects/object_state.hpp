@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <memory>
 #include <optional>
+#include <string_view>
 
 #include "checker/history/ids.hpp"
 #include "checker/relations/base_relations.hpp"
@@ -44,6 +45,8 @@ class ObjectSpace {
   [[nodiscard]] virtual std::optional<StateId> step(StateId state, OpId op) = 0;
   /// Whether the object is past what `read` returned. Of a counter: the sum is more. Of a user's object this is a guess: its answers may not grow.
   [[nodiscard]] virtual bool exceeds(StateId /*state*/, OpId /*read*/) { return false; }
+  /// The same by one member of the answer.
+  [[nodiscard]] virtual bool exceeds_in(std::string_view /*member*/, StateId /*state*/, OpId /*read*/) { return false; }
   /// Forgets every state but `keep` and answers the id that `keep` has from now on. Ids that this space handed out before are void.
   [[nodiscard]] virtual StateId compact(StateId keep) = 0;
   /// What the states take, for the account of a search; of what is shared, a share.

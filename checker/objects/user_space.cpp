@@ -82,6 +82,16 @@ bool has_greater_numbers(std::string_view members, std::string_view others) {
   return greater && !less;
 }
 
+/// Null where there is none.
+std::string_view member_of(std::string_view answer, std::string_view name) {
+  using namespace value_bytes;
+  for (std::uint32_t left = take<char>(answer) == '{' ? take<Sizes>(answer).others : 0; left > 0; --left) {
+    const bool wanted = take_value(answer).substr(kTextBegins) == name;
+    if (const std::string_view value = take_value(answer); wanted) return value;
+  }
+  return "n";
+}
+
 /// Whether an object that answers `now` where `recorded` was answered has gone past it, if it is of the kind whose answers grow: numbers
 /// and the ends of lists and texts.
 bool ahead(std::string_view now, std::string_view recorded, bool in_any_order) {
@@ -150,7 +160,7 @@ struct Recorded {
 struct RecentStep {
   StateId state{};
   OpId op = kNoOp;
-  std::uint32_t after = kNothing;
+  std::optional<StateId> after;
 };
 
 /// States, and what the server did in them.
@@ -186,14 +196,16 @@ class Found {
   }
   /// The one place where a step may stand that was made a short while ago.
   [[nodiscard]] RecentStep& recent(StateId state, OpId op) {
-    return recent_[(static_cast<std::size_t>(op) + kStride * static_cast<std::size_t>(state)) & recent_mask_];
+    const std::uint32_t way = static_cast<std::uint32_t>(state) * 0x9e3779b9u >> 28;  // one of kWays
+    return recent_[(kWays * static_cast<std::size_t>(op) + way) & recent_mask_];
   }
-  void remember(const RecentStep& step) {
-    if (++remembered_ > recent_.size() / 2 && recent_.size() < kRecentMax) {
+  [[nodiscard]] RecentStep& remember(StateId state, OpId op) {
+    // It grows with the steps that found a reply, but not here.
+    if (++remembered_ > replies.size() + 2 * recent_.size() && recent_.size() < kRecentMax) {
       recent_.resize(4 * recent_.size());
       recent_mask_ = recent_.size() - 1;
     }
-    recent(step.state, step.op) = step;
+    return recent(state, op) = {state, op, {}};
   }
   [[nodiscard]] std::size_t bytes() const {
     return texts.bytes() + sets.bytes() + steps.bytes() + replies.bytes() + recent_.size() * sizeof(RecentStep) + recorded_.bytes();
@@ -207,7 +219,7 @@ class Found {
  private:
   static constexpr std::uint32_t kOfTable = 0x80000000u;
 
-  static constexpr std::size_t kRecentAtFirst = 16, kRecentMax = 16'384, kStride = 65;
+  static constexpr std::size_t kRecentAtFirst = 64, kRecentMax = 65'536, kWays = 16;
 
   const ValueTable* values_;
   std::vector<RecentStep> recent_ = std::vector<RecentStep>(kRecentAtFirst);
@@ -232,17 +244,20 @@ class UserSpace final : public ObjectSpace {
 
   std::optional<StateId> step(StateId state, OpId op) override {
     const RecentStep& recent = found_->recent(state, op);
-    const std::uint32_t after = recent.state == state && recent.op == op ? recent.after : after_step(state, op);
-    return after == kNothing ? std::nullopt : std::optional(static_cast<StateId>(after));
+    return recent.state == state && recent.op == op ? recent.after : remembered_step(state, op).after;
   }
 
-  bool exceeds(StateId state, OpId op) override {
+  bool exceeds(StateId state, OpId op) override { return exceeds_in({}, state, op); }
+
+  bool exceeds_in(std::string_view member, StateId state, OpId op) override {
     if (history_.status(op) != Status::ok || !history_.success(op)) return false;
     const KnownReply reply = reply_of(static_cast<std::uint32_t>(state), op);
     if (!reply.told || reply.after == kNothing) return false;
     const std::uint32_t recorded = found_->recorded(history_.value(op), reply.in_any_order);
-    std::string now, other;
-    return recorded != reply.answer && ahead(found_->answer(reply.answer, now), found_->answer(recorded, other), reply.in_any_order);
+    if (recorded == reply.answer) return false;
+    std::string small, other;
+    const std::string_view now = found_->answer(reply.answer, small), then = found_->answer(recorded, other);
+    return member.empty() ? ahead(now, then, reply.in_any_order) : ahead(member_of(now, member), member_of(then, member), false);
   }
 
   std::optional<ValueId> answer(StateId state, OpId op) override {
@@ -282,7 +297,7 @@ class UserSpace final : public ObjectSpace {
 
   [[nodiscard]] std::uint32_t asker(OpId op) const { return asks_who_ ? static_cast<std::uint32_t>(history_.process(op)) : 0; }
 
-  [[gnu::noinline]] std::uint32_t after_step(StateId state, OpId op) {
+  [[gnu::noinline]] const RecentStep& remembered_step(StateId state, OpId op) {
     const bool answered = history_.status(op) == Status::ok && history_.success(op);
     const KnownReply reply = reply_of(static_cast<std::uint32_t>(state), op);
     std::uint32_t after = reply.after;
@@ -290,8 +305,9 @@ class UserSpace final : public ObjectSpace {
       after = compared(static_cast<std::uint32_t>(state), op, answered);
     else if (answered && found_->recorded(history_.value(op), reply.in_any_order) != reply.answer)
       after = kNothing;
-    found_->remember({state, op, after});
-    return after;
+    RecentStep& recent = found_->remember(state, op);
+    recent.after = after == kNothing ? std::nullopt : std::optional(static_cast<StateId>(after));
+    return recent;
   }
 
   KnownReply reply_of(std::uint32_t state, OpId op) {

@@ -67,8 +67,8 @@ mutant(NAME eager_search_forgets_unknown_operations TESTS clio_objects_tests FIL
   REPLACE "return a.needs.within(b.needs);"
   CAUGHT_BY "Of/EagerSearch.*")
 mutant(NAME relieved_operations_change_nothing TESTS clio_objects_tests FILE ${eager}
-  FIND "if (items_[i].observes ? config.needs.has(slot) : !config.used.has(slot)) return;"
-  REPLACE "if (config.needs.has(slot)) return;"
+  FIND "return items_[i].observes ? !config.needs.has(slot) : config.used.has(slot);"
+  REPLACE "return !config.needs.has(slot);"
   CAUGHT_BY "Of/EagerSearch.*")
 mutant(NAME unknown_answers_are_null TESTS clio_objects_tests FILE checker/engines/linearizable/object_search.cpp
   FIND "item.optional || !history.success(op)"

@@ -19,7 +19,12 @@ History history_of(const std::string& text, const std::string& lines) {
   return {};
 }
 
-Answer sequential(const std::string& text, const std::string& lines) { return check(history_of(text, lines), kSequential).answer; }
+/// The same whoever runs the text: with a fraction in it, that is Lua alone.
+Answer sequential(const std::string& text, const std::string& lines) {
+  const Answer answer = check(history_of(text, lines), kSequential).answer;
+  EXPECT_EQ(check(history_of("local half = 0.5 " + text, lines), kSequential).answer, answer) << text;
+  return answer;
+}
 
 /// What is said of a text whose operation `f` is wrong.
 std::string complaint(const std::string& text) {
@@ -113,15 +118,17 @@ TEST(LuaObject, IsNotBelievedByWhoeverChecksAnOrder) {
     const std::string late =
         "reads = { 'f' } function add(state) state.n = (state.n or 0) + 1 end function f(state) if state.n == " + hundred +
         " then state.n = 0 end return 1 end";
-    const History history = history_of(late, often("add", "null") + "{\"process\":1,\"op\":\"f\",\"result\":1}\n");
+    const History history = history_of(late, often("f", "1") + often("add", "null") + "{\"process\":1,\"op\":\"f\",\"result\":1}\n");
     EXPECT_THROW(static_cast<void>(check(history, kSequential)), UserObjectError) << hundred;
   }
 }
 
 TEST(LuaObject, ComparesAnswersAsJson) {
   const auto answers = [&](const std::string& result, const std::string& recorded) {
-    return sequential("function f() return " + result + " end", "{\"process\":1,\"op\":\"f\",\"result\":" + recorded + "}\n") ==
-           Answer::satisfied;
+    const std::string line = "{\"process\":1,\"op\":\"f\",\"result\":" + recorded + "}\n";
+    const Answer answer = sequential("function f() return " + result + " end", line);
+    EXPECT_EQ(sequential("function f() return choose(" + result + ") end", line), answer) << "compared by the server: " << result;
+    return answer == Answer::satisfied;
   };
   EXPECT_TRUE(answers("unordered{3, 1, 2}", "[1,2,3]"));
   EXPECT_FALSE(answers("unordered{3, 1, 1}", "[1,3,3]"));
@@ -131,6 +138,7 @@ TEST(LuaObject, ComparesAnswersAsJson) {
   EXPECT_TRUE(answers("nil", "null"));
   EXPECT_TRUE(answers("{ a = null, b = 4 / 2 }", "{\"b\":2,\"a\":null}"));
   EXPECT_FALSE(answers("{ a = 1 }", "{\"a\":1,\"b\":2}"));
+  EXPECT_FALSE(answers("{ a = 1, b = 2 }", "{\"a\":1}"));
   EXPECT_TRUE(answers("{ [0] = 5 }", "{\"0\":5}"));
   EXPECT_FALSE(answers("1", "\"1\""));
   EXPECT_TRUE(answers("1.0", "1"));

@@ -276,7 +276,7 @@ TEST(QuickObject, LeavesToLuaWhatMayMeanSomethingElse) {
   for (const std::string changes :
        {"function initial() limit = 2 end", "function g() local n n, limit = 1, limit end", "local function limit() end",
         "function g() table.insert = table.remove end", "function g() local t = table t.insert = nil end", "function g() _ENV.x = 1 end",
-        "local function pairs() end", "local function null() end", "local table = {}"})
+        "local one = 1 one = 2 local limit = one", "local function pairs() end", "local function null() end", "local table = {}"})
     EXPECT_FALSE(clear("local limit = 1 " + changes + uses)) << changes;
   EXPECT_FALSE(clear("function f(state, op, pairs) for _ in pairs(state) do end end"));
   std::string sum = "1";

@@ -221,6 +221,21 @@ TEST(GrowingAnswers, LeadTheWay) {
   EXPECT_EQ(eagerly(history, 60'000), Search::found);
 }
 
+/// Each layer lists the reads that are open, and none of them is a choice.
+TEST(ManyOpenReads, TakeNoMoreMemoryThanIsAllowed) {
+  std::string lines;
+  for (int i = 0; i < 3000; ++i) lines += line(std::min(i, 60), "\"op\":\"read\"", "0", 2 * Time{i}, i < 60 ? 10'000 : 2 * Time{i} + 1);
+  const History history = read_with_builtin_text("counter", lines);
+  const BaseRelations relations(history);
+  const linearizable::ObjectProblem problem = linearizable::object_problem(relations, KeyId{0});
+  const linearizable::Timeline times = linearizable::timeline_of(problem);
+  Budget budget{Limits{.memory_bytes = std::size_t{1} << 20}};
+  linearizable::Eager<1> eager(problem, times, budget);
+  EXPECT_EQ(eager.run(1'000'000), Search::paused);
+  EXPECT_TRUE(eager.gave_up());
+  EXPECT_FALSE(budget.spent()) << "other searches may go on";
+}
+
 TEST(FewValues, OfAStackWithManyClientsAreOrderedInTime) {
   for (unsigned seed = 1; seed <= 3; ++seed) {
     const History history = read_with_builtin_text("stack", recorded("stack", 600, 16, seed, 5));

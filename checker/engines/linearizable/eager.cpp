@@ -99,14 +99,11 @@ void Eager<kWords>::leave(Config& config) {
   enter(config);
 }
 
-/// All that leave no choice. One that was relieved, and may still change something, does.
+/// One that was relieved, and may still change something, leaves a choice.
 template <std::size_t kWords>
-void Eager<kWords>::pass_layers(Config& config) {
-  while (config.layer < times_.layers()) {
-    const std::uint32_t i = times_.leaving[config.layer], slot = times_.slot[i];
-    if (items_[i].observes ? config.needs.has(slot) : !config.used.has(slot)) return;
-    leave(config);
-  }
+bool Eager<kWords>::only_passes(const Config& config) const {
+  const std::uint32_t i = times_.leaving[config.layer], slot = times_.slot[i];
+  return items_[i].observes ? !config.needs.has(slot) : config.used.has(slot);
 }
 
 template <std::size_t kWords>
@@ -117,7 +114,7 @@ bool Eager<kWords>::is_ahead(const Config& config) {
     if (config.needs.has(slot)) lowest = growth_.lower(lowest, item);
   }
   ++steps_;
-  return lowest != Growth::kNoItem && space_->exceeds(config.state, items_[lowest].op);
+  return lowest != Growth::kNoItem && space_->exceeds_in(growth_.member(), config.state, items_[lowest].op);
 }
 
 /// Its place in the table, which has room for one more.
@@ -143,7 +140,11 @@ std::uint32_t& Eager<kWords>::last_alike(const Config& config) {
 /// Whether it is new, and is to be gone on from.
 template <std::size_t kWords>
 bool Eager<kWords>::add(Config config, std::uint32_t parent, std::uint32_t item) {
-  pass_layers(config);
+  constexpr std::uint32_t kLayersAtOnce = 16;  // limits are looked at in between
+  while (config.layer < times_.layers() && only_passes(config)) {
+    leave(config);
+    if (config.layer % kLayersAtOnce == 0) break;
+  }
   const auto dominates = [](const Config& a, const Config& b) { return a.needs.within(b.needs) && a.spent.within(b.spent); };
   std::uint32_t& last = last_alike(config);
   for (std::uint32_t* link = &last; *link != kNothing;) {
@@ -186,6 +187,7 @@ bool Eager<kWords>::try_move(std::uint32_t node, std::uint32_t move) {
   const Layer layer = layers_[config.layer];
   if (move == 0) {
     if (config.needs.has(times_.slot[times_.leaving[config.layer]])) return false;
+    if (only_passes(config)) nodes_[node].move = kNothing;
     leave(config);
     return add(config, node, kNothing);
   }
@@ -240,14 +242,15 @@ bool Eager<kWords>::turn() {
     for (const std::uint32_t node : put_off_) wait(node);
     return !std::exchange(put_off_, {}).empty();
   }
-  if (++turns_ % 256 == 0) account();
-  if (!given_up_) go_on(turns_ % 2 == 0 && steps_ - advanced_at_ > kPatience ? first_ : last_);
+  go_on(++turns_ % 2 == 0 && steps_ - advanced_at_ > kPatience ? first_ : last_);
   return true;
 }
 
 template <std::size_t kWords>
 Search Eager<kWords>::run(std::uint64_t steps) {
+  constexpr std::uint64_t kStepsAtOnce = 32;  // any of which may take long, or make a large state
   for (const std::uint64_t before = steps_; found_ == kNothing;) {
+    if (!given_up_ && steps_ - accounted_at_ >= kStepsAtOnce) account();
     if (given_up_ || steps_ - before >= steps || budget_.spent()) return Search::paused;
     if (!turn()) return Search::exhausted;
   }
@@ -255,7 +258,7 @@ Search Eager<kWords>::run(std::uint64_t steps) {
 }
 
 template <std::size_t kWords>
-Search Eager<kWords>::run_while_quick(std::uint64_t steps, std::size_t bytes) {
+Search Eager<kWords>::run_within(std::uint64_t steps, std::size_t bytes) {
   constexpr std::uint64_t kStepsAtOnce = 256, kStepsForEachLayer = 24;
   Search outcome = Search::paused;
   while (outcome == Search::paused && !given_up_ && steps_ < steps + kStepsForEachLayer * last_layer_ && !budget_.spent()) {
@@ -268,6 +271,8 @@ Search Eager<kWords>::run_while_quick(std::uint64_t steps, std::size_t bytes) {
 /// Tables may double, and are there twice while they do.
 template <std::size_t kWords>
 void Eager<kWords>::account() {
+  accounted_at_ = steps_;
+  if (budget_.spent_now()) return;
   const std::size_t bytes = 3 * (nodes_.size() * sizeof(Node) + open_.size() * sizeof(Open)) + 4 * table_.size() * sizeof(std::uint32_t) +
                             put_off_.capacity() * sizeof(std::uint32_t) + layers_.capacity() * sizeof(Layer) + space_->bytes();
   if (bytes > reservation_.bytes() && bytes > budget_.memory_left()) return give_up();

@@ -26,9 +26,9 @@ class Eager {
   /// Goes on for about so many steps of the object.
   Search run(std::uint64_t steps);
   /// Goes on for so many steps, and some more for each layer that it passes. Gives up where it holds more than `bytes`.
-  Search run_while_quick(std::uint64_t steps, std::size_t bytes);
-  /// Frees its memory, and stays paused from now on.
-  void give_up();
+  Search run_within(std::uint64_t steps, std::size_t bytes);
+  /// Then it has freed its memory, and stays paused.
+  [[nodiscard]] bool gave_up() const { return given_up_; }
 
   /// The last that any configuration has entered.
   [[nodiscard]] std::uint32_t last_layer() const { return last_layer_; }
@@ -69,7 +69,7 @@ class Eager {
   bool look(Config& config, std::span<const Open> open);
   void enter(Config& config);
   void leave(Config& config);
-  void pass_layers(Config& config);
+  [[nodiscard]] bool only_passes(const Config& config) const;
   [[nodiscard]] bool is_ahead(const Config& config);
   [[nodiscard]] std::uint32_t& last_alike(const Config& config);
   bool add(Config config, std::uint32_t parent, std::uint32_t item);
@@ -79,6 +79,7 @@ class Eager {
   void go_on(std::uint32_t layer);
   [[nodiscard]] bool turn();
   void account();
+  void give_up();
 
   const std::vector<ObjectProblem::Item>& items_;
   const Timeline& times_;
@@ -95,7 +96,7 @@ class Eager {
   std::vector<std::uint32_t> put_off_;  // nodes that are ahead
   std::uint32_t first_ = 0, last_ = 0;  // layers: no others have nodes that wait
   std::uint32_t last_layer_ = 0, found_ = kNothing;
-  std::uint64_t steps_ = 0, advanced_at_ = 0, turns_ = 0;
+  std::uint64_t steps_ = 0, advanced_at_ = 0, accounted_at_ = 0, turns_ = 0;
 };
 
 }  // namespace clio::linearizable

@@ -324,18 +324,13 @@ SearchResult plunge(System& system, Budget& budget) {
   return {};
 }
 
-/// Other searches in a race, whose steps are smaller.
-struct Joining {
-  std::uint64_t after = 4;    ///< so many times the steps that find an order at first sight
-  std::uint64_t steps = 128;  ///< for each of the first two's
-};
-
-/// Both systems are of the same problem, and so are the other searches.
+/// Both systems are of the same problem, and so are the other searches. These join where no order is found soon, and their steps are smaller.
 template <class System, class... Others>
-SearchResult race(System& deep, System& broad, Budget& budget, std::uint64_t steps_max = ~std::uint64_t{0}, Joining joining = {}, Others&... others) {
+SearchResult race(System& deep, System& broad, Budget& budget, std::uint64_t steps_max = ~std::uint64_t{0}, Others&... others) {
   DepthFirst<System> depth_first(deep, budget);
   BreadthFirst<System> breadth_first(broad, budget);
   budget.begin_search();
+  constexpr std::uint64_t kJoinAfter = 4, kSmallSteps = 128;
   std::uint64_t granted = 0;
   SearchResult found;
   const auto decides = [&](auto& way, std::uint64_t steps) {
@@ -348,7 +343,7 @@ SearchResult race(System& deep, System& broad, Budget& budget, std::uint64_t ste
   for (std::uint64_t steps = first; !budget.spent() && granted < steps_max; steps *= 2) {
     granted += steps;
     if (decides(depth_first, steps)) return found;
-    if (granted > joining.after * first && (decides(others, joining.steps * steps) || ...)) return found;
+    if (granted > kJoinAfter * first && (decides(others, kSmallSteps * steps) || ...)) return found;
     if (decides(breadth_first, steps)) return found;
   }
   return {};

@@ -48,14 +48,21 @@ Growth::Growth(const ObjectProblem& problem, const Timeline& times) {
   if (asking.empty()) return;
   Value small;
   const auto answer = [&](std::uint32_t i) -> const Value& { return history.values().at(history.value(problem.items[i].op), small); };
-  std::vector<const std::string*> members;  // of which one may grow; null: the answer itself
-  answer(asking.back()).each_member([&](const std::string& name, const Value&) { members.push_back(&name); });
-  members.resize(std::clamp<std::size_t>(members.size(), 1, kMembersTried));
-  heights_.assign(problem.items.size(), kNoHeight);
-  const bool any = std::any_of(members.rbegin(), members.rend(), [&](const std::string* member) {
-    for (const std::uint32_t i : asking) heights_[i] = height_of(member == nullptr ? &answer(i) : answer(i).member(*member));
+  const auto grows_in = [&](std::string_view member, bool of_all) {
+    member_ = member;
+    heights_.assign(problem.items.size(), kNoHeight);
+    for (const std::uint32_t i : asking) heights_[i] = height_of(member.empty() ? &answer(i) : answer(i).member(member));
+    for (std::uint32_t i = 0; of_all && i < problem.items.size(); ++i) {
+      if (const Value* const found = problem.items[i].optional ? nullptr : answer(i).member(member)) heights_[i] = height_of(found);
+    }
     return grows(problem, times);
+  };
+  std::vector<std::string_view> members;
+  answer(asking.back()).each_member([&](std::string_view name, const Value& member) {
+    if (member.as_int() != nullptr && members.size() < kMembersTried) members.push_back(name);
   });
+  const auto member_grows = [&](std::string_view member) { return grows_in(member, true) || grows_in(member, false); };
+  const bool any = members.empty() ? grows_in({}, false) : std::any_of(members.rbegin(), members.rend(), member_grows);
   if (!any) heights_ = {};
   if (!any) return;
   lowest_.assign(times.by_call.size() + 1, kNoItem);

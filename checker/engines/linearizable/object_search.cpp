@@ -43,14 +43,15 @@
 namespace clio::linearizable {
 namespace {
 
+constexpr std::uint64_t kNoLimit = ~std::uint64_t{0};
+
 template <std::size_t kWords>
-SearchResult race_with(Eager<kWords>& eager, const ObjectProblem& problem, const Timeline& times, Budget& budget, std::uint64_t steps_max) {
+SearchResult race_with(const ObjectProblem& problem, const Timeline& times, Budget& budget, std::uint64_t steps_max) {
   const Foresight foresight(problem, times);
   if (!foresight.contradicting().empty()) return {.outcome = Search::exhausted};
   ObjectSystem<kWords> deep(problem, times, foresight, budget), broad(problem, times, foresight, budget);
-  // Of a user's object each new state is dear, and the eager search needs the fewest.
-  const bool dear = problem.relations->history().object() == Object::user;
-  return race(deep, broad, budget, steps_max, dear ? Joining{.after = 0, .steps = 2048} : Joining{}, eager);
+  Eager<kWords> eager(problem, times, budget);
+  return race(deep, broad, budget, steps_max, eager);
 }
 
 /// Calls `search` for masks of so many words as the open operations need.
@@ -64,10 +65,7 @@ Result with_words(const Timeline& times, const auto& search) {
 }
 
 SearchResult search(const ObjectProblem& problem, const Timeline& times, Budget& budget, std::uint64_t steps_max) {
-  return with_words<SearchResult>(times, [&](auto words) {
-    Eager<words()> eager(problem, times, budget);
-    return race_with(eager, problem, times, budget, steps_max);
-  });
+  return with_words<SearchResult>(times, [&](auto words) { return race_with<words()>(problem, times, budget, steps_max); });
 }
 
 /// Of a counter, set, list or text: what was called before the layer that nothing passed, without the observers that are still open then,
@@ -140,19 +138,25 @@ std::optional<std::vector<OpId>> order_made(const ObjectProblem& problem, Budget
   return order ? order : order_by_insertion(problem, budget);
 }
 
-/// The eager search alone decides most. Where it takes more steps than making an order would, that is tried in between.
+/// The eager search alone decides most. Where it takes more steps than making an order would, that is tried in between. Where
+/// it holds too much, the race takes over, in which one search keeps only what is at hand.
 template <std::size_t kWords>
 KeyFinding search_eagerly_first(const ObjectProblem& problem, const Timeline& times, Budget& budget) {
   constexpr std::uint64_t kStepsAtFirst = 16'384, kStepsForEach = 2;
-  constexpr std::size_t kBytesAtFirst = std::size_t{64} << 20, kBytesForEach = 1024;
+  constexpr std::size_t kBytesAtFirst = std::size_t{64} << 20, kBytesForEach = 1024, kBytesAtMost = std::size_t{1} << 30;
   const std::size_t size = problem.items.size();
-  Eager<kWords> eager(problem, times, budget);
-  const Search outcome = eager.run_while_quick(kStepsAtFirst + kStepsForEach * size, kBytesAtFirst + kBytesForEach * size);
-  if (outcome == Search::found) return KeyFinding::satisfied(order_of(problem, times, eager.choices()));
+  std::optional<Eager<kWords>> eager(std::in_place, problem, times, budget);
+  Search outcome = eager->run_within(kStepsAtFirst + kStepsForEach * size, kBytesAtFirst + kBytesForEach * size);
+  if (outcome == Search::paused && !budget.spent()) {
+    if (std::optional<std::vector<OpId>> order = order_made(problem, budget)) return KeyFinding::satisfied(*std::move(order));
+    budget.begin_search();
+    if (eager->gave_up()) eager.emplace(problem, times, budget);
+    outcome = eager->run_within(kNoLimit / 2, kBytesAtMost);
+  }
+  if (outcome == Search::found) return KeyFinding::satisfied(order_of(problem, times, eager->choices()));
   if (outcome == Search::exhausted) return finding_of(problem, times, {.outcome = outcome, .choices = {}}, budget);
   if (budget.spent()) return KeyFinding::unknown(budget.reason());
-  if (std::optional<std::vector<OpId>> order = order_made(problem, budget)) return KeyFinding::satisfied(*std::move(order));
-  return finding_of(problem, times, race_with(eager, problem, times, budget, ~std::uint64_t{0}), budget);
+  return finding_of(problem, times, search(problem, times, budget, kNoLimit), budget);
 }
 
 /// What operations have in common that may change places.
@@ -281,7 +285,7 @@ std::vector<OpId> core_by_values(const ObjectProblem& problem, const Timeline& t
 KeyFinding search_object(const ObjectProblem& problem, Budget& budget) {
   const Timeline times = timeline_of(problem);
   if (times.slots > kOpenAtMost) return too_many_open();
-  return finding_of(problem, times, search(problem, times, budget, ~std::uint64_t{0}), budget);
+  return finding_of(problem, times, search(problem, times, budget, kNoLimit), budget);
 }
 
 KeyFinding search_user_object(const ObjectProblem& problem, Budget& budget) {
