@@ -4,18 +4,21 @@
 
 #include <benchmark/benchmark.h>
 
+#include <array>
 #include <memory>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "adapters/formats/native/call_line.hpp"
+#include "adapters/objects/lua_object.hpp"
 #include "adapters/objects/shipped.hpp"
 #include "checker/objects/object_state.hpp"
 
 namespace clio::bench {
 namespace {
 
-constexpr int kSteps = 4096;
+constexpr int kSteps = 4096, kStatesBefore = 3;
 
 /// One client that asks one thing after the other: it puts in, and looks or takes out. So the states stay small, and all are different
 /// where there are sums or values.
@@ -42,31 +45,51 @@ History steps_of(Object object) {
   return std::move(builder).build().value();
 }
 
-void step(benchmark::State& state, Object object, bool as_text, bool known) {
+/// Searched: known, and each operation is also tried in some earlier states.
+enum class Pairs : std::uint8_t { fresh, known, searched };
+enum class Form : std::uint8_t { built_in, text, lua };
+
+/// With a fraction in it, a text is not plain, and Lua runs all of it.
+std::shared_ptr<const UserObject> object_in(Form form, Object object) {
+  std::shared_ptr<const UserObject> plain = object_named_or_built_in(name_of(object));
+  return form == Form::text ? plain : lua_object("object.lua", "local half = 0.5\n" + plain->source()).value();
+}
+
+void step(benchmark::State& state, Object object, Form form, Pairs pairs) {
   History history = steps_of(object);
-  if (as_text) history = native::as_calls(history, object_named_or_built_in(name_of(object))).value();
+  if (form != Form::built_in) history = native::as_calls(history, object_in(form, object)).value();
   const BaseRelations relations(history);
   std::unique_ptr<ObjectSpace> space = ObjectSpace::of(relations, KeyId{0});
   const auto walk = [&] {
     StateId at = space->initial();
-    for (const OpId op : relations.on_key(KeyId{0})) at = space->step(at, op).value();
+    std::array<StateId, kStatesBefore> before;
+    before.fill(at);
+    for (const OpId op : relations.on_key(KeyId{0})) {
+      if (pairs == Pairs::searched) {
+        for (const StateId other : before) benchmark::DoNotOptimize(space->step(other, op).has_value());
+        if (index(op) % 2 == 0) before[index(op) / 2 % kStatesBefore] = at;
+      }
+      at = space->step(at, op).value();
+    }
     benchmark::DoNotOptimize(at);
   };
-  if (known) walk();
+  if (pairs != Pairs::fresh) walk();
   for ([[maybe_unused]] auto _ : state) {
-    if (!known) space = ObjectSpace::of(relations, KeyId{0});
+    if (pairs == Pairs::fresh) space = ObjectSpace::of(relations, KeyId{0});
     walk();
   }
-  state.SetItemsProcessed(state.iterations() * kSteps);
-  state.counters["s/step"] = benchmark::Counter(kSteps, benchmark::Counter::kIsIterationInvariantRate | benchmark::Counter::kInvert);
+  const int steps = kSteps * (pairs == Pairs::searched ? 1 + kStatesBefore : 1);
+  state.SetItemsProcessed(state.iterations() * steps);
+  state.counters["s/step"] = benchmark::Counter(steps, benchmark::Counter::kIsIterationInvariantRate | benchmark::Counter::kInvert);
 }
 
 [[maybe_unused]] const int kStepsRegistered = [] {
   for (const Object object : {Object::register_, Object::counter, Object::queue, Object::stack}) {
-    for (const bool known : {false, true}) {
-      for (const bool as_text : {false, true}) {
-        const std::string name = "step/" + std::string(name_of(object)) + (known ? "/known" : "/new") + (as_text ? "/text" : "");
-        benchmark::RegisterBenchmark(name.c_str(), step, object, as_text, known);
+    for (const auto& [pairs, met] :
+         {std::pair(Pairs::fresh, "/new"), std::pair(Pairs::known, "/known"), std::pair(Pairs::searched, "/searched")}) {
+      for (const auto& [form, suffix] : {std::pair(Form::built_in, ""), std::pair(Form::text, "/text"), std::pair(Form::lua, "/lua")}) {
+        const std::string name = "step/" + std::string(name_of(object)) + met + suffix;
+        benchmark::RegisterBenchmark(name.c_str(), step, object, form, pairs);
       }
     }
   }
