@@ -13,7 +13,7 @@ namespace clio::lua {
 namespace {
 
 constexpr std::uint32_t kNothing = Program::kNothing;
-constexpr int kDepthMax = 100;
+constexpr int kNestingMax = 100;
 constexpr std::size_t kNodesMax = 1000;  // of a function: who runs it takes stack for each
 
 struct Unreadable {};
@@ -195,7 +195,7 @@ class Reader {
     return add(Op::block, add_list(statements));
   }
   void read_statement(std::vector<Index>& statements) {
-    if (++depth_ > kDepthMax) throw Unreadable();
+    if (++depth_ > kNestingMax) throw Unreadable();
     if (take("local")) {
       read_local(statements);
     } else if (take("if")) {
@@ -233,7 +233,7 @@ class Reader {
     for (std::size_t i = names.size(); i < values.size(); ++i) statements.push_back(values[i]);
   }
   Index branch() {
-    if (++depth_ > kDepthMax) throw Unreadable();
+    if (++depth_ > kNestingMax) throw Unreadable();
     const Index condition = expression();
     expect("then");
     const Index then = block();
@@ -303,7 +303,7 @@ class Reader {
     return all;
   }
   Index expression(int binds = 0) {
-    if (++depth_ > kDepthMax) throw Unreadable();
+    if (++depth_ > kNestingMax) throw Unreadable();
     Index left = 0;
     if (take("not"))
       left = add(Op::negation, expression(kPrefixBinds));

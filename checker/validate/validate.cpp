@@ -6,6 +6,7 @@
 #include <map>
 #include <vector>
 
+#include "checker/history/as_built_in.hpp"
 #include "checker/validate/closed.hpp"
 #include "checker/validate/definition.hpp"
 #include "checker/validate/specification.hpp"
@@ -52,9 +53,13 @@ Confirmation validate_counterexample(const History& history, const Model& model,
   if (std::all_of(parts.begin(), parts.end(), [&](const auto& part) { return count_transactions(history, part.second) > validate::kExplainedMax; })) return Confirmation::too_large;
   if (history.object() != Object::register_ && history.size() > kWorkMax / operations.size()) return Confirmation::too_large;
   if (!validate::not_closed(history, model, operations).empty()) return Confirmation::refuted;
+  // A user's object is asked itself as far as that is cheap. Of the built-in one that it is, far fewer states need be told apart.
+  const std::optional<History> built_in = as_built_in(history);
+  std::uint64_t own_steps = steps_max / 100;
   bool undecided = false;
   for (const auto& [key, part] : parts) {
-    const validate::Explained explained = validate::explained(history, model, part, steps_max);
+    validate::Explained explained = validate::explained(history, model, part, built_in ? own_steps : steps_max);
+    if (built_in && explained == validate::Explained::undecided) explained = validate::explained(*built_in, model, part, steps_max);
     if (explained == validate::Explained::no) return Confirmation::confirmed;
     undecided = undecided || explained == validate::Explained::undecided;
   }

@@ -347,6 +347,27 @@ TEST(AsBuiltIn, SeesTextsAndNothingElseForThem) {
     EXPECT_EQ(as_text(put, add, other), "") << other;
 }
 
+/// All orders of these appends are too many to try on the text itself.
+TEST(AsBuiltIn, HasACoreOfManyOrdersValidated) {
+  const std::string text = "function add(state, op) state.v = (state.v or '') .. op.value end function get(state) return state.v or '' end";
+  HistoryBuilder builder({.object = Object::user, .user = object_of(text)});
+  builder.set_timed(true);
+  for (int i = 0; i <= 12; ++i) {
+    const bool last = i == 12;
+    const Value asked = last ? Value::object({{"op", "get"}}) : Value::object({{"op", "add"}, {"value", std::to_string(i) + ","}});
+    builder.add({.kind = Kind::call,
+                 .process = builder.process(i),
+                 .key = builder.key("k"),
+                 .value = builder.value(last ? Value("0,1,") : Value()),
+                 .expected = builder.value(asked),
+                 .call = last ? 2 : 0,
+                 .response = last ? 3 : 1});
+  }
+  const Verdict verdict = check(std::move(builder).build().value(), kLinearizable);
+  ASSERT_EQ(verdict.answer, Answer::violated);
+  EXPECT_TRUE(verdict.counterexample->validated) << verdict.counterexample->degraded;
+}
+
 struct Written {
   Object object;
   std::string text;
