@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Whether sources that are new since the first release are formatted, and with --tidy also what clang-tidy says of them (some 8 s of CPU time a file). Older files stay as they are.
+# Whether sources that are new since the first release are formatted, and with --tidy also what clang-tidy says of them. Older files stay as they are.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 release=5df346d
@@ -12,6 +12,5 @@ clang-format --dry-run -Werror "${files[@]}"
 echo "${#files[@]} new files are formatted"
 [[ "${1:-}" == --tidy ]] || exit 0
 cmake --preset tidy -DCMAKE_EXPORT_COMPILE_COMMANDS=ON >/dev/null
-printf '%s\n' "${files[@]}" | grep 'cpp$' | xargs -P "$(nproc)" -n 1 clang-tidy -p build-tidy --quiet --warnings-as-errors='*' 2>&1 |
-  sed '/^[0-9]* warnings.* generated\.$/d'
+printf '%s\n' "${files[@]}" | grep 'cpp$' | xargs scripts/tidy.py build-tidy
 echo "clang-tidy finds nothing"
