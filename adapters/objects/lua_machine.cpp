@@ -18,7 +18,6 @@
 
 #include "adapters/objects/lua_text.hpp"
 #include "checker/history/value_bytes.hpp"
-#include "checker/support/assert.hpp"
 
 namespace clio::lua {
 namespace {
@@ -31,12 +30,7 @@ constexpr std::size_t kAskedTwiceAtFirst = 12, kAskedTwiceEvery = 512;  // calls
 // Addresses: of the constant `blocked`, and of what the registry holds.
 const char kBlocked = 0, kInitial = 0, kKey = 0, kDescribe = 0, kWorkload = 0;
 
-const std::string& name_of(const UserObject::Call& call) {
-  const std::string* operation = nullptr;
-  call.request.each_member([&](std::string_view name, const Value& member) { operation = name == "op" ? member.as_string() : operation; });
-  CLIO_ASSERT(operation != nullptr);
-  return *operation;
-}
+const std::string& name_of(const UserObject::Call& call) { return *call.request.member("op")->as_string(); }
 
 constexpr std::string_view kNoOperations[] = {"describe", "initial", "key", "operations", "reads", "workload"};
 

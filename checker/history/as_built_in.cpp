@@ -83,11 +83,11 @@ class Comparison {
  public:
   explicit Comparison(const History& history) : history_(history), server_(history.header().user->serve()) {}
 
-  std::optional<History> built_in() {
+  std::optional<History> built_in(bool only_joins) {
     if (!note_requests() || !note_keys()) return std::nullopt;
     std::vector<OpId> all;
     for (std::size_t i = 0; i < history_.size(); ++i) all.push_back(id_at<OpId>(i));
-    if (has_only_joins(history_) && is_text()) return told_as_text(all);
+    if (only_joins && is_text()) return told_as_text(all);
     const std::optional<Object> object = history_.header().user->alike_from() == 0 ? std::nullopt : same_as();
     if (!object || !answers_fit(*object)) return std::nullopt;
     return told_as(*object, history_, all, empty_.value_or(Value()));
@@ -279,8 +279,9 @@ class Comparison {
 
 std::optional<History> as_built_in(const History& history) try {
   if (history.object() != Object::user) return std::nullopt;
-  if (history.header().user->alike_from() == 0 && !has_only_joins(history)) return std::nullopt;
-  return Comparison(history).built_in();
+  const bool only_joins = has_only_joins(history);
+  if (history.header().user->alike_from() == 0 && !only_joins) return std::nullopt;
+  return Comparison(history).built_in(only_joins);
 } catch (const UserObjectError&) {  // a value that is tried is not one that it can work with
   return std::nullopt;
 }
