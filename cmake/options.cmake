@@ -37,10 +37,14 @@ function(clio_cold_sources library list)
   set(${list} ${${list}} $<TARGET_OBJECTS:${library}_cold> PARENT_SCOPE)
 endfunction()
 
+# Checkouts in different folders share the compiler cache: ccache makes paths relative, and -ffile-prefix-map keeps them out of the objects.
 find_program(CLIO_CCACHE ccache)
-if(CLIO_CCACHE AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
-  set(CMAKE_CXX_COMPILER_LAUNCHER ${CLIO_CCACHE})
-endif()
+foreach(language C CXX)
+  if(CLIO_CCACHE AND NOT CMAKE_${language}_COMPILER_LAUNCHER)
+    set(CMAKE_${language}_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env CCACHE_BASEDIR=${PROJECT_SOURCE_DIR} ${CLIO_CCACHE})
+  endif()
+endforeach()
+add_compile_options(-ffile-prefix-map=${PROJECT_SOURCE_DIR}=.)
 
 add_library(clio_build_options INTERFACE)
 target_compile_features(clio_build_options INTERFACE cxx_std_20)
