@@ -18,6 +18,7 @@ add_custom_command(OUTPUT ${clio_page}
 
 file(GLOB clio_report_sources CONFIGURE_DEPENDS text/*.cpp judgement/*.cpp draw/*.cpp report/*.cpp report/html/*.cpp)
 add_library(clio_report STATIC ${clio_report_sources} ${clio_commit} ${clio_page})
+set_source_files_properties(${clio_commit} ${clio_page} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)  # a new commit must not recompile a whole batch
 add_dependencies(clio_report clio_commit)
 target_include_directories(clio_report PUBLIC ${PROJECT_BINARY_DIR}/generated)
 target_link_libraries(clio_report PUBLIC clio_adapters clio_checker nlohmann_json::nlohmann_json PRIVATE clio_build_options)

@@ -5,23 +5,29 @@ include(GoogleTest)
 file(GLOB clio_test_support_sources CONFIGURE_DEPENDS support/*.cpp)
 add_library(clio_test_support STATIC ${clio_test_support_sources})
 target_link_libraries(clio_test_support PUBLIC clio_adapters clio_checker GTest::gtest PRIVATE clio_build_options)
-target_compile_definitions(clio_test_support PUBLIC
-  CLIO_SOURCE_DIR="${PROJECT_SOURCE_DIR}" CLIO_BINARY_DIR="${PROJECT_BINARY_DIR}" CLIO_PROGRAM="$<TARGET_FILE:clio>")
+set_property(SOURCE support/paths.cpp PROPERTY COMPILE_DEFINITIONS
+  CLIO_SOURCE_DIR="${PROJECT_SOURCE_DIR}" CLIO_BINARY_DIR="${PROJECT_BINARY_DIR}" CLIO_PROGRAM="$<TARGET_FILE:clio>" CLIO_PLANTED="$<TARGET_FILE:clio_planted>")
 
 # Tests are compiled more often than they are run: a third of their compile time is optimisation that only the reference evaluators and their random histories need.
 set(clio_test_options $<$<CONFIG:Release>:-O1> $<$<CONFIG:Debug>:-O0>)
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   list(APPEND clio_test_options -Wno-maybe-uninitialized)  # at -O1 GCC 12 does not see that a variant's value is read only where it is set
 endif()
-file(GLOB clio_optimised_test_sources CONFIGURE_DEPENDS oracle/*.cpp)
-list(FILTER clio_optimised_test_sources EXCLUDE REGEX "_test[.]cpp$")
-set_source_files_properties(${clio_optimised_test_sources} PROPERTIES COMPILE_OPTIONS "$<$<CONFIG:Release>:-O3>;$<$<CONFIG:Debug>:-O1>")
+
+# The reference evaluators and their histories, which several folders use.
+file(GLOB clio_oracle_sources CONFIGURE_DEPENDS oracle/*.cpp)
+list(FILTER clio_oracle_sources EXCLUDE REGEX "_test[.]cpp$")
+add_library(clio_oracle STATIC ${clio_oracle_sources})
+set_source_files_properties(oracle/enumerate_transactions.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)  # enumerate.cpp has a Walk too
+target_link_libraries(clio_oracle PUBLIC clio_test_support PRIVATE clio_build_options)
+target_compile_options(clio_oracle PRIVATE $<$<CONFIG:Debug>:-O1>)
 
 file(GLOB clio_test_folders CONFIGURE_DEPENDS LIST_DIRECTORIES true RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} *)
 foreach(folder IN LISTS clio_test_folders)
   file(GLOB sources CONFIGURE_DEPENDS ${folder}/*_test.cpp)
   if(sources)
     file(GLOB parts CONFIGURE_DEPENDS ${folder}/*.cpp)
+    list(REMOVE_ITEM parts ${clio_oracle_sources})
     add_executable(clio_${folder}_tests ${parts})
     target_link_libraries(clio_${folder}_tests PRIVATE clio_test_support clio_build_options GTest::gtest_main)
     target_compile_options(clio_${folder}_tests PRIVATE ${clio_test_options})

@@ -9,6 +9,7 @@
 #include "tests/adapters/native_text.hpp"
 #include "tests/support/histories.hpp"
 #include "tests/support/history_difference.hpp"
+#include "tests/support/paths.hpp"
 
 namespace clio {
 namespace {
@@ -200,7 +201,7 @@ TEST(Csv, NamesWhatItCannotHold) {
 }
 
 TEST(Csv, TakesTheMappingOfColumnsFromAFile) {
-  const std::string folder = std::string(CLIO_SOURCE_DIR) + "/tests/conformance/formats/csv/";
+  const std::string folder = test::source_dir() + "/tests/conformance/formats/csv/";
   const auto columns = read_columns(folder + "columns.json");
   ASSERT_TRUE(columns) << columns.error().message;
   EXPECT_EQ(*columns, (std::map<std::string, std::string>{{"process", "client"}, {"op", "verb"}, {"call", "start"}, {"return", "end"}}));

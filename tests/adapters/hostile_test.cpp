@@ -10,6 +10,7 @@
 #include "adapters/format.hpp"
 #include "adapters/text/utf8.hpp"
 #include "tests/adapters/native_text.hpp"
+#include "tests/support/paths.hpp"
 
 namespace clio {
 namespace {
@@ -57,7 +58,7 @@ std::vector<Piece> pieces() {
 
 /// A good file of the format.
 std::string good(std::string_view format) {
-  const fs::path folder = fs::path(CLIO_SOURCE_DIR) / "tests" / "conformance" / "formats" / format;
+  const fs::path folder = fs::path(test::source_dir()) / "tests" / "conformance" / "formats" / format;
   std::vector<fs::path> files;
   for (const auto& file : fs::recursive_directory_iterator(folder)) {
     if (file.is_regular_file() && file.path().filename() != "columns.json") files.push_back(file.path());

@@ -12,13 +12,14 @@
 #include <sstream>
 
 #include "adapters/format.hpp"
+#include "tests/support/paths.hpp"
 
 namespace clio {
 namespace {
 
 namespace fs = std::filesystem;
 
-const fs::path kFolder = fs::path(CLIO_SOURCE_DIR) / "tests" / "adapters" / "malformed";
+const fs::path kFolder = fs::path(test::source_dir()) / "tests" / "adapters" / "malformed";
 constexpr const char* kTable = "EXPECTED.tsv";
 
 struct BadFile {

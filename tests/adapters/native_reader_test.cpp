@@ -8,6 +8,7 @@
 #include "tests/adapters/native_text.hpp"
 #include "tests/support/histories.hpp"
 #include "tests/support/history_difference.hpp"
+#include "tests/support/paths.hpp"
 
 namespace clio {
 namespace {
@@ -270,7 +271,7 @@ TEST(NativeReader, ReadsLongLinesAndManyOfThem) {
 }
 
 TEST(NativeReader, GivesTheMessagesThatItsDocumentShows) {
-  std::ifstream document(std::string(CLIO_SOURCE_DIR) + "/adapters/formats/native/README.md");
+  std::ifstream document(test::source_dir() + "/adapters/formats/native/README.md");
   std::size_t rows = 0;
   for (std::string row; std::getline(document, row);) {
     const std::size_t end = row.find("` | ");

@@ -14,6 +14,7 @@
 #include "tests/oracle/reference_evaluator.hpp"
 #include "tests/oracle/reference_transactions.hpp"
 #include "tests/support/histories.hpp"
+#include "tests/support/paths.hpp"
 
 namespace clio {
 namespace {
@@ -39,14 +40,14 @@ TEST_P(SampleCertificates, AreMadeAndAcceptedForEveryModelThatIsJudged) {
 }
 
 std::vector<std::string> sample_files() {
-  const auto found = histories_at((fs::path(CLIO_SOURCE_DIR) / "histories").string());
+  const auto found = histories_at((fs::path(test::source_dir()) / "histories").string());
   std::vector<std::string> files = found ? *found : std::vector<std::string>();
   std::erase_if(files, [](const std::string& file) { return file.find("/scenarios/") != std::string::npos; });  // how runs are made, not histories
   return files;
 }
 
 INSTANTIATE_TEST_SUITE_P(All, SampleCertificates, testing::ValuesIn(sample_files()), [](const auto& tested) {
-  std::string name = fs::path(tested.param).lexically_relative(fs::path(CLIO_SOURCE_DIR) / "histories").generic_string();
+  std::string name = fs::path(tested.param).lexically_relative(fs::path(test::source_dir()) / "histories").generic_string();
   std::replace_if(
       name.begin(), name.end(), [](char c) { return std::isalnum(static_cast<unsigned char>(c)) == 0; }, '_');
   return name;

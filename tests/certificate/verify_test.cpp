@@ -10,6 +10,7 @@
 #include "checker/models/catalogue.hpp"
 #include "src/verify/definition.hpp"
 #include "tests/support/histories.hpp"
+#include "tests/support/paths.hpp"
 
 namespace clio::verify {
 namespace {
@@ -172,7 +173,7 @@ std::vector<std::string> lines_of(const std::filesystem::path& file) {
   for (std::string line; std::getline(in, line);) lines.push_back(line);
   return lines;
 }
-const std::filesystem::path kSources = CLIO_SOURCE_DIR;
+const std::filesystem::path kSources = test::source_dir();
 
 /// Whether there is more on a line than a comment.
 bool is_code(const std::string& line) {

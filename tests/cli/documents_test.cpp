@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "tests/cli/shell.hpp"
+#include "tests/support/paths.hpp"
 
 namespace clio::test {
 namespace {
@@ -62,7 +63,7 @@ bool shows(const std::string& shown, const std::string& text) {
 class Documents : public testing::TestWithParam<const char*> {};
 
 TEST_P(Documents, ShowWhatTheProgramDoes) {
-  const fs::path root = CLIO_SOURCE_DIR, folder = fs::path(CLIO_BINARY_DIR) / "tests" / "documents" / fs::path(GetParam()).stem();
+  const fs::path root = source_dir(), folder = fs::path(binary_dir()) / "tests" / "documents" / fs::path(GetParam()).stem();
   fs::remove_all(folder);
   fs::create_directories(folder);
   for (const char* seen : {"docs", "histories"}) fs::create_directory_symlink(root / seen, folder / seen);

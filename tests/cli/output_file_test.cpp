@@ -22,6 +22,7 @@
 #include <vector>
 
 #include "tests/cli/run_clio.hpp"
+#include "tests/support/paths.hpp"
 #include "tests/support/temporary_folder.hpp"
 
 namespace clio {
@@ -167,7 +168,8 @@ TEST_F(OutputFiles, AreNeverInputs) {
   expect_refused({"check", "--report", trace, "--trace", trace, history_}, {trace, "this command reads"});
   const std::string columns = folder_.write("columns.json", "");
   expect_refused({"convert", "--columns", columns, history_, columns, "--to", "csv"}, {columns, "this command reads"});
-  const std::string scenario = folder_.write("story.json", text_of(CLIO_SOURCE_DIR "/histories/lecture/scenarios/async_failover.json"));
+  const std::string scenario =
+      folder_.write("story.json", text_of(test::source_dir() + "/histories/lecture/scenarios/async_failover.json"));
   expect_refused({"record", "--scenario", scenario, "-o", scenario}, {scenario, "this command reads"});
   const std::string client = folder_.write("client.sh", "cat\n");
   expect_refused({"record", "--client", "sh '" + client + "'", "-o", client}, {client, "this command reads"});
@@ -210,7 +212,7 @@ TEST_F(OutputFiles, TellOfAHistoryThatCannotBeRead) {
 
 TEST_F(OutputFiles, OfOtherKindsAreNoLinksNorTracesOfOurs) {
   const std::string latest = folder_.write("gate/latest", "what I did last");
-  expect_refused({"gate", CLIO_SOURCE_DIR "/tests/cli/inputs/gate.json", "--out", folder_ / "gate"}, {latest, "not replaced"});
+  expect_refused({"gate", test::source_dir() + "/tests/cli/inputs/gate.json", "--out", folder_ / "gate"}, {latest, "not replaced"});
   expect_refused(
       {"node", "--protocol", "quorum", "--nodes", "1", "--self", "0", "--peers", "0", "--disk", folder_ / "n0.sqlite", "--trace", history_},
       {history_, "not a trace"});
@@ -258,7 +260,7 @@ TEST_F(OutputFiles, AreWrittenDirectlyWhereTheyAreDevices) {
 /// The program as a process of its own, prepared by `prepare`; its wait status.
 template <class Prepare>
 int run_prepared(std::vector<std::string> arguments, const Prepare& prepare) {
-  arguments.insert(arguments.begin(), CLIO_PROGRAM);
+  arguments.insert(arguments.begin(), test::clio_program());
   const pid_t child = fork();
   if (child == 0) {
     const int silence = open("/dev/null", O_WRONLY);
@@ -268,7 +270,7 @@ int run_prepared(std::vector<std::string> arguments, const Prepare& prepare) {
     std::vector<char*> argv;
     for (std::string& argument : arguments) argv.push_back(argument.data());
     argv.push_back(nullptr);
-    execv(CLIO_PROGRAM, argv.data());
+    execv(argv[0], argv.data());
     _exit(127);
   }
   int status = 0;

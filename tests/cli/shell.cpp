@@ -6,6 +6,8 @@
 #include <cstdio>
 #include <regex>
 
+#include "tests/support/paths.hpp"
+
 namespace clio::test {
 
 namespace fs = std::filesystem;
@@ -32,8 +34,8 @@ std::string masked(std::string text) {
 }
 
 Printed run_in_shell(const std::string& command, const fs::path& folder) {
-  const std::string program = fs::path(CLIO_PROGRAM).parent_path().string();
-  const std::string scratch = (fs::path(CLIO_BINARY_DIR) / "tests" / "cli-scratch").string();
+  const std::string program = fs::path(clio_program()).parent_path().string();
+  const std::string scratch = (fs::path(binary_dir()) / "tests" / "cli-scratch").string();
   fs::create_directories(scratch);
   const std::string line = "cd '" + folder.string() + "' && unset NO_COLOR COLUMNS && export TERM=xterm PATH='" + program +
                            "':$PATH SCRATCH='" + scratch + "' LC_ALL=C && { " + command + "\n} 2>&1";

@@ -14,6 +14,7 @@
 
 #include "src/cli/progress_line.hpp"
 #include "src/text/words.hpp"
+#include "tests/support/paths.hpp"
 
 namespace clio {
 namespace {
@@ -28,10 +29,11 @@ std::string on_a_terminal(const std::vector<std::string>& environment, std::vect
     unsetenv("COLUMNS");
     setenv("TERM", "xterm", 1);
     for (const std::string& variable : environment) putenv(const_cast<char*>(variable.c_str()));
-    std::vector<char*> argv{const_cast<char*>(CLIO_PROGRAM)};
+    std::string program = test::clio_program();
+    std::vector<char*> argv{program.data()};
     for (std::string& argument : arguments) argv.push_back(argument.data());
     argv.push_back(nullptr);
-    execv(CLIO_PROGRAM, argv.data());
+    execv(argv[0], argv.data());
     _exit(127);
   }
   std::string output;
@@ -52,7 +54,7 @@ TEST(Terminal, TakesAnEmptyNoColorForUnset) { EXPECT_NE(on_a_terminal({"NO_COLOR
 
 TEST(Terminal, ShowsNoColoursWhereItIsDumb) { EXPECT_EQ(on_a_terminal({"TERM=dumb"}).find('\033'), std::string::npos); }
 
-const std::string kHistories = CLIO_SOURCE_DIR "/histories/";
+const std::string kHistories = test::source_dir() + "/histories/";
 
 TEST(Terminal, ShowsSmallCounterexamplesWithTheirArrows) {
   const std::vector<std::string> check{"check", "--color=never", "-m", "sequential", kHistories + "classics/store_buffering.history"};

@@ -19,13 +19,14 @@
 #include <vector>
 
 #include "tests/cli/shell.hpp"
+#include "tests/support/paths.hpp"
 
 namespace clio {
 namespace {
 
 namespace fs = std::filesystem;
 
-const fs::path kFolder = fs::path(CLIO_SOURCE_DIR) / "tests" / "cli";
+const fs::path kFolder = fs::path(test::source_dir()) / "tests" / "cli";
 
 std::vector<std::string> transcripts() {
   std::vector<std::string> names;

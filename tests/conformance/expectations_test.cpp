@@ -17,6 +17,7 @@
 #include "checker/check.hpp"
 #include "tests/adapters/native_text.hpp"
 #include "tests/support/histories.hpp"
+#include "tests/support/paths.hpp"
 
 namespace clio {
 namespace {
@@ -42,7 +43,7 @@ std::vector<Row> rows_of(const std::string& root) {
   return rows;
 }
 
-const std::string kOwn = std::string(CLIO_SOURCE_DIR) + "/tests/conformance/formats";
+const std::string kOwn = test::source_dir() + "/tests/conformance/formats";
 
 /// Where the data is absent, one row without a file, which is skipped.
 std::vector<Row> peer_rows() {

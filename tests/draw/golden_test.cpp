@@ -12,13 +12,14 @@
 #include "src/text/words.hpp"
 #include "tests/draw/drawn.hpp"
 #include "tests/support/histories.hpp"
+#include "tests/support/paths.hpp"
 
 namespace clio {
 namespace {
 
 namespace fs = std::filesystem;
 
-const fs::path kRoot = CLIO_SOURCE_DIR;
+const fs::path kRoot = test::source_dir();
 
 struct Golden {
   std::string name, history, what, model, form;
@@ -86,9 +87,9 @@ TEST(AsciiPictures, HoldAsciiAlone) {
 int ran(const std::string& command) { return std::system(command.c_str()); }
 
 TEST(LecturePictures, ShowWhatTheHistoriesSay) {
-  const fs::path fresh = fs::path(CLIO_BINARY_DIR) / "tests" / "lecture-pictures";
+  const fs::path fresh = fs::path(test::binary_dir()) / "tests" / "lecture-pictures";
   fs::remove_all(fresh);
-  ASSERT_EQ(ran("CLIO='" CLIO_PROGRAM "' '" + (kRoot / "scripts/draw-lecture.sh").string() + "' '" + fresh.string() + "'"), 0);
+  ASSERT_EQ(ran("CLIO='" + test::clio_program() + "' '" + (kRoot / "scripts/draw-lecture.sh").string() + "' '" + fresh.string() + "'"), 0);
   EXPECT_EQ(content(fresh / "lecture.md"), content(kRoot / "docs/lecture.md")) << "scripts/draw-lecture.sh writes it anew";
   std::size_t pictures = 0;
   for (const fs::directory_entry& entry : fs::directory_iterator(fresh / "pictures")) {
@@ -102,7 +103,7 @@ TEST(LecturePictures, ShowWhatTheHistoriesSay) {
 
 TEST(TikzPictures, CompileWhereLatexIsInstalled) {
   if (ran("command -v pdflatex >/dev/null 2>&1") != 0) GTEST_SKIP() << "pdflatex is not installed; hostile_test.cpp checks the structure";
-  const fs::path folder = fs::path(CLIO_BINARY_DIR) / "tests" / "tikz";
+  const fs::path folder = fs::path(test::binary_dir()) / "tests" / "tikz";
   fs::create_directories(folder);
   std::ofstream document(folder / "pictures.tex");
   document << "\\documentclass{article}\\usepackage[a2paper]{geometry}\\usepackage{tikz}\\usetikzlibrary{arrows.meta,shapes.misc}\\begin{document}\n";

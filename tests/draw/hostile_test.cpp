@@ -8,6 +8,7 @@
 
 #include "src/text/words.hpp"
 #include "tests/draw/drawn.hpp"
+#include "tests/support/paths.hpp"
 
 namespace clio {
 namespace {
@@ -73,12 +74,12 @@ TEST(HostileTexts, StayTextInSvg) {
 TEST(Figures, AreWellFormedToAnXmlParser) {
   namespace fs = std::filesystem;
   if (std::system("command -v python3 >/dev/null 2>&1") != 0) GTEST_SKIP() << "python3 is not installed; StayTextInSvg checks the nesting";
-  const fs::path folder = fs::path(CLIO_BINARY_DIR) / "tests" / "hostile-figures";
+  const fs::path folder = fs::path(test::binary_dir()) / "tests" / "hostile-figures";
   fs::create_directories(folder);
   std::size_t number = 0;
   for (const draw::Picture& picture : hostile_pictures()) std::ofstream(folder / (std::to_string(number++) + ".svg"), std::ios::binary) << rendered(picture, "svg");
   const std::string parse = "python3 -c 'import sys, xml.dom.minidom as m; [m.parse(f) for f in sys.argv[1:]]' ";
-  EXPECT_EQ(std::system((parse + "'" + folder.string() + "'/*.svg " + CLIO_SOURCE_DIR "/tests/draw/golden/*.svg " CLIO_SOURCE_DIR "/docs/pictures/*.svg").c_str()), 0);
+  EXPECT_EQ(std::system((parse + "'" + folder.string() + "'/*.svg " + test::source_dir() + "/tests/draw/golden/*.svg " + test::source_dir() + "/docs/pictures/*.svg").c_str()), 0);
 }
 
 TEST(HostileTexts, StayTextInTikz) {

@@ -11,6 +11,7 @@
 #include "checker/models/anomalies.hpp"
 #include "tests/evidence/brute.hpp"
 #include "tests/support/histories.hpp"
+#include "tests/support/paths.hpp"
 
 namespace clio {
 
@@ -20,7 +21,7 @@ namespace {
 
 using test::decide_transactions;
 
-std::string path_of(std::string_view classic) { return std::string(CLIO_SOURCE_DIR "/histories/classics/") + std::string(classic) + ".history"; }
+std::string path_of(std::string_view classic) { return test::source_dir() + "/histories/classics/" + std::string(classic) + ".history"; }
 std::string text_of(const std::string& path) {
   std::ostringstream text;
   text << std::ifstream(path, std::ios::binary).rdbuf();

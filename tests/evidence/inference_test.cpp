@@ -5,6 +5,7 @@
 #include "adapters/format.hpp"
 #include "checker/check.hpp"
 #include "checker/relations/base_relations.hpp"
+#include "tests/support/paths.hpp"
 
 namespace clio {
 namespace {
@@ -19,7 +20,7 @@ const Verdict& of(const std::vector<Verdict>& verdicts, const Model& model) {
 }
 
 TEST(Inference, AnswersAModelThatWasGivenUpBeforeAWeakerOneTurnedOutViolated) {
-  const Loaded loaded = load(CLIO_SOURCE_DIR "/histories/lecture/async_reordered_replication.history").value();
+  const Loaded loaded = load(test::source_dir() + "/histories/lecture/async_reordered_replication.history").value();
   std::size_t settled = 0;
   for (std::size_t bytes = 64; bytes < 64 * 1024; bytes += 64) {  // somewhere between what the weaker model needs and what the stronger one does
     const CheckOptions scarce{.limits = {.memory_bytes = bytes}};
@@ -37,7 +38,7 @@ TEST(Inference, AnswersAModelThatWasGivenUpBeforeAWeakerOneTurnedOutViolated) {
 
 TEST(Inference, LeavesNothingOpenInAnySampleThatTheLatticeSettles) {
   std::size_t open = 0;
-  const std::vector<std::string> paths = histories_at(CLIO_SOURCE_DIR "/histories").value();
+  const std::vector<std::string> paths = histories_at(test::source_dir() + "/histories").value();
   for (const std::string& path : paths) {
     const Loaded loaded = load(path).value();
     const bool gaps = loaded.history.timed() && BaseRelations(loaded.history).gaps();

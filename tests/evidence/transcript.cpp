@@ -10,6 +10,7 @@
 
 #include "tests/evidence/random_evidence.hpp"
 #include "tests/support/histories.hpp"
+#include "tests/support/paths.hpp"
 
 namespace clio::test {
 namespace {
@@ -47,7 +48,7 @@ std::string answers_for(const std::string& picture, std::span<const Model* const
 }  // namespace
 
 void expect_transcript(const std::string& name, std::span<const Model* const> models, const Tell& tell) {
-  const std::string path = CLIO_SOURCE_DIR "/tests/evidence/" + name;
+  const std::string path = source_dir() + "/tests/evidence/" + name;
   std::ifstream file(path);
   ASSERT_TRUE(file) << path;
   std::string expected, actual, picture, line;

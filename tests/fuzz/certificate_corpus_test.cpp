@@ -6,13 +6,14 @@
 #include <sstream>
 
 #include "tests/fuzz/certificate_property.hpp"
+#include "tests/support/paths.hpp"
 
 namespace clio::fuzz {
 namespace {
 
 TEST(CertificateCorpus, HoldsTheVerifiersPropertyWholeCutOffOrSpoiltAtEveryByte) {
   std::size_t files = 0;
-  for (const auto& file : std::filesystem::directory_iterator(std::filesystem::path(CLIO_SOURCE_DIR) / "tests" / "fuzz" / "corpus" / "certificate")) {
+  for (const auto& file : std::filesystem::directory_iterator(std::filesystem::path(test::source_dir()) / "tests" / "fuzz" / "corpus" / "certificate")) {
     std::ostringstream read;
     read << std::ifstream(file.path(), std::ios::binary).rdbuf();
     const std::string text = read.str();

@@ -7,6 +7,7 @@
 #include <sstream>
 
 #include "tests/fuzz/properties.hpp"
+#include "tests/support/paths.hpp"
 
 namespace clio::fuzz {
 namespace {
@@ -22,7 +23,7 @@ std::ostream& operator<<(std::ostream& out, const Seeds& seeds) { return out << 
 
 std::vector<fs::path> files_in(const char* folder) {
   std::vector<fs::path> files;
-  for (const auto& file : fs::directory_iterator(fs::path(CLIO_SOURCE_DIR) / "tests" / folder)) {
+  for (const auto& file : fs::directory_iterator(fs::path(test::source_dir()) / "tests" / folder)) {
     if (file.is_regular_file()) files.push_back(file.path());
   }
   std::sort(files.begin(), files.end());

@@ -11,6 +11,7 @@
 
 #include "src/store/net/frame.hpp"
 #include "tests/fuzz/store_properties.hpp"
+#include "tests/support/paths.hpp"
 
 namespace clio::fuzz {
 namespace {
@@ -18,7 +19,7 @@ namespace {
 namespace fs = std::filesystem;
 using namespace store;
 
-const fs::path kCorpus = fs::path(CLIO_SOURCE_DIR) / "tests" / "fuzz" / "corpus";
+const fs::path kCorpus = fs::path(test::source_dir()) / "tests" / "fuzz" / "corpus";
 
 struct Letter {
   Node from{}, to{};

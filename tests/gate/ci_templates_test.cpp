@@ -9,6 +9,7 @@
 #include <set>
 
 #include "tests/gate/files.hpp"
+#include "tests/support/paths.hpp"
 #include "tests/support/temporary_folder.hpp"
 
 namespace clio::gate {
@@ -16,7 +17,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-const fs::path kTemplates = fs::path(CLIO_SOURCE_DIR) / "docs" / "ci";
+const fs::path kTemplates = fs::path(clio::test::source_dir()) / "docs" / "ci";
 const std::array kJobs{kTemplates / ".github" / "workflows" / "gate.yml", kTemplates / ".gitlab-ci.yml"};
 
 int status_of(const std::string& command) { return WEXITSTATUS(std::system(command.c_str())); }
@@ -43,9 +44,11 @@ TEST(CiTemplates, GateAStoreAndLeaveTheFilesThatTheJobsCollect) {
   const clio::test::TemporaryFolder folder;
   const fs::path& repository = folder.path();
   fs::copy(kTemplates / "clio", repository / "clio", fs::copy_options::recursive);
-  fs::copy(fs::path(CLIO_SOURCE_DIR) / "docs" / "examples" / "client.py", repository / "clio" / "client.py");
+  fs::copy(fs::path(clio::test::source_dir()) / "docs" / "examples" / "client.py", repository / "clio" / "client.py");
   const std::string said = (repository / "said").string();
-  EXPECT_EQ(status_of("cd '" + repository.string() + "' && '" CLIO_PROGRAM "' gate clio/gate.json --seeds 1 >'" + said + "' 2>&1"), 0)
+  EXPECT_EQ(status_of("cd '" + repository.string() + "' && '" + clio::test::clio_program() + "' gate clio/gate.json --seeds 1 >'" + said +
+                      "' 2>&1"),
+            0)
       << text_of(said);
   for (const fs::path& job : kJobs) {
     const std::set<std::string> files = names_in(text_of(job), "clio(-gate/latest)?/[a-z]+\\.[a-z]+");

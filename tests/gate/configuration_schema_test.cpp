@@ -12,6 +12,7 @@
 #include "src/record/settings.hpp"
 #include "src/store/catalogue/catalogue.hpp"
 #include "tests/report/json_schema.hpp"
+#include "tests/support/paths.hpp"
 
 namespace clio::gate {
 namespace {
@@ -20,7 +21,7 @@ using Json = nlohmann::ordered_json;
 namespace fs = std::filesystem;
 
 const Json& configuration_schema() {
-  static const Json document = Json::parse(std::ifstream(CLIO_SOURCE_DIR "/docs/schema/gate.schema.json"));
+  static const Json document = Json::parse(std::ifstream(clio::test::source_dir() + "/docs/schema/gate.schema.json"));
   return document;
 }
 
@@ -85,7 +86,7 @@ TEST(GateSchema, ListsTheModelsAndProtocolsThatThereAre) {
 std::vector<fs::path> configurations() {
   std::vector<fs::path> all;
   for (const char* folder : {"docs", "tests/gate/configurations", ".ci"}) {
-    for (const fs::directory_entry& entry : fs::recursive_directory_iterator(fs::path(CLIO_SOURCE_DIR) / folder)) {
+    for (const fs::directory_entry& entry : fs::recursive_directory_iterator(fs::path(clio::test::source_dir()) / folder)) {
       if (entry.path().extension() != ".json") continue;
       const Json json = Json::parse(contents(entry.path()), nullptr, false);
       if (json.is_object() && json.contains("clio_gate")) all.push_back(entry.path());
@@ -128,7 +129,7 @@ void PrintTo(const BadSetting& bad, std::ostream* out) { *out << bad.at << " = "
 class BadConfiguration : public testing::TestWithParam<BadSetting> {};
 
 TEST_P(BadConfiguration, IsRefusedByTheSchemaAndByTheReader) {
-  Json json = Json::parse(contents(CLIO_SOURCE_DIR "/tests/gate/configurations/everything.json"));
+  Json json = Json::parse(contents(clio::test::source_dir() + "/tests/gate/configurations/everything.json"));
   json[Json::json_pointer(GetParam().at)] = Json::parse(GetParam().value);
   EXPECT_NE(configuration_wrong(json.dump()), "");
   EXPECT_FALSE(read_config(json.dump()));

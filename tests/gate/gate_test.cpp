@@ -10,6 +10,7 @@
 
 #include "src/gate/evidence.hpp"
 #include "tests/gate/files.hpp"
+#include "tests/support/paths.hpp"
 
 namespace clio::gate {
 namespace {
@@ -28,7 +29,7 @@ class Gates : public testing::Test {
   GateResult gate(const std::string& json, unsigned jobs = 2, const std::atomic<int>* stop = nullptr, std::function<void(const Standing&)> watch = {}) {
     Result<Config, std::string> config = read_config(json);
     EXPECT_TRUE(config.has_value()) << config.error();
-    return run_gate(*config, json, "gate.json", {.folder = folder_, .program = CLIO_PROGRAM, .jobs = jobs, .stop = stop, .watch = std::move(watch)});
+    return run_gate(*config, json, "gate.json", {.folder = folder_, .program = clio::test::clio_program(), .jobs = jobs, .stop = stop, .watch = std::move(watch)});
   }
   static fs::path folder_named(const char* kind, const char* name) { return fs::path(kind) / folder_name(name); }
   fs::path folder_;
@@ -166,7 +167,7 @@ TEST_F(Gates, SpendATimeBudgetOnAllCasesAlike) {
 // Real systems.
 
 TEST_F(Gates, RunCommandsThatWriteHistories) {
-  const std::string record = std::string("\"") + CLIO_PROGRAM + " record --protocol quorum --ops 20 --seed {seed} -o {out}\"";
+  const std::string record = std::string("\"") + clio::test::clio_program() + " record --protocol quorum --ops 20 --seed {seed} -o {out}\"";
   const GateResult result = gate(configuration(R"({"name": "ours", "command": )" + record + R"(, "keeps": ["linearizable"]})", 3));
   EXPECT_EQ(exit_status_of(result), ExitStatus::holds) << text_report(result);
   EXPECT_EQ(result.cases[0].runs, 3u);
@@ -176,7 +177,7 @@ TEST_F(Gates, RunCommandsThatWriteHistories) {
 
 TEST_F(Gates, AskOtherStoresThroughClients) {
   const auto subject = [&](const std::string& client, const std::string& rest) {
-    return R"({"name": ")" + client + R"(", "client": "python3 ')" CLIO_SOURCE_DIR "/docs/examples/" + client + R"(' ')" + folder_.string() + R"(/)" + client + R"(.json'", "settings": {"deadline": 60000000}, )" + rest + "}";
+    return R"({"name": ")" + client + R"(", "client": "python3 ')" + clio::test::source_dir() + "/docs/examples/" + client + R"(' ')" + folder_.string() + R"(/)" + client + R"(.json'", "settings": {"deadline": 60000000}, )" + rest + "}";
   };
   const std::string sound = subject("client.py", R"("keeps": ["linearizable"])"), stale = subject("stale_client.py", R"("keeps": [], "caught": ["linearizable"], "canary": true)");
   fs::create_directories(folder_);
@@ -333,7 +334,7 @@ TEST_F(Gates, WriteWhatIsWeakerThanTheBaseIntoTheirFiles) {
   const GateResult base = gate(before);
   Result<Config, std::string> config = read_config(after);
   ASSERT_TRUE(config.has_value()) << config.error();
-  const GateResult result = run_gate(*config, after, "gate.json", {.folder = folder_, .program = CLIO_PROGRAM, .jobs = 2, .base = &base, .watch = {}});
+  const GateResult result = run_gate(*config, after, "gate.json", {.folder = folder_, .program = clio::test::clio_program(), .jobs = 2, .base = &base, .watch = {}});
   EXPECT_FALSE(result.weakenings.empty());
   const Result<GateResult, std::string> written = read_result(text_of(folder_ / "latest" / "result.json"));
   ASSERT_TRUE(written.has_value()) << written.error();
@@ -342,7 +343,7 @@ TEST_F(Gates, WriteWhatIsWeakerThanTheBaseIntoTheirFiles) {
 }
 
 TEST_F(Gates, KeepEveryRunWithItsVerdictsAndAScriptThatMakesItAgain) {
-  const std::string record = std::string("\"") + CLIO_PROGRAM + " record --protocol quorum --ops 20 --seed {seed} -o {out}\"";
+  const std::string record = std::string("\"") + clio::test::clio_program() + " record --protocol quorum --ops 20 --seed {seed} -o {out}\"";
   (void)gate(configuration(std::string(kSynchronous) + R"(, {"name": "our store", "command": )" + record + R"(, "keeps": ["linearizable"]}, {"name": "fails", "command": "exit 3; {out}", "keeps": ["linearizable"]})", 1));
   const auto replayed = [&](const fs::path& run) { return WEXITSTATUS(std::system(("'" + (fs::absolute(folder_ / "latest" / run) / "repro.sh").string() + "' >'" + (folder_ / "said").string() + "' 2>&1").c_str())); };
   const fs::path simulated = folder_named("sampled", "synchronous / small / all") / "seed-1", real = folder_named("runs", "our store") / "seed-1";

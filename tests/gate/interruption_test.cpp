@@ -10,6 +10,7 @@
 
 #include "src/gate/result.hpp"
 #include "tests/gate/files.hpp"
+#include "tests/support/paths.hpp"
 
 namespace clio::gate {
 namespace {
@@ -32,7 +33,7 @@ class Interruption : public testing::Test {
 
   int interrupted(const char* signal, const std::string& seconds) {
     fs::remove_all(folder_ / "out");
-    const std::string command = "cd '" + folder_.string() + "' && timeout --preserve-status -s " + signal + " " + seconds + " '" + CLIO_PROGRAM + "' gate gate.json --out out >said 2>&1";
+    const std::string command = "cd '" + folder_.string() + "' && timeout --preserve-status -s " + signal + " " + seconds + " '" + clio::test::clio_program() + "' gate gate.json --out out >said 2>&1";
     return std::system(command.c_str());
   }
   /// Every line of runs.jsonl but a torn last one, and every file with a name of its own, is whole.

@@ -13,6 +13,7 @@
 #include "src/report/junit.hpp"
 #include "tests/gate/made_result.hpp"
 #include "tests/report/made_judgement.hpp"
+#include "tests/support/paths.hpp"
 
 namespace clio::gate {
 namespace {
@@ -177,7 +178,7 @@ TEST(JUnitReport, FitsItsSchema) {
   const std::filesystem::path file = std::filesystem::temp_directory_path() / ("clio-junit-" + std::to_string(getpid()) + ".xml");
   const auto valid = [&](const std::string& report) {
     std::ofstream(file) << report;
-    return std::system(("xmllint --noout --schema " CLIO_SOURCE_DIR "/tests/gate/schemas/junit.xsd " + file.string() + " >/dev/null 2>&1").c_str()) == 0;
+    return std::system(("xmllint --noout --schema " + clio::test::source_dir() + "/tests/gate/schemas/junit.xsd " + file.string() + " >/dev/null 2>&1").c_str()) == 0;
   };
   for (const std::string& report : reports()) EXPECT_TRUE(valid(report)) << report;
   EXPECT_FALSE(valid("<testsuites><testsuite name=\"x\"/></testsuites>"));

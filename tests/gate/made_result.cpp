@@ -6,6 +6,8 @@
 #include <fstream>
 #include <sstream>
 
+#include "tests/support/paths.hpp"
+
 namespace clio::gate::test {
 
 const std::string kHostile = "a|b `c` <img src=x> & \"q\" *s* [l](http://www.x) {0}\n# h\x1b[31m";
@@ -156,7 +158,7 @@ GateResult made_result() {
 }
 
 void expect_golden(const std::string& name, const std::string& text) {
-  const std::string path = CLIO_SOURCE_DIR "/tests/gate/golden/" + name;
+  const std::string path = clio::test::source_dir() + "/tests/gate/golden/" + name;
   if (std::getenv("CLIO_REWRITE_GOLDEN") != nullptr) {
     std::ofstream(path) << text;
     return;

@@ -10,6 +10,7 @@
 #include <string>
 
 #include "tests/gate/files.hpp"
+#include "tests/support/paths.hpp"
 
 namespace clio::gate {
 namespace {
@@ -48,9 +49,9 @@ class PlantedChange : public testing::Test {
 };
 
 TEST_F(PlantedChange, IsNamedAsAWeakeningWithTheSmallestRunThatShowsIt) {
-  const auto [before, fine] = said(CLIO_PROGRAM, "gate gate.json --out before");
+  const auto [before, fine] = said(clio::test::clio_program(), "gate gate.json --out before");
   EXPECT_EQ(fine, 0) << before;
-  const auto [after, status] = said(CLIO_PLANTED, "gate gate.json --out after --base before/latest/result.json");
+  const auto [after, status] = said(clio::test::planted_program(), "gate gate.json --out after --base before/latest/result.json");
   EXPECT_EQ(status, 1) << after;
   const auto says = [&, &text = after](const char* pattern) { return std::regex_search(text, std::regex(pattern)); };
   EXPECT_TRUE(says("primary-backup / mixed / all: linearizable before, [a-z-]+ now \\(seed")) << after;
@@ -60,20 +61,20 @@ TEST_F(PlantedChange, IsNamedAsAWeakeningWithTheSmallestRunThatShowsIt) {
 }
 
 TEST_F(PlantedChange, IsNoWeakeningOfItself) {
-  (void)said(CLIO_PLANTED, "gate gate.json --out before");
-  const auto [after, status] = said(CLIO_PLANTED, "gate gate.json --out after --base before/latest/result.json");
+  (void)said(clio::test::planted_program(), "gate gate.json --out before");
+  const auto [after, status] = said(clio::test::planted_program(), "gate gate.json --out after --base before/latest/result.json");
   EXPECT_EQ(status, 1) << "its promise is broken all the same";
   EXPECT_EQ(after.find(" before, "), std::string::npos) << after;
 }
 
 /// docs/ci: the layout that people copy.
 TEST_F(PlantedChange, FailsInTheLayoutThatTheDocumentsShow) {
-  const std::string step = (fs::path(CLIO_SOURCE_DIR) / "docs/ci/gate.sh").string();
-  const auto [before, fine] = said(step, CLIO_PROGRAM " gate-base");
+  const std::string step = (fs::path(clio::test::source_dir()) / "docs/ci/gate.sh").string();
+  const auto [before, fine] = said(step, clio::test::clio_program() + " gate-base");
   EXPECT_EQ(fine, 0) << before;
-  const auto [same, still] = said(step, CLIO_PROGRAM " gate-same gate-base/latest/result.json");
+  const auto [same, still] = said(step, clio::test::clio_program() + " gate-same gate-base/latest/result.json");
   EXPECT_EQ(still, 0) << same;
-  const auto [after, status] = said(step, CLIO_PLANTED " gate-change gate-base/latest/result.json");
+  const auto [after, status] = said(step, clio::test::planted_program() + " gate-change gate-base/latest/result.json");
   EXPECT_EQ(status, 1) << after;
   EXPECT_NE(after.find("linearizable before, "), std::string::npos) << after;
   EXPECT_NE(text_of(folder_ / "gate-change/latest/summary.md").find("linearizable before, "), std::string::npos) << "what is weaker stands in the files, too";

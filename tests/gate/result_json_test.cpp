@@ -9,6 +9,7 @@
 #include "src/gate/result.hpp"
 #include "tests/gate/made_result.hpp"
 #include "tests/report/json_schema.hpp"
+#include "tests/support/paths.hpp"
 
 namespace clio::gate {
 namespace {
@@ -16,7 +17,7 @@ namespace {
 using Json = nlohmann::ordered_json;
 
 const nlohmann::json& schema() {
-  static const nlohmann::json document = nlohmann::json::parse(std::ifstream(CLIO_SOURCE_DIR "/docs/schema/gate-result.schema.json"));
+  static const nlohmann::json document = nlohmann::json::parse(std::ifstream(clio::test::source_dir() + "/docs/schema/gate-result.schema.json"));
   return document;
 }
 

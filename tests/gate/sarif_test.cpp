@@ -10,6 +10,7 @@
 #include "src/report/version.hpp"
 #include "tests/gate/made_result.hpp"
 #include "tests/report/json_schema.hpp"
+#include "tests/support/paths.hpp"
 
 namespace clio::gate {
 namespace {
@@ -17,7 +18,7 @@ namespace {
 using SarifJson = nlohmann::json;
 
 SarifJson report_of(const GateResult& result) {
-  const SarifJson schema = SarifJson::parse(std::ifstream(CLIO_SOURCE_DIR "/tests/gate/schemas/sarif.schema.json"));
+  const SarifJson schema = SarifJson::parse(std::ifstream(clio::test::source_dir() + "/tests/gate/schemas/sarif.schema.json"));
   SarifJson report = SarifJson::parse(sarif_report(result));
   EXPECT_EQ(clio::test::schema_violation(schema, schema, report), "");
   return report;

@@ -16,13 +16,14 @@
 #include "tests/oracle/reference_evaluator.hpp"
 #include "tests/oracle/reference_transactions.hpp"
 #include "tests/oracle/separations.hpp"
+#include "tests/support/paths.hpp"
 
 namespace clio {
 namespace {
 
 namespace fs = std::filesystem;
 
-const fs::path kFolder = fs::path(CLIO_SOURCE_DIR) / "histories";
+const fs::path kFolder = fs::path(test::source_dir()) / "histories";
 
 bool updating() { return std::getenv("CLIO_UPDATE_EXPECTED") != nullptr; }
 

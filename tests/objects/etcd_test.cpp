@@ -6,6 +6,7 @@
 #include "adapters/folder_contents.hpp"
 #include "adapters/format.hpp"
 #include "checker/check.hpp"
+#include "tests/support/paths.hpp"
 #include "tests/support/temporary_folder.hpp"
 
 namespace clio {
@@ -65,7 +66,7 @@ TEST(EtcdReports, AreOneHistoryWithAFolderForEachClient) {
 
 TEST(EtcdReports, OfItsOwnTestsAreLinearizable) {
   const std::filesystem::path report =
-      std::filesystem::path(CLIO_SOURCE_DIR) / "../shared/etcd-robustness/TestRobustness_Kubernetes_ClusterOfSize3";
+      std::filesystem::path(test::source_dir()) / "../shared/etcd-robustness/TestRobustness_Kubernetes_ClusterOfSize3";
   if (!std::filesystem::exists(report)) GTEST_SKIP() << "the report is not here";
   const auto loaded = load(report.string());  // a folder for each client
   ASSERT_TRUE(loaded) << loaded.error().front().message;

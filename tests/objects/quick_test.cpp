@@ -12,6 +12,7 @@
 #include "adapters/objects/quick_object.hpp"
 #include "checker/history/value_bytes.hpp"
 #include "tests/objects/text_object.hpp"
+#include "tests/support/paths.hpp"
 
 namespace clio {
 namespace {
@@ -98,7 +99,7 @@ Value any_value(std::minstd_rand& dice) {
 TEST(QuickObject, DoesTheSameAsLuaForObjectsThatShip) {
   std::size_t files = 0;
   for (const char* const folder : {"adapters/objects/builtin", "adapters/objects/shipped"}) {
-    for (const auto& entry : std::filesystem::directory_iterator(std::filesystem::path(CLIO_SOURCE_DIR) / folder)) {
+    for (const auto& entry : std::filesystem::directory_iterator(std::filesystem::path(test::source_dir()) / folder)) {
       std::ifstream in(entry.path());
       const std::string text((std::istreambuf_iterator<char>(in)), {}), name = entry.path().stem().string();
       if (name == "bank" || text.find("choose(table") != text.npos) continue;  // bank begins with what a history gives it

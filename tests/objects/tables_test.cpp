@@ -9,6 +9,7 @@
 #include "adapters/objects/shipped.hpp"
 #include "checker/check.hpp"
 #include "checker/history/user_object.hpp"
+#include "tests/support/paths.hpp"
 
 namespace clio {
 namespace {
@@ -67,7 +68,7 @@ TEST(TablesOfUsersObjects, HaveMembersThatTheObjectAsksFor) {
 
 TEST(TablesOfUsersObjects, AreWrittenSoThatTheyReadBack) {
   std::size_t tables = 0;
-  for (const auto& file : std::filesystem::directory_iterator(std::string(CLIO_SOURCE_DIR) + "/histories/objects")) {
+  for (const auto& file : std::filesystem::directory_iterator(test::source_dir() + "/histories/objects")) {
     const auto loaded = load(file.path().string());
     ASSERT_TRUE(loaded) << loaded.error().front().message;
     std::ostringstream text;

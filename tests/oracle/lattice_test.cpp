@@ -10,6 +10,7 @@
 #include "tests/oracle/random_history.hpp"
 #include "tests/oracle/separations.hpp"
 #include "tests/support/histories.hpp"
+#include "tests/support/paths.hpp"
 
 namespace clio::oracle {
 namespace {
@@ -64,7 +65,7 @@ TEST(Lattice, ClaimsHoldOnRandomHistories) {
 TEST(Lattice, SampleHistoriesSeparateWhatTheirNamesSay) {
   std::size_t found = 0;
   for (const Pair& pair : pairs_outside_the_lattice()) {
-    std::ifstream file(std::string(CLIO_SOURCE_DIR) + "/histories/classics/" + file_name(pair));
+    std::ifstream file(test::source_dir() + "/histories/classics/" + file_name(pair));
     if (!file) continue;
     ++found;
     std::stringstream text;

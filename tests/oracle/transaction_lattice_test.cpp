@@ -11,6 +11,7 @@
 #include "tests/oracle/separations.hpp"
 #include "tests/oracle/transaction_separations.hpp"
 #include "tests/support/histories.hpp"
+#include "tests/support/paths.hpp"
 
 namespace clio::oracle {
 namespace {
@@ -52,7 +53,7 @@ TEST(TransactionLattice, ClaimsHoldOnRandomHistories) {
 /// Every sample separates what its name says; clio-find-separations writes them.
 TEST(TransactionLattice, SampleHistoriesSeparateWhatTheirNamesSay) {
   for (const Pair& pair : pairs_of_transactions()) {
-    std::ifstream file(std::string(CLIO_SOURCE_DIR) + "/histories/classics/" + file_name(pair));
+    std::ifstream file(test::source_dir() + "/histories/classics/" + file_name(pair));
     ASSERT_TRUE(file) << file_name(pair);
     std::stringstream text;
     text << file.rdbuf();

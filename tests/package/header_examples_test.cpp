@@ -16,6 +16,8 @@
 #include <set>
 #include <sstream>
 
+#include "tests/support/paths.hpp"
+
 using namespace clio;
 
 namespace {
@@ -92,10 +94,10 @@ TEST(HeaderExamples, AreAllHere) {
            text.find("/objects/") == std::string::npos;
   };
   std::set<std::string> here;
-  for (const std::string& line : lines_of(CLIO_SOURCE_DIR "/tests/package/header_examples_test.cpp")) here.insert(trimmed(line));
+  for (const std::string& line : lines_of(clio::test::source_dir() + "/tests/package/header_examples_test.cpp")) here.insert(trimmed(line));
   std::size_t examples = 0;
   for (const char* folder : {"/checker", "/adapters"}) {
-    for (const auto& entry : std::filesystem::recursive_directory_iterator(CLIO_SOURCE_DIR + std::string(folder))) {
+    for (const auto& entry : std::filesystem::recursive_directory_iterator(clio::test::source_dir() + folder)) {
       if (!shown(entry.path())) continue;
       for (const std::string& line : lines_of(entry.path())) {
         const std::string text = trimmed(line);

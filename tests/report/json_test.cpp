@@ -10,6 +10,7 @@
 #include "tests/report/json_schema.hpp"
 #include "tests/report/made_judgement.hpp"
 #include "tests/support/histories.hpp"
+#include "tests/support/paths.hpp"
 
 namespace clio {
 namespace {
@@ -17,7 +18,7 @@ namespace {
 using Json = nlohmann::json;
 
 const Json& schema() {
-  static const Json document = Json::parse(std::ifstream(CLIO_SOURCE_DIR "/docs/schema/check.schema.json"));
+  static const Json document = Json::parse(std::ifstream(test::source_dir() + "/docs/schema/check.schema.json"));
   return document;
 }
 

@@ -25,6 +25,7 @@
 #include "checker/check.hpp"
 #include "src/record/child.hpp"
 #include "src/record/journal.hpp"
+#include "tests/support/paths.hpp"
 #include "tests/support/temporary_folder.hpp"
 
 namespace clio {
@@ -260,7 +261,7 @@ TEST_F(ClientRuns, TakeWhatReplicasDisagreeAboutForAWriteUnderWay) {
 TEST_F(ClientRuns, AreNotCondemnedForWhatAnEarlierRunLeft) {
   config_.workload = {.sessions = 3, .operations = 60, .keys = 2, .cas = 0.3, .think = 0};
   config_.policy.deadline = 60 * store::kSecond;
-  const std::string client = "python3 '" CLIO_SOURCE_DIR "/docs/examples/client.py' '" + file("registers.json") + "'";
+  const std::string client = "python3 '" + test::source_dir() + "/docs/examples/client.py' '" + file("registers.json") + "'";
   std::set<std::int64_t> values;
   std::size_t writes = 0;
   for (int i = 0; i < 3; ++i) {
@@ -285,7 +286,7 @@ class KilledRuns : public ClientRuns {
   static pid_t start(const std::vector<std::string>& arguments) {
     std::vector<std::string> copies = arguments;
     std::vector<char*> words;
-    std::string program = CLIO_PROGRAM;
+    std::string program = test::clio_program();
     words.push_back(program.data());
     for (std::string& word : copies) words.push_back(word.data());
     words.push_back(nullptr);

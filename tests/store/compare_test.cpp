@@ -10,6 +10,7 @@
 
 #include "src/compare/comparison.hpp"
 #include "src/compare/measure.hpp"
+#include "tests/support/paths.hpp"
 
 namespace clio {
 namespace {
@@ -67,7 +68,7 @@ TEST(Comparisons, GiveTheSameBytesForTheSameSeeds) {
 }
 
 TEST(Comparisons, AreWhatTheDocumentsShow) {
-  std::ifstream file(std::string(CLIO_SOURCE_DIR) + "/docs/store.md");
+  std::ifstream file(test::source_dir() + "/docs/store.md");
   const std::string document{std::istreambuf_iterator<char>(file), {}};
   for (const Comparison& comparison : comparisons()) {
     if (!comparison.simulated) continue;  // it would start real stores, for minutes

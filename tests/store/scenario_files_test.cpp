@@ -6,13 +6,14 @@
 #include <sstream>
 
 #include "src/cli/program.hpp"
+#include "tests/support/paths.hpp"
 
 namespace clio {
 namespace {
 
 std::vector<std::string> scenario_files() {
   std::vector<std::string> files;
-  for (const auto& entry : std::filesystem::directory_iterator(CLIO_SOURCE_DIR "/histories/lecture/scenarios")) {
+  for (const auto& entry : std::filesystem::directory_iterator(test::source_dir() + "/histories/lecture/scenarios")) {
     if (entry.path().extension() == ".json") files.push_back(entry.path().stem().string());
   }
   std::sort(files.begin(), files.end());
@@ -24,7 +25,7 @@ class LectureScenarios : public testing::TestWithParam<std::string> {};
 TEST_P(LectureScenarios, ComeOutAsExpected) {
   std::ostringstream out, err;
   Console console{.out = out, .err = err};
-  const std::vector<std::string> arguments{"record", "--scenario", CLIO_SOURCE_DIR "/histories/lecture/scenarios/" + GetParam() + ".json"};
+  const std::vector<std::string> arguments{"record", "--scenario", test::source_dir() + "/histories/lecture/scenarios/" + GetParam() + ".json"};
   EXPECT_EQ(run_program(arguments, console), 0) << out.str() << err.str();
   EXPECT_NE(out.str().find("as expected"), std::string::npos) << out.str();
   EXPECT_EQ(err.str(), "");

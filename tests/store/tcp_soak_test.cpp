@@ -21,6 +21,7 @@
 #include "src/record/settings.hpp"
 #include "src/record/tcp_run.hpp"
 #include "src/store/catalogue/catalogue.hpp"
+#include "tests/support/paths.hpp"
 
 namespace clio {
 namespace {
@@ -77,11 +78,11 @@ class TcpSoak : public testing::TestWithParam<std::string> {
     std::size_t runs = 0, operations = 0, answered = 0, kills = 0;
   };
   void run_once(const Soaked& soaked, std::uint64_t seed) {
-    const std::filesystem::path folder = std::filesystem::path(CLIO_BINARY_DIR) / "soak" / soaked.name;
+    const std::filesystem::path folder = std::filesystem::path(test::binary_dir()) / "soak" / soaked.name;
     std::filesystem::remove_all(folder);
     store::RunConfig config = soaked.config;
     config.seed = seed;
-    const Result<store::RunResult, std::string> run = run_tcp(config, {.program = CLIO_PROGRAM, .folder = folder.string()});
+    const Result<store::RunResult, std::string> run = run_tcp(config, {.program = test::clio_program(), .folder = folder.string()});
     std::filesystem::remove_all(folder);
     ASSERT_TRUE(run.has_value()) << run.error();
     ++count_.runs;

@@ -16,6 +16,7 @@
 #include "src/record/tcp_run.hpp"
 #include "src/store/catalogue/catalogue.hpp"
 #include "src/store/net/frame.hpp"
+#include "tests/support/paths.hpp"
 #include "tests/support/temporary_folder.hpp"
 
 namespace clio {
@@ -39,7 +40,7 @@ TEST_P(TcpRuns, KeepTheirPromiseUnderKills) {
     config.faults = *store::faults_named("crash,pause,loss,partition,leave");
     config.seed = seed;
     const test::TemporaryFolder folder;
-    const Result<store::RunResult, std::string> run = run_tcp(config, {.program = CLIO_PROGRAM, .folder = folder.path().string()});
+    const Result<store::RunResult, std::string> run = run_tcp(config, {.program = test::clio_program(), .folder = folder.path().string()});
     ASSERT_TRUE(run.has_value()) << run.error();
     EXPECT_EQ(run->unavailable, "") << "seed " << seed;
     const History history = history_of(*run, config, header_of(config));
@@ -61,7 +62,7 @@ INSTANTIATE_TEST_SUITE_P(Store, TcpRuns,
 class OneNode : public testing::Test {
  protected:
   void SetUp() override {
-    Result<Child, std::string> started = Child::start(CLIO_PROGRAM, {"node", "--protocol", "quorum", "--nodes", "1", "--self", "0", "--peers", "1", "--disk", folder_.path().string() + "/n0.sqlite"});
+    Result<Child, std::string> started = Child::start(test::clio_program(), {"node", "--protocol", "quorum", "--nodes", "1", "--self", "0", "--peers", "1", "--disk", folder_.path().string() + "/n0.sqlite"});
     ASSERT_TRUE(started.has_value()) << started.error();
     node_ = std::move(started).value();
     std::string line;

@@ -11,6 +11,7 @@
 #include <stdexcept>
 
 #include "tests/store/transcript.hpp"
+#include "tests/support/paths.hpp"
 
 namespace clio::store::transcript {
 namespace {
@@ -18,7 +19,7 @@ namespace {
 namespace files = std::filesystem;
 
 const files::path& folder() {
-  static const files::path kFolder = files::path(CLIO_SOURCE_DIR) / "tests/store/transcripts";
+  static const files::path kFolder = files::path(test::source_dir()) / "tests/store/transcripts";
   return kFolder;
 }
 

@@ -8,6 +8,7 @@
 #include <sstream>
 
 #include "adapters/formats/lecture/lecture.hpp"
+#include "tests/support/paths.hpp"
 
 namespace clio::test {
 
@@ -24,14 +25,14 @@ History history_of(std::string_view lecture_notation) {
 
 std::string corpus_file(const std::string& name) {
   std::ostringstream text;
-  text << std::ifstream(std::string(CLIO_SOURCE_DIR) + "/tests/fuzz/corpus/" + name, std::ios::binary).rdbuf();
+  text << std::ifstream(source_dir() + "/tests/fuzz/corpus/" + name, std::ios::binary).rdbuf();
   return text.str();
 }
 
 std::string peer_histories() {
   const char* const elsewhere = std::getenv("CLIO_PEER_HISTORIES");
   const std::filesystem::path folder = elsewhere ? std::filesystem::path(elsewhere)
-                                                 : std::filesystem::path(CLIO_SOURCE_DIR) / ".." / "shared" / "peer-histories";
+                                                 : std::filesystem::path(source_dir()) / ".." / "shared" / "peer-histories";
   return std::filesystem::is_directory(folder) ? folder.lexically_normal().string() : std::string();
 }
 

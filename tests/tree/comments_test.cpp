@@ -7,13 +7,15 @@
 #include <regex>
 #include <sstream>
 
+#include "tests/support/paths.hpp"
+
 namespace clio::test {
 namespace {
 
 namespace fs = std::filesystem;
 
 TEST(Comments, NameOnlyFilesThatExist) {
-  const fs::path root = CLIO_SOURCE_DIR;
+  const fs::path root = source_dir();
   const std::regex named("(tests|checker|adapters|src|docs|scripts)(/[A-Za-z0-9_-]+)+\\.(cpp|hpp|md|sh|json|transcript)\\b");
   std::size_t names = 0;
   for (const char* folder : {"checker", "adapters", "src", "tests"}) {

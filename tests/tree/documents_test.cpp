@@ -9,6 +9,8 @@
 #include <set>
 #include <string>
 
+#include "tests/support/paths.hpp"
+
 namespace clio::test {
 namespace {
 
@@ -34,7 +36,7 @@ std::set<std::string> headings(const fs::path& document) {
 }
 
 TEST(Documents, LinkToWhatIsThere) {
-  const fs::path root = CLIO_SOURCE_DIR;
+  const fs::path root = source_dir();
   std::vector<fs::path> documents;
   for (const fs::directory_entry& entry : fs::directory_iterator(root)) {
     if (entry.path().extension() == ".md") documents.push_back(entry.path());
