@@ -4,7 +4,6 @@
 #include <fstream>
 #include <iterator>
 #include <nlohmann/json.hpp>
-#include <sstream>
 #include <string>
 #include <vector>
 
@@ -67,16 +66,13 @@ TEST(Comparisons, GiveTheSameBytesForTheSameSeeds) {
   }
 }
 
-TEST(Comparisons, AreWhatTheDocumentsShow) {
+// tests/cli/documents_test.cpp runs these commands and compares their output with the rows that the page shows.
+TEST(Comparisons, AreAllInTheDocuments) {
   std::ifstream file(test::source_dir() + "/docs/store.md");
   const std::string document{std::istreambuf_iterator<char>(file), {}};
   for (const Comparison& comparison : comparisons()) {
     if (!comparison.simulated) continue;  // it would start real stores, for minutes
-    EXPECT_NE(document.find("    clio compare " + std::string(comparison.id) + "\n"), std::string::npos);
-    std::string shown;
-    std::istringstream lines(text_of(comparison.run(1, 10)));
-    for (std::string line; std::getline(lines, line);) shown += (line.empty() ? "" : "    ") + line + '\n';
-    EXPECT_NE(document.find(shown), std::string::npos) << "docs/store.md is not what clio compare " << comparison.id << " prints:\n" << shown;
+    EXPECT_NE(document.find("    $ clio compare " + std::string(comparison.id) + "\n    ...\n      "), std::string::npos) << comparison.id;
   }
 }
 
