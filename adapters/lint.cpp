@@ -270,7 +270,8 @@ void Linter::look_at_holders() {
   if (tally.count == 0) return;
   report("several-holders", tally,
          counted(tally.count, "acquire", "acquires") + " succeeded while another process held the lock (first: " + op_text(*tally.first) +
-             "): a semaphore with several permits allows that, but it is judged as a lock, which has one holder");
+             "): a semaphore with several permits allows that (--object semaphore --initial PERMITS), but it is judged as a "
+             "lock, which has one holder");
 }
 
 void Linter::look_at_sessions() {

@@ -49,7 +49,7 @@ struct MissingChecker {
   std::string_view name, instead;
 };
 constexpr std::array kMissingCheckers{
-    MissingChecker{"bank", "Clio has no model of bank accounts"},
+    MissingChecker{"bank", "'clio check --object bank --initial BALANCES' judges bank accounts"},
     MissingChecker{"comments", "it is a check of one test's tables"},
     MissingChecker{"counter", "it only looks whether reads are within bounds; 'clio check -m linearizable' decides more"},
     MissingChecker{"long-fork", "'--model rw-register --consistency-models snapshot-isolation' finds long forks"},

@@ -151,7 +151,7 @@ void expect_row(const Row& row) {
   if (!verdicts_of(row).empty()) return expect_axe_tests(row);
   const auto loaded = load(row.root + "/" + row.file, nullptr, options_of(row));
   if (row.file.find("/bank") != std::string::npos) {
-    ASSERT_FALSE(loaded) << row << ": bank accounts have no model";
+    ASSERT_FALSE(loaded) << row << ": bank accounts need --object bank";
     EXPECT_NE(loaded.error().front().message.find("bank accounts"), std::string::npos) << loaded.error().front().message;
     return;
   }

@@ -99,7 +99,8 @@ std::string IntervalObject::take_name(LineCursor& cursor) {
     if (has(tool_, known.type)) names.push_back("# " + std::string(known.name));
   }
   cursor.go_to(0);
-  return cursor.wrong(listed(names, "or") + " first" + (name == kPriorityQueue ? "; priority queues cannot be judged yet" : ""));
+  return cursor.wrong(listed(names, "or") + " first" +
+                      (name == kPriorityQueue ? "; for the object priority-queue, write the history in the native format" : ""));
 }
 
 std::string IntervalObject::methods(bool with_peek) const {

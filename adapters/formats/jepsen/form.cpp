@@ -80,11 +80,10 @@ class FormFinder {
         bank |= lexer_.next() == Token::open && lexer_.bracket() == '{';
       }
       if (!bank) continue;
-      return InputError{
-          recorded.line,
-          "found " + (recorded.function == Function::transfer ? shown(recorded.name.of(text_)) : "a read of a map") +
-              ", as in a history of bank accounts; Clio has no model of these, expected registers, counters, sets, queues, stacks, lists, "
-              "mutexes or transactions of reads and writes or appends"};
+      return InputError{recorded.line,
+                        "found " + (recorded.function == Function::transfer ? shown(recorded.name.of(text_)) : "a read of a map") +
+                            ", as in a history of bank accounts; expected --object bank, and --initial with the first balances, "
+                            "such as '{\"0\":10,\"1\":10}'"};
     }
     return std::nullopt;
   }
