@@ -373,9 +373,13 @@ History = Union[str, bytes, "os.PathLike[str]", Recorder, Iterable[Mapping[str, 
 @overload
 def check(history: History, models: str, *, object: Union[str, "os.PathLike[str]", None] = None, format: Optional[str] = None,
           columns: Optional[Dict[str, str]] = None, timeout: Optional[float] = None, memory: Optional[int] = None) -> Verdict: ...
+
+
 @overload
 def check(history: History, models: Union[List[str], Tuple[str, ...], None] = None, *, object: Union[str, "os.PathLike[str]", None] = None,
           format: Optional[str] = None, columns: Optional[Dict[str, str]] = None, timeout: Optional[float] = None, memory: Optional[int] = None) -> Verdicts: ...
+
+
 def check(history: History, models: Union[str, List[str], Tuple[str, ...], None] = None, *, object: Union[str, "os.PathLike[str]", None] = None,
           format: Optional[str] = None, columns: Optional[Dict[str, str]] = None, timeout: Optional[float] = None,
           memory: Optional[int] = None) -> Union[Verdict, Verdicts]:

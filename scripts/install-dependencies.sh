@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Installs the Debian (or Ubuntu) packages that Clio needs, where they are missing. With --fuzz also the compiler of the fuzz targets, with --valgrind what counts instructions, with
+# Installs the Debian (or Ubuntu) packages that Clio needs, where they are missing. With --lint also the linters, with --fuzz the compiler of the fuzz targets, with --valgrind what counts instructions, with
 # --browser the browser that the tests of reports drive (as Debian packages it; where there is none, those tests are skipped), with --systems the real stores that `clio record --system` starts,
 # and their client libraries, with --playground the compiler for browsers.
 # Needs root or sudo only if something is missing.
@@ -9,7 +9,7 @@ packages=(g++ cmake ninja-build ccache libboost-dev libcadical-dev libcli11-dev 
 browser=()
 for wanted in "$@"; do
   case $wanted in
-    --lint) packages+=(clang clang-format clang-tidy) ;;
+    --lint) packages+=(clang clang-format clang-tidy flake8 mypy eslint shellcheck) ;;
     --fuzz) packages+=(clang llvm libclang-rt-14-dev) ;;
     --valgrind) packages+=(valgrind) ;;
     --systems) packages+=(redis-server libhiredis-dev postgresql libpq-dev etcd-server zookeeper libzookeeper-mt-dev) ;;

@@ -1,16 +1,50 @@
 #!/usr/bin/env bash
-# Whether sources that are new since the first release are formatted, and with --tidy also what clang-tidy says of them. Older files stay as they are.
+# Lints every source that scripts/older-sources.txt does not list. Installs the linters if they are missing.
+# usage: scripts/lint.sh [--tidy]    --tidy adds clang-tidy, which takes minutes on sources that it has not passed before
 set -euo pipefail
 cd "$(dirname "$0")/.."
-release=5df346d
-if ! git cat-file -e "$release" 2>/dev/null; then
-  echo "this clone does not reach back to $release: nothing is looked at"
-  exit
+[[ $* == "" || $* == --tidy ]] || { echo "usage: $0 [--tidy]" >&2; exit 2; }
+scripts/install-dependencies.sh --lint
+
+cpp=() tidy=() python=() typed=() javascript=() shell=()
+files=$(git -c core.quotePath=false ls-files --cached --others --exclude-standard | grep -vxFf scripts/older-sources.txt)
+while read -r file; do
+  [[ -f $file ]] || continue
+  case $file in
+    docs/*.[ch]pp) ;;  # laid out for the pages that show them
+    *.hpp) cpp+=("$file") ;;
+    *.cpp) cpp+=("$file") tidy+=("$file") ;;
+    tests/*.py) python+=("$file") ;;
+    *.py) python+=("$file") typed+=("$file") ;;
+    *.js | *.mjs) javascript+=("$file") ;;
+    *.sh) shell+=("$file") ;;
+    *) if [[ -x $file ]] && head -n 1 "$file" | grep -qE '^#!.*[/ ](ba)?sh\b'; then shell+=("$file"); fi ;;
+  esac
+done <<<"$files"
+
+failed=0
+# check "COMMAND" FILE...: an empty list fails, because it means that the search above is broken.
+check() {
+  local command
+  read -ra command <<<"$1"
+  shift
+  if [[ $# -gt 0 ]] && "${command[@]}" "$@"; then
+    echo "${command[0]}: $# files pass"
+  else
+    echo "${command[0]}: FAILED on $# files"
+    failed=1
+  fi
+}
+
+export NODE_PATH=${NODE_PATH:-/usr/share/nodejs}  # Debian's eslint needs it if node came from elsewhere
+check "clang-format --dry-run -Werror" "${cpp[@]}"
+check flake8 "${python[@]}"
+check "mypy --strict --no-error-summary --cache-dir=/dev/null" "${typed[@]}"
+check "eslint --no-ignore --format=unix" "${javascript[@]}"
+check shellcheck "${shell[@]}"
+if [[ $* == --tidy ]]; then
+  scripts/install-dependencies.sh --systems  # for the headers of their client libraries
+  cmake --preset tidy -DCMAKE_EXPORT_COMPILE_COMMANDS=ON -DCLIO_BUILD_BENCHMARKS=ON >/dev/null
+  check "scripts/tidy.py build-tidy" "${tidy[@]}"
 fi
-mapfile -t files < <(git diff --diff-filter=A --name-only "$release" -- '*.cpp' '*.hpp' ':!docs')
-clang-format --dry-run -Werror "${files[@]}"
-echo "${#files[@]} new files are formatted"
-[[ "${1:-}" == --tidy ]] || exit 0
-cmake --preset tidy -DCMAKE_EXPORT_COMPILE_COMMANDS=ON >/dev/null
-printf '%s\n' "${files[@]}" | grep 'cpp$' | xargs scripts/tidy.py build-tidy
-echo "clang-tidy finds nothing"
+exit "$failed"

@@ -1,9 +1,12 @@
 # A client for `clio record --client` that asks a server over HTTP: GET and PUT of /KEY (docs/own-server.md).
 #     clio record --client 'python3 docs/examples/http_client.py localhost:8080' -o run.jsonl
-import http.client, json, sys
+import http.client
+import json
+import sys
+from typing import Any
 
 
-def ask(server, request):
+def ask(server: str, request: dict[str, Any]) -> dict[str, Any]:
     """Carries out one operation at the server and says what became of it."""
     if request["op"] == "cas":
         return {"status": "fail", "why": "this server has no compare-and-set"}

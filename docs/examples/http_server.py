@@ -1,27 +1,29 @@
 # A store to try docs/own-server.md with: GET and PUT of /KEY. Reads see writes only after LAG seconds, as at a replica that lags behind.
 #     python3 docs/examples/http_server.py 8080 0.1
-import http.server, sys, time
+import http.server
+import sys
+import time
 
-writes = {}  # of each key: when, and what
+writes: dict[str, list[tuple[float, bytes]]] = {}  # of each key: when, and what
 
 
 class Store(http.server.BaseHTTPRequestHandler):
-    def do_GET(self):
+    def do_GET(self) -> None:
         seen = [value for when, value in writes.get(self.path, []) if when + float(sys.argv[2]) <= time.monotonic()]
         self.answer(200 if seen else 404, seen[-1] if seen else b"")
 
-    def do_PUT(self):
+    def do_PUT(self) -> None:
         value = self.rfile.read(int(self.headers["Content-Length"]))
         writes.setdefault(self.path, []).append((time.monotonic(), value))
         self.answer(200, b"")
 
-    def answer(self, status, text):
+    def answer(self, status: int, text: bytes) -> None:
         self.send_response(status)
         self.send_header("Content-Length", str(len(text)))
         self.end_headers()
         self.wfile.write(text)
 
-    def log_message(self, *_):
+    def log_message(self, *_: object) -> None:
         pass
 
 

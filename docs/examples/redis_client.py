@@ -1,6 +1,10 @@
 # A client for `clio record --client` that asks a Redis server, with nothing but Python (docs/clients.md).
 #     clio record --client 'python3 docs/examples/redis_client.py localhost 6379' --cas-ratio 0.3 -o run.jsonl
-import json, socket, sys
+import io
+import json
+import socket
+import sys
+from typing import Any
 
 CAS = "if (redis.call('get', KEYS[1]) or '') ~= ARGV[1] then return 0 end redis.call('set', KEYS[1], ARGV[2]) return 1"
 
@@ -9,9 +13,9 @@ class Refused(Exception):
     """The server has answered that it did not do it."""
 
 
-def call(server, *words):
+def call(server: io.BufferedIOBase, *command: object) -> Any:
     """Sends a command and returns its reply. OSError is indefinite: the server may have carried it out."""
-    words = [str(word).encode() for word in words]
+    words = [str(word).encode() for word in command]
     server.write(b"*%d\r\n" % len(words) + b"".join(b"$%d\r\n%s\r\n" % (len(word), word) for word in words))
     server.flush()
     reply = server.readline()
@@ -25,7 +29,7 @@ def call(server, *words):
     return int(rest) if kind == b":" else rest.decode()
 
 
-def ask(server, request):
+def ask(server: io.BufferedIOBase, request: dict[str, Any]) -> dict[str, Any]:
     if request["op"] == "read":
         found = call(server, "GET", request["key"])
         return {"value": None if found is None else int(found)}

@@ -1,19 +1,29 @@
 """Tests a key-value server with four clients at once: are its answers linearizable?"""
-import concurrent.futures, socket, socketserver, tempfile, threading, clio
+import concurrent.futures
+import socket
+import socketserver
+import tempfile
+import threading
+from typing import Any, Dict
+
+import clio
+
 
 class Server(socketserver.StreamRequestHandler):
     """Under test: answers `set x 1` and `get x` with the value of x."""
-    values = {}
-    def handle(self):
+    values: Dict[str, str] = {}
+
+    def handle(self) -> None:
         for line in self.rfile:
             command, key, *value = line.decode().split()
             if command == "set":
                 self.values[key] = value[0]
             self.wfile.write(f"{self.values[key]}\n".encode())
 
-def client(number, address, recorder):
+
+def client(number: int, address: Any, recorder: clio.Recorder) -> None:
     with socket.create_connection(address, timeout=5) as connection, connection.makefile("rw") as lines:
-        def ask(request):
+        def ask(request: str) -> int:
             print(request, file=lines, flush=True)
             return int(lines.readline())
         for value in range(number * 1000, number * 1000 + 200):  # each value is written once
@@ -23,7 +33,8 @@ def client(number, address, recorder):
             with recorder.invoke(number, "read", "x") as read:
                 recorder.ok(read, ask("get x"))
 
-def test_server():
+
+def test_server() -> None:
     with tempfile.TemporaryDirectory() as folder, clio.Recorder(folder + "/history.rec") as recorder, concurrent.futures.ThreadPoolExecutor() as clients:
         with socketserver.ThreadingTCPServer(("127.0.0.1", 0), Server) as server:
             threading.Thread(target=server.serve_forever, daemon=True).start()
@@ -31,6 +42,7 @@ def test_server():
             server.shutdown()
         verdict = clio.check(recorder, "linearizable")
         assert verdict, verdict.explanation
+
 
 if __name__ == "__main__":
     test_server()

@@ -22,7 +22,7 @@ import unittest
 from webdriver import Browser, missing
 
 sys.path.append(os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "..", "src", "playground", "page"))
-from record_scenarios import recorded
+from record_scenarios import recorded  # noqa: E402 (needs the path above)
 
 SOURCE = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 PARTS = os.path.join(SOURCE, "src", "playground", "page")

@@ -49,7 +49,8 @@ judge() {
 tarball=$work/tarball
 mkdir -p "$tarball/opt"
 tar -xzf "$work"/packages/clio-*.tar.gz -C "$tarball/opt" --strip-components=1
-copy "$tarball" $(ldd "$tarball/opt/bin/clio" | grep -oE '/[^ ]*/(ld-linux[^ ]*|lib[cm]\.so\.6)')
+mapfile -t c_library < <(ldd "$tarball/opt/bin/clio" | grep -oE '/[^ ]*/(ld-linux[^ ]*|lib[cm]\.so\.6)')
+copy "$tarball" "${c_library[@]}"
 judge "$tarball" /opt
 
 deb=$work/deb

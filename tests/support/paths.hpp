@@ -2,7 +2,8 @@
 
 #include <string>
 
-/// Absolute paths of this checkout and its build. Only paths.cpp is compiled with them, so that checkouts share all other objects in the compiler cache.
+/// Absolute paths of this checkout and its build. Only paths.cpp is compiled with them,
+/// so that checkouts share all other objects in the compiler cache.
 namespace clio::test {
 
 [[nodiscard]] std::string source_dir();

@@ -21,25 +21,33 @@ SCRIPTS = ["notation", "checker", "editor", "exercises", "goals", "address", "pl
 TOPICS = {"read_only": "Read-only replicas", "causal": "Causal consistency", "remote_write": "Remote-write protocol", "async": "Asynchronous replication", "": "Quorums and consensus"}
 
 
-def text_of(*path):
+def text_of(*path: str) -> str:
     with open(os.path.join(*path), encoding="utf-8") as file:
         return file.read()
 
 
-def report_scripts():
+def captured(pattern: str, *path: str) -> str:
+    """The pattern's first group in the file."""
+    found = re.search(pattern, text_of(*path))
+    if found is None:
+        sys.exit(f"{os.path.join(*path)} has no match of {pattern}")
+    return found[1]
+
+
+def report_scripts() -> list[str]:
     """Those of the report, in their order, but for what opens its histories."""
-    files = re.search(r"set\(clio_page_scripts ([^)]*)\)", text_of(SOURCE, "src", "CMakeLists.txt"))[1].split()
+    files = captured(r"set\(clio_page_scripts ([^)]*)\)", SOURCE, "src", "CMakeLists.txt").split()
     return [text_of(REPORT, file) for file in files if file not in ("index.js", "app.js")]
 
 
-def told(kind, name, title, about, text):
+def told(kind: str, name: str, title: str, about: str, text: str) -> dict[str, str]:
     """One history of the list; its title does not repeat the topic."""
     prefix = next(prefix for prefix in TOPICS if name.startswith(prefix))
     title = re.sub(f"^{TOPICS[prefix]}[:,] ", "", title)
     return {"kind": kind, "name": name, "topic": TOPICS[prefix], "title": title[0].upper() + title[1:], "about": about, "text": text}
 
 
-def lecture():
+def lecture() -> list[dict[str, str]]:
     """The lecture's histories in the order of their README, without headers that mean nothing to the checker, and the scenarios."""
     histories = []
     for name in re.findall(r"`lecture/(\w+)\.history`", text_of(SOURCE, "histories", "README.md")):
@@ -52,26 +60,26 @@ def lecture():
     return sorted(histories, key=lambda one: list(TOPICS.values()).index(one["topic"]))
 
 
-def program():
-    version = re.search(r"project\(clio VERSION (\S+)", text_of(SOURCE, "CMakeLists.txt"))[1]
+def program() -> str:
+    version = captured(r"project\(clio VERSION (\S+)", SOURCE, "CMakeLists.txt")
     commit = subprocess.run(["git", "-C", SOURCE, "rev-parse", "--short=12", "HEAD"], capture_output=True, text=True)
     return f"{version} at {commit.stdout.strip() or 'unknown'}"
 
 
-def hash_of(text):
+def hash_of(text: str) -> str:
     return "'sha256-" + base64.b64encode(hashlib.sha256(text.encode()).digest()).decode() + "'"
 
 
-def data(name, value):
+def data(name: str, value: object) -> str:
     return f'<script type="application/json" id="{name}">' + json.dumps(value, ensure_ascii=False).replace("<", "\\u003c") + "</script>\n"
 
 
-def packed(name, path):
+def packed(name: str, path: str) -> str:
     with open(path, "rb") as file:
         return f'<script type="text/plain" id="{name}">' + base64.b64encode(gzip.compress(file.read(), mtime=0)).decode() + "</script>\n"
 
 
-def main(module, out):
+def main(module: str, out: str) -> None:
     style = text_of(REPORT, "style.css") + text_of(PAGE, "style.css")
     script = "(() => {\n\"use strict\";\n" + "".join(report_scripts() + [text_of(PAGE, name + ".js") for name in SCRIPTS]) + "})();\n"
     policy = f"default-src 'none'; script-src {hash_of(script)} 'wasm-unsafe-eval'; worker-src blob:; style-src {hash_of(style)}; img-src data:; base-uri 'none'; form-action 'none'"

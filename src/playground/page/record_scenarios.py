@@ -10,7 +10,7 @@ PAGE = os.path.dirname(os.path.abspath(__file__))
 SCENARIOS = os.path.join(PAGE, "..", "..", "..", "histories", "lecture", "scenarios")
 
 
-def recorded(clio):
+def recorded(clio: str) -> dict[str, dict[str, str]]:
     """{name: {title, about, text}}"""
     scenarios = {}
     with tempfile.TemporaryDirectory() as folder:
