@@ -1,10 +1,9 @@
 #!/usr/bin/env bash
 # Builds the playground: build/clio.html, one file that judges histories in a browser, without a network. Installs what is missing.
-# Where there is no emscripten, or no source of a library, it says so and exits with 77.
+# Fails if apt has no emscripten, or no source of a library.
 set -euo pipefail
 cd "$(dirname "$0")/.."
-missing() { echo "clio: the playground is not built: $1" >&2; exit 77; }
-apt-cache show emscripten >/dev/null 2>&1 || missing "there is no package emscripten"
+missing() { echo "clio: the playground is not built: $1" >&2; exit 1; }
 scripts/install-dependencies.sh --playground
 sources=$PWD/build-playground/sources
 
