@@ -22,6 +22,11 @@ set_source_files_properties(oracle/enumerate_transactions.cpp PROPERTIES SKIP_UN
 target_link_libraries(clio_oracle PUBLIC clio_test_support PRIVATE clio_build_options)
 target_compile_options(clio_oracle PRIVATE $<$<CONFIG:Debug>:-O1>)
 
+# `scripts/test.sh --quick` runs each program as one test, because a process for each of thousands of tests costs more than most tests do. It leaves out these slow ones.
+string(JOIN ":" clio_slow_tests
+  "All/Documents.ShowWhatTheProgramDoes/store" "Comparisons.*" "Formats/Hostile.*" "PlantedChange.FailsInTheLayoutThatTheDocumentsShow"
+  "Registers/AllHistories.AreJudgedAsDefined/4Operations*")
+
 file(GLOB clio_test_folders CONFIGURE_DEPENDS LIST_DIRECTORIES true RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} *)
 foreach(folder IN LISTS clio_test_folders)
   file(GLOB sources CONFIGURE_DEPENDS ${folder}/*_test.cpp)
@@ -42,6 +47,10 @@ foreach(folder IN LISTS clio_test_folders)
       target_link_libraries(clio_${folder}_tests PRIVATE clio_program)
     endif()
     gtest_discover_tests(clio_${folder}_tests DISCOVERY_MODE PRE_TEST PROPERTIES LABELS ${folder} TIMEOUT 3600)
+    if(NOT folder STREQUAL systems)
+      add_test(NAME Quick.${folder} CONFIGURATIONS quick COMMAND clio_${folder}_tests --gtest_brief=1 --gtest_filter=-${clio_slow_tests})
+      set_tests_properties(Quick.${folder} PROPERTIES LABELS quick TIMEOUT 3600)
+    endif()
   endif()
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt)
     add_subdirectory(${folder})
