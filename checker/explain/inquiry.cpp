@@ -26,13 +26,13 @@
 #include <algorithm>
 #include <array>
 #include <bitset>
-#include <deque>
 #include <set>
 #include <span>
 #include <tuple>
 #include <utility>
 
 #include "checker/explain/small.hpp"
+#include "checker/graph/graph.hpp"
 
 namespace clio {
 namespace {
@@ -229,32 +229,19 @@ class Inquiry {
   /// A shortest way from a transaction to another through links that pass, and that the row composes between `closing` and itself.
   template <class Passes>
   [[nodiscard]] Trail way(int from, int to, std::size_t closing, const Passes& passes) const {
-    constexpr std::size_t kNone = static_cast<std::size_t>(-1);
-    // A state is where one is, and whether an anti-dependency may follow.
-    const auto state = [&](int at, std::size_t behind) { return 2 * static_cast<std::size_t>(at) + (lets_miss(behind) ? 1 : 0); };
-    std::vector<std::pair<std::size_t, std::size_t>> by(2 * out_.size(), {kNone, kNone});  // the link that led there, and the state before
-    const std::size_t start = state(from, closing);
-    std::deque<std::size_t> queue{start};
-    while (!queue.empty()) {
-      const std::size_t here = queue.front();
-      queue.pop_front();
+    // A vertex is a transaction, and whether an anti-dependency may follow there. Links that can end the path lead to one more vertex.
+    const auto goal = static_cast<graph::Vertex>(2 * out_.size());
+    const auto behind = [&](int at, std::size_t i) { return static_cast<graph::Vertex>(2 * at + (lets_miss(i) ? 1 : 0)); };
+    const auto add_edges = [&](graph::Vertex here, graph::Edges& edges) {
       for (const std::size_t i : out_[here / 2]) {
         if (i == closing || !passes(i) || (is(i, Relation::anti_dependency) && here % 2 == 0)) continue;
-        std::size_t next = state(link(i).to, i);
-        if (by[next].first != kNone) continue;
-        by[next] = {i, here};
-        queue.push_back(next);
-        if (link(i).to != to || (is(closing, Relation::anti_dependency) && next % 2 == 0)) continue;
-        Trail path;
-        do {
-          path.push_back(by[next].first);
-          next = by[next].second;
-        } while (next != start);
-        std::reverse(path.begin(), path.end());
-        return path;
+        const bool ends = link(i).to == to && (lets_miss(i) || !is(closing, Relation::anti_dependency));
+        edges.push_back({here, ends ? goal : behind(link(i).to, i), static_cast<std::uint32_t>(i)});
       }
-    }
-    return {};
+    };
+    Trail path;
+    for (const graph::Edge& edge : graph::shortest_path({goal + 1, add_edges}, behind(from, closing), goal)) path.push_back(edge.label);
+    return path;
   }
 
   /// How the row lets a reading see the transaction that it missed, for rows that do not ask arb. Empty: it does not.
@@ -544,17 +531,12 @@ class Inquiry {
 }  // namespace
 
 std::vector<std::size_t> with_reasons(const std::vector<Link>& links, const std::vector<std::size_t>& some) {
-  std::vector<std::size_t> all;
-  std::vector<bool> there(links.size(), false);
-  const auto add = [&](const std::vector<std::size_t>& more) {
-    for (const std::size_t i : more) {
-      if (!there[i]) all.push_back(i);
-      there[i] = true;
-    }
+  const auto root = static_cast<graph::Vertex>(links.size());  // one more vertex, which leads to `some`
+  const auto add_edges = [&](graph::Vertex from, graph::Edges& edges) {
+    for (const std::size_t i : from == root ? some : links[from].path) edges.push_back({from, static_cast<graph::Vertex>(i)});
   };
-  add(some);
-  for (std::size_t n = 0; n < all.size(); ++n) add(links[all[n]].path);
-  return all;
+  const std::vector<graph::Vertex> all = graph::reachable({root + 1, add_edges}, root);
+  return {all.begin() + 1, all.end()};
 }
 
 std::vector<std::size_t> rest_of(const std::vector<std::size_t>& cycle, std::size_t link) {

@@ -1,123 +1,203 @@
-// Boost.Graph behind a small door: this is the only file that instantiates its heavy templates.
+// The only file that instantiates the heavy templates of Boost.Graph.
 //
-// The graph is Boost's compressed sparse row graph; a label mask is a filtered_graph view of it, so every algorithm below is the library's
-// own, run on a view. Boost's depth-first search keeps its own stack, so deep graphs do not overflow. Tested by tests/history/graph_test.cpp.
+// Breadth-first search and Dijkstra's algorithm run on a model of Boost's IncidenceGraph that asks the caller for edges. Depth-first
+// algorithms hold the edges of many vertices at once, so they run on a stored graph. Tested by tests/history/graph_test.cpp.
 
 #include "checker/graph/graph.hpp"
 
 #include <algorithm>
+#include <boost/graph/adjacency_list.hpp>
+#include <boost/graph/biconnected_components.hpp>
 #include <boost/graph/breadth_first_search.hpp>
 #include <boost/graph/compressed_sparse_row_graph.hpp>
-#include <boost/graph/filtered_graph.hpp>
+#include <boost/graph/dijkstra_shortest_paths_no_color_map.hpp>
 #include <boost/graph/strong_components.hpp>
+#include <boost/graph/topological_sort.hpp>
+#include <boost/pending/disjoint_sets.hpp>
+#include <boost/property_map/function_property_map.hpp>
+#include <limits>
 #include <utility>
 
-namespace clio {
-namespace of_boost {  // named, for Graph::Body has members of these types
+namespace clio::graph {
+namespace {
 
-struct EdgeData {
-  std::uint32_t position = 0;  // in the caller's edges
-  std::uint8_t label = 0;
-};
-using Csr = boost::compressed_sparse_row_graph<boost::directedS, boost::no_property, EdgeData, boost::no_property, std::uint32_t, std::uint32_t>;
-using CsrEdge = boost::graph_traits<Csr>::edge_descriptor;
+constexpr Vertex kNoVertex = std::numeric_limits<Vertex>::max();
+using VertexIndex = boost::typed_identity_property_map<Vertex>;
 
-struct HasLabel {
-  const Csr* graph = nullptr;
-  LabelMask labels = 0;
-  bool operator()(const CsrEdge& e) const { return ((labels >> (*graph)[e].label) & 1u) != 0; }
-};
-using FilteredCsr = boost::filtered_graph<Csr, HasLabel>;
-
-struct Arrived {};  // thrown to leave a search at its goal: Boost.Graph's own way
-
-/// Remembers the edge by which each vertex was first reached and stops at `goal`, the start itself included.
-class PathTo : public boost::default_bfs_visitor {
- public:
-  PathTo(std::vector<CsrEdge>& by, std::uint32_t goal, CsrEdge& last) : by_(&by), goal_(goal), last_(&last) {}
-  template <class G>
-  void examine_edge(const CsrEdge& e, const G& g) {
-    if (boost::target(e, g) != goal_) return;
-    *last_ = e;
-    throw Arrived{};
-  }
-  template <class G>
-  void tree_edge(const CsrEdge& e, const G& g) { (*by_)[boost::target(e, g)] = e; }
-
- private:
-  std::vector<CsrEdge>* by_;
-  std::uint32_t goal_;
-  CsrEdge* last_;
-};
-
-}  // namespace of_boost
-using namespace of_boost;
-
-struct Graph::Body {
-  Csr csr;
-  [[nodiscard]] FilteredCsr view(LabelMask labels) const { return {csr, HasLabel{&csr, labels}}; }
-};
-
-Graph::Graph(std::size_t vertices, std::span<const GraphEdge> edges) {
-  std::vector<std::pair<std::uint32_t, std::uint32_t>> ends;
-  std::vector<EdgeData> data;
-  ends.reserve(edges.size());
-  data.reserve(edges.size());
-  for (const GraphEdge& e : edges) {
-    data.push_back({static_cast<std::uint32_t>(ends.size()), e.label});
-    ends.emplace_back(e.from, e.to);
-  }
-  body_ = new Body{Csr(boost::edges_are_unsorted_multi_pass, ends.begin(), ends.end(), data.begin(), static_cast<std::uint32_t>(vertices))};
+template <class Value>
+auto by_vertex(std::vector<Value>& values) {
+  return boost::make_iterator_property_map(values.begin(), VertexIndex());
 }
 
-Graph::~Graph() { delete body_; }
-Graph::Graph(Graph&& other) noexcept : body_(std::exchange(other.body_, nullptr)) {}
-Graph& Graph::operator=(Graph&& other) noexcept {
-  std::swap(body_, other.body_);
-  return *this;
-}
+/// One search of an implicit graph, as Boost's IncidenceGraph. It has no more edges once the goal is reached, which ends the search
+/// without the cost of an exception.
+struct Search {
+  using vertex_descriptor = Vertex;
+  using edge_descriptor = Edge;
+  using out_edge_iterator = Edges::const_iterator;
+  using degree_size_type = std::size_t;
+  using directed_category = boost::directed_tag;
+  using edge_parallel_category = boost::allow_parallel_edge_tag;
+  using traversal_category = boost::incidence_graph_tag;
 
-std::vector<std::uint32_t> Graph::strong_components(LabelMask labels) const {
-  std::vector<std::uint32_t> component(boost::num_vertices(body_->csr));
-  const FilteredCsr view = body_->view(labels);
-  boost::strong_components(view, boost::make_iterator_property_map(component.begin(), boost::get(boost::vertex_index, view)));
-  return component;
-}
+  const Implicit& graph;
+  Vertex start = 0, goal = kNoVertex;
+  mutable bool arrived = false;
+  mutable Edges out = {};    // of the vertex that is being examined
+  mutable Edges taken = {};  // every edge that reached a vertex first, or more cheaply than before
 
-std::optional<std::vector<std::uint32_t>> Graph::shortest_path(std::uint32_t from, std::uint32_t to, LabelMask labels) const {
-  const FilteredCsr view = body_->view(labels);
-  std::vector<CsrEdge> by(boost::num_vertices(body_->csr));
-  CsrEdge last;
-  try {
-    boost::breadth_first_search(view, from, boost::visitor(PathTo(by, to, last)));
-    return std::nullopt;
-  } catch (const Arrived&) {
-  }
-  std::vector<std::uint32_t> path{body_->csr[last].position};
-  for (std::uint32_t v = boost::source(last, view); v != from; v = boost::source(by[v], view)) path.push_back(body_->csr[by[v]].position);
-  std::reverse(path.begin(), path.end());
-  return path;
-}
-
-std::vector<std::uint32_t> Graph::shortest_cycle(LabelMask labels, std::size_t starts_max) const {
-  const std::vector<std::uint32_t> component = strong_components(labels);
-  const FilteredCsr view = body_->view(labels);
-  std::vector<bool> cyclic(component.size(), false);  // by vertex: has an edge that stays in its component
-  for (std::uint32_t v = 0; v < component.size(); ++v) {
-    for (auto [e, end] = boost::out_edges(v, view); e != end; ++e) {
-      if (component[boost::target(*e, view)] == component[v]) cyclic[v] = true;
+  [[nodiscard]] Edges path() const {
+    Edges edges;
+    Vertex at = goal;
+    for (auto edge = taken.rbegin(); edge != taken.rend() && (edges.empty() || at != start); ++edge) {
+      if (edge->to != at) continue;
+      edges.push_back(*edge);
+      at = edge->from;
     }
+    std::reverse(edges.begin(), edges.end());
+    return edges;
   }
-  std::vector<std::uint32_t> best;
-  std::size_t starts = 0;
-  for (std::uint32_t v = 0; v < component.size(); ++v) {
-    if (!cyclic[v]) continue;
-    if (starts_max != 0 && starts++ == starts_max) break;
-    const std::optional<std::vector<std::uint32_t>> cycle = shortest_path(v, v, labels);
-    if (cycle && (best.empty() || cycle->size() < best.size())) best = *cycle;
-    if (best.size() == 1) break;
+};
+
+std::pair<Edges::const_iterator, Edges::const_iterator> out_edges(Vertex from, const Search& search) {
+  search.out.clear();
+  if (!search.arrived) search.graph.add_edges(from, search.out);
+  return {search.out.begin(), search.out.end()};
+}
+Vertex source(const Edge& edge, const Search&) { return edge.from; }
+Vertex target(const Edge& edge, const Search&) { return edge.to; }
+// Boost requires these two, but its searches need not call them.
+[[maybe_unused]] std::size_t num_vertices(const Search& search) { return search.graph.vertices; }
+[[maybe_unused]] std::size_t out_degree(Vertex from, const Search& search) {
+  const auto [begin, end] = out_edges(from, search);
+  return static_cast<std::size_t>(end - begin);
+}
+
+struct BreadthFirstVisitor : boost::default_bfs_visitor {
+  static void tree_edge(const Edge& edge, const Search& search) {
+    if (search.arrived) return;
+    search.taken.push_back(edge);
+    search.arrived = edge.to == search.goal;
+  }
+  static void non_tree_edge(const Edge& edge, const Search& search) {
+    if (edge.to == search.goal) tree_edge(edge, search);  // closes a cycle through the start
+  }
+};
+
+struct DijkstraVisitor : boost::default_dijkstra_visitor {
+  static void examine_vertex(Vertex vertex, const Search& search) { search.arrived = search.arrived || vertex == search.goal; }
+  static void edge_relaxed(const Edge& edge, const Search& search) { search.taken.push_back(edge); }
+};
+
+Search breadth_first(const Implicit& graph, Vertex from, Vertex to) {
+  Search search{.graph = graph, .start = from, .goal = to};
+  boost::queue<Vertex> queue;
+  boost::breadth_first_visit(search, from, queue, BreadthFirstVisitor(), boost::two_bit_color_map<VertexIndex>(graph.vertices));
+  return search;
+}
+
+using Stored = boost::compressed_sparse_row_graph<boost::directedS, boost::no_property, Edge, boost::no_property, Vertex, std::uint32_t>;
+
+/// Keeps the order of the edges that leave a vertex.
+Stored stored(std::size_t vertices, std::span<const Edge> edges) {
+  std::vector<std::pair<Vertex, Vertex>> ends;
+  ends.reserve(edges.size());
+  for (const Edge& edge : edges) ends.emplace_back(edge.from, edge.to);
+  return {boost::edges_are_unsorted_multi_pass, ends.begin(), ends.end(), edges.data(), static_cast<Vertex>(vertices)};
+}
+
+}  // namespace
+
+std::vector<Vertex> reachable(const Implicit& graph, Vertex from) {
+  const Search search = breadth_first(graph, from, kNoVertex);
+  std::vector<Vertex> found{from};
+  for (const Edge& edge : search.taken) found.push_back(edge.to);
+  return found;
+}
+
+Edges shortest_path(const Implicit& graph, Vertex from, Vertex to) { return breadth_first(graph, from, to).path(); }
+
+Edges cheapest_path(const Implicit& graph, Vertex from, Vertex to) {
+  // A distance is a weight in the upper half and the vertex in the lower half, so ties never depend on Boost's heap.
+  using Distance = std::uint64_t;
+  constexpr Distance kInfinite = std::numeric_limits<Distance>::max();
+  const auto length = [](const Edge& edge) { return Distance{edge.weight} << 32 | edge.to; };
+  const auto extend = [](Distance distance, Distance edge) { return (distance >> 32 << 32) + edge; };
+  std::vector<Distance> distances(graph.vertices, kInfinite);
+  distances[from] = 0;
+  const Search search{.graph = graph, .start = from, .goal = to};
+  boost::dijkstra_shortest_paths_no_color_map_no_init(search, from, boost::dummy_property_map(), by_vertex(distances),
+                                                      boost::make_function_property_map<Edge, Distance>(length), VertexIndex(),
+                                                      std::less<>(), extend, kInfinite, Distance{0}, DijkstraVisitor());
+  return search.path();
+}
+
+std::vector<Vertex> cycle_reached(std::size_t vertices, Vertex from, const std::function<Vertex(Vertex)>& next) {
+  Vertex last = from;
+  std::vector<Vertex> walk = reachable({vertices, [&](Vertex at, Edges& out) { out.push_back({at, last = next(at)}); }}, from);
+  walk.erase(walk.begin(), std::find(walk.begin(), walk.end(), last));
+  return walk;
+}
+
+std::optional<std::vector<Vertex>> topological_order(std::size_t vertices, std::span<const Vertex> preferred, std::span<const Edge> edges) {
+  const Stored graph = stored(vertices, edges);
+  std::vector<boost::default_color_type> colors(vertices, boost::white_color);
+  std::vector<Vertex> order;  // made from its end
+  try {
+    for (auto root = preferred.rbegin(); root != preferred.rend(); ++root) {
+      if (colors[*root] != boost::white_color) continue;
+      boost::depth_first_visit(graph, *root, boost::topo_sort_visitor(std::back_inserter(order)), by_vertex(colors));
+    }
+  } catch (const boost::not_a_dag&) {
+    return std::nullopt;
+  }
+  std::reverse(order.begin(), order.end());
+  return order;
+}
+
+Cycles::Cycles(std::size_t vertices, std::span<const Edge> edges) {
+  std::vector<std::uint32_t> component(vertices);
+  boost::strong_components(stored(vertices, edges), by_vertex(component));
+  Edges within;
+  std::copy_if(edges.begin(), edges.end(), std::back_inserter(within), [&](const Edge& e) { return component[e.from] == component[e.to]; });
+  cyclic_ = {vertices, [graph = stored(vertices, within)](Vertex from, Edges& out) {
+               for (auto [edge, end] = boost::out_edges(from, graph); edge != end; ++edge) out.push_back(graph[*edge]);
+             }};
+}
+
+Edges Cycles::shortest_through(Vertex vertex) const {
+  Edges out;
+  cyclic_.add_edges(vertex, out);
+  return out.empty() ? out : shortest_path(cyclic_, vertex, vertex);
+}
+
+Edges Cycles::shortest(std::size_t starts_max) const {
+  Edges best;
+  for (Vertex start = 0; start < cyclic_.vertices && starts_max > 0; ++start) {
+    Edges cycle = shortest_through(start);
+    if (cycle.empty()) continue;
+    --starts_max;
+    if (best.empty() || cycle.size() < best.size()) best = std::move(cycle);
   }
   return best;
 }
 
-}  // namespace clio
+std::vector<Vertex> connected_components(std::size_t vertices, std::span<const Edge> edges) {
+  std::vector<Vertex> ranks(vertices), parents(vertices);
+  boost::disjoint_sets sets(by_vertex(ranks), by_vertex(parents));
+  for (Vertex vertex = 0; vertex < vertices; ++vertex) sets.make_set(vertex);
+  for (const Edge& edge : edges) sets.union_set(edge.from, edge.to);
+  for (Vertex vertex = 0; vertex < vertices; ++vertex) parents[vertex] = sets.find_set(vertex);
+  return parents;
+}
+
+std::vector<std::uint32_t> biconnected_components(std::size_t vertices, std::span<const Edge> edges) {
+  using Position = boost::property<boost::edge_index_t, std::uint32_t>;
+  boost::adjacency_list<boost::vecS, boost::vecS, boost::undirectedS, boost::no_property, Position> graph(vertices);
+  for (std::uint32_t i = 0; i < edges.size(); ++i) boost::add_edge(edges[i].from, edges[i].to, i, graph);
+  std::vector<std::uint32_t> components(edges.size());
+  boost::biconnected_components(graph, boost::make_iterator_property_map(components.begin(), boost::get(boost::edge_index, graph)));
+  return components;
+}
+
+}  // namespace clio::graph

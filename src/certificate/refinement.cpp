@@ -11,6 +11,7 @@
 #include "src/certificate/refinement.hpp"
 
 #include <algorithm>
+#include <iterator>
 #include <queue>
 
 namespace clio::certificate {
@@ -190,7 +191,10 @@ bool Refinement::take_in_overwriters() {
 bool Refinement::refine(Index view) {
   std::vector<Index> order;
   build_graph(view);
-  if (!sort(view, order)) return true;
+  if (!sort(view, order)) {
+    break_cycles(view);
+    return true;
+  }
   std::vector<Index> position(facts_.units.size(), kNone);
   for (Index i = 0; i < order.size(); ++i) position[order[i]] = i;
   bool broken = false;
@@ -201,8 +205,15 @@ bool Refinement::refine(Index view) {
   return broken;
 }
 
+void Refinement::add_step(Index from, Index to, Why why, Index reading) {
+  edges_.push_back({from, to, static_cast<std::uint32_t>(steps_.size())});
+  steps_.push_back({from, to, why, reading});
+}
+
 void Refinement::build_graph(Index view) {
-  graph_.assign(facts_.units.size(), {});
+  vertices_ = static_cast<Index>(facts_.units.size());
+  edges_.clear();
+  steps_.clear();
   std::vector<Index> units;
   for (const Index u : taken_list_) {
     if (effective_[u]) units.push_back(u);
@@ -214,7 +225,7 @@ void Refinement::build_graph(Index view) {
     const KeyId key = facts_.row.per_key ? facts_.key(u) : KeyId{};
     by_key[key].push_back(u);
     Index& previous = last.try_emplace({facts_.process(u), key}, kNone).first->second;
-    if (facts_.extends('s') && previous != kNone) graph_[previous].push_back({u, Why::session, kNone});
+    if (facts_.extends('s') && previous != kNone) add_step(previous, u, Why::session);
     if (facts_.units[u].ok) previous = u;
   }
   for (const auto& [key, group] : by_key) {
@@ -223,23 +234,23 @@ void Refinement::build_graph(Index view) {
   for (const Index r : scope_.readings) {
     const Index u = facts_.readings[r].unit;
     if (!effective_[u] || source_[r] == kNone) continue;
-    if (facts_.extends('r')) graph_[source_[r]].push_back({u, Why::read, r});
-    else if (facts_.row.sees == "a" && facts_.constrains(view, r)) graph_[source_[r]].push_back({u, Why::own_read, r});
+    if (facts_.extends('r')) add_step(source_[r], u, Why::read, r);
+    else if (facts_.row.sees == "a" && facts_.constrains(view, r)) add_step(source_[r], u, Why::own_read, r);
   }
   std::set<Index> lists;
   for (const Index r : scope_.readings) {
     const Index c = facts_.readings[r].cell;
     const std::vector<Index>& version = facts_.cells[c].version;
     if (version.empty() || !lists.insert(c).second) continue;
-    for (std::size_t i = 1; i < version.size(); ++i) graph_[version[i - 1]].push_back({version[i], Why::version, r});
+    for (std::size_t i = 1; i < version.size(); ++i) add_step(version[i - 1], version[i], Why::version, r);
     for (const Index u : facts_.cells[c].writers) {
-      if (taken_[u] && effective_[u] && std::find(version.begin(), version.end(), u) == version.end()) graph_[version.back()].push_back({u, Why::version, r});
+      if (taken_[u] && effective_[u] && std::find(version.begin(), version.end(), u) == version.end()) add_step(version.back(), u, Why::version, r);
     }
   }
   for (const int variable : atoms_of_view_[view_position_.at(view)]) {
     const Atom& atom = *by_variable_[static_cast<std::size_t>(variable)];
     const bool forward = proposed(atom);
-    if (static_cast<std::size_t>(variable) < proposed_.size() && effective_[atom.a] && effective_[atom.b]) graph_[forward ? atom.a : atom.b].push_back({forward ? atom.b : atom.a, Why::atom, kNone});
+    if (static_cast<std::size_t>(variable) < proposed_.size() && effective_[atom.a] && effective_[atom.b]) add_step(forward ? atom.a : atom.b, forward ? atom.b : atom.a, Why::atom);
   }
 }
 
@@ -252,81 +263,46 @@ void Refinement::add_real_time(const std::vector<Index>& units) {
     if (facts_.units[u].ok && response <= kNever - uncertainty) returns.emplace_back(response + uncertainty, u);
   }
   std::sort(returns.begin(), returns.end());
-  const auto first = static_cast<Index>(graph_.size());
-  graph_.resize(graph_.size() + returns.size());
+  const Index first = vertices_;
+  vertices_ += static_cast<Index>(returns.size());
   for (Index i = 0; i < returns.size(); ++i) {
-    graph_[returns[i].second].push_back({first + i, Why::time, kNone});
-    if (i + 1 < returns.size()) graph_[first + i].push_back({first + i + 1, Why::time, kNone});
+    add_step(returns[i].second, first + i, Why::time);
+    if (i + 1 < returns.size()) add_step(first + i, first + i + 1, Why::time);
   }
   for (const Index u : units) {
     const Time call = facts_.history.call(facts_.units[u].first);
     const auto next = std::lower_bound(returns.begin(), returns.end(), std::pair{call, Index{0}});
-    if (next != returns.begin()) graph_[first + static_cast<Index>(next - returns.begin()) - 1].push_back({u, Why::time, kNone});
+    if (next != returns.begin()) add_step(first + static_cast<Index>(next - returns.begin()) - 1, u, Why::time);
   }
 }
 
-/// A topological order of the graph, as near to the order to try as may be; where there is none, clauses that say so.
+/// A topological order of the graph, close to the order to try. False if the graph has a cycle.
 bool Refinement::sort(Index view, std::vector<Index>& order) {
-  const std::size_t units = facts_.units.size();
-  std::vector<Index> open(graph_.size());
-  for (const auto& edges : graph_) {
-    for (const Edge& edge : edges) ++open[edge.to];
+  std::vector<Index> preferred;
+  std::copy_if(taken_list_.begin(), taken_list_.end(), std::back_inserter(preferred), [&](Index u) -> bool { return effective_[u]; });
+  std::sort(preferred.begin(), preferred.end(), [&](Index a, Index b) { return rank_[a] < rank_[b]; });
+  const auto sorted = graph::topological_order(vertices_, preferred, edges_);
+  if (!sorted) return false;
+  for (const Index u : *sorted) {
+    if (u < facts_.units.size() && facts_.ordered(view, u)) order.push_back(u);
   }
-  const auto key = [&](Index place) { return std::pair{place >= units ? Index{0} : rank_[place] + 1, place}; };
-  std::priority_queue<std::pair<Index, Index>, std::vector<std::pair<Index, Index>>, std::greater<>> ready;
-  std::vector<bool> sorted(graph_.size());
-  std::size_t left = 0;
-  for (Index place = 0; place < graph_.size(); ++place) {
-    if (place < units && (!taken_[place] || !effective_[place])) continue;
-    ++left;
-    if (open[place] == 0) ready.push(key(place));
-  }
-  while (!ready.empty()) {
-    const Index place = ready.top().second;
-    ready.pop();
-    --left;
-    sorted[place] = true;
-    if (place < units && facts_.ordered(view, place)) order.push_back(place);
-    for (const Edge& edge : graph_[place]) {
-      if (--open[edge.to] == 0) ready.push(key(edge.to));
-    }
-  }
-  if (left != 0) break_cycles(view, sorted);
-  return left == 0;
+  return true;
 }
 
-void Refinement::break_cycles(Index view, const std::vector<bool>& sorted) {
+void Refinement::break_cycles(Index view) {
   constexpr int kCyclesMax = 16;
-  int cycles = 0;
-  std::vector<bool> seen = sorted;
-  for (Index place = 0; place < facts_.units.size() && cycles < kCyclesMax; ++place) {
-    if (seen[place] || !taken_[place] || !effective_[place]) continue;
-    const std::vector<Step> cycle = shortest_cycle(place, sorted);
-    for (const Step& step : cycle) seen[step.from] = true;
-    if (!cycle.empty() && break_cycle(view, cycle)) ++cycles;
-  }
-}
-
-std::vector<Refinement::Step> Refinement::shortest_cycle(Index start, const std::vector<bool>& sorted) {
-  std::map<Index, Step> reached;
-  std::queue<Index> queue;
-  queue.push(start);
-  while (!queue.empty()) {
-    const Index place = queue.front();
-    queue.pop();
-    for (const Edge& edge : graph_[place]) {
-      if (sorted[edge.to] || !reached.try_emplace(edge.to, Step{place, edge}).second) continue;
-      if (edge.to != start) {
-        queue.push(edge.to);
-        continue;
-      }
-      std::vector<Step> cycle;
-      for (Index at = start; cycle.empty() || at != start; at = cycle.back().from) cycle.push_back(reached.at(at));
-      std::reverse(cycle.begin(), cycle.end());
-      return cycle;
+  const graph::Cycles cycles(vertices_, edges_);
+  std::vector<bool> seen(vertices_);
+  int broken = 0;
+  for (Index u = 0; u < facts_.units.size() && broken < kCyclesMax; ++u) {
+    if (seen[u] || !taken_[u] || !effective_[u]) continue;
+    std::vector<Step> cycle;
+    for (const graph::Edge& edge : cycles.shortest_through(u)) {
+      seen[edge.from] = true;
+      cycle.push_back(steps_[edge.label]);
     }
+    if (!cycle.empty() && break_cycle(view, cycle)) ++broken;
   }
-  return {};
 }
 
 /// Paths of the base between ordered units become one "before" each; these and the proposed ones are the cycle.
@@ -334,7 +310,7 @@ bool Refinement::break_cycle(Index view, const std::vector<Step>& cycle) {
   const auto units = static_cast<Index>(facts_.units.size());
   const auto of_base = [](Why why) { return why != Why::own_read && why != Why::atom; };
   std::size_t first = 0;  // a step after which a path begins
-  while (first < cycle.size() && of_base(cycle[first].edge.why)) ++first;
+  while (first < cycle.size() && of_base(cycle[first].why)) ++first;
   std::vector<Index> places;
   bool added = false;
   std::string path;
@@ -356,31 +332,31 @@ bool Refinement::break_cycle(Index view, const std::vector<Step>& cycle) {
   while (first == cycle.size() && cycle[pure].from >= units) ++pure;
   for (std::size_t i = 0; i < cycle.size(); ++i) {
     const Step& step = cycle[(pure + i) % cycle.size()];
-    const Index from = step.from, to = step.edge.to;
-    if (of_base(step.edge.why)) {
+    const Index from = step.from, to = step.to;
+    if (of_base(step.why)) {
       if (begin == kNone) {
         begin_path(from);
         places.push_back(from);
       }
       if (to >= units) continue;  // a point of time: the step ends with the next unit
-      if (step.edge.why == Why::session) path += " s" + unit_name(to);
-      if (step.edge.why == Why::time) path += " t" + unit_name(to);
-      if (step.edge.why == Why::version) {
+      if (step.why == Why::session) path += " s" + unit_name(to);
+      if (step.why == Why::time) path += " t" + unit_name(to);
+      if (step.why == Why::version) {
         path += " v" + unit_name(to);
         unless_effective(to, clause);
       }
-      if (step.edge.why == Why::read) {
-        path += " r" + reading_name(step.edge.reading);
-        clause.push_back(-read_from(step.edge.reading, from));
+      if (step.why == Why::read) {
+        path += " r" + reading_name(step.reading);
+        clause.push_back(-read_from(step.reading, from));
       }
       continue;
     }
     end_path(from);
     places.push_back(from);
     begin_path(from);
-    if (step.edge.why == Why::own_read) {
-      path = " r" + reading_name(step.edge.reading);
-      clause.push_back(-read_from(step.edge.reading, from));
+    if (step.why == Why::own_read) {
+      path = " r" + reading_name(step.reading);
+      clause.push_back(-read_from(step.reading, from));
       end_path(to);
     }
     begin = kNone;

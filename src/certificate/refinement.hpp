@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "checker/graph/graph.hpp"
 #include "src/certificate/solver.hpp"
 #include "src/verify/definition.hpp"
 
@@ -56,14 +57,10 @@ class Refinement {
   };
   /// Why one place of a view's graph comes before another. `reading`: of r, own and version.
   enum class Why : std::uint8_t { session, read, time, own_read, version, atom };
-  struct Edge {
-    Index to;
+  struct Step {
+    Index from, to;
     Why why;
     Index reading;
-  };
-  struct Step {
-    Index from;
-    Edge edge;
   };
   struct Found {  // on the way back from a reading: by which step, and what comes next
     char step;
@@ -89,11 +86,11 @@ class Refinement {
   bool take_in_overwriters();
   bool refine(Index view);
   void build_graph(Index view);
+  void add_step(Index from, Index to, Why why, Index reading = kNone);
   void add_real_time(const std::vector<Index>& units);
   bool sort(Index view, std::vector<Index>& order);
-  void break_cycles(Index view, const std::vector<bool>& sorted);
+  void break_cycles(Index view);
   bool break_cycle(Index view, const std::vector<Step>& cycle);
-  [[nodiscard]] std::vector<Step> shortest_cycle(Index start, const std::vector<bool>& sorted);
   bool explain(Index view, Index reading, const std::vector<Index>& position);
   [[nodiscard]] Level step_back(char step, const Level& level, Index reading, const std::vector<Index>& position) const;
   bool sees(Index view, Index reading, Index other, Index through, const std::vector<Level>& levels, std::size_t level);
@@ -117,7 +114,9 @@ class Refinement {
   std::vector<bool> proposed_;                   // by variable; those that are newer are not in it
   std::vector<bool> effective_;
   std::vector<Index> source_;
-  std::vector<std::vector<Edge>> graph_;         // by unit, then the points of time
+  Index vertices_ = 0;                           // of a view's graph: the units, then the points of time
+  graph::Edges edges_;                           // each is labelled with its position in steps_
+  std::vector<Step> steps_;
   verify::Execution execution_;
 };
 

@@ -13,8 +13,8 @@
 
 #include <algorithm>
 #include <limits>
-#include <queue>
-#include <tuple>
+
+#include "checker/graph/graph.hpp"
 
 namespace clio::draw {
 namespace {
@@ -34,10 +34,10 @@ bool RouteGrid::free(Cell cell) const {
 }
 
 std::optional<std::vector<Cell>> RouteGrid::route(std::span<const Port> from, std::span<const Port> to) {
-  const std::size_t nodes = rows_ * columns_ * 4;
-  std::vector<std::uint32_t> cost(nodes, kFar), leaving(nodes, kFar);
-  std::vector<std::size_t> before(nodes, nodes);
-  const auto node = [&](Cell cell, Direction d) { return (cell.row * columns_ + cell.column) * 4 + static_cast<std::size_t>(d); };
+  // A vertex is a cell and the direction in which it was entered. Two more vertices stand before and behind all ports.
+  const auto start = static_cast<graph::Vertex>(rows_ * columns_ * 4), goal = start + 1;
+  const auto node = [&](Cell cell, Direction d) { return static_cast<graph::Vertex>((cell.row * columns_ + cell.column) * 4 + static_cast<std::size_t>(d)); };
+  const auto cell_of = [&](graph::Vertex n) { return Cell{n / 4 / columns_, n / 4 % columns_}; };
   const auto untouched = [&](Cell cell) {
     const State& state = at(cell);
     return !state.blocked && !state.horizontal && !state.vertical;
@@ -60,32 +60,21 @@ std::optional<std::vector<Cell>> RouteGrid::route(std::span<const Port> from, st
     return sum;
   };
 
-  using Entry = std::pair<std::uint32_t, std::size_t>;
-  std::priority_queue<Entry, std::vector<Entry>, std::greater<>> queue;
-  for (const Port& port : from) {
-    if (!untouched(port.cell)) continue;
-    const std::size_t n = node(port.cell, port.direction);
-    if (port.cost >= cost[n]) continue;
-    cost[n] = port.cost;
-    queue.push({port.cost, n});
-  }
+  std::vector<std::uint32_t> leaving(start, kFar);
   for (const Port& port : to) {
     if (untouched(port.cell)) leaving[node(port.cell, port.direction)] = std::min(leaving[node(port.cell, port.direction)], port.cost);
   }
 
-  std::size_t end = nodes;
-  std::uint32_t best = kFar;
-  while (!queue.empty()) {
-    const auto [spent, n] = queue.top();
-    queue.pop();
-    if (spent > cost[n]) continue;
-    if (spent >= best) break;
-    if (leaving[n] != kFar && spent + leaving[n] < best) {
-      best = spent + leaving[n];
-      end = n;
+  const auto add_edges = [&](graph::Vertex n, graph::Edges& edges) {
+    if (n == start) {
+      for (const Port& port : from) {
+        if (untouched(port.cell)) edges.push_back({.from = n, .to = node(port.cell, port.direction), .weight = port.cost});
+      }
+      return;
     }
+    if (leaving[n] != kFar) edges.push_back({.from = n, .to = goal, .weight = leaving[n]});
     const Direction moving = static_cast<Direction>(n % 4);
-    const Cell cell{n / 4 / columns_, n / 4 % columns_};
+    const Cell cell = cell_of(n);
     // A cell is entered in one direction and left in another: a bend needs the cell for itself, and a lane's row is passed straight.
     const bool straight_only = lanes_[cell.row] || !untouched(cell);
     for (const Direction d : {Direction::up, Direction::right, Direction::down, Direction::left}) {
@@ -96,24 +85,14 @@ std::optional<std::vector<Cell>> RouteGrid::route(std::span<const Port> from, st
       if (d == Direction::down && ++next.row == rows_) continue;
       if (d == Direction::right && ++next.column == columns_) continue;
       const std::uint32_t step = price(next, d);
-      if (step == kFar) continue;
-      const std::uint32_t sum = spent + step + (d == moving ? 0 : kBend);
-      const std::size_t m = node(next, d);
-      if (sum >= cost[m]) continue;
-      cost[m] = sum;
-      before[m] = n;
-      queue.push({sum, m});
+      if (step != kFar) edges.push_back({.from = n, .to = node(next, d), .weight = step + (d == moving ? 0 : kBend)});
     }
-  }
-  if (end == nodes) return std::nullopt;
+  };
+  const graph::Edges edges = graph::cheapest_path({goal + 1, add_edges}, start, goal);
+  if (edges.empty()) return std::nullopt;
   std::vector<Cell> path;
-  std::size_t first = end;
-  for (std::size_t n = end; n != nodes; n = before[n]) {
-    path.push_back({n / 4 / columns_, n / 4 % columns_});
-    first = n;
-  }
-  std::reverse(path.begin(), path.end());
-  occupy(path, static_cast<Direction>(first % 4), static_cast<Direction>(end % 4));
+  for (std::size_t i = 1; i < edges.size(); ++i) path.push_back(cell_of(edges[i].from));
+  occupy(path, static_cast<Direction>(edges.front().to % 4), static_cast<Direction>(edges.back().from % 4));
   return path;
 }
 

@@ -13,7 +13,7 @@ mutant(NAME state_set_takes_what_memory_dropped_for_seen FILE checker/engines/st
   FIND "&& !grow()) return true;" REPLACE "&& !grow()) return false;"
   CAUGHT_BY "Objects/ObjectAgreement.HoweverLittleMemory*")
 mutant(NAME blocks_cut_at_keys FILE ${part}/blocks.cpp TESTS ${tests}
-  FIND "parent[std::max(a, b)] = std::min(a, b);" REPLACE ";"
+  FIND "edges[i].to = key;" REPLACE "edges[i].to = edges[i].from;"
   CAUGHT_BY "Blocks.*")
 mutant(NAME blocks_merge_without_session_order FILE ${part}/blocks.cpp TESTS ${tests}
   FIND "waits[index(group[i])] = i == 0 ? 1 : 2;" REPLACE "waits[index(group[i])] = 1; if (i == 0) ready.push_back(group[i]);"

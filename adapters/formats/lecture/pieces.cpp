@@ -2,9 +2,11 @@
 
 #include <algorithm>
 #include <limits>
+#include <numeric>
 
 #include "adapters/formats/lecture/notation.hpp"
 #include "checker/explain/describe.hpp"
+#include "checker/graph/graph.hpp"
 #include "checker/relations/base_relations.hpp"
 
 namespace clio::lecture {
@@ -22,13 +24,10 @@ Value initial_value(const History& history, KeyId key) {
 /// it, of the write that it read from. Only the looks depend on this.
 std::vector<Time> levels_of(const History& history) {
   const std::size_t n = history.transaction_count();
-  std::vector<std::vector<std::uint32_t>> after(n);
-  std::vector<std::uint32_t> waits(n, 0), previous(history.process_count(), std::numeric_limits<std::uint32_t>::max());
+  graph::Edges edges;
+  std::vector<std::uint32_t> previous(history.process_count(), std::numeric_limits<std::uint32_t>::max());
   std::vector<Time> level(n, 0), chain(n, 0);
-  const auto edge = [&](TxnId from, TxnId to) {
-    after[index(from)].push_back(static_cast<std::uint32_t>(index(to)));
-    ++waits[index(to)];
-  };
+  const auto edge = [&](TxnId from, TxnId to) { edges.push_back({static_cast<graph::Vertex>(from), static_cast<graph::Vertex>(to)}); };
   for (std::size_t t = 0; t < n; ++t) {
     std::uint32_t& before = previous[index(history.process(history.first_of(id_at<TxnId>(t))))];
     if (before != std::numeric_limits<std::uint32_t>::max()) {
@@ -48,17 +47,14 @@ std::vector<Time> levels_of(const History& history) {
       if (source != history.transaction(op)) edge(source, history.transaction(op));
     }
   }
-  std::vector<std::uint32_t> ready;
-  for (std::size_t t = 0; t < n; ++t) {
-    if (waits[t] == 0) ready.push_back(static_cast<std::uint32_t>(t));
-  }
-  for (std::size_t i = 0; i < ready.size(); ++i) {
-    for (const std::uint32_t next : after[ready[i]]) {
-      level[next] = std::max(level[next], level[ready[i]] + 1);
-      if (--waits[next] == 0) ready.push_back(next);
-    }
-  }
-  return ready.size() == n ? level : chain;
+  std::vector<graph::Vertex> place(n);
+  std::iota(place.begin(), place.end(), 0u);
+  const auto order = graph::topological_order(n, place, edges);
+  if (!order) return chain;
+  for (graph::Vertex i = 0; i < n; ++i) place[(*order)[i]] = i;
+  std::sort(edges.begin(), edges.end(), [&](const graph::Edge& a, const graph::Edge& b) { return place[a.from] < place[b.from]; });
+  for (const graph::Edge& e : edges) level[e.to] = std::max(level[e.to], level[e.from] + 1);
+  return level;
 }
 
 }  // namespace

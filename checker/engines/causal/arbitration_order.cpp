@@ -8,6 +8,7 @@
 
 #include "checker/engines/causal/conflict_edges.hpp"
 #include "checker/engines/causal/past_cone.hpp"
+#include "checker/graph/graph.hpp"
 #include "checker/support/assert.hpp"
 
 namespace clio::causal {
@@ -122,12 +123,7 @@ std::vector<OpId> ArbitrationOrder::cycle() {
   for (Event side = ev.first_side(); side < ev.size() && e == kNoEvent; ++side) {
     if (left(side)) e = side;
   }
-  cycle_.clear();
-  while (std::find(cycle_.begin(), cycle_.end(), e) == cycle_.end()) {
-    cycle_.push_back(e);
-    e = foremost(before(e).earlier);
-  }
-  cycle_.erase(cycle_.begin(), std::find(cycle_.begin(), cycle_.end(), e));
+  cycle_ = graph::cycle_reached(ev.size(), e, [&](Event at) { return foremost(before(at).earlier); });
   std::vector<OpId> operations;
   for (const Event at : cycle_) {
     const Step step = before(at);

@@ -9,6 +9,7 @@
 #include "checker/engines/causal/clock_pool.hpp"
 #include "checker/engines/causal/events.hpp"
 #include "checker/engines/reservation.hpp"
+#include "checker/graph/graph.hpp"
 #include "checker/limits.hpp"
 
 namespace clio::causal {
@@ -84,22 +85,17 @@ class CausalWalk {
 
   /// After `cyclic`: events e1, w1, e2, w2, ... such that each e reads from the w after it, and that w is or follows, in its session, the next e (circularly).
   [[nodiscard]] std::vector<Event> cycle() const {
-    std::vector<Event> seen;
     Event e = kNoEvent;
     for (std::uint32_t s = 0; s < width_ && e == kNoEvent; ++s) e = waits_for_[s] == kNoEvent ? kNoEvent : next_[s];
     for (const auto& [source, sides] : side_waits_) {  // an all-side circle; any of its members leads into it
       if (e == kNoEvent && !sides.empty()) e = *std::min_element(sides.begin(), sides.end());
     }
-    std::size_t start = 0;
-    for (;; e = blocked_before(seen.back())) {
-      for (start = 0; start < seen.size() && seen[start] != e; start += 2) {
-      }
-      if (start < seen.size()) break;
-      seen.push_back(e);
-      seen.push_back(events_->source_at(e, first_unvisited(e, 0)));
+    const auto awaited = [&](Event reader) { return events_->source_at(reader, first_unvisited(reader, 0)); };
+    std::vector<Event> found;
+    for (const Event reader : graph::cycle_reached(events_->size(), e, [&](Event at) { return blocked_before(awaited(at)); })) {
+      found.insert(found.end(), {reader, awaited(reader)});
     }
-    seen.erase(seen.begin(), seen.begin() + static_cast<std::ptrdiff_t>(start));
-    return seen;
+    return found;
   }
 
  private:

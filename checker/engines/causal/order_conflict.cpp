@@ -13,6 +13,7 @@
 
 #include "checker/engines/causal/past_cone.hpp"
 #include "checker/engines/causal/process_order.hpp"
+#include "checker/graph/graph.hpp"
 #include "checker/support/assert.hpp"
 
 namespace clio::causal {
@@ -130,19 +131,14 @@ class OrderConflict {
     operations_.clear();
     open_.clear();
     asked_.clear();
-    std::vector<Event> seen;
-    Event e = last_after(start, when);
-    while (std::find(seen.begin(), seen.end(), e) == seen.end()) {
-      seen.push_back(e);
-      e = last_after(awaited(e, when), when);
-    }
-    for (auto at = std::find(seen.begin(), seen.end(), e); at != seen.end(); ++at) {
-      const Event next = awaited(*at, when);
-      keep(*at);
+    const auto next_last = [&](Event e) { return last_after(awaited(e, when), when); };
+    for (const Event e : graph::cycle_reached(events_.size(), last_after(start, when), next_last)) {
+      const Event next = awaited(e, when);
+      keep(e);
       keep(next);
-      const bool by_reads_from = events_.source(next) == *at && (readers_ == PastCone::kAllSessions || in_process(next));
-      const bool by_session = events_.is_side(next) && events_.before_side(next) == *at;
-      if (!by_reads_from && !by_session) ask(*at, reader_before({*at, next}, when));
+      const bool by_reads_from = events_.source(next) == e && (readers_ == PastCone::kAllSessions || in_process(next));
+      const bool by_session = events_.is_side(next) && events_.before_side(next) == e;
+      if (!by_reads_from && !by_session) ask(e, reader_before({e, next}, when));
     }
   }
 

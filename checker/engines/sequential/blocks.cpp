@@ -12,12 +12,10 @@
 
 #include "checker/engines/sequential/blocks.hpp"
 
-#include <algorithm>
 #include <limits>
-#include <numeric>
 #include <utility>
 
-#include "checker/graph/biconnected.hpp"
+#include "checker/graph/graph.hpp"
 #include "checker/support/assert.hpp"
 
 namespace clio::sequential {
@@ -25,38 +23,32 @@ namespace {
 
 constexpr std::uint32_t kNothing = std::numeric_limits<std::uint32_t>::max();
 
-std::uint32_t root_of(std::vector<std::uint32_t>& parent, std::uint32_t v) {
-  while (parent[v] != v) v = parent[v] = parent[parent[v]];
-  return v;
-}
-
 }  // namespace
 
 std::vector<std::vector<KeyId>> independent_keys(const BaseRelations& relations) {
   const History& h = relations.history();
   const auto keys = static_cast<std::uint32_t>(h.key_count());
-  std::vector<std::pair<std::uint32_t, std::uint32_t>> edges;  // key, session
+  graph::Edges edges;  // key, session
   std::vector<std::uint32_t> seen(h.process_count(), kNothing);
   for (std::uint32_t k = 0; k < keys; ++k) {
     for (const OpId op : relations.on_key(id_at<KeyId>(k))) {
       const auto session = static_cast<std::uint32_t>(index(h.process(op)));
-      if (std::exchange(seen[session], k) != k) edges.emplace_back(k, keys + session);
+      if (std::exchange(seen[session], k) != k) edges.push_back({k, keys + session});
     }
   }
-  const std::vector<std::uint32_t> component = biconnected_components(keys + h.process_count(), edges);
-  std::vector<std::uint32_t> parent(keys), first(edges.size(), kNothing);  // first: a key of each component
-  std::iota(parent.begin(), parent.end(), 0u);
+  const std::vector<std::uint32_t> component = graph::biconnected_components(keys + h.process_count(), edges);
+  std::vector<std::uint32_t> first(edges.size(), kNothing);  // a key of each component
   for (std::size_t i = 0; i < edges.size(); ++i) {
     std::uint32_t& key = first[component[i]];
-    if (key == kNothing) key = edges[i].first;
-    const std::uint32_t a = root_of(parent, key), b = root_of(parent, edges[i].first);
-    parent[std::max(a, b)] = std::min(a, b);
+    if (key == kNothing) key = edges[i].from;
+    edges[i].to = key;  // from here on the edge joins two keys
   }
+  const std::vector<graph::Vertex> roots = graph::connected_components(keys, edges);
   std::vector<std::vector<KeyId>> groups;
   std::vector<std::uint32_t> group(keys, kNothing);
   for (std::uint32_t k = 0; k < keys; ++k) {
     if (relations.on_key(id_at<KeyId>(k)).empty()) continue;
-    const std::uint32_t root = root_of(parent, k);
+    const std::uint32_t root = roots[k];
     if (group[root] == kNothing) {
       group[root] = static_cast<std::uint32_t>(groups.size());
       groups.emplace_back();

@@ -183,13 +183,15 @@ Finding KeyClusters::order_chains() {
   }
   if (ready.size() == chains) return Finding::satisfied("clusters", std::move(witness));
 
-  std::vector<GraphEdge> edges;
-  for (const Link& link : links_) edges.push_back({link.from, link.to, 0});
+  graph::Edges edges;
+  for (std::uint32_t i = 0; i < links_.size(); ++i) {
+    if (waits_[links_[i].from] != 0) edges.push_back({links_[i].from, links_[i].to, i});
+  }
   std::vector<Local> ops;
-  const std::vector<std::uint32_t> cycle = Graph(cells, edges).shortest_cycle(kAllLabels, 64);
+  const graph::Edges cycle = graph::Cycles(cells, edges).shortest(64);
   for (std::size_t i = 0; i < cycle.size(); ++i) {
-    const Link& in = links_[cycle[i]];
-    const Link& out = links_[cycle[(i + 1) % cycle.size()]];
+    const Link& in = links_[cycle[i].label];
+    const Link& out = links_[cycle[(i + 1) % cycle.size()].label];
     ops.insert(ops.end(), {in.before, in.after});
     // Along the chain between where the cycle comes in and where it goes out: what makes the two one chain.
     std::uint32_t a = ops_[in.after].cell(), b = ops_[out.before].cell();

@@ -14,6 +14,7 @@
 
 #include <algorithm>
 
+#include "checker/graph/graph.hpp"
 #include "checker/support/assert.hpp"
 
 namespace clio::transactional {
@@ -115,19 +116,16 @@ void OrderGraph::each_before(Node node, Visit visit) const {
 
 Node OrderGraph::on_some_cycle() const {
   const Transactions& t = *transactions_;
-  Node node = 0;
-  while (!left(node)) ++node;
-  std::vector<bool> seen(t.size());
-  while (!seen[node]) {
-    seen[node] = true;
+  Node first = 0;
+  while (!left(first)) ++first;
+  const auto awaited = [&](Node node) {
     Node before = kNoTxnNode;
     each_before(node, [&](const Step& step) {
       if (before == kNoTxnNode) before = step.earlier;
     });
-    if (before == kNoTxnNode) before = t.before(node);  // then nothing else keeps it
-    node = before;
-  }
-  return node;
+    return before != kNoTxnNode ? before : t.before(node);  // only session order can keep it then
+  };
+  return graph::cycle_reached(t.size(), first, awaited).front();
 }
 
 std::vector<OrderGraph::Step> OrderGraph::shortest_through(Node target) {
