@@ -4,7 +4,7 @@
 #        scripts/benchmark.sh --micro [BENCHMARK OPTION...]                  the micro-benchmarks of reading, relations and engines instead
 #        scripts/benchmark.sh --instructions [--update]                      instructions of small checks under callgrind, against tests/benchmarks/instructions.json (CI does the same)
 #        scripts/benchmark.sh --hard [--timeout S] [--memory MIB]            histories that no engine decides soon, and how well limits are kept on them
-#        scripts/benchmark.sh --objects [--porcupine PATH] [--texts FOLDER] [--cpu] [--grid]  objects beside Porcupine; the built-in ones also in Lua; on one thread, where the machine does other work
+#        scripts/benchmark.sh --objects [--peer PROGRAM] [--scripts FOLDER] [--grid] objects, beside another checker and as Lua scripts; --objects --help says what a peer reads and prints
 #        scripts/benchmark.sh --clean                                        how long a new user waits: both README commands in clones without a build or a compiler cache
 #        scripts/benchmark.sh --store [BENCHMARK OPTION...]                  simulated messages and judged runs a second, for each protocol
 set -euo pipefail

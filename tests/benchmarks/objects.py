@@ -1,13 +1,30 @@
 #!/usr/bin/env python3
-"""Decides linearizability of objects other than registers: `clio check` beside Porcupine, on the same histories, in turn.
+"""Times `clio check -m linearizable` on histories of objects, as a whole process, and optionally a peer on the same files.
 
-Histories come from an object that works: clients ask it one thing after the other, at random times, and some never hear the answer. Where a row says "violated", one read late in the history misses what was added last,
-or one element is taken out twice. With --porcupine PATH, the folder of Porcupine's source, and Go, its times stand beside Clio's. A row has a cross if Clio misses a target there, with its own object or with the text:
-it is slower, or gives no answer within the time limit and 2 GB. Prints only; asserts nothing but that all verdicts are the same.
+Each history comes from a correct object: clients call it at random times, and some calls time out. In a violated history,
+one late answer is wrong. Times are only printed; the script fails if two programs give different verdicts.
+
+A peer is any finished program, kept outside this repository. It is started as
+
+    PROGRAM SECONDS FILE
+
+FILE is in Clio's native format (adapters/formats/native/README.md): a header that names the object, then one operation a line.
+
+    {"clio":1,"object":"queue"}
+    {"process":0,"key":0,"op":"enqueue","value":1,"call":9,"return":301}
+    {"process":1,"key":0,"op":"dequeue","call":37,"return":null}
+
+The class Key below says what each object answers. Within SECONDS the program prints whether the history is linearizable:
+
+    {"verdict":"satisfied"}        or "violated", or "unknown"
+
+Speed is compared only where one of the two programs needs more than 100 ms. A cross marks such a row if the peer is faster,
+or if only the peer answers.
 """
 import argparse
 import dataclasses
 import json
+import math
 import os
 import pathlib
 import random
@@ -15,6 +32,7 @@ import resource
 import statistics
 import subprocess
 import sys
+import time
 
 sys.dont_write_bytecode = True
 
@@ -56,7 +74,8 @@ GRID = [  # every object, whether or not anybody can decide it; a lock and a lea
     for size in ((300, 4, 1), (1_000, 4, 1), (1_000, 8, 1), (1_000, 16, 1), (10_000, 16, 10))
     if kind not in ("mutex", "lease") or (distinct and not violated)
 ]
-BYTES_AT_MOST, PEER_BYTES_AT_MOST = 2 * 10**9, 8 * 10**9
+BYTES_AT_MOST = 8 * 10**9
+COMPARED_ABOVE = 0.1  # seconds
 ADDS = {"text": "append", "stack": "push", "list": "append", "counter": "add", "queue": "enqueue", "set": "add", "register": "write"}
 TAKES = {"stack": "pop", "queue": "dequeue"}
 BUILT_IN = {*ADDS, "mutex"}
@@ -186,97 +205,90 @@ def history(kind, distinct, operations, clients, keys, unknown, violated, seed=1
 
 
 @dataclasses.dataclass
-class Decision:
+class Run:
     verdict: str
-    seconds: float
+    seconds: float  # infinite where the verdict is unknown
     bytes: int
+    method: str
+
+    def __str__(self):
+        return "none" if self.verdict == "unknown" else f"{1000 * self.seconds:,.0f}"
 
 
-def decision_of(command, cpu):
-    """One run of a program that keeps its own time limit; None where it gives no answer."""
+def run(command, cpu):
+    """Runs a program that keeps its own time limit. One that prints nothing, as when it runs out of memory, has no answer."""
     def limit_memory():
-        resource.setrlimit(resource.RLIMIT_DATA, (PEER_BYTES_AT_MOST, PEER_BYTES_AT_MOST))
+        resource.setrlimit(resource.RLIMIT_DATA, (BYTES_AT_MOST, BYTES_AT_MOST))
 
+    begin = time.perf_counter()
     with subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, preexec_fn=limit_memory) as process:
         output = process.stdout.read()
         usage = os.wait4(process.pid, 0)[2]
+    seconds = usage.ru_utime + usage.ru_stime if cpu else time.perf_counter() - begin
     result = json.loads(output) if output else {"verdict": "unknown"}
     result = result["results"][0] if "results" in result else result
-    if result["verdict"] == "unknown":
-        return None
-    return Decision(result["verdict"], result.get("cpu", result["seconds"]) if cpu else result["seconds"], usage.ru_maxrss * 1024)
+    return Run(result["verdict"], math.inf if result["verdict"] == "unknown" else seconds, usage.ru_maxrss * 1024, result.get("method", ""))
 
 
 def best_of(commands, runs, cpu):
-    """The quickest run of each. They take turns, so that a busy machine slows all alike; what takes seconds is run once."""
-    best = [decision_of(command, cpu) for command in commands]
+    """The fastest run of each command. They take turns, so that a busy machine slows all alike; what takes seconds runs once."""
+    best = [run(command, cpu) for command in commands]
     for _ in range(runs - 1):
-        for i, command in enumerate(commands):
-            again = decision_of(command, cpu) if best[i] and best[i].seconds < 2 else None
-            if again and again.seconds < best[i].seconds:
-                best[i] = again
+        best = [min(known, run(command, cpu), key=lambda one: one.seconds) if known.seconds < 2 else known for known, command in zip(best, commands)]
     return best
 
 
-def milliseconds(decision):
-    return "none" if decision is None else f"{1000 * decision.seconds:,.{1 if decision.seconds < 0.1 else 0}f}"
-
-
-def build_porcupine(source, folder):
-    """The program that judges with Porcupine, built beside the data."""
-    folder.mkdir(parents=True, exist_ok=True)
-    (folder / "main.go").write_text((pathlib.Path(__file__).parent / "porcupine" / "main.go").read_text())
-    (folder / "go.mod").write_text("module judge\n\ngo 1.16\n\nrequire github.com/anishathalye/porcupine v0.0.0\n\n"
-                                   f"replace github.com/anishathalye/porcupine => {pathlib.Path(source).resolve()}\n")
-    subprocess.run(["go", "build", "-o", "judge", "."], cwd=folder, check=True)
-    return folder / "judge"
+def summary(pairs):
+    """Compares (Clio's seconds, the peer's seconds) of all rows."""
+    factors = [peer / ours for ours, peer in pairs if COMPARED_ABOVE < max(ours, peer) < math.inf]
+    text = f"Only Clio answers {sum(ours < peer == math.inf for ours, peer in pairs)} rows, "
+    text += f"only the peer {sum(peer < ours == math.inf for ours, peer in pairs)}, neither {sum(min(pair) == math.inf for pair in pairs)}."
+    if factors:
+        text += f" Both answer {len(factors)} on which one needs more than 100 ms: Clio is slower on {sum(factor < 1 for factor in factors)}, "
+        text += f"and {statistics.median(factors):.1f} times as fast in the median."
+    return text
 
 
 def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--clio", required=True)
     parser.add_argument("--data", required=True, help="where generated histories are kept")
-    parser.add_argument("--porcupine", help="the folder of Porcupine's source; needs Go")
-    parser.add_argument("--texts", help="a folder with the same objects in Lua, to be judged as well")
+    parser.add_argument("--peer", metavar="PROGRAM", help="another checker to run on the same files")
+    parser.add_argument("--scripts", metavar="FOLDER", help="judge built-in objects also by their Lua scripts in this folder")
     parser.add_argument("--timeout", type=float, default=60, help="seconds for each decision (60)")
-    parser.add_argument("--runs", type=int, default=1, help="take the best of so many, on a machine that does other work (1)")
-    parser.add_argument("--cpu", action="store_true", help="what one thread takes, and of Porcupine the CPU seconds of all its threads")
+    parser.add_argument("--runs", type=int, default=1, help="take the fastest of so many runs (1)")
+    parser.add_argument("--cpu", action="store_true", help="CPU time instead of elapsed time, and Clio on one thread: for a busy machine")
     parser.add_argument("--grid", action="store_true", help=f"{len(GRID)} histories instead: each object at five sizes, with and without a wrong answer")
     parser.add_argument("--seed", type=int, default=1, help="of the histories (1)")
     options = parser.parse_args()
-    data = pathlib.Path(options.data)
-    data.mkdir(parents=True, exist_ok=True)
-    judge = build_porcupine(options.porcupine, data / "porcupine") if options.porcupine else None
-    columns = ["history (values; operations, clients, keys, unknown)", "verdict", "Clio ms"] + (["as a Lua text ms"] if options.texts else []) + ["MB"] + (["Porcupine ms", ""] if judge else [])
+    path = pathlib.Path(options.data, "history.jsonl")
+    path.parent.mkdir(parents=True, exist_ok=True)
+    columns = ["history (values; operations, clients, keys, unknown)", "verdict", "method", "Clio ms"]
+    columns += (["as a script ms"] if options.scripts else []) + ["MB"] + (["peer ms", ""] if options.peer else [])
     print("| " + " | ".join(columns) + " |\n|" + " --- |" * len(columns))
     check = [options.clio, "check", "--json", "--no-explain", "--timeout", str(options.timeout), "-m", "linearizable", *(["--jobs", "1"] if options.cpu else [])]
-    factors, alone, neither = [], 0, 0
+    pairs = []
     for row in GRID if options.grid else ROWS:
         kind, distinct, operations, clients, keys, unknown, _ = row
-        path = data / "history.jsonl"
         path.write_text("".join(json.dumps(line, separators=(",", ":")) + "\n" for line in history(*row, seed=options.seed)))
-        commands = [[*check, str(path)]]  # what is not built in is a text already
-        if options.texts and kind in BUILT_IN:
-            commands.append([*check, "--object", f"{options.texts}/{kind}.lua", str(path)])
-        decisions = best_of(commands + ([[str(judge), str(options.timeout), str(path)]] if judge else []), options.runs, options.cpu)
-        verdicts = {decision.verdict for decision in decisions if decision}
+        commands = [[*check, str(path)]]  # what is not built in is a script already
+        if options.scripts and kind in BUILT_IN:
+            commands.append([*check, "--object", f"{options.scripts}/{kind}.lua", str(path)])
+        runs = best_of(commands + ([[options.peer, str(options.timeout), str(path)]] if options.peer else []), options.runs, options.cpu)
+        verdicts = {one.verdict for one in runs} - {"unknown"}
         if len(verdicts) > 1:
-            sys.exit(f"{path}: the verdicts differ: {decisions}")
-        ours = decisions[:len(commands)]
-        held = max((decision.bytes for decision in ours if decision), default=0)
-        cells = [f"{kind}, {'distinct' if distinct else 'repeated'}; {operations:,}, {clients}, {keys:,}, {unknown:.0%}", verdicts.pop() if verdicts else "none", milliseconds(ours[0])]
-        cells += ([milliseconds(ours[-1])] if options.texts else []) + [f"{held / 1e6:,.0f}" if held else ""]
-        if judge:
-            peer, answered = decisions[-1], all(ours) and held <= BYTES_AT_MOST
-            if answered and peer:
-                factors.append(peer.seconds / ours[-1].seconds)
-            alone += answered and not peer
-            neither += not answered and not peer
-            cells += [milliseconds(peer), "" if answered and (not peer or all(decision.seconds <= peer.seconds for decision in ours)) else "✗"]
-        print("| " + " | ".join(cells) + " |", flush=True)
-    if factors:
-        print(f"\nBoth answer {len(factors)}: Clio{' with the text' if options.texts else ''} is slower on {sum(factor < 1 for factor in factors)}, and {statistics.median(factors):.1f} times as fast in the median "
-              f"(at least {min(factors):.1f} times). Clio alone answers {alone}, and neither {neither}.")
+            sys.exit(f"{path}: the verdicts differ: {runs}")
+        ours = runs[:len(commands)]
+        cells = [f"{kind}, {'distinct' if distinct else 'repeated'}; {operations:,}, {clients}, {keys:,}, {unknown:.0%}"]
+        cells += [verdicts.pop() if verdicts else "none", ours[0].method, ours[0], *([ours[-1]] if options.scripts else [])]
+        cells.append(f"{max(one.bytes for one in ours) / 1e6:,.0f}")
+        if options.peer:
+            slower, peer = max(one.seconds for one in ours), runs[-1]
+            pairs.append((slower, peer.seconds))
+            cells += [peer, "✗" if slower > max(peer.seconds, COMPARED_ABOVE) else ""]
+        print("| " + " | ".join(map(str, cells)) + " |", flush=True)
+    if pairs:
+        print("\n" + summary(pairs))
 
 
 if __name__ == "__main__":
