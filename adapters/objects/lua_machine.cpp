@@ -123,9 +123,7 @@ Machine::Machine(const std::string& file, const std::string& text)
       lua_(std::make_unique<Interpreter>()),
       asks_who_(may_ask_who(text)),
       chooses_(may_choose(text)),
-      marks_(text.find("unordered") != std::string::npos),
-      program_(text_),
-      quick_(program_, asks_who_) {
+      marks_(text.find("unordered") != std::string::npos) {
   if (lua_->state == nullptr) throw std::bad_alloc();
   lua_sethook(lua_->state, Interpreter::count, LUA_MASKCOUNT, kInstructionsAtOnce);
   guarded("", [&] {
@@ -158,8 +156,7 @@ Machine::Machine(const std::string& file, const std::string& text)
       functions_[i] = {.at = luaL_ref(lua_->state, LUA_REGISTRYINDEX),
                        .takes_request = about.nparams > 1 || about.isvararg != 0,
                        .only_reads = std::binary_search(reads_.begin(), reads_.end(), operations_[i]),
-                       .leaves_request = takes_one && left_alone,
-                       .quick = program_.operation(operations_[i])};
+                       .leaves_request = takes_one && left_alone};
     }
   });
 }
@@ -425,9 +422,8 @@ bool Machine::reply(std::string_view state, const UserObject::Call& call, Reply&
   const std::string& operation = name_of(call);
   Function& function = function_of(operation);
   const bool twice = function.to_be_asked_twice(), reading = function.only_reads;
-  const bool quick = reply_quickly(state, function, call, reply);
   // What only reads is taken at its word in between, since looking through a large state takes longer than most answers.
-  if (!quick && !reply_once(state, function, call, reading && !twice && !call.doubted, reply)) return false;
+  if (!reply_once(state, function, call, reading && !twice && !call.doubted, reply)) return false;
   if (reading && !reply.waits) expect_same(operation, state, reply.state);
   if (!twice) return true;
   const bool waits = reply.waits;
@@ -437,15 +433,6 @@ bool Machine::reply(std::string_view state, const UserObject::Call& call, Reply&
       (!waits && (answer_of() != answer || reply.state != after)))
     fail_differing(operation);
   return true;
-}
-
-/// Without Lua, if that is possible. A function that is seldom clear is not tried again.
-bool Machine::reply_quickly(std::string_view state, Function& function, const UserObject::Call& call, Reply& reply) {
-  constexpr int kUnclearMax = 16;
-  if (!function.quick || function.unclear > kUnclearMax) return false;
-  const bool clear = quick_.reply(*function.quick, state, call, reply);
-  function.unclear = std::max(0, function.unclear + (clear ? -1 : 4));
-  return clear;
 }
 
 Machine::Function& Machine::function_of(const std::string& operation) {

@@ -9,7 +9,6 @@
 #include <vector>
 
 #include "adapters/objects/lua_values.hpp"
-#include "adapters/objects/quick_object.hpp"
 #include "checker/history/user_object.hpp"
 
 namespace clio::lua {
@@ -55,8 +54,6 @@ class Machine final : public UserObject::Server {
     int at = -1;  ///< in the registry; LUA_REFNIL: there is none
     bool takes_request = true, only_reads = false;
     bool leaves_request = false;  ///< as it is, so that it can be given again
-    std::optional<std::uint32_t> quick = {};
-    int unclear = 0;  ///< how often it was, less how often it was clear
     std::size_t calls = 0;
     [[nodiscard]] bool to_be_asked_twice();
   };
@@ -89,7 +86,6 @@ class Machine final : public UserObject::Server {
   void step_once(std::string_view state, const UserObject::Call& call, std::vector<std::string>& after);
   [[nodiscard]] bool reply_once(std::string_view state, const Function& function, const UserObject::Call& call, bool unchanged,
                                 Reply& reply);
-  [[nodiscard]] bool reply_quickly(std::string_view state, Function& function, const UserObject::Call& call, Reply& reply);
   [[nodiscard]] Function& function_of(const std::string& operation);
   void expect_same(const std::string& operation, std::string_view before, std::string_view after);
   [[noreturn]] void fail_differing(const std::string& operation);
@@ -111,8 +107,6 @@ class Machine final : public UserObject::Server {
   bool left_ = false;                                              ///< the table of `written_` is still there
   const std::function<std::size_t(std::size_t)>* draw_ = nullptr;  ///< while the workload is asked
   StateText states_;
-  const Program program_;
-  QuickObject quick_;
   std::string written_, told_;
 };
 

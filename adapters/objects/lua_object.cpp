@@ -4,7 +4,6 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <iterator>
 #include <map>
 #include <mutex>
 #include <thread>
@@ -26,9 +25,6 @@ class LuaObject final : public UserObject, public std::enable_shared_from_this<L
     operations_ = idle_.front()->operations();
     asks_who_ = idle_.front()->asks_who();
     alike_from_ = lua::alike_from(text_);
-    const lua::Program program(text_);
-    std::copy_if(operations_.begin(), operations_.end(), std::back_inserter(joins_),
-                 [&](const std::string& operation) { return program.only_joins(operation); });
     // After a choice the object may be in several states, and what a read answers tells which: there no operation only reads.
     if (!idle_.front()->chooses()) reads_ = idle_.front()->reads();
   }
@@ -39,7 +35,6 @@ class LuaObject final : public UserObject, public std::enable_shared_from_this<L
   bool only_reads(std::string_view operation) const override { return std::binary_search(reads_.begin(), reads_.end(), operation); }
   bool asks_who() const override { return asks_who_; }
   std::size_t alike_from() const override { return alike_from_; }
-  bool only_joins(std::string_view operation) const override { return std::binary_search(joins_.begin(), joins_.end(), operation); }
   std::string describe(const Call& call) const override { return machine_of_thread()->describe(call); }
   std::unique_ptr<Server> serve() const override { return std::make_unique<Lent>(shared_from_this()); }
 
@@ -86,7 +81,7 @@ class LuaObject final : public UserObject, public std::enable_shared_from_this<L
   }
 
   std::string file_, name_, text_;
-  std::vector<std::string> operations_, reads_, joins_;
+  std::vector<std::string> operations_, reads_;
   bool asks_who_ = false;
   std::size_t alike_from_ = 0;
   mutable std::recursive_mutex mutex_;

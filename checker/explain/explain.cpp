@@ -83,7 +83,7 @@ std::optional<Story> story_of_versions(const Core& core, const Words& words, Bud
                .phenomenon = contradiction->phenomenon};
 }
 
-void confirm(const History& history, const Model& model, Counterexample& counterexample, const Budget& budget) {
+void confirm(const History& history, const History& judged, const Model& model, Counterexample& counterexample, const Budget& budget) {
   std::uint64_t steps = 2'000'000;
   if (const auto left = budget.time_left()) {
     const auto milliseconds = std::chrono::duration_cast<std::chrono::milliseconds>(*left).count();
@@ -91,6 +91,9 @@ void confirm(const History& history, const Model& model, Counterexample& counter
   }
   switch (validate_counterexample(history, model, counterexample.operations, steps)) {
     case Confirmation::confirmed: counterexample.validated = true; break;
+    case Confirmation::confirmed_on_built_in:
+      degrade(counterexample, "not validated on the script itself, only on the built-in " + std::string(name_of(judged.object())) + " that it was recognised as");
+      break;
     case Confirmation::refuted: degrade(counterexample, "the validator does not see a violation in these operations (a bug of Clio: please report it)"); break;
     case Confirmation::too_large: degrade(counterexample, "not validated: too many operations to try every case"); break;
   }
@@ -143,7 +146,7 @@ Counterexample explain(const History& history, const Model& model, std::span<con
     counterexample.degraded = std::move(shrunk.degraded);
     tell(history, model, counterexample, budget);
     counterexample.explanation = with_capital(std::move(counterexample.explanation));
-    confirm(history, model, counterexample, budget);
+    confirm(history, judged, model, counterexample, budget);
     counterexample.cause = cause_of(history, counterexample);
   } catch (const UserObjectError&) {
     throw;

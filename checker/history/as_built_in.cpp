@@ -8,10 +8,6 @@
 // This need not be tried for every n. The object looks at few places, near the ends of lists, so that from some length on it does the same
 // with one element more. If its state differs by that element alone, so does the next, and so on.
 //
-// An operation that only joins texts (UserObject::only_joins) makes of them the same words whatever they are: x and y give xy, say, or yx,
-// or "x and y". Two such words are the same if they are for two pairs of letters. So let the state of x be what puts x into the empty
-// object. It is a text if each operation leads from the state of x to that of xy or of y, or answers x and changes nothing.
-//
 // Tested by tests/objects/as_built_in_test.cpp.
 #include "checker/history/as_built_in.hpp"
 
@@ -66,30 +62,16 @@ bool one_longer(const Value& a, const Value& b, std::size_t least) {
          std::equal(fewer->begin(), fewer->end(), more->begin());
 }
 
-/// Whether texts are all that is given and found, and nothing is done but to join them.
-bool has_only_joins(const History& history) {
-  Value small;
-  for (std::size_t i = 0; i < history.size(); ++i) {
-    const OpId op = id_at<OpId>(i);
-    if (history.kind(op) != Kind::call || !history.header().user->only_joins(operation_name(history, op))) return false;
-    const Value* text = given(history.values().entry(history.expected(op)));
-    if (text == nullptr && history.status(op) == Status::ok) text = &history.values().at(history.value(op), small);
-    if (text != nullptr && text->as_string() == nullptr) return false;
-  }
-  return !history.transactional();
-}
-
 class Comparison {
  public:
   explicit Comparison(const History& history) : history_(history), server_(history.header().user->serve()) {}
 
-  std::optional<History> built_in(bool only_joins) {
+  std::optional<History> built_in() {
     if (!note_requests() || !note_keys()) return std::nullopt;
+    const std::optional<Object> object = same_as();
+    if (!object || !answers_fit(*object)) return std::nullopt;
     std::vector<OpId> all;
     for (std::size_t i = 0; i < history_.size(); ++i) all.push_back(id_at<OpId>(i));
-    if (only_joins && is_text()) return told_as_text(all);
-    const std::optional<Object> object = history_.header().user->alike_from() == 0 ? std::nullopt : same_as();
-    if (!object || !answers_fit(*object)) return std::nullopt;
     return told_as(*object, history_, all, empty_.value_or(Value()));
   }
 
@@ -212,42 +194,6 @@ class Comparison {
     return list ? Object::list : queue ? Object::queue : Object::stack;  // of one value the last two are the same
   }
 
-  /// Notes which requests append. With each pair of letters, all must do the same.
-  bool is_text() {
-    const auto read_as = [&](const std::string& state, const std::string& text) {
-      return std::all_of(takes_.begin(), takes_.end(), [&](const Request& take) {
-        return ask(state, *take.asked) && !reply_.waits && reply_.state == state && answered(text);
-      });
-    };
-    std::vector<const Value*> appending[2];
-    for (const std::size_t pair : {0u, 1u}) {
-      const std::string x = pair == 0 ? "a" : "c", y = pair == 0 ? "b" : "d";
-      const auto of_x = after_putting(initial_, x), of_y = after_putting(initial_, y), of_both = after_putting(initial_, x + y);
-      if (!of_x || !of_y || !of_both || !read_as(*of_x, x)) return false;
-      for (const Request& put : puts_) {
-        const std::optional<std::string> after = after_putting(*of_x, y, put);
-        if (after != of_both && after != of_y) return false;
-        if (after == of_both) appending[pair].push_back(put.asked);
-      }
-    }
-    appending_ = appending[0];
-    return appending[0] == appending[1] && read_as(initial_, "");
-  }
-  [[nodiscard]] History told_as_text(std::span<const OpId> all) const {
-    const auto retell = [&](Operation& row, HistoryBuilder& builder) {
-      const Value& asked = history_.values().entry(row.expected);
-      const Value* const value = given(asked);
-      const auto appends = [&](const Value* other) { return alike(*other, asked); };
-      row.kind = value == nullptr ? Kind::read : std::any_of(appending_.begin(), appending_.end(), appends) ? Kind::append : Kind::write;
-      row.value = value != nullptr           ? builder.value(*value)
-                  : row.status == Status::ok ? builder.value(history_.values().entry(row.value))
-                                             : kNull;
-      row.expected = kNull;
-      row.success = true;
-    };
-    return retold(history_, all, {.object = Object::text, .clock_uncertainty = history_.header().clock_uncertainty}, retell).history;
-  }
-
   /// Whether the built-in object understands the answers alike. Of a list: only lists are answers. Otherwise null is one that nothing was
   /// there, and no value says that.
   [[nodiscard]] bool answers_fit(Object object) const {
@@ -268,8 +214,7 @@ class Comparison {
   const History& history_;
   std::unique_ptr<UserObject::Server> server_;
   std::vector<Request> puts_, takes_;
-  std::vector<const Value*> appending_;  // of the requests that put a text in
-  std::vector<std::size_t> put_;         // by key: how many values
+  std::vector<std::size_t> put_;  // by key: how many values
   std::string initial_, bytes_;
   std::optional<Value> empty_;  // nothing: who finds nothing waits
   UserObject::Server::Reply reply_;
@@ -278,10 +223,8 @@ class Comparison {
 }  // namespace
 
 std::optional<History> as_built_in(const History& history) try {
-  if (history.object() != Object::user) return std::nullopt;
-  const bool only_joins = has_only_joins(history);
-  if (history.header().user->alike_from() == 0 && !only_joins) return std::nullopt;
-  return Comparison(history).built_in(only_joins);
+  if (history.object() != Object::user || history.header().user->alike_from() == 0) return std::nullopt;
+  return Comparison(history).built_in();
 } catch (const UserObjectError&) {  // a value that is tried is not one that it can work with
   return std::nullopt;
 }

@@ -67,7 +67,7 @@ struct Footprints {
   std::string unusable;    ///< why nothing can be said: too many readings
   std::string sourceless;  ///< why there are no readings and writes: another object, a list that was read and shows a value that was appended twice
   const History& history;
-  std::optional<History> built_in;  ///< the same operations on a queue, a stack, a list or a text, where a user's object does what that does
+  std::optional<History> built_in;  ///< the same operations on a queue, a stack or a list, where a user's object does what that does
   std::vector<Unit> units;
   std::vector<Index> unit_of;  // by operation
   std::vector<Reading> readings;

@@ -88,6 +88,15 @@ bool SequentialObjects::misses(const History& h, OpId op, OpId append) {
   return std::count(read.as_array()->begin(), read.as_array()->end(), h.value_at(h.value(append))) == 0;
 }
 
+bool SequentialObjects::may_go(const History& h, OpId gone, const std::set<OpId>& kept, const std::function<bool(OpId)>& earlier) {
+  const auto none_kept = [&](const auto& what) { return std::none_of(kept.begin(), kept.end(), [&](OpId op) { return h.key(op) == h.key(gone) && what(op); }); };
+  const auto takes_unknown = [&](OpId op) { return (h.kind(op) == Kind::dequeue || h.kind(op) == Kind::pop) && h.status(op) == Status::unknown; };
+  if (!changes(h, gone) || none_kept([&](OpId op) { return looks(h, op) && !earlier(op) && !misses(h, op, gone); })) return true;
+  if (h.object() != Object::queue && h.object() != Object::stack) return h.object() == Object::mutex && none_kept([&](OpId op) { return h.process(op) == h.process(gone); });
+  if (takes_unknown(gone)) return !h.transactional() && all_taken(h, h.key(gone), kept);
+  return none_kept([&](OpId op) { return takes_unknown(op) ? h.transactional() : h.value(op) == h.value(gone); });
+}
+
 std::size_t SequentialObjects::size_of(const History& h, OpId op) {
   const Value value = h.value_at(h.value(op));
   return 1 + (value.as_array() == nullptr ? 0 : value.as_array()->size());

@@ -74,8 +74,8 @@ class UserObject {
   /// numbers and texts as `value`. The length from which on it treats all lists in its state alike, but for their elements; 0: it is no
   /// such object. Operations that cannot work with some values may raise an error instead.
   [[nodiscard]] virtual std::size_t alike_from() const { return 0; }
-  /// Whether operations of this name do nothing with texts but keep them and join them: what they do depends on no text that they are given
-  /// or find, nor on the key or the process.
+  /// Whether operations of this name only keep and join texts. Clio makes no use of it.
+  /// It is declared so that objects which override it still compile.
   [[nodiscard]] virtual bool only_joins(std::string_view /*operation*/) const { return false; }
 };
 

@@ -30,7 +30,6 @@
 #include <utility>
 #include <vector>
 
-#include "checker/history/as_built_in.hpp"
 #include "checker/validate/specification.hpp"
 #include "checker/validate/transactions.hpp"
 #include "checker/validate/witness.hpp"
@@ -242,7 +241,6 @@ bool Excluded::holds(OpId write, OpId reading) const {
 }
 
 std::string not_closed(const History& history, const Model& model, std::span<const OpId> operations) {
-  if (const std::optional<History> built_in = as_built_in(history)) return not_closed(*built_in, model, operations);
   const Object object = history.object();
   const bool versioned = judged_over_transactions(model, history.transactional()) && (object == Object::set || object == Object::list);
   return object == Object::register_ || versioned ? reads_not_closed(history, model, operations) : object_not_closed(history, model, operations);

@@ -1,4 +1,5 @@
 // The validator's entry points: which check a row's evidence gets. Nothing here, or in this folder, uses the engines or their relations.
+// The one thing that it may share with them is the recognition of a script as a built-in object, and then its answer says so.
 
 #include "checker/validate/validate.hpp"
 
@@ -24,6 +25,44 @@ std::size_t count_transactions(const History& history, std::span<const OpId> ope
   return count;
 }
 
+/// The parts that the model judges separately.
+std::map<KeyId, std::vector<OpId>> parts_of(const History& history, const Model& model, std::span<const OpId> operations) {
+  std::map<KeyId, std::vector<OpId>> parts;
+  for (const OpId op : operations) parts[model.scope == Scope::per_key ? history.key(op) : KeyId{}].push_back(op);
+  return parts;
+}
+
+/// Whether the operations violate the model on their own.
+Confirmation unexplained(const History& history, const Model& model, std::span<const OpId> operations, std::uint64_t steps_max) {
+  bool undecided = false;
+  for (const auto& [key, part] : parts_of(history, model, operations)) {
+    const validate::Explained explained = validate::explained(history, model, part, steps_max);
+    if (explained == validate::Explained::no) return Confirmation::confirmed;
+    undecided = undecided || explained == validate::Explained::undecided;
+  }
+  return undecided ? Confirmation::too_large : Confirmation::refuted;
+}
+
+/// All participants on the keys of these operations: a set that is closed for any object.
+std::vector<OpId> on_same_keys(const History& history, std::span<const OpId> operations) {
+  std::vector<bool> wanted(history.key_count());
+  for (const OpId op : operations) wanted[index(history.key(op))] = true;
+  std::vector<OpId> all;
+  for (std::size_t i = 0; i < history.size(); ++i) {
+    const OpId op = id_at<OpId>(i);
+    if (wanted[index(history.key(op))] && validate::participates(history, op)) all.push_back(op);
+  }
+  return all;
+}
+
+/// Confirms a violation without recognition, by asking the script. The operations were chosen by the rules of a built-in object, so they
+/// need not be closed for the script: then everything on their keys has to violate the model, too.
+Confirmation confirm_on_script(const History& history, const Model& model, std::span<const OpId> operations, std::uint64_t steps_max) {
+  const Confirmation alone = unexplained(history, model, operations, steps_max);
+  if (alone != Confirmation::confirmed || validate::not_closed(history, model, operations).empty()) return alone;
+  return unexplained(history, model, on_same_keys(history, operations), steps_max);
+}
+
 }  // namespace
 
 WitnessCheck check_witness(const History& history, const Model& model, std::span<const OpId> witness, std::span<const OpId> sources, unsigned jobs) {
@@ -47,23 +86,17 @@ Confirmation validate_counterexample(const History& history, const Model& model,
   const bool fit = std::all_of(operations.begin(), operations.end(), [&](OpId op) { return index(op) < history.size() && validate::participates(history, op); });
   const bool ascending = std::adjacent_find(operations.begin(), operations.end(), std::greater_equal<>()) == operations.end();
   if (!fit || !ascending || operations.empty()) return Confirmation::refuted;
-  std::map<KeyId, std::vector<OpId>> parts;  // what is judged alone
-  for (const OpId op : operations) parts[model.scope == Scope::per_key ? history.key(op) : KeyId{}].push_back(op);
+  const auto parts = parts_of(history, model, operations);
   // Of parts that cannot be searched nothing is known in the end: then what is dear need not be asked first.
   if (std::all_of(parts.begin(), parts.end(), [&](const auto& part) { return count_transactions(history, part.second) > validate::kExplainedMax; })) return Confirmation::too_large;
   if (history.object() != Object::register_ && history.size() > kWorkMax / operations.size()) return Confirmation::too_large;
-  if (!validate::not_closed(history, model, operations).empty()) return Confirmation::refuted;
-  // A user's object is asked itself as far as that is cheap. Of the built-in one that it is, far fewer states need be told apart.
   const std::optional<History> built_in = as_built_in(history);
-  std::uint64_t own_steps = steps_max / 100;
-  bool undecided = false;
-  for (const auto& [key, part] : parts) {
-    validate::Explained explained = validate::explained(history, model, part, built_in ? own_steps : steps_max);
-    if (built_in && explained == validate::Explained::undecided) explained = validate::explained(*built_in, model, part, steps_max);
-    if (explained == validate::Explained::no) return Confirmation::confirmed;
-    undecided = undecided || explained == validate::Explained::undecided;
-  }
-  return undecided ? Confirmation::too_large : Confirmation::refuted;
+  if (!validate::not_closed(built_in ? *built_in : history, model, operations).empty()) return Confirmation::refuted;
+  if (!built_in) return unexplained(history, model, operations, steps_max);
+  // A script's steps cost far more, and it has more states to tell apart.
+  if (const Confirmation own = confirm_on_script(history, model, operations, steps_max / 100); own != Confirmation::too_large) return own;
+  const Confirmation other = unexplained(*built_in, model, operations, steps_max);
+  return other == Confirmation::confirmed ? Confirmation::confirmed_on_built_in : other;
 }
 
 }  // namespace clio

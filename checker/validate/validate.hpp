@@ -35,6 +35,7 @@ struct WitnessCheck {
 
 enum class Confirmation : std::uint8_t {
   confirmed,
+  confirmed_on_built_in,  ///< only by the rules of the built-in object that a user's script was recognised as, which the engines rely on too
   refuted,   ///< the operations do not prove a violation: a bug of ours
   too_large, ///< not decided within `steps_max`
 };

@@ -196,7 +196,7 @@ std::set<OpId> closed(const Facts& facts, std::set<OpId> named, Budget& budget) 
     std::vector<OpId> missing;
     for (std::size_t i = 0; i < facts.history.size() && !budget.spent(); ++i) {
       const OpId op = id_at<OpId>(i);
-      if (facts.unit_of[i] != kNone && !named.contains(op) && !verify::may_go(facts, op, named)) missing.push_back(op);
+      if (facts.unit_of[i] != kNone && !named.contains(op) && !verify::may_go(facts, facts.built_in ? *facts.built_in : facts.history, op, named)) missing.push_back(op);
     }
     named.insert(missing.begin(), missing.end());
   }

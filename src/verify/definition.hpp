@@ -79,9 +79,10 @@ void require_satisfied(const Facts& facts, const Execution& execution, Steps& st
 // Of what is replayed. Each throws an Answer if not so.
 /// The operations of the units, in this order, have the answers that their objects give.
 void require_replay(const Facts& facts, const std::vector<Index>& order, Steps& steps);
-/// No order explains the operations, so that none explains the history.
-void require_unexplained(const Facts& facts, const std::set<OpId>& operations, Steps& steps);
+/// No order explains the operations, so that none explains the history. Answers what that rests on besides the object itself, or nothing.
+[[nodiscard]] std::string require_unexplained(const Facts& facts, std::set<OpId> named, Steps& steps);
 /// Whether an operation can be taken out of every order that explains the history, and what is kept of its key has the same answers.
-[[nodiscard]] bool may_go(const Facts& facts, OpId gone, const std::set<OpId>& kept);
+/// `rules`: the history, or Facts::built_in.
+[[nodiscard]] bool may_go(const Facts& facts, const History& rules, OpId gone, const std::set<OpId>& kept);
 
 }  // namespace clio::verify

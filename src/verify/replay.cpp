@@ -48,26 +48,29 @@ void require_replay(const Facts& f, const std::vector<Index>& order, Steps& step
   }
 }
 
-bool may_go(const Facts& f, OpId gone, const std::set<OpId>& kept) {
-  const History& h = f.built_in ? *f.built_in : f.history;
-  const auto none_kept = [&](const auto& what) { return std::none_of(kept.begin(), kept.end(), [&](OpId op) { return h.key(op) == h.key(gone) && what(op); }); };
-  const auto takes_unknown = [&](OpId op) { return (h.kind(op) == Kind::dequeue || h.kind(op) == Kind::pop) && h.status(op) == Status::unknown; };
-  const auto earlier = [&](OpId op) {
-    const Index a = f.unit_of[index(op)], b = f.unit_of[index(gone)];
-    return (a == b ? op < gone : f.precedes(a, b)) || SequentialObjects::misses(h, op, gone);
-  };
-  if (!SequentialObjects::changes(h, gone) || none_kept([&](OpId op) { return SequentialObjects::looks(h, op) && !earlier(op); })) return true;
-  if (h.object() != Object::queue && h.object() != Object::stack) return h.object() == Object::mutex && none_kept([&](OpId op) { return h.process(op) == h.process(gone); });
-  if (takes_unknown(gone)) return !h.transactional() && SequentialObjects::all_taken(h, h.key(gone), kept);
-  return none_kept([&](OpId op) { return takes_unknown(op) ? h.transactional() : h.value(op) == h.value(gone); });
+bool may_go(const Facts& f, const History& rules, OpId gone, const std::set<OpId>& kept) {
+  const Index unit = f.unit_of[index(gone)];
+  return SequentialObjects::may_go(rules, gone, kept, [&](OpId op) { return f.unit_of[index(op)] == unit ? op < gone : f.precedes(f.unit_of[index(op)], unit); });
 }
 
-void require_unexplained(const Facts& f, const std::set<OpId>& operations, Steps& steps) {
+/// The operations that are not named although a named one may depend on them.
+static std::set<OpId> needed(const Facts& f, const History& rules, const std::set<OpId>& named) {
+  std::set<OpId> more;
   for (std::size_t i = 0; i < f.history.size(); ++i) {
-    const bool named = f.unit_of[i] == kNone || operations.contains(id_at<OpId>(i)) || may_go(f, id_at<OpId>(i), operations);
-    if (!named) require(false, "operation " + std::to_string(i) + " is not named, and what is named may depend on it");
+    if (f.unit_of[i] != kNone && !named.contains(id_at<OpId>(i)) && !may_go(f, rules, id_at<OpId>(i), named)) more.insert(id_at<OpId>(i));
   }
-  require(!explained(f, operations, steps), "an order explains the operations that are named");
+  return more;
+}
+
+std::string require_unexplained(const Facts& f, std::set<OpId> named, Steps& steps) {
+  std::set<OpId> more = needed(f, f.history, named);
+  const bool recognised = !more.empty() && f.built_in && needed(f, *f.built_in, named).empty();
+  if (!more.empty() && f.history.object() != Object::user)
+    require(false, "operation " + std::to_string(index(*more.begin())) + " is not named, and what is named may depend on it");
+  // A stored certificate may leave operations out because its script was recognised as a text. Naming more is always sound.
+  for (; !recognised && !more.empty(); more = needed(f, f.history, named)) steps.take(f.history.size() * (named.size() + more.size())), named.merge(more);
+  require(!explained(f, named, steps), "an order explains the operations that are named");
+  return !recognised ? "" : ", if the script is the " + std::string(name_of(f.built_in->object())) + " that it was recognised as: the operations left out were not checked on it";
 }
 
 }  // namespace clio::verify

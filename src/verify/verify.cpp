@@ -131,9 +131,11 @@ class Reader {
     else unreadable(kind);
     proof_->add(clause_);
   }
-  void require_consistency() { require_satisfied(f_, execution_, steps_); }
-  void require_refutation() {
-    f_.replayed() ? require_unexplained(f_, only_, steps_) : require(proof_ && proof_->refuted(), "the clauses and the proof lead to no contradiction");
+  /// Requires that the lines prove the verdict. Answers a condition on which they do, or nothing.
+  std::string conclude(bool satisfied) {
+    if (!satisfied && f_.replayed()) return require_unexplained(f_, only_, steps_);
+    satisfied ? require_satisfied(f_, execution_, steps_) : require(proof_ && proof_->refuted(), "the clauses and the proof lead to no contradiction");
+    return {};
   }
 
  private:
@@ -304,8 +306,7 @@ std::string checked(const History& history, std::string_view text, Steps& steps,
     satisfied ? reader.execution_line(kind, words) : reader.proof_line(kind, words);
   }
   line = 0;
-  satisfied ? reader.require_consistency() : reader.require_refutation();
-  return std::string(row->id) + " is " + std::string(verdict);
+  return std::string(row->id) + " is " + std::string(verdict) + reader.conclude(satisfied);
 }
 
 }  // namespace

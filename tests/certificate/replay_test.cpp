@@ -180,7 +180,7 @@ std::set<OpId> closed(const History& history, const Model& model, std::set<OpId>
   const verify::Facts facts(history, *verify::row_named(model.id), steps);
   for (std::size_t i = 0; i < history.size(); ++i) {
     const OpId op = id_at<OpId>(i);
-    if (history.status(op) == Status::fail || part.contains(op) || verify::may_go(facts, op, part)) continue;
+    if (history.status(op) == Status::fail || part.contains(op) || verify::may_go(facts, facts.history, op, part)) continue;
     part.insert(op);
     i = static_cast<std::size_t>(-1);
   }
@@ -374,7 +374,7 @@ TEST(Replay, OfAPartNeedsAllThatItMayDependOn) {
     for (const std::uint32_t op : rule.kept) kept.insert(OpId{op});
     std::vector<std::uint32_t> needed;
     for (const OpId op : taking_part(history)) {
-      if (!kept.contains(op) && !verify::may_go(facts, op, kept)) needed.push_back(static_cast<std::uint32_t>(index(op)));
+      if (!kept.contains(op) && !verify::may_go(facts, facts.history, op, kept)) needed.push_back(static_cast<std::uint32_t>(index(op)));
     }
     EXPECT_EQ(needed, rule.needed) << rule.name << "\n" << show(history);
   }

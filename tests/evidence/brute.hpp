@@ -12,7 +12,8 @@ inline Finding decide_by_search(const History& history, const Model& model, Budg
   const std::vector<OpId> all = participants_of(history);
   if (all.empty()) return Finding::satisfied("search");
   switch (validate_counterexample(history, model, all)) {
-    case Confirmation::confirmed: return Finding::violated("search", all);
+    case Confirmation::confirmed:
+    case Confirmation::confirmed_on_built_in: return Finding::violated("search", all);
     case Confirmation::refuted: return Finding::satisfied("search");
     case Confirmation::too_large: break;
   }

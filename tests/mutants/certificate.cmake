@@ -1,27 +1,28 @@
 # The verifier of certificates: what it lets pass without sources, and what it goes through.
 set(replay src/verify/replay.cpp)
+set(rules checker/history/sequential_objects.cpp)
 set(parts "*Replays.OfPartsProveNothingThatIsNotTrueOfTheWhole*")
 set(certified "*Replays.AreCertifiedForTheTrueVerdictAndForNoOther*")
 
 mutant(NAME verifier_lets_everything_go TESTS clio_certificate_tests FILE ${replay}
-  FIND "a == b ? op < gone : f.precedes(a, b)" REPLACE "true"
+  FIND "f.unit_of[index(op)] == unit ? op < gone : f.precedes(f.unit_of[index(op)], unit)" REPLACE "true"
   CAUGHT_BY "${parts}" FEW)
 mutant(NAME verifier_takes_what_comes_later_in_a_transaction_for_earlier TESTS clio_certificate_tests FILE ${replay}
-  FIND "a == b ? op < gone :" REPLACE "a == b ? true :"
+  FIND "? op < gone :" REPLACE "? true :"
   CAUGHT_BY "${parts}")
-mutant(NAME verifier_lets_single_locks_go TESTS clio_certificate_tests FILE ${replay}
+mutant(NAME verifier_lets_single_locks_go TESTS clio_certificate_tests FILE ${rules}
   FIND "return h.object() == Object::mutex && none_kept([&](OpId op) { return h.process(op) == h.process(gone); });" REPLACE "return h.object() == Object::mutex;"
   CAUGHT_BY "${parts}")
-mutant(NAME verifier_lets_unknown_dequeues_go TESTS clio_certificate_tests FILE ${replay}
-  FIND "SequentialObjects::all_taken(h, h.key(gone), kept);" REPLACE "true;"
+mutant(NAME verifier_lets_unknown_dequeues_go TESTS clio_certificate_tests FILE ${rules}
+  FIND "all_taken(h, h.key(gone), kept);" REPLACE "true;"
   CAUGHT_BY "Replay.OfAPartNeedsAllThatItMayDependOn")
-mutant(NAME verifier_lets_single_values_go TESTS clio_certificate_tests FILE ${replay}
+mutant(NAME verifier_lets_single_values_go TESTS clio_certificate_tests FILE ${rules}
   FIND ": h.value(op) == h.value(gone); });" REPLACE ": false; });"
   CAUGHT_BY "${parts}")
-mutant(NAME verifier_forgets_that_transactions_have_other_effects TESTS clio_certificate_tests FILE ${replay}
+mutant(NAME verifier_forgets_that_transactions_have_other_effects TESTS clio_certificate_tests FILE ${rules}
   FIND "takes_unknown(op) ? h.transactional()" REPLACE "takes_unknown(op) ? false"
   CAUGHT_BY "Replay.OfAPartNeedsAllThatItMayDependOn")
-mutant(NAME verifier_lets_appends_go_that_were_read TESTS clio_certificate_tests FILE checker/history/sequential_objects.cpp
+mutant(NAME verifier_lets_appends_go_that_were_read TESTS clio_certificate_tests FILE ${rules}
   FIND "h.value_at(h.value(append))) == 0;" REPLACE "h.value_at(h.value(append))) < 2;"
   CAUGHT_BY "${parts}")
 mutant(NAME verifier_waits_for_what_nobody_knows TESTS clio_certificate_tests FILE ${replay}
@@ -36,3 +37,6 @@ mutant(NAME verifier_searches_keys_in_one_order TESTS clio_certificate_tests FIL
 mutant(NAME verifier_believes_every_answer_of_an_order TESTS clio_certificate_tests FILE ${replay}
   FIND "if (!objects.take(op)) require(" REPLACE "if (!objects.take(op) && false) require("
   CAUGHT_BY "*Replays.OfAnOrderAreAcceptedExactlyWhenItProvesTheRow*")
+mutant(NAME verifier_searches_a_script_without_what_is_left_out TESTS clio_certificate_tests FILE ${replay}
+  FIND "for (; !recognised && !more.empty();" REPLACE "for (; false;"
+  CAUGHT_BY "ScriptCertificate.ProvesNothingByLeavingOperationsOut")

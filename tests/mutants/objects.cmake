@@ -24,16 +24,6 @@ mutant(NAME reads_are_taken_at_their_word TESTS clio_objects_tests FILE adapters
   REPLACE ""
   CAUGHT_BY "LuaObject.IsNotBelievedByWhoeverChecksAnOrder")
 
-# Operations that run without Lua.
-mutant(NAME kept_states_are_not_as_read TESTS clio_objects_tests FILE adapters/objects/quick_data.cpp
-  FIND "    return as_if_read_;"
-  REPLACE "    return true;"
-  CAUGHT_BY "QuickObject.IsAskedAsIfItsStateHadBeenReadBack")
-mutant(NAME lasting_variables_are_constants TESTS clio_objects_tests FILE adapters/objects/lua_program.cpp
-  FIND "if (!own) throw Unreadable();"
-  REPLACE "if (!own) targets.push_back(targets.back());"
-  CAUGHT_BY "QuickObject.LeavesToLuaWhatMayMeanSomethingElse")
-
 # Which built-in object a user's object is.
 mutant(NAME values_may_be_compared TESTS clio_objects_tests FILE adapters/objects/lua_text.cpp
   FIND "if (t == \"==\" || t == \"~=\") return t_[i + 1] == \"nil\" ? 2 : 0;"
@@ -43,10 +33,12 @@ mutant(NAME short_lists_tell_of_long_ones TESTS clio_objects_tests FILE checker/
   FIND "if (most > alike_from && !grows_evenly(alike_from)) return std::nullopt;"
   REPLACE ""
   CAUGHT_BY "AsBuiltIn.TrustsNoStateThatCountsInAnotherWay")
-mutant(NAME one_pair_of_letters_tells_of_all TESTS clio_objects_tests FILE checker/history/as_built_in.cpp
-  FIND "x = pair == 0 ? \"a\" : \"c\""
-  REPLACE "x = \"a\""
-  CAUGHT_BY "AsBuiltIn.SeesTextsAndNothingElseForThem")
+mutant(NAME recognition_passes_for_the_script TESTS clio_objects_tests FILE checker/validate/validate.cpp
+  FIND "? Confirmation::confirmed_on_built_in :" REPLACE "? Confirmation::confirmed :"
+  CAUGHT_BY "AsBuiltIn.IsValidatedOnTheScriptOrSaysThatItIsNot")
+mutant(NAME cores_are_closed_for_any_script TESTS clio_objects_tests FILE checker/validate/validate.cpp
+  FIND "|| validate::not_closed(history, model, operations).empty()) return alone;" REPLACE "|| true) return alone;"
+  CAUGHT_BY "AsBuiltIn.IsValidatedOnTheScriptOrSaysThatItIsNot")
 
 # Orders of long histories.
 mutant(NAME insertion_forgets_real_time TESTS clio_objects_tests FILE checker/engines/linearizable/insertion.cpp

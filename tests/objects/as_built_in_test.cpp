@@ -1,4 +1,4 @@
-// Users' objects that are queues, stacks, lists or texts: which texts show it, and that all that follows from it is right.
+// Users' objects that are queues, stacks or lists: which scripts show it, and that all that follows from it is right.
 #include "checker/history/as_built_in.hpp"
 
 #include <gtest/gtest.h>
@@ -306,66 +306,36 @@ TEST(AsBuiltIn, KeepsTheNumbersOfKeysAndProcesses) {
   EXPECT_TRUE(verdict.counterexample->validated);
 }
 
-/// What an object of texts is taken for: the kinds of put, add and take.
-std::string as_text(const std::string& put, const std::string& add, const std::string& take, const Value& value = "x") {
-  const std::string text =
-      "function put(state, op) " + put + " end function add(state, op) " + add + " end function take(state) " + take + " end";
-  HistoryBuilder builder({.object = Object::user, .user = object_of(text)});
-  for (const std::string name : {"put", "add", "take"}) {
-    Value::Members asked{{"op", name}, {"key", "k"}};
-    if (name != "take") asked.emplace_back("value", value);
+/// A queue that gives out its values in the right order so many times, and then the last two the wrong way round.
+Verdict verdict_after(int rounds, const std::string& script) {
+  HistoryBuilder builder({.object = Object::user, .user = object_of(script)});
+  builder.set_timed(true);
+  Time now = 0;
+  const auto call = [&](Value::Members asked, const Value& answer) {
     builder.add({.kind = Kind::call,
                  .process = builder.process(0),
                  .key = builder.key("k"),
-                 .value = builder.value(name == "take" ? Value("xx") : Value()),
-                 .expected = builder.value(Value::object(std::move(asked)))});
+                 .value = builder.value(answer),
+                 .expected = builder.value(Value::object(std::move(asked))),
+                 .call = now,
+                 .response = now + 1});
+    now += 2;
+  };
+  for (int value = 1; value <= rounds + 2; ++value) {
+    call({{"op", "put"}, {"value", value}}, {});
+    if (value != rounds + 1) call({{"op", "take"}}, value);
   }
-  const std::optional<History> built_in = as_built_in(std::move(builder).build().value());
-  std::string kinds;
-  for (std::size_t i = 0; built_in && i < built_in->size(); ++i) kinds += std::string(name_of(built_in->kind(id_at<OpId>(i)))) + " ";
-  return kinds;
+  return check(std::move(builder).build().value(), kLinearizable);
 }
 
-TEST(AsBuiltIn, SeesTextsAndNothingElseForThem) {
-  const std::string put = "state.v = op.value", add = "state.v = (state.v or '') .. op.value", take = "return state.v or ''";
-  EXPECT_EQ(as_text(put, add, take), "write append read ");
-  EXPECT_EQ(as_text(add, put, take), "append write read ");
-  EXPECT_EQ(as_text(put, "local old = state.v if old == nil then old = '' end state.v = old .. op.value", take), "write append read ");
-  EXPECT_EQ(as_text(put, add, take, 5), "") << "a number is no text";
-  for (const std::string other : {"state.v = op.value .. (state.v or '')", "state.v = (state.v or '') .. op.value .. ','",
-                                  "state.v = (state.v and 'a' or '') .. op.value", "state.v = (state.v or '') .. 'b'",
-                                  "state.old = state.v state.v = (state.v or '') .. op.value", "if not state.v then state.v = op.value end",
-                                  "if state.v then return blocked end state.v = op.value"})
-    EXPECT_EQ(as_text(put, other, take), "") << other;
-  for (const std::string looks :
-       {"if op.value == 'x' then return end ", "if #op.value > 9 then return end ", "if op.value > 'w' then return end ",
-        "if state[op.value] then return end ", "if op.key == nil then return end ", "if op.value:find('x') then return end ",
-        "if op.process then local n end "})
-    EXPECT_EQ(as_text(put, looks + add, take), "") << looks;
-  for (const std::string other : {"return state.v", "return state.v or 'none'", "local v = state.v state.v = nil return v or ''",
-                                  "return (state.v or '') .. (state.v or '')", "return state.v and 'a' or ''"})
-    EXPECT_EQ(as_text(put, add, other), "") << other;
-}
-
-/// All orders of these appends are too many to try on the text itself.
-TEST(AsBuiltIn, HasACoreOfManyOrdersValidated) {
-  const std::string text = "function add(state, op) state.v = (state.v or '') .. op.value end function get(state) return state.v or '' end";
-  HistoryBuilder builder({.object = Object::user, .user = object_of(text)});
-  builder.set_timed(true);
-  for (int i = 0; i <= 12; ++i) {
-    const bool last = i == 12;
-    const Value asked = last ? Value::object({{"op", "get"}}) : Value::object({{"op", "add"}, {"value", std::to_string(i) + ","}});
-    builder.add({.kind = Kind::call,
-                 .process = builder.process(i),
-                 .key = builder.key("k"),
-                 .value = builder.value(last ? Value("0,1,") : Value()),
-                 .expected = builder.value(asked),
-                 .call = last ? 2 : 0,
-                 .response = last ? 3 : 1});
-  }
-  const Verdict verdict = check(std::move(builder).build().value(), kLinearizable);
-  ASSERT_EQ(verdict.answer, Answer::violated);
-  EXPECT_TRUE(verdict.counterexample->validated) << verdict.counterexample->degraded;
+TEST(AsBuiltIn, IsValidatedOnTheScriptOrSaysThatItIsNot) {
+  const std::string queue = object_with("table.insert(state, op.value)", "return table.remove(state, 1)");
+  const Verdict brief = verdict_after(5, queue), lengthy = verdict_after(100, queue);
+  ASSERT_TRUE(brief.counterexample && lengthy.counterexample);
+  EXPECT_TRUE(brief.counterexample->validated) << brief.counterexample->degraded;
+  EXPECT_EQ(lengthy.counterexample->operations.size(), 3u);
+  EXPECT_FALSE(lengthy.counterexample->validated);
+  EXPECT_EQ(lengthy.counterexample->degraded, "not validated on the script itself, only on the built-in queue that it was recognised as");
 }
 
 struct Written {
@@ -412,11 +382,7 @@ INSTANTIATE_TEST_SUITE_P(AsBuiltIn, WrittenAnew,
                                                  "function pop(state) local last = state[#state] state[#state] = nil return last end"},
                                          Written{Object::list,
                                                  "initial = {}\nfunction append(state, op) state[#state + 1] = op.value end\n"
-                                                 "function read(state) return state end"},
-                                         Written{Object::text,
-                                                 "function write(state, op) state.v = op.value end\n"
-                                                 "function append(state, op) state.v = (state.v or '') .. op.value end\n"
-                                                 "function read(state) return state.v or '' end"}),
+                                                 "function read(state) return state end"}),
                          [](const auto& of) { return std::string(name_of(of.param.object)); });
 
 }  // namespace
