@@ -119,7 +119,8 @@ class Decisions {
     if (to_prove && (!known.inferred || !finding.witness.empty())) known.unchecked = unchecked(model, finding, snapshots);
     verdict.answer = finding.answer;
     verdict.reason = finding.reason;
-    verdict.engine = finding.engine;
+    const Object judged = relations_.history().object();
+    verdict.engine = judged == history_.object() || known.inferred ? finding.engine : "script as " + std::string(name_of(judged)) + ", " + finding.engine;
     verdict.unchecked = known.unchecked;
     if (to_prove) {
       if (options_.witness) verdict.witness = finding.witness;  // what it implies may want it too

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Builds the benchmarks and prints the tables of docs/speed.md, with targets beside the figures and a mark where one is missed.
+# Builds the benchmarks and prints the figures that docs/speed.md is taken from, with targets beside the figures and a mark where one is missed.
 # usage: scripts/benchmark.sh [--quick] [--large] [--huge] [--runs N] [--only TEXT] [--beside CLIO]   (what tests/benchmarks/figures.py takes; --large adds growth and 10,000,000 operations, --huge 100,000,000)
 #        scripts/benchmark.sh --micro [BENCHMARK OPTION...]                  the micro-benchmarks of reading, relations and engines instead
 #        scripts/benchmark.sh --instructions [--update]                      instructions of small checks under callgrind, against tests/benchmarks/instructions.json (CI does the same)

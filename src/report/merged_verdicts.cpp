@@ -6,6 +6,7 @@
 #include <array>
 #include <nlohmann/json.hpp>
 
+#include "checker/support/name_list.hpp"
 #include "src/report/json.hpp"
 #include "src/text/palette.hpp"
 #include "src/text/shard.hpp"
@@ -101,6 +102,9 @@ Result<MergedVerdicts, std::string> merged_verdicts(const std::vector<std::pair<
     double seconds = 0;
     for (const Share& share : shares) seconds += result_of(share).value("seconds", 0.0);
     result["seconds"] = seconds;
+    std::string methods;  // shards' results need not name them
+    for (const Share& share : shares) add_names(methods, result_of(share).value("method", ""));
+    if (answer == Answer::satisfied && !methods.empty()) result["method"] = methods;
     merged.outcome = worse(merged.outcome, kOutcomes.at(rank));
     const std::string model = result.at("model"), by_shard = answer == Answer::satisfied ? "" : ", by shard " + text_of(worst->shard);
     merged.text += "  " + Palette().sign(answer) + " " + model + "  " + std::string(name_of(answer)) + by_shard + "\n";

@@ -129,3 +129,7 @@ mutant(NAME time_order_turns_equals_round TESTS clio_linearizable_tests FILE ${f
   FIND "entries[place - 1].at > entry.at"
   REPLACE "entries[place - 1].at >= entry.at"
   CAUGHT_BY "TimeOrder*")
+mutant(NAME depth_first_takes_dropped_frames_for_searched TESTS clio_linearizable_tests FILE ${folder}/explore.hpp
+  COMPILE tests/linearizable/methods_test.cpp
+  FIND "if (!forgetful_) return Search::exhausted;" REPLACE "return Search::exhausted;"
+  CAUGHT_BY "DepthFirst.StartsAgainWhenItNeedsFramesThatItDropped")

@@ -332,6 +332,7 @@ TEST(AsBuiltIn, IsValidatedOnTheScriptOrSaysThatItIsNot) {
   const std::string queue = object_with("table.insert(state, op.value)", "return table.remove(state, 1)");
   const Verdict brief = verdict_after(5, queue), lengthy = verdict_after(100, queue);
   ASSERT_TRUE(brief.counterexample && lengthy.counterexample);
+  EXPECT_EQ(brief.engine, "script as queue, fifo");
   EXPECT_TRUE(brief.counterexample->validated) << brief.counterexample->degraded;
   EXPECT_EQ(lengthy.counterexample->operations.size(), 3u);
   EXPECT_FALSE(lengthy.counterexample->validated);

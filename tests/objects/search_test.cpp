@@ -14,9 +14,9 @@
 #include "checker/check.hpp"
 #include "checker/engines/linearizable/eager.hpp"
 #include "checker/engines/linearizable/insertion.hpp"
-#include "checker/engines/linearizable/likeness.hpp"
 #include "checker/engines/linearizable/methods.hpp"
 #include "checker/engines/linearizable/object_problem.hpp"
+#include "checker/history/as_built_in.hpp"
 #include "checker/history/user_object.hpp"
 #include "checker/objects/object_state.hpp"
 #include "checker/validate/validate.hpp"
@@ -132,31 +132,6 @@ TEST_P(LongHistories, AreOrderedByInsertion) {
 INSTANTIATE_TEST_SUITE_P(Of, LongHistories, testing::Values("register", "queue", "stack", "counter"),
                          [](const auto& of) { return of.param; });
 
-class RepeatedValues : public testing::TestWithParam<std::string> {};
-
-TEST_P(RepeatedValues, AreOrderedAsInTheBuiltInObject) {
-  for (unsigned seed = 1; seed <= 5; ++seed) {
-    const History history = read_with_builtin_text(GetParam(), recorded(GetParam(), 1000, 6, seed, 3));
-    const BaseRelations relations(history);
-    Budget budget{Limits{}};
-    const std::optional<std::vector<OpId>> order =
-        linearizable::order_by_likeness(linearizable::object_problem(relations, KeyId{0}), budget);
-    ASSERT_TRUE(order.has_value()) << "seed " << seed;
-    EXPECT_EQ(wrong(history, *order), "") << "seed " << seed;
-  }
-}
-
-INSTANTIATE_TEST_SUITE_P(Of, RepeatedValues, testing::Values("queue", "stack"), [](const auto& of) { return of.param; });
-
-TEST(Likeness, IsSeenInQueuesAndStacksAlone) {
-  for (const std::string object : {"register", "counter"}) {
-    const History history = read_with_builtin_text(object, recorded(object, 100, 3, 1));
-    const BaseRelations relations(history);
-    Budget budget{Limits{}};
-    EXPECT_EQ(linearizable::order_by_likeness(linearizable::object_problem(relations, KeyId{0}), budget), std::nullopt) << object;
-  }
-}
-
 /// What the eager search says alone, in so many steps of the object. An order that it finds has to be right.
 Search eagerly(const History& history, std::uint64_t steps) {
   const BaseRelations relations(history);
@@ -239,9 +214,10 @@ TEST(ManyOpenReads, TakeNoMoreMemoryThanIsAllowed) {
 TEST(FewValues, OfAStackWithManyClientsAreOrderedInTime) {
   for (unsigned seed = 1; seed <= 3; ++seed) {
     const History history = read_with_builtin_text("stack", recorded("stack", 600, 16, seed, 5));
-    const BaseRelations relations(history);
+    const History stack = as_built_in(history).value();
     Budget budget{Limits{}};
-    EXPECT_TRUE(linearizable::order_by_likeness(linearizable::object_problem(relations, KeyId{0}), budget)) << "seed " << seed;
+    Budget turn(budget, std::uint64_t{1} << 20);
+    EXPECT_EQ(linearizable::decide_key(BaseRelations(stack), KeyId{0}, turn, Path::automatic).answer, Answer::satisfied) << "seed " << seed;
   }
 }
 
@@ -258,7 +234,8 @@ TEST(GrowingAnswers, AreOnlyAGuess) {
     const History history = read_with_builtin_text("counter", lines + line(0, "\"op\":\"read\"", right ? "37" : "38", now, now + 1));
     const BaseRelations relations(history);
     Budget budget{Limits{}};
-    const linearizable::KeyFinding finding = linearizable::search_user_object(linearizable::object_problem(relations, KeyId{0}), budget);
+    const linearizable::KeyFinding finding = linearizable::decide_key(relations, KeyId{0}, budget, Path::automatic);
+    EXPECT_EQ(finding.method, "short eager search");
     EXPECT_EQ(finding.answer, right ? Answer::satisfied : Answer::violated);
   }
 }

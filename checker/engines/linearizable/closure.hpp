@@ -9,26 +9,21 @@ namespace clio::linearizable {
 /// No sequence of choices is longer.
 inline constexpr std::uint32_t kNoLonger = ~0u;
 
-/// The configurations that a search comes by at one layer, each once, by the number of choices that lead there; and which of the results are asked for: all, or only the
-/// next portion, the shortest of those that take at least so many choices.
+/// The configurations that a search comes by at one layer, each once, by the number of choices that lead there. Results come in portions: the shortest of those that
+/// take at least so many choices.
 ///
-///     closure.begin({.from = length, .all = false}, out);
+///     closure.begin(length, out);
 ///     closure.result(next);                              // what passes the layer without any choice
 ///     while (closure.lengthen()) for (...at(i)...) // closure.add(next), closure.result(next)
 ///     return closure.next_length();
 template <class Config>
 class Closure {
  public:
-  struct Portion {
-    std::uint32_t from = 0;
-    bool all = true;
-  };
-
   /// Nothing is reached yet. Results go to `out`.
-  void begin(Portion portion, std::vector<Config>& out) {
+  void begin(std::uint32_t length_min, std::vector<Config>& out) {
     reached_.clear();
     slots_.clear();
-    portion_ = portion;
+    length_min_ = length_min;
     out_ = &out;
     out_before_ = out.size();
     first_ = end_ = 0;
@@ -61,11 +56,11 @@ class Closure {
   }
   /// What passes the layer by as many choices as are looked at now.
   void result(const Config& config) {
-    if (length_ >= portion_.from) out_->push_back(config);
+    if (length_ >= length_min_) out_->push_back(config);
   }
   /// On to the sequences that are one choice longer; false if there are none, or if the portion is there.
   bool lengthen() {
-    if (!portion_.all && out_->size() > out_before_) return false;
+    if (out_->size() > out_before_) return false;
     first_ = end_;
     end_ = reached_.size();
     ++length_;
@@ -87,10 +82,9 @@ class Closure {
 
   std::vector<Config> reached_;
   std::vector<std::uint32_t> slots_;  // into reached_, + 1
-  Portion portion_;
   std::vector<Config>* out_ = nullptr;
   std::size_t out_before_ = 0, first_ = 0, end_ = 0;
-  std::uint32_t length_ = 0;
+  std::uint32_t length_ = 0, length_min_ = 0;
 };
 
 }  // namespace clio::linearizable

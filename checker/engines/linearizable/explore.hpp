@@ -11,135 +11,37 @@
 #include "checker/engines/reservation.hpp"
 #include "checker/limits.hpp"
 
-// Two ways through a layered graph of configurations, raced against each other.
+// Depth-first search through a layered graph of configurations.
 //
-// A system has layers 0 .. layers()-1; a configuration that has passed them all is a solution. The first way goes breadth first: all configurations of a
-// layer, nothing kept behind it, those dropped that another one dominates. It cannot be caught in a dead end, but pays for every
-// alternative, also where any of them would do. The second goes depth first, likely choices first, and remembers what failed: a legal history with much freedom is
-// often followed to its end without one wrong turn, while a history that is not legal makes it walk the whole graph, undominated configurations or
-// not. Neither is ever much worse than twice the better one if they take turns, each turn twice as long as the last.
+// A system has layers 0 .. layers()-1; a configuration that has passed them all is a solution. The search takes likely choices first and remembers what failed. A
+// legal history is often followed to its end without one wrong turn, while a history that is not legal makes it walk the whole graph. A configuration also fails if
+// one that failed dominates it.
 //
-// The sequences of choices that pass a layer can be exponentially many, and a short one usually will do. So depth first asks for the shortest ones and
-// for longer ones only when it comes back. What it might come back to is bounded: it gives up the oldest of its frames when they take too much
-// room, and with them the claim to have seen everything; the other way then answers alone. A configuration that one which failed dominates fails too.
-//
-// Both find the same: a solution exists or not; and where none exists, the last layer that any configuration enters is the same one, since each visits all of them or
-// better ones. Turns are counted in steps, not in time, so that the evidence does not depend on the machine.
+// The sequences of choices that pass a layer can be exponentially many, and a short one usually will do. So the search asks for the shortest ones, and for longer ones
+// only when it comes back. It drops its oldest frames when they take too much room, since it seldom comes back that far. If it does, it starts again with four times the
+// room, and keeps what it knows to have failed. Effort is counted in steps, not in time, so that the evidence does not depend on the machine.
 //
 // A System offers:
 //   Config                           copyable; has a member `Trace::Node trace`, which is no part of its identity
 //   layers(), start()
-//   successors(layer, config, out)   appends what the configuration may become on passing `layer`, likely ones first; may stop early once budget is spent
-//   successors_from(length, layer, config, out)   the same by portions: of those that take at least `length` choices the ones that take fewest. Answers the
-//                                    length to ask for next, or kNoLonger. Together the portions are what successors() appends
+//   successors_from(length, layer, config, out)   appends what the configuration may become on passing `layer`, likely ones first: of those that take at least
+//                                    `length` choices, the ones that take fewest. Answers the length to ask for next, or kNoLonger. May stop early once budget is spent
 //   hash(config), same(a, b)
-//   dominates(a, b)                  whether a can do whatever b can; false is always sound. rank(config): a dominating one never has a greater rank
+//   dominates(a, b)                  whether a can do whatever b can; false is always sound.
 //   group(config)                    configurations of different groups do not dominate each other
 //   trace(), account()               the latter tells the budget what the system itself holds
-//   settle(config)                   the only configuration left: whatever it does not need may be forgotten
 namespace clio::linearizable {
-
-template <class System>
-class BreadthFirst {
- public:
-  using Config = typename System::Config;
-
-  BreadthFirst(System& system, Budget& budget) : system_(system), budget_(budget), reservation_(budget) { current_.push_back(system.start()); }
-
-  /// Goes on for about `steps` configurations.
-  Search run(std::uint64_t steps) {
-    while (layer_ < system_.layers()) {
-      for (; done_ < current_.size(); ++done_) {
-        if (steps-- == 0 || budget_.spent()) return Search::paused;
-        const std::size_t room = next_.capacity();
-        system_.successors(layer_, current_[done_], next_);
-        if (next_.capacity() != room) account();
-      }
-      if (budget_.spent()) return Search::paused;
-      if (next_.size() > 1 && !prune()) return Search::paused;
-      if (next_.empty()) return Search::exhausted;
-      current_.swap(next_);
-      next_.clear();
-      done_ = 0;
-      ++layer_;
-      housekeeping();
-    }
-    return Search::found;
-  }
-  /// The layer that no configuration passes. Precondition: exhausted.
-  [[nodiscard]] std::uint32_t last_layer() const { return layer_; }
-  /// Precondition: found.
-  [[nodiscard]] std::vector<Chosen> choices() { return system_.trace().path(current_.front().trace); }
-
- private:
-  static constexpr std::size_t kComparedAtMost = 128;
-
-  /// What a configuration is sorted by, computed once.
-  struct Sorted {
-    std::uint64_t group_and_rank, hash;
-    std::uint32_t at;
-    friend auto operator<=>(const Sorted&, const Sorted&) = default;
-  };
-
-  /// Drops what is there twice, and what others of the same group dominate (looking at the most promising ones only). False once the budget is spent: a layer may hold millions.
-  bool prune() {
-    sorted_.clear();
-    for (std::size_t i = 0; i < next_.size(); ++i) {
-      sorted_.push_back({std::uint64_t{system_.group(next_[i])} << 32 | system_.rank(next_[i]), system_.hash(next_[i]), static_cast<std::uint32_t>(i)});
-    }
-    std::sort(sorted_.begin(), sorted_.end());
-    kept_.clear();
-    std::size_t group_begin = 0;
-    for (std::size_t i = 0; i < sorted_.size(); ++i) {
-      if ((i & 1023u) == 1023u && budget_.spent_now()) return false;
-      const Config& config = next_[sorted_[i].at];
-      if (!kept_.empty() && system_.group(config) != system_.group(kept_[group_begin])) group_begin = kept_.size();
-      bool dominated = kept_.size() > group_begin && system_.same(kept_.back(), config);
-      for (std::size_t k = group_begin; !dominated && k < std::min(kept_.size(), group_begin + kComparedAtMost); ++k) {
-        dominated = system_.dominates(kept_[k], config);
-      }
-      if (!dominated) kept_.push_back(config);
-    }
-    next_.swap(kept_);
-    return true;
-  }
-
-  void housekeeping() {
-    if (system_.trace().size() > trace_limit_) {
-      system_.trace().compact(current_.size(), [this](std::size_t i) -> Trace::Node& { return current_[i].trace; });
-      trace_limit_ = std::max(trace_limit_, 2 * system_.trace().size());
-    }
-    if (current_.size() == 1) system_.settle(current_.front());
-    if ((layer_ & 15u) == 0 || current_.size() > 1024) {
-      account();
-      system_.account();
-    }
-  }
-  /// With what pruning the next layer may take.
-  void account() {
-    const std::size_t pruned = std::max(next_.capacity(), kept_.capacity());
-    reservation_.set((current_.capacity() + next_.capacity() + pruned) * sizeof(Config) + std::max(next_.capacity(), sorted_.capacity()) * sizeof(Sorted));
-  }
-
-  System& system_;
-  Budget& budget_;
-  Reservation reservation_;
-  std::vector<Config> current_, next_, kept_;
-  std::vector<Sorted> sorted_;
-  std::size_t done_ = 0;  // of current_
-  std::uint32_t layer_ = 0;
-  std::size_t trace_limit_ = 1 << 12;
-};
 
 template <class System>
 class DepthFirst {
  public:
   using Config = typename System::Config;
 
-  DepthFirst(System& system, Budget& budget) : system_(system), budget_(budget), reservation_(budget), config_(system.start()) {}
+  /// `frame_bytes`: the room for frames at first.
+  DepthFirst(System& system, Budget& budget, std::size_t frame_bytes = std::size_t{32} << 20)
+      : system_(system), budget_(budget), reservation_(budget), config_(system.start()), frame_bytes_(frame_bytes) {}
 
   Search run(std::uint64_t steps) {
-    if (stuck_) return Search::paused;
     while (layer_ < system_.layers()) {
       if (steps-- == 0 || budget_.spent()) return Search::paused;
       last_layer_ = std::max(last_layer_, layer_);
@@ -153,8 +55,10 @@ class DepthFirst {
         frames_.push_back({config_, layer_, longer, begin, system_.trace().size()});
       }
       if (count == 0 && !backtrack()) {
-        stuck_ = forgetful_ || budget_.spent();
-        return stuck_ ? Search::paused : Search::exhausted;
+        if (budget_.spent()) return Search::paused;
+        if (!forgetful_) return Search::exhausted;
+        start_again();
+        continue;
       }
       config_ = pending_.back();
       pending_.pop_back();
@@ -169,7 +73,6 @@ class DepthFirst {
  private:
   static constexpr std::uint32_t kCheckpointEvery = 16;
   static constexpr std::uint32_t kComparedAtMost = 32;
-  static constexpr std::size_t kFrameBytesAtMost = std::size_t{32} << 20;
 
   struct Frame {
     Config config;
@@ -262,13 +165,20 @@ class DepthFirst {
 
   /// Gives up the older half of the frames when they take too much room.
   void forget() {
-    if (frames_.size() * sizeof(Frame) + pending_.size() * sizeof(Config) <= kFrameBytesAtMost) return;
+    if (frames_.size() * sizeof(Frame) + pending_.size() * sizeof(Config) <= frame_bytes_) return;
     const std::size_t gone = (frames_.size() + 1) / 2;
     const std::size_t gone_pending = gone < frames_.size() ? frames_[gone].pending_begin : pending_.size();
     frames_.erase(frames_.begin(), frames_.begin() + static_cast<std::ptrdiff_t>(gone));
     pending_.erase(pending_.begin(), pending_.begin() + static_cast<std::ptrdiff_t>(gone_pending));
     for (Frame& frame : frames_) frame.pending_begin -= gone_pending;
     forgetful_ = true;
+  }
+  void start_again() {
+    frame_bytes_ *= 4;
+    forgetful_ = false;
+    layer_ = 0;
+    config_ = system_.start();
+    system_.trace().truncate(0);
   }
   void housekeeping() {
     forget();
@@ -292,11 +202,11 @@ class DepthFirst {
   Budget& budget_;
   Reservation reservation_;
   Config config_;
+  std::size_t frame_bytes_;
   std::uint32_t layer_ = 0, last_layer_ = 0;
   std::vector<Frame> frames_;     // the configurations on the way that may have alternatives left, and every 16th
   std::vector<Config> pending_;   // their alternatives
   bool forgetful_ = false;        // frames were given up: what is left does not cover everything
-  bool stuck_ = false;
   std::vector<Failed> failed_;
   std::vector<std::uint32_t> own_slots_, group_slots_;  // into failed_, + 1
   std::uint32_t turns_ = 0;
@@ -307,7 +217,8 @@ struct SearchResult {
   Search outcome = Search::paused;  ///< paused: the budget is spent, or steps_max
   std::vector<Chosen> choices;           ///< found
   std::uint32_t last_layer = 0;          ///< exhausted
-  std::uint64_t steps = 0;               ///< granted to each way
+  std::uint64_t steps = 0;               ///< granted to the search
+  bool by_other = false;                 ///< decided by a search that raced the depth-first one
 };
 
 /// Depth first alone, with as many steps as find an order at first sight if one can be found so.
@@ -324,11 +235,10 @@ SearchResult plunge(System& system, Budget& budget) {
   return {};
 }
 
-/// Both systems are of the same problem, and so are the other searches. These join where no order is found soon, and their steps are smaller.
+/// Depth first, in turns that double. Other searches of the same problem join where no order is found soon; their steps are smaller.
 template <class System, class... Others>
-SearchResult race(System& deep, System& broad, Budget& budget, std::uint64_t steps_max = ~std::uint64_t{0}, Others&... others) {
-  DepthFirst<System> depth_first(deep, budget);
-  BreadthFirst<System> breadth_first(broad, budget);
+SearchResult race(System& system, Budget& budget, std::uint64_t steps_max = ~std::uint64_t{0}, Others&... others) {
+  DepthFirst<System> depth_first(system, budget);
   budget.begin_search();
   constexpr std::uint64_t kJoinAfter = 4, kSmallSteps = 128;
   std::uint64_t granted = 0;
@@ -339,12 +249,14 @@ SearchResult race(System& deep, System& broad, Budget& budget, std::uint64_t ste
     found = outcome == Search::found ? SearchResult{outcome, way.choices(), 0, granted} : SearchResult{outcome, {}, way.last_layer(), granted};
     return true;
   };
-  const std::uint64_t first = 2 * std::uint64_t{deep.layers()} + 256;
+  const std::uint64_t first = 2 * std::uint64_t{system.layers()} + 256;
   for (std::uint64_t steps = first; !budget.spent() && granted < steps_max; steps *= 2) {
     granted += steps;
     if (decides(depth_first, steps)) return found;
-    if (granted > kJoinAfter * first && (decides(others, kSmallSteps * steps) || ...)) return found;
-    if (decides(breadth_first, steps)) return found;
+    if (granted > kJoinAfter * first && (decides(others, kSmallSteps * steps) || ...)) {
+      found.by_other = true;
+      return found;
+    }
   }
   return {};
 }

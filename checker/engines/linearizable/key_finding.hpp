@@ -14,14 +14,13 @@ struct KeyFinding {
   Answer answer = Answer::unknown;
   std::string reason;          ///< why unknown
   std::vector<OpId> witness;   ///< satisfied: the participants that took effect, in order
-  bool witness_given = false;  ///< whether `witness` is meant: an empty one is the order of no operations
   std::vector<OpId> core;      ///< violated: sorted, closed
+  std::string method;          ///< the names of those that decided (methods.hpp), separated by ", "
 
   static KeyFinding satisfied(std::vector<OpId> witness) {
     KeyFinding finding;
     finding.answer = Answer::satisfied;
     finding.witness = std::move(witness);
-    finding.witness_given = true;
     return finding;
   }
   static KeyFinding violated(std::vector<OpId> core) {

@@ -428,8 +428,7 @@ std::vector<OpId> popped_too_often(const ObjectProblem& problem, const StackProb
 KeyFinding search_lifo(const ObjectProblem& problem, Budget& budget) {
   const StackProblem stack = stack_problem(problem);
   if (std::vector<OpId> core = popped_too_often(problem, stack); !core.empty()) return KeyFinding::violated(std::move(core));
-  if (stack.times.slots > kOpenAtMost)
-    return KeyFinding::unknown("more than " + std::to_string(kOpenAtMost) + " operations of one key were open at once");
+  if (stack.times.slots > kOpenAtMost) return too_many_open();
   budget.begin_search();
   const SearchResult result = search_levels(stack, budget);
   switch (result.outcome) {

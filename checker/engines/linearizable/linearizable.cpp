@@ -14,6 +14,7 @@
 #include "checker/engines/linearizable/methods.hpp"
 #include "checker/engines/linearizable/zones.hpp"
 #include "checker/support/first_false.hpp"
+#include "checker/support/name_list.hpp"
 
 namespace clio {
 namespace {
@@ -95,22 +96,20 @@ Finding decide_linearizable(const BaseRelations& relations, Budget& budget, Path
   for (std::size_t k = 0; k < relations.history().key_count(); ++k) {
     const KeyId key = id_at<KeyId>(k);
     if (relations.on_key(key).empty()) continue;
-    (path != Path::complete && linearizable::zones_apply(relations, key) ? zoned : others).push_back(key);
+    (linearizable::goes_to_zones(relations, key, path) ? zoned : others).push_back(key);
   }
-  const char* const engine = others.empty() ? "zones" : zoned.empty() ? "search" : "zones and search";
+  std::string methods(zoned.empty() ? "" : linearizable::method_names().front());
   ZonesFinding zones = linearizable::zones(relations, zoned, budget);
-  if (zones.core) return Finding::violated(engine, std::move(*zones.core));
+  if (zones.core) return Finding::violated(methods, std::move(*zones.core));
 
   Searched searched(relations, budget, path, std::move(others));
   searched.judge();
-  if (const KeyFinding* violated = searched.violated()) return Finding::violated(engine, violated->core);
-  bool witness_given = true;
+  if (const KeyFinding* violated = searched.violated()) return Finding::violated(violated->method, violated->core);
   for (const KeyFinding& finding : searched.findings()) {
-    if (finding.answer == Answer::unknown) return Finding::unknown(engine, finding.reason);
-    witness_given = witness_given && finding.witness_given;
+    if (finding.answer == Answer::unknown) return Finding::unknown(finding.method, finding.reason);
+    add_names(methods, finding.method);
   }
-  if (!witness_given) return Finding::satisfied(engine);
-  return Finding::satisfied(engine, joined(zoned, std::move(zones), searched));
+  return Finding::satisfied(methods.empty() ? "no operations" : methods, joined(zoned, std::move(zones), searched));
 }
 
 }  // namespace clio

@@ -49,7 +49,17 @@ struct ObjectProblem {
 
 /// Decides it by search; complete for every object, up to kOpenAtMost operations open at once. Cost: see object_search.cpp.
 [[nodiscard]] KeyFinding search_object(const ObjectProblem& problem, Budget& budget);
-/// The same for a user's object, whose steps are dear: the ways that need the fewest come first.
-[[nodiscard]] KeyFinding search_user_object(const ObjectProblem& problem, Budget& budget);
+
+/// The eager search (eager.hpp) in two parts, so that another method can be tried between them. Each answers nothing if it leaves the key to others.
+class EagerSearch {
+ public:
+  virtual ~EagerSearch() = default;
+  /// Searches for about as many steps as order_by_insertion() would take.
+  [[nodiscard]] virtual std::optional<KeyFinding> begin() = 0;
+  /// Goes on until it has an answer or holds a gigabyte.
+  [[nodiscard]] virtual std::optional<KeyFinding> finish() = 0;
+};
+/// Lifetime: borrows both.
+[[nodiscard]] std::unique_ptr<EagerSearch> eager_search(const ObjectProblem& problem, Budget& budget);
 
 }  // namespace clio::linearizable

@@ -8,8 +8,7 @@
 // choice. Reads and the
 //     like are then done. One that might change something elsewhere (adding to a set what it holds) may still do so later, or just leave.
 // (b) Of operations that ask the same and are under the same duty the one that settles first takes effect first: they could change places.
-// (c) Queues: what Foresight knows to come too early is not tried.
-// (d) Counters that only rise: nor is what takes them past a read that is still to come.
+// (c) Counters that only rise: what takes them past a read that is still to come is not tried (foresight.hpp).
 //
 // Why nothing is lost: take a linearization L and execute it just in time. What changes nothing in L is relieved in the search as soon as
 // it is open in that state, and moving it there in L disturbs nobody. The rest of L is a sequence of changes, and the search may make the
@@ -30,8 +29,6 @@
 #include "checker/engines/linearizable/eager.hpp"
 #include "checker/engines/linearizable/explore.hpp"
 #include "checker/engines/linearizable/foresight.hpp"
-#include "checker/engines/linearizable/insertion.hpp"
-#include "checker/engines/linearizable/likeness.hpp"
 #include "checker/engines/linearizable/object_problem.hpp"
 #include "checker/engines/linearizable/object_system.hpp"
 #include "checker/engines/linearizable/register_problem.hpp"
@@ -49,9 +46,9 @@ template <std::size_t kWords>
 SearchResult race_with(const ObjectProblem& problem, const Timeline& times, Budget& budget, std::uint64_t steps_max) {
   const Foresight foresight(problem, times);
   if (!foresight.contradicting().empty()) return {.outcome = Search::exhausted};
-  ObjectSystem<kWords> deep(problem, times, foresight, budget), broad(problem, times, foresight, budget);
+  ObjectSystem<kWords> system(problem, times, foresight, budget);
   Eager<kWords> eager(problem, times, budget);
-  return race(deep, broad, budget, steps_max, eager);
+  return race(system, budget, steps_max, eager);
 }
 
 /// Calls `search` for masks of so many words as the open operations need.
@@ -70,7 +67,7 @@ SearchResult search(const ObjectProblem& problem, const Timeline& times, Budget&
 
 /// Of a counter, set, list or text: what was called before the layer that nothing passed, without the observers that are still open then,
 /// apart from the one that leaves: whatever was called later comes after every observer that stays. Where reads still to come may have
-/// ended the search (d), it goes on until they have settled; where few contradict what was added, no others are needed.
+/// ended the search (c), it goes on until they have settled; where few contradict what was added, no others are needed.
 std::vector<OpId> core_by_time(const ObjectProblem& problem, const Timeline& times, const SearchResult& result) {
   const Foresight foresight(problem, times);
   const std::vector<std::uint32_t>& reads = foresight.contradicting();
@@ -128,36 +125,35 @@ KeyFinding finding_of(const ObjectProblem& problem, const Timeline& times, const
   return KeyFinding::unknown(budget.reason());
 }
 
-KeyFinding too_many_open() {
-  return KeyFinding::unknown("more than " + std::to_string(kOpenAtMost) + " operations of one key were open at once");
-}
-
-/// One that is made and not searched for.
-std::optional<std::vector<OpId>> order_made(const ObjectProblem& problem, Budget& budget) {
-  std::optional<std::vector<OpId>> order = order_by_likeness(problem, budget);
-  return order ? order : order_by_insertion(problem, budget);
-}
-
-/// The eager search alone decides most. Where it takes more steps than making an order would, that is tried in between. Where
-/// it holds too much, the race takes over, in which one search keeps only what is at hand.
 template <std::size_t kWords>
-KeyFinding search_eagerly_first(const ObjectProblem& problem, const Timeline& times, Budget& budget) {
-  constexpr std::uint64_t kStepsAtFirst = 16'384, kStepsForEach = 2;
-  constexpr std::size_t kBytesAtFirst = std::size_t{64} << 20, kBytesForEach = 1024, kBytesAtMost = std::size_t{1} << 30;
-  const std::size_t size = problem.items.size();
-  std::optional<Eager<kWords>> eager(std::in_place, problem, times, budget);
-  Search outcome = eager->run_within(kStepsAtFirst + kStepsForEach * size, kBytesAtFirst + kBytesForEach * size);
-  if (outcome == Search::paused && !budget.spent()) {
-    if (std::optional<std::vector<OpId>> order = order_made(problem, budget)) return KeyFinding::satisfied(*std::move(order));
-    budget.begin_search();
-    if (eager->gave_up()) eager.emplace(problem, times, budget);
-    outcome = eager->run_within(kNoLimit / 2, kBytesAtMost);
+class EagerInParts final : public EagerSearch {
+ public:
+  EagerInParts(const ObjectProblem& problem, Timeline times, Budget& budget) : problem_(problem), times_(std::move(times)), budget_(budget) {}
+
+  std::optional<KeyFinding> begin() override {
+    constexpr std::uint64_t kSteps = 16'384, kStepsForEach = 2;
+    constexpr std::size_t kBytes = std::size_t{64} << 20, kBytesForEach = 1024;
+    return run(kSteps + kStepsForEach * problem_.items.size(), kBytes + kBytesForEach * problem_.items.size());
   }
-  if (outcome == Search::found) return KeyFinding::satisfied(order_of(problem, times, eager->choices()));
-  if (outcome == Search::exhausted) return finding_of(problem, times, {.outcome = outcome, .choices = {}}, budget);
-  if (budget.spent()) return KeyFinding::unknown(budget.reason());
-  return finding_of(problem, times, search(problem, times, budget, kNoLimit), budget);
-}
+  std::optional<KeyFinding> finish() override {
+    budget_.begin_search();
+    return run(kNoLimit / 2, std::size_t{1} << 30);
+  }
+
+ private:
+  std::optional<KeyFinding> run(std::uint64_t steps, std::size_t bytes) {
+    if (times_.slots > kOpenAtMost) return std::nullopt;
+    if (!eager_ || eager_->gave_up()) eager_.emplace(problem_, times_, budget_);
+    const Search outcome = eager_->run_within(steps, bytes);
+    if (outcome == Search::paused && !budget_.spent()) return std::nullopt;
+    return finding_of(problem_, times_, {.outcome = outcome, .choices = outcome == Search::found ? eager_->choices() : std::vector<Chosen>()}, budget_);
+  }
+
+  const ObjectProblem& problem_;
+  const Timeline times_;
+  Budget& budget_;
+  std::optional<Eager<kWords>> eager_;
+};
 
 /// What operations have in common that may change places.
 struct Alike {
@@ -285,15 +281,15 @@ std::vector<OpId> core_by_values(const ObjectProblem& problem, const Timeline& t
 KeyFinding search_object(const ObjectProblem& problem, Budget& budget) {
   const Timeline times = timeline_of(problem);
   if (times.slots > kOpenAtMost) return too_many_open();
-  return finding_of(problem, times, search(problem, times, budget, kNoLimit), budget);
+  const SearchResult result = search(problem, times, budget, kNoLimit);
+  KeyFinding finding = finding_of(problem, times, result, budget);
+  if (result.by_other) finding.method = "eager search";
+  return finding;
 }
 
-KeyFinding search_user_object(const ObjectProblem& problem, Budget& budget) {
-  const Timeline times = timeline_of(problem);
-  if (times.slots <= kOpenAtMost)
-    return with_words<KeyFinding>(times, [&](auto words) { return search_eagerly_first<words()>(problem, times, budget); });
-  std::optional<std::vector<OpId>> order = order_made(problem, budget);
-  return order ? KeyFinding::satisfied(*std::move(order)) : too_many_open();
+std::unique_ptr<EagerSearch> eager_search(const ObjectProblem& problem, Budget& budget) {
+  Timeline times = timeline_of(problem);
+  return with_words<std::unique_ptr<EagerSearch>>(times, [&](auto words) { return std::make_unique<EagerInParts<words()>>(problem, std::move(times), budget); });
 }
 
 }  // namespace clio::linearizable

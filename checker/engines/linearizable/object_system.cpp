@@ -6,19 +6,10 @@
 
 namespace clio::linearizable {
 
-namespace {
-
-/// Small states stay in the processor's cache, while a user's object is dear to ask again, and others may ask it the same.
-std::size_t kept_bytes(const ObjectProblem& problem) {
-  return std::size_t{1} << (problem.relations->history().object() == Object::user ? 24 : 16);
-}
-
-}  // namespace
-
 template <std::size_t kWords>
 ObjectSystem<kWords>::ObjectSystem(const ObjectProblem& problem, const Timeline& times, const Foresight& foresight, Budget& budget)
     : problem_(problem), times_(times), foresight_(foresight), budget_(budget), reservation_(budget), space_(problem.space()),
-      item_at_(times.slots), settled_bytes_(kept_bytes(problem)) {}
+      item_at_(times.slots) {}
 
 template <std::size_t kWords>
 void ObjectSystem<kWords>::move_to(std::uint32_t layer) {
@@ -74,7 +65,7 @@ bool ObjectSystem<kWords>::first_of_alike(const Config& config, std::uint32_t sl
   return first;
 }
 
-/// (d): of a counter that only rises.
+/// (c): of a counter that only rises.
 template <std::size_t kWords>
 bool ObjectSystem<kWords>::passed_a_read(const Config& config) const {
   if (!foresight_.rises()) return false;
@@ -85,16 +76,10 @@ bool ObjectSystem<kWords>::passed_a_read(const Config& config) const {
   return any;
 }
 
-/// The configuration after the item took effect, if it may, changes the state, and does not come too early (c).
+/// The configuration after the item took effect, if it may, changes the state, and passes no read (c).
 template <std::size_t kWords>
 bool ObjectSystem<kWords>::take(const Config& from, std::uint32_t slot, Config& to) {
   const std::uint32_t item = item_at_[slot];
-  if (foresight_.applies()) {
-    if (foresight_.too_early(item, arrived_)) return false;
-    bool waits = false;
-    from.needs.minus(from.used).each([&](std::uint32_t other) { waits = waits || (other != slot && foresight_.must_wait_for(item, item_at_[other])); });
-    if (waits) return false;
-  }
   const std::optional<StateId> state = space_->step(from.state, problem_.items[item].op);
   if (!state || *state == from.state) return false;
   to = from;
@@ -107,10 +92,10 @@ bool ObjectSystem<kWords>::take(const Config& from, std::uint32_t slot, Config& 
 }
 
 template <std::size_t kWords>
-std::uint32_t ObjectSystem<kWords>::pass(std::uint32_t layer, Config config, typename Closure<Config>::Portion portion, std::vector<Config>& out) {
+std::uint32_t ObjectSystem<kWords>::successors_from(std::uint32_t length, std::uint32_t layer, Config config, std::vector<Config>& out) {
   move_to(layer);
   enter(layer, config);
-  closure_.begin(portion, out);
+  closure_.begin(length, out);
   const std::uint32_t slot = times_.slot[times_.leaving[layer]];
   const auto leave = [&](Config next) {
     next.needs.erase(slot);
@@ -138,13 +123,6 @@ std::uint32_t ObjectSystem<kWords>::pass(std::uint32_t layer, Config config, typ
     }
   }
   return closure_.next_length();
-}
-
-template <std::size_t kWords>
-void ObjectSystem<kWords>::settle(Config& config) {
-  if (space_->bytes() < settled_bytes_) return;
-  config.state = space_->compact(config.state);
-  settled_bytes_ = std::max(kept_bytes(problem_), 4 * space_->bytes());
 }
 
 template <std::size_t kWords>

@@ -29,20 +29,15 @@ class ObjectSystem {
 
   [[nodiscard]] std::uint32_t layers() const { return times_.layers(); }
   [[nodiscard]] Config start() { return {{}, {}, space_->initial(), Trace::kRoot}; }
-  void successors(std::uint32_t layer, const Config& config, std::vector<Config>& out) { pass(layer, config, {}, out); }
-  std::uint32_t successors_from(std::uint32_t length, std::uint32_t layer, const Config& config, std::vector<Config>& out) {
-    return pass(layer, config, {.from = length, .all = false}, out);
-  }
+  std::uint32_t successors_from(std::uint32_t length, std::uint32_t layer, Config config, std::vector<Config>& out);
   [[nodiscard]] std::uint64_t hash(const Config& c) const { return c.used.hash(c.needs.hash(static_cast<std::uint64_t>(c.state) + 1)); }
   [[nodiscard]] bool same(const Config& a, const Config& b) const { return a.state == b.state && a.needs == b.needs && a.used == b.used; }
   [[nodiscard]] bool dominates(const Config& a, const Config& b) const {
     return a.state == b.state && a.needs.within(b.needs) && a.used.within(b.used);
   }
   [[nodiscard]] std::uint32_t group(const Config& c) const { return static_cast<std::uint32_t>(c.state); }
-  [[nodiscard]] std::size_t rank(const Config& c) const { return c.needs.size() + c.used.size(); }
   [[nodiscard]] Trace& trace() { return trace_; }
   void account();
-  void settle(Config& config);
 
  private:
   [[nodiscard]] bool spent();
@@ -53,7 +48,6 @@ class ObjectSystem {
   [[nodiscard]] bool first_of_alike(const Config& config, std::uint32_t slot) const;
   [[nodiscard]] bool passed_a_read(const Config& config) const;
   [[nodiscard]] bool take(const Config& from, std::uint32_t slot, Config& to);
-  std::uint32_t pass(std::uint32_t layer, Config config, typename Closure<Config>::Portion portion, std::vector<Config>& out);
 
   const ObjectProblem& problem_;
   const Timeline& times_;
@@ -67,7 +61,6 @@ class ObjectSystem {
   std::vector<std::uint32_t> item_at_;  // by slot
   Slots open_, changing_;
   Closure<Config> closure_;
-  std::size_t settled_bytes_;  // states of a single configuration that take more are not kept
 };
 
 }  // namespace clio::linearizable

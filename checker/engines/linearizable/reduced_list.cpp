@@ -8,8 +8,8 @@
 #include <algorithm>
 #include <unordered_map>
 
+#include "checker/engines/linearizable/methods.hpp"
 #include "checker/engines/linearizable/reductions.hpp"
-#include "checker/engines/linearizable/register_problem.hpp"
 
 namespace clio::linearizable {
 namespace {
@@ -18,7 +18,7 @@ class ListKey {
  public:
   ListKey(const BaseRelations& relations, KeyId key) : relations_(relations), history_(relations.history()), ops_(relations.on_key(key)) {}
 
-  std::optional<KeyFinding> decide(Budget& budget, bool search) {
+  std::optional<KeyFinding> decide(Budget& budget, Path path) {
     find_longest();
     if (!index_longest() || !find_appends()) return std::nullopt;
     for (std::uint32_t i = 0; i < append_of_.size(); ++i) {
@@ -41,7 +41,7 @@ class ListKey {
       item.sets = shown == position_.end() ? problem.values++ : shown->second + 1;
       problem.items.push_back(item);
     }
-    KeyFinding finding = finding_of(problem, decide_register(problem, budget, search));
+    KeyFinding finding = decide_register(problem, budget, path);
     if (finding.answer == Answer::violated) {
       if (longest_ != kNoOp) finding.core.push_back(longest_);
       finding.core = with_appends(std::move(finding.core));
@@ -128,9 +128,8 @@ class ListKey {
 
 }  // namespace
 
-std::optional<KeyFinding> reduced_list(const BaseRelations& relations, KeyId key, Budget& budget, bool search) {
-  if (relations.history().object() != Object::list) return std::nullopt;
-  return ListKey(relations, key).decide(budget, search);
+std::optional<KeyFinding> reduced_list(const BaseRelations& relations, KeyId key, Budget& budget, Path path) {
+  return ListKey(relations, key).decide(budget, path);
 }
 
 }  // namespace clio::linearizable

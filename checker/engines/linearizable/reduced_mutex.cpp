@@ -8,14 +8,13 @@
 #include <unordered_map>
 #include <unordered_set>
 
+#include "checker/engines/linearizable/methods.hpp"
 #include "checker/engines/linearizable/reductions.hpp"
-#include "checker/engines/linearizable/register_problem.hpp"
 
 namespace clio::linearizable {
 
-std::optional<KeyFinding> reduced_mutex(const BaseRelations& relations, KeyId key, Budget& budget, bool search) {
+KeyFinding reduced_mutex(const BaseRelations& relations, KeyId key, Budget& budget, Path path) {
   const History& history = relations.history();
-  if (history.object() != Object::mutex) return std::nullopt;
   RegisterProblem problem;
   std::unordered_map<ProcessId, std::uint32_t> holder;  // 0: nobody
   for (const OpId op : relations.on_key(key)) {
@@ -25,7 +24,7 @@ std::optional<KeyFinding> reduced_mutex(const BaseRelations& relations, KeyId ke
     problem.items.push_back(item);
   }
   problem.values = static_cast<std::uint32_t>(holder.size() + 1);
-  KeyFinding finding = finding_of(problem, decide_register(problem, budget, search));
+  KeyFinding finding = decide_register(problem, budget, path);
   if (finding.answer != Answer::violated) return finding;
   std::unordered_set<ProcessId> involved;
   for (const OpId op : finding.core) involved.insert(history.process(op));

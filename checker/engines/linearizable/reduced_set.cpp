@@ -7,22 +7,23 @@
 
 #include <algorithm>
 
+#include "checker/engines/linearizable/methods.hpp"
 #include "checker/engines/linearizable/reductions.hpp"
-#include "checker/engines/linearizable/register_problem.hpp"
 #include "checker/engines/linearizable/time_order.hpp"
+#include "checker/support/name_list.hpp"
 
 namespace clio::linearizable {
 
-std::optional<KeyFinding> reduced_set(const BaseRelations& relations, KeyId key, Budget& budget, bool search) {
+std::optional<KeyFinding> reduced_set(const BaseRelations& relations, KeyId key, Budget& budget, Path path) {
   const History& history = relations.history();
   const auto participants = relations.on_key(key);
-  if (history.object() != Object::set) return std::nullopt;
   if (std::any_of(participants.begin(), participants.end(), [&](OpId op) { return history.kind(op) == Kind::read; })) return std::nullopt;
   std::vector<OpId> ops(participants.begin(), participants.end());
   std::stable_sort(ops.begin(), ops.end(), [&](OpId a, OpId b) { return history.value(a) < history.value(b); });
   constexpr std::uint32_t kOut = 0, kIn = 1;
   std::vector<AtTime> placed, scratch;
   std::optional<KeyFinding> undecided;
+  std::string methods;
   for (auto begin = ops.begin(); begin != ops.end();) {
     const auto end = std::find_if(begin, ops.end(), [&](OpId op) { return history.value(op) != history.value(*begin); });
     RegisterProblem problem{.items = {}, .values = 2, .initial = kOut};
@@ -32,9 +33,10 @@ std::optional<KeyFinding> reduced_set(const BaseRelations& relations, KeyId key,
       else item.sets = history.kind(*begin) == Kind::add ? kIn : kOut;
       problem.items.push_back(item);
     }
-    KeyFinding element = finding_of(problem, decide_register(problem, budget, search));
+    KeyFinding element = decide_register(problem, budget, path);
     if (element.answer == Answer::violated) return element;
     if (element.answer == Answer::unknown) undecided = element;
+    add_names(methods, element.method);
     Time latest = history.call(element.witness.empty() ? ops.front() : element.witness.front());
     for (const OpId op : element.witness) {
       latest = std::max(latest, history.call(op));
@@ -46,7 +48,9 @@ std::optional<KeyFinding> reduced_set(const BaseRelations& relations, KeyId key,
   std::vector<OpId> witness;
   witness.reserve(placed.size());
   for (const AtTime& op : placed) witness.push_back(static_cast<OpId>(op.what));
-  return KeyFinding::satisfied(std::move(witness));
+  KeyFinding finding = KeyFinding::satisfied(std::move(witness));
+  finding.method = std::move(methods);
+  return finding;
 }
 
 }  // namespace clio::linearizable

@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include "checker/engines/linearizable/chains.hpp"
-
 namespace clio::linearizable {
 
 Item item_of(const BaseRelations& relations, OpId op, Role role) {
@@ -27,12 +25,7 @@ RegisterProblem register_problem(const BaseRelations& relations, KeyId key) {
   return problem;
 }
 
-RegisterAnswer decide_register(const RegisterProblem& problem, Budget& budget, bool search) {
-  RegisterAnswer answer;
-  answer.reason = "zones and chains do not decide a key with repeated values";
-  if (chains_apply(problem)) answer = chains(problem);
-  return answer.answer != Answer::unknown || !search ? answer : search_register(problem, budget);
-}
+KeyFinding too_many_open() { return KeyFinding::unknown("more than " + std::to_string(kOpenAtMost) + " operations of one key were open at once"); }
 
 std::vector<OpId> operations_of(const RegisterProblem& problem, std::span<const std::uint32_t> items) {
   std::vector<OpId> ops;

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <span>
 #include <vector>
 
@@ -45,13 +46,17 @@ struct RegisterAnswer {
   std::vector<std::uint32_t> core;     ///< violated: positions in items, sorted; violated on their own, and closed
 };
 
-/// Decides it by search; complete, whatever the values, up to kOpenAtMost operations open at once. `core_wanted` false leaves the core of a violation
-/// empty. Cost: see register_search.cpp.
-[[nodiscard]] RegisterAnswer search_register(const RegisterProblem& problem, Budget& budget, bool core_wanted = true);
+/// How many operations of one key a search can have open at once, and what it says of more.
 inline constexpr std::size_t kOpenAtMost = 8192;
+[[nodiscard]] KeyFinding too_many_open();
 
-/// Decides it by chains where these apply and answer, otherwise by search; without `search` unknown then.
-[[nodiscard]] RegisterAnswer decide_register(const RegisterProblem& problem, Budget& budget, bool search);
+struct Narrowed;
+/// Searches for as many steps as it takes to find an order without a wrong turn. Nothing if that does not decide it.
+[[nodiscard]] std::optional<KeyFinding> search_register_briefly(const RegisterProblem& problem, Budget& budget);
+/// The violation that narrowing has found, with a core; nothing if it has found none.
+[[nodiscard]] std::optional<KeyFinding> refute_by_narrowing(const RegisterProblem& problem, const Narrowed& narrowed, Budget& budget);
+/// Searches the narrowed problem to the end; complete, whatever the values. Cost: see register_search.cpp.
+[[nodiscard]] KeyFinding search_register(const RegisterProblem& problem, const Narrowed& narrowed, Budget& budget);
 
 /// From positions among the problem's items to their operations.
 [[nodiscard]] std::vector<OpId> operations_of(const RegisterProblem& problem, std::span<const std::uint32_t> items);

@@ -38,8 +38,8 @@
 //
 // Sequences of choices come in order of their lengths, and depth first takes the shortest (explore.hpp): a read that leaves is nearly always served by one write.
 //
-// Cost: with k open operations at most 4^k configurations for each value and layer, far fewer in practice, since only wanted values make choices. Depth first and breadth
-// first take turns, see explore.hpp. Memory: configurations of one layer, and the choices that led to them.
+// Cost: with k open operations at most 4^k configurations for each value and layer, far fewer in practice, since only wanted values make choices.
+// Memory: the choices on the way, and the configurations that failed.
 // Tested by tests/linearizable/agreement_test.cpp and search_test.cpp.
 
 #include <algorithm>
@@ -69,8 +69,8 @@ SearchResult with_words(const RegisterTimeline& timeline, Way&& way) {
 
 SearchResult search(const RegisterTimeline& timeline, Budget& budget, std::uint64_t steps_max = ~std::uint64_t{0}) {
   return with_words(timeline, [&](auto words) {
-    RegisterSystem<words()> deep(timeline, budget), broad(timeline, budget);
-    return race(deep, broad, budget, steps_max);
+    RegisterSystem<words()> system(timeline, budget);
+    return race(system, budget, steps_max);
   });
 }
 
@@ -238,42 +238,37 @@ std::vector<std::uint32_t> core_of_contradiction(const RegisterProblem& problem,
   return core_of(problem, timeline, reason, budget, 2 * problem.items.size() + 256);
 }
 
+/// Searches `searched`, which is the problem or its narrowed form. Nothing if the search pauses with budget left.
+template <class Way>
+std::optional<KeyFinding> finding_by(const RegisterProblem& problem, const RegisterProblem& searched, Budget& budget, Way&& way) {
+  Reservation reservation(budget);
+  const RegisterTimeline timeline(searched);
+  reservation.set(timeline.bytes());
+  if (timeline.times().slots > kOpenAtMost) return too_many_open();
+  const SearchResult result = way(timeline);
+  if (result.outcome == Search::paused) return budget.spent() ? std::optional(KeyFinding::unknown(budget.reason())) : std::nullopt;
+  if (result.outcome == Search::found) return finding_of(problem, {.answer = Answer::satisfied, .witness = Replay(timeline).order(result.choices)});
+  // What narrowing sees is a matter of few operations; the search may have seen it from far away.
+  if (std::optional<KeyFinding> refuted = refute_by_narrowing(problem, narrow(problem), budget)) return refuted;
+  const std::uint32_t leaving = timeline.times().leaving[result.last_layer];
+  const Refutation reason{{timeline.origin(leaving)}, timeline.times().arrived[result.last_layer]};
+  return finding_of(problem, {.answer = Answer::violated, .core = core_of(problem, timeline, reason, budget, result.steps)});
+}
+
 }  // namespace
 
-RegisterAnswer search_register(const RegisterProblem& problem, Budget& budget, bool core_wanted) {
-  RegisterAnswer answer;
-  const auto attempt = [&](const RegisterProblem& attempted, auto&& way) {
-    Reservation reservation(budget);
-    const RegisterTimeline timeline(attempted);
-    reservation.set(timeline.bytes());
-    if (timeline.times().slots > kOpenAtMost) {
-      answer.reason = "more than " + std::to_string(kOpenAtMost) + " operations of one key were open at once";
-      return true;
-    }
-    const SearchResult result = way(timeline);
-    if (result.outcome == Search::paused) return budget.spent();
-    answer.answer = result.outcome == Search::found ? Answer::satisfied : Answer::violated;
-    if (result.outcome == Search::found) answer.witness = Replay(timeline).order(result.choices);
-    if (result.outcome == Search::found || !core_wanted) return true;
-    // What narrowing sees is a matter of few operations; the search may have seen it from far away.
-    const Narrowed narrowed = narrow(problem);
-    const std::uint32_t leaving = timeline.times().leaving[result.last_layer];
-    answer.core = !narrowed.contradicting.empty() ? core_of_contradiction(problem, narrowed.contradicting, budget)
-                                                  : core_of(problem, timeline, {{timeline.origin(leaving)}, timeline.times().arrived[result.last_layer]}, budget, result.steps);
-    return true;
-  };
-  // Most keys are easy: the order is found at first sight, and narrowing would be the dearer part.
-  if (!attempt(problem, [&](const RegisterTimeline& timeline) { return glance(timeline, budget); })) {
-    const Narrowed narrowed = narrow(problem);
-    if (!narrowed.contradicting.empty()) {
-      answer.answer = Answer::violated;
-      if (core_wanted) answer.core = core_of_contradiction(problem, narrowed.contradicting, budget);
-      return answer;
-    }
-    attempt(narrowed.problem, [&](const RegisterTimeline& timeline) { return search(timeline, budget); });
-  }
-  if (answer.answer == Answer::unknown && answer.reason.empty()) answer.reason = budget.reason();
-  return answer;
+std::optional<KeyFinding> search_register_briefly(const RegisterProblem& problem, Budget& budget) {
+  return finding_by(problem, problem, budget, [&](const RegisterTimeline& timeline) { return glance(timeline, budget); });
+}
+
+std::optional<KeyFinding> refute_by_narrowing(const RegisterProblem& problem, const Narrowed& narrowed, Budget& budget) {
+  if (narrowed.contradicting.empty()) return std::nullopt;
+  return finding_of(problem, {.answer = Answer::violated, .core = core_of_contradiction(problem, narrowed.contradicting, budget)});
+}
+
+KeyFinding search_register(const RegisterProblem& problem, const Narrowed& narrowed, Budget& budget) {
+  std::optional<KeyFinding> finding = finding_by(problem, narrowed.problem, budget, [&](const RegisterTimeline& timeline) { return search(timeline, budget); });
+  return finding ? *std::move(finding) : KeyFinding::unknown(budget.reason());
 }
 
 }  // namespace clio::linearizable

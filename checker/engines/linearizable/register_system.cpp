@@ -221,10 +221,10 @@ void RegisterSystem<kWords>::leave(Config config, std::uint32_t slot) {
 }
 
 template <std::size_t kWords>
-std::uint32_t RegisterSystem<kWords>::pass(std::uint32_t layer, Config config, typename Closure<Config>::Portion portion, std::vector<Config>& out) {
+std::uint32_t RegisterSystem<kWords>::successors_from(std::uint32_t length, std::uint32_t layer, Config config, std::vector<Config>& out) {
   move_to(layer);
   enter(layer, config);
-  closure_.begin(portion, out);
+  closure_.begin(length, out);
   const std::uint32_t leaving = timeline_.times().leaving[layer];
   const std::uint32_t slot = timeline_.times().slot[leaving];
   const Item& item = timeline_.item(leaving);

@@ -28,20 +28,15 @@ class RegisterSystem {
 
   [[nodiscard]] std::uint32_t layers() const { return timeline_.times().layers(); }
   [[nodiscard]] Config start() const { return {{}, {}, timeline_.initial(), Trace::kRoot}; }
-  void successors(std::uint32_t layer, const Config& config, std::vector<Config>& out) { pass(layer, config, {}, out); }
-  std::uint32_t successors_from(std::uint32_t length, std::uint32_t layer, const Config& config, std::vector<Config>& out) {
-    return pass(layer, config, {.from = length, .all = false}, out);
-  }
+  std::uint32_t successors_from(std::uint32_t length, std::uint32_t layer, Config config, std::vector<Config>& out);
   [[nodiscard]] std::uint64_t hash(const Config& c) const { return c.used.hash(c.needs.hash(c.current + 1)); }
   [[nodiscard]] bool same(const Config& a, const Config& b) const { return a.current == b.current && a.needs == b.needs && a.used == b.used; }
   [[nodiscard]] bool dominates(const Config& a, const Config& b) const {
     return a.current == b.current && a.needs.within(b.needs) && a.used.within(b.used);
   }
   [[nodiscard]] std::uint32_t group(const Config& c) const { return c.current; }
-  [[nodiscard]] std::size_t rank(const Config& c) const { return c.needs.size() + c.used.size(); }
   [[nodiscard]] Trace& trace() { return trace_; }
   void account();
-  void settle(Config&) {}
 
  private:
   [[nodiscard]] bool spent();
@@ -71,7 +66,6 @@ class RegisterSystem {
   template <class Visit>
   void each_choice(const Config& config, std::uint32_t except, Visit&& visit);
 
-  std::uint32_t pass(std::uint32_t layer, Config config, typename Closure<Config>::Portion portion, std::vector<Config>& out);
   void read_leaves(const Config& config, std::uint32_t slot);
   void cas_leaves(const Config& config, std::uint32_t slot);
   void write_leaves(const Config& config, std::uint32_t slot);

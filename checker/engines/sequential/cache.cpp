@@ -11,6 +11,7 @@
 #include "checker/engines/sequential/decide_keys.hpp"
 #include "checker/engines/sequential/key_clusters.hpp"
 #include "checker/support/first_false.hpp"
+#include "checker/support/name_list.hpp"
 #include "checker/support/object_pool.hpp"
 
 namespace clio {
@@ -56,11 +57,11 @@ class Keys {
     for (std::size_t i = 0; i < order_.size(); ++i) place[index(order_[i])] = i;
     std::vector<OpId> witness;
     witness.reserve(relations_.participant_count());
-    std::string engine = "no operations";
+    std::string engine = order_.empty() ? "no operations" : "";
     for (const std::size_t i : place) {
       if (findings_[i].answer == Answer::unknown) return std::move(findings_[i]);
       witness.insert(witness.end(), findings_[i].witness.begin(), findings_[i].witness.end());
-      engine = findings_[i].engine;
+      add_names(engine, findings_[i].engine);
     }
     return Finding::satisfied(engine, std::move(witness));
   }

@@ -18,6 +18,7 @@
 #include "checker/engines/sequential/decide_keys.hpp"
 #include "checker/engines/specification_search.hpp"
 #include "checker/support/first_false.hpp"
+#include "checker/support/name_list.hpp"
 
 namespace clio {
 
@@ -75,7 +76,8 @@ Finding decide_sequential(const BaseRelations& relations, Budget& budget, Path p
   const auto open = std::find_if(findings.begin(), findings.end(), [](const Finding& finding) { return finding.answer == Answer::unknown; });
   if (open != findings.end()) return std::move(*open);
   if (findings.empty()) return Finding::satisfied("no operations", merged_orders(relations, {}));
-  std::string engine = findings.back().engine;
+  std::string engine;
+  for (const Finding& finding : findings) add_names(engine, finding.engine);
   if (findings.size() == 1) return Finding::satisfied(std::move(engine), std::move(findings.front().witness));
   std::vector<std::vector<OpId>> orders;
   for (Finding& finding : findings) orders.push_back(std::move(finding.witness));

@@ -1,0 +1,19 @@
+#pragma once
+
+#include <algorithm>
+#include <string>
+#include <string_view>
+
+namespace clio {
+
+/// Appends to `list` the names of `more` that it lacks. Both separate names by ", ".
+inline void add_names(std::string& list, std::string_view more) {
+  if (list == more) return;
+  while (!more.empty()) {
+    const std::string name(more.substr(0, more.find(", ")));
+    more.remove_prefix(std::min(more.size(), name.size() + 2));
+    if ((", " + list + ", ").find(", " + name + ", ") == std::string::npos) list += (list.empty() ? "" : ", ") + name;
+  }
+}
+
+}  // namespace clio
