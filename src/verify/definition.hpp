@@ -80,7 +80,7 @@ void require_satisfied(const Facts& facts, const Execution& execution, Steps& st
 /// The operations of the units, in this order, have the answers that their objects give.
 void require_replay(const Facts& facts, const std::vector<Index>& order, Steps& steps);
 /// No order explains the operations, so that none explains the history. Answers what that rests on besides the object itself, or nothing.
-[[nodiscard]] std::string require_unexplained(const Facts& facts, std::set<OpId> named, Steps& steps);
+[[nodiscard]] std::string require_unexplained(const Facts& facts, const std::set<OpId>& named, Steps& steps);
 /// Whether an operation can be taken out of every order that explains the history, and what is kept of its key has the same answers.
 /// `rules`: the history, or Facts::built_in.
 [[nodiscard]] bool may_go(const Facts& facts, const History& rules, OpId gone, const std::set<OpId>& kept);

@@ -7,8 +7,8 @@
 namespace clio::verify {
 namespace {
 
-/// Whether some order of these operations, and of these only, explains them. Those of a unit stay together.
-bool explained(const Facts& f, const std::set<OpId>& operations, Steps& steps) {
+/// Whether some order of these operations, and of these only, explains them as far as the last that is named. Those of a unit stay together.
+bool explained(const Facts& f, const std::set<OpId>& operations, const std::set<OpId>& named, Steps& steps) {
   std::map<Index, std::vector<OpId>> of_unit;
   for (const OpId op : operations) of_unit[f.unit_of[index(op)]].push_back(op);
   const std::vector<std::pair<Index, std::vector<OpId>>> units(of_unit.begin(), of_unit.end());
@@ -21,7 +21,7 @@ bool explained(const Facts& f, const std::set<OpId>& operations, Steps& steps) {
       for (std::size_t i = 0; i < units.size(); ++i) {
         if (effective[i] == '-' && f.units[units[i].first].ok) missing.push_back(units[i].first);
       }
-      if (missing.empty()) return true;
+      if (std::none_of(named.rbegin(), named.rend(), [&](OpId op) { return std::binary_search(missing.begin(), missing.end(), f.unit_of[index(op)]); })) return true;
       for (std::size_t i = 0; i < units.size(); ++i) {
         const auto precedes = [&](Index other) { return steps.take(), f.precedes(other, units[i].first); };
         if (effective[i] == '+' || std::any_of(missing.begin(), missing.end(), precedes)) continue;
@@ -53,23 +53,24 @@ bool may_go(const Facts& f, const History& rules, OpId gone, const std::set<OpId
   return SequentialObjects::may_go(rules, gone, kept, [&](OpId op) { return f.unit_of[index(op)] == unit ? op < gone : f.precedes(f.unit_of[index(op)], unit); });
 }
 
-/// The operations that are not named although a named one may depend on them.
-static std::set<OpId> needed(const Facts& f, const History& rules, const std::set<OpId>& named) {
-  std::set<OpId> more;
-  for (std::size_t i = 0; i < f.history.size(); ++i) {
-    if (f.unit_of[i] != kNone && !named.contains(id_at<OpId>(i)) && !may_go(f, rules, id_at<OpId>(i), named)) more.insert(id_at<OpId>(i));
-  }
-  return more;
+/// The first operation that is not named although a named one may depend on it, or kNoOp.
+static OpId first_needed(const Facts& f, const History& rules, const std::set<OpId>& named) {
+  for (std::size_t i = 0; i < f.history.size(); ++i)
+    if (f.unit_of[i] != kNone && !named.contains(id_at<OpId>(i)) && !may_go(f, rules, id_at<OpId>(i), named)) return id_at<OpId>(i);
+  return kNoOp;
 }
 
-std::string require_unexplained(const Facts& f, std::set<OpId> named, Steps& steps) {
-  std::set<OpId> more = needed(f, f.history, named);
-  const bool recognised = !more.empty() && f.built_in && needed(f, *f.built_in, named).empty();
-  if (!more.empty() && f.history.object() != Object::user)
-    require(false, "operation " + std::to_string(index(*more.begin())) + " is not named, and what is named may depend on it");
-  // A stored certificate may leave operations out because its script was recognised as a text. Naming more is always sound.
-  for (; !recognised && !more.empty(); more = needed(f, f.history, named)) steps.take(f.history.size() * (named.size() + more.size())), named.merge(more);
-  require(!explained(f, named, steps), "an order explains the operations that are named");
+std::string require_unexplained(const Facts& f, const std::set<OpId>& named, Steps& steps) {
+  const OpId needed = first_needed(f, f.history, named);
+  const bool recognised = needed != kNoOp && f.built_in && first_needed(f, *f.built_in, named) == kNoOp;
+  require(needed == kNoOp || f.history.object() == Object::user, "operation " + std::to_string(index(needed)) + " is not named, and what is named may depend on it");
+  // A stored certificate may leave operations out because its script was recognised as a text. Then the search also gets all operations on
+  // the named keys that may come before a named one, so it would find the beginning of any order that explains the history.
+  std::set<OpId> searched = named;
+  for (std::size_t i = 0; needed != kNoOp && !recognised && i < f.history.size(); ++i)
+    if (f.unit_of[i] != kNone && std::any_of(named.begin(), named.end(), [&](OpId op) { return f.history.key(op) == f.history.key(id_at<OpId>(i)); }) &&
+        !std::all_of(named.begin(), named.end(), [&](OpId op) { return f.precedes(f.unit_of[index(op)], f.unit_of[i]); })) searched.insert(id_at<OpId>(i));
+  require(!explained(f, searched, named, steps), "an order explains the operations that are named");
   return !recognised ? "" : ", if the script is the " + std::string(name_of(f.built_in->object())) + " that it was recognised as: the operations left out were not checked on it";
 }
 

@@ -59,6 +59,18 @@ TEST(ScriptCertificate, OfARecognisedTextIsStillAccepted) {
   EXPECT_EQ(answer.message, "linearizable is violated");
 }
 
+/// The later operations overlap each other to the end of the history, but none can come before the violation.
+TEST(ScriptCertificate, NeedsNoOperationsAfterTheNamedOnes) {
+  std::string lines = joining_lines("a");
+  for (int i = 0; i < 3000; ++i) {
+    lines += "{\"process\":" + std::to_string(2 + i % 3) + R"(,"op":"add","value":"d","call":)" + std::to_string(7 + 2 * i) +
+             ",\"return\":" + std::to_string(10 + 2 * i) + "}\n";
+  }
+  const History history = history_of_script("text.lua", kJoiningScript, lines);
+  const std::string certificate = "clio-certificate 1\nmodel linearizable\nverdict violated\nhistory " + digest(history) + "\nonly 0 2 3\n";
+  EXPECT_EQ(verify::verify(history, certificate, 1'000'000).message, "linearizable is violated");
+}
+
 TEST(ScriptCertificate, ProvesNothingByLeavingOperationsOut) {
   const History history = history_of_script("text.lua", kJoiningScript, joining_lines("ab"));
   for (const char* const only : {"only 3\n", "only 0 3\n", "only 2 3\n", "only 1 3 4\n"}) {

@@ -38,5 +38,5 @@ mutant(NAME verifier_believes_every_answer_of_an_order TESTS clio_certificate_te
   FIND "if (!objects.take(op)) require(" REPLACE "if (!objects.take(op) && false) require("
   CAUGHT_BY "*Replays.OfAnOrderAreAcceptedExactlyWhenItProvesTheRow*")
 mutant(NAME verifier_searches_a_script_without_what_is_left_out TESTS clio_certificate_tests FILE ${replay}
-  FIND "for (; !recognised && !more.empty();" REPLACE "for (; false;"
+  FIND "needed != kNoOp && !recognised && i < f.history.size()" REPLACE "false"
   CAUGHT_BY "ScriptCertificate.ProvesNothingByLeavingOperationsOut")
