@@ -102,9 +102,13 @@ Result<MergedVerdicts, std::string> merged_verdicts(const std::vector<std::pair<
     double seconds = 0;
     for (const Share& share : shares) seconds += result_of(share).value("seconds", 0.0);
     result["seconds"] = seconds;
-    std::string methods;  // shards' results need not name them
-    for (const Share& share : shares) add_names(methods, result_of(share).value("method", ""));
-    if (answer == Answer::satisfied && !methods.empty()) result["method"] = methods;
+    if (answer == Answer::satisfied) {
+      std::string methods;
+      for (const Share& share : shares) add_names(methods, result_of(share).value("method", ""));
+      result["method"] = methods;
+      const auto unnamed = [&](const Share& share) { return !result_of(share).contains("method"); };  // of an older version
+      if (std::any_of(shares.begin(), shares.end(), unnamed)) result.erase("method");
+    }
     merged.outcome = worse(merged.outcome, kOutcomes.at(rank));
     const std::string model = result.at("model"), by_shard = answer == Answer::satisfied ? "" : ", by shard " + text_of(worst->shard);
     merged.text += "  " + Palette().sign(answer) + " " + model + "  " + std::string(name_of(answer)) + by_shard + "\n";
