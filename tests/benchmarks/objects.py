@@ -4,7 +4,7 @@
 Each history comes from a correct object: clients call it at random times, and some calls time out. In a violated history,
 one late answer is wrong. Times are only printed; the script fails if two programs give different verdicts.
 
-A peer is any finished program, kept outside this repository. It is started as
+A peer is any finished program, kept outside this repository. Its exit status is ignored. It is started as
 
     PROGRAM SECONDS FILE
 
@@ -14,12 +14,12 @@ FILE is in Clio's native format (adapters/formats/native/README.md): a header th
     {"process":0,"key":0,"op":"enqueue","value":1,"call":9,"return":301}
     {"process":1,"key":0,"op":"dequeue","call":37,"return":null}
 
-The class Key below says what each object answers. Within SECONDS the program prints whether the history is linearizable:
+The class Key in this script's source says what each object answers. Within SECONDS the program prints whether the history is linearizable:
 
     {"verdict":"satisfied"}        or "violated", or "unknown"
 
 Speed is compared only where one of the two programs needs more than 100 ms. A cross marks such a row if the peer is faster,
-or if only the peer answers.
+or if only the peer answers. "none" in the table means no verdict within the limits.
 """
 import argparse
 import dataclasses
@@ -252,7 +252,7 @@ def summary(pairs):
 def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--clio", required=True)
-    parser.add_argument("--data", required=True, help="where generated histories are kept")
+    parser.add_argument("--data", required=True, help="a folder for the history that is being judged")
     parser.add_argument("--peer", metavar="PROGRAM", help="another checker to run on the same files")
     parser.add_argument("--scripts", metavar="FOLDER", help="judge built-in objects also by their Lua scripts in this folder")
     parser.add_argument("--timeout", type=float, default=60, help="seconds for each decision (60)")
