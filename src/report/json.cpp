@@ -43,7 +43,7 @@ OrderedJson violation_json(const Judgement& judgement, const Counterexample& cou
 OrderedJson verdict_json(const Judgement& judgement, const Verdict& verdict, const JsonOptions& options) {
   OrderedJson json{{"model", verdict.model->id}, {"verdict", name_of(verdict.answer)}, {"seconds", seconds(verdict.spent)}};
   if (verdict.answer == Answer::unknown) json["reason"] = verdict.reason;
-  else json["method"] = verdict.engine;
+  else if (!verdict.engine.empty()) json["method"] = verdict.engine;
   if (!verdict.unchecked.empty()) json["unchecked"] = verdict.unchecked;
   if (verdict.counterexample) json["violation"] = violation_json(judgement, *verdict.counterexample);
   const bool ordered = *verdict.model == kLinearizable || *verdict.model == kSequential;
