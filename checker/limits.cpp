@@ -5,11 +5,23 @@
 #include <limits>
 
 namespace clio {
+namespace {
+
+constexpr Budget::Clock::duration kBetweenMeasurements = std::chrono::milliseconds(4);
+constexpr std::size_t kNotableBytes = std::size_t{1} << 20;
+
+std::atomic<MemoryGauge> gauge_of_process{nullptr};
+
+}  // namespace
+
+void set_memory_gauge(MemoryGauge gauge) { gauge_of_process.store(gauge); }
 
 Budget::Budget(const Limits& limits, std::optional<std::chrono::nanoseconds> time) : limits_(limits), allowed_(time) {
   const auto now = Clock::now();
   const auto longest = std::chrono::duration_cast<std::chrono::nanoseconds>(Clock::time_point::max() - now);
   deadline_ = now + std::chrono::duration_cast<Clock::duration>(std::min(allowed_.value_or(longest), longest));
+  if (limits_.gauge == nullptr) limits_.gauge = gauge_of_process.load(std::memory_order_relaxed);
+  next_measurement_.store((now + kBetweenMeasurements).time_since_epoch().count(), std::memory_order_relaxed);
 }
 
 Budget::Budget(Budget& whole, std::uint64_t asks) : Budget(whole.limits_) {
@@ -36,12 +48,29 @@ bool Budget::spent_now() {
     return true;
   }
   const Clock::rep search_deadline = search_deadline_.load(std::memory_order_relaxed);
-  if (!allowed_ && search_deadline == Clock::duration::max().count()) return false;
+  if (!allowed_ && search_deadline == Clock::duration::max().count() && limits_.gauge == nullptr) return false;
   const Clock::time_point now = Clock::now();
   if (allowed_ && now >= deadline_) end(State::time);
   else if (now.time_since_epoch().count() >= search_deadline) end(State::search_time);
-  else return false;
-  return true;
+  else if (now.time_since_epoch().count() >= next_measurement_.load(std::memory_order_relaxed)) measure_process(0);
+  return state_.load(std::memory_order_relaxed) != State::running;
+}
+
+// A decision that has reached the ceiling needs a while to free its tables. Asking for growth spares the decisions that start meanwhile.
+void Budget::measure_process(std::size_t more) {
+  if (limits_.gauge == nullptr) return;
+  next_measurement_.store((Clock::now() + kBetweenMeasurements).time_since_epoch().count(), std::memory_order_relaxed);
+  const MemoryUse use = limits_.gauge();
+  if (use.ceiling == 0 || limits_.memory_bytes > use.ceiling) return;
+  std::size_t first = 0;
+  if (used_at_first_.compare_exchange_strong(first, use.used, std::memory_order_relaxed)) first = use.used;
+  const std::size_t wanted = use.used + std::min(more, use.ceiling);
+  if (wanted > use.ceiling && wanted >= first + kNotableBytes) end(State::process_memory);
+}
+
+bool Budget::out_of_memory() const {
+  const State state = state_.load(std::memory_order_relaxed);
+  return state == State::memory || state == State::search_memory || state == State::process_memory || (whole_ != nullptr && whole_->out_of_memory());
 }
 
 void Budget::begin_search() {
@@ -58,6 +87,7 @@ void Budget::hold(std::size_t bytes) {
   } else if (limits_.search_memory != 0 && held > limits_.search_memory && searching_.load(std::memory_order_relaxed)) {
     end(State::search_memory);
   }
+  if (bytes >= kNotableBytes) measure_process(bytes);
 }
 
 std::size_t Budget::memory_left() const {
@@ -94,6 +124,9 @@ std::string Budget::reason() const {
       return text;
     case State::memory:
       std::snprintf(text, sizeof text, "the memory limit of %zu MiB was reached", limits_.memory_bytes >> 20);
+      return text;
+    case State::process_memory:
+      std::snprintf(text, sizeof text, "the memory limit of %zu MiB for the whole process was reached", limits_.gauge().ceiling >> 20);
       return text;
   }
   return {};

@@ -16,6 +16,19 @@ struct Progress {
   std::atomic<std::uint64_t> total{0};     ///< 0: not known
 };
 
+/// How much memory the whole process uses, and how much it may use, in bytes.
+struct MemoryUse {
+  std::size_t used = 0;
+  std::size_t ceiling = 0;  ///< 0: none
+};
+
+/// Measures the process. Any thread may call it, every few milliseconds.
+using MemoryGauge = MemoryUse (*)();
+
+/// Sets the gauge of every decision whose limits name none. All decisions of the process share the ceiling: once it is passed, those
+/// that are running answer unknown if the process goes on growing. There is no gauge at first, because the checker asks the system nothing.
+void set_memory_gauge(MemoryGauge gauge);
+
 /// How much a decision may cost. The defaults have no limit.
 struct Limits {
   std::optional<std::chrono::nanoseconds> time;  ///< for each model decided
@@ -26,6 +39,7 @@ struct Limits {
   unsigned jobs = 1;                             ///< threads that an engine may use, at least 1
   std::optional<std::chrono::nanoseconds> explain_time = std::chrono::seconds(10);  ///< for shrinking and explaining a violation
   Progress* progress = nullptr;                  ///< borrowed
+  MemoryGauge gauge = nullptr;                   ///< null: that of set_memory_gauge(); its ceiling does not count where memory_bytes is higher
 };
 
 /// The running account of one decision against its limits: asked often, cheap to ask, safe to share between threads.
@@ -46,6 +60,8 @@ class Budget {
   [[nodiscard]] bool spent();
   /// Whether nothing but the turn is over.
   [[nodiscard]] bool turn_over() const { return state_.load(std::memory_order_relaxed) == State::turn; }
+  /// Whether a limit on memory has ended the work.
+  [[nodiscard]] bool out_of_memory() const;
   /// Looks at the clock now.
   [[nodiscard]] bool spent_now();
   /// Accounts for search tables; spent() turns true when the sum passes the limit.
@@ -65,11 +81,13 @@ class Budget {
   void advance(std::uint64_t done) const;
 
  private:
-  enum class State : std::uint8_t { running, time, memory, stopped, interrupted, search_time, search_memory, turn };
+  enum class State : std::uint8_t { running, time, memory, stopped, interrupted, search_time, search_memory, process_memory, turn };
   void end(State why) {
     State running = State::running;
     state_.compare_exchange_strong(running, why);
   }
+  /// Ends the work if the process, with `more` bytes, is above its ceiling and has grown since it was first measured.
+  void measure_process(std::size_t more);
   Budget* whole_ = nullptr;
   std::uint64_t asks_max_ = ~std::uint64_t{0};
   Limits limits_;
@@ -80,6 +98,8 @@ class Budget {
   std::atomic<State> state_{State::running};
   std::atomic<std::size_t> held_{0};
   std::atomic<std::uint64_t> calls_{0};
+  std::atomic<Clock::rep> next_measurement_{0};
+  std::atomic<std::size_t> used_at_first_{0};  ///< 0: not measured yet
 };
 
 }  // namespace clio
