@@ -221,6 +221,8 @@ Result<Loaded, std::vector<InputError>> load_input(const std::string& path, Resu
   ReadOptions with_owner = options;
   with_owner.text_owner = kept;
   with_owner.file = path;
+  std::string read_as;
+  with_owner.read_as = &read_as;
   if (options.progress) {
     options.progress->done = 0;
     options.progress->total = text.size();
@@ -232,13 +234,13 @@ Result<Loaded, std::vector<InputError>> load_input(const std::string& path, Resu
     history = format->read(text, with_owner);
   }
   if (!history) return Unexpected(naming_the_encoding(std::move(history).error(), path));
-  if (options.wanted_key) return Loaded{only_wanted(*std::move(history), options), format};
+  if (options.wanted_key) return Loaded{only_wanted(*std::move(history), options), format, std::move(read_as)};
   if (history->empty() && !blank) {
     HistoryBuilder builder(history->header());
     builder.header().notes.emplace_back("there is text but no operation: was the recorder stopped, or its output cut off?");
     history = std::move(builder).build();
   }
-  return Loaded{std::move(history).value(), format};
+  return Loaded{std::move(history).value(), format, std::move(read_as)};
 }
 
 }  // namespace

@@ -37,6 +37,7 @@ struct ReadOptions {
   std::shared_ptr<const UserObject> object = nullptr;    ///< what the operations are on, whatever the file says; null: that
   std::function<bool(const Value& key)> wanted_key = nullptr;  ///< operations on other keys are left out, and the others keep their ids; null: none is
   std::string file;                                      ///< the text's path, for messages that say what to type; load() sets it
+  std::string* read_as = nullptr;                        ///< borrowed; readers of tables put there what Loaded::read_as says; load() sets it
 };
 
 /// What a writer may leave out.
@@ -84,6 +85,7 @@ inline constexpr std::size_t kBeginningBytes = 4096;  ///< what a format is reco
 struct Loaded {
   History history;
   const Format* format;
+  std::string read_as = {};  ///< a value of --columns that reads the file in the same way; empty unless Clio mapped some of its words by itself
 };
 
 /// Reads a file (or standard input where the path is "-", or a folder that is one history): maps it into memory, recognises the format unless one is given, reads it.

@@ -123,6 +123,7 @@ Judgement judge(std::string path, Result<Loaded, std::vector<InputError>> loaded
   }
   auto owned = std::make_unique<const History>(std::move(loaded.value().history));
   Judgement judgement = judge(std::move(path), *owned, question);
+  judgement.read_as = std::move(loaded.value().read_as);
   if (!judgement.owned) judgement.owned = std::move(owned);  // a slice stands alone
   return judgement;
 }

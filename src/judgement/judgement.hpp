@@ -31,6 +31,7 @@ struct Judgement {
   std::string internal_error;       ///< our own failure: likewise
   bool classified = false;          ///< nobody asked for particular models
   std::vector<std::string> warnings;
+  std::string read_as;            ///< as in Loaded
   std::vector<Verdict> verdicts;  ///< in the order asked, or in table order
   std::vector<const Model*> strongest;
   std::vector<const Model*> weakest_violated;
