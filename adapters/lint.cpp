@@ -11,6 +11,7 @@
 #include <unordered_set>
 
 #include "adapters/lint_tally.hpp"
+#include "adapters/missing_answers.hpp"
 #include "adapters/text/blanks.hpp"
 #include "adapters/unwritten_reads.hpp"
 #include "checker/explain/short_values.hpp"
@@ -334,6 +335,7 @@ std::vector<LintFinding> Linter::run() && {
   look_for_times();
   look_for_operations();
   look_for_reads();
+  if (std::optional<LintFinding> missing = look_for_missing_answers(history_)) findings_.push_back(*std::move(missing));
   look_for_similar_names();
   look_at_failed_writes();
   look_at_slow_failures();

@@ -26,52 +26,79 @@ void TableReader::find_members() {
   unknown_.clear();
 }
 
-std::string TableReader::read_call(Operation& row) {
-  const std::string operation = *names_.call(cell(Field::op).text);  // read_kind() has seen that it has one
-  const bool result = stands(cell(Field::result));
-  const std::string_view answer = columns_.events()             ? ""
-                                  : columns_.has(Field::result) ? names::name_of(Field::result)
-                                                                : answer_member(operation);
-  Value::Members request;
-  std::optional<Value> answered;
-  if (result && !columns_.events()) {
-    if (std::string wrong = read_value(cell(Field::result), true, answered.emplace()); !wrong.empty()) return wrong;
-  }
+/// The members that stand in the row, with its result.
+std::string TableReader::read_members(Value::Members& members) const {
+  const auto add = [&](std::string_view name, const Cell& text) {
+    return stands(text) ? read_value(text, true, members.emplace_back(name, Value()).second) : std::string();
+  };
   for (const auto& [name, column] : members_) {
-    const bool answers = name == answer, nothing = column >= cells_.size() || !stands(cells_[column]);
-    if (nothing && !(answers && name == names::name_of(Field::value))) continue;  // reads of an empty cell found nothing
-    Value member;
-    if (std::string wrong = nothing ? std::string() : read_value(cells_[column], true, member); !wrong.empty()) return wrong;
-    if (answers)
-      answered = std::move(member);
-    else
-      request.emplace_back(name, std::move(member));
+    if (std::string wrong = column < cells_.size() ? add(name, cells_[column]) : std::string(); !wrong.empty()) return wrong;
   }
-  if (columns_.has(Field::result) && row.status == Status::ok) (answered ? answered_[operation].first : answered_[operation].second) = true;
-  Value process;
-  (void)read_name(cell(Field::process), process);  // begin() has seen that it is one
-  return calls_->fill(row, operation, std::move(request), std::move(answered), process, builder_);
+  return add("result", cell(Field::result));
 }
 
-/// The answer stands in the column for it, or in that of the value where it is not what was given.
-std::string TableReader::finish_call(Operation& row) {
-  const Value asked = builder_.value_at(row.expected);
-  const std::string& operation = *asked.member("op")->as_string();
-  if (given(Field::op) && names_.call(cell(Field::op).text) != operation)
-    return "found the answer of " + shown(cell(Field::op).text) + ", unlike its call in line " + std::to_string(row.line) +
-           "; expected the same";
-  for (const Field field : {Field::result, Field::value}) {
-    if (!stands(cell(field)) || row.status != Status::ok) continue;
-    Value answer;
-    if (std::string wrong = read_value(cell(field), true, answer); !wrong.empty()) return wrong;
-    const Value* const given_value = asked.member("value");
-    const bool repeated = given_value ? *given_value == answer : answer.is_null() && answer_member(operation) != "value";
-    if (field == Field::value && repeated) continue;
-    row.value = builder_.value(answer);
-    row.success = true;
-    return {};
-  }
+/// Programs write an empty cell both for null and for no answer. It is null where the script answers null beside other things.
+bool TableReader::empty_result_is_null(const Operation& row, const std::string& operation, const Value::Members& request) {
+  if (row.status != Status::ok || cell(Field::result).type != Cell::Type::bare || stands(cell(Field::result))) return false;
+  if (!trials_) trials_.emplace(*options_.object, options_.initial.value_or(builder_.header().initial));
+  return trials_->null_tells_something(operation, request, builder_.process_name(row.process));
+}
+
+/// The answer stands where a native line has it. An ok read with empty cells found nothing.
+std::string TableReader::read_call(Operation& row) {
+  const std::string operation = *names_.call(cell(Field::op).text);  // read_kind() has seen that it has one
+  Value::Members request;
+  if (std::string wrong = read_members(request); !wrong.empty()) return wrong;
+  const std::string_view answer = stands(cell(Field::result)) ? "result" : answer_member(operation);
+  std::optional<Value> answered;
+  if (Value* const member = events::member_of(request, answer))
+    answered = std::move(*member);
+  else if (answer != "value"             ? empty_result_is_null(row, operation, request)
+           : columns_.has(Field::result) ? row.status == Status::ok
+                                         : columns_.has(Field::value))
+    answered.emplace();
+  std::erase_if(request, [&](const auto& member) { return member.first == answer; });
+  return calls_->fill(row, operation, std::move(request), std::move(answered), builder_.process_name(row.process), builder_);
+}
+
+std::string TableReader::begin_call() {
+  events::Call& call = event_calls_.emplace_back();
+  call.operation = *names_.call(cell(Field::op).text);
+  if (std::string wrong = read_members(call.asked); !wrong.empty()) return wrong;
+  const bool shares_column = !columns_.has(Field::value) && given(Field::result);  // as after --columns result=value
+  if (shares_column) call.asked.back().first = "value";
+  std::erase_if(call.asked, [](const auto& member) { return member.first == "result"; });
   return {};
+}
+
+/// Of the members that the call lacks, the answer adds those that the object asks for.
+std::string TableReader::finish_call(const Operation& row, events::Call& call) {
+  const auto unlike = [&](const std::string& what) {
+    return "found the answer " + what + ", unlike its call in line " + std::to_string(row.line) + "; expected the same";
+  };
+  if (given(Field::op) && names_.call(cell(Field::op).text) != call.operation) return unlike("of " + shown(cell(Field::op).text));
+  if (row.status != Status::ok) return {};
+  if (std::string wrong = read_members(call.told); !wrong.empty()) return wrong;
+  const Value *const key = events::member_of(call.asked, "key"), *const again = events::member_of(call.told, "key");
+  if (key != nullptr && again != nullptr && !again->is_null() && *key != *again)
+    return unlike("for the key " + shown(cell(Field::key).text));
+  std::erase_if(call.told, [&](const auto& member) {
+    const std::string& name = member.first;
+    if (name == "result" || name == "value") return false;
+    return member.second.is_null() || (name != "key" && name != answer_member(call.operation) && !names_.is_member(name));
+  });
+  const Value *const value = events::member_of(call.told, "value"), *const asked = events::member_of(call.asked, "value");
+  const bool tells_value = value != nullptr && (asked == nullptr || *asked != *value);
+  if (!tells_value && answer_member(call.operation) == "result" && empty_result_is_null(row, call.operation, call.asked))
+    call.told.emplace_back("result", Value());
+  if (cell(Field::value).type == Cell::Type::bare && !stands(cell(Field::value))) call.told.emplace_back("value", Value());
+  return {};
+}
+
+void TableReader::fill_calls() {
+  const Field field = columns_.has(Field::value) || !columns_.has(Field::result) ? Field::value : Field::result;
+  const events::ValueField value{.name = columns_.has(field) ? columns_[field].name : "value", .has_results = columns_.has(Field::result)};
+  errors_ = events::fill_rows(operations_, event_calls_, value, options_, builder_);
 }
 
 }  // namespace clio::table

@@ -440,40 +440,37 @@ std::string TableReader::read_event() {
     if (std::string wrong = begin(event); !wrong.empty()) return wrong;
     event.call = now;
     event.status = Status::unknown;
-    if (std::string wrong = calls_ ? read_call(event) : read_given(event); !wrong.empty()) return wrong;
-    const std::size_t slot = index(event.process);
-    if (slot >= open_.size()) open_.resize(slot + 1, 0);
-    operations_.push_back(event);  // one that is still open stays unknown
+    if (std::string wrong = calls_ ? begin_call() : read_given(event); !wrong.empty()) return wrong;
+    pairing_.invoke(static_cast<std::int64_t>(index(event.process)), static_cast<std::uint32_t>(operations_.size()));
+    operations_.push_back(event);
     events_.push_back({.called_at = position_, .returned_at = 0});
-    open_[slot] = operations_.size();
     return {};
   }
   Value process;
   if (!given(Field::process)) return "found an empty process; expected an integer or a name";
   if (std::string wrong = read_name(cell(Field::process), process); !wrong.empty()) return "as the process " + wrong;
-  const std::size_t slot = index(builder_.process(process));
-  if (slot >= open_.size() || open_[slot] == 0) {
+  const events::Match match = pairing_.complete(static_cast<std::int64_t>(index(builder_.process(process))));
+  if (match.fault != events::Fault::none) {
     const bool newest_first = point_ && times_.of(columns_[*point_].words.front()) > times_.of(columns_[*point_].words.back());
     return "found " + shown(cell(Field::type).text) + " of the process " + shown(cell(Field::process).text) +
            ", which has called nothing; " +
            (newest_first ? "expected the oldest row first, but the times go back: sort the rows by " + shown(columns_[*point_].name)
                          : "expected its call first");
   }
-  const std::size_t position = open_[slot] - 1;
-  open_[slot] = 0;
-  events_[position].returned_at = position_;
+  events_[match.operation].returned_at = position_;
   event.status = *type_read == Outcome::ok ? Status::ok : *type_read == Outcome::fail ? Status::fail : Status::unknown;
   event.response = now;
-  return finish_event(operations_[position], event);
+  return finish_event(match.operation, event);
 }
 
-std::string TableReader::finish_event(Operation& row, const Operation& event) {
+std::string TableReader::finish_event(std::size_t position, const Operation& event) {
+  Operation& row = operations_[position];
   const std::string call = ", unlike its call in line " + std::to_string(row.line) + "; expected the same";
   if (calls_) {
     row.status = event.status;
     row.response = event.response;
     if (std::string wrong = read_outcome(row); !wrong.empty()) return wrong;
-    return finish_call(row);
+    return finish_call(row, event_calls_[position]);
   }
   if (given(Field::op)) {
     Operation again;

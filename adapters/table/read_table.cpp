@@ -277,20 +277,10 @@ void TableReader::add_events() {
   }
   const auto earlier = [](const Moment& a, const Moment& b) { return *a.time != *b.time ? *a.time < *b.time : a.position < b.position; };
   std::sort(moments.begin(), moments.end(), earlier);
-  Time now = std::numeric_limits<Time>::min();
-  bool answered = false;  // at this time
-  for (const Moment& moment : moments) {
-    if (*moment.time > now) {
-      now = *moment.time;
-      answered = false;
-    }
-    if (answered && !moment.answer && now < kNever - 1) {
-      ++now;
-      answered = false;
-    }
-    answered = answered || moment.answer;
-    *moment.time = now;
-  }
+  events::OrderedTimes times;
+  for (const Moment& moment : moments) *moment.time = times.next(*moment.time, moment.answer);
+  if (calls_) fill_calls();
+  if (!errors_.empty()) return;
   builder_.reserve(operations_.size());
   for (Operation& row : operations_) {
     if (row.status == Status::unknown) row.response = kNever;
@@ -380,11 +370,6 @@ void TableReader::write_notes() {
   if (rows_left_out_ != 0) {
     notes.push_back(std::to_string(rows_left_out_) + (rows_left_out_ == 1 ? " row was" : " rows were") +
                     " left out, as no process and no operation stands there (first: line " + std::to_string(first_left_out_) + ")");
-  }
-  for (const auto& [operation, has] : answered_) {
-    if (!has.first || !has.second) continue;
-    notes.push_back("some " + operation + " that took effect have nothing in the column " + shown(columns_[Field::result].name) +
-                    ", so any answer of theirs is right; where null was answered, write null");
   }
   if (results_left_out_ != 0) notes.push_back("what changes returned was left out, such as the result " + shown(a_result_));
   if (times_.whole_minutes()) {

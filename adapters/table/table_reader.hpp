@@ -9,6 +9,9 @@
 #include <utility>
 #include <vector>
 
+#include "adapters/events/answers.hpp"
+#include "adapters/events/pairing.hpp"
+#include "adapters/events/trial.hpp"
 #include "adapters/objects/call_rows.hpp"
 #include "adapters/table/cells.hpp"
 #include "adapters/table/columns.hpp"
@@ -82,7 +85,7 @@ class TableReader {
   std::string read_operation();
   std::string read_event();
   std::string begin(Operation& row);
-  std::string finish_event(Operation& row, const Operation& event);
+  std::string finish_event(std::size_t position, const Operation& event);
   std::string read_kind(Operation& row);
   std::string read_times(Operation& row);
   std::string read_span(Operation& row);
@@ -93,7 +96,11 @@ class TableReader {
   std::string read_result_of_change(Operation& row);
   void find_members();
   std::string read_call(Operation& row);
-  std::string finish_call(Operation& row);
+  std::string read_members(Value::Members& members) const;
+  std::string begin_call();
+  std::string finish_call(const Operation& row, events::Call& call);
+  bool empty_result_is_null(const Operation& row, const std::string& operation, const Value::Members& request);
+  void fill_calls();
   std::string read_point();
   std::string add(const Operation& row);
   void end_transaction();
@@ -175,9 +182,9 @@ class TableReader {
 
   // Of a user's object.
   std::optional<CallRows> calls_;
+  std::optional<events::Trials> trials_;
   std::vector<std::pair<std::string, std::size_t>> members_;  ///< what its operations are asked with, and in which columns
-  std::map<std::string, std::pair<bool, bool>>
-      answered_;  ///< by operation: whether some that took effect have a result, and some have none
+  std::vector<events::Call> event_calls_;                     ///< by operation, where rows are events
 
   std::vector<Operation> transaction_;
   std::string transaction_name_;
@@ -188,7 +195,7 @@ class TableReader {
   };
   std::vector<Operation> operations_;  ///< of events
   std::vector<Event> events_;
-  std::vector<std::size_t> open_;  ///< by process: its operation that runs, + 1
+  events::ByProcess pairing_{{.busy = events::Rules::Busy::abandons}};
   std::uint32_t position_ = 0;
 
   std::vector<std::size_t> unknown_;  ///< columns

@@ -15,10 +15,7 @@ namespace clio::watch {
 
 struct RecordedText::Event {
   enum class Sort : std::uint8_t { other, invocation, completion } sort = Sort::other;
-  std::optional<std::int64_t> integer{};  ///< the id
-  std::string other{};                    ///< the same as compact JSON, where it is no integer
-
-  [[nodiscard]] std::string id() const { return integer ? std::to_string(*integer) : other; }
+  Value id{};
 };
 
 RecordedText::Event RecordedText::event_of(std::string_view line) {
@@ -31,36 +28,19 @@ RecordedText::Event RecordedText::event_of(std::string_view line) {
     const auto [end, wrong] = std::from_chars(rest.data(), rest.data() + rest.size(), id);
     const auto length = static_cast<std::size_t>(end - rest.data());
     if (wrong == std::errc() && id >= 0 && length < rest.size() && *end == ',' && (rest.front() != '0' || length == 1))
-      return {.sort = invocation ? Sort::invocation : Sort::completion, .integer = id};
+      return {.sort = invocation ? Sort::invocation : Sort::completion, .id = id};
   }
   const Result<Json, JsonFault> json = parse_json(line);
   if (!json || json->type != Json::Type::object) return {};
   const Json* const invoked = json->find("invoke");
   const Json* const completed = json->find("complete");
   if ((invoked == nullptr) == (completed == nullptr)) return {};
-  const Value& id = (invoked != nullptr ? invoked : completed)->scalar;
-  Event event{.sort = invoked != nullptr ? Sort::invocation : Sort::completion};
-  if (const std::int64_t* const integer = id.as_int())
-    event.integer = *integer;
-  else
-    event.other = id.to_json();
-  return event;
-}
-
-std::optional<std::uint32_t> RecordedText::running_with(const Event& completion) const {
-  const std::uint32_t* const rising = completion.integer ? rising_.find(*completion.integer) : nullptr;
-  if (rising != nullptr) return lines_[*rising].other == kNone ? std::optional(*rising) : std::nullopt;
-  const auto found = other_ids_.find(completion.id());
-  return found == other_ids_.end() ? std::nullopt : std::optional(found->second);
-}
-
-void RecordedText::run(const Event& invocation, std::uint32_t position) {
-  if (!invocation.integer || rising_.add(*invocation.integer, position) == nullptr) other_ids_.insert_or_assign(invocation.id(), position);
+  return {.sort = invoked != nullptr ? Sort::invocation : Sort::completion, .id = (invoked != nullptr ? invoked : completed)->scalar};
 }
 
 bool RecordedText::expects(std::string_view line) const {
   const Event event = event_of(line);
-  return event.sort != Event::Sort::completion || running_with(event).has_value();
+  return event.sort != Event::Sort::completion || ids_.running(event.id).fault == events::Fault::none;
 }
 
 std::uint32_t RecordedText::append(std::string_view line, std::uint32_t number) {
@@ -85,10 +65,10 @@ bool RecordedText::add(std::string_view line, std::uint32_t number, std::uint32_
   if (event.sort == Event::Sort::invocation) {
     lines_[position].operation = operation;
     invocations_.push_back(position);
-    run(event, position);
+    ids_.invoke(event.id, position);
   } else if (event.sort == Event::Sort::completion) {
-    if (const std::optional<std::uint32_t> invoked = running_with(event)) pair(*invoked, position);
-    if (!other_ids_.empty()) other_ids_.erase(event.id());
+    const events::Match match = ids_.complete(event.id, position + 1);
+    if (match.fault == events::Fault::none) pair(match.operation, position);
   }
   return event.sort == Event::Sort::invocation;
 }
@@ -126,7 +106,7 @@ std::size_t RecordedText::bytes_of(std::size_t operation) const {
 
 void RecordedText::make_unknown(std::size_t operation, Time time) {
   const std::size_t invoked = invocations_[operation];
-  const std::string id = event_of(line(invoked)).id();
+  const std::string id = event_of(line(invoked)).id.to_json();
   const std::string unknown = "{\"complete\":" + id + ",\"status\":\"unknown\",\"time\":" + std::to_string(time) + "}";
   const std::optional<std::size_t> completed = completion(operation);
   if (!completed) {
@@ -155,7 +135,7 @@ RecordedText RecordedText::part(const std::vector<bool>& operations) const {
     if (!invocation) continue;
     part.lines_[places[i]].operation = lines_[i].operation;
     part.invocations_.push_back(places[i]);
-    if (lines_[i].other == kNone) part.run(event_of(line(i)), places[i]);
+    if (lines_[i].other == kNone) part.ids_.invoke(event_of(line(i)).id, places[i]);
   }
   return part;
 }

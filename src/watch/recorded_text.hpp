@@ -6,11 +6,10 @@
 #include <optional>
 #include <string>
 #include <string_view>
-#include <unordered_map>
 #include <vector>
 
+#include "adapters/events/pairing.hpp"
 #include "adapters/format.hpp"
-#include "adapters/formats/recording/rising_ids.hpp"
 
 namespace clio::watch {
 
@@ -70,17 +69,14 @@ class RecordedText {
   };
   struct Event;
   [[nodiscard]] static Event event_of(std::string_view line);
-  [[nodiscard]] std::optional<std::uint32_t> running_with(const Event& completion) const;
   std::uint32_t append(std::string_view line, std::uint32_t number);  ///< its position
   void pair(std::uint32_t invocation, std::uint32_t completion);
-  void run(const Event& invocation, std::uint32_t position);
 
   std::string text_ = std::string(kPaddingBytes, '\0');  ///< the padding stays behind the lines, for the reader
   std::vector<Line> lines_;
   std::vector<std::uint32_t> numbers_;
-  std::vector<std::uint32_t> invocations_;                    ///< by operation: the position of its line
-  recording::RisingIds<std::uint32_t> rising_;                ///< the same by id, where ids are integers that rise
-  std::unordered_map<std::string, std::uint32_t> other_ids_;  ///< and by the text of other ids, while the operation runs
+  std::vector<std::uint32_t> invocations_;  ///< by operation: the position of its line
+  events::ById ids_;                        ///< the same by id
 };
 
 }  // namespace clio::watch

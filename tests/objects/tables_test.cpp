@@ -5,6 +5,7 @@
 #include <sstream>
 
 #include "adapters/format.hpp"
+#include "adapters/lint.hpp"
 #include "adapters/objects/lua_object.hpp"
 #include "adapters/objects/shipped.hpp"
 #include "checker/check.hpp"
@@ -116,10 +117,7 @@ TEST(TablesOfUsersObjects, SayWhereSomeAnswersAreMissing) {
   const HistoryOrErrors history =
       read("csv", "process,op,key,result,call,return\na,acquire,x,1,1,2\na,release,x,ok,3,4\na,acquire,x,,5,6\n", shipped_object("lease"));
   ASSERT_TRUE(history) << history.error().front().message;
-  ASSERT_FALSE(history->header().notes.empty());
-  EXPECT_EQ(history->header().notes.front(),
-            "some acquire that took effect have nothing in the column 'result', so any answer of theirs is right; where null was answered, "
-            "write null");
+  EXPECT_EQ(lint(*history).front().rule, "missing-answers");
 }
 
 }  // namespace

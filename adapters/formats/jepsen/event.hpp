@@ -31,6 +31,7 @@ enum class Function : std::uint8_t {
   txn,
   transfer,
   broadcast,
+  call,  ///< an operation of the user's object that has none of the names above
 };
 
 [[nodiscard]] Function function_named(std::string_view name);

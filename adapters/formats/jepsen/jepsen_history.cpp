@@ -12,6 +12,7 @@
 #include "adapters/formats/jepsen/dialect.hpp"
 #include "adapters/formats/jepsen/drains.hpp"
 #include "adapters/formats/jepsen/form.hpp"
+#include "adapters/formats/jepsen/advice.hpp"
 #include "adapters/formats/jepsen/beginning.hpp"
 #include "adapters/formats/jepsen/calls.hpp"
 #include "adapters/formats/jepsen/learned_values.hpp"
@@ -102,6 +103,8 @@ class HistoryReader {
   std::vector<InputError> errors_;
   std::vector<Operation> rows_;         ///< of a transaction; or of all, where some updates learn from others what they wrote
   bool learns_ = false;
+  jepsen::NilReads nil_reads_;
+  std::optional<std::string> shipped_;  ///< the shipped object that has the file's operations; empty: none
   std::size_t rewritten_ = 0;           ///< operations that were completed with another value than they were called with
   std::uint32_t rewritten_line_ = 0;
 };
@@ -131,6 +134,7 @@ HistoryOrErrors HistoryReader::read(jepsen::Log log) {
     for (const std::string& message : values_.spelling_errors()) wrong(0, message);
   }
   if (errors_.empty()) {
+    if (std::string note = nil_reads_.note(); !note.empty() && !options_.read_nil && dialect_ != Dialect::maelstrom) builder_.header().notes.push_back(std::move(note));
     rewritten_ += transactions_.rewritten();
     if (rewritten_ != 0) {
       builder_.header().notes.push_back(std::to_string(rewritten_) + (rewritten_ == 1 ? " operation was" : " operations were") + " completed with another value than called with" +
@@ -149,6 +153,10 @@ bool HistoryReader::prepare() {
     return false;
   }
   form_ = *form;
+  if (std::optional<InputError> set = jepsen::writes_that_may_add(log_, form_, text_, lexer_, options_)) {
+    errors_.push_back(*std::move(set));
+    return false;
+  }
   if (form_.transactional) {
     if (tuples()) {  // of independent keys: each has a database of its own
       for (Recorded& recorded : log_.operations) {
@@ -199,6 +207,10 @@ bool HistoryReader::kind_of(const Recorded& recorded, Operation& row) {
     case Function::drain: return wrong(recorded.line_completed, "found " + jepsen::shown(recorded.answered.of(text_)) + " as the answer of " + name_of(recorded) + "; expected a vector of what came out");
     case Function::none: return wrong(recorded.line, "found an event without " + field_text("f") + "; expected one of " + std::string(kFunctions));
     default: break;
+  }
+  if (!shipped_) shipped_ = jepsen::shipped_object_for(log_, text_, lexer_);
+  if (!shipped_->empty()) {
+    return wrong(recorded.line, field_text("f") + " is " + name_of(recorded) + ", which no built-in object has; the shipped object " + *shipped_ + " has all operations of this file: add --object " + *shipped_);
   }
   const std::string_view name = recorded.name.of(text_);
   return wrong(recorded.line, field_text("f") + " is " + name_of(recorded) + "; expected one of " + std::string(kFunctions) + "; if it is another word for one of them, type: " +
@@ -399,6 +411,7 @@ void HistoryReader::add(const Recorded& recorded) {
   Operation row{.status = jepsen::status_of(recorded, dialect_)};
   if (!row_of(recorded, row)) return;
   jepsen::set_who_and_when(log_, recorded, builder_, row);
+  if (object() == Object::register_) nil_reads_.look(row);
   if (learns_) rows_.push_back(row);
   else builder_.add(row);
 }

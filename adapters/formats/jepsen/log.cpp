@@ -20,11 +20,7 @@ using edn::Lexer;
 using edn::Syntax;
 using edn::Token;
 
-constexpr std::size_t kOpenWithoutProcessMax = 64;  // operations without a process that may run at once
-constexpr std::size_t kSampleOperations = 4096;     // after so many the number of the rest is estimated
-constexpr std::int64_t kSmallProcesses = std::int64_t{1} << 16;
-constexpr std::uint32_t kUnseen = std::numeric_limits<std::uint32_t>::max();  // a process that has invoked nothing yet
-constexpr std::uint32_t kIdle = kUnseen - 1;                                  // one that has, and waits for nothing
+constexpr std::size_t kSampleOperations = 4096;  // after so many the number of the rest is estimated
 
 std::uint32_t line_number(std::size_t line) {
   return static_cast<std::uint32_t>(std::min<std::size_t>(line, std::numeric_limits<std::uint32_t>::max()));
@@ -70,7 +66,7 @@ bool LogBuilder::is_client(const Event& event) {
   if (event.who.find("nemesis") != std::string::npos) return false;
   if (may_be_clients(event) || (event.type && *event.type != Type::info)) return true;
   const auto known = name_ids_.find(event.who);
-  if (known != name_ids_.end() && open_named_[known->second] < kIdle) return true;
+  if (known != name_ids_.end() && named_.running(known->second) != events::kNoOperation) return true;
   not_clients_.try_emplace(event.who, event.line);
   return false;
 }
@@ -124,20 +120,14 @@ void LogBuilder::annotate(const Event& event) {
 }
 
 LogBuilder::Process LogBuilder::process_of(const Event& event) {
-  if (event.process) {
-    const std::int64_t number = *event.process;
-    if (number < 0 || number >= kSmallProcesses) return {Recorded::By::number, number, &open_.try_emplace(number, kUnseen).first->second};
-    if (open_small_.size() <= static_cast<std::size_t>(number)) open_small_.resize(static_cast<std::size_t>(number) + 1, kUnseen);
-    return {Recorded::By::number, number, &open_small_[static_cast<std::size_t>(number)]};
-  }
-  if (event.who.empty()) return {Recorded::By::nobody, 0, nullptr};
+  if (event.process) return {Recorded::By::number, *event.process};
+  if (event.who.empty()) return {Recorded::By::nobody, 0};
   auto known = name_ids_.find(event.who);
   if (known == name_ids_.end()) {
     known = name_ids_.emplace(event.who, static_cast<std::uint32_t>(log_.names.size())).first;
     log_.names.push_back(event.who);
-    open_named_.push_back(kUnseen);
   }
-  return {Recorded::By::name, known->second, &open_named_[known->second]};
+  return {Recorded::By::name, known->second};
 }
 
 /// Adds an operation that begins with the event.
@@ -148,7 +138,7 @@ Recorded& LogBuilder::begin(const Event& event, const Process& process) {
     log_.operations.reserve(static_cast<std::size_t>(kSampleOperations * rest * 1.1));
   }
   Recorded& recorded = log_.operations.emplace_back();
-  recorded.process = process.open ? process.number : position;
+  recorded.process = process.by == Recorded::By::nobody ? position : process.number;
   recorded.by = process.by;
   recorded.function = event.function;
   recorded.line = line_number(event.line);
@@ -177,67 +167,52 @@ void LogBuilder::invoke(const Event& event, const Process& process) {
   invoked_ = true;
   const auto position = static_cast<std::uint32_t>(log_.operations.size());
   if (position + 1 >= index(kNoOp)) return error(event.line, "found more than 4294967294 operations; expected fewer in one history");
-  if (process.open) {
-    Recorded* const open = *process.open < kIdle ? &log_.operations[*process.open] : nullptr;
-    if (open && open->function == Function::drain && (event.function == Function::dequeue || event.function == Function::pop)) {
-      open->outcome = Outcome::fail;  // of itself it took out nothing
+  if (process.by == Recorded::By::nobody) {
+    if (without_process_.invoke(position).fault != events::Fault::none) {
+      return error(event.line, "found more than " + std::to_string(events::ByContent::kRunningMax) +
+                                   " operations at once without a process; expected " + field_text("process"));
+    }
+  } else if (const events::Match match = pairing_of(process).invoke(process.number, position); match.fault != events::Fault::none) {
+    Recorded& open = log_.operations[match.operation];
+    if (open.function == Function::drain && (event.function == Function::dequeue || event.function == Function::pop)) {
+      open.outcome = Outcome::fail;  // of itself it took out nothing
       draining_.emplace(process.by, process.number);
-    } else if (open) {
-      error(event.line, whose(event) + " invokes an operation while that of line " + std::to_string(log_.operations[*process.open].line) +
+    } else {
+      error(event.line, whose(event) + " invokes an operation while that of line " + std::to_string(open.line) +
                             " is not completed; expected " + field_text("ok") + ", " + field_text("fail") + " or " + field_text("info") +
                             " first");
     }
-    *process.open = position;
-  } else {
-    if (open_without_process_.size() == kOpenWithoutProcessMax) {
-      return error(event.line, "found more than " + std::to_string(kOpenWithoutProcessMax) +
-                                   " operations at once without a process; expected " + field_text("process"));
-    }
-    open_without_process_.push_back(position);
   }
   begin(event, process);
 }
 
-/// The open operation that a completion without a process belongs to: the only one, or the only one that did what the completion says.
-std::uint32_t LogBuilder::find_open(const Event& event) {
-  std::vector<std::uint32_t>& open = open_without_process_;
-  const auto fits = [&](std::uint32_t position) {
-    const Recorded& recorded = log_.operations[position];
-    return recorded.function == event.function &&
-           (open.size() == 1 || event.function == Function::read || recorded.asked.of(text_) == event.value.of(text_));
-  };
-  const auto found = std::find_if(open.begin(), open.end(), fits);
-  const std::string what = "found " + (event.type ? type_text(event) : "an event") + " of no process, which ";
-  if (found == open.end()) {
-    error(event.line, what + "completes none of the " + std::to_string(open.size()) + " operations that run; expected its " +
-                          field_text("invoke") + " first");
-    return kUnseen;
-  }
-  if (std::find_if(found + 1, open.end(), fits) != open.end()) {
-    error(event.line, what + "may complete several of the operations that run; expected " + field_text("process"));
-    return kUnseen;
-  }
-  const std::uint32_t position = *found;
-  open.erase(found);
-  return position;
+bool LogBuilder::same_function(const Recorded& recorded, const Event& event) const {
+  const bool by_name = event.function == Function::other || event.function == Function::call;
+  return recorded.function == event.function && (!by_name || recorded.name.of(text_) == event.name.of(text_));
+}
+
+std::string LogBuilder::about_unpaired(const Event& event, const Process& process, events::Fault fault) const {
+  const std::string found = "found " + (event.type ? type_text(event) : "an event") + " of " + whose(event) + ", which ";
+  if (process.by != Recorded::By::nobody) return found + "has invoked nothing; expected " + field_text("invoke") + " first";
+  if (fault == events::Fault::ambiguous)
+    return found + "may complete several of the operations that run; expected " + field_text("process");
+  return found + "completes none of the " + std::to_string(without_process_.running()) + " operations that run; expected its " +
+         field_text("invoke") + " first";
 }
 
 void LogBuilder::complete(const Event& event, const Process& process) {
-  if (process.open ? *process.open == kUnseen : open_without_process_.empty()) return complete_uncalled(event, process);
-  std::uint32_t position = kUnseen;
-  if (process.open) {
-    position = std::exchange(*process.open, kIdle);
-    if (event.function == Function::drain && draining_.erase({process.by, process.number}) != 0) return;
-    if (position == kIdle) {
-      return error(event.line, "found " + (event.type ? type_text(event) : "an event") + " of " + whose(event) +
-                                   ", which has invoked nothing; expected " + field_text("invoke") + " first");
-    }
-  } else {
-    position = find_open(event);
-    if (position == kUnseen) return;
-  }
-  Recorded& recorded = log_.operations[position];
-  if (recorded.function != event.function || (event.function == Function::other && recorded.name.of(text_) != event.name.of(text_))) {
+  const auto fits = [&](std::uint32_t position) {
+    const Recorded& recorded = log_.operations[position];
+    return same_function(recorded, event) &&
+           (without_process_.running() == 1 || event.function == Function::read || recorded.asked.of(text_) == event.value.of(text_));
+  };
+  const events::Match match =
+      process.by == Recorded::By::nobody ? without_process_.complete(fits) : pairing_of(process).complete(process.number);
+  if (event.function == Function::drain && draining_.erase({process.by, process.number}) != 0) return;
+  if (match.fault != events::Fault::none) return error(event.line, about_unpaired(event, process, match.fault));
+  if (match.operation == events::kNoOperation) return complete_uncalled(event, process);
+  Recorded& recorded = log_.operations[match.operation];
+  if (!same_function(recorded, event)) {
     const auto named = [&](const Span& name) { return name.absent() ? "no " + field_text("f") : shown(name.of(text_)); };
     return error(event.line, "found " + (event.type ? type_text(event) : "an event") + " of " + named(event.name) + "; expected " +
                                  named(recorded.name) + ", which " + whose(event) + " invoked in line " + std::to_string(recorded.line));

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "adapters/edn/lexer.hpp"
+#include "adapters/events/pairing.hpp"
 #include "adapters/formats/jepsen/event.hpp"
 #include "adapters/formats/jepsen/nemesis.hpp"
 #include "checker/history/history.hpp"
@@ -38,6 +39,13 @@ struct Recorded {
   Span asked, answered;                          ///< :value of the two events
 };
 
+/// A member of an event that only a user's object has a use for: a further argument, or the answer in :result.
+struct FurtherMember {
+  std::uint32_t position = 0;  ///< of the event
+  std::string name;
+  Span value;
+};
+
 /// A file's operations, in order of their first events.
 struct Log {
   std::vector<Recorded> operations;
@@ -53,9 +61,10 @@ struct Log {
   bool drained = false;                ///< some operations are parts of one drain (drains.hpp)
   Nemesis nemesis;                     ///< what it did
   std::vector<std::string> notes;      ///< for the history's header
+  std::vector<FurtherMember> members;  ///< by position
 };
 
-/// Pairs the invocations of each process with their completions, event by event.
+/// Makes operations of events, which events/pairing.hpp pairs.
 ///
 /// A process has one open operation at most. Its first completions may lack their invocations, as where a file begins within a run or has
 /// completions alone. Where events name no process, a completion belongs to the only operation that runs, or to the only one that did what
@@ -81,7 +90,6 @@ class LogBuilder {
   struct Process {
     Recorded::By by;
     std::int64_t number;  ///< or the name's position
-    std::uint32_t* open;  ///< its open operation, or kIdle, or kUnseen; null: nobody is named
   };
 
   [[nodiscard]] bool is_client(const Event& event);
@@ -92,7 +100,9 @@ class LogBuilder {
   void complete_uncalled(const Event& event, const Process& process);
   Recorded& begin(const Event& event, const Process& process);
   void end(Recorded& recorded, const Event& event);
-  std::uint32_t find_open(const Event& event);
+  [[nodiscard]] bool same_function(const Recorded& recorded, const Event& event) const;
+  [[nodiscard]] std::string about_unpaired(const Event& event, const Process& process, events::Fault fault) const;
+  events::ByProcess& pairing_of(const Process& process) { return process.by == Recorded::By::name ? named_ : numbered_; }
   void settle_mixtures();
   void take_out_who_is_no_client();
   [[nodiscard]] std::string whose(const Event& event) const;
@@ -110,11 +120,10 @@ class LogBuilder {
   std::size_t first_with_process_ = 0, first_without_process_ = 0, first_without_type_ = 0;  ///< lines
   std::int64_t greatest_process_ = -1;
   bool invoked_ = false;
-  std::vector<std::uint32_t> open_small_;  ///< by process
-  std::unordered_map<std::int64_t, std::uint32_t> open_;
   std::map<std::string, std::uint32_t, std::less<>> name_ids_;
-  std::vector<std::uint32_t> open_named_;  ///< by name
-  std::vector<std::uint32_t> open_without_process_;
+  static constexpr events::Rules kRules{.busy = events::Rules::Busy::refused, .orphan = events::Rules::Orphan::allowed_at_first};
+  events::ByProcess numbered_{kRules}, named_{kRules};
+  events::ByContent without_process_{kRules};
   std::set<std::pair<Recorded::By, std::int64_t>> draining_;     ///< processes whose drain consists of dequeues that they record
   std::map<std::string, std::size_t, std::less<>> not_clients_;  ///< names taken for a nemesis, with a line
 };

@@ -29,8 +29,8 @@ using edn::Token;
 constexpr std::size_t kFieldsMax = 256;  // of one event
 constexpr std::size_t kUnknownMax = 8;   // members that a note names
 
-enum class Field : std::uint8_t { type, f, process, value, time, index, key, error, node, result, other };
-constexpr std::size_t kFieldCount = 11;
+enum class Field : std::uint8_t { type, f, process, value, time, index, key, error, node, result, further, other };
+constexpr std::size_t kFieldCount = 12;
 
 Field field_named(std::string_view name) {
   switch (name.empty() ? '\0' : name.front()) {
@@ -98,6 +98,7 @@ class MapReader {
                                     "; if it names the client, type: " + table::command(options_, {{"process", unknown_.front()}}) +
                                     " (otherwise " + table::typed("ignore", unknown_.front()) + ")");
     Result<Log, std::vector<InputError>> log = std::move(log_).finish();
+    if (log) log->members = std::move(further_);
     if (log && !unknown_.empty()) log->notes.push_back(about_unknown());
     return log;
   }
@@ -156,7 +157,9 @@ class MapReader {
   };
   std::array<Member, kFieldCount> members_;  ///< of the event, by field
   Span result_;
-  std::vector<std::string> unknown_;  ///< members that may have had a meaning
+  std::string further_name_;            ///< of the member at hand, where its field is `further`
+  std::vector<FurtherMember> further_;  ///< of all events
+  std::vector<std::string> unknown_;    ///< members that may have had a meaning
   std::size_t unknown_line_ = 0;
 };
 
@@ -212,8 +215,16 @@ MapReader::Place MapReader::place_here() {
   const Field own = field_named(name);
   const bool mapped = mapped_ && words_.names().maps_field(name);
   if (own != Field::other && !mapped) return {own, kOwn};
-  if (lexer_.syntax() == Syntax::edn && !mapped && is_remark(name)) return {};
+  if (lexer_.syntax() == Syntax::edn && !mapped && !options_.object && is_remark(name)) return {};
   const std::optional<names::Field> meant = words_.field(name);
+  if (options_.object) {
+    if (own == Field::value && meant == names::Field::result) return {own, kOwn};  // of completions: events/answers.cpp sees to it
+    if (meant ? meant == names::Field::expected || meant == names::Field::success : words_.names().is_member(name)) {
+      further_name_ = meant ? names::name_of(*meant) : name;
+      return {Field::further, kMeant};
+    }
+    if (lexer_.syntax() == Syntax::edn && !mapped && is_remark(name)) return {};
+  }
   const Field field = meant ? field_of(*meant) : Field::other;
   if (field == Field::other && !(meant && *meant == names::Field::ignore)) note_unknown(name);
   return {field, mapped ? kMapped : kMeant};
@@ -230,6 +241,7 @@ void MapReader::note_unknown(std::string_view name) {
 /// Of several members for one field, the one that counts most; the others are named in a note.
 bool MapReader::counts(const Place& place, const std::string& name) {
   if (place.field == Field::other) return false;
+  if (place.field == Field::further) return true;
   Member& before = members_[static_cast<std::size_t>(place.field)];
   if (place.weight <= before.weight) {
     note_unknown(name);
@@ -318,6 +330,7 @@ bool MapReader::is_remark_of_logger() const {
 /// The answer, where :value holds what was asked.
 void MapReader::take_result() {
   if (result_.absent() || event_.type == Type::invoke) return;
+  if (options_.object) return further_.push_back({log_.positions() + 1, "result", result_});
   const std::string_view value = event_.value.of(text_);
   if (value.empty() || value == "nil" || value == "null") event_.value = result_;
 }
@@ -359,6 +372,7 @@ bool MapReader::read_field(Field field) {
     case Field::key: return span(event_.key);
     case Field::node: return span(event_.node);
     case Field::result: return span(result_);
+    case Field::further: return span(further_.emplace_back(FurtherMember{log_.positions() + 1, further_name_, {}}).value);
     case Field::other: return lexer_.skip();
   }
   return true;

@@ -12,6 +12,8 @@
 #include <utility>
 #include <vector>
 
+#include "adapters/events/pairing.hpp"
+
 namespace clio::jepsen {
 namespace {
 
@@ -66,23 +68,12 @@ void sort_by_time(std::vector<Moment>& moments) {
 
 /// False where the times would grow beyond what a time holds.
 bool give(Log& log, const std::vector<Moment>& moments, bool order_alone) {
-  Time now = order_alone || moments.empty() ? 0 : moments.front().time;
-  bool answered = false;  // at this time
+  events::OrderedTimes times;
   for (const Moment& moment : moments) {
-    if (!order_alone && moment.time > now) {
-      now = moment.time;
-      answered = false;
-    }
-    if (answered && !moment.answer) {
-      if (now >= kNever - 1) return false;
-      ++now;
-      answered = false;
-    }
-    answered |= moment.answer;
     Recorded& recorded = log.operations[moment.operation];
-    (moment.answer ? recorded.response : recorded.call) = now;
+    (moment.answer ? recorded.response : recorded.call) = times.next(order_alone ? 0 : moment.time, moment.answer);
   }
-  return true;
+  return !times.exhausted();
 }
 
 /// An operation without an invocation was called at some time after the answer before it in its process, or after the beginning of the

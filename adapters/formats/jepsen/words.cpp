@@ -27,8 +27,8 @@ Function function_of(Kind kind) {
     case Kind::append: return Function::append;
     case Kind::acquire: return Function::acquire;
     case Kind::release: return Function::release;
-    case Kind::contains:
-    case Kind::call: break;
+    case Kind::call: return Function::call;
+    case Kind::contains: break;
   }
   return Function::other;
 }

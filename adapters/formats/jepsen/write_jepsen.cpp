@@ -17,6 +17,7 @@
 #include "adapters/edn/lexer.hpp"
 #include "adapters/formats/jepsen/jepsen_history.hpp"
 #include "adapters/formats/jepsen/nemesis.hpp"
+#include "adapters/objects/call_rows.hpp"
 
 namespace clio {
 namespace {
@@ -50,6 +51,16 @@ bool gives(Kind kind) {
 }
 
 bool answers(Kind kind) { return kind == Kind::read || kind == Kind::dequeue || kind == Kind::pop; }
+
+bool fits_a_keyword(std::string_view name) {
+  const auto letter = [](char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_'; };
+  return !name.empty() && letter(name.front()) && std::all_of(name.begin(), name.end(), [&](char c) { return letter(c) || c == '-' || (c >= '0' && c <= '9'); });
+}
+
+/// Whether an argument of a user's object can be a member of an event: Jepsen's own names cannot.
+bool fits_an_event(std::string_view name) {
+  return fits_a_keyword(name) && name != "type" && name != "f" && name != "time" && name != "index" && name != "error" && name != "node";
+}
 
 /// Transactions in the order of their calls; of plain operations each is one.
 std::vector<TxnId> by_call(const History& history) {
@@ -114,6 +125,7 @@ class Objections {
       add("the process " + name.to_json() + ", which is no integer of 64 bits (processes are numbered anew)");
       break;
     }
+    if (history_.header().user) return;  // its keys follow from the arguments
     std::size_t unnamed = 0;
     for (std::size_t i = 0; i < history_.key_count(); ++i) {
       const Value& key = history_.key_name(id_at<KeyId>(i));
@@ -153,7 +165,8 @@ class Objections {
     }
     if (any([&](OpId op) {
           if (history_.status(op) == Status::ok) return false;
-          return (answers(history_.kind(op)) && history_.value(op) != kNull) || (history_.kind(op) == Kind::cas && !history_.success(op));
+          return (answers(history_.kind(op)) && history_.value(op) != kNull) || (history_.kind(op) == Kind::cas && !history_.success(op)) ||
+                 (history_.kind(op) == Kind::call && history_.success(op));
         })) {
       add("answers of operations that failed or are unknown");
     }
@@ -168,9 +181,35 @@ class Objections {
     }
   }
 
+  void about_calls() {
+    add("the object, which --object says when the file is read: " + history_.header().user->name());
+    const auto has_argument = [&](auto predicate) {
+      return any([&](OpId op) {
+        bool found = false;
+        history_.value_at(history_.expected(op)).each_member([&](const std::string& name, const Value& value) { found = found || predicate(name, value); });
+        return found;
+      });
+    };
+    if (has_argument([](const std::string& name, const Value&) { return !fits_an_event(name); })) add("arguments whose names are Jepsen's own, or no keywords");
+    if (has_argument([](const std::string& name, const Value& value) { return name == "value" && value.is_null(); })) add("the value null as an argument, since nil says that there is none");
+    if (any([&](OpId op) { return history_.status(op) == Status::ok && !history_.success(op) && answer_member(operation_name(history_, op)) == "value"; })) {
+      add("that a read, dequeue or pop has no answer, which is read as nil");
+    }
+  }
+
+  /// The reader asks whether such writes add to a set.
+  [[nodiscard]] bool reads_arrays_of_single_values() const {
+    const auto array = [&](OpId op) { return history_.value_at(history_.value(op)).as_array() != nullptr; };
+    const auto found = [&](OpId op) { return history_.kind(op) == Kind::read && history_.status(op) == Status::ok && history_.value(op) != kNull; };
+    const auto fits = [&](OpId op) { return history_.kind(op) == Kind::write ? !array(op) : history_.kind(op) == Kind::read && (!found(op) || array(op)); };
+    return has(Kind::write) && any(found) && !any([&](OpId op) { return !fits(op); });
+  }
+
   void about_the_object() {
+    if (history_.header().user) return about_calls();
     if (!tells_object()) add("the " + std::string(name_of(history_.object())) + ", since no operation shows that it is one");
     if (history_.empty() || history_.transactional()) return;
+    if (reads_arrays_of_single_values()) add("that this is a register, since single values are written and arrays are read");
     if (!history_.key_name(history_.key(id_at<OpId>(0))).is_null()) return;
     const auto tuple = [&](OpId op) {
       if (!gives(history_.kind(op))) return false;
@@ -318,16 +357,35 @@ class EventWriter {
     if (json_ && index_ != 0) text_ += ",\n";
     text_ += '{';
     field("type"), name(type);
-    field("f"), name(history_.transactional() ? std::string_view("txn") : name_of(history_.kind(op)));
-    field("value");
-    if (history_.transactional()) micro_operations(txn, answered);
-    else operand(op, answered);
+    if (history_.kind(op) == Kind::call && !history_.transactional()) {
+      call(op, type == "invoke", answered);
+    } else {
+      field("f"), name(history_.transactional() ? std::string_view("txn") : name_of(history_.kind(op)));
+      field("value");
+      if (history_.transactional()) micro_operations(txn, answered);
+      else operand(op, answered);
+    }
     const ProcessId process = history_.process(op);
     field("process"), text_ += numbered_ ? std::to_string(index(process)) : history_.process_name(process).to_json();
     field("time"), text_ += std::to_string(time);
     field("index"), text_ += std::to_string(index_++);
     if (mismatch) field("error"), name("precondition-failed");
     text_ += json_ ? "}" : "}\n";
+  }
+
+  /// Of a user's object: the arguments stand in the invocation alone, and the answer in :result.
+  void call(OpId op, bool invokes, bool answered) {
+    const std::string_view operation = operation_name(history_, op);
+    field("f");
+    if (fits_a_keyword(operation)) name(operation);
+    else value(Value(std::string(operation)));
+    if (answered && history_.success(op)) field("result"), value(history_.value_at(history_.value(op)));
+    if (!invokes) return;
+    const Value request = history_.value_at(history_.expected(op));
+    if (request.member("value") == nullptr) field("value"), value(Value());
+    request.each_member([&](const std::string& member, const Value& argument) {
+      if (member != "op" && fits_an_event(member)) field(member), value(argument);
+    });
   }
 
   void annotation(const Annotation& annotation, bool ends, Time time) {
@@ -356,6 +414,14 @@ class EventWriter {
         value((*items)[i]);
       }
       text_ += ']';
+    } else if (v.is_object() && !json_) {
+      text_ += '{';
+      v.each_member([&](const std::string& member, const Value& inner) {
+        if (text_.back() != '{') text_ += ", ";
+        text_ += Value(member).to_json() + " ";
+        value(inner);
+      });
+      text_ += '}';
     } else {
       text_ += v.to_json();
     }

@@ -44,7 +44,8 @@ class LogReader {
       : text_(text), options_(options), log_(text, edn::Syntax::edn, options.errors_max), words_(options) {}
 
   HistoryOrErrors read() {
-    for (const std::string& wrong : {words_.names().wrong(), words_.without_effect()}) {  // what is printed has no members
+    if (options_.object) (void)words_.field("value");  // result=value may name it
+    for (const std::string& wrong : {words_.names().wrong(), words_.without_effect()}) {  // what is printed has no other members
       if (!wrong.empty()) return Unexpected(std::vector<InputError>{{0, wrong}});
     }
     std::size_t number = 0;

@@ -6,9 +6,9 @@
 #include <algorithm>
 #include <cctype>
 #include <span>
-#include <unordered_map>
 #include <vector>
 
+#include "adapters/events/pairing.hpp"
 #include "adapters/text/line_cursor.hpp"
 
 namespace clio {
@@ -92,10 +92,9 @@ class LimoReader {
 
   /// Whoever called something is not heard of again, and its name may be used anew.
   std::string read_crash() {
-    if (!open_.empty() && builder_.header().notes.empty()) {
+    if (pairing_.abandon_all() && builder_.header().notes.empty()) {
       builder_.header().notes.push_back("the crash in line " + std::to_string(lines_.number()) + " leaves calls open: here they may take effect at any later time, not only before the crash");
     }
-    open_.clear();
     return {};
   }
 
@@ -117,7 +116,7 @@ class LimoReader {
     if (!cursor.at_end()) return cursor.wrong("the end of the line");
     const Kind kind = object == Object::register_ ? (gives ? Kind::write : Kind::read) : object == Object::queue ? (gives ? Kind::enqueue : Kind::dequeue) : (gives ? Kind::push : Kind::pop);
     if (gives && argument.empty()) return cursor.wrong("the value that is given");
-    open_[process] = rows_.size();  // a call that was open there stays unknown
+    pairing_.invoke(process, static_cast<std::uint32_t>(rows_.size()));
     rows_.push_back({.kind = kind, .status = Status::unknown, .process = builder_.process(process), .key = builder_.key(Value()),
                      .value = argument.empty() || (!gives && same_letters(argument, kEmpty)) ? kNull : builder_.value(value_of(argument)), .call = static_cast<Time>(lines_.number()), .response = kNever,
                      .line = lines_.short_number()});
@@ -130,10 +129,9 @@ class LimoReader {
     const std::string result = take_value(cursor);
     if (enclosed && !cursor.take(')')) return cursor.wrong(")");
     if (!cursor.at_end()) return cursor.wrong("the end of the line");
-    const auto open = open_.find(process);
-    if (open == open_.end()) return "found a return of process " + std::to_string(process) + ", which has called nothing; expected a call first";
-    Operation& row = rows_[open->second];
-    open_.erase(open);
+    const events::Match match = pairing_.complete(process);
+    if (match.fault != events::Fault::none) return "found a return of process " + std::to_string(process) + ", which has called nothing; expected a call first";
+    Operation& row = rows_[match.operation];
     row.status = Status::ok;
     row.response = static_cast<Time>(lines_.number());
     if (result.empty()) return {};
@@ -149,7 +147,7 @@ class LimoReader {
   Lines lines_;
   HistoryBuilder builder_;
   std::vector<Operation> rows_;
-  std::unordered_map<std::int64_t, std::size_t> open_;  ///< by process: its row
+  events::ByProcess pairing_{{.busy = events::Rules::Busy::abandons}};
   std::size_t object_line_ = 0;
 };
 

@@ -1,8 +1,8 @@
 // The reader of recordings: one pass that pairs invocations with completions.
 //
 // The idea: a line's own rules (which fields, which types) are those of the native format, so each invocation is put to the native format's careful
-// reader as an unknown operation, and again with its answer when it completes. What is a recording's own is judged here: ids, pairs, one operation
-// of a process at a time, times that do not run backwards within an operation. Faults stay within their line.
+// reader as an unknown operation, and again with its answer when it completes. The key of an operation on a user's object may depend on its answer, so
+// that is read once: at its completion, or at the end. events/pairing.hpp pairs the lines by id and by process. Faults stay within their line.
 // Lines as recorders write them are taken by a faster reader (read_plain), which leaves whatever is wrong or unusual to the careful one.
 // Cost: O(size), two careful readings of an operation that is not plain. Memory: the rows and the ids.
 // Tested by tests/adapters/recording_test.cpp, malformed_test.cpp and tests/fuzz/.
@@ -13,13 +13,14 @@
 #include <unordered_map>
 #include <utility>
 
+#include "adapters/events/answers.hpp"
+#include "adapters/events/pairing.hpp"
 #include "adapters/formats/native/all_or_none.hpp"
 #include "adapters/formats/native/call_line.hpp"
 #include "adapters/formats/native/careful_line.hpp"
 #include "adapters/formats/native/native_header.hpp"
 #include "adapters/formats/native/plain_line.hpp"
 #include "adapters/formats/recording/recording.hpp"
-#include "adapters/formats/recording/rising_ids.hpp"
 #include "adapters/formats/recording/torn.hpp"
 #include "adapters/json/strict_json.hpp"
 #include "adapters/names/names.hpp"
@@ -78,27 +79,20 @@ class RecordingReader {
       text_.remove_prefix(std::min(line.size() + 1, text_.size()));
       if (!read_plain(line)) read_line(line, text_.data() >= written);
     }
+    read_unanswered_calls();
     override_initial();
     return finish();
   }
 
  private:
-  static constexpr std::uint32_t kNoRow = std::numeric_limits<std::uint32_t>::max();
-
-  struct Invoked {
-    std::uint32_t row = kNoRow;  ///< kNoRow: its invocation got an error; its completion gets none
-    std::uint32_t line = 0;      ///< of its completion, 0 while it runs; where its invocation was wrong, of that
-  };
-  /// What a process has invoked and not completed.
+  /// The invocation of what a process runs.
   struct Running {
-    std::uint32_t row = kNoRow;
-    std::string_view line;  ///< its invocation
-    Json tree{};            ///< the same as the native format has it; empty where the line was plain
-  };
-  struct IdHash {
-    std::size_t operator()(const Value& id) const { return hash_value(id); }
+    std::string_view line;
+    Json tree{};  ///< the same as the native format has it; empty where the line was plain
   };
 
+  static std::int64_t number_of(ProcessId process) { return static_cast<std::int64_t>(index(process)); }
+  [[nodiscard]] std::uint32_t next_row() const { return static_cast<std::uint32_t>(rows_.size()); }
   [[nodiscard]] bool full() const { return options_.errors_max != 0 && errors_.size() >= options_.errors_max; }
   void error(std::string message) { errors_.push_back({line_number_, std::move(message)}); }
   static std::string shown(const Value& name) { return shortened(name.to_json(), 40); }
@@ -117,14 +111,11 @@ class RecordingReader {
     const bool whole = event_.seen.has(Field::process) && event_.seen.has(Field::op) && native::required_fields(kind, Status::unknown).without(given).empty();
     if (!whole || !given.without(native::allowed_fields(kind).without(answer_of(kind))).empty()) return false;
     const bool named = given.has(Field::key);
-    Running& running = running_of(event_.row.process);
-    if (running.row != kNoRow || !keys_.agrees(named, line_number_) || rows_.size() + 1 >= index(kNoOp)) return false;
-    running.row = static_cast<std::uint32_t>(rows_.size());
-    if (rising_.add(event_.id, {.row = running.row}) == nullptr) {
-      running.row = kNoRow;
-      return false;
-    }
-    running.line = text;
+    const std::int64_t process = number_of(event_.row.process);
+    if (processes_.running(process) != events::kNoOperation || !keys_.agrees(named, line_number_) || rows_.size() + 1 >= index(kNoOp)) return false;
+    if (ids_.invoke(event_.id, next_row()).fault != events::Fault::none) return false;
+    processes_.invoke(process, next_row());
+    running_of(event_.row.process).line = text;
     Operation& row = rows_.emplace_back(event_.row);
     row.status = Status::unknown;
     row.call = event_.time;
@@ -134,22 +125,22 @@ class RecordingReader {
   }
 
   bool complete_plainly() {
-    Invoked* const invoked = rising_.find(event_.id);
-    if (invoked == nullptr || invoked->row == kNoRow || invoked->line != 0 || !event_.seen.has(Field::status)) return false;
-    Operation& row = rows_[invoked->row];
+    const events::Match match = ids_.running(event_.id);
+    if (match.fault != events::Fault::none || match.operation == events::kNoOperation || !event_.seen.has(Field::status)) return false;
+    Operation& row = rows_[match.operation];
     const Operation& answered = event_.row;
     const Fields answer = event_.seen.without(Fields(Field::status, Field::node, Field::version)), expected = answer_of(row.kind);
     if (!answer.without(expected).empty() || (answered.status == Status::ok && answer != expected) || event_.time < row.call) return false;
-    if (!transactions_.empty() && transactions_.contains(invoked->row)) return false;
+    if (!transactions_.empty() && transactions_.contains(match.operation)) return false;
     row.status = answered.status;
     row.response = event_.time;
     row.node = answered.node;
     row.version = answered.version;
     if (answer.has(Field::value)) row.value = answered.value;
     if (answer.has(Field::success)) row.success = answered.success;
-    invoked->line = short_line();
+    ids_.complete(event_.id, short_line());
+    processes_.complete(number_of(row.process));
     Running& running = running_of(row.process);
-    running.row = kNoRow;
     if (!running.tree.members.empty()) running.tree = {};
     return true;
   }
@@ -157,19 +148,6 @@ class RecordingReader {
   Running& running_of(ProcessId process) {
     if (running_.size() <= index(process)) running_.resize(index(process) + 1);
     return running_[index(process)];
-  }
-
-  /// What is known of an id; null: it is new.
-  Invoked* known(const Value& id) {
-    const std::int64_t* const integer = id.as_int();
-    if (Invoked* const found = integer ? rising_.find(*integer) : nullptr) return found;
-    const auto found = known_.find(id);
-    return found == known_.end() ? nullptr : &found->second;
-  }
-  Invoked& make_known(const Value& id) {
-    const std::int64_t* const integer = id.as_int();
-    if (Invoked* const added = integer ? rising_.add(*integer, {}) : nullptr) return *added;
-    return known_[id];
   }
 
   void read_line(std::string_view text, bool last) {
@@ -266,43 +244,99 @@ class RecordingReader {
     return tree;
   }
 
+  /// The process of an invocation on a user's object. Where the line is wrong, the native format's reader says how.
+  std::optional<Operation> row_of_call(const Json& tree, Time called) {
+    const Json *const process = tree.find("process"), *const op = tree.find("op");
+    const std::vector<std::string>& known = builder_.header().user->operations();
+    const bool plain = process && (process->scalar.as_int() || process->scalar.as_string()) && op && op->scalar.as_string() &&
+                       std::binary_search(known.begin(), known.end(), *op->scalar.as_string());
+    if (plain) return Operation{.kind = Kind::call, .status = Status::unknown, .process = builder_.process(process->scalar), .call = called};
+    return take(tree) ? std::optional(line_.rows.front()) : std::nullopt;
+  }
+
+  std::optional<Operation> row_of_operation(const Json& tree) {
+    if (!take(tree)) return std::nullopt;
+    Operation row = line_.rows.front();
+    if (!line_.transaction && line_.seen.has(Field::value) && answer_of(row.kind).has(Field::value)) {
+      error("found \"value\" on the invocation of " + in_quotes(name_of(row.kind)) + "; expected it on the completion, as the answer");
+    }
+    const bool named = line_.transaction || line_.seen.has(Field::key);
+    if (!keys_.agrees(named, line_number_)) {
+      error(keys_.wanted() ? "\"key\" is missing, but " + keys_.first_line() + " names one; expected a key on all operations or on none"
+                           : "found a \"key\", but " + keys_.first_line() + " names none; expected a key on all operations or on none");
+    }
+    if (!named) row.key = no_key();
+    return row;
+  }
+
   void invoke(const Json& json, const Json& id_json) {
     const std::size_t errors_before = errors_.size();
     const std::optional<Value> id = id_of(id_json, "invoke");
     const std::optional<Time> time = time_of(json);
     if (!users_object()) known_fields(json, kInvocationFields, "an invocation");
     if (!id) return;
-    if (const Invoked* const before = known(*id)) {
-      const std::size_t line = before->row == kNoRow ? before->line : rows_[before->row].line;
+    if (const events::ById::Entry* const before = ids_.find(*id)) {
+      const std::size_t line = before->operation == events::kNoOperation ? before->completed_in : rows_[before->operation].line;
       return error("operation " + shown(*id) + " is invoked a second time, before in " + line_text(line) + "; expected an id of its own");
     }
-    Invoked& invoked = make_known(*id);
-    invoked.line = short_line();
-    if (!json.find("op") && !json.find("txn")) return error("\"op\" is missing; expected the operation");
     Json tree = as_native(json, time.value_or(0));
-    if (!take(tree)) return;
-    const Operation row = line_.rows.front();
-    if (!users_object() && !line_.transaction && line_.seen.has(Field::value) && answer_of(row.kind).has(Field::value)) {
-      error("found \"value\" on the invocation of " + in_quotes(name_of(row.kind)) + "; expected it on the completion, as the answer");
-    }
-    const bool named = users_object() || line_.transaction || line_.seen.has(Field::key);
-    if (!keys_.agrees(named, line_number_)) {
-      error(keys_.wanted() ? "\"key\" is missing, but " + keys_.first_line() + " names one; expected a key on all operations or on none"
-                           : "found a \"key\", but " + keys_.first_line() + " names none; expected a key on all operations or on none");
-    }
-    Running& running = running_of(row.process);
-    if (running.row != kNoRow) {
-      error("process " + shown(tree.find("process")->scalar) + " invokes an operation while that of " + line_text(rows_[running.row].line) +
+    std::optional<Operation> row;
+    if (!json.find("op") && !json.find("txn")) error("\"op\" is missing; expected the operation");
+    else row = users_object() ? row_of_call(tree, time.value_or(0)) : row_of_operation(tree);
+    if (const std::uint32_t running = row ? processes_.running(number_of(row->process)) : events::kNoOperation; running != events::kNoOperation) {
+      error("process " + shown(tree.find("process")->scalar) + " invokes an operation while that of " + line_text(rows_[running].line) +
             " is not completed; expected its completion first");
     }
     if (rows_.size() + 1 >= index(kNoOp)) error("found more than 4294967294 operations; expected fewer in one history");
-    if (errors_.size() != errors_before) return;
-    running = {.row = static_cast<std::uint32_t>(rows_.size()), .tree = std::move(tree)};
-    invoked = {.row = running.row};
-    rows_.push_back(row);
-    if (!named) rows_.back().key = no_key();
-    note_transaction(rows_.size() - 1);
-    rows_.back().line = short_line();
+    if (!row || errors_.size() != errors_before) {  // the id is spent in this line, and its completion gets no second error
+      ids_.invoke(*id, events::kNoOperation);
+      ids_.complete(*id, short_line());
+      return;
+    }
+    ids_.invoke(*id, next_row());
+    processes_.invoke(number_of(row->process), next_row());
+    running_of(row->process) = {.tree = std::move(tree)};
+    row->line = short_line();
+    rows_.push_back(*row);
+    if (!users_object()) note_transaction(rows_.size() - 1);
+  }
+
+  static void set_member(Json& tree, const std::string& name, const Json& value) {
+    std::erase_if(tree.members, [&](const Json::Member& member) { return member.name == name; });
+    tree.members.push_back({name, value});
+  }
+
+  /// Adds to an invocation on a user's object what its completion says.
+  static void merge_call(Json& tree, const Json& completion) {
+    const Json* const op = tree.find("op");
+    const std::string operation = op && op->scalar.as_string() ? *op->scalar.as_string() : std::string();
+    const bool has_result = completion.find("result") != nullptr;
+    for (const auto& [name, value] : completion.members) {
+      if (name == "complete" || name == "time") continue;
+      const Json* const member = name == "status" || name == "txn" ? nullptr : tree.find(name);
+      const Value asked = member ? to_value(*member) : Value();
+      switch (events::part_of(operation, name, &asked, member ? to_value(value) : Value(), has_result)) {
+        case events::Part::answer: set_member(tree, asked.is_null() ? name : "result", value); break;
+        case events::Part::argument: set_member(tree, name, value); break;
+        case events::Part::nothing: break;
+      }
+    }
+  }
+
+  /// The same of a built-in object, whose operations have fixed answers.
+  void merge_operation(Json& tree, const Json& completion, Kind kind) {
+    const Fields answer = answer_of(kind);
+    for (const auto& [name, value] : completion.members) {
+      if (name == "txn" && tree.find(name)) set_member(tree, name, value);
+      const std::optional<Field> field = native::field_named(name);
+      if (!field || !Fields(Field::status, Field::value, Field::success, Field::node, Field::version).has(*field)) continue;
+      if ((field == Field::value || field == Field::success) && !answer.has(*field)) {
+        error("found " + in_quotes(name) + " on the completion of " + in_quotes(name_of(kind)) + "; expected " +
+              (answer.empty() ? std::string("no answer but the status") : native::list_of(answer) + " as the answer"));
+        continue;
+      }
+      tree.members.push_back({name, value});
+    }
   }
 
   void complete(const Json& json, const Json& id_json) {
@@ -312,46 +346,42 @@ class RecordingReader {
     if (!users_object()) known_fields(json, kCompletionFields, "a completion");
     if (!json.find("status")) error("\"status\" is missing; expected \"ok\", \"fail\" or \"unknown\"");
     if (!id) return;
-    Invoked* const invoked = known(*id);
-    if (invoked == nullptr) return error("operation " + shown(*id) + " is completed, but was not invoked; expected its invocation first");
-    if (invoked->row == kNoRow) return;
-    if (invoked->line != 0) return error("operation " + shown(*id) + " is completed a second time, before in " + line_text(invoked->line) + "; expected one completion");
-    Operation& row = rows_[invoked->row];
+    const events::Match match = ids_.complete(*id, short_line());
+    if (match.fault == events::Fault::orphan) return error("operation " + shown(*id) + " is completed, but was not invoked; expected its invocation first");
+    if (match.operation == events::kNoOperation) return;
+    if (match.fault != events::Fault::none) {
+      return error("operation " + shown(*id) + " is completed a second time, before in " + line_text(ids_.find(*id)->completed_in) + "; expected one completion");
+    }
+    const Operation& row = rows_[match.operation];
     if (time && *time < row.call) {
       error("operation " + shown(*id) + " is completed at " + std::to_string(*time) + ", before its invocation at " + std::to_string(row.call) + " in " +
             line_text(row.line) + "; expected a time that is not earlier");
     }
-    const Fields answer = answer_of(row.kind);
+    processes_.complete(number_of(row.process));
     Running running = std::exchange(running_of(row.process), {});
     Json tree = running.tree.members.empty() ? as_native(*parse_json(running.line), row.call) : std::move(running.tree);
-    for (const auto& [name, value] : json.members) {
-      const auto asked = std::find_if(tree.members.begin(), tree.members.end(), [](const auto& member) { return member.name == "txn"; });
-      if (name == "txn" && asked != tree.members.end()) {
-        asked->value = value;
-        continue;
-      }
-      if (users_object()) {
-        if (name != "complete" && name != "time" && tree.find(name) == nullptr) tree.members.push_back({name, value});
-        continue;
-      }
-      const std::optional<Field> field = native::field_named(name);
-      if (!field || !Fields(Field::status, Field::value, Field::success, Field::node, Field::version).has(*field)) continue;
-      if ((field == Field::value || field == Field::success) && !answer.has(*field)) {
-        error("found " + in_quotes(name) + " on the completion of " + in_quotes(name_of(row.kind)) + "; expected " +
-              (answer.empty() ? std::string("no answer but the status") : native::list_of(answer) + " as the answer"));
-        continue;
-      }
-      tree.members.push_back({name, value});
-    }
+    if (users_object()) merge_call(tree, json);
+    else merge_operation(tree, json, row.kind);
     tree.members.push_back({"return", {.type = Json::Type::number, .scalar = Value(std::max(time.value_or(row.call), row.call))}});
-    invoked->line = short_line();
-    if (!take(tree) || errors_.size() != errors_before) return;
-    const KeyId key = row.key;
-    const std::uint32_t line = row.line;
-    row = line_.rows.front();
-    row.key = key;
-    row.line = line;
-    note_transaction(invoked->row);
+    if (take(tree) && errors_.size() == errors_before) keep_taken(match.operation);
+  }
+
+  void read_unanswered_calls() {
+    for (std::size_t process = 0; users_object() && process < running_.size() && !full(); ++process) {
+      const std::uint32_t row = processes_.running(static_cast<std::int64_t>(process));
+      if (row == events::kNoOperation) continue;
+      line_number_ = rows_[row].line;
+      if (take(running_[process].tree)) keep_taken(row);
+    }
+  }
+
+  /// Replaces a row by what take() has read.
+  void keep_taken(std::size_t position) {
+    Operation row = line_.rows.front();
+    if (!users_object()) row.key = rows_[position].key;
+    row.line = rows_[position].line;
+    rows_[position] = row;
+    note_transaction(position);
   }
 
   /// Keeps all operations of a transaction; its first stands for it in rows_.
@@ -391,9 +421,9 @@ class RecordingReader {
   std::vector<InputError> errors_;
   std::vector<Operation> rows_;
   std::unordered_map<std::size_t, std::vector<Operation>> transactions_;  ///< by their place in rows_
-  recording::RisingIds<Invoked> rising_;
-  std::unordered_map<Value, Invoked, IdHash> known_;  ///< by ids that are no integers or did not rise
-  std::vector<Running> running_;                      ///< by process
+  events::ById ids_;
+  events::ByProcess processes_;
+  std::vector<Running> running_;  ///< by process
   native::PlainLineReader plain_;
   native::Event event_;
   std::optional<native::CallLineReader> calls_;  ///< where the object is a user's

@@ -1,0 +1,85 @@
+// Tested by tests/adapters/jepsen_advice_test.cpp.
+#include "adapters/formats/jepsen/advice.hpp"
+
+#include <algorithm>
+#include <set>
+
+#include "adapters/formats/jepsen/values.hpp"
+#include "adapters/names/names.hpp"
+#include "adapters/objects/shipped.hpp"
+#include "adapters/table/table.hpp"
+
+namespace clio::jepsen {
+namespace {
+
+/// A keyword, string or symbol without its colon or quotes.
+std::string word_of_function(const Recorded& recorded, std::string_view text, edn::Lexer& lexer) {
+  lexer.restart(recorded.name.of(text));
+  lexer.next();
+  return recorded.name.absent() ? std::string() : std::string(lexer.text());
+}
+
+}  // namespace
+
+std::string shipped_object_for(const Log& log, std::string_view text, edn::Lexer& lexer) {
+  std::set<std::string> words;
+  for (const Recorded& recorded : log.operations) words.insert(word_of_function(recorded, text, lexer));
+  for (const ShippedObject& shipped : shipped_objects()) {
+    const std::vector<std::string>& known = shipped_object(shipped.name)->operations();
+    if (std::includes(known.begin(), known.end(), words.begin(), words.end())) return std::string(shipped.name);
+  }
+  return {};
+}
+
+std::optional<InputError> writes_that_may_add(const Log& log, const Form& form, std::string_view text, edn::Lexer& lexer,
+                                              const ReadOptions& options) {
+  if (form.object != Object::register_ || form.transactional || form.versioned || options.initial) return std::nullopt;
+  const auto says = [&](const Span& span) {
+    return seek_value(lexer, span, text, form.keys == Form::Keys::tuples) && lexer.token() != edn::Token::nil;
+  };
+  const Recorded *write = nullptr, *read = nullptr;
+  for (const Recorded& recorded : log.operations) {
+    if (recorded.function == Function::write) {
+      if ((says(recorded.asked) && opens_list(lexer)) || (says(recorded.answered) && opens_list(lexer))) return std::nullopt;
+      if (write == nullptr) write = &recorded;
+    } else if (recorded.function != Function::read) {
+      return std::nullopt;
+    } else if (recorded.outcome == Outcome::ok && says(recorded.answered)) {
+      if (!opens_list(lexer)) return std::nullopt;
+      if (read == nullptr) read = &recorded;
+    }
+  }
+  if (write == nullptr || read == nullptr) return std::nullopt;
+  const std::string word = word_of_function(*write, text, lexer);
+  if (names::Names(options).maps_operation(word)) return std::nullopt;
+  return InputError{read->line_completed, "found the answer " + shown(read->answered.of(text)) +
+                                              ": all reads answer several values, but only single ones are written. If a write adds an "
+                                              "element to a set, type: " +
+                                              table::command(options, {{"add", word}}) +
+                                              " (if it replaces the value of a register: " + table::typed("write", word) + ")"};
+}
+
+void NilReads::look(const Operation& row) {
+  const bool reads = row.kind == Kind::read;
+  if (row.status == Status::fail || (reads && (row.value != kNull || row.status != Status::ok))) return;
+  if (keys_.size() <= index(row.key)) keys_.resize(index(row.key) + 1);
+  Key& key = keys_[index(row.key)];
+  if (reads) {
+    if (row.call > key.nil_read) key.line = row.line;
+    key.nil_read = std::max(key.nil_read, row.call);
+  } else if (row.value == kNull) {
+    key.emptied = true;
+  } else if (row.success) {
+    key.written = std::min(key.written, row.response);
+  }
+}
+
+std::string NilReads::note() const {
+  const auto key = std::find_if(keys_.begin(), keys_.end(), [](const Key& k) { return !k.emptied && k.written < k.nil_read; });
+  if (key == keys_.end()) return {};
+  return "the read in line " + std::to_string(key->line) +
+         " answered nil after a write, which Clio takes for the initial value. Knossos lets every read of nil pass, and so does "
+         "--read-nil unknown";
+}
+
+}  // namespace clio::jepsen
