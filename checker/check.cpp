@@ -130,7 +130,7 @@ class Decisions {
     }
     if (finding.answer == Answer::violated) {
       if (options_.explain) {
-        verdict.counterexample = explain(history_, model, finding.core, decide_alone, options_.limits, relations_.history());
+        verdict.counterexample = explain(history_, model, finding.core, decide_alone, options_.limits, relations_.history(), finding.first_wrong);
         finding.core = verdict.counterexample->operations;  // smaller, for whatever it decides next
       } else {
         verdict.counterexample = Counterexample{.operations = finding.core, .degraded = "not explained and not validated, as was asked"};

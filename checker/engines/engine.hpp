@@ -30,6 +30,8 @@ struct Finding {
   /// source. The smaller the better; all participants, or all of one key for per-key models, in the worst case. Of a transaction some operations may be left out.
   std::vector<OpId> core;
   std::string engine;
+  /// Violated, if a search by real time tells it: the first operation to return whose answer no order explains along with the earlier ones.
+  OpId first_wrong = kNoOp;
 
   static Finding satisfied(std::string engine, std::vector<OpId> witness = {}) {
     return {.answer = Answer::satisfied, .reason = {}, .witness = std::move(witness), .sources = {}, .core = {}, .engine = std::move(engine)};

@@ -134,17 +134,45 @@ void tell(const History& history, const Model& model, Counterexample& counterexa
   if (core && model.extends == Base::real_time) counterexample.explanation += excluded_sources(*core, words);
 }
 
+/// A large core of a user's object with no reads but `first_wrong` and the last few before it, if that still violates the model. Its changes
+/// can seldom be left out, and shrinking would take many searches to find the reads that matter.
+std::vector<OpId> without_other_reads(const History& history, const Model& model, std::span<const OpId> core, OpId first_wrong, const Decide& decide, const Budget& budget) {
+  std::vector<OpId> fewer(core.begin(), core.end());
+  if (first_wrong == kNoOp || core.size() <= kToldMax) return fewer;
+  const auto other_read = [&](OpId op) { return op != first_wrong && only_reads_user_object(history, op); };
+  std::vector<OpId> recent = fewer;
+  std::erase_if(recent, [&](OpId op) { return !other_read(op) || history.response(op) >= history.call(first_wrong); });
+  std::stable_sort(recent.begin(), recent.end(), [&](OpId a, OpId b) { return history.response(a) > history.response(b); });
+  recent.resize(std::min(recent.size(), kListedMax));
+  std::erase_if(fewer, [&](OpId op) { return other_read(op) && std::find(recent.begin(), recent.end(), op) == recent.end(); });
+  const std::optional<std::chrono::nanoseconds> left = budget.time_left();
+  Budget attempt(budget.limits(), left ? std::optional(*left / 4) : std::nullopt);
+  if (fewer.size() < core.size() && decide(sub_history(history, fewer).history, model, attempt).answer != Answer::violated) return {core.begin(), core.end()};
+  return fewer;
+}
+
+/// Says where to look if the explanation names no operation.
+void point_to(OpId first_wrong, const History& history, const Model& model, Counterexample& counterexample) {
+  const std::size_t size = counterexample.operations.size();
+  if (first_wrong == kNoOp || !counterexample.explanation.starts_with(no_order(model, size) + ".")) return;
+  const Words words(history, std::span(&first_wrong, 1));
+  const std::string line = history.line(first_wrong) == 0 ? "" : ", line " + std::to_string(history.line(first_wrong));
+  counterexample.explanation += " The first answer that does not fit the earlier ones (" + words.number(first_wrong) + line + "): " + words.deed(first_wrong) + ".";
+}
+
 }  // namespace
 
-Counterexample explain(const History& history, const Model& model, std::span<const OpId> core, const Decide& decide, const Limits& limits, const History& judged) {
+Counterexample explain(const History& history, const Model& model, std::span<const OpId> core, const Decide& decide, const Limits& limits, const History& judged,
+                       OpId first_wrong) {
   Counterexample counterexample{.operations = {core.begin(), core.end()}};
   try {
     Budget budget(limits, limits.explain_time);
-    Shrunk shrunk = shrink(judged, model, core, decide, budget);
+    Shrunk shrunk = shrink(judged, model, without_other_reads(judged, model, core, first_wrong, decide, budget), decide, budget);
     if (!shrunk.operations.empty()) counterexample.operations = std::move(shrunk.operations);
     counterexample.minimal = shrunk.minimal;
     counterexample.degraded = std::move(shrunk.degraded);
     tell(history, model, counterexample, budget);
+    point_to(first_wrong, history, model, counterexample);
     counterexample.explanation = with_capital(std::move(counterexample.explanation));
     confirm(history, judged, model, counterexample, budget);
     counterexample.cause = cause_of(history, counterexample);

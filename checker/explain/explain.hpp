@@ -17,9 +17,9 @@ using Decide = std::function<Finding(const History&, const Model&, Budget&)>;
 /// the anomaly, says it in a sentence ("A before B, because ...; but B before A, because ...: a contradiction"), and has it validated.
 /// Within `limits.explain_time` and `limits.memory_bytes`; where these do not suffice it degrades in steps, and says so in `degraded`: not minimal, not short,
 /// operations alone. Never throws, never answers without operations.
-/// `judged`: the operations as the engine saw them, if that was another object that does the same.
+/// `judged`: the operations as the engine saw them, if that was another object that does the same. `first_wrong`: as in Finding.
 [[nodiscard]] Counterexample explain(const History& history, const Model& model, std::span<const OpId> core, const Decide& decide,
-                                     const Limits& limits, const History& judged);
+                                     const Limits& limits, const History& judged, OpId first_wrong = kNoOp);
 [[nodiscard]] inline Counterexample explain(const History& history, const Model& model, std::span<const OpId> core, const Decide& decide,
                                             const Limits& limits) {
   return explain(history, model, core, decide, limits, history);

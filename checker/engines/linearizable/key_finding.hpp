@@ -16,6 +16,7 @@ struct KeyFinding {
   std::vector<OpId> witness;   ///< satisfied: the participants that took effect, in order
   std::vector<OpId> core;      ///< violated: sorted, closed
   std::string method;          ///< the names of those that decided (methods.hpp), separated by ", "
+  OpId first_wrong = kNoOp;    ///< violated: as in Finding
 
   static KeyFinding satisfied(std::vector<OpId> witness) {
     KeyFinding finding;

@@ -104,7 +104,11 @@ Finding decide_linearizable(const BaseRelations& relations, Budget& budget, Path
 
   Searched searched(relations, budget, path, std::move(others));
   searched.judge();
-  if (const KeyFinding* violated = searched.violated()) return Finding::violated(violated->method, violated->core);
+  if (const KeyFinding* violated = searched.violated()) {
+    Finding finding = Finding::violated(violated->method, violated->core);
+    finding.first_wrong = violated->first_wrong;
+    return finding;
+  }
   for (const KeyFinding& finding : searched.findings()) {
     if (finding.answer == Answer::unknown) return Finding::unknown(finding.method, finding.reason);
     add_names(methods, finding.method);

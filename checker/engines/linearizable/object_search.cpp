@@ -120,7 +120,11 @@ KeyFinding finding_of(const ObjectProblem& problem, const Timeline& times, const
     case Search::paused:
     case Search::spent: break;
     case Search::found: return KeyFinding::satisfied(order_of(problem, times, result.choices));
-    case Search::exhausted: return KeyFinding::violated(core_of(problem, times, result, budget));
+    case Search::exhausted: {
+      KeyFinding finding = KeyFinding::violated(core_of(problem, times, result, budget));
+      if (problem.relations->history().object() == Object::user) finding.first_wrong = problem.items[times.leaving[result.last_layer]].op;
+      return finding;
+    }
   }
   return KeyFinding::unknown(budget.reason());
 }
@@ -146,7 +150,8 @@ class EagerInParts final : public EagerSearch {
     if (!eager_ || eager_->gave_up()) eager_.emplace(problem_, times_, budget_);
     const Search outcome = eager_->run_within(steps, bytes);
     if (outcome == Search::paused && !budget_.spent()) return std::nullopt;
-    return finding_of(problem_, times_, {.outcome = outcome, .choices = outcome == Search::found ? eager_->choices() : std::vector<Chosen>()}, budget_);
+    return finding_of(problem_, times_, {.outcome = outcome, .choices = outcome == Search::found ? eager_->choices() : std::vector<Chosen>(),
+                                         .last_layer = eager_->last_layer()}, budget_);
   }
 
   const ObjectProblem& problem_;
