@@ -85,7 +85,7 @@ const std::array kFormats{
     Format{.id = "cobra", .title = "Cobra's binary logs, a folder with a file a session", .extensions = {}, .recognises = recognises_cobra, .read = read_cobra,
            .write = nullptr, .read_folder = read_cobra_folder, .claims_session = is_cobra_log},
     Format{.id = "etcd", .title = "a report of etcd's robustness tests", .extensions = {}, .recognises = recognises_etcd, .read = read_etcd, .write = nullptr,
-           .read_folder = read_etcd_folder, .file_of_session = "operations.json"},
+           .read_folder = read_etcd_folder, .claims_session = is_etcd_client_file, .file_of_session = "operations.json"},
     Format{.id = "dbcop-bincode", .title = "dbcop's binary of 2019", .extensions = kDbcopBincodeExtensions, .recognises = recognises_dbcop_bincode,
            .read = read_dbcop_bincode, .write = nullptr},
     Format{.id = "viper", .title = "Viper's JSON, a folder with a file a session", .extensions = {}, .recognises = recognises_viper, .read = read_viper,
@@ -253,7 +253,7 @@ Result<Loaded, std::vector<InputError>> load(const std::string& path, const Form
   if (path != "-" && is_folder(path)) {
     Result<Loaded, std::vector<InputError>> folder = load_folder(path, format, options);
     if (folder && options.wanted_key) folder = Loaded{only_wanted(std::move(folder->history), options), folder->format};
-    if (!folder || !options.object) return folder;
+    if (!folder || !options.object || folder->history.header().user) return folder;
     HistoryOrErrors calls = native::as_calls(folder->history, options.object);
     if (!calls) return Unexpected(std::move(calls).error());
     return Loaded{std::move(calls).value(), folder->format};
@@ -269,7 +269,8 @@ Result<std::vector<std::string>, InputError> histories_at(const std::string& pat
                            .whole_of_folders = [](const std::vector<std::string>& folders) { return format_of_folders(folders) != nullptr; }});
   }
   if (!format->file_of_session.empty()) {
-    Result<std::vector<std::string>, InputError> own = files_at(path, {.wanted = {}, .whole_of_folders = [&](const std::vector<std::string>& folders) { return !sessions_in(*format, folders).empty(); }});
+    Result<std::vector<std::string>, InputError> own = files_at(path, {.wanted = {}, .whole = [&](const std::vector<std::string>& files) { return claims_any(*format, files); },
+                                                                       .whole_of_folders = [&](const std::vector<std::string>& folders) { return !sessions_in(*format, folders).empty(); }});
     if (!own || !own->empty()) return own;
     return files_at(path, {.wanted = [&](std::string_view file) { return file.ends_with(format->file_of_session); }});
   }

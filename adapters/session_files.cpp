@@ -57,7 +57,7 @@ Value session_of(std::string_view path) {
 
 const Format* format_of_folder(const std::vector<std::string>& files) {
   for (const Format& format : formats()) {
-    if (!format.read_folder || !format.file_of_session.empty()) continue;
+    if (!format.read_folder) continue;
     const std::vector<std::string> sessions = claimed(format, files);
     bool any = false;
     const auto fits = [&](const std::string& file) {
@@ -96,8 +96,9 @@ Result<Loaded, std::vector<InputError>> load_folder(const std::string& path, con
   if (!format) format = format_of_folders(*folders);
   if (!format) format = format_of_folder(*files);
   if (!format || !format->read_folder) return whole_input("found a folder; expected a file");
-  const bool with_folders = !format->file_of_session.empty();
-  std::vector<std::string> sessions = with_folders ? sessions_in(*format, *folders) : claimed(*format, *files);
+  std::vector<std::string> sessions = format->file_of_session.empty() ? std::vector<std::string>() : sessions_in(*format, *folders);
+  const bool with_folders = !sessions.empty();
+  if (!with_folders) sessions = claimed(*format, *files);
   if (sessions.empty()) sessions = *files;
   if (sessions.empty()) return whole_input("found an empty folder; expected files, one a session");
 
@@ -114,7 +115,9 @@ Result<Loaded, std::vector<InputError>> load_folder(const std::string& path, con
   std::stable_sort(parts.begin(), parts.end(), [](const SessionFile& a, const SessionFile& b) { return a.session < b.session; });
   const auto same = std::adjacent_find(parts.begin(), parts.end(), [](const SessionFile& a, const SessionFile& b) { return a.session == b.session; });
   if (same != parts.end()) return whole_input("found " + same->name + " and " + (same + 1)->name + "; expected one file a session");
-  HistoryOrErrors history = format->read_folder(parts, options);
+  ReadOptions with_path = options;
+  with_path.file = path;
+  HistoryOrErrors history = format->read_folder(parts, with_path);
   if (!history) return Unexpected(std::move(history).error());
   return Loaded{std::move(history).value(), format};
 }
