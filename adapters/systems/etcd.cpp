@@ -15,6 +15,7 @@
 #include <optional>
 #include <random>
 
+#include "adapters/json/shallow_json.hpp"
 #include "adapters/systems/system.hpp"
 
 namespace clio::systems {
@@ -82,7 +83,7 @@ class Connection {
           http::async_read(stream_, buffer_, response, [done](boost::system::error_code result, std::size_t) { done(result); });
         },
         true);
-    Json json = Json::parse(response.body(), nullptr, false);
+    Json json = parse_shallow<Json>(response.body(), nullptr, false);
     return {response.result_int(), json.is_object() ? json : Json{{"error", response.body()}}};
   }
 

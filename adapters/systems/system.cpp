@@ -9,6 +9,8 @@
 #include <stdexcept>
 #include <thread>
 
+#include "adapters/json/shallow_json.hpp"
+
 namespace clio::systems {
 namespace {
 
@@ -28,7 +30,7 @@ Json json_of(const Launch& launch) {
 void serve(Client& client, const Settings& settings) {
   bool reached = false;  // until then a refusal does not mean that there is nothing, and Clio asks again
   for (std::string line; std::getline(std::cin, line);) {
-    const Json asked = Json::parse(line);
+    const Json asked = parse_shallow<Json>(line);
     const auto began = std::chrono::steady_clock::now();
     const bool only_whether_ready = asked.at("op") == "ready";
     Json answer = only_whether_ready ? Answer::done().json() : client.ask(Request(asked)).json();
@@ -115,7 +117,7 @@ std::pair<std::string, int> host_and_port(std::string_view address) {
 }
 
 Json value_of(std::string_view text) {
-  Json value = Json::parse(text, nullptr, false);
+  Json value = parse_shallow<Json>(text, nullptr, false);
   return value.is_discarded() ? Json(text) : value;
 }
 

@@ -8,6 +8,7 @@
 #include <set>
 
 #include "adapters/json/configuration_text.hpp"
+#include "adapters/json/shallow_json.hpp"
 #include "checker/models/catalogue.hpp"
 #include "src/gate/evidence.hpp"
 #include "src/record/members.hpp"
@@ -161,7 +162,7 @@ void ShardFile::each_run(const Config& config, const std::function<void(Made)>& 
   for (std::size_t number = 2; std::getline(lines, line) && !line.starts_with("{\"ends\":"); ++number) {
     Made made;
     try {
-      made = made_of(Json::parse(line), config);
+      made = made_of(parse_shallow<Json>(line), config);
     } catch (const std::exception&) {  // of the JSON library, or of a look-up
       throw UnwritableEvidence((folder_ / kName).string() + ": line " + std::to_string(number) + " is damaged: run shard " +
                                text_of(shard_) + " again");

@@ -7,6 +7,7 @@
 #include <set>
 
 #include "adapters/json/configuration_text.hpp"
+#include "adapters/json/shallow_json.hpp"
 #include "adapters/names/names.hpp"
 
 namespace clio {
@@ -26,6 +27,10 @@ std::string setting_text(const nlohmann::ordered_json& value, const std::string&
 }
 
 nlohmann::ordered_json parsed(std::string_view text) {
+  if (const std::optional<std::size_t> bracket = first_too_deep(text)) {
+    const std::string_view before = text.substr(0, *bracket);
+    throw WrongMember{"line " + std::to_string(1 + std::count(before.begin(), before.end(), '\n')) + ": nested deeper than " + std::to_string(kJsonTreeDepthMax) + " levels"};
+  }
   std::vector<std::set<std::string>> names;
   std::string twice;
   const auto watch = [&](int, nlohmann::ordered_json::parse_event_t event, nlohmann::ordered_json& value) {
@@ -35,7 +40,7 @@ nlohmann::ordered_json parsed(std::string_view text) {
     return true;
   };
   try {
-    nlohmann::ordered_json json = nlohmann::ordered_json::parse(text, watch);
+    nlohmann::ordered_json json = parse_shallow<nlohmann::ordered_json>(text, watch);
     if (!twice.empty()) throw WrongMember{"an object has the member \"" + twice + "\" twice"};
     return json;
   } catch (const nlohmann::ordered_json::parse_error& error) {

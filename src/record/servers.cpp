@@ -32,6 +32,7 @@
 #include <sstream>
 #include <thread>
 
+#include "adapters/json/shallow_json.hpp"
 #include "adapters/text/shell_word.hpp"
 #include "src/record/client_process.hpp"
 #include "src/record/process_tree.hpp"
@@ -223,7 +224,7 @@ class Servers::Thread {
   void make() {
     Result<std::string, std::string> text = output_of(program_.line("servers", settings_));
     if (!text) throw std::runtime_error(text.error());
-    const nlohmann::ordered_json launch = nlohmann::ordered_json::parse(*text);
+    const auto launch = parse_shallow<nlohmann::ordered_json>(*text);
     for (const auto& process : launch.at("processes")) {
       Server server{.node = process.at("node"), .name = process.at("name")};
       server.folder = folder_ + "/n" + std::to_string(server.node) + "/" + server.name;

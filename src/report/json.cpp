@@ -3,6 +3,7 @@
 #include <cmath>
 #include <nlohmann/json.hpp>
 
+#include "adapters/json/shallow_json.hpp"
 #include "checker/models/aliases.hpp"
 #include "checker/models/anomalies.hpp"
 
@@ -106,7 +107,7 @@ OrderedJson json_of(const Value& value) {
 }
 
 std::optional<Value> value_of_json(const std::string& text) {
-  const nlohmann::json parsed = nlohmann::json::parse(text, nullptr, false);
+  const nlohmann::json parsed = parse_shallow<nlohmann::json>(text, nullptr, false);
   return parsed.is_discarded() ? std::nullopt : value_of(parsed);
 }
 

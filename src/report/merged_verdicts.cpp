@@ -6,6 +6,7 @@
 #include <array>
 #include <nlohmann/json.hpp>
 
+#include "adapters/json/shallow_json.hpp"
 #include "checker/support/name_list.hpp"
 #include "src/report/json.hpp"
 #include "src/text/palette.hpp"
@@ -48,7 +49,7 @@ Result<std::vector<Share>, std::string> shares_in(const std::vector<std::pair<st
   for (const auto& [path, text] : files) {
     const std::size_t before = shares.size();
     for (std::size_t begin = 0; begin < text.size(); begin = std::min(text.find('\n', begin), text.size()) + 1) {
-      OrderedJson json = OrderedJson::parse(text.substr(begin, text.find('\n', begin) - begin), nullptr, false);
+      OrderedJson json = parse_shallow<OrderedJson>(text.substr(begin, text.find('\n', begin) - begin), nullptr, false);
       if (!json.is_object() || !json.contains("shard")) continue;
       const Result<Shard, std::string> shard =
           json.at("shard").is_string() ? shard_named(json.at("shard").get<std::string>()) : Unexpected(std::string("no shard"));

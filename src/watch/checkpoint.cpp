@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 #include <ostream>
 
+#include "adapters/json/shallow_json.hpp"
 #include "src/watch/watch.hpp"
 
 namespace clio::watch {
@@ -46,7 +47,7 @@ void Watch::save(std::ostream& out) const {
 Result<Watch, std::string> Watch::resume(Settings settings, const std::string& checkpoint) {
   using nlohmann::json;
   std::size_t begin = checkpoint.find('\n');
-  const json head = json::parse(checkpoint.substr(0, begin), nullptr, false);
+  const json head = parse_shallow<json>(checkpoint.substr(0, begin), nullptr, false);
   if (!head.is_object() || !head.contains("clio_watch")) return Unexpected<std::string>(kBroken);
   if (head["clio_watch"] != kVersion) return Unexpected<std::string>("it is of another version of clio watch");
   Watch watch(std::move(settings));

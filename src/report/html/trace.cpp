@@ -18,6 +18,7 @@
 #include <unordered_map>
 
 #include "adapters/input/input_text.hpp"
+#include "adapters/json/shallow_json.hpp"
 
 namespace clio {
 namespace {
@@ -43,7 +44,7 @@ class Reader {
       trace_.cut = true;
       return {};
     }
-    const TraceJson event = TraceJson::parse(line, nullptr, false);
+    const TraceJson event = parse_shallow<TraceJson>(line, nullptr, false);
     if (event.is_discarded() || !event.is_object()) return "expected one event of a trace, a JSON object";
     const auto at = event.find("at");
     const bool fits = at != event.end() && at->is_number_integer() && (at->is_number_unsigned() ? at->get<std::uint64_t>() <= std::uint64_t{kTimeMax} : at->get<Time>() >= -kTimeMax);
