@@ -61,7 +61,8 @@ class Decisions {
     verdict.applies = verdict.reason.empty();
     if (verdict.applies) {
       const Known* const by = decider(*verdict.model);
-      answer(verdict, by != nullptr ? inferred(*verdict.model, *by) : Known{.model = verdict.model, .finding = decided(number, start), .unchecked = {}});
+      Known known = by != nullptr ? inferred(*verdict.model, *by) : Known{.model = verdict.model, .finding = decided(number, start), .unchecked = {}};
+      answer(verdict, std::move(known), Budget::Clock::now() - start);
     }
     verdict.spent = std::chrono::duration_cast<std::chrono::nanoseconds>(Budget::Clock::now() - start);
     drop_settled(number + 1);
@@ -71,7 +72,7 @@ class Decisions {
   /// What a limit left open may follow from what was decided after it.
   void settle(Verdict& verdict) {
     if (verdict.answer != Answer::unknown || !verdict.applies) return;
-    if (const Known* const by = decider(*verdict.model)) answer(verdict, inferred(*verdict.model, *by));
+    if (const Known* const by = decider(*verdict.model)) answer(verdict, inferred(*verdict.model, *by), verdict.spent);
   }
 
  private:
@@ -99,24 +100,40 @@ class Decisions {
   /// Uses the speculative result if there is one, and adjusts `start` to its duration.
   [[nodiscard]] Finding decided(std::size_t number, Budget::Clock::time_point& start) {
     Finding finding;
-    if (std::optional<Speculation::Taken> taken = speculation_ ? speculation_->take(number) : std::nullopt) {
+    std::optional<Speculation::Taken> taken = speculation_ ? speculation_->take(number) : std::nullopt;
+    if (taken) start = Budget::Clock::now() - taken->spent;
+    if (taken && taken->short_of_memory) {  // from here on each model has all the memory to itself
+      taken.reset();
+      speculation_.reset();
+      give_back_memory();
+    }
+    if (taken) {
       finding = std::move(taken->finding);
-      start = Budget::Clock::now() - taken->spent;
     } else {
       Budget budget(options_.limits);
       finding = decide(*models_[number], budget);
     }
-    if (finding.answer == Answer::unknown && options_.limits.memory_bytes != 0) give_back_memory();
+    if (finding.answer == Answer::unknown) give_back_memory();
     return finding;
   }
 
-  /// Makes a verdict of what is known, and remembers it.
-  void answer(Verdict& verdict, Known known) {
+  /// The limits for checking and explaining the evidence of a decision that took `spent`: together they get one and a half times the time limit.
+  [[nodiscard]] Limits limits_of_evidence(std::chrono::nanoseconds spent) const {
+    Limits limits = options_.limits;
+    if (!limits.time || spent <= *limits.time / 2) return limits;
+    limits.time = *limits.time - (std::min(spent, *limits.time) - *limits.time / 2);
+    if (limits.explain_time) limits.explain_time = std::min(*limits.explain_time, *limits.time);
+    return limits;
+  }
+
+  /// Makes a verdict of what is known after `spent`, and remembers it. Without memory to check the evidence, the answer is unknown.
+  void answer(Verdict& verdict, Known known, std::chrono::nanoseconds spent) try {
+    const Limits limits = limits_of_evidence(spent);
     const Model& model = *verdict.model;
     Finding& finding = known.finding;
     std::vector<std::uint32_t> snapshots;
     const bool to_prove = finding.answer == Answer::satisfied && model.agreed_by == Agreement::everyone;
-    if (to_prove && (!known.inferred || !finding.witness.empty())) known.unchecked = unchecked(model, finding, snapshots);
+    if (to_prove && (!known.inferred || !finding.witness.empty())) known.unchecked = unchecked(model, finding, limits, snapshots);
     verdict.answer = finding.answer;
     verdict.reason = finding.reason;
     const Object judged = relations_.history().object();
@@ -130,13 +147,15 @@ class Decisions {
     }
     if (finding.answer == Answer::violated) {
       if (options_.explain) {
-        verdict.counterexample = explain(history_, model, finding.core, decide_alone, options_.limits, relations_.history(), finding.first_wrong);
+        verdict.counterexample = explain(history_, model, finding.core, decide_alone, limits, relations_.history(), finding.first_wrong);
         finding.core = verdict.counterexample->operations;  // smaller, for whatever it decides next
       } else {
         verdict.counterexample = Counterexample{.operations = finding.core, .degraded = "not explained and not validated, as was asked"};
       }
     }
     if (finding.answer != Answer::unknown) known_.push_back(std::move(known));
+  } catch (const std::bad_alloc&) {
+    verdict = {.model = verdict.model, .reason = "out of memory", .engine = "memory"};
   }
 
   /// What has no memory left says so of this model; the others have their answers.
@@ -148,9 +167,10 @@ class Decisions {
   }
 
   /// Has the witness checked. Answers why that proves nothing; a witness that is wrong is our own bug. `snapshots` gets those of a proof, if the row has them.
-  [[nodiscard]] std::string unchecked(const Model& model, const Finding& finding, std::vector<std::uint32_t>& snapshots) const {
+  [[nodiscard]] std::string unchecked(const Model& model, const Finding& finding, const Limits& limits, std::vector<std::uint32_t>& snapshots) const {
     if (relations_.participant_count() == 0) return {};  // nothing happened: there is nothing to order
-    WitnessCheck check = check_witness(history_, model, finding.witness, finding.sources, options_.limits.jobs);
+    Budget budget(limits);
+    WitnessCheck check = check_witness(history_, model, finding.witness, finding.sources, limits.jobs, &budget);
     if (!check.wrong.empty() && finding.witness.empty()) return "the engine gave no order";
     if (!check.wrong.empty()) assertion_failed("witness is valid: " + check.wrong, __FILE__, __LINE__);
     snapshots = std::move(check.snapshots);

@@ -11,6 +11,7 @@ Speculation::Speculation(std::span<const Model* const> rows, const Limits& limit
   impatient_ = patience_ <= std::chrono::nanoseconds(0) && limits.jobs > 1;
   for (const Model* model : rows) rows_.push_back({.model = model, .running = nullptr, .taken = {}, .failure = {}});
   const std::size_t others = std::min<std::size_t>(limits.jobs, rows.size());
+  if (limits.memory_bytes != 0) limits_.memory_bytes = std::max<std::size_t>(limits.memory_bytes / (4 * std::max<std::size_t>(others, 1)), 1);
   for (std::size_t t = 1; t < others; ++t) threads_.emplace_back([this] { wait_and_work(); });
 }
 
@@ -90,7 +91,9 @@ void Speculation::decide(Row& row, std::unique_lock<std::mutex>& lock) {
   lock.lock();
   row.running = nullptr;
   row.failure = failure;
-  if (finding) row.taken = Taken{*std::move(finding), std::chrono::duration_cast<std::chrono::nanoseconds>(Budget::Clock::now() - start)};
+  // An engine may also give up by itself when a table would not fit.
+  const bool short_of_memory = finding && finding->answer == Answer::unknown && (budget.out_of_memory() || (limits.memory_bytes != 0 && !budget.spent_now()));
+  if (finding) row.taken = Taken{*std::move(finding), std::chrono::duration_cast<std::chrono::nanoseconds>(Budget::Clock::now() - start), short_of_memory};
   changed_.notify_all();
 }
 

@@ -20,12 +20,14 @@ namespace clio {
 ///
 /// Nothing begins until `patience` has passed (none: every row is decided here): most histories are classified before, with most rows following from others. From then on limits.jobs
 /// threads decide, lowest rows first, each row within limits of its own. Who takes a row waits for it; progress is then told in rows.
+/// Together they get a quarter of limits.memory_bytes, because the caller may still be deciding a row with all of it.
 class Speculation {
  public:
   using Decide = std::function<Finding(const Model&, Budget&)>;
   struct Taken {
     Finding finding;
     std::chrono::nanoseconds spent;
+    bool short_of_memory = false;  ///< unknown, perhaps only because it had to share the memory
   };
 
   /// `rows` in the order in which they will be taken or dropped. `decide` is called by several threads at once. Lifetime: borrows nothing; `decide` has to outlive this.

@@ -20,6 +20,7 @@
 #include "checker/explain/shrink.hpp"
 #include "checker/explain/words.hpp"
 #include "checker/history/user_object.hpp"
+#include "checker/support/limit_reached.hpp"
 #include "checker/support/listed.hpp"
 #include "checker/validate/validate.hpp"
 
@@ -29,6 +30,8 @@ namespace {
 constexpr std::size_t kToldMax = 192;   // operations that are looked at together
 constexpr std::size_t kSummedMax = 5000;  // of a counter, a list or a set, whose readings are looked at one by one
 constexpr std::size_t kListedMax = 12;  // operations that a sentence names one by one
+constexpr std::uint64_t kValidatingStepsMax = 2'000'000;
+constexpr std::chrono::nanoseconds kValidatingTimeMin = std::chrono::milliseconds(100);  // also where shrinking has used up the time
 
 void degrade(Counterexample& counterexample, const std::string& why) {
   if (!counterexample.degraded.empty()) counterexample.degraded += "; ";
@@ -83,19 +86,21 @@ std::optional<Story> story_of_versions(const Core& core, const Words& words, Bud
                .phenomenon = contradiction->phenomenon};
 }
 
+std::string why_undecided(Budget& budget) {
+  if (!budget.spent()) return "too many operations to try every case";
+  return budget.time_left() == std::chrono::nanoseconds(0) ? "the time for explaining was over" : budget.reason();
+}
+
 void confirm(const History& history, const History& judged, const Model& model, Counterexample& counterexample, const Budget& budget) {
-  std::uint64_t steps = 2'000'000;
-  if (const auto left = budget.time_left()) {
-    const auto milliseconds = std::chrono::duration_cast<std::chrono::milliseconds>(*left).count();
-    steps = std::min(steps, 5'000 + 500 * static_cast<std::uint64_t>(milliseconds));
-  }
-  switch (validate_counterexample(history, model, counterexample.operations, steps)) {
+  const std::optional<std::chrono::nanoseconds> left = budget.time_left();
+  Budget own(budget.limits(), left ? std::optional(std::max(*left, kValidatingTimeMin)) : std::nullopt);
+  switch (validate_counterexample(history, model, counterexample.operations, kValidatingStepsMax, &own)) {
     case Confirmation::confirmed: counterexample.validated = true; break;
     case Confirmation::confirmed_on_built_in:
       degrade(counterexample, "not validated on the script itself, only on the built-in " + std::string(name_of(judged.object())) + " that it was recognised as");
       break;
     case Confirmation::refuted: degrade(counterexample, "the validator does not see a violation in these operations (a bug of Clio: please report it)"); break;
-    case Confirmation::too_large: degrade(counterexample, "not validated: too many operations to try every case"); break;
+    case Confirmation::too_large: degrade(counterexample, "not validated: " + why_undecided(own)); break;
   }
   if (const std::string wrong = validate_cycle(history, model, counterexample); !wrong.empty()) {
     degrade(counterexample, "no cycle: the validator found that " + wrong + " (a bug of Clio: please report it)");
@@ -119,7 +124,11 @@ void tell(const History& history, const Model& model, Counterexample& counterexa
   if (object == Object::register_ || (transactions && (object == Object::list || object == Object::set))) core.emplace(history, model, counterexample.operations);
   std::optional<Story> story;
   if (core) story = story_of_versions(*core, words, budget);
-  if (!core && !transactions) story = story_of_object(history, model, counterexample.operations, words);
+  try {
+    if (!core && !transactions) story = story_of_object(history, model, counterexample.operations, words, budget);
+  } catch (const LimitReached&) {
+    degrade(counterexample, "no cycle: " + budget.reason());
+  }
   if (story) {
     counterexample.anomaly = story->anomaly;
     counterexample.phenomenon = story->phenomenon;

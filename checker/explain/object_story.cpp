@@ -77,8 +77,8 @@ std::optional<OpId> failed_writer_of(const History& history, KeyId key, ValueId 
   return std::nullopt;
 }
 
-std::optional<Story> story_of_object(const History& history, const Model& model, std::span<const OpId> operations, const Words& words) {
-  const ObjectTeller about(history, model, operations, words);
+std::optional<Story> story_of_object(const History& history, const Model& model, std::span<const OpId> operations, const Words& words, Budget& budget) {
+  const ObjectTeller about(history, model, operations, words, budget);
   switch (history.object()) {
     case Object::counter: return story_of_counter(about);
     case Object::set: return story_of_set(about);

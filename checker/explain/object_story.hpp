@@ -7,6 +7,7 @@
 
 #include "checker/explain/words.hpp"
 #include "checker/history/history.hpp"
+#include "checker/limits.hpp"
 #include "checker/models/catalogue.hpp"
 #include "checker/verdict.hpp"
 
@@ -22,8 +23,8 @@ struct Story {
 };
 
 /// The usual ways in which a counter, set, queue, stack, list or mutex is violated, looked for in a small violating core; nothing where it is none of
-/// them. Cost: O(operations^2), for lists times their length.
-[[nodiscard]] std::optional<Story> story_of_object(const History& history, const Model& model, std::span<const OpId> operations, const Words& words);
+/// them. Cost: O(operations^2), for lists times their length. Throws LimitReached once `budget` is spent.
+[[nodiscard]] std::optional<Story> story_of_object(const History& history, const Model& model, std::span<const OpId> operations, const Words& words, Budget& budget);
 
 /// A failed operation that put the value of `reading` where it was found, if there is one.
 [[nodiscard]] std::optional<OpId> failed_writer_of(const History& history, KeyId key, ValueId value);

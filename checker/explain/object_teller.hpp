@@ -11,6 +11,7 @@
 #include "checker/explain/describe.hpp"
 #include "checker/explain/object_story.hpp"
 #include "checker/explain/small.hpp"
+#include "checker/support/limit_reached.hpp"
 #include "checker/support/listed.hpp"
 
 namespace clio {
@@ -18,8 +19,8 @@ namespace clio {
 /// What the tellers of all objects share: the operations by what they did, the words for it, and the situations that more than one object knows (object_story.cpp). Borrows everything.
 class ObjectTeller {
  public:
-  ObjectTeller(const History& history, const Model& model, std::span<const OpId> operations, const Words& words)
-      : history_(history), model_(model), ops_(operations), words_(words), named_(words.with_keys()) {}
+  ObjectTeller(const History& history, const Model& model, std::span<const OpId> operations, const Words& words, Budget& budget)
+      : history_(history), model_(model), ops_(operations), words_(words), budget_(budget), named_(words.with_keys()) {}
 
  protected:
   static constexpr std::size_t kNamedMax = 12;      // operations that a sentence names one by one
@@ -45,6 +46,7 @@ class ObjectTeller {
   [[nodiscard]] bool takes(OpId op) const { return (kind(op) == Kind::dequeue || kind(op) == Kind::pop) && ok(op); }
   [[nodiscard]] bool takes_unknown(OpId op) const { return (kind(op) == Kind::dequeue || kind(op) == Kind::pop) && !ok(op); }
   [[nodiscard]] std::vector<OpId> such(auto property) const {
+    stop_if_spent(&budget_);
     std::vector<OpId> found;
     std::copy_if(ops_.begin(), ops_.end(), std::back_inserter(found), property);
     return found;
@@ -59,6 +61,7 @@ class ObjectTeller {
   [[nodiscard]] bool same_key(OpId a, OpId b) const { return history_.key(a) == history_.key(b); }
   /// What an observation found: the one value taken or found, or all that was read. (Values of a read that no operation has are not interned.)
   [[nodiscard]] std::vector<Value> found(OpId op) const {
+    stop_if_spent(&budget_);
     if (takes(op)) return value(op) == kNull ? std::vector<Value>{} : std::vector{history_.value_at(value(op))};
     if (kind(op) == Kind::contains) return history_.success(op) ? std::vector{history_.value_at(value(op))} : std::vector<Value>{};
     if (kind(op) != Kind::read) return {};
@@ -70,7 +73,10 @@ class ObjectTeller {
     const std::vector<Value> all = found(op);
     return std::find(all.begin(), all.end(), history_.value_at(wanted)) != all.end();
   }
-  [[nodiscard]] bool before(OpId a, OpId b) const { return certainly_before(history_, model_, a, b); }
+  [[nodiscard]] bool before(OpId a, OpId b) const {
+    stop_if_spent(&budget_);
+    return certainly_before(history_, model_, a, b);
+  }
 
   // ---- words
 
@@ -130,6 +136,7 @@ class ObjectTeller {
   const Model& model_;
   std::span<const OpId> ops_;
   const Words& words_;
+  Budget& budget_;  // such(), found() and before() ask it, and every loop of a teller goes through one of them
   Words named_;  // for headlines
 };
 

@@ -8,6 +8,7 @@
 #include <map>
 #include <set>
 
+#include "checker/engines/reservation.hpp"
 #include "checker/explain/object_teller.hpp"
 #include "checker/history/user_object.hpp"
 #include "checker/support/listed.hpp"
@@ -20,8 +21,14 @@ constexpr std::size_t kOrderedMax = 64, kTriesMax = 20'000, kAnswersMax = 4;
 /// All orders of the operations in which only one of them may have another answer than its own.
 class RightAnswers {
  public:
-  RightAnswers(const History& history, const Model& model, std::span<const OpId> operations, OpId freed, std::size_t& tries)
-      : history_(history), ops_(operations), freed_(freed), tries_(tries), before_(operations.size()) {
+  RightAnswers(const History& history, const Model& model, std::span<const OpId> operations, OpId freed, std::size_t& tries, Budget& budget)
+      : history_(history),
+        ops_(operations),
+        freed_(freed),
+        tries_(tries),
+        budget_(budget),
+        reservation_(budget),
+        before_(operations.size()) {
     for (std::size_t a = 0; a < ops_.size(); ++a) {
       for (std::size_t b = 0; b < ops_.size(); ++b) {
         if (a != b && certainly_before(history, model, ops_[a], ops_[b])) before_[b] |= bit(a);
@@ -47,6 +54,7 @@ class RightAnswers {
     }
     if (tries_ == 0 || answers_.size() > kAnswersMax || !seen_.emplace(placed, state, answer).second) return;
     --tries_;
+    reservation_.add(state.size());
     for (std::size_t i = 0; i < ops_.size(); ++i) {
       if ((placed & bit(i)) != 0 || (before_[i] & ~placed) != 0) continue;
       Value number;
@@ -64,6 +72,7 @@ class RightAnswers {
   }
   void follow(Bits placed, const std::string& state, const UserObject::Call& call, const std::optional<Value>& answer,
               UserObject::Server& server) {
+    stop_if_spent_now(&budget_);
     std::vector<std::string> after;
     server.step(state, call, after);
     for (const std::string& next : after) place(placed, next, answer, server);
@@ -73,6 +82,8 @@ class RightAnswers {
   std::span<const OpId> ops_;
   OpId freed_;
   std::size_t& tries_;
+  Budget& budget_;
+  Reservation reservation_;
   std::vector<Bits> before_;
   Bits certain_ = 0;
   std::set<std::tuple<Bits, std::string, std::optional<Value>>> seen_;
@@ -91,7 +102,7 @@ class UserObjectTeller : public ObjectTeller {
     const std::unique_ptr<UserObject::Server> server = history_.header().user->serve();
     std::size_t tries = kTriesMax;
     for (const OpId op : latest_first) {
-      const std::set<Value> right = RightAnswers(history_, model_, ops_, op, tries).find(*server);
+      const std::set<Value> right = RightAnswers(history_, model_, ops_, op, tries, budget_).find(*server);
       if (right.empty()) continue;
       const std::string object = "a correct " + std::string(object_name(history_.header()));
       std::vector<std::string> answers;

@@ -13,4 +13,10 @@ void give_back_memory() {
 #endif
 }
 
+void give_back_large_blocks_at_once() {
+#ifdef __GLIBC__
+  mallopt(M_MMAP_THRESHOLD, 1 << 20);  // by itself glibc raises it to 32 MiB
+#endif
+}
+
 }  // namespace clio

@@ -22,6 +22,7 @@
 #include <algorithm>
 #include <unordered_map>
 
+#include "checker/support/limit_reached.hpp"
 #include "checker/validate/closed.hpp"
 #include "checker/validate/transactions.hpp"
 
@@ -38,7 +39,14 @@ class CausalWalk {
   CausalWalk(const Order& order, std::span<const OpId> sources, UnknownCas unknown_cas)
       : order_(order), accesses_(order, unknown_cas), sources_(sources), sessions_(static_cast<std::uint32_t>(order.history().process_count())) {}
 
+  ~CausalWalk() {
+    if (budget_ != nullptr) budget_->release(held_);
+  }
+  CausalWalk(const CausalWalk&) = delete;
+  CausalWalk& operator=(const CausalWalk&) = delete;
+
   WitnessCheck check(const WitnessBounds& bounds) {
+    budget_ = bounds.budget;
     if (!accesses_.wrong().empty()) return {.wrong = accesses_.wrong()};
     if (std::uint64_t{sessions_} * std::max<std::uint64_t>(order_.size(), 128 * std::uint64_t{sessions_}) > bounds.work_max) {
       return {.undecided = "too many operations of too many processes to compare what each read saw"};
@@ -157,6 +165,7 @@ class CausalWalk {
 
   std::string walk_once() {
     walked_.assign(accesses_.variables(), 0);
+    hold_clocks(sessions_);
     clocks_.assign(std::size_t{sessions_} * sessions_, 0);
     pool_.clear();
     free_.clear();
@@ -166,6 +175,7 @@ class CausalWalk {
     used_ = 0;
     std::vector<std::uint32_t> unknown_clock(sessions_, 0);
     for (std::uint32_t place = 0; place < order_.size(); ++place) {
+      if (place % kPlacesBetweenPolls == 0) stop_if_spent_now(budget_);
       std::uint32_t* clock = clocks_.data() + order_.process(place) * sessions_;
       if (aside(place)) {
         clock = unknown_clock.data();
@@ -203,6 +213,7 @@ class CausalWalk {
       joined = false;
       for (const Read& read : reads_) {
         if (read.source != kChosen) continue;
+        stop_if_spent(budget_);
         const std::uint32_t seen = last_seen(read.variable, clock);
         if (read.wanted.fits(seen == kNoPlace ? accesses_.initial(read.variable) : writers_->of(read.variable)[seen].value)) continue;
         const std::uint32_t source = choose(read, seen == kNoPlace ? 0 : seen + 1);
@@ -292,9 +303,18 @@ class CausalWalk {
 
   // ---- clocks that are kept
 
+  /// Raises the budget's account to so many clocks.
+  void hold_clocks(std::size_t count) {
+    const std::size_t bytes = count * sessions_ * sizeof(std::uint32_t);
+    if (budget_ == nullptr || bytes <= held_) return;
+    budget_->hold(bytes - held_);
+    held_ = bytes;
+    stop_if_spent(budget_);
+  }
   void keep_clock(std::uint32_t place, const std::uint32_t* clock) {
     std::uint32_t slot = slots_;
     if (free_.empty()) {
+      hold_clocks(std::size_t{sessions_} + slots_ + 1);
       pool_.resize(pool_.size() + sessions_);
       ++slots_;
     } else {
@@ -343,6 +363,8 @@ class CausalWalk {
   Accesses accesses_;
   std::span<const OpId> sources_;
   std::uint32_t sessions_;
+  Budget* budget_ = nullptr;
+  std::size_t held_ = 0;  // bytes of clocks on its account
   Writers* writers_ = nullptr;
   std::vector<std::uint32_t> position_;  // by place: in its session, from 1; 0: it stands aside
   std::unordered_map<std::uint32_t, std::uint32_t> predecessor_;  // of those aside

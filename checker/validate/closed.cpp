@@ -30,6 +30,7 @@
 #include <utility>
 #include <vector>
 
+#include "checker/support/limit_reached.hpp"
 #include "checker/validate/specification.hpp"
 #include "checker/validate/transactions.hpp"
 #include "checker/validate/witness.hpp"
@@ -163,7 +164,7 @@ class ObjectPart {
   std::map<ProcessId, std::vector<OpId>> sessions_;
 };
 
-std::string object_not_closed(const History& history, const Model& model, std::span<const OpId> operations) {
+std::string object_not_closed(const History& history, const Model& model, std::span<const OpId> operations, Budget* budget) {
   std::map<KeyId, ObjectPart> parts;
   for (const OpId op : operations) parts.try_emplace(history.key(op), history, model).first->second.keep(op);
   if (history.object() == Object::mutex) {
@@ -189,6 +190,7 @@ std::string object_not_closed(const History& history, const Model& model, std::s
     if (!participates(history, op)) continue;
     const auto part = parts.find(history.key(op));
     if (part == parts.end()) continue;
+    stop_if_spent_now(budget);
     if (const std::optional<OpId> observer = part->second.notices(op)) return missing(op, *observer);
   }
   return {};
@@ -240,10 +242,10 @@ bool Excluded::holds(OpId write, OpId reading) const {
   return next != intervals.end() && next->second < history_.call(reading);
 }
 
-std::string not_closed(const History& history, const Model& model, std::span<const OpId> operations) {
+std::string not_closed(const History& history, const Model& model, std::span<const OpId> operations, Budget* budget) {
   const Object object = history.object();
   const bool versioned = judged_over_transactions(model, history.transactional()) && (object == Object::set || object == Object::list);
-  return object == Object::register_ || versioned ? reads_not_closed(history, model, operations) : object_not_closed(history, model, operations);
+  return object == Object::register_ || versioned ? reads_not_closed(history, model, operations, budget) : object_not_closed(history, model, operations, budget);
 }
 
 }  // namespace clio::validate

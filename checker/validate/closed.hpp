@@ -7,16 +7,18 @@
 #include <vector>
 
 #include "checker/history/history.hpp"
+#include "checker/limits.hpp"
 #include "checker/models/catalogue.hpp"
 
 namespace clio::validate {
 
 /// Why leaving out everything but `operations` (sorted, participants) could make a violation of a history that satisfies the model; nothing if it
 /// cannot, so that a violation by these operations alone is one of the history. Cost: O(n log operations), O(n * operations) for objects other than registers.
-[[nodiscard]] std::string not_closed(const History& history, const Model& model, std::span<const OpId> operations);
+/// Throws LimitReached once `budget` is spent.
+[[nodiscard]] std::string not_closed(const History& history, const Model& model, std::span<const OpId> operations, Budget* budget = nullptr);
 
 /// The same for registers, and for sets and lists over transactions: what has sources. Cost: O(n log operations), and the length of the transactions that hold a possible source.
-[[nodiscard]] std::string reads_not_closed(const History& history, const Model& model, std::span<const OpId> operations);
+[[nodiscard]] std::string reads_not_closed(const History& history, const Model& model, std::span<const OpId> operations, Budget* budget = nullptr);
 
 /// What real time excludes as the source of a reading of a register. Without real time: nothing.
 class Excluded {

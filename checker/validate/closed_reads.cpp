@@ -37,6 +37,7 @@
 #include <tuple>
 #include <vector>
 
+#include "checker/support/limit_reached.hpp"
 #include "checker/validate/closed.hpp"
 #include "checker/validate/specification.hpp"
 #include "checker/validate/transactions.hpp"
@@ -51,8 +52,8 @@ std::string missing_transaction(OpId op, OpId because) { return named(op) + " is
 
 class Part {
  public:
-  Part(const History& history, const Model& model, std::span<const OpId> operations)
-      : history_(history), model_(model), operations_(operations), excluded_(history, extends_real_time(model) && history.object() == Object::register_, operations) {}
+  Part(const History& history, const Model& model, std::span<const OpId> operations, Budget* budget)
+      : history_(history), model_(model), budget_(budget), operations_(operations), excluded_(history, extends_real_time(model) && history.object() == Object::register_, operations) {}
 
   std::string not_closed() {
     for (const OpId op : operations_) {
@@ -60,6 +61,7 @@ class Part {
     }
     for (const OpId op : operations_) {
       if (history_.status(op) != Status::ok && !reads_register(history_, model_, op)) continue;
+      stop_if_spent_now(budget_);
       if (std::string text = take_read(op); !text.empty()) return text;
     }
     return find_sources();
@@ -165,6 +167,7 @@ class Part {
       if (!write) continue;
       const bool kept = stays(op);
       const auto visit = [&](OpId reader, const Cell& wanted) {
+        stop_if_spent(budget_);
         if (kept) {
           unsourced_.erase({wanted, reader});
         } else if (may_be_source(op, *write, reader)) {
@@ -201,6 +204,7 @@ class Part {
 
   const History& history_;
   const Model& model_;
+  Budget* budget_;
   std::span<const OpId> operations_;
   Excluded excluded_;
   std::set<OpenVariable> written_;                             // by what stays
@@ -213,6 +217,6 @@ class Part {
 
 }  // namespace
 
-std::string reads_not_closed(const History& history, const Model& model, std::span<const OpId> operations) { return Part(history, model, operations).not_closed(); }
+std::string reads_not_closed(const History& history, const Model& model, std::span<const OpId> operations, Budget* budget) { return Part(history, model, operations, budget).not_closed(); }
 
 }  // namespace clio::validate

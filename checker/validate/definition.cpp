@@ -27,6 +27,7 @@
 #include <utility>
 #include <vector>
 
+#include "checker/support/limit_reached.hpp"
 #include "checker/validate/closed.hpp"
 #include "checker/validate/relation64.hpp"
 #include "checker/validate/specification.hpp"
@@ -37,12 +38,13 @@ namespace {
 
 constexpr int kInitial = -1, kUntried = -2;
 constexpr std::size_t kListsMax = 10'000;  // one call within another for each
+constexpr std::size_t kBytesOfASeenState = 80;  // its node in the set, and what the allocator adds
 using Variable = std::pair<KeyId, ValueId>;  // of a set the element, otherwise null
 
 class Search {
  public:
-  Search(const History& history, const Model& model, std::span<const OpId> operations, std::uint64_t& steps)
-      : history_(history), model_(model), steps_(steps), so_(0), before_(0) {
+  Search(const History& history, const Model& model, std::span<const OpId> operations, std::uint64_t& steps, Budget* budget)
+      : history_(history), model_(model), steps_(steps), budget_(budget), so_(0), before_(0) {
     for (const OpId op : operations) {
       if (txns_.empty() || history.transaction(txns_.back().front()) != history.transaction(op)) txns_.emplace_back();
       txns_.back().push_back(op);
@@ -63,6 +65,10 @@ class Search {
     }
   }
 
+  ~Search() { forget(); }
+  Search(const Search&) = delete;
+  Search& operator=(const Search&) = delete;
+
   Explained run() {
     if (size() > kExplainedMax) return Explained::undecided;
     const bool found = search();
@@ -76,7 +82,21 @@ class Search {
   [[nodiscard]] bool certain(std::size_t t) const { return (unknown_ & bit(t)) == 0; }
   /// Whether its results say something, where it took effect.
   [[nodiscard]] bool checked(std::size_t t) const { return certain(t) || reads_register(history_, model_, txns_[t].front()); }
+  /// Remembers a state, on the budget's account. Whether it is new.
+  bool remember(std::vector<std::uint64_t> state) {
+    const std::size_t bytes = kBytesOfASeenState + state.capacity() * sizeof(std::uint64_t);
+    if (!seen_.insert(std::move(state)).second) return false;
+    held_ += bytes;
+    if (budget_ != nullptr) budget_->hold(bytes);
+    return true;
+  }
+  void forget() {
+    seen_.clear();
+    if (budget_ != nullptr) budget_->release(held_);
+    held_ = 0;
+  }
   bool step() {
+    stop_if_spent_now(budget_);
     if (steps_ == 0) spent_ = true;
     if (!spent_) --steps_;
     return !spent_;
@@ -130,7 +150,7 @@ class Search {
       if (lost) state.push_back(~std::uint64_t{0});  // whatever is appended, no read returns it: these are all one
       else objects[k].encode(state);
     }
-    return seen_.insert(std::move(state)).second;
+    return remember(std::move(state));
   }
   [[nodiscard]] bool ready(std::size_t t, Bits done) const {
     for (std::size_t p = 0; p < size(); ++p) {
@@ -221,6 +241,7 @@ class Search {
     final_.assign(size(), {});
     for (std::size_t t = 0; t < size(); ++t) {
       for (const OpId op : txns_[t]) {
+        stop_if_spent(budget_);
         if (certain(t) && history_.object() == Object::list && history_.kind(op) == Kind::read) {
           if (!find_list_reading(t, op)) return false;
         } else if (certain(t) && history_.object() == Object::set && history_.kind(op) == Kind::read) {
@@ -277,6 +298,9 @@ class Search {
   /// All ways to give the readings sources, the last one's changing first. Not by one call within another: there may be very many readings.
   bool choose_sources() {
     for (Reading& reading : readings_) reading.source = kUntried;
+    const double ways = ways_to_choose();
+    if (ways == 0) return step(), false;
+    if (ways > static_cast<double>(steps_)) return spent_ = true, false;  // a violation is confirmed only after all of them
     for (std::size_t chosen = 0; step(); ++chosen) {
       if (chosen == readings_.size() && sources_fit()) return true;
       while (chosen == readings_.size() || !next_source(readings_[chosen])) {
@@ -284,6 +308,16 @@ class Search {
       }
     }
     return false;
+  }
+  double ways_to_choose() {
+    double ways = 1;
+    for (Reading& reading : readings_) {
+      double sources = 0;
+      while (next_source(reading)) ++sources;
+      if (sources == 0) return 0;
+      ways *= sources;
+    }
+    return ways;
   }
   /// Moves a reading on to its next possible source. Whether there is one; after the last it is as if nothing had been tried.
   bool next_source(Reading& reading) {
@@ -385,7 +419,7 @@ class Search {
       left |= bit(r.by);
     }
     for (std::size_t t = 0; t < size(); ++t) left |= (effective_ & bit(t)) != 0 && !final_[t].empty() ? bit(t) : 0;
-    seen_.clear();
+    forget();
     return place_own(left, std::vector<int>(keys_.size(), kInitial));
   }
   bool place_own(Bits left, const std::vector<int>& last) {
@@ -393,7 +427,7 @@ class Search {
     if (!step()) return false;
     std::vector<std::uint64_t> state{left};
     for (const int write : last) state.push_back(static_cast<std::uint64_t>(write + 1));
-    if (!seen_.insert(std::move(state)).second) return false;
+    if (!remember(std::move(state))) return false;
     for (std::size_t t = 0; t < size() && !spent_; ++t) {
       if ((left & bit(t)) == 0) continue;
       bool ready = true;
@@ -410,6 +444,7 @@ class Search {
   [[nodiscard]] bool fits(Relation64 arb, Asked asked) const {
     for (const Reading& r : readings_) {
       if (!asked(r)) continue;
+      stop_if_spent(budget_);
       for (std::size_t t2 = 0; t2 < size(); ++t2) {
         if (t2 == r.by || static_cast<int>(t2) == r.source || !writes(t2, r.variable) || !sees(r, t2)) continue;
         if (r.source == kInitial) return false;
@@ -452,6 +487,8 @@ class Search {
   const History& history_;
   const Model& model_;
   std::uint64_t& steps_;
+  Budget* budget_;
+  std::size_t held_ = 0;  // bytes of seen_
   bool spent_ = false;
   std::vector<std::vector<OpId>> txns_;  // what is left of each
   std::vector<KeyId> keys_;              // of the operations, ascending
@@ -473,8 +510,8 @@ class Search {
 
 }  // namespace
 
-Explained explained(const History& history, const Model& model, std::span<const OpId> operations, std::uint64_t& steps_max) {
-  return Search(history, model, operations, steps_max).run();
+Explained explained(const History& history, const Model& model, std::span<const OpId> operations, std::uint64_t& steps_max, Budget* budget) {
+  return Search(history, model, operations, steps_max, budget).run();
 }
 
 }  // namespace clio::validate

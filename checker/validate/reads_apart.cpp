@@ -21,6 +21,7 @@
 #include <future>
 #include <utility>
 
+#include "checker/support/limit_reached.hpp"
 #include "checker/validate/transactions.hpp"
 
 namespace clio::validate {
@@ -39,7 +40,7 @@ struct SessionPart {
 class Readers {
  public:
   Readers(const Order& order, const Model& model, std::span<const OpId> sources, const WitnessBounds& bounds, SessionPart part)
-      : order_(order), accesses_(order), sees_(model.sees), sources_(sources), steps_(bounds.steps_max / part.of), part_(part) {}
+      : order_(order), accesses_(order), sees_(model.sees), sources_(sources), steps_(bounds.steps_max / part.of), budget_(bounds.budget), part_(part) {}
 
   WitnessCheck check() {
     if (!accesses_.wrong().empty()) return {.wrong = accesses_.wrong()};
@@ -51,6 +52,7 @@ class Readers {
     if (sees_ == Visibility::adjacent) last_in_session_.assign(accesses_.variables() * (one_by_one_ ? 1 : history.process_count()), {});
     const std::vector<std::uint32_t> places = one_by_one_ ? sessions() : in_file_order();
     for (std::uint32_t i = 0; i < order_.size(); ++i) {
+      if (i % kPlacesBetweenPolls == 0) stop_if_spent_now(budget_);
       const std::uint32_t place = places.empty() ? i : places[i];
       if (!part_.has(order_.process(place))) continue;
       if (WitnessCheck check = look_at(place); !check.wrong.empty() || !check.undecided.empty()) return check;
@@ -204,6 +206,7 @@ class Readers {
   bool choose_all() {
     std::vector<Untried> untried{{writers_->before(reads_.front().variable, place_)}};
     while (!untried.empty()) {
+      stop_if_spent(budget_);
       const std::size_t read = untried.size() - 1;
       steps_ -= std::min<std::uint64_t>(steps_, 1 + read / kComparedInAStep);
       if (steps_ == 0) return false;
@@ -245,6 +248,7 @@ class Readers {
   Visibility sees_;
   std::span<const OpId> sources_;
   std::uint64_t steps_;
+  Budget* budget_;
   SessionPart part_;
   Writers* writers_ = nullptr;
   bool one_by_one_ = false;            // sessions

@@ -14,6 +14,7 @@
 
 #include <algorithm>
 
+#include "checker/support/limit_reached.hpp"
 #include "checker/validate/transactions.hpp"
 
 namespace clio::validate {
@@ -28,7 +29,7 @@ struct SnapshotRead {
 class SnapshotWalk {
  public:
   SnapshotWalk(const Order& order, const Model& model, const WitnessBounds& bounds)
-      : order_(order), accesses_(order), sessions_(extends_session_order(model)), shared_(model.sees == Visibility::snapshot), steps_(bounds.steps_max) {}
+      : order_(order), accesses_(order), sessions_(extends_session_order(model)), shared_(model.sees == Visibility::snapshot), steps_(bounds.steps_max), budget_(bounds.budget) {}
 
   WitnessCheck check() {
     if (!accesses_.wrong().empty()) return {.wrong = accesses_.wrong()};
@@ -60,6 +61,7 @@ class SnapshotWalk {
   /// Raises the snapshot until every read fits.
   std::string push(Writers& writers, std::uint32_t& snapshot) {
     for (bool pushed = true; pushed;) {
+      stop_if_spent(budget_);
       pushed = false;
       for (const SnapshotRead& read : reads_) {
         const std::uint32_t held = held_within(writers, read.variable, snapshot);
@@ -86,6 +88,7 @@ class SnapshotWalk {
   Accesses accesses_;
   bool sessions_, shared_;
   std::uint64_t steps_;
+  Budget* budget_;
   std::vector<std::uint32_t> walked_;  // by variable: how many of its writes the walk has passed
   std::vector<std::uint32_t> written_;
   std::vector<SnapshotRead> reads_;

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "checker/history/as_built_in.hpp"
+#include "checker/support/limit_reached.hpp"
 #include "checker/validate/closed.hpp"
 #include "checker/validate/definition.hpp"
 #include "checker/validate/specification.hpp"
@@ -33,10 +34,10 @@ std::map<KeyId, std::vector<OpId>> parts_of(const History& history, const Model&
 }
 
 /// Whether the operations violate the model on their own.
-Confirmation unexplained(const History& history, const Model& model, std::span<const OpId> operations, std::uint64_t steps_max) {
+Confirmation unexplained(const History& history, const Model& model, std::span<const OpId> operations, std::uint64_t steps_max, Budget* budget) {
   bool undecided = false;
   for (const auto& [key, part] : parts_of(history, model, operations)) {
-    const validate::Explained explained = validate::explained(history, model, part, steps_max);
+    const validate::Explained explained = validate::explained(history, model, part, steps_max, budget);
     if (explained == validate::Explained::no) return Confirmation::confirmed;
     undecided = undecided || explained == validate::Explained::undecided;
   }
@@ -57,20 +58,22 @@ std::vector<OpId> on_same_keys(const History& history, std::span<const OpId> ope
 
 /// Confirms a violation without recognition, by asking the script. The operations were chosen by the rules of a built-in object, so they
 /// need not be closed for the script: then everything on their keys has to violate the model, too.
-Confirmation confirm_on_script(const History& history, const Model& model, std::span<const OpId> operations, std::uint64_t steps_max) {
-  const Confirmation alone = unexplained(history, model, operations, steps_max);
-  if (alone != Confirmation::confirmed || validate::not_closed(history, model, operations).empty()) return alone;
-  return unexplained(history, model, on_same_keys(history, operations), steps_max);
+Confirmation confirm_on_script(const History& history, const Model& model, std::span<const OpId> operations, std::uint64_t steps_max, Budget* budget) {
+  const Confirmation alone = unexplained(history, model, operations, steps_max, budget);
+  if (alone != Confirmation::confirmed || validate::not_closed(history, model, operations, budget).empty()) return alone;
+  return unexplained(history, model, on_same_keys(history, operations), steps_max, budget);
 }
 
 }  // namespace
 
-WitnessCheck check_witness(const History& history, const Model& model, std::span<const OpId> witness, std::span<const OpId> sources, unsigned jobs) {
+WitnessCheck check_witness(const History& history, const Model& model, std::span<const OpId> witness, std::span<const OpId> sources, unsigned jobs, Budget* budget) try {
   if (model.agreed_by != Agreement::everyone) return {.wrong = "the row " + std::string(model.id) + " has no order for everyone"};
-  if (judged_over_transactions(model, history.transactional())) return validate::check_transactions(history, model, witness, sources, {.jobs = jobs});
-  if (model.sees != Visibility::arbitrated_before) return validate::check_arbitration(history, witness, sources);
+  if (judged_over_transactions(model, history.transactional())) return validate::check_transactions(history, model, witness, sources, {.jobs = jobs, .budget = budget});
+  if (model.sees != Visibility::arbitrated_before) return validate::check_arbitration(history, witness, sources, {.budget = budget});
   if (model.extends == Base::real_time || model.scope == Scope::per_key) return {.wrong = validate::wrong_order_of_keys(history, model, witness)};
   return {.wrong = validate::wrong_order_of_all(history, witness)};
+} catch (const LimitReached&) {
+  return {.undecided = budget->reason()};
 }
 
 std::vector<std::uint32_t> snapshot_points(const History& history, const Model& model, std::span<const OpId> witness) {
@@ -83,6 +86,10 @@ std::string validate_witness(const History& history, const Model& model, std::sp
 }
 
 Confirmation validate_counterexample(const History& history, const Model& model, std::span<const OpId> operations, std::uint64_t steps_max) {
+  return validate_counterexample(history, model, operations, steps_max, nullptr);
+}
+
+Confirmation validate_counterexample(const History& history, const Model& model, std::span<const OpId> operations, std::uint64_t steps_max, Budget* budget) try {
   const bool fit = std::all_of(operations.begin(), operations.end(), [&](OpId op) { return index(op) < history.size() && validate::participates(history, op); });
   const bool ascending = std::adjacent_find(operations.begin(), operations.end(), std::greater_equal<>()) == operations.end();
   if (!fit || !ascending || operations.empty()) return Confirmation::refuted;
@@ -91,12 +98,14 @@ Confirmation validate_counterexample(const History& history, const Model& model,
   if (std::all_of(parts.begin(), parts.end(), [&](const auto& part) { return count_transactions(history, part.second) > validate::kExplainedMax; })) return Confirmation::too_large;
   if (history.object() != Object::register_ && history.size() > kWorkMax / operations.size()) return Confirmation::too_large;
   const std::optional<History> built_in = as_built_in(history);
-  if (!validate::not_closed(built_in ? *built_in : history, model, operations).empty()) return Confirmation::refuted;
-  if (!built_in) return unexplained(history, model, operations, steps_max);
+  if (!validate::not_closed(built_in ? *built_in : history, model, operations, budget).empty()) return Confirmation::refuted;
+  if (!built_in) return unexplained(history, model, operations, steps_max, budget);
   // A script's steps cost far more, and it has more states to tell apart.
-  if (const Confirmation own = confirm_on_script(history, model, operations, steps_max / 100); own != Confirmation::too_large) return own;
-  const Confirmation other = unexplained(*built_in, model, operations, steps_max);
+  if (const Confirmation own = confirm_on_script(history, model, operations, steps_max / 100, budget); own != Confirmation::too_large) return own;
+  const Confirmation other = unexplained(*built_in, model, operations, steps_max, budget);
   return other == Confirmation::confirmed ? Confirmation::confirmed_on_built_in : other;
+} catch (const LimitReached&) {
+  return Confirmation::too_large;
 }
 
 }  // namespace clio

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "checker/history/history.hpp"
+#include "checker/limits.hpp"
 #include "checker/models/catalogue.hpp"
 #include "checker/verdict.hpp"
 
@@ -24,7 +25,9 @@ struct WitnessCheck {
 /// searched where a read has several possible ones and it matters, up to a bound. An empty witness of a history with operations that took effect is wrong.
 /// Cost: O(n); O(n * processes) for causal-convergent, and undecided where the clocks of all operations and processes are too many; O(n log n) for prefix, snapshot
 /// isolation and read-atomic; O(n √n) for read-committed. `jobs`: threads that a large witness may be checked on; the answer does not depend on it.
-[[nodiscard]] WitnessCheck check_witness(const History& history, const Model& model, std::span<const OpId> witness, std::span<const OpId> sources = {}, unsigned jobs = 1);
+/// What takes more than linear time is undecided once `budget` is spent; the replay of one order is always completed.
+[[nodiscard]] WitnessCheck check_witness(const History& history, const Model& model, std::span<const OpId> witness, std::span<const OpId> sources = {}, unsigned jobs = 1,
+                                         Budget* budget = nullptr);
 
 /// Where a transaction of a witness for prefix or snapshot isolation reads: how many transactions of the witness its snapshot holds at least, aligned with the witness.
 /// Empty for other rows and for what is no witness.
@@ -37,13 +40,16 @@ enum class Confirmation : std::uint8_t {
   confirmed,
   confirmed_on_built_in,  ///< only by the rules of the built-in object that a user's script was recognised as, which the engines rely on too
   refuted,   ///< the operations do not prove a violation: a bug of ours
-  too_large, ///< not decided within `steps_max`
+  too_large, ///< not decided within `steps_max`, or the budget is spent
 };
 
 /// Whether the operations (sorted) prove that `history` violates `model`: they are closed (with a read they hold everything that may have been its source)
 /// and no choice of sources and order explains them. A plain search over the definition, for small sets.
 [[nodiscard]] Confirmation validate_counterexample(const History& history, const Model& model, std::span<const OpId> operations,
                                                    std::uint64_t steps_max = 2'000'000);
+/// The same within a budget, if that is not null.
+[[nodiscard]] Confirmation validate_counterexample(const History& history, const Model& model, std::span<const OpId> operations,
+                                                   std::uint64_t steps_max, Budget* budget);
 
 /// What is wrong with a counterexample's cycle, or nothing: it is closed, stays within the operations, its session-order, real-time and reads-from
 /// edges are true of the history, and its other edges are of a kind that the model's row knows.

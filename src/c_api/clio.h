@@ -45,7 +45,7 @@ typedef struct clio_history clio_history;
 /* Limits of one clio_check. Zero-initialise it: 0 stands for the default of each member. */
 typedef struct clio_options {
   double timeout_seconds;       /* for each model; default: none */
-  size_t memory_mib;            /* of search tables; default: none */
+  size_t memory_mib;            /* of search tables; default: until the process uses three quarters of the memory */
   unsigned jobs;                /* threads; default: 1 */
   int witness;                  /* not 0: also the orders that prove satisfied models */
 } clio_options;

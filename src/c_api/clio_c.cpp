@@ -12,6 +12,7 @@
 #include "adapters/input/input_text.hpp"
 #include "adapters/objects/lua_object.hpp"
 #include "adapters/objects/shipped.hpp"
+#include "adapters/process_memory.hpp"
 #include "src/c_api/clio.h"
 #include "src/c_api/function_object.hpp"
 #include "src/report/json.hpp"
@@ -65,6 +66,7 @@ std::vector<const clio::Model*> models_of(const char* list) {
 
 clio::Limits limits_of(const clio_options* options) {
   clio::Limits limits;
+  limits.gauge = clio::process_memory;
   if (options == nullptr) return limits;
   if (std::isnan(options->timeout_seconds) || options->timeout_seconds < 0) throw BadArgument("the timeout is negative");
   if (options->timeout_seconds > 0) {

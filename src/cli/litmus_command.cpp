@@ -2,6 +2,7 @@
 // a head stands above the first row and wherever the columns change.
 
 #include <algorithm>
+#include <new>
 #include <ostream>
 
 #include "checker/history/user_object.hpp"
@@ -9,6 +10,7 @@
 #include "src/cli/options.hpp"
 #include "checker/support/ordered_work.hpp"
 #include "src/cli/progress_line.hpp"
+#include "src/judgement/out_of_memory.hpp"
 #include "src/report/text.hpp"
 #include "src/text/words.hpp"
 
@@ -87,6 +89,8 @@ class LitmusCommand final : public Command {
       explain_surprises(row, limits);
     } catch (const UserObjectError& wrong) {
       row.judgement.error = InputError{.line = 0, .message = wrong.what()};
+    } catch (const std::bad_alloc&) {
+      row.judgement.error = out_of_memory();
     } catch (const std::exception& failure) {
       row.judgement.internal_error = failure.what();
     }

@@ -15,6 +15,7 @@
 #include "adapters/json/strict_json.hpp"
 #include "adapters/objects/shipped.hpp"
 #include "checker/models/aliases.hpp"
+#include "checker/support/give_back_memory.hpp"
 #include "checker/support/nearest.hpp"
 #include "src/cli/known_words.hpp"
 #include "src/report/json.hpp"
@@ -246,7 +247,8 @@ void LimitOptions::add(CLI::App& command) {
   command.add_option("--memory", memory_mib_, "Give up on a model whose search tables grow beyond this")
       ->type_name("MIB")
       ->group(kLimits)
-      ->check(positive_integer);
+      ->check(positive_integer)
+      ->each([](const std::string&) { give_back_large_blocks_at_once(); });
   command.add_option("--jobs,-j", jobs_, "Threads to use; without it, one for each processor")
       ->type_name("N")
       ->group(kLimits)

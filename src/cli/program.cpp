@@ -4,8 +4,10 @@
 #include <exception>
 #include <filesystem>
 #include <iostream>
+#include <new>
 #include <utility>
 
+#include "adapters/process_memory.hpp"
 #include "adapters/text/shell_word.hpp"
 #include "checker/history/user_object.hpp"
 #include "checker/support/nearest.hpp"
@@ -125,6 +127,7 @@ int run_program(std::span<const std::string> arguments, Console& behind) {
   PrintableBuffer printable_out(raw.out, raw.coloured), printable_err(raw.err, never_coloured);
   std::ostream out(&printable_out), err(&printable_err);
   Console console{.out = out, .err = err, .out_is_terminal = behind.out_is_terminal, .err_is_terminal = behind.err_is_terminal, .raw = &raw};
+  set_memory_gauge(process_memory);
   ExitStatus outcome = ExitStatus::internal;
   try {
     outcome = Program(arguments.empty() ? std::string_view() : arguments.front()).run(arguments, console);
@@ -134,6 +137,9 @@ int run_program(std::span<const std::string> arguments, Console& behind) {
   } catch (const UserObjectError& error) {
     console.err << "clio: " << error.what() << "\n";
     outcome = ExitStatus::unusable;
+  } catch (const std::bad_alloc&) {
+    console.err << "clio: out of memory\n";
+    outcome = ExitStatus::undecided;
   } catch (const std::exception& error) {
     console.err << "clio: internal error: " << error.what() << "\n";
   } catch (...) {

@@ -4,11 +4,13 @@
 #include <array>
 #include <chrono>
 #include <exception>
+#include <new>
 
 #include "adapters/lint.hpp"
 #include "checker/history/user_object.hpp"
 #include "checker/support/async.hpp"
 #include "checker/validate/validate.hpp"
+#include "src/judgement/out_of_memory.hpp"
 
 namespace clio {
 namespace {
@@ -42,7 +44,7 @@ Atomicity atomicity_of(const Judgement& judgement, const BaseRelations& relation
     if (verdict.answer == Answer::unknown) return {.reason = verdict.reason};
   }
   Limits own = limits;
-  if (!own.time || *own.time > kMeasuringTime) own.time = kMeasuringTime;
+  own.time = std::min<std::chrono::nanoseconds>(kMeasuringTime, limits.time ? *limits.time / 4 : kMeasuringTime);
   own.memory_bytes = (own.memory_bytes + 1) / 2;  // 0 stays 0: no limit
   own.progress = nullptr;
   return decide_atomicity(relations, own);
@@ -59,12 +61,14 @@ void compare_with_elle(Judgement& judgement, const BaseRelations& relations, con
   };
   const auto holds = [&](const Model& theirs, const Verdict& ours) {
     if (const Verdict* known = verdict_on(theirs)) return known->answer == Answer::satisfied;
-    if (ours.counterexample &&
-        validate_counterexample(relations.history(), theirs, ours.counterexample->operations, 100'000) == Confirmation::confirmed)
-      return false;
     Limits limits = question.options.limits;
     const std::chrono::nanoseconds patience = std::max<std::chrono::nanoseconds>(ours.spent, std::chrono::milliseconds(100));
-    limits.time = std::min(limits.time.value_or(patience), patience);
+    limits.time = limits.time ? std::min(*limits.time / 4, patience) : patience;
+    Budget budget(limits);
+    if (ours.counterexample &&
+        validate_counterexample(relations.history(), theirs, ours.counterexample->operations, 100'000, &budget) == Confirmation::confirmed)
+      return false;
+    limits.time = budget.time_left();
     return check(relations, std::array{&theirs}, {.limits = limits, .explain = false, .keep_witnesses = false}).front().answer ==
            Answer::satisfied;
   };
@@ -150,6 +154,8 @@ Judgement judge(std::string path, const History& history, const Question& questi
     if (judgement.judged()) compare_with_elle(judgement, relations, question);
   } catch (const UserObjectError& wrong) {
     judgement.error = InputError{.line = 0, .message = wrong.what()};
+  } catch (const std::bad_alloc&) {
+    judgement.error = out_of_memory();
   } catch (const std::exception& failure) {
     judgement.internal_error = failure.what();
   }
@@ -158,7 +164,7 @@ Judgement judge(std::string path, const History& history, const Question& questi
 
 ExitStatus exit_status_of(const Judgement& judgement) {
   if (!judgement.internal_error.empty()) return ExitStatus::internal;
-  if (judgement.error) return ExitStatus::unusable;
+  if (judgement.error) return judgement.error->message == out_of_memory().message ? ExitStatus::undecided : ExitStatus::unusable;
   ExitStatus outcome = ExitStatus::holds;
   for (const Verdict& verdict : judgement.verdicts) {
     switch (verdict.answer) {

@@ -55,7 +55,8 @@ TEST(ObjectStories, NumberOperationsAsTheirFileDoes) {
     later.erase(later.begin());
     const SubHistory part = sub_history(history, later);
     const std::vector<OpId> all = participants_of(part.history);
-    const std::optional<Story> story = story_of_object(part.history, kLinearizable, all, Words(part.history, all));
+    Budget budget({});
+    const std::optional<Story> story = story_of_object(part.history, kLinearizable, all, Words(part.history, all), budget);
     ASSERT_TRUE(story) << picture;
     EXPECT_NE(story->sentence.find(words), std::string::npos) << story->sentence;
   }

@@ -37,7 +37,7 @@ mutant(NAME recognition_passes_for_the_script TESTS clio_objects_tests FILE chec
   FIND "? Confirmation::confirmed_on_built_in :" REPLACE "? Confirmation::confirmed :"
   CAUGHT_BY "AsBuiltIn.IsValidatedOnTheScriptOrSaysThatItIsNot")
 mutant(NAME cores_are_closed_for_any_script TESTS clio_objects_tests FILE checker/validate/validate.cpp
-  FIND "|| validate::not_closed(history, model, operations).empty()) return alone;" REPLACE "|| true) return alone;"
+  FIND "|| validate::not_closed(history, model, operations, budget).empty()) return alone;" REPLACE "|| true) return alone;"
   CAUGHT_BY "AsBuiltIn.IsValidatedOnTheScriptOrSaysThatItIsNot")
 
 # Orders of long histories.

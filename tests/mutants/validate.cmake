@@ -119,7 +119,7 @@ mutant(NAME touching_intervals_are_ordered TESTS clio_evidence_tests FILE ${clos
 
 # What has to stay.
 mutant(NAME counterexamples_need_not_be_closed TESTS clio_evidence_tests FILE checker/validate/validate.cpp
-  FIND "if (!validate::not_closed(built_in ? *built_in : history, model, operations).empty()) return Confirmation::refuted;" REPLACE ""
+  FIND "if (!validate::not_closed(built_in ? *built_in : history, model, operations, budget).empty()) return Confirmation::refuted;" REPLACE ""
   CAUGHT_BY "Counterexamples.WithoutASourceOfAReadAreRefuted")
 mutant(NAME overwritten_sources_are_forgotten_too_early TESTS clio_evidence_tests FILE ${closed}
   FIND "return next != intervals.end() && next->second < history_.call(reading);" REPLACE "return next != intervals.end();"

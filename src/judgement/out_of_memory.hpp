@@ -1,0 +1,11 @@
+#pragma once
+
+#include "src/judgement/judgement.hpp"
+
+namespace clio {
+
+/// The error of a history that could not be judged because an allocation failed outside a decision. It counts as undecided, not as bad
+/// input.
+[[nodiscard]] inline InputError out_of_memory() { return {.line = 0, .message = "not judged: out of memory"}; }
+
+}  // namespace clio
