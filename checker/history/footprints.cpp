@@ -27,6 +27,7 @@ Footprints::Footprints(const History& h, Options options) : history(h), built_in
   }
   order_sessions();
   for (std::size_t i = 0; i < h.size() && unusable.empty() && sourceless.empty(); ++i) {
+    if (options_.poll) options_.poll();
     if (unit_of[i] != kNone) read(id_at<OpId>(i));
     if (readings.size() > options_.readings_max) unusable = "it takes more steps than allowed";
   }

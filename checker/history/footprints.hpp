@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <optional>
 #include <set>
@@ -46,6 +47,7 @@ struct Footprints {
     bool unknown_cas_read = false;      ///< a cas of unknown outcome has read what it expected, if it took effect
     bool sessions_of_keys = false;      ///< `previous` is the last one on the same key
     std::uint64_t readings_max = 1u << 30;
+    std::function<void()> poll = nullptr;  ///< called for each operation; it may throw to end the construction
   };
 
   /// Lifetime: borrows the history.

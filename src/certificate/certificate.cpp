@@ -1,4 +1,4 @@
-// From a verdict to a certificate. A witness of a row that replays is written down as it stands; everything else is found once more, by the definition (refinement.cpp), with the verdict's evidence
+// From a verdict to a certificate. A witness of a row that replays is written down as it stands, and another witness with the sources of its reads (witness_execution.cpp); everything else is found once more, by the definition (refinement.cpp), with the verdict's evidence
 // telling where to look: first among the operations of the counterexample, then in the whole history. Of a violation only the clauses that a contradiction needs are kept, and CaDiCaL's proof over
 // these is written with them. Where there are no sources, a certificate is the witness, or names operations that no order explains: those of the counterexample, with all that these may depend on;
 // if that is not enough, all of a key or of the history. What is handed out has passed verify(). Tested by tests/certificate/certificate_test.cpp and replay_test.cpp.
@@ -7,13 +7,16 @@
 
 #include <algorithm>
 #include <chrono>
+#include <new>
 #include <numeric>
 #include <optional>
 #include <set>
 #include <sstream>
 
 #include "checker/history/digest.hpp"
+#include "checker/support/limit_reached.hpp"
 #include "src/certificate/refinement.hpp"
+#include "src/certificate/witness_execution.hpp"
 #include "src/verify/verify.hpp"
 
 namespace clio::certificate {
@@ -22,6 +25,11 @@ namespace {
 using Text = Result<std::string, std::string>;
 
 Unexpected<std::string> because(std::string why) { return Unexpected<std::string>(std::move(why)); }
+
+/// Throws LimitReached once the budget is spent.
+verify::Answer verified(const History& history, const std::string& certificate, Budget& budget) {
+  return verify::verify(history, certificate, verify::kStepsMax, [&] { stop_if_spent_now(&budget); });
+}
 
 std::string head(const History& history, const Verdict& verdict) {
   return "clio-certificate 1\nmodel " + std::string(verdict.model->id) + "\nverdict " + std::string(name_of(verdict.answer)) + "\nhistory " + digest(history) + "\n";
@@ -56,15 +64,19 @@ std::string name_of_reading(const Facts& facts, Index r) {
 }
 
 /// Sources, then orders; views that share an order share a line.
-std::string execution_lines(const Facts& facts, const verify::Execution& execution) {
+std::string execution_lines(const Facts& facts, const verify::Execution& execution, Budget& budget) {
   std::ostringstream text;
   const auto unit = [&](Index u) { return index(facts.units[u].first); };
   for (const auto& [reading, source] : execution.source) {
     text << "source " << name_of_reading(facts, reading) << ' ' << (source == kNone ? "initial" : std::to_string(unit(source))) << '\n';
   }
   std::map<std::vector<Index>, std::vector<Index>> views;
-  for (const auto& [view, order] : execution.orders) views[order].push_back(view);
+  for (const auto& [view, order] : execution.orders) {
+    stop_if_spent_now(&budget);
+    views[order].push_back(view);
+  }
   for (const auto& [order, those] : views) {
+    stop_if_spent_now(&budget);
     text << "order ";
     for (std::size_t i = 0; i < those.size(); ++i) {
       text << (i == 0 ? "" : ",") << (facts.row.agreed == verify::Row::each_read ? name_of_reading(facts, those[i]) : std::to_string(those[i]));
@@ -91,20 +103,20 @@ verify::Execution replayed(const Facts& facts, std::span<const OpId> witness) {
 
 Text satisfied(const History& history, const Verdict& verdict, const Facts& facts, Budget& budget) {
   const bool replays = facts.row.agreed == verify::Row::everyone && facts.row.sees == "a";
-  if (replays && !verdict.witness.empty()) return head(history, verdict) + execution_lines(facts, replayed(facts, verdict.witness));
+  if (replays && !verdict.witness.empty()) return head(history, verdict) + execution_lines(facts, replayed(facts, verdict.witness), budget);
   Scope scope = everything(facts);
   scope.order = order_to_try(facts, verdict.witness);
   Refinement refinement(facts, scope, budget);
   switch (refinement.run()) {
-    case Refinement::Answer::spent: return because("the certificate was not ready when the time was over");
+    case Refinement::Answer::spent: throw LimitReached{};
     case Refinement::Answer::violated: return because("internal error: the definition does not allow this history");
     case Refinement::Answer::satisfied: break;
   }
-  return head(history, verdict) + execution_lines(facts, refinement.execution());
+  return head(history, verdict) + execution_lines(facts, refinement.execution(), budget);
 }
 
 /// DRAT's lines as ours, which forget clauses by their numbers: `clauses` have the first ones.
-std::string proof_lines(const std::vector<Clause>& clauses, const std::string& drat) {
+std::string proof_lines(const std::vector<Clause>& clauses, const std::string& drat, Budget& budget) {
   std::map<Clause, std::vector<std::size_t>> numbers;
   std::size_t next = 0;
   const auto count = [&](Clause clause) {
@@ -115,6 +127,7 @@ std::string proof_lines(const std::vector<Clause>& clauses, const std::string& d
   std::istringstream lines(drat);
   std::string text;
   for (std::string line; std::getline(lines, line);) {
+    stop_if_spent(&budget);
     if (line == "0") continue;
     const bool forgets = line.starts_with("d ");
     std::istringstream words(forgets ? line.substr(2) : line);
@@ -140,7 +153,7 @@ Text contradiction(const Refinement& refinement, Budget& budget) {
   std::vector<Clause> clauses;
   for (const Line& line : refinement.lines()) clauses.push_back(line.clause);
   const auto needed = contradicting(clauses, static_cast<int>(atoms.size()), budget);
-  if (!needed) return because("the proof was not ready when the time was over");
+  if (!needed) throw LimitReached{};
   std::vector<int> number(atoms.size() + 1);
   std::vector<Clause> kept;
   std::string declared, lines;
@@ -158,8 +171,8 @@ Text contradiction(const Refinement& refinement, Budget& budget) {
     kept.push_back(std::move(clauses[i]));
   }
   const auto proof = proof_of(kept, budget);
-  if (!proof) return because("the proof was not ready when the time was over");
-  return declared + lines + proof_lines(kept, *proof);
+  if (!proof) throw LimitReached{};
+  return declared + lines + proof_lines(kept, *proof, budget);
 }
 
 Text violated(const History& history, const Verdict& verdict, const Facts& facts, Budget& budget) {
@@ -179,7 +192,7 @@ Text violated(const History& history, const Verdict& verdict, const Facts& facts
     scope.order = order_to_try(facts, {});
     Refinement refinement(facts, scope, budget);
     const Refinement::Answer answer = refinement.run();
-    if (answer == Refinement::Answer::spent) return because("the certificate was not ready when the time was over");
+    if (answer == Refinement::Answer::spent) throw LimitReached{};
     if (answer == Refinement::Answer::satisfied) continue;
     Text proof = contradiction(refinement, budget);
     return proof ? Text(head(history, verdict) + *proof) : proof;
@@ -234,40 +247,22 @@ std::string only_lines(const std::set<OpId>& operations) {
   return in_line == 0 ? text : text + "\n";
 }
 
-/// The verifier's answer, unless the budget is spent before there is one that more steps would not change. The verifier knows steps and no clock: it gets few at first, then as many as the time
-/// that is left is likely to allow.
-std::optional<verify::Answer> verified(const History& history, const std::string& certificate, Budget& budget) {
-  using Seconds = std::chrono::duration<double>;
-  constexpr double kMoreAtMost = 4;
-  for (std::uint64_t steps = 10'000'000;;) {
-    const auto began = Budget::Clock::now();
-    verify::Answer answer = verify::verify(history, certificate, steps);
-    if (answer.outcome == verify::Ruling::accepted || steps == verify::kStepsMax) return answer;
-    if (budget.spent_now()) return std::nullopt;
-    const auto left = budget.time_left();
-    const double more = left ? std::min(kMoreAtMost, Seconds(*left) / Seconds(Budget::Clock::now() - began)) : kMoreAtMost;
-    if (more <= 1) return std::nullopt;
-    steps = static_cast<std::uint64_t>(std::min(static_cast<double>(verify::kStepsMax), more * static_cast<double>(steps)));
-  }
-}
-
 Text replayed(const History& history, const Verdict& verdict, const Facts& facts, Budget& budget) {
   std::vector<std::string> texts;
   if (verdict.answer == Answer::satisfied) {
     verify::Execution execution;
     std::vector<Index>& order = execution.orders[0];
     for (const OpId op : verdict.witness) order.push_back(facts.unit_of[index(op)]);
-    texts.push_back(execution_lines(facts, execution));
+    texts.push_back(execution_lines(facts, execution, budget));
   } else {
     for (const std::set<OpId>& operations : to_name(facts, verdict, budget)) texts.push_back(only_lines(operations));
   }
   std::string why = "no operations";
   for (std::string& text : texts) {
     text.insert(0, head(history, verdict));
-    const std::optional<verify::Answer> answer = verified(history, text, budget);
-    if (!answer) return because("the certificate was not ready when the time was over");
-    if (answer->outcome == verify::Ruling::accepted) return std::move(text);
-    why = answer->message;
+    const verify::Answer answer = verified(history, text, budget);
+    if (answer.outcome == verify::Ruling::accepted) return std::move(text);
+    why = answer.message;
   }
   return because("the verifier refuses what the verdict came with: " + why);
 }
@@ -278,16 +273,25 @@ Result<std::string, std::string> make(const History& history, const Verdict& ver
   if (verdict.answer == Answer::unknown) return because(verdict.applies ? "nothing was decided" : verdict.reason);
   const verify::Row* const row = verify::row_named(verdict.model->id);
   if (row == nullptr) return because("the verifier does not know this model");
-  verify::Steps steps{std::uint64_t{1} << 62};
+  verify::Steps steps{std::uint64_t{1} << 62, [&] { stop_if_spent_now(&budget); }};
   const Facts facts(history, *row, steps);
   if (facts.replayed()) return replayed(history, verdict, facts, budget);
+  if (const std::optional<verify::Execution> execution = execution_of_witness(facts, verdict, budget)) {
+    std::string text = head(history, verdict) + execution_lines(facts, *execution, budget);
+    if (verified(history, text, budget).outcome == verify::Ruling::accepted) return text;
+  }
   Text text = verdict.answer == Answer::satisfied ? satisfied(history, verdict, facts, budget) : violated(history, verdict, facts, budget);
   if (!text) return text;
-  const verify::Answer answer = verify::verify(history, *text);
+  const verify::Answer answer = verified(history, *text, budget);
   if (answer.outcome != verify::Ruling::accepted) return because("the certificate was made, and the verifier refuses it: line " + std::to_string(answer.line) + ": " + answer.message);
   return text;
 } catch (const verify::Answer& uncertifiable) {  // what the verifier's facts say of the history
   return because(uncertifiable.message);
+} catch (const LimitReached&) {
+  if (budget.time_left() == std::chrono::nanoseconds(0)) return because("the certificate was not ready when the time was over");
+  return because(budget.reason());
+} catch (const std::bad_alloc&) {
+  return because("out of memory");
 }
 
 }  // namespace clio::certificate

@@ -14,6 +14,8 @@
 #include <iterator>
 #include <queue>
 
+#include "checker/support/limit_reached.hpp"
+
 namespace clio::certificate {
 
 using verify::Cell;
@@ -39,7 +41,7 @@ Refinement::Refinement(const Facts& facts, const Scope& scope, Budget& budget)
   for (std::size_t i = 0; i < views_.size(); ++i) view_position_[views_[i]] = i;
 }
 
-Refinement::Answer Refinement::run() {
+Refinement::Answer Refinement::run() try {
   for (const Index r : scope_.readings) ask_for_source(r);
   take_in_lists();
   for (;;) {
@@ -61,6 +63,8 @@ Refinement::Answer Refinement::run() {
     }
     return Answer::satisfied;
   }
+} catch (const LimitReached&) {
+  return Answer::spent;
 }
 
 // ---- names, variables, clauses
@@ -86,6 +90,7 @@ std::vector<std::string> Refinement::atoms() const {
 }
 
 int Refinement::variable(const Atom& atom) {
+  stop_if_spent(&budget_);
   const auto [entry, added] = variables_.try_emplace(atom, static_cast<int>(by_variable_.size()));
   if (added) {
     by_variable_.push_back(&entry->first);
@@ -120,6 +125,7 @@ void Refinement::take_in(Index unit) {
 }
 
 void Refinement::ask_for_source(Index r) {
+  stop_if_spent_now(&budget_);
   const Reading& reading = facts_.readings[r];
   Clause clause;
   unless_effective(reading.unit, clause);
@@ -145,6 +151,7 @@ void Refinement::ask_for_source(Index r) {
 /// With a list, everybody who stands in its versions.
 void Refinement::take_in_lists() {
   for (const Index r : scope_.readings) {
+    stop_if_spent(&budget_);
     for (const Index u : facts_.cells[facts_.readings[r].cell].version) {
       take_in(u);
       if (!facts_.units[u].ok) add("took " + reading_name(r) + " " + unit_name(u), {variable({What::effective, 0, u, 0})});
@@ -164,6 +171,7 @@ void Refinement::read_assignment() {
 }
 
 bool Refinement::proposed(const Atom& atom) const {
+  stop_if_spent(&budget_);
   const auto known = variables_.find(atom);
   return known != variables_.end() && static_cast<std::size_t>(known->second) < proposed_.size() && proposed_[static_cast<std::size_t>(known->second)];
 }
@@ -175,6 +183,7 @@ bool Refinement::take_in_overwriters() {
   for (const Index r : scope_.readings) {
     const Reading& reading = facts_.readings[r];
     if (source_[r] == kNone || !effective_[reading.unit]) continue;
+    stop_if_spent_now(&budget_);
     const auto& writers = facts_.cells[reading.cell].writers;
     const auto between = [&](Index u) { return facts_.real_time_ordered(source_[r], u) && facts_.real_time_ordered(u, reading.unit); };
     const auto found = std::find_if(writers.begin(), writers.end(), between);
@@ -296,6 +305,7 @@ void Refinement::break_cycles(Index view) {
   int broken = 0;
   for (Index u = 0; u < facts_.units.size() && broken < kCyclesMax; ++u) {
     if (seen[u] || !taken_[u] || !effective_[u]) continue;
+    stop_if_spent_now(&budget_);
     std::vector<Step> cycle;
     for (const graph::Edge& edge : cycles.shortest_through(u)) {
       seen[edge.from] = true;
@@ -381,6 +391,7 @@ Refinement::Level Refinement::step_back(char step, const Level& level, Index r, 
     if (u != kNone && taken_[u] && effective_[u] && found.try_emplace(u, Found{by, reading, next}).second && step == '+') queue.push(u);
   };
   const auto back_from = [&](Index u) {
+    stop_if_spent(&budget_);
     if (step == 's' || step == '+') {
       for (Index p = facts_.units[u].previous; p != kNone; p = facts_.units[p].previous) {
         if (found.contains(p) && step == '+') break;
@@ -407,6 +418,7 @@ Refinement::Level Refinement::step_back(char step, const Level& level, Index r, 
 
 /// Adds clauses for what the reading sees and its source does not explain. Answers whether there was anything.
 bool Refinement::explain(Index view, Index r, const std::vector<Index>& position) {
+  stop_if_spent_now(&budget_);
   const Index w = source_[r], own = facts_.readings[r].unit, cell = facts_.readings[r].cell;
   const auto late = [&](Index other) {
     return other != w && other != own && taken_[other] && effective_[other] && facts_.writes(other, cell) && (w == kNone || position[other] > position[w]);

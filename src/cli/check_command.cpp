@@ -7,8 +7,10 @@
 #include <filesystem>
 #include <functional>
 #include <mutex>
+#include <new>
 #include <ostream>
 
+#include "src/cli/certificate_limits.hpp"
 #include "src/cli/command.hpp"
 #include "src/cli/options.hpp"
 #include "adapters/input/input_text.hpp"
@@ -21,6 +23,7 @@
 #include "src/cli/progress_line.hpp"
 #include "src/cli/stop_on_signal.hpp"
 #include "src/cli/terminal_width.hpp"
+#include "src/judgement/out_of_memory.hpp"
 #include "src/report/dot.hpp"
 #include "src/report/html/page.hpp"
 #include "src/report/json.hpp"
@@ -218,6 +221,8 @@ class CheckCommand final : public Command {
       failed.error = input.error;
     } catch (const UserObjectError& wrong) {
       failed.error = InputError{.line = 0, .message = wrong.what()};
+    } catch (const std::bad_alloc&) {
+      failed.error = out_of_memory();
     } catch (const std::exception& failure) {
       failed.internal_error = failure.what();
     }
@@ -264,7 +269,9 @@ class CheckCommand final : public Command {
 
   /// The exit status stays the verdict's; where there is no certificate, no file appears.
   void certify(const Judgement& judgement, OutputFile& file, Console& console) const {
-    Budget budget(limits_.limits());
+    Limits limits = limits_of_certificate(limits_.limits(), judgement.verdicts.front().spent);
+    limits.interrupted = &StopOnSignal::asked();
+    Budget budget(limits);
     const auto certificate = certificate::make(judgement.history(), judgement.verdicts.front(), budget);
     console.out << std::flush;
     if (!certificate) {

@@ -37,6 +37,9 @@ struct View {
   std::vector<Index> place = std::vector<Index>(f.units.size(), kNone);  // by unit: where it stands in the order
   std::vector<bool> mark = std::vector<bool>(f.units.size());
   std::vector<std::vector<Index>> writers = std::vector<std::vector<Index>>(f.cells.size());  // by cell: places, ascending
+  // Of "+": the unit whose causal past is marked, and by cell the place of the last write in that past.
+  Index past_of = kNone;
+  std::map<Index, Index> last_in_past = {};
 
   void look() {
     for (Index i = 0; i < order.size(); ++i) {
@@ -44,20 +47,16 @@ struct View {
       place[order[i]] = i;
       for (const auto& [cell, value] : f.units[order[i]].writes) writers[cell].push_back(i);
     }
-    for (Index u = 0; u < f.units.size(); ++u) {
-      require(!effective[u] || !f.ordered(view, u) || place[u] != kNone, "an order does not name everything that took effect");
-    }
+    for (Index u = 0; u < f.units.size(); ++u) require(!effective[u] || !f.ordered(view, u) || place[u] != kNone, "an order does not name everything that took effect");
     if (f.extends('t')) look_at_real_time();
     for (const Index u : order) look_at_base(u);
-    for (std::size_t cell = 0; cell < f.cells.size(); ++cell) {
-      const std::vector<Index>& version = f.cells[cell].version;
-      for (std::size_t i = 0; i < version.size(); ++i) {
-        require(i < writers[cell].size() && order[writers[cell][i]] == version[i], "an order contradicts the versions of a list");
-      }
-    }
-    for (Index r = 0; r < f.readings.size(); ++r) {
-      if (effective[f.readings[r].unit] && f.constrains(view, r)) look_at_reading(r);
-    }
+    for (std::size_t cell = 0; cell < f.cells.size(); ++cell)
+      for (std::size_t i = 0; i < f.cells[cell].version.size(); ++i)
+        require(i < writers[cell].size() && order[writers[cell][i]] == f.cells[cell].version[i], "an order contradicts the versions of a list");
+    std::set<std::tuple<Index, Index, Index>> readings;  // session by session
+    for (Index r = 0; r < f.readings.size(); ++r)
+      if (const Index u = f.readings[r].unit; effective[u] && f.constrains(view, r)) readings.emplace(f.process(u), f.units[u].rank, r);
+    for (const auto& [process, rank, r] : readings) look_at_reading(r);
   }
 
   void look_at_real_time() const {
@@ -89,7 +88,8 @@ struct View {
       const bool late = other != w && other != own && (w == kNone || place[other] > place[w]);
       if (late) require(false, "operation " + std::to_string(index(f.readings[r].op)) + " sees a write that comes after its source");
     };
-    for (std::string_view paths = f.row.sees; !paths.empty();) {
+    if (f.row.sees == "+" && past_writes(own, cell)) look_at(order[last_in_past[cell]]);
+    for (std::string_view paths = f.row.sees; f.row.sees != "+" && !paths.empty();) {
       const std::string_view path = take(paths, ' ');
       std::vector<Index> seen{own};
       for (std::size_t i = path.size(); i-- > 0 && path[i] != 'a';) seen = before(path[i], seen, r);
@@ -106,7 +106,15 @@ struct View {
     }
   }
 
-  /// What is one step (for "+": are some steps) before any of the units.
+  /// Whether the unit's causal past writes the cell. That past only grows along a session, so a search goes on from the last one: O(n) a session.
+  bool past_writes(Index own, Index cell) {
+    if (past_of != kNone && past_of != own && !f.session_ordered(past_of, own)) mark.assign(mark.size(), false), last_in_past.clear();
+    for (const Index u : before('+', {past_of = own}, kNone))
+      for (const auto& [written, value] : f.units[u].writes) last_in_past[written] = std::max(last_in_past[written], place[u]);
+    return last_in_past.contains(cell);
+  }
+
+  /// What is one step before any of the units. For "+": what is some steps before them and not marked yet; it stays marked.
   std::vector<Index> before(char step, const std::vector<Index>& units, Index reader) {
     std::vector<Index> found;
     const auto add = [&](Index u) {
@@ -118,17 +126,15 @@ struct View {
     const auto add_before = [&](Index u) {
       const Unit& unit = f.units[u];
       for (Index p = unit.previous; (step == 's' || step == '+') && p != kNone && !mark[p]; p = f.units[p].previous) add(p);
-      for (const Index r : unit.readings) {
+      for (const Index r : unit.readings)
         if (step == 'r' || step == '+' || (step == 'e' && f.readings[r].op < f.readings[reader].op)) add(source[r]);
-      }
       if (step != 'w') return;
-      for (const auto& [cell, value] : unit.writes) {
+      for (const auto& [cell, value] : unit.writes)
         for (const Index p : writers[cell]) add(p < place[u] ? order[p] : kNone);
-      }
     };
     for (const Index u : units) add_before(u);
     for (std::size_t i = 0; step == '+' && i < found.size(); ++i) add_before(found[i]);
-    for (const Index u : found) mark[u] = false;
+    for (const Index u : found) mark[u] = step == '+';
     return found;
   }
 };
@@ -141,8 +147,8 @@ const Row* row_named(std::string_view id) {
 }
 
 Facts::Facts(const History& h, const Row& r, Steps& steps)
-    : Footprints(h, {.unknown_cas_read = !r.over_transactions(h) && r.agreed == Row::everyone, .sessions_of_keys = r.per_key, .readings_max = steps.left / 100}),
-      row(r) {
+    : Footprints(h, {.unknown_cas_read = !r.over_transactions(h) && r.agreed == Row::everyone, .sessions_of_keys = r.per_key, .readings_max = steps.left / 100,
+                     .poll = steps.poll}), row(r) {
   require(unusable.empty(), unusable);
   require(!replayed() || (r.agreed == Row::everyone && r.sees == "a"), sourceless + ", and the model asks for sources");
   const bool any_object = r.over_transactions(h) || r.judges == Row::operations || h.object() == Object::register_;
@@ -168,9 +174,8 @@ bool Facts::constrains(Index view, Index reading) const {
 void require_satisfied(const Facts& f, const Execution& execution, Steps& steps) {
   std::vector<bool> effective(f.units.size());
   for (Index u = 0; u < f.units.size(); ++u) effective[u] = f.units[u].ok;
-  for (const auto& [view, order] : execution.orders) {
+  for (const auto& [view, order] : execution.orders)
     for (const Index u : order) effective[u] = true;
-  }
   std::vector<Index> source(f.readings.size(), kNone);
   std::set<Index> views;
   if (f.row.agreed == Row::everyone) views.insert(0);

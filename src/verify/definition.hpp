@@ -25,8 +25,10 @@ inline void require(bool condition, std::string_view why) {
 /// Work left; whoever works takes it from there.
 struct Steps {
   std::uint64_t left;
+  std::function<void()> poll = {};  ///< called once in 4,096 steps
   void take(std::uint64_t count = 1) {
     require(count <= left, "it takes more steps than allowed");
+    if (poll && count > left % 4096) poll();
     left -= count;
   }
 };

@@ -18,9 +18,8 @@ bool explained(const Facts& f, const std::set<OpId>& operations, const std::set<
     std::set<Configuration> next;  // with one unit more
     for (const auto& [effective, objects] : reached) {
       std::vector<Index> missing;  // what is unknown may be
-      for (std::size_t i = 0; i < units.size(); ++i) {
+      for (std::size_t i = 0; i < units.size(); ++i)
         if (effective[i] == '-' && f.units[units[i].first].ok) missing.push_back(units[i].first);
-      }
       if (std::none_of(named.rbegin(), named.rend(), [&](OpId op) { return std::binary_search(missing.begin(), missing.end(), f.unit_of[index(op)]); })) return true;
       for (std::size_t i = 0; i < units.size(); ++i) {
         const auto precedes = [&](Index other) { return steps.take(), f.precedes(other, units[i].first); };
@@ -40,12 +39,11 @@ bool explained(const Facts& f, const std::set<OpId>& operations, const std::set<
 
 void require_replay(const Facts& f, const std::vector<Index>& order, Steps& steps) {
   SequentialObjects objects(f.history);
-  for (const Index u : order) {
+  for (const Index u : order)
     for (const OpId op : f.operations(u)) {
       steps.take(objects.size_for(op));
       if (!objects.take(op)) require(false, "operation " + std::to_string(index(op)) + " cannot have its answer there");
     }
-  }
 }
 
 bool may_go(const Facts& f, const History& rules, OpId gone, const std::set<OpId>& kept) {

@@ -69,11 +69,9 @@ class Propagation {
     return open == 0;
   }
   bool conflict() {
-    for (; next_ < trail_.size(); ++next_) {
-      for (const std::size_t clause : containing_[slot(-trail_[next_])]) {
+    for (; next_ < trail_.size(); ++next_)
+      for (const std::size_t clause : containing_[slot(-trail_[next_])])
         if (broken(clauses_[clause])) return true;
-      }
-    }
     return false;
   }
 
@@ -110,7 +108,7 @@ class Reader {
     if (kind == "source" && named.size() == 1) {
       execution_.source[reading(first)] = named[0];
     } else if (kind == "order" && std::count(named.begin(), named.end(), kNone) == 0) {
-      while (!first.empty()) execution_.orders[view(take(first, ','))] = named;
+      for (; !first.empty(); steps_.take(named.size())) execution_.orders[view(take(first, ','))] = named;
     } else {
       unreadable(kind);
     }
@@ -182,9 +180,8 @@ class Reader {
     } while (!words_.empty());
   }
   int literal(const Atom& atom) const {
-    const auto found = atoms_.find(atom);
-    require(found != atoms_.end(), "the line needs an atom that is not declared");
-    return found->second;
+    require(atoms_.contains(atom), "the line needs an atom that is not declared");
+    return atoms_.at(atom);
   }
   int before(Index v, Index a, Index b) const {
     require(a != b && f_.ordered(v, a) && f_.ordered(v, b), "the order does not hold both");
@@ -311,10 +308,10 @@ std::string checked(const History& history, std::string_view text, Steps& steps,
 
 }  // namespace
 
-Answer verify(const History& history, std::string_view certificate, std::uint64_t steps_max) {
+Answer verify(const History& history, std::string_view certificate, std::uint64_t steps_max, const std::function<void()>& poll) {
   std::size_t line = 0;
   try {
-    Steps steps{steps_max};
+    Steps steps{steps_max, poll};
     return {Ruling::accepted, 0, checked(history, certificate, steps, line)};
   } catch (const Answer& stopped) {
     return {stopped.outcome, line, stopped.message};

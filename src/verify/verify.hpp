@@ -1,5 +1,6 @@
 #pragma once
 
+#include <functional>
 #include <string>
 #include <string_view>
 
@@ -20,6 +21,7 @@ inline constexpr std::uint64_t kStepsMax = 10'000'000'000;
 
 /// Decides whether a certificate (docs/certificates.md) proves its verdict on `history`; of the checker it uses the history alone.
 /// Never throws, whatever the bytes; `steps_max` bounds the work (a step is about a memory access), and a certificate that needs more is refused.
-[[nodiscard]] Answer verify(const History& history, std::string_view certificate, std::uint64_t steps_max = kStepsMax);
+/// `poll` is called every few thousand steps; what it throws ends the verification and is passed on.
+[[nodiscard]] Answer verify(const History& history, std::string_view certificate, std::uint64_t steps_max = kStepsMax, const std::function<void()>& poll = {});
 
 }  // namespace clio::verify

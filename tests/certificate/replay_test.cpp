@@ -407,7 +407,7 @@ TEST(Replay, OfManyAdditionsAtOnceNeedsMoreThanIsAllowedAndSaysSo) {
   budget.stop();
   const auto certificate = certificate::make(history, {.model = &kSequential, .answer = Answer::violated}, budget);
   ASSERT_FALSE(certificate);
-  EXPECT_EQ(certificate.error(), "the certificate was not ready when the time was over");
+  EXPECT_EQ(certificate.error(), "the search was stopped");
 }
 
 }  // namespace

@@ -1,0 +1,14 @@
+#pragma once
+
+#include <chrono>
+
+#include "checker/limits.hpp"
+
+namespace clio {
+
+/// The limits for making the certificate of a verdict that has taken `spent` under `limits`. The certificate gets what is left of one and
+/// a half times the time limit, and at least a quarter of the limit. The process may grow by the memory limit from now on. That is
+/// measured, because the solver and the verifier keep no account. Only one certificate may be made at a time.
+[[nodiscard]] Limits limits_of_certificate(Limits limits, std::chrono::nanoseconds spent);
+
+}  // namespace clio
