@@ -6,6 +6,7 @@
 #include "adapters/json/shallow_json.hpp"
 #include "checker/models/aliases.hpp"
 #include "checker/models/anomalies.hpp"
+#include "src/text/words.hpp"
 
 namespace clio {
 namespace {
@@ -111,7 +112,7 @@ std::optional<Value> value_of_json(const std::string& text) {
   return parsed.is_discarded() ? std::nullopt : value_of(parsed);
 }
 
-std::string json_line(const OrderedJson& json) { return json.dump(-1, ' ', false, OrderedJson::error_handler_t::replace); }
+std::string json_line(const OrderedJson& json) { return printable(json.dump(-1, ' ', false, OrderedJson::error_handler_t::replace)); }
 
 std::string judgement_json(const Judgement& judgement, const JsonOptions& options) {
   OrderedJson json{{"schema", kJsonSchema}, {"history", judgement.path}};

@@ -89,7 +89,7 @@ std::string printable_text(std::string_view text, bool coloured) {
 
 std::string dot_quoted(std::string_view text) {
   std::string result = "\"";
-  for (const char c : text) {
+  for (const char c : escaped(text, [&](std::size_t i) { return std::size_t{text[i] == '\n'}; })) {
     if (c == '"' || c == '\\') result += '\\';
     if (c == '\n') {
       result += "\\n";

@@ -5,6 +5,8 @@
 
 #include "src/text/xml.hpp"
 
+#include "checker/support/unprintable.hpp"
+
 namespace clio {
 namespace {
 
@@ -36,6 +38,8 @@ std::string xml_escaped(std::string_view text, XmlPlace place) {
     const std::size_t length = character_length(text);
     if (length == 0) {
       result += kReplacement;
+    } else if (const Unprintable hidden = unprintable_at(text, 0); hidden.bytes != 0 && hidden.character >= 0x7F) {
+      append_escape(result, hidden.character);
     } else if (length > 1) {
       result += text.substr(0, length);
     } else {

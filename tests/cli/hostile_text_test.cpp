@@ -2,11 +2,13 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <fstream>
 #include <string>
 #include <vector>
 
 #include "checker/support/unprintable.hpp"
+#include "src/text/words.hpp"
 #include "tests/cli/run_clio.hpp"
 #include "tests/support/temporary_folder.hpp"
 
@@ -156,18 +158,35 @@ TEST_F(HostileText, OfTheCommandLineIsShownAsText) {
     try_out(arguments, false);
 }
 
-TEST_F(HostileText, StaysExactInFiles) {
-  const std::string history = folder_.write(
-                        "named.jsonl",
-                        "{\"clio\":1,\"name\":\"a\\u001b[31mb\"}\n{\"process\":0,\"op\":\"write\",\"key\":\"x\",\"value\":1}\n"),
-                    copy = folder_ / "copy.history";
-  ASSERT_EQ(run_clio({"convert", history, copy}).status, 0);
-  std::ifstream file(copy, std::ios::binary);
-  const std::string text{std::istreambuf_iterator<char>(file), {}};
-  EXPECT_NE(text.find("\033[31m"), std::string::npos) << text;
-  EXPECT_EQ(run_clio({"convert", "--to", "lecture", history, "-"}).text, text)
-      << "standard output that is no terminal takes a file's content as it is";
+TEST_F(HostileText, IsShownAsTextInFilesToo) {
+  const auto expect_printable_file = [&](const std::string& name, std::vector<std::string> arguments) {
+    const std::string path = folder_ / name;
+    std::replace(arguments.begin(), arguments.end(), std::string("OUT"), path);
+    (void)run_clio(arguments);
+    std::ifstream file(path, std::ios::binary);
+    expect_printable({.text = with_replaced({std::istreambuf_iterator<char>(file), {}}, "\t", " ")}, name);
+  };
+  expect_printable_file("graph.dot", {"check", "--dot", "OUT", operations_});
+  expect_printable_file("junit.xml", {"check", "--junit", "OUT", operations_});
+  expect_printable_file("report.html", {"check", "--report", "OUT", operations_});
+  expect_printable_file("charts.svg", {"stats", "--report", "OUT", operations_});
+  for (const char* format : {"lecture", "jepsen-edn", "jepsen-json", "native"})
+    expect_printable_file(format, {"convert", "--lossy", "--to", format, operations_, "OUT"});
 }
+
+TEST_F(HostileText, ComesBackFromALectureHeaderAsItWas) {
+  for (const std::string text : {R"(a\u001b[31mb\u009b)", R"(\"a\\u001bb\")", R"(\"quoted\")", R"(a\\u001bb)"}) {
+    const std::string header = R"({"clio":1,"name":")" + text + R"(","about":"first\n)" + text + "\"}\n";
+    const std::string history = folder_.write("named.jsonl", header + "{\"process\":0,\"op\":\"write\",\"key\":\"x\",\"value\":1}\n");
+    const Said lecture = run_clio({"convert", "--to", "lecture", history, "-"});
+    ASSERT_EQ(lecture.status, 0) << lecture.text;
+    expect_printable(lecture, text);
+    EXPECT_EQ(run_clio({"convert", "--to", "native", folder_.write("named.history", lecture.text), "-"}).text.substr(0, header.size()),
+              header);
+  }
+}
+
+TEST(DotStrings, HoldNoControlCharacters) { EXPECT_EQ(dot_quoted("a\033[1m\r\"b\nc"), R"("a\\u001b[1m\\u000d\"b\nc")"); }
 
 }  // namespace
 }  // namespace clio

@@ -18,6 +18,7 @@
 #include "adapters/formats/jepsen/jepsen_history.hpp"
 #include "adapters/formats/jepsen/nemesis.hpp"
 #include "adapters/objects/call_rows.hpp"
+#include "checker/support/unprintable.hpp"
 
 namespace clio {
 namespace {
@@ -298,7 +299,14 @@ class EventWriter {
     for (const std::string* part : {&history_.header().name, &history_.header().about}) {
       if (part->empty()) continue;
       std::string line = "; ";
-      for (const char c : *part) line += c == '\n' || c == '\r' ? std::string("\n; ") : std::string(1, c);
+      for (std::size_t i = 0; i < part->size();) {
+        const char c = (*part)[i];
+        const Unprintable hidden = unprintable_at(*part, i);
+        if (c == '\n' || c == '\r') line += "\n; ";
+        else if (hidden.bytes != 0 && c != '\t') append_escape(line, hidden.character);
+        else line += c;
+        i += std::max<std::size_t>(hidden.bytes, 1);
+      }
       text_ += line + "\n";
     }
   }

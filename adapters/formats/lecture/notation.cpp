@@ -95,7 +95,32 @@ ValueOrError read_scalar(Cursor& cursor) {
   return wrong(cursor, "a value: an integer, a word or a JSON literal");
 }
 
+/// The string that the whole text is the JSON literal of.
+std::optional<std::string> unquoted_header(std::string_view text) {
+  if (!text.starts_with('"')) return std::nullopt;
+  Cursor cursor(text);
+  const ValueOrError value = read_literal(cursor);
+  return value && cursor.at_end() ? std::optional(*value->as_string()) : std::nullopt;
+}
+
+/// True also for a text that looks like the quoted form of such a text, so that it reads back as it was.
+bool header_needs_quotes(std::string_view text) {
+  for (std::optional<std::string> inner(text); inner; inner = unquoted_header(*inner)) {
+    std::string without_tabs = *inner;
+    std::erase(without_tabs, '\t');
+    if (has_unprintable(without_tabs)) return true;
+  }
+  return false;
+}
+
 }  // namespace
+
+std::string header_text(std::string_view text) { return header_needs_quotes(text) ? Value(std::string(text)).to_json() : std::string(text); }
+
+std::string read_header_text(std::string_view written) {
+  const std::optional<std::string> text = unquoted_header(written);
+  return text && header_needs_quotes(*text) ? *text : std::string(written);
+}
 
 std::optional<char> letter_of(Object object, Kind kind) {
   for (const Letter& l : kLetters) {

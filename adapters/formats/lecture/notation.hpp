@@ -46,6 +46,12 @@ struct CodePoint {
 /// otherwise JSON; within arrays likewise.
 [[nodiscard]] std::string text_of(const Value& value);
 
+/// A name or a line of the description as it stands in a header: as a JSON string if it holds a character other than a tab that a terminal
+/// obeys or hides, otherwise as it is.
+[[nodiscard]] std::string header_text(std::string_view text);
+/// The reverse. Quotes that header_text() would not have written belong to the text.
+[[nodiscard]] std::string read_header_text(std::string_view written);
+
 /// A position in one line, in bytes and in columns (1-based, of code points).
 class Cursor {
  public:

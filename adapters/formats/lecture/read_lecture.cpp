@@ -183,7 +183,7 @@ void LectureReader::read_comment(std::string_view line) {
   if (!line.empty() && line.front() == ' ') line.remove_prefix(1);
   std::string& about = builder_.header().about;
   if (!about.empty()) about += '\n';
-  about += line;
+  about += lecture::read_header_text(line);
 }
 
 /// "# Initial: 5" is a header for whoever wrote it, "# Initial: nobody had written" is a description: false, and nothing was read.
@@ -210,7 +210,7 @@ void LectureReader::read_header(std::string_view name, std::string_view content)
     seen_headers_.emplace_back(name);
   }
   if (name == "name") {
-    builder_.header().name = content;
+    builder_.header().name = lecture::read_header_text(content);
   } else if (name == "untimed") {
     builder_.set_timed(false);
   } else if (name == "initial") {

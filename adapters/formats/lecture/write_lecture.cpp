@@ -14,6 +14,7 @@ namespace {
 
 using lecture::columns_of;
 using lecture::equal_but_for_case;
+using lecture::header_text;
 using lecture::Layout;
 using lecture::Pieces;
 using lecture::pieces_of;
@@ -95,17 +96,17 @@ std::string one_line(std::string text) {
 
 void write_header(const History& history, std::ostream& out) {
   const Header& header = history.header();
-  if (!header.name.empty()) out << "# name: " << one_line(header.name) << '\n';
+  if (!header.name.empty()) out << "# name: " << header_text(one_line(header.name)) << '\n';
   if (!header.about.empty()) {
     for (const std::string_view line : lines_of(header.about)) {
       if (is_misread(line)) {
-        out << "# : " << one_line(std::string(line)) << '\n';
+        out << "# : " << header_text(one_line(std::string(line))) << '\n';
       } else {
-        out << (line.empty() ? "#" : "# ") << line << '\n';
+        out << (line.empty() ? "#" : "# ") << header_text(line) << '\n';
       }
     }
   }
-  if (header.object != Object::register_) out << "# object: " << object_name(header) << '\n';
+  if (header.object != Object::register_) out << "# object: " << header_text(object_name(header)) << '\n';
   if (!history.timed()) out << "# untimed\n";
   if (!header.initial.is_null() || !header.initial_of.empty()) {
     out << "# initial:";
