@@ -12,6 +12,8 @@
 #include <optional>
 #include <ostream>
 
+#include "adapters/formats/elle/elles_reading.hpp"
+#include "adapters/input/input_text.hpp"
 #include "src/cli/command.hpp"
 #include "src/cli/elle_cli_history.hpp"
 #include "src/cli/elle_cli_names.hpp"
@@ -136,9 +138,9 @@ class ElleCliCommand final : public Command {
     }
     ExitStatus outcome = ExitStatus::holds;
     for (const std::string& file : files_) {
-      const Judgement judgement = judge_file(file, checker);
-      outcome = worse(outcome, report(judgement, checker, console));
-      if (html) html->add(judgement);
+      const Judged judged = judge_file(file, checker, console);
+      outcome = worse(outcome, report(judged, console));
+      if (html) html->add(judged.judgement);
     }
     if (html) {
       html->finish();
@@ -150,32 +152,73 @@ class ElleCliCommand final : public Command {
  private:
   static constexpr const char* kAccepted = "Accepted for elle-cli's sake";
 
-  [[nodiscard]] Judgement judge_file(const std::string& file, const ElleChecker& checker) const {
+  struct Judged {
+    Judgement judgement;
+    Answer answer = Answer::unknown;
+  };
+
+  [[nodiscard]] Result<elle::Readings, std::vector<InputError>> read_file(const std::string& file, const ElleChecker& checker) const {
     ReadOptions reading;
     reading.jobs = limits_.jobs();
+    reading.file = file;
     if (!checker.of_elle) {  // Knossos: a read of nil says nothing, a failed compare-and-set did not happen
       reading.read_nil = ReadOptions::ReadNil::unknown;
       reading.fail_cas = ReadOptions::FailCas::none;
     }
-    Result<Loaded, std::vector<InputError>> loaded = load(file, format_.empty() ? nullptr : format_named("jepsen-" + format_), reading);
-    if (!loaded) return judge(file, std::move(loaded), {});
-    History& history = loaded->history;
-    if (history.object() != checker.object && !reads_nothing(history)) {
-      Judgement refused;
-      refused.path = file;
-      refused.error = InputError{.line = 0,
-                                 .message = "found operations of a " + std::string(name_of(history.object())) + "; --model " + model_ +
-                                            " expects those of a " + std::string(name_of(checker.object))};
-      return refused;
+    const auto one_reading = [](Result<Loaded, std::vector<InputError>> loaded) -> Result<elle::Readings, std::vector<InputError>> {
+      if (!loaded) return Unexpected(std::move(loaded).error());
+      return elle::Readings{.history = std::move(loaded->history), .as_elle = std::nullopt};
+    };
+    const Format* format = format_.empty() ? nullptr : format_named("jepsen-" + format_);
+    if (std::error_code unknown; std::filesystem::is_directory(file, unknown)) return one_reading(load(file, format, reading));
+    const Result<InputText, InputError> input = file == "-" ? InputText::standard_input() : InputText::file(file);
+    if (!input) return Unexpected(std::vector{input.error()});
+    if (format == nullptr) format = recognise(file, input->text().substr(0, kBeginningBytes));
+    if (const bool is_edn = format == format_named("jepsen-edn"); is_edn || format == format_named("jepsen-json")) {
+      auto readings = elle::read_both_ways(input->text(), is_edn ? edn::Syntax::edn : edn::Syntax::json, reading);
+      if (readings || !format_.empty()) return readings;  // otherwise load_bytes() can say what else the file is
     }
-    if (checker.object == Object::mutex) history = mutex_as_register(history);
-    if (checker.of_elle && checker.object == Object::register_) history = without_reads_of_unseen_writes(history);
+    return one_reading(load_bytes(file, input->text(), reading));
+  }
+
+  /// A file is `true` only if it holds both as Clio reads it and as Elle does.
+  [[nodiscard]] Judged judge_file(const std::string& file, const ElleChecker& checker, Console& console) const {
+    Result<elle::Readings, std::vector<InputError>> readings = read_file(file, checker);
+    if (!readings) return {.judgement = judge(file, Unexpected(std::move(readings).error()), {})};
+    Judged judged = judge_history(file, std::move(readings->history), checker);
+    if (judged.answer != Answer::satisfied || !readings->as_elle) return judged;
+    HistoryOrErrors& other = *readings->as_elle;
+    if (other && judge_history(file, std::move(other).value(), checker).answer == Answer::satisfied) return judged;
+    console.err << file << ": unknown, because elle-cli may read the file differently: it takes real time from the order of the events, "
+                << "not from :time, and it believes the reads of :info transactions. 'clio check' does neither.\n";
+    judged.answer = Answer::unknown;
+    return judged;
+  }
+
+  [[nodiscard]] Judged judge_history(const std::string& file, History history, const ElleChecker& checker) const {
+    Judged judged;
+    if (history.object() != checker.object && !reads_nothing(history)) {
+      judged.judgement.path = file;
+      judged.judgement.error = InputError{.line = 0,
+                                          .message = "found operations of a " + std::string(name_of(history.object())) + "; --model " +
+                                                     model_ + " expects those of a " + std::string(name_of(checker.object))};
+      return judged;
+    }
     Question question;
     question.models = checker.of_elle ? rows_asked(history) : std::vector{&kLinearizable};
     question.options.limits = limits_.limits();
     question.options.explain = question.options.keep_witnesses = verbose_ || !directory_.empty();
     question.warn = verbose_ || !directory_.empty();
-    return judge(file, std::move(loaded), question);
+    const std::optional<ElleDependencies> dependencies = checker.of_elle ? std::optional(ElleDependencies(history)) : std::nullopt;
+    const bool below_snapshots = std::none_of(question.models.begin(), question.models.end(),
+                                              [](const Model* row) { return implies(*row, kAdyaSnapshotIsolation); });
+    if (checker.object == Object::mutex) history = mutex_as_register(history);
+    if (checker.of_elle && checker.object == Object::register_) history = with_unseen_writes(std::move(history));
+    if (checker.object == Object::list && below_snapshots) history = with_own_appends_read(std::move(history));
+    judged.judgement = judge(file, Loaded{.history = std::move(history), .format = nullptr}, question);
+    if (judged.judgement.judged())
+      judged.answer = dependencies ? answer_of(judged.judgement, *dependencies) : judged.judgement.verdicts.front().answer;
+    return judged;
   }
 
   /// Whether all that was done is reading, without finding anything: that may be any object.
@@ -201,29 +244,29 @@ class ElleCliCommand final : public Command {
     return rows;
   }
 
-  [[nodiscard]] Answer answer_for(const ElleModel& model, const Judgement& judgement) const {
+  [[nodiscard]] Answer answer_for(const ElleModel& model, const Judgement& judgement, const ElleDependencies& dependencies) const {
     const auto answers = [&](const Model* row, Answer answer) {
       return row != nullptr && std::any_of(judgement.verdicts.begin(), judgement.verdicts.end(),
                                            [&](const Verdict& verdict) { return *verdict.model == *row && verdict.answer == answer; });
     };
     if (answers(row_for(judgement.history(), model.violated_with), Answer::violated)) return Answer::violated;
     const Model* const row = row_for(judgement.history(), model.holds_with);
-    return answers(row, Answer::satisfied) && has_dependencies(judgement.history(), *row) ? Answer::satisfied : Answer::unknown;
+    return answers(row, Answer::satisfied) && dependencies.exist_in(*row) ? Answer::satisfied : Answer::unknown;
   }
 
   /// Violated where one model is; satisfied where all are.
-  [[nodiscard]] Answer answer_of(const Judgement& judgement, const ElleChecker& checker) const {
-    if (!checker.of_elle) return judgement.verdicts.front().answer;
+  [[nodiscard]] Answer answer_of(const Judgement& judgement, const ElleDependencies& dependencies) const {
     Answer worst = Answer::satisfied;
     for (const ElleModel& model : asked_) {
-      const Answer answer = answer_for(model, judgement);
+      const Answer answer = answer_for(model, judgement, dependencies);
       if (answer == Answer::violated) return answer;
       if (answer == Answer::unknown) worst = answer;
     }
     return worst;
   }
 
-  ExitStatus report(const Judgement& judgement, const ElleChecker& checker, Console& console) const {
+  ExitStatus report(const Judged& judged, Console& console) const {
+    const auto& [judgement, answer] = judged;
     if (!judgement.judged()) {
       console.out << std::flush;
       console.err << (judgement.error ? error_text(judgement.path, *judgement.error)
@@ -231,7 +274,6 @@ class ElleCliCommand final : public Command {
                   << '\n';
       return exit_status_of(judgement);
     }
-    const Answer answer = answer_of(judgement, checker);
     const std::string word(elle_word(answer));
     if (verbose_)
       console.out << R"({"valid?":)" << (answer == Answer::unknown ? '"' + word + '"' : word) << R"(,"clio":)" << judgement_json(judgement)

@@ -1,7 +1,10 @@
 #include "src/cli/elle_cli_history.hpp"
 
 #include <algorithm>
+#include <string>
+#include <unordered_map>
 #include <unordered_set>
+#include <utility>
 #include <vector>
 
 namespace clio {
@@ -21,14 +24,91 @@ struct Touched {
   }
 };
 
+/// Tells the reads of register values that nobody wrote in the history.
+class UnseenWrites {
+ public:
+  explicit UnseenWrites(const History& history) : history_(history) {
+    for (std::size_t i = 0; history.object() == Object::register_ && i < history.size(); ++i) {
+      if (writes_data(history.kind(id_at<OpId>(i)))) written_.insert(version_of(id_at<OpId>(i)));
+    }
+  }
+  [[nodiscard]] std::uint64_t version_of(OpId op) const { return packed(history_.key(op), history_.value(op)); }
+  [[nodiscard]] bool read_by(OpId op) const {
+    return history_.object() == Object::register_ && history_.kind(op) == Kind::read && history_.status(op) == Status::ok &&
+           history_.value(op) != history_.initial(history_.key(op)) && !written_.contains(version_of(op));
+  }
+
+ private:
+  const History& history_;
+  std::unordered_set<std::uint64_t> written_;
+};
+
+/// An operation that the file implies but does not hold.
+struct ImpliedOperation {
+  OpId cause;  ///< the read that implies it, on the same key
+  Value value;
+};
+
+/// The history followed by the implied operations, each a transaction of one more process. `note` tells readers of the evidence about them.
+History with_implied(const History& history, const std::vector<ImpliedOperation>& implied, Operation like, const std::string& note) {
+  HistoryBuilder builder(history.header());
+  builder.header().notes.push_back("operations from " + std::to_string(history.size()) + " on are not in the file: " + note);
+  builder.set_timed(history.timed());
+  const auto copy_of = [&](OpId op) {
+    Operation row = history.at(op);
+    row.process = builder.process(history.process_name(row.process));
+    row.key = builder.key(history.key_name(row.key));
+    row.value = builder.value(history.value_at(row.value));
+    row.expected = builder.value(history.value_at(row.expected));
+    if (row.node != kNoNode) row.node = builder.node(history.node_name(row.node));
+    return row;
+  };
+  std::vector<Operation> rows;
+  for (std::size_t i = 0; i < history.size(); ++i) {
+    rows.push_back(copy_of(id_at<OpId>(i)));
+    like.call = i == 0 ? rows.back().call : std::min(like.call, rows.back().call);
+    if (i + 1 < history.size() && history.transaction(id_at<OpId>(i + 1)) == history.transaction(id_at<OpId>(i))) continue;
+    builder.add_transaction(rows);
+    rows.clear();
+  }
+  if (history.timed() && like.status == Status::ok) like.response = like.call;
+  std::string name = "implied";
+  while (index(like.process = builder.process(Value(name))) < history.process_count()) name += '+';
+  for (const ImpliedOperation& one : implied) {
+    like.key = builder.key(history.key_name(history.key(one.cause)));
+    like.value = builder.value(one.value);
+    like.line = history.line(one.cause);
+    builder.add_transaction({&like, 1});
+  }
+  return std::move(builder).build().value();
+}
+
+/// Adds what the reads of a transaction show of its own appends: each list as it was read, and the appends that follow the read.
+void add_lists_with_own_appends(const History& lists, TxnId txn, std::vector<ImpliedOperation>& implied) {
+  std::vector<std::pair<OpId, Value::Array>> reads;
+  std::unordered_map<std::size_t, std::vector<std::size_t>> appended;  // by key: the positions of its reads in `reads`
+  for (std::size_t i = 0; i < lists.length_of(txn); ++i) {
+    const OpId op = id_at<OpId>(index(lists.first_of(txn)) + i);
+    const std::size_t key = index(lists.key(op));
+    if (writes_data(lists.kind(op))) {
+      for (const std::size_t read : appended[key]) reads[read].second.push_back(lists.value_at(lists.value(op)));
+    } else if (const Value list = appended.contains(key) ? lists.value_at(lists.value(op)) : Value(); list.as_array() != nullptr) {
+      appended[key].push_back(reads.size());
+      reads.emplace_back(op, *list.as_array());
+    }
+  }
+  for (auto& [op, list] : reads) implied.push_back({.cause = op, .value = Value(std::move(list))});
+}
+
 bool depend_on_data(const History& history) {
+  const UnseenWrites unseen(history);
   std::vector<Touched> readers(history.key_count()), writers(history.key_count());
   for (std::size_t i = 0; i < history.size(); ++i) {
     const OpId op = id_at<OpId>(i);
     if (history.status(op) == Status::fail) continue;
     if (writes_data(history.kind(op)))
       writers[index(history.key(op))].add(history.transaction(op));
-    else if (history.status(op) == Status::ok)
+    else if (history.status(op) == Status::ok && !unseen.read_by(op))
       readers[index(history.key(op))].add(history.transaction(op));
   }
   for (std::size_t key = 0; key < readers.size(); ++key) {
@@ -60,19 +140,42 @@ bool ordered_by_real_time(const History& history) {
 
 }  // namespace
 
-History without_reads_of_unseen_writes(const History& registers) {
-  std::unordered_set<std::uint64_t> written;
-  for (std::size_t i = 0; i < registers.size(); ++i) {
-    if (writes_data(registers.kind(id_at<OpId>(i)))) written.insert(packed(registers.key(id_at<OpId>(i)), registers.value(id_at<OpId>(i))));
-  }
-  std::vector<OpId> kept;
+History with_unseen_writes(History registers) {
+  const UnseenWrites unseen(registers);
+  std::vector<ImpliedOperation> writes;
+  std::unordered_set<std::uint64_t> added;
+  std::vector<OpId> lone_reads;
   for (std::size_t i = 0; i < registers.size(); ++i) {
     const OpId op = id_at<OpId>(i);
-    const bool unseen = registers.kind(op) == Kind::read && registers.value(op) != registers.initial(registers.key(op)) &&
-                        !written.contains(packed(registers.key(op), registers.value(op)));
-    if (!unseen) kept.push_back(op);
+    if (!unseen.read_by(op)) continue;
+    if (registers.length_of(registers.transaction(op)) == 1) {
+      lone_reads.push_back(op);
+    } else if (added.insert(unseen.version_of(op)).second) {
+      writes.push_back({.cause = op, .value = registers.value_at(registers.value(op))});
+    }
+  }
+  std::erase_if(lone_reads, [&](OpId op) { return added.contains(unseen.version_of(op)); });
+  if (!writes.empty()) {
+    // Unknown operations precede nothing, so one process holds them without ordering them.
+    registers = with_implied(registers, writes, {.kind = Kind::write, .status = Status::unknown},
+                             "they write the values that were read and that nobody in the file wrote");
+  }
+  if (lone_reads.empty()) return registers;
+  std::vector<OpId> kept;
+  for (std::size_t i = 0; i < registers.size(); ++i) {
+    if (!std::binary_search(lone_reads.begin(), lone_reads.end(), id_at<OpId>(i))) kept.push_back(id_at<OpId>(i));
   }
   return sub_history(registers, kept).history;
+}
+
+History with_own_appends_read(History lists) {
+  std::vector<ImpliedOperation> reads;
+  for (std::size_t i = 0; i < lists.transaction_count(); ++i) {
+    const TxnId txn = id_at<TxnId>(i);
+    if (lists.status(lists.first_of(txn)) == Status::ok) add_lists_with_own_appends(lists, txn, reads);
+  }
+  if (reads.empty()) return lists;
+  return with_implied(lists, reads, {.kind = Kind::read}, "they repeat the reads that show a transaction's own appends");
 }
 
 History mutex_as_register(const History& mutexes) {
@@ -98,10 +201,11 @@ History mutex_as_register(const History& mutexes) {
   return std::move(registers).value();
 }
 
-bool has_dependencies(const History& history, const Model& model) {
-  if (model.needs_times && ordered_by_real_time(history)) return true;
-  if (model.extends == Base::causal && ordered_by_sessions(history)) return true;
-  return depend_on_data(history);
+ElleDependencies::ElleDependencies(const History& history)
+    : data_(depend_on_data(history)), sessions_(ordered_by_sessions(history)), real_time_(ordered_by_real_time(history)) {}
+
+bool ElleDependencies::exist_in(const Model& model) const {
+  return data_ || (model.needs_times && real_time_) || (model.extends == Base::causal && sessions_);
 }
 
 }  // namespace clio

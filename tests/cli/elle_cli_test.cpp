@@ -51,6 +51,10 @@ const std::string kListWriteSkew =
 const std::string kLostUpdate =
     together("[[:r :x nil] [:w :x 1]]", "[[:r :x nil] [:w :x 2]]", "[[:r :x nil] [:w :x 1]]", "[[:r :x nil] [:w :x 2]]");
 const std::string kOwnAppendMissed = kAppended + txn(0, "[[:r :x nil]]", "[[:r :x []]]");
+/// A transaction whose invocation does not matter.
+std::string txn(int process, const std::string& answered) { return txn(process, answered, answered); }
+const std::string kSeededLostUpdate = txn(0, "[[:r :x 100] [:w :x 1]]") + txn(1, "[[:r :x 100] [:w :x 2]]") + txn(2, "[[:r :x 2]]");
+const std::string kWritten = txn(8, "[[:w :z 1]]") + txn(9, "[[:r :z 1]]");
 const std::string kLocked = done(0, ":acquire", "nil", "nil");
 
 const std::vector<ElleCliCase> kElleCliCases{
@@ -74,6 +78,40 @@ const std::vector<ElleCliCase> kElleCliCases{
     {"ValuesOfUnseenWritesWereThereBefore",
      {"-m", "rw-register"},
      txn(0, "[[:w :x 2]]", "[[:w :x 2]]") + txn(0, "[[:r :x nil]]", "[[:r :x 3]]") + txn(0, "[[:r :x nil]]", "[[:r :x 2]]"),
+     "true",
+     0},
+    {"LostUpdateOnASeededRow", {"-m", "rw-register", "-c", "snapshot-isolation"}, kSeededLostUpdate, "false", 1},
+    {"LostUpdateOnASeededRowIsNotSerializable", {"-m", "rw-register", "-c", "serializable"}, kSeededLostUpdate, "false", 1},
+    {"CursorStabilityForbidsItToo", {"-m", "rw-register", "-c", "cursor-stability"}, kSeededLostUpdate, "unknown", 3},
+    {"ReadCommittedAllowsIt", {"-m", "rw-register", "-c", "read-committed"}, kSeededLostUpdate, "true", 0},
+    {"SeededRowsThatAreUpdatedInTurn",
+     {"-m", "rw-register"},
+     txn(0, "[[:r :x 100] [:w :x 1] [:r :y 100]]") + txn(1, "[[:r :y 100] [:r :x 1] [:w :y 2]]") + txn(0, "[[:r :y 2]]"),
+     "true",
+     0},
+    {"UnseenWritesMayComeAtAnyTime",
+     {"-m", "rw-register"},
+     txn(0, "[[:r :x nil] [:w :x 1]]") + txn(0, "[[:r :x 100] [:w :x 2]]") + txn(0, "[[:r :x 200] [:w :x 3]]"),
+     "true",
+     0},
+    {"ASeededValueIsStaleOnceItWasUpdated", {"-m", "rw-register"}, txn(0, "[[:r :x 100] [:w :x 1]]") + txn(1, "[[:r :x 100]]"), "false", 1},
+    {"UnseenValueAfterAnOwnWrite", {"-m", "rw-register"}, kWritten + txn(0, "[[:w :x 1] [:r :x 9]]"), "false", 1},
+    {"TwoUnseenValuesInOneTransaction", {"-m", "rw-register", "-c", "PL-SI"}, kWritten + txn(0, "[[:r :x 8] [:r :x 9]]"), "false", 1},
+    {"NilAndAnUnseenValueInOneTransaction", {"-m", "rw-register", "-c", "PL-SI"}, kWritten + txn(0, "[[:r :x nil] [:r :x 9]]"), "false", 1},
+    {"AnUnseenWriteIsNoDependency", {"-m", "rw-register"}, txn(0, "[[:r :x 100] [:w :x 1]]"), "unknown", 3},
+    {"OwnAppendsShowAnIncompatibleOrder",
+     {"-m", "list-append", "-c", "read-committed"},
+     kAppended + txn(1, "[[:append :x 2] [:r :x [1 2]]]") + txn(2, "[[:append :x 3]]") + txn(3, "[[:r :x [1 3]]]"),
+     "false",
+     1},
+    {"OwnAppendsShowACycle",
+     {"-m", "list-append", "-c", "read-committed"},
+     txn(0, "[[:append :x 1] [:r :x [1]] [:append :x 2] [:r :y [1]]]") + txn(1, "[[:append :x 3] [:append :y 1]]"),
+     "false",
+     1},
+    {"OwnAppendsInTheirPlace",
+     {"-m", "list-append", "-c", "strong-session-read-committed"},
+     txn(0, "[[:append :x 1] [:r :x [1]] [:append :x 2]]") + txn(1, "[[:append :x 3] [:r :x [1 2 3]]]") + txn(0, "[[:r :x [1 2]]]"),
      "true",
      0},
     {"CasRegisterSatisfied",
@@ -112,6 +150,31 @@ TEST_P(ElleCli, PrintsElleClisLine) {
   const Said said = run_clio(arguments);
   EXPECT_EQ(said.text, file + " \t " + GetParam().word + "\n");
   EXPECT_EQ(said.status, GetParam().status);
+}
+
+Said judged_as_lists(const std::string& history) {
+  const TemporaryFolder folder;
+  return run_clio({"elle-cli", "-m", "list-append", folder.write("history.edn", history)});
+}
+
+TEST(ElleCliReadings, AreUnknownWhereOnlyTheOrderOfEventsShowsAStaleRead) {
+  const auto history = [](const std::string& read) {
+    return event(":invoke", 0, ":txn, :time 10", "[[:append :x 1]]") + event(":ok", 0, ":txn, :time 40", "[[:append :x 1]]") +
+           event(":invoke", 1, ":txn, :time 20", "[[:r :x nil]]") + event(":ok", 1, ":txn, :time 30", "[[:r :x " + read + "]]");
+  };
+  const Said stale = judged_as_lists(history("[]"));
+  EXPECT_EQ(stale.status, 3);
+  EXPECT_NE(stale.text.find("the order of the events"), std::string::npos) << stale.text;
+  EXPECT_EQ(judged_as_lists(history("[1]")).status, 0);
+}
+
+TEST(ElleCliReadings, AreUnknownWhereOnlyTheReadsOfAnInfoTransactionShowAnAnomaly) {
+  const auto history = [](const std::string& read) {
+    return txn(0, "[[:append :x 1] [:append :x 2]]") + event(":invoke", 1, ":txn", "[[:r :x nil] [:append :y 1]]") +
+           event(":info", 1, ":txn", "[[:r :x " + read + "] [:append :y 1]]") + txn(1, "[[:r :x [1 2]] [:r :y [1]]]");
+  };
+  EXPECT_EQ(judged_as_lists(history("[2 1]")).status, 3);
+  EXPECT_EQ(judged_as_lists(history("[1 2]")).status, 0);
 }
 
 INSTANTIATE_TEST_SUITE_P(Histories, ElleCli, testing::ValuesIn(kElleCliCases), [](const auto& one) { return one.param.name; });
