@@ -1,8 +1,9 @@
 // clio-postgres: PostgreSQL with streaming replication to hot standbys.
 //
-// Outcomes. A statement that PostgreSQL answers with an error has been rolled back: a refusal. Without an answer, or with the news that the
-// server is going down, nobody knows. If the wait for a synchronous standby is cut short, the answer is a success with a warning that the
-// commit is local so far: unknown, too.
+// Outcomes. A statement has failed only if its error is one of the few that promise a rollback (is_refusal). After any other error, or
+// without an answer, nobody knows. If the wait for a synchronous standby is cancelled, the answer is a success with a warning that the
+// commit is local so far (SyncRepWaitForLSN in PostgreSQL's syncrep.c): unknown, too. That warning is the only sign, so each write turns
+// warnings on for its own transaction.
 //
 // PostgreSQL leaves failover to others, so a started store has a small supervisor (`clio-postgres watch`) on a machine that never breaks.
 // It ends a primary that is silent, promotes the standby that has received most, and ends the others, which then copy the new primary.
@@ -15,6 +16,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <array>
 #include <charconv>
 #include <chrono>
 #include <csignal>
@@ -23,6 +25,7 @@
 #include <memory>
 #include <optional>
 #include <random>
+#include <stdexcept>
 #include <thread>
 
 #include "adapters/systems/system.hpp"
@@ -51,12 +54,40 @@ std::string first_line(const char* text) {
   return all.substr(0, all.find('\n'));
 }
 
+/// Whether an error with this SQLSTATE (appendix A of PostgreSQL's manual) means that the statement did nothing. Not every code of class 40
+/// does: 40003 is "statement completion unknown".
+bool is_refusal(std::string_view sqlstate) {
+  static constexpr std::array<std::string_view, 7> kRefusals{
+      "23505",  // unique_violation
+      "25006",  // read_only_sql_transaction
+      "40001",  // serialization_failure
+      "40P01",  // deadlock_detected
+      "42501",  // insufficient_privilege
+      "42P01",  // undefined_table
+      "55P03",  // lock_not_available
+  };
+  return std::find(kRefusals.begin(), kRefusals.end(), sqlstate) != kRefusals.end();
+}
+
+/// `more` is a list of keywords or a URI, whose own host and port do not count. Throws std::invalid_argument.
+PGconn* start_connection(const std::string& address, const std::string& more) {
+  PQconninfoOption* const parsed = PQconninfoParse(more.c_str(), nullptr);  // libpq's message would repeat parts of a password
+  if (parsed == nullptr)
+    throw std::invalid_argument("--connection cannot be read; expected libpq's keywords, as in \"user=me dbname='a b'\", or a URI");
+  PQconninfoFree(parsed);
+  const auto [host, port] = host_and_port(address);
+  const std::string port_text = std::to_string(port);
+  if (!more.starts_with("postgresql://") && !more.starts_with("postgres://"))
+    return PQconnectStart(("host=" + host + " port=" + port_text + " " + more).c_str());
+  const std::array<const char*, 4> names{"dbname", "host", "port", nullptr}, values{more.c_str(), host.c_str(), port_text.c_str(), nullptr};
+  return PQconnectStartParams(names.data(), values.data(), 1);
+}
+
 class Connection {
  public:
   /// `more`: what libpq is told beside the address, such as user=... Throws Lost.
   Connection(const std::string& address, const std::string& more, int timeout_ms) : address_(address), timeout_(timeout_ms) {
-    const auto [host, port] = host_and_port(address);
-    connection_.reset(PQconnectStart(("host=" + host + " port=" + std::to_string(port) + " " + more).c_str()));
+    connection_.reset(start_connection(address, more));
     const Clock::time_point end = Clock::now() + timeout_;
     for (PostgresPollingStatusType next = PGRES_POLLING_WRITING; next != PGRES_POLLING_OK; next = PQconnectPoll(connection_.get())) {
       if (next == PGRES_POLLING_FAILED || PQstatus(connection_.get()) == CONNECTION_BAD)
@@ -99,9 +130,10 @@ class Connection {
     const ExecStatusType status = PQresultStatus(last.get());
     if (status == PGRES_TUPLES_OK || status == PGRES_COMMAND_OK) return last;
     const char* const code = PQresultErrorField(last.get(), PG_DIAG_SQLSTATE);
-    const std::string_view error(code == nullptr ? "" : code);
-    if (error.empty() || error.starts_with("57P") || error.starts_with("08")) lose(true);
-    throw Refused{std::string(error) + " " + first_line(PQresultErrorField(last.get(), PG_DIAG_MESSAGE_PRIMARY))};
+    if (code == nullptr) lose(true);
+    const std::string why = std::string(code) + " " + first_line(PQresultErrorField(last.get(), PG_DIAG_MESSAGE_PRIMARY));
+    if (is_refusal(code)) throw Refused{why};
+    throw Lost{why, true};
   }
   /// What the server added to its last answer; empty: nothing.
   [[nodiscard]] const std::string& warning() const { return warning_; }
@@ -138,8 +170,9 @@ struct Options {
 };
 
 constexpr const char* kTable = "CREATE TABLE IF NOT EXISTS clio_values (key text PRIMARY KEY, value text)";
-/// How far a server's log is, as a number.
-constexpr const char* kWritten = "(pg_current_wal_insert_lsn() - '0/0')::bigint";
+/// What a write returns: how far the server's log is, as a number. It also turns warnings on until its transaction has ended.
+constexpr const char* kWritten = "(pg_current_wal_insert_lsn() - '0/0')::bigint, set_config('client_min_messages', 'warning', true)";
+/// How much of the log a server has applied, as a number.
 constexpr const char* kApplied =
     "(CASE WHEN pg_is_in_recovery() THEN pg_last_wal_replay_lsn() ELSE pg_current_wal_lsn() END - '0/0')::bigint";
 
@@ -305,7 +338,7 @@ class Postgres final : public System {
     program.add_option("--isolation", options_.isolation, "Of transactions")
         ->check(CLI::IsMember({"read-committed", "repeatable-read", "serializable"}));
     program.add_option("--connection", options_.connection,
-                       "What else libpq is told, such as 'user=me dbname=test'; it also reads PGUSER, PGPASSWORD, ...");
+                       "What else libpq is told, such as 'user=me dbname=test' or a URI; it also reads PGUSER, PGPASSWORD, ...");
   }
 
   Launch servers(const Settings& settings) const override {
