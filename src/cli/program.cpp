@@ -14,6 +14,8 @@
 #include "src/cli/known_words.hpp"
 #include "src/cli/printable_output.hpp"
 #include "src/report/version.hpp"
+#include "src/text/joined.hpp"
+#include "src/text/secrets.hpp"
 #include "src/text/words.hpp"
 
 namespace clio {
@@ -65,7 +67,7 @@ class Program {
       std::vector<std::string> reversed(arguments.rbegin(), arguments.rend());
       app_.parse(std::move(reversed));
     } catch (const CLI::ParseError& error) {
-      return explain(error, console);
+      return explain(error, Secrets(joined(arguments, " ", [](const std::string& word) { return shell_quoted(word); })), console);
     }
     for (const auto& [subcommand, command] : commands_) {
       if (!subcommand->parsed()) continue;
@@ -100,7 +102,7 @@ class Program {
   }
 
   /// Help and version are asked for like errors; every true error is bad usage.
-  ExitStatus explain(const CLI::ParseError& error, Console& console) {
+  ExitStatus explain(const CLI::ParseError& error, const Secrets& secrets, Console& console) {
     if (error.get_exit_code() == static_cast<int>(CLI::ExitCodes::Success)) {
       app_.exit(error, console.out, console.err);
       return ExitStatus::holds;
@@ -111,7 +113,7 @@ class Program {
       command += " " + subcommand->get_name();
       misspelt = misspelt_option(*subcommand);
     }
-    console.err << "clio: " << (misspelt.empty() ? error.what() : misspelt) << "\nTry '" << command << " --help'.\n";
+    console.err << "clio: " << secrets.hidden_in(misspelt.empty() ? error.what() : misspelt) << "\nTry '" << command << " --help'.\n";
     return ExitStatus::unusable;
   }
 

@@ -14,6 +14,7 @@
 #include "adapters/json/configuration_text.hpp"
 #include "adapters/objects/shipped.hpp"
 #include "adapters/text/shell_word.hpp"
+#include "adapters/text/utf8.hpp"
 #include "checker/check.hpp"
 #include "src/cli/command.hpp"
 #include "src/cli/known_words.hpp"
@@ -29,6 +30,7 @@
 #include "src/record/tcp_run.hpp"
 #include "src/store/catalogue/catalogue.hpp"
 #include "src/text/joined.hpp"
+#include "src/text/secrets.hpp"
 #include "src/text/words.hpp"
 
 namespace clio {
@@ -87,6 +89,10 @@ class RecordCommand final : public Command {
         ->group("Who takes part");
     command.add_flag("--launch", launch_, "Start the system's servers on this machine, and end them after the run")->group("Who takes part");
     command.add_option("--at", at_, "Servers of the system that run already")->type_name("HOST:PORT,...")->group("Who takes part");
+    command.add_option("--key-prefix", key_prefix_, "With --client and --system: what the names of all keys begin with; with --at it is clio- by default, otherwise empty")
+        ->type_name("TEXT")
+        ->each([this](const std::string&) { has_key_prefix_ = true; })
+        ->group("What clients ask for");
     command.add_option("--object", object_, "What keys hold, with --client and --system: a Lua file that says what clients ask for, a built-in object, or one that 'clio models' lists")
         ->type_name("FILE|NAME")
         ->group("What clients ask for");
@@ -108,6 +114,7 @@ class RecordCommand final : public Command {
     if (!client_.empty() || !system_.empty()) return record_clients(console);
     if (launch_ || !at_.empty()) throw UsageError("--launch and --at are about a system; which one? (--system redis)");
     if (!object_.empty()) throw UsageError("--object goes with --client or --system: the included store holds registers");
+    if (has_key_prefix_) throw UsageError("--key-prefix goes with --client or --system: the included store starts empty");
     Scenario scenario = asked();
     const store::RunConfig& config = scenario.config;
     Outputs outputs(console, {scenario_});
@@ -139,6 +146,8 @@ class RecordCommand final : public Command {
 
  private:
   static constexpr const char* kOutput = "Output";
+  static constexpr const char* kOwnKeyPrefix = "clio-";  ///< in stores that Clio did not start
+  static constexpr std::chrono::seconds kTimeToInterrupt{5};
 
   [[nodiscard]] Scenario asked() const {
     Scenario scenario;
@@ -215,6 +224,8 @@ class RecordCommand final : public Command {
     if (runtime_ != "sim" || !folder_.empty() || !trace_.empty()) throw UsageError("--runtime, --folder and --trace are about the included store, and mean nothing with " + who);
     if (!client_.empty() && (launch_ || !at_.empty())) throw UsageError("--launch and --at go with --system; a client of yours finds its servers itself");
     if (!system_.empty() && launch_ == !at_.empty()) throw UsageError("--system needs either --launch or --at HOST:PORT,...: shall servers be started, or do they run already?");
+    if (at_.find_first_of("@=") != std::string::npos || at_.find("://") != std::string::npos) throw UsageError("--at takes HOST:PORT,... and no URI, user or password; those of PostgreSQL go into --system 'postgres --connection ...'");
+    if (first_invalid_utf8(key_prefix_)) throw UsageError("--key-prefix is not UTF-8");
     store::RunConfig config = launch_ ? default_system_config() : default_client_config();
     for (const Setting& setting : settings()) {
       const std::string& value = values_.at(std::string(setting.name));
@@ -275,10 +286,31 @@ class RecordCommand final : public Command {
     return words;
   }
 
+  /// Prints what the run is about to overwrite. A user at a terminal gets time to interrupt it.
+  static std::chrono::seconds warn_of(const Overwritten& overwritten, const Secrets& secrets, Console& console) {
+    for (const std::string& line : overwritten.messages()) console.err << "clio: " << secrets.hidden_in(line) << '\n';
+    const bool waits = console.err_is_terminal && overwritten.is_alarming();
+    if (waits) console.err << "clio: the run begins in " << kTimeToInterrupt.count() << " seconds; Ctrl-C stops it\n";
+    console.err << std::flush;
+    return waits ? kTimeToInterrupt : std::chrono::seconds(0);
+  }
+
+  /// The passwords in --client and --system reach the client, and no message or file.
   ExitStatus record_clients(Console& console) const {
+    const Secrets secrets(client_.empty() ? system_ : client_);
+    try {
+      return record_clients(console, secrets);
+    } catch (const UsageError& error) {
+      throw UsageError(secrets.hidden_in(error.what()));
+    }
+  }
+
+  ExitStatus record_clients(Console& console, const Secrets& secrets) const {
     const store::RunConfig config = asked_of_clients(), usual = launch_ ? default_system_config() : default_client_config();
     const Held held = this->held();
-    std::string options = client_.empty() ? "--system " + shell_quoted(system_) + (launch_ ? " --launch" : " --at " + at_) : "--client " + shell_quoted(client_);
+    std::string options = client_.empty() ? "--system " + shell_quoted(secrets.command()) + (launch_ ? " --launch" : " --at " + shell_quoted(at_)) : "--client " + shell_quoted(secrets.command());
+    const std::string prefix = has_key_prefix_ || at_.empty() ? key_prefix_ : kOwnKeyPrefix, keys_end = held.workload && !launch_ ? names_of_this_run() : "";
+    if (has_key_prefix_ || !prefix.empty()) options += " --key-prefix " + shell_quoted(prefix);
     if (!object_.empty()) options += " --object " + shell_quoted(object_);
     if (transaction_max_ > 1) options += " --transactions " + std::to_string(transaction_max_);
     for (const Setting& setting : settings()) {
@@ -292,15 +324,21 @@ class RecordCommand final : public Command {
     std::unique_ptr<Journal> recorded;
     const ClientRunHooks hooks{
         .record = [&](Journal::Initial initial) -> Recorder& {
-          recorded = journal((system_.empty() ? "clients" : system_) + ", seed " + std::to_string(config.seed), "clio record " + options, std::move(initial), held.name);
+          recorded = journal((system_.empty() ? "clients" : secrets.command()) + ", seed " + std::to_string(config.seed), "clio record " + options, std::move(initial), held.name);
           return recorded->recorder();
         },
-        .said = [&](const std::string& line) { console.err << printable(line) << '\n'; },
+        .said = [&](const std::string& line) { console.err << printable(secrets.hidden_in(line)) << '\n'; },
         .workload = held.workload.get(),
         .built_in = held.built_in,
         .transaction_max = transaction_max_,
-        .keys_end = held.workload && !launch_ ? names_of_this_run() : "",
+        .keys_end = keys_end,
+        .key_prefix = prefix,
+        .overwrites = [&](const Overwritten& overwritten) { return warn_of(overwritten, secrets, console); },
     };
+    if (!at_.empty()) {
+      const std::string last = config.workload.keys == 1 ? "" : " to " + prefix + "k" + std::to_string(config.workload.keys - 1) + keys_end;
+      console.err << "clio: this run uses the " << (last.empty() ? "key " : "keys ") << printable(prefix + "k0" + keys_end + last) << " and no others\n" << std::flush;
+    }
     const SystemRun system{.system = system_, .at = at_, .reads = values_.at("reads"), .object = object_};
     const ClientRunResult run = usable(client_.empty() ? run_system(config, system, hooks) : run_clients(config, client_, hooks));
     if (!recorded) throw UsageError(run.stopped + " before anything was recorded");
@@ -318,8 +356,8 @@ class RecordCommand final : public Command {
       if (run.values_after > 0) told << "; it wrote " << run.values_after + 1 << " and on";
       told << '\n';
     }
-    for (const std::string& event : run.events) told << "  " << printable(event) << '\n';
-    for (const std::string& note : run.notes) told << "  " << printable(note) << '\n';
+    for (const std::string& event : run.events) told << "  " << printable(secrets.hidden_in(event)) << '\n';
+    for (const std::string& note : run.notes) told << "  " << printable(secrets.hidden_in(note)) << '\n';
     if (run.notes_left_out > 0) told << "  and " << counted(run.notes_left_out, "more such note") << '\n';
     if (run.ok == 0 && !history->history.empty()) {
       console.err << "clio: no operation succeeded, so there is nothing to judge; was the store reached?\n";
@@ -363,9 +401,9 @@ class RecordCommand final : public Command {
   }
 
   std::map<std::string, std::string> values_;
-  std::string out_, trace_, scenario_, folder_, client_, system_, at_, object_, runtime_ = "sim";
+  std::string out_, trace_, scenario_, folder_, client_, system_, at_, key_prefix_, object_, runtime_ = "sim";
   std::size_t transaction_max_ = 1;
-  bool launch_ = false;
+  bool launch_ = false, has_key_prefix_ = false;
 };
 
 }  // namespace

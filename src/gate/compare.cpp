@@ -18,6 +18,7 @@
 
 #include "src/gate/report_words.hpp"
 #include "src/gate/run.hpp"
+#include "src/text/secrets.hpp"
 #include "src/text/words.hpp"
 
 namespace clio::gate {
@@ -127,7 +128,8 @@ class Comparison {
   }
 
   void compare(const CaseResult& before, const CaseResult& now) {
-    if (before.options != now.options) changed(now.name + ": is run otherwise now: " + now.options + "; before: " + before.options);
+    const std::string options_before = Secrets(before.options).command();  // an old result may hold a password
+    if (options_before != now.options) changed(now.name + ": is run otherwise now: " + now.options + "; before: " + options_before);
     promises(before, now);
     if (now.runs == 0 && before.runs > 0) return not_judged(now.name + ": was judged before, was not run now");
     if (before.runs == 0) return changed(now.name + ": was not run before, with nothing to compare it with");

@@ -23,6 +23,7 @@
 #include "src/record/settings.hpp"
 #include "src/store/catalogue/catalogue.hpp"
 #include "src/text/joined.hpp"
+#include "src/text/secrets.hpp"
 
 namespace clio::gate {
 namespace {
@@ -239,7 +240,7 @@ class Reader {
       base.config = system.empty() ? default_client_config() : default_system_config();
       base.config.protocol = store::protocols().front();  // nobody runs it: settings are checked against some protocol
       base.source = !system.empty() ? Source::system : command.empty() ? Source::client : Source::command;
-      if (!command.empty() && command.find("{out}") == std::string::npos) expected(subject.path("command"), command, "a command that says where the history goes: {out}");
+      if (!command.empty() && command.find("{out}") == std::string::npos) expected(subject.path("command"), Secrets(command).command(), "a command that says where the history goes: {out}");
       base.object_name = subject.text("object");
       const bool built_in = base.source != Source::command && object_named(base.object_name);  // then histories say so
       if (!base.object_name.empty() && !built_in) {
@@ -247,6 +248,7 @@ class Reader {
         if (!object) throw WrongMember{subject.path("object") + " is " + Json(base.object_name).dump() + ": " + object.error().message};
         base.object = std::move(object).value();
       }
+      if (base.source == Source::client) base.key_prefix = subject.text("key_prefix");
       base.format = subject.text("format");
       if (!base.format.empty() && format_named(base.format) == nullptr) expected(subject.path("format"), base.format, "a format that clio check knows");
       if (const Json* columns = subject.find("columns")) base.columns = columns_of(*columns, subject.path("columns"), base);

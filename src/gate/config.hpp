@@ -60,6 +60,7 @@ struct Case {
   Expectation expect;
   bool canary = false;              ///< a deliberate bug that has to be caught: it stops at the first run that catches it
   std::size_t line = 0;             ///< where the subject begins in the configuration, 1-based
+  std::string key_prefix = {};      ///< of a client: what the names of its keys begin with
 
   /// "SUBJECT / WORKLOAD / FAULTS", without what is empty.
   [[nodiscard]] std::string name() const;

@@ -16,9 +16,11 @@
 #include <sstream>
 
 #include "adapters/formats/native/native.hpp"
+#include "src/gate/kept_secret.hpp"
 #include "src/record/settings.hpp"
 #include "src/report/commit.hpp"
 #include "src/report/json.hpp"
+#include "src/text/secrets.hpp"
 
 namespace clio::gate {
 namespace {
@@ -49,7 +51,7 @@ Json what_is_run(const Case& one, std::uint64_t seed) {
     config.seed = seed;
     json["options"] = options_of(config);
   }
-  if (!one.command.empty()) json["command"] = one.command;
+  if (!one.command.empty()) json["command"] = Secrets(one.command).command();
   return json;
 }
 
@@ -98,7 +100,7 @@ Evidence::Evidence(const fs::path& parent, std::string_view configuration) {
     if (mkdir(folder.c_str(), 0777) == 0) folder_ = folder;
     else if (errno != EEXIST) cannot_write(folder);
   }
-  write("configuration.json", configuration);
+  write("configuration.json", configuration_without_secrets(configuration));
   const fs::path runs = folder_ / "runs.jsonl";
   runs_ = open(runs.c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0666);
   if (runs_ < 0) cannot_write(runs);

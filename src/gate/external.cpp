@@ -20,6 +20,7 @@
 #include "adapters/format.hpp"
 #include "adapters/formats/native/native.hpp"
 #include "adapters/text/shell_word.hpp"
+#include "src/gate/kept_secret.hpp"
 #include "src/gate/output_end.hpp"
 #include "src/record/client_process.hpp"
 #include "src/record/client_run.hpp"
@@ -90,6 +91,7 @@ std::string command_of(const Case& one, std::uint64_t seed, const std::string& p
     case Source::client:
     case Source::system:
       return shell_quoted(program) + " record " + (one.source == Source::client ? "--client " : "--launch --system ") + shell_quoted(one.command) +
+             (!one.key_prefix.empty() ? " --key-prefix " + shell_quoted(one.key_prefix) : "") +
              (!one.object_name.empty() ? " --object " + shell_quoted(one.object_name) : "") + client_options(one, config) + " -o " + out;
     case Source::processes: return shell_quoted(program) + " record " + options_of(config) + " --runtime tcp -o " + out + " --trace " + trace;
     case Source::simulated: return shell_quoted(program) + " record " + options_of(config) + " -o " + out;
@@ -159,6 +161,7 @@ Run external_run(const Case& one, std::uint64_t seed, const Config& config, cons
   evidence.keep_beginning(run_folder, one, seed);
   const std::string folder = std::filesystem::absolute(evidence.folder() / run_folder).string();
   Run run = guarded_run(one, seed, config, program, run_folder, folder);
+  hide_secrets_in_output(folder + "/output.txt", one.command);
   if (told_by_the_command(run.grade)) run.output = output_end(folder + "/output.txt");
   return run;
 }

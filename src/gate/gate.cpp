@@ -23,11 +23,13 @@
 #include "src/gate/evidence.hpp"
 #include "src/gate/external.hpp"
 #include "src/gate/investigate.hpp"
+#include "src/gate/output_end.hpp"
 #include "src/gate/plots.hpp"
 #include "src/gate/repository.hpp"
 #include "src/gate/run_page.hpp"
 #include "src/record/settings.hpp"
 #include "src/report/commit.hpp"
+#include "src/text/secrets.hpp"
 #include "src/text/words.hpp"
 
 namespace clio::gate {
@@ -62,7 +64,7 @@ class Gate {
       CaseResult& known = result_.cases.emplace_back();
       known.name = one.name(), known.subject = one.subject, known.workload = one.workload, known.faults = one.faults;
       known.source = one.source, known.canary = one.canary, known.line = one.line, known.expect = one.expect;
-      known.options = one.command.empty() ? options_without_seed(one.config) : one.command;
+      known.options = one.command.empty() ? options_without_seed(one.config) : Secrets(one.command).command();
     }
   }
 
@@ -163,6 +165,7 @@ class Gate {
       made.folder = evidence_.run_folder("runs", one, seed);
       made.run = external_run(one, seed, config_, options_.program.string(), evidence_, made.folder);
       if (one.source == Source::command && made.run.history) made.warnings = made.run.history->header().notes;
+      if (one.source == Source::client) made.warnings = warnings_of_record(evidence_.folder() / made.folder / "output.txt");
       return counted(std::move(made));
     }
     made.twice = chosen(config_.run_twice, seed, one.name());

@@ -29,6 +29,7 @@
 #include "src/record/settings.hpp"
 #include "src/report/json.hpp"
 #include "src/text/joined.hpp"
+#include "src/text/secrets.hpp"
 #include "src/text/words.hpp"
 
 namespace clio::gate {
@@ -71,8 +72,11 @@ std::string repro_script(const Case& one, const Run& run, const std::string& pro
               " -o \"$again/history.jsonl\" --trace \"$again/trace.jsonl\" || [ $? -eq 1 ]\ncmp history.jsonl \"$again/history.jsonl\" || exit 2\ncmp trace.jsonl \"$again/trace.jsonl\" || exit 2\n";
     if (smallest) script += "# The smallest that fails like it:\n\"$clio\" record --scenario smallest.json\n";
   } else {
+    Case shown = one;
+    shown.command = Secrets(one.command).command();
+    if (shown.command != one.command) script += "echo 'This script holds no password: put it in place of *** and remove this line.' >&2; exit 2\n";
     script += "# A real run cannot be had again: this makes another one, beside the kept one.\necho \"the new run is in $again\"\nexport CLIO_SEED=" + std::to_string(run.seed) +
-              " CLIO_RUN=again\n( cd " + shell_quoted(std::filesystem::current_path().string()) + "\n" + command_of(one, run.seed, program, "\"$again\"") + "\n)\n";
+              " CLIO_RUN=again\n( cd " + shell_quoted(std::filesystem::current_path().string()) + "\n" + command_of(shown, run.seed, program, "\"$again\"") + "\n)\n";
   }
   if (run.history) script += "\"$clio\" check" + (one.object ? " --object " + object_file(one) : "") + " -m " + joined(models, ",", &Model::id) + " history.jsonl\n";
   return script;

@@ -40,6 +40,18 @@ std::string_view shown_last(std::string_view line) {
 
 }  // namespace
 
+std::vector<std::string> warnings_of_record(const std::filesystem::path& file) {
+  constexpr std::string_view kWarning = "clio: warning: ";
+  std::vector<std::string> warnings;
+  std::error_code error;
+  if (!std::filesystem::is_regular_file(file, error)) return warnings;
+  std::ifstream in(file);
+  for (std::string line; warnings.size() < kOutputLinesMax && std::getline(in, line);) {
+    if (line.starts_with(kWarning)) warnings.push_back(line.substr(kWarning.size()));
+  }
+  return warnings;
+}
+
 std::string output_end(const std::filesystem::path& file) {
   const std::string text = tail_of(file);
   std::deque<std::string> lines;

@@ -2,6 +2,7 @@
 
 #include <filesystem>
 #include <string>
+#include <vector>
 
 namespace clio::gate {
 
@@ -9,6 +10,9 @@ namespace clio::gate {
 /// and kOutputBytesMax bytes, with nothing that a terminal obeys. Of a line that was written over (a progress bar) only what was seen last.
 /// Empty where there is nothing but blanks, or no such file.
 [[nodiscard]] std::string output_end(const std::filesystem::path& file);
+
+/// The warnings of `clio record` in its output, such as that it overwrites values that Clio did not write.
+[[nodiscard]] std::vector<std::string> warnings_of_record(const std::filesystem::path& file);
 
 inline constexpr std::size_t kOutputLinesMax = 20;
 inline constexpr std::size_t kOutputBytesMax = 4096;

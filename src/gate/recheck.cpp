@@ -19,6 +19,7 @@
 #include "src/gate/gate.hpp"
 #include "src/record/members.hpp"
 #include "src/report/commit.hpp"
+#include "src/text/secrets.hpp"
 #include "src/text/words.hpp"
 
 namespace clio::gate {
@@ -119,7 +120,7 @@ GateResult recheck(const fs::path& folder, unsigned jobs) {
     cases[one.name()] = result.cases.size();
     CaseResult& known = result.cases.emplace_back();
     known.name = one.name(), known.subject = one.subject, known.workload = one.workload, known.faults = one.faults;
-    known.source = one.source, known.canary = one.canary, known.line = one.line, known.expect = one.expect, known.options = one.command;
+    known.source = one.source, known.canary = one.canary, known.line = one.line, known.expect = one.expect, known.options = Secrets(one.command).command();
   }
   std::vector<Kept> kept = kept_below(folder);
   if (kept.empty()) throw UnwritableEvidence(folder.string() + " has no kept runs");

@@ -30,6 +30,7 @@
 #include <istream>
 #include <memory>
 #include <optional>
+#include <set>
 #include <system_error>
 #include <thread>
 #include <utility>
@@ -110,6 +111,7 @@ class ClientRun {
         asked[planned.key] = true;
         reads_ = reads_ || planned.operation != store::Operation::write;
         writes_ += planned.operation != store::Operation::read;
+        if (planned.operation != store::Operation::read) written_keys_.insert(planned.key);
       }
       for (std::size_t key = 0; key < asked.size(); ++key) {
         if (asked[key]) sessions_.back()->looks.push_back(key);
@@ -306,7 +308,7 @@ class ClientRun {
 
   void look_again_or_begin() {
     const std::vector<std::size_t> disputed = found_.disputed();
-    if (disputed.empty() || ++rounds_ == kLooksMax) return begin();
+    if (disputed.empty() || ++rounds_ == kLooksMax) return warn_and_begin();
     looks_over_ = 0;
     for (const std::size_t key : disputed) found_.forget(key);
     for (const std::unique_ptr<Session>& session : sessions_) {
@@ -314,6 +316,13 @@ class ClientRun {
       session->looked = 0;
       after(*session, std::chrono::microseconds(config_.settle), [this, one = session.get()] { next(*one); });
     }
+  }
+
+  void warn_and_begin() {
+    if (hooks_.workload != nullptr || !hooks_.overwrites) return begin();  // other objects have new keys in each run
+    const Overwritten overwritten = overwritten_by_run(found_, written_keys_, [this](std::size_t key) { return name_of_key(key); });
+    if (overwritten.empty()) return begin();
+    after(*sessions_.front(), hooks_.overwrites(overwritten), [this] { begin(); });
   }
 
   void begin() {
@@ -337,7 +346,7 @@ class ClientRun {
     for (const std::unique_ptr<Session>& session : sessions_) next(*session);
   }
 
-  [[nodiscard]] std::string name_of_key(std::size_t key) const { return "k" + std::to_string(key) + hooks_.keys_end; }
+  [[nodiscard]] std::string name_of_key(std::size_t key) const { return hooks_.key_prefix + "k" + std::to_string(key) + hooks_.keys_end; }
   [[nodiscard]] Clock::duration patience() const { return std::chrono::microseconds(config_.liveness); }
   [[nodiscard]] std::string patience_text() const { return std::to_string(config_.liveness / store::kMillisecond) + " ms"; }
 
@@ -541,6 +550,7 @@ class ClientRun {
   std::int64_t values_ = 0;       ///< given to its operations so far
   FoundBefore found_;
   std::size_t writes_ = 0;
+  std::set<std::size_t> written_keys_;
   bool reads_ = false;            ///< whether anything that is asked depends on what keys hold
   asio::io_context io_{1};
   asio::signal_set signals_;

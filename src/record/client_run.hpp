@@ -1,6 +1,7 @@
 #pragma once
 
 #include <array>
+#include <chrono>
 #include <cstdint>
 #include <functional>
 #include <string>
@@ -11,6 +12,7 @@
 #include "adapters/objects/object_workload.hpp"
 #include "checker/support/result.hpp"
 #include "src/record/journal.hpp"
+#include "src/record/overwritten.hpp"
 #include "src/store/run/run.hpp"
 
 namespace clio {
@@ -52,6 +54,11 @@ struct ClientRunHooks {
   std::string keys_end = {};
   /// Asked again and again once all sessions have done what was planned: whether the final reads may begin.
   std::function<bool()> healed = {};
+  /// Begins the names of all keys.
+  std::string key_prefix = {};
+  /// Called before the first operation if the run will overwrite keys that may hold somebody's data. Returns how long the run waits, so that
+  /// the user can interrupt it.
+  std::function<std::chrono::seconds(const Overwritten&)> overwrites = {};
 };
 
 /// Runs `command` once a session and has the sessions ask for `config`'s workload over the protocol of docs/clients.md; each operation is recorded

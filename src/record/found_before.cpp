@@ -20,6 +20,11 @@ namespace {
 constexpr std::int64_t kBlock = 100'000;
 constexpr std::int64_t kGreatest = std::numeric_limits<std::int32_t>::max();  // many stores have columns of this size
 
+bool a_run_may_write(const Value& value) {
+  const std::int64_t* number = value.as_int();
+  return number != nullptr && *number > 0 && *number <= kGreatest;
+}
+
 }  // namespace
 
 void FoundBefore::add(std::size_t key, const Value& value) {
@@ -52,12 +57,22 @@ std::vector<std::pair<std::size_t, Value>> FoundBefore::under_way() const {
   return result;
 }
 
+std::vector<std::pair<std::size_t, Value>> FoundBefore::foreign() const {
+  std::vector<std::pair<std::size_t, Value>> result;
+  for (const auto& [key, values] : values_) {
+    const auto found = std::find_if(values.begin(), values.end(), [](const Value& one) { return !one.is_null() && !a_run_may_write(one); });
+    if (found != values.end()) result.emplace_back(key, *found);
+  }
+  return result;
+}
+
+bool FoundBefore::held_something(std::size_t key) const { return was_read(key) && !values_.at(key).back().is_null(); }
+
 std::int64_t FoundBefore::fresh_after(std::size_t writes) const {
   std::set<std::int64_t> taken;  // blocks
   for (const auto& [key, values] : values_) {
     for (const Value& value : values) {
-      const std::int64_t* number = value.as_int();
-      if (number != nullptr && *number > 0 && *number <= kGreatest) taken.insert(*number / kBlock);
+      if (a_run_may_write(value)) taken.insert(*value.as_int() / kBlock);
     }
   }
   if (taken.empty()) return 0;

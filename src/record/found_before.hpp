@@ -25,6 +25,13 @@ class FoundBefore {
   /// What else was found of disputed keys: writes of which it is not known where they have arrived.
   [[nodiscard]] std::vector<std::pair<std::size_t, Value>> under_way() const;
 
+  /// The first value of each key that no run can have written: runs write positive integers of 31 bits.
+  [[nodiscard]] std::vector<std::pair<std::size_t, Value>> foreign() const;
+  /// Whether any session found a value at the key.
+  [[nodiscard]] bool held_something(std::size_t key) const;
+  /// Whether any session could read the key.
+  [[nodiscard]] bool was_read(std::size_t key) const { return values_.contains(key); }
+
   /// A number n such that no earlier run has written n + 1 to n + `writes`: 0 in a store without integers, else 100000, 200000, ...
   /// Holds for stores that keep what they acknowledge, and runs of fewer than 100000 writes; longer ones take more room, and may in rare
   /// cases share a few values with the run after them. Stays within 31 bits for as long as there is room.

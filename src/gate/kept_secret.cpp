@@ -1,0 +1,40 @@
+// Tested by tests/cli/record_safety_test.cpp.
+#include "src/gate/kept_secret.hpp"
+
+#include <fstream>
+#include <iterator>
+#include <nlohmann/json.hpp>
+
+#include "src/text/secrets.hpp"
+
+namespace clio::gate {
+
+std::string configuration_without_secrets(std::string_view configuration) {
+  std::string kept, before;
+  std::size_t copied = 0;
+  for (std::size_t begin = configuration.find('"'); begin != std::string_view::npos; begin = configuration.find('"', copied)) {
+    std::size_t end = begin + 1;
+    while (end < configuration.size() && configuration[end] != '"') end += configuration[end] == '\\' ? 2U : 1U;
+    if (end >= configuration.size()) break;
+    const std::string_view between = configuration.substr(copied, begin - copied), literal = configuration.substr(begin, end + 1 - begin);
+    const nlohmann::json parsed = nlohmann::json::parse(literal, nullptr, false);
+    const std::string text = parsed.is_string() ? parsed.get<std::string>() : std::string();
+    const Secrets secrets(before == "command" || before == "client" || before == "system" ? text : std::string());
+    kept += between;
+    kept += secrets.empty() ? std::string(literal) : nlohmann::json(secrets.command()).dump();
+    before = text;
+    copied = end + 1;
+  }
+  return kept.append(configuration.substr(copied));
+}
+
+void hide_secrets_in_output(const std::filesystem::path& output, std::string_view command) {
+  const Secrets secrets(command);
+  std::error_code unknown;
+  if (secrets.empty() || !std::filesystem::is_regular_file(output, unknown)) return;
+  std::ifstream in(output, std::ios::binary);
+  const std::string text = secrets.hidden_in({std::istreambuf_iterator<char>(in), {}});
+  std::ofstream(output, std::ios::binary | std::ios::trunc) << text;
+}
+
+}  // namespace clio::gate

@@ -1,0 +1,31 @@
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace clio {
+
+/// The passwords in a shell command, so that reports and histories can show the command without them.
+///
+///     Secrets("psql 'user=me password=abc'").command()  // psql 'user=me password=***'
+///
+/// A password is recognised by its place: after a name such as `password`, `secret` or `token` (`NAME=VALUE`, `--NAME VALUE`,
+/// `"NAME": "VALUE"`), in a URI, in `--user NAME:VALUE`, and after `redis-cli -a`. Quoted commands inside the command are searched too.
+/// A value that the shell fills in, such as `$PGPASSWORD`, is no secret.
+class Secrets {
+ public:
+  explicit Secrets(std::string_view command);
+
+  [[nodiscard]] bool empty() const { return values_.empty(); }
+  /// The command with *** in place of each password.
+  [[nodiscard]] const std::string& command() const { return command_; }
+  /// Any text, such as an error message of the command, with *** wherever it repeats one of the passwords.
+  [[nodiscard]] std::string hidden_in(std::string text) const;
+
+ private:
+  std::string command_;
+  std::vector<std::string> values_;  ///< the longest first
+};
+
+}  // namespace clio

@@ -1,0 +1,57 @@
+// Passwords are taken out of commands, and everything else stays as it was typed.
+#include "src/text/secrets.hpp"
+
+#include <gtest/gtest.h>
+
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace clio {
+namespace {
+
+TEST(SecretsOfCommands, AreHiddenHoweverTheyAreWritten) {
+  const std::vector<std::pair<std::string, std::string>> cases{
+      {"postgres --connection password=hunter2", "postgres --connection password=***"},
+      {"postgres --connection 'user=me password=hunter2 dbname=x'", "postgres --connection 'user=me password=*** dbname=x'"},
+      {"postgres --connection='password=hunter2 dbname=x'", "postgres --connection='password=*** dbname=x'"},
+      {"postgres --connection 'sslpassword = hun;ter2 dbname=x'", "postgres --connection 'sslpassword = *** dbname=x'"},
+      {R"(postgres --connection "password='hun \' ter2' user=me")", R"(postgres --connection "password='***' user=me")"},
+      {R"(postgres --connection 'password='\''hun ter2'\'' user=me')", R"(postgres --connection 'password='\''***'\'' user=me')"},
+      {R"(postgres --connection 'password=hun\ ter2 user=me')", "postgres --connection 'password=*** user=me'"},
+      {"postgres --connection 'password=$hunter2'", "postgres --connection 'password=***'"},
+      {"postgres --connection postgresql://me:hun@t/er2@db:5432/x", "postgres --connection postgresql://me:***@db:5432/x"},
+      {"postgres --connection 'postgres://db/x?password=hunter2&user=me'", "postgres --connection 'postgres://db/x?password=***&user=me'"},
+      {"PGPASSWORD='hun ter=2' python3 client.py", "PGPASSWORD='***' python3 client.py"},
+      {"env 'MYSQL_PWD=hun ter2' client", "env 'MYSQL_PWD=***' client"},
+      {"REDISCLI_AUTH=hunter2 client redis://:hunter2@db", "REDISCLI_AUTH=*** client redis://:***@db"},
+      {"client --password 'hun ter2' --api-key=abc --port 1", "client --password '***' --api-key=*** --port 1"},
+      {"sh -c 'redis-cli -a hunter2 get k0' -o {out}", "sh -c 'redis-cli -a *** get k0' -o {out}"},
+      {"etcdctl --user root:hunter2", "etcdctl --user root:***"},
+      {"curl -H 'Authorization: Bearer hunter2' x", "curl -H 'Authorization: ***' x"},
+      {R"(client '{"password": "hunter2", "a": 1}')", R"(client '{"password": "***", "a": 1}')"},
+      {R"(clio record --system "postgres --connection 'password=hunter2'" -o {out})",
+       R"(clio record --system "postgres --connection 'password=***'" -o {out})"},
+  };
+  for (const auto& [command, shown] : cases) {
+    EXPECT_EQ(Secrets(command).command(), shown);
+    EXPECT_EQ(Secrets(shown).command(), shown);
+  }
+}
+
+TEST(SecretsOfCommands, LeaveOtherCommandsAlone) {
+  for (const char* command :
+       {"", "redis --wait 1", "python3 client.py http://auth:8080/token -a b", "psql --no-password db", "client --password-file pw.txt",
+        "postgres --connection 'passfile=/x user=me'", "PGPASSWORD=$PW client --password \"$(cat pw)\" \"password='$PW'\"",
+        "client --password", "client 'password=", "client \\"}) {
+    EXPECT_TRUE(Secrets(command).empty()) << command;
+    EXPECT_EQ(Secrets(command).command(), command);
+  }
+}
+
+TEST(SecretsOfCommands, AreHiddenWhereAMessageRepeatsThem) {
+  EXPECT_EQ(Secrets("client --token abc --password abcdef").hidden_in("abcdef and abc were refused"), "*** and *** were refused");
+}
+
+}  // namespace
+}  // namespace clio
