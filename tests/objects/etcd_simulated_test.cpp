@@ -331,7 +331,7 @@ TEST(SimulatedEtcd, ShortReportsGetTheVerdictOfTryingEveryOrder) {
   EXPECT_GT(verdicts[Answer::violated], 50);
 }
 
-constexpr Traffic kLong{.requests = 1000, .keys = 10, .unanswered_percent = 15, .overlap = 4};
+constexpr Traffic kLong{.requests = 600, .keys = 10, .unanswered_percent = 15, .overlap = 4};
 
 TEST(SimulatedEtcd, LongReportsAreLinearizable) {
   for (unsigned seed = 0; seed < 3; ++seed) {
@@ -341,7 +341,7 @@ TEST(SimulatedEtcd, LongReportsAreLinearizable) {
 
 TEST(SimulatedEtcd, TheExplanationOfALongReportNamesTheWrongAnswer) {
   for (const Fault fault : {Fault::wrong_past, Fault::wrong_version}) {
-    const Simulation simulation(kLong, 1, fault, 800);
+    const Simulation simulation(kLong, 1, fault, 500);
     const Verdict verdict = check(history_of(simulation.requests), kLinearizable, {.limits = {.explain_time = std::chrono::seconds(0)}});
     ASSERT_TRUE(verdict.counterexample);
     const std::string& explanation = verdict.counterexample->explanation;

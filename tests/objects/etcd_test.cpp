@@ -141,6 +141,16 @@ TEST(EtcdReports, MayKnowOnlyThatARequestWasPersisted) {
   EXPECT_EQ(verdict(3, 2), Answer::violated);
 }
 
+TEST(EtcdReports, KeepAnUnansweredRevocationOnlyIfItMayMatter) {
+  const std::string leases =
+      R"({"ClientId":1,"Input":{"Type":"leaseGrant","LeaseGrant":{"LeaseID":7}},"Call":0,"Output":{"Revision":1},"Return":1})"
+      R"({"ClientId":2,"Input":{"Type":"leaseRevoke","LeaseRevoke":{"LeaseID":7}},"Call":2,"Output":{"Error":"timeout"},"Return":3})";
+  EXPECT_EQ(read_report(leases).value().size(), 1u);
+  const std::string leased = edited_report(put(1, 10, 0, "x"), "\"LeaseID\":0", "\"LeaseID\":7");
+  const std::string without_effect = edited_report(leased, "\"Error\":\"\"", "\"Persisted\":true,\"PersistedRevision\":1");
+  EXPECT_EQ(check(read_report(leases + without_effect).value(), kLinearizable).answer, Answer::satisfied);
+}
+
 TEST(EtcdReports, GiveACopyOfThePlainScriptWhatItUnderstands) {
   const std::string versioned = edited_report(range(2, 10, 2, "x", 2), "\"ModRevision\":2", "\"ModRevision\":2,\"Version\":5");
   const std::string report = put(1, 0, 2, "x") + versioned;

@@ -111,7 +111,7 @@ class CallMaker {
     std::optional<std::vector<Revision>> creatable;
     if (unknown && deduces_ && (request.type == Type::txn || request.type == Type::lease_revoke))
       creatable = revisions_.creatable_by(request);
-    if (unknown && mvcc_ && (is_harmless(request) || (request.type == Type::txn && creatable && creatable->empty()))) {
+    if (unknown && mvcc_ && (is_harmless(request) || (creatable && creatable->empty()))) {
       ++without_effect_;
       return;
     }

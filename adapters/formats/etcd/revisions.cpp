@@ -8,10 +8,11 @@
 // 3. If that answer was read at revision r, then no revision in (m, r] changed k.
 // 4. A transaction whose condition "k was modified at m" held and that created r has m < r, and no revision in (m, r) put k.
 //
-// An unanswered request can therefore create only its revision by (2) or, without one, a revision that nobody has by (1) and (2) and that
-// fits (2) to (4). The object blocks it elsewhere (`creates` in etcd-mvcc.lua). This is exact. Blocking adds no right order. And a right
-// order stays right under the blocks once it is rid of the unanswered requests that changed nothing, and of those that created a revision
-// above all that answers and compactions name. No answer depends on them.
+// An unanswered transaction or revocation can therefore create only its revision by (2) or, without one, a revision that nobody has by (1)
+// and (2) and that fits (2) to (4). The object blocks it elsewhere (`creates` in etcd-mvcc.lua). This is exact. Blocking adds no right
+// order. And a right order stays right under the blocks once it is rid of those that created no revision, or one above all that answers
+// and compactions name. No answer depends on them, with one exception: a put that is only known to be persisted may have failed for lack
+// of its lease, so the revocations of that lease are never blocked.
 //
 // Values that no answer shows can replace each other without changing an answer. The reader leaves them out of unanswered puts, so that
 // the search sees that rivals for one revision ask the same, and tries only one of them.
@@ -49,6 +50,8 @@ Revisions::Revisions(std::span<const Request> requests) {
     for (const std::vector<Step>* steps : {&request.on_success, &request.on_failure}) {
       for (const Step& step : *steps) {
         if (step.type == Step::Type::put) writers_[{step.key, step.value}].insert(&request);
+        if (request.outcome == Request::Outcome::persisted || request.outcome == Request::Outcome::only_revision)
+          maybe_missing_leases_.insert(step.lease);
       }
     }
     if (request.answered_at) answered.push_back(&request);
@@ -146,6 +149,7 @@ bool Revisions::may_create(const Request& request, Revision revision) const {
 }
 
 std::optional<std::vector<Revision>> Revisions::creatable_by(const Request& request) const {
+  if (request.type == Request::Type::lease_revoke && maybe_missing_leases_.contains(request.lease)) return std::nullopt;
   if (const auto known = created_.find(&request); known != created_.end()) return std::vector{known->second};
   std::vector<Revision> creatable;
   for (const Revision revision : unclaimed_) {

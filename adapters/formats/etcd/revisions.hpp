@@ -1,6 +1,6 @@
 #pragma once
 
-#include <cstddef>
+#include <cstdint>
 #include <map>
 #include <optional>
 #include <set>
@@ -19,7 +19,8 @@ class Revisions {
  public:
   explicit Revisions(std::span<const Request> requests);
 
-  /// The revisions that an unanswered request may have created, in ascending order; nothing if they are too many to list.
+  /// The revisions that an unanswered transaction or revocation may have created, in ascending order. It matters only where it creates one.
+  /// Nothing if they are too many to list, or if it may matter elsewhere.
   [[nodiscard]] std::optional<std::vector<Revision>> creatable_by(const Request& request) const;
   /// Whether an answer shows the value that a put writes.
   [[nodiscard]] bool is_shown(const Step& put) const { return shown_.contains({put.key, put.value}); }
@@ -39,6 +40,7 @@ class Revisions {
 
   std::map<Write, std::set<const Request*>> writers_;  // the requests that may have put it
   std::set<Write> shown_;
+  std::set<std::int64_t> maybe_missing_leases_;               // of puts that were persisted, with an unknown result
   std::map<const Request*, Revision> created_;                // by the requests that are known to have created one
   std::set<Revision> claimed_;                                // the revisions in created_
   std::vector<Revision> unclaimed_;                           // the others that matter, ascending

@@ -10,7 +10,7 @@
 --   compact revision, defragment          {}
 --   snapshot, with the members of range   {count, kvs}; it waits until the store is at `revision`, and so judges what an old read found
 -- A request for a revision that the store does not have is answered {refused: "compacted"} or {refused: "future"}.
--- With "no_versions": true an answer has no versions. With `creates`, a list, an operation may create only one of these revisions.
+-- With "no_versions": true an answer has no versions. With `creates`, a list, a change waits until it would create one of these revisions.
 initial = { revision = 1, compacted = -1, keys = {}, leases = {} }
 reads = { "range", "snapshot", "defragment" }
 
@@ -94,10 +94,11 @@ function leaseGrant(state, op)
 end
 function leaseRevoke(state, op)
   local next_revision = state.revision + 1
+  if not may_create(op, next_revision) then return blocked end
   for key, entry in pairs(state.keys) do
     if select(3, parts_of(entry)) == op.lease then apply(state, op, { op = "delete", key = key }, next_revision) end
   end
-  if state.revision == next_revision and not may_create(op, next_revision) then return blocked end
+  if op.creates and state.revision < next_revision then return blocked end
   state.leases[op.lease] = nil
   return answer(state, op, {})
 end
