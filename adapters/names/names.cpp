@@ -45,7 +45,7 @@ constexpr std::array<Words<Field>, 16> kFieldWords{{
     {Field::type, " type event eventtype phase kind "},
     {Field::time, " time timestamp ts t datetime when clock eventtime "},
     {Field::error,
-     " error err exception iserror haserror failure errormessage errormsg errortext errorcode errcode errno failed timedout "},
+     " error errors err exception iserror haserror failure errormessage errormsg errortext errorcode errcode errno failed timedout "},
     {Field::duration, " duration latency elapsed elapsedtime took responsetime roundtrip roundtriptime rtt "},
     {Field::ignore, " port logger "},
 }};
@@ -55,8 +55,12 @@ constexpr std::string_view kPlaces =
 constexpr std::string_view kCountedAtEachPlace =
     " thread threadid threadname threadno tid pid procid processid proc worker workerid workername workerno goroutine goroutineid "
     "connection connectionid conn connid ";
-constexpr std::string_view kLevels = " level loglevel lvl severity levelname ";
+constexpr std::string_view kLevels = " level loglevel lvl severity levelname levelno ";
 constexpr std::string_view kSeriousLevels = " error err fatal critical crit severe panic alert emergency emerg ";
+constexpr std::string_view kHarmlessLevels = " trace debug dbg verbose fine finer finest info inf information notice success 10 20 30 ";
+constexpr std::string_view kWarningLevels = " warn warning wrn ";
+constexpr std::string_view kTroubleWords =
+    " timeout timed timedout deadline fail failed failure error exception refused rejected aborted unavailable unreachable disconnected ";
 
 /// Of times: also with "time", "timestamp", "ts" or "at" around them, and with a unit behind.
 constexpr std::array<Words<Field>, 2> kTimeWords{{
@@ -157,7 +161,7 @@ std::optional<Field> time_called(std::string word) {
 std::string known_words() {
   std::string text;
   for (const std::string_view name : kFieldNames) text += std::string(text.empty() ? "" : ", ") + std::string(name);
-  return text + ", an operation (read, write, ...), or ok, fail, unknown or invoke";
+  return text + ", answer, exact, loose, an operation (read, write, ...), or ok, fail, unknown or invoke";
 }
 
 std::vector<std::string> lines_of(std::string_view text) {
@@ -191,6 +195,15 @@ std::optional<Outcome> outcome_named(std::string_view name) {
 }  // namespace
 
 std::string_view name_of(Field field) { return kFieldNames[static_cast<std::size_t>(field)]; }
+
+std::string_view name_of(Outcome outcome) {
+  constexpr std::array<std::string_view, 4> kOutcomeNames{"invoke", "ok", "fail", "unknown"};
+  return kOutcomeNames[static_cast<std::size_t>(outcome)];
+}
+
+bool is_field_name(std::string_view word) {
+  return std::find(kFieldNames.begin(), kFieldNames.end(), word) != kFieldNames.end() || time_with_unit(word);
+}
 
 std::optional<std::string> half_width(std::string_view text) {
   constexpr std::size_t kBytes = 3;  // U+FF01 to U+FF5E are EF BC 81 to EF BD 9E
@@ -235,7 +248,34 @@ std::string_view likely_operation(std::string_view word) {
 bool names_a_place(std::string_view column) { return is_among(kPlaces, plain_word(column)); }
 bool counts_at_each_place(std::string_view column) { return is_among(kCountedAtEachPlace, plain_word(column)); }
 bool names_a_level(std::string_view column) { return is_among(kLevels, plain_word(column)); }
-bool is_serious(std::string_view level) { return is_among(kSeriousLevels, plain_word(level)); }
+bool is_serious(std::string_view level) { return level_of(level) == Level::serious; }
+
+std::optional<Level> level_of(std::string_view word) {
+  const std::string plain = plain_word(word);
+  if (is_among(kSeriousLevels, plain) || word == "50" || word == "60") return Level::serious;  // the numbers of pino, bunyan and Python
+  if (is_among(kWarningLevels, plain)) return Level::warning;
+  return is_among(kHarmlessLevels, plain) ? std::optional(Level::harmless) : std::nullopt;
+}
+
+bool tells_of_trouble(std::string_view text) {
+  for (std::size_t begin = 0, end = 0; begin < text.size(); begin = end + 1) {
+    for (end = begin; end < text.size() && is_letter(text[end]);) ++end;
+    const std::string word = plain_word(text.substr(begin, end - begin));
+    if (is_among(kTroubleWords, word) || word.ends_with("error") || word.ends_with("exception")) return true;
+  }
+  const std::string plain = plain_word(text);
+  const std::optional<Outcome> outcome = in_table(kOutcomeWords, plain);
+  return outcome == Outcome::fail || (outcome == Outcome::unknown && plain != "info");
+}
+
+bool says_not_found(std::string_view text) {
+  const std::string plain = plain_word(text);
+  for (const std::string_view part :
+       {"notfound", "nosuchkey", "nosuchelement", "nonode", "notexist", "keyerror", "enoent", "redisnil", "norows", "cachemiss", "empty"}) {
+    if (plain.find(part) != std::string::npos) return true;
+  }
+  return plain == "404" || plain == "miss" || plain == "missing";
+}
 
 std::optional<int> unit_of(std::string_view name) {
   if (const auto half = half_width(name)) return unit_of(*half);
@@ -253,6 +293,12 @@ const Meaning* Names::find(const Mapping<Meaning>& mapping, std::string_view wor
   const auto like = std::find_if(mapping.begin(), mapping.end(), [&](const auto& entry) { return plain_word(entry.first) == plain; });
   return like == mapping.end() ? nullptr : &like->second;
 }
+
+// The header's inline members need these.
+template const Field* Names::find(const Mapping<Field>&, std::string_view);
+template const Kind* Names::find(const Mapping<Kind>&, std::string_view);
+template const Outcome* Names::find(const Mapping<Outcome>&, std::string_view);
+template const std::string* Names::find(const Mapping<std::string>&, std::string_view);
 
 template <class Meaning>
 void Names::add(Mapping<Meaning>& mapping, const std::string& clio, const std::vector<std::string>& words, Meaning meaning) {
@@ -283,6 +329,12 @@ Names::Names(const ReadOptions& options) : object_(options.object) {
       add(operations_, clio, words, *kind);
     } else if (const std::optional<Outcome> outcome = outcome_named(clio)) {
       add(outcomes_, clio, words, *outcome);
+    } else if (clio == "answer") {
+      only_answers_ = true;
+      columns_[static_cast<std::size_t>(Field::result)] = words;
+      for (const std::string& word : words) fields_.emplace(word, Field::result);
+    } else if (clio == "exact" || clio == "loose") {
+      add(spellings_, clio, words, clio == "exact" ? Spelling::exact : Spelling::loose);
     } else if (wrong_.empty()) {
       wrong_ = "found the field '" + clio + "' in the mapping; expected " + known_words();
     }
@@ -305,6 +357,23 @@ std::optional<Field> Names::field(std::string_view word) const {
   // Of an object in an object: event.client, _source.key.
   const std::size_t point = word.rfind('.');
   return point == std::string_view::npos || whole == "requesttime" ? std::nullopt : field(word.substr(point + 1));
+}
+
+bool Names::maps_inside(std::string_view member) const {
+  const std::string begin = std::string(member) + ".";
+  const auto next = fields_.lower_bound(begin);
+  return next != fields_.end() && next->first.starts_with(begin);
+}
+
+std::optional<Spelling> Names::spelling_of(std::string_view column) const {
+  const Spelling* const mapped = find(spellings_, column);
+  return mapped ? std::optional(*mapped) : std::nullopt;
+}
+
+std::vector<std::string> Names::spelled_columns() const {
+  std::vector<std::string> columns;
+  for (const auto& [column, spelling] : spellings_) columns.push_back(column);
+  return columns;
 }
 
 std::optional<int> Names::unit_of(std::string_view column) const {

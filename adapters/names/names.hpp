@@ -43,7 +43,19 @@ inline constexpr std::size_t kFields = 18;
 /// What an event or a status says.
 enum class Outcome : std::uint8_t { invoke, ok, fail, unknown };
 
+/// What the mapping says of a column's cells that spell a number or null in an unusual way, such as 1.10 or None.
+enum class Spelling : std::uint8_t {
+  exact,  ///< they are strings
+  loose,  ///< they are that number, or null
+};
+
+/// What the level of a log's line says of its operation.
+enum class Level : std::uint8_t { harmless, warning, serious };
+
 [[nodiscard]] std::string_view name_of(Field field);  ///< Clio's word: response is "return"
+[[nodiscard]] std::string_view name_of(Outcome outcome);
+/// Whether this is Clio's word for a field.
+[[nodiscard]] bool is_field_name(std::string_view word);
 
 /// The text with ASCII's characters in the place of those in full width, as East Asian keyboards write them; nothing where it has none.
 [[nodiscard]] std::optional<std::string> half_width(std::string_view text);
@@ -58,6 +70,12 @@ enum class Outcome : std::uint8_t { invoke, ok, fail, unknown };
 /// Whether a column of this name holds the levels of a log's lines, and whether a level says that something went wrong.
 [[nodiscard]] bool names_a_level(std::string_view column);
 [[nodiscard]] bool is_serious(std::string_view level);
+/// Nothing for an unknown word, and for a number on which logs disagree: 40 is a warning for pino and an error for Python.
+[[nodiscard]] std::optional<Level> level_of(std::string_view word);
+/// Whether a message has a word such as "timeout" or "failed", or is an outcome other than ok.
+[[nodiscard]] bool tells_of_trouble(std::string_view text);
+/// Whether an error may only say that a key or an element is not there.
+[[nodiscard]] bool says_not_found(std::string_view text);
 
 /// A word as it is compared: its letters (lower case), digits and non-ASCII characters. "Start-Time" and "start_time" are one word.
 [[nodiscard]] std::string plain_word(std::string_view word);
@@ -94,12 +112,21 @@ class Names {
 
   /// Whether the mapping names this word itself.
   [[nodiscard]] bool maps_field(std::string_view word) const { return find(fields_, word) != nullptr; }
-  [[nodiscard]] bool maps_operation(std::string_view word) const { return find(operations_, word) != nullptr; }
+  [[nodiscard]] bool maps_operation(std::string_view word) const {
+    return find(operations_, word) != nullptr || find(calls_, word) != nullptr;
+  }
   [[nodiscard]] bool maps_outcome(std::string_view word) const { return find(outcomes_, word) != nullptr; }
   /// The unit of the times in a column: what the mapping says (call_ms=start), else what its name ends with (see below).
   [[nodiscard]] std::optional<int> unit_of(std::string_view column) const;
   /// The file's words that the mapping gives a field.
   [[nodiscard]] const std::vector<std::string>& columns_of(Field field) const { return columns_[static_cast<std::size_t>(field)]; }
+  /// Whether the mapping names a member of this member, as input.key does of input.
+  [[nodiscard]] bool maps_inside(std::string_view member) const;
+  /// Whether the mapping says that no result is an outcome (answer=COLUMN).
+  [[nodiscard]] bool has_only_answers() const { return only_answers_; }
+  [[nodiscard]] std::optional<Spelling> spelling_of(std::string_view column) const;
+  /// The columns that the mapping calls exact or loose.
+  [[nodiscard]] std::vector<std::string> spelled_columns() const;
 
  private:
   /// By the file's word.
@@ -119,6 +146,8 @@ class Names {
   Mapping<std::string> calls_;
   std::shared_ptr<const UserObject> object_;
   std::string wrong_;
+  Mapping<Spelling> spellings_;
+  bool only_answers_ = false;
 };
 
 /// The unit that a name ends with, as the power of ten of its parts in a second: 3 for "start_ms" and "Start (ms)"; nothing where it names

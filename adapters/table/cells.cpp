@@ -34,6 +34,7 @@ bool holds_integer(const Cell& cell, std::int64_t& integer) {
 
 /// Whether a text can be JSON other than a number that is_json_integer() takes; most words cannot.
 bool may_be_json(std::string_view text) {
+  if (looks_hexadecimal(text)) return false;
   return std::string_view("-0123456789\"[").find(text.front()) != std::string_view::npos || text == "true" || text == "false";
 }
 
@@ -54,6 +55,12 @@ bool is_rounded_number(std::string_view text) {
   const std::string_view digits = text.substr(text.front() == '-' ? 1 : 0, exponent - (text.front() == '-' ? 1 : 0));
   return !digits.empty() && is_digit(digits.front()) && digits.find_first_not_of("0123456789.,") == std::string_view::npos &&
          text.substr(exponent + 2).find_first_not_of("0123456789") == std::string_view::npos;
+}
+
+bool looks_hexadecimal(std::string_view text) {
+  const std::size_t letter = text.find_first_not_of("0123456789");
+  return letter != 0 && letter != std::string_view::npos && (text[letter] == 'e' || text[letter] == 'E') && letter + 1 < text.size() &&
+         text.find_first_not_of("0123456789", letter + 1) == std::string_view::npos;
 }
 
 bool is_spreadsheet_error(std::string_view text) {
@@ -139,7 +146,7 @@ std::string read_name(const Cell& cell, Value& out) {
       return rounded_number(cell.text);
     if (cell.type == Cell::Type::json || may_be_json(cell.text)) {
       const Result<Json, JsonFault> json = parse_json(cell.text);
-      if (json && (json->scalar.as_int() || json->scalar.as_string())) {
+      if (json && (json->scalar.as_int() || json->scalar.as_string() || std::holds_alternative<std::uint64_t>(json->scalar.data()))) {
         out = json->scalar;
         return {};
       }

@@ -20,6 +20,8 @@ namespace clio::table {
 [[nodiscard]] bool is_spreadsheet_error(std::string_view text);
 /// Whether a spreadsheet has rounded a long number: 1.23457E+16.
 [[nodiscard]] bool is_rounded_number(std::string_view text);
+/// Whether the text is digits around one letter e, such as 0e12. JSON takes it for a number, but in a bare cell it is a string.
+[[nodiscard]] bool looks_hexadecimal(std::string_view text);
 /// The digits of a whole number whose thousands stand apart, as in 1,200; nothing where none do.
 [[nodiscard]] std::optional<std::string> without_groups(std::string_view text);
 /// True or false, in any spelling of spreadsheets and languages.

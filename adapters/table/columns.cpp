@@ -59,6 +59,27 @@ bool nearly(std::string_view a, std::string_view b) {
   return exchanged || a.substr(same + 1) == b.substr(same + 1);
 }
 
+/// Notes how a bare cell spells a number, for Spellings.
+void note_spelling(Column& column, const Cell& cell, bool integer) {
+  const std::string_view text = cell.text;
+  if (integer && text != "-0") {
+    column.integers = true;
+  } else if (text.ends_with(".0") && text.size() < 18 && text != "-0.0" && is_whole_number(text.substr(0, text.size() - 2))) {
+    column.point_zero = true;
+  } else if (text.front() == '"') {
+    column.unusual = true;
+  } else if (!column.unusual && (is_digit(text.front()) || text.front() == '-' || text.front() == '\xEF')) {
+    const auto is_other_letter = [](char c) { return (c | 0x20) >= 'a' && (c | 0x20) <= 'z' && (c | 0x20) != 'e'; };
+    column.unusual = std::none_of(text.begin(), text.end(), is_other_letter);
+  }
+}
+
+/// Whether the name is as common for an answer as for the time of one.
+bool may_name_an_answer(std::string_view column) {
+  const std::string name = names::plain_word(column.substr(column.rfind('.') + 1));  // npos + 1 is 0
+  return name == "return" || name == "returned" || name == "response" || name == "resp" || name == "reply";
+}
+
 }  // namespace
 
 void Columns::look(const std::vector<std::string>& names, const std::vector<Cell>& cells) {
@@ -67,6 +88,11 @@ void Columns::look(const std::vector<std::string>& names, const std::vector<Cell
     column.name = names[c];
     column.unit = names_.unit_of(column.name);
     const std::optional<Field> field = names_.field(column.name);
+    column.levels = names::names_a_level(column.name) && !names_.is_member(column.name);
+    column.data = !field || field == Field::process || field == Field::key || field == Field::value || field == Field::expected ||
+                  field == Field::result;
+    column.keys = field == Field::key;
+    column.known = field.has_value();
     column.may_be_time = field == Field::call || field == Field::response || field == Field::time;
     for (const Field time : {Field::call, Field::response, Field::time}) {
       const auto& mapped = names_.columns_of(time);
@@ -74,13 +100,21 @@ void Columns::look(const std::vector<std::string>& names, const std::vector<Cell
     }
   }
   for (std::size_t c = 0; c < cells.size(); ++c) {
-    if (is_blank(cells[c])) continue;
     Column& column = columns_[c];
     const std::string_view text = cells[c].text;
+    column.unusual = column.unusual || !cells[c].verbatim.empty();
+    if (is_blank(cells[c])) {
+      // None is a name where only a name can stand, and a string where JSON says so.
+      const bool text_of_json = cells[c].type == Cell::Type::string && column.data;
+      if (text.empty() || (!text_of_json && (cells[c].type != Cell::Type::bare || !column.keys))) continue;
+    }
     ++column.filled;
-    if (column.may_be_time && column.whole_numbers) column.whole_numbers = is_whole_number(text);
+    const bool integer = is_whole_number(text);
+    column.letters = column.letters || !is_digit(text.front());
+    if (cells[c].type == Cell::Type::bare) note_spelling(column, cells[c], integer);
+    if (column.may_be_time && !integer) column.whole_numbers = false;
     if (column.row_numbers) column.row_numbers = text == std::to_string(rows_) || text == std::to_string(rows_ + 1);
-    if (column.more) continue;
+    if (column.more && (column.repeats || column.known)) continue;
     const auto same = [&](const std::string& word) {
       return word.size() == text.size() && word.back() == text.back() && word == text;  // most differ there: 11, 12, 13
     };
@@ -127,6 +161,10 @@ std::string Columns::settle() {
   take_empty();
   find_events();
   decide_events();
+  if (events_ && !has(Field::call) && return_may_be_answer()) {  // an event has one time
+    take(Field::result, of(Field::response));
+    of_[static_cast<std::size_t>(Field::response)] = kNone;
+  }
   find_status();
   find_levels();
   if (std::string wrong = missing(); !wrong.empty()) return wrong;
@@ -159,6 +197,11 @@ std::string Columns::take_mapped() {
     return "found no column " + shown(names_.columns_of(field).front()) + "; expected it to hold the " + std::string(name_of(field)) +
            " (the columns are " + list(all) + ")";
   }
+  for (const std::string& word : names_.spelled_columns()) {
+    const auto called = [&](const Column& column) { return names::plain_word(column.name) == names::plain_word(word); };
+    if (std::none_of(columns_.begin(), columns_.end(), called))
+      return "found no column " + shown(word) + "; expected one, as the mapping names it";
+  }
   return {};
 }
 
@@ -179,6 +222,21 @@ std::string Columns::take_own_names() {
   return {};
 }
 
+/// Whether a column with a clearer name than "response" holds the times of returns.
+bool Columns::has_clear_return() const {
+  return has(Field::response) || std::any_of(columns_.begin(), columns_.end(), [&](const Column& column) {
+           return names_.field(column.name) == Field::response && !may_name_an_answer(column.name) && holds_times(column);
+         });
+}
+
+bool Columns::return_may_be_answer() const {
+  if (!has(Field::response) || has(Field::result) || !names_.columns_of(Field::response).empty()) return false;
+  const Column& column = (*this)[Field::response];
+  const bool own = column.name == name_of(Field::response) && has(Field::call) && (*this)[Field::call].name == name_of(Field::call);
+  Times times;
+  return !own && may_name_an_answer(column.name) && !column.words.empty() && times.look(column.words.front()) && !times.dates();
+}
+
 /// What a column without a field holds, by its name and by what stands below it.
 std::optional<Field> Columns::meaning_of(const Column& column) const {
   const std::optional<Field> field = names_.field(column.name);
@@ -190,11 +248,9 @@ std::optional<Field> Columns::meaning_of(const Column& column) const {
     case Field::call:
     case Field::time: return holds_a_time(column) ? field : std::nullopt;
     case Field::response: {
-      const std::string name = names::plain_word(column.name);
-      const bool answer = name == "return" || name == "returned" || name == "response" || name == "reply";
+      if (may_name_an_answer(column.name)) return holds_times(column) && !has_clear_return() ? field : Field::result;
       if (all_words(column, [](const std::string& word) { return word.size() > 3 && truth_of({Cell::Type::bare, word}); }))
         return Field::success;
-      if (answer) return holds_times(column) ? field : Field::result;
       return holds_a_time(column) ? field : std::nullopt;
     }
     case Field::op:
@@ -202,7 +258,13 @@ std::optional<Field> Columns::meaning_of(const Column& column) const {
       if (all_operations(column)) return Field::op;
       if (all_outcomes(column) || some_invoke(column)) return Field::type;
       return *field == Field::op ? field : std::nullopt;
-    case Field::result: return all_outcomes(column) && !has(Field::status) ? Field::status : Field::result;
+    case Field::result: {  // no call has an answer, so a result in every row of events says which event it is
+      const bool of_events = column.filled == rows_ && all_outcomes(column) && some_invoke(column) && !has(Field::status) &&
+                             std::none_of(columns_.begin(), columns_.end(), [&](const Column& other) {
+                               return names_.field(other.name) == Field::response || names_.field(other.name) == Field::duration;
+                             });
+      return of_events ? Field::status : Field::result;
+    }
     case Field::ignore: return std::nullopt;
     case Field::version: return std::all_of(column.words.begin(), column.words.end(), is_whole_number) ? field : std::nullopt;
     default: return field;
@@ -286,14 +348,18 @@ void Columns::take_empty() {
   }
 }
 
-/// The only column without a known name that says of every row how it ended.
+/// The only column without a known name that says of every row how it ended, in words that are used for little else.
 void Columns::find_status() {
-  if (has(Field::status) || has(Field::type) || has(Field::success) || !errors_.empty()) return;
+  if (has(Field::status) || has(Field::type) || has(Field::success) || !errors_.empty() || (options_.object && !has(Field::result))) return;
+  const auto is_clear = [&](const std::string& word) {
+    constexpr std::string_view kClear = " ok success done fail failed timeout timedout unknown info error ";
+    return names_.maps_outcome(word) || kClear.find(" " + names::plain_word(word) + " ") != std::string_view::npos;
+  };
   std::vector<std::size_t> found;
   for (std::size_t c = 0; c < columns_.size(); ++c) {
     const Column& column = columns_[c];
-    if (!column.used && !names::names_a_level(column.name) && column.filled == rows_ && column.words.size() > 1 && all_outcomes(column) &&
-        !some_invoke(column))
+    if (!column.used && !column.levels && !names_.is_member(column.name) && column.filled == rows_ && column.words.size() > 1 &&
+        all_words(column, is_clear) && !some_invoke(column))
       found.push_back(c);
   }
   if (found.size() == 1) take(Field::status, found.front());
@@ -301,14 +367,19 @@ void Columns::find_status() {
 
 /// Where nothing else says how operations ended, the levels of a log do: what was logged as an error went wrong.
 void Columns::find_levels() {
-  if (has(Field::status) || has(Field::type) || has(Field::success) || !errors_.empty()) return;
+  const auto went_wrong = [&](const std::string& word) {
+    return names_.outcome(word) == names::Outcome::fail || names_.outcome(word) == names::Outcome::unknown;
+  };
+  const bool events_tell =
+      has(Field::type) && std::any_of((*this)[Field::type].words.begin(), (*this)[Field::type].words.end(), went_wrong);
+  if (has(Field::status) || events_tell || !errors_.empty()) return;
   for (std::size_t c = 0; c < columns_.size(); ++c) {
-    Column& column = columns_[c];
-    const auto serious = std::count_if(column.words.begin(), column.words.end(), names::is_serious);
-    if (column.used || !names::names_a_level(column.name) || serious == 0 || static_cast<std::size_t>(serious) == column.words.size())
-      continue;
-    column.levels = true;
-    take(Field::error, c);
+    const Column& column = columns_[c];
+    const auto matters = [&](const std::string& word) {
+      const std::optional<names::Level> level = names::level_of(word);
+      return level ? level != names::Level::harmless : is_whole_number(word) && column.words.size() > 1;
+    };
+    if (!column.used && column.levels && std::any_of(column.words.begin(), column.words.end(), matters)) take(Field::error, c);
   }
 }
 
@@ -362,6 +433,11 @@ bool Columns::says_the_same_everywhere(std::size_t c) const {
   return rows_ > 1 && column.filled == rows_ && column.words.size() == 1 && !names_.status(column.words.front());
 }
 
+bool Columns::has_unique_name(std::size_t c) const {
+  const auto same = [&](const Column& column) { return column.name == columns_[c].name; };
+  return !columns_[c].name.empty() && std::count_if(columns_.begin(), columns_.end(), same) == 1;
+}
+
 std::string Columns::list(const std::vector<std::size_t>& columns) const {
   std::string text;
   const std::size_t listed = std::min(columns.size(), kListedMax);
@@ -410,11 +486,15 @@ std::string Columns::perhaps_events() const {
   if (events_ || (has(Field::call) && has(Field::response)) || has(Field::duration)) return {};
   for (const std::size_t c : unknown()) {
     const Column& column = columns_[c];
-    if (names_.field(column.name) != Field::type || column.filled != rows_ || column.words.size() < 2 || column.words.size() > kEventsMax)
+    const bool named = names_.field(column.name) == Field::type;
+    const auto is_ok = [&](const std::string& word) { return names_.outcome(word) == names::Outcome::ok; };
+    if (named ? column.filled < (*this)[Field::op].filled || column.words.size() < 2 || column.words.size() > kEventsMax
+              : !some_invoke(column) || std::none_of(column.words.begin(), column.words.end(), is_ok))
       continue;
     std::vector<std::pair<std::string, std::string>> guesses;
+    if (!named) guesses.emplace_back("type", column.name);
     for (const std::string& word : column.words) {
-      if (!names_.outcome(word)) guesses.emplace_back(guesses.empty() && !some_invoke(column) ? "invoke" : "ok", word);
+      if (!names_.outcome(word)) guesses.emplace_back(!named ? "ignore" : guesses.empty() && !some_invoke(column) ? "invoke" : "ok", word);
     }
     return "found the column " + shown(column.name) +
            ", which may say of each row whether it is a call or an answer, in words that Clio does not know. If it does, say which, such "

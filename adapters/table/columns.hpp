@@ -27,6 +27,13 @@ struct Column {
   bool row_numbers = true;         ///< 0, 1, 2, ... or 1, 2, 3, ...
   bool levels = false;             ///< of a log: what is serious there went wrong
   bool used = false;
+  bool data = false;      ///< its name says nothing else than that it may hold the client's data, where the JSON string "None" is a string
+  bool keys = false;      ///< by its name
+  bool known = false;     ///< its name means something
+  bool letters = false;   ///< some cell begins with something else than a digit
+  bool integers = false;  ///< some bare cell is written like 5
+  bool point_zero = false;  ///< some bare cell is written like 5.0
+  bool unusual = false;     ///< some bare cell may spell a number in yet another way, or has spaces or quotes around it
 };
 
 /// Which column holds what: first as the mapping says, then by names that are a field's own, then by names with one meaning. Where a name
@@ -58,6 +65,10 @@ class Columns {
   [[nodiscard]] std::vector<std::size_t> unknown() const;
   /// Whether one text that is no outcome stands in all of several rows, such as the name of the run.
   [[nodiscard]] bool says_the_same_everywhere(std::size_t column) const;
+  /// Whether the column that was taken for the returns has a name and numbers that fit answers as well.
+  [[nodiscard]] bool return_may_be_answer() const;
+  /// Whether a mapping can name the column.
+  [[nodiscard]] bool has_unique_name(std::size_t column) const;
   /// "'who', 'what' and 'when'".
   [[nodiscard]] std::string list(const std::vector<std::size_t>& columns) const;
 
@@ -66,6 +77,7 @@ class Columns {
   [[nodiscard]] std::string take_own_names();
   [[nodiscard]] std::string take_known_names();
   [[nodiscard]] std::optional<Field> meaning_of(const Column& column) const;
+  [[nodiscard]] bool has_clear_return() const;
   void take_times_of_requests();
   void take_empty();
   void find_status();

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 
+#include "adapters/names/names.hpp"
 #include "adapters/table/table.hpp"
 #include "adapters/text/shell_word.hpp"
 #include "adapters/text/utf8.hpp"
@@ -28,11 +29,23 @@ std::string typed(const std::string& clio, std::string_view word) {
 }
 
 std::string command(const ReadOptions& options, const std::vector<std::pair<std::string, std::string>>& more) {
+  std::vector<std::pair<std::string, std::string>> short_words = more;
+  for (auto& [clio, word] : short_words) {
+    if (word.size() > kShownInCommand) word = "WORD";  // nobody types that
+  }
+  const bool named = std::none_of(options.file.begin(), options.file.end(), is_control) && !options.file.empty() && options.file != "-" &&
+                     options.file.size() <= kShownInCommand && !first_invalid_utf8(options.file);
+  return "clio check --columns " + shell_quoted(mapping_text(options, short_words)) + " " + (named ? shell_quoted(options.file) : "FILE");
+}
+
+std::string mapping_text(const ReadOptions& options, const std::vector<std::pair<std::string, std::string>>& more) {
   std::vector<std::pair<std::string, std::string>> all;
   for (const auto& [clio, words] : options.columns) {
-    const std::string& word = clio;  // a lambda captures no structured binding
-    const auto replaces = [&](const auto& pair) {
-      return pair.first == word && word != "ignore" && !kind_named(word) && word != "ok" && word != "fail" && word != "unknown";
+    const auto replaces = [&clio = clio, &words = words](const auto& pair) {
+      const auto is_single = [](const std::string& word) {
+        return word == "answer" || (names::is_field_name(word) && word != "ignore" && word != "error");
+      };
+      return is_single(clio) && is_single(pair.first) && (pair.first == clio || pair.second == words);
     };
     if (std::any_of(more.begin(), more.end(), replaces)) continue;
     for (std::size_t begin = 0; begin <= words.size();) {
@@ -42,11 +55,6 @@ std::string command(const ReadOptions& options, const std::vector<std::pair<std:
     }
   }
   all.insert(all.end(), more.begin(), more.end());
-  for (auto& [clio, word] : all) {
-    if (word.size() > kShownInCommand) word = "WORD";  // nobody types that
-  }
-  const bool named = std::none_of(options.file.begin(), options.file.end(), is_control) && !options.file.empty() && options.file != "-" &&
-                     options.file.size() <= kShownInCommand && !first_invalid_utf8(options.file);
   std::string mapping;
   const auto needs_json = [](const auto& pair) {
     return std::any_of(pair.second.begin(), pair.second.end(), [](char c) { return c == ',' || c == '=' || is_control(c); });
@@ -65,7 +73,7 @@ std::string command(const ReadOptions& options, const std::vector<std::pair<std:
   } else {
     for (const auto& [clio, word] : all) mapping += (mapping.empty() ? "" : ",") + clio + "=" + word;
   }
-  return "clio check --columns " + shell_quoted(mapping) + " " + (named ? shell_quoted(options.file) : "FILE");
+  return mapping;
 }
 
 }  // namespace clio::table

@@ -15,7 +15,6 @@ std::string a_time_for(std::string_view text) {
   return without_hours ? expected + " (a spreadsheet may have left out the hours: show hh:mm:ss.000 before saving)" : expected;
 }
 
-bool reads(Kind kind) { return kind == Kind::read || kind == Kind::dequeue || kind == Kind::pop; }
 bool has_value(Kind kind) { return kind != Kind::erase && kind != Kind::acquire && kind != Kind::release; }
 
 /// Whether a plain word sounds as if something went wrong.
@@ -36,15 +35,38 @@ std::string TableReader::read_row() {
     if (rows_left_out_++ == 0) first_left_out_ = source_.line();
     return {};
   }
+  if (std::string wrong = see_names(); !wrong.empty()) return wrong;
   return columns_.events() ? read_event() : read_operation();
 }
 
 /// Whether the row has nothing of an operation, such as a program's other messages in its log.
 bool TableReader::says_nothing() const {
-  for (const Field field : {Field::process, Field::op, Field::key, Field::value, Field::result, Field::call, Field::response}) {
+  if (given(Field::op) && !columns_.events()) return false;
+  if (given(Field::type)) {
+    const std::vector<std::string>& ignored = names_.columns_of(Field::ignore);
+    if (std::find(ignored.begin(), ignored.end(), cell(Field::type).text) != ignored.end()) return !given(Field::op);
+  }
+  for (const Field field : {Field::op, Field::key, Field::value, Field::result, Field::call, Field::response}) {
     if (given(field)) return false;
   }
-  return true;
+  // A line of a log may name a client and say something else of it. An empty cell for the operation is a fault.
+  return !given(Field::process) || (cell(Field::op).type == Cell::Type::missing && !given(Field::type) && !given(Field::status));
+}
+
+/// Compares the spellings of the process and the key, and of all that a user's object is given, with those in other rows.
+std::string TableReader::see_names() {
+  using Group = Spellings::Group;
+  const auto see = [&](Group group, std::size_t column, Spellings::Use use) {
+    return column < cells_.size() && !cells_[column].text.empty() ? spellings_.see(group, column, cells_[column], source_.line(), use)
+                                                                  : std::string();
+  };
+  std::string wrong = see(Group::processes, columns_.of(Field::process), Spellings::Use::answered);
+  if (wrong.empty())
+    wrong = see(calls_ ? Group::values : Group::keys, columns_.of(calls_ ? Field::result : Field::key), Spellings::Use::answered);
+  for (const auto& [name, column] : members_) {
+    if (wrong.empty()) wrong = see(Group::values, column, Spellings::Use::stored);
+  }
+  return wrong;
 }
 
 /// A guess at what a word for an operation means; "true" in a column such as is_write has the column's meaning.
@@ -93,7 +115,7 @@ bool TableReader::may_blame(const Beside& beside) {
 std::string TableReader::read_kind(Operation& row) {
   const std::string_view word = cell(Field::op).text;
   if (word.empty()) return "found an empty operation; expected read, write, cas, delete or one of another object";
-  const std::optional<Kind>& kind = kinds_known_.of(word, [&](std::string_view w) { return names_.operation(w); });
+  const std::optional<Kind> kind = kind_of(word);
   if (!kind && calls_) return unknown_operation(*options_.object, word);
   if (!kind)
     return "found the operation " + shown(word) +
@@ -114,7 +136,8 @@ std::string TableReader::begin(Operation& row) {
   } else if (!columns_.has(Field::key)) {
     row.key = builder_.key(Value());
   } else {
-    if (cell(Field::key).text.empty() || (cell(Field::key).type == Cell::Type::json && !given(Field::key)))
+    const Cell& key = cell(Field::key);
+    if (key.type != Cell::Type::string && (key.text.empty() || (key.type == Cell::Type::json && is_blank(key))))
       return "found an empty key; expected an integer or a name, or no column of keys";
     if (std::string wrong = read_name(cell(Field::key), name_read); !wrong.empty()) return "as the key " + wrong;
     row.key = name_read.as_int() ? builder_.key(*name_read.as_int()) : builder_.key(name_read);
@@ -201,35 +224,6 @@ std::string TableReader::read_point() {
   return {};
 }
 
-std::string TableReader::read_outcome(Operation& row) {
-  if (given(Field::status)) {
-    const Cell& text = cell(Field::status);
-    const std::optional<Outcome> said = statuses_.of(text.text, [&](std::string_view w) { return names_.status(w); });
-    if (!said)
-      return "found the status " + shown(text.text) +
-             "; expected ok, fail or unknown. Say which it is, such as: " + say_what_words_mean(Field::status);
-    row.status = *said == Outcome::ok ? Status::ok : *said == Outcome::fail ? Status::fail : Status::unknown;
-  }
-  for (const std::size_t column : columns_.errors()) {
-    if (column >= cells_.size() || is_blank(cells_[column])) continue;
-    const std::string_view text = cells_[column].text;
-    if (columns_[column].levels && !names::is_serious(text)) continue;
-    const std::string plain = names::plain_word(text);
-    if (plain == "none" || plain == "no" || plain == "undefined" || plain == "noerror" || text == "0.0" || plain == "false" ||
-        plain == "0" || plain.empty())
-      continue;
-    const std::optional<Outcome> said = outcome(text);
-    if (said == Outcome::ok) continue;
-    if (names_.maps_outcome(text)) {
-      row.status = said == Outcome::fail ? Status::fail : Status::unknown;
-    } else if (row.status != Status::fail) {
-      row.status = Status::unknown;
-      if (errors_said_++ == 0) an_error_ = text;
-    }
-  }
-  return {};
-}
-
 /// What an operation was given: known from its call on.
 std::string TableReader::read_given(Operation& row) {
   const Cell& text = cell(Field::value);
@@ -241,7 +235,7 @@ std::string TableReader::read_given(Operation& row) {
   }
   if (row.kind == Kind::cas) {
     if (columns_.has(Field::expected)) {
-      if (std::string wrong = value(cell(Field::expected), row.expected); !wrong.empty()) return wrong;
+      if (std::string wrong = value(Field::expected, Spellings::Use::answered, row.expected); !wrong.empty()) return wrong;
     } else {
       ValueId both = kNull;
       if (std::string wrong = value(text, both); !wrong.empty()) return wrong;
@@ -256,29 +250,38 @@ std::string TableReader::read_given(Operation& row) {
     return "found what " + std::string(name_of(row.kind)) + " expects; expected it of cas only";
   }
   if (reads(row.kind)) return {};
-  if (!columns_.has(Field::value) && row.kind != Kind::add) {
+  const std::string word = row.kind == Kind::add ? names::plain_word(cell(Field::op).text) : std::string();
+  const bool increments = word.starts_with("inc") && word != "incrby";
+  // Without a value an add counts by one, unless it adds to a set or an unknown column may hold the amount.
+  if (!named && (increments || (!word.empty() && word != "sadd" && !columns_.has(Field::value) && unknown_.empty()))) {
+    row.value = builder_.value(1);
+    return {};
+  }
+  if (!columns_.has(Field::value)) {
     return "found no column for the value of " + std::string(name_of(row.kind)) + "; the others are " +
            (unknown_.empty() ? "known" : columns_.list(unknown_)) +
            ". Say which one it is: " + type("value", unknown_.empty() ? "COLUMN" : columns_[unknown_.front()].name);
   }
-  const std::string word = row.kind == Kind::add ? names::plain_word(cell(Field::op).text) : std::string();
-  if (word.starts_with("inc") && word != "incrby" && !names_.maps_operation(cell(Field::op).text)) {
-    if (!named) {
-      row.value = builder_.value(1);
-      return {};
-    }
-    if (!columns_.has(Field::result) && !columns_.events() && text.text != "1" && text.text != "1.0") {
-      return "found the value " + shown(text.text) + " of " + shown(cell(Field::op).text) +
-             ", which may be what was added or what came out. Say what it is: " + type("add", cell(Field::op).text) + " (added), or " +
-             type("result", columns_[Field::value].name);
-    }
-  } else if (!named && row.kind == Kind::add && !columns_.has(Field::value)) {
-    row.value = builder_.value(1);
-    return {};
+  if (increments && !names_.maps_operation(cell(Field::op).text) && !columns_.has(Field::result) && !columns_.events() &&
+      text.text != "1" && text.text != "1.0") {
+    return "found the value " + shown(text.text) + " of " + shown(cell(Field::op).text) +
+           ", which may be what was added or what came out. Say what it is: " + type("add", cell(Field::op).text) + " (added), or " +
+           type("result", columns_[Field::value].name);
   }
   if (!note_unknown(1, named) && text.type == Cell::Type::missing)
     return "found a " + std::string(name_of(row.kind)) + " without its value; expected one, or null";
-  return value(text, row.value);
+  return value(Field::value, Spellings::Use::stored, row.value);
+}
+
+/// Where the answer of a read stands. Where neither field holds anything, a string of JSON such as "None" or "" is still a value.
+Field TableReader::field_of_answer() const {
+  const auto rank = [&](Field field) {
+    const Cell& text = cell(field);
+    return given(field) ? 3 : text.type == Cell::Type::string && !text.text.empty() ? 2 : text.type == Cell::Type::missing ? 0 : 1;
+  };
+  const bool word_for_null = rank(Field::result) == 1 && cell(Field::result).type == Cell::Type::bare && cell(Field::result).text.empty() &&
+                             !cell(Field::value).text.empty();
+  return rank(Field::result) >= rank(Field::value) && !word_for_null ? Field::result : Field::value;
 }
 
 /// What an operation was answered.
@@ -288,34 +291,31 @@ std::string TableReader::read_answer(Operation& row) {
     return row.kind == Kind::cas || row.kind == Kind::contains ? std::string() : read_result_of_change(row);
   }
   const bool in_value = given(Field::value), in_result = given(Field::result);
-  if (in_result && row.status != Status::fail) {
-    // A word such as "timeout" among the answers is none.
-    const std::string_view word = cell(Field::result).text;
-    const std::optional<Outcome> said = cell(Field::result).type == Cell::Type::json ? std::nullopt : outcome(word);
-    const auto& written = columns_.has(Field::value) ? columns_[Field::value].words : columns_[Field::result].words;
-    if (said && std::find(written.begin(), written.end(), word) == written.end()) {
-      if (*said == Outcome::ok && !in_value)
-        return "found " + shown(word) + " as the answer of " + std::string(name_of(row.kind)) +
-               "; expected a value. If nobody wrote it, the answers stand elsewhere";
-      if (*said != Outcome::ok) row.status = *said == Outcome::fail ? Status::fail : Status::unknown;
-      return in_value ? value(cell(Field::value), row.value) : std::string();
-    }
-  }
-  if (in_value && in_result && cell(Field::value).text != cell(Field::result).text) {
+  std::optional<Outcome> said;
+  if (std::string wrong = row.status == Status::ok ? read_result_outcome(row, said) : std::string(); !wrong.empty()) return wrong;
+  if (row.status == Status::unknown) said = outcome_in_result();
+  if (said && row.status == Status::unknown && *said == Outcome::fail && !given(Field::status) &&
+      !results_.stored.contains(cell(Field::result).text))
+    row.status = Status::fail;
+  if (said && row.status == Status::ok && *said != Outcome::ok) row.status = *said == Outcome::fail ? Status::fail : Status::unknown;
+  if (!said && row.status == Status::ok && in_value && in_result && cell(Field::value).text != cell(Field::result).text) {
     return "found the value " + shown(cell(Field::value).text) + " and the result " + shown(cell(Field::result).text) + " of one " +
            std::string(name_of(row.kind)) + "; expected one answer";
   }
-  const Cell& answer = in_result || (!in_value && columns_.has(Field::result)) ? cell(Field::result) : cell(Field::value);
+  const Field answer = said ? Field::value : field_of_answer();
   if (row.status == Status::ok) {
-    if (!columns_.has(Field::result) && !columns_.has(Field::value)) {
+    if ((said || !columns_.has(Field::result)) && !columns_.has(Field::value)) {
       return "found no column for what was read; " +
              (unknown_.empty() ? std::string("expected one, value or result") : "Clio does not know " + columns_.list(unknown_)) +
              ". Say which one it is: " + type("value", unknown_.empty() ? "COLUMN" : columns_[unknown_.front()].name);
     }
-    note_unknown(0, in_value || in_result);
+    note_unknown(0, given(answer));
   }
   array_ = false;
-  if (std::string wrong = value(answer, row.value); !wrong.empty()) return wrong;
+  if (std::string wrong = row.status == Status::ok ? value(answer, Spellings::Use::answered, row.value) : value(cell(answer), row.value);
+      !wrong.empty())
+    return wrong;
+  if (row.status == Status::ok && (cell(answer).text == "0" || cell(answer).text == "[]")) fresh_ = cell(answer).text;
   arrays_ = arrays_ || (row.kind == Kind::read && array_);
   return given(Field::success) ? read_success(row) : std::string();
 }
@@ -365,16 +365,20 @@ std::string TableReader::read_result_of_change(Operation& row) {
   if (!given(Field::result)) return {};
   const Cell& text = cell(Field::result);
   const bool counted = row.kind == Kind::add && text.text == "1" && names::plain_word(cell(Field::op).text).starts_with("inc");
-  if (!counted && (text.text == cell(Field::value).text || truth_of(text) == true)) return {};
-  if (const std::optional<Outcome> said = outcome(text.text)) {
-    if (*said != Outcome::ok) row.status = *said == Outcome::fail ? Status::fail : Status::unknown;
+  std::optional<Outcome> said;
+  if (std::string wrong = read_result_outcome(row, said); !wrong.empty()) return wrong;
+  if (text.type == Cell::Type::json && (truth_of(text) == false || !columns_.has(Field::status)) && names_.maps_outcome(text.text))
+    said = outcome(text.text);
+  if (said) {
+    if (*said != Outcome::ok && row.status != Status::fail) row.status = *said == Outcome::fail ? Status::fail : Status::unknown;
     return {};
   }
+  if (!counted && (text.text == cell(Field::value).text || truth_of(text) == true)) return {};
   if (row.kind == Kind::acquire && truth_of(text) == false) {
     row.status = Status::fail;  // the lock was taken
     return {};
   }
-  if (is_trouble(names::plain_word(text.text))) {
+  if (is_trouble(names::plain_word(text.text)) && !names_.has_only_answers() && !results_.stored.contains(text.text)) {
     return "found the result " + shown(text.text) + " of " + std::string(name_of(row.kind)) +
            ". Say whether nobody knows if it took effect, or that it did not: " + type("unknown", text.text) +
            " (or fail=" + std::string(text.text) + ")";

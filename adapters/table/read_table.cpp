@@ -15,6 +15,7 @@
 #include "adapters/formats/native/native_header.hpp"
 #include "adapters/table/cells.hpp"
 #include "adapters/table/table_reader.hpp"
+#include "adapters/text/shell_word.hpp"
 
 namespace clio::table {
 
@@ -49,8 +50,9 @@ HistoryOrErrors TableReader::read() {
   if (errors_.empty()) add_events();
   if (errors_.empty()) settle_object();
   if (errors_.empty()) look_at_answers();
-  if (errors_.empty()) look_for_spellings();
+  if (errors_.empty()) look_at_object();
   if (errors_.empty()) write_notes();
+  if (errors_.empty() && options_.read_as && columns_.has(Field::op)) *options_.read_as = read_as();
   return finish();
 }
 
@@ -62,9 +64,12 @@ HistoryOrErrors TableReader::finish() {
 std::string TableReader::prepare() {
   if (columns_.rows() == 0) columns_.look(source_.names(), {});
   if (std::string wrong = columns_.settle(); !wrong.empty()) return wrong;
-  join_columns();
+  if (std::string wrong = join_columns(); !wrong.empty()) return wrong;
   unknown_ = columns_.unknown();
   if (calls_) find_members();
+  group_spellings();
+  if (std::string wrong = look_at_returns(); !wrong.empty()) return wrong;
+  if (std::string wrong = survey_results(); !wrong.empty()) return wrong;
   beside_.fill(std::vector<Beside>(unknown_.size()));
   bool writes = false;
   for (const std::string& word : columns_[Field::op].words) {
@@ -106,6 +111,7 @@ std::string TableReader::prepare() {
 /// The next row, with the texts of joined columns in one.
 bool TableReader::next_row() {
   if (!source_.next(cells_)) return false;
+  spellings_.apply(cells_);
   for (std::size_t i = 0; i < joins_.size(); ++i) {
     const auto [front, back, between] = joins_[i];
     if (std::max(front, back) >= cells_.size() || is_blank(cells_[front]) || is_blank(cells_[back])) continue;
@@ -115,12 +121,44 @@ bool TableReader::next_row() {
   return true;
 }
 
-void TableReader::join_columns() {
+void TableReader::group_spellings() {
+  using Group = Spellings::Group;
+  const auto add = [&](Group group, Field field) {
+    if (columns_.has(field)) spellings_.add(group, columns_.of(field));
+  };
+  add(Group::processes, Field::process);
+  add(Group::values, Field::result);
+  for (const auto& [name, column] : members_) spellings_.add(Group::values, column);
+  if (calls_) return;
+  add(Group::keys, Field::key);
+  add(Group::values, Field::value);
+  add(Group::values, Field::expected);
+}
+
+/// A column such as "response" holds times only if the answers of reads stand elsewhere and nothing else says when operations ended.
+std::string TableReader::look_at_returns() {
+  if (!columns_.return_may_be_answer() || (!columns_.has(Field::call) && !columns_.has(Field::duration))) return {};
+  bool of_reads = false, answers_elsewhere = false;
+  source_.restart();
+  while (!answers_elsewhere && next_row()) {
+    const std::optional<Kind> kind = source_.fault().empty() ? kind_of(cell(Field::op).text) : std::nullopt;
+    if (!kind || (!reads(*kind) && !calls_)) continue;
+    of_reads = of_reads || given(Field::response);
+    answers_elsewhere = !calls_ && given(Field::value);
+  }
+  if (!columns_.has(Field::duration) && (answers_elsewhere || !of_reads)) return {};
+  const std::string& name = columns_[Field::response].name;
+  return "found numbers in the column " + shown(name) +
+         ", which may be answers or the times of returns. If they are answers, type: " + type("result", name) +
+         " ; if they are times: " + type("return", name);
+}
+
+std::string TableReader::join_columns() {
   const std::vector<std::size_t>& before = columns_.before_process();
   for (auto column = before.rbegin(); column != before.rend(); ++column) joins_.push_back({*column, columns_.of(Field::process), '/'});
   join_days();
-  join_places();
   joined_.resize(joins_.size());
+  return join_places();
 }
 
 /// Spreadsheets keep the day in a column of its own, one for all times or one for each.
@@ -147,14 +185,14 @@ void TableReader::join_days() {
   for (const std::size_t day : days) columns_.use(day);
 }
 
-/// Thread 1 of one machine is not thread 1 of another. Of clients nobody knows whether the place is theirs or that of whom they asked.
-void TableReader::join_places() {
+/// Thread 1 of one machine is not thread 1 of another, but nobody knows whether a place is the thread's or that of the server it asked.
+std::string TableReader::join_places() {
   const std::size_t process = columns_.of(Field::process);
   std::vector<std::size_t> places;
   for (std::size_t c = 0; c < columns_.count(); ++c) {
     if (!columns_[c].used && columns_[c].words.size() > 1 && names::names_a_place(columns_[c].name)) places.push_back(c);
   }
-  if (places.empty() || names_.maps_field(columns_[process].name)) return;
+  if (places.empty() || names_.maps_field(columns_[process].name)) return {};
   std::vector<std::map<std::string, std::string, std::less<>>> first(places.size());  // where a process was first
   source_.restart();
   while (apart_ == Columns::kNone && next_row()) {
@@ -164,10 +202,11 @@ void TableReader::join_places() {
       if (!added && entry->second != cells_[places[i]].text) apart_ = places[i];
     }
   }
-  if (apart_ == Columns::kNone || !names::counts_at_each_place(columns_[process].name)) return;
-  joins_.push_back({apart_, process, '/'});
-  columns_.use(apart_);
-  apart_ = Columns::kNone;
+  const std::string& name = columns_[process].name;
+  if (apart_ == Columns::kNone || !names::counts_at_each_place(name)) return {};
+  return "found one " + shown(name) + " beside several values of the column " + shown(columns_[apart_].name) +
+         ". If these are different clients, type: " + command(options_, {{"process", columns_[apart_].name}, {"process", name}}) +
+         " ; if it is one client that asked several servers: " + type("process", name);
 }
 
 /// Finds the scale of the times, where some are no whole numbers or units differ.
@@ -200,8 +239,11 @@ std::string TableReader::look_at_durations() {
   const Field field = columns_.has(Field::call) ? Field::call : Field::response;
   const std::string& name = columns_[field].name;
   const std::string& duration = columns_[Field::duration].name;
-  const bool say_theirs = std::all_of(columns_[Field::duration].words.begin(), columns_[Field::duration].words.end(),
-                                      [](const std::string& word) { return word.ends_with('s'); });  // 2.5ms
+  bool say_theirs = true;  // as 2.5ms does
+  source_.restart();
+  while (say_theirs && next_row())
+    say_theirs = !source_.fault().empty() || !given(Field::duration) || cell(Field::duration).text.ends_with('s') ||
+                 cell(Field::duration).text == "0";
   const std::optional<int> of_durations = say_theirs ? std::optional(0) : names_.unit_of(duration);
   const std::optional<int> named = names_.unit_of(name);
   const std::optional<int> of_times = named ? named : times_.unit_since_1970();
@@ -214,7 +256,16 @@ std::string TableReader::look_at_durations() {
            ". Say which it is, such as: " + type(std::string(names::name_of(field)) + "_ms", name) + " (or " +
            std::string(names::name_of(field)) + "_s, and so on)";
   }
-  times_unit_ = of_times.value_or(0);  // where neither is known, they are the same
+  if (!of_durations && names_.columns_of(Field::duration).empty()) {
+    const std::string time(names::name_of(field));
+    const auto with_units = [&](const char* of_time, const char* of_duration) {
+      return named ? type(std::string("duration") + of_duration, duration)
+                   : command(options_, {{time + of_time, name}, {std::string("duration") + of_duration, duration}});
+    };
+    return "found durations without their unit in the column " + shown(duration) + ". If they have the unit of " + shown(name) +
+           ", type: " + type("duration", duration) + " ; otherwise say which, such as: " + with_units("_s", "_ms");
+  }
+  times_unit_ = of_times.value_or(0);  // a duration that the mapping names without a unit has that of the times
   duration_unit_ = of_durations.value_or(times_unit_);
   source_.restart();
   while (next_row()) {
@@ -248,7 +299,7 @@ std::string TableReader::look_for_keys() const {
   }
   for (const std::size_t c : unknown_) {
     const Column& column = columns_[c];
-    const bool all_rows = column.filled == columns_.rows(), several = column.more || column.words.size() > 1;
+    const bool all_rows = column.filled >= columns_[Field::op].filled, several = column.more || column.words.size() > 1;
     if (!all_rows || !several || !column.repeats || names_.field(column.name)) continue;
     return "found no column for the key, and one that Clio does not know, " + shown(column.name) +
            ". If it holds the keys, type: " + type("key", column.name) +
@@ -277,6 +328,16 @@ void TableReader::add_events() {
   }
   const auto earlier = [](const Moment& a, const Moment& b) { return *a.time != *b.time ? *a.time < *b.time : a.position < b.position; };
   std::sort(moments.begin(), moments.end(), earlier);
+  // Where times go back, as in joined logs, the order of the rows says nothing about events at one time: they keep their times.
+  if (!std::is_sorted(moments.begin(), moments.end(), [](const Moment& a, const Moment& b) { return a.position < b.position; })) {
+    const auto tied = [](const Moment& a, const Moment& b) { return *a.time == *b.time && a.answer != b.answer; };
+    if (std::adjacent_find(moments.begin(), moments.end(), tied) != moments.end()) {
+      builder_.header().notes.emplace_back(
+          "the times go back in the file, as in joined logs, so events of different processes at one time count as concurrent, which can "
+          "hide violations");
+    }
+    moments.clear();
+  }
   events::OrderedTimes times;
   for (const Moment& moment : moments) *moment.time = times.next(*moment.time, moment.answer);
   if (calls_) fill_calls();
@@ -294,7 +355,9 @@ void TableReader::settle_object() {
     if (const auto object = object_shown_by(kinds_, arrays_))
       builder_.header().object = *object;
     else
-      errors_.push_back({0, "found operations that no object has all of; expected those of one object"});
+      errors_.push_back({0,
+                         "found operations that no built-in object has all of; expected those of one object. Describe yours in Lua "
+                         "(docs/objects.md) and name it with --object FILE.lua"});
   }
   if (const std::string wrong = native::override_initial(builder_.header(), options_); !wrong.empty()) errors_.push_back({0, wrong});
 }
@@ -304,11 +367,16 @@ void TableReader::look_at_answers() {
   for (std::size_t kind = 0; kind < beside_.size(); ++kind) {
     for (std::size_t i = 0; i < unknown_.size(); ++i) {
       const std::string& column = columns_[unknown_[i]].name;
-      if (names_.field(column) == Field::ignore) continue;
+      if (names_.field(column) == Field::ignore || columns_[unknown_[i]].used) continue;
       if (kind == 0 && may_blame(beside_[kind][i])) {
+        std::vector<std::pair<std::string, std::string>> mapping{{"error", column}};
+        for (const std::string& word : columns_[unknown_[i]].words) {
+          const bool harmless = truth_of({Cell::Type::bare, word}) == false || names_.outcome(word) == Outcome::ok;
+          if (!harmless && !beside_[kind][i].words_of_nothing.contains(word)) mapping.emplace_back("ok", word);
+        }
         errors_.push_back({0, "found reads without an answer just where the column " + shown(column) + " says " +
                                   shown(*beside_[kind][i].words_of_nothing.begin()) +
-                                  ", and Clio does not know that column. If these reads failed, type: " + type("error", column) +
+                                  ", and Clio does not know that column. If these reads failed, type: " + command(options_, mapping) +
                                   " (if it does not matter: " + typed("ignore", column) + ")"});
         return;
       }
@@ -323,32 +391,28 @@ void TableReader::look_at_answers() {
   }
 }
 
-/// A number that stands as 1,200 where it was written and as 1200 where it was read would be two values.
-void TableReader::look_for_spellings() {
-  constexpr std::array kValues{Field::value, Field::expected, Field::result};
-  std::map<std::string, std::string, std::less<>> spellings;  // by their digits alone
-  for (const Field field : kValues) {
-    for (const std::string& word : columns_.has(field) ? columns_[field].words : std::vector<std::string>()) {
-      if (std::optional<std::string> digits = without_groups(word)) spellings.emplace(*std::move(digits), word);
-    }
+/// The operations may fit two objects that judge them differently.
+void TableReader::look_at_object() {
+  if (object_known_) return;
+  const bool has_initial = options_.initial || !builder_.header().initial.is_null() || !builder_.header().initial_of.empty();
+  if (kinds_ == 1u << static_cast<unsigned>(Kind::read) && !fresh_.empty() && !has_initial) {
+    errors_.push_back({0, "found only reads, so the object may be a register, which begins as null, or one that begins as " + fresh_ +
+                              ". Say which: --initial null, or --initial " + shell_quoted(fresh_)});
   }
-  if (spellings.empty()) return;
-  source_.restart();
-  while (next_row()) {
-    for (const Field field : kValues) {
-      const auto found = cell(field).type == Cell::Type::bare ? spellings.find(cell(field).text) : spellings.end();
-      if (found == spellings.end()) continue;
-      return error(
-          "found the value " + found->first + ", and in other rows " + shown(found->second) +
-          ", which may be the same number; expected one spelling (in a spreadsheet, format the column as whole numbers before saving)");
-    }
-  }
+  const std::vector<std::string>& words = columns_[Field::op].words;
+  const auto mapped = [&](const std::string& word) { return names_.maps_operation(word); };
+  if (builder_.header().object != Object::stack || !columns_.has(Field::key) || std::any_of(words.begin(), words.end(), mapped) ||
+      !names::plain_word(columns_[Field::key].name).starts_with("queue"))
+    return;
+  errors_.push_back({0, "found push and pop, which are a stack's, and the column " + shown(columns_[Field::key].name) +
+                            ". If it is a queue, type: " + command(options_, {{"enqueue", "push"}, {"dequeue", "pop"}}) +
+                            " ; if it is a stack: " + command(options_, {{"push", "push"}, {"pop", "pop"}})});
 }
 
 void TableReader::write_notes() {
   std::vector<std::string>& notes = builder_.header().notes;
   std::vector<std::size_t> left_out = unknown_;
-  std::erase_if(left_out, [&](std::size_t c) { return columns_.says_the_same_everywhere(c); });
+  std::erase_if(left_out, [&](std::size_t c) { return columns_[c].used || columns_.says_the_same_everywhere(c); });
   if (!left_out.empty()) {
     const bool one = left_out.size() == 1;
     notes.push_back("the column" + std::string(one ? " " : "s ") + columns_.list(left_out) + (one ? " was" : " were") +
@@ -363,13 +427,17 @@ void TableReader::write_notes() {
   }
   if (errors_said_ != 0) {
     notes.push_back(std::to_string(errors_said_) + (errors_said_ == 1 ? " operation is" : " operations are") +
-                    " taken as unknown, as the column " + shown(columns_[columns_.errors().front()].name) +
-                    " says what went wrong, such as " + shown(an_error_) +
-                    "; if it certainly did not take effect, type: " + type("fail", an_error_));
+                    " taken as unknown, as the column " + shown(columns_[column_of_error_].name) + " says what went wrong, such as " +
+                    shown(an_error_) + "; if it certainly did not take effect, type: " + type("fail", an_error_));
+  }
+  if (warnings_ != 0) {
+    notes.push_back(std::to_string(warnings_) + (warnings_ == 1 ? " operation" : " operations") + " with the level " + shown(a_warning_) +
+                    (warnings_ == 1 ? " is" : " are") +
+                    " taken as ok; if nobody knows whether such operations took effect, type: " + type("unknown", a_warning_));
   }
   if (rows_left_out_ != 0) {
     notes.push_back(std::to_string(rows_left_out_) + (rows_left_out_ == 1 ? " row was" : " rows were") +
-                    " left out, as no process and no operation stands there (first: line " + std::to_string(first_left_out_) + ")");
+                    " left out, as no operation stands there (first: line " + std::to_string(first_left_out_) + ")");
   }
   if (results_left_out_ != 0) notes.push_back("what changes returned was left out, such as the result " + shown(a_result_));
   if (times_.whole_minutes()) {

@@ -20,6 +20,8 @@ struct Cell {
   };
   Type type = Type::missing;
   std::string_view text;
+  /// A bare cell with the spaces around it, or `""` for an empty one in quotes, where these may belong to the value. Otherwise empty.
+  std::string_view verbatim = {};
 };
 
 [[nodiscard]] bool says_blank(const Cell& cell);
@@ -56,8 +58,8 @@ class Source {
 /// Reads a history from rows: each an operation, or an event of one (its call, its answer). What the columns mean follows from the mapping,
 /// from their names and, where a name leaves it open, from what they hold (adapters/table/README.md). What is left out or taken for
 /// something else stands in the header's notes. `header` is what the file says besides its rows; `object_known`: also which object it is
-/// of. Cost: two passes over the rows, a third where times are no whole numbers. Memory: the history's columns; for events, also each
-/// operation's row.
+/// of. Cost: two passes over the rows, and one more each where times are no whole numbers and where results are words. Memory: the
+/// history's columns; for events, also each operation's row.
 [[nodiscard]] HistoryOrErrors read_table(Source& source, const ReadOptions& options, Header header = {}, bool object_known = false);
 
 /// The only object that has all of these operations (a counter, where the set or the counter could be meant and no result is an array);
@@ -66,6 +68,9 @@ class Source {
 
 /// `clio check --columns ... FILE`, with what the user has mapped already and with `more` (Clio's word, the file's word).
 [[nodiscard]] std::string command(const ReadOptions& options, const std::vector<std::pair<std::string, std::string>>& more);
+
+/// The same mapping alone, as a value of --columns.
+[[nodiscard]] std::string mapping_text(const ReadOptions& options, const std::vector<std::pair<std::string, std::string>>& more);
 
 /// "ignore=colour": a part of what --columns takes, for messages of one line.
 [[nodiscard]] std::string typed(const std::string& clio, std::string_view word);

@@ -15,11 +15,15 @@
 #include "adapters/objects/call_rows.hpp"
 #include "adapters/table/cells.hpp"
 #include "adapters/table/columns.hpp"
+#include "adapters/table/spellings.hpp"
 #include "adapters/table/times.hpp"
 
 namespace clio::table {
 
 using names::Outcome;
+
+/// Whether the operation is answered with a value.
+[[nodiscard]] inline bool reads(Kind kind) { return kind == Kind::read || kind == Kind::dequeue || kind == Kind::pop; }
 
 /// Remembers what a few words mean that stand in many rows.
 template <class Meaning>
@@ -42,7 +46,7 @@ class Memo {
   std::size_t last_ = 0;
 };
 
-/// Reads one table: read_table.cpp has what comes before and after the rows, read_row.cpp the rows.
+/// Reads one table: read_table.cpp has what comes before and after the rows, read_row.cpp the rows, read_outcome.cpp how operations ended.
 class TableReader {
  public:
   TableReader(Source& source, const ReadOptions& options, Header header, bool object_known)
@@ -51,6 +55,7 @@ class TableReader {
         object_known_(object_known),
         names_(options),
         columns_(options, names_),
+        spellings_(options, names_, columns_),
         builder_(std::move(header)) {
     if (!options.object) return;
     builder_.header().object = Object::user;
@@ -70,9 +75,13 @@ class TableReader {
 
   // Before the rows.
   std::string prepare();
-  void join_columns();
+  std::string join_columns();
   void join_days();
-  void join_places();
+  std::string join_places();
+  void group_spellings();
+  std::string look_at_returns();
+  std::string survey_results();
+  void note_stored(const Cell& given);
   std::string look_at_times();
   std::string look_at_durations();
   std::string look_for_keys() const;
@@ -90,6 +99,12 @@ class TableReader {
   std::string read_times(Operation& row);
   std::string read_span(Operation& row);
   std::string read_outcome(Operation& row);
+  std::string read_error(Operation& row, std::size_t column);
+  std::string read_message(Operation& row);
+  std::string read_result_outcome(const Operation& row, std::optional<Outcome>& said);
+  std::optional<Outcome> outcome_in_result();
+  [[nodiscard]] Field field_of_answer() const;
+  std::string see_names();
   std::string read_given(Operation& row);
   std::string read_answer(Operation& row);
   std::string read_success(Operation& row);
@@ -109,8 +124,10 @@ class TableReader {
   void add_events();
   void settle_object();
   void look_at_answers();
-  void look_for_spellings();
+  void look_at_object();
   void write_notes();
+  void note_meaning(const std::string& clio, std::string_view word);
+  [[nodiscard]] std::string read_as() const;
 
   [[nodiscard]] const Cell& cell(Field field) const {
     static const Cell kMissing;
@@ -121,6 +138,14 @@ class TableReader {
   [[nodiscard]] std::optional<Time> time(Field field) const { return times_.of(cell(field).text, columns_[field].unit); }
   [[nodiscard]] std::optional<Outcome> outcome(std::string_view word) {
     return outcomes_.of(word, [&](std::string_view w) { return names_.outcome(w); });
+  }
+  [[nodiscard]] std::optional<Kind> kind_of(std::string_view word) {
+    return kinds_known_.of(word, [&](std::string_view w) { return names_.operation(w); });
+  }
+  /// Reads the value in a field, unless its spelling leaves it open.
+  std::string value(Field field, Spellings::Use use, ValueId& out) {
+    std::string wrong = spellings_.see(Spellings::Group::values, columns_.of(field), cell(field), source_.line(), use);
+    return wrong.empty() ? value(cell(field), out) : wrong;
   }
   /// Whether the row holds something that nobody knows.
   bool note_unknown(std::size_t kind, bool value_given) {
@@ -154,12 +179,23 @@ class TableReader {
   bool object_known_;
   Names names_;
   Columns columns_;
+  Spellings spellings_;
   Times times_;
   HistoryBuilder builder_;
   std::vector<Cell> cells_;
   std::vector<InputError> errors_;
   Memo<Kind> kinds_known_;
-  Memo<Outcome> outcomes_, statuses_;
+  Memo<Outcome> outcomes_, statuses_, messages_;
+  Memo<names::Level> levels_;
+
+  /// What all rows show about the words for outcomes in the column of results.
+  struct Results {
+    std::set<std::string, std::less<>> stored;  ///< those that some operation gives as a value
+    bool mixed = false;                         ///< one stands beside an operation that reads nothing
+    bool beside_answers = false;                ///< one that is never stored stands beside the value of a read
+  } results_;
+  std::vector<std::pair<std::string, std::string>> meanings_;  ///< the outcomes among the results: Clio's word and the file's
+  std::set<std::string> in_errors_;                            ///< the plain words for outcomes in columns of errors
 
   /// Two columns that hold one thing: the text of `front` comes before that of `back`.
   struct Join {
@@ -179,6 +215,7 @@ class TableReader {
   std::uint32_t kinds_ = 0;  ///< a bit for each that occurs
   bool array_ = false;       ///< the value read last is one
   bool arrays_ = false;      ///< some read returned one
+  std::string fresh_;        ///< 0 or [], if a read returned it: what a counter or a collection begins with
 
   // Of a user's object.
   std::optional<CallRows> calls_;
@@ -201,8 +238,9 @@ class TableReader {
   std::vector<std::size_t> unknown_;  ///< columns
   std::array<std::vector<Beside>, 2>
       beside_;  ///< of reads and of writes, by unknown column: rows where it holds something beside a value, or beside none
-  std::size_t errors_said_ = 0;  ///< rows that are unknown because of a text in `error`
-  std::string an_error_, a_result_;
+  std::size_t errors_said_ = 0;                     ///< rows that are unknown because of a text in `error`
+  std::size_t column_of_error_ = 0, warnings_ = 0;  ///< where an_error_ stands; rows that a log calls warnings
+  std::string an_error_, a_result_, a_warning_;
   std::size_t results_left_out_ = 0;
   std::size_t rows_left_out_ = 0, first_left_out_ = 0;  ///< those that says_nothing(), and the line of the first
 };

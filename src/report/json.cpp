@@ -134,6 +134,7 @@ std::string judgement_json(const Judgement& judgement, const JsonOptions& option
   for (const Model* model : judgement.strongest) json["strongest"].push_back(model->id);
   json["weakest_violated"] = OrderedJson::array();
   for (const Model* model : judgement.weakest_violated) json["weakest_violated"].push_back(model->id);
+  if (!judgement.read_as.empty()) json["read_as"] = judgement.read_as;
   if (!judgement.warnings.empty()) json["warnings"] = judgement.warnings;
   if (judgement.staleness) json["staleness"] = staleness_json(*judgement.staleness, judgement.atomicity);
   json["results"] = OrderedJson::array();

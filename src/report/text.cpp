@@ -4,6 +4,7 @@
 
 #include "adapters/formats/lecture/lecture.hpp"
 #include "adapters/formats/lecture/notation.hpp"
+#include "adapters/text/shell_word.hpp"
 #include "checker/explain/describe.hpp"
 #include "checker/history/user_object.hpp"
 #include "src/draw/renderers.hpp"
@@ -153,6 +154,8 @@ std::string title_text(const Judgement& judgement, const Palette& palette) {
 
 std::string warnings_text(const Judgement& judgement, const TextOptions& options) {
   std::string text;
+  if (!judgement.read_as.empty())  // on one line, to be copied
+    text += options.palette.faint("  read as: --columns " + printable(shell_quoted(judgement.read_as))) + "\n";
   for (const std::string& warning : judgement.warnings)
     text += options.palette.doubtful("  warning:") + wrapped(printable(warning), options.width, "           ").substr(10) + "\n";
   return text;

@@ -82,7 +82,7 @@ TEST(Table, KnowsTheCodesOfHttpInAColumnOfOutcomes) {
 
 TEST(Table, AddsUpATimeAndADuration) {
   const std::string expected = "{\"process\":0,\"op\":\"write\",\"value\":1,\"call\":1000,\"return\":1250}\n";
-  EXPECT_EQ(read("process,op,value,start,duration\n0,write,1,1000,250\n"), expected);
+  EXPECT_EQ(read("process,op,value,start,duration\n0,write,1,1000,250\n", {.columns = {{"duration", "duration"}}}), expected);
   EXPECT_EQ(read("process,op,value,end_ms,took\n0,write,1,1250,0.25s\n"), expected);
   EXPECT_EQ(read("process,op,value,start_ms,latency_us\n0,write,1,1,0.25\n"),
             "{\"process\":0,\"op\":\"write\",\"value\":1,\"call\":100000,\"return\":100025}\n");
@@ -123,7 +123,7 @@ TEST(Table, FindsTheColumnThatTellsCallsFromAnswers) {
 TEST(Table, NamesTheRowsWithoutAnOperation) {
   const char* text = "message,client,op,value,start,end\nstarting,,,,,\n,a,write,1,1,2\nstopped,,,,,\n";
   EXPECT_EQ(read(text), "{\"process\":\"a\",\"op\":\"write\",\"value\":1,\"call\":1,\"return\":2}\n");
-  EXPECT_EQ(notes(text).back(), "2 rows were left out, as no process and no operation stands there (first: line 2)");
+  EXPECT_EQ(notes(text).back(), "2 rows were left out, as no operation stands there (first: line 2)");
 }
 
 TEST(Table, TakesALockThatWasNotGivenForFailed) {
@@ -221,7 +221,9 @@ TEST(Table, TakesWhatALogCallsAnErrorForUnknownWhereNothingElseSaysHowItEnded) {
 
 TEST(Table, TellsThreadsOfSeveralMachinesApart) {
   const std::string expected = "{\"process\":\"a/1\",\"op\":\"write\",\"value\":1}\n{\"process\":\"b/1\",\"op\":\"read\",\"value\":1}\n";
-  EXPECT_EQ(read("host,thread,op,value\na,1,write,1\nb,1,read,1\n"), expected);
+  EXPECT_EQ(read("host,thread,op,value\na,1,write,1\nb,1,read,1\n"),
+            "found one 'thread' beside several values of the column 'host'. If these are different clients, type: clio check --columns "
+            "process=host,process=thread FILE ; if it is one client that asked several servers: clio check --columns process=thread FILE");
   EXPECT_EQ(read("node_name,client,op,value\na,1,write,1\nb,1,read,1\n", {.columns = {{"process", "node_name\nclient"}}}), expected);
   EXPECT_EQ(read("host,thread,op,value\na,1,write,1\nb,2,read,1\n"),
             "{\"process\":1,\"op\":\"write\",\"value\":1}\n{\"process\":2,\"op\":\"read\",\"value\":1}\n")

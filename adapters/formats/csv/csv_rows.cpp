@@ -69,7 +69,9 @@ void Rows::bare_cell(RowCell& cell) {
   const std::size_t begin = at_;
   at_ = end_of_cell(text_, at_, separator_);
   cell.text = text_.substr(begin, at_ - begin);
-  cell.text = without_blanks(cell.text);
+  const std::string_view whole = cell.text;
+  cell.text = without_blanks(whole);
+  if (cell.text.size() != whole.size() && (whole.front() == ' ' || whole.back() == ' ')) cell.padded = whole;
   const bool last = at_ == text_.size() || text_[at_] != separator_;
   if (last && separator_ != ';' && cell.text.ends_with(";;"))
     cell.text = cell.text.substr(0, cell.text.find_last_not_of(';') + 1);  // of a spreadsheet that parts cells by semicolons

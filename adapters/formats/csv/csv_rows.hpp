@@ -12,6 +12,7 @@ namespace clio::csv {
 struct RowCell {
   std::string_view text;  ///< without its quotes; a bare one also without the blanks around it
   bool quoted = false;
+  std::string_view padded = {};  ///< a bare cell with the spaces around it, if there are any
 };
 
 /// The rows of a text (RFC 4180): cells between separators, in quotes where they hold separators, quotes (doubled) or line breaks. Empty

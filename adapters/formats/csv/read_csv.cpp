@@ -266,6 +266,8 @@ class CsvSource : public table::Source {
           field == names::Field::op || field == names::Field::type || field == names::Field::status)
         telling_.push_back(names_.size());
       names_.emplace_back(cell.text);
+      pads_ = pads_ || !cell.padded.empty();
+      quotes_ = quotes_ || cell.quoted;
     }
     for (needed_ = names_.size(); needed_ > 0 && names_[needed_ - 1].empty();) --needed_;
     names_line_ = rows_.line();
@@ -335,7 +337,12 @@ class CsvSource : public table::Source {
     }
     if (!utf8_) fault_ = not_utf8();
     cells.resize(row_.size());
-    for (std::size_t c = 0; c < row_.size(); ++c) cells[c] = {Cell::Type::bare, row_[c].text};
+    for (std::size_t c = 0; c < row_.size(); ++c) {
+      const RowCell& cell = row_[c];
+      // Spaces and quotes may belong to a value, unless the row of names shows that the file's writer adds them.
+      const bool empty_string = cell.quoted && cell.text.empty() && !quotes_;
+      cells[c] = {Cell::Type::bare, cell.text, empty_string ? "\"\"" : pads_ ? std::string_view() : cell.padded};
+    }
   }
 
   [[nodiscard]] std::string not_utf8() const {
@@ -358,6 +365,7 @@ class CsvSource : public table::Source {
   std::size_t needed_ = 0;            ///< cells of a row, at least: names without a name at the end have none
   std::size_t names_line_ = 1, first_row_ = 0, first_line_ = 1;
   std::size_t next_line_ = 1;        ///< behind the row read last
+  bool pads_ = false, quotes_ = false;  ///< some name has spaces or quotes around it
   bool gap_ = false;                 ///< an empty row stands above this one
   bool looked_ = false;              ///< others_ is complete
   std::vector<std::size_t> others_;  ///< where the rows begin that are passed over

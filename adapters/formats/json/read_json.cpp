@@ -11,6 +11,7 @@
 
 #include "adapters/formats/json/json.hpp"
 #include "adapters/formats/json/printed.hpp"
+#include "adapters/formats/json/read_pairs.hpp"
 #include "adapters/formats/native/line.hpp"
 #include "adapters/formats/native/native_header.hpp"
 #include "adapters/json/json_cursor.hpp"
@@ -204,8 +205,10 @@ class JsonSource : public table::Source {
       return read_string(cell.text, row);
     }
     const JsonCursor::Place begin = cursor_.place();
-    const Inside inside = cursor_.next() == '{' ? look_inside() : Inside{};
-    if (inside.operation) {  // as loggers put it: {"level":"info","event":{"op":"read"}}
+    const bool whole = (cursor_.next() == '{' || cursor_.next() == '[') && holds_data(column);
+    const Inside inside = cursor_.next() == '{' && !whole ? look_inside() : Inside{};
+    if (inside.operation || (cursor_.next() == '{' &&
+                             names_of_fields_.maps_inside(names_[column]))) {  // as loggers put it: {"level":"info","event":{"op":"read"}}
       (void)cursor_.take('{');
       return read_members(row, names_[column] + ".");
     }
@@ -213,7 +216,7 @@ class JsonSource : public table::Source {
     if (inside.operations && !row.operation && !row.inner) {  // as services answer: {"data":{"items":[{"op":"read"}]}}
       row.inner = inside.operations;
       row.inner_column = column;
-    } else if (holds_objects()) {
+    } else if (!whole && holds_objects()) {
       const bool other = row.inner.has_value(), other_lists = other && names_a_list(names_[row.inner_column]),
                  lists = names_a_list(names_[column]);
       if (other && other_lists == lists) {
@@ -228,6 +231,15 @@ class JsonSource : public table::Source {
     if (!cursor_.take_word("NaN") && !cursor_.skip_value()) return refuse(cursor_.fault());  // NaN: Python's, where nothing is
     if (!row.inner || row.inner_column != column) cell.text = cursor_.since(begin);
     return true;
+  }
+
+  /// Whether a member is one cell whatever stands in it: an error, or what a user's object is given or answers.
+  [[nodiscard]] bool holds_data(std::size_t column) const {
+    using names::Field;
+    const std::optional<Field> field = fields_[column];
+    if (field == Field::error) return true;
+    const bool data = field == Field::result || field == Field::expected || (field == Field::value && names_[column] != "input");
+    return options_.object && data;
   }
 
   /// What an object in a member has: the names of an operation, or an array of objects.
@@ -393,7 +405,11 @@ std::vector<InputError> describe(const JsonSource& source, Header& header, bool&
 
 HistoryOrErrors read_json(std::string_view text, const ReadOptions& options) {
   if (std::optional<InputError> error = not_utf8(text)) return Unexpected(std::vector<InputError>{*std::move(error)});
+  if (notation_of_log(text, Names(options)) == LogNotation::pairs) return read_pairs(text, options);
   const std::optional<Printed> printed = json_of_printed(text);
+  if (printed && printed->first_pairs != 0)
+    return Unexpected(
+        std::vector<InputError>{{printed->first_pairs, "found an operation as pairs in a log of objects; expected one notation"}});
   if (printed) text = printed->json;
   JsonSource source(text, options);
   std::vector<Cell> first;
@@ -413,13 +429,7 @@ HistoryOrErrors read_json(std::string_view text, const ReadOptions& options) {
   bool object_known = false;
   if (std::vector<InputError> errors = describe(source, header, object_known); !errors.empty())
     return refused(std::move(errors), options.errors_max);
-  if (printed && !printed->before.empty())
-    header.notes.push_back("what stands before the operations in their lines was left out, such as " + table::shown(printed->before));
-  if (printed && printed->others != 0) {
-    header.notes.push_back(std::to_string(printed->others) + (printed->others == 1 ? " line holds" : " lines hold") + " no operation and " +
-                           (printed->others == 1 ? "was" : "were") + " left out (first: line " + std::to_string(printed->first_other) +
-                           ")");
-  }
+  if (printed) note_left_out(*printed, header.notes);
   source.restart();
   return table::read_table(source, options, std::move(header), object_known);
 }

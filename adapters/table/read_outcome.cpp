@@ -1,0 +1,211 @@
+// How an operation ended: by its status, its error, the level of its line in a log, or a word among the results.
+//
+// The idea: an unknown outcome excuses any answer, so taking a stored word such as "pending" for one hides a violation. A word counts as an
+// outcome only where the column's name, the mapping or the other rows leave no other reading.
+// Tested by tests/adapters/table_test.cpp and table_guesses_test.cpp.
+#include <algorithm>
+
+#include "adapters/table/table_reader.hpp"
+#include "adapters/text/digits.hpp"
+#include "checker/history/user_object.hpp"
+
+namespace clio::table {
+namespace {
+
+Status status_after(Outcome outcome) {
+  return outcome == Outcome::ok ? Status::ok : outcome == Outcome::fail ? Status::fail : Status::unknown;
+}
+
+/// The word for an outcome that can stand in the mapping.
+std::string mapped_as(Outcome outcome) { return std::string(name_of(status_after(outcome))); }
+
+/// Whether a text in a column of errors says that there was none. JavaScript and Go print a real error as {}.
+bool says_no_error(std::string_view text) {
+  const std::string plain = names::plain_word(text);
+  return plain == "none" || plain == "no" || plain == "undefined" || plain == "noerror" || text == "0.0" || plain == "false" ||
+         plain == "0" || (plain.empty() && text.find('{') == std::string_view::npos);
+}
+
+}  // namespace
+
+// Before the rows.
+
+/// The outcome that the row's result could be. A JSON string or an array in a cell is always a value.
+std::optional<Outcome> TableReader::outcome_in_result() {
+  const Cell& result = cell(Field::result);
+  if (is_blank(result) || result.type == Cell::Type::json || names_.has_only_answers()) return std::nullopt;
+  const char first = result.text.front();
+  if (first == '"' || first == '[' || first == '{' || (is_digit(first) && columns_.has(Field::status))) return std::nullopt;
+  return outcome(result.text);
+}
+
+/// Remembers the strings of a cell that are also words for outcomes.
+void TableReader::note_stored(const Cell& given) {
+  if (is_blank(given) || is_digit(given.text.front())) return;
+  const auto note = [&](const Value& value) {
+    if (value.as_string() && outcome(*value.as_string())) results_.stored.insert(*value.as_string());
+  };
+  Value value;
+  if (!read_value(given, true, value).empty()) return;
+  note(value);
+  if (value.as_array()) std::for_each(value.as_array()->begin(), value.as_array()->end(), note);
+  value.each_member([&](const std::string&, const Value& member) { note(member); });
+}
+
+/// Finds out from all rows whether the column of results also holds outcomes.
+std::string TableReader::survey_results() {
+  if (!columns_.has(Field::result) || !columns_[Field::result].letters || names_.has_only_answers()) return {};
+  std::set<std::string> beside_answers, all;
+  std::map<std::string, bool, std::less<>> reading;  // by process: whether its last call reads, for answers that do not repeat it
+  source_.restart();
+  while (next_row()) {
+    if (!source_.fault().empty()) continue;
+    const std::optional<Kind> kind = kind_of(cell(Field::op).text);
+    bool read = kind && reads(*kind);
+    if (columns_.events()) {
+      bool& last = reading[std::string(cell(Field::process).text)];
+      if (kind) last = read;
+      read = last;
+    }
+    if (!read) note_stored(cell(Field::value));
+    for (const auto& [name, column] : members_) {
+      if (column < cells_.size()) note_stored(cells_[column]);
+    }
+    if (!outcome_in_result()) continue;
+    const std::string_view word = cell(Field::result).text;
+    all.emplace(word);
+    if (word == cell(Field::value).text) continue;
+    results_.mixed = results_.mixed || !read;
+    if (read && given(Field::value)) beside_answers.emplace(word);
+  }
+  const auto never_stored = [&](const std::string& word) { return !results_.stored.contains(word); };
+  results_.beside_answers = std::any_of(beside_answers.begin(), beside_answers.end(), never_stored);
+  if (!calls_ || columns_.events() || columns_.has(Field::status)) return {};
+
+  // A user's object gets every result as its answer, so the question is about the whole column.
+  const Column& column = columns_[Field::result];
+  const bool only_outcomes = !column.more && all.size() == column.words.size();
+  for (const std::string& word : all) {
+    const auto in_script = [&](char quote) { return options_.object->source().find(quote + word + quote) != std::string_view::npos; };
+    if (!never_stored(word) || in_script('"') || in_script('\'') || (outcome(word) == Outcome::ok && !only_outcomes)) continue;
+    return "found " + shown(word) + " in the column " + shown(column.name) +
+           ", which may be an answer or say how the operation ended. If the column holds answers, type: " + type("answer", column.name) +
+           (only_outcomes ? " ; if it holds outcomes: " + type("status", column.name) : " ; outcomes need a column of their own, status");
+  }
+  return {};
+}
+
+// One row.
+
+/// Sets `said` if the row's result is an outcome and no answer.
+std::string TableReader::read_result_outcome(const Operation& row, std::optional<Outcome>& said) {
+  said = outcome_in_result();
+  if (!said) return {};
+  const std::string_view word = cell(Field::result).text;
+  const bool stored = results_.stored.contains(word), mapped = names_.maps_outcome(word);
+  const bool said_elsewhere = columns_.events() || columns_.has(Field::status);
+  bool is_answer = false, is_outcome = false;
+  if (!reads(row.kind)) {  // a write may return the new value or the previous one
+    is_answer = stored && *said != Outcome::ok && (said_elsewhere || !results_.mixed);
+    is_outcome = !stored || *said == Outcome::ok || mapped;
+  } else if (given(Field::value)) {
+    is_answer = word == cell(Field::value).text;
+    is_outcome = !stored || results_.mixed || results_.beside_answers || mapped;
+  } else if (results_.beside_answers) {
+    is_outcome = true;
+  } else {
+    const bool row_says = columns_.events() || given(Field::status);
+    is_answer = stored ? said_elsewhere || (!results_.mixed && !mapped) : row_says && !results_.mixed;
+    is_outcome = mapped || (!stored && results_.mixed && *said != Outcome::ok);
+  }
+  if (is_answer) {
+    said.reset();
+  } else if (is_outcome) {
+    note_meaning(mapped_as(*said), word);
+  } else {
+    return "found " + shown(word) + " in the column " + shown(columns_[Field::result].name) + ", which may be the answer of " +
+           std::string(name_of(row.kind)) +
+           " or say how it ended. If it is the answer, type: " + type("answer", columns_[Field::result].name) +
+           " ; if it is the outcome: " + type(mapped_as(*said), word);
+  }
+  return {};
+}
+
+std::string TableReader::read_outcome(Operation& row) {
+  if (given(Field::status)) {
+    const Cell& text = cell(Field::status);
+    const std::optional<Outcome> said = statuses_.of(text.text, [&](std::string_view w) { return names_.status(w); });
+    if (!said)
+      return "found the status " + shown(text.text) +
+             "; expected ok, fail or unknown. Say which it is, such as: " + say_what_words_mean(Field::status);
+    row.status = status_after(*said);
+  }
+  bool told = columns_.has(Field::status);
+  for (const std::size_t column : columns_.errors()) {
+    told = told || !columns_[column].levels;
+    if (column >= cells_.size() || is_blank(cells_[column])) continue;
+    if (std::string wrong = read_error(row, column); !wrong.empty()) return wrong;
+  }
+  return told || row.status != Status::ok ? std::string() : read_message(row);
+}
+
+/// A cell in a column of errors or of a log's levels.
+std::string TableReader::read_error(Operation& row, std::size_t column) {
+  const std::string_view text = cells_[column].text;
+  const Column& errors = columns_[column];
+  if (names_.maps_outcome(text)) {
+    if (outcome(text) != Outcome::ok) row.status = status_after(*outcome(text));
+    return {};
+  }
+  const auto ask = [&](const std::string& what) {
+    return "found " + shown(text) + " in the column " + shown(errors.name) + ", " + what +
+           ". If the operation went well, type: " + type("ok", text) + " ; if nobody knows: " + type("unknown", text);
+  };
+  const bool read = reads(row.kind) && row.status == Status::ok, answered = given(Field::value) || given(Field::result);
+  if (errors.levels) {
+    const std::optional<names::Level> level = levels_.of(text, names::level_of);
+    if (level == names::Level::harmless) return {};
+    if (!level) return row.status == Status::ok ? ask("a level that Clio does not know or that logs use differently") : std::string();
+    if (level == names::Level::warning) {
+      if (read && !answered) return ask("and a read without an answer, which may have failed or found nothing");
+      if (row.status == Status::ok && warnings_++ == 0) a_warning_ = text;
+      return {};
+    }
+    if (read && answered) return ask("and a read with an answer, which may have failed or been logged for what it found");
+  } else {
+    if (names_.status(text)) in_errors_.insert(names::plain_word(text));
+    if (says_no_error(text) || outcome(text) == Outcome::ok) return {};
+    if (row.status == Status::ok && names::plain_word(text).empty() && (errors.filled >= columns_[Field::op].filled || (read && answered)))
+      return ask("which may be an error without words or no error");
+    if (read && names::says_not_found(text) && !names_.maps_field(errors.name))
+      return ask("which may say that the read found nothing") + " ; if no text there is an answer: " + type("error", errors.name);
+  }
+  if (row.status == Status::fail) return {};
+  row.status = Status::unknown;
+  if (errors_said_++ == 0) an_error_ = text, column_of_error_ = column;
+  return {};
+}
+
+/// Without a column for outcomes, one that Clio does not know may tell of an error, such as a log's message.
+std::string TableReader::read_message(Operation& row) {
+  for (const std::size_t column : unknown_) {
+    if (column >= cells_.size() || !columns_[column].letters || is_blank(cells_[column])) continue;
+    const std::string_view text = cells_[column].text;
+    const std::optional<Outcome> said = messages_.of(text, [&](std::string_view word) -> std::optional<Outcome> {
+      if (names_.maps_outcome(word)) return names_.outcome(word);
+      return names::tells_of_trouble(word) ? std::optional(Outcome::unknown) : std::nullopt;
+    });
+    if (!said || said == Outcome::ok || said == Outcome::invoke) continue;
+    const std::string& name = columns_[column].name;
+    if (!names_.maps_outcome(text)) {
+      return "found " + shown(text) + " in the column " + shown(name) +
+             ", which Clio does not know. If nobody knows whether this operation took effect, type: " + type("unknown", text) +
+             " ; if the column does not matter: " + type("ignore", name);
+    }
+    columns_.use(column);
+    row.status = status_after(*said);
+  }
+  return {};
+}
+
+}  // namespace clio::table
