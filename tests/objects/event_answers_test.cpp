@@ -101,6 +101,15 @@ TEST(EventAnswers, AKeyMayComeWithTheCompletion) {
   EXPECT_EQ(history->key_name(history->key(OpId{0})), Value(7));
 }
 
+TEST(EventAnswers, JepsensCompletionMayAddAKeyButNotChangeIt) {
+  const auto with_keys = [](const std::string& called) {
+    const std::string events = "{:type :invoke, :process 0, :f :read" + called + "}\n{:type :ok, :process 0, :f :read, :key 2, :value 5}\n";
+    return calls_text(read_events("jepsen-edn", events, shipped_object("tally")));
+  };
+  EXPECT_EQ(with_keys(""), R"({"key":2,"op":"read"}->5)");
+  EXPECT_EQ(with_keys(", :key 1"), "found the key 2; expected 1, which process 0 invoked in line 1");
+}
+
 TEST(EventAnswers, ARecordingLosesNoneToAMemberOfTheInvocation) {
   EXPECT_EQ(calls_text(read_events("recording", R"({"clio_recording":1,"object":"tally"}
 {"invoke":0,"process":0,"op":"add","value":2,"time":0}

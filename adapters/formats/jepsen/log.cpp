@@ -217,6 +217,14 @@ void LogBuilder::complete(const Event& event, const Process& process) {
     return error(event.line, "found " + (event.type ? type_text(event) : "an event") + " of " + named(event.name) + "; expected " +
                                  named(recorded.name) + ", which " + whose(event) + " invoked in line " + std::to_string(recorded.line));
   }
+  if (!event.key.absent() && event.key.of(text_) != recorded.key.of(text_)) {
+    const std::string called = text_of(recorded.key, text_, syntax_), completed = text_of(event.key, text_, syntax_);
+    if (called.empty() && !completed.empty()) log_.members.push_back({position_, "key", event.key});
+    if (!called.empty() && !completed.empty() && called != completed) {
+      return error(event.line, "found the key " + shown(event.key.of(text_)) + "; expected " + shown(recorded.key.of(text_)) + ", which " +
+                                   whose(event) + " invoked in line " + std::to_string(recorded.line));
+    }
+  }
   end(recorded, event);
 }
 

@@ -98,7 +98,11 @@ class MapReader {
                                     "; if it names the client, type: " + table::command(options_, {{"process", unknown_.front()}}) +
                                     " (otherwise " + table::typed("ignore", unknown_.front()) + ")");
     Result<Log, std::vector<InputError>> log = std::move(log_).finish();
-    if (log) log->members = std::move(further_);
+    if (log) {
+      const auto further = log->members.insert(log->members.end(), further_.begin(), further_.end());
+      std::inplace_merge(log->members.begin(), further, log->members.end(),
+                         [](const FurtherMember& a, const FurtherMember& b) { return a.position < b.position; });
+    }
     if (log && !unknown_.empty()) log->notes.push_back(about_unknown());
     return log;
   }
