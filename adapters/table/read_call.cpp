@@ -20,7 +20,7 @@ void TableReader::find_members() {
   for (std::size_t c = 0; c < columns_.count(); ++c) {
     const std::string& name = columns_[c].name;
     const bool known_to_nobody = std::find(unknown_.begin(), unknown_.end(), c) != unknown_.end();
-    if (columns_[c].used || columns_[c].filled == 0 || name.empty() || !(known_to_nobody || names_.is_member(name))) continue;
+    if (columns_[c].used || name.empty() || !(known_to_nobody || names_.is_member(name))) continue;
     members_.emplace_back(name.starts_with(around) ? name.substr(around.size()) : name, c);
   }
   unknown_.clear();

@@ -319,24 +319,35 @@ void TableReader::add_events() {
     std::uint32_t position;
     bool answer;
     Time* time;
+    ProcessId process;
   };
   std::vector<Moment> moments;
   moments.reserve(2 * operations_.size());
   for (std::size_t i = 0; i < operations_.size(); ++i) {
-    moments.push_back({events_[i].called_at, false, &operations_[i].call});
-    if (events_[i].returned_at != 0) moments.push_back({events_[i].returned_at, true, &operations_[i].response});
+    moments.push_back({events_[i].called_at, false, &operations_[i].call, operations_[i].process});
+    if (events_[i].returned_at != 0) moments.push_back({events_[i].returned_at, true, &operations_[i].response, operations_[i].process});
   }
   const auto earlier = [](const Moment& a, const Moment& b) { return *a.time != *b.time ? *a.time < *b.time : a.position < b.position; };
   std::sort(moments.begin(), moments.end(), earlier);
-  // Where times go back, as in joined logs, the order of the rows says nothing about events at one time: they keep their times.
-  if (!std::is_sorted(moments.begin(), moments.end(), [](const Moment& a, const Moment& b) { return a.position < b.position; })) {
-    const auto tied = [](const Moment& a, const Moment& b) { return *a.time == *b.time && a.answer != b.answer; };
-    if (std::adjacent_find(moments.begin(), moments.end(), tied) != moments.end()) {
-      builder_.header().notes.emplace_back(
-          "the times go back in the file, as in joined logs, so events of different processes at one time count as concurrent, which can "
-          "hide violations");
+  // If times go back, as in joined logs, the order of the rows may say nothing about two processes' events at one time.
+  const auto ties = options_.columns.find("ties");
+  const auto in_file = [](const Moment& a, const Moment& b) { return a.position < b.position; };
+  if (ties != options_.columns.end()) {
+    if (ties->second == "concurrent") moments.clear();
+  } else if (!std::is_sorted(moments.begin(), moments.end(), in_file)) {
+    bool both_kinds = false, two_processes = false;  // at the current time
+    for (std::size_t i = 1; i < moments.size() && !(both_kinds && two_processes); ++i) {
+      const Moment &before = moments[i - 1], &moment = moments[i];
+      both_kinds = *before.time == *moment.time && (both_kinds || before.answer != moment.answer);
+      two_processes = *before.time == *moment.time && (two_processes || before.process != moment.process);
     }
-    moments.clear();
+    if (both_kinds && two_processes) {
+      errors_.push_back({0,
+                         "found times that go back, as in joined logs, and a call and an answer of two processes at one time. If nobody "
+                         "knows which came first, type: " +
+                             type("ties", "concurrent") + " ; if the rows stand in that order: " + type("ties", "ordered")});
+      return;
+    }
   }
   events::OrderedTimes times;
   for (const Moment& moment : moments) *moment.time = times.next(*moment.time, moment.answer);

@@ -120,6 +120,14 @@ TEST(TableGuesses, AUsersObjectKeepsAnswersThatLookLikeOutcomes) {
             (std::vector<std::string>{R"(call null; call "lost")", "call null; call null?"}));
 }
 
+TEST(TableGuesses, AUsersObjectKeepsAnArgumentThatIsAlwaysEmpty) {
+  const History history = load_bytes("t", R"([{"client":1,"op":"put","key":"x","value":1,"if_version":"","result":"conflict"}])",
+                                     {.object = shipped_object("versioned-register")})
+                              .value()
+                              .history;
+  EXPECT_EQ(history.value_at(history.expected(OpId{0})).to_json(), R"({"if_version":"","key":"x","op":"put","value":1})");
+}
+
 TEST(TableGuesses, TwoSpellingsDoNotBecomeOneValue) {
   const auto written_and_read = [](const std::string& written, const std::string& read) {
     return "client,op,value\na,put," + written + "\nb,get," + read + "\n";
@@ -217,10 +225,13 @@ TEST(TableGuesses, TheOrderOfLinesBreaksTiesOnlyIfTimesNeverGoBack) {
   const std::string write = "ts,client,type,op,value\n1,a,invoke,put,1\n1,a,ok,put,\n", read = "1,b,invoke,get,\n1,b,ok,get,\n";
   const History ordered = load_bytes("t", write + read).value().history;
   EXPECT_LT(ordered.response(OpId{0}), ordered.call(OpId{1}));
-  const History joined = load_bytes("t", write + "2,a,invoke,put,2\n" + read).value().history;
-  EXPECT_EQ(joined.response(OpId{0}), joined.call(OpId{2}));
-  ASSERT_EQ(joined.header().notes.size(), 1u);
-  EXPECT_TRUE(joined.header().notes.front().starts_with("the times go back"));
+  const std::string joined = write + "2,a,invoke,put,2\n" + read;
+  EXPECT_EQ(readings_of(joined), std::vector<std::string>(2, "write 1; write 2?; read null"));
+  const History concurrent = load_bytes("t", joined, {.columns = {{"ties", "concurrent"}}}).value().history;
+  EXPECT_EQ(concurrent.response(OpId{0}), concurrent.call(OpId{2}));
+  const History by_rows = load_bytes("t", joined, {.columns = {{"ties", "ordered"}}}).value().history;
+  EXPECT_LT(by_rows.response(OpId{0}), by_rows.call(OpId{2}));
+  EXPECT_TRUE(load_bytes("t", write + "1,a,invoke,put,2\n0,b,invoke,get,\n")) << "the order of one process is known";
 }
 
 TEST(TableGuesses, TheObjectAndTheKeys) {
