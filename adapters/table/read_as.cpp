@@ -1,6 +1,8 @@
 // The mapping that says how a table was read.
 // Tested by tests/adapters/table_guesses_test.cpp.
 #include <algorithm>
+#include <array>
+#include <span>
 
 #include "adapters/table/table_reader.hpp"
 #include "checker/history/user_object.hpp"
@@ -57,7 +59,8 @@ std::string TableReader::read_as() const {
   std::erase_if(mapping, [](const auto& pair) { return pair.second.find('\n') != std::string::npos; });  // a mapping cannot hold it
   if (mapping.empty()) return {};
 
-  for (const std::size_t column : unknown_) {
+  constexpr std::size_t kIgnoredMax = 64;  // the others are left out without being named
+  for (const std::size_t column : std::span(unknown_).first(std::min(unknown_.size(), kIgnoredMax))) {
     if (!columns_[column].used && columns_[column].name.find('\n') == std::string::npos) add_column("ignore", column);
   }
   return mapping_text(options_, mapping);

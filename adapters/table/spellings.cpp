@@ -5,6 +5,8 @@
 // Tested by tests/adapters/table_guesses_test.cpp.
 #include "adapters/table/spellings.hpp"
 
+#include <variant>
+
 #include "adapters/json/strict_json.hpp"
 #include "adapters/table/cells.hpp"
 #include "adapters/text/digits.hpp"

@@ -75,7 +75,7 @@ class PairsSource : public table::Source {
   }
 
  private:
-  static constexpr std::size_t kNamesMax = 256;
+  static constexpr std::size_t kNamesMax = 256, kNameBytesMax = 200;
 
   [[nodiscard]] std::optional<names::Field> field_of(std::string_view name) {
     const auto found = fields_.find(name);
@@ -104,9 +104,11 @@ class PairsSource : public table::Source {
     if (!is_data(last.name)) return false;
     const std::string begin = "=" + std::string(last.value);
     for (std::size_t at = text_.find(begin); at != std::string_view::npos; at = text_.find(begin, at + begin.size())) {
-      const std::size_t behind = at + begin.size(), name = text_.find_last_of(" \t\n", at) + 1;  // npos + 1 is 0
+      const std::size_t behind = at + begin.size(), length = std::min(at, kNameBytesMax);
+      const std::string_view front = text_.substr(at - length, length),
+                             name = front.substr(front.find_last_of(" \t\n") + 1);  // npos + 1 is 0
       const bool goes_on = behind < text_.size() && std::string_view(" \t\r\n,;").find(text_[behind]) == std::string_view::npos;
-      if (goes_on && is_data(text_.substr(name, at - name))) return true;
+      if (goes_on && is_data(name)) return true;
     }
     return false;
   }
