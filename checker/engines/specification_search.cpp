@@ -67,7 +67,7 @@ SpecificationSearch::SpecificationSearch(const BaseRelations& relations, std::sp
       seen_(budget),
       reservation_(budget) {
   for (const KeyId key : keys_) {
-    spaces_.push_back(ObjectSpace::of(relations, key));
+    spaces_.push_back(ObjectSpace::of(relations, key, nullptr, &budget));
     states_.push_back(spaces_.back()->initial());
   }
   const History& h = relations.history();
@@ -233,7 +233,7 @@ bool SpecificationSearch::known() {
   if (until_account_-- == 0) {
     until_account_ = 1023;
     std::size_t bytes = backtracking_.bytes() + undo_.capacity() * sizeof(undo_[0]) + path_.capacity() * (sizeof(Step) + sizeof(OpId));
-    for (const std::unique_ptr<ObjectSpace>& space : spaces_) bytes += space->bytes();
+    for (const std::unique_ptr<ObjectSpace>& space : spaces_) bytes += space->unreserved_bytes();
     reservation_.set(bytes);
   }
   state_.clear();

@@ -37,7 +37,9 @@ class SpecificationSearch {
   SpecificationSearch& operator=(const SpecificationSearch&) = delete;
 
   /// Visits up to about `steps` more states.
-  [[nodiscard]] Search run(std::uint64_t steps) { return backtracking_.run(*this, *budget_, steps); }
+  [[nodiscard]] Search run(std::uint64_t steps) try { return backtracking_.run(*this, *budget_, steps); } catch (const SpaceBudgetSpent&) {
+    return Search::spent;
+  }
   /// Precondition: run() answered found. The transactions that took effect, each by its first operation.
   [[nodiscard]] std::vector<OpId> order() const;
   /// What was to be ordered: all participants on the keys, sorted.

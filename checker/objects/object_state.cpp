@@ -9,7 +9,7 @@
 
 namespace clio {
 
-std::unique_ptr<ObjectSpace> ObjectSpace::of(const BaseRelations& relations, KeyId key, Known* known) {
+std::unique_ptr<ObjectSpace> ObjectSpace::of(const BaseRelations& relations, KeyId key, Known* known, Budget* budget) {
   switch (relations.history().object()) {
     case Object::register_: return objects::register_space(relations, key);
     case Object::counter: return objects::counter_space(relations, key);
@@ -19,7 +19,7 @@ std::unique_ptr<ObjectSpace> ObjectSpace::of(const BaseRelations& relations, Key
     case Object::list: return objects::list_space(relations, key);
     case Object::mutex: return objects::mutex_space(relations);
     case Object::text: return objects::text_space(relations, key);
-    case Object::user: return objects::user_space(relations, key, known);
+    case Object::user: return objects::user_space(relations, key, known, budget);
   }
   CLIO_ASSERT(false);
   return nullptr;

@@ -2,17 +2,22 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <exception>
 #include <memory>
 #include <optional>
 #include <string_view>
 
 #include "checker/history/ids.hpp"
+#include "checker/limits.hpp"
 #include "checker/relations/base_relations.hpp"
 
 namespace clio {
 
 /// A state of one key's object: equal states have equal ids and the other way round, so that a search may remember states in 4 bytes.
 enum class StateId : std::uint32_t {};
+
+/// Thrown by a space whose budget is spent: see ObjectSpace::of().
+struct SpaceBudgetSpent : std::exception {};
 
 /// The sequential specification of one key's object, as a space of states that comes into being while a search walks it.
 ///
@@ -31,7 +36,9 @@ class ObjectSpace {
 
   /// The space of `key`'s object, of the type that the history says. `known`: what other spaces of it, which the same thread walks, found
   /// out; it has to outlive them.
-  [[nodiscard]] static std::unique_ptr<ObjectSpace> of(const BaseRelations& relations, KeyId key, Known* known = nullptr);
+  /// One step of a user's object can take a second and make a state of megabytes, so its space does not wait for the search to look at the
+  /// limits. It reserves its memory in `budget`, which has to outlive `known`, and throws SpaceBudgetSpent at a limit. Do not use it after that.
+  [[nodiscard]] static std::unique_ptr<ObjectSpace> of(const BaseRelations& relations, KeyId key, Known* known = nullptr, Budget* budget = nullptr);
 
   virtual ~ObjectSpace() = default;
   ObjectSpace(const ObjectSpace&) = delete;
@@ -51,6 +58,8 @@ class ObjectSpace {
   [[nodiscard]] virtual StateId compact(StateId keep) = 0;
   /// What the states take, for the account of a search; of what is shared, a share.
   [[nodiscard]] virtual std::size_t bytes() const = 0;
+  /// The part of bytes() that the search has to reserve.
+  [[nodiscard]] virtual std::size_t unreserved_bytes() const { return bytes(); }
   /// What it would answer to `op`, whatever was recorded; nothing where that is no value of the history or a long one, or where the object does not tell.
   [[nodiscard]] virtual std::optional<ValueId> answer(StateId /*state*/, OpId /*op*/) { return std::nullopt; }
 

@@ -15,6 +15,6 @@ namespace clio::objects {
 [[nodiscard]] std::unique_ptr<ObjectSpace> list_space(const BaseRelations& relations, KeyId key);
 [[nodiscard]] std::unique_ptr<ObjectSpace> mutex_space(const BaseRelations& relations);
 [[nodiscard]] std::unique_ptr<ObjectSpace> text_space(const BaseRelations& relations, KeyId key);
-[[nodiscard]] std::unique_ptr<ObjectSpace> user_space(const BaseRelations& relations, KeyId key, ObjectSpace::Known* known);
+[[nodiscard]] std::unique_ptr<ObjectSpace> user_space(const BaseRelations& relations, KeyId key, ObjectSpace::Known* known, Budget* budget);
 
 }  // namespace clio::objects

@@ -4,13 +4,15 @@
 // A correct server may have a choice, and an unknown operation any answer, so there may be several states after one. They are followed
 // together: a state of this space is the set of what the object may hold. An order is right if some choices are, which is if the set never
 // becomes empty; so every engine searches it like any other object, and none has to know of choices. Memory: the texts of the states, and
-// 24 bytes for each pair. Tested by tests/objects/.
+// 24 bytes for each pair; it is reserved in the budget before every question to the server. Tested by tests/objects/.
 #include <algorithm>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "checker/engines/reservation.hpp"
 #include "checker/history/user_object.hpp"
 #include "checker/history/value_bytes.hpp"
 #include "checker/objects/intern_table.hpp"
@@ -166,7 +168,16 @@ struct RecentStep {
 /// States, and what the server did in them.
 class Found {
  public:
-  explicit Found(const ValueTable& values) : values_(&values) {}
+  Found(const ValueTable& values, Budget* budget) : values_(&values) {
+    if (budget != nullptr) reservation_.emplace(*budget);
+  }
+
+  /// Reserves what has been found, and what the server needs to work on a state of this size. Precondition: there is a budget.
+  void reserve(std::size_t state_bytes) {
+    largest_state_ = std::max(largest_state_, state_bytes);
+    const std::size_t all = bytes() + kCopiesInServer * largest_state_;
+    if (all != reservation_->bytes()) reservation_->set(all);
+  }
 
   /// Answers by numbers: of small integers these themselves, of others their place in `texts`.
   [[nodiscard]] std::uint32_t number_of(std::string_view answer, std::string_view longer = {}) {
@@ -220,22 +231,26 @@ class Found {
   static constexpr std::uint32_t kOfTable = 0x80000000u;
 
   static constexpr std::size_t kRecentAtFirst = 64, kRecentMax = 65'536, kWays = 16;
+  static constexpr std::size_t kCopiesInServer = 8;  // an estimate: its tables, their garbage, and the bytes that it writes
 
   const ValueTable* values_;
   std::vector<RecentStep> recent_ = std::vector<RecentStep>(kRecentAtFirst);
   std::size_t recent_mask_ = kRecentAtFirst - 1, remembered_ = 0;
   InternTable<Recorded> recorded_;
   std::string written_;
+  std::optional<Reservation> reservation_;
+  std::size_t largest_state_ = 0;
 };
 
 class UserSpace final : public ObjectSpace {
  public:
-  UserSpace(const BaseRelations& relations, KeyId key, Known* known)
+  UserSpace(const BaseRelations& relations, KeyId key, Known* known, Budget* budget)
       : history_(relations.history()),
         server_(history_.header().user->serve()),
         initial_(server_->initial(history_.key_name(key), history_.value_at(history_.initial(key)))),
         asks_who_(history_.header().user->asks_who()),
-        known_(known) {
+        known_(known),
+        budget_(budget) {
     if (known_ != nullptr) found_ = std::static_pointer_cast<Found>(*known_);
     if (!found_) begin_anew();
   }
@@ -274,7 +289,9 @@ class UserSpace final : public ObjectSpace {
     std::vector<std::string> kept;
     for (const std::uint32_t one : members(static_cast<std::uint32_t>(keep))) kept.emplace_back(found_->texts[one]);
     begin_anew();
-    return static_cast<StateId>(id_of(kept));
+    std::u32string ids;
+    for (const std::string& state : kept) ids.push_back(found_->texts.id_of(state));
+    return static_cast<StateId>(id_of(std::move(ids)));
   }
 
   std::size_t bytes() const override {
@@ -282,10 +299,19 @@ class UserSpace final : public ObjectSpace {
     return found_->bytes() / static_cast<std::size_t>(std::max(found_.use_count() - (latest ? 1 : 0), 1L));
   }
 
+  std::size_t unreserved_bytes() const override { return budget_ != nullptr ? 0 : bytes(); }
+
  private:
+  /// Called before each question to the server.
+  void keep_limits(std::string_view state) {
+    if (budget_ == nullptr) return;
+    found_->reserve(state.size());
+    if (budget_->spent_now() && !budget_->turn_over()) throw SpaceBudgetSpent();
+  }
+
   /// Who shares what was found keeps it.
   void begin_anew() {
-    found_ = std::make_shared<Found>(history_.values());
+    found_ = std::make_shared<Found>(history_.values(), budget_);
     if (known_ != nullptr) *known_ = found_;
   }
 
@@ -315,6 +341,7 @@ class UserSpace final : public ObjectSpace {
     return found_->replies[found_->replies.find_or_complete(asked, [&](KnownReply& reply) {
       if ((state & kSeveral) != 0) return;
       const std::string_view before = found_->texts[state];
+      keep_limits(before);
       reply.told = clio::reply(*server_, before, history_, op, reply_);
       if (!reply.told || reply_.waits) return;
       const bool unchanged = reply_.state.data() == before.data() || reply_.state == before;
@@ -335,16 +362,19 @@ class UserSpace final : public ObjectSpace {
   }
 
   std::uint32_t ask(std::uint32_t state, OpId op) {
-    after_.clear();
-    for (const std::uint32_t one : members(state)) clio::step(*server_, found_->texts[one], history_, op, after_);
-    return id_of(after_);
+    std::u32string ids;
+    for (const std::uint32_t one : members(state)) {
+      keep_limits(found_->texts[one]);
+      after_.clear();
+      clio::step(*server_, found_->texts[one], history_, op, after_);
+      for (const std::string& next : after_) ids.push_back(found_->texts.id_of(next));
+    }
+    return id_of(std::move(ids));
   }
 
-  std::uint32_t id_of(const std::vector<std::string>& states) {
-    if (states.empty()) return kNothing;
-    if (states.size() == 1) return found_->texts.id_of(states.front());
-    std::u32string ids;
-    for (const std::string& state : states) ids.push_back(found_->texts.id_of(state));
+  /// Of a set of single states.
+  std::uint32_t id_of(std::u32string ids) {
+    if (ids.empty()) return kNothing;
     std::sort(ids.begin(), ids.end());
     ids.erase(std::unique(ids.begin(), ids.end()), ids.end());
     return ids.size() == 1 ? static_cast<std::uint32_t>(ids.front()) : kSeveral | found_->sets.id_of(ids);
@@ -354,7 +384,8 @@ class UserSpace final : public ObjectSpace {
   std::unique_ptr<UserObject::Server> server_;
   std::string initial_;
   bool asks_who_;
-  Known* known_;  // where others look for what was found, or null
+  Known* known_;    // where others look for what was found, or null
+  Budget* budget_;  // or null
   std::shared_ptr<Found> found_;
   UserObject::Server::Reply reply_;
   std::vector<std::string> after_;
@@ -362,8 +393,8 @@ class UserSpace final : public ObjectSpace {
 
 }  // namespace
 
-std::unique_ptr<ObjectSpace> user_space(const BaseRelations& relations, KeyId key, ObjectSpace::Known* known) {
-  return std::make_unique<UserSpace>(relations, key, known);
+std::unique_ptr<ObjectSpace> user_space(const BaseRelations& relations, KeyId key, ObjectSpace::Known* known, Budget* budget) {
+  return std::make_unique<UserSpace>(relations, key, known, budget);
 }
 
 }  // namespace clio::objects

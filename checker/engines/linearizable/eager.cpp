@@ -274,8 +274,8 @@ void Eager<kWords>::account() {
   accounted_at_ = steps_;
   if (budget_.spent_now()) return;
   const std::size_t bytes = 3 * (nodes_.size() * sizeof(Node) + open_.size() * sizeof(Open)) + 4 * table_.size() * sizeof(std::uint32_t) +
-                            put_off_.capacity() * sizeof(std::uint32_t) + layers_.capacity() * sizeof(Layer) + space_->bytes();
-  if (bytes > reservation_.bytes() && bytes > budget_.memory_left()) return give_up();
+                            put_off_.capacity() * sizeof(std::uint32_t) + layers_.capacity() * sizeof(Layer) + space_->unreserved_bytes();
+  if (bytes + space_->bytes() - space_->unreserved_bytes() > budget_.memory_left()) return give_up();
   reservation_.set(bytes);
 }
 

@@ -62,7 +62,7 @@ class Insertion {
       for (; arrived < times_.arrived[layer]; ++arrived) open(times_.by_call[arrived]);
       const std::uint32_t leaving = times_.leaving[layer];
       now_ = items_[leaving].settled;
-      if (layer % 64 == 0 && !forget()) return std::nullopt;
+      if (layer % 8 == 0 && !forget()) return std::nullopt;
       floor_ = std::max(floor_, order_.size() - std::min(order_.size(), looked_back_));
       steps_in_all_ += kStepsForEach;
       start_anew();
@@ -98,15 +98,16 @@ class Insertion {
 
   /// Drops the states that nothing asks for any more, where they take much; false where even the last few do.
   bool forget() {
-    for (; space_->bytes() > kBytesAtMost; looked_back_ /= 4) {
+    const std::size_t most = std::min(kBytesAtMost, budget_.memory_left() / 2 + space_->bytes() / 2);
+    for (; space_->bytes() > most; looked_back_ /= 4) {
       if (looked_back_ < 16) return false;
       floor_ = std::max(floor_, order_.size() - std::min(order_.size(), looked_back_));
       StateId state = space_->compact(state_at(floor_));
       (floor_ == 0 ? initial_ : order_[floor_ - 1].after) = state;
       for (std::size_t p = floor_; p < order_.size(); ++p) order_[p].after = state = space_->step(state, items_[order_[p].item].op).value();
-      if (2 * space_->bytes() < kBytesAtMost) break;
+      if (2 * space_->bytes() < most) break;
     }
-    reservation_.set(space_->bytes() + order_.capacity() * sizeof(Placed));
+    reservation_.set(space_->unreserved_bytes() + order_.capacity() * sizeof(Placed));
     return true;
   }
 

@@ -27,7 +27,10 @@ class Question {
     return *register_;
   }
   const Narrowed& narrowed() { return narrowed_ ? *narrowed_ : narrowed_.emplace(narrow(as_register())); }
-  const ObjectProblem& as_object() { return object_ ? *object_ : object_.emplace(object_problem(*relations, key)); }
+  const ObjectProblem& as_object() {
+    if (!object_) object_.emplace(object_problem(*relations, key)).budget = &budget;
+    return *object_;
+  }
   EagerSearch& eager() { return *(eager_ ? eager_ : eager_ = eager_search(as_object(), budget)); }
 
   const BaseRelations* const relations = nullptr;
@@ -102,7 +105,7 @@ constexpr Method kMethods[] = {
 };
 // clang-format on
 
-KeyFinding first_answer(Object object, Question question) {
+KeyFinding first_answer(Object object, Question question) try {
   for (const Method& method : kMethods) {
     if (method.attempt == nullptr || !method.takes(object, question.path)) continue;
     Attempt finding = method.attempt(question);
@@ -111,6 +114,8 @@ KeyFinding first_answer(Object object, Question question) {
     return *std::move(finding);
   }
   return KeyFinding::unknown("only a search decides this key");
+} catch (const SpaceBudgetSpent&) {
+  return KeyFinding::unknown(question.budget.reason());
 }
 
 }  // namespace

@@ -29,9 +29,10 @@ struct ObjectProblem {
   KeyId key{};
   std::vector<Item> items;
   mutable ObjectSpace::Known known = {};  ///< of the object, by all who ask for a space
+  Budget* budget = nullptr;               ///< borrowed; what the spaces keep to, as ObjectSpace::of() says
 
   /// The key's object, for one search.
-  [[nodiscard]] std::unique_ptr<ObjectSpace> space() const { return ObjectSpace::of(*relations, key, &known); }
+  [[nodiscard]] std::unique_ptr<ObjectSpace> space() const { return ObjectSpace::of(*relations, key, &known, budget); }
 };
 
 /// The key's participants, without the unknown ones that need not be tried.

@@ -231,8 +231,14 @@ std::vector<OpId> order_of(const ObjectProblem& problem, const Timeline& times, 
       return true;
     });
   };
-  std::size_t next = 0, arrived = 0;
+  constexpr std::size_t kNewStateBytesMax = std::size_t{8} << 20;
+  std::size_t next = 0, arrived = 0, bytes_before = space->bytes();
   for (std::uint32_t layer = 0; layer < times.layers(); ++layer) {
+    // A built-in object's states share their parts, but each state of a user's object takes its full size.
+    if (problem.relations->history().object() == Object::user && space->bytes() > 2 * bytes_before + kNewStateBytesMax) {
+      state = space->compact(state);
+      bytes_before = space->bytes();
+    }
     for (; arrived < times.arrived[layer]; ++arrived) {
       const std::uint32_t i = times.by_call[arrived];
       if (!chosen[i] && !problem.items[i].optional) waiting.push_back(i);

@@ -127,7 +127,7 @@ std::uint32_t ObjectSystem<kWords>::successors_from(std::uint32_t length, std::u
 
 template <std::size_t kWords>
 void ObjectSystem<kWords>::account() {
-  reservation_.set(trace_.bytes() + space_->bytes() + closure_.bytes());
+  reservation_.set(trace_.bytes() + space_->unreserved_bytes() + closure_.bytes());
 }
 
 /// One layer alone can exceed any limit, so the account is kept up to date on the way.
