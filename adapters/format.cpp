@@ -28,6 +28,7 @@
 #include "adapters/input/files.hpp"
 #include "adapters/input/input_text.hpp"
 #include "adapters/input/other_files.hpp"
+#include "adapters/objects/shipped.hpp"
 #include "adapters/session_files.hpp"
 #include "adapters/text/encoding.hpp"
 
@@ -182,6 +183,12 @@ const Format* recognise(std::string_view path, std::string_view beginning) {
 
 HistoryOrErrors read_text(const Format& format, std::string_view text, const ReadOptions& options) {
   if (!options.object) return format.read(text, options);
+  if (const std::optional<Object> built_in = built_in_object_of(*options.object)) {  // more models judge it than its script, and faster
+    ReadOptions plain = options;
+    plain.object = nullptr;
+    HistoryOrErrors history = format.id == "native" ? read_native_as(*built_in, text, plain) : format.read(text, plain);
+    if (history ? history->object() == *built_in : format.id == "native") return history;
+  }
   // Operations with members of their own look like another tool's JSON; but those are what such an object is asked with.
   const bool own_names = format.id == "json" && options.columns.empty() && text.substr(0, kBeginningBytes).find("\"process\"") != std::string_view::npos;
   HistoryOrErrors history = own_names ? read_native(text, options) : format.read(text, options);

@@ -33,6 +33,7 @@ class Linter {
   void look_for_times();
   void look_for_operations();
   void look_for_reads();
+  void look_for_unused_initial();
   void look_for_similar_names();
   void look_at_failed_writes();
   void look_at_slow_failures();
@@ -86,6 +87,15 @@ void Linter::look_for_times() {
 
 void Linter::look_for_operations() {
   if (history_.empty()) report("no-operations", {std::nullopt, 1}, "there are no operations: every model is satisfied, which says nothing");
+}
+
+void Linter::look_for_unused_initial() {
+  const Value& initial = history_.header().initial;
+  bool unused = false;
+  initial.each_member([&](const std::string&, const Value& member) { unused = unused || !member.is_null(); });
+  for (std::size_t key = 0; key < history_.key_count(); ++key) unused = unused && history_.initial(id_at<KeyId>(key)) == kNull;
+  if (!unused || history_.empty()) return;
+  report("unused-initial", {std::nullopt, 1}, "`initial` was read as a value for each key that it names, but no operation has one of these keys; to give a key a table, write {\"KEY\":{...}}");
 }
 
 void Linter::look_for_reads() {
@@ -336,6 +346,7 @@ std::vector<LintFinding> Linter::run() && {
   look_for_operations();
   look_for_reads();
   if (std::optional<LintFinding> missing = look_for_missing_answers(history_)) findings_.push_back(*std::move(missing));
+  look_for_unused_initial();
   look_for_similar_names();
   look_at_failed_writes();
   look_at_slow_failures();

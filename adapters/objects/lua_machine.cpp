@@ -9,20 +9,19 @@
 #include "adapters/objects/lua_machine.hpp"
 
 #include <algorithm>
-#include <bit>
-#include <boost/pool/pool.hpp>
-#include <cstdlib>
-#include <cstring>
 #include <lua.hpp>
+#include <set>
 #include <utility>
 
+#include "adapters/objects/lua_interpreter.hpp"
+#include "adapters/objects/lua_large_integer.hpp"
+#include "adapters/objects/lua_library.hpp"
 #include "adapters/objects/lua_text.hpp"
 #include "checker/history/value_bytes.hpp"
 
 namespace clio::lua {
 namespace {
 
-constexpr int kInstructionsAtOnce = 100'000, kRoundsMax = 300;  // of these: less than a second
 constexpr std::size_t kCombinationsMax = 10'000;
 constexpr std::size_t kRemembered = 256;                                // requests, as tables
 constexpr std::size_t kAskedTwiceAtFirst = 12, kAskedTwiceEvery = 512;  // calls of each operation
@@ -36,68 +35,15 @@ constexpr std::string_view kNoOperations[] = {"describe", "initial", "key", "ope
 
 }  // namespace
 
-struct Machine::Interpreter {
-  Interpreter() : state(lua_newstate(allocate, this)) {}
-  ~Interpreter() {
-    if (state != nullptr) lua_close(state);
-  }
-  Interpreter(const Interpreter&) = delete;
-  Interpreter& operator=(const Interpreter&) = delete;
-
-  /// Small blocks come and go with every call, so they are kept, by size.
-  static void* allocate(void* self, void* block, std::size_t old_size, std::size_t size) {
-    Interpreter& lua = *static_cast<Interpreter*>(self);
-    if (size == 0) {
-      if (block == nullptr) return nullptr;
-      lua.used -= old_size;
-      lua.give_back(block, pool_of(old_size));
-      return nullptr;
-    }
-    if (block == nullptr) old_size = 0;
-    if (size > old_size && lua.used + (size - old_size) > kMemoryMax) return nullptr;
-    const std::size_t pool = pool_of(size);
-    void* moved = nullptr;
-    if (block == nullptr) {
-      moved = lua.take(size, pool);
-    } else if (const std::size_t old_pool = pool_of(old_size); pool != old_pool) {
-      moved = lua.take(size, pool);
-      if (moved != nullptr) std::memcpy(moved, block, std::min(old_size, size)), lua.give_back(block, old_pool);
-    } else {
-      moved = pool == kPools ? std::realloc(block, size) : block;
-    }
-    if (moved != nullptr) lua.used += size - old_size;
-    return moved;
-  }
-  void* take(std::size_t size, std::size_t pool) { return pool == kPools ? std::malloc(size) : pools[pool].malloc(); }
-  void give_back(void* block, std::size_t pool) { pool == kPools ? std::free(block) : pools[pool].free(block); }
-  static constexpr std::size_t kPools = 6;
-  /// Of blocks of up to 16, 32, ... 512 bytes; kPools for larger ones.
-  static std::size_t pool_of(std::size_t size) {
-    const auto pool = static_cast<std::size_t>(std::bit_width((std::max<std::size_t>(size, 1) - 1) / 16));
-    return std::min(pool, kPools);
-  }
-
-  static void count(lua_State* state, lua_Debug*) {
-    Interpreter* self = nullptr;
-    lua_getallocf(state, reinterpret_cast<void**>(&self));
-    if (++self->rounds <= kRoundsMax) return;
-    luaL_where(state, 0);  // where the text is, not the hook
-    lua_pushliteral(state, "runs for too long: does a loop never end?");
-    lua_concat(state, 2);
-    lua_error(state);
-  }
-
-  using Pool = boost::pool<boost::default_user_allocator_malloc_free>;
-  Pool pools[kPools] = {Pool(16), Pool(32), Pool(64), Pool(128), Pool(256), Pool(512)};
-  std::size_t used = 0;
-  int rounds = 0;
-  lua_State* state;
-};
-
 template <class Body>
 void Machine::guarded(std::string_view operation, Body&& body) {
-  lua_State* const state = lua_->state;
-  lua_->rounds = 0;
+  lua_->begin_step();
+  guarded_again(operation, std::forward<Body>(body));
+}
+
+template <class Body>
+void Machine::guarded_again(std::string_view operation, Body&& body) {
+  lua_State* const state = lua_->state();
   lua_pushcfunction(state, [](lua_State* inside) {
     (*static_cast<std::remove_reference_t<Body>*>(lua_touserdata(inside, 1)))();
     return 0;
@@ -108,9 +54,9 @@ void Machine::guarded(std::string_view operation, Body&& body) {
 
 void Machine::fail(std::string_view operation) {
   std::size_t size = 0;
-  const char* const text = lua_type(lua_->state, -1) == LUA_TSTRING ? lua_tolstring(lua_->state, -1, &size) : nullptr;
+  const char* const text = lua_type(lua_->state(), -1) == LUA_TSTRING ? lua_tolstring(lua_->state(), -1, &size) : nullptr;
   std::string message = text == nullptr ? "raised an error that is no text" : std::string(text, size);
-  lua_settop(lua_->state, 0);
+  lua_settop(lua_->state(), 0);
   choosing_ = false;
   if (message == "not enough memory") message = "needs more than " + std::to_string(kMemoryMax >> 20) + " MB";
   if (!message.starts_with(file_)) message = file_ + ": " + (operation.empty() ? "" : std::string(operation) + ": ") + message;
@@ -118,17 +64,12 @@ void Machine::fail(std::string_view operation) {
 }
 
 Machine::Machine(const std::string& file, const std::string& text)
-    : file_(file),
-      text_(text),
-      lua_(std::make_unique<Interpreter>()),
-      asks_who_(may_ask_who(text)),
-      chooses_(may_choose(text)),
-      marks_(text.find("unordered") != std::string::npos) {
-  if (lua_->state == nullptr) throw std::bad_alloc();
-  lua_sethook(lua_->state, Interpreter::count, LUA_MASKCOUNT, kInstructionsAtOnce);
+    : file_(file), text_(text), lua_(std::make_unique<Interpreter>()), asks_who_(may_ask_who(text)), chooses_(may_choose(text)) {
+  const bool rounds = has_rounded_integer(text);
   guarded("", [&] {
-    lua_pushboolean(lua_->state, 0);  // in the place of the table that will be left
-    left_at_ = luaL_ref(lua_->state, LUA_REGISTRYINDEX);
+    lua_pushboolean(lua_->state(), 0);  // in the place of the table that will be left
+    left_at_ = luaL_ref(lua_->state(), LUA_REGISTRYINDEX);
+    if (!rounds) open_large_integers(lua_->state());
     open_libraries(), run_text(), note_operations(), freeze();
   });
   std::sort(operations_.begin(), operations_.end());
@@ -141,51 +82,50 @@ Machine::Machine(const std::string& file, const std::string& text)
   }
   functions_.resize(operations_.size() + 1);
   asked_.resize(kRemembered);
+  study_operations();
+}
+
+/// Notes what the source of each operation says about it.
+void Machine::study_operations() {
+  std::set<std::string_view> parameters{"op"};
   std::string_view asked_name;  // of the parameter that was looked at last: nearly always one for all functions
   bool left_alone = false;
   guarded("", [&] {
-    lua_rawgeti(lua_->state, LUA_REGISTRYINDEX, functions_at_);
+    lua_rawgeti(lua_->state(), LUA_REGISTRYINDEX, functions_at_);
     for (std::size_t i = 0; i < operations_.size(); ++i) {
       lua_Debug about;
-      lua_getfield(lua_->state, -1, operations_[i].c_str());
-      lua_pushvalue(lua_->state, -1);
-      lua_getinfo(lua_->state, ">u", &about);
-      const char* const request = lua_getlocal(lua_->state, nullptr, 2);  // the parameter's name
+      lua_getfield(lua_->state(), -1, operations_[i].c_str());
+      lua_pushvalue(lua_->state(), -1);
+      lua_getinfo(lua_->state(), ">Su", &about);
+      const char* const request = lua_getlocal(lua_->state(), nullptr, 2);  // the parameter's name
       const bool takes_one = about.nparams > 1 && about.isvararg == 0;
       if (takes_one && asked_name != request) left_alone = only_reads_members(text_, asked_name = request);
-      functions_[i] = {.at = luaL_ref(lua_->state, LUA_REGISTRYINDEX),
+      if (takes_one) parameters.insert(request);
+      const bool only_reads = std::binary_search(reads_.begin(), reads_.end(), operations_[i]);
+      functions_[i] = {.at = luaL_ref(lua_->state(), LUA_REGISTRYINDEX),
                        .takes_request = about.nparams > 1 || about.isvararg != 0,
-                       .only_reads = std::binary_search(reads_.begin(), reads_.end(), operations_[i]),
-                       .leaves_request = takes_one && left_alone};
+                       .only_reads = only_reads,
+                       .leaves_request = takes_one && left_alone,
+                       .leaves_state = only_reads && changes_no_table(text_, about.linedefined, about.lastlinedefined)};
     }
   });
+  nulls_ = NullArguments(text_, parameters);
 }
 
 Machine::~Machine() = default;
 
 void Machine::open_libraries() {
-  lua_State* const state = lua_->state;
-  const auto open = [&](const char* name, lua_CFunction library) { luaL_requiref(state, name, library, 1), lua_pop(state, 1); };
-  open(LUA_GNAME, luaopen_base), open(LUA_TABLIBNAME, luaopen_table), open(LUA_STRLIBNAME, luaopen_string),
-      open(LUA_MATHLIBNAME, luaopen_math), open(LUA_UTF8LIBNAME, luaopen_utf8);
-  const auto remove = [&](const char* name) { lua_pushnil(state), lua_setfield(state, -2, name); };
+  lua_State* const state = lua_->state();
+  open_library(state, states_);
   lua_pushglobaltable(state);
-  for (const char* name : {"_G", "collectgarbage", "dofile", "getmetatable", "load", "loadfile", "pcall", "print", "rawequal", "rawget",
-                           "rawlen", "rawset", "setmetatable", "warn", "xpcall"})
-    remove(name);
-  lua_pushcfunction(state, sorted_pairs), lua_setfield(state, -2, "pairs");
-  lua_pushcfunction(state, next_in_order), lua_setfield(state, -2, "next");
-  push_unordered(state), lua_setfield(state, -2, "unordered");
-  push_null(state), lua_setfield(state, -2, "null");
   lua_pushlightuserdata(state, const_cast<char*>(&kBlocked)), lua_setfield(state, -2, "blocked");
   lua_pushlightuserdata(state, this), lua_pushcclosure(state, choose, 1), lua_setfield(state, -2, "choose");
-  lua_getfield(state, -1, LUA_MATHLIBNAME), remove("random"), remove("randomseed"), lua_pop(state, 1);
-  lua_getfield(state, -1, LUA_STRLIBNAME), remove("dump"), lua_pop(state, 2);
+  lua_pop(state, 1);
 }
 
 /// Leaves the text's function and its globals on the stack.
 void Machine::run_text() {
-  lua_State* const state = lua_->state;
+  lua_State* const state = lua_->state();
   if (luaL_loadbufferx(state, text_.data(), text_.size(), lua_pushfstring(state, "@%s", file_.c_str()), "t") != LUA_OK) lua_error(state);
   lua_remove(state, -2);
   lua_createtable(state, 0, 16);
@@ -198,7 +138,7 @@ void Machine::run_text() {
 
 /// Functions by name, of the text's globals and of its table `operations`.
 void Machine::note_operations() {
-  lua_State* const state = lua_->state;
+  lua_State* const state = lua_->state();
   const int globals = lua_gettop(state);
   lua_createtable(state, 0, 16);
   const int functions = lua_gettop(state);
@@ -236,7 +176,7 @@ void Machine::note_operations() {
 
 /// From now on the text's functions can read globals, but not set them.
 void Machine::freeze() {
-  lua_State* const state = lua_->state;  // the text, its globals
+  lua_State* const state = lua_->state();  // the text, its globals
   lua_createtable(state, 0, 0);
   lua_createtable(state, 0, 2);
   lua_pushvalue(state, -3), lua_setfield(state, -2, "__index");
@@ -265,7 +205,7 @@ int Machine::choose(lua_State* state) {
 
 /// Pushes a text that comes again and again, which Lua then need not look for.
 void Machine::push_word(const std::string& text) {
-  lua_State* const state = lua_->state;
+  lua_State* const state = lua_->state();
   Word& word = words_[text.empty() ? 0 : (text.size() + static_cast<unsigned char>(text.front())) % words_.size()];
   if (word.at != LUA_NOREF && word.text == text) return static_cast<void>(lua_rawgeti(state, LUA_REGISTRYINDEX, word.at));
   lua_pushlstring(state, text.data(), text.size());
@@ -276,12 +216,12 @@ void Machine::push_word(const std::string& text) {
 }
 
 void Machine::push_operation(const UserObject::Call& call) {
-  lua_State* const state = lua_->state;
+  lua_State* const state = lua_->state();
   const Value::Array& members = std::get<Value::Array>(call.request.data());
   lua_createtable(state, 0, static_cast<int>(members.size() / 2) + (asks_who_ ? 1 : 0));
   for (std::size_t i = 0; i < members.size(); i += 2) {
     push_word(*members[i].as_string());
-    push(state, members[i + 1]);
+    push_argument(state, *members[i].as_string(), members[i + 1], nulls_);
     lua_rawset(state, -3);
   }
   if (asks_who_) push(state, call.process), lua_setfield(state, -2, "process");
@@ -289,7 +229,7 @@ void Machine::push_operation(const UserObject::Call& call) {
 
 /// The same for a function that leaves the table alone. It is kept from the second time on, since many requests come once.
 void Machine::push_operation_again(const UserObject::Call& call) {
-  lua_State* const state = lua_->state;
+  lua_State* const state = lua_->state();
   Asked& asked = asked_[reinterpret_cast<std::uintptr_t>(&call.request) / sizeof(Value) % asked_.size()];
   if (std::exchange(asked.last, &call.request) != &call.request) return push_operation(call);
   if (asked.at != LUA_NOREF && asked.request == call.request && (!asks_who_ || asked.process == call.process))
@@ -310,22 +250,21 @@ void Machine::push_operation_again(const UserObject::Call& call) {
 void Machine::push_state(std::string_view held) {
   taken_ = std::exchange(left_, false) && held == written_;
   if (taken_)
-    lua_rawgeti(lua_->state, LUA_REGISTRYINDEX, left_at_);
+    lua_rawgeti(lua_->state(), LUA_REGISTRYINDEX, left_at_);
   else
-    states_.read(lua_->state, held);
+    states_.read(lua_->state(), held);
 }
 
-/// Takes down the state that a function left, which is the second on the stack. `unchanged`: it is taken to be what it was.
-void Machine::write_state(std::string_view before, bool unchanged) {
-  lua_State* const state = lua_->state;
+/// Takes down the state that a function left, which is the second on the stack. `unchanged`: it is known to be what it was.
+void Machine::write_state(std::string_view before, const Function& function, bool unchanged) {
+  lua_State* const state = lua_->state();
   if (unchanged) {
     if (!taken_) written_ = before;
-    if (marks_ && states_.has_inner_tables()) return;
-    if (lua_getmetatable(state, 2) != 0) return lua_pop(state, 1);
   } else {
     written_.clear();
     states_.write(state, 2, written_);
-    if (!states_.as_if_read()) return;
+    const bool only_read = function.only_reads && !states_.lost_marks() && written_ == before;
+    if (!only_read && !states_.as_if_read()) return;
   }
   lua_pushvalue(state, 2);
   lua_rawseti(state, LUA_REGISTRYINDEX, left_at_);
@@ -334,7 +273,7 @@ void Machine::write_state(std::string_view before, bool unchanged) {
 
 /// Tells the last on the stack, if its bytes say all of it.
 bool Machine::tell_answer(Reply& reply) {
-  lua_State* const state = lua_->state;
+  lua_State* const state = lua_->state();
   told_.clear();
   reply.in_any_order = false;
   // Many answer the whole state, whose bytes are there; if it is left, nothing in it is marked.
@@ -346,14 +285,14 @@ bool Machine::tell_answer(Reply& reply) {
 Value Machine::last_value() {
   bool in_any_order = false;
   told_.clear();
-  static_cast<void>(states_.tell(lua_->state, -1, told_, in_any_order));
+  static_cast<void>(states_.tell(lua_->state(), -1, told_, in_any_order));
   return value_bytes::value_of(told_);
 }
 
 /// Calls the operation's function; then the state is the second on the stack, and the answer the last. Answers whether the function went
 /// through.
 bool Machine::ask(std::string_view before, const Function& function, const UserObject::Call& call) {
-  lua_State* const state = lua_->state;
+  lua_State* const state = lua_->state();
   push_state(before);
   lua_rawgeti(state, LUA_REGISTRYINDEX, function.at);
   lua_pushvalue(state, 2);
@@ -367,10 +306,11 @@ void Machine::each_choice(std::string_view state, const UserObject::Call& call, 
   const std::string& operation = name_of(call);
   const Function& function = function_of(operation);
   choices_.clear();
+  lua_->begin_step();
   for (std::size_t combinations = 1;; ++combinations) {
     chosen_ = 0;
     choosing_ = true;
-    guarded(operation, [&] {
+    guarded_again(operation, [&] {
       if (ask(state, function, call)) answered();
     });
     choosing_ = false;
@@ -383,9 +323,10 @@ void Machine::each_choice(std::string_view state, const UserObject::Call& call, 
 }
 
 void Machine::step_once(std::string_view state, const UserObject::Call& call, std::vector<std::string>& after) {
+  const Function& function = function_of(name_of(call));
   each_choice(state, call, [&] {
-    if (call.answer != nullptr && !same(lua_->state, lua_gettop(lua_->state), *call.answer)) return;
-    write_state(state, false);
+    if (call.answer != nullptr && !same(lua_->state(), lua_gettop(lua_->state()), *call.answer)) return;
+    write_state(state, function, false);
     after.push_back(written_);
   });
 }
@@ -407,7 +348,7 @@ bool Machine::reply_once(std::string_view state, const Function& function, const
   choices_.clear();
   guarded(name_of(call), [&] {
     reply.waits = !ask(state, function, call);
-    if (!reply.waits) write_state(state, unchanged);
+    if (!reply.waits) write_state(state, function, unchanged);
     told = reply.waits || tell_answer(reply);
   });
   if (reply.waits) return true;
@@ -422,8 +363,8 @@ bool Machine::reply(std::string_view state, const UserObject::Call& call, Reply&
   const std::string& operation = name_of(call);
   Function& function = function_of(operation);
   const bool twice = function.to_be_asked_twice(), reading = function.only_reads;
-  // What only reads is taken at its word in between, since looking through a large state takes longer than most answers.
-  if (!reply_once(state, function, call, reading && !twice && !call.doubted, reply)) return false;
+  // Looking through a large state takes longer than most answers, so that is left out where the source shows that nothing changes.
+  if (!reply_once(state, function, call, function.leaves_state && !twice && !call.doubted, reply)) return false;
   if (reading && !reply.waits) expect_same(operation, state, reply.state);
   if (!twice) return true;
   const bool waits = reply.waits;
@@ -463,7 +404,7 @@ std::string Machine::text_of(std::string_view state) { return value_bytes::value
 
 std::string Machine::initial(const Value& key, const Value& given) {
   guarded("initial", [&] {
-    lua_State* const state = lua_->state;
+    lua_State* const state = lua_->state();
     lua_rawgetp(state, LUA_REGISTRYINDEX, &kInitial);
     if (lua_isfunction(state, -1)) {
       key.is_null() ? lua_pushnil(state) : push(state, key);
@@ -485,7 +426,7 @@ std::string Machine::describe(const UserObject::Call& call) {
   if (!describes_) return {};
   Value text;
   guarded("describe", [&] {
-    lua_State* const state = lua_->state;
+    lua_State* const state = lua_->state();
     lua_rawgetp(state, LUA_REGISTRYINDEX, &kDescribe);
     push_operation(call);
     lua_call(state, 1, 1);
@@ -498,7 +439,7 @@ Value Machine::workload(const Value& client, const std::function<std::size_t(std
   Value asked;
   draw_ = &draw;
   guarded("workload", [&] {
-    lua_State* const state = lua_->state;
+    lua_State* const state = lua_->state();
     lua_rawgetp(state, LUA_REGISTRYINDEX, &kWorkload);
     push(state, client);
     lua_call(state, 1, 1);
@@ -517,7 +458,7 @@ Value Machine::key_of(const UserObject::Call& call) {
   if (!tells_keys_) return Server::key_of(call);
   Value key;
   guarded("key", [&] {
-    lua_State* const state = lua_->state;
+    lua_State* const state = lua_->state();
     lua_rawgetp(state, LUA_REGISTRYINDEX, &kKey);
     push_operation(call);
     lua_call(state, 1, 1);

@@ -8,10 +8,13 @@
 #include <string_view>
 #include <vector>
 
+#include "adapters/objects/lua_nulls.hpp"
 #include "adapters/objects/lua_values.hpp"
 #include "checker/history/user_object.hpp"
 
 namespace clio::lua {
+
+class Interpreter;
 
 /// One Lua interpreter that has run an object's text, and answers for it. It keeps nothing from one question to the next.
 class Machine final : public UserObject::Server {
@@ -54,6 +57,7 @@ class Machine final : public UserObject::Server {
     int at = -1;  ///< in the registry; LUA_REFNIL: there is none
     bool takes_request = true, only_reads = false;
     bool leaves_request = false;  ///< as it is, so that it can be given again
+    bool leaves_state = false;    ///< its source shows that it changes no table
     std::size_t calls = 0;
     [[nodiscard]] bool to_be_asked_twice();
   };
@@ -62,22 +66,25 @@ class Machine final : public UserObject::Server {
     Value request, process;
     int at = -2;  ///< its table in the registry; LUA_NOREF: not there yet
   };
-  struct Interpreter;
 
   static int choose(lua_State* state);
   void open_libraries();
   void run_text();
   void note_operations();
+  void study_operations();
   void freeze();
   /// Calls body() so that it may raise Lua errors, which are thrown as UserObjectError.
   template <class Body>
   void guarded(std::string_view operation, Body&& body);
+  /// The same within the time limit of the last call.
+  template <class Body>
+  void guarded_again(std::string_view operation, Body&& body);
   [[noreturn]] void fail(std::string_view operation);
   void push_word(const std::string& text);
   void push_operation(const UserObject::Call& call);
   void push_operation_again(const UserObject::Call& call);
   void push_state(std::string_view held);
-  void write_state(std::string_view before, bool unchanged);
+  void write_state(std::string_view before, const Function& function, bool unchanged);
   [[nodiscard]] bool tell_answer(Reply& reply);
   [[nodiscard]] Value last_value();
   [[nodiscard]] bool ask(std::string_view before, const Function& function, const UserObject::Call& call);
@@ -94,7 +101,7 @@ class Machine final : public UserObject::Server {
   const std::string& text_;
   std::unique_ptr<Interpreter> lua_;
   const bool asks_who_, chooses_;
-  const bool marks_;  ///< tables, as lists in any order
+  NullArguments nulls_;
   std::vector<std::string> operations_, reads_;
   std::vector<Function> functions_;  ///< of the operations, and one for all that it lacks
   std::vector<Choice> choices_;

@@ -10,6 +10,8 @@
 #include "adapters/objects/lua_text.hpp"
 
 #include <algorithm>
+#include <charconv>
+#include <cstdint>
 #include <string>
 
 #include "adapters/objects/lua_tokens.hpp"
@@ -163,6 +165,66 @@ bool only_reads_members(std::string_view text, std::string_view table) {
     }
   }
   return !t.contain("_ENV");
+}
+
+bool may_read_member(std::string_view text, std::string_view name) {
+  Tokens t(text);
+  t.drop("workload");
+  for (std::size_t i = 0; i < t.size(); ++i) {
+    const std::string_view written = t[i].as_written;
+    if (t[i].type == Token::text ? written.substr(1, written.size() - 2) == name : written == name && t[i - 1] == ".") return true;
+    if (t[i] == "pairs" && t[i + 2] == "op" && t[i + 3] == ")") return true;
+  }
+  return false;
+}
+
+bool reads_member_of_op(std::string_view text, std::string_view name) {
+  Tokens t(text);
+  t.drop("workload");
+  t.drop("describe");
+  bool reads = false;
+  for (std::size_t i = 0; i < t.size(); ++i) {
+    if (t[i] == "op" && (t[i - 1] == "local" || t[i + 1] == "in")) return false;  // the name also stands for something else
+    if (!(t[i] == "op") || t[i - 1] == "." || !(t[i + 1] == ".") || !(t[i + 2] == name)) continue;
+    if (t[i + 3] == "=") return false;  // the script's own member
+    reads = true;
+  }
+  return reads;
+}
+
+bool changes_no_table(std::string_view text, int first_line, int last_line) {
+  std::size_t begin = 0, end = 0;
+  for (int line = 1; line <= last_line && end < text.size(); ++line) {
+    if (line == first_line) begin = end;
+    end = std::min(text.find_first_of("\r\n", end), text.size());
+    end += text.substr(end, 2) == "\r\n" || text.substr(end, 2) == "\n\r" ? 2 : 1;  // as Lua counts lines
+  }
+  const Tokens t(text);
+  const auto offset = [&](std::size_t i) { return static_cast<std::size_t>(t[i].as_written.data() - text.data()); };
+  std::size_t i = 0, braces = 0;
+  while (i < t.size() && (offset(i) < begin || !(t[i] == "function"))) ++i;
+  if (i == t.size() || offset(i) >= end) return false;
+  while (i < t.size() && !(t[i] == "(")) ++i;
+  for (++i; i < t.size() && offset(i) < end; ++i) {
+    const Token& last = t[i - 1];
+    const bool after_value = last.type == Token::name || last.type == Token::text || last == ")" || last == "]" || last == "}";
+    if (t[i] == "function" || t[i] == "for" || (after_value && (t[i] == "(" || t[i] == "{" || t[i].type == Token::text))) return false;
+    if (t[i] == "=" && braces == 0 && (last.type != Token::name || t[i - 2] == "." || t[i - 2] == ",")) return false;
+    if (t[i] == "{") ++braces;
+    if (t[i] == "}" && braces-- == 0) return false;
+  }
+  return true;
+}
+
+bool has_rounded_integer(std::string_view text) {
+  const Tokens t(text);
+  for (std::size_t i = 0; i < t.size(); ++i) {
+    const std::string_view digits = t[i].as_written;
+    std::uint64_t integer = 0;
+    if (t[i].type == Token::number && !(t[i - 1] == ".")) std::from_chars(digits.data(), digits.data() + digits.size(), integer);
+    if (integer >> 63 != 0) return true;
+  }
+  return false;
 }
 
 std::size_t alike_from(std::string_view text) {

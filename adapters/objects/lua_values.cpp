@@ -2,12 +2,16 @@
 #include "adapters/objects/lua_values.hpp"
 
 #include <algorithm>
+#include <charconv>
 #include <cmath>
 #include <cstdint>
 #include <cstring>
 #include <lua.hpp>
 #include <optional>
+#include <utility>
 
+#include "adapters/objects/lua_large_integer.hpp"
+#include "adapters/objects/lua_nulls.hpp"
 #include "checker/history/value_bytes.hpp"
 
 namespace clio::lua {
@@ -17,6 +21,7 @@ struct Plain {
   int type = LUA_TNIL;      // LUA_TTABLE also stands for what is no datum
   bool whole = false;       // a number without a fraction: `integer`
   bool rounded = false;     // such a one that Lua has as a float
+  bool large = false;       // an integer above 2^63 - 1, whose bits are in `integer`
   lua_Integer integer = 0;  // of false and true 0 and 1
   lua_Number number = 0;
   const char* text = nullptr;
@@ -40,6 +45,7 @@ namespace {
 constexpr int kDepthMax = 32;
 constexpr lua_Number kExact = 9007199254740992.0;  // beyond, several integers are one number
 constexpr int kUnordered = -1;                     // a place in no array: marks the metatable of unordered tables
+const char kSharedTables = 0;                      // its address is a key in the registry
 
 /// How many of the keys 1, 2, 3, ... a table has.
 lua_Integer sequence_length(lua_State* state, int index) {
@@ -79,7 +85,17 @@ int mark_unordered(lua_State* state) {
 void push_member(lua_State* state, int index, const std::string& name) {
   lua_pushlstring(state, name.data(), name.size());
   if (lua_rawget(state, index) != LUA_TNIL) return;
-  if (lua_stringtonumber(state, name.c_str()) != name.size() + 1) return;
+  const char* const end = name.data() + name.size();
+  std::uint64_t digits = 0;
+  if (const auto read = std::from_chars(name.data(), end, digits); read.ec == std::errc() && read.ptr == end)
+    push_unsigned(state, digits);
+  else if (lua_stringtonumber(state, name.c_str()) == 0)
+    return;
+  // Lua also takes "01", "1.0" and "0x1" for 1.
+  const bool float_for_integer = lua_isinteger(state, -1) == 0 && name.ends_with(".0");
+  const bool written_so = name == luaL_tolstring(state, -1, nullptr) && !float_for_integer;
+  lua_pop(state, written_so ? 1 : 2);
+  if (!written_so) return;
   lua_remove(state, -2);
   lua_rawget(state, index);
 }
@@ -155,6 +171,11 @@ bool read_plain(lua_State* state, int index, Plain& plain) {
         plain.integer = static_cast<lua_Integer>(plain.number);
       }
       return true;
+    case LUA_TUSERDATA: {
+      const std::uint64_t large = *large_integer(state, index);
+      plain = {.type = LUA_TNUMBER, .large = true, .integer = static_cast<lua_Integer>(large), .number = static_cast<lua_Number>(large)};
+      return true;
+    }
     case LUA_TLIGHTUSERDATA:
       if (lua_touserdata(state, index) == nullptr) return true;
       [[fallthrough]];
@@ -183,7 +204,7 @@ bool before(const TableRank& a, const TableRank& b, const Plain& a_key, const Pl
   if (a.type != b.type) return a.type < b.type;
   if (a.begins != b.begins) return a.begins < b.begins;
   if (a.type == LUA_TSTRING) return std::string_view(a_key.text, a_key.size) < std::string_view(b_key.text, b_key.size);
-  return a_key.integer < b_key.integer;
+  return a_key.large != b_key.large ? b_key.large : a_key.integer < b_key.integer;
 }
 
 void push_key(lua_State* state, const Plain& key) {
@@ -191,6 +212,8 @@ void push_key(lua_State* state, const Plain& key) {
     lua_pushlstring(state, key.text, key.size);
   else if (key.type == LUA_TBOOLEAN)
     lua_pushboolean(state, static_cast<int>(key.integer));
+  else if (key.large)
+    push_unsigned(state, static_cast<std::uint64_t>(key.integer));
   else if (key.whole)
     lua_pushinteger(state, key.integer);
   else
@@ -266,7 +289,22 @@ int next_in_order(lua_State* state) {
   return 2;
 }
 
-void push(lua_State* state, const Value& value) {
+namespace {
+
+/// `nulls`: null unless the value is a part of an operation.
+void push_data(lua_State* state, const Value& value, const NullArguments* nulls);
+
+void push_null_argument(lua_State* state, const std::string& name, NullArguments::Meaning meaning) {
+  if (meaning == NullArguments::Meaning::unclear) {
+    luaL_error(state,
+               "\"%s\" is null, which may be a value or a missing argument, and Lua's `if` takes it for true; "
+               "leave it out of the history, or compare it with `null` in the script",
+               name.c_str());
+  }
+  meaning == NullArguments::Meaning::absent ? lua_pushnil(state) : push_null(state);
+}
+
+void push_data(lua_State* state, const Value& value, const NullArguments* nulls) {
   if (const std::int64_t* integer = value.as_int()) return lua_pushinteger(state, *integer);
   if (const std::string* text = value.as_string()) return static_cast<void>(lua_pushlstring(state, text->data(), text->size()));
   if (const bool* truth = value.as_bool()) return lua_pushboolean(state, *truth ? 1 : 0);
@@ -274,18 +312,34 @@ void push(lua_State* state, const Value& value) {
   if (const Value::Array* array = value.as_array()) {
     lua_createtable(state, static_cast<int>(array->size()), 0);
     lua_Integer at = 0;
-    for (const Value& element : *array) push(state, element), lua_rawseti(state, -2, ++at);
+    for (const Value& element : *array) push_data(state, element, nulls), lua_rawseti(state, -2, ++at);
     return;
   }
   if (value.is_object()) {
     const Value::Array& members = std::get<Value::Array>(value.data());
     lua_createtable(state, 0, static_cast<int>(members.size() / 2));
-    for (std::size_t i = 0; i < members.size(); i += 2) push(state, members[i]), push(state, members[i + 1]), lua_rawset(state, -3);
+    for (std::size_t i = 0; i < members.size(); i += 2) {
+      const std::string& name = *members[i].as_string();
+      lua_pushlstring(state, name.data(), name.size());
+      if (nulls != nullptr && members[i + 1].is_null())
+        push_null_argument(state, name, nulls->of_inner_member(name));
+      else
+        push_data(state, members[i + 1], nulls);
+      lua_rawset(state, -3);
+    }
     return;
   }
   if (const double* number = std::get_if<double>(&value.data())) return lua_pushnumber(state, *number);
-  if (const std::uint64_t* large = std::get_if<std::uint64_t>(&value.data())) return lua_pushnumber(state, static_cast<lua_Number>(*large));
+  if (const std::uint64_t* large = std::get_if<std::uint64_t>(&value.data())) return push_unsigned(state, *large);
   push_null(state);
+}
+
+}  // namespace
+
+void push(lua_State* state, const Value& value) { push_data(state, value, nullptr); }
+
+void push_argument(lua_State* state, const std::string& name, const Value& value, const NullArguments& nulls) {
+  value.is_null() ? push_null_argument(state, name, nulls.of_member(name)) : push_data(state, value, &nulls);
 }
 
 bool same(lua_State* state, int index, const Value& expected) {
@@ -299,15 +353,10 @@ bool same(lua_State* state, int index, const Value& expected) {
       const char* text = lua_tolstring(state, index, &size);
       return expected.as_string() != nullptr && *expected.as_string() == std::string_view(text, size);
     }
-    case LUA_TNUMBER: {
-      if (const std::int64_t* integer = expected.as_int(); integer != nullptr && lua_isinteger(state, index) != 0)
-        return lua_tointeger(state, index) == *integer;
-      const lua_Number number = lua_tonumber(state, index);
-      if (const std::int64_t* integer = expected.as_int()) return number == static_cast<lua_Number>(*integer);
-      if (const double* other = std::get_if<double>(&expected.data())) return number == *other;
-      const std::uint64_t* large = std::get_if<std::uint64_t>(&expected.data());
-      return large != nullptr && number == static_cast<lua_Number>(*large);
-    }
+    case LUA_TNUMBER:
+      if (lua_isinteger(state, index) != 0) return expected.as_int() != nullptr && *expected.as_int() == lua_tointeger(state, index);
+      return std::isfinite(lua_tonumber(state, index)) && expected == Value(lua_tonumber(state, index));
+    case LUA_TUSERDATA: return expected == Value(*large_integer(state, index));
     case LUA_TTABLE: return (expected.as_array() != nullptr || expected.is_object()) && same_table(state, index, expected);
     default: luaL_error(state, "answered a %s", luaL_typename(state, index)); return false;
   }
@@ -317,24 +366,46 @@ StateText::StateText() = default;
 StateText::~StateText() = default;
 
 void StateText::write(lua_State* state, int index, std::string& out) {
-  begin(false);
+  begin(false, out);
   write_value(state, lua_absindex(state, index), out, 0);
 }
 
 bool StateText::tell(lua_State* state, int index, std::string& out, bool& in_any_order) {
-  begin(true);
+  begin(true, out);
   index = lua_absindex(state, index);
   write_value(state, index, out, 0);
   in_any_order = plain_ && lua_istable(state, index) && lua_rawlen(state, index) > 1 && is_unordered(state, index);
   return plain_;
 }
 
-void StateText::begin(bool telling) {
-  entries_.clear(), ranks_.clear();
+void StateText::begin(bool telling, const std::string& out) {
+  entries_.clear(), ranks_.clear(), all_written_.clear();
+  written_from_ = out.size();
   telling_ = telling;
   as_if_read_ = plain_ = true;
-  gave_up_ = false;
+  gave_up_ = lost_marks_ = false;
   written_ = 0;
+}
+
+void StateText::push_text_of(lua_State* state, int index) {
+  bool in_any_order = false;
+  text_.clear();
+  static_cast<void>(tell(state, index, text_, in_any_order));
+  text_ = "table: " + value_bytes::value_of(text_).to_json();
+  lua_pushlstring(state, text_.data(), text_.size());
+}
+
+/// Writes a reference if the table has been written before.
+bool StateText::write_reference(const void* table, std::string& out) {
+  const std::size_t known = all_written_.size();
+  const std::uint32_t id = all_written_.find_or_add({table, static_cast<std::uint32_t>(out.size() - written_from_)});
+  if (id == known) return false;
+  const std::uint32_t offset = all_written_[id].offset;
+  out[written_from_ + offset] = '&';
+  std::array<char, value_bytes::kHeadBytesMax> bytes{};
+  out.append(bytes.data(), value_bytes::put('r', offset, bytes.data()));
+  as_if_read_ = plain_ = false;
+  return true;
 }
 
 /// Whether it was read with the state and not met since: any other may also stand elsewhere, and change there.
@@ -375,7 +446,8 @@ void StateText::write_plain(lua_State* state, const Plain& plain, std::string& o
       return value_bytes::write_text({plain.text, plain.size}, out);
     default: break;
   }
-  if (plain.rounded) as_if_read_ = false;
+  if (plain.rounded) as_if_read_ = false, lost_marks_ = true;
+  if (plain.large) return value_bytes::write(Value(static_cast<std::uint64_t>(plain.integer)), out);
   if (plain.whole) return value_bytes::write_integer(plain.integer, out);
   if (!std::isfinite(plain.number)) return refuse(state, out, "the state holds a number that is infinite or none");
   if (std::abs(plain.number) >= kExact) plain_ = false;
@@ -383,14 +455,16 @@ void StateText::write_plain(lua_State* state, const Plain& plain, std::string& o
 }
 
 void StateText::write_table(lua_State* state, int index, std::string& out, int depth) {
+  if (!telling_ && write_reference(lua_topointer(state, index), out)) return;
   if (depth == kDepthMax || gave_up_) {
     gave_up_ = true;
-    return refuse(state, out, "the state is nested more than %d tables deep: does a table hold itself?", kDepthMax);
+    return refuse(state, out, "the state is nested more than %d tables deep", kDepthMax);
   }
-  if (out.size() > kMemoryMax) luaL_error(state, "not enough memory");  // a table may stand in many places
+  if (out.size() > kMemoryMax) luaL_error(state, "not enough memory");  // a table may stand in many places of an answer
   luaL_checkstack(state, 4, "the state is nested too deeply");
   const bool unordered = is_unordered(state, index);
   if (unordered || telling_ || !stands_here_alone(lua_topointer(state, index))) as_if_read_ = false;
+  if (unordered) lost_marks_ = true;
   if (telling_ && depth > 0 && unordered) plain_ = false;  // the bytes of a state tell of nothing but data
   const std::size_t begin = out.size(), first = entries_.size();
   value_bytes::Sizes sizes;
@@ -448,13 +522,15 @@ void StateText::write_table(lua_State* state, int index, std::string& out, int d
     write_last();
   }
   if (sizes.list != 0 && sizes.others != 0) plain_ = false;
-  if (!plain_) out[begin] = '(';
+  if (!plain_ && out[begin] != '&') out[begin] = '(';
   std::memcpy(out.data() + begin + 1, &sizes, sizeof sizes);
   entries_.resize(first), ranks_.resize(first);
 }
 
 void StateText::read(lua_State* state, std::string_view bytes) {
   tables_ = 0;
+  read_from_ = bytes.data();
+  read_shared_ = false;
   read_value(state, bytes);
 }
 
@@ -462,11 +538,16 @@ void StateText::read_value(lua_State* state, std::string_view& bytes) {
   using value_bytes::take;
   const auto type = static_cast<unsigned char>(bytes.front());
   bytes.remove_prefix(1);
-  if (type == '{' || type == '(') return read_table(state, bytes);
+  if (type == '{' || type == '(' || type == '&') return read_table(state, bytes, type == '&');
   if (type >= value_bytes::kSmall) return lua_pushinteger(state, type - value_bytes::kSmall);
   switch (type) {
     case 'h': return lua_pushinteger(state, take<std::uint16_t>(bytes));
     case 'i': return lua_pushinteger(state, take<std::int64_t>(bytes));
+    case 'u': return push_unsigned(state, take<std::uint64_t>(bytes));
+    case 'r':
+      lua_rawgetp(state, LUA_REGISTRYINDEX, &kSharedTables);
+      lua_rawgeti(state, -1, take<std::uint32_t>(bytes));
+      return lua_remove(state, -2);
     case 'd': return lua_pushnumber(state, take<lua_Number>(bytes));
     case 's': {
       const auto size = take<std::uint32_t>(bytes);
@@ -478,10 +559,16 @@ void StateText::read_value(lua_State* state, std::string_view& bytes) {
   }
 }
 
-void StateText::read_table(lua_State* state, std::string_view& bytes) {
+void StateText::read_table(lua_State* state, std::string_view& bytes, bool shared) {
   luaL_checkstack(state, 4, "the state is nested too deeply");
+  const lua_Integer offset = bytes.data() - 1 - read_from_;
   const auto sizes = value_bytes::take<value_bytes::Sizes>(bytes);
   lua_createtable(state, static_cast<int>(sizes.list), static_cast<int>(sizes.others));
+  if (shared) {
+    if (!std::exchange(read_shared_, true)) lua_newtable(state), lua_rawsetp(state, LUA_REGISTRYINDEX, &kSharedTables);
+    lua_rawgetp(state, LUA_REGISTRYINDEX, &kSharedTables);
+    lua_pushvalue(state, -2), lua_rawseti(state, -2, offset), lua_pop(state, 1);
+  }
   if (tables_ < kKnownMax) known_[tables_] = lua_topointer(state, -1);
   ++tables_;
   for (std::uint32_t i = 1; i <= sizes.list; ++i) {

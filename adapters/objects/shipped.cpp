@@ -1,8 +1,10 @@
 #include "adapters/objects/shipped.hpp"
 
 #include <algorithm>
+#include <cstdint>
 #include <map>
 #include <mutex>
+#include <utility>
 
 #include "adapters/input/input_text.hpp"
 #include "checker/support/assert.hpp"
@@ -12,13 +14,16 @@ namespace clio {
 
 namespace {
 
-std::shared_ptr<const UserObject> made_of(std::span<const ShippedObject> objects, std::string_view name) {
+/// What a user means by the name of a built-in object is kept apart from that object's text, although both have the same source.
+enum class Role : std::uint8_t { script, name_of_built_in };
+
+std::shared_ptr<const UserObject> made_of(std::span<const ShippedObject> objects, std::string_view name, Role role = Role::script) {
   static std::mutex mutex;
-  static std::map<std::string_view, std::shared_ptr<const UserObject>> made;
+  static std::map<std::pair<std::string_view, Role>, std::shared_ptr<const UserObject>> made;
   const auto found = std::find_if(objects.begin(), objects.end(), [&](const ShippedObject& object) { return object.name == name; });
   if (found == objects.end()) return nullptr;
   const std::lock_guard lock(mutex);
-  std::shared_ptr<const UserObject>& object = made[found->name];
+  std::shared_ptr<const UserObject>& object = made[{found->name, role}];
   if (!object) {
     auto read = lua_object(std::string(found->name) + ".lua", std::string(found->text));
     if (!read) assertion_failed("the object that ships is right: " + read.error().message, __FILE__, __LINE__);
@@ -36,10 +41,17 @@ std::shared_ptr<const UserObject> object_named_or_built_in(std::string_view name
   return shipped ? shipped : made_of(built_in_texts(), name);
 }
 
+std::optional<Object> built_in_object_of(const UserObject& object) {
+  const std::optional<Object> named = object_named(object.name());
+  return named && made_of(built_in_texts(), object.name(), Role::name_of_built_in).get() == &object ? named : std::nullopt;
+}
+
 Result<std::shared_ptr<const UserObject>, InputError> object_at(const std::string& file_or_name) {
   if (std::shared_ptr<const UserObject> shipped = shipped_object(file_or_name)) return shipped;
+  if (auto built_in = made_of(built_in_texts(), file_or_name, Role::name_of_built_in)) return built_in;
   if (file_or_name.find_first_of("./\\") == std::string::npos) {
     std::vector<std::string_view> names;
+    for (const ShippedObject& object : built_in_texts()) names.push_back(object.name);
     for (const ShippedObject& object : shipped_objects()) names.push_back(object.name);
     std::string known;
     for (const std::string_view name : names) known += (known.empty() ? "" : ", ") + std::string(name);

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <optional>
 #include <span>
 #include <string_view>
 
@@ -21,7 +22,9 @@ struct ShippedObject {
 [[nodiscard]] std::shared_ptr<const UserObject> shipped_object(std::string_view name);
 /// The same, with the texts of built-in objects.
 [[nodiscard]] std::shared_ptr<const UserObject> object_named_or_built_in(std::string_view name);
-/// The object that a user names: a file, or one that ships with Clio.
+/// The built-in object, if object_at() answered `object` for its name. Readers then make a history of the built-in object where they can.
+[[nodiscard]] std::optional<Object> built_in_object_of(const UserObject& object);
+/// The object that a user names: a file, one that ships with Clio, or a built-in one.
 [[nodiscard]] Result<std::shared_ptr<const UserObject>, InputError> object_at(const std::string& file_or_name);
 
 }  // namespace clio

@@ -4,6 +4,7 @@
 #include <array>
 #include <limits>
 
+#include "checker/history/user_initial.hpp"
 #include "checker/support/assert.hpp"
 #include "checker/support/listed.hpp"
 
@@ -484,6 +485,7 @@ Result<History, std::vector<InputError>> HistoryBuilder::build(std::size_t error
     return Unexpected(std::move(errors));
   }
   const Value zero(0), nothing(""), none;
+  std::optional<bool> for_all_keys;
   h.initial_.reserve(h.key_count());
   for (const Value& key : h.keys_) {
     const std::string name = key.as_string() ? *key.as_string() : key.to_json();
@@ -491,7 +493,11 @@ Result<History, std::vector<InputError>> HistoryBuilder::build(std::size_t error
     const Value* initial = own != h.header_.initial_of.end() ? &own->second : &h.header_.initial;
     if (h.object() == Object::counter && initial->is_null()) initial = &zero;
     if (h.object() == Object::text && initial->is_null()) initial = &nothing;
-    if (h.object() == Object::user && initial->is_object() && !key.is_null()) initial = initial->member(name) != nullptr ? initial->member(name) : &none;
+    if (h.object() == Object::user && initial->is_object() && !key.is_null()) {
+      const Value* const member = initial->member(name);
+      if (member == nullptr && !for_all_keys) for_all_keys = h.header_.user && is_initial_of_all_keys(*h.header_.user, *initial, key);
+      initial = member != nullptr ? member : *for_all_keys ? initial : &none;
+    }
     h.initial_.push_back(h.values_.intern(*initial));
   }
   return std::move(history_);

@@ -30,6 +30,8 @@ Value taken(std::string_view& bytes) {
     case 't':
     case 'f': return type == 't';
     case 'd': return take<double>(bytes);
+    case 'u': return take<std::uint64_t>(bytes);
+    case 'r': return static_cast<void>(take<std::uint32_t>(bytes)), "(the same table again)";
     case 's': {
       const auto size = take<std::uint32_t>(bytes);
       std::string text(bytes.substr(0, size));
@@ -69,7 +71,7 @@ void write(const Value& value, std::string& out) {
   if (const std::int64_t* const integer = value.as_int()) return write_integer(*integer, out);
   if (const std::string* const text = value.as_string()) return write_text(*text, out);
   if (const double* const number = std::get_if<double>(&value.data())) return write_number(*number, out);
-  if (const std::uint64_t* const large = std::get_if<std::uint64_t>(&value.data())) return write_number(static_cast<double>(*large), out);
+  if (const std::uint64_t* const large = std::get_if<std::uint64_t>(&value.data())) return append('u', *large, out);
   const Value::Array* const items = std::get_if<Value::Array>(&value.data());
   if (items == nullptr) {
     out += value.as_bool() == nullptr ? 'n' : *value.as_bool() ? 't' : 'f';
@@ -95,11 +97,13 @@ std::string_view take_value(std::string_view& bytes) {
     bytes.remove_prefix(1);
     if (type == 'h') {
       bytes.remove_prefix(2);
-    } else if (type == 'i' || type == 'd') {
+    } else if (type == 'i' || type == 'd' || type == 'u') {
       bytes.remove_prefix(8);
+    } else if (type == 'r') {
+      bytes.remove_prefix(4);
     } else if (type == 's') {
       bytes.remove_prefix(take<std::uint32_t>(bytes));
-    } else if (type == '{' || type == '(') {
+    } else if (type == '{' || type == '(' || type == '&') {
       const auto sizes = take<Sizes>(bytes);
       left += sizes.list + 2 * std::uint64_t{sizes.others};
     }

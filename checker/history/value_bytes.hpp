@@ -12,11 +12,13 @@
 /// object from an empty list, nor one with the names 1 .. n from a list of n; so these are equal here.
 ///
 /// - 0x80 + n, 'h' and two bytes, or 'i' and eight: a whole number, by its size
+/// - 'u' and eight bytes: a whole number above 2^63 - 1
 /// - 'd' and the number: another one
 /// - 's', its size and a text
 /// - 'n', 't', 'f': null, true, false
 /// - '{', Sizes, and what they count: a list, or members in the order of their names, each followed by its value
 /// - '(' and the same: a list with members behind it, or with keys that are no texts, which JSON does not know
+/// - '&' and the same: a table that stands in several places of a state; at the later places, 'r' and the offset of that '&'
 namespace clio::value_bytes {
 
 constexpr unsigned char kSmall = 0x80;  ///< marks a byte that is a number below it

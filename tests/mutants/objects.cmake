@@ -16,12 +16,12 @@ mutant(NAME answers_may_lack_members TESTS clio_objects_tests FILE adapters/obje
   REPLACE "return true;"
   CAUGHT_BY "LuaObject.ComparesAnswersAsJson")
 mutant(NAME left_tables_stay_marked TESTS clio_objects_tests FILE adapters/objects/lua_machine.cpp
-  FIND "if (lua_getmetatable(state, 2) != 0) return lua_pop(state, 1);"
+  FIND " && !states_.lost_marks()"
   REPLACE ""
   CAUGHT_BY "LuaObject.IsAskedAsIfItsStateHadBeenReadBack")
 mutant(NAME reads_are_taken_at_their_word TESTS clio_objects_tests FILE adapters/objects/lua_machine.cpp
-  FIND " && !call.doubted"
-  REPLACE ""
+  FIND "function.leaves_state && !twice && !call.doubted"
+  REPLACE "reading && !twice"
   CAUGHT_BY "LuaObject.IsNotBelievedByWhoeverChecksAnOrder")
 
 # Which built-in object a user's object is.

@@ -1,7 +1,10 @@
 // Tested by tests/objects/.
 #include "adapters/formats/native/call_line.hpp"
 
+#include <algorithm>
 #include <utility>
+
+#include "adapters/objects/lua_text.hpp"
 
 namespace clio::native {
 namespace {
@@ -10,9 +13,20 @@ bool is_name_of_someone(const Json& json) {
   return json.scalar.as_int() || json.scalar.as_string() || std::holds_alternative<std::uint64_t>(json.scalar.data());
 }
 
+/// A member that the object never reads would only keep equal requests apart. An object without a script may read any.
+bool may_read(const UserObject& object, Field field) {
+  return object.source() == object.name() || lua::may_read_member(object.source(), name_of(field));
+}
+
 }  // namespace
 
-void CallLineReader::operation(const Json& json, HistoryBuilder& builder, const Value& process, Operation& row,
+CallLineReader::CallLineReader(std::shared_ptr<const UserObject> object) : reads_node_(may_read(*object, Field::node)), rows_(object) {
+  for (const std::string_view name : {"call", "return", "status", "result"}) {
+    if (lua::reads_member_of_op(object->source(), name)) hidden_.push_back(name);
+  }
+}
+
+void CallLineReader::operation(const Json& json, const Json& line, HistoryBuilder& builder, const Value& process, Operation& row,
                                std::vector<std::string>& errors) {
   const Json* const op = json.find("op");
   const std::string* const name = op == nullptr ? nullptr : op->scalar.as_string();
@@ -26,11 +40,17 @@ void CallLineReader::operation(const Json& json, HistoryBuilder& builder, const 
   Value::Members request;
   for (const auto& [member, value] : json.members) {
     const std::optional<Field> field = field_named(member);
+    if (std::find(hidden_.begin(), hidden_.end(), member) != hidden_.end()) {
+      errors.push_back("the script reads op." + member + ", but \"" + member +
+                       "\" belongs to the format and is never passed on; expected another name for the argument");
+    }
     if (member == answer)
       answered = to_value(value);
     else if (member != "op" && (!field || !kTimeFields.without(Fields(Field::version)).has(*field)))
       request.emplace_back(member, to_value(value));
   }
+  const Json* const node = json.find("node") != nullptr ? json.find("node") : line.find("node");
+  if (node != nullptr && reads_node_) request.emplace_back("node", to_value(*node));
   if (std::string wrong = rows_.fill(row, *name, std::move(request), std::move(answered), process, builder); !wrong.empty())
     errors.push_back(std::move(wrong));
 }
@@ -72,10 +92,10 @@ void CallLineReader::read(const Json& json, HistoryBuilder& builder, Line& line,
   const auto add = [&](const Json& one) {
     line.rows.push_back(common);
     line.row_seen.emplace_back(Field::key);
-    operation(one, builder, process->scalar, line.rows.back(), errors);
+    operation(one, json, builder, process->scalar, line.rows.back(), errors);
   };
   const Json* const transaction = json.find("txn");
-  if (transaction == nullptr) return add(json);
+  if (transaction == nullptr || (transaction->type != Json::Type::array && json.find("op") != nullptr)) return add(json);
   line.transaction = true;
   if (transaction->items.empty())
     errors.emplace_back("\"txn\" is " + transaction->description() + "; expected an array of at least one operation");
@@ -89,6 +109,7 @@ HistoryOrErrors as_calls(const History& history, const std::shared_ptr<const Use
   builder.header().user = object;
   builder.set_timed(history.timed());
   std::vector<InputError> errors;
+  const bool reads_node = may_read(*object, Field::node), reads_version = may_read(*object, Field::version);
   const auto call_from = [&](OpId op) {
     Operation row = history.at(op);
     const std::string name(clio::name_of(row.kind));
@@ -98,6 +119,8 @@ HistoryOrErrors as_calls(const History& history, const std::shared_ptr<const Use
     if (const Value& key = history.key_name(row.key); !key.is_null()) request.emplace_back("key", key);
     if (fields.has(Field::expected)) request.emplace_back("expected", history.value_at(row.expected));
     if (fields.has(Field::value) && answer != "value") request.emplace_back("value", history.value_at(row.value));
+    if (reads_node && row.node != kNoNode) request.emplace_back("node", history.node_name(row.node));
+    if (reads_version && row.version) request.emplace_back("version", *row.version);
     std::optional<Value> answered;
     if (answer != "result") answered = answer == "value" ? history.value_at(row.value) : Value(row.success);
     const Value& process = history.process_name(row.process);

@@ -12,19 +12,22 @@
 
 namespace clio::native {
 
-/// Reads lines of a history whose object a user wrote: any operation that it has, with any members. What is no time, status, node or answer
-/// is what was asked. An answer stands in `result`; of read, dequeue and pop also in `value`, of contains and cas in `success`, as with
-/// built-in objects.
+/// Reads lines of a history whose object a user wrote: any operation that it has, with any members. What is no time, status or answer
+/// is what was asked; `node` only if the object may read it. An answer stands in `result`; of read, dequeue and pop also in `value`, of
+/// contains and cas in `success`, as with built-in objects.
 class CallLineReader {
  public:
-  explicit CallLineReader(std::shared_ptr<const UserObject> object) : rows_(std::move(object)) {}
+  explicit CallLineReader(std::shared_ptr<const UserObject> object);
 
   /// Appends to `errors` all that is wrong; where it does, `line` holds rubbish.
   void read(const Json& json, HistoryBuilder& builder, Line& line, std::vector<std::string>& errors);
 
  private:
-  void operation(const Json& json, HistoryBuilder& builder, const Value& process, Operation& row, std::vector<std::string>& errors);
+  void operation(const Json& json, const Json& line, HistoryBuilder& builder, const Value& process, Operation& row,
+                 std::vector<std::string>& errors);
 
+  bool reads_node_;
+  std::vector<std::string_view> hidden_;  ///< members that the script reads, but that belong to the format
   CallRows rows_;
 };
 

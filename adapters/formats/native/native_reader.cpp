@@ -41,7 +41,7 @@ constexpr int kRefusalsMax = 3;  // then nothing more is read in parts
 
 class NativeReader {
  public:
-  NativeReader(std::string_view text, const ReadOptions& options) : text_(text), options_(options) {}
+  NativeReader(std::string_view text, const ReadOptions& options, Object object) : text_(text), options_(options) { builder_.header().object = object; }
 
   HistoryOrErrors read() {
     if (text_.starts_with("\xFF\xFE") || text_.starts_with("\xFE\xFF")) {
@@ -119,8 +119,9 @@ class NativeReader {
     const Result<Json, JsonFault> json = parse_json(text);
     if (!json) return not_json(text, json.error(), last);
     if (json->type != Json::Type::object) return error("found " + json->description() + "; expected an object: a header, an operation or a transaction");
-    if (native::is_header(*json) && !(json->members.empty() && seen_anything())) return header(*json);
-    if (json->find("annotation")) return annotation(*json);
+    const bool call = builder_.header().user && (json->find("op") || json->find("txn")) && json->find("process");  // its arguments may have any name
+    if (!call && native::is_header(*json) && !(json->members.empty() && seen_anything())) return header(*json);
+    if (!call && json->find("annotation")) return annotation(*json);
     messages_.clear();
     if (builder_.header().user) {
       if (!calls_) calls_.emplace(builder_.header().user);
@@ -282,7 +283,9 @@ class NativeReader {
 
 }  // namespace
 
-HistoryOrErrors read_native(std::string_view text, const ReadOptions& options) { return NativeReader(text, options).read(); }
+HistoryOrErrors read_native(std::string_view text, const ReadOptions& options) { return read_native_as(Object::register_, text, options); }
+
+HistoryOrErrors read_native_as(Object object, std::string_view text, const ReadOptions& options) { return NativeReader(text, options, object).read(); }
 
 /// Its first line that is not blank is a JSON object, or begins like one: with a quoted name. A recording's header is another format's.
 bool recognises_native(std::string_view beginning) {

@@ -200,8 +200,9 @@ class NativeWriter {
   }
 
   void replica(OpId op) {
-    if (const NodeId node = history_.node(op); node != kNoNode) field(Field::node), name(history_.node_name(node));
-    if (const std::optional<std::int64_t> version = history_.version(op)) field(Field::version), integer(*version);
+    const auto is_argument = [&](Field field) { return history_.kind(op) == Kind::call && history_.values().entry(history_.expected(op)).member(name_of(field)) != nullptr; };
+    if (const NodeId node = history_.node(op); node != kNoNode && !is_argument(Field::node)) field(Field::node), name(history_.node_name(node));
+    if (const std::optional<std::int64_t> version = history_.version(op); version && !is_argument(Field::version)) field(Field::version), integer(*version);
   }
 
   const History& history_;
