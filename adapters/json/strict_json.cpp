@@ -1,4 +1,4 @@
-// Trees of the tokens of edn::Lexer, for one short text: header lines, and every line that the fast reader did not accept. Recursion is bounded by kJsonDepthMax.
+// Trees of the tokens of edn::Lexer, for every text that fast_json.cpp did not accept. Recursion is bounded by kJsonDepthMax.
 // Cost: O(n log n), the logarithm for finding a name that appears twice in one object.
 // Tested by tests/adapters/strict_json_test.cpp, and against the fast reader by tests/fuzz/.
 #include "adapters/json/strict_json.hpp"
@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "adapters/edn/lexer.hpp"
+#include "adapters/json/fast_json.hpp"
 #include "adapters/text/utf8.hpp"
 #include "checker/support/assert.hpp"
 
@@ -115,7 +116,12 @@ std::string Json::description() const {
   return {};
 }
 
-Result<Json, JsonFault> parse_json(std::string_view text) { return TreeReader(text).read(); }
+Result<Json, JsonFault> parse_json_carefully(std::string_view text) { return TreeReader(text).read(); }
+
+Result<Json, JsonFault> parse_json(std::string_view text) {
+  if (Json tree; parse_json_fast(text, tree)) return tree;
+  return parse_json_carefully(text);
+}
 
 Value to_value(const Json& json) {
   if (json.type == Json::Type::object) {

@@ -24,16 +24,20 @@ std::string unknown_operation(const UserObject& object, std::string_view name) {
 
 std::string CallRows::fill(Operation& row, const std::string& operation, Value::Members request, std::optional<Value> answer,
                            const Value& process, HistoryBuilder& builder) {
+  request.emplace_back("op", operation);
+  return fill(row, Value::object(std::move(request)), std::move(answer), process, builder);
+}
+
+std::string CallRows::fill(Operation& row, Value request, std::optional<Value> answer, const Value& process, HistoryBuilder& builder) {
+  const std::string& operation = *request.member("op")->as_string();
   const std::vector<std::string>& known = object_->operations();
   if (!known.empty() && !std::binary_search(known.begin(), known.end(), operation)) return unknown_operation(*object_, operation);
-  request.emplace_back("op", operation);
-  const Value asked = Value::object(std::move(request));
   row.kind = Kind::call;
-  row.expected = builder.value(asked);
+  row.expected = builder.value(request);
   row.success = answer.has_value();
   row.value = answer ? builder.value(*answer) : kNull;
   try {
-    row.key = builder.key(server_->key_of({.request = asked, .process = process}));
+    row.key = builder.key(server_->key_of({.request = request, .process = process}));
   } catch (const UserObjectError& wrong) {
     return wrong.what();
   }

@@ -25,6 +25,8 @@ class CallRows {
   /// Answers what is wrong, or an empty string.
   [[nodiscard]] std::string fill(Operation& row, const std::string& operation, Value::Members request, std::optional<Value> answer,
                                  const Value& process, HistoryBuilder& builder);
+  /// The same for a request that is an object already, with the operation's name as its member `op`.
+  [[nodiscard]] std::string fill(Operation& row, Value request, std::optional<Value> answer, const Value& process, HistoryBuilder& builder);
 
  private:
   std::shared_ptr<const UserObject> object_;

@@ -107,7 +107,8 @@ Value::Value(double d) {
 }
 
 Value Value::object(Members members) {
-  std::sort(members.begin(), members.end(), [](const auto& a, const auto& b) { return a.first < b.first; });
+  const auto before = [](const auto& a, const auto& b) { return a.first < b.first; };
+  if (!std::is_sorted(members.begin(), members.end(), before)) std::sort(members.begin(), members.end(), before);
   Array flat;
   flat.reserve(2 * members.size());
   for (auto& [name, value] : members) {

@@ -38,6 +38,7 @@ void CallLineReader::operation(const Json& json, const Json& line, HistoryBuilde
   const std::string_view answer = json.find("result") != nullptr ? "result" : answer_member(*name);
   std::optional<Value> answered;
   Value::Members request;
+  request.reserve(json.members.size());
   for (const auto& [member, value] : json.members) {
     const std::optional<Field> field = field_named(member);
     if (std::find(hidden_.begin(), hidden_.end(), member) != hidden_.end()) {

@@ -21,6 +21,8 @@ class CallLineReader {
 
   /// Appends to `errors` all that is wrong; where it does, `line` holds rubbish.
   void read(const Json& json, HistoryBuilder& builder, Line& line, std::vector<std::string>& errors);
+  /// The same for an ordinary line of one operation, several times as fast. False where the line is left to read().
+  [[nodiscard]] bool read_fast(std::string_view text, HistoryBuilder& builder, Line& line);
 
  private:
   void operation(const Json& json, const Json& line, HistoryBuilder& builder, const Value& process, Operation& row,

@@ -1,13 +1,12 @@
 #include "adapters/formats/native/line.hpp"
 
-#include <algorithm>
-
 namespace clio::native {
 
 std::optional<Field> field_named(std::string_view name) {
-  const auto found = std::find(kFieldNames.begin(), kFieldNames.end(), name);
-  if (found == kFieldNames.end()) return std::nullopt;
-  return static_cast<Field>(found - kFieldNames.begin());
+  for (std::size_t i = 0; i < kFieldNames.size(); ++i) {
+    if (name.size() == kFieldNames[i].size() && name.front() == kFieldNames[i].front() && name == kFieldNames[i]) return static_cast<Field>(i);
+  }
+  return std::nullopt;
 }
 
 std::optional<Status> status_named(std::string_view name) {

@@ -114,6 +114,7 @@ class NativeReader {
       return error("found a line of " + std::to_string(text.size()) + " bytes; expected at most " + std::to_string(kLineBytesMax));
     }
     if (!builder_.header().user && (plain_.read(text, builder_, line_) || fast_.read(text, builder_, line_))) return add_line();
+    if (calls_ && calls_->read_fast(text, builder_, line_)) return add_line();
     if (native::is_blank(text)) return;
     if (const std::optional<std::size_t> invalid = first_invalid_utf8(text)) return not_utf8(text, *invalid);
     const Result<Json, JsonFault> json = parse_json(text);
