@@ -3,12 +3,16 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <atomic>
 #include <chrono>
+#include <condition_variable>
 #include <cstdlib>
 #include <fstream>
 #include <iterator>
+#include <mutex>
 #include <nlohmann/json.hpp>
 #include <ostream>
+#include <thread>
 
 #include "src/cli/command.hpp"
 #include "src/cli/options.hpp"
@@ -29,7 +33,7 @@ constexpr const char* kWatchExamples =
     "  clio watch -m causal-convergent --keep-going run.rec  tells every violation\n"
     "  my-test | clio watch -                                until the pipe is closed\n"
     "  clio watch --checkpoint run.watch run.rec             goes on where it was, if it was interrupted\n"
-    "Exit status: 0 no violation, 1 violated, 2 bad usage or a broken recording, 3 unknown.";
+    "Exit status: 0 every line was judged and holds, 1 violated, 2 bad usage or a broken or replaced recording, 3 unknown.";
 
 using Clock = std::chrono::steady_clock;
 
@@ -51,6 +55,24 @@ auto number_from(double least) {
 }
 
 std::string model_id(const watch::Standing& standing) { return std::string(standing.model->id); }
+
+/// While it lives, it sets a flag a second after a signal has asked to stop. That second is for judging the last lines.
+class GraceAfterSignal {
+ public:
+  explicit GraceAfterSignal(std::atomic<bool>& over)
+      : thread_([&over](const std::stop_token& destroyed) {
+          std::mutex mutex;
+          std::unique_lock lock(mutex);
+          std::condition_variable_any never;
+          const auto wait = [&](std::chrono::milliseconds time) { never.wait_for(lock, destroyed, time, [] { return false; }); };
+          while (!destroyed.stop_requested() && !StopOnSignal::asked().load()) wait(std::chrono::milliseconds(50));
+          wait(std::chrono::seconds(1));
+          over.store(true);
+        }) {}
+
+ private:
+  std::jthread thread_;
+};
 
 class WatchCommand final : public Command {
  public:
@@ -92,11 +114,12 @@ class WatchCommand final : public Command {
     Result<watch::GrowingFile, std::string> file = watch::GrowingFile::open(path_);
     if (!file) throw UsageError(path_ + ": " + file.error());
     if (watch.position() > 0) {
-      const Result<bool, std::string> skipped = file->skip(watch.position(), watch.header());
-      if (!skipped) throw UsageError(path_ + ": " + skipped.error());
+      const Result<bool, std::string> skipped = file->skip(watch.position(), watch.saved_digest());
+      if (!skipped) throw UsageError(path_ + ": " + skipped.error() + " (remove " + checkpoint_ + " to judge this one)");
       console.err << printable(path_) << ": goes on behind line " << watch.lines() << '\n';
     }
     const StopOnSignal stop;
+    const GraceAfterSignal grace(out_of_time_);
     const ExitStatus outcome = follow(watch, *file, console);
     clear_status(console);
     return outcome;
@@ -105,6 +128,7 @@ class WatchCommand final : public Command {
  private:
   static constexpr std::chrono::milliseconds kPatience{50};
   static constexpr std::chrono::seconds kBetweenCheckpoints{10};
+  static constexpr int kPiecesAfterSignal = 16;    ///< read to catch up; with a longer backlog the answer is unknown
   static constexpr std::size_t kMemoryOfText = 6;  ///< bytes in use at most for one of the text that is held
 
   [[nodiscard]] watch::Settings settings() const {
@@ -114,6 +138,7 @@ class WatchCommand final : public Command {
     settings.text_max = (static_cast<std::size_t>(memory_mib_) << 20) / kMemoryOfText;
     settings.limits.time = std::chrono::nanoseconds(static_cast<std::int64_t>(timeout_ * 1e9));
     settings.limits.memory_bytes = static_cast<std::size_t>(memory_mib_) << 20;
+    settings.limits.interrupted = &out_of_time_;
     for (const Model* model : settings.models) {
       if (!watch::can_watch(*model)) {
         throw UsageError(std::string(model->id) + " cannot be judged before the recording has ended ('clio check -m " +
@@ -130,13 +155,20 @@ class WatchCommand final : public Command {
     Outputs(console, {path_}).open({"--checkpoint", checkpoint_});  // whether it can be written, and is not the recording
     std::ifstream file(checkpoint_, std::ios::binary);
     const std::string saved{std::istreambuf_iterator<char>(file), std::istreambuf_iterator<char>()};
-    return saved.empty() ? watch::Watch(settings()) : usable(watch::Watch::resume(settings(), saved), checkpoint_ + ": ");
+    if (saved.empty()) return watch::Watch(settings());
+    watch::Watch resumed = usable(watch::Watch::resume(settings(), saved), checkpoint_ + ": ");
+    if (!resumed.saved_digest().empty()) return resumed;
+    if (resumed.position() > 0) {
+      console.err << printable(checkpoint_) << ": this checkpoint of an earlier version does not identify its recording, so "
+                  << printable(path_) << " is judged from its first line\n";
+    }
+    return watch::Watch(settings());
   }
 
-  void save(const watch::Watch& watch, Console& console) {
-    if (checkpoint_.empty()) return;
+  void save(const watch::Watch& watch, const watch::GrowingFile& recording, Console& console) {
+    if (checkpoint_.empty() || out_of_time_.load()) return;  // a judgement that the signal has cut short is repeated by the next run
     OutputFile file(checkpoint_, console.out);
-    watch.save(file.stream());
+    watch.save(file.stream(), recording.digest_of_lines());
     file.commit();
     saved_ = Clock::now();
   }
@@ -147,34 +179,54 @@ class WatchCommand final : public Command {
     Clock::time_point grew = Clock::now(), judged = grew;
     Clock::duration judging{0};
     saved_ = grew;
+    int pieces_after_signal = 0;
+    bool postponed = true;  // the last judgement, perhaps by an earlier run, has left answers open because of a backlog
     while (true) {
-      const Result<State, std::string> state = file.read(piece, kPatience);
-      if (!state) throw UsageError(path_ + ": " + state.error());
+      const bool stopped = StopOnSignal::asked().load();  // before reading, so that all that was written before the signal is seen
+      const Result<State, std::string> state = file.read(piece, stopped ? std::chrono::milliseconds(0) : kPatience);
+      if (!state) {
+        if (const std::optional<ExitStatus> over = tell(watch, watch.judge(), console)) return *over;
+        throw UsageError(path_ + ": " + state.error());
+      }
       watch.feed(piece);
       const Clock::time_point now = Clock::now();
-      if (*state == State::data) grew = now;
-      const bool ended =
-          *state == State::ended || (idle_ && *state == State::nothing && now - grew >= std::chrono::duration<double>(*idle_));
-      const bool stopped = StopOnSignal::asked().load();
+      const bool behind = *state == State::data;
+      if (behind) grew = now;
+      if (*state == State::ended || (idle_ && !behind && now - grew >= std::chrono::duration<double>(*idle_)))
+        return conclude(watch, file, "ended", watch::Backlog::none, console);
+      if (stopped && behind && ++pieces_after_signal < kPiecesAfterSignal) continue;
+      if (stopped) return conclude(watch, file, "interrupted", behind ? watch::Backlog::some : watch::Backlog::none, console);
       // What is there is judged at once when the writer pauses; but what is held is not judged again and again for a few lines.
-      const bool caught_up = *state != State::data && now - judged >= judging;
-      const bool finishing = ended && checkpoint_.empty();  // which judges all that is held
-      if (watch.anything_new() && !finishing && (ended || stopped || caught_up || watch.due())) {
-        const std::optional<ExitStatus> over = tell(watch, watch.judge(), console);
+      const bool pause = !behind && now - judged >= judging;
+      if ((pause && postponed) || (watch.anything_new() && (pause || watch.due()))) {
+        postponed = behind;
+        const std::optional<ExitStatus> over = tell(watch, watch.judge(behind ? watch::Backlog::some : watch::Backlog::none), console);
         judged = Clock::now();
         judging = judged - now;
         if (over) return *over;
-        if (ended || stopped || judged - saved_ >= kBetweenCheckpoints) save(watch, console);
+        if (judged - saved_ >= kBetweenCheckpoints) save(watch, file, console);
       }
-      if (ended) {
-        const std::optional<ExitStatus> over = tell(watch, watch.finish(), console);
-        return over ? *over : summary(watch, "ended", console);
-      }
-      if (stopped) return summary(watch, "interrupted", console);
       if (std::none_of(watch.standings().begin(), watch.standings().end(), [](const watch::Standing& standing) { return standing.judged; }))
-        return summary(watch, "given up", console);
+        return summary(watch, out_of_time_.load() ? "interrupted" : "given up", console);
       show_status(watch, file, console);
     }
+  }
+
+  /// Judges all that was read as `clio check` would. With a backlog the answer is unknown, unless a violation is certain already.
+  ExitStatus conclude(watch::Watch& watch, const watch::GrowingFile& file, const std::string& how, watch::Backlog backlog,
+                      Console& console) {
+    if (!checkpoint_.empty() || backlog == watch::Backlog::some) {
+      if (const std::optional<ExitStatus> over = tell(watch, watch.judge(watch::Backlog::some), console)) return *over;
+      save(watch, file, console);
+    }
+    if (backlog == watch::Backlog::some) {
+      watch.abandon("the watch was interrupted before it had read the rest");
+      tell_unknown(watch, console);
+    } else if (const std::optional<ExitStatus> over = tell(watch, watch.finish(), console)) {
+      return *over;
+    }
+    if (const std::optional<std::string> wrong = file.rewritten(out_of_time_)) throw UsageError(path_ + ": " + *wrong);
+    return summary(watch, how, console);
   }
 
   /// Tells what a judgement found; the exit status if that is the end.
@@ -198,6 +250,12 @@ class WatchCommand final : public Command {
                     << judgement_text(violation.judgement, text_) << '\n';
       }
     }
+    tell_unknown(watch, console);
+    if (found->empty() || keep_going_) return std::nullopt;
+    return ExitStatus::violated;
+  }
+
+  void tell_unknown(const watch::Watch& watch, Console& console) {
     told_unknown_.resize(watch.standings().size(), false);
     for (std::size_t i = 0; i < told_unknown_.size(); ++i) {
       const watch::Standing& standing = watch.standings()[i];
@@ -218,8 +276,6 @@ class WatchCommand final : public Command {
       }
     }
     console.out << std::flush;
-    if (found->empty() || keep_going_) return std::nullopt;
-    return ExitStatus::violated;
   }
 
   ExitStatus summary(const watch::Watch& watch, const std::string& how, Console& console) {
@@ -243,11 +299,13 @@ class WatchCommand final : public Command {
                                          : " from line " + std::to_string(standing.unknown_from);
       text += "\n";
     }
-    if (json_)
-      console.out << json_line({{"event", how}, {"line", watch.lines()}, {"operations", watch.operations()}, {"models", std::move(models)}})
-                  << '\n';
-    else
-      console.out << text;
+    nlohmann::ordered_json event{
+        {"event", how}, {"line", watch.lines()}, {"operations", watch.operations()}, {"models", std::move(models)}};
+    if (!watch.cut_off().empty()) {
+      event["warnings"].push_back(watch.cut_off());
+      text += "  warning: " + watch.cut_off() + "\n";
+    }
+    console.out << (json_ ? json_line(event) + "\n" : text);
     return outcome;
   }
 
@@ -272,6 +330,7 @@ class WatchCommand final : public Command {
   ColourOption colour_;
   std::string path_, checkpoint_;
   std::vector<std::string> models_;
+  std::atomic<bool> out_of_time_{false};
   bool keep_going_ = false, json_ = false;
   std::optional<double> idle_, status_every_;
   std::uint64_t memory_mib_ = 1024;

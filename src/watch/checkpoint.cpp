@@ -16,7 +16,7 @@ constexpr const char* kBroken = "it is no checkpoint of clio watch, or a broken 
 
 }  // namespace
 
-void Watch::save(std::ostream& out) const {
+void Watch::save(std::ostream& out, std::string_view digest) const {
   nlohmann::ordered_json models = nlohmann::ordered_json::array();
   for (const Standing& standing : standings_) {
     models.push_back({{"id", standing.model->id},
@@ -28,6 +28,7 @@ void Watch::save(std::ostream& out) const {
   const std::string dropped = dropped_.bytes();
   const nlohmann::ordered_json head{{"clio_watch", kVersion},
                                     {"position", position_},
+                                    {"digest", digest},
                                     {"lines", lines_},
                                     {"operations", operations_},
                                     {"horizon", horizon_},
@@ -66,6 +67,7 @@ Result<Watch, std::string> Watch::resume(Settings settings, const std::string& c
     }
     if (!same) return Unexpected("it was made with -m " + asked + "; expected the same models");
     head.at("position").get_to(watch.position_);
+    watch.saved_digest_ = head.value("digest", "");
     head.at("lines").get_to(watch.lines_);
     head.at("operations").get_to(watch.operations_);
     head.at("horizon").get_to(watch.horizon_);

@@ -8,7 +8,6 @@
 #include <memory>
 #include <utility>
 
-#include "checker/support/assert.hpp"
 #include "src/watch/closed_part.hpp"
 #include "src/watch/watch.hpp"
 
@@ -38,43 +37,50 @@ RecordedText Watch::archived_sources(const History& history, OpId reader) const 
   return written ? std::move(sources) : RecordedText();
 }
 
-Violation Watch::explained(const Model& model, std::size_t line, const Moment& moment) const {
+Violation Watch::explained(const History& held, const Model& model, std::size_t line, const Moment& moment) const {
   const RecordedText* text = &text_;
-  HistoryOrErrors history = text_.read(line + 1);
-  CLIO_ASSERT(history.has_value());
+  SubHistory view = first_lines(text_, held, line + 1, model, moment);
+  const History& history = view.history;
   const std::optional<std::size_t> reader = text_.completed_by(line);
   RecordedText with_archive;
   bool overwritten_or_never_written = false;
-  if (model.needs_times && reader && history->object() == Object::register_) {
-    const OpId op = id_at<OpId>(*reader);
-    const RecordedText sources = archived_sources(*history, op);
-    if (sources.lines() != 0) {
-      with_archive = RecordedText::joined(sources, text_, line + 1);
-      HistoryOrErrors more = with_archive.read();
-      if (more && verdicts(*more, moment, std::array{&model}).front().answer == Answer::violated) {
-        text = &with_archive;
-        history = std::move(more);
+  const auto place = reader ? std::find(view.origin.begin(), view.origin.end(), id_at<OpId>(*reader)) : view.origin.end();
+  if (model.needs_times && place != view.origin.end() && history.object() == Object::register_) {
+    const OpId op = id_at<OpId>(static_cast<std::size_t>(place - view.origin.begin()));
+    const std::optional<ValueId> found = found_by(history, op);
+    overwritten_or_never_written = !archive_whole_ && found && *found != history.initial(history.key(op)) &&
+                                   !written_values(history).contains(packed(history.key(op), *found));
+    if (const RecordedText sources = archived_sources(history, op); sources.lines() != 0) {
+      with_archive = RecordedText::joined(sources, text_, moment.lines);
+      std::size_t lines = 0;
+      while (lines < with_archive.lines() && with_archive.number(lines) <= text_.number(line)) ++lines;
+      if (const HistoryOrErrors all = with_archive.read()) {
+        SubHistory more = first_lines(with_archive, *all, lines, model, moment);
+        if (verdicts(more.history, moment, std::array{&model}).front().answer == Answer::violated) {
+          text = &with_archive;
+          view = std::move(more);
+          overwritten_or_never_written = false;
+        }
       }
     }
-    const std::optional<ValueId> found = found_by(*history, op);
-    overwritten_or_never_written = text == &text_ && !archive_whole_ && found && *found != history->initial(history->key(op)) &&
-                                   !written_values(*history).contains(packed(history->key(op), *found));
   }
 
   const CheckOptions options{.limits = settings_.limits, .keep_witnesses = false};
-  const std::optional<SubHistory> part = without(*history, left_out(BaseRelations(*history), moment, model));
-  const Verdict verdict = check(part ? part->history : *history, model, options);
+  const std::optional<SubHistory> part = without(history, left_out(BaseRelations(history), moment, model));
+  const Verdict verdict = check(part ? part->history : history, model, options);
   std::vector<OpId> proof, ids;
   for (const OpId op : verdict.counterexample ? verdict.counterexample->operations : std::vector<OpId>()) {
     proof.push_back(part ? part->origin[index(op)] : op);
-    ids.push_back(id_at<OpId>(text->id_in_recording(index(proof.back()))));
+    ids.push_back(id_at<OpId>(text->id_in_recording(index(view.origin[index(proof.back())]))));
   }
 
   Violation violation{.line = text_.number(line)};
   Judgement& judgement = violation.judgement;
-  judgement.owned = std::make_unique<const History>(sub_history(*history, proof, ids).history);
+  judgement.owned = std::make_unique<const History>(sub_history(history, proof, ids).history);
   judgement.subject = judgement.owned.get();
   judgement.verdicts.push_back(check(*judgement.subject, model, options));
+  if (judgement.verdicts.front().answer != Answer::violated)  // a limit has cut the explanation short, but the violation stands
+    judgement.verdicts.front() = {.model = &model, .answer = Answer::violated};
   judgement.weakest_violated.push_back(&model);
   if (Verdict& told = judgement.verdicts.front(); overwritten_or_never_written && told.counterexample) {
     told.counterexample->anomaly = Anomaly::order_violation;

@@ -10,35 +10,57 @@
 #include <thread>
 #include <utility>
 
-#include "src/text/words.hpp"
-
 namespace clio::watch {
 namespace {
 
 constexpr std::size_t kPieceBytes = std::size_t{256} << 10;
 constexpr int kPipeBytes = 1 << 20;  // what Linux grants everybody
 
+constexpr std::size_t kTailBytes = 4096;
+constexpr const char* kOnlyGrows = " while it was watched; expected a recording that only grows";
+
 std::string said_by_system() { return std::generic_category().message(errno); }
+
+std::int64_t change_time_ns(const struct stat& status) { return status.st_ctim.tv_sec * 1'000'000'000 + status.st_ctim.tv_nsec; }
+
+/// Fills `bytes` from this offset of the file. False if it has fewer.
+bool read_at(int file, std::uint64_t offset, std::string& bytes) {
+  for (std::size_t done = 0; done < bytes.size();) {
+    const ssize_t size = ::pread(file, bytes.data() + done, bytes.size() - done, static_cast<off_t>(offset + done));
+    if (size < 0 && errno == EINTR) continue;
+    if (size <= 0) return false;
+    done += static_cast<std::size_t>(size);
+  }
+  return true;
+}
 
 }  // namespace
 
 Result<GrowingFile, std::string> GrowingFile::open(const std::string& path) {
-  const int file = path == "-" ? STDIN_FILENO : ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
-  if (file < 0) return Unexpected(said_by_system());
-  GrowingFile opened(file, false, true);
+  GrowingFile opened;
+  opened.file_ = path == "-" ? STDIN_FILENO : ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
   struct stat status {};
-  if (::fstat(file, &status) != 0) return Unexpected(said_by_system());
+  if (opened.file_ < 0 || ::fstat(opened.file_, &status) != 0) return Unexpected(said_by_system());
   if (S_ISDIR(status.st_mode)) return Unexpected<std::string>("it is a folder; expected a recording");
   opened.regular_ = S_ISREG(status.st_mode);
-  opened.ends_ = !opened.regular_ || path == "-";
+  opened.changed_ns_ = change_time_ns(status);
+  if (opened.regular_ && path != "-") opened.path_ = path;
 #ifdef F_SETPIPE_SZ
-  if (S_ISFIFO(status.st_mode)) (void)::fcntl(file, F_SETPIPE_SZ, kPipeBytes);  // so that the writer seldom waits while something is judged
+  // The writer then seldom waits while something is judged.
+  if (S_ISFIFO(status.st_mode)) (void)::fcntl(opened.file_, F_SETPIPE_SZ, kPipeBytes);
 #endif
   return opened;
 }
 
 GrowingFile::GrowingFile(GrowingFile&& other) noexcept
-    : file_(std::exchange(other.file_, -1)), regular_(other.regular_), ends_(other.ends_), position_(other.position_) {}
+    : digest_(other.digest_),
+      digest_of_lines_(std::move(other.digest_of_lines_)),
+      path_(std::move(other.path_)),
+      tail_(std::move(other.tail_)),
+      position_(other.position_),
+      changed_ns_(other.changed_ns_),
+      file_(std::exchange(other.file_, -1)),
+      regular_(other.regular_) {}
 
 GrowingFile::~GrowingFile() {
   if (file_ > STDIN_FILENO) ::close(file_);
@@ -51,45 +73,87 @@ std::uint64_t GrowingFile::size() const {
 
 std::uint64_t GrowingFile::bytes_behind() const { return std::max(size(), position_) - position_; }
 
-Result<GrowingFile::State, std::string> GrowingFile::read(std::string_view& piece, std::chrono::milliseconds patience) {
+std::optional<std::string> GrowingFile::tail_changed() const {
+  if (path_.empty()) return std::nullopt;
+  std::string now(tail_.size(), '\0');
+  if (!read_at(file_, position_ - tail_.size(), now)) return std::string("it has become shorter") + kOnlyGrows;
+  if (now != tail_) return std::string("it was overwritten") + kOnlyGrows;
+  return std::nullopt;
+}
+
+/// A file that was only renamed or removed is followed further, because its writer may still have it open.
+std::optional<std::string> GrowingFile::replaced() const {
+  struct stat named {};
+  struct stat followed {};
+  if (::stat(path_.c_str(), &named) != 0 || ::fstat(file_, &followed) != 0) return std::nullopt;
+  if (named.st_dev == followed.st_dev && named.st_ino == followed.st_ino) return std::nullopt;
+  return std::string("it was rotated or replaced by another file") + kOnlyGrows;
+}
+
+std::optional<std::string> GrowingFile::rewritten(const std::atomic<bool>& stop) const {
+  if (path_.empty()) return std::nullopt;
+  if (std::optional<std::string> wrong = replaced()) return wrong;
+  if (std::optional<std::string> wrong = tail_changed()) return wrong;
+  if (struct stat status{}; ::fstat(file_, &status) == 0 && change_time_ns(status) == changed_ns_) return std::nullopt;
+  RunningDigest again;
+  std::string piece;
+  for (std::uint64_t offset = 0; offset < position_; offset += piece.size()) {
+    if (stop.load()) return std::nullopt;
+    piece.resize(std::min<std::uint64_t>(kPieceBytes, position_ - offset));
+    if (!read_at(file_, offset, piece)) break;
+    again.add(piece);
+  }
+  if (again.text() == digest_.text()) return std::nullopt;
+  return std::string("it was overwritten") + kOnlyGrows;
+}
+
+Result<GrowingFile::State, std::string> GrowingFile::read_some(std::string_view& piece, std::size_t bytes_max,
+                                                               std::chrono::milliseconds timeout) {
   piece = {};
   if (!regular_) {
     pollfd ready{.fd = file_, .events = POLLIN, .revents = 0};
-    if (::poll(&ready, 1, static_cast<int>(patience.count())) <= 0) return State::nothing;  // a signal ends the wait, too
+    int count = ::poll(&ready, 1, static_cast<int>(timeout.count()));
+    if (count < 0) count = ::poll(&ready, 1, 0);  // a signal has ended the wait
+    if (count <= 0) return State::nothing;
   }
   read_.resize(kPieceBytes);
-  const ssize_t size = ::read(file_, read_.data(), read_.size());
+  const ssize_t size = ::read(file_, read_.data(), bytes_max);
   if (size < 0 && errno != EINTR && errno != EAGAIN) return Unexpected(said_by_system());
-  if (size > 0) {
-    piece = std::string_view(read_).substr(0, static_cast<std::size_t>(size));
-    position_ += piece.size();
-    return State::data;
-  }
-  if (size < 0) return State::nothing;
-  if (ends_) return State::ended;
-  if (this->size() < position_)
-    return Unexpected<std::string>("it has become shorter while it was watched; expected a recording that only grows");
-  std::this_thread::sleep_for(patience);
-  return State::nothing;
+  if (std::optional<std::string> wrong = tail_changed()) return Unexpected(std::move(*wrong));
+  if (size <= 0) return size == 0 && path_.empty() ? State::ended : State::nothing;
+
+  piece = std::string_view(read_).substr(0, static_cast<std::size_t>(size));
+  position_ += piece.size();
+  const std::size_t whole_lines = piece.rfind('\n') + 1;  // npos + 1 is 0
+  digest_.add(piece.substr(0, whole_lines));
+  if (whole_lines != 0) digest_of_lines_ = digest_.text();
+  digest_.add(piece.substr(whole_lines));
+  tail_.append(piece.substr(piece.size() - std::min(piece.size(), kTailBytes)));
+  tail_.erase(0, tail_.size() - std::min(tail_.size(), kTailBytes));
+  return State::data;
 }
 
-Result<bool, std::string> GrowingFile::skip(std::uint64_t bytes, std::string_view beginning) {
-  const std::string expected = "; expected the recording that the checkpoint was made of, from its beginning";
-  std::string piece;
-  while (position_ < bytes && (!regular_ || piece.size() < beginning.size())) {
-    std::string more(std::min<std::uint64_t>(kPieceBytes, bytes - position_), '\0');
-    const ssize_t size = ::read(file_, more.data(), more.size());
-    if (size < 0 && errno == EINTR) continue;
-    if (size < 0) return Unexpected(said_by_system());
-    if (size == 0) return Unexpected("it has " + counted(position_, "byte") + expected);
-    position_ += static_cast<std::uint64_t>(size);
-    if (piece.size() < beginning.size()) piece.append(more, 0, static_cast<std::size_t>(size));
+Result<GrowingFile::State, std::string> GrowingFile::read(std::string_view& piece, std::chrono::milliseconds timeout) {
+  Result<State, std::string> state = read_some(piece, kPieceBytes, timeout);
+  if (!state || *state != State::nothing || path_.empty()) return state;
+  std::this_thread::sleep_for(timeout);
+  state = read_some(piece, kPieceBytes, timeout);
+  if (!state || *state != State::nothing) return state;
+  if (std::optional<std::string> wrong = replaced()) return Unexpected(std::move(*wrong));
+  return state;
+}
+
+Result<bool, std::string> GrowingFile::skip(std::uint64_t bytes, std::string_view digest) {
+  while (position_ < bytes) {
+    std::string_view piece;
+    const Result<State, std::string> state =
+        read_some(piece, std::min<std::uint64_t>(kPieceBytes, bytes - position_), std::chrono::seconds(1));
+    if (!state) return Unexpected(state.error());
+    if (*state == State::ended || (*state == State::nothing && regular_)) break;
   }
-  if (!piece.starts_with(beginning)) return Unexpected("it begins otherwise" + expected);
-  if (!regular_) return true;
-  if (size() < bytes) return Unexpected("it has " + counted(size(), "byte") + expected);
-  position_ = bytes;
-  if (::lseek(file_, static_cast<off_t>(bytes), SEEK_SET) < 0) return Unexpected(said_by_system());
+  if (digest_.text() != digest)
+    return Unexpected<std::string>(
+        "it is shorter or begins otherwise; expected the recording that the checkpoint was made of, from its beginning");
   return true;
 }
 

@@ -2,13 +2,15 @@
 //
 // What makes a violation certain before the recording has ended? Operations that are added, and running ones that end, only add
 // constraints, unless they write what a read returned. So a read is judged once every write that may explain it is there:
-// - linearizable: once an operation was called after the read had been answered. What is called later still cannot explain it.
+// - linearizable: once an operation was called after the read had been answered, by more than the clocks' uncertainty. What is called
+//   later still cannot explain it. Until then the answer is open, and its operation counts as unknown.
 // - the other models: once somebody has written its value. (The lines of a write stand above those of its readers, for an invocation is
 // written before the operation is sent.) A value that nobody ever
 //   wrote is a violation at the end.
 // What is left out of a history for this or another reason takes along what it may explain (close()).
 //
-// Violations are rare: that there is one is seen for many lines at a time, and then the line is searched by halving.
+// Violations are rare: that there is one is seen for many lines at a time, and then the line is searched by halving. Under real
+// time a later line may explain an earlier one, so the search hides the outcomes in later lines, but not their invocations.
 //
 // Tested by tests/watch/.
 
@@ -16,10 +18,12 @@
 
 #include <algorithm>
 #include <array>
+#include <chrono>
 #include <utility>
 
 #include "checker/support/give_back_memory.hpp"
 #include "src/watch/closed_part.hpp"
+#include "src/watch/earlier_view.hpp"
 
 namespace clio::watch {
 namespace {
@@ -70,7 +74,7 @@ bool Watch::due() const {
   return added >= std::max(judged_bytes_, std::min(kWorthJudging, settings_.text_max / 8)) || text_.bytes() >= settings_.text_max;
 }
 
-Result<std::vector<Violation>, InputError> Watch::judge() { return judge(false); }
+Result<std::vector<Violation>, InputError> Watch::judge(Backlog backlog) { return judge(false, backlog); }
 
 Result<std::vector<Violation>, InputError> Watch::finish() {
   if (!partial_.empty()) {
@@ -78,7 +82,12 @@ Result<std::vector<Violation>, InputError> Watch::finish() {
     if (text_.add_last(partial_, number_of(lines_), number_of(operations_))) ++operations_;
     partial_.clear();
   }
-  return judge(true);
+  if (operations_ == 0) abandon("the recording has no operation, so nothing was judged");
+  return judge(true, Backlog::none);
+}
+
+void Watch::abandon(const std::string& why) {
+  for (Standing& standing : standings_) make_unknown(standing, lines_ + 1, why);
 }
 
 void Watch::make_unknown(Standing& standing, std::uint64_t line, std::string why) {
@@ -110,10 +119,10 @@ std::optional<InputError> Watch::refusal(const History& history) const {
   return std::nullopt;
 }
 
-bool Watch::answer_open(const History& history, OpId op, const Moment& moment) const {
-  if (moment.ended || history.status(op) != Status::ok || (history.kind(op) != Kind::read && history.kind(op) != Kind::cas)) return false;
+bool Watch::answer_open(const History& history, OpId op, const Moment& moment) {
+  if (moment.ended || history.status(op) != Status::ok) return false;
   const Time uncertainty = history.header().clock_uncertainty;
-  return history.response(op) >= kNever - uncertainty || history.response(op) + uncertainty >= moment.latest_call;
+  return history.response(op) >= kNever - uncertainty || history.response(op) + uncertainty >= moment.next_call;
 }
 
 std::vector<bool> Watch::left_out(const BaseRelations& relations, const Moment& moment, const Model& model) const {
@@ -124,11 +133,11 @@ std::vector<bool> Watch::left_out(const BaseRelations& relations, const Moment& 
   bool any = false;
   for (std::size_t i = 0; i < history.size(); ++i) {
     const OpId op = id_at<OpId>(i);
-    bool leave = real_time && answer_open(history, op, moment);
+    bool leave = false;
     if (const std::optional<ValueId> found = real_time && !limited ? std::nullopt : found_by(history, op)) {
       const CellId cell = relations.read_cell(op);
       const bool from_nowhere = !relations.is_initial(cell) && relations.writers(cell).empty();
-      if (!real_time && from_nowhere) leave = leave || !moment.ended || moment.written.contains(packed(history.key(op), *found));
+      if (!real_time && from_nowhere) leave = !moment.ended || moment.written.contains(packed(history.key(op), *found));
       if (limited) leave = leave || from_nowhere || dropped_.may_hold(history, history.key(op), *found);
     } else if (limited && history.kind(op) == Kind::cas && history.status(op) == Status::ok) {
       leave = true;  // what it found may have been dropped
@@ -141,10 +150,29 @@ std::vector<bool> Watch::left_out(const BaseRelations& relations, const Moment& 
 }
 
 std::vector<Verdict> Watch::verdicts(const History& history, const Moment& moment, std::span<const Model* const> models) const {
-  const CheckOptions options{.limits = settings_.limits, .explain = false, .keep_witnesses = false};
-  const BaseRelations relations(history);
-  const std::optional<SubHistory> part = without(history, left_out(relations, moment, *models.front()));
-  return part ? check(part->history, models, options) : check(relations, models, options);
+  CheckOptions options{.limits = settings_.limits, .explain = false, .keep_witnesses = false};
+  const auto judged = [&](const History& view) {
+    const BaseRelations relations(view);
+    const std::optional<SubHistory> part = without(view, left_out(relations, moment, *models.front()));
+    return part ? check(part->history, models, options) : check(relations, models, options);
+  };
+  std::vector<Verdict> all = judged(history);
+  if (!models.front()->needs_times || all.front().answer != Answer::violated) return all;
+
+  // The violation is certain only if it remains when the open answers are unknown.
+  std::vector<Shown> shown(history.size(), Shown::as_recorded);
+  for (std::size_t i = 0; i < history.size(); ++i) {
+    if (answer_open(history, id_at<OpId>(i), moment)) shown[i] = Shown::as_unknown;
+  }
+  if (std::find(shown.begin(), shown.end(), Shown::as_unknown) == shown.end()) return all;
+  hide_late_unknowns(history, shown);
+  if (history.object() == Object::register_) return judged(earlier_view(history, shown).history);
+  // Unknown operations can make the search much harder. Nothing of other objects is dropped, so a later judgement can decide.
+  const std::chrono::nanoseconds worth_it = std::chrono::seconds(1) + 10 * all.front().spent;
+  options.limits.time = std::min(options.limits.time.value_or(worth_it), worth_it);
+  all = judged(earlier_view(history, shown).history);
+  if (all.front().answer == Answer::unknown) all.front().answer = Answer::satisfied;
+  return all;
 }
 
 std::vector<Standing*> Watch::violated(const History& history, const Moment& moment) {
@@ -169,12 +197,25 @@ std::vector<Standing*> Watch::violated(const History& history, const Moment& mom
   return violated;
 }
 
-std::size_t Watch::first_violated_line(const Model& model, const Moment& moment) const {
+/// What the first `lines` lines of a text say. `history` is of more lines of that text.
+SubHistory Watch::first_lines(const RecordedText& text, const History& history, std::size_t lines, const Model& model,
+                              const Moment& moment) {
+  std::vector<Shown> shown(history.size(), Shown::as_recorded);
+  for (std::size_t i = 0; i < history.size(); ++i) {
+    const bool open = model.needs_times && answer_open(history, id_at<OpId>(i), moment);
+    if (text.completion(i).value_or(lines) < lines && !open) continue;
+    shown[i] = model.needs_times || text.invocation(i) < lines ? Shown::as_unknown : Shown::not_at_all;
+  }
+  if (model.needs_times) hide_late_unknowns(history, shown);
+  return earlier_view(history, shown);
+}
+
+std::size_t Watch::first_violated_line(const History& history, const Model& model, const Moment& moment) const {
   std::size_t holds = 1, fails = moment.lines;  // so many lines
   while (holds + 1 < fails) {
     const std::size_t half = holds + (fails - holds) / 2;
-    const HistoryOrErrors history = text_.read(half);
-    const bool violated = history && verdicts(*history, moment, std::array{&model}).front().answer == Answer::violated;
+    const History beginning = first_lines(text_, history, half, model, moment).history;
+    const bool violated = verdicts(beginning, moment, std::array{&model}).front().answer == Answer::violated;
     (violated ? fails : holds) = half;
   }
   return fails - 1;
@@ -187,7 +228,26 @@ std::size_t Watch::lines_to_judge(bool ended) const {
   return ended || others || text_.operations() == 0 ? text_.lines() : text_.invocation(text_.operations() - 1) + 1;
 }
 
-Result<std::vector<Violation>, InputError> Watch::judge(bool ended) {
+/// Invocations may be late. A backlog may hold any that refusal() accepts. Without one there is no later line to contradict a violation, so
+/// it is enough to allow for the lateness that was seen.
+Time Watch::next_call(const History& history, Backlog backlog) const {
+  Time certain = horizon_;
+  if (history.size() > settings_.late_operations)
+    certain = std::max(certain, history.call(id_at<OpId>(history.size() - 1 - settings_.late_operations)));
+  if (backlog == Backlog::some || history.empty()) return certain;
+  const auto distance = [](Time from, Time to) { return static_cast<std::uint64_t>(to) - static_cast<std::uint64_t>(from); };
+  Time latest = certain;
+  std::uint64_t lateness = 0;
+  for (std::size_t i = 0; i < history.size(); ++i) {
+    const Time call = history.call(id_at<OpId>(i));
+    if (call < certain) continue;
+    latest = std::max(latest, call);
+    lateness = std::max(lateness, distance(call, latest));
+  }
+  return static_cast<Time>(static_cast<std::uint64_t>(latest) - lateness);
+}
+
+Result<std::vector<Violation>, InputError> Watch::judge(bool ended, Backlog backlog) {
   std::vector<Violation> found;
   if (text_.lines() == 0) return found;
   while (true) {
@@ -195,8 +255,8 @@ Result<std::vector<Violation>, InputError> Watch::judge(bool ended) {
     const HistoryOrErrors history = text_.read(judged);
     if (!history) return Unexpected(history.error().front());
     if (std::optional<InputError> refused = refusal(*history)) return Unexpected(std::move(*refused));
-    Moment moment{.lines = judged, .latest_call = std::numeric_limits<Time>::min(), .ended = ended};
-    for (std::size_t i = 0; i < history->size(); ++i) moment.latest_call = std::max(moment.latest_call, history->call(id_at<OpId>(i)));
+    Moment moment{.lines = judged, .next_call = next_call(*history, backlog), .ended = ended};
+    if (ended) cut_off_ = history->header().cut_off;
 
     const std::vector<Standing*> broken = violated(*history, moment);
     if (broken.empty()) {
@@ -211,12 +271,12 @@ Result<std::vector<Violation>, InputError> Watch::judge(bool ended) {
     }
     if (ended) moment.written = written_values(*history);
     std::vector<std::size_t> lines;
-    for (const Standing* standing : broken) lines.push_back(first_violated_line(*standing->model, moment));
+    for (const Standing* standing : broken) lines.push_back(first_violated_line(*history, *standing->model, moment));
     const std::size_t first = *std::min_element(lines.begin(), lines.end());
     const std::optional<std::size_t> completed = text_.completed_by(first);
     for (std::size_t i = 0; i < broken.size(); ++i) {
       if (lines[i] != first) continue;
-      found.push_back(explained(*broken[i]->model, first, moment));
+      found.push_back(explained(*history, *broken[i]->model, first, moment));
       ++broken[i]->violations;
       if (completed) continue;  // else a write has given a read from before it a source, and no answer can be taken back
       make_unknown(*broken[i], text_.number(first), "a value was read before it was written");

@@ -50,6 +50,9 @@ struct Violation {
   Judgement judgement;
 };
 
+/// Whether more of the recording has been written than was fed.
+enum class Backlog : std::uint8_t { none, some };
+
 /// Judges a recording while it is written.
 ///
 ///     Watch watch({.models = {&kLinearizable}});
@@ -70,10 +73,15 @@ class Watch {
   [[nodiscard]] bool anything_new() const { return text_.lines() > judged_lines_; }
 
   /// Every violation that is certain now and was not before, in the order of their lines; without keep_going only those of the first such
-  /// line. The error says what is wrong with the recording.
-  [[nodiscard]] Result<std::vector<Violation>, InputError> judge();
-  /// The same where nothing follows any more.
+  /// line. The error says what is wrong with the recording. With a backlog, answers that a late invocation in it could explain are judged
+  /// later.
+  [[nodiscard]] Result<std::vector<Violation>, InputError> judge(Backlog backlog = Backlog::none);
+  /// The same where nothing follows any more. A recording without operations is unknown.
   [[nodiscard]] Result<std::vector<Violation>, InputError> finish();
+  /// Makes every model unknown from the next line on, because the rest of the recording will not be judged.
+  void abandon(const std::string& why);
+  /// What finish() left out of a torn last line, in words; empty: nothing.
+  [[nodiscard]] const std::string& cut_off() const { return cut_off_; }
 
   [[nodiscard]] std::span<const Standing> standings() const { return standings_; }
   [[nodiscard]] std::uint64_t lines() const { return lines_; }
@@ -81,11 +89,12 @@ class Watch {
   [[nodiscard]] std::size_t operations_held() const { return text_.operations(); }
   /// How many bytes of the recording were taken in, whole lines only.
   [[nodiscard]] std::uint64_t position() const { return position_; }
-  /// The recording's first line.
-  [[nodiscard]] std::string header() const { return text_.lines() == 0 ? std::string() : std::string(text_.line(0)); }
+  /// The digest that was given to save(), after resume(). Empty if the checkpoint has none, as those of earlier versions.
+  [[nodiscard]] const std::string& saved_digest() const { return saved_digest_; }
 
-  /// Writes what a later run needs to go on behind position(). Precondition: judge() has just been called.
-  void save(std::ostream& out) const;
+  /// Writes what a later run needs to go on behind position(). `digest` identifies the recording up to there. Precondition: judge() has
+  /// just been called.
+  void save(std::ostream& out, std::string_view digest = {}) const;
   /// Goes on where another run was; the settings have the same models. The error says what is wrong.
   [[nodiscard]] static Result<Watch, std::string> resume(Settings settings, const std::string& checkpoint);
 
@@ -93,26 +102,29 @@ class Watch {
   /// What was known when a judgement began.
   struct Moment {
     std::size_t lines = 0;                      ///< of text_: so many are judged
-    Time latest_call;                           ///< what was answered before it cannot depend on anything that follows
+    Time next_call;                             ///< no later line calls an operation earlier, so what was answered before is final
     bool ended = false;                         ///< nothing follows
     std::unordered_set<std::uint64_t> written;  ///< values of keys, where it has ended and something is violated
   };
 
   void add_line(std::string_view line);
-  [[nodiscard]] Result<std::vector<Violation>, InputError> judge(bool ended);
+  [[nodiscard]] Result<std::vector<Violation>, InputError> judge(bool ended, Backlog backlog);
+  [[nodiscard]] Time next_call(const History& history, Backlog backlog) const;
   [[nodiscard]] std::size_t lines_to_judge(bool ended) const;
   [[nodiscard]] std::optional<InputError> refusal(const History& history) const;
   static void make_unknown(Standing& standing, std::uint64_t line, std::string why);
 
   // What of a history can be judged, and how.
-  [[nodiscard]] bool answer_open(const History& history, OpId op, const Moment& moment) const;
+  [[nodiscard]] static bool answer_open(const History& history, OpId op, const Moment& moment);
   [[nodiscard]] std::vector<bool> left_out(const BaseRelations& relations, const Moment& moment, const Model& model) const;
   [[nodiscard]] std::vector<Verdict> verdicts(const History& history, const Moment& moment, std::span<const Model* const> models) const;
   [[nodiscard]] std::vector<Standing*> violated(const History& history, const Moment& moment);
-  [[nodiscard]] std::size_t first_violated_line(const Model& model, const Moment& moment) const;
+  [[nodiscard]] static SubHistory first_lines(const RecordedText& text, const History& history, std::size_t lines, const Model& model,
+                                              const Moment& moment);
+  [[nodiscard]] std::size_t first_violated_line(const History& history, const Model& model, const Moment& moment) const;
 
   // Explaining (explained.cpp).
-  [[nodiscard]] Violation explained(const Model& model, std::size_t line, const Moment& moment) const;
+  [[nodiscard]] Violation explained(const History& held, const Model& model, std::size_t line, const Moment& moment) const;
   [[nodiscard]] RecordedText archived_sources(const History& history, OpId reader) const;
 
   // Dropping (room.cpp).
@@ -123,6 +135,7 @@ class Watch {
 
   Settings settings_;
   std::vector<Standing> standings_;
+  std::string saved_digest_, cut_off_;
   std::string partial_;                              ///< a line that has not ended
   RecordedText text_;                                ///< what is held
   std::size_t judged_lines_ = 0, judged_bytes_ = 0;  ///< of text_
