@@ -16,6 +16,7 @@
 #include "adapters/objects/shipped.hpp"
 #include "checker/models/catalogue.hpp"
 #include "checker/support/nearest.hpp"
+#include "src/gate/without_effect.hpp"
 #include "src/record/client_run.hpp"
 #include "src/record/servers.hpp"
 #include "src/record/system_run.hpp"
@@ -189,6 +190,7 @@ class Reader {
     if (!subjects.is_array() || subjects.empty()) expected("subjects", subjects, "an array of at least one subject");
     for (std::size_t i = 0; i < subjects.size(); ++i) read_subject(subjects[i], "subjects[" + std::to_string(i) + "]");
     members.nothing_else();
+    config_.warnings = parts_without_effect(json_, config_.cases);
     return std::move(config_);
   }
 

@@ -87,6 +87,7 @@ struct Config {
   std::size_t memory_mib = 2048;               ///< likewise
   std::chrono::milliseconds run_limit{120'000};///< of one run of a command, a client or processes
   std::chrono::milliseconds shrink_limit{30'000}; ///< making one failing run small
+  std::vector<std::string> warnings = {};      ///< a sentence for each part of the configuration that has no effect
 };
 
 /// Reads a configuration. The error is one message: the member, what was found, what was expected (or the line, where the text is no JSON).

@@ -60,6 +60,7 @@ class Gate {
     result_.program = version_and_commit();
     result_.folder = evidence_.folder().string();
     result_.seeds = config.seeds;
+    result_.warnings = config.warnings;
     for (const Case& one : config.cases) {
       CaseResult& known = result_.cases.emplace_back();
       known.name = one.name(), known.subject = one.subject, known.workload = one.workload, known.faults = one.faults;
@@ -353,6 +354,7 @@ Result<GateResult, std::string> merge_shards(const std::vector<std::string>& fol
   if (!shards) return Unexpected(shards.error());
   const Result<Config, std::string> config = shards->front().config();
   if (!config) return Unexpected(config.error());
+  for (const ShardFile& shard : *shards) shard.each_run(*config, [](const Made&) {});  // a damaged one leaves no half result behind
   return Gate(*config, shards->front().configuration(), shards->front().path(), options).merge(*shards);
 }
 

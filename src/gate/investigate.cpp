@@ -20,6 +20,7 @@
 #include "checker/check.hpp"
 #include "checker/support/assert.hpp"
 #include "src/gate/cause.hpp"
+#include "src/gate/check_line.hpp"
 #include "src/gate/external.hpp"
 #include "src/gate/run_page.hpp"
 #include "src/gate/shrink.hpp"
@@ -59,12 +60,13 @@ StillFails same_failure(const Case& one, const Run& run, const Model* about, con
 }
 
 /// Where a run's folder has the text of its object.
-std::string object_file(const Case& one) { return "./" + folder_name(one.object->name()) + ".lua"; }
+std::string object_file(const Case& one) { return one.object ? folder_name(one.object->name()) + ".lua" : ""; }
 
-/// A script that makes the run again, as far as that can be done, and judges the kept history.
-std::string repro_script(const Case& one, const Run& run, const std::string& program, const std::vector<const Model*>& models, bool smallest) {
+/// A script that makes the run again, as far as that can be done, and judges the new run.
+std::string repro_script(const Case& one, const Run& run, const Config& limits, const std::string& program, const std::vector<const Model*>& models, bool smallest) {
   std::string script = "#!/bin/sh\n# " + printable(one.name() + ", seed " + std::to_string(run.seed) + (run.what.empty() ? "" : ": " + run.what)) +
                        ".\nset -e\ncd \"$(dirname \"$0\")\"\nclio=${CLIO:-" + shell_quoted(program) + "}\nagain=$(mktemp -d)\n";
+  CheckLine line{.models = models, .history = "history.jsonl", .object = "./" + object_file(one), .limits = &limits};
   if (one.source == Source::simulated) {
     store::RunConfig config = one.config;
     config.seed = run.seed;
@@ -75,11 +77,16 @@ std::string repro_script(const Case& one, const Run& run, const std::string& pro
     Case shown = one;
     shown.command = Secrets(one.command).command();
     if (shown.command != one.command) script += "echo 'This script holds no password: put it in place of *** and remove this line.' >&2; exit 2\n";
+    if (run.history) script += "# To judge the kept run instead: clio " + printable(check_arguments(one, line)) + "\n";
+    line.history = "\"$again\"/" + history_name(one);
+    line.as_the_subject_wrote = true;
+    for (const Model* model : one.expect.keeps) {
+      if (!contains(line.models, model)) line.models.push_back(model);
+    }
     script += "# A real run cannot be had again: this makes another one, beside the kept one.\necho \"the new run is in $again\"\nexport CLIO_SEED=" + std::to_string(run.seed) +
-              " CLIO_RUN=again\n( cd " + shell_quoted(std::filesystem::current_path().string()) + "\n" + command_of(shown, run.seed, program, "\"$again\"") + "\n)\n";
+              " CLIO_RUN=\"again-${again##*.}\"\n( cd " + shell_quoted(std::filesystem::current_path().string()) + "\n" + command_of(shown, run.seed, program, "\"$again\"") + "\n)\n";
   }
-  if (run.history) script += "\"$clio\" check" + (one.object ? " --object " + object_file(one) : "") + " -m " + joined(models, ",", &Model::id) + " history.jsonl\n";
-  return script;
+  return script + "\"$clio\" " + check_arguments(one, line) + "\n";
 }
 
 class Investigation {
@@ -161,7 +168,7 @@ class Investigation {
     if (small_) {
       failure_.command = shell_quoted(program_) + " record --scenario " + shell_quoted(folder + "/smallest.json");
     } else if (case_.source != Source::simulated && run_.history && about_ != nullptr) {  // a real run cannot be had again: its history is judged again
-      failure_.command = shell_quoted(program_) + " check -m " + std::string(about_->id) + " " + shell_quoted(folder + "/history.jsonl");
+      failure_.command = shell_quoted(program_) + " " + check_arguments(case_, {.models = {about_}, .history = shell_quoted(folder + "/history.jsonl"), .object = folder + "/" + object_file(case_)});
     } else {
       failure_.command = shell_quoted(folder + "/repro.sh");
     }
@@ -206,7 +213,7 @@ void write_account(const Case& one, const Run& run, const Config& config, const 
     }
   }
   if (one.object) evidence.write(run_folder + "/" + object_file(one), one.object->source());
-  evidence.write(run_folder + "/repro.sh", repro_script(one, run, program, models, smallest), true);
+  evidence.write(run_folder + "/repro.sh", repro_script(one, run, config, program, models, smallest), true);
   if (!run.history) return;
   Question question;
   question.models = models;

@@ -13,6 +13,7 @@
 #include "adapters/json/configuration_text.hpp"
 #include "adapters/text/shell_word.hpp"
 #include "checker/support/ordered_work.hpp"
+#include "src/gate/check_line.hpp"
 #include "src/gate/checks.hpp"
 #include "src/gate/evidence.hpp"
 #include "src/gate/external.hpp"
@@ -79,6 +80,11 @@ bool only_seen_live(Grade grade) {
   return grade == Grade::invariant_broken || grade == Grade::not_available || grade == Grade::not_the_same || grade == Grade::cut_short || grade == Grade::not_run;
 }
 
+/// Whether the history is the subject's own file. The gate replaces a history.jsonl that it could read by its native form.
+bool as_the_subject_wrote(const Kept& kept) {
+  return !kept.history.ends_with(".jsonl") || !kept.grade || *kept.grade == Grade::not_run || *kept.grade == Grade::cut_short;
+}
+
 /// The kept run, judged again.
 Run judged_again(const Kept& kept, const Case& one, const Config& config) {
   Run run;
@@ -86,7 +92,9 @@ Run judged_again(const Kept& kept, const Case& one, const Config& config) {
   if (kept.history.empty()) {
     run.grade = Grade::not_run, run.what = "the run has left no history";
   } else {
-    run = judged_file(one, kept.seed, kept.history, config);
+    Case reading = one;
+    if (!as_the_subject_wrote(kept)) reading.columns.clear();
+    run = judged_file(reading, kept.seed, kept.history, config);
     if (run.history && !kept.hash.empty() && hex_text(run.hash) != kept.hash) run.grade = Grade::not_run, run.what = "its history is not the one that was judged when it was run";
   }
   const bool live = kept.grade && only_seen_live(*kept.grade) && *kept.grade != run.grade;
@@ -151,7 +159,10 @@ GateResult recheck(const fs::path& folder, unsigned jobs) {
         for (const Model* model : run.violated) {
           if (contains(known.expect.keeps, model)) failure.model = model;
         }
-        failure.command = "clio check " + (failure.model == nullptr ? "" : "-m " + std::string(failure.model->id) + " ") + shell_quoted(from.history.empty() ? (folder / from.folder).string() : from.history);
+        const Case& one = config.cases[cases.at(from.name)];
+        CheckLine line{.history = shell_quoted(from.history.empty() ? (folder / from.folder).string() : from.history), .object = one.object_name, .as_the_subject_wrote = as_the_subject_wrote(from)};
+        if (failure.model != nullptr) line.models = {failure.model};
+        failure.command = "clio " + check_arguments(one, line);
       });
   for (const Kept& one : lost) {
     CaseResult& known = result.cases.emplace_back();
@@ -184,6 +195,7 @@ GateResult recheck(const fs::path& folder, unsigned jobs) {
   }
   std::erase_if(result.cases, [](const CaseResult& known) { return known.runs == 0; });
   result.folder = folder.string();
+  result.warnings = config.warnings;
   for (CaseResult& known : result.cases) known.complaints = complaints_of(known);
   return result;
 }

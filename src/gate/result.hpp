@@ -106,6 +106,7 @@ struct GateResult {
   std::vector<CaseResult> cases;            ///< in the configuration's order
   std::vector<std::string> weakenings;      ///< against the base: what has become weaker, in words; each fails the gate
   std::vector<std::string> changes;         ///< against the base: what has changed otherwise
+  std::vector<std::string> warnings = {};   ///< the parts of the configuration that had no effect
   bool operator==(const GateResult&) const = default;
 };
 

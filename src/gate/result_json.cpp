@@ -312,6 +312,7 @@ std::string result_json(const GateResult& result) {
             {"cases", Json::array()},
             {"weakenings", result.weakenings},
             {"changes", result.changes}};
+  if (!result.warnings.empty()) json["warnings"] = result.warnings;
   if (result.seeds.budget) json["seeds"]["budget_ms"] = result.seeds.budget->count();
   for (const CaseResult& one : result.cases) json["cases"].push_back(case_json(one));
   return json_line(json) + "\n";
@@ -337,6 +338,7 @@ Result<GateResult, std::string> read_result(std::string_view text) {
     for (std::size_t i = 0; i < cases.size(); ++i) result.cases.push_back(read_case(cases[i], place("cases", i)));
     result.weakenings = members.list("weakenings");
     result.changes = members.list("changes");
+    if (members.find("warnings") != nullptr) result.warnings = members.list("warnings");
     return result;
   } catch (const WrongMember& wrong) {
     return Unexpected(wrong.message);

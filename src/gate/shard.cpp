@@ -9,6 +9,7 @@
 
 #include "adapters/json/configuration_text.hpp"
 #include "adapters/json/shallow_json.hpp"
+#include "checker/history/user_object.hpp"
 #include "checker/models/catalogue.hpp"
 #include "src/gate/evidence.hpp"
 #include "src/record/members.hpp"
@@ -53,6 +54,44 @@ Made made_of(const Json& json, const Config& config) {
   return made;
 }
 
+std::string hash_of_objects(const Config& config) {
+  std::string scripts;
+  for (const Case& one : config.cases) scripts += one.object ? one.object->source() : "";
+  return hex_text(hash_of(scripts));
+}
+
+/// The runs that a complete shard has, in its order: every case under every seed, but a canary only until the shard has caught it.
+class DueRuns {
+ public:
+  DueRuns(const Config& config, const Seeds& seeds) : config_(config), seeds_(seeds) {
+    for (const Case& one : config.cases) uncaught_.push_back(one.expect);
+  }
+
+  [[nodiscard]] bool none() const { return next_ == seeds_.count * config_.cases.size(); }
+  [[nodiscard]] std::string text() const {
+    return none() ? "the end" : "\"" + config_.cases[which()].name() + "\" under seed " + std::to_string(seed());
+  }
+  /// False if another run is due.
+  [[nodiscard]] bool take(const Made& made) {
+    if (none() || made.which != which() || made.run.seed != seed()) return false;
+    Expectation& left = uncaught_[made.which];
+    std::erase_if(left.caught, [&](const Model* model) { return contains(made.run.violated, model); });
+    left.breaks_invariant = left.breaks_invariant && !made.broken;
+    ++next_;
+    while (!none() && config_.cases[which()].canary && uncaught_[which()].caught.empty() && !uncaught_[which()].breaks_invariant) ++next_;
+    return true;
+  }
+
+ private:
+  [[nodiscard]] std::size_t which() const { return next_ % config_.cases.size(); }
+  [[nodiscard]] std::uint64_t seed() const { return seeds_.from + next_ / config_.cases.size(); }
+
+  const Config& config_;
+  Seeds seeds_;
+  std::vector<Expectation> uncaught_;  ///< by case
+  std::uint64_t next_ = 0;
+};
+
 }  // namespace
 
 Seeds seeds_of(const Shard& shard, const Seeds& all) {
@@ -93,7 +132,8 @@ std::string ShardFile::header(const Shard& shard, const Config& config, const st
                         {"from", config.seeds.from},
                         {"count", config.seeds.count},
                         {"timeout_ms", config.timeout.count()},
-                        {"memory_mib", config.memory_mib}});
+                        {"memory_mib", config.memory_mib},
+                        {"objects", hash_of_objects(config)}});
 }
 
 std::string ShardFile::end(std::uint64_t elapsed_ms, const std::string& interruption) {
@@ -117,6 +157,7 @@ Result<ShardFile, std::string> ShardFile::open(const fs::path& folder) {
     if (!shard) return Unexpected(path + ": " + shard.error());
     file.shard_ = *shard;
     file.program_ = members.text("program"), file.path_ = members.text("configuration");
+    file.objects_ = members.text("objects");
     file.seeds_.from = static_cast<std::uint64_t>(members.number("from", 0, std::numeric_limits<std::int64_t>::max()));
     file.seeds_.count = static_cast<std::uint64_t>(members.number("count", 0, std::numeric_limits<std::int64_t>::max()));
     file.timeout_ms_ = members.number("timeout_ms", 1, std::numeric_limits<std::int64_t>::max());
@@ -140,6 +181,7 @@ Result<ShardFile, std::string> ShardFile::open(const fs::path& folder) {
 std::string ShardFile::difference(const ShardFile& other) const {
   if (program_ != other.program_) return "versions of the program (" + program_ + " and " + other.program_ + ")";
   if (configuration_ != other.configuration_ || path_ != other.path_) return "configurations";
+  if (objects_ != other.objects_) return "scripts of objects";
   if (!(seeds_ == other.seeds_)) return "seeds";
   if (timeout_ms_ != other.timeout_ms_ || memory_mib_ != other.memory_mib_) return "limits";
   return shard_.of != other.shard_.of ? "numbers of shards" : "";
@@ -159,17 +201,28 @@ void ShardFile::each_run(const Config& config, const std::function<void(Made)>& 
   std::ifstream lines(folder_ / kName);
   std::string line;
   std::getline(lines, line);
-  for (std::size_t number = 2; std::getline(lines, line) && !line.starts_with("{\"ends\":"); ++number) {
+  std::size_t number = 2;
+  const auto wrong = [&](const std::string& what) {
+    return UnwritableEvidence((folder_ / kName).string() + ": line " + std::to_string(number) + " " + what + ": run shard " +
+                              text_of(shard_) + " again");
+  };
+  DueRuns due(config, seeds_of(shard_, seeds_));
+  for (; std::getline(lines, line) && !line.starts_with("{\"ends\":"); ++number) {
     Made made;
     try {
       made = made_of(parse_shallow<Json>(line), config);
     } catch (const std::exception&) {  // of the JSON library, or of a look-up
-      throw UnwritableEvidence((folder_ / kName).string() + ": line " + std::to_string(number) + " is damaged: run shard " +
-                               text_of(shard_) + " again");
+      throw wrong("is damaged");
+    }
+    if (!due.take(made)) {
+      throw wrong("is the run of \"" + config.cases[made.which].name() + "\" under seed " + std::to_string(made.run.seed) + "; expected " +
+                  due.text() + " (a line is missing or doubled)");
     }
     if (!made.elsewhere.empty()) made.elsewhere = folder_ / made.elsewhere;
     take(std::move(made));
   }
+  if (!due.none()) throw wrong("is the end; expected " + due.text() + " (a line is missing)");
+  if (std::getline(lines, line)) throw wrong("is the end, but more lines follow");
 }
 
 Result<std::vector<ShardFile>, std::string> shards_below(const std::vector<std::string>& folders) {

@@ -54,13 +54,14 @@ class ShardFile {
   [[nodiscard]] const std::string& configuration() const { return configuration_; }
   [[nodiscard]] const std::string& path() const { return path_; }
 
-  /// Calls `take` with each run in order. Throws UnwritableEvidence where a line is damaged.
+  /// Calls `take` with each run in order. Throws UnwritableEvidence where a line is damaged, missing, doubled or out of order.
   void each_run(const Config& config, const std::function<void(Made)>& take) const;
 
  private:
   std::filesystem::path folder_;
   Shard shard_;
   std::string configuration_, path_, program_;
+  std::string objects_;  ///< a hash of the scripts of the subjects' objects; empty in shards of earlier versions
   Seeds seeds_;
   std::int64_t timeout_ms_ = 0;
   std::size_t memory_mib_ = 0;

@@ -1,0 +1,84 @@
+// Tested by tests/gate/only_what_was_run_test.cpp.
+#include "src/gate/without_effect.hpp"
+
+#include <algorithm>
+#include <array>
+#include <map>
+#include <nlohmann/json.hpp>
+#include <string_view>
+#include <utility>
+
+#include "src/record/client_run.hpp"
+#include "src/record/system_run.hpp"
+#include "src/store/catalogue/catalogue.hpp"
+
+namespace clio::gate {
+namespace {
+
+/// Settings that only one protocol looks at.
+constexpr std::array<std::pair<std::string_view, std::string_view>, 8> kSettingsOfOneProtocol{{{"read-quorum", "quorum"},
+                                                                                               {"write-quorum", "quorum"},
+                                                                                               {"when", "read-only-replicas"},
+                                                                                               {"what", "read-only-replicas"},
+                                                                                               {"time-to-live", "read-only-replicas"},
+                                                                                               {"concurrent", "causal"},
+                                                                                               {"approach", "paxos"},
+                                                                                               {"back-off", "paxos"}}};
+
+bool takes_setting(const Case& one, std::string_view setting) {
+  const auto among = [&](const auto& names) { return std::find(names.begin(), names.end(), setting) != names.end(); };
+  if (one.source == Source::client) return among(kClientSettings);
+  if (one.source == Source::system) return among(kClientSettings) || among(kServerSettings);
+  return std::all_of(kSettingsOfOneProtocol.begin(), kSettingsOfOneProtocol.end(),
+                     [&](const auto& entry) { return entry.first != setting || entry.second == one.config.protocol->id; });
+}
+
+/// An empty object where there is no such member.
+const nlohmann::ordered_json& object_in(const nlohmann::ordered_json& json, const char* name) {
+  static const nlohmann::ordered_json kAbsent = nlohmann::ordered_json::object();
+  return json.contains(name) ? json.at(name) : kAbsent;
+}
+
+}  // namespace
+
+std::vector<std::string> parts_without_effect(const nlohmann::ordered_json& configuration, const std::vector<Case>& cases) {
+  std::vector<std::string> found;
+  const auto no_case = [&](const auto& fits) { return std::none_of(cases.begin(), cases.end(), fits); };
+  const auto report = [&](const std::string& part, const char* why) { found.push_back(part + " has no effect: " + why); };
+  std::map<std::string, const nlohmann::ordered_json*> own;  // settings, by subject
+  for (const auto& subject : configuration.at("subjects")) own[subject.at("name").get<std::string>()] = &object_in(subject, "settings");
+
+  for (const auto& faults : object_in(configuration, "faults").items()) {
+    if (no_case([&](const Case& one) { return one.faults == faults.key(); }))
+      report("faults." + faults.key(),
+             "no subject gets it, so the gate says nothing about these faults (a command or a client never gets faults)");
+  }
+  for (const auto& workload : object_in(configuration, "workloads").items()) {
+    const auto runs_it = [&](const Case& one) { return one.source != Source::command && one.workload == workload.key(); };
+    if (no_case(runs_it)) {
+      report("workloads." + workload.key(), "no subject gets it (a command never gets a workload)");
+      continue;
+    }
+    for (const auto& setting : workload.value().items()) {
+      const std::string& name = setting.key();
+      if (no_case([&](const Case& one) { return runs_it(one) && takes_setting(one, name) && !own.at(one.subject)->contains(name); }))
+        report("workloads." + workload.key() + "." + name, "every subject with this workload ignores the setting or has its own");
+    }
+  }
+  for (const auto& subject : own) {
+    for (const auto& setting : subject.second->items()) {
+      if (no_case([&](const Case& one) { return one.subject == subject.first && takes_setting(one, setting.key()); }))
+        report("settings." + setting.key() + " of \"" + subject.first + "\"", "this kind of subject ignores the setting");
+    }
+  }
+
+  const auto simulated = [](const Case& one) { return one.source == Source::simulated; };
+  const auto& limits = object_in(configuration, "limits");
+  if (no_case(simulated) && configuration.value("run_twice", 0.0) > 0) report("run_twice", "only simulated runs are repeated");
+  if (no_case(simulated) && limits.contains("shrink")) report("limits.shrink", "only simulated runs are shrunk");
+  if (std::all_of(cases.begin(), cases.end(), simulated) && limits.contains("run"))
+    report("limits.run", "it does not limit simulated runs");
+  return found;
+}
+
+}  // namespace clio::gate
