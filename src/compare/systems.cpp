@@ -1,13 +1,16 @@
 // What real stores keep: each is started, broken and judged under every seed. Real runs don't repeat, so the recording of the first run
 // that violates something is kept.
 //
-// Tested by tests/systems/ as far as runs go.
+// Tested by tests/store/compare_systems_test.cpp, and by tests/systems/ as far as runs go.
+
+#include "src/compare/systems.hpp"
 
 #include <algorithm>
 #include <array>
 #include <csignal>
 #include <filesystem>
 #include <optional>
+#include <span>
 
 #include "checker/check.hpp"
 #include "checker/support/ordered_work.hpp"
@@ -17,6 +20,7 @@
 #include "src/record/servers.hpp"
 #include "src/record/system_run.hpp"
 #include "src/text/joined.hpp"
+#include "src/text/words.hpp"
 
 namespace clio {
 namespace {
@@ -65,18 +69,27 @@ struct Run {
   std::optional<Judgement> judgement;
 };
 
-Run run_of(const SystemWay& way, std::uint64_t seed) {
+/// Empty if the judgement says something about the store.
+std::string why_unusable(const Judgement& judgement) {
+  if (!judgement.judged()) return judgement.error ? judgement.error->message : judgement.internal_error;
+  const History& history = judgement.history();
+  for (std::size_t i = 0; i < history.size(); ++i) {
+    if (history.status(id_at<OpId>(i)) == Status::ok) return {};
+  }
+  return "no operation was answered";
+}
+
+Run run_of(const SystemWay& way, std::uint64_t seed, const SystemRecorder& record) {
   store::RunConfig config = default_system_config();
   config.seed = seed;
   config.faults = *faults_of_servers(kSystemFaults);
   const std::string path = kept_recording(way, seed);
   Run run{.seed = seed, .recording = path + ".rec", .why_none = "", .judgement = {}};
   std::filesystem::remove(run.recording);
-  Result<RecordedRun, std::string> recorded = record_system(config, {.system = way.system, .reads = way.reads}, path);
-  if (recorded)
-    run.judgement = judge(path, Loaded{.history = std::move(recorded->history)}, {});
-  else
-    run.why_none = recorded.error().substr(0, recorded.error().find_first_of(",;:\n"));
+  Result<RecordedRun, std::string> recorded = record(config, {.system = way.system, .reads = way.reads}, path);
+  if (recorded) run.judgement = judge(path, Loaded{.history = std::move(recorded->history)}, {});
+  run.why_none = recorded ? why_unusable(*run.judgement) : recorded.error();
+  if (!run.why_none.empty()) run.judgement.reset();
   if (!recorded && recorded.error().find("stopped by signal") != std::string::npos) {
     std::filesystem::remove(run.recording);
     throw Interrupted();
@@ -87,14 +100,16 @@ Run run_of(const SystemWay& way, std::uint64_t seed) {
 /// What all runs of a way came to.
 struct SystemRuns {
   std::size_t count = 0;
-  std::string why_none;
-  std::vector<Verdict> verdicts;  ///< over all of them
+  std::vector<std::uint64_t> failed;  ///< the seeds of runs that could not be made or judged
+  std::string why_none;               ///< of the first of them
+  std::vector<Verdict> verdicts;      ///< over all of them
   std::vector<const Model*> strongest;
   std::string violation;       ///< the first
   std::size_t operations = 0;  ///< of its smallest history
 
   void add(const Run& run) {
-    if (!run.judgement) why_none = run.why_none;
+    if (!run.judgement && failed.empty()) why_none = run.why_none;
+    if (!run.judgement) failed.push_back(run.seed);
     if (!run.judgement || !violates_first(*run.judgement, run.seed)) std::filesystem::remove(run.recording);
   }
 
@@ -117,19 +132,37 @@ struct SystemRuns {
 };
 
 std::vector<Cell> row_of(const SystemWay& way, const SystemRuns& runs) {
-  const std::string holds = runs.count == 0 ? runs.why_none : runs.strongest.empty() ? "none" : joined(runs.strongest, ", ", &Model::id);
+  const std::string holds = runs.count == 0          ? runs.why_none.substr(0, runs.why_none.find_first_of(",;:\n"))
+                            : runs.strongest.empty() ? "none"
+                                                     : joined(runs.strongest, ", ", &Model::id);
   const bool violated = !runs.violation.empty();
   return {Cell::word(way.system),
           Cell::word(way.reads),
           Cell::count(runs.count),
+          Cell::count(runs.failed.size()),
           Cell::word(holds),
           violated ? Cell::word(runs.violation) : Cell::nothing(),
           violated ? Cell::count(runs.operations) : Cell::nothing()};
 }
 
+std::string failures_text(const SystemWay& way, const SystemRuns& runs) {
+  constexpr std::size_t kSeedsNamed = 10;
+  const std::string seeds = joined(std::span(runs.failed).first(std::min(runs.failed.size(), kSeedsNamed)), ", ",
+                                   [](std::uint64_t seed) { return std::to_string(seed); });
+  return std::string("warning: ") + way.system + " with reads " + way.reads + " was not judged in " + counted(runs.failed.size(), "run") +
+         " (seed " + seeds + (runs.failed.size() > kSeedsNamed ? ", ..." : "") +
+         "); the first: " + printable(runs.why_none.substr(0, runs.why_none.find('\n')));
+}
+
 }  // namespace
 
 Table compare_systems(std::uint64_t seed, std::size_t seeds) {
+  return compare_recorded_systems(seed, seeds, [](const store::RunConfig& config, const SystemRun& run, const std::string& path) {
+    return record_system(config, run, path);
+  });
+}
+
+Table compare_recorded_systems(std::uint64_t seed, std::size_t seeds, const SystemRecorder& record) {
   Table table{.id = "systems", .title = "Real stores under crashes, pauses and partitions", .settings = {}, .columns = {}, .rows = {}};
   table.settings = {
       seeds_text(seed, seeds) + "; 3 servers, 5 clients, 2,000 operations on 3 keys, 10 s of faults",
@@ -138,7 +171,8 @@ Table compare_systems(std::uint64_t seed, std::size_t seeds) {
       "the recording of each first violation is kept: " + (std::filesystem::temp_directory_path() / "clio-SYSTEM-READS-SEED.rec").string()};
   table.columns = {{"system", "system", "the store, with settings of its own"},
                    {"reads", "reads", "who answers reads"},
-                   {"runs", "runs", "that could be made"},
+                   {"runs", "runs", "that were judged"},
+                   {"failed", "failed", "runs that could not be made or judged; the other columns say nothing about them"},
                    {"holds", "holds in all runs", "the strongest models"},
                    {"violation", "first violation", "the weakest model that is violated, and what went wrong"},
                    {"operations", "opera-\ntions", "of its smallest history"}};
@@ -147,12 +181,15 @@ Table compare_systems(std::uint64_t seed, std::size_t seeds) {
   std::size_t taken = 0;
   try {
     in_order<Run>(
-        kWays * seeds, kSideBySide, [seed](std::size_t i) { return run_of(kSystemWays[i % kWays], seed + i / kWays); },
+        kWays * seeds, kSideBySide, [&](std::size_t i) { return run_of(kSystemWays[i % kWays], seed + i / kWays, record); },
         [&](const Run& run) { runs[taken++ % kWays].add(run); });
   } catch (const Interrupted&) {
     (void)std::raise(SIGINT);  // now that no run handles it
   }
-  for (std::size_t i = 0; i < kWays; ++i) table.rows.push_back(row_of(kSystemWays[i], runs[i]));
+  for (std::size_t i = 0; i < kWays; ++i) {
+    table.rows.push_back(row_of(kSystemWays[i], runs[i]));
+    if (!runs[i].failed.empty()) table.settings.push_back(failures_text(kSystemWays[i], runs[i]));
+  }
   return table;
 }
 
