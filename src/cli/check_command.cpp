@@ -9,6 +9,7 @@
 #include <mutex>
 #include <new>
 #include <ostream>
+#include <span>
 
 #include "src/cli/certificate_limits.hpp"
 #include "src/cli/command.hpp"
@@ -21,9 +22,12 @@
 #include "src/cli/live_verdicts.hpp"
 #include "src/cli/output_file.hpp"
 #include "src/cli/progress_line.hpp"
+#include "src/cli/shard_identity.hpp"
 #include "src/cli/stop_on_signal.hpp"
 #include "src/cli/terminal_width.hpp"
+#include "src/judgement/joined_files.hpp"
 #include "src/judgement/out_of_memory.hpp"
+#include "src/judgement/parts_of_a_run.hpp"
 #include "src/report/dot.hpp"
 #include "src/report/html/page.hpp"
 #include "src/report/json.hpp"
@@ -46,6 +50,7 @@ constexpr const char* kCheckExamples =
     "  clio check --report why.html runs/             one page to look at: verdicts, timeline, counterexamples step by step\n"
     "  clio check --dot why.dot history.jsonl         the counterexamples as a graph\n"
     "  clio check -m linearizable --shard 3/8 big.clio > 3.json   on eight machines; then: clio check --merge *.json\n"
+    "  clio check --join logs/                        the files are parts of one run, such as one log for each client\n"
     "  clio check --timeout 10 --memory 2048 big.jsonl\n"
     "  clio convert --from lecture --to native in.history - | clio check -";
 
@@ -60,6 +65,9 @@ class CheckCommand final : public Command {
         ->multi_option_policy(CLI::MultiOptionPolicy::TakeAll);
     command.add_option("--shard", shard_, "Judge one share of the keys only, 1/8 to 8/8, without keeping the others in memory; prints JSON")->type_name("K/N");
     command.add_flag("--merge", merge_, "The paths are what all shards have printed: join their verdicts");
+    CLI::Option* join = command.add_flag("--join", join_, "Judge all files as one history: they are parts of one run")->excludes("--shard", "--merge");
+    add_choice(command, "--join-processes", join_processes_, {"shared", "per-file"}, "A process name that is in several files is one client, or another in each file")->needs(join);
+    add_choice(command, "--join-times", join_times_, {"shared", "none"}, "The times of all files are of one clock and unit, or are left out")->needs(join);
     command.add_flag("--json", json_, "One JSON object a line for each history")->group(kOutput);
     command.add_flag("--events", events_, "As --json, and before that a line for each verdict as soon as it is known")->group(kOutput);
     command.add_flag("--no-explain", no_explain_, "Verdicts alone: violations are neither explained nor made small")->group(kOutput);
@@ -88,6 +96,7 @@ class CheckCommand final : public Command {
     if (!shard_.empty()) take_share(question, inputs, reading);
     if (!certificate_.empty() && (question.models.size() != 1 || inputs.size() != 1)) throw UsageError("--certificate needs one model (-m) and one history");
     if (!certificate_.empty() && !question.slice.everything()) throw UsageError("--certificate is about a whole history, not a slice of it");
+    if (join_ && !certificate_.empty()) throw UsageError("--certificate is about one file, which 'clio verify' reads; expected no --join");
     if (!trace_.empty() && (report_.empty() || inputs.size() != 1)) throw UsageError("--trace needs --report and one history");
     Outputs outputs(console, files_read(inputs));
     const auto output = [&](const char* option, const std::string& path, Derived kind) { return path.empty() ? nullptr : &outputs.open({option, path, kind}); };
@@ -101,14 +110,16 @@ class CheckCommand final : public Command {
     text_.picture = picture_ || (console.out_is_terminal && !no_picture_);
     if (!picture_) text_.picture_operations_max = kSmallPicture;
 
-    const bool alone = inputs.size() <= 1;
+    const std::size_t histories = join_ ? 1 : inputs.size();
+    const bool alone = histories <= 1;
     in_short_ = !alone && models_.empty() && !picture_ && !no_picture_ && !witness_;
     const unsigned side_by_side = alone ? 1 : limits_.jobs();
     reading.jobs = question.options.limits.jobs = alone ? limits_.jobs() : 1;
     {
       const StopOnSignal stop;  // what is known is still told
       question.options.limits.interrupted = &StopOnSignal::asked();
-      ProgressLine progress(console, inputs.size());
+      ProgressLine progress(console, histories);
+      PartsOfARun parts;
       std::mutex printing;
       std::optional<LiveVerdicts> live;
       if (events_) {
@@ -126,8 +137,12 @@ class CheckCommand final : public Command {
       }
       if (side_by_side == 1) question.options.limits.progress = reading.progress = progress.engine();
       in_order<Judgement>(
-          inputs.size(), side_by_side, [&](std::size_t i) { return judge_input(inputs[i], format, reading, question); },
-          [&](const Judgement& judgement) {
+          histories, side_by_side, [&](std::size_t i) { return judge_input(join_ ? std::span(inputs) : std::span(inputs).subspan(i, 1), format, reading, question); },
+          [&](Judgement judgement) {
+            if (!alone && judgement.judged()) {
+              if (auto warning = parts.look_at(judgement.path, judgement.history())) judgement.warnings.push_back(std::move(*warning));
+            }
+            if (!shard_.empty() && judgement.judged()) json_options_.options_digest = digest_of_options(format, reading, question.slice, judgement.history().header());
             const std::lock_guard lock(printing);
             if (live) text_.told = live->end();
             progress.history_done();
@@ -192,7 +207,7 @@ class CheckCommand final : public Command {
       if (!output->empty()) throw UsageError("--shard prints its verdict for --merge and writes nothing else");
     }
     std::error_code unknown;
-    json_options_ = {.shard = text_of(shard), .bytes = std::filesystem::file_size(inputs.front().path, unknown)};
+    json_options_ = {.shard = text_of(shard), .bytes = std::filesystem::file_size(inputs.front().path, unknown), .content_digest = digest_of_content(inputs.front().path)};
     reading.wanted_key = [shard](const Value& key) { return has_key(shard, key); };
   }
 
@@ -209,7 +224,19 @@ class CheckCommand final : public Command {
     return merged.outcome;
   }
 
-  static Judgement judge_input(const Input& input, const Format* format, const ReadOptions& reading, const Question& question) {
+  [[nodiscard]] Judgement judge_together(std::span<const Input> inputs, const Format* format, const ReadOptions& reading, const Question& question) const {
+    std::vector<std::string> paths;
+    for (const Input& input : inputs) paths.push_back(input.path);
+    JoinOptions options;
+    if (!join_processes_.empty()) options.processes = join_processes_ == "shared" ? JoinOptions::Processes::shared : JoinOptions::Processes::per_file;
+    if (!join_times_.empty()) options.times = join_times_ == "shared" ? JoinOptions::Times::shared : JoinOptions::Times::none;
+    return judge_joined(paths, format, reading, options, question);
+  }
+
+  /// One history: a file, or with --join several.
+  Judgement judge_input(std::span<const Input> inputs, const Format* format, const ReadOptions& reading, const Question& question) const {
+    const auto unreadable = std::find_if(inputs.begin(), inputs.end(), [](const Input& one) { return one.error.has_value(); });
+    const Input& input = unreadable == inputs.end() ? inputs.front() : *unreadable;
     Judgement failed;
     failed.path = input.path;
     if (StopOnSignal::asked().load()) {
@@ -217,6 +244,7 @@ class CheckCommand final : public Command {
       return failed;
     }
     try {
+      if (!input.error && inputs.size() > 1) return judge_together(inputs, format, reading, question);
       if (!input.error) return judge(input.path, load(input.path, format, reading), question);
       failed.error = input.error;
     } catch (const UserObjectError& wrong) {
@@ -304,7 +332,8 @@ class CheckCommand final : public Command {
   ColourOption colour_;
   std::vector<std::string> models_;
   std::string shard_;
-  bool merge_ = false;
+  bool merge_ = false, join_ = false;
+  std::string join_processes_, join_times_;
   JsonOptions json_options_;
   bool events_ = false, no_explain_ = false;
   bool json_ = false, witness_ = false, picture_ = false, no_picture_ = false;

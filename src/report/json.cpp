@@ -117,6 +117,8 @@ std::string json_line(const OrderedJson& json) { return printable(json.dump(-1, 
 std::string judgement_json(const Judgement& judgement, const JsonOptions& options) {
   OrderedJson json{{"schema", kJsonSchema}, {"history", judgement.path}};
   if (!options.shard.empty()) json["shard"] = options.shard, json["bytes"] = options.bytes;
+  if (!options.content_digest.empty()) json["content_digest"] = options.content_digest;
+  if (!options.options_digest.empty()) json["options_digest"] = options.options_digest;
   if (judgement.error) {
     json["error"] = {{"line", judgement.error->line}, {"message", judgement.error->message}};
     return json_line(json);

@@ -13,6 +13,7 @@ struct JsonOptions {
   std::string shard;        ///< "3/8": the verdicts are about that share of the keys; empty: about the history
   std::uint64_t bytes = 0;  ///< of the history's file, where there is a shard
   bool witness = false;  ///< the order that proves a satisfied verdict for linearizable, sequential or a row over transactions, with its snapshots
+  std::string content_digest = {}, options_digest = {};  ///< where there is a shard: of that file and of how it was read; empty: not known
 };
 
 /// The version of every JSON object that Clio prints; raised when a member changes its meaning or goes away.

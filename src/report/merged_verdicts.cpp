@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <array>
 #include <nlohmann/json.hpp>
+#include <optional>
+#include <set>
 
 #include "adapters/json/shallow_json.hpp"
 #include "checker/support/name_list.hpp"
@@ -69,6 +71,37 @@ std::string difference(const Share& a, const Share& b) {
   return a.models() != b.models() ? "models" : "";
 }
 
+/// Names two shards whose digests in this member differ. Shards of earlier versions have no digests.
+std::optional<std::string> pair_that_differs(const std::vector<Share>& shares, const char* member) {
+  const Share* first = nullptr;
+  for (const Share& share : shares) {
+    if (!share.json.contains(member)) continue;
+    if (first == nullptr) first = &share;
+    if (first->json.at(member) != share.json.at(member)) return first->place + " and " + share.place;
+  }
+  return std::nullopt;
+}
+
+/// Says which shards could not be compared, and repeats each warning of the shards once.
+std::vector<std::string> warnings_of_shares(const std::vector<Share>& shares, std::uint64_t operations) {
+  std::vector<std::string> warnings, unidentified;
+  std::set<std::string> told;
+  for (const Share& share : shares) {
+    if (!share.json.contains("content_digest") || !share.json.contains("options_digest")) unidentified.push_back(text_of(share.shard));
+    if (share.json.at("operations") == 0) continue;  // no key may fall to a shard
+    for (const std::string& warning : share.json.value("warnings", std::vector<std::string>())) {
+      if (told.insert(warning).second) warnings.push_back("in shard " + text_of(share.shard) + ": " + warning);
+    }
+  }
+  if (operations == 0) warnings.emplace_back("the history has no operations: every model holds, and nothing is proved");
+  if (!unidentified.empty() && shares.size() > 1) {
+    warnings.push_back(
+        "the content and options of " + std::string(unidentified.size() == 1 ? "shard " : "shards ") + listed(unidentified) +
+        " could not be compared with the others, only the file's name and size: an earlier version or a pipe gives no digest");
+  }
+  return warnings;
+}
+
 }  // namespace
 
 Result<MergedVerdicts, std::string> merged_verdicts(const std::vector<std::pair<std::string, std::string>>& files) try {
@@ -78,6 +111,13 @@ Result<MergedVerdicts, std::string> merged_verdicts(const std::vector<std::pair<
   for (const Share& share : shares) {
     const std::string what = difference(shares.front(), share);
     if (!what.empty()) return Unexpected(shares.front().place + " and " + share.place + " are of different " + what);
+  }
+  if (const auto pair = pair_that_differs(shares, "content_digest"))
+    return Unexpected(*pair + " are of different histories: the files have one name and size, but not the same content");
+  if (const auto pair = pair_that_differs(shares, "options_digest")) {
+    return Unexpected(*pair +
+                      " were made with different options; expected the same --format, --object (and script), --initial, --columns, "
+                      "--read-nil, --fail-cas and slice");
   }
   std::vector<std::pair<Shard, std::string>> places;
   for (const Share& share : shares) places.emplace_back(share.shard, share.place);
@@ -116,6 +156,10 @@ Result<MergedVerdicts, std::string> merged_verdicts(const std::vector<std::pair<
     if (result.contains("violation")) reasons += "\n  " + model + ": " + result.at("violation").value("explanation", std::string()) + "\n";
     if (result.contains("reason")) reasons += "\n  " + model + ": " + result.at("reason").get<std::string>() + "\n";
     json["results"].push_back(std::move(result));
+  }
+  for (const std::string& warning : warnings_of_shares(shares, operations)) {
+    json["warnings"].push_back(warning);
+    merged.text += "  warning: " + warning + "\n";
   }
   merged.text += reasons;
   merged.json = json_line(json);

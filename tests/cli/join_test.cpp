@@ -1,0 +1,107 @@
+// Files that are parts of one run: the warning when they are judged one by one, and --join.
+
+#include <gtest/gtest.h>
+
+#include <string>
+#include <vector>
+
+#include "tests/cli/run_clio.hpp"
+#include "tests/support/temporary_folder.hpp"
+
+namespace clio {
+namespace {
+
+class JoinedLogs : public testing::Test {
+ protected:
+  std::string table(const std::string& name, const std::string& rows) const {
+    return folder_.write(name, "process,op,key,value,call,return\n" + rows);
+  }
+  int check(std::vector<std::string> arguments) {
+    arguments.insert(arguments.begin(), {"check", "--json"});
+    const test::Said said = test::run_clio(arguments);
+    said_ = said.text;
+    return said.status;
+  }
+  int join(const std::string& model, const std::string& a, const std::string& b, std::vector<std::string> more = {}) {
+    more.insert(more.end(), {"--join", "-m", model, a, b});
+    return check(more);
+  }
+  [[nodiscard]] bool said(const std::string& phrase) const { return said_.find(phrase) != std::string::npos; }
+
+  test::TemporaryFolder folder_;
+  std::string said_;
+};
+
+TEST_F(JoinedLogs, AreNamedWhenJudgedAloneAndViolateTogether) {
+  const std::string ann = table("ann.csv", "ann,write,k,7,10,20\n"), bob = table("bob.csv", "bob,write,j,1,25,26\nbob,read,k,,30,40\n");
+  for (const auto& paths : {std::vector{folder_.path().string()}, std::vector{ann, bob}}) {
+    EXPECT_EQ(check(paths), 0);
+    EXPECT_TRUE(said("look like parts of one run")) << said_;
+  }
+  EXPECT_EQ(check({"--join", "-m", "linearizable", folder_.path().string()}), 1) << said_;
+  EXPECT_TRUE(said("Operation 0 is in " + ann + ":2, 2 is in " + bob + ":3.")) << said_;
+  EXPECT_EQ(join("sequential", ann, bob), 0) << said_;
+}
+
+TEST_F(JoinedLogs, AreNotSuspectedOfSeparateRuns) {
+  const std::string run = "ann,write,k,7,10,20\nbob,read,k,7,30,40\n";
+  EXPECT_EQ(check({table("1.csv", run), table("2.csv", run), table("3.csv", "eve,write,other,1,1,2\n")}), 0);
+  EXPECT_FALSE(said("parts of one run")) << said_;
+}
+
+TEST_F(JoinedLogs, GetOneScaleForTheirFractions) {
+  const std::string write = table("a.csv", "ann,write,k,7,10.125,10.375\n");
+  EXPECT_EQ(join("linearizable", write, table("b.csv", "bob,read,k,,10.5,11\n")), 1) << said_;
+  EXPECT_EQ(join("linearizable", write, table("b.csv", "bob,read,k,,10.3,11\n")), 0) << said_;
+  EXPECT_EQ(join("linearizable", table("a.csv", "ann,write,k,7,2024-05-31T12:00:00.125Z,2024-05-31T12:00:00.375Z\n"),
+                 table("b.csv", "bob,read,k,,2024-05-31T12:00:01Z,2024-05-31T12:00:02Z\n")),
+            1)
+      << said_;
+}
+
+TEST_F(JoinedLogs, NeedAWordOnClocksThatMayDiffer) {
+  const std::string write = table("a.csv", "ann,write,k,7,0,20\n"), read = table("b.csv", "bob,write,j,1,0,1\nbob,read,k,,30,40\n");
+  EXPECT_EQ(join("linearizable", write, read), 2);
+  EXPECT_TRUE(said("count from their own start")) << said_;
+  EXPECT_EQ(join("linearizable", write, read, {"--join-times", "shared"}), 1);
+  EXPECT_EQ(join("sequential", write, read, {"--join-times", "none"}), 0);
+  EXPECT_EQ(join("linearizable", table("s.csv", "ann,write,k,7,1700000000,1700000002\n"),
+                 table("ms.csv", "bob,read,k,,1700000001000,1700000001500\n")),
+            2);
+  EXPECT_TRUE(said("units may differ")) << said_;
+}
+
+TEST_F(JoinedLogs, HaveNoRealTimeIfOneHasNone) {
+  const std::string timed = table("a.csv", "ann,read,k,,30,40\nann,write,k,7,10,20\n"),
+                    untimed = folder_.write("b.history", "bob: R(k)7\n");
+  EXPECT_EQ(join("linearizable", timed, untimed), 2);
+  EXPECT_TRUE(said("joined without real time")) << said_;
+  EXPECT_EQ(join("read-your-writes", timed, untimed), 1) << "a client's order is that of its calls: " << said_;
+}
+
+TEST_F(JoinedLogs, NeedAWordOnNamesThatCollide) {
+  const std::string write = table("a.csv", "0,write,k,7,10,20\n"), read = table("b.csv", "0,read,k,,30,40\n");
+  EXPECT_EQ(join("sequential", write, read), 2);
+  EXPECT_TRUE(said("process 0 is in")) << said_;
+  EXPECT_EQ(join("sequential", write, read, {"--join-processes", "shared"}), 1);
+  EXPECT_EQ(join("sequential", write, read, {"--join-processes", "per-file"}), 0);
+  EXPECT_EQ(join("linearizable", write, table("c.csv", "0,read,k,,15,25\n")), 0) << "it does not depend on the clients: " << said_;
+}
+
+TEST_F(JoinedLogs, AreRefusedWhereTheyDisagree) {
+  const std::string first = folder_.write("a.jsonl", R"({"process":0,"op":"write","key":1,"value":1})");
+  const auto refuses = [&](const std::string& second, const std::string& why) {
+    EXPECT_EQ(join("sequential", first, folder_.write("b.jsonl", second)), 2);
+    EXPECT_TRUE(said(why)) << said_;
+  };
+  refuses("{\"clio\":1,\"object\":\"queue\"}\n{\"process\":1,\"op\":\"enqueue\",\"key\":1,\"value\":1}", "different objects");
+  refuses("{\"clio\":1,\"initial\":5}\n{\"process\":1,\"op\":\"read\",\"key\":1,\"value\":1}", "different initial values");
+  refuses(R"({"process":1,"op":"read","value":1})", "names keys");
+  refuses(R"({"process":1,"op":"read","key":"1","value":null})", "the key 1 is a string in");
+  refuses("{\"process\":1,\"op\":\"read\",\"key\":1,\"value\":1}\n{broken\n", "b.jsonl\",\"error\":{\"line\":2");
+  EXPECT_EQ(join("sequential", first, first), 2);
+  EXPECT_TRUE(said("given twice")) << said_;
+}
+
+}  // namespace
+}  // namespace clio
