@@ -40,7 +40,9 @@ void hide_late_unknowns(const History& history, std::vector<Shown>& shown) {
   const Time uncertainty = history.header().clock_uncertainty;
   if (answered >= kNever - uncertainty) return;
   for (std::size_t i = 0; i < shown.size(); ++i) {
-    if (shown[i] == Shown::as_unknown && answered + uncertainty < history.call(id_at<OpId>(i))) shown[i] = Shown::not_at_all;
+    const OpId op = id_at<OpId>(i);
+    const bool unknown = shown[i] == Shown::as_unknown || history.status(op) == Status::unknown;
+    if (unknown && answered + uncertainty < history.call(op)) shown[i] = Shown::not_at_all;
   }
 }
 

@@ -13,8 +13,8 @@ enum class Shown : std::uint8_t { as_recorded, as_unknown, not_at_all };
 /// The history as it looked before some operations had ended or begun. `shown` has an entry for each operation.
 [[nodiscard]] SubHistory earlier_view(const History& history, const std::vector<Shown>& shown);
 
-/// Leaves out the operations shown as unknown that real time puts after every recorded answer. They cannot explain an answer, so
-/// linearizability does not depend on them.
+/// Leaves out the unknown operations, and those shown so, that real time puts after every recorded answer. They cannot explain an answer,
+/// so linearizability does not depend on them.
 void hide_late_unknowns(const History& history, std::vector<Shown>& shown);
 
 }  // namespace clio::watch

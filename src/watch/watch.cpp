@@ -164,7 +164,8 @@ std::vector<Verdict> Watch::verdicts(const History& history, const Moment& momen
   for (std::size_t i = 0; i < history.size(); ++i) {
     if (answer_open(history, id_at<OpId>(i), moment)) shown[i] = Shown::as_unknown;
   }
-  if (std::find(shown.begin(), shown.end(), Shown::as_unknown) == shown.end()) return all;
+  const bool any_open = std::find(shown.begin(), shown.end(), Shown::as_unknown) != shown.end();
+  if (!any_open && !real_time_limited_) return all;  // left_out() must see the view that first_lines() will show
   hide_late_unknowns(history, shown);
   if (history.object() == Object::register_) return judged(earlier_view(history, shown).history);
   // Unknown operations can make the search much harder. Nothing of other objects is dropped, so a later judgement can decide.

@@ -55,7 +55,8 @@ TEST_F(OnlyWhatWasRun, EachPartOfAConfigurationWithoutEffectIsNamed) {
     return all;
   };
   const std::string workloads = R"("workloads": {"used": {"ops": 9, "nodes": 5}, "spare": {}}, )";
-  EXPECT_EQ(parts(workloads + R"("subjects": [{"name": "q", "protocol": "quorum", "settings": {"read-quorum": 2}}])"), "");
+  EXPECT_EQ(parts(workloads + R"("subjects": [{"name": "q", "protocol": "quorum", "keeps": ["cache"], "settings": {"read-quorum": 2}}])"),
+            "");
   EXPECT_EQ(parts(R"("limits": {"run": 5}, "subjects": [{"name": "c", "protocol": "primary-backup", "settings": {"read-quorum": 2}}])"),
             "settings.read-quorum of \"c\";limits.run;");
   EXPECT_EQ(parts(workloads + R"("run_twice": 0.5, "subjects": [{"name": "c", "client": "true", "keeps": ["causal"], "workloads": ["used"],
