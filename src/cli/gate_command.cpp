@@ -12,6 +12,7 @@
 
 #include "adapters/json/configuration_text.hpp"
 #include "src/cli/command.hpp"
+#include "src/cli/grace_after_signal.hpp"
 #include "src/cli/options.hpp"
 #include "src/cli/stop_on_signal.hpp"
 #include "src/gate/evidence.hpp"
@@ -129,6 +130,7 @@ class GateCommand final : public Command {
     gate::Config& config = all.config;
     if (from_) config.seeds.from = static_cast<std::uint64_t>(*from_);
     if (seeds_) config.seeds.count = static_cast<std::uint64_t>(*seeds_), config.seeds.budget.reset();
+    config.interrupted = &out_of_time_;
     const Limits limits = limits_.limits();
     if (limits.time) config.timeout = std::chrono::duration_cast<std::chrono::milliseconds>(*limits.time);
     if (limits.memory_bytes > 0) config.memory_mib = std::max<std::size_t>(1, limits.memory_bytes >> 20);
@@ -139,6 +141,7 @@ class GateCommand final : public Command {
   template <class Run>
   auto running(Console& console, const gate::GateResult* base, const Run& run) {
     const StopOnSignal stop;
+    const GraceAfterSignal grace(out_of_time_);
     GateProgress progress(console);
     std::error_code unknown;
     const gate::GateOptions options{.folder = out_, .program = std::filesystem::read_symlink("/proc/self/exe", unknown), .jobs = limits_.jobs(), .stop = &StopOnSignal::number(), .base = base,
@@ -184,6 +187,7 @@ class GateCommand final : public Command {
   bool self_test_ = false, json_ = false;
   std::optional<std::int64_t> seeds_, from_;
   LimitOptions limits_;
+  std::atomic<bool> out_of_time_{false};  ///< a second after a signal
   ColourOption colour_;
 };
 

@@ -5,16 +5,14 @@
 #include <algorithm>
 #include <atomic>
 #include <chrono>
-#include <condition_variable>
 #include <cstdlib>
 #include <fstream>
 #include <iterator>
-#include <mutex>
 #include <nlohmann/json.hpp>
 #include <ostream>
-#include <thread>
 
 #include "src/cli/command.hpp"
+#include "src/cli/grace_after_signal.hpp"
 #include "src/cli/options.hpp"
 #include "src/cli/output_file.hpp"
 #include "src/cli/stop_on_signal.hpp"
@@ -55,24 +53,6 @@ auto number_from(double least) {
 }
 
 std::string model_id(const watch::Standing& standing) { return std::string(standing.model->id); }
-
-/// While it lives, it sets a flag a second after a signal has asked to stop. That second is for judging the last lines.
-class GraceAfterSignal {
- public:
-  explicit GraceAfterSignal(std::atomic<bool>& over)
-      : thread_([&over](const std::stop_token& destroyed) {
-          std::mutex mutex;
-          std::unique_lock lock(mutex);
-          std::condition_variable_any never;
-          const auto wait = [&](std::chrono::milliseconds time) { never.wait_for(lock, destroyed, time, [] { return false; }); };
-          while (!destroyed.stop_requested() && !StopOnSignal::asked().load()) wait(std::chrono::milliseconds(50));
-          wait(std::chrono::seconds(1));
-          over.store(true);
-        }) {}
-
- private:
-  std::jthread thread_;
-};
 
 class WatchCommand final : public Command {
  public:

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <atomic>
 #include <chrono>
 #include <cstdint>
 #include <map>
@@ -87,6 +88,7 @@ struct Config {
   std::size_t memory_mib = 2048;               ///< likewise
   std::chrono::milliseconds run_limit{120'000};///< of one run of a command, a client or processes
   std::chrono::milliseconds shrink_limit{30'000}; ///< making one failing run small
+  const std::atomic<bool>* interrupted = nullptr; ///< borrowed; as in Limits, for every decision
   std::vector<std::string> warnings = {};      ///< a sentence for each part of the configuration that has no effect
 };
 

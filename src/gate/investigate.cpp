@@ -159,6 +159,7 @@ class Investigation {
     failure_.core = draw_lecture(sub_history(history(), counterexample.operations).history);
     if (small_run_) {
       const Cause cause = cause_of(*small_, *small_run_, history(), *about_, counterexample, same_failure(case_, run_, about_, config_));
+      if (config_.interrupted != nullptr && config_.interrupted->load()) return;  // an undecided replay would pass for one that does not fail
       failure_.cause = cause.sentence, failure_.chain = cause.chain, failure_.asynchronous = cause.asynchronous;
     }
   }

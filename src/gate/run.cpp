@@ -72,6 +72,7 @@ CheckOptions check_options(const Config& config, bool explain) {
   options.explain = explain;
   options.limits.time = options.limits.explain_time = config.timeout;
   options.limits.memory_bytes = config.memory_mib << 20;
+  options.limits.interrupted = config.interrupted;
   return options;
 }
 

@@ -1,0 +1,34 @@
+// A signal ends the judging of a run, and the run does not pass.
+#include <gtest/gtest.h>
+
+#include <atomic>
+#include <memory>
+
+#include "src/gate/run.hpp"
+
+namespace clio::gate {
+namespace {
+
+TEST(InterruptedJudging, LeavesTheRunUndecided) {
+  HistoryBuilder builder;
+  builder.header().object = Object::counter;
+  for (int p = 0; p < 8; ++p)
+    builder.add({.kind = Kind::add, .process = builder.process(p), .key = builder.key("c"), .value = builder.value(1 << p)});
+  builder.add({.kind = Kind::read, .process = builder.process(99), .key = builder.key("c"), .value = builder.value(85)});
+  const auto history = std::make_shared<const History>(std::move(builder).build().value());
+  Case one;
+  one.expect.keeps = {&kSequential};
+  for (const bool signalled : {false, true}) {
+    const std::atomic<bool> interrupted{signalled};
+    Config config;
+    config.interrupted = &interrupted;
+    gate::Run run;
+    run.history = history;
+    judge_run(run, one, config);
+    EXPECT_EQ(run.grade == Grade::passed, !signalled);
+    EXPECT_EQ(run.undecided.empty(), !signalled);
+  }
+}
+
+}  // namespace
+}  // namespace clio::gate
