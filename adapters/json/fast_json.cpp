@@ -125,13 +125,14 @@ bool fast_json::read_value(Element element, std::size_t depth, Value& value) {
 
 bool fast_json::read_object(std::vector<Member>& members, std::size_t first, std::size_t depth, Value& object) {
   if (!sort_by_name(members, first)) return false;
-  Value::Members read;
-  read.reserve(members.size() - first);
+  Value::Array read;
+  read.reserve(2 * (members.size() - first));
   for (std::size_t i = first; i < members.size(); ++i) {
-    if (!read_value(members[i].second, depth, read.emplace_back(members[i].first, Value()).second)) return false;
+    read.emplace_back(std::string(members[i].first));
+    if (!read_value(members[i].second, depth, read.emplace_back())) return false;
   }
   members.resize(first);
-  object = Value::object(std::move(read));
+  object = Value::sorted_object(std::move(read));
   return true;
 }
 

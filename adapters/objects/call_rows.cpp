@@ -33,14 +33,14 @@ std::string CallRows::fill(Operation& row, Value request, std::optional<Value> a
   const std::vector<std::string>& known = object_->operations();
   if (!known.empty() && !std::binary_search(known.begin(), known.end(), operation)) return unknown_operation(*object_, operation);
   row.kind = Kind::call;
-  row.expected = builder.value(request);
   row.success = answer.has_value();
-  row.value = answer ? builder.value(*answer) : kNull;
+  row.value = answer ? builder.moved_value(*std::move(answer)) : kNull;
   try {
     row.key = builder.key(server_->key_of({.request = request, .process = process}));
   } catch (const UserObjectError& wrong) {
     return wrong.what();
   }
+  row.expected = builder.moved_value(std::move(request));
   return {};
 }
 

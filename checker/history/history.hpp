@@ -244,6 +244,7 @@ class HistoryBuilder {
   [[nodiscard]] const Value& key_name(KeyId key) const { return history_.keys_[index(key)]; }
   [[nodiscard]] Value value_at(ValueId id) const { return history_.values_.at(id); }
   [[nodiscard]] ValueId value(const Value& value) { return history_.values_.intern(value); }
+  [[nodiscard]] ValueId moved_value(Value&& value) { return history_.values_.intern_moved(std::move(value)); }
   [[nodiscard]] ValueId value(std::int64_t value) { return history_.values_.intern_int(value); }
   [[nodiscard]] ValueId value(std::string_view value) { return history_.values_.intern_string(value); }
   [[nodiscard]] ValueId value(const char* value) { return history_.values_.intern_string(value); }

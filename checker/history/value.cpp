@@ -5,6 +5,7 @@
 #include <functional>
 #include <limits>
 #include <type_traits>
+#include <utility>
 
 #include "checker/support/assert.hpp"
 #include "checker/support/decimal.hpp"
@@ -21,6 +22,8 @@ std::size_t mix(std::size_t seed, std::size_t h) {
 }
 
 std::size_t hash_int(std::int64_t i) { return mix(2, std::hash<std::int64_t>{}(i)); }
+
+std::uint32_t folded_hash(std::uint64_t hash) { return static_cast<std::uint32_t>(hash * 0x9e3779b97f4a7c15ULL >> 32); }
 
 void write_string(std::string& out, std::string_view text) {
   out += '"';
@@ -115,7 +118,11 @@ Value Value::object(Members members) {
     flat.emplace_back(std::move(name));
     flat.push_back(std::move(value));
   }
-  Value object(std::move(flat));
+  return sorted_object(std::move(flat));
+}
+
+Value Value::sorted_object(Array names_and_values) {
+  Value object(std::move(names_and_values));
   object.object_ = true;
   return object;
 }
@@ -177,30 +184,51 @@ std::size_t hash_value(const Value& value) {
   return std::visit(Hasher{}, value.data());
 }
 
-std::size_t ValueTable::Hash::operator()(std::string_view s) const { return hash_string(s); }
-std::size_t ValueTable::Hash::operator()(std::int64_t i) const { return hash_int(i); }
+ValueTable::ValueTable() : slots_(16) { CLIO_ASSERT(intern(Value{}) == kNull); }
 
-ValueTable::ValueTable() { CLIO_ASSERT(intern(Value{}) == kNull); }
+template <class Wanted>
+std::size_t ValueTable::slot_of(std::uint32_t hash, const Wanted& is_wanted) const {
+  const std::size_t mask = slots_.size() - 1;
+  std::size_t at = hash & mask;
+  while (slots_[at].id != 0 && (slots_[at].hash != hash || !is_wanted(by_id_[slots_[at].id & ~kTableBit]))) at = (at + 1) & mask;
+  return at;
+}
+
+template <class Wanted, class Make>
+ValueId ValueTable::find_or_add(std::size_t full_hash, const Wanted& is_wanted, const Make& make) {
+  if (2 * (by_id_.size() + 1) > slots_.size()) {
+    for (const Slot& old : std::exchange(slots_, std::vector<Slot>(2 * slots_.size()))) {
+      if (old.id != 0) slots_[slot_of(old.hash, [](const Value&) { return false; })] = old;
+    }
+  }
+  const std::uint32_t hash = folded_hash(full_hash);
+  Slot& slot = slots_[slot_of(hash, is_wanted)];
+  if (slot.id == 0) {
+    CLIO_ASSERT(by_id_.size() < kTableBit - 1);
+    by_id_.push_back(make());
+    slot = {hash, kTableBit | static_cast<std::uint32_t>(by_id_.size() - 1)};
+  }
+  return static_cast<ValueId>(slot.id);
+}
 
 ValueId ValueTable::intern(const Value& value) {
-  if (const std::int64_t* i = value.as_int(); i && *i >= 0 && *i < std::int64_t{kTableBit}) {
-    return static_cast<ValueId>(static_cast<std::uint32_t>(*i));
-  }
-  CLIO_ASSERT(by_id_.size() < kTableBit - 1);
-  const auto [entry, added] = ids_.try_emplace(value, kTableBit | static_cast<std::uint32_t>(by_id_.size()));
-  if (added) by_id_.push_back(&entry->first);
-  return static_cast<ValueId>(entry->second);
+  if (const std::int64_t* i = value.as_int()) return intern_int(*i);
+  return find_or_add(hash_value(value), [&](const Value& entry) { return entry == value; }, [&] { return value; });
+}
+
+ValueId ValueTable::intern_moved(Value&& value) {
+  if (const std::int64_t* i = value.as_int()) return intern_int(*i);
+  return find_or_add(hash_value(value), [&](const Value& entry) { return entry == value; }, [&] { return std::move(value); });
 }
 
 ValueId ValueTable::intern_int(std::int64_t value) {
   if (value >= 0 && value < std::int64_t{kTableBit}) return static_cast<ValueId>(static_cast<std::uint32_t>(value));
-  if (const auto known = ids_.find(value); known != ids_.end()) return static_cast<ValueId>(known->second);
-  return intern(Value(value));
+  return find_or_add(hash_int(value), [&](const Value& entry) { return entry.as_int() && *entry.as_int() == value; }, [&] { return Value(value); });
 }
 
 ValueId ValueTable::intern_string(std::string_view value) {
-  if (const auto known = ids_.find(value); known != ids_.end()) return static_cast<ValueId>(known->second);
-  return intern(Value(std::string(value)));
+  const auto is_wanted = [&](const Value& entry) { return entry.as_string() && *entry.as_string() == value; };
+  return find_or_add(hash_string(value), is_wanted, [&] { return Value(std::string(value)); });
 }
 
 bool ValueTable::find(const Value& value, ValueId& id) const {
@@ -208,9 +236,9 @@ bool ValueTable::find(const Value& value, ValueId& id) const {
     id = static_cast<ValueId>(static_cast<std::uint32_t>(*i));
     return true;
   }
-  const auto known = ids_.find(value);
-  if (known == ids_.end()) return false;
-  id = static_cast<ValueId>(known->second);
+  const Slot& slot = slots_[slot_of(folded_hash(hash_value(value)), [&](const Value& entry) { return entry == value; })];
+  if (slot.id == 0) return false;
+  id = static_cast<ValueId>(slot.id);
   return true;
 }
 
@@ -222,7 +250,7 @@ Value ValueTable::at(ValueId id) const {
 const Value& ValueTable::entry(ValueId id) const {
   const std::uint32_t position = static_cast<std::uint32_t>(id) & ~kTableBit;
   CLIO_ASSERT(!is_small(id) && position < by_id_.size());
-  return *by_id_[position];
+  return by_id_[position];
 }
 
 }  // namespace clio

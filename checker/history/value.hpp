@@ -34,6 +34,8 @@ class Value {
   Value(Array a) : data_(std::move(a)) {}                         // NOLINT(*-explicit-*)
   /// Of members in any order. Precondition: no name twice.
   [[nodiscard]] static Value object(Members members);
+  /// Of names in ascending order, each followed by its value, as data() shows an object.
+  [[nodiscard]] static Value sorted_object(Array names_and_values);
 
   /// Unsigned integers appear as std::uint64_t only above the signed range: one representation for each number.
   using Data = std::variant<std::monostate, bool, std::int64_t, std::uint64_t, double, std::string, Array>;
@@ -76,12 +78,14 @@ class Value {
 class ValueTable {
  public:
   ValueTable();
-  ValueTable(const ValueTable&) = delete;  // by_id_ points at the keys of ids_, which stay in place when the map is moved
+  ValueTable(const ValueTable&) = delete;
   ValueTable& operator=(const ValueTable&) = delete;
   ValueTable(ValueTable&&) = default;
   ValueTable& operator=(ValueTable&&) = default;
 
   [[nodiscard]] ValueId intern(const Value& value);
+  /// The same, but takes a new value over instead of copying it.
+  [[nodiscard]] ValueId intern_moved(Value&& value);
   /// Without building a Value for the commonest cases.
   [[nodiscard]] ValueId intern_int(std::int64_t value);
   [[nodiscard]] ValueId intern_string(std::string_view value);
@@ -97,22 +101,19 @@ class ValueTable {
   [[nodiscard]] static constexpr bool is_small(ValueId id) { return (static_cast<std::uint32_t>(id) & 0x80000000u) == 0; }
 
  private:
-  struct Hash {
-    using is_transparent = void;
-    std::size_t operator()(const Value& v) const { return hash_value(v); }
-    std::size_t operator()(std::string_view s) const;
-    std::size_t operator()(std::int64_t i) const;
+  struct Slot {
+    std::uint32_t hash = 0;
+    std::uint32_t id = 0;  // 0: empty
   };
-  struct Equal {
-    using is_transparent = void;
-    bool operator()(const Value& a, const Value& b) const { return a == b; }
-    bool operator()(std::string_view a, const Value& b) const { return b.as_string() && *b.as_string() == a; }
-    bool operator()(const Value& a, std::string_view b) const { return (*this)(b, a); }
-    bool operator()(std::int64_t a, const Value& b) const { return b.as_int() && *b.as_int() == a; }
-    bool operator()(const Value& a, std::int64_t b) const { return (*this)(b, a); }
-  };
-  std::deque<const Value*> by_id_;
-  std::unordered_map<Value, std::uint32_t, Hash, Equal> ids_;
+
+  /// The slot of the entry that `is_wanted`, or the empty one where it belongs.
+  template <class Wanted>
+  [[nodiscard]] std::size_t slot_of(std::uint32_t hash, const Wanted& is_wanted) const;
+  template <class Wanted, class Make>
+  [[nodiscard]] ValueId find_or_add(std::size_t hash, const Wanted& is_wanted, const Make& make);
+
+  std::deque<Value> by_id_;  // entries stay in place when the table grows or is moved
+  std::vector<Slot> slots_;  // open addressing; a power of two, at most half full
 };
 
 }  // namespace clio
