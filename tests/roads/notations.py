@@ -107,10 +107,11 @@ def bare_cells_say_all(history):
     for value in given + answers:
         if meanings.setdefault(bare_cell(value), json.dumps(value)) != json.dumps(value):
             return False
-    # A word for nothing, such as None, shows itself to be a string only where it was given. A string that spells a number is that number within an array.
+    # A word for nothing, such as None, shows itself to be a string only where it was given. A cell that spells a number is that number,
+    # which differs from the string within an array or a longer text.
     words = [value for value in answers if value in ("None", "none", "null", "N/A", " ") and value not in given]
-    nested = any(isinstance(one, (list, dict)) for one in answers) and any(isinstance(one, str) and spells_json(one) for one in given)
-    return not words and not nested
+    nested = history.object.name == "text" or any(isinstance(one, (list, dict)) for one in answers)
+    return not words and not (nested and any(isinstance(one, str) and spells_json(one) for one in given))
 
 
 def spells_json(text):
@@ -149,11 +150,18 @@ def logfmt(history):
     return "".join("level=info " + " ".join(f"{name}={word(value)}" for name, value in row.items()) + "\n" for row in rows(history))
 
 
+def shows_its_object(history):
+    """False for a counter or a text whose operations are those of a register. Only a header or --object can tell them apart."""
+    needed = {"counter": "add", "text": "append"}.get(history.object.name)
+    return needed is None or any(op.name == needed for op in history.operations)
+
+
 def one_clock(write):
     """For notations that cannot state a clock uncertainty."""
     return lambda history: None if history.uncertainty else write(history)
 
 
+WITH_HEADER = ("native.jsonl", "recording.rec", "document.json")
 # By the end of the file's name.
 NOTATIONS = {
     "native.jsonl": native,

@@ -35,7 +35,7 @@ def verdicts(judged):
 
 
 class Roads:
-    """The roads for one object. `script` is the path or name that --object gets, or None for a built-in object."""
+    """The roads for one object. `script` is the path or name that --object gets, or None for no such option."""
 
     def __init__(self, options, folder, object, script):
         self.options, self.folder, self.object, self.script = options, folder, object, script
@@ -51,6 +51,7 @@ class Roads:
 
     def check(self, made, notation):
         """(history, verdicts) for those that the notation can say. One process judges them all."""
+        made = [history for history in made if self.script or notation in notations.WITH_HEADER or notations.shows_its_object(history)]
         texts = {history.seed: notations.NOTATIONS[notation](history) for history in made}
         made = [history for history in made if texts[history.seed] is not None]
         for history in made:
@@ -112,7 +113,7 @@ class Roads:
 def compare(options, folder, object, counts):
     """Yields a line for each wrong answer."""
     made = [histories.make(object, seed) for seed in range(options.first, options.first + options.seeds)]
-    scripts = [None, str(ROOT / "adapters/objects/builtin" / f"{object.name}.lua")] if object.built_in else [object.name]
+    scripts = [None, object.name, str(ROOT / "adapters/objects/builtin" / f"{object.name}.lua")] if object.built_in else [object.name]
     expected = {history.seed: said for history, said in Roads(options, folder, object, scripts[0]).check(made, "native.jsonl")}
     for history in made:
         if history.correct and expected[history.seed] != dict.fromkeys(MODELS, "satisfied"):
@@ -125,7 +126,7 @@ def compare(options, folder, object, counts):
             if refused and options.refusals:
                 print(f"{object.name}, seed {history.seed}, {road}: {said}")
             if road in NEVER_REFUSED if refused else isinstance(native, str) or any(native[model] != verdict for model, verdict in said.items()):
-                yield f"{object.name}{'.lua' if script and object.built_in else ''}, seed {history.seed}, {road}: {said}; native lines: {native}"
+                yield f"{os.path.basename(script or object.name)}, seed {history.seed}, {road}: {said}; native lines: {native}"
 
 
 def main():
