@@ -30,10 +30,11 @@ bool says_no_error(std::string_view text) {
 
 // Before the rows.
 
-/// The outcome that the row's result could be. A JSON string or an array in a cell is always a value.
-std::optional<Outcome> TableReader::outcome_in_result() {
+/// The outcome that the row's result could be. A JSON string or an array in a cell is always a value, and so is what a read returns
+/// in a column of answers.
+std::optional<Outcome> TableReader::outcome_in_result(bool read) {
   const Cell& result = cell(Field::result);
-  if (is_blank(result) || result.type == Cell::Type::json || names_.has_only_answers()) return std::nullopt;
+  if (is_blank(result) || result.type == Cell::Type::json || (names_.has_only_answers() && (read || calls_))) return std::nullopt;
   const char first = result.text.front();
   if (first == '"' || first == '[' || first == '{' || (is_digit(first) && columns_.has(Field::status))) return std::nullopt;
   return outcome(result.text);
@@ -54,7 +55,7 @@ void TableReader::note_stored(const Cell& given) {
 
 /// Finds out from all rows whether the column of results also holds outcomes.
 std::string TableReader::survey_results() {
-  if (!columns_.has(Field::result) || !columns_[Field::result].letters || names_.has_only_answers()) return {};
+  if (!columns_.has(Field::result) || !columns_[Field::result].letters) return {};
   std::set<std::string> beside_answers, all;
   std::map<std::string, bool, std::less<>> reading;  // by process: whether its last call reads, for answers that do not repeat it
   source_.restart();
@@ -71,7 +72,7 @@ std::string TableReader::survey_results() {
     for (const auto& [name, column] : members_) {
       if (column < cells_.size()) note_stored(cells_[column]);
     }
-    if (!outcome_in_result()) continue;
+    if (!outcome_in_result(read)) continue;
     const std::string_view word = cell(Field::result).text;
     all.emplace(word);
     if (word == cell(Field::value).text) continue;
@@ -99,14 +100,14 @@ std::string TableReader::survey_results() {
 
 /// Sets `said` if the row's result is an outcome and no answer.
 std::string TableReader::read_result_outcome(const Operation& row, std::optional<Outcome>& said) {
-  said = outcome_in_result();
+  said = outcome_in_result(reads(row.kind));
   if (!said) return {};
   const std::string_view word = cell(Field::result).text;
   const bool stored = results_.stored.contains(word), mapped = names_.maps_outcome(word);
   const bool said_elsewhere = columns_.events() || columns_.has(Field::status);
   bool is_answer = false, is_outcome = false;
   if (!reads(row.kind)) {  // a write may return the new value or the previous one
-    is_answer = stored && *said != Outcome::ok && (said_elsewhere || !results_.mixed);
+    is_answer = stored && *said != Outcome::ok && (said_elsewhere || !results_.mixed || (names_.has_only_answers() && !mapped));
     is_outcome = !stored || *said == Outcome::ok || mapped;
   } else if (given(Field::value)) {
     is_answer = word == cell(Field::value).text;

@@ -293,7 +293,7 @@ std::string TableReader::read_answer(Operation& row) {
   const bool in_value = given(Field::value), in_result = given(Field::result);
   std::optional<Outcome> said;
   if (std::string wrong = row.status == Status::ok ? read_result_outcome(row, said) : std::string(); !wrong.empty()) return wrong;
-  if (row.status == Status::unknown) said = outcome_in_result();
+  if (row.status == Status::unknown) said = outcome_in_result(reads(row.kind));
   if (said && row.status == Status::unknown && *said == Outcome::fail && !given(Field::status) &&
       !results_.stored.contains(cell(Field::result).text))
     row.status = Status::fail;
@@ -378,7 +378,7 @@ std::string TableReader::read_result_of_change(Operation& row) {
     row.status = Status::fail;  // the lock was taken
     return {};
   }
-  if (is_trouble(names::plain_word(text.text)) && !names_.has_only_answers() && !results_.stored.contains(text.text)) {
+  if (is_trouble(names::plain_word(text.text)) && !results_.stored.contains(text.text)) {
     return "found the result " + shown(text.text) + " of " + std::string(name_of(row.kind)) +
            ". Say whether nobody knows if it took effect, or that it did not: " + type("unknown", text.text) +
            " (or fail=" + std::string(text.text) + ")";

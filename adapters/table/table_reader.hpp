@@ -102,7 +102,7 @@ class TableReader {
   std::string read_error(Operation& row, std::size_t column);
   std::string read_message(Operation& row);
   std::string read_result_outcome(const Operation& row, std::optional<Outcome>& said);
-  std::optional<Outcome> outcome_in_result();
+  std::optional<Outcome> outcome_in_result(bool read);
   [[nodiscard]] Field field_of_answer() const;
   std::string see_names();
   std::string read_given(Operation& row);

@@ -270,5 +270,10 @@ TEST(TableGuesses, ThePrintedMappingGivesTheSameHistoryForEveryTableOfTheTests) 
   EXPECT_GE(mapped, 5u);
 }
 
+TEST(TableGuesses, AColumnOfAnswersKeepsTheOutcomesOfWrites) {
+  const std::string text = "process,op,value,result\n0,write,pending,ok\n0,write,b,fail\n0,write,c,timeout\n1,read,,pending\n";
+  EXPECT_EQ(readings_of(text).front(), R"(write "pending"; write "b"!; write "c"?; read "pending")");
+}
+
 }  // namespace
 }  // namespace clio
