@@ -11,6 +11,7 @@
 #include <nlohmann/json.hpp>
 #include <ostream>
 
+#include "adapters/objects/shipped.hpp"
 #include "src/cli/command.hpp"
 #include "src/cli/grace_after_signal.hpp"
 #include "src/cli/options.hpp"
@@ -66,6 +67,8 @@ class WatchCommand final : public Command {
         ->type_name("MODEL")
         ->allow_extra_args(false)
         ->multi_option_policy(CLI::MultiOptionPolicy::TakeAll);
+    command.add_option("--object", object_, "What the operations are on: a Lua file, or an object that 'clio models' lists")
+        ->type_name("FILE|NAME");
     command.add_flag("--keep-going", keep_going_, "Go on after a violation, and tell all");
     command.add_option("--idle", idle_, "Take a file for ended once it has not grown for so long; 0: judge what is there")
         ->type_name("SECONDS")
@@ -115,6 +118,11 @@ class WatchCommand final : public Command {
     watch::Settings settings;
     settings.models = models_.empty() ? std::vector<const Model*>{&kLinearizable} : models_named(models_);
     settings.keep_going = keep_going_;
+    if (!object_.empty()) {
+      Result<std::shared_ptr<const UserObject>, InputError> object = object_at(object_);
+      if (!object) throw UsageError("--object: " + object.error().message);
+      settings.object = std::move(object).value();
+    }
     settings.text_max = (static_cast<std::size_t>(memory_mib_) << 20) / kMemoryOfText;
     settings.limits.time = std::chrono::nanoseconds(static_cast<std::int64_t>(timeout_ * 1e9));
     settings.limits.memory_bytes = static_cast<std::size_t>(memory_mib_) << 20;
@@ -308,7 +316,7 @@ class WatchCommand final : public Command {
   static constexpr const char* kWipe = "\r\033[K";
 
   ColourOption colour_;
-  std::string path_, checkpoint_;
+  std::string path_, object_, checkpoint_;
   std::vector<std::string> models_;
   std::atomic<bool> out_of_time_{false};
   bool keep_going_ = false, json_ = false;

@@ -6,6 +6,8 @@
 #include <ostream>
 
 #include "adapters/json/shallow_json.hpp"
+#include "checker/history/user_object.hpp"
+#include "checker/support/running_digest.hpp"
 #include "src/watch/watch.hpp"
 
 namespace clio::watch {
@@ -13,6 +15,13 @@ namespace {
 
 constexpr int kVersion = 1;
 constexpr const char* kBroken = "it is no checkpoint of clio watch, or a broken one";
+
+std::string digest_of_script(const Settings& settings) {
+  if (!settings.object) return {};
+  RunningDigest digest;
+  digest.add(settings.object->source());
+  return digest.text();
+}
 
 }  // namespace
 
@@ -29,6 +38,7 @@ void Watch::save(std::ostream& out, std::string_view digest) const {
   const nlohmann::ordered_json head{{"clio_watch", kVersion},
                                     {"position", position_},
                                     {"digest", digest},
+                                    {"object", digest_of_script(settings_)},
                                     {"lines", lines_},
                                     {"operations", operations_},
                                     {"horizon", horizon_},
@@ -66,6 +76,8 @@ Result<Watch, std::string> Watch::resume(Settings settings, const std::string& c
       models[i].at("judged").get_to(standing.judged);
     }
     if (!same) return Unexpected("it was made with -m " + asked + "; expected the same models");
+    if (head.value("object", "") != digest_of_script(watch.settings_))
+      return Unexpected<std::string>("it was made with another --object or another version of the script; expected the same");
     head.at("position").get_to(watch.position_);
     watch.saved_digest_ = head.value("digest", "");
     head.at("lines").get_to(watch.lines_);

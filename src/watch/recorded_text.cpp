@@ -84,9 +84,9 @@ std::string_view RecordedText::line(std::size_t line) const {
   return std::string_view(text_).substr(lines_[line].begin, end - 1 - lines_[line].begin);
 }
 
-HistoryOrErrors RecordedText::read(std::size_t lines) const {
+HistoryOrErrors RecordedText::read(std::size_t lines, const ReadOptions& options) const {
   const std::size_t end = lines < lines_.size() ? lines_[lines].begin : bytes();
-  return read_part_of_recording(std::string_view(text_).substr(0, end), std::span(numbers_).first(lines));
+  return read_part_of_recording(std::string_view(text_).substr(0, end), std::span(numbers_).first(lines), options);
 }
 
 std::optional<std::size_t> RecordedText::completion(std::size_t operation) const {

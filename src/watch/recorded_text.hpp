@@ -37,7 +37,7 @@ class RecordedText {
   [[nodiscard]] bool expects(std::string_view line) const;
 
   /// The history of the first `lines` lines.
-  [[nodiscard]] HistoryOrErrors read(std::size_t lines) const;
+  [[nodiscard]] HistoryOrErrors read(std::size_t lines, const ReadOptions& options = {}) const;
   [[nodiscard]] HistoryOrErrors read() const { return read(lines()); }
 
   /// Where an operation's lines are; no completion: it is running.

@@ -253,7 +253,7 @@ Result<std::vector<Violation>, InputError> Watch::judge(bool ended, Backlog back
   if (text_.lines() == 0) return found;
   while (true) {
     const std::size_t judged = lines_to_judge(ended);
-    const HistoryOrErrors history = text_.read(judged);
+    const HistoryOrErrors history = text_.read(judged, {.object = settings_.object});
     if (!history) return Unexpected(history.error().front());
     if (std::optional<InputError> refused = refusal(*history)) return Unexpected(std::move(*refused));
     Moment moment{.lines = judged, .next_call = next_call(*history, backlog), .ended = ended};

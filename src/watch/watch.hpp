@@ -5,6 +5,7 @@
 #include <deque>
 #include <iosfwd>
 #include <limits>
+#include <memory>
 #include <optional>
 #include <span>
 #include <string>
@@ -26,6 +27,7 @@ struct Settings {
   std::size_t text_max = std::size_t{64} << 20;  ///< bytes of lines held at a time, old and new; memory is a multiple of that
   std::size_t late_operations = 1000;            ///< so many lines may an invocation stand behind younger ones
   Limits limits;                                 ///< of each judgement
+  std::shared_ptr<const UserObject> object;      ///< what the operations are on; null: what the header says
 };
 
 /// Whether violations of a model can be certain before the recording ends.

@@ -64,7 +64,7 @@ class Roads:
         return [(history, verdicts(judged[path])) for history, path in zip(made, paths)]
 
     def watch(self, history):
-        run = self.run("watch", "--json", "--idle", "0", self.path(history, "recording.rec"))
+        run = self.run("watch", "--json", "--idle", "0", *self.flags, self.path(history, "recording.rec"))
         return {"linearizable": {0: "satisfied", 1: "violated", 3: "unknown"}[run.returncode]} if run.returncode != 2 else f"{REFUSED}: {run.stderr}"
 
     def shards(self, history):
@@ -101,11 +101,9 @@ class Roads:
         """(road, history, verdicts)"""
         for notation in notations.NOTATIONS:
             yield from ((notation, *judged) for judged in self.check(made, notation))
-        others = {"shards": self.shards, "Python": self.python}
+        others = {"watch": self.watch, "shards": self.shards, "Python": self.python}
         if self.options.library:
             others["C interface"] = self.c_interface
-        if not self.script or not self.object.built_in:  # watch takes the object from the header
-            others["watch"] = self.watch
         for road, judge in others.items():
             yield from ((road, history, judge(history)) for history in made[:self.options.seeds // 4 + 1])
 

@@ -116,6 +116,18 @@ TEST_F(WatchEveryLine, BeginsAgainWithACheckpointThatHasNoDigest) {
   EXPECT_TRUE(said("is judged from its first line")) << said_;
 }
 
+TEST_F(WatchEveryLine, JudgesByAScriptAndKeepsItsCheckpointApart) {
+  const std::string script = path_ + ".lua";
+  std::ofstream(script) << "function write(state, op) state.first = state.first or op.value end\n"
+                           "function read(state) return state.first end\n";
+  record(run_that_reads(2));
+  EXPECT_EQ(watched({"--idle", "0", "--object", script}), 1) << said_;
+  record(run_that_reads(1));
+  EXPECT_EQ(watched({"--idle", "0", "--object", script, "--checkpoint", checkpoint_}), 0) << said_;
+  EXPECT_EQ(watched({"--idle", "0", "--checkpoint", checkpoint_}), 2);
+  EXPECT_TRUE(said("another --object")) << said_;
+}
+
 TEST_F(WatchEveryLine, IsUnknownWithoutAnOperation) {
   for (const char* text : {"", "{\"clio_recording\":1}\n"}) {
     record(text);
