@@ -7,12 +7,14 @@
 #include <algorithm>
 #include <filesystem>
 #include <map>
+#include <memory>
 #include <numeric>
 #include <optional>
 #include <set>
 #include <stdexcept>
 #include <utility>
 
+#include "adapters/formats/native/call_line.hpp"
 #include "adapters/input/input_text.hpp"
 #include "adapters/text/shell_word.hpp"
 #include "checker/history/user_object.hpp"
@@ -37,6 +39,7 @@ struct JoinedFile {
   History history;
   const Format* format = nullptr;
   std::string read_as;
+  TimeScale scale = {};
   Time factor = 1;  ///< brings its times to the common scale
 
   [[nodiscard]] Time scaled(Time time) const {
@@ -60,6 +63,19 @@ void require_same_object(const JoinedFile& a, const JoinedFile& b) {
   const auto keyless = [](const History& history) { return history.key_count() == 1 && history.key_name(KeyId{}).is_null(); };
   if (!one.user && keyless(a.history) != keyless(b.history))
     throw CannotJoin("only one of " + both_paths(a, b) + " names keys; expected a key on all operations or on none");
+}
+
+/// Where --object names a built-in object, a file that does not show it, such as one of reads alone, is read as calls of its script. Then
+/// the others have to be, too.
+void use_one_script(std::vector<JoinedFile>& files, const std::shared_ptr<const UserObject>& object) {
+  const auto has_script = [](const JoinedFile& file) { return file.history.header().user != nullptr; };
+  if (!object || std::none_of(files.begin(), files.end(), has_script)) return;
+  for (JoinedFile& file : files) {
+    if (has_script(file)) continue;
+    HistoryOrErrors calls = native::as_calls(file.history, object);
+    if (!calls) throw CannotJoin(file.path + ": " + calls.error().front().message);
+    file.history = std::move(calls).value();
+  }
 }
 
 /// Refuses 1 in one file beside "1" in another: their readers may have typed the same word differently.
@@ -94,9 +110,9 @@ void require_same_types(const std::vector<JoinedFile>& files) {
 
 /// Sets the factor of each file.
 void find_common_scale(std::vector<JoinedFile>& files) {
-  std::vector<int> scales;
-  for (const JoinedFile& file : files) {
-    std::optional<int> scale = 0;
+  int finest = 0;
+  for (JoinedFile& file : files) {
+    std::optional<TimeScale> scale = TimeScale{};
     if (file.format->id != "native" && file.format->id != "recording" && file.format->id != "columnar") {
       const Result<InputText, InputError> input = InputText::file(file.path);
       scale = input ? time_scale_of(file.history, input->text()) : std::nullopt;
@@ -104,23 +120,26 @@ void find_common_scale(std::vector<JoinedFile>& files) {
     if (!scale) {
       throw CannotJoin("the times of " + file.path +
                        " were changed in reading, so they cannot be compared with those of other files; expected plain numbers or dates, "
-                       "or --join-times none to judge without real time");
+                       "--columns ties=concurrent if events share a time, or --join-times none to judge without real time");
     }
-    scales.push_back(*scale);
+    file.scale = *scale;
+    finest = std::max(finest, scale->power);
   }
-  const int finest = *std::max_element(scales.begin(), scales.end());
-  for (std::size_t i = 0; i < files.size(); ++i) {
-    for (int scale = scales[i]; scale < finest; ++scale) files[i].factor *= 10;
+  for (JoinedFile& file : files) {
+    for (int power = file.scale.power; power < finest; ++power) file.factor *= 10;
   }
 }
 
-/// Refuses times that seem to have different units, or to count from each file's own start, as those of Clio's recorders and Jepsen do.
+/// Refuses times that seem to have different units or zones, or to count from each file's own start, as those of Clio's recorders and
+/// Jepsen do.
 void require_one_clock(const std::vector<JoinedFile>& files) {
   const std::string choice =
       "; add --join-times shared if all times are of one clock and unit, or --join-times none to judge without real time";
   const JoinedFile *own_start = nullptr, *ends_first = nullptr, *begins_last = nullptr;
   Time first_end = kNever, last_begin = 0;
   for (const JoinedFile& file : files) {
+    if (file.scale.local != files.front().scale.local)
+      throw CannotJoin("only one of " + both_paths(files.front(), file) + " has dates without a zone, which may be local time" + choice);
     const TimeSpan read = time_span_of(file.history).value_or(TimeSpan{});
     const TimeSpan span{.first = file.scaled(read.first), .last = file.scaled(read.last)};
     const bool relative = file.format->id == "recording" || file.format->id.starts_with("jepsen");
@@ -275,6 +294,7 @@ Judgement judge_joined(const std::vector<std::string>& paths, const Format* form
         files.push_back({.path = path, .history = std::move(loaded->history), .format = loaded->format, .read_as = loaded->read_as});
     }
     if (files.empty()) throw CannotJoin("no file has an operation");
+    use_one_script(files, reading.object);
     std::string read_as = files.front().read_as;
     if (std::any_of(files.begin(), files.end(), [&](const JoinedFile& file) { return file.read_as != read_as; })) {
       read_as.clear();

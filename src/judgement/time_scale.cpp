@@ -7,6 +7,8 @@
 #include <string>
 #include <vector>
 
+#include "adapters/text/digits.hpp"
+
 namespace clio {
 namespace {
 
@@ -48,21 +50,41 @@ bool are_plain_dates(const History& history) {
   return finest == 0 || finest >= 100;
 }
 
+/// Where the sign first stands between two digits, or npos.
+std::size_t between_digits(std::string_view text, char sign) {
+  std::size_t at = text.find(sign, 1);
+  while (at < text.size() && !(at + 1 < text.size() && is_digit(text[at - 1]) && is_digit(text[at + 1]))) at = text.find(sign, at + 1);
+  return at;
+}
+
+/// Whether the line's first time of day is followed by Z, UTC, GMT or an offset.
+bool has_utc_offset(std::string_view line) {
+  const auto skip = [&](const char* signs) { line.remove_prefix(std::min(line.find_first_not_of(signs), line.size())); };
+  line.remove_prefix(std::min(between_digits(line, ':'), line.size()));
+  skip("0123456789:.");
+  skip(" ");
+  if (line.starts_with('+') || line.starts_with('-')) return line.size() > 1 && is_digit(line[1]);
+  return line.starts_with('Z') || line.starts_with("UTC") || line.starts_with("GMT");
+}
+
 }  // namespace
 
-std::optional<int> time_scale_of(const History& history, std::string_view text) {
+std::optional<TimeScale> time_scale_of(const History& history, std::string_view text) {
   std::vector<std::string_view> lines{""};  // from 1
   for (std::size_t begin = 0; begin < text.size(); begin += lines.back().size() + 1)
     lines.push_back(text.substr(begin, text.find('\n', begin) - begin));
+  const auto line_of = [&](OpId op) { return history.line(op) < lines.size() ? lines[history.line(op)] : ""; };
   std::uint32_t scales = kEveryScale;
   for (std::size_t i = 0; i < history.size() && scales != 0; ++i) {
     const OpId op = id_at<OpId>(i);
-    const std::string_view line = history.line(op) < lines.size() ? lines[history.line(op)] : "";
-    const std::uint32_t of_call = scales & scales_in_line(line, history.call(op));
-    scales = of_call != 0 ? of_call : scales & scales_in_line(line, history.response(op));  // the line may have an end and a duration
+    const std::uint32_t of_call = scales & scales_in_line(line_of(op), history.call(op));
+    if (of_call != scales) scales &= of_call | scales_in_line(line_of(op), history.response(op));  // it may have an end and a duration
   }
-  if (scales != 0) return std::countr_zero(scales);
-  return are_plain_dates(history) ? std::optional(kScaleOfDates) : std::nullopt;
+  // In a short file other numbers may fit too, such as the value 1 beside the time 0.1.
+  const bool whole_numbers = (scales & 1u) != 0 && between_digits(text, '.') == std::string_view::npos;
+  if (std::has_single_bit(scales) || whole_numbers) return TimeScale{.power = std::countr_zero(scales)};
+  if (!are_plain_dates(history)) return std::nullopt;
+  return TimeScale{.power = kScaleOfDates, .local = !has_utc_offset(line_of(OpId{}))};
 }
 
 }  // namespace clio

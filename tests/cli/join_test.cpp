@@ -59,6 +59,28 @@ TEST_F(JoinedLogs, GetOneScaleForTheirFractions) {
       << said_;
 }
 
+TEST_F(JoinedLogs, DoNotTakeAValueForATime) {
+  const std::string read = table("a.csv", "ann,read,k,,0.2,0.45\nann,read,k,,0.5,0.7\n");
+  EXPECT_EQ(join("linearizable", read, table("b.csv", "bob,write,k,1,0.1,0.25\n"), {"--join-times", "shared"}), 2) << said_;
+  EXPECT_EQ(join("linearizable", read, table("b.csv", "bob,write,k,7,0.1,0.25\n"), {"--join-times", "shared"}), 1) << said_;
+}
+
+TEST_F(JoinedLogs, NeedAWordOnLocalTimes) {
+  const std::string write = table("a.csv", "ann,write,k,7,2024-05-31T12:00:00.5+02:00,2024-05-31T12:00:01+02:00\n"),
+                    local = table("b.csv", "bob,read,k,,2024-05-31 09:00:03,2024-05-31 09:00:04\n");
+  EXPECT_EQ(join("linearizable", write, local), 2);
+  EXPECT_TRUE(said("dates without a zone")) << said_;
+  EXPECT_EQ(join("linearizable", write, local, {"--join-times", "shared"}), 0) << said_;
+  EXPECT_EQ(join("linearizable", write, table("c.csv", "bob,read,k,,2024-05-31T10:00:03Z,2024-05-31T10:00:04Z\n")), 1) << said_;
+  EXPECT_EQ(join("linearizable", table("d.csv", "ann,write,k,7,2024-05-31 09:00:00,2024-05-31 09:00:01\n"), local), 1) << said_;
+}
+
+TEST_F(JoinedLogs, TakeAClientThatOnlyReadsANamedObject) {
+  const std::string add = table("a.csv", "ann,add,k,2,10,20\n");
+  EXPECT_EQ(join("linearizable", add, table("b.csv", "bob,read,k,2,30,40\n"), {"--object", "counter"}), 0) << said_;
+  EXPECT_EQ(join("linearizable", add, table("b.csv", "bob,read,k,0,30,40\n"), {"--object", "counter"}), 1) << said_;
+}
+
 TEST_F(JoinedLogs, NeedAWordOnClocksThatMayDiffer) {
   const std::string write = table("a.csv", "ann,write,k,7,0,20\n"), read = table("b.csv", "bob,write,j,1,0,1\nbob,read,k,,30,40\n");
   EXPECT_EQ(join("linearizable", write, read), 2);
