@@ -230,7 +230,7 @@ std::size_t Watch::lines_to_judge(bool ended) const {
 }
 
 /// Invocations may be late. A backlog may hold any that refusal() accepts. Without one there is no later line to contradict a violation, so
-/// it is enough to allow for the lateness that was seen.
+/// it is enough to allow for the lateness that was seen, or for a clock that is behind by the uncertainty.
 Time Watch::next_call(const History& history, Backlog backlog) const {
   Time certain = horizon_;
   if (history.size() > settings_.late_operations)
@@ -238,14 +238,14 @@ Time Watch::next_call(const History& history, Backlog backlog) const {
   if (backlog == Backlog::some || history.empty()) return certain;
   const auto distance = [](Time from, Time to) { return static_cast<std::uint64_t>(to) - static_cast<std::uint64_t>(from); };
   Time latest = certain;
-  std::uint64_t lateness = 0;
+  auto lateness = static_cast<std::uint64_t>(history.header().clock_uncertainty);
   for (std::size_t i = 0; i < history.size(); ++i) {
     const Time call = history.call(id_at<OpId>(i));
     if (call < certain) continue;
     latest = std::max(latest, call);
     lateness = std::max(lateness, distance(call, latest));
   }
-  return static_cast<Time>(static_cast<std::uint64_t>(latest) - lateness);
+  return static_cast<Time>(static_cast<std::uint64_t>(latest) - std::min(lateness, distance(certain, latest)));
 }
 
 Result<std::vector<Violation>, InputError> Watch::judge(bool ended, Backlog backlog) {

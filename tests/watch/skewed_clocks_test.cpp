@@ -169,6 +169,18 @@ TEST(WatchOfLaterLines, JudgesOldAnswersWhileThatOfACompareAndSetIsOpen) {
   EXPECT_EQ(found->front().line, 3u);
 }
 
+TEST(WatchOfLaterLines, WaitsForAClientWhoseClockIsBehind) {
+  Watch watch({.models = {&kLinearizable}});
+  watch.feed(R"({"clio_recording":1,"clock":{"uncertainty":10}}
+{"invoke":0,"process":0,"op":"read","time":100}
+{"complete":0,"status":"ok","value":"a","time":101}
+{"invoke":1,"process":0,"op":"read","time":112}
+)");
+  EXPECT_TRUE(watch.judge()->empty());
+  watch.feed("{\"invoke\":2,\"process\":1,\"op\":\"write\",\"value\":\"a\",\"time\":105}\n");
+  EXPECT_TRUE(watch.finish()->empty());
+}
+
 TEST(WatchOfLaterLines, WaitsForALateInvocationInTheBacklog) {
   Watch watch({.models = {&kLinearizable}});
   watch.feed(R"({"clio_recording":1}
