@@ -1,8 +1,11 @@
 // clio verify: whether a certificate proves its verdict, by the verifier that shares nothing with what found the verdict.
 
+#include <optional>
 #include <ostream>
+#include <utility>
 
 #include "adapters/input/input_text.hpp"
+#include "adapters/objects/shipped.hpp"
 #include "src/cli/command.hpp"
 #include "src/cli/options.hpp"
 #include "src/report/text.hpp"
@@ -36,7 +39,11 @@ class VerifyCommand final : public Command {
     if (!certificate) return unusable(certificate_, certificate.error(), console);
     const auto loaded = load(history_, format, reading);
     if (!loaded) return unusable(history_, loaded.error().front(), console);
-    const verify::Answer answer = verify::verify(loaded->history, std::string(certificate->text()));
+    verify::Answer answer = verify::verify(loaded->history, certificate->text());
+    const bool report = loaded->format == format_named("etcd") && loaded->history.header().user == shipped_object("etcd-mvcc");
+    if (report && answer.outcome == verify::Ruling::refused) {
+      if (auto earlier = accepted_on_plain_etcd(certificate->text(), *loaded->format, std::move(reading))) answer = *std::move(earlier);
+    }
     const InputError where{.line = answer.line, .message = answer.message};
     switch (answer.outcome) {
       case verify::Ruling::accepted: console.out << palette.good("accepted") << ": " << answer.message << '\n'; return ExitStatus::holds;
@@ -47,6 +54,20 @@ class VerifyCommand final : public Command {
   }
 
  private:
+  /// Earlier versions read etcd's reports for the object etcd, and their certificates name that history. The reader still makes it for a
+  /// copy of the script.
+  [[nodiscard]] std::optional<verify::Answer> accepted_on_plain_etcd(std::string_view certificate, const Format& format,
+                                                                     ReadOptions reading) const {
+    reading.object = lua_object("etcd.lua", shipped_object("etcd")->source()).value();
+    const auto loaded = load(history_, &format, reading);
+    if (!loaded) return std::nullopt;
+    verify::Answer answer = verify::verify(loaded->history, certificate);
+    if (answer.outcome != verify::Ruling::accepted) return std::nullopt;
+    answer.message += "\nThe certificate is for the object etcd, which leaves out versions, compactions, and what keys-only and old reads "
+                      "found. 'clio check' now judges these too, with etcd-mvcc.";
+    return answer;
+  }
+
   static ExitStatus unusable(const std::string& path, const InputError& error, Console& console) {
     console.err << error_text(path, error) << '\n';
     return ExitStatus::unusable;
