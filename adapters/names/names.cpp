@@ -403,11 +403,15 @@ std::optional<std::string> Names::call(std::string_view word) const {
 }
 
 bool Names::is_member(std::string_view word) const {
-  constexpr std::size_t kAlways = static_cast<std::size_t>(Field::node) + 1;  // what every operation has stands first
+  constexpr std::size_t kAlways = static_cast<std::size_t>(Field::node);  // what every operation has stands first
   const auto* const always = kFieldNames.begin() + kAlways;
   if (!object_ || word.empty() || word == name_of(Field::result) || std::find(kFieldNames.begin(), always, word) != always) return false;
   const std::string asked = "." + std::string(word);
   const std::string_view text = object_->source();
+  for (const char quote : {'"', '\''}) {  // op["lease-id"]
+    const std::string indexed = std::string("op[") + quote + std::string(word) + quote;
+    if (text.find(indexed) != std::string_view::npos) return true;
+  }
   for (std::size_t at = text.find(asked); at != std::string_view::npos; at = text.find(asked, at + 1)) {
     const char behind = at + asked.size() < text.size() ? text[at + asked.size()] : ' ';
     if (behind != '_' && std::isalnum(static_cast<unsigned char>(behind)) == 0) return true;

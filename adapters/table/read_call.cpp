@@ -15,6 +15,7 @@ void TableReader::find_members() {
   for (const Field field : {Field::key, Field::value, Field::expected, Field::success, Field::version}) {
     if (columns_.has(field)) members_.emplace_back(names::name_of(field), columns_.of(field));
   }
+  if (columns_.has(Field::node) && names_.is_member("node")) members_.emplace_back("node", columns_.of(Field::node));
   const std::string& operations = columns_[Field::op].name;
   const std::string around = operations.substr(0, operations.rfind('.') + 1);  // npos + 1 is 0
   for (std::size_t c = 0; c < columns_.count(); ++c) {

@@ -32,6 +32,17 @@ std::string told(const HistoryOrErrors& history, std::size_t i) { return history
 
 Answer linearizable(const HistoryOrErrors& history) { return check(*history, kLinearizable).answer; }
 
+TEST(ArgumentsOfScripts, MayBeCalledNodeOrHaveAHyphen) {
+  const auto object = lua_object("x.lua", "function elect(state, op) return op.node .. op['lease-id'] end").value();
+  const std::string asked = R"({"lease-id":7,"node":"n1","op":"elect"} -> "n17")";
+  EXPECT_EQ(told(read("csv", "process,op,node,lease-id,result\n0,elect,n1,7,n17\n", object), 0), asked);
+  EXPECT_EQ(told(read("jepsen-edn",
+                      "{:process 0 :type :invoke :f :elect :node \"n1\" :lease-id 7}\n{:process 0 :type :ok :f :elect :result \"n17\"}\n",
+                      object),
+                 0),
+            asked);
+}
+
 const std::string kLease =
     "Client;Operation;Key;Result;Start;End\n"
     "a;Acquire;backup;1;0;5\n"

@@ -82,7 +82,9 @@ class MapReader {
         words_(options),
         options_(options),
         mapped_(!options.columns.empty()),
-        takes_plain_(plain && !mapped_ && time_digits == 0),  // other names, and times with a fraction, are for the tokens' reader
+        node_is_argument_(words_.names().is_member("node")),
+        // Other names, arguments, and times with a fraction are for the tokens' reader.
+        takes_plain_(plain && !mapped_ && !node_is_argument_ && time_digits == 0),
         time_digits_(time_digits) {}
 
   /// How many digits of decimal times an integer of 64 bits holds, where some time is a decimal and more were found than are kept now.
@@ -152,7 +154,7 @@ class MapReader {
   std::vector<std::string_view> other_fields_;
   Words words_;
   const ReadOptions& options_;
-  bool mapped_, takes_plain_;
+  bool mapped_, node_is_argument_, takes_plain_;
   bool clients_ = false;  ///< some event names its client
   int time_digits_, digits_wanted_ = 0;
   struct Member {
@@ -218,7 +220,7 @@ MapReader::Place MapReader::place_here() {
   const std::string_view name = lexer_.text();
   const Field own = field_named(name);
   const bool mapped = mapped_ && words_.names().maps_field(name);
-  if (own != Field::other && !mapped) return {own, kOwn};
+  if (own != Field::other && !mapped && !(own == Field::node && node_is_argument_)) return {own, kOwn};
   if (lexer_.syntax() == Syntax::edn && !mapped && !options_.object && is_remark(name)) return {};
   const std::optional<names::Field> meant = words_.field(name);
   if (options_.object) {
