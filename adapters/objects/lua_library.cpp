@@ -78,6 +78,8 @@ int bounded_search(lua_State* state) {
   constexpr lua_Integer kAll = std::numeric_limits<lua_Integer>::max();
   if (kFunction == Searcher::gsub) {
     search.matches = static_cast<std::uint64_t>(std::max<lua_Integer>(luaL_optinteger(state, 4, kAll), 0));
+    const std::string_view replacement = lua_type(state, 3) == LUA_TSTRING ? string_argument(state, 3) : "";
+    search.escapes = static_cast<std::uint64_t>(std::count(replacement.begin(), replacement.end(), '%'));
   } else {
     const auto size = static_cast<lua_Integer>(search.subject.size());
     const lua_Integer start = luaL_optinteger(state, 3, 1);
@@ -106,13 +108,18 @@ int type_with_large(lua_State* state) {
   return call_wrapped(state);
 }
 
+/// For functions that return an integer as it is.
+int keeping_large(lua_State* state) {
+  if (large_integer(state, 1) == nullptr) return call_wrapped(state);
+  return lua_settop(state, 1), 1;
+}
+
+/// With a base, Lua wraps around, and scripts that fold hashes rely on that.
 int tonumber_with_large(lua_State* state) {
-  if (large_integer(state, 1) != nullptr) return lua_settop(state, 1), 1;
-  const lua_Integer base = luaL_optinteger(state, 2, 10);
-  if (lua_type(state, 1) != LUA_TSTRING || base < 2 || base > 36) return call_wrapped(state);
+  if (lua_type(state, 1) != LUA_TSTRING || !lua_isnoneornil(state, 2)) return keeping_large(state);
   const std::string_view text = string_argument(state, 1);
   std::uint64_t integer = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), integer, static_cast<int>(base));
+  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), integer);
   if (error != std::errc() || end != text.data() + text.size()) return call_wrapped(state);
   return push_unsigned(state, integer), 1;
 }
@@ -151,6 +158,7 @@ void open_library(lua_State* state, StateText& writer) {
   open(LUA_MATHLIBNAME, luaopen_math);
   remove("random"), remove("randomseed");
   wrap("type", type_with_large);
+  for (const char* name : {"abs", "ceil", "floor", "tointeger"}) wrap(name, keeping_large);
 
   open(LUA_UTF8LIBNAME, luaopen_utf8);
   lua_settop(state, top);

@@ -13,6 +13,7 @@
 #include <set>
 #include <utility>
 
+#include "adapters/objects/lua_compared_tables.hpp"
 #include "adapters/objects/lua_interpreter.hpp"
 #include "adapters/objects/lua_large_integer.hpp"
 #include "adapters/objects/lua_library.hpp"
@@ -66,12 +67,16 @@ void Machine::fail(std::string_view operation) {
 Machine::Machine(const std::string& file, const std::string& text)
     : file_(file), text_(text), lua_(std::make_unique<Interpreter>()), asks_who_(may_ask_who(text)), chooses_(may_choose(text)) {
   const bool rounds = has_rounded_integer(text);
+  ComparedTables compared(text);
   guarded("", [&] {
     lua_pushboolean(lua_->state(), 0);  // in the place of the table that will be left
     left_at_ = luaL_ref(lua_->state(), LUA_REGISTRYINDEX);
     if (!rounds) open_large_integers(lua_->state());
-    open_libraries(), run_text(), note_operations(), freeze();
+    open_libraries(), run_text(), note_operations();
+    compared.find(lua_->state());
+    freeze();
   });
+  states_.refuse_tables(std::move(compared).found());
   std::sort(operations_.begin(), operations_.end());
   std::sort(reads_.begin(), reads_.end());
   if (operations_.empty())
@@ -109,7 +114,9 @@ void Machine::study_operations() {
                        .leaves_state = only_reads && changes_no_table(text_, about.linedefined, about.lastlinedefined)};
     }
   });
-  nulls_ = NullArguments(text_, parameters);
+  for (std::size_t i = 0; i < operations_.size(); ++i) functions_[i].nulls = NullArguments(text_, operations_[i], operations_, parameters);
+  if (tells_keys_) nulls_of_key_ = NullArguments(text_, "key", operations_, parameters);
+  if (describes_) nulls_of_describe_ = NullArguments(text_, "describe", operations_, parameters);
 }
 
 Machine::~Machine() = default;
@@ -215,26 +222,26 @@ void Machine::push_word(const std::string& text) {
   word.text = text;
 }
 
-void Machine::push_operation(const UserObject::Call& call) {
+void Machine::push_operation(const UserObject::Call& call, const NullArguments& nulls) {
   lua_State* const state = lua_->state();
   const Value::Array& members = std::get<Value::Array>(call.request.data());
   lua_createtable(state, 0, static_cast<int>(members.size() / 2) + (asks_who_ ? 1 : 0));
   for (std::size_t i = 0; i < members.size(); i += 2) {
     push_word(*members[i].as_string());
-    push_argument(state, *members[i].as_string(), members[i + 1], nulls_);
+    push_argument(state, *members[i].as_string(), members[i + 1], nulls);
     lua_rawset(state, -3);
   }
   if (asks_who_) push(state, call.process), lua_setfield(state, -2, "process");
 }
 
 /// The same for a function that leaves the table alone. It is kept from the second time on, since many requests come once.
-void Machine::push_operation_again(const UserObject::Call& call) {
+void Machine::push_operation_again(const UserObject::Call& call, const NullArguments& nulls) {
   lua_State* const state = lua_->state();
   Asked& asked = asked_[reinterpret_cast<std::uintptr_t>(&call.request) / sizeof(Value) % asked_.size()];
-  if (std::exchange(asked.last, &call.request) != &call.request) return push_operation(call);
+  if (std::exchange(asked.last, &call.request) != &call.request) return push_operation(call, nulls);
   if (asked.at != LUA_NOREF && asked.request == call.request && (!asks_who_ || asked.process == call.process))
     return static_cast<void>(lua_rawgeti(state, LUA_REGISTRYINDEX, asked.at));
-  push_operation(call);
+  push_operation(call, nulls);
   const Value::Array& members = std::get<Value::Array>(call.request.data());
   if (std::any_of(members.begin(), members.end(), [](const Value& value) { return value.as_array() != nullptr || value.is_object(); }))
     return;
@@ -296,7 +303,7 @@ bool Machine::ask(std::string_view before, const Function& function, const UserO
   push_state(before);
   lua_rawgeti(state, LUA_REGISTRYINDEX, function.at);
   lua_pushvalue(state, 2);
-  if (function.takes_request) function.leaves_request ? push_operation_again(call) : push_operation(call);
+  if (function.takes_request) function.leaves_request ? push_operation_again(call, function.nulls) : push_operation(call, function.nulls);
   lua_call(state, function.takes_request ? 2 : 1, 1);
   return lua_touserdata(state, -1) != &kBlocked;
 }
@@ -428,7 +435,7 @@ std::string Machine::describe(const UserObject::Call& call) {
   guarded("describe", [&] {
     lua_State* const state = lua_->state();
     lua_rawgetp(state, LUA_REGISTRYINDEX, &kDescribe);
-    push_operation(call);
+    push_operation(call, nulls_of_describe_);
     lua_call(state, 1, 1);
     text = last_value();
   });
@@ -460,7 +467,7 @@ Value Machine::key_of(const UserObject::Call& call) {
   guarded("key", [&] {
     lua_State* const state = lua_->state();
     lua_rawgetp(state, LUA_REGISTRYINDEX, &kKey);
-    push_operation(call);
+    push_operation(call, nulls_of_key_);
     lua_call(state, 1, 1);
     key = last_value();
   });

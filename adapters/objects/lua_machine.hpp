@@ -59,6 +59,7 @@ class Machine final : public UserObject::Server {
     bool leaves_request = false;  ///< as it is, so that it can be given again
     bool leaves_state = false;    ///< its source shows that it changes no table
     std::size_t calls = 0;
+    NullArguments nulls = {};
     [[nodiscard]] bool to_be_asked_twice();
   };
   struct Asked {
@@ -81,8 +82,8 @@ class Machine final : public UserObject::Server {
   void guarded_again(std::string_view operation, Body&& body);
   [[noreturn]] void fail(std::string_view operation);
   void push_word(const std::string& text);
-  void push_operation(const UserObject::Call& call);
-  void push_operation_again(const UserObject::Call& call);
+  void push_operation(const UserObject::Call& call, const NullArguments& nulls);
+  void push_operation_again(const UserObject::Call& call, const NullArguments& nulls);
   void push_state(std::string_view held);
   void write_state(std::string_view before, const Function& function, bool unchanged);
   [[nodiscard]] bool tell_answer(Reply& reply);
@@ -101,7 +102,7 @@ class Machine final : public UserObject::Server {
   const std::string& text_;
   std::unique_ptr<Interpreter> lua_;
   const bool asks_who_, chooses_;
-  NullArguments nulls_;
+  NullArguments nulls_of_key_, nulls_of_describe_;
   std::vector<std::string> operations_, reads_;
   std::vector<Function> functions_;  ///< of the operations, and one for all that it lacks
   std::vector<Choice> choices_;

@@ -4,6 +4,7 @@
 #include <functional>
 #include <map>
 #include <set>
+#include <span>
 #include <string>
 #include <string_view>
 
@@ -16,12 +17,14 @@ class NullArguments {
   enum class Meaning : std::uint8_t {
     value,   ///< the script compares it with `null`, or never tests whether it is there
     absent,  ///< the script tests whether it is there: `if op.ttl then`, `op.ttl or 10`, `op.ttl == nil`
-    unclear  ///< the script tests a field of some table, which may be this member
+    unclear  ///< the script tests a field that may be this member, or compares the member with a part of the state that may be nil
   };
 
   NullArguments() = default;
+  /// The meanings for the global function `function`. What the other `operations` do with their own arguments does not count.
   /// `parameters`: the names that the script's functions give to the operation.
-  NullArguments(std::string_view script, const std::set<std::string_view>& parameters);
+  NullArguments(std::string_view script, std::string_view function, std::span<const std::string> operations,
+                std::set<std::string_view> parameters);
 
   /// Of a member of the operation itself.
   [[nodiscard]] Meaning of_member(std::string_view name) const;

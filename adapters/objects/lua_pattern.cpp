@@ -76,6 +76,7 @@ class TrialSearch {
       } else {
         at = last_end = end;
         ++matches;
+        rounds_ += search.escapes;
       }
     }
     return rounds_;

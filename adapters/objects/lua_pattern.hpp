@@ -13,6 +13,7 @@ struct PatternSearch {
   std::uint64_t matches = 1;  ///< the search ends after so many
   bool anchors = true;        ///< a ^ in front is an anchor, as in all but gmatch
   bool plain = false;         ///< the pattern is an ordinary string
+  std::uint64_t escapes = 0;  ///< how many % gsub goes through for each match; they may stand for nothing, so memory does not bound them
 };
 
 /// About how many characters Lua compares in this search. Counting stops soon after `limit`, and where Lua would raise an error.

@@ -297,7 +297,7 @@ void push_data(lua_State* state, const Value& value, const NullArguments* nulls)
 void push_null_argument(lua_State* state, const std::string& name, NullArguments::Meaning meaning) {
   if (meaning == NullArguments::Meaning::unclear) {
     luaL_error(state,
-               "\"%s\" is null, which may be a value or a missing argument, and Lua's `if` takes it for true; "
+               "\"%s\" is null, which may be a value or a missing argument, and to Lua it is neither nil nor false; "
                "leave it out of the history, or compare it with `null` in the script",
                name.c_str());
   }
@@ -455,6 +455,10 @@ void StateText::write_plain(lua_State* state, const Plain& plain, std::string& o
 }
 
 void StateText::write_table(lua_State* state, int index, std::string& out, int depth) {
+  if (const auto refused = refused_.find(lua_topointer(state, index)); !telling_ && refused != refused_.end()) {
+    luaL_error(state, "the state holds the table %s, which the script tells from its copies; a state holds only copies, so use a string",
+               refused->second.c_str());
+  }
   if (!telling_ && write_reference(lua_topointer(state, index), out)) return;
   if (depth == kDepthMax || gave_up_) {
     gave_up_ = true;

@@ -3,8 +3,10 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "checker/history/value.hpp"
@@ -50,6 +52,8 @@ class StateText {
   /// Appends the value at `index` to `out`. A table that stands in several places is written once, and is one table again when it is read.
   /// Raises an error for functions and for numbers that are not finite.
   void write(lua_State* state, int index, std::string& out);
+  /// From now on write() raises an error at these tables, which are given with their names (lua_compared_tables.hpp).
+  void refuse_tables(std::map<const void*, std::string> tables) { refused_ = std::move(tables); }
   /// Whether a function cannot tell the table written last from the same one read back.
   [[nodiscard]] bool as_if_read() const { return as_if_read_; }
   /// Whether the bytes written last lack something: a mark of unordered(), or that a whole number was a float.
@@ -93,6 +97,7 @@ class StateText {
   const char* read_from_ = nullptr;  // where the bytes begin that are being read
   bool read_shared_ = false;         // the registry has the shared tables of these bytes
   std::string text_;
+  std::map<const void*, std::string> refused_;
   bool telling_ = false, as_if_read_ = false, lost_marks_ = false;
   bool plain_ = false;    // JSON knows it
   bool gave_up_ = false;  // a table of an answer probably holds itself

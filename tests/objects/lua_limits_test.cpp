@@ -24,7 +24,8 @@ TEST(LuaLimits, ALibraryCallThatWouldNotEndIsRefused) {
   gaps += "} ";
   const std::string hard = "(('a'):rep(60), ('a*'):rep(30) .. 'b'";
   for (const std::string& body :
-       {std::string("table.move({}, 1, 1 << 60, 1)"), gaps + "table.insert(t, 1, 0)", gaps + "table.remove(t, 1)",
+       {std::string("table.move({}, 1, 1 << 60, 1)"), std::string("('a'):rep(1e6):gsub('x*', ('%0'):rep(1e6))"),
+        gaps + "table.insert(t, 1, 0)", gaps + "table.remove(t, 1)",
         std::string("local s, t = ('a'):rep(1 << 22), {} for i = 1, 9999 do t[i] = s end table.sort(t)"), "string.gsub" + hard + ", '')"})
     EXPECT_PRED_FORMAT2(IsSubstring, "thing.lua:1: runs for too long", verdict_on_body(body)) << body;
   EXPECT_EQ(verdict_on_body("return (''):rep(1 << 60) == ''"), "satisfied");

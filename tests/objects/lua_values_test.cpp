@@ -40,6 +40,16 @@ TEST(LuaValues, EqualTablesStayApartAndSharedOnesAreAnsweredInFull) {
   EXPECT_EQ(script_verdict(object, {put, R"("op":"grow","result":{"a":[1,2],"b":[1],"c":[1]})"}), "violated");
 }
 
+TEST(LuaValues, ATableThatIsComparedCannotBeStored) {
+  for (const char* const script : {"local FREE = {} initial = { owner = FREE } function f(state) return state.owner == FREE end",
+                                   "Phase = { IDLE = {} } function f(state) state.p = Phase.IDLE return Phase.IDLE ~= state.p end",
+                                   "A = {} NAMES = { [A] = 'a' } initial = { A } function f(state) return NAMES[state[1]] end"})
+    EXPECT_PRED_FORMAT2(IsSubstring, "holds only copies", script_verdict(object_of(script), {R"("op":"f","result":true)"})) << script;
+  for (const char* const script : {"local NONE = {} local function g() return NONE end function f(state) return g() == NONE end",
+                                   "LIMITS = { n = 1 } function f(state) state.limits = LIMITS return LIMITS.n == #LIMITS + 1 end"})
+    EXPECT_EQ(script_verdict(object_of(script), {R"("op":"f","result":true)"}), "satisfied") << script;
+}
+
 TEST(LuaValues, EveryValueIsToldFromItsNeighbours) {
   const std::vector<std::string> values{"null",
                                         "false",
@@ -89,6 +99,7 @@ TEST(LuaValues, LargeIntegersAreExactOrRefused) {
        {"op.a ~= op.b and op.a < op.b and op.a > math.maxinteger and op.b < 2^64 and op.a <= op.a", "op.a + 1 == op.b and op.b - op.a == 1",
         "op.b % 10 == 5 and op.b // 2 == math.maxinteger and op.b >> 60 == 15 and op.a & 3 == 2",
         "type(op.a) == 'number' and math.type(op.a) == 'integer' and tonumber(op.a) == op.a",
+        "math.tointeger(op.a) == op.a and math.floor(op.b) == op.b and tonumber('ffffffffffffffff', 16) ~ 1 == -2",
         "'#' .. op.b == '#18446744073709551615' and tonumber(tostring(op.b)) == op.b", "next({ [op.b] = 1, [op.a] = 1 }) == op.a"})
     EXPECT_EQ(returning(truth, given + "true"), "satisfied") << truth;
   EXPECT_EQ(returning("{ [op.b] = 1 }", given + R"({"18446744073709551615":1})"), "satisfied");
@@ -105,6 +116,12 @@ TEST(LuaValues, NullIsAnAbsentArgumentWhereTheScriptTestsForOne) {
        {"function f(state, op) if op.ttl then return 1 end return 0 end", "function f(s, request) return request.ttl or 0 end",
         "function f(state, op) local a, t = op.a, op['ttl'] return t == nil and 0 or 1 end",
         "local function g(a, t) if not t then return 0 end end function f(state, op) return g(1, op.ttl) end",
+        "function f(state, op) if (op.ttl) then return 1 end return 0 end",
+        "function f(state, op) if (op.op and op.ttl) then return 1 end return 0 end",
+        "function f(state, op) local t <const> = op.other or op.ttl return t and 1 or 0 end",
+        "local function g(asked) return asked.ttl or 0 end function f(state, op) return g(op) end",
+        "local M = {} function M.g(t) return t or 0 end function f(state, op) return M.g(op.ttl) end",
+        "function g(state, op) return op.ttl or 0 end function f(state, op) return g(state, op) end",
         "function f(state, op) return op.options.ttl or 0 end"})
     EXPECT_EQ(script_verdict(object_of(script), {R"("op":"f","ttl":null,"options":{"ttl":null},"result":0)"}), "satisfied") << script;
   EXPECT_EQ(script_verdict(shipped_object("log"), {R"("op":"append","value":null,"offset":null,"token":null,"result":0)",
@@ -121,8 +138,18 @@ TEST(LuaValues, NullStaysAValueWhereTheScriptKeepsItOrAsksForIt) {
   EXPECT_EQ(script_verdict(stack, {R"("op":"put","item":null)", R"("op":"take","result":null)"}), "satisfied");
 }
 
+TEST(LuaValues, EachOperationGivesNullItsOwnMeaning) {
+  const auto object = object_of(
+      "function add(state, op) return op.value or 1 end function push(state, op) state[#state + 1] = op.value return #state end "
+      "function keep(state, op) state.expiry = op.ttl end function look(state, op) return state.expiry or 0 end");
+  EXPECT_EQ(script_verdict(object, {R"("op":"add","value":null,"result":1)", R"("op":"push","value":null,"result":1)",
+                                    R"("op":"look","ttl":null,"result":0)"}),
+            "satisfied");
+}
+
 TEST(LuaValues, NullIsRefusedWhereItsMeaningIsUnclear) {
   for (const char* const script : {"function f(state, op) state.expiry = op.ttl end function g(state) return state.expiry or 0 end",
+                                   "function f(s, op) return s.ttl == op.ttl end",
                                    "function f(state, op) for _, step in ipairs(op.steps) do if step.ttl then return 1 end end end"}) {
     EXPECT_PRED_FORMAT2(IsSubstring, "\"ttl\" is null",
                         script_verdict(object_of(script), {R"("op":"f","ttl":null,"steps":[{"ttl":null}])"}));
