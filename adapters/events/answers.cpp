@@ -94,18 +94,27 @@ class ValueSorter {
     return trials_.of(call.operation, std::move(arguments), builder_.process_name(row.process));
   }
 
-  /// Whether the script needs the completion's value as `op.value`: for its key, or to run at all.
+  Blank blank_of(const Operation& row, const Call& call) {
+    return trials_.blank_of(call.operation, call.asked, builder_.process_name(row.process));
+  }
+
+  /// Whether the script needs the completion's value as `op.value`: for its key, to run at all, or for a change that has no answer.
   bool takes_late_value(const Operation& row, const Call& call, const Value& value) {
     std::optional<bool>& takes = habits_[call.operation].takes_late_value;
     if (!takes) {
       const Trial with = trial_of(row, call, &value), without = trial_of(row, call);
-      takes = call.invoked ? with.runs && (!without.runs || with.key != without.key) : with != without;
+      const bool needs = !without.runs || with.key != without.key || (with != without && blank_of(row, call) == Blank::nothing);
+      takes = call.invoked ? with.runs && needs : with != without;
     }
     return *takes;
   }
 
   /// Leaves a `value` in the completion only if it is nil or repeats the invocation's.
   void take_what_is_plain(const Operation& row, Call& call) {
+    if (all_are_answers_ && blank_of(row, call) == Blank::nothing) {  // in a table, the mapping has made a repeated value the result
+      const Value *const given = member_of(call.asked, kValueMember), *const result = member_of(call.told, kResultMember);
+      if (given != nullptr && result != nullptr && *given == *result) take_member(call.told, kResultMember);
+    }
     const std::string_view own = answer_member(call.operation);
     const bool answered = member_of(call.told, kResultMember) != nullptr || (own != kValueMember && member_of(call.told, own) != nullptr);
     std::optional<Value> value = take_member(call.told, kValueMember);
@@ -124,7 +133,7 @@ class ValueSorter {
     } else if (!call.invoked && !value->is_null() && !all_are_answers_) {
       errors_.push_back({row.line, "found a completion of " + call.operation + " without its invocation, so " + shown(*value) +
                                        " may be what was given or what was answered; expected the invocation first"});
-    } else if (all_are_answers_ || (!value->is_null() && (open || *asked != *value))) {
+    } else if ((!value->is_null() && (open || *asked != *value)) || (all_are_answers_ && blank_of(row, call) != Blank::nothing)) {
       habits_[call.operation].answered.insert(json_type_of(*value));
       set_member(call.told, kResultMember, *std::move(value));
     } else if (!field_.has_results) {
@@ -142,20 +151,24 @@ class ValueSorter {
     }
     const JsonType type = json_type_of(*value);
     const bool fits_script = habit.at_first->contains(type);
-    const bool is_answer =
-        type == JsonType::null
-            ? !habit.answered.empty() || trials_.null_tells_something(call.operation, call.asked, builder_.process_name(row.process))
-            : !habit.answered.empty() && (fits_script || habit.answered.contains(type));
+    const bool is_answer = type == JsonType::null ? !habit.answered.empty() || blank_of(row, call) == Blank::null
+                                                  : !habit.answered.empty() && (fits_script || habit.answered.contains(type));
     if (is_answer) return set_member(call.told, kResultMember, *std::move(value));
     if (!habit.answered.empty() || repeats_are_none_) return;
     habit.unanswered = habit.at_first->size() > habit.at_first->count(JsonType::null);
-    if (!fits_script || type == JsonType::null) return;
-    const std::vector<Value> right = trial_of(row, call).answers;
-    if (std::find(right.begin(), right.end(), *value) == right.end()) return;
-    errors_.push_back({row.line, "found that " + call.operation + " is always completed with the value of its invocation, here " +
-                                     shown(*value) + ", which " + options_.object->name() +
-                                     " may also answer. If these values are answers, add --columns " + table::typed("result", field_.name) +
-                                     "; if they only repeat what was given, add --columns ignore=result"});
+    if (type == JsonType::null) {
+      if (blank_of(row, call) == Blank::unclear) ask(row, call, "nil", "which may be null or an answer that was not recorded");
+    } else if (fits_script) {
+      const std::vector<Value> right = trial_of(row, call).answers;
+      if (std::find(right.begin(), right.end(), *value) != right.end())
+        ask(row, call, "the value of its invocation, here " + shown(*value), "which " + options_.object->name() + " may also answer");
+    }
+  }
+
+  void ask(const Operation& row, const Call& call, const std::string& value, const std::string& doubt) {
+    errors_.push_back({row.line, "found that " + call.operation + " is always completed with " + value + ", " + doubt +
+                                     ". If these values are answers, add --columns " + table::typed("result", field_.name) +
+                                     " ; if they are not, add --columns ignore=result"});
   }
 
   static std::string shown(const Value& value) { return shortened(value.to_json(), 40); }

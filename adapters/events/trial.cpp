@@ -2,8 +2,12 @@
 #include "adapters/events/trial.hpp"
 
 #include <algorithm>
+#include <optional>
 #include <string_view>
 #include <utility>
+
+#include "adapters/format.hpp"
+#include "adapters/names/names.hpp"
 
 namespace clio::events {
 namespace {
@@ -26,13 +30,16 @@ bool plainly_returns_nothing(std::string_view script, const std::string& operati
 
 }  // namespace
 
-bool Trials::null_tells_something(const std::string& operation, const Value::Members& arguments, const Value& process) {
-  const auto [known, added] = null_tells_.try_emplace(operation, false);
-  if (added && !plainly_returns_nothing(object_.source(), operation)) {
-    const std::vector<Value> answers = of(operation, arguments, process).answers;
-    known->second = std::find(answers.begin(), answers.end(), Value()) != answers.end();
-  }
-  return known->second;
+Blank Trials::blank_of(const std::string& operation, const Value::Members& arguments, const Value& process) {
+  const auto [known, added] = blanks_.try_emplace(operation, Blank::nothing);
+  if (!added || plainly_returns_nothing(object_.source(), operation)) return known->second;
+  const std::optional<Kind> kind = names::Names({}).operation(operation);
+  const std::vector<Value> answers = of(operation, arguments, process).answers;
+  const auto answers_with = [&](const Value& value) { return std::find(answers.begin(), answers.end(), value) != answers.end(); };
+  const bool reads = object_.only_reads(operation) || kind == Kind::read || kind == Kind::dequeue || kind == Kind::pop;
+  if (reads || answers_with(Value())) return known->second = Blank::null;
+  const bool changes = kind && kind != Kind::remove && kind != Kind::contains;
+  return known->second = changes || answers_with(Value(std::string("ok"))) ? Blank::unrecorded : Blank::unclear;
 }
 
 Trial Trials::of(const std::string& operation, Value::Members arguments, const Value& process) {

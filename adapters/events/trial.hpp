@@ -1,5 +1,6 @@
 #pragma once
 
+#include <cstdint>
 #include <map>
 #include <memory>
 #include <string>
@@ -20,6 +21,14 @@ struct Trial {
   friend bool operator==(const Trial&, const Trial&) = default;
 };
 
+/// What nil or an empty cell says in the place of an operation's answer.
+enum class Blank : std::uint8_t {
+  nothing,     ///< the operation returns no value
+  unrecorded,  ///< it has answers, but files often leave them out: it says "ok", or is called like a change (add, acquire)
+  unclear,     ///< it has answers, which the file may lack or which were null
+  null,        ///< it reads, or null is one of its answers, as for taking from an empty queue
+};
+
 class Trials {
  public:
   /// The object is borrowed. `initial` is that of the history's header.
@@ -27,15 +36,14 @@ class Trials {
 
   [[nodiscard]] Trial of(const std::string& operation, Value::Members arguments, const Value& process);
 
-  /// Whether null is one of several answers that operations of this name have, as it is for taking from an empty queue. The first
-  /// request of a name decides.
-  [[nodiscard]] bool null_tells_something(const std::string& operation, const Value::Members& arguments, const Value& process);
+  /// The first request of a name decides.
+  [[nodiscard]] Blank blank_of(const std::string& operation, const Value::Members& arguments, const Value& process);
 
  private:
   const UserObject& object_;
   std::unique_ptr<UserObject::Server> server_;
   Value initial_;
-  std::map<std::string, bool> null_tells_;
+  std::map<std::string, Blank> blanks_;
 };
 
 }  // namespace clio::events

@@ -65,8 +65,6 @@ enum class Level : std::uint8_t { harmless, warning, serious };
 
 /// Whether a column of this name says where somebody ran, or where something was asked: host, pod, region.
 [[nodiscard]] bool names_a_place(std::string_view column);
-/// Whether every place counts anew what a column of this name holds: threads, connections.
-[[nodiscard]] bool counts_at_each_place(std::string_view column);
 /// Whether a column of this name holds the levels of a log's lines, and whether a level says that something went wrong.
 [[nodiscard]] bool names_a_level(std::string_view column);
 [[nodiscard]] bool is_serious(std::string_view level);

@@ -353,7 +353,8 @@ void Columns::find_status() {
   if (has(Field::status) || has(Field::type) || has(Field::success) || !errors_.empty() || (options_.object && !has(Field::result))) return;
   const auto is_clear = [&](const std::string& word) {
     constexpr std::string_view kClear = " ok success done fail failed timeout timedout unknown info error ";
-    return names_.maps_outcome(word) || kClear.find(" " + names::plain_word(word) + " ") != std::string_view::npos;
+    const bool stored = has(Field::value) && std::count((*this)[Field::value].words.begin(), (*this)[Field::value].words.end(), word) != 0;
+    return names_.maps_outcome(word) || (!stored && kClear.find(" " + names::plain_word(word) + " ") != std::string_view::npos);
   };
   std::vector<std::size_t> found;
   for (std::size_t c = 0; c < columns_.size(); ++c) {
@@ -365,18 +366,20 @@ void Columns::find_status() {
   if (found.size() == 1) take(Field::status, found.front());
 }
 
-/// Where nothing else says how operations ended, the levels of a log do: what was logged as an error went wrong.
+/// Where no status says how operations ended, the levels of a log do: what was logged as an error went wrong.
 void Columns::find_levels() {
   const auto went_wrong = [&](const std::string& word) {
     return names_.outcome(word) == names::Outcome::fail || names_.outcome(word) == names::Outcome::unknown;
   };
   const bool events_tell =
       has(Field::type) && std::any_of((*this)[Field::type].words.begin(), (*this)[Field::type].words.end(), went_wrong);
-  if (has(Field::status) || events_tell || !errors_.empty()) return;
+  if (has(Field::status) || events_tell) return;
+  const bool has_errors = !errors_.empty();
   for (std::size_t c = 0; c < columns_.size(); ++c) {
     const Column& column = columns_[c];
     const auto matters = [&](const std::string& word) {
       const std::optional<names::Level> level = names::level_of(word);
+      if (has_errors) return level == names::Level::serious;
       return level ? level != names::Level::harmless : is_whole_number(word) && column.words.size() > 1;
     };
     if (!column.used && column.levels && std::any_of(column.words.begin(), column.words.end(), matters)) take(Field::error, c);

@@ -4,9 +4,11 @@
 #include <map>
 
 #include "adapters/names/names.hpp"
+#include "adapters/objects/shipped.hpp"
 #include "adapters/table/table.hpp"
 #include "adapters/text/shell_word.hpp"
 #include "adapters/text/utf8.hpp"
+#include "checker/history/user_object.hpp"
 
 namespace clio::table {
 namespace {
@@ -14,6 +16,15 @@ namespace {
 constexpr std::size_t kShownInCommand = 100;  // bytes of a word
 
 bool is_control(char c) { return static_cast<unsigned char>(c) < 0x20 || c == 0x7f; }
+
+/// The option that names the user's object again, with a space before it.
+std::string object_option(const ReadOptions& options) {
+  if (!options.object) return {};
+  const std::string& name = options.object->name();
+  if (std::any_of(name.begin(), name.end(), is_control) || options.object->in_header() != Value(name)) return " --object OBJECT";
+  const auto shipped = object_named_or_built_in(name);
+  return " --object " + shell_quoted(shipped && shipped->source() == options.object->source() ? name : name + ".lua");
+}
 
 }  // namespace
 
@@ -35,7 +46,8 @@ std::string command(const ReadOptions& options, const std::vector<std::pair<std:
   }
   const bool named = std::none_of(options.file.begin(), options.file.end(), is_control) && !options.file.empty() && options.file != "-" &&
                      options.file.size() <= kShownInCommand && !first_invalid_utf8(options.file);
-  return "clio check --columns " + shell_quoted(mapping_text(options, short_words)) + " " + (named ? shell_quoted(options.file) : "FILE");
+  return "clio check --columns " + shell_quoted(mapping_text(options, short_words)) + object_option(options) + " " +
+         (named ? shell_quoted(options.file) : "FILE");
 }
 
 std::string mapping_text(const ReadOptions& options, const std::vector<std::pair<std::string, std::string>>& more) {

@@ -1,5 +1,8 @@
 // Operations on a user's object: what they were asked with is whatever a row has beside who asked, when, and how it ended.
 // Tested by tests/objects/tables_test.cpp.
+#include <map>
+#include <set>
+
 #include "adapters/table/table_reader.hpp"
 
 namespace clio::table {
@@ -38,11 +41,38 @@ std::string TableReader::read_members(Value::Members& members) const {
   return add("result", cell(Field::result));
 }
 
-/// Programs write an empty cell both for null and for no answer. It is null where the script answers null beside other things.
-bool TableReader::empty_result_is_null(const Operation& row, const std::string& operation, const Value::Members& request) {
-  if (row.status != Status::ok || cell(Field::result).type != Cell::Type::bare || stands(cell(Field::result))) return false;
+/// Finds out what the other rows say about empty results.
+void TableReader::survey_answers() {
+  if (!columns_.has(Field::result) || columns_[Field::result].filled == columns_.rows()) return;
+  std::map<std::string, std::string, std::less<>> last;  // by process: its operation, for completions that do not repeat it
+  std::set<std::string> words;
+  source_.restart();
+  while (next_row()) {
+    const Cell& result = cell(Field::result);
+    if (!source_.fault().empty()) continue;
+    std::string& word = last[std::string(columns_.events() ? cell(Field::process).text : std::string_view())];
+    if (given(Field::op)) word = cell(Field::op).text;
+    if (given(Field::result)) words.insert(word);
+    spells_null_ = spells_null_ || (stands(result) && is_blank(result));
+  }
+  for (const std::string& word : words) answered_.insert(names_.call(word).value_or(word));
+}
+
+/// Programs write an empty cell both for null and for no answer.
+std::string TableReader::read_empty_result(const Operation& row, const std::string& operation, const Value::Members& request,
+                                           bool& is_null) {
+  using events::Blank;
+  is_null = false;
+  if (row.status != Status::ok || cell(Field::result).type != Cell::Type::bare || stands(cell(Field::result))) return {};
   if (!trials_) trials_.emplace(*options_.object, options_.initial.value_or(builder_.header().initial));
-  return trials_->null_tells_something(operation, request, builder_.process_name(row.process));
+  const Blank blank = trials_->blank_of(operation, request, builder_.process_name(row.process));
+  is_null = blank == Blank::null;
+  if (is_null || spells_null_ || blank == Blank::nothing || (blank == Blank::unrecorded && !answered_.contains(operation))) return {};
+  is_null = names_.has_only_answers();
+  if (!names_.columns_of(Field::result).empty()) return {};
+  const std::string& name = columns_[Field::result].name;
+  return "found an empty result of " + operation + ", which may be null or an answer that was not recorded. If it is null, add --columns " +
+         typed("answer", name) + " ; if it was not recorded, add --columns " + typed("result", name);
 }
 
 /// The answer stands where a native line has it. An ok read with empty cells found nothing.
@@ -52,12 +82,14 @@ std::string TableReader::read_call(Operation& row) {
   if (std::string wrong = read_members(request); !wrong.empty()) return wrong;
   const std::string_view answer = stands(cell(Field::result)) ? "result" : answer_member(operation);
   std::optional<Value> answered;
-  if (Value* const member = events::member_of(request, answer))
+  bool is_null = columns_.has(Field::result) ? row.status == Status::ok : columns_.has(Field::value);
+  if (Value* const member = events::member_of(request, answer)) {
     answered = std::move(*member);
-  else if (answer != "value"             ? empty_result_is_null(row, operation, request)
-           : columns_.has(Field::result) ? row.status == Status::ok
-                                         : columns_.has(Field::value))
+  } else if (std::string wrong = answer == "value" ? std::string() : read_empty_result(row, operation, request, is_null); !wrong.empty()) {
+    return wrong;
+  } else if (is_null) {
     answered.emplace();
+  }
   std::erase_if(request, [&](const auto& member) { return member.first == answer; });
   return calls_->fill(row, operation, std::move(request), std::move(answered), builder_.process_name(row.process), builder_);
 }
@@ -90,8 +122,11 @@ std::string TableReader::finish_call(const Operation& row, events::Call& call) {
   });
   const Value *const value = events::member_of(call.told, "value"), *const asked = events::member_of(call.asked, "value");
   const bool tells_value = value != nullptr && (asked == nullptr || *asked != *value);
-  if (!tells_value && answer_member(call.operation) == "result" && empty_result_is_null(row, call.operation, call.asked))
-    call.told.emplace_back("result", Value());
+  if (!tells_value && answer_member(call.operation) == "result") {
+    bool is_null = false;
+    if (std::string wrong = read_empty_result(row, call.operation, call.asked, is_null); !wrong.empty()) return wrong;
+    if (is_null) call.told.emplace_back("result", Value());
+  }
   if (cell(Field::value).type == Cell::Type::bare && !stands(cell(Field::value))) call.told.emplace_back("value", Value());
   return {};
 }

@@ -58,6 +58,8 @@ std::string TableReader::survey_results() {
   if (!columns_.has(Field::result) || !columns_[Field::result].letters) return {};
   std::set<std::string> beside_answers, all;
   std::map<std::string, bool, std::less<>> reading;  // by process: whether its last call reads, for answers that do not repeat it
+  const std::string initial = options_.initial.value_or(builder_.header().initial).to_json();
+  note_stored({Cell::Type::json, initial});
   source_.restart();
   while (next_row()) {
     if (!source_.fault().empty()) continue;
@@ -69,6 +71,7 @@ std::string TableReader::survey_results() {
       read = last;
     }
     if (!read) note_stored(cell(Field::value));
+    note_stored(cell(Field::expected));
     for (const auto& [name, column] : members_) {
       if (column < cells_.size()) note_stored(cells_[column]);
     }
@@ -141,10 +144,13 @@ std::string TableReader::read_outcome(Operation& row) {
              "; expected ok, fail or unknown. Say which it is, such as: " + say_what_words_mean(Field::status);
     row.status = status_after(*said);
   }
-  bool told = columns_.has(Field::status);
+  bool told = columns_.has(Field::status), by_text = false;
   for (const std::size_t column : columns_.errors()) {
     told = told || !columns_[column].levels;
     if (column >= cells_.size() || is_blank(cells_[column])) continue;
+    // A text in a column of errors goes before a level, and beside such a column a mere warning says nothing.
+    if (columns_[column].levels && (by_text || (told && !names::is_serious(cells_[column].text)))) continue;
+    by_text = by_text || !columns_[column].levels;
     if (std::string wrong = read_error(row, column); !wrong.empty()) return wrong;
   }
   return told || row.status != Status::ok ? std::string() : read_message(row);
@@ -169,8 +175,9 @@ std::string TableReader::read_error(Operation& row, std::size_t column) {
     if (!level) return row.status == Status::ok ? ask("a level that Clio does not know or that logs use differently") : std::string();
     if (level == names::Level::warning) {
       if (read && !answered) return ask("and a read without an answer, which may have failed or found nothing");
-      if (row.status == Status::ok && warnings_++ == 0) a_warning_ = text;
-      return {};
+      const bool everywhere = columns_.says_the_same_everywhere(column);
+      return read || everywhere || row.status != Status::ok ? std::string()
+                                                            : ask("and an operation that may have failed or only been slow");
     }
     if (read && answered) return ask("and a read with an answer, which may have failed or been logged for what it found");
   } else {
@@ -178,6 +185,10 @@ std::string TableReader::read_error(Operation& row, std::size_t column) {
     if (says_no_error(text) || outcome(text) == Outcome::ok) return {};
     if (row.status == Status::ok && names::plain_word(text).empty() && (errors.filled >= columns_[Field::op].filled || (read && answered)))
       return ask("which may be an error without words or no error");
+    const auto harmless = [&](const std::string& word) { return says_no_error(word) || outcome(word) == Outcome::ok; };
+    if (row.status == Status::ok && errors.filled == columns_.rows() && !names::tells_of_trouble(text) &&
+        std::none_of(errors.words.begin(), errors.words.end(), harmless))
+      return ask("where every row has a text, so it may say that there was no error");
     if (read && names::says_not_found(text) && !names_.maps_field(errors.name))
       return ask("which may say that the read found nothing") + " ; if no text there is an answer: " + type("error", errors.name);
   }

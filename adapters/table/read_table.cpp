@@ -70,6 +70,7 @@ std::string TableReader::prepare() {
   group_spellings();
   if (std::string wrong = look_at_returns(); !wrong.empty()) return wrong;
   if (std::string wrong = survey_results(); !wrong.empty()) return wrong;
+  if (calls_) survey_answers();
   beside_.fill(std::vector<Beside>(unknown_.size()));
   bool writes = false;
   for (const std::string& word : columns_[Field::op].words) {
@@ -194,18 +195,19 @@ std::string TableReader::join_places() {
   }
   if (places.empty() || names_.maps_field(columns_[process].name)) return {};
   std::vector<std::map<std::string, std::string, std::less<>>> first(places.size());  // where a process was first
+  std::size_t apart = Columns::kNone;                                                 // a column of places that differ for one process
   source_.restart();
-  while (apart_ == Columns::kNone && next_row()) {
-    for (std::size_t i = 0; i < places.size() && apart_ == Columns::kNone; ++i) {
+  while (apart == Columns::kNone && next_row()) {
+    for (std::size_t i = 0; i < places.size() && apart == Columns::kNone; ++i) {
       if (std::max(process, places[i]) >= cells_.size() || is_blank(cells_[process]) || is_blank(cells_[places[i]])) continue;
       const auto [entry, added] = first[i].emplace(cells_[process].text, cells_[places[i]].text);
-      if (!added && entry->second != cells_[places[i]].text) apart_ = places[i];
+      if (!added && entry->second != cells_[places[i]].text) apart = places[i];
     }
   }
   const std::string& name = columns_[process].name;
-  if (apart_ == Columns::kNone || !names::counts_at_each_place(name)) return {};
-  return "found one " + shown(name) + " beside several values of the column " + shown(columns_[apart_].name) +
-         ". If these are different clients, type: " + command(options_, {{"process", columns_[apart_].name}, {"process", name}}) +
+  if (apart == Columns::kNone) return {};
+  return "found one " + shown(name) + " beside several values of the column " + shown(columns_[apart].name) +
+         ". If these are different clients, type: " + command(options_, {{"process", columns_[apart].name}, {"process", name}}) +
          " ; if it is one client that asked several servers: " + type("process", name);
 }
 
@@ -430,21 +432,10 @@ void TableReader::write_notes() {
                     " left out, as Clio does not need or know " + (one ? "it" : "them") + ": --columns says what a column holds, such as " +
                     type("ignore", columns_[left_out.front()].name));
   }
-  if (apart_ != Columns::kNone) {
-    const std::string& process = columns_[Field::process].name;
-    notes.push_back("one " + shown(process) + " stands beside several values of the column " + shown(columns_[apart_].name) +
-                    " and counts as one client; if these are different clients, type: " +
-                    command(options_, {{"process", columns_[apart_].name}, {"process", process}}));
-  }
   if (errors_said_ != 0) {
     notes.push_back(std::to_string(errors_said_) + (errors_said_ == 1 ? " operation is" : " operations are") +
                     " taken as unknown, as the column " + shown(columns_[column_of_error_].name) + " says what went wrong, such as " +
                     shown(an_error_) + "; if it certainly did not take effect, type: " + type("fail", an_error_));
-  }
-  if (warnings_ != 0) {
-    notes.push_back(std::to_string(warnings_) + (warnings_ == 1 ? " operation" : " operations") + " with the level " + shown(a_warning_) +
-                    (warnings_ == 1 ? " is" : " are") +
-                    " taken as ok; if nobody knows whether such operations took effect, type: " + type("unknown", a_warning_));
   }
   if (rows_left_out_ != 0) {
     notes.push_back(std::to_string(rows_left_out_) + (rows_left_out_ == 1 ? " row was" : " rows were") +

@@ -114,7 +114,8 @@ class TableReader {
   std::string read_members(Value::Members& members) const;
   std::string begin_call();
   std::string finish_call(const Operation& row, events::Call& call);
-  bool empty_result_is_null(const Operation& row, const std::string& operation, const Value::Members& request);
+  void survey_answers();
+  std::string read_empty_result(const Operation& row, const std::string& operation, const Value::Members& request, bool& is_null);
   void fill_calls();
   std::string read_point();
   std::string add(const Operation& row);
@@ -203,8 +204,7 @@ class TableReader {
     char between;
   };
   std::vector<Join> joins_;
-  std::vector<std::string> joined_;     ///< the texts of the row read last
-  std::size_t apart_ = Columns::kNone;  ///< a column of places that differ for one process
+  std::vector<std::string> joined_;  ///< the texts of the row read last
 
   bool timed_ = false;
   bool spans_ = false;                      ///< one time of each operation is given, and how long it took
@@ -220,6 +220,8 @@ class TableReader {
   // Of a user's object.
   std::optional<CallRows> calls_;
   std::optional<events::Trials> trials_;
+  std::set<std::string> answered_;                            ///< the operations that have a result in some row
+  bool spells_null_ = false;                                  ///< some result is null in so many letters
   std::vector<std::pair<std::string, std::size_t>> members_;  ///< what its operations are asked with, and in which columns
   std::vector<events::Call> event_calls_;                     ///< by operation, where rows are events
 
@@ -238,9 +240,9 @@ class TableReader {
   std::vector<std::size_t> unknown_;  ///< columns
   std::array<std::vector<Beside>, 2>
       beside_;  ///< of reads and of writes, by unknown column: rows where it holds something beside a value, or beside none
-  std::size_t errors_said_ = 0;                     ///< rows that are unknown because of a text in `error`
-  std::size_t column_of_error_ = 0, warnings_ = 0;  ///< where an_error_ stands; rows that a log calls warnings
-  std::string an_error_, a_result_, a_warning_;
+  std::size_t errors_said_ = 0;      ///< rows that are unknown because of a text in `error`
+  std::size_t column_of_error_ = 0;  ///< where an_error_ stands
+  std::string an_error_, a_result_;
   std::size_t results_left_out_ = 0;
   std::size_t rows_left_out_ = 0, first_left_out_ = 0;  ///< those that says_nothing(), and the line of the first
 };

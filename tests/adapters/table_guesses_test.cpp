@@ -199,6 +199,12 @@ TEST(TableGuesses, ErrorsAndLevels) {
       {write_and_read(R"(,"level":"info")", R"(,"level":"warn")"), {"write 1; read null", "write 1; read null?"}},
       {write_and_read(R"(,"level":"info")", R"(,"level":"error","value":2)"), {"write 1; read 2", "write 1; read 2?"}},
       {write_and_read(R"(,"msg":"timed out")", R"(,"value":1)"), {"write 1?; read 1", "write 1; read 1"}},
+      {write_and_read(R"(,"level":"warn")", R"(,"level":"info")"), {"write 1; read null", "write 1?; read null"}},
+      {write_and_read(R"(,"level":"warn")", R"(,"level":"warn","value":1)"), {"write 1; read 1"}},
+      {write_and_read(R"(,"level":"warn","err":"reset")", R"(,"level":"eror")"), {"write 1?; read null?"}},
+      {"client,op,value,error\na,put,1,NA\na,get,2,NA\n", {"write 1; read 2", "write 1?; read 2?"}},
+      {"client,op,value,was\na,put,failed,done\na,put,done,failed\n",
+       {R"(write "failed"; write "done"?)", R"(write "failed"; write "done")"}},
       {"client,event,op,value,level\na,start,put,1,info\na,end,put,,error\n", {"write 1?"}},
   });
 }
@@ -210,6 +216,7 @@ TEST(TableGuesses, Pairs) {
       {"client=a op=put value=\"[1, 2]\"\nclient=a op=put value='[1, 2]'\n", {R"(write [1,2]; write "[1, 2]")"}},
       {"client=a op=put value=two words\n", {R"(write "two words")", R"(write "two")"}},
       {"client=a op=put value=a, key=x\nclient=a, op=put, value=b, key=x\n", {R"(write "x" "a,"; write "x" "b")"}},
+      {"client=a, value=1, op=put\n", {"write 1"}},
       {"client=a op=put value=\"5\"\nclient=a op=get value=<nil>\n", {R"(write "5"; read null)"}},
       {"client=a msg=joined the cluster\nclient=a op=put value=1\nevicted key=x\n", {"write 1"}},
       {"10:00 INFO client=a op=put value=1\n10:01 [ERROR] client=a op=get\n", {"write 1; read null?"}},
@@ -242,6 +249,29 @@ TEST(TableGuesses, TheObjectAndTheKeys) {
   std::string items = "client,op,item,value\n";
   for (int i = 0; i < 50; ++i) items += "a,put,k" + std::to_string(i) + ",1\n";
   EXPECT_TRUE(is_refused_with(items + "a,get,k0,1\n", "key=item"));
+}
+
+TEST(TableGuesses, TheInitialValueIsAStoredOne) {
+  EXPECT_EQ(readings_of("client,op,value,result\na,put,1,ok\na,get,,pending\n", {.initial = Value(std::string("pending"))}).front(),
+            R"(write 1; read "pending")");
+}
+
+TEST(TableGuesses, ACommandNamesTheObject) {
+  const auto loaded = load_bytes("t", "process,op,result\n0,acquire,timeout\n", {.object = shipped_object("lease")});
+  ASSERT_FALSE(loaded);
+  EXPECT_NE(loaded.error().front().message.find("--columns answer=result --object lease t"), std::string::npos);
+}
+
+TEST(TableGuesses, JepsensEventsWithOwnWordsPrintTheirMapping) {
+  const std::string events = "{:type :invoke, :client 0, :f :store, :value 1, :val 2}\n{:type :success, :client 0, :f :store, :val 1}\n";
+  EXPECT_EQ(load_bytes("t", events).value().read_as, "write=store,process=client,ok=success");
+  EXPECT_EQ(readings_of(events), std::vector<std::string>{"write 1"});
+  EXPECT_EQ(load_bytes("t", "{:type :invoke, :process 0, :f :write, :value 1}\n").value().read_as, "");
+}
+
+TEST(TableGuesses, JepsensResultIsNotDropped) {
+  EXPECT_TRUE(is_refused_with("{:type :ok, :process 0, :f :cas, :value [1 2], :result false}\n", "ignore=result"));
+  EXPECT_TRUE(is_refused_with("{:type :ok, :process 0, :f :read, :value [1 nil], :result 7}\n", "ignore=result"));
 }
 
 TEST(TableGuesses, AMappingReachesIntoMembers) {

@@ -228,10 +228,7 @@ TEST(Table, TellsThreadsOfSeveralMachinesApart) {
   EXPECT_EQ(read("host,thread,op,value\na,1,write,1\nb,2,read,1\n"),
             "{\"process\":1,\"op\":\"write\",\"value\":1}\n{\"process\":2,\"op\":\"read\",\"value\":1}\n")
       << "who has a number of his own keeps it";
-  EXPECT_EQ(
-      notes("host,client,op,value\na,1,write,1\nb,1,read,1\n").front(),
-      "one 'client' stands beside several values of the column 'host' and counts as one client; if these are different clients, type: clio "
-      "check --columns process=host,process=client FILE");
+  EXPECT_TRUE(read("host,client,op,value\na,1,write,1\nb,1,read,1\n").starts_with("found one 'client' beside several values"));
 }
 
 TEST(Table, PutsDaysBeforeTimesOfDay) {

@@ -7,6 +7,7 @@
 
 #include "adapters/format.hpp"
 #include "adapters/lint.hpp"
+#include "adapters/objects/lua_object.hpp"
 #include "adapters/objects/shipped.hpp"
 #include "tests/support/paths.hpp"
 
@@ -74,6 +75,44 @@ TEST(EventAnswers, NilIsNoneWhereTheFileHasNoneAndTheScriptAnswersSomething) {
   EXPECT_EQ(from_both("semaphore", {{"acquire", "", ""}}), R"({"op":"acquire"})");
   const HistoryOrErrors history = read_events("jepsen-edn", as_edn({{"acquire", "", ""}}), shipped_object("semaphore"));
   EXPECT_TRUE(history->header().notes.back().starts_with("no completion of acquire has an answer"));
+}
+
+std::shared_ptr<const UserObject> waiting_cell() {
+  return lua_object("cell.lua", R"(initial = { value = 0 }
+function write(state, op) state.value = op.value end
+function get(state) return state.value end
+function take(state) if state.value == 0 then return blocked end return state.value end
+)")
+      .value();
+}
+
+TEST(EventAnswers, NilOfAReadIsAnAnswerWhateverTheScriptAnswersAtFirst) {
+  EXPECT_EQ(from_both("log", {{"tail", "", ""}}), R"({"op":"tail"}->null)");
+  EXPECT_EQ(calls_text(read_events("jepsen-edn", as_edn({{"get", "", ""}}), waiting_cell())), R"({"op":"get"}->null)");
+  EXPECT_EQ(calls_text(read_events("csv", "process,op,result\n0,get,\n", waiting_cell())), R"({"op":"get"}->null)");
+}
+
+TEST(EventAnswers, NilThatMayBeNullOrNotRecordedIsAskedBack) {
+  const auto events = [](ColumnMapping columns) {
+    return calls_text(read_events("jepsen-edn", as_edn({{"write", "1", "1"}, {"take", "", ""}}), waiting_cell(), std::move(columns)));
+  };
+  EXPECT_TRUE(events({}).starts_with("found that take is always completed with nil"));
+  EXPECT_EQ(events({{"result", "value"}}), R"({"op":"write","value":1} {"op":"take"}->null)");
+  EXPECT_EQ(events({{"ignore", "result"}}), R"({"op":"write","value":1} {"op":"take"})");
+  EXPECT_EQ(
+      calls_text(read_events("csv", "type,process,op,value\ninvoke,0,write,1\nok,0,write,1\n", waiting_cell(), {{"result", "value"}})),
+      R"({"op":"write","value":1})");
+
+  const auto rows = [](ColumnMapping columns) {
+    return calls_text(read_events("csv", "process,op,result\n0,acquire,1\n1,acquire,\n", shipped_object("lease"), std::move(columns)));
+  };
+  EXPECT_TRUE(rows({}).starts_with("found an empty result of acquire"));
+  EXPECT_EQ(rows({{"answer", "result"}}), R"({"op":"acquire"}->1 {"op":"acquire"}->null)");
+  EXPECT_EQ(rows({{"result", "result"}}), R"({"op":"acquire"}->1 {"op":"acquire"})");
+}
+
+TEST(EventAnswers, TheStoreMayChooseWhatIsWritten) {
+  EXPECT_EQ(calls_text(read_events("jepsen-edn", as_edn({{"write", "", "9"}}), waiting_cell())), R"({"op":"write","value":9})");
 }
 
 TEST(EventAnswers, AnAnswerMayEqualWhatWasGiven) {

@@ -106,6 +106,7 @@ class MapReader {
                          [](const FurtherMember& a, const FurtherMember& b) { return a.position < b.position; });
     }
     if (log && !unknown_.empty()) log->notes.push_back(about_unknown());
+    if (log) words_.report(options_);
     return log;
   }
 
@@ -251,9 +252,13 @@ bool MapReader::counts(const Place& place, const std::string& name) {
   Member& before = members_[static_cast<std::size_t>(place.field)];
   if (place.weight <= before.weight) {
     note_unknown(name);
+    words_.doubt(name);
     return false;
   }
-  if (before.weight != 0) note_unknown(before.name);
+  if (before.weight != 0) {
+    note_unknown(before.name);
+    words_.doubt(before.name);
+  }
   before.weight = place.weight;
   before.name = name;
   return true;
@@ -313,6 +318,9 @@ bool MapReader::read_event() {
     log_.pass();
     return true;
   }
+  for (const Member& member : members_) {
+    if (member.weight == kMeant) words_.note_meaning(names::name_of(*words_.field(member.name)), member.name);
+  }
   if (!event_.type && std::find(other_fields_.begin(), other_fields_.end(), field_text("valid?")) != other_fields_.end())
     error("found the results of a checker, which say " + field_text("valid?") +
           "; expected a run's events, which Jepsen stores beside them as history.edn");
@@ -338,7 +346,20 @@ void MapReader::take_result() {
   if (result_.absent() || event_.type == Type::invoke) return;
   if (options_.object) return further_.push_back({log_.positions() + 1, "result", result_});
   const std::string_view value = event_.value.of(text_);
-  if (value.empty() || value == "nil" || value == "null") event_.value = result_;
+  const auto is_nil = [](std::string_view form) { return form.empty() || form == "nil" || form == "null"; };
+  if (is_nil(value)) {
+    event_.value = result_;
+    return;
+  }
+  const std::string_view result = result_.of(text_);
+  if (event_.type != Type::ok || is_nil(result) || result == value || result == "true") return;
+  const bool reads = event_.function == Function::read || event_.function == Function::dequeue || event_.function == Function::pop;
+  if (reads ? words_.names().outcome(result) != names::Outcome::ok : event_.function == Function::cas && result == "false") {
+    const std::string& name = members_[static_cast<std::size_t>(Field::result)].name;
+    error("found the answer " + shown(result) + " in " + field_text(name) + " beside " + shown(value) + " in " + field_text("value") +
+          "; expected the answer in one of them. If " + field_text(name) +
+          " does not matter, type: " + table::command(options_, {{"ignore", name}}));
+  }
 }
 
 /// Reads the value of a field, whose first token is there; false at a fault.

@@ -43,16 +43,21 @@ Function Words::function(std::string_view word) {
   if (const auto known = functions_.find(word); known != functions_.end()) return known->second;
   const std::optional<Kind> kind = own == Function::other || names_.maps_operation(word) ? names_.operation(word) : std::nullopt;
   const Function function = kind ? function_of(*kind) : own;
+  if (kind && function != Function::other && !names_.maps_operation(word)) {
+    const std::string clio = kind == Kind::call ? *names_.call(word) : std::string(name_of(*kind));
+    if (!names::is_field_name(clio)) note_meaning(clio, word);
+  }
   if (functions_.size() < kKeptMax) functions_.emplace(word, function);
   return function;
 }
 
-std::optional<Type> Words::type(std::string_view word) const {
+std::optional<Type> Words::type(std::string_view word) {
   if (!mapped_) {
     if (const std::optional<Type> own = type_named(word)) return own;
   }
   const std::optional<names::Outcome> outcome = names_.outcome(word);
   if (!outcome) return std::nullopt;
+  if (!type_named(word) && !names_.maps_outcome(word)) note_meaning(names::name_of(*outcome), word);
   switch (*outcome) {
     case names::Outcome::invoke: return Type::invoke;
     case names::Outcome::ok: return Type::ok;
@@ -67,6 +72,26 @@ std::optional<names::Field> Words::field(std::string_view word) {
   const std::optional<names::Field> field = names_.field(word);
   if (fields_.size() < kKeptMax) fields_.emplace(word, field);
   return field;
+}
+
+void Words::note_meaning(std::string_view clio, std::string_view word) {
+  const auto same = [&](const auto& known) { return known.second == word && (known.first.empty() || known.first == clio); };
+  if (clio != word && meanings_.size() < kKeptMax && word.find('\n') == std::string_view::npos &&
+      std::none_of(meanings_.begin(), meanings_.end(), same))
+    meanings_.emplace_back(clio, word);
+}
+
+void Words::doubt(std::string_view word) {
+  note_meaning("", word);
+  for (auto& [clio, known] : meanings_) {
+    if (known == word) clio.clear();
+  }
+}
+
+void Words::report(const ReadOptions& options) const {
+  auto mapping = meanings_;
+  std::erase_if(mapping, [](const auto& pair) { return pair.first.empty(); });
+  if (options.read_as != nullptr && !mapping.empty()) *options.read_as = table::mapping_text(options, mapping);
 }
 
 std::string Words::without_effect() const {

@@ -4,6 +4,8 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
+#include <vector>
 
 #include "adapters/formats/jepsen/event.hpp"
 #include "adapters/names/names.hpp"
@@ -17,16 +19,23 @@ class Words {
 
   [[nodiscard]] const names::Names& names() const { return names_; }
   [[nodiscard]] Function function(std::string_view word);
-  [[nodiscard]] std::optional<Type> type(std::string_view word) const;
+  [[nodiscard]] std::optional<Type> type(std::string_view word);
   /// Why what --columns says of members has no effect, or an empty string. To be asked behind the last event.
   [[nodiscard]] std::string without_effect() const;
   /// The field that a member which is none of Jepsen's stands for.
   [[nodiscard]] std::optional<names::Field> field(std::string_view word);
+  /// Records a word of the file that Clio took for one of its own without being told.
+  void note_meaning(std::string_view clio, std::string_view word);
+  /// Takes that back, for a word that does not have this meaning in every event.
+  void doubt(std::string_view word);
+  /// Tells whoever reads the file which words these were (ReadOptions::read_as).
+  void report(const ReadOptions& options) const;
 
  private:
   names::Names names_;
   bool mapped_;
-  std::map<std::string, Function, std::less<>> functions_;  ///< that were looked up
+  std::vector<std::pair<std::string, std::string>> meanings_;  ///< Clio's word, which is empty after a doubt, and the file's
+  std::map<std::string, Function, std::less<>> functions_;     ///< that were looked up
   std::map<std::string, std::optional<names::Field>, std::less<>> fields_;
 };
 

@@ -57,6 +57,7 @@ class LogReader {
     if (log_.error_count() == 0 && !events_ && !is_blank(text_)) log_.error(0, "found no operation; " + std::string(kExpected));
     auto log = std::move(log_).finish();
     if (!log) return Unexpected(std::move(log).error());
+    words_.report(options_);
     if (cut_short_ != 0) {
       log->notes.push_back("the last line has no line break: if the text was cut off there, the value in line " +
                            std::to_string(cut_short_) + " may have been longer");

@@ -119,7 +119,9 @@ class PairsSource : public table::Source {
     const bool operation = has_any({names::Field::op, names::Field::type, names::Field::key, names::Field::value, names::Field::result});
     // Commas stand between the pairs if one follows a word that cannot end with it.
     const auto ends_with_comma = [](const LogPair& pair) { return pair.value.ends_with(',') || pair.value.ends_with(';'); };
-    commas_ = std::any_of(pairs_.begin(), pairs_.end(), [&](const LogPair& pair) { return ends_with_comma(pair) && !is_data(pair.name); });
+    commas_ = std::any_of(pairs_.begin(), pairs_.end(), [&](const LogPair& pair) {
+      return ends_with_comma(pair) && (!is_data(pair.name) || field_of(pair.name) == names::Field::process);
+    });
     for (const LogPair& pair : pairs_) {
       table::Cell cell;
       if (std::string wrong = read(pair, operation, cell); !wrong.empty()) return wrong;
