@@ -165,7 +165,7 @@ std::string Columns::settle() {
     take(Field::result, of(Field::response));
     of_[static_cast<std::size_t>(Field::response)] = kNone;
   }
-  find_status();
+  if (std::string wrong = find_status(); !wrong.empty()) return wrong;
   find_levels();
   if (std::string wrong = missing(); !wrong.empty()) return wrong;
   if (std::string wrong = perhaps_events(); !wrong.empty()) return wrong;
@@ -348,9 +348,11 @@ void Columns::take_empty() {
   }
 }
 
-/// The only column without a known name that says of every row how it ended, in words that are used for little else.
-void Columns::find_status() {
-  if (has(Field::status) || has(Field::type) || has(Field::success) || !errors_.empty() || (options_.object && !has(Field::result))) return;
+/// The only column without a known name that says of every row how it ended, in words that are used for little else. A column
+/// with nothing but words such as ok, unknown and error may also be about something else, like a server's health.
+std::string Columns::find_status() {
+  if (has(Field::status) || has(Field::type) || has(Field::success) || !errors_.empty() || (options_.object && !has(Field::result)))
+    return {};
   const auto is_clear = [&](const std::string& word) {
     constexpr std::string_view kClear = " ok success done fail failed timeout timedout unknown info error ";
     const bool stored = has(Field::value) && std::count((*this)[Field::value].words.begin(), (*this)[Field::value].words.end(), word) != 0;
@@ -363,7 +365,20 @@ void Columns::find_status() {
         all_words(column, is_clear) && !some_invoke(column))
       found.push_back(c);
   }
-  if (found.size() == 1) take(Field::status, found.front());
+  if (found.size() != 1) return {};
+  const Column& column = columns_[found.front()];
+  if (names_.field(column.name) == Field::ignore) return {};
+  const bool vague = all_words(column, [&](const std::string& word) {
+    constexpr std::string_view kVague = " ok done unknown info error ";
+    return !names_.maps_outcome(word) && kVague.find(" " + names::plain_word(word) + " ") != std::string_view::npos;
+  });
+  if (vague) {
+    return "found the column " + shown(column.name) +
+           ", which may say how operations ended. If it does, type: " + command(options_, {{"status", column.name}}) +
+           " ; if it does not: " + command(options_, {{"ignore", column.name}});
+  }
+  take(Field::status, found.front());
+  return {};
 }
 
 /// Where no status says how operations ended, the levels of a log do: what was logged as an error went wrong.

@@ -80,7 +80,7 @@ class Columns {
   [[nodiscard]] bool has_clear_return() const;
   void take_times_of_requests();
   void take_empty();
-  void find_status();
+  std::string find_status();
   void find_levels();
   void find_events();
   void decide_events();

@@ -300,6 +300,11 @@ TEST(TableGuesses, ThePrintedMappingGivesTheSameHistoryForEveryTableOfTheTests) 
   EXPECT_GE(mapped, 5u);
 }
 
+TEST(TableGuesses, AColumnOfAnotherNameIsNoStatusByVagueWordsAlone) {
+  expect_readings({{"process,op,value,health\n0,write,1,ok\n0,write,2,unknown\n", {"write 1; write 2?", "write 1; write 2"}},
+                   {"process,op,value,how\n0,write,1,ok\n0,write,2,timeout\n", {"write 1; write 2?"}}});
+}
+
 TEST(TableGuesses, AColumnOfAnswersKeepsTheOutcomesOfWrites) {
   const std::string text = "process,op,value,result\n0,write,pending,ok\n0,write,b,fail\n0,write,c,timeout\n1,read,,pending\n";
   EXPECT_EQ(readings_of(text).front(), R"(write "pending"; write "b"!; write "c"?; read "pending")");

@@ -107,11 +107,11 @@ def bare_cells_say_all(history):
     for value in given + answers:
         if meanings.setdefault(bare_cell(value), json.dumps(value)) != json.dumps(value):
             return False
-    # A word for nothing, such as None, shows itself to be a string only where it was given. A cell that spells a number is that number,
-    # which differs from the string within an array or a longer text.
+    # A word for nothing, such as None, shows itself to be a string only where it was given. A cell that spells a number is that number, and
+    # spaces around a cell do not count; such a cell differs from the string within an array or a longer text.
     words = [value for value in answers if value in ("None", "none", "null", "N/A", " ") and value not in given]
     nested = history.object.name == "text" or any(isinstance(one, (list, dict)) for one in answers)
-    return not words and not (nested and any(isinstance(one, str) and spells_json(one) for one in given))
+    return not words and not (nested and any(isinstance(one, str) and (spells_json(one) or one != one.strip()) for one in given))
 
 
 def spells_json(text):
