@@ -65,6 +65,8 @@ enum class Level : std::uint8_t { harmless, warning, serious };
 
 /// Whether a column of this name says where somebody ran, or where something was asked: host, pod, region.
 [[nodiscard]] bool names_a_place(std::string_view column);
+/// Whether every place counts anew what a column of this name holds: threads, connections.
+[[nodiscard]] bool counts_at_each_place(std::string_view column);
 /// Whether a column of this name holds the levels of a log's lines, and whether a level says that something went wrong.
 [[nodiscard]] bool names_a_level(std::string_view column);
 [[nodiscard]] bool is_serious(std::string_view level);
@@ -120,7 +122,7 @@ class Names {
   [[nodiscard]] const std::vector<std::string>& columns_of(Field field) const { return columns_[static_cast<std::size_t>(field)]; }
   /// Whether the mapping names a member of this member, as input.key does of input.
   [[nodiscard]] bool maps_inside(std::string_view member) const;
-  /// Whether the mapping says that no result is an outcome (answer=COLUMN).
+  /// Whether the mapping says that no read's result is an outcome (answer=COLUMN).
   [[nodiscard]] bool has_only_answers() const { return only_answers_; }
   [[nodiscard]] std::optional<Spelling> spelling_of(std::string_view column) const;
   /// The columns that the mapping calls exact or loose.

@@ -51,7 +51,7 @@ Function Words::function(std::string_view word) {
   return function;
 }
 
-std::optional<Type> Words::type(std::string_view word) {
+std::optional<Type> Words::type(std::string_view word) const {
   if (!mapped_) {
     if (const std::optional<Type> own = type_named(word)) return own;
   }
@@ -74,7 +74,7 @@ std::optional<names::Field> Words::field(std::string_view word) {
   return field;
 }
 
-void Words::note_meaning(std::string_view clio, std::string_view word) {
+void Words::note_meaning(std::string_view clio, std::string_view word) const {
   const auto same = [&](const auto& known) { return known.second == word && (known.first.empty() || known.first == clio); };
   if (clio != word && meanings_.size() < kKeptMax && word.find('\n') == std::string_view::npos &&
       std::none_of(meanings_.begin(), meanings_.end(), same))

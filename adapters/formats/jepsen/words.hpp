@@ -19,13 +19,13 @@ class Words {
 
   [[nodiscard]] const names::Names& names() const { return names_; }
   [[nodiscard]] Function function(std::string_view word);
-  [[nodiscard]] std::optional<Type> type(std::string_view word);
+  [[nodiscard]] std::optional<Type> type(std::string_view word) const;
   /// Why what --columns says of members has no effect, or an empty string. To be asked behind the last event.
   [[nodiscard]] std::string without_effect() const;
   /// The field that a member which is none of Jepsen's stands for.
   [[nodiscard]] std::optional<names::Field> field(std::string_view word);
   /// Records a word of the file that Clio took for one of its own without being told.
-  void note_meaning(std::string_view clio, std::string_view word);
+  void note_meaning(std::string_view clio, std::string_view word) const;
   /// Takes that back, for a word that does not have this meaning in every event.
   void doubt(std::string_view word);
   /// Tells whoever reads the file which words these were (ReadOptions::read_as).
@@ -34,8 +34,8 @@ class Words {
  private:
   names::Names names_;
   bool mapped_;
-  std::vector<std::pair<std::string, std::string>> meanings_;  ///< Clio's word, which is empty after a doubt, and the file's
-  std::map<std::string, Function, std::less<>> functions_;     ///< that were looked up
+  mutable std::vector<std::pair<std::string, std::string>> meanings_;  ///< Clio's word, which is empty after a doubt, and the file's
+  std::map<std::string, Function, std::less<>> functions_;             ///< that were looked up
   std::map<std::string, std::optional<names::Field>, std::less<>> fields_;
 };
 

@@ -18,13 +18,18 @@ bool may_read(const UserObject& object, Field field) {
   return object.source() == object.name() || lua::may_read_member(object.source(), name_of(field));
 }
 
+std::vector<std::string_view> hidden_members_read_by(const UserObject& object) {
+  std::vector<std::string_view> hidden;
+  for (const std::string_view name : {"call", "return", "status", "result"}) {
+    if (lua::reads_member_of_op(object.source(), name)) hidden.push_back(name);
+  }
+  return hidden;
+}
+
 }  // namespace
 
-CallLineReader::CallLineReader(std::shared_ptr<const UserObject> object) : reads_node_(may_read(*object, Field::node)), rows_(object) {
-  for (const std::string_view name : {"call", "return", "status", "result"}) {
-    if (lua::reads_member_of_op(object->source(), name)) hidden_.push_back(name);
-  }
-}
+CallLineReader::CallLineReader(std::shared_ptr<const UserObject> object)
+    : reads_node_(may_read(*object, Field::node)), hidden_(hidden_members_read_by(*object)), rows_(std::move(object)) {}
 
 void CallLineReader::operation(const Json& json, const Json& line, HistoryBuilder& builder, const Value& process, Operation& row,
                                std::vector<std::string>& errors) {
