@@ -9,6 +9,7 @@
 #include "adapters/formats/etcd/calls.hpp"
 #include "adapters/formats/etcd/report_text.hpp"
 #include "adapters/input/files.hpp"
+#include "adapters/text/utf8.hpp"
 #include "checker/support/listed.hpp"
 
 namespace clio {
@@ -19,7 +20,7 @@ namespace {
 std::string some_of(const std::vector<std::string>& names) {
   constexpr std::size_t kNamedMax = 3;
   std::vector<std::string> shown;
-  for (std::size_t i = 0; i < std::min(names.size(), kNamedMax); ++i) shown.push_back(Value(names[i]).to_json());
+  for (std::size_t i = 0; i < std::min(names.size(), kNamedMax); ++i) shown.push_back(Value(shortened(names[i], 120)).to_json());
   if (names.size() > kNamedMax) shown.push_back(std::to_string(names.size() - kNamedMax) + " more");
   return listed(shown);
 }

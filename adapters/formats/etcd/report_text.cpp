@@ -19,6 +19,8 @@ class BadRequest : public std::runtime_error {
   using std::runtime_error::runtime_error;
 };
 
+std::string quoted_word(const std::string& word) { return Value(shortened(word, 80)).to_json(); }
+
 bool is_zero(const Json& json) {
   const auto zero_member = [](const Json::Member& member) { return is_zero(member.value); };
   const Value& scalar = json.scalar;
@@ -86,7 +88,7 @@ class RequestReader {
     for (const Json::Member& found : json.members) {
       if (std::find(known.begin(), known.end(), found.name) != known.end()) continue;
       if (!is_zero(found.value)) {
-        throw BadRequest("found the member " + Value(found.name).to_json() + " in " + std::string(name) +
+        throw BadRequest("found the member " + quoted_word(found.name) + " in " + std::string(name) +
                          ", whose meaning Clio does not know; the report may be from a newer etcd");
       }
       unknown_members_->insert(found.name);
@@ -132,7 +134,7 @@ class RequestReader {
       step.type = Step::Type::remove;
       step.key = string_in(required_in(json, "Delete", {"Key"}), "Key");
     } else {
-      throw BadRequest("found the operation " + Value(type).to_json() + "; expected range-operation, put-operation or delete-operation");
+      throw BadRequest("found the operation " + quoted_word(type) + "; expected range-operation, put-operation or delete-operation");
     }
     return step;
   }
@@ -168,8 +170,7 @@ class RequestReader {
       request.type = Request::Type::defragment;
       object_in(input, "Defragment", {});
     } else {
-      throw BadRequest("found the request " + Value(type).to_json() +
-                       "; expected range, txn, leaseGrant, leaseRevoke, compact or defragment");
+      throw BadRequest("found the request " + quoted_word(type) + "; expected range, txn, leaseGrant, leaseRevoke, compact or defragment");
     }
   }
 
@@ -189,7 +190,7 @@ class RequestReader {
     const bool names_revision = request.type == Request::Type::range || request.type == Request::Type::compact;
     if (names_revision && error.ends_with("required revision has been compacted")) return Request::Outcome::compacted;
     if (names_revision && error.ends_with("required revision is a future revision")) return Request::Outcome::future;
-    throw BadRequest("found the ClientError " + Value(error).to_json() +
+    throw BadRequest("found the ClientError " + quoted_word(error) +
                      "; expected only that the revision of a range or a compaction is compacted or in the future");
   }
 
