@@ -5,6 +5,7 @@
 #include <iterator>
 #include <nlohmann/json.hpp>
 
+#include "adapters/names/names.hpp"
 #include "src/text/secrets.hpp"
 
 namespace clio::gate {
@@ -22,7 +23,7 @@ std::string configuration_without_secrets(std::string_view configuration) {
     const Secrets secrets(before == "command" || before == "client" || before == "system" ? text : std::string());
     kept += between;
     kept += secrets.empty() ? std::string(literal) : nlohmann::json(secrets.command()).dump();
-    before = text;
+    before = names::plain_word(text);
     copied = end + 1;
   }
   return kept.append(configuration.substr(copied));

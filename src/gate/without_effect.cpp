@@ -8,7 +8,9 @@
 #include <string_view>
 #include <utility>
 
+#include "adapters/names/names.hpp"
 #include "src/record/client_run.hpp"
+#include "src/record/members.hpp"
 #include "src/record/system_run.hpp"
 #include "src/store/catalogue/catalogue.hpp"
 
@@ -26,17 +28,24 @@ constexpr std::array<std::pair<std::string_view, std::string_view>, 8> kSettings
                                                                                                {"back-off", "paxos"}}};
 
 bool takes_setting(const Case& one, std::string_view setting) {
-  const auto among = [&](const auto& names) { return std::find(names.begin(), names.end(), setting) != names.end(); };
+  const auto is_it = [&](std::string_view name) { return names::plain_word(name) == names::plain_word(setting); };
+  const auto among = [&](const auto& settings) { return std::any_of(settings.begin(), settings.end(), is_it); };
   if (one.source == Source::client) return among(kClientSettings);
   if (one.source == Source::system) return among(kClientSettings) || among(kServerSettings);
   return std::all_of(kSettingsOfOneProtocol.begin(), kSettingsOfOneProtocol.end(),
-                     [&](const auto& entry) { return entry.first != setting || entry.second == one.config.protocol->id; });
+                     [&](const auto& entry) { return !is_it(entry.first) || entry.second == one.config.protocol->id; });
+}
+
+/// Finds a member in any spelling that the configuration's reader accepts.
+const nlohmann::ordered_json* member_in(const nlohmann::ordered_json& json, const std::string& name) {
+  return json.is_object() ? Members(json, "").find(name) : nullptr;
 }
 
 /// An empty object where there is no such member.
 const nlohmann::ordered_json& object_in(const nlohmann::ordered_json& json, const char* name) {
   static const nlohmann::ordered_json kAbsent = nlohmann::ordered_json::object();
-  return json.contains(name) ? json.at(name) : kAbsent;
+  const nlohmann::ordered_json* const member = member_in(json, name);
+  return member != nullptr ? *member : kAbsent;
 }
 
 }  // namespace
@@ -46,7 +55,7 @@ std::vector<std::string> parts_without_effect(const nlohmann::ordered_json& conf
   const auto no_case = [&](const auto& fits) { return std::none_of(cases.begin(), cases.end(), fits); };
   const auto report = [&](const std::string& part, const char* why) { found.push_back(part + " has no effect: " + why); };
   std::map<std::string, const nlohmann::ordered_json*> own;  // settings, by subject
-  for (const auto& subject : configuration.at("subjects")) own[subject.at("name").get<std::string>()] = &object_in(subject, "settings");
+  for (const auto& subject : object_in(configuration, "subjects")) own[Members(subject, "").text("name")] = &object_in(subject, "settings");
 
   for (const auto& faults : object_in(configuration, "faults").items()) {
     if (no_case([&](const Case& one) { return one.faults == faults.key(); }))
@@ -61,7 +70,7 @@ std::vector<std::string> parts_without_effect(const nlohmann::ordered_json& conf
     }
     for (const auto& setting : workload.value().items()) {
       const std::string& name = setting.key();
-      if (no_case([&](const Case& one) { return runs_it(one) && takes_setting(one, name) && !own.at(one.subject)->contains(name); }))
+      if (no_case([&](const Case& one) { return runs_it(one) && takes_setting(one, name) && !member_in(*own.at(one.subject), name); }))
         report("workloads." + workload.key() + "." + name, "every subject with this workload ignores the setting or has its own");
     }
   }
@@ -74,9 +83,9 @@ std::vector<std::string> parts_without_effect(const nlohmann::ordered_json& conf
 
   const auto simulated = [](const Case& one) { return one.source == Source::simulated; };
   const auto& limits = object_in(configuration, "limits");
-  if (no_case(simulated) && configuration.value("run_twice", 0.0) > 0) report("run_twice", "only simulated runs are repeated");
-  if (no_case(simulated) && limits.contains("shrink")) report("limits.shrink", "only simulated runs are shrunk");
-  if (std::all_of(cases.begin(), cases.end(), simulated) && limits.contains("run"))
+  if (no_case(simulated) && Members(configuration, "").ratio("run_twice", 0) > 0) report("run_twice", "only simulated runs are repeated");
+  if (no_case(simulated) && member_in(limits, "shrink")) report("limits.shrink", "only simulated runs are shrunk");
+  if (std::all_of(cases.begin(), cases.end(), simulated) && member_in(limits, "run"))
     report("limits.run", "it does not limit simulated runs");
   return found;
 }

@@ -107,7 +107,7 @@ TEST_F(RecordSafety, APasswordIsInNoHistoryAndNoMessage) {
 }
 
 TEST_F(RecordSafety, APasswordIsNowhereInAGatesEvidence) {
-  const Said said = gate(R"({"name": "client", "keeps": ["linearizable"], "client": ")" + client_ + R"( 'password=hunter2'"},
+  const Said said = gate(R"({"name": "client", "keeps": ["linearizable"], "Client": ")" + client_ + R"( 'password=hunter2'"},
       {"name": "command", "keeps": ["linearizable"], "command": "echo --token \"hunter2\" {out}; exit 1"})");
   std::string all = said.text + run_clio({"gate", "--recheck", folder_ / "evidence/latest"}).text;
   for (const auto& entry : std::filesystem::recursive_directory_iterator(folder_ / "evidence")) {
