@@ -54,7 +54,11 @@ class Columns {
   /// Those that the mapping gives the process besides: a machine and a thread on it, say.
   [[nodiscard]] const std::vector<std::size_t>& before_process() const { return before_process_; }
   [[nodiscard]] const Column& operator[](std::size_t column) const { return columns_[column]; }
-  [[nodiscard]] const Column& operator[](Field field) const { return columns_[of(field)]; }
+  /// An empty column if the file has none for the field.
+  [[nodiscard]] const Column& operator[](Field field) const {
+    static const Column kAbsent;
+    return has(field) ? columns_[of(field)] : kAbsent;
+  }
   /// Whether rows are events: calls and answers.
   [[nodiscard]] bool events() const { return events_; }
   [[nodiscard]] std::size_t rows() const { return rows_; }
