@@ -125,8 +125,8 @@ TEST(TablesOfUsersObjects, NameAnOperationThatTheObjectDoesNotHave) {
 }
 
 TEST(TablesOfUsersObjects, SayWhereSomeAnswersAreMissing) {
-  const HistoryOrErrors history =
-      read("csv", "process,op,key,result,call,return\na,acquire,x,1,1,2\na,release,x,null,3,4\na,acquire,x,,5,6\n", shipped_object("lease"));
+  const HistoryOrErrors history = read(
+      "csv", "process,op,key,result,call,return\na,acquire,x,1,1,2\na,release,x,null,3,4\na,acquire,x,,5,6\n", shipped_object("lease"));
   ASSERT_TRUE(history) << history.error().front().message;
   EXPECT_EQ(lint(*history).front().rule, "missing-answers");
 }
