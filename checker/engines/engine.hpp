@@ -44,8 +44,14 @@ struct Finding {
   }
 };
 
-/// Which way an engine goes; tests force each path, everybody else lets it choose.
-enum class Path : std::uint8_t { automatic, fast, complete };
+/// Which way an engine goes. `fast`, `guess` and `search` are the stages of a decision; tests force each path.
+enum class Path : std::uint8_t {
+  automatic,  ///< the stages in turn, until one answers
+  fast,       ///< judges what the values leave no doubt about; unknown where reads with several possible sources could matter
+  complete,   ///< the most general search, also where it is not needed
+  guess,      ///< looks for a witness along the recorded times, for a number of steps that is linear in the history; never violated
+  search,     ///< decides what `fast` and `guess` have left open, without repeating them
+};
 
 /// Per-key models under real time: linearizable. Any object. (checker/engines/linearizable/)
 [[nodiscard]] Finding decide_linearizable(const BaseRelations& relations, Budget& budget, Path path = Path::automatic);

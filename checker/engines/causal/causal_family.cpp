@@ -23,12 +23,13 @@ const char* engine_of(const Model& model) {
 }  // namespace
 
 Finding decide_causal_family(const BaseRelations& relations, const Model& model, Budget& budget, Path path) {
+  if (path == Path::guess) return Finding::unknown(engine_of(model), "no guess fits");
   const Candidates candidates(relations, model);
   const Reservation reservation(budget, sizeof(OpId) * relations.history().size() + Events::bytes(relations));  // the sources, and the events made of them
   const CertainSources certain = certain_sources(candidates);
   if (certain.without_source != kNoOp) return Finding::violated("values", {certain.without_source});
   if (path == Path::complete) return search_sources(candidates, certain, model, budget, Choosable::all);
-  if (certain.open != 0 && path == Path::automatic) return search_sources(candidates, certain, model, budget, Choosable::ambiguous);
+  if (certain.open != 0 && (path == Path::automatic || path == Path::search)) return search_sources(candidates, certain, model, budget, Choosable::ambiguous);
 
   const char* const engine = engine_of(model);
   budget.phase(engine);

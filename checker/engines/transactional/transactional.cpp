@@ -143,12 +143,13 @@ Finding TransactionalEngine::decide(const Model& model, Budget& budget, Path pat
 }
 
 Finding TransactionalEngine::decide_from_sources(const Model& model, Budget& budget, Path path) {
+  if (path == Path::guess) return Finding::unknown(engine_over_transactions(model), "no guess fits");
   Derived& derived = this->derived();
   const Accesses& accesses = derived.accesses;
   const Reservation reservation(budget, accesses.bytes() + Transactions::bytes(accesses));
   if (!accesses.inconsistencies().empty()) return Finding::violated("values", accesses.closed(accesses.inconsistencies().front().operations));
   if (path == Path::complete) return unless_undecidable(accesses, derived.serial_orders, model, budget, search_sources(accesses, model, budget, Choosable::all));
-  if (!accesses.all_certain() && path == Path::automatic) return unless_undecidable(accesses, derived.serial_orders, model, budget, search_sources(accesses, model, budget, Choosable::ambiguous));
+  if (!accesses.all_certain() && (path == Path::automatic || path == Path::search)) return unless_undecidable(accesses, derived.serial_orders, model, budget, search_sources(accesses, model, budget, Choosable::ambiguous));
 
   const char* const engine = engine_over_transactions(model);
   budget.phase(engine);
