@@ -4,10 +4,8 @@
 // the specification gives the recorded results of its operations, one after the other; where real time counts, also only if everybody who
 // ended before it was called has come. What only observes is taken as soon as it may come: nothing else notices, so in any explanation it
 // can be moved to the front. So can an acquire that its process's release follows at once: nobody else does anything to the lock in
-// between. An unknown transaction is tried only where it changes something. Some need never be tried: an enqueue, push or append whose
-// value no answer shows; if it took effect, then at the far end, or an unknown dequeue or pop took it away again, and both can be left out.
-// Of unknown ones that are alike only the first is tried. Sound since every step is the specification's; complete since only states seen
-// before are skipped.
+// between. An unknown transaction is tried only where it changes something. Of unknown ones that are alike only the first is tried. Sound
+// since every step is the specification's; complete since only states seen before are skipped.
 //
 // Tested by tests/sequential/search_test.cpp and object_agreement_test.cpp, and tests/transactional/object_orders_test.cpp.
 #include "checker/engines/specification_search.hpp"
@@ -15,49 +13,9 @@
 #include <algorithm>
 #include <map>
 #include <optional>
-#include <unordered_set>
 #include <utility>
 
 namespace clio {
-namespace {
-
-/// The values that answers show, for objects where an unknown operation matters only by its value; nothing for the others.
-class ShownValues {
- public:
-  ShownValues(const BaseRelations& relations, std::span<const KeyId> keys) : history_(relations.history()) {
-    const Object object = history_.object();
-    applies_ = object == Object::queue || object == Object::stack || object == Object::list;
-    if (!applies_) return;
-    for (const KeyId key : keys) {
-      for (const OpId op : relations.on_key(key)) {
-        if (relations.optional(op)) continue;
-        if (history_.kind(op) == Kind::dequeue || history_.kind(op) == Kind::pop) add(key, history_.value(op));
-        if (history_.kind(op) != Kind::read) continue;
-        const Value list = history_.value_at(history_.value(op));
-        if (list.as_array() == nullptr) continue;
-        for (const Value& item : *list.as_array()) {
-          ValueId id{};
-          if (history_.values().find(item, id)) add(key, id);
-        }
-      }
-    }
-  }
-  /// Whether nobody can tell that the operation took effect.
-  [[nodiscard]] bool hide(OpId op) const {
-    const Kind kind = history_.kind(op);
-    const bool adds = kind == Kind::enqueue || kind == Kind::push || kind == Kind::append;
-    return applies_ && adds && !shown_.contains(packed(history_.key(op), history_.value(op)));
-  }
-
- private:
-  void add(KeyId key, ValueId value) { shown_.insert(packed(key, value)); }
-
-  const History& history_;
-  bool applies_ = false;
-  std::unordered_set<std::uint64_t> shown_;
-};
-
-}  // namespace
 
 SpecificationSearch::SpecificationSearch(const BaseRelations& relations, std::span<const KeyId> keys, OrderRules rules, Budget& budget)
     : relations_(&relations),
@@ -70,48 +28,14 @@ SpecificationSearch::SpecificationSearch(const BaseRelations& relations, std::sp
     spaces_.push_back(ObjectSpace::of(relations, key, nullptr, &budget));
     states_.push_back(spaces_.back()->initial());
   }
-  const History& h = relations.history();
-  std::vector<OpId> by_session = operations();
-  std::sort(by_session.begin(), by_session.end(), [&](OpId a, OpId b) {
-    return h.process(a) != h.process(b) ? h.process(a) < h.process(b) : relations.position(a) < relations.position(b);
-  });
-  add_units(by_session, rules);
+  OrderUnits all(relations, keys, rules.sessions);
+  operations_ = std::move(all.operations);
+  key_of_ = std::move(all.key_of);
+  units_ = std::move(all.units);
+  sessions_ = std::move(all.sessions);
+  for (const OrderUnits::Optional& optional : all.optionals) optionals_.push_back({optional});
+  left_ = units_.size();
   find_alike();
-}
-
-void SpecificationSearch::add_units(const std::vector<OpId>& by_session, OrderRules rules) {
-  const History& h = relations_->history();
-  const ShownValues shown(*relations_, keys_);
-  const auto begin_session = [&] {
-    sessions_.push_back({static_cast<std::uint32_t>(units_.size()), static_cast<std::uint32_t>(units_.size())});
-  };
-  for (std::size_t i = 0; i < by_session.size();) {
-    const OpId first = by_session[i];
-    if (i == 0 || h.process(first) != h.process(by_session[i - 1])) begin_session();
-    Unit unit{static_cast<std::uint32_t>(operations_.size()), 0, true};
-    bool hidden = true;
-    for (; i < by_session.size() && h.transaction(by_session[i]) == h.transaction(first); ++i) {
-      const OpId op = by_session[i];
-      operations_.push_back(op);
-      key_of_.push_back(static_cast<std::uint32_t>(std::lower_bound(keys_.begin(), keys_.end(), h.key(op)) - keys_.begin()));
-      const bool observes = ObjectSpace::only_observes(h, op);
-      unit.observes = unit.observes && observes;
-      hidden = hidden && (observes || shown.hide(op));
-    }
-    unit.end = static_cast<std::uint32_t>(operations_.size());
-    if (relations_->optional(first)) {
-      if (!hidden)
-        optionals_.push_back({.unit = unit,
-                              .session = static_cast<std::uint32_t>(sessions_.size() - 1),
-                              .after = rules.sessions ? sessions_.back().end : sessions_.back().next,
-                              .alike = kNone});
-      continue;
-    }
-    if (!rules.sessions && sessions_.back().next != sessions_.back().end) begin_session();
-    units_.push_back(unit);
-    ++sessions_.back().end;
-    ++left_;
-  }
 }
 
 void SpecificationSearch::find_alike() {
@@ -128,13 +52,6 @@ void SpecificationSearch::find_alike() {
     const auto [entry, is_new] = last.try_emplace(std::move(does), i);
     if (!is_new) optionals_[i].alike = std::exchange(entry->second, i);
   }
-}
-
-std::vector<OpId> SpecificationSearch::operations() const {
-  std::vector<OpId> all;
-  for (const KeyId key : keys_) all.insert(all.end(), relations_->on_key(key).begin(), relations_->on_key(key).end());
-  std::sort(all.begin(), all.end());
-  return all;
 }
 
 std::vector<OpId> SpecificationSearch::order() const {

@@ -9,6 +9,7 @@
 
 #include "checker/engines/backtracking.hpp"
 #include "checker/engines/engine.hpp"
+#include "checker/engines/order_units.hpp"
 #include "checker/engines/reservation.hpp"
 #include "checker/engines/state_set.hpp"
 #include "checker/limits.hpp"
@@ -43,32 +44,22 @@ class SpecificationSearch {
   /// Precondition: run() answered found. The transactions that took effect, each by its first operation.
   [[nodiscard]] std::vector<OpId> order() const;
   /// What was to be ordered: all participants on the keys, sorted.
-  [[nodiscard]] std::vector<OpId> operations() const;
+  [[nodiscard]] std::vector<OpId> operations() const { return participants_on(*relations_, keys_); }
 
  private:
   friend class Backtracking<std::uint32_t>;
-  /// What a transaction does to the keys: operations_[begin .. end].
-  struct Unit {
-    std::uint32_t begin, end;
-    bool observes;  // and nothing else
-  };
-  struct Session {
-    std::uint32_t next, end;  // of units_
-  };
-  /// An unknown transaction.
-  struct Optional {
-    Unit unit;
-    std::uint32_t session, after;  // it may come once the session has come to `after`
-    std::uint32_t alike;           // the one before it that is the same, or kNone
+  static constexpr std::uint32_t kNone = ~std::uint32_t{0};
+  using Unit = OrderUnits::Unit;
+  using Session = OrderUnits::Session;
+  struct Optional : OrderUnits::Optional {
+    std::uint32_t alike = kNone;  // the one before it that is the same
     bool used = false;
   };
   struct Step {
     std::uint32_t who;  // a session, or the number of sessions plus the place of an optional one
     std::size_t undo;   // undo_[undo ..] are the states before
   };
-  static constexpr std::uint32_t kNone = ~std::uint32_t{0};
 
-  void add_units(const std::vector<OpId>& by_session, OrderRules rules);
   void find_alike();
   [[nodiscard]] const Unit& unit(std::uint32_t who) const {
     return who < sessions_.size() ? units_[sessions_[who].next] : optionals_[who - sessions_.size()].unit;

@@ -36,6 +36,11 @@ class Beginnings {
   [[nodiscard]] StateId append(StateId state, Sequence piece) {
     return state == kUnread ? kUnread : grown(states_[static_cast<std::uint32_t>(state)], piece);
   }
+  /// Whether appending can make `whole`, which was read, out of `state`.
+  [[nodiscard]] bool begins(StateId state, StateId whole) const {
+    const Beginning &part = states_[static_cast<std::uint32_t>(state)], &all = states_[static_cast<std::uint32_t>(whole)];
+    return part.first <= all.first && all.first < part.end && part.length <= all.length;
+  }
   /// As ObjectSpace::compact().
   [[nodiscard]] StateId compact(StateId keep) {
     const Beginning kept = states_[static_cast<std::uint32_t>(keep)];

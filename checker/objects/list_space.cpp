@@ -54,11 +54,11 @@ class ListSpace final : public ObjectSpace {
   std::optional<StateId> step(StateId state, OpId op) override {
     const ValueId value = history_.value(op);
     if (history_.kind(op) == Kind::append) return lists_.append(state, {&value, 1});
-    const std::vector<ValueId>* const read = reads_.find(value);
-    if (read == nullptr) return std::nullopt;
-    const auto [entry, added] = known_.try_emplace(value);
-    if (added) entry->second = lists_.of(*read);
-    return entry->second == state ? std::optional(state) : std::nullopt;
+    return state_of(value) == state ? std::optional(state) : std::nullopt;
+  }
+  bool exceeds(StateId state, OpId read) override {
+    const std::optional<StateId> whole = state_of(history_.value(read));
+    return !whole || !lists_.begins(state, *whole);
   }
   StateId compact(StateId keep) override {
     known_.clear();
@@ -67,6 +67,15 @@ class ListSpace final : public ObjectSpace {
   std::size_t bytes() const override { return reads_.bytes() + lists_.bytes() + known_.size() * 32; }
 
  private:
+  /// Nothing: the value is no list.
+  std::optional<StateId> state_of(ValueId value) {
+    const std::vector<ValueId>* const read = reads_.find(value);
+    if (read == nullptr) return std::nullopt;
+    const auto [entry, added] = known_.try_emplace(value);
+    if (added) entry->second = lists_.of(*read);
+    return entry->second;
+  }
+
   const History& history_;
   ReadLists reads_;
   Beginnings<ValueId> lists_;

@@ -1,0 +1,84 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <span>
+#include <utility>
+#include <vector>
+
+namespace clio {
+
+/// Many versions of one large array of numbers that differ in a few slots, kept as a tree of changes. One version is loaded at a time, and
+/// may be changed on trial. Loading costs the changes between two versions, whatever the size of the array.
+class Trail {
+ public:
+  using Version = std::uint32_t;  ///< 0 is the array that the trail begins with
+  struct Change {
+    std::uint32_t slot, before, after;
+  };
+
+  explicit Trail(std::vector<std::uint32_t> slots) : slots_(std::move(slots)), nodes_(1) {}
+
+  [[nodiscard]] std::uint32_t operator[](std::uint32_t slot) const { return slots_[slot]; }
+
+  /// Changes the loaded version on trial.
+  void set(std::uint32_t slot, std::uint32_t value) { trial_.push_back({slot, std::exchange(slots_[slot], value), value}); }
+  [[nodiscard]] std::span<const Change> trial() const { return trial_; }
+  /// Takes back all changes on trial but the first `kept`.
+  void undo_to(std::size_t kept) {
+    for (; trial_.size() > kept; trial_.pop_back()) slots_[trial_.back().slot] = trial_.back().before;
+  }
+
+  /// The version that `changes` make of another one.
+  [[nodiscard]] Version extend(Version version, std::span<const Change> changes) {
+    for (const Change& change : changes) {
+      nodes_.push_back({change, version});
+      version = newest();
+    }
+    return version;
+  }
+  /// Ends the trial and loads a version. Answers how many changes that took.
+  std::size_t load(Version version) {
+    undo_to(0);
+    std::size_t undone = 0;
+    redo_.clear();
+    for (Version to = version; loaded_ != to;) {  // a version is younger than its parent
+      if (loaded_ > to) {
+        slots_[nodes_[loaded_].change.slot] = nodes_[loaded_].change.before;
+        loaded_ = nodes_[loaded_].parent;
+        ++undone;
+      } else {
+        redo_.push_back(std::exchange(to, nodes_[to].parent));
+      }
+    }
+    for (auto node = redo_.rbegin(); node != redo_.rend(); ++node) slots_[nodes_[*node].change.slot] = nodes_[*node].change.after;
+    loaded_ = version;
+    return undone + redo_.size();
+  }
+  /// Loads a version and forgets all younger ones.
+  void go_back_to(Version version) {
+    load(version);
+    nodes_.resize(version + 1);
+  }
+  /// Calls visit(change) for each change that made the version, the last one first.
+  template <class Visit>
+  void each_change(Version version, Visit visit) const {
+    for (; version != 0; version = nodes_[version].parent) visit(nodes_[version].change);
+  }
+
+  [[nodiscard]] Version newest() const { return static_cast<Version>(nodes_.size() - 1); }
+  [[nodiscard]] std::size_t bytes() const { return nodes_.capacity() * sizeof(Node) + slots_.capacity() * sizeof(std::uint32_t); }
+
+ private:
+  struct Node {
+    Change change;
+    Version parent;
+  };
+  std::vector<std::uint32_t> slots_;
+  std::vector<Node> nodes_;
+  std::vector<Change> trial_;
+  std::vector<Version> redo_;
+  Version loaded_ = 0;
+};
+
+}  // namespace clio
