@@ -20,6 +20,7 @@
 #include "checker/support/ordered_work.hpp"
 #include "src/certificate/certificate.hpp"
 #include "src/cli/live_verdicts.hpp"
+#include "src/cli/longer_search.hpp"
 #include "src/cli/output_file.hpp"
 #include "src/cli/progress_line.hpp"
 #include "src/cli/shard_identity.hpp"
@@ -58,6 +59,7 @@ class CheckCommand final : public Command {
  public:
   explicit CheckCommand(CLI::App& program) {
     CLI::App& command = *program.add_subcommand("check", "Judge histories: which models hold, and why the others do not");
+    command_ = &command;
     input_.add_paths(command);
     command.add_option("-m,--model", models_, "Models to judge, separated by commas ('clio models' lists them); without it, every model that applies")
         ->type_name("MODEL")
@@ -147,6 +149,8 @@ class CheckCommand final : public Command {
             if (live) text_.told = live->end();
             progress.history_done();
             progress.clear();
+            text_.longer_search = json_options_.longer_search =
+                longer_search(*command_, join_ ? input_.given() : std::vector{judgement.path}, open_models(judgement.verdicts));
             report(judgement, console);
             if (html) html->add(judgement, extras_of(judgement));
             if (certificate && judgement.judged()) certify(judgement, *certificate, console);
@@ -281,7 +285,7 @@ class CheckCommand final : public Command {
   /// What a page shows besides. A trace that was asked for has to be readable; one that merely lies beside the history is left out, which the page says.
   [[nodiscard]] PageExtras extras_of(const Judgement& judgement) const {
     if (!judgement.judged()) return {};
-    PageExtras extras;
+    PageExtras extras{.longer_search = text_.longer_search};
     const std::string path = trace_.empty() ? trace_beside(judgement.path) : trace_;
     if (path.empty()) {
       extras.figures = figures_of(judgement);
@@ -326,6 +330,7 @@ class CheckCommand final : public Command {
     for (const std::string& page : input_.pages()) console.out << "About these histories: " << printable(page) << '\n';
   }
 
+  const CLI::App* command_ = nullptr;
   InputOptions input_;
   SliceOptions slice_;
   LimitOptions limits_;

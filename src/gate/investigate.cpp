@@ -18,6 +18,7 @@
 #include "adapters/formats/native/native.hpp"
 #include "adapters/text/shell_word.hpp"
 #include "checker/check.hpp"
+#include "checker/history/user_object.hpp"
 #include "checker/support/assert.hpp"
 #include "src/gate/cause.hpp"
 #include "src/gate/check_line.hpp"

@@ -12,7 +12,9 @@
 
 #include "adapters/formats/native/native.hpp"
 #include "checker/support/assert.hpp"
+#include "src/judgement/advice.hpp"
 #include "src/record/history_of_run.hpp"
+#include "src/text/joined.hpp"
 #include "src/text/words.hpp"
 
 namespace clio::gate {
@@ -36,6 +38,18 @@ std::string violated_text(std::span<const Model* const> strongest_first) {
   std::string text = std::string(strongest_first.back()->id) + " is violated";
   const std::span<const Model* const> others = strongest_first.first(strongest_first.size() - 1);
   return others.empty() ? text : text + (others.size() == 1 ? ", and so is " : ", and so are ") + listed_ids(others);
+}
+
+/// Says which limit to raise, and why the models that the case asks about are hard.
+std::string gate_advice(const History& history, const Case& one, std::vector<Verdict> verdicts) {
+  std::erase_if(verdicts, [&](const Verdict& verdict) { return !contains(one.expect.keeps, verdict.model) && !contains(one.expect.caught, verdict.model); });
+  const OpenModels open = open_models(verdicts);
+  std::vector<std::string> limits;
+  if (open.seconds) limits.emplace_back("limits.timeout");
+  if (open.mib) limits.emplace_back("limits.memory");
+  std::string text = limits.empty() ? "" : "; to search longer, raise " + listed(limits) + " in the configuration";
+  const std::vector<std::string> hard = why_hard(history, open.models);
+  return hard.empty() ? text : text + ". " + joined(hard, " ");
 }
 
 /// Worse findings come first: what is found of a run is the first that holds.
@@ -100,7 +114,8 @@ void judge_run(Run& run, const Case& one, const Config& config) {
   count(run, history);
   run.strength_known = !models.empty();
   std::string inapplicable;  // why a model that the case speaks of is not for this history
-  for (const Verdict& verdict : check(history, models, check_options(config, false))) {
+  std::vector<Verdict> verdicts = check(history, models, check_options(config, false));
+  for (const Verdict& verdict : verdicts) {
     if (!verdict.applies) {
       if (!contains(one.expect.keeps, verdict.model) && !contains(one.expect.caught, verdict.model)) continue;
       inapplicable = verdict.reason;
@@ -118,6 +133,7 @@ void judge_run(Run& run, const Case& one, const Config& config) {
   }
   const store::RunResult* made = run.store_run.get();
   conclude(run, one, made == nullptr ? "" : made->broken, made == nullptr ? "" : made->unavailable, inapplicable);
+  if (run.grade == Grade::undecided) run.what += gate_advice(history, one, std::move(verdicts));
 }
 
 Run simulated_run(const Case& one, std::uint64_t seed, bool trace) {

@@ -10,6 +10,7 @@
 #include "checker/history/user_object.hpp"
 #include "checker/support/async.hpp"
 #include "checker/validate/validate.hpp"
+#include "src/judgement/advice.hpp"
 #include "src/judgement/out_of_memory.hpp"
 
 namespace clio {
@@ -30,7 +31,10 @@ void warn(Judgement& judgement, const Question& question, std::vector<LintFindin
     judgement.warnings.push_back("only a slice was judged (" + describe(question.slice) + "): a slice can hide or invent violations");
   }
   if (judgement.history().empty()) judgement.warnings.push_back("the history has no operations: every model holds, and nothing is proved");
+  // If nothing was decided, the advice tells of repeated values, and no verdict is there for them to weaken.
+  const std::size_t open = open_models(judgement.verdicts).models.size();
   for (LintFinding& finding : findings) {
+    if (finding.rule == "repeated-values" && open == judgement.verdicts.size()) continue;
     if (finding.rule != "no-operations") judgement.warnings.push_back(std::move(finding.message));
   }
 }

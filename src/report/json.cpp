@@ -112,6 +112,13 @@ std::optional<Value> value_of_json(const std::string& text) {
   return parsed.is_discarded() ? std::nullopt : value_of(parsed);
 }
 
+OrderedJson json_of(const Advice& advice) {
+  OrderedJson json{{"models", OrderedJson::array()}, {"hard", advice.hard}};
+  for (const Model* model : advice.models) json["models"].push_back(model->id);
+  if (!advice.command.empty()) json["command"] = advice.command;
+  return json;
+}
+
 std::string json_line(const OrderedJson& json) { return printable(json.dump(-1, ' ', false, OrderedJson::error_handler_t::replace)); }
 
 std::string judgement_json(const Judgement& judgement, const JsonOptions& options) {
@@ -141,6 +148,7 @@ std::string judgement_json(const Judgement& judgement, const JsonOptions& option
   if (judgement.staleness) json["staleness"] = staleness_json(*judgement.staleness, judgement.atomicity);
   json["results"] = OrderedJson::array();
   for (const Verdict& verdict : judgement.verdicts) json["results"].push_back(verdict_json(judgement, verdict, options));
+  if (const auto advice = advice_on(history, judgement.verdicts, options.longer_search)) json["advice"] = json_of(*advice);
   return json_line(json);
 }
 

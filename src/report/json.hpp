@@ -4,6 +4,7 @@
 #include <nlohmann/json_fwd.hpp>
 #include <string>
 
+#include "src/judgement/advice.hpp"
 #include "src/judgement/judgement.hpp"
 
 namespace clio {
@@ -14,6 +15,7 @@ struct JsonOptions {
   std::uint64_t bytes = 0;  ///< of the history's file, where there is a shard
   bool witness = false;  ///< the order that proves a satisfied verdict for linearizable, sequential or a row over transactions, with its snapshots
   std::string content_digest = {}, options_digest = {};  ///< where there is a shard: of that file and of how it was read; empty: not known
+  std::string longer_search = {};  ///< the command that goes on with the models that stayed unknown; may be empty
 };
 
 /// The version of every JSON object that Clio prints; raised when a member changes its meaning or goes away.
@@ -31,6 +33,8 @@ inline constexpr int kJsonSchema = 1;
 
 /// A value as the JSON library holds it.
 [[nodiscard]] nlohmann::ordered_json json_of(const Value& value);
+/// The member `advice` of a report.
+[[nodiscard]] nlohmann::ordered_json json_of(const Advice& advice);
 /// The value that a JSON text denotes; nothing where the text is not a JSON value that histories can hold (an object, or broken).
 [[nodiscard]] std::optional<Value> value_of_json(const std::string& text);
 

@@ -8,6 +8,7 @@
 #include "checker/explain/describe.hpp"
 #include "checker/history/user_object.hpp"
 #include "src/draw/renderers.hpp"
+#include "src/judgement/advice.hpp"
 #include "src/judgement/violations.hpp"
 #include "src/text/words.hpp"
 
@@ -168,6 +169,15 @@ std::string boundary_text(const Judgement& judgement, const Palette& palette) {
   return text;
 }
 
+/// The models that stayed unknown, why they are hard, and the command that searches longer. The command stays on one line, to be copied.
+std::string advice_text(const Advice& advice, const TextOptions& options) {
+  std::string text = options.palette.doubtful(wrapped("undecided: " + listed_ids(advice.models), options.width, "  ")) + "\n";
+  for (const std::string& fact : advice.hard) text += wrapped(fact, options.width, "    ") + "\n";
+  if (advice.command.empty()) return text;
+  const char* const how = advice.command.ends_with(" -") ? "To search longer, give the same input to" : "To search longer";
+  return text + "    " + how + ":\n      " + options.palette.strong(printable(advice.command)) + "\n";
+}
+
 /// Up to the first full stop that is in no string.
 std::string first_sentence(const std::string& text) {
   bool quoted = false;
@@ -209,6 +219,7 @@ std::string judgement_text(const Judgement& judgement, const TextOptions& option
       if (verdict.answer == Answer::satisfied && !verdict.witness.empty()) text += witness_text(judgement, verdict);
     }
   }
+  if (const auto advice = advice_on(judgement.history(), judgement.verdicts, options.longer_search)) text += "\n" + advice_text(*advice, options);
   return text;
 }
 
@@ -224,8 +235,8 @@ std::string judgement_in_short(const Judgement& judgement, const TextOptions& op
     if (verdict.counterexample && verdict.model == judgement.weakest_violated.front())
       text += wrapped(first_sentence(verdict.counterexample->explanation), options.width, "    ") + "\n";
   }
-  if (!undecided.empty()) text += "  undecided: " + options.palette.doubtful(listed_ids(undecided)) + "\n";
-  return text;
+  if (undecided.empty()) return text;
+  return text + advice_text(advice_on(judgement.history(), judgement.verdicts, options.longer_search).value_or(Advice{.models = undecided}), options);
 }
 
 }  // namespace clio

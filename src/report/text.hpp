@@ -23,6 +23,7 @@ struct TextOptions {
   bool picture = false;     ///< a counterexample with its cycle's arrows between the lanes, instead of in lecture notation with its edges below
   std::vector<Told> told;   ///< printed by verdict_text() already, behind head_text(): judgement_text() goes on from there
   std::optional<std::size_t> picture_operations_max;  ///< larger ones as without `picture`, and a word about --picture; nothing: whatever can be drawn
+  std::string longer_search = {};  ///< the command that goes on with the models that stayed unknown; may be empty
 };
 
 /// One block for one history: name, sizes, a line for each model, the strongest ones; then why models are violated: the sentence, the

@@ -66,6 +66,19 @@ TEST(GateRun, SaysTheWorstThatIsFound) {
   }
 }
 
+TEST(GateRun, SaysWhichLimitToRaiseAndWhatIsHard) {
+  Case one = case_of("quorum");
+  one.expect.keeps = {model_named("causal")};
+  std::string lanes = "# untimed\nP1:";
+  for (int i = 0; i < 300; ++i) lanes += " W(x)1 R(x)1";
+  gate::Run run;
+  run.history = std::make_shared<const History>(clio::test::history_of(lanes));
+  Config config;
+  config.timeout = {};
+  judge_run(run, one, config);
+  EXPECT_TRUE(run.what.starts_with("causal could not be decided within the limits; to search longer, raise limits.timeout in the configuration. 300 of 300 reads")) << run.what;
+}
+
 TEST(GateRun, IsNotAvailableOrBreaksAnInvariantWhereTheStoreSaysSo) {
   const Case one = case_of("quorum");
   const auto found = [&](const char* broken, const char* unavailable) {

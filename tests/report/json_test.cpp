@@ -45,6 +45,11 @@ TEST(JsonReport, HasTheMembersOfTheDesignInTheirOrder) {
   (void)printed(test::made_judgement());
 }
 
+TEST(JsonReport, HasAdviceWhereAModelStayedUnknown) {
+  EXPECT_EQ(printed(test::made_judgement(), {.longer_search = "clio check -m pram"}).at("advice"),
+            Json::parse(R"({"models":["pram"],"hard":[],"command":"clio check -m pram"})"));
+}
+
 TEST(JsonReport, TellsOneVerdictAlone) {
   const Judgement judgement = test::made_judgement();
   const std::string line = verdict_event_json(judgement, judgement.verdicts[1]);

@@ -60,6 +60,7 @@ class Page {
               {"figures", OrderedJson::array()}};
     for (const Figure& figure : extras_.figures) json["figures"].push_back({{"title", figure.title}, {"svg", figure.svg}});
     if (judgement_.staleness) json["staleness"] = staleness();
+    if (const auto advice = advice_on(history_, judgement_.verdicts, extras_.longer_search)) json["advice"] = json_of(*advice);
     if (!extras_.trace_problem.empty()) json["traceProblem"] = extras_.trace_problem;
     std::string text = json_line(json);
     text.pop_back();

@@ -28,6 +28,7 @@ struct PageExtras {
   std::string trace_problem;     ///< why a trace that was there is not shown
   std::vector<Figure> figures;
   std::vector<std::string> account;  ///< what led to the violation, event by event, where somebody has found that out
+  std::string longer_search = {};    ///< the command that goes on with the models that stayed unknown; may be empty
 };
 
 /// Plots of what can be measured of the history: staleness, latency, throughput, availability, with the faults of its trace and the spans of its annotations shaded. Of few operations (fewer than kFiguresFrom) there

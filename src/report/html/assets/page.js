@@ -113,6 +113,7 @@ class HistoryPage {
             this.trace?.cut ? h("p", {}, h("strong", {}, "! "), "the trace is longer than a report holds: its end is left out") : null)
         : null,
       this.cards.length ? h("section", { class: "violations", "aria-label": "Violations" }, h("h2", {}, this.cards.length > 1 ? `${this.cards.length} reasons` : "Why"), this.cards) : null,
+      adviceOf(data),
       accountOf(data),
       measuresOf(data));
 

@@ -70,6 +70,12 @@ function opLink(page, op, text) {
   return h("button", { type: "button", class: "link", onclick: () => page.goOp(op), title: page.history.full(op) }, text || `op ${page.history.id[op]}`);
 }
 
+function adviceOf({ advice }) {
+  if (!advice) return null;
+  return h("section", { "aria-label": "Undecided" }, h("h2", {}, "Undecided"), h("p", {}, advice.models.join(", ")), advice.hard.map((fact) => h("p", {}, fact)),
+    advice.command ? h("p", {}, "To search longer: ", h("code", {}, quoted(shown(advice.command)))) : null);
+}
+
 function accountOf(document) {
   if (!document.account.length) return null;
   return h("section", { "aria-label": "What led to it" }, h("h2", {}, "What led to it"), h("ol", { class: "account" }, document.account.map((line) => h("li", {}, quoted(shown(line))))));
