@@ -91,6 +91,7 @@ constexpr Method kMethods[] = {
     {"set as registers",      bits_of(Object::set),   kPolynomial, [](Question& q) -> Attempt { return reduced_set(*q.relations, q.key, q.budget, q.path); }},
     {"list as register",      bits_of(Object::list),  kPolynomial, [](Question& q) -> Attempt { return reduced_list(*q.relations, q.key, q.budget, q.path); }},
     {"chains",                kRegisters,             kPolynomial, by_chains},
+    {"prompt timeouts",       kRegisters,             kSpecial,    [](Question& q) -> Attempt { return search_with_prompt_timeouts(q.as_register(), q.budget); }},
     {"short register search", kRegisters,             kGeneral,    [](Question& q) -> Attempt { return search_register_briefly(q.as_register(), q.budget); }},
     {"narrowing",             kRegisters,             kGeneral,    [](Question& q) -> Attempt { return refute_by_narrowing(q.as_register(), q.narrowed(), q.budget); }},
     {"register search",       kRegisters,             kGeneral,    [](Question& q) -> Attempt { return search_register(q.as_register(), q.narrowed(), q.budget); }},

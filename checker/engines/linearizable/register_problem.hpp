@@ -51,6 +51,9 @@ inline constexpr std::size_t kOpenAtMost = 8192;
 [[nodiscard]] KeyFinding too_many_open();
 
 struct Narrowed;
+/// Looks for an order in which each optional item takes effect soon after its call or never, as requests that time out mostly do. Nothing if there
+/// are few optional items, or if no such order is found in a linear number of steps.
+[[nodiscard]] std::optional<KeyFinding> search_with_prompt_timeouts(const RegisterProblem& problem, Budget& budget);
 /// Searches for as many steps as it takes to find an order without a wrong turn. Nothing if that does not decide it.
 [[nodiscard]] std::optional<KeyFinding> search_register_briefly(const RegisterProblem& problem, Budget& budget);
 /// The violation that narrowing has found, with a core; nothing if it has found none.

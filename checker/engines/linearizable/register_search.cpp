@@ -238,6 +238,11 @@ std::vector<std::uint32_t> core_of_contradiction(const RegisterProblem& problem,
   return core_of(problem, timeline, reason, budget, 2 * problem.items.size() + 256);
 }
 
+bool has_many_optional(const RegisterProblem& problem) {
+  constexpr std::ptrdiff_t kMany = 8;
+  return std::count_if(problem.items.begin(), problem.items.end(), [](const Item& item) { return item.optional; }) >= kMany;
+}
+
 /// Searches `searched`, which is the problem or its narrowed form. Nothing if the search pauses with budget left.
 template <class Way>
 std::optional<KeyFinding> finding_by(const RegisterProblem& problem, const RegisterProblem& searched, Budget& budget, Way&& way) {
@@ -257,7 +262,22 @@ std::optional<KeyFinding> finding_by(const RegisterProblem& problem, const Regis
 
 }  // namespace
 
+// The complete search spends optional writes wherever they are the shortest way, and notices much later that it needs them. If they expire, a
+// wrong choice shows soon, and few of them are open at once.
+std::optional<KeyFinding> search_with_prompt_timeouts(const RegisterProblem& problem, Budget& budget) {
+  constexpr std::uint32_t kLifetime = 32;
+  if (!has_many_optional(problem)) return std::nullopt;
+  const RegisterTimeline timeline(problem, kLifetime);
+  const Reservation reservation(budget, timeline.bytes());
+  if (timeline.times().slots > kOpenAtMost) return std::nullopt;
+  Budget turn(budget, 4096 + 16 * problem.items.size());
+  const SearchResult result = search(timeline, turn);
+  if (result.outcome != Search::found) return std::nullopt;
+  return finding_of(problem, {.answer = Answer::satisfied, .witness = Replay(timeline).order(result.choices)});
+}
+
 std::optional<KeyFinding> search_register_briefly(const RegisterProblem& problem, Budget& budget) {
+  if (has_many_optional(problem)) return std::nullopt;  // each step would be slow, so narrowing goes first
   return finding_by(problem, problem, budget, [&](const RegisterTimeline& timeline) { return glance(timeline, budget); });
 }
 

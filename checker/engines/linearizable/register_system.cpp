@@ -182,12 +182,13 @@ bool RegisterSystem<kWords>::can_stay(const Config& config) const {
   return can;
 }
 
-/// The item that settles first; of equals, the one in the lowest slot. Precondition: not empty.
+/// The item that settles first; of optional ones, the one called first; of equals, the one in the lowest slot. Precondition: not empty.
 template <std::size_t kWords>
 std::uint32_t RegisterSystem<kWords>::most_urgent(const Slots& slots) const {
   std::uint32_t urgent = ~0u;
   slots.each([&](std::uint32_t slot) {
-    if (urgent == ~0u || at_slot(slot).settled < at_slot(urgent).settled) urgent = slot;
+    const Item& item = at_slot(slot);
+    if (urgent == ~0u || item.settled < at_slot(urgent).settled || (item.optional && at_slot(urgent).optional && item.call < at_slot(urgent).call)) urgent = slot;
   });
   return urgent;
 }

@@ -30,6 +30,18 @@ std::vector<Thing> chosen(const std::vector<Thing>& all, std::span<const std::ui
   return some;
 }
 
+void cut_optional_stays(const RegisterProblem& problem, std::uint32_t lifetime, std::vector<Stay>& stays) {
+  std::vector<Time> calls;
+  calls.reserve(stays.size());
+  for (const Stay& stay : stays) calls.push_back(stay.from);
+  std::sort(calls.begin(), calls.end());
+  for (std::size_t i = 0; i < stays.size(); ++i) {
+    if (!problem.items[i].optional) continue;
+    const auto later = std::upper_bound(calls.begin(), calls.end(), stays[i].from);
+    if (calls.end() - later > lifetime) stays[i].to = std::min(stays[i].to, later[lifetime]);
+  }
+}
+
 /// Turns counts by value (one place up) into beginnings.
 void accumulate(std::vector<std::uint32_t>& begin) {
   for (std::size_t v = 1; v < begin.size(); ++v) begin[v] += begin[v - 1];
@@ -82,9 +94,10 @@ std::vector<Stay> useful_stays(const RegisterProblem& problem) {
   return stays;
 }
 
-RegisterTimeline::RegisterTimeline(const RegisterProblem& problem)
+RegisterTimeline::RegisterTimeline(const RegisterProblem& problem, std::optional<std::uint32_t> lifetime)
     : values_(problem.values), initial_(problem.initial), times_([&] {
-        const std::vector<Stay> stays = useful_stays(problem);
+        std::vector<Stay> stays = useful_stays(problem);
+        if (lifetime) cut_optional_stays(problem, *lifetime, stays);
         origin_ = useful_items(stays);
         items_ = chosen(problem.items, origin_);
         return Timeline(chosen(stays, origin_));

@@ -12,7 +12,8 @@ namespace clio::linearizable {
 /// What a register search knows beforehand: the layers, and for each value who will want it and who will supply it from any moment on.
 class RegisterTimeline {
  public:
-  explicit RegisterTimeline(const RegisterProblem& problem);
+  /// With a `lifetime`, an optional item leaves once so many later items have been called. An order is then still right, but there may be none left.
+  explicit RegisterTimeline(const RegisterProblem& problem, std::optional<std::uint32_t> lifetime = std::nullopt);
 
   [[nodiscard]] const Item& item(std::uint32_t i) const { return items_[i]; }
   [[nodiscard]] const std::vector<Item>& items() const { return items_; }
