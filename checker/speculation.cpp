@@ -5,11 +5,16 @@
 
 namespace clio {
 
-Speculation::Speculation(std::span<const Model* const> rows, const Limits& limits, std::chrono::nanoseconds patience, Decide decide)
+std::optional<std::chrono::nanoseconds> time_left_after(const Limits& limits, std::chrono::nanoseconds used) {
+  return limits.time ? std::optional(*limits.time - std::min(used, *limits.time)) : std::nullopt;
+}
+
+Speculation::Speculation(std::span<const Model* const> rows, const Limits& limits, std::chrono::nanoseconds patience, Decide decide, std::span<const std::chrono::nanoseconds> used)
     : limits_(limits), progress_(limits.progress), patience_(patience), decide_(std::move(decide)) {
   limits_.progress = nullptr;
   impatient_ = patience_ <= std::chrono::nanoseconds(0) && limits.jobs > 1;
   for (const Model* model : rows) rows_.push_back({.model = model, .running = nullptr, .taken = {}, .failure = {}});
+  for (std::size_t i = 0; i < used.size(); ++i) rows_[i].used = used[i];
   const std::size_t others = std::min<std::size_t>(limits.jobs, rows.size());
   if (limits.memory_bytes != 0) limits_.memory_bytes = std::max<std::size_t>(limits.memory_bytes / (4 * std::max<std::size_t>(others, 1)), 1);
   for (std::size_t t = 1; t < others; ++t) threads_.emplace_back([this] { wait_and_work(); });
@@ -78,7 +83,7 @@ void Speculation::decide(Row& row, std::unique_lock<std::mutex>& lock) {
   const auto others = std::count_if(rows_.begin(), rows_.end(), [&](const Row& other) { return &other != &row && !other.settled && !other.taken; });
   Limits limits = limits_;
   limits.jobs = std::max(1u, limits_.jobs / static_cast<unsigned>(others + 1));
-  Budget budget(limits);
+  Budget budget(limits, time_left_after(limits, row.used));
   row.running = &budget;
   lock.unlock();
   std::optional<Finding> finding;

@@ -16,6 +16,9 @@
 
 namespace clio {
 
+/// What is left of the time limit after `used`; nothing if there is no limit.
+[[nodiscard]] std::optional<std::chrono::nanoseconds> time_left_after(const Limits& limits, std::chrono::nanoseconds used);
+
 /// Decides models speculatively on several threads, before the caller gets to them. What an engine says of one model does not depend on the others, so the verdicts are the same.
 ///
 /// Nothing begins until `patience` has passed (none: every row is decided here): most histories are classified before, with most rows following from others. From then on limits.jobs
@@ -31,7 +34,8 @@ class Speculation {
   };
 
   /// `rows` in the order in which they will be taken or dropped. `decide` is called by several threads at once. Lifetime: borrows nothing; `decide` has to outlive this.
-  Speculation(std::span<const Model* const> rows, const Limits& limits, std::chrono::nanoseconds patience, Decide decide);
+  /// `used`: for each row, how much of its time limit earlier stages have taken.
+  Speculation(std::span<const Model* const> rows, const Limits& limits, std::chrono::nanoseconds patience, Decide decide, std::span<const std::chrono::nanoseconds> used = {});
   /// Stops what is being decided, and waits until it has noticed.
   ~Speculation();
   Speculation(const Speculation&) = delete;
@@ -45,6 +49,7 @@ class Speculation {
  private:
   struct Row {
     const Model* model;
+    std::chrono::nanoseconds used{0};
     bool begun = false, settled = false;
     Budget* running = nullptr;  // of its decision, while it lasts
     std::optional<Taken> taken;

@@ -61,17 +61,18 @@ void compare(const History& history, Tally& tally, const std::string& context) {
   const bool sequential = explained_by_some_order(history);
   const bool cache = every_key_explained(history);
   ++(sequential ? tally.satisfied : tally.violated);
-  for (const Path path : {Path::automatic, Path::complete, Path::fast}) {
-    const std::string where = context + (path == Path::automatic ? ", automatic" : path == Path::complete ? ", complete" : ", fast");
+  for (const Path path : {Path::automatic, Path::complete, Path::fast, Path::guess, Path::search}) {
+    const std::string where = context + ", path " + std::to_string(static_cast<int>(path));
+    const bool may_be_open = path == Path::fast || path == Path::guess;
     Budget budget{Limits{}};
     const bool decided = expect_right(history, relations, decide_sequential(relations, budget, path), sequential, false, where + ", sequential");
-    EXPECT_TRUE(decided || path == Path::fast) << where << "\n" << show(history);
+    EXPECT_TRUE(decided || may_be_open) << where << "\n" << show(history);
     if (path == Path::fast) {
       ++tally.all;
       tally.fast += decided ? 1 : 0;
     }
     Budget other{Limits{}};
-    EXPECT_TRUE(expect_right(history, relations, decide_cache(relations, other, path), cache, true, where + ", cache") || path == Path::fast)
+    EXPECT_TRUE(expect_right(history, relations, decide_cache(relations, other, path), cache, true, where + ", cache") || may_be_open)
         << where << "\n" << show(history);
   }
 }

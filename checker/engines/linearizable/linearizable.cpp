@@ -11,6 +11,7 @@
 #include <atomic>
 
 #include "checker/engines/engine.hpp"
+#include "checker/engines/linearizable/attempt.hpp"
 #include "checker/engines/linearizable/methods.hpp"
 #include "checker/engines/linearizable/zones.hpp"
 #include "checker/support/first_false.hpp"
@@ -22,6 +23,9 @@ namespace {
 using linearizable::KeyFinding;
 using linearizable::ZonesFinding;
 
+// The longest turn of a key, as a multiple of its first.
+constexpr std::uint64_t kBriefRound = 4, kThoroughRound = 256, kEndlessRound = ~std::uint64_t{0};
+
 /// The keys that zones do not decide.
 class Searched {
  public:
@@ -32,18 +36,20 @@ class Searched {
                      [&](std::size_t a, std::size_t b) { return relations_.on_key(keys_[a]).size() > relations_.on_key(keys_[b]).size(); });
   }
 
-  void judge() {
+  void judge(std::uint64_t last_round) {
     constexpr std::uint64_t kFirstTurn = 1 << 11;  // steps, and so many times as many for each operation
     constexpr std::uint64_t kStepsOfOperation = 8, kLonger = 4;
     budget_.phase("linearizability, key by key", keys_.size());
     std::vector<std::size_t> left = turns_;
-    for (std::uint64_t round = 1; !left.empty() && violated_ == nullptr && !budget_.spent_now(); round *= kLonger) {
+    for (std::uint64_t round = 1; round <= last_round && !left.empty() && violated_ == nullptr && !budget_.spent_now(); round *= kLonger) {
+      const bool endless = left.size() == 1 && last_round == kEndlessRound;
+      if (left.size() == 1 && !endless) round = last_round;
       std::vector<std::uint8_t> over(left.size());  // the turn alone
       const std::size_t first_violated = first_false(left.size(), budget_.jobs(), [&](std::size_t i) {
         KeyFinding& finding = findings_[left[i]];
         const KeyId key = keys_[left[i]];
         Budget turn(budget_, round * (kFirstTurn + kStepsOfOperation * relations_.on_key(key).size()));
-        finding = linearizable::decide_key(relations_, key, left.size() == 1 ? budget_ : turn, path_);
+        finding = linearizable::decide_key(relations_, key, endless ? budget_ : turn, path_);
         over[i] = finding.answer == Answer::unknown && turn.turn_over();
         if (over[i] == 0) budget_.advance(++done_);
         return finding.answer != Answer::violated;
@@ -87,9 +93,7 @@ std::vector<OpId> joined(std::span<const KeyId> zoned, ZonesFinding zones, const
   return witness;
 }
 
-}  // namespace
-
-Finding decide_linearizable(const BaseRelations& relations, Budget& budget, Path path) {
+Finding decide_key_by_key(const BaseRelations& relations, Budget& budget, Path path, std::uint64_t last_round) {
   if (relations.history().empty()) return Finding::satisfied("no operations");
   if (!relations.history().timed()) return Finding::unknown("none", "the history has no times");
   std::vector<KeyId> zoned, others;
@@ -103,7 +107,7 @@ Finding decide_linearizable(const BaseRelations& relations, Budget& budget, Path
   if (zones.core) return Finding::violated(methods, std::move(*zones.core));
 
   Searched searched(relations, budget, path, std::move(others));
-  searched.judge();
+  searched.judge(last_round);
   if (const KeyFinding* violated = searched.violated()) {
     Finding finding = Finding::violated(violated->method, violated->core);
     finding.first_wrong = violated->first_wrong;
@@ -114,6 +118,18 @@ Finding decide_linearizable(const BaseRelations& relations, Budget& budget, Path
     add_names(methods, finding.method);
   }
   return Finding::satisfied(methods.empty() ? "no operations" : methods, joined(zoned, std::move(zones), searched));
+}
+
+}  // namespace
+
+Finding attempt_linearizable(const BaseRelations& relations, Budget& budget, Effort effort) {
+  return decide_key_by_key(relations, budget, Path::automatic, effort == Effort::brief ? kBriefRound : kThoroughRound);
+}
+
+Finding decide_linearizable(const BaseRelations& relations, Budget& budget, Path path) {
+  if (path != Path::guess) return decide_key_by_key(relations, budget, path == Path::search ? Path::automatic : path, kEndlessRound);
+  Finding finding = attempt_linearizable(relations, budget, Effort::brief);
+  return finding.answer == Answer::violated ? Finding::unknown(std::move(finding.engine), "no guess fits") : finding;
 }
 
 }  // namespace clio

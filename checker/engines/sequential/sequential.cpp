@@ -1,87 +1,86 @@
-// Sequential consistency (Lamport 1979): one order of everything that extends every session's and in which each read returns the last write.
+// Sequential consistency (Lamport 1979) asks for one order of everything that extends every session's and in which each read returns the
+// last write. Cache consistency (Goodman 1989), also called coherence, asks for such an order of each key alone.
 //
-// Deciding it is NP-complete, also where it is known which write each read saw (Gibbons and Korach 1997; Cantin, Lipasti and Smith 2005), so this is
-// a ladder of steps, cheap ones first, each sound by itself, the last one complete:
-//   1. what is linearizable is sequential, where session order lies within real time;
-//   2. groups of keys that have at most one session in common are judged apart (blocks.cpp), on as many threads as the budget allows;
-//   3. each group is serializable transactions of one operation (transactional/), or searched by the object's specification (specification_search.cpp).
+// Deciding it is NP-complete, even if the source of each read is known (Gibbons and Korach 1997; Cantin, Lipasti and Smith 2005). So the
+// cheap methods come first (methods.cpp), and each stage sees all parts of the history (parts.cpp) before the next one begins. A
+// linearization comes before them all: it proves both models if session order lies within real time, and real time makes it easy to find.
+//
 // Tested by tests/sequential/.
 
 #include <algorithm>
-#include <chrono>
 #include <optional>
+#include <utility>
 
-#include "checker/engines/decide_part.hpp"
 #include "checker/engines/engine.hpp"
+#include "checker/engines/linearizable/attempt.hpp"
 #include "checker/engines/merged_order.hpp"
-#include "checker/engines/sequential/blocks.hpp"
-#include "checker/engines/sequential/decide_keys.hpp"
-#include "checker/engines/specification_search.hpp"
-#include "checker/support/first_false.hpp"
-#include "checker/support/name_list.hpp"
+#include "checker/engines/sequential/parts.hpp"
 
 namespace clio {
-
-Finding sequential::decide_keys(const BaseRelations& relations, std::span<const KeyId> keys, Budget& budget, Path path, UnknownCas unknown_cas) {
-  const Object object = relations.history().object();
-  const bool versioned = path == Path::automatic && (object == Object::list || object == Object::set);
-  if (object != Object::register_ && !versioned) {
-    return path == Path::fast ? Finding::unknown("search by specification", "only a search decides it") : decide_by_specification(relations, keys, {}, budget);
-  }
-  const auto decide = [&](const BaseRelations& of) {
-    Finding finding = TransactionalEngine(of, unknown_cas).decide_from_sources(kSerializable, budget, path);
-    finding.sources.clear();
-    return finding;
-  };
-  std::vector<OpId> operations;
-  for (const KeyId key : keys) operations.insert(operations.end(), relations.on_key(key).begin(), relations.on_key(key).end());
-  if (operations.size() == relations.participant_count()) return decide(relations);
-  std::sort(operations.begin(), operations.end());
-  return decide_part(relations.history(), operations, decide);
-}
-
 namespace {
 
-using namespace sequential;
+/// Looks for linearizations until an attempt shows that there is none.
+class LinearizationAttempts {
+ public:
+  LinearizationAttempts(const BaseRelations& relations, Scope scope)
+      : relations_(&relations), scope_(scope), possible_(relations.history().timed() && relations.gaps()) {}
 
-/// The witness of linearizability, key by key: nothing where the history has none, where session order does not lie within real time, or where it is not settled soon. The attempt has a budget
-/// of its own: the search behind it may be hopeless where the session orders alone are easy.
-std::optional<std::vector<OpId>> linearizable_witness(const BaseRelations& relations, Budget& budget) {
-  if (!relations.history().timed() || !relations.gaps()) return std::nullopt;
-  constexpr std::chrono::nanoseconds kPatience = std::chrono::seconds(2);
-  Limits limits = budget.limits();
-  limits.memory_bytes = limits.memory_bytes == 0 ? 0 : std::max<std::size_t>(budget.memory_left() / 2, 1);
-  Budget attempt(limits, std::min(kPatience, budget.time_left().value_or(4 * kPatience) / 4));
-  Finding finding = decide_linearizable(relations, attempt);
-  if (finding.answer != Answer::satisfied || (finding.witness.empty() && relations.participant_count() != 0)) return std::nullopt;
-  return std::move(finding.witness);
+  /// The attempt has its own account of memory, so that running out of it does not end the decision.
+  std::optional<Finding> attempt(Effort effort, const Budget& budget) {
+    if (!possible_) return std::nullopt;
+    budget.phase("looking for a linearization");
+    Limits limits = budget.limits();
+    if (limits.memory_bytes != 0) limits.memory_bytes = std::max<std::size_t>(budget.memory_left() / 2, 1);
+    Budget own(limits, budget.time_left());
+    Finding finding = attempt_linearizable(*relations_, own, effort);
+    possible_ = finding.answer == Answer::unknown;
+    if (finding.answer != Answer::satisfied) return std::nullopt;
+    if (scope_ == Scope::all_keys) finding.witness = merged_order(relations_->history(), finding.witness);
+    return Finding::satisfied("linearizable", std::move(finding.witness));
+  }
+
+ private:
+  const BaseRelations* relations_;
+  Scope scope_;
+  bool possible_;
+};
+
+bool on_path(Stage stage, Path path) {
+  if (path == Path::fast) return stage == Stage::fast;
+  if (path == Path::guess) return stage == Stage::guess;
+  return path == Path::automatic || stage == Stage::trial || stage == Stage::search;
+}
+
+Finding decide_session_orders(const BaseRelations& relations, Scope scope, Budget& budget, Path path, UnknownCas unknown_cas) {
+  if (path == Path::complete) return sequential::Parts(relations, scope, unknown_cas).decide_by_general_search(budget);
+  const bool at_once = path == Path::automatic && (sources_are_certain(relations) || relations.participant_count() <= kSearchedAtOnceMax);
+  LinearizationAttempts linearization(relations, scope);
+  if (at_once ? scope == Scope::all_keys : on_path(Stage::guess, path)) {
+    if (std::optional<Finding> finding = linearization.attempt(Effort::brief, budget)) return *std::move(finding);
+  }
+  sequential::Parts parts(relations, scope, unknown_cas);
+  if (at_once) return parts.decide(Stage::search, budget);
+  Finding finding;
+  for (const Stage stage : kStages) {
+    if (!on_path(stage, path)) continue;
+    if (stage == Stage::trial && path == Path::automatic) {
+      if (std::optional<Finding> found = linearization.attempt(Effort::thorough, budget)) return *std::move(found);
+    }
+    finding = parts.decide(stage, budget);
+    if (finding.answer != Answer::unknown || budget.spent_now()) break;
+  }
+  if (finding.answer == Answer::unknown && budget.spent_now()) finding.reason = budget.reason();
+  return finding;
 }
 
 }  // namespace
 
 Finding decide_sequential(const BaseRelations& relations, Budget& budget, Path path, UnknownCas unknown_cas) {
-  if (path == Path::automatic) {
-    budget.phase("looking for a linearization");
-    if (const std::optional<std::vector<OpId>> witness = linearizable_witness(relations, budget)) {
-      return Finding::satisfied("linearizable", merged_order(relations.history(), *witness));
-    }
-  }
-  const std::vector<std::vector<KeyId>> groups = independent_keys(relations);
-  std::vector<Finding> findings(groups.size());
-  const std::size_t violated = first_false(groups.size(), budget.jobs(), [&](std::size_t i) {
-    findings[i] = decide_keys(relations, groups[i], budget, path, unknown_cas);
-    return findings[i].answer != Answer::violated;
-  });
-  if (violated < groups.size()) return std::move(findings[violated]);
-  const auto open = std::find_if(findings.begin(), findings.end(), [](const Finding& finding) { return finding.answer == Answer::unknown; });
-  if (open != findings.end()) return std::move(*open);
-  if (findings.empty()) return Finding::satisfied("no operations", merged_orders(relations, {}));
-  std::string engine;
-  for (const Finding& finding : findings) add_names(engine, finding.engine);
-  if (findings.size() == 1) return Finding::satisfied(std::move(engine), std::move(findings.front().witness));
-  std::vector<std::vector<OpId>> orders;
-  for (Finding& finding : findings) orders.push_back(std::move(finding.witness));
-  return Finding::satisfied(std::move(engine), merged_orders(relations, orders));
+  return decide_session_orders(relations, Scope::all_keys, budget, path, unknown_cas);
+}
+
+Finding decide_cache(const BaseRelations& relations, Budget& budget, Path path) {
+  return decide_session_orders(relations, Scope::per_key, budget, path, UnknownCas::found_expected);
 }
 
 }  // namespace clio

@@ -1,0 +1,319 @@
+// Each model has one time limit for all its stages. The time of a helper counts for the first open model that it may settle.
+//
+// Attempts are concluded in the order of the schedule, even if threads make them earlier, so the verdicts do not depend on the threads.
+//
+// Tested by tests/evidence/stages_test.cpp, inference_test.cpp and speculation_test.cpp.
+
+#include "checker/decisions.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <cstdio>
+#include <new>
+#include <optional>
+#include <string>
+#include <utility>
+
+#include "checker/explain/explain.hpp"
+#include "checker/history/as_built_in.hpp"
+#include "checker/schedule.hpp"
+#include "checker/speculation.hpp"
+#include "checker/support/assert.hpp"
+#include "checker/support/give_back_memory.hpp"
+#include "checker/validate/validate.hpp"
+
+namespace clio {
+namespace {
+
+constexpr std::size_t kSideBySideMax = 4'000'000;  // participants; larger histories get one model at a time, since each needs memory
+
+/// How long a stage takes at most if it needs no search. Until then speculation would be in vain, as most models follow from others.
+std::chrono::nanoseconds delay_of_speculation(const BaseRelations& relations) {
+  return std::chrono::milliseconds(100) + std::chrono::microseconds(2) * static_cast<std::int64_t>(relations.participant_count());
+}
+
+/// Adds the time of its own life to a verdict.
+class Stopwatch {
+ public:
+  explicit Stopwatch(Verdict& verdict) : verdict_(&verdict) {}
+  ~Stopwatch() { verdict_->spent += std::chrono::duration_cast<std::chrono::nanoseconds>(Budget::Clock::now() - start_); }
+  Stopwatch(const Stopwatch&) = delete;
+  Stopwatch& operator=(const Stopwatch&) = delete;
+
+ private:
+  Verdict* verdict_;
+  Budget::Clock::time_point start_ = Budget::Clock::now();
+};
+
+class Decisions {
+ public:
+  /// `relations`: of the history, or of the same operations on a built-in object that does the same. `verdicts`: one for each model
+  /// that was asked, in the order of first_rank().
+  Decisions(const History& history, const BaseRelations& relations, std::span<Verdict* const> verdicts, const CheckOptions& options,
+            std::size_t at_once_max)
+      : history_(history), relations_(relations), options_(options), schedule_(relations, applicable(verdicts), at_once_max) {
+    for (Verdict* verdict : verdicts) rows_.push_back({.verdict = verdict});
+  }
+
+  void run() {
+    for (Row& row : rows_) {
+      if (!row.verdict->applies) close(row);
+    }
+    for (const Stage stage : kStages) {
+      if (std::all_of(rows_.begin(), rows_.end(), [](const Row& row) { return row.closed; })) break;
+      run(stage);
+    }
+    for (Row& row : rows_) {  // sequential, if it was left to cache
+      if (row.closed) continue;
+      if (const Row* cache = row_of(kCache)) row.verdict->reason = cache->verdict->reason;
+      close(row);
+    }
+  }
+
+ private:
+  /// A model that was asked.
+  struct Row {
+    Verdict* verdict;
+    bool attempted = false;  // by its own engine
+    bool closed = false;     // It gets no more attempts, and the caller has been told. If unknown, it may still follow from another.
+  };
+
+  static std::vector<const Model*> applicable(std::span<Verdict* const> verdicts) {
+    std::vector<const Model*> models;
+    for (const Verdict* verdict : verdicts) {
+      if (verdict->applies) models.push_back(verdict->model);
+    }
+    return models;
+  }
+
+  void run(Stage stage) {
+    std::vector<const Model*> models = schedule_.models(stage);
+    std::erase_if(models, [&](const Model* model) { return payer(*model, stage) == nullptr; });
+    if (models.size() == 1 && row_of(*models.front()) != nullptr && Schedule::only_takes_turns(*models.front(), stage)) return;
+    std::optional<Speculation> speculation;
+    speculate(models, stage, speculation);
+    for (std::size_t i = 0; i < models.size(); ++i) {
+      const Model& model = *models[i];
+      Row* const row = payer(model, stage);
+      if (row == nullptr) continue;
+      std::optional<Speculation::Taken> taken = speculation ? speculation->take(i) : std::nullopt;
+      if (taken && taken->short_of_memory) {  // from here on each model has all the memory to itself
+        taken.reset();
+        speculation.reset();
+        give_back_memory();
+      }
+      if (taken) row->verdict->spent += taken->spent;
+      conclude(model, stage, *row, taken ? std::move(taken->finding) : attempt(model, stage, *row->verdict));
+      for (std::size_t later = i + 1; speculation && later < models.size(); ++later) {
+        if (payer(*models[later], stage) == nullptr) speculation->drop(later);
+      }
+    }
+  }
+
+  void speculate(std::span<const Model* const> models, Stage stage, std::optional<Speculation>& speculation) {
+    if (options_.limits.jobs < 2 || rows_.size() < 2 || models.size() < 2) return;
+    if (relations_.participant_count() > kSideBySideMax || !schedule_.concurrent()) return;
+    std::vector<std::chrono::nanoseconds> used;
+    for (const Model* model : models) used.push_back(payer(*model, stage)->verdict->spent);
+    speculation.emplace(
+        models, options_.limits, options_.ahead_after.value_or(delay_of_speculation(relations_)),
+        [this, stage](const Model& model, Budget& budget) { return attempt(model, stage, budget); }, used);
+  }
+
+  [[nodiscard]] Row* row_of(const Model& model) {
+    const auto found = std::find_if(rows_.begin(), rows_.end(), [&](const Row& row) { return *row.verdict->model == model; });
+    return found == rows_.end() ? nullptr : &*found;
+  }
+
+  /// The row whose time an attempt at `model` takes; null if the attempt is of no use.
+  [[nodiscard]] Row* payer(const Model& model, Stage stage) {
+    if (Row* const own = row_of(model)) {
+      const auto covers = [&](const Row& row) { return row.attempted && !row.closed && schedule_.fast_covers(*row.verdict->model, model); };
+      return own->closed || (stage == Stage::fast && std::any_of(rows_.begin(), rows_.end(), covers)) ? nullptr : own;
+    }
+    if (std::any_of(answered_helpers_.begin(), answered_helpers_.end(), [&](const Model* helper) { return *helper == model; })) {
+      return nullptr;
+    }
+    const auto helped = [&](const Row& row) { return !row.closed && schedule_.helps(model, stage, *row.verdict->model); };
+    const auto found = std::find_if(rows_.begin(), rows_.end(), helped);
+    return found == rows_.end() ? nullptr : &*found;
+  }
+
+  [[nodiscard]] Finding attempt(const Model& model, Stage stage, Verdict& charged) {
+    const Stopwatch stopwatch(charged);
+    Budget budget(options_.limits, time_left_after(options_.limits, charged.spent));
+    return attempt(model, stage, budget);
+  }
+
+  /// Only this model is unknown if memory runs out. Any thread may call it.
+  [[nodiscard]] Finding attempt(const Model& model, Stage stage, Budget& budget) try {
+    return schedule_.attempt(model, stage, budget);
+  } catch (const std::bad_alloc&) {
+    give_back_memory();
+    return Finding::unknown("memory", "out of memory");
+  }
+
+  /// Says why a row cannot go on, if that is the time limit or an interrupt. The budget of a stage would name only what was left for it.
+  [[nodiscard]] std::string limit_reached(const Verdict& verdict) const {
+    const Limits& limits = options_.limits;
+    if (limits.interrupted != nullptr && limits.interrupted->load()) return "interrupted";
+    if (!limits.time || verdict.spent < *limits.time) return {};
+    char text[64];
+    (void)std::snprintf(text, sizeof text, "the time limit of %g s was reached", std::chrono::duration<double>(*limits.time).count());
+    return text;
+  }
+
+  void conclude(const Model& model, Stage stage, Row& row, Finding finding) {
+    Verdict& verdict = *row.verdict;
+    const bool own = *verdict.model == model;
+    row.attempted = row.attempted || own;
+    if (finding.answer == Answer::unknown) {
+      const std::string limit = limit_reached(verdict);
+      const bool ends = !limit.empty() || (own && schedule_.ends(model, stage));
+      if (ends || stage == Stage::trial) give_back_memory();
+      if (!ends) return;
+      verdict.reason = limit.empty() ? std::move(finding.reason) : limit;
+      verdict.engine = method_prefix() + finding.engine;
+      for (Row& same : rows_) {
+        if (&same != &row && *same.verdict->model == *verdict.model) *same.verdict = verdict;
+        if (*same.verdict->model == *verdict.model) close(same);
+      }
+      return;
+    }
+    if (!own) {
+      answered_helpers_.push_back(&model);
+      if (!schedule_.inference().settles(model, finding, *verdict.model)) return;
+    }
+    Verdict of_helper{.model = &model, .spent = verdict.spent};
+    Verdict& answered = own ? verdict : of_helper;
+    finding.engine = method_prefix() + finding.engine;
+    const bool sound = (!own && finding.answer == Answer::violated) || check_evidence(answered, finding);
+    verdict.spent = answered.spent;
+    const bool kept = own && sound && (options_.witness || options_.keep_witnesses);
+    if (kept) verdict.witness = rows_.size() == 1 ? std::move(finding.witness) : finding.witness;
+    if (!kept) answered.snapshots.clear();
+    if (own) close(row);
+    if (sound) pass_on(answered, finding);
+  }
+
+  /// Answers the rows that the finding settles, even those that a limit has closed.
+  void pass_on(const Verdict& by, const Finding& finding) {
+    const Inference& inference = schedule_.inference();
+    for (Row& row : rows_) {
+      Verdict& verdict = *row.verdict;
+      const Model& model = *verdict.model;
+      if (!verdict.applies || verdict.answer != Answer::unknown || !inference.settles(*by.model, finding, model)) continue;
+      Finding follows = Inference::consequence(*by.model, finding);
+      if (row_of(*by.model) == nullptr) follows.engine = method_prefix() + follows.engine;
+      const bool ordered = follows.answer == Answer::satisfied && model.agreed_by == Agreement::everyone;
+      if (ordered && wants_witness(*by.model, model)) {
+        const Stopwatch stopwatch(verdict);
+        inference.derive_witness(*by.model, finding, model, follows);
+      }
+      if (ordered && follows.witness.empty()) {
+        verdict.answer = Answer::satisfied;
+        verdict.reason.clear();
+        verdict.engine = std::move(follows.engine);
+        verdict.unchecked = by.unchecked;
+      } else if (check_evidence(verdict, follows)) {
+        verdict.witness = std::move(follows.witness);
+        if (by.unchecked.empty()) verdict.unchecked.clear();  // the stronger witness proves it
+      }
+      close(row);
+    }
+  }
+
+  /// A model gets a witness unless a stronger one comes before it with its own. `witness` asks for some even then.
+  [[nodiscard]] bool wants_witness(const Model& by, const Model& model) {
+    if (!options_.witness && !options_.keep_witnesses) return false;
+    if (row_of(by) == nullptr || first_rank(by) > first_rank(model) || !implies(by, model)) return true;
+    const bool transactional = history_.transactional();
+    return options_.witness &&
+           (model == kSequential || (judged_over_transactions(model, transactional) && judged_over_transactions(by, transactional)));
+  }
+
+  void close(Row& row) const {
+    if (!std::exchange(row.closed, true) && options_.decided) options_.decided(*row.verdict);
+  }
+
+  [[nodiscard]] std::string method_prefix() const {
+    const Object judged = relations_.history().object();
+    return judged == history_.object() ? std::string() : "script as " + std::string(name_of(judged)) + ", ";
+  }
+
+  /// The limits for checking and explaining the evidence of a decision that took `spent`. Both together get 1.5 times the time limit.
+  [[nodiscard]] Limits limits_of_evidence(std::chrono::nanoseconds spent) const {
+    Limits limits = options_.limits;
+    if (!limits.time || spent <= *limits.time / 2) return limits;
+    limits.time = *limits.time - (std::min(spent, *limits.time) - *limits.time / 2);
+    if (limits.explain_time) limits.explain_time = std::min(*limits.explain_time, *limits.time);
+    return limits;
+  }
+
+  /// Validates the witness or explains the core, which becomes smaller, and fills in the verdict but for its witness. Returns false if
+  /// memory runs out; the verdict is then unknown.
+  bool check_evidence(Verdict& verdict, Finding& finding) const try {
+    const Limits limits = limits_of_evidence(verdict.spent);
+    const Stopwatch stopwatch(verdict);
+    const Model& model = *verdict.model;
+    if (finding.answer == Answer::satisfied) {
+      if (model.agreed_by == Agreement::everyone) validate(verdict, finding, limits);
+    } else if (options_.explain) {
+      verdict.counterexample =
+          explain(history_, model, finding.core, decide_by_schedule, limits, relations_.history(), finding.first_wrong);
+      finding.core = verdict.counterexample->operations;
+    } else {
+      verdict.counterexample = Counterexample{.operations = finding.core, .degraded = "not explained and not validated, as was asked"};
+    }
+    verdict.answer = finding.answer;
+    verdict.reason.clear();
+    verdict.engine = finding.engine;
+    return true;
+  } catch (const std::bad_alloc&) {
+    verdict = {.model = verdict.model, .reason = "out of memory", .spent = verdict.spent, .engine = "memory"};
+    return false;
+  }
+
+  /// Sets `unchecked` and `snapshots`. A wrong witness is our own bug.
+  void validate(Verdict& verdict, const Finding& finding, const Limits& limits) const {
+    if (relations_.participant_count() == 0) return;  // there is nothing to order
+    Budget budget(limits);
+    WitnessCheck check = check_witness(history_, *verdict.model, finding.witness, finding.sources, limits.jobs, &budget);
+    if (!check.wrong.empty() && !finding.witness.empty()) assertion_failed("witness is valid: " + check.wrong, __FILE__, __LINE__);
+    verdict.unchecked = check.wrong.empty() ? std::move(check.undecided) : "the engine gave no order";
+    verdict.snapshots = std::move(check.snapshots);
+  }
+
+  const History& history_;
+  const BaseRelations& relations_;
+  const CheckOptions& options_;
+  Schedule schedule_;
+  std::vector<Row> rows_;
+  std::vector<const Model*> answered_helpers_;
+};
+
+}  // namespace
+
+std::vector<Verdict> decide_models(const BaseRelations& relations, std::span<const Model* const> models, const CheckOptions& options,
+                                   std::size_t at_once_max) {
+  std::vector<Verdict> verdicts(models.size());
+  if (models.empty()) return verdicts;
+  std::vector<Verdict*> in_order;
+  for (std::size_t i = 0; i < models.size(); ++i) {
+    verdicts[i].model = models[i];
+    verdicts[i].reason = not_applicable(relations.history(), *models[i]);
+    verdicts[i].applies = verdicts[i].reason.empty();
+    in_order.push_back(&verdicts[i]);
+  }
+  std::stable_sort(in_order.begin(), in_order.end(),
+                   [](const Verdict* a, const Verdict* b) { return first_rank(*a->model) < first_rank(*b->model); });
+  std::optional<Stopwatch> preparing(std::in_place, *in_order.front());
+  const std::optional<History> built_in = as_built_in(relations.history());
+  std::optional<BaseRelations> of_built_in;
+  if (built_in) of_built_in.emplace(*built_in);
+  preparing.reset();
+  Decisions(relations.history(), of_built_in ? *of_built_in : relations, in_order, options, at_once_max).run();
+  return verdicts;
+}
+
+}  // namespace clio

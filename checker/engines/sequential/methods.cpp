@@ -1,0 +1,107 @@
+// The table of methods for sequential and cache consistency. Registers, lists and sets are judged by the engine for transactions, each
+// operation as a transaction of its own. Other objects are judged by their specification.
+//
+// Tested by tests/sequential/.
+
+#include "checker/engines/sequential/methods.hpp"
+
+#include <algorithm>
+#include <optional>
+#include <utility>
+#include <vector>
+
+#include "checker/engines/along_times.hpp"
+#include "checker/engines/decide_part.hpp"
+#include "checker/engines/specification_search.hpp"
+
+namespace clio::sequential {
+namespace {
+
+/// Nothing: the method does not apply to the part, or leaves it to the next one.
+using Attempt = std::optional<Finding>;
+
+std::size_t size_of(const Part& part) {
+  std::size_t size = 0;
+  for (const KeyId key : part.keys) size += part.relations.on_key(key).size();
+  return size;
+}
+
+Finding from_sources(const Part& part, Budget& budget, Path path) {
+  const auto decide = [&](const BaseRelations& of) {
+    Finding finding = TransactionalEngine(of, part.unknown_cas).decide_from_sources(kSerializable, budget, path);
+    finding.sources.clear();
+    return finding;
+  };
+  const BaseRelations& relations = part.relations;
+  if (size_of(part) == relations.participant_count()) return decide(relations);
+  std::vector<OpId> operations;
+  for (const KeyId key : part.keys) operations.insert(operations.end(), relations.on_key(key).begin(), relations.on_key(key).end());
+  std::sort(operations.begin(), operations.end());
+  return decide_part(relations.history(), operations, decide);
+}
+
+Attempt by_clusters(const Part& part, Budget& /*budget*/) {
+  return part.clusters == nullptr ? Attempt() : part.clusters->decide(part.keys.front());
+}
+
+/// Leaves out the reads that have several possible sources.
+Attempt by_certain_reads(const Part& part, Budget& budget) {
+  return reads_have_sources(part.relations.history().object()) ? from_sources(part, budget, Path::fast) : Attempt();
+}
+
+template <Effort kEffort>
+Attempt along_times(const Part& part, Budget& budget) {
+  std::optional<std::vector<OpId>> order = order_along_times(part.relations, part.keys, kEffort, budget);
+  return order ? Finding::satisfied("along times", *std::move(order)) : Attempt();
+}
+
+Attempt by_search(const Part& part, Budget& budget) {
+  if (reads_have_sources(part.relations.history().object())) return from_sources(part, budget, Path::search);
+  return decide_by_specification(part.relations, part.keys, {}, budget);
+}
+
+template <Attempt (*kMethod)(const Part&, Budget&)>
+Attempt for_a_turn(const Part& part, Budget& budget) {
+  Budget turn(budget, short_turn(size_of(part)));
+  return kMethod(part, turn);
+}
+
+struct StagedMethod {
+  Stage stage;
+  Attempt (*attempt)(const Part&, Budget&);
+};
+
+// clang-format off
+constexpr StagedMethod kStagedMethods[] = {
+    {Stage::fast,   by_clusters},
+    {Stage::fast,   for_a_turn<by_certain_reads>},  // the order of the writes is still a search
+    {Stage::guess,  along_times<Effort::brief>},
+    {Stage::trial,  for_a_turn<by_search>},
+    {Stage::trial,  along_times<Effort::thorough>},
+    {Stage::search, by_clusters},
+    {Stage::search, by_search},
+};
+// clang-format on
+
+}  // namespace
+
+Finding decide_in_stage(const Part& part, Stage stage, Budget& budget) {
+  Finding open = Finding::unknown("none", "only a search decides it");
+  for (const StagedMethod& method : kStagedMethods) {
+    if (method.stage != stage) continue;
+    if (budget.spent()) return Finding::unknown(std::move(open.engine), budget.reason());
+    Attempt finding = method.attempt(part, budget);
+    if (!finding) continue;
+    if (finding->answer != Answer::unknown) return *std::move(finding);
+    open = *std::move(finding);
+  }
+  if (budget.spent_now()) open.reason = budget.reason();
+  return open;
+}
+
+Finding decide_by_general_search(const Part& part, Budget& budget) {
+  if (part.relations.history().object() == Object::register_) return from_sources(part, budget, Path::complete);
+  return decide_by_specification(part.relations, part.keys, {}, budget);
+}
+
+}  // namespace clio::sequential

@@ -1,0 +1,94 @@
+// Tested by tests/evidence/inference_test.cpp and stages_test.cpp.
+
+#include "checker/inference.hpp"
+
+#include <algorithm>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "checker/engines/merged_order.hpp"
+
+namespace clio {
+namespace {
+
+bool uses_one_key(const BaseRelations& relations) {
+  std::size_t used = 0;
+  for (std::size_t k = 0; k < relations.history().key_count() && used < 2; ++k) used += relations.on_key(id_at<KeyId>(k)).empty() ? 0U : 1U;
+  return used == 1;
+}
+
+bool has_cas_of_unknown_outcome(const BaseRelations& relations) {
+  const History& history = relations.history();
+  for (std::size_t i = 0; relations.has_cas() && i < history.size(); ++i) {
+    if (history.kind(id_at<OpId>(i)) == Kind::cas && relations.optional(id_at<OpId>(i))) return true;
+  }
+  return false;
+}
+
+/// The sources of a serial order of operations on registers, in the form of Finding::sources.
+std::vector<OpId> sources_in_order(const BaseRelations& relations, const std::vector<OpId>& order, const Model& model) {
+  const History& history = relations.history();
+  std::vector<OpId> sources(history.size(), kNoOp);
+  std::vector<OpId> last(history.key_count(), kNoOp);
+  for (const OpId op : order) {
+    OpId& last_write = last[index(history.key(op))];
+    const bool found_expected = history.kind(op) == Kind::cas && model.unknown_cas == UnknownCas::found_expected;
+    if (relations.reads(op) || found_expected) sources[index(op)] = last_write;
+    if (relations.writes(op)) last_write = op;
+  }
+  return sources;
+}
+
+}  // namespace
+
+Inference::Inference(const BaseRelations& relations) : relations_(&relations), one_key_(uses_one_key(relations)) {}
+
+bool Inference::follows(const Model& stronger, const Model& weaker) const {
+  if (!implies(one_key_ && stronger == kCache ? kSequential : stronger, weaker, relations_->gaps())) return false;
+  const bool reads_more = stronger.unknown_cas == UnknownCas::wrote && weaker.unknown_cas == UnknownCas::found_expected;
+  return !reads_more || relations_->history().transactional() || !has_cas_of_unknown_outcome(*relations_);
+}
+
+bool Inference::proves(const Model& by, const Model& model) const {
+  if (by.unit != Unit::operation || model.unit != Unit::transaction) return follows(by, model);
+  return follows(by, model) || (follows(by, kSequential) && implies(kSerializable, model));
+}
+
+bool Inference::refutes(const Model& by, const Model& model) const { return follows(model, by); }
+
+bool Inference::settles(const Model& by, const Finding& finding, const Model& model) const {
+  if (finding.answer != Answer::violated) return finding.answer == Answer::satisfied && proves(by, model);
+  if (refutes(by, model)) return true;
+  const History& history = relations_->history();
+  const auto on_first_key = [&](OpId op) { return history.key(op) == history.key(finding.core.front()); };
+  return model == kCache && by.unit != Unit::transaction && refutes(by, kSequential) &&
+         std::all_of(finding.core.begin(), finding.core.end(), on_first_key);
+}
+
+Finding Inference::consequence(const Model& by, const Finding& finding) {
+  if (finding.answer == Answer::violated) return Finding::violated(std::string(by.id) + " is violated", finding.core);
+  return Finding::satisfied(std::string(by.id) + " holds");
+}
+
+void Inference::derive_witness(const Model& by, const Finding& finding, const Model& model, Finding& to) const {
+  const History& history = relations_->history();
+  const bool over_transactions = judged_over_transactions(model, history.transactional());
+  if (by == model || (over_transactions && judged_over_transactions(by, history.transactional()))) {
+    to.witness = finding.witness;  // a weaker row sees less of the same order
+    to.sources = finding.sources;
+    return;
+  }
+  if (by.sees != Visibility::arbitrated_before) return;
+  if (model == kCache) {
+    to.witness = finding.witness;
+    std::stable_sort(to.witness.begin(), to.witness.end(), [&](OpId a, OpId b) { return history.key(a) < history.key(b); });
+    return;
+  }
+  to.witness = by == kLinearizable ? merged_order(history, finding.witness) : finding.witness;
+  if (model == kSequential || history.object() != Object::register_) return;
+  to.sources = sources_in_order(*relations_, to.witness, model);
+  if (!over_transactions) std::erase_if(to.witness, [&](OpId op) { return !relations_->writes(op); });
+}
+
+}  // namespace clio

@@ -1,0 +1,202 @@
+// Cheap answers first. Every model passes through a stage before any model enters the next, and within a stage those come first whose
+// answers are likely to settle most:
+//   fast    linearizable for a short turn, since it settles everything if it holds; then the unambiguous part under each model.
+//   guess   strong models first, since a guess can only show that a model holds.
+//   trial   a short turn of each search. No guess has fitted, so a violation is likely, and weak models are easier to refute.
+//   search  the same without an end. Cache and sequential are the hardest and come last.
+// Where every read has one source, most models are polynomial and are decided at once in the first stage.
+//
+// Tested by tests/evidence/stages_test.cpp.
+
+#include "checker/schedule.hpp"
+
+#include <algorithm>
+#include <array>
+#include <initializer_list>
+#include <utility>
+
+#include "checker/check.hpp"
+#include "checker/engines/linearizable/attempt.hpp"
+
+namespace clio {
+namespace {
+
+constexpr unsigned bit_of(Stage stage) { return 1U << static_cast<unsigned>(stage); }
+constexpr unsigned kFastStage = bit_of(Stage::fast), kGuessStage = bit_of(Stage::guess), kTrialStage = bit_of(Stage::trial),
+                   kSearchStage = bit_of(Stage::search);
+
+constexpr std::array kHelpers{&kLinearizable, &kSequential, &kSerializable, &kCausal};
+
+/// The place of a model in `order`, where null stands for all that are not named.
+std::size_t place_in(std::initializer_list<const Model*> order, const Model& model) {
+  const auto* named = std::find_if(order.begin(), order.end(), [&](const Model* other) { return other != nullptr && *other == model; });
+  return static_cast<std::size_t>((named != order.end() ? named : std::find(order.begin(), order.end(), nullptr)) - order.begin());
+}
+
+std::size_t rank_in(Stage stage, const Model& model) {
+  switch (stage) {
+    case Stage::fast: return first_rank(model);
+    case Stage::guess: return place_in({&kLinearizable, &kSequential, &kStrictSerializable, &kSerializable, &kCausal, nullptr}, model);
+    case Stage::trial: return place_in({&kCausal, &kCausalConvergent, nullptr, &kLinearizable, &kSequential, &kCache}, model);
+    case Stage::search: break;
+  }
+  return place_in({&kLinearizable, &kStrictSerializable, &kSerializable, &kCausal, &kCausalConvergent, nullptr, &kCache, &kSequential},
+                  model);
+}
+
+/// True for the rows that need a search for an order even if every read has one source.
+bool searches_order(const Model& model) {
+  return model.agreed_by == Agreement::everyone &&
+         (model.sees == Visibility::arbitrated_before || model.sees == Visibility::snapshot || model.sees == Visibility::prefix);
+}
+
+bool orders_sessions(const Model& model) { return model == kSequential || model == kCache; }
+
+}  // namespace
+
+std::size_t first_rank(const Model& model) {
+  return place_in({&kLinearizable, &kCache, &kStrictSerializable, &kSerializable, &kCausalConvergent, &kCausal, &kSequential, nullptr},
+                  model);
+}
+
+Schedule::Schedule(const BaseRelations& relations, std::vector<const Model*> asked, std::size_t at_once_max)
+    : relations_(&relations),
+      asked_(std::move(asked)),
+      inference_(relations),
+      tiny_(relations.participant_count() <= at_once_max),
+      certain_(sources_are_certain(relations)),
+      transactional_(relations) {}
+
+bool Schedule::asked(const Model& model) const {
+  return std::any_of(asked_.begin(), asked_.end(), [&](const Model* other) { return *other == model; });
+}
+
+bool Schedule::over_transactions(const Model& model) const {
+  return judged_over_transactions(model, relations_->history().transactional());
+}
+
+unsigned Schedule::stages_of(const Model& model) const {
+  if (model == kSequential && inference_.one_key() && asked(kCache)) return 0;
+  if (!asked(model)) return stages_of_helper(model);
+  if (tiny_) return kFastStage;
+  const History& history = relations_->history();
+  const bool alone = asked_.size() == 1;
+  if (model == kLinearizable) {
+    const bool helped = !certain_ && history.object() == Object::register_;
+    return alone && !helped ? kSearchStage : kFastStage | kTrialStage | kSearchStage;
+  }
+  if (certain_) return !alone && history.transactional() && searches_order(model) ? kFastStage | kSearchStage : kFastStage;
+  if (model == kStrictSerializable && !history.transactional()) return kSearchStage;  // its engine asks for a linearization
+  const bool judges_a_part = orders_sessions(model) || reads_have_sources(history.object());
+  return (judges_a_part ? kFastStage : 0) | kGuessStage | kTrialStage | kSearchStage;
+}
+
+unsigned Schedule::stages_of_helper(const Model& model) const {
+  const History& history = relations_->history();
+  if (tiny_ || certain_ || !not_applicable(history, model).empty()) return 0;
+  if (model == kLinearizable) {
+    // Lists and sets may have one source for each read, which only the fast stage of the model itself finds out.
+    const bool later = (history.object() == Object::list || history.object() == Object::set) && !asked(kSequential);
+    return (later ? kGuessStage : kFastStage) | kTrialStage;
+  }
+  if (model == kCausal) return kFastStage | kTrialStage;
+  return model == kSequential || history.transactional() ? kGuessStage : 0;
+}
+
+std::vector<const Model*> Schedule::models(Stage stage) const {
+  std::vector<const Model*> models;
+  for (const Model* model : asked_) {
+    const bool again = std::any_of(models.begin(), models.end(), [&](const Model* other) { return *other == *model; });
+    if (!again && (stages_of(*model) & bit_of(stage)) != 0) models.push_back(model);
+  }
+  for (const Model* helper : kHelpers) {
+    if (asked(*helper) || (stages_of(*helper) & bit_of(stage)) == 0) continue;
+    if (std::any_of(asked_.begin(), asked_.end(), [&](const Model* model) { return helps(*helper, stage, *model); })) {
+      models.push_back(helper);
+    }
+  }
+  // A model's own fast stage and guess come before those of its helpers, except for the attempt at a linearization.
+  const auto place = [&](const Model* model) {
+    return std::pair(stage < Stage::trial && *model != kLinearizable && !asked(*model), rank_in(stage, *model));
+  };
+  std::stable_sort(models.begin(), models.end(), [&](const Model* a, const Model* b) { return place(a) < place(b); });
+  return models;
+}
+
+bool Schedule::ends(const Model& model, Stage stage) const { return stages_of(model) < 2 * bit_of(stage); }
+
+bool Schedule::helps(const Model& helper, Stage stage, const Model& model) const {
+  if (helper != kCausal) return inference_.proves(helper, model);
+  return inference_.refutes(helper, model) && (stage == Stage::fast || model != kLinearizable);
+}
+
+bool Schedule::fast_covers(const Model& stronger, const Model& model) const {
+  return !ends(stronger, Stage::fast) && !ends(model, Stage::fast) && !searches_order(stronger) && inference_.refutes(model, stronger);
+}
+
+bool Schedule::only_takes_turns(const Model& model, Stage stage) { return stage == Stage::trial && !orders_sessions(model); }
+
+bool Schedule::concurrent() {
+  return std::none_of(asked_.begin(), asked_.end(), [&](const Model* model) { return over_transactions(*model); }) ||
+         transactional_.rows_apart();
+}
+
+Finding Schedule::on_path(const Model& model, Path path, Budget& budget) {
+  if (over_transactions(model)) return transactional_.decide(model, budget, path);
+  if (!searches_order(model)) return decide_causal_family(*relations_, model, budget, path);
+  if (model.extends == Base::real_time) return decide_linearizable(*relations_, budget, path);
+  return model.scope == Scope::per_key ? decide_cache(*relations_, budget, path) : decide_sequential(*relations_, budget, path);
+}
+
+/// The turn has one thread, because threads that share it would make its end a matter of chance.
+Finding Schedule::for_a_turn(const Model& model, Path path, Budget& budget) {
+  Limits limits = budget.limits();
+  limits.jobs = 1;
+  Budget one_thread(limits, budget.time_left());
+  Budget turn(one_thread, short_turn(relations_->participant_count()));
+  return on_path(model, path, turn);
+}
+
+Finding Schedule::attempt(const Model& model, Stage stage, Budget& budget) {
+  const bool at_once = asked(model) && stages_of(model) == bit_of(stage);
+  if (orders_sessions(model) && (!at_once || asked(kLinearizable))) {  // linearizable has its own attempts, which are not repeated
+    std::optional<sequential::Parts>& parts = model == kCache ? cache_ : sequential_;
+    if (!parts) parts.emplace(*relations_, model.scope);
+    return parts->decide(at_once ? Stage::search : stage, budget);
+  }
+  if (at_once) return on_path(model, Path::automatic, budget);
+  if (model == kLinearizable && stage != Stage::search) {
+    return attempt_linearizable(*relations_, budget, stage == Stage::trial ? Effort::thorough : Effort::brief);
+  }
+  switch (stage) {
+    case Stage::fast:
+      return searches_order(model) && asked_.size() > 1 ? for_a_turn(model, Path::fast, budget) : on_path(model, Path::fast, budget);
+    case Stage::guess: return on_path(model, Path::guess, budget);
+    case Stage::trial: return for_a_turn(model, Path::search, budget);
+    case Stage::search: break;
+  }
+  return on_path(model, Path::search, budget);
+}
+
+Finding decide_by_schedule(const History& history, const Model& model, Budget& budget) {
+  const BaseRelations relations(history);
+  Schedule schedule(relations, {&model});
+  Finding own;
+  for (const Stage stage : kStages) {
+    if (stage == Stage::trial && Schedule::only_takes_turns(model, stage)) continue;
+    for (const Model* next : schedule.models(stage)) {
+      if (*next != model && stage == Stage::trial) continue;  // too long for one of many parts
+      Finding finding = schedule.attempt(*next, stage, budget);
+      if (*next == model) {
+        if (finding.answer != Answer::unknown || schedule.ends(model, stage)) return finding;
+        own = std::move(finding);
+      } else if (schedule.inference().settles(*next, finding, model)) {
+        return Inference::consequence(*next, finding);
+      }
+      if (budget.spent_now()) return Finding::unknown(std::move(own.engine), budget.reason());
+    }
+  }
+  return own;
+}
+
+}  // namespace clio
