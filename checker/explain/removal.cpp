@@ -7,6 +7,7 @@
 // - counter: every read notices;
 // - set: without an add, those who found the value notice; without a remove, those who missed the value, as long as some add of it stays;
 // - list: reads that contain the value;
+// - text: reads that begin with the value written, or contain the value appended; in rows of real time, whose cores are short anyway, every read;
 // - queue, stack: nobody, if no operation on the value stays (what remains is again first-in first-out, or last-in first-out); otherwise every dequeue;
 //   without an unknown dequeue nobody either, if every value that stays was taken by others;
 // - mutex: nobody, if an acquire is missing together with its release (the next ok operation of the process), or has none; unknown ones only
@@ -42,6 +43,13 @@ bool takes(Kind kind) { return kind == Kind::dequeue || kind == Kind::pop; }
 const Value::Array* array_of(const History& history, OpId read) {
   const ValueId value = history.value(read);
   return ValueTable::is_small(value) ? nullptr : history.values().entry(value).as_array();
+}
+
+/// Whether a read of a text may have seen a write or an append.
+bool may_show_change(const History& history, OpId read, OpId change) {
+  const std::string& text = *history.values().entry(history.value(read)).as_string();
+  const std::string& value = *history.values().entry(history.value(change)).as_string();
+  return history.kind(change) == Kind::append ? text.find(value) != std::string::npos : text.starts_with(value);
 }
 
 }  // namespace
@@ -284,6 +292,7 @@ bool Removal::trim_object_once(Kept& kept) const {
   std::map<KeyId, Gone> of_key;                                // noticed by every observer of the key
   std::map<std::uint64_t, Gone> found_only;                    // by those who found the value
   std::map<KeyId, std::map<ValueId, Gone>> missed_only;        // by those who missed the value
+  std::map<KeyId, std::vector<std::uint32_t>> shown_only;      // by reads of a text that may show them
   for (std::uint32_t i = 0; i < ops_.size(); ++i) {
     const OpId op = ops_[i];
     if (kept[i] != 0 || changes_nothing(op)) continue;
@@ -304,8 +313,8 @@ bool Removal::trim_object_once(Kept& kept) const {
       case Object::mutex:
         if (lock_matters(i, kept)) of_key[h.key(op)].add(*this, i);
         break;
+      case Object::text: model_->needs_times ? of_key[h.key(op)].add(*this, i) : shown_only[h.key(op)].push_back(i); break;
       case Object::counter:
-      case Object::text:
       case Object::user:
       case Object::register_: of_key[h.key(op)].add(*this, i); break;
     }
@@ -335,6 +344,13 @@ bool Removal::trim_object_once(Kept& kept) const {
         if (!found(op, value) && noticed(i, gone)) notices = true;
       }
     }
+    if (const auto changes = shown_only.find(h.key(op)); changes != shown_only.end()) {
+      notices = std::any_of(changes->second.begin(), changes->second.end(), [&](std::uint32_t change) {
+        Gone alone;
+        alone.add(*this, change);
+        return may_show_change(h, op, ops_[change]) && noticed(i, alone);
+      });
+    }
     if (!notices) continue;
     kept[i] = 0;
     took = true;
@@ -357,6 +373,7 @@ void Removal::add_needs(std::uint32_t observer, const Kept& kept, Kept& needed) 
   std::map<ValueId, std::uint32_t> putters;  // of each value found, how many are kept
   const auto concerns = [&](std::uint32_t i) {
     if (kept[i] == 0 || changes_nothing(ops_[i]) || h.key(ops_[i]) != h.key(ops_[observer])) return false;
+    if (h.object() == Object::text && !model_->needs_times) return may_show_change(h, ops_[observer], ops_[i]);
     return !by_value || std::binary_search(values.begin(), values.end(), h.value(ops_[i]));
   };
   for (std::uint32_t i = 0; by_value && i < ops_.size(); ++i) {

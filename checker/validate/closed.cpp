@@ -13,6 +13,8 @@
 //     them can be taken as having had no effect (not over transactions, where other operations may need its transaction's effect: then nothing goes). An unknown dequeue may go where
 //     every value that stays was taken by somebody else: it took none of these;
 //   list: an append of a value that no read that stays contains stands behind all of these reads;
+//   text: a read depends only on the last write before it, whose value it begins with, and on the appends since, whose values it contains. (Rows of real time
+//     do without this rule.)
 //   mutex: an acquire goes with the next ok operation of its process if that is the release, and the other way round; the unknown operations of the process
 //     in between can then be taken as having had no effect. (Where ok operations of the process touch, real time does not order them: then they go together.)
 //     The unknown operations go only with all ok operations of their process. (Over transactions, where an unknown operation's effect is that of others too, all operations of the
@@ -131,8 +133,13 @@ class ObjectPart {
       }
       case Object::list: return found(observer, value);
       case Object::mutex: return mutex_depends(gone);
+      case Object::text: {
+        if (model_.needs_times) return true;
+        const std::string& read = *history_.values().entry(history_.value(observer)).as_string();
+        const std::string& piece = *history_.values().entry(value).as_string();
+        return history_.kind(gone) == Kind::append ? read.find(piece) != std::string::npos : read.starts_with(piece);
+      }
       case Object::register_:
-      case Object::text:
       case Object::user:
       case Object::counter: return true;
     }

@@ -12,6 +12,7 @@
 
 #include "checker/engines/along_times.hpp"
 #include "checker/engines/decide_part.hpp"
+#include "checker/engines/sequential/text_reads.hpp"
 #include "checker/engines/specification_search.hpp"
 
 namespace clio::sequential {
@@ -49,6 +50,14 @@ Attempt by_certain_reads(const Part& part, Budget& budget) {
   return reads_have_sources(part.relations.history().object()) ? from_sources(part, budget, Path::fast) : Attempt();
 }
 
+Attempt by_text_reads(const Part& part, Budget& /*budget*/) {
+  if (part.relations.history().object() != Object::text) return std::nullopt;
+  for (const KeyId key : part.keys) {
+    if (auto core = contradicting_text_read(part.relations, key)) return Finding::violated("reads of texts", *std::move(core));
+  }
+  return std::nullopt;
+}
+
 template <Effort kEffort>
 Attempt along_times(const Part& part, Budget& budget) {
   std::optional<std::vector<OpId>> order = order_along_times(part.relations, part.keys, kEffort, budget);
@@ -74,6 +83,7 @@ struct StagedMethod {
 // clang-format off
 constexpr StagedMethod kStagedMethods[] = {
     {Stage::fast,   by_clusters},
+    {Stage::fast,   by_text_reads},
     {Stage::fast,   for_a_turn<by_certain_reads>},  // the order of the writes is still a search
     {Stage::guess,  along_times<Effort::brief>},
     {Stage::trial,  for_a_turn<by_search>},
