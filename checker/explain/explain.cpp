@@ -10,6 +10,7 @@
 #include <algorithm>
 #include <exception>
 
+#include "checker/explain/ambiguous_cas.hpp"
 #include "checker/explain/anomaly.hpp"
 #include "checker/explain/cause.hpp"
 #include "checker/explain/contradiction.hpp"
@@ -169,6 +170,18 @@ void point_to(OpId first_wrong, const History& history, const Model& model, Coun
   counterexample.explanation += " The first answer that does not fit the earlier ones (" + words.number(first_wrong) + line + "): " + words.deed(first_wrong) + ".";
 }
 
+/// Says which compare-and-sets were told as the plain writes that they are in `weaker`.
+std::string remark_on_cas(const History& history, const History& weaker, std::span<const OpId> operations) {
+  const Words words(history, operations);
+  std::vector<std::string> names;
+  for (const OpId op : operations) {
+    if (history.kind(op) != weaker.kind(op)) names.push_back(words.full(op));
+  }
+  if (names.empty()) return {};
+  if (names.size() == 1) return " (" + names.front() + " counts as a plain write here: what it found does not matter.)";
+  return " (" + (names.size() <= 3 ? listed(names) : "The compare-and-sets") + " count as plain writes here: what they found does not matter.)";
+}
+
 }  // namespace
 
 Counterexample explain(const History& history, const Model& model, std::span<const OpId> core, const Decide& decide, const Limits& limits, const History& judged,
@@ -176,14 +189,23 @@ Counterexample explain(const History& history, const Model& model, std::span<con
   Counterexample counterexample{.operations = {core.begin(), core.end()}};
   try {
     Budget budget(limits, limits.explain_time);
-    Shrunk shrunk = shrink(judged, model, without_other_reads(judged, model, core, first_wrong, decide, budget), decide, budget);
+    std::optional<std::vector<OpId>> smaller;
+    std::optional<History> weaker;
+    if (!budget.spent_now() && inflated_by_cas(history, model, core)) {
+      smaller = unambiguous_core(history, model, decide, budget);
+      if (!smaller) weaker = violated_with_cas_as_writes(history, model, core, decide, budget);
+    }
+    if (!smaller) smaller = without_other_reads(judged, model, core, first_wrong, decide, budget);
+    const History& told = weaker ? *weaker : history;
+    Shrunk shrunk = shrink(weaker ? *weaker : judged, model, *smaller, decide, budget);
     if (!shrunk.operations.empty()) counterexample.operations = std::move(shrunk.operations);
     counterexample.minimal = shrunk.minimal;
     counterexample.degraded = std::move(shrunk.degraded);
-    tell(history, model, counterexample, budget);
+    tell(told, model, counterexample, budget);
+    if (weaker) counterexample.explanation += remark_on_cas(history, *weaker, counterexample.operations);
     point_to(first_wrong, history, model, counterexample);
     counterexample.explanation = with_capital(std::move(counterexample.explanation));
-    confirm(history, judged, model, counterexample, budget);
+    confirm(told, judged, model, counterexample, budget);
     counterexample.cause = cause_of(history, counterexample);
   } catch (const UserObjectError&) {
     throw;

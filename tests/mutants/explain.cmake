@@ -91,3 +91,9 @@ mutant(NAME what_is_too_large_counts_as_validated TESTS clio_evidence_tests FILE
 mutant(NAME a_missing_cycle_is_not_said TESTS clio_evidence_tests FILE checker/explain/explain.cpp
   FIND "degrade(counterexample, counterexample.operations.size() > told_max ?" REPLACE "if (false) degrade(counterexample, counterexample.operations.size() > told_max ?"
   CAUGHT_BY "Shrinking.WithoutAnyTimeKeepsTheCoreAndSaysSo")
+
+# Compare-and-sets with many sources.
+mutant(NAME every_cas_is_told_as_a_write TESTS clio_evidence_tests FILE checker/explain/ambiguous_cas.cpp
+  FIND "if (!core_among(weaker.history, model, Removal(weaker.history, model, core).operations(), decide, budget)) return std::nullopt;"
+  REPLACE "(void)core_among(weaker.history, model, core, decide, budget);"
+  CAUGHT_BY "AmbiguousCas.KeepsItsSourcesIfTheViolationNeedsWhatItFound")
