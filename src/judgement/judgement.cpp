@@ -16,8 +16,14 @@
 namespace clio {
 namespace {
 
-/// Measuring is not what was asked first: it gets a little time of its own.
-constexpr auto kMeasuringTime = std::chrono::seconds(2);
+/// Nobody asked for the measures, so they get little time. Where values repeat they take a search, which seldom ends if it does not end
+/// soon.
+std::chrono::nanoseconds measuring_time(const BaseRelations& relations) {
+  constexpr std::chrono::nanoseconds kMost = std::chrono::seconds(2);
+  const auto operations = static_cast<std::int64_t>(relations.participant_count());
+  const std::chrono::nanoseconds brief = std::chrono::milliseconds(100) + std::chrono::microseconds(5) * operations;
+  return relations.all_distinct() ? kMost : std::min(kMost, brief);
+}
 
 /// What lint finds in the whole recording, for a slice always lacks something.
 std::vector<LintFinding> findings_of(const History& recording, const BaseRelations& relations, const Question& question) {
@@ -48,7 +54,8 @@ Atomicity atomicity_of(const Judgement& judgement, const BaseRelations& relation
     if (verdict.answer == Answer::unknown) return {.reason = verdict.reason};
   }
   Limits own = limits;
-  own.time = std::min<std::chrono::nanoseconds>(kMeasuringTime, limits.time ? *limits.time / 4 : kMeasuringTime);
+  own.time = measuring_time(relations);
+  if (limits.time) own.time = std::min(*own.time, *limits.time / 4);
   own.memory_bytes = (own.memory_bytes + 1) / 2;  // 0 stays 0: no limit
   own.progress = nullptr;
   return decide_atomicity(relations, own);
