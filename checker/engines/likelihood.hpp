@@ -1,8 +1,12 @@
 #pragma once
 
 #include <algorithm>
+#include <compare>
+#include <cstddef>
+#include <cstdint>
 #include <iterator>
 #include <span>
+#include <unordered_map>
 #include <vector>
 
 #include "checker/relations/base_relations.hpp"
@@ -13,67 +17,84 @@ namespace clio {
 inline constexpr OpId kInitialValue{0xfffffffeu};  ///< the key's initial value
 inline constexpr OpId kOpen{0xfffffffdu};          ///< one of several, nobody has chosen yet
 
+/// Whether a history has no times and its file lists one session after the other.
+[[nodiscard]] bool sessions_listed_apart(const History& history);
+
 /// Which candidate a read most likely read from. Only a guess: it decides how long a search takes, never what it answers.
 ///
-/// Likeliest is the latest write that was called before the read had ended, then those before it, then the initial value, then the rest, earliest first. Where there
-/// are no times, the file's order stands for them. Lifetime: borrows `relations`.
+/// The likeliest is the write that the read's version names. Then come the writes that were called before the read ended, latest first,
+/// then the initial value, then the rest, earliest first. A write with a higher version than the read's belongs to the rest.
+/// Without times, the file's order or a guess stands for them. In a guessed order a write shortly after the read goes before one that was
+/// overwritten long ago. Serves one thread. Lifetime: borrows `relations`.
 class Likelihood {
  public:
-  explicit Likelihood(const BaseRelations& relations) : relations_(&relations) {
-    const History& history = relations.history();
-    for (std::size_t i = 1; history.timed() && i < history.size() && in_order_of_call_; ++i) {
-      in_order_of_call_ = history.call(id_at<OpId>(i - 1)) <= history.call(id_at<OpId>(i));
-    }
-  }
+  /// `order`: transactions, each by its first operation, in an order that stands for time. Empty: the history's own times count.
+  explicit Likelihood(const BaseRelations& relations, std::span<const OpId> order = {});
 
-  /// The likeliest of what fits among some operations, which are in the order of the file, and of the initial value; kNoOp if there is none. Cost: O(log operations) and those nearer than
-  /// the likeliest, where the file is in order of call; else O(operations).
+  /// The guessed time of each operation. Empty where the recorded times or the file's order count.
+  [[nodiscard]] std::span<const Time> guessed_times() const { return guessed_; }
+
+  /// The likeliest of the operations that fit and of the initial value; kNoOp if there is none. Precondition: `operations` are in the
+  /// order of the file, in a table that outlives this object. Cost: O(log operations) and those nearer in time than the likeliest.
   template <class Fits>
   [[nodiscard]] OpId best(OpId read, std::span<const OpId> operations, bool may_be_initial, Fits fits) const {
-    OpId latest = kNoOp, next = kNoOp;  // in time, and not
-    if (in_order_of_call_) {
-      const auto late = std::partition_point(operations.begin(), operations.end(), [&](OpId op) { return in_time(op, read); });
-      const auto before = std::find_if(std::make_reverse_iterator(late), operations.rend(), fits);
-      if (before != operations.rend()) return *before;
-      if (may_be_initial) return kInitialValue;
-      const auto after = std::find_if(late, operations.end(), fits);
-      return after == operations.end() ? kNoOp : *after;
+    if (const OpId named = named_by_version(read); named != kNoOp) {
+      if (named == kInitialValue ? may_be_initial : std::binary_search(operations.begin(), operations.end(), named) && fits(named))
+        return named;
     }
-    for (const OpId op : operations) {
-      if (!fits(op)) continue;
-      if (in_time(op, read)) {
-        if (latest == kNoOp || earlier(latest, op)) latest = op;
-      } else if (next == kNoOp || earlier(op, next)) {
-        next = op;
-      }
-    }
-    if (latest != kNoOp) return latest;
-    return may_be_initial ? kInitialValue : next;
+    if (!in_file_order_) operations = by_time(operations);
+    const auto late = std::partition_point(operations.begin(), operations.end(), [&](OpId op) { return in_time(op, read); });
+    const auto before =
+        std::find_if(std::make_reverse_iterator(late), operations.rend(), [&](OpId op) { return fits(op) && !newer(op, read); });
+    const OpId past = before != operations.rend() ? *before : may_be_initial ? kInitialValue : kNoOp;
+    if (past != kNoOp && !nearest_first_) return past;
+    const auto after = std::find_if(by_version_.empty() ? late : operations.begin(), operations.end(), fits);
+    const OpId future = after != operations.end() ? *after : kNoOp;
+    return future != kNoOp && (past == kNoOp || nearer(future, past, read)) ? future : past;
   }
   /// All candidates, likeliest first. Cost: O(c log c) for c candidates.
-  [[nodiscard]] std::vector<OpId> ranked(OpId read, const std::vector<OpId>& candidates, bool may_be_initial) const {
-    std::vector<OpId> ranked, late;
-    for (const OpId op : candidates) (in_time(op, read) ? ranked : late).push_back(op);
-    std::sort(ranked.begin(), ranked.end(), [&](OpId a, OpId b) { return earlier(b, a); });
-    std::sort(late.begin(), late.end(), [&](OpId a, OpId b) { return earlier(a, b); });
-    if (may_be_initial) ranked.push_back(kInitialValue);
-    ranked.insert(ranked.end(), late.begin(), late.end());
-    return ranked;
-  }
+  [[nodiscard]] std::vector<OpId> ranked(OpId read, const std::vector<OpId>& candidates, bool may_be_initial) const;
 
  private:
+  struct Versioned {
+    std::int64_t version;
+    OpId write;
+    friend auto operator<=>(const Versioned&, const Versioned&) = default;
+  };
+
+  void guess_from_order(std::span<const OpId> order);
+  void guess_from_sessions();
+  void list_versions();
+
+  /// The last write of the key at or below the read's version, kInitialValue if all are above it, kNoOp if versions say nothing.
+  [[nodiscard]] OpId named_by_version(OpId read) const { return by_version_.empty() ? kNoOp : last_at_version_of(read); }
+  [[nodiscard]] OpId last_at_version_of(OpId read) const;
+  /// Whether both have versions, and the write's is higher.
+  [[nodiscard]] bool newer(OpId writer, OpId read) const {
+    if (by_version_.empty()) return false;
+    const auto written = relations_->history().version(writer), seen = relations_->history().version(read);
+    return written && seen && *written > *seen;
+  }
   /// Whether the write may have been under way when the read ended.
   [[nodiscard]] bool in_time(OpId writer, OpId read) const {
-    return relations_->history().timed() ? !relations_->before_in_real_time(read, writer) : writer < read;
+    return guessed_.empty() && relations_->history().timed() ? !relations_->before_in_real_time(read, writer) : earlier(writer, read);
   }
-  [[nodiscard]] bool earlier(OpId a, OpId b) const {
-    const History& history = relations_->history();
-    if (!history.timed() || history.call(a) == history.call(b)) return a < b;
-    return history.call(a) < history.call(b);
+  [[nodiscard]] Time start(OpId op) const {
+    if (!guessed_.empty()) return guessed_[index(op)];
+    return relations_->history().timed() ? relations_->history().call(op) : 0;
   }
+  [[nodiscard]] bool earlier(OpId a, OpId b) const { return start(a) == start(b) ? a < b : start(a) < start(b); }
+  /// Whether the guessed order has to change less for the read to see the later write `future` than to see the earlier `past`.
+  [[nodiscard]] bool nearer(OpId future, OpId past, OpId read) const;
+  /// The same operations, earliest first. Valid until the next call.
+  [[nodiscard]] std::span<const OpId> by_time(std::span<const OpId> operations) const;
 
   const BaseRelations* relations_;
-  bool in_order_of_call_ = true;
+  std::vector<Time> guessed_;                       // by operation
+  bool nearest_first_ = false;                      // a write after the read may be likelier than one before it
+  bool in_file_order_ = true;                       // the file lists earlier operations first
+  std::vector<std::vector<Versioned>> by_version_;  // by key: its writes that have a version, sorted; empty where the history has none
+  mutable std::unordered_map<const OpId*, std::vector<OpId>> sorted_;  // what by_time() made of each long table; null: of a short one
 };
 
 }  // namespace clio

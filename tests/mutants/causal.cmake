@@ -102,6 +102,6 @@ mutant(NAME causal_believes_readers_that_are_not_there TESTS clio_causal_tests F
 mutant(NAME causal_lets_an_unknown_cas_succeed_on_nothing TESTS clio_causal_tests FILE ${folder}/source_search.cpp
   FIND "candidates.reads(op) && !events.reads(e)) return {op};" REPLACE "false) return {op};"
   CAUGHT_BY "Named/Ambiguous.*")
-mutant(NAME causal_discards_the_initial_value_as_a_source TESTS clio_causal_tests FILE checker/engines/likelihood.hpp COMPILE ${folder}/sources.cpp
-  FIND "if (may_be_initial) ranked.push_back(kInitialValue);" REPLACE ""
+mutant(NAME causal_discards_the_initial_value_as_a_source TESTS clio_causal_tests FILE checker/engines/likelihood.cpp
+  FIND "if (may_be_initial) past.push_back(kInitialValue);" REPLACE ""
   CAUGHT_BY "${ambiguous}")

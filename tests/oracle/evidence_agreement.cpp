@@ -16,7 +16,16 @@ std::string listed(std::span<const OpId> operations) {
 
 }  // namespace
 
-std::string_view name_of(Path path) { return path == Path::automatic ? "automatic" : path == Path::fast ? "fast" : "complete"; }
+std::string_view name_of(Path path) {
+  switch (path) {
+    case Path::automatic: return "automatic";
+    case Path::fast: return "fast";
+    case Path::guess: return "guess";
+    case Path::search: return "search";
+    case Path::complete: break;
+  }
+  return "complete";
+}
 
 bool Comparison::agrees(Answer answer, const std::string& reason, bool holds, bool may_be_open, const std::string& where) {
   if (answer == Answer::unknown) {

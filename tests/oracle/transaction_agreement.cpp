@@ -4,6 +4,7 @@
 
 #include "checker/check.hpp"
 #include "checker/engines/engine.hpp"
+#include "checker/validate/validate.hpp"
 #include "tests/oracle/agreement.hpp"
 #include "tests/oracle/evidence_agreement.hpp"
 #include "tests/oracle/reference_transactions.hpp"
@@ -23,7 +24,7 @@ class TransactionsCompared final : public Comparison {
 
   std::string answers(bool every_path) {
     const BaseRelations relations(history_);
-    for (const Path path : {Path::automatic, Path::fast, Path::complete}) {
+    for (const Path path : {Path::automatic, Path::fast, Path::guess, Path::search, Path::complete}) {
       if (path != Path::automatic && !every_path) continue;
       TransactionalEngine engine(relations);
       for (std::size_t m = 0; m < rows_.size(); ++m) {
@@ -32,8 +33,11 @@ class TransactionsCompared final : public Comparison {
         Budget budget{Limits{}};
         const Finding finding = engine.decide(model, budget, path);
         const std::string where = std::string(model.id) + " (" + std::string(name_of(path)) + ", " + finding.engine + "): ";
-        if (!agrees(finding.answer, finding.reason, holds_[m], path == Path::fast || may_be_open(finding.reason), where)) continue;
+        if (path == Path::guess && finding.answer == Answer::violated) complain() << where << "a guess is never violated";
+        if (!agrees(finding.answer, finding.reason, holds_[m], path == Path::fast || path == Path::guess || may_be_open(finding.reason), where)) continue;
         holds_[m] ? witness(model, finding.witness, where, false) : violation(model, finding.core, where + "core");
+        if (finding.sources.empty()) continue;
+        if (const std::string wrong = check_witness(history_, model, finding.witness, finding.sources).wrong; !wrong.empty()) complain() << where << wrong;
       }
     }
     return complaints();

@@ -240,17 +240,16 @@ void Orders::list_readers() {
   for (Place place = 0; place < t_.place_count(); ++place) held_.push_back({kNoTxnNode, writes + place, readers_begin_[writes + place]});
 }
 
-/// By time of call. Without times the place in the file counts, or, where that holds one session after the other, the share of its session that comes before a transaction.
+/// By the guessed time, or else by time of call. Without either the place in the file counts, or, where that holds one session after the other, the share of its session that comes before a transaction.
 void Orders::rank_nodes() {
   const History& h = t_.history();
-  std::size_t changes = 0;
-  for (std::size_t i = 1; i < t_.arrival_count() && !h.timed(); ++i) changes += h.process(h.first_of(id_at<TxnId>(i))) != h.process(h.first_of(id_at<TxnId>(i - 1))) ? 1 : 0;
-  const bool apart = !h.timed() && changes < 2 * t_.session_count();
+  const std::span<const Time> guessed = t_.guessed_times();
+  const bool apart = guessed.empty() && sessions_listed_apart(h);
   rank_.reserve(t_.size());
   for (Node n = 0; n < t_.size(); ++n) {
     const std::uint32_t s = apart ? t_.session_of(n) : 0;
     const Time share = apart ? (static_cast<Time>(t_.past_end(n) - t_.begin(s)) << 32) / (t_.end(s) - t_.begin(s) + 1) : 0;
-    rank_.push_back(h.timed() ? h.call(t_.op(n)) : apart ? share : static_cast<Time>(t_.txn(n)));
+    rank_.push_back(!guessed.empty() ? guessed[index(t_.op(n))] : h.timed() ? h.call(t_.op(n)) : apart ? share : static_cast<Time>(t_.txn(n)));
   }
 }
 

@@ -10,7 +10,7 @@ namespace {
 
 class TransactionSources final : public SourceProblem {
  public:
-  TransactionSources(const Accesses& accesses, const Model& model) : accesses_(accesses), likelihood_(accesses.relations()), model_(model) {}
+  TransactionSources(const Accesses& accesses, const Model& model, std::span<const OpId> order) : accesses_(accesses), likelihood_(accesses.relations(), order), model_(model) {}
 
   [[nodiscard]] std::pair<Slot, Slot> reads_of(OpId op) const override {
     const TxnId txn = accesses_.history().transaction(op);
@@ -34,7 +34,8 @@ class TransactionSources final : public SourceProblem {
   [[nodiscard]] bool reads_if_chosen(OpId op) const override { return accesses_.reads_if_effective(op); }
 
   [[nodiscard]] SourceRuling judge(const std::vector<OpId>& sources, std::span<const OpId> only, Budget& budget) const override {
-    const Transactions transactions(accesses_, sources, only);
+    Transactions transactions(accesses_, sources, only);
+    transactions.guess_times(likelihood_.guessed_times());
     Ruling ruling = clio::transactional::judge(transactions, model_, budget, Wanted::several);
     SourceRuling answer{.spent = ruling.spent, .reason = std::move(ruling.reason), .conflicts = std::move(ruling.conflicts), .order = {}};
     for (const Node node : ruling.order) answer.order.push_back(transactions.op(node));
@@ -59,11 +60,27 @@ class TransactionSources final : public SourceProblem {
 
 }  // namespace
 
-Finding search_sources(const Accesses& accesses, const Model& model, Budget& budget, Choosable choosable) {
+Finding search_sources(const Accesses& accesses, const Model& model, Budget& budget, Choosable choosable, std::span<const OpId> order) {
   std::vector<OpId> certain;
   certain.reserve(accesses.read_count());
   for (std::size_t read = 0; read < accesses.read_count(); ++read) certain.push_back(accesses.external_read(read).source);
-  return clio::search_sources(TransactionSources(accesses, model), std::move(certain), budget, choosable);
+  return clio::search_sources(TransactionSources(accesses, model, order), std::move(certain), budget, choosable);
+}
+
+Finding try_likeliest_sources(const Accesses& accesses, const Model& model, Budget& budget, std::span<const OpId> order) {
+  const char* const engine = "search for sources";
+  const TransactionSources problem(accesses, model, order);
+  std::vector<OpId> sources(accesses.read_count());
+  for (SourceProblem::Slot read = 0; read < sources.size(); ++read) {
+    if (budget.spent()) return Finding::unknown(engine, budget.reason());
+    const OpId certain = accesses.external_read(read).source;
+    sources[read] = certain == kOpen ? problem.best(read) : certain;
+  }
+  SourceRuling ruling = problem.judge(sources, {}, budget);
+  if (ruling.spent || !ruling.conflicts.empty()) return Finding::unknown(engine, "the likeliest sources do not fit");
+  Finding finding = Finding::satisfied(engine, std::move(ruling.order));
+  if (!finding.witness.empty()) finding.sources = problem.by_operation(std::move(sources));
+  return finding;
 }
 
 }  // namespace clio::transactional

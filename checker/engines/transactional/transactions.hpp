@@ -30,6 +30,10 @@ class Transactions {
   /// The same of some operations only (sorted), as if the others had not been. A read whose source is not among them is undecided.
   Transactions(const Accesses& accesses, std::span<const OpId> sources, std::span<const OpId> only);
 
+  /// Sets when each operation probably happened, for a history without times. It orders guesses only. Lifetime: borrows `times`.
+  void guess_times(std::span<const Time> times) { guessed_times_ = times; }
+  [[nodiscard]] std::span<const Time> guessed_times() const { return guessed_times_; }  ///< by operation; empty: there is no guess
+
   /// How many bytes those of a whole history take at most.
   [[nodiscard]] static std::size_t bytes(const Accesses& accesses) { return 20 * accesses.transaction_count() + 8 * accesses.read_count() + 4 * accesses.write_count(); }
 
@@ -158,6 +162,7 @@ class Transactions {
   void describe(std::span<const OpId> sources);
 
   const Accesses* accesses_;
+  std::span<const Time> guessed_times_;
   std::vector<OpId> only_;                // empty: all operations
   std::vector<std::uint32_t> numbers_;    // by read: its number among the external reads of all transactions; empty where all operations count
   std::vector<std::uint32_t> effect_;     // by transaction: of unknown ones that took effect a number, as steps_to_certain() says; otherwise 0. Empty where nothing is unknown
