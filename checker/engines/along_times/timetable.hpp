@@ -8,7 +8,7 @@
 #include "checker/limits.hpp"
 #include "checker/relations/base_relations.hpp"
 
-namespace clio {
+namespace clio::along_times {
 
 /// When a transaction probably took effect. Time is counted in *updates*: ok transactions that do more than observe.
 struct Window {
@@ -29,7 +29,7 @@ enum class Hint : std::uint8_t {
   times,          ///< calls and returns; without them the order of the file
 };
 
-/// Nothing where the history does not give the hint. It always gives Hint::times. Cost: O(n log n).
+/// Nothing where the history does not give the hint. It always gives Hint::times. Cost: O(n log n); a linearization takes up to `budget`.
 [[nodiscard]] std::optional<Timetable> timetable(const BaseRelations& relations, const OrderUnits& units, Hint hint, Budget& budget);
 
-}  // namespace clio
+}  // namespace clio::along_times

@@ -1,9 +1,10 @@
-// Every hint is first put as an interval on some clock for each transaction. A hint that is an order of each key's operations gives them
+// Every hint is first put as an interval on some clock for each transaction. A hint that is an order gives them
 // points instead, as merged_order.cpp does: the latest call up to the operation, with the place in the order to break ties. The middles of
 // the updates' intervals are then the ticks by which windows are counted. Tested by tests/sequential/along_times_test.cpp.
-#include "checker/engines/timetable.hpp"
+#include "checker/engines/along_times/timetable.hpp"
 
 #include <algorithm>
+#include <limits>
 #include <numeric>
 #include <tuple>
 #include <utility>
@@ -11,7 +12,7 @@
 #include "checker/engines/decide_part.hpp"
 #include "checker/engines/engine.hpp"
 
-namespace clio {
+namespace clio::along_times {
 namespace {
 
 /// A reading of the clock, and a number that orders equal ones.
@@ -53,35 +54,41 @@ void read_clock(const BaseRelations& relations, std::vector<Happening>& all) {
   }
 }
 
-/// Gives points to what stands in `order`, which lists places in `all` key by key.
-void place(const History& history, const std::vector<std::uint32_t>& order, std::vector<Happening>& all) {
+/// Gives points to what stands in `order`, which lists places in `all`: those of all keys together, or `key_by_key`.
+void place(const History& history, const std::vector<std::uint32_t>& order, bool key_by_key, std::vector<Happening>& all) {
   Time point = 0;
   for (std::uint32_t i = 0; i < order.size(); ++i) {
     Happening& it = all[order[i]];
-    const bool first = i == 0 || history.key(all[order[i - 1]].op) != history.key(it.op);
-    if (first || (!it.observes && it.from.first > point)) point = it.observes ? std::numeric_limits<Time>::min() : it.from.first;
+    if (i == 0 || (key_by_key && history.key(all[order[i - 1]].op) != history.key(it.op))) point = std::numeric_limits<Time>::min();
+    if (!it.observes) point = std::max(point, it.from.first);
     it.from = it.to = {point, i};
     it.placed = true;
   }
 }
 
-/// Versions may count for each key or for the whole store, so only those of one key are compared.
+/// Versions count for the whole store, or for each key: then many updates of different keys have the same one.
 bool place_by_versions(const History& history, std::vector<Happening>& all) {
   std::vector<std::uint32_t> order;
   for (std::uint32_t i = 0; i < all.size(); ++i) {
     if (!all[i].optional && history.version(all[i].op)) order.push_back(i);
   }
-  if (std::all_of(order.begin(), order.end(), [&](std::uint32_t i) { return all[i].observes; })) return false;
-  const auto rank = [&](std::uint32_t i) {
-    return std::tuple(history.key(all[i].op), history.version(all[i].op), all[i].observes, all[i].from, i);
-  };
+  const auto rank = [&](std::uint32_t i) { return std::tuple(history.version(all[i].op), all[i].observes, all[i].from, i); };
   std::sort(order.begin(), order.end(), [&](std::uint32_t a, std::uint32_t b) { return rank(a) < rank(b); });
-  place(history, order, all);
+  std::size_t updates = 0, shared = 0;
+  for (std::size_t i = 0; i < order.size(); ++i) {
+    if (all[order[i]].observes) continue;
+    ++updates;
+    if (i > 0 && history.version(all[order[i - 1]].op) == history.version(all[order[i]].op)) ++shared;
+  }
+  if (updates == 0) return false;
+  const bool key_by_key = 4 * shared > updates;
+  const auto by_key = [&](std::uint32_t a, std::uint32_t b) { return history.key(all[a].op) < history.key(all[b].op); };
+  if (key_by_key) std::stable_sort(order.begin(), order.end(), by_key);
+  place(history, order, key_by_key, all);
   return true;
 }
 
 bool place_by_linearization(const History& history, std::vector<Happening>& all, Budget& budget) {
-  constexpr std::uint64_t kStepsOfOperation = 64;
   const bool answers = history.object() == Object::queue || history.object() == Object::stack || history.object() == Object::user;
   if (!answers || !history.timed() || history.transactional()) return false;
   std::vector<std::pair<OpId, std::uint32_t>> places;
@@ -91,12 +98,11 @@ bool place_by_linearization(const History& history, std::vector<Happening>& all,
   std::sort(places.begin(), places.end());
   std::vector<OpId> updates;
   for (const auto& [op, i] : places) updates.push_back(op);
-  Budget turn(budget, kStepsOfOperation * updates.size());
-  const Finding finding = decide_part(history, updates, [&](const BaseRelations& part) { return decide_linearizable(part, turn); });
+  const Finding finding = decide_part(history, updates, [&](const BaseRelations& part) { return decide_linearizable(part, budget); });
   if (finding.answer != Answer::satisfied) return false;
   std::vector<std::uint32_t> order;
   for (const OpId op : finding.witness) order.push_back(std::lower_bound(places.begin(), places.end(), std::pair(op, 0u))->second);
-  place(history, order, all);
+  place(history, order, true, all);
   return true;
 }
 
@@ -136,4 +142,4 @@ std::optional<Timetable> timetable(const BaseRelations& relations, const OrderUn
   return table;
 }
 
-}  // namespace clio
+}  // namespace clio::along_times

@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-namespace clio {
+namespace clio::along_times {
 
 /// Many versions of one large array of numbers that differ in a few slots, kept as a tree of changes. One version is loaded at a time, and
 /// may be changed on trial. Loading costs the changes between two versions, whatever the size of the array.
@@ -60,6 +60,17 @@ class Trail {
     load(version);
     nodes_.resize(version + 1);
   }
+  /// Loads a version, makes it version 0 and forgets all others.
+  void begin_with(Version version) {
+    load(version);
+    nodes_.resize(1);
+    loaded_ = 0;
+  }
+  /// The youngest version on the way to `version` that is no younger than `limit`.
+  [[nodiscard]] Version ancestor(Version version, Version limit) const {
+    while (version > limit) version = nodes_[version].parent;
+    return version;
+  }
   /// Calls visit(change) for each change that made the version, the last one first.
   template <class Visit>
   void each_change(Version version, Visit visit) const {
@@ -81,4 +92,4 @@ class Trail {
   Version loaded_ = 0;
 };
 
-}  // namespace clio
+}  // namespace clio::along_times

@@ -1,0 +1,187 @@
+// A beam search for one order, along a timetable. Stores with lagging replicas apply updates at about the recorded times, and only their
+// reads are old. So the order is made update by update, and of the ways to get equally far only the few cheapest stay (moves.hpp).
+//
+// A layer holds the states that have taken the same number of updates. If a layer is empty, or somebody has waited too long in all its
+// states, the search goes back and tries again at a higher level: from further back, with a wider beam. Beyond that place it narrows again.
+// It first keeps strictly to the timetable, which makes wrong turns show soon. Skewed clocks, files without times and stores without one
+// primary need the second try, in which being late only costs.
+//
+// Every step is the specification's and keeps session order, so an order that is found is right; the validator checks it all the same.
+// Cost: linear in the operations, because the work is counted. Tested by tests/sequential/along_times_test.cpp, and against the oracle.
+#include <algorithm>
+#include <bit>
+#include <utility>
+
+#include "checker/engines/along_times.hpp"
+#include "checker/engines/along_times/moves.hpp"
+#include "checker/engines/reservation.hpp"
+
+namespace clio::along_times {
+namespace {
+
+constexpr std::size_t kNarrowest = 16;  // states of a layer at level 0; each level has four times as many
+constexpr std::int32_t kLevelMax = 6;
+constexpr std::int32_t kUnknownsInARow = 2;
+
+// In layers. The first three double with each level.
+constexpr std::int32_t kBack = 16;
+constexpr std::int32_t kPatience = 32;
+constexpr std::int32_t kKinship = 64;  // states that parted from the cheapest longer ago are dropped, or they would fill the beam for good
+constexpr std::int32_t kBetweenCheckpoints = 16;
+constexpr std::int32_t kUncommitted = 8192;  // then all but the last eighth of the cheapest state becomes final, which frees the trail
+
+class Beam {
+ public:
+  Beam(Moves& moves, Budget& budget) : moves_(moves), budget_(budget), reservation_(budget), states_{moves.first()} {}
+
+  /// It may do `work_of_layer` for each layer that it has reached, and as much for up to 1,000 transactions in advance.
+  std::optional<std::vector<OpId>> run(std::uint64_t work_of_layer) {
+    const std::uint64_t credit = 1 + std::min<std::uint64_t>(moves_.first().left, 1000);
+    std::int32_t hard = 0;  // the beam narrows again when it has passed this layer
+    for (std::int32_t furthest = 0;; furthest = std::max(furthest, layer_)) {
+      work_max_ = work_of_layer * (credit + static_cast<std::uint64_t>(furthest));
+      if (layer_ % kBetweenCheckpoints == 0) checkpoint();
+      if (advance()) return std::move(order_);
+      if (spent()) return std::nullopt;
+      const std::int32_t placed = std::min(layer_, moves_.placed_until());
+      if (states_.empty() || layer_ - placed > kPatience << level_) {
+        if (++level_ > kLevelMax) return std::nullopt;
+        hard = std::max(hard, layer_);
+        go_back(placed - (kBack << level_));
+      } else if (level_ > 0 && placed > hard + kBetweenCheckpoints && layer_ + kKinship < moves_.update_count()) {
+        --level_;
+        hard = layer_;
+      }
+    }
+  }
+
+ private:
+  struct Checkpoint {
+    std::vector<State> states;
+    Moves::Scope scope;
+    Trail::Version newest;
+  };
+
+  [[nodiscard]] bool spent() { return moves_.work() > work_max_ || budget_.spent(); }
+  [[nodiscard]] State cheapest() const {
+    return *std::min_element(states_.begin(), states_.end(), [](const State& a, const State& b) { return a.cost < b.cost; });
+  }
+
+  /// Makes the next layer. True: the order is complete.
+  bool advance() {
+    moves_.begin_layer(layer_, level_);
+    for (std::int32_t unknowns = 0; !states_.empty(); ++unknowns) {
+      for (State& state : states_) {
+        if (spent()) return false;
+        if (!moves_.expand(state, by_update_, unknowns < kUnknownsInARow + level_ / 2 ? &by_unknown_ : nullptr)) continue;
+        moves_.commit(state.version, order_);
+        return true;
+      }
+      choose(by_unknown_);
+    }
+    choose(by_update_);
+    ++layer_;
+    return false;
+  }
+
+  /// Makes states of the cheapest offers that no cheaper one covers. They stay in the order of their parents, which keeps loading cheap.
+  void choose(std::vector<Offer>& offers) {
+    constexpr std::uint32_t kFree = ~std::uint32_t{0};
+    const std::size_t width = std::min(kNarrowest << (2 * level_), offers.size());
+    ranking_.clear();
+    for (std::uint32_t i = 0; i < offers.size(); ++i) ranking_.emplace_back(offers[i].state.cost, i);
+    std::sort(ranking_.begin(), ranking_.end());
+    by_hash_.assign(std::bit_ceil(2 * width + 1), kFree);
+    chosen_.clear();
+    for (std::size_t place = 0; place < ranking_.size() && chosen_.size() < width; ++place) {
+      const std::uint32_t i = ranking_[place].second;
+      std::size_t slot = offers[i].state.hash & (by_hash_.size() - 1);
+      while (by_hash_[slot] != kFree && !offers[by_hash_[slot]].state.covers(offers[i].state)) slot = (slot + 1) & (by_hash_.size() - 1);
+      if (by_hash_[slot] == kFree) chosen_.push_back(by_hash_[slot] = i);
+    }
+    std::sort(chosen_.begin(), chosen_.end());
+    states_.clear();
+    for (const std::uint32_t i : chosen_) states_.push_back(moves_.accept(offers[i]));
+    offers.clear();
+  }
+
+  void checkpoint() {
+    if (layer_ - committed_ >= kUncommitted) commit();
+    if (layer_ % (kKinship << level_) == 0) {
+      std::erase_if(states_, [family = cheapest().family](const State& state) { return state.family != family; });
+      for (std::uint32_t i = 0; i < states_.size(); ++i) states_[i].family = i;
+    }
+    checkpoints_.push_back({states_, moves_.scope(), moves_.trail().newest()});
+    if (moves_.work() < next_account_) return;
+    next_account_ = moves_.work() + (1u << 18);
+    std::size_t bytes =
+        moves_.bytes() + (by_update_.capacity() + by_unknown_.capacity()) * sizeof(Offer) + order_.capacity() * sizeof(OpId);
+    for (const Checkpoint& point : checkpoints_)
+      bytes += point.states.size() * sizeof(State) + point.scope.lanes.size() * sizeof(std::uint32_t);
+    reservation_.set(bytes);
+  }
+
+  /// To the last checkpoint at or before a layer, or to the first that there is. The checkpoint is made anew.
+  void go_back(std::int32_t layer) {
+    const std::int32_t number = std::max(0, std::min(layer, layer_ - 1) - committed_) / kBetweenCheckpoints;
+    Checkpoint& point = checkpoints_[static_cast<std::size_t>(number)];
+    layer_ = committed_ + number * kBetweenCheckpoints;
+    states_ = std::move(point.states);
+    moves_.go_back(std::move(point.scope), point.newest);
+    checkpoints_.resize(static_cast<std::size_t>(number));
+  }
+
+  void commit() {
+    const std::int32_t layer = layer_ - kUncommitted / 8;
+    const Trail::Version newest = checkpoints_[static_cast<std::size_t>((layer - committed_) / kBetweenCheckpoints)].newest;
+    const Trail::Version ancestor = moves_.trail().ancestor(cheapest().version, newest);
+    go_back(layer);
+    std::erase_if(states_, [&](const State& state) { return state.version != ancestor; });
+    moves_.commit(ancestor, order_);
+    states_.front().version = 0;
+    committed_ = layer_;
+    checkpoints_.clear();
+  }
+
+  Moves& moves_;
+  Budget& budget_;
+  Reservation reservation_;
+  std::uint64_t work_max_ = 0, next_account_ = 0;
+  std::int32_t layer_ = 0, level_ = 0;
+  std::int32_t committed_ = 0;  // the layer up to which order_ holds the order, and of the first checkpoint
+  std::vector<OpId> order_;
+  std::vector<State> states_;
+  std::vector<Checkpoint> checkpoints_;
+  std::vector<Offer> by_update_, by_unknown_;
+  std::vector<std::pair<std::int64_t, std::uint32_t>> ranking_;  // for choose()
+  std::vector<std::uint32_t> by_hash_, chosen_;
+};
+
+}  // namespace
+}  // namespace clio::along_times
+
+namespace clio {
+
+std::optional<std::vector<OpId>> order_along_times(const BaseRelations& relations, std::span<const KeyId> keys, Effort effort,
+                                                   Budget& budget) try {
+  using namespace along_times;
+  constexpr std::uint64_t kWorkOfLayer = 3000, kStepsOfLinearization = 64;
+  const std::uint64_t times = effort == Effort::brief ? 1 : 30;
+  if (effort == Effort::thorough) budget.begin_search();
+  budget.phase("searching along the recorded times");
+  const OrderUnits units(relations, keys, true);
+  for (const Hint hint : {Hint::versions, Hint::linearization, Hint::times}) {
+    Budget turn(budget, times * kStepsOfLinearization * units.operations.size());
+    const std::optional<Timetable> table = timetable(relations, units, hint, turn);
+    for (const Punctuality punctuality : {Punctuality::strict, Punctuality::loose}) {
+      if (!table || budget.spent_now()) break;
+      Moves moves(relations, keys, units, *table, punctuality, budget);
+      if (std::optional<std::vector<OpId>> order = Beam(moves, budget).run(times * kWorkOfLayer)) return order;
+    }
+  }
+  return std::nullopt;
+} catch (const SpaceBudgetSpent&) {
+  return std::nullopt;
+}
+
+}  // namespace clio
