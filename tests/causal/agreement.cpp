@@ -26,7 +26,8 @@ std::string disagreement(const History& history, const Model& model, Path path) 
   const Finding finding = decide_causal_family(relations, model, budget, path);
   const Reference reference(history);
   const bool expected = reference.satisfies(model);
-  if (finding.answer == Answer::unknown) return path == Path::fast ? std::string() : "no answer: " + finding.reason;
+  if (finding.answer == Answer::unknown) return path == Path::fast || path == Path::guess ? std::string() : "no answer: " + finding.reason;
+  if (path == Path::guess && finding.answer == Answer::violated) return "a guess answered violated";
   if ((finding.answer == Answer::satisfied) != expected) return "answered " + std::string(name_of(finding.answer)) + " by " + finding.engine;
   if (finding.answer == Answer::satisfied) {
     if (model.agreed_by != Agreement::everyone) return {};
@@ -44,7 +45,7 @@ std::string disagreement(const History& history, const Model& model, Path path) 
 std::string first_disagreement(const Plan& plan) {
   const History history = oracle::history_of(plan);
   for (const Model* model : causal_family()) {
-    for (const Path path : {Path::fast, Path::automatic, Path::complete}) {
+    for (const Path path : {Path::fast, Path::guess, Path::search, Path::automatic, Path::complete}) {
       if (disagreement(history, *model, path).empty()) continue;
       const Plan small = oracle::shrunk(plan, [&](const Plan& p) { return !disagreement(oracle::history_of(p), *model, path).empty(); });
       return std::string(model->id) + " (path " + std::to_string(static_cast<int>(path)) + ") " +

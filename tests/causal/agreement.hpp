@@ -13,7 +13,7 @@ namespace clio::test {
 [[nodiscard]] std::span<const Model* const> causal_family();
 
 /// What the engine gets wrong about the history on this path, or nothing: its answer differs from the reference's; its core does not violate the model or is
-/// not closed; its witness proves nothing. Without limits it must answer, unless `path` is Path::fast, which may leave ambiguous histories undecided.
+/// not closed; its witness proves nothing. Without limits it must answer, unless `path` is Path::fast or Path::guess, which may leave histories undecided.
 [[nodiscard]] std::string disagreement(const History& history, const Model& model, Path path);
 
 /// The first disagreement over all rows and paths with the plan shrunk to it, for people; or nothing.

@@ -36,7 +36,7 @@ std::ostream& operator<<(std::ostream& out, const Row& row) {
 std::vector<Row> rows() {
   std::vector<Row> all;
   for (const Model* model : causal_family()) {
-    for (const Path path : {Path::automatic, Path::fast, Path::complete}) {
+    for (const Path path : {Path::automatic, Path::fast, Path::guess, Path::complete}) {
       for (const int values : {0, 2}) all.push_back({model, path, values});
     }
   }

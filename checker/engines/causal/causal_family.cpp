@@ -1,7 +1,11 @@
 // The causal family: from values to sources, from sources to a ruling.
 //
-// Where every read has one possible source, one ruling of a theory (theory.hpp) is the answer. Otherwise sources are searched (source_search.cpp).
+// Where every read has one possible source, one ruling of a theory (theory.hpp) is the answer. Otherwise the reads with one possible source are judged
+// first, then sources are guessed (guess.cpp), and only then searched (source_search.cpp).
 
+#include <algorithm>
+
+#include "checker/engines/causal/guess.hpp"
 #include "checker/engines/causal/source_search.hpp"
 #include "checker/engines/engine.hpp"
 #include "checker/engines/reservation.hpp"
@@ -20,25 +24,58 @@ const char* engine_of(const Model& model) {
   }
 }
 
-}  // namespace
+bool is_certain(OpId source) { return source != kNoOp && source != kOpen; }
 
-Finding decide_causal_family(const BaseRelations& relations, const Model& model, Budget& budget, Path path) {
-  if (path == Path::guess) return Finding::unknown(engine_of(model), "no guess fits");
-  const Candidates candidates(relations, model);
-  const Reservation reservation(budget, sizeof(OpId) * relations.history().size() + Events::bytes(relations));  // the sources, and the events made of them
-  const CertainSources certain = certain_sources(candidates);
-  if (certain.without_source != kNoOp) return Finding::violated("values", {certain.without_source});
-  if (path == Path::complete) return search_sources(candidates, certain, model, budget, Choosable::all);
-  if (certain.open != 0 && (path == Path::automatic || path == Path::search)) return search_sources(candidates, certain, model, budget, Choosable::ambiguous);
+/// The reads with one possible source, and these sources. Sorted.
+std::vector<OpId> certain_reads_and_sources(const Sources& certain) {
+  std::vector<OpId> operations;
+  for (std::size_t i = 0; i < certain.size(); ++i) {
+    if (!is_certain(certain[i])) continue;
+    operations.push_back(id_at<OpId>(i));
+    if (certain[i] != kInitialValue) operations.push_back(certain[i]);
+  }
+  std::sort(operations.begin(), operations.end());
+  operations.erase(std::unique(operations.begin(), operations.end()), operations.end());
+  return operations;
+}
 
+/// Judges the reads that have one possible source. If those are few in a long history, the writes that they do not read are left out too: a pass
+/// over all writes would cost as much as the first guess, which usually decides.
+Finding judge_certain_reads(const Candidates& candidates, const CertainSources& certain, const Model& model, Budget& budget) {
+  constexpr std::size_t kManyOpenReads = 50'000;
+  constexpr const char* kAmbiguous = "some reads have several possible sources";
   const char* const engine = engine_of(model);
   budget.phase(engine);
   if (budget.spent_now()) return Finding::unknown(engine, budget.reason());
-  Ruling ruling = judge_sources(candidates, Events(relations, certain.of), model, budget, Wanted::first);
+  const auto settled = static_cast<std::size_t>(std::count_if(certain.of.begin(), certain.of.end(), is_certain));
+  if (certain.open != 0 && settled == 0) return Finding::unknown(engine, kAmbiguous);
+  const bool few = certain.open > std::max(kManyOpenReads, 4 * settled);
+  const Events events = few ? Events(candidates.relations(), certain.of, certain_reads_and_sources(certain.of)) : Events(candidates.relations(), certain.of);
+  Ruling ruling = judge_sources(candidates, events, model, budget, Wanted::first);
   if (ruling.spent) return Finding::unknown(engine, budget.reason());
   if (!ruling.conflicts.empty()) return Finding::violated(engine, closed_under_candidates(candidates, std::move(ruling.conflicts.front())));
-  if (certain.open != 0) return Finding::unknown(engine, "some reads have several possible sources");
+  if (certain.open != 0) return Finding::unknown(engine, kAmbiguous);
   return Finding::satisfied(engine, std::move(ruling.order));
+}
+
+}  // namespace
+
+Finding decide_causal_family(const BaseRelations& relations, const Model& model, Budget& budget, Path path) {
+  const Candidates candidates(relations, model);
+  const Reservation reservation(budget, sizeof(OpId) * relations.history().size() + Events::bytes(relations));  // the sources, and the events made of them
+  const CertainSources certain = certain_sources(candidates);
+  if (certain.without_source != kNoOp) {
+    return path == Path::guess ? Finding::unknown("values", "no guess fits") : Finding::violated("values", {certain.without_source});
+  }
+  if (path == Path::complete) return search_sources(candidates, certain, model, budget, {.choosable = Choosable::all});
+  if (path == Path::guess) return guess_sources(candidates, certain, model, budget);
+  if (path == Path::fast || certain.open == 0) return judge_certain_reads(candidates, certain, model, budget);
+  if (path == Path::automatic) {
+    Finding finding = judge_certain_reads(candidates, certain, model, budget);
+    if (finding.answer == Answer::unknown) finding = guess_sources(candidates, certain, model, budget);
+    if (finding.answer != Answer::unknown) return finding;
+  }
+  return search_from_guesses(candidates, certain, model, budget);
 }
 
 }  // namespace clio

@@ -15,7 +15,7 @@ namespace {
 
 bool process_reads(const Events& events, std::uint32_t session) {
   for (Event e = events.begin(session); e < events.end(session); ++e) {
-    if (events.reads(e)) return true;
+    if (events.reads(e) && events.source(e) != kUndecided) return true;
   }
   return false;
 }

@@ -1,5 +1,8 @@
 #pragma once
 
+#include <cstddef>
+#include <limits>
+
 #include "checker/engines/causal/sources.hpp"
 #include "checker/engines/causal/theory.hpp"
 #include "checker/engines/source_search.hpp"
@@ -10,7 +13,16 @@ namespace clio::causal {
 /// an unknown operation having taken effect holds who read from it.
 [[nodiscard]] Ruling judge_sources(const Candidates& candidates, const Events& events, const Model& model, Budget& budget, Wanted wanted);
 
+/// Converts sources to the form of Finding::sources.
+[[nodiscard]] std::vector<OpId> as_in_finding(Sources sources);
+
+struct SourceSearchOptions {
+  Choosable choosable = Choosable::ambiguous;
+  const Sources* start = nullptr;  ///< the first choice; null: the likeliest sources
+  std::size_t rulings_max = std::numeric_limits<std::size_t>::max();  ///< the answer is unknown once the theory has been asked so often
+};
+
 /// The search over operations: a slot for each operation, whether it reads or not. Precondition: every ok reading event has a candidate.
-[[nodiscard]] Finding search_sources(const Candidates& candidates, const CertainSources& certain, const Model& model, Budget& budget, Choosable choosable);
+[[nodiscard]] Finding search_sources(const Candidates& candidates, const CertainSources& certain, const Model& model, Budget& budget, const SourceSearchOptions& options);
 
 }  // namespace clio::causal

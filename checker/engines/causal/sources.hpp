@@ -25,6 +25,11 @@ class Candidates {
   [[nodiscard]] bool reads(OpId op) const;
   /// Whether the key's initial value is among the candidates. Precondition: reads(op).
   [[nodiscard]] bool may_read_initial(OpId op) const;
+  /// Whether a write of the read's key, or kInitialValue, has a value that the read may have found. Precondition: reads(op).
+  [[nodiscard]] bool fits(OpId op, OpId write) const {
+    if (write == kInitialValue) return may_read_initial(op);
+    return (relations_->write_cell(write) == relations_->read_cell(op)) != relations_->reads_other(op);
+  }
   /// Calls visit(writer) for each operation that may have been the source, in the order of their cells and then of the file. Precondition: reads(op).
   template <class Visit>
   void each_writer(OpId op, Visit visit) const {
