@@ -298,7 +298,7 @@ void Orders::execute(Point point) {
   const Who who = who_[n];
   order_.push_back(point);
   next_[who] = point + 1;
-  if (reads_at(point)) {
+  if (reads_at(point) && t_.guessed_times().empty()) {  // a guessed order allows for late sessions already
     for (const Transactions::Read& read : t_.reads(n)) {
       if (read.source < kUndecided) late_[who] = std::max(late_[who], rank_[read.source] + late_[who_[read.source]] - rank_[n]);
     }

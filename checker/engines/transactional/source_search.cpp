@@ -10,7 +10,7 @@ namespace {
 
 class TransactionSources final : public SourceProblem {
  public:
-  TransactionSources(const Accesses& accesses, const Model& model, std::span<const OpId> order) : accesses_(accesses), likelihood_(accesses.relations(), order), model_(model) {}
+  TransactionSources(const Accesses& accesses, const Model& model, std::span<const OpId> order) : accesses_(accesses), likelihood_(accesses.relations(), order), model_(model), ordered_(!order.empty()) {}
 
   [[nodiscard]] std::pair<Slot, Slot> reads_of(OpId op) const override {
     const TxnId txn = accesses_.history().transaction(op);
@@ -35,7 +35,7 @@ class TransactionSources final : public SourceProblem {
 
   [[nodiscard]] SourceRuling judge(const std::vector<OpId>& sources, std::span<const OpId> only, Budget& budget) const override {
     Transactions transactions(accesses_, sources, only);
-    transactions.guess_times(likelihood_.guessed_times());
+    if (ordered_) transactions.guess_times(likelihood_.guessed_times());
     Ruling ruling = clio::transactional::judge(transactions, model_, budget, Wanted::several);
     SourceRuling answer{.spent = ruling.spent, .reason = std::move(ruling.reason), .conflicts = std::move(ruling.conflicts), .order = {}};
     for (const Node node : ruling.order) answer.order.push_back(transactions.op(node));
@@ -56,6 +56,7 @@ class TransactionSources final : public SourceProblem {
   const Accesses& accesses_;
   Likelihood likelihood_;
   const Model& model_;
+  bool ordered_;  // an order stands for time
 };
 
 }  // namespace
