@@ -8,7 +8,7 @@ mutant(NAME causal_forgets_cyclic_co TESTS clio_causal_tests FILE ${folder}/caus
   FIND "if (outcome == End::cyclic) add_conflict(walk.cycle());" REPLACE ""
   CAUGHT_BY "Rows/Minimal.*")
 mutant(NAME causal_forgets_thin_air_reads TESTS clio_causal_tests FILE ${folder}/causal_family.cpp
-  FIND "if (certain.without_source != kNoOp) return" REPLACE "if (false) return"
+  FIND "if (certain.without_source != kNoOp) {" REPLACE "if (false) {"
   CAUGHT_BY "Rows/Minimal.*")
 mutant(NAME causal_forgets_write_co_init_read TESTS clio_causal_tests FILE ${folder}/causal_past.cpp
   FIND "if (write != kNoEvent && initial_.size() < conflicts_max_) initial_.push_back({write, e});" REPLACE ""
@@ -105,3 +105,11 @@ mutant(NAME causal_lets_an_unknown_cas_succeed_on_nothing TESTS clio_causal_test
 mutant(NAME causal_discards_the_initial_value_as_a_source TESTS clio_causal_tests FILE checker/engines/likelihood.cpp
   FIND "if (may_be_initial) past.push_back(kInitialValue);" REPLACE ""
   CAUGHT_BY "${ambiguous}")
+
+# Guesses of sources.
+mutant(NAME causal_trusts_a_simulated_store TESTS clio_causal_tests FILE ${folder}/guess.cpp
+  FIND "if (simulated) ruling = judged(*simulated);" REPLACE "if (simulated) ruling = Ruling();"
+  CAUGHT_BY "CausalGuess.*")
+mutant(NAME causal_never_reorders_arrivals TESTS clio_causal_tests FILE ${folder}/arrivals.cpp
+  FIND "if (passed && deferred.empty()) return placed;" REPLACE "if (passed && deferred.empty()) break;"
+  CAUGHT_BY "CausalGuess.MovesAnOverwriting*")

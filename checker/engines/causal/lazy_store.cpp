@@ -25,27 +25,24 @@
 #include <vector>
 
 #include "checker/engines/causal/arrivals.hpp"
+#include "checker/engines/likelihood.hpp"
 #include "checker/engines/reservation.hpp"
 
 namespace clio::causal {
 namespace {
 
-/// Numbers the operations in the order in which they probably took effect. Without times this is the order of the file, unless the file
-/// lists one session after the other; then it is the relative position in the session.
+/// Numbers the operations in the order in which they probably took effect. Without recorded or guessed times this is the order of the file.
 std::vector<std::uint32_t> ranks_in_time(const BaseRelations& relations) {
   const History& history = relations.history();
-  std::size_t switches = 0;
-  for (std::size_t i = 1; i < history.size(); ++i) {
-    if (history.process(id_at<OpId>(i - 1)) != history.process(id_at<OpId>(i))) ++switches;
-  }
+  const Likelihood likelihood(relations);
   std::vector<std::pair<Time, std::uint32_t>> order(history.size());
   for (std::uint32_t i = 0; i < order.size(); ++i) {
     const OpId op = id_at<OpId>(i);
     Time time = 0;
     if (history.timed()) {
       time = relations.optional(op) ? history.call(op) : std::midpoint(history.call(op), history.response(op));
-    } else if (switches < relations.session_count() && relations.participates(op)) {
-      time = static_cast<Time>((std::uint64_t{relations.position(op)} << 30U) / relations.session(history.process(op)).size());
+    } else if (!likelihood.guessed_times().empty()) {
+      time = likelihood.guessed_times()[i];
     }
     order[i] = {time, i};
   }
@@ -77,7 +74,7 @@ class LazyStore {
 
   std::optional<Sources> run(Budget& budget) {
     Reservation reservation(budget);
-    const std::size_t spare_steps = std::min(500 * history_.size(), kSpareStepsMax);
+    const std::size_t spare_steps = std::min(300 * history_.size(), kSpareStepsMax);
     schedule_all();
     while (steps_ <= spare_steps + kStepsPerOperation * now_ && forced_ <= kForcedMax) {
       const std::size_t bytes = kEntryBytes * entries_.size() + sizeof(Change) * trail_.size() + sizeof(OpId) * kRecent * rings_;
@@ -102,7 +99,7 @@ class LazyStore {
   }
 
  private:
-  static constexpr std::size_t kStepsPerOperation = 100, kSpareStepsMax = 5'000'000;
+  static constexpr std::size_t kStepsPerOperation = 100, kSpareStepsMax = 3'000'000;
   static constexpr std::size_t kBytesPerOperation = 256, kSpareBytes = 32U << 20U, kEntryBytes = 48;
   static constexpr std::size_t kTrailMax = 1U << 18U;
   static constexpr std::size_t kRetrySteps = 300'000;  // at one place
