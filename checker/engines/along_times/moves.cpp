@@ -9,10 +9,12 @@
 namespace clio::along_times {
 namespace {
 
-constexpr std::int64_t kPriceOfOpenTransaction = 2;
-constexpr std::int64_t kPriceOfLateness =
-    4;  // for each update that has overtaken somebody who still waits; once more for good in each layer
-constexpr std::int64_t kPriceOfUnknownMax = 8;  // one, and one more for each layer after its window
+// An update costs 1 for each layer by which its window ends later, so that the most urgent one is tried first.
+constexpr std::int64_t kPriceOfOpenTransaction = 4;
+// Lateness is by how many updates those who still wait are overtaken, in sum.
+constexpr std::int64_t kPriceOfLateness = 8, kLastingPriceOfLateness = 2;
+// An unknown transaction is free within its window.
+constexpr std::int64_t kPriceOfDelay = 2, kPriceOfDelayMax = 16;
 
 // In layers, at level 0.
 constexpr std::int32_t kReach = 8;           // how long before its window an update is tried
@@ -210,7 +212,8 @@ void Moves::offer(State state, std::uint32_t lane, std::vector<Offer>& offers) {
     for (const std::uint32_t other : waiting_) state.waits |= waits(other);
     state.clock = std::max(state.clock, item->window.early);
     const std::int64_t late = lateness(state.clock);
-    state.paid += its.spare ? std::clamp<std::int64_t>(1 + layer_ - item->window.late, 1, kPriceOfUnknownMax) : late;
+    const std::int64_t delay = layer_ - item->window.late;
+    state.paid += its.spare ? std::clamp<std::int64_t>(kPriceOfDelay * delay, 0, kPriceOfDelayMax) : kLastingPriceOfLateness * late - delay;
     state.cost = state.paid + kPriceOfLateness * late + kPriceOfOpenTransaction * state.left;
     const auto begin = static_cast<std::uint32_t>(changes_.size());
     changes_.insert(changes_.end(), trail_.trial().begin(), trail_.trial().end());
