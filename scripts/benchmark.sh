@@ -5,6 +5,7 @@
 #        scripts/benchmark.sh --instructions [--update]                      instructions of small checks under callgrind, against tests/benchmarks/instructions.json (CI does the same)
 #        scripts/benchmark.sh --hard [--timeout S] [--memory MIB]            histories that no engine decides soon, and how well limits are kept on them
 #        scripts/benchmark.sh --objects [--peer PROGRAM] [--scripts FOLDER] [--grid] objects, beside another checker and as Lua scripts; --objects --help says what a peer reads and prints
+#        scripts/benchmark.sh --lagging [--seeds N] [--only TEXT]            stores with lagging replicas: the share of seeds that is decided within a second
 #        scripts/benchmark.sh --clean                                        how long a new user waits: both README commands in clones without a build or a compiler cache
 #        scripts/benchmark.sh --store [BENCHMARK OPTION...]                  simulated messages and judged runs a second, for each protocol
 set -euo pipefail
@@ -51,6 +52,11 @@ fi
 if [[ "${1:-}" == --objects ]]; then
   shift
   exec python3 tests/benchmarks/objects.py --clio build-bench/bin/clio --data build-bench/data/objects --timeout 15 "$@"
+fi
+if [[ "${1:-}" == --lagging ]]; then
+  shift
+  cmake --build build-bench --target clio-lagging >&2
+  exec python3 tests/benchmarks/lagging.py --clio build-bench/bin/clio --generate build-bench/bin/clio-lagging "$@"
 fi
 if [[ "${1:-}" == --hard ]]; then
   shift

@@ -9,6 +9,9 @@ target_link_libraries(clio-generate PRIVATE clio_simulation clio_adapters clio_b
 add_executable(clio-stream stream.cpp)
 target_link_libraries(clio-stream PRIVATE clio_simulation clio_build_options)
 
+add_executable(clio-lagging lagging.cpp ../support/lagging_store.cpp)
+target_link_libraries(clio-lagging PRIVATE clio_adapters clio_build_options)
+
 if(NOT CLIO_BUILD_BENCHMARKS)
   return()
 endif()

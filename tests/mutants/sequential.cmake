@@ -33,3 +33,12 @@ mutant(NAME packed_operations_are_always_in_order FILE ${part}/key_operations.cp
 mutant(NAME packed_operations_let_failed_compare_and_sets_be_exact FILE ${part}/key_operations.cpp TESTS ${tests}
   FIND "relations.optional(op) || relations.reads_other(op)" REPLACE "relations.optional(op)"
   CAUGHT_BY "KeyClusters.*")
+mutant(NAME along_times_takes_the_unknown_before_its_session FILE checker/engines/along_times/moves.cpp TESTS ${tests}
+  FIND "trail_[its.session] < its.after" REPLACE "false"
+  CAUGHT_BY "AlongTimes.FindsNoOrderWhereThereIsNone")
+mutant(NAME along_times_commits_another_state FILE checker/engines/along_times/beam.cpp TESTS ${tests}
+  FIND "moves_.commit(ancestor, order_);" REPLACE "moves_.commit(0, order_);"
+  CAUGHT_BY "AlongTimes.KeepsTheOrderOfWhatItCommitsInALongHistory")
+mutant(NAME along_times_ignores_versions FILE checker/engines/along_times/timetable.cpp TESTS ${tests}
+  FIND "if (updates == 0) return false;" REPLACE "return false;"
+  CAUGHT_BY "AlongTimes.FollowsVersionsWhereTheClocksSayNothing")

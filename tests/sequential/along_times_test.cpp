@@ -3,11 +3,12 @@
 
 #include <gtest/gtest.h>
 
-#include <string>
+#include <utility>
 #include <vector>
 
 #include "checker/validate/validate.hpp"
 #include "tests/support/lagging_store.hpp"
+#include "written_histories.hpp"
 
 namespace clio::test {
 namespace {
@@ -24,13 +25,76 @@ bool ordered_along_times(const History& history, Effort effort = Effort::brief) 
   return order.has_value();
 }
 
+/// The same operations, each changed by `change`.
+template <class Change>
+History changed(const History& history, Change change) {
+  HistoryBuilder builder(history.header());
+  builder.set_timed(history.timed());
+  for (std::size_t i = 0; i < history.size(); ++i) {
+    Operation op = history.at(id_at<OpId>(i));
+    op.process = builder.process(history.process_name(op.process));
+    op.key = builder.key(history.key_name(op.key));
+    op.value = builder.value(history.value_at(op.value));
+    op.expected = builder.value(history.value_at(op.expected));
+    op.node = kNoNode;
+    change(op);
+    builder.add(op);
+  }
+  return *std::move(builder).build();
+}
+
 TEST(AlongTimes, OrdersEveryObjectOfAStickyStore) {
   for (const Object object : {Object::register_, Object::counter, Object::queue, Object::list, Object::set}) {
-    for (std::uint64_t seed = 1; seed <= 3; ++seed) {
-      EXPECT_TRUE(ordered_along_times(lagging_history({.object = object, .operations = 300, .seed = seed})))
-          << name_of(object) << ", seed " << seed;
+    for (int keys = 1; keys <= 4; ++keys) {
+      const History history = lagging_history({.object = object, .operations = 500, .keys = keys, .timeouts = 5, .seed = 7u + keys});
+      EXPECT_TRUE(ordered_along_times(history)) << name_of(object) << " on " << keys << " keys";
     }
   }
+}
+
+TEST(AlongTimes, TakesTheOrderOfEnqueuesFromTheDequeues) {
+  for (std::uint64_t seed = 1; seed <= 3; ++seed) {
+    EXPECT_TRUE(ordered_along_times(lagging_history({.object = Object::queue, .operations = 5000, .values = 0, .seed = seed}))) << seed;
+  }
+}
+
+TEST(AlongTimes, KeepsTheOrderOfWhatItCommitsInALongHistory) {
+  EXPECT_TRUE(
+      ordered_along_times(lagging_history({.object = Object::counter, .operations = 40'000, .clients = 5, .keys = 3, .timeouts = 1})));
+}
+
+TEST(AlongTimes, FollowsTheFileWhereThereAreNoTimes) {
+  EXPECT_TRUE(ordered_along_times(lagging_history({.keys = 3, .timed = false})));
+  EXPECT_TRUE(ordered_along_times(lagging_history({.object = Object::counter, .timed = false})));
+}
+
+TEST(AlongTimes, PutsUpWithSkewedClocks) { EXPECT_TRUE(ordered_along_times(lagging_history({.keys = 3, .skew = 8}))); }
+
+TEST(AlongTimes, FollowsVersionsWhereTheClocksSayNothing) {
+  LaggingStore store{.object = Object::counter, .keys = 3, .timeouts = 0, .skew = 5000};
+  EXPECT_FALSE(ordered_along_times(lagging_history(store)));
+  store.versions = true;
+  EXPECT_TRUE(ordered_along_times(lagging_history(store)));
+}
+
+TEST(AlongTimes, FallsBackOnTheTimesWhereVersionsAreWrong) {
+  const History history = lagging_history({.object = Object::counter, .versions = true});
+  EXPECT_TRUE(ordered_along_times(changed(history, [](Operation& op) { op.version = op.version.value_or(0) * 7919 % 1009; })));
+}
+
+TEST(AlongTimes, FindsNoOrderWhereThereIsNone) {
+  EXPECT_FALSE(ordered_along_times(lagging_history({.operations = 100, .planted = true}), Effort::thorough));
+  // The unknown write cannot come before what its process did earlier.
+  EXPECT_FALSE(ordered_along_times(written("0 w y 1 | 0 w? x 1 | 1 r x 1 | 1 r y -")));
+  EXPECT_TRUE(ordered_along_times(written("0 w? x 1 | 0 w y 1 | 1 r y 1 | 1 r x - | 1 r x 1")));
+}
+
+TEST(AlongTimes, StopsAtTheLimitOfMemory) {
+  const History history = lagging_history({.operations = 20'000});
+  const std::vector<KeyId> keys{KeyId{}};
+  Budget budget{Limits{.memory_bytes = 1 << 16}};
+  EXPECT_FALSE(order_along_times(BaseRelations(history), keys, Effort::thorough, budget));
+  EXPECT_TRUE(budget.out_of_memory());
 }
 
 }  // namespace

@@ -27,6 +27,7 @@ class LaggingRun {
       Client& client = clients_[static_cast<std::size_t>(number)];
       if (client.free_at < kTick * tick) operations.push_back(ask(client, number % kNodes, tick));
     }
+    if (store_.planted) plant(operations);
     std::stable_sort(operations.begin(), operations.end(), [](const Operation& a, const Operation& b) { return a.call < b.call; });
     for (const Operation& operation : operations) builder_.add(operation);
     return *std::move(builder_).build();
@@ -95,6 +96,17 @@ class LaggingRun {
     if (store_.object == Object::counter) return Value(std::accumulate(values.begin(), values.end(), std::int64_t{0}));
     if (store_.object == Object::set || store_.object == Object::list) return Value(Value::Array(values.begin(), values.end()));
     return values.empty() ? Value() : Value(values.front());
+  }
+
+  /// Two more processes, with values that nobody else has.
+  void plant(std::vector<Operation>& operations) {
+    Time now = operations[operations.size() * 4 / 5].call;
+    for (const auto& [kind, value] : {std::pair(Kind::write, -1), {Kind::write, -2}, {Kind::read, -2}, {Kind::read, -1}}) {
+      const ProcessId process = builder_.process(Value(kind == Kind::write ? "writer" : "reader"));
+      operations.push_back(
+          {.kind = kind, .process = process, .key = builder_.key(0), .value = builder_.value(value), .call = now, .response = now + 1});
+      now += kTick;
+    }
   }
 
   Operation ask(Client& client, int node, int tick) {

@@ -23,6 +23,7 @@ struct LaggingStore {
   bool timed = true;      ///< without times, the file is in the order of the calls
   bool versions = false;  ///< whether answers have `node` and `version`
   int skew = 0;           ///< each client's clock is wrong by up to so many operations
+  bool planted = false;   ///< of registers: late in the run, two writes of one process are read in the wrong order
   std::uint64_t seed = 1;
 };
 
