@@ -90,7 +90,7 @@ class SourceSearch {
   /// With the sources, so that whoever checks the order need not search for them again.
   [[nodiscard]] Finding satisfied(std::vector<OpId> order) {
     Finding finding = Finding::satisfied(kEngine, std::move(order));
-    if (!finding.witness.empty()) finding.sources = problem_.by_operation(std::move(sources_));
+    finding.sources = problem_.by_operation(std::move(sources_));
     return finding;
   }
 

@@ -1,4 +1,4 @@
-// From a verdict to a certificate. A witness of a row that replays is written down as it stands, and another witness with the sources of its reads (witness_execution.cpp); everything else is found once more, by the definition (refinement.cpp), with the verdict's evidence
+// From a verdict to a certificate. A witness is written down with the sources of its reads (witness_execution.cpp); everything else is found once more, by the definition (refinement.cpp), with the verdict's evidence
 // telling where to look: first among the operations of the counterexample, then in the whole history. Of a violation only the clauses that a contradiction needs are kept, and CaDiCaL's proof over
 // these is written with them. Where there are no sources, a certificate is the witness, or names operations that no order explains: those of the counterexample, with all that these may depend on;
 // if that is not enough, all of a key or of the history. What is handed out has passed verify(). Tested by tests/certificate/certificate_test.cpp and replay_test.cpp.
@@ -65,45 +65,31 @@ std::string name_of_reading(const Facts& facts, Index r) {
 
 /// Sources, then orders; views that share an order share a line.
 std::string execution_lines(const Facts& facts, const verify::Execution& execution, Budget& budget) {
-  std::ostringstream text;
-  const auto unit = [&](Index u) { return index(facts.units[u].first); };
+  std::vector<std::string> units;  // their names, each after a space
+  for (const verify::Unit& unit : facts.units) units.push_back(" " + std::to_string(index(unit.first)));
+  std::string text;
   for (const auto& [reading, source] : execution.source) {
-    text << "source " << name_of_reading(facts, reading) << ' ' << (source == kNone ? "initial" : std::to_string(unit(source))) << '\n';
+    text += "source " + name_of_reading(facts, reading) + (source == kNone ? " initial" : units[source]) + '\n';
   }
-  std::map<std::vector<Index>, std::vector<Index>> views;
-  for (const auto& [view, order] : execution.orders) {
+  std::vector<std::string> views(execution.orders.size());
+  for (const auto& [view, order] : execution.order_of) {
+    views[order] += (facts.row.agreed == verify::Row::each_read ? name_of_reading(facts, view) : std::to_string(view)) + ',';
+  }
+  std::map<std::vector<Index>, std::string> lines;
+  for (std::size_t i = 0; i < views.size(); ++i) {
     stop_if_spent_now(&budget);
-    views[order].push_back(view);
+    if (!views[i].empty()) lines[execution.orders[i]] += views[i];
   }
-  for (const auto& [order, those] : views) {
+  for (const auto& [order, those] : lines) {
     stop_if_spent_now(&budget);
-    text << "order ";
-    for (std::size_t i = 0; i < those.size(); ++i) {
-      text << (i == 0 ? "" : ",") << (facts.row.agreed == verify::Row::each_read ? name_of_reading(facts, those[i]) : std::to_string(those[i]));
-    }
-    for (const Index u : order) text << ' ' << unit(u);
-    text << '\n';
+    text.append("order ").append(those, 0, those.size() - 1);
+    for (const Index u : order) text += units[u];
+    text += '\n';
   }
-  return std::move(text).str();
-}
-
-/// A witness of a row in which everyone sees all before it: the source of a read is the last write before it.
-verify::Execution replayed(const Facts& facts, std::span<const OpId> witness) {
-  verify::Execution execution;
-  std::vector<Index> last(facts.cells.size(), kNone);
-  std::vector<Index>& order = execution.orders[0];
-  for (const OpId op : witness) {
-    const Index u = facts.unit_of[index(op)];
-    order.push_back(u);
-    for (const Index r : facts.units[u].readings) execution.source[r] = last[facts.readings[r].cell];
-    for (const auto& [cell, value] : facts.units[u].writes) last[cell] = u;
-  }
-  return execution;
+  return text;
 }
 
 Text satisfied(const History& history, const Verdict& verdict, const Facts& facts, Budget& budget) {
-  const bool replays = facts.row.agreed == verify::Row::everyone && facts.row.sees == "a";
-  if (replays && !verdict.witness.empty()) return head(history, verdict) + execution_lines(facts, replayed(facts, verdict.witness), budget);
   Scope scope = everything(facts);
   scope.order = order_to_try(facts, verdict.witness);
   Refinement refinement(facts, scope, budget);
@@ -250,8 +236,8 @@ std::string only_lines(const std::set<OpId>& operations) {
 Text replayed(const History& history, const Verdict& verdict, const Facts& facts, Budget& budget) {
   std::vector<std::string> texts;
   if (verdict.answer == Answer::satisfied) {
-    verify::Execution execution;
-    std::vector<Index>& order = execution.orders[0];
+    verify::Execution execution{.order_of = {{0, 0}}};
+    std::vector<Index>& order = execution.orders.emplace_back();
     for (const OpId op : verdict.witness) order.push_back(facts.unit_of[index(op)]);
     texts.push_back(execution_lines(facts, execution, budget));
   } else {

@@ -31,7 +31,7 @@ Refinement::Refinement(const Facts& facts, const Scope& scope, Budget& budget)
   std::set<Index> views;
   if (facts.row.agreed == Row::everyone) views.insert(0);
   for (const Index r : scope.readings) {
-    if (facts.row.agreed != Row::everyone) views.insert(facts.row.agreed == Row::each_read ? r : facts.process(facts.readings[r].unit));
+    if (facts.row.agreed != Row::everyone) views.insert(facts.view_of(r));
     active_[r] = true;
     take_in(facts.readings[r].unit);
   }
@@ -52,7 +52,7 @@ Refinement::Answer Refinement::run() try {
     if (!*possible) return Answer::violated;
     read_assignment();
     bool broken = take_in_overwriters();
-    execution_.orders.clear();
+    execution_ = {};
     for (const Index view : views_) {
       if (budget_.spent_now()) return Answer::spent;
       broken = refine(view) || broken;
@@ -208,10 +208,12 @@ bool Refinement::refine(Index view) {
   for (Index i = 0; i < order.size(); ++i) position[order[i]] = i;
   bool broken = false;
   for (const Index r : scope_.readings) {
-    if (effective_[facts_.readings[r].unit] && facts_.constrains(view, r)) broken = explain(view, r, position) || broken;
+    if (effective_[facts_.readings[r].unit] && view == facts_.view_of(r)) broken = explain(view, r, position) || broken;
   }
-  if (!broken) execution_.orders[view] = std::move(order);
-  return broken;
+  if (broken) return true;
+  execution_.order_of[view] = execution_.orders.size();
+  execution_.orders.push_back(std::move(order));
+  return false;
 }
 
 void Refinement::add_step(Index from, Index to, Why why, Index reading) {
@@ -244,7 +246,7 @@ void Refinement::build_graph(Index view) {
     const Index u = facts_.readings[r].unit;
     if (!effective_[u] || source_[r] == kNone) continue;
     if (facts_.extends('r')) add_step(source_[r], u, Why::read, r);
-    else if (facts_.row.sees == "a" && facts_.constrains(view, r)) add_step(source_[r], u, Why::own_read, r);
+    else if (facts_.row.sees == "a" && view == facts_.view_of(r)) add_step(source_[r], u, Why::own_read, r);
   }
   std::set<Index> lists;
   for (const Index r : scope_.readings) {

@@ -8,9 +8,10 @@
 
 namespace clio::certificate {
 
-/// The execution that a witness stands for in a row whose reads do not see all before them, such as causal-convergent: its order, and a
-/// source for each read. It is a proposal, which the verifier has to accept. Nothing for other rows and verdicts.
-/// Cost: O(n log n), and a second decision where a register's read has several possible sources. Throws LimitReached.
+/// The execution behind a satisfied verdict: a source for each read and an order for each view. It comes from the verdict's witness, or
+/// from the engine that decided the model or a stronger one. It is a proposal, which the verifier has to accept. Nothing if none is at
+/// hand. Cost: O(n log n), O(n) for each process that has its own order, and a second decision unless the witness tells the sources.
+/// Throws LimitReached.
 [[nodiscard]] std::optional<verify::Execution> execution_of_witness(const verify::Facts& facts, const Verdict& verdict, Budget& budget);
 
 }  // namespace clio::certificate

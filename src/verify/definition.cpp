@@ -41,7 +41,7 @@ struct View {
   Index past_of = kNone;
   std::map<Index, Index> last_in_past = {};
 
-  void look() {
+  void look(std::vector<Index> readings) {
     for (Index i = 0; i < order.size(); ++i) {
       require(place[order[i]] == kNone && f.ordered(view, order[i]), "an order names what does not belong there");
       place[order[i]] = i;
@@ -53,10 +53,9 @@ struct View {
     for (std::size_t cell = 0; cell < f.cells.size(); ++cell)
       for (std::size_t i = 0; i < f.cells[cell].version.size(); ++i)
         require(i < writers[cell].size() && order[writers[cell][i]] == f.cells[cell].version[i], "an order contradicts the versions of a list");
-    std::set<std::tuple<Index, Index, Index>> readings;  // session by session
-    for (Index r = 0; r < f.readings.size(); ++r)
-      if (const Index u = f.readings[r].unit; effective[u] && f.constrains(view, r)) readings.emplace(f.process(u), f.units[u].rank, r);
-    for (const auto& [process, rank, r] : readings) look_at_reading(r);
+    const auto in_session = [&](Index r) { return std::tuple(f.process(f.readings[r].unit), f.units[f.readings[r].unit].rank, r); };
+    std::sort(readings.begin(), readings.end(), [&](Index a, Index b) { return in_session(a) < in_session(b); });
+    for (const Index r : readings) look_at_reading(r);
   }
 
   void look_at_real_time() const {
@@ -167,18 +166,18 @@ bool Facts::precedes(Index a, Index b) const {
   return (!row.per_key || key(a) == key(b)) && ((extends('s') && session_ordered(a, b)) || (extends('t') && real_time_ordered(a, b)));
 }
 
-bool Facts::constrains(Index view, Index reading) const {
-  return row.agreed == Row::everyone || view == (row.agreed == Row::each_read ? reading : process(readings[reading].unit));
-}
-
 void require_satisfied(const Facts& f, const Execution& execution, Steps& steps) {
   std::vector<bool> effective(f.units.size());
   for (Index u = 0; u < f.units.size(); ++u) effective[u] = f.units[u].ok;
-  for (const auto& [view, order] : execution.orders)
+  for (const std::vector<Index>& order : execution.orders)
     for (const Index u : order) effective[u] = true;
   std::vector<Index> source(f.readings.size(), kNone);
-  std::set<Index> views;
-  if (f.row.agreed == Row::everyone) views.insert(0);
+  // Views that share an order are checked together, unless each has its own reads in it.
+  std::map<std::pair<std::size_t, Index>, std::vector<Index>> groups;  // by order and view: the readings to explain
+  const auto group_of = [&](Index view) -> std::vector<Index>& {
+    require(execution.order_of.contains(view), "an order is missing");
+    return groups[{execution.order_of.at(view), f.row.sees == "a" ? view : 0}];
+  };
   for (Index r = 0; r < f.readings.size(); ++r) {
     const Reading& reading = f.readings[r];
     if (!effective[reading.unit]) continue;
@@ -188,13 +187,12 @@ void require_satisfied(const Facts& f, const Execution& execution, Steps& steps)
     const bool possible = f.may_read(r, source[r]) && (source[r] == kNone || effective[source[r]]);
     const std::string wrong = !reading.wrong.empty() ? reading.wrong : !has_source ? "it has no source" : possible ? "" : "it cannot have read from there";
     require(wrong.empty(), "operation " + std::to_string(index(reading.op)) + " cannot be explained: " + wrong);
-    if (f.row.agreed != Row::everyone) views.insert(f.row.agreed == Row::each_read ? r : f.process(reading.unit));
+    group_of(f.view_of(r)).push_back(r);
   }
-  for (const Index view : views) {
-    const auto order = execution.orders.find(view);
-    require(order != execution.orders.end(), "an order is missing");
-    View{f, view, order->second, source, effective, steps}.look();
-    if (f.replayed()) require_replay(f, order->second, steps);
+  if (f.row.agreed == Row::everyone) group_of(0);
+  for (const auto& [group, readings] : groups) {
+    View{f, group.second, execution.orders[group.first], source, effective, steps}.look(readings);
+    if (f.replayed()) require_replay(f, execution.orders[group.first], steps);
   }
 }
 

@@ -58,9 +58,9 @@ struct Facts : Footprints {
   /// Throws an Answer for a history that cannot be certified. Lifetime: borrows all.
   Facts(const History& history, const Row& row, Steps& steps);
 
-  /// Whether the view's order holds the unit; whether it has to explain the reading.
+  /// Whether the view's order holds the unit; the view that has to explain the reading.
   [[nodiscard]] bool ordered(Index view, Index unit) const;
-  [[nodiscard]] bool constrains(Index view, Index reading) const;
+  [[nodiscard]] Index view_of(Index reading) const { return row.agreed == Row::everyone ? 0 : row.agreed == Row::each_read ? reading : process(readings[reading].unit); }
   [[nodiscard]] bool extends(char step) const { return row.base.find(step) != row.base.npos; }
   /// Session order and real time, as far as the row's order extends them.
   [[nodiscard]] bool precedes(Index a, Index b) const;
@@ -73,7 +73,8 @@ struct Facts : Footprints {
 /// What a certificate says that happened: sources by reading, orders of units by view. An unknown unit took effect where it stands in an order.
 struct Execution {
   std::map<Index, Index> source;
-  std::map<Index, std::vector<Index>> orders;
+  std::vector<std::vector<Index>> orders;
+  std::map<Index, std::size_t> order_of;  ///< by view; several views may share an order
 };
 /// Throws an Answer if the execution does not show that the history satisfies the row.
 void require_satisfied(const Facts& facts, const Execution& execution, Steps& steps);

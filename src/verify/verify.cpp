@@ -108,7 +108,8 @@ class Reader {
     if (kind == "source" && named.size() == 1) {
       execution_.source[reading(first)] = named[0];
     } else if (kind == "order" && std::count(named.begin(), named.end(), kNone) == 0) {
-      for (; !first.empty(); steps_.take(named.size())) execution_.orders[view(take(first, ','))] = named;
+      while (!first.empty()) execution_.order_of[view(take(first, ','))] = execution_.orders.size();
+      execution_.orders.push_back(std::move(named));
     } else {
       unreadable(kind);
     }
@@ -224,14 +225,14 @@ class Reader {
   }
   void base(Index v) {
     const Index a = unit(word()), b = follow(v, a, kNone);
-    const bool own_source = letters_ == "r" && f_.row.sees == "a" && f_.constrains(v, last_read_);  // nobody returns what is not there yet
+    const bool own_source = letters_ == "r" && f_.row.sees == "a" && v == f_.view_of(last_read_);  // nobody returns what is not there yet
     const bool extended = letters_.find_first_not_of(std::string(f_.row.base) + 'v') == letters_.npos;
     require(!letters_.empty() && (own_source || extended), "the model's order need not extend this");
     if (a != b) clause_.push_back(before(v, a, b));
   }
   void sees(Index v) {
     const Index r = reading(word()), w = source(word()), other = unit(word()), own = f_.readings[r].unit, end = follow(v, other, r);
-    const bool possible = f_.constrains(v, r) && end == own && other != own && other != w && f_.writes(other, f_.readings[r].cell);
+    const bool possible = v == f_.view_of(r) && end == own && other != own && other != w && f_.writes(other, f_.readings[r].cell);
     require(possible, "the read is not the one that has to see it");
     const bool causal = f_.row.sees == "+" && letters_.find_first_not_of("sr") == letters_.npos;
     const bool named = (" " + std::string(f_.row.sees) + " ").find(" " + letters_ + " ") != letters_.npos;
