@@ -307,6 +307,7 @@ class Verdict:
     explanation -- why it is violated or unknown; empty if it is satisfied
     operations  -- those of the counterexample, which violate the model on their own
     warnings    -- what makes the answer weaker than it looks
+    advice      -- if a limit left it unknown: what in the workload makes the question hard
     details     -- all that Clio says of this model: the member `results` in docs/schema/check.schema.json
     """
 
@@ -315,6 +316,7 @@ class Verdict:
         self.answer: str = result["verdict"]
         self.explanation: str = result["violation"]["explanation"] if "violation" in result else result.get("reason", "")
         self.warnings = warnings
+        self.advice: List[str] = []
         self.details = result
         self._source = source
 
@@ -332,7 +334,7 @@ class Verdict:
         return self.answer == "satisfied"
 
     def __str__(self) -> str:
-        return f"{self.model} is {self.answer}" + (f": {self.explanation}" if self.explanation else "")
+        return f"{self.model} is {self.answer}" + (f": {self.explanation}" if self.explanation else "") + "".join(f"\n{fact}" for fact in self.advice)
 
     def __repr__(self) -> str:
         return f"<{self}>"
@@ -422,6 +424,9 @@ def check(history: History, models: Union[str, List[str], Tuple[str, ...], None]
         raise Error(source.place + (f"line {line}: " if line else "") + message)
     warnings = judged.get("warnings", [])
     verdicts = [Verdict(result, warnings, source) for result in judged["results"]]
+    for verdict in verdicts:
+        if "advice" in judged and verdict.model in judged["advice"]["models"]:
+            verdict.advice = judged["advice"]["hard"]
     return verdicts[0] if isinstance(models, str) else Verdicts(verdicts, judged["strongest"], warnings)
 
 

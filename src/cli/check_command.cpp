@@ -265,7 +265,7 @@ class CheckCommand final : public Command {
     ++counts_[static_cast<std::size_t>(exit_status_of(judgement))];
     outcome_ = worse(outcome_, exit_status_of(judgement));
     if (!dot_.empty()) dot_clusters_ += dot_cluster(judgement);
-    if (!junit_.empty()) junit_suites_ += junit_suite(judgement);
+    if (!junit_.empty()) junit_suites_ += junit_suite(judgement, text_.longer_search);
     if (json_) {
       JsonOptions options = json_options_;
       options.witness = witness_;

@@ -1,6 +1,7 @@
 #include "src/report/junit.hpp"
 
 #include "adapters/formats/lecture/lecture.hpp"
+#include "src/judgement/advice.hpp"
 #include "src/report/junit_document.hpp"
 #include "src/text/words.hpp"
 
@@ -57,13 +58,17 @@ std::string cases(const Judgement& judgement, JUnitCounts& counts) {
 
 }  // namespace
 
-std::string junit_suite(const Judgement& judgement) {
+std::string junit_suite(const Judgement& judgement, const std::string& longer_search) {
   JUnitCounts counts;
   const std::string body = cases(judgement, counts);
   std::chrono::nanoseconds time{0};
   for (const Verdict& verdict : judgement.verdicts) time += verdict.spent;
   std::string warnings;
   for (const std::string& warning : judgement.warnings) warnings += "warning: " + warning + "\n";
+  if (const auto advice = judgement.judged() ? advice_on(judgement.history(), judgement.verdicts, longer_search) : std::nullopt) {
+    for (const std::string& fact : advice->hard) warnings += fact + "\n";
+    if (!advice->command.empty()) warnings += "To search longer: " + advice->command + "\n";
+  }
   return junit_suite(judgement.path, counts, time, body, warnings);
 }
 

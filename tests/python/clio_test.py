@@ -372,6 +372,12 @@ class JudgingTest(ClioTest):
         self.assertFalse(clio.check(untimed, "linearizable"))
         self.assertEqual(clio.check(untimed, ["linearizable", "sequential"]).answer, "unknown")
 
+    def test_an_answer_that_a_limit_left_unknown_has_advice(self):
+        repeated = [{"process": i % 3, "op": "read" if i % 2 else "write", "key": "x", "value": 1} for i in range(600)]
+        verdict = clio.check(repeated, "causal", timeout=1e-9)
+        self.assertIn("300 of 300 reads could have come from several writes", verdict.advice[0])
+        self.assertIn(verdict.advice[0], str(verdict))
+
     def test_a_long_search_can_be_interrupted(self):
         judge = """if True:
             import sys

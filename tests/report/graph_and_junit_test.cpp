@@ -32,6 +32,11 @@ TEST(JUnit, MakesAViolationAFailureAndAnUndecidedModelAnError) {
   EXPECT_TRUE(has(report, "<error type=\"undecided\" message=\"the time limit of 1 s was reached\"/>")) << report;
 }
 
+TEST(JUnit, SaysHowToSearchLonger) {
+  const std::string report = junit_report(junit_suite(test::made_judgement(), "clio check -m pram"));
+  EXPECT_TRUE(has(report, "To search longer: clio check -m pram")) << report;
+}
+
 TEST(JUnit, SkipsViolationsThatNobodyAskedAbout) {
   Judgement judgement = test::made_judgement();
   judgement.classified = true;
