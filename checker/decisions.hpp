@@ -12,6 +12,6 @@ namespace clio {
 /// What check() does: runs the schedule of the models, checks the evidence of each answer, and passes the answer on to the models that
 /// it settles. The verdicts are in the order of `models`. Tests lower `at_once_max` to send tiny histories through the stages.
 [[nodiscard]] std::vector<Verdict> decide_models(const BaseRelations& relations, std::span<const Model* const> models,
-                                                 const CheckOptions& options, std::size_t at_once_max = kSearchedAtOnceMax);
+                                                 const CheckOptions& options, std::size_t at_once_max = kTinyHistoryMax);
 
 }  // namespace clio

@@ -149,12 +149,12 @@ Finding Schedule::on_path(const Model& model, Path path, Budget& budget) {
 }
 
 /// The turn has one thread, because threads that share it would make its end a matter of chance.
-Finding Schedule::for_a_turn(const Model& model, Path path, Budget& budget) {
+Finding Schedule::search_for_a_turn(const Model& model, Budget& budget) {
   Limits limits = budget.limits();
   limits.jobs = 1;
   Budget one_thread(limits, budget.time_left());
   Budget turn(one_thread, short_turn(relations_->participant_count()));
-  return on_path(model, path, turn);
+  return on_path(model, Path::search, turn);
 }
 
 Finding Schedule::attempt(const Model& model, Stage stage, Budget& budget) {
@@ -169,10 +169,9 @@ Finding Schedule::attempt(const Model& model, Stage stage, Budget& budget) {
     return attempt_linearizable(*relations_, budget, stage == Stage::trial ? Effort::thorough : Effort::brief);
   }
   switch (stage) {
-    case Stage::fast:
-      return searches_order(model) && asked_.size() > 1 ? for_a_turn(model, Path::fast, budget) : on_path(model, Path::fast, budget);
+    case Stage::fast: return on_path(model, Path::fast, budget);
     case Stage::guess: return on_path(model, Path::guess, budget);
-    case Stage::trial: return for_a_turn(model, Path::search, budget);
+    case Stage::trial: return search_for_a_turn(model, budget);
     case Stage::search: break;
   }
   return on_path(model, Path::search, budget);
@@ -183,7 +182,7 @@ Finding decide_by_schedule(const History& history, const Model& model, Budget& b
   Schedule schedule(relations, {&model});
   Finding own;
   for (const Stage stage : kStages) {
-    if (stage == Stage::trial && Schedule::only_takes_turns(model, stage)) continue;
+    if (Schedule::only_takes_turns(model, stage)) continue;
     for (const Model* next : schedule.models(stage)) {
       if (*next != model && stage == Stage::trial) continue;  // too long for one of many parts
       Finding finding = schedule.attempt(*next, stage, budget);

@@ -18,7 +18,7 @@ namespace clio {
 class Schedule {
  public:
   /// `asked`: models that apply to the history. A history of at most `at_once_max` participants has one stage and no helpers.
-  Schedule(const BaseRelations& relations, std::vector<const Model*> asked, std::size_t at_once_max = kSearchedAtOnceMax);
+  Schedule(const BaseRelations& relations, std::vector<const Model*> asked, std::size_t at_once_max = kTinyHistoryMax);
 
   [[nodiscard]] const Inference& inference() const { return inference_; }
   /// The models of a stage, helpers included.
@@ -43,7 +43,7 @@ class Schedule {
   [[nodiscard]] unsigned stages_of(const Model& model) const;
   [[nodiscard]] unsigned stages_of_helper(const Model& model) const;
   [[nodiscard]] Finding on_path(const Model& model, Path path, Budget& budget);
-  [[nodiscard]] Finding for_a_turn(const Model& model, Path path, Budget& budget);
+  [[nodiscard]] Finding search_for_a_turn(const Model& model, Budget& budget);
 
   const BaseRelations* relations_;
   std::vector<const Model*> asked_;

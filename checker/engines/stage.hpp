@@ -17,7 +17,7 @@ enum class Stage : std::uint8_t {
 inline constexpr Stage kStages[] = {Stage::fast, Stage::guess, Stage::trial, Stage::search};
 
 /// A history with at most this many participants is searched at once, because that costs less than the other stages.
-inline constexpr std::size_t kSearchedAtOnceMax = 16;
+inline constexpr std::size_t kTinyHistoryMax = 16;
 
 /// The length of a short turn of a search over `operations`, in calls of Budget::spent().
 [[nodiscard]] constexpr std::uint64_t short_turn(std::size_t operations) {

@@ -49,8 +49,8 @@ mutant(NAME register_search_writes_for_open_reads_only TESTS clio_linearizable_t
   REPLACE "const bool later = false;"
   CAUGHT_BY "${agreement}/TwoValues:${agreement}/ThreeValuesLong")
 mutant(NAME register_search_spends_the_patient_write TESTS clio_linearizable_tests FILE ${folder}/register_system.cpp
-  FIND "at_slot(slot).settled < at_slot(urgent).settled) urgent = slot;"
-  REPLACE "at_slot(slot).settled > at_slot(urgent).settled) urgent = slot;"
+  FIND "item.settled < at_slot(urgent).settled"
+  REPLACE "item.settled > at_slot(urgent).settled"
   CAUGHT_BY "${agreement}/TwoValues:${agreement}/ThreeValuesLong")
 mutant(NAME register_search_takes_touching_suppliers_for_late TESTS clio_linearizable_tests FILE ${folder}/register_system.cpp
   FIND "needed_by >= future.next_write;"

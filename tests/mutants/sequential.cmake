@@ -42,3 +42,6 @@ mutant(NAME along_times_commits_another_state FILE checker/engines/along_times/b
 mutant(NAME along_times_ignores_versions FILE checker/engines/along_times/timetable.cpp TESTS ${tests}
   FIND "if (updates == 0) return false;" REPLACE "return false;"
   CAUGHT_BY "AlongTimes.FollowsVersionsWhereTheClocksSayNothing")
+mutant(NAME text_reads_take_any_base_for_the_only_one FILE ${part}/text_reads.cpp TESTS ${tests}
+  FIND "} else if (std::exchange(found, at->second)) {" REPLACE "} else if (std::exchange(found, at->second) && text.empty()) {"
+  CAUGHT_BY "TextReads.*")

@@ -5,6 +5,7 @@
 #include <span>
 
 #include "checker/check.hpp"
+#include "checker/decisions.hpp"
 #include "checker/engines/engine.hpp"
 #include "tests/oracle/evidence_agreement.hpp"
 #include "tests/oracle/reference_evaluator.hpp"
@@ -33,12 +34,13 @@ class OperationsCompared final : public Comparison {
     for (const Model* model : operation_models()) {
       if (!reference_.applies(*model) || (model->needs_times && !history_.timed())) continue;
       const bool holds = reference_.satisfies(*model);
-      for (const Path path : {Path::automatic, Path::fast, Path::complete}) {
+      for (const Path path : {Path::automatic, Path::fast, Path::guess, Path::search, Path::complete}) {
         if (path != Path::automatic && !every_path) continue;
         Budget budget{Limits{}};
         const Finding finding = decide(relations, *model, budget, path);
         const std::string where = std::string(model->id) + " (" + std::string(name_of(path)) + ", " + finding.engine + "): ";
-        if (!agrees(finding.answer, finding.reason, holds, path == Path::fast, where)) continue;
+        if (path == Path::guess && finding.answer == Answer::violated) complain() << where << "a guess claims a violation";
+        if (!agrees(finding.answer, finding.reason, holds, path == Path::fast || path == Path::guess, where)) continue;
         holds ? witness(*model, finding.witness, where, true) : violation(*model, finding.core, where + "core");
       }
     }
@@ -47,7 +49,11 @@ class OperationsCompared final : public Comparison {
 
   std::string evidence() {
     const BaseRelations relations(history_);
-    for (const Verdict& verdict : classify(history_)) {
+    std::vector<Verdict> verdicts = classify(history_);
+    std::vector<const Model*> models;
+    for (const Verdict& verdict : verdicts) models.push_back(verdict.model);
+    for (Verdict& staged : decide_models(relations, models, {.witness = true}, 0)) verdicts.push_back(std::move(staged));
+    for (const Verdict& verdict : verdicts) {
       const Model& model = *verdict.model;
       const std::string where = "check, " + std::string(model.id) + " (" + verdict.engine + "): ";
       const bool holds = reference_.satisfies(model);

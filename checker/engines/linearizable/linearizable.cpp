@@ -9,6 +9,7 @@
 
 #include <algorithm>
 #include <atomic>
+#include <optional>
 
 #include "checker/engines/engine.hpp"
 #include "checker/engines/linearizable/attempt.hpp"
@@ -23,9 +24,6 @@ namespace {
 using linearizable::KeyFinding;
 using linearizable::ZonesFinding;
 
-// The longest turn of a key, as a multiple of its first.
-constexpr std::uint64_t kBriefRound = 4, kThoroughRound = 256, kEndlessRound = ~std::uint64_t{0};
-
 /// The keys that zones do not decide.
 class Searched {
  public:
@@ -36,21 +34,22 @@ class Searched {
                      [&](std::size_t a, std::size_t b) { return relations_.on_key(keys_[a]).size() > relations_.on_key(keys_[b]).size(); });
   }
 
-  void judge(std::uint64_t last_round) {
+  /// Without an `effort` the turns grow without end.
+  void judge(std::optional<Effort> effort) {
     constexpr std::uint64_t kFirstTurn = 1 << 11;  // steps, and so many times as many for each operation
     constexpr std::uint64_t kStepsOfOperation = 8, kLonger = 4;
     budget_.phase("linearizability, key by key", keys_.size());
     std::vector<std::size_t> left = turns_;
-    for (std::uint64_t round = 1; round <= last_round && !left.empty() && violated_ == nullptr && !budget_.spent_now(); round *= kLonger) {
-      const bool endless = left.size() == 1 && last_round == kEndlessRound;
-      if (left.size() == 1 && !endless) round = last_round;
+    for (std::uint64_t round = 1; !left.empty() && violated_ == nullptr && !budget_.spent_now(); round *= kLonger) {
       std::vector<std::uint8_t> over(left.size());  // the turn alone
       const std::size_t first_violated = first_false(left.size(), budget_.jobs(), [&](std::size_t i) {
         KeyFinding& finding = findings_[left[i]];
         const KeyId key = keys_[left[i]];
-        Budget turn(budget_, round * (kFirstTurn + kStepsOfOperation * relations_.on_key(key).size()));
-        finding = linearizable::decide_key(relations_, key, endless ? budget_ : turn, path_);
-        over[i] = finding.answer == Answer::unknown && turn.turn_over();
+        const std::uint64_t longest = longest_turn(key, effort);
+        const std::uint64_t steps = left.size() == 1 ? longest : std::min(longest, round * (kFirstTurn + kStepsOfOperation * relations_.on_key(key).size()));
+        Budget turn(budget_, steps);
+        finding = linearizable::decide_key(relations_, key, left.size() == 1 && !effort ? budget_ : turn, path_);
+        over[i] = finding.answer == Answer::unknown && turn.turn_over() && steps < longest;
         if (over[i] == 0) budget_.advance(++done_);
         return finding.answer != Answer::violated;
       });
@@ -68,6 +67,13 @@ class Searched {
   [[nodiscard]] const std::vector<KeyFinding>& findings() const { return findings_; }  ///< by position in keys()
 
  private:
+  [[nodiscard]] std::uint64_t longest_turn(KeyId key, std::optional<Effort> effort) const {
+    constexpr std::uint64_t kBrief = 1 << 13, kBriefOfOperation = 32, kThoroughOfAllKeys = 1 << 20;
+    if (!effort) return ~std::uint64_t{0};
+    const std::uint64_t brief = kBrief + kBriefOfOperation * relations_.on_key(key).size();
+    return *effort == Effort::brief ? brief : 2 * brief + kThoroughOfAllKeys / keys_.size();
+  }
+
   const BaseRelations& relations_;
   Budget& budget_;
   Path path_;
@@ -93,7 +99,7 @@ std::vector<OpId> joined(std::span<const KeyId> zoned, ZonesFinding zones, const
   return witness;
 }
 
-Finding decide_key_by_key(const BaseRelations& relations, Budget& budget, Path path, std::uint64_t last_round) {
+Finding decide_key_by_key(const BaseRelations& relations, Budget& budget, Path path, std::optional<Effort> effort) {
   if (relations.history().empty()) return Finding::satisfied("no operations");
   if (!relations.history().timed()) return Finding::unknown("none", "the history has no times");
   std::vector<KeyId> zoned, others;
@@ -107,7 +113,7 @@ Finding decide_key_by_key(const BaseRelations& relations, Budget& budget, Path p
   if (zones.core) return Finding::violated(methods, std::move(*zones.core));
 
   Searched searched(relations, budget, path, std::move(others));
-  searched.judge(last_round);
+  searched.judge(effort);
   if (const KeyFinding* violated = searched.violated()) {
     Finding finding = Finding::violated(violated->method, violated->core);
     finding.first_wrong = violated->first_wrong;
@@ -123,11 +129,11 @@ Finding decide_key_by_key(const BaseRelations& relations, Budget& budget, Path p
 }  // namespace
 
 Finding attempt_linearizable(const BaseRelations& relations, Budget& budget, Effort effort) {
-  return decide_key_by_key(relations, budget, Path::automatic, effort == Effort::brief ? kBriefRound : kThoroughRound);
+  return decide_key_by_key(relations, budget, Path::automatic, effort);
 }
 
 Finding decide_linearizable(const BaseRelations& relations, Budget& budget, Path path) {
-  if (path != Path::guess) return decide_key_by_key(relations, budget, path == Path::search ? Path::automatic : path, kEndlessRound);
+  if (path != Path::guess) return decide_key_by_key(relations, budget, path == Path::search ? Path::automatic : path, std::nullopt);
   Finding finding = attempt_linearizable(relations, budget, Effort::brief);
   return finding.answer == Answer::violated ? Finding::unknown(std::move(finding.engine), "no guess fits") : finding;
 }

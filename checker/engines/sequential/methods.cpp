@@ -69,10 +69,9 @@ Attempt by_search(const Part& part, Budget& budget) {
   return decide_by_specification(part.relations, part.keys, {}, budget);
 }
 
-template <Attempt (*kMethod)(const Part&, Budget&)>
-Attempt for_a_turn(const Part& part, Budget& budget) {
+Attempt by_short_search(const Part& part, Budget& budget) {
   Budget turn(budget, short_turn(size_of(part)));
-  return kMethod(part, turn);
+  return by_search(part, turn);
 }
 
 struct StagedMethod {
@@ -84,9 +83,9 @@ struct StagedMethod {
 constexpr StagedMethod kStagedMethods[] = {
     {Stage::fast,   by_clusters},
     {Stage::fast,   by_text_reads},
-    {Stage::fast,   for_a_turn<by_certain_reads>},  // the order of the writes is still a search
+    {Stage::fast,   by_certain_reads},
     {Stage::guess,  along_times<Effort::brief>},
-    {Stage::trial,  for_a_turn<by_search>},
+    {Stage::trial,  by_short_search},
     {Stage::trial,  along_times<Effort::thorough>},
     {Stage::search, by_clusters},
     {Stage::search, by_search},

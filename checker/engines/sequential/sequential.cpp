@@ -53,7 +53,7 @@ bool on_path(Stage stage, Path path) {
 
 Finding decide_session_orders(const BaseRelations& relations, Scope scope, Budget& budget, Path path, UnknownCas unknown_cas) {
   if (path == Path::complete) return sequential::Parts(relations, scope, unknown_cas).decide_by_general_search(budget);
-  const bool at_once = path == Path::automatic && (sources_are_certain(relations) || relations.participant_count() <= kSearchedAtOnceMax);
+  const bool at_once = path == Path::automatic && (sources_are_certain(relations) || relations.participant_count() <= kTinyHistoryMax);
   LinearizationAttempts linearization(relations, scope);
   if (at_once ? scope == Scope::all_keys : on_path(Stage::guess, path)) {
     if (std::optional<Finding> finding = linearization.attempt(Effort::brief, budget)) return *std::move(finding);
