@@ -60,6 +60,7 @@ TEST(AmbiguousCas, KeepsItsSourcesIfTheViolationNeedsWhatItFound) {
   const Verdict verdict = check(history, kWeakCausal);
   ASSERT_TRUE(verdict.counterexample);
   EXPECT_EQ(verdict.counterexample->operations.size(), history.size());
+  EXPECT_EQ(verdict.counterexample->explanation.find("plain write"), std::string::npos);
 }
 
 }  // namespace
