@@ -51,3 +51,12 @@ mutant(NAME orders_forget_versions TESTS clio_transactional_tests FILE ${folder}
 mutant(NAME orders_blame_one_circle_of_several TESTS clio_transactional_tests FILE ${folder}/order_choices.cpp
   FIND "if (solver.blames(switches[i])) fewer" REPLACE "if (i == 0) fewer"
   CAUGHT_BY "${orders}:OrderSteps.*")
+mutant(NAME transactions_ignore_the_guess_of_time TESTS clio_transactional_tests FILE ${folder}/guesses.cpp
+  FIND "return 10 * certain >= accesses.read_count() &&" REPLACE "return false &&"
+  CAUGHT_BY "TransactionalStages.*")
+mutant(NAME transactions_take_the_unambiguous_part_for_the_whole TESTS clio_transactional_tests FILE ${folder}/transactional.cpp
+  FIND "finding.answer != Answer::satisfied || derived.unambiguous()" REPLACE "true"
+  CAUGHT_BY "TransactionalStages.*")
+mutant(NAME likelihood_ignores_versions TESTS clio_transactional_tests FILE checker/engines/likelihood.cpp
+  FIND "if (!history.columns().version.empty()) list_versions();" REPLACE ""
+  CAUGHT_BY "Likelihood.*")

@@ -55,7 +55,7 @@ TEST(TransactionalStages, UnambiguousReadsTellTheTimeOfAFileWithoutTimes) {
   for (std::uint64_t seed = 1; seed <= 3; ++seed) {
     const History history = sessions_one_after_the_other(seed);
     EXPECT_EQ(answer_of_stage(history, kSerializable, Path::fast), Answer::unknown);
-    for (const Model* model : {&kSerializable, &kSnapshotIsolation, &kCausalConvergent}) {
+    for (const Model* model : {&kSerializable, &kSnapshotIsolation, &kCausalConvergent, &kAdyaSerializable}) {
       EXPECT_EQ(answer_of_stage(history, *model, Path::search, 200'000), Answer::satisfied) << model->id << ", seed " << seed;
     }
   }

@@ -575,7 +575,7 @@ Ruling judge_orders(const Transactions& transactions, const Model& model, Budget
   if (model.extends == Base::reads_from) {
     Model with_sessions = model;
     with_sessions.extends = Base::causal;
-    Budget turn(budget, 8 * transactions.size() + 10'000);
+    Budget turn(budget, 8 * transactions.size() + 128 * std::uint64_t{transactions.read_count()} + 10'000);
     Ruling ruling = Orders(transactions, with_sessions, turn).run();
     if (!ruling.spent && ruling.conflicts.empty()) return ruling;
     if (budget.spent_now()) return spent();  // its conflicts are the stronger row's alone

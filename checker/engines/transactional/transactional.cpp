@@ -5,7 +5,7 @@
 // The stages. `fast` judges the reads that have one possible source. `guess` tries the likeliest sources, then a serial order along the recorded times, which proves every row but those of
 // real time. Both have a turn that is linear in the history. `search` has no limit but the budget.
 //
-// Where a file has no times and its order is no guess of them, an order that explains the unambiguous reads stands for time. Tested by tests/transactional/stages_test.cpp.
+// Tested by tests/transactional/stages_test.cpp.
 
 #include <array>
 #include <mutex>
@@ -13,11 +13,12 @@
 #include <string>
 #include <vector>
 
-#include "checker/engines/along_times.hpp"
 #include "checker/engines/engine.hpp"
 #include "checker/engines/reservation.hpp"
 #include "checker/engines/merged_order.hpp"
 #include "checker/engines/specification_search.hpp"
+#include "checker/engines/stage.hpp"
+#include "checker/engines/transactional/guesses.hpp"
 #include "checker/engines/transactional/source_search.hpp"
 
 namespace clio {
@@ -25,17 +26,6 @@ namespace clio {
 using namespace transactional;
 
 constexpr std::uint64_t kSerialStatesMax = 100'000;
-constexpr std::size_t kSearchedAtOnceMax = 64;  // operations; for so few the search is quicker than the stages before it
-
-static bool has_sources(Object object) { return object == Object::register_ || object == Object::set || object == Object::list; }
-
-static std::vector<KeyId> keys_in_use(const BaseRelations& relations) {
-  std::vector<KeyId> keys;
-  for (std::size_t k = 0; k < relations.history().key_count(); ++k) {
-    if (!relations.on_key(id_at<KeyId>(k)).empty()) keys.push_back(id_at<KeyId>(k));
-  }
-  return keys;
-}
 
 /// A serializable row by specification.
 static Finding search_serial_order(const BaseRelations& relations, const Model& row, Budget& budget, std::uint64_t states_max = kNoStatesMax) {
@@ -69,52 +59,9 @@ class SerialOrders {
   std::array<std::optional<Finding>, 2> known_;
 };
 
-/// An order that is looked for once and serves all rows and threads. A look that the budget cut short does not count.
-class SharedOrder {
- public:
-  /// Empty: `look` has found none.
-  template <class Look>
-  std::span<const OpId> get(Budget& budget, Look look) {
-    const std::lock_guard lock(mutex_);
-    if (!order_) {
-      std::vector<OpId> found = look();
-      if (found.empty() && budget.spent_now()) return {};
-      order_ = std::move(found);
-    }
-    return *order_;
-  }
-
- private:
-  std::mutex mutex_;
-  std::optional<std::vector<OpId>> order_;
-};
-
-/// How often a stage that may not search for long asks its budget.
-static std::uint64_t linear_turn(const Accesses& accesses) { return 32 * std::uint64_t{accesses.relations().participant_count()} + 50'000; }
-
-static std::vector<OpId> witness_of(const Transactions& transactions, const Ruling& ruling) {
-  std::vector<OpId> witness;
-  witness.reserve(ruling.order.size());
-  for (const Node node : ruling.order) witness.push_back(transactions.op(node));
-  return witness;
-}
-
-/// Whether the unambiguous reads guess time better than the file's order: there are enough of them, and more than a few stand before their sources.
-static bool needs_guess_of_time(const Accesses& accesses) {
-  if (accesses.history().timed() || accesses.all_certain() || accesses.relations().participant_count() <= kSearchedAtOnceMax) return false;
-  std::size_t certain = 0, before_source = 0;
-  for (std::size_t i = 0; i < accesses.read_count(); ++i) {
-    const ExternalRead& read = accesses.external_read(i);
-    if (read.source >= kOpen) continue;
-    ++certain;
-    if (read.op < read.source) ++before_source;
-  }
-  return 10 * certain >= accesses.read_count() && 20 * before_source > certain;
-}
-
 struct TransactionalEngine::Derived {
-  Derived(const BaseRelations& relations, UnknownCas unknown_cas) : serial_orders(relations) {
-    if (has_sources(relations.history().object())) accesses_if_any.emplace(relations, unknown_cas);
+  Derived(const BaseRelations& relations, UnknownCas unknown_cas) : serial_orders(relations), guesses(relations) {
+    if (reads_have_sources(relations.history().object())) accesses_if_any.emplace(relations, unknown_cas);
   }
 
   /// Precondition: the object has sources.
@@ -129,21 +76,11 @@ struct TransactionalEngine::Derived {
   }
 
   /// An order of the transactions that stands for time. Empty: the history's times or the file's order do.
-  [[nodiscard]] std::span<const OpId> time(Budget& budget) {
-    return guessed_time.get(budget, [&] {
-      if (!needs_guess_of_time(accesses())) return std::vector<OpId>();
-      for (const Model* model : {&kSerializable, &kSnapshotIsolation}) {
-        Budget turn(budget, 8 * linear_turn(accesses()));  // without the guess a search has little hope
-        const Ruling ruling = judge(with_certain_sources(), *model, turn, Wanted::first);
-        if (!ruling.order.empty()) return witness_of(with_certain_sources(), ruling);
-      }
-      return std::vector<OpId>();
-    });
-  }
+  [[nodiscard]] std::span<const OpId> time(Budget& budget) { return needs_guess_of_time(accesses()) ? guesses.time(with_certain_sources(), budget) : std::span<const OpId>(); }
 
   std::optional<Accesses> accesses_if_any;
   SerialOrders serial_orders;
-  SharedOrder guessed_time, along_times;
+  Guesses guesses;
   std::once_flag transactions_once;
   std::optional<Transactions> transactions;
 };
@@ -198,26 +135,6 @@ std::optional<Finding> decide_as_operations(const BaseRelations& relations, cons
   return finding;
 }
 
-/// What a serial order that keeps session order proves of a row without real time.
-Finding proved_by_serial_order(const BaseRelations& relations, const Model& model, std::span<const OpId> order) {
-  const History& h = relations.history();
-  Finding finding = Finding::satisfied("along times");
-  if (model.agreed_by != Agreement::everyone) return finding;
-  finding.witness.assign(order.begin(), order.end());
-  if (h.object() != Object::register_) return finding;
-  finding.sources.assign(h.size(), kNoOp);
-  std::vector<OpId> last_write(h.key_count(), kNoOp);
-  for (const OpId first : order) {
-    for (std::size_t i = 0; i < h.length_of(h.transaction(first)); ++i) {
-      const OpId op = id_at<OpId>(index(first) + i);
-      OpId& last = last_write[index(h.key(op))];
-      if (relations.reads(op) && last != kNoOp && h.transaction(last) != h.transaction(op)) finding.sources[index(op)] = last;
-      if (relations.writes(op)) last = op;
-    }
-  }
-  return finding;
-}
-
 /// Judges the reads that have one possible source. Satisfied means only that these fit.
 Finding judge_certain(const Transactions& transactions, const Model& model, Budget& budget) {
   const char* const engine = engine_over_transactions(model);
@@ -231,6 +148,21 @@ Finding judge_certain(const Transactions& transactions, const Model& model, Budg
 
 /// Whether the row asks for one order, which is hard to find even where all sources are known.
 bool asks_for_order(const Model& model) { return model.sees == Visibility::prefix || model.sees == Visibility::snapshot || model.sees == Visibility::arbitrated_before; }
+
+/// The row with session order, which implies it. Stores nearly always keep session order, and without it wrong sources are slow to show.
+Model with_sessions(Model model) {
+  if (asks_for_order(model) && model.extends == Base::reads_from) model.extends = Base::causal;
+  return model;
+}
+
+/// Where an order that keeps session order stands for time, the row with session order gets a turn first.
+Finding search_ambiguous(const Accesses& accesses, const Model& model, Budget& budget, std::span<const OpId> time) {
+  if (const Model stronger = with_sessions(model); !time.empty() && stronger.extends != model.extends) {
+    Budget turn(budget, 4 * short_turn(accesses.relations().participant_count()));
+    if (Finding finding = search_sources(accesses, stronger, turn, Choosable::ambiguous, time); finding.answer == Answer::satisfied) return finding;
+  }
+  return search_sources(accesses, model, budget, Choosable::ambiguous, time);
+}
 
 bool any_certain(const Accesses& accesses) {
   for (std::size_t read = 0; read < accesses.read_count(); ++read) {
@@ -255,9 +187,9 @@ Finding TransactionalEngine::decide(const Model& model, Budget& budget, Path pat
   if (path != Path::complete) {
     if (std::optional<Finding> finding = decide_as_operations(*relations_, model, budget, path)) return *std::move(finding);
   }
-  const bool sources = has_sources(relations_->history().object());
+  const bool sources = reads_have_sources(relations_->history().object());
   const bool unambiguous = derived().unambiguous();
-  const bool all_stages = path == Path::automatic && !unambiguous && relations_->participant_count() > kSearchedAtOnceMax;
+  const bool all_stages = path == Path::automatic && !unambiguous && relations_->participant_count() > kUnpreparedSearchMax;
   const auto by_sources = [&](Path stage) { return sources ? decide_from_sources(model, budget, stage) : Finding::unknown("search by specification", "only a search decides it"); };
   if (path == Path::fast || all_stages) {
     Finding finding = by_sources(Path::fast);
@@ -267,9 +199,7 @@ Finding TransactionalEngine::decide(const Model& model, Budget& budget, Path pat
     Finding finding = by_sources(Path::guess);
     const bool along_times = !unambiguous && model.extends != Base::causal_and_real_time && !(sources && sessions_listed_apart(relations_->history()));
     if (finding.answer == Answer::unknown && along_times) {
-      const std::span<const OpId> order = derived().along_times.get(
-          budget, [&] { return order_along_times(*relations_, keys_in_use(*relations_), Effort::brief, budget).value_or(std::vector<OpId>()); });
-      if (!order.empty()) finding = proved_by_serial_order(*relations_, model, order);
+      if (std::optional<Finding> serial = derived().guesses.along_times(model, budget)) return *std::move(serial);
     }
     if (!all_stages || finding.answer != Answer::unknown) return finding;
   }
@@ -281,30 +211,30 @@ Finding TransactionalEngine::decide_from_sources(const Model& model, Budget& bud
   Derived& derived = this->derived();
   const Accesses& accesses = derived.accesses();
   const char* const engine = engine_over_transactions(model);
-  if (path == Path::automatic && !accesses.all_certain() && relations_->participant_count() > kSearchedAtOnceMax) {
+  if (path == Path::automatic && !accesses.all_certain() && relations_->participant_count() > kUnpreparedSearchMax) {
     if (Finding finding = decide_from_sources(model, budget, Path::fast); finding.answer != Answer::unknown) return finding;
   }
   const Reservation reservation(budget, accesses.bytes() + Transactions::bytes(accesses));
   if (path == Path::guess) {
     if (accesses.all_certain() || !accesses.inconsistencies().empty()) return Finding::unknown(engine, "there are no sources to guess");
     const std::span<const OpId> time = asks_for_order(model) ? derived.time(budget) : std::span<const OpId>();  // weaker rows often do without
-    Budget turn(budget, linear_turn(accesses));
-    return try_likeliest_sources(accesses, model, turn, time);
+    Budget turn(budget, short_turn(relations_->participant_count()));
+    return try_likeliest_sources(accesses, with_sessions(model), turn, time);
   }
   if (!accesses.inconsistencies().empty()) return Finding::violated("values", accesses.closed(accesses.inconsistencies().front().operations));
   if (path == Path::fast) {
-    const Finding ambiguous = Finding::unknown(engine, accesses.all_certain() ? accesses.undecidable() : "some reads have several possible sources");
+    Finding ambiguous = Finding::unknown(engine, accesses.all_certain() ? accesses.undecidable() : "some reads have several possible sources");
     if (!accesses.all_certain() && !any_certain(accesses)) return ambiguous;
-    Budget turn(budget, linear_turn(accesses));
+    Budget turn(budget, short_turn(relations_->participant_count()));
     Finding finding = judge_certain(derived.with_certain_sources(), model, asks_for_order(model) ? turn : budget);
     if (turn.turn_over() && finding.answer == Answer::unknown) return Finding::unknown(engine, "only a search decides it");
     if (finding.answer != Answer::satisfied || derived.unambiguous()) return finding;
-    if (model == kSerializable && needs_guess_of_time(accesses)) derived.guessed_time.get(budget, [&] { return std::move(finding.witness); });  // as time() would find it
+    if (model == kSerializable && needs_guess_of_time(accesses)) derived.guesses.set_time(std::move(finding.witness));
     return ambiguous;
   }
   Finding finding = path == Path::complete   ? search_sources(accesses, model, budget, Choosable::all)
                     : accesses.all_certain() ? judge_certain(derived.with_certain_sources(), model, budget)
-                                             : search_sources(accesses, model, budget, Choosable::ambiguous, derived.time(budget));
+                                             : search_ambiguous(accesses, model, budget, derived.time(budget));
   return unless_undecidable(accesses, derived.serial_orders, model, budget, std::move(finding));
 }
 
