@@ -36,7 +36,7 @@ class TransactionsCompared final : public Comparison {
         if (path == Path::guess && finding.answer == Answer::violated) complain() << where << "a guess is never violated";
         if (!agrees(finding.answer, finding.reason, holds_[m], path == Path::fast || path == Path::guess || may_be_open(finding.reason), where)) continue;
         holds_[m] ? witness(model, finding.witness, where, false) : violation(model, finding.core, where + "core");
-        if (finding.sources.empty()) continue;
+        if (finding.witness.empty() || finding.sources.empty()) continue;
         if (const std::string wrong = check_witness(history_, model, finding.witness, finding.sources).wrong; !wrong.empty()) complain() << where << wrong;
       }
     }

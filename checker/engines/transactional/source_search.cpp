@@ -80,7 +80,7 @@ Finding try_likeliest_sources(const Accesses& accesses, const Model& model, Budg
   SourceRuling ruling = problem.judge(sources, {}, budget);
   if (ruling.spent || !ruling.conflicts.empty()) return Finding::unknown(engine, "the likeliest sources do not fit");
   Finding finding = Finding::satisfied(engine, std::move(ruling.order));
-  if (!finding.witness.empty()) finding.sources = problem.by_operation(std::move(sources));
+  finding.sources = problem.by_operation(std::move(sources));
   return finding;
 }
 
