@@ -72,6 +72,7 @@ Moves::Moves(const BaseRelations& relations, std::span<const KeyId> keys, const 
     std::stable_sort(lanes->begin(), lanes->end(),
                      [&](std::uint32_t a, std::uint32_t b) { return first_window(a).early < first_window(b).early; });
   }
+  for (std::size_t i = 0; i < spares_.size(); ++i) lanes_[spares_[i]].used = bit_for(i);
   mark_observations();
 }
 
@@ -155,7 +156,7 @@ void Moves::account(State& state, std::size_t from) const {
     if (change.slot >= lanes_.size()) {
       state.hash += mixed(change.slot, change.after) - mixed(change.slot, change.before);
     } else if (lanes_[change.slot].spare) {
-      state.used |= bit_for(change.slot);
+      state.used |= lanes_[change.slot].used;
     } else {
       --state.left;
       if (!items_[change.before].unit.observes) state.hash += mixed(change.slot, change.after);
@@ -180,7 +181,7 @@ bool Moves::enter(State& state) {
   }
   account(state, 0);
   state.used = 0;
-  for (const std::uint32_t lane : near_) state.used |= next_of(lane) == nullptr ? bit_for(lane) : 0;
+  for (const std::uint32_t lane : near_) state.used |= next_of(lane) == nullptr ? lanes_[lane].used : 0;
   placed_until_ = std::max(placed_until_, due_);
   return true;
 }

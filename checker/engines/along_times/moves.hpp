@@ -90,6 +90,7 @@ class Moves {
     std::uint32_t begin, end;
     std::uint32_t session = kNoLane, after = 0;  // as in OrderUnits::Optional
     bool spare = false;                          // it need not be taken
+    std::uint64_t used = 0;                      // of a spare one: its bit of State::used
     std::uint64_t open_in = 0;                   // the last of rounds_ in which some state had not finished it
   };
 
