@@ -3,8 +3,8 @@
 //
 // A layer holds the states that have taken the same number of updates. If a layer is empty, or somebody has waited too long in all its
 // states, the search goes back and tries again at a higher level: from further back, with a wider beam. Beyond that place it narrows again.
-// It first keeps strictly to the timetable, which makes wrong turns show soon. Skewed clocks, files without times and stores without one
-// primary need the second try, in which being late only costs.
+// It keeps strictly to the timetable where it can, which makes wrong turns show soon. Where that fails, being late only costs, until the
+// order is on time again. A failover needs that for a while; skewed clocks and files without times need it throughout.
 //
 // Every step is the specification's and keeps session order, so an order that is found is right; the validator checks it all the same.
 // Cost: linear in the operations, because the work is counted. Tested by tests/sequential/along_times_test.cpp, and against the oracle.
@@ -21,6 +21,7 @@ namespace {
 
 constexpr std::size_t kNarrowest = 16;  // states of a layer at level 0; each level has four times as many
 constexpr std::int32_t kLevelMax = 6;
+constexpr std::uint64_t kAllowancesMax = 16;  // at one place, however much a long history has earned
 constexpr std::int32_t kUnknownsInARow = 2;
 
 // In layers. The first three double with each level.
@@ -34,23 +35,23 @@ class Beam {
  public:
   Beam(Moves& moves, Budget& budget) : moves_(moves), budget_(budget), reservation_(budget), states_{moves.first()} {}
 
-  /// It may do `work_of_layer` for each layer that it has reached, and as much for up to 1,000 transactions in advance.
+  /// It may do `work_of_layer` for each layer that it has reached, and twice an allowance for one hard place on top.
   std::optional<std::vector<OpId>> run(std::uint64_t work_of_layer) {
-    const std::uint64_t credit = 1 + std::min<std::uint64_t>(moves_.first().left, 1000);
-    std::int32_t hard = 0;  // the beam narrows again when it has passed this layer
+    const std::uint64_t allowance = work_of_layer * (1 + std::min<std::uint64_t>(moves_.first().left, 1000));
+    std::uint64_t work_when_easy = 0;
     for (std::int32_t furthest = 0;; furthest = std::max(furthest, layer_)) {
-      work_max_ = work_of_layer * (credit + static_cast<std::uint64_t>(furthest));
+      const std::uint64_t earned = allowance + work_of_layer * static_cast<std::uint64_t>(furthest);
+      if (level_ == 0) work_when_easy = moves_.work();
+      work_max_ = std::min(work_when_easy + kAllowancesMax * allowance, earned + (strict() ? 0 : allowance));
       if (layer_ % kBetweenCheckpoints == 0) checkpoint();
       if (advance()) return std::move(order_);
-      if (spent()) return std::nullopt;
+      if (budget_.spent()) return std::nullopt;
       const std::int32_t placed = std::min(layer_, moves_.placed_until());
-      if (states_.empty() || layer_ - placed > kPatience << level_) {
-        if (++level_ > kLevelMax) return std::nullopt;
-        hard = std::max(hard, layer_);
-        go_back(placed - (kBack << level_));
-      } else if (level_ > 0 && placed > hard + kBetweenCheckpoints && layer_ + kKinship < moves_.update_count()) {
-        --level_;
-        hard = layer_;
+      const bool tired = moves_.work() > work_max_;
+      if (!tired && !states_.empty() && layer_ - placed <= kPatience << level_) {
+        ease_off(placed);
+      } else if (!try_harder(placed, tired)) {
+        return std::nullopt;
       }
     }
   }
@@ -62,17 +63,45 @@ class Beam {
     Trail::Version newest;
   };
 
-  [[nodiscard]] bool spent() { return moves_.work() > work_max_ || budget_.spent(); }
+  [[nodiscard]] bool strict() const { return punctuality_ == Punctuality::strict; }
   [[nodiscard]] State cheapest() const {
     return *std::min_element(states_.begin(), states_.end(), [](const State& a, const State& b) { return a.cost < b.cost; });
   }
 
-  /// Makes the next layer. True: the order is complete.
+  /// Goes back from where the search is stuck. False: nothing is left to try.
+  bool try_harder(std::int32_t placed, bool tired) {
+    // A wider beam cannot help if no state had to be left out.
+    const bool exhausted = tired || level_ == kLevelMax || (strict() && level_ >= 2 && !crowded_);
+    if (exhausted && !strict()) return false;
+    if (exhausted) punctuality_ = Punctuality::loose;
+    level_ = exhausted ? 0 : level_ + 1;
+    crowded_ = false;
+    if (tired) placed = stuck_at_;
+    stuck_at_ = placed;
+    hard_ = std::max(hard_, layer_);
+    go_back(std::max(placed - (kBack << level_), strict() ? strict_since_ : 0));
+    return true;
+  }
+
+  void ease_off(std::int32_t placed) {
+    if (placed <= hard_ + kBetweenCheckpoints || layer_ + kKinship >= moves_.update_count()) return;
+    if (level_ > 0) {
+      --level_;
+      hard_ = layer_;
+    } else if (!strict() && layer_ % kKinship == 0 && cheapest().on_time) {
+      punctuality_ = Punctuality::strict;
+      strict_since_ = layer_;
+    }
+  }
+
+  /// Makes the next layer, unless the work or the budget ends first. True: the order is complete.
   bool advance() {
-    moves_.begin_layer(layer_, level_);
+    moves_.begin_layer(layer_, level_, punctuality_);
+    by_update_.clear();
+    by_unknown_.clear();
     for (std::int32_t unknowns = 0; !states_.empty(); ++unknowns) {
       for (State& state : states_) {
-        if (spent()) return false;
+        if (moves_.work() > work_max_ || budget_.spent()) return false;
         if (!moves_.expand(state, by_update_, unknowns < kUnknownsInARow + level_ / 2 ? &by_unknown_ : nullptr)) continue;
         moves_.commit(state.version, order_);
         return true;
@@ -99,6 +128,7 @@ class Beam {
       while (by_hash_[slot] != kFree && !offers[by_hash_[slot]].state.covers(offers[i].state)) slot = (slot + 1) & (by_hash_.size() - 1);
       if (by_hash_[slot] == kFree) chosen_.push_back(by_hash_[slot] = i);
     }
+    crowded_ = crowded_ || chosen_.size() == kNarrowest << (2 * level_);
     std::sort(chosen_.begin(), chosen_.end());
     states_.clear();
     for (const std::uint32_t i : chosen_) states_.push_back(moves_.accept(offers[i]));
@@ -148,6 +178,10 @@ class Beam {
   Reservation reservation_;
   std::uint64_t work_max_ = 0, next_account_ = 0;
   std::int32_t layer_ = 0, level_ = 0;
+  Punctuality punctuality_ = Punctuality::strict;
+  bool crowded_ = false;   // the beam has been full since it last went back
+  std::int32_t hard_ = 0;  // the search eases off when it has passed this layer
+  std::int32_t stuck_at_ = 0, strict_since_ = 0;
   std::int32_t committed_ = 0;  // the layer up to which order_ holds the order, and of the first checkpoint
   std::vector<OpId> order_;
   std::vector<State> states_;
@@ -173,11 +207,9 @@ std::optional<std::vector<OpId>> order_along_times(const BaseRelations& relation
   for (const Hint hint : {Hint::versions, Hint::linearization, Hint::times}) {
     Budget turn(budget, times * kStepsOfLinearization * units.operations.size());
     const std::optional<Timetable> table = timetable(relations, units, hint, turn);
-    for (const Punctuality punctuality : {Punctuality::strict, Punctuality::loose}) {
-      if (!table || budget.spent_now()) break;
-      Moves moves(relations, keys, units, *table, punctuality, budget);
-      if (std::optional<std::vector<OpId>> order = Beam(moves, budget).run(times * kWorkOfLayer)) return order;
-    }
+    if (!table || budget.spent_now()) continue;
+    Moves moves(relations, keys, units, *table, budget);
+    if (std::optional<std::vector<OpId>> order = Beam(moves, budget).run(times * kWorkOfLayer)) return order;
   }
   return std::nullopt;
 } catch (const SpaceBudgetSpent&) {

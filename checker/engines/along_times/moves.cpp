@@ -38,11 +38,9 @@ bool only_grows(const History& history, std::span<const OpId> operations) {
 
 }  // namespace
 
-Moves::Moves(const BaseRelations& relations, std::span<const KeyId> keys, const OrderUnits& units, const Timetable& table,
-             Punctuality punctuality, Budget& budget)
+Moves::Moves(const BaseRelations& relations, std::span<const KeyId> keys, const OrderUnits& units, const Timetable& table, Budget& budget)
     : history_(relations.history()),
       units_(units),
-      punctuality_(punctuality),
       grows_(only_grows(history_, units.operations)),
       work_of_step_(history_.object() == Object::user ? 30 : 1) {
   items_.reserve(units.units.size() + units.optionals.size());
@@ -93,8 +91,9 @@ void Moves::mark_observations() {
   }
 }
 
-void Moves::begin_layer(std::int32_t layer, std::int32_t level) {
+void Moves::begin_layer(std::int32_t layer, std::int32_t level, Punctuality punctuality) {
   layer_ = layer;
+  punctuality_ = punctuality;
   reach_ = kReach << level;
   placed_until_ = 0;
   changes_.clear();
@@ -213,6 +212,7 @@ void Moves::offer(State state, std::uint32_t lane, std::vector<Offer>& offers) {
     for (const std::uint32_t other : waiting_) state.waits |= waits(other);
     state.clock = std::max(state.clock, item->window.early);
     const std::int64_t late = lateness(state.clock);
+    state.on_time = late == 0;
     const std::int64_t delay = layer_ - item->window.late;
     state.paid += its.spare ? std::clamp<std::int64_t>(kPriceOfDelay * delay, 0, kPriceOfDelayMax) : kLastingPriceOfLateness * late - delay;
     state.cost = state.paid + kPriceOfLateness * late + kPriceOfOpenTransaction * state.left;

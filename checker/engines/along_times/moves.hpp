@@ -20,6 +20,7 @@ struct State {
   std::uint32_t left = 0;    ///< transactions still to be placed
   std::int32_t clock = 0;    ///< the latest beginning of a window among its updates
   std::uint32_t family = 0;  ///< inherited; the beam tells by it which states have a recent ancestor in common
+  bool on_time = true;       ///< nobody waits who was overtaken
   std::int64_t paid = 0;     ///< the part of `cost` that its successors inherit
   std::int64_t cost = 0;
   std::uint64_t hash = 0;   ///< of the updates taken and what the keys hold
@@ -27,7 +28,9 @@ struct State {
   std::uint64_t used = 0;   ///< a bit for each nearby unknown transaction that was taken
 
   /// Whether it can do all that the other can. Bits and hashes may collide, which loses a guess and no more.
-  [[nodiscard]] bool covers(const State& other) const { return hash == other.hash && ((waits & ~other.waits) | (used & ~other.used)) == 0; }
+  [[nodiscard]] bool covers(const State& other) const {
+    return hash == other.hash && left <= other.left && ((waits & ~other.waits) | (used & ~other.used)) == 0;
+  }
 };
 
 /// A successor that is not in the trail yet: `state.version` is its parent's.
@@ -51,14 +54,13 @@ class Moves {
     std::size_t begun = 0;
   };
 
-  Moves(const BaseRelations& relations, std::span<const KeyId> keys, const OrderUnits& units, const Timetable& table,
-        Punctuality punctuality, Budget& budget);
+  Moves(const BaseRelations& relations, std::span<const KeyId> keys, const OrderUnits& units, const Timetable& table, Budget& budget);
 
   [[nodiscard]] State first() const { return {.left = required_}; }
   [[nodiscard]] std::int32_t update_count() const { return updates_; }
 
   /// Begins a layer, whose states have taken `layer` updates. The higher the `level`, the further it looks. Earlier offers are void.
-  void begin_layer(std::int32_t layer, std::int32_t level);
+  void begin_layer(std::int32_t layer, std::int32_t level, Punctuality punctuality);
   /// Offers the successors of a state by an update, and by an unknown transaction unless `by_unknown` is null. True: there is no need, for
   /// the state is now a whole order.
   [[nodiscard]] bool expand(State& state, std::vector<Offer>& by_update, std::vector<Offer>* by_unknown);
@@ -108,7 +110,6 @@ class Moves {
 
   const History& history_;
   const OrderUnits& units_;
-  const Punctuality punctuality_;
   std::vector<std::unique_ptr<ObjectSpace>> spaces_;  // by key
   std::vector<Item> items_;
   std::vector<Lane> lanes_;
@@ -122,6 +123,7 @@ class Moves {
   // Of the layer.
   std::uint64_t rounds_ = 0;  // of begin_layer()
   std::int32_t layer_ = 0, reach_ = 0, placed_until_ = 0;
+  Punctuality punctuality_ = Punctuality::strict;
   Scope scope_;
   std::size_t known_lanes_ = 0;  // of the scope; the others are new
   std::span<const std::uint32_t> near_;
