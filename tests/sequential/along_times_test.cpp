@@ -3,6 +3,7 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <utility>
 #include <vector>
 
@@ -25,13 +26,16 @@ bool ordered_along_times(const History& history, Effort effort = Effort::brief) 
   return order.has_value();
 }
 
-/// The same operations, each changed by `change`.
+/// The same operations, each changed by `change`, and perhaps listed one process after the other.
 template <class Change>
-History changed(const History& history, Change change) {
+History changed(const History& history, Change change, bool by_process = false) {
+  std::vector<Operation> operations(history.size());
+  for (std::size_t i = 0; i < history.size(); ++i) operations[i] = history.at(id_at<OpId>(i));
+  const auto earlier = [](const Operation& a, const Operation& b) { return a.process < b.process; };
+  if (by_process) std::stable_sort(operations.begin(), operations.end(), earlier);
   HistoryBuilder builder(history.header());
   builder.set_timed(history.timed());
-  for (std::size_t i = 0; i < history.size(); ++i) {
-    Operation op = history.at(id_at<OpId>(i));
+  for (Operation op : operations) {
     op.process = builder.process(history.process_name(op.process));
     op.key = builder.key(history.key_name(op.key));
     op.value = builder.value(history.value_at(op.value));
@@ -66,6 +70,15 @@ TEST(AlongTimes, KeepsTheOrderOfWhatItCommitsInALongHistory) {
 TEST(AlongTimes, FollowsTheFileWhereThereAreNoTimes) {
   EXPECT_TRUE(ordered_along_times(lagging_history({.keys = 3, .timed = false})));
   EXPECT_TRUE(ordered_along_times(lagging_history({.object = Object::counter, .timed = false})));
+}
+
+TEST(AlongTimes, RunsProcessesSideBySideWhereTheFileListsThemApart) {
+  for (const Object object : {Object::register_, Object::counter}) {
+    const History history = lagging_history({.object = object, .operations = 600, .clients = 4, .keys = 2, .timeouts = 0, .timed = false});
+    EXPECT_TRUE(ordered_along_times(changed(
+        history, [](Operation&) {}, true)))
+        << name_of(object);
+  }
 }
 
 TEST(AlongTimes, PutsUpWithSkewedClocks) { EXPECT_TRUE(ordered_along_times(lagging_history({.keys = 3, .skew = 8}))); }

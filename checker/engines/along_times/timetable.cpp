@@ -11,6 +11,7 @@
 
 #include "checker/engines/decide_part.hpp"
 #include "checker/engines/engine.hpp"
+#include "checker/engines/likelihood.hpp"
 
 namespace clio::along_times {
 namespace {
@@ -34,17 +35,9 @@ std::vector<Happening> happenings(const OrderUnits& units) {
   return all;
 }
 
-/// Whether the file lists one process after the other, so that its order says nothing of time.
-bool listed_by_process(const History& history) {
-  std::size_t changes = 0;
-  for (std::size_t i = 1; i < history.size(); ++i)
-    changes += history.process(id_at<OpId>(i)) != history.process(id_at<OpId>(i - 1)) ? 1 : 0;
-  return changes < history.process_count();
-}
-
 void read_clock(const BaseRelations& relations, std::vector<Happening>& all) {
   const History& history = relations.history();
-  const bool by_process = !history.timed() && listed_by_process(history);
+  const bool by_process = sessions_listed_apart(history);
   for (Happening& it : all) {
     Time from = static_cast<Time>(index(it.op));
     if (history.timed()) from = history.call(it.op);
