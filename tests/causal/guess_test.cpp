@@ -62,6 +62,16 @@ TEST(CausalGuess, DecidesWhatACausalStoreSatisfies) {
   }
 }
 
+TEST(CausalGuess, DecidesMostHistoriesOfFewClientsOnManyKeys) {
+  int decided = 0;
+  for (std::uint64_t seed = 1; seed <= 10; ++seed) {
+    const History history = lagging_history(
+        {.replication = Store::causal, .operations = 3000, .clients = 5, .keys = 10, .lag = 60, .timeouts = 0, .seed = seed});
+    decided += finding_on_path(history, kCausal, Path::guess).answer == Answer::satisfied ? 1 : 0;
+  }
+  EXPECT_GE(decided, 7);
+}
+
 TEST(CausalGuess, ProvesThatALastWriterWinsStoreConverges) {
   for (std::uint64_t seed = 1; seed <= 6; ++seed) {
     const History history = lagging_history(

@@ -113,3 +113,6 @@ mutant(NAME causal_trusts_a_simulated_store TESTS clio_causal_tests FILE ${folde
 mutant(NAME causal_never_reorders_arrivals TESTS clio_causal_tests FILE ${folder}/arrivals.cpp
   FIND "if (passed && deferred.empty()) return placed;" REPLACE "if (passed && deferred.empty()) break;"
   CAUGHT_BY "CausalGuess.MovesAnOverwriting*")
+mutant(NAME causal_retries_with_the_same_sources TESTS clio_causal_tests FILE ${folder}/lazy_store.cpp
+  FIND "return retrying() && roll(8) == 0;" REPLACE "return false;"
+  CAUGHT_BY "CausalGuess.DecidesMost*")

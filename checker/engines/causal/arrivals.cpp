@@ -71,7 +71,6 @@ class ArrivalOrder {
 
 std::vector<OpId> reorder_arrivals(const Candidates& candidates, Replication replication, const Sources& sources, OpId read,
                                    std::span<const OpId> arrivals, std::size_t& steps) {
-  constexpr std::size_t kWritersMax = 5;
   const BaseRelations& relations = candidates.relations();
   const History& history = relations.history();
   std::vector<ProcessId> writers;  // only the last write of a session can become the last of all
@@ -83,7 +82,6 @@ std::vector<OpId> reorder_arrivals(const Candidates& candidates, Replication rep
       if (!order.empty()) return order;
     }
     writers.push_back(history.process(op));
-    if (writers.size() == kWritersMax) break;
   }
   return {};
 }

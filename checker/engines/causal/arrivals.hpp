@@ -1,12 +1,20 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <span>
 #include <vector>
 
-#include "checker/engines/causal/lazy_store.hpp"
+#include "checker/engines/causal/sources.hpp"
 
 namespace clio::causal {
+
+/// How the replicas of a simulated store apply the writes of others.
+enum class Replication : std::uint8_t {
+  fifo,              ///< in the order of each session, and the write that arrives last wins: pram
+  causal,            ///< in causal order, and the write that arrives last wins: causal
+  last_writer_wins,  ///< in causal order, and the write that was made last wins: causal-convergent
+};
 
 /// Looks for a write that fits `read` among the latest operations that its replica has applied, and for another order of these in which
 /// that write is the last of its key. The new order keeps what `replication` demands, and the replica's earlier reads keep their sources.

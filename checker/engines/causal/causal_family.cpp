@@ -67,7 +67,7 @@ Finding decide_causal_family(const BaseRelations& relations, const Model& model,
   if (certain.without_source != kNoOp) {
     return path == Path::guess ? Finding::unknown("values", "no guess fits") : Finding::violated("values", {certain.without_source});
   }
-  if (path == Path::complete) return search_sources(candidates, certain, model, budget, {.choosable = Choosable::all});
+  if (path == Path::complete) return search_sources(candidates, certain, model, budget, Choosable::all);
   if (path == Path::guess) return guess_sources(candidates, certain, model, budget);
   if (path == Path::fast || certain.open == 0) return judge_certain_reads(candidates, certain, model, budget);
   if (path == Path::automatic) {
@@ -75,7 +75,7 @@ Finding decide_causal_family(const BaseRelations& relations, const Model& model,
     if (finding.answer == Answer::unknown) finding = guess_sources(candidates, certain, model, budget);
     if (finding.answer != Answer::unknown) return finding;
   }
-  return search_from_guesses(candidates, certain, model, budget);
+  return search_sources(candidates, certain, model, budget, Choosable::ambiguous);
 }
 
 }  // namespace clio

@@ -61,16 +61,4 @@ Finding guess_sources(const Candidates& candidates, const CertainSources& certai
   return finding;
 }
 
-Finding search_from_guesses(const Candidates& candidates, const CertainSources& certain, const Model& model, Budget& budget) {
-  constexpr std::size_t kRulingsInTurn = 500;
-  Finding finding = search_sources(candidates, certain, model, budget, {.rulings_max = kRulingsInTurn});
-  if (finding.answer == Answer::unknown && !budget.spent_now()) {
-    const Reservation reservation(budget, 2 * sizeof(OpId) * certain.of.size());
-    const std::optional<Sources> simulated =
-        sources_of_lazy_store(candidates, stores_for(model).front(), likeliest_sources(candidates, certain.of, budget), budget);
-    if (simulated) finding = search_sources(candidates, certain, model, budget, {.start = &*simulated, .rulings_max = 2 * kRulingsInTurn});
-  }
-  return finding.answer == Answer::unknown ? search_sources(candidates, certain, model, budget, {}) : finding;
-}
-
 }  // namespace clio::causal

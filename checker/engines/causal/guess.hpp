@@ -9,8 +9,4 @@ namespace clio::causal {
 /// The answer is satisfied or unknown. Precondition: every ok read has a candidate.
 [[nodiscard]] Finding guess_sources(const Candidates& candidates, const CertainSources& certain, const Model& model, Budget& budget);
 
-/// Decides the model by a search for sources. The search has one turn from the likeliest sources, which are nearly right if replicas lag
-/// little, and one from those of a simulated store. Then it runs to its end. Precondition: every ok read has a candidate.
-[[nodiscard]] Finding search_from_guesses(const Candidates& candidates, const CertainSources& certain, const Model& model, Budget& budget);
-
 }  // namespace clio::causal

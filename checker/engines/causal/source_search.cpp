@@ -3,7 +3,6 @@
 #include "checker/engines/causal/source_search.hpp"
 
 #include <algorithm>
-#include <cstdlib>
 
 #include "checker/support/assert.hpp"
 
@@ -83,29 +82,18 @@ namespace {
 
 class OperationSources final : public SourceProblem {
  public:
-  OperationSources(const Candidates& candidates, const Model& model, const SourceSearchOptions& options)
-      : candidates_(candidates), relations_(candidates.relations()), likelihood_(relations_), model_(model), start_(options.start), rulings_left_(options.rulings_max) {}
+  OperationSources(const Candidates& candidates, const Model& model) : candidates_(candidates), relations_(candidates.relations()), likelihood_(relations_), model_(model) {}
 
   [[nodiscard]] std::pair<Slot, Slot> reads_of(OpId op) const override {
     const auto slot = static_cast<Slot>(op);
     return {slot, slot + (candidates_.reads(op) ? 1 : 0)};
   }
   [[nodiscard]] OpId operation_of(Slot read) const override { return id_at<OpId>(read); }
-  [[nodiscard]] OpId best(Slot read) const override { return start_ == nullptr ? candidates_.best(id_at<OpId>(read), likelihood_) : (*start_)[read]; }
-  [[nodiscard]] std::vector<OpId> ranked(Slot read) const override {
-    std::vector<OpId> ranked = candidates_.ranked(id_at<OpId>(read), likelihood_);
-    if (start_ == nullptr) return ranked;
-    // A candidate near the guessed one changes the causal pasts least.
-    const auto place = [](OpId source) { return source == kInitialValue ? -1 : static_cast<std::int64_t>(index(source)); };
-    const auto distance = [&](OpId source) { return std::abs(place(source) - place((*start_)[read])); };
-    std::stable_sort(ranked.begin(), ranked.end(), [&](OpId a, OpId b) { return distance(a) < distance(b); });
-    return ranked;
-  }
+  [[nodiscard]] OpId best(Slot read) const override { return candidates_.best(id_at<OpId>(read), likelihood_); }
+  [[nodiscard]] std::vector<OpId> ranked(Slot read) const override { return candidates_.ranked(id_at<OpId>(read), likelihood_); }
   [[nodiscard]] bool reads_if_chosen(OpId op) const override { return relations_.optional(op) && candidates_.reads(op); }
 
   [[nodiscard]] SourceRuling judge(const std::vector<OpId>& sources, std::span<const OpId> only, Budget& budget) const override {
-    if (rulings_left_ == 0) return {.spent = true, .reason = "the search has used up its turn", .conflicts = {}, .order = {}};
-    --rulings_left_;
     const Events events = only.empty() ? Events(relations_, sources) : Events(relations_, sources, std::vector<OpId>(only.begin(), only.end()));
     Ruling ruling = judge_sources(candidates_, events, model_, budget, Wanted::several);
     return {.spent = ruling.spent, .reason = {}, .conflicts = std::move(ruling.conflicts), .order = std::move(ruling.order)};
@@ -118,14 +106,12 @@ class OperationSources final : public SourceProblem {
   const BaseRelations& relations_;
   Likelihood likelihood_;
   const Model& model_;
-  const Sources* start_;
-  mutable std::size_t rulings_left_;
 };
 
 }  // namespace
 
-Finding search_sources(const Candidates& candidates, const CertainSources& certain, const Model& model, Budget& budget, const SourceSearchOptions& options) {
-  return clio::search_sources(OperationSources(candidates, model, options), certain.of, budget, options.choosable);
+Finding search_sources(const Candidates& candidates, const CertainSources& certain, const Model& model, Budget& budget, Choosable choosable) {
+  return clio::search_sources(OperationSources(candidates, model), certain.of, budget, choosable);
 }
 
 }  // namespace clio::causal

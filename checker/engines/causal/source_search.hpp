@@ -1,8 +1,5 @@
 #pragma once
 
-#include <cstddef>
-#include <limits>
-
 #include "checker/engines/causal/sources.hpp"
 #include "checker/engines/causal/theory.hpp"
 #include "checker/engines/source_search.hpp"
@@ -16,13 +13,7 @@ namespace clio::causal {
 /// Converts sources to the form of Finding::sources.
 [[nodiscard]] std::vector<OpId> as_in_finding(Sources sources);
 
-struct SourceSearchOptions {
-  Choosable choosable = Choosable::ambiguous;
-  const Sources* start = nullptr;  ///< the first choice; null: the likeliest sources
-  std::size_t rulings_max = std::numeric_limits<std::size_t>::max();  ///< the answer is unknown once the theory has been asked so often
-};
-
 /// The search over operations: a slot for each operation, whether it reads or not. Precondition: every ok reading event has a candidate.
-[[nodiscard]] Finding search_sources(const Candidates& candidates, const CertainSources& certain, const Model& model, Budget& budget, const SourceSearchOptions& options);
+[[nodiscard]] Finding search_sources(const Candidates& candidates, const CertainSources& certain, const Model& model, Budget& budget, Choosable choosable);
 
 }  // namespace clio::causal
