@@ -227,9 +227,7 @@ class Decisions {
   [[nodiscard]] bool wants_witness(const Model& by, const Model& model) {
     if (!options_.witness && !options_.keep_witnesses) return false;
     if (row_of(by) == nullptr || first_rank(by) > first_rank(model) || !implies(by, model)) return true;
-    const bool transactional = history_.transactional();
-    return options_.witness &&
-           (model == kSequential || (judged_over_transactions(model, transactional) && judged_over_transactions(by, transactional)));
+    return options_.witness && (model == kSequential || judged_over_transactions(model, history_.transactional()));
   }
 
   void close(Row& row) const {

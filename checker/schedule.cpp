@@ -160,9 +160,13 @@ Finding Schedule::search_for_a_turn(const Model& model, Budget& budget) {
 Finding Schedule::attempt(const Model& model, Stage stage, Budget& budget) {
   const bool at_once = asked(model) && stages_of(model) == bit_of(stage);
   if (orders_sessions(model) && (!at_once || asked(kLinearizable))) {  // linearizable has its own attempts, which are not repeated
-    std::optional<sequential::Parts>& parts = model == kCache ? cache_ : sequential_;
+    // Parts are kept only while they are open: an answer uses them up, and the caller may discard it and ask again.
+    std::optional<sequential::Parts>& kept = model == kCache ? cache_ : sequential_;
+    std::optional<sequential::Parts> parts = std::exchange(kept, std::nullopt);
     if (!parts) parts.emplace(*relations_, model.scope);
-    return parts->decide(at_once ? Stage::search : stage, budget);
+    Finding finding = parts->decide(at_once ? Stage::search : stage, budget);
+    if (finding.answer == Answer::unknown) kept = std::move(parts);
+    return finding;
   }
   if (at_once) return on_path(model, Path::automatic, budget);
   if (model == kLinearizable && stage != Stage::search) {

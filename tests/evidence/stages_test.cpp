@@ -115,6 +115,25 @@ TEST(Stages, AskOneQuestionForCacheAndSequentialOnOneKey) {
   for (const Verdict& verdict : open) EXPECT_EQ(verdict.reason, "the time limit of 0 s was reached");
 }
 
+TEST(Stages, GiveTheWitnessAgainWhenAnAttemptIsRepeated) {
+  const History history = lagging_history({.operations = 200, .keys = 2});
+  const BaseRelations relations(history);
+  Schedule schedule(relations, {&kSequential});
+  Budget budget(kLittleMemory.limits);
+  const Finding first = schedule.attempt(kSequential, Stage::guess, budget);
+  ASSERT_FALSE(first.witness.empty());
+  EXPECT_EQ(schedule.attempt(kSequential, Stage::guess, budget).witness, first.witness);
+}
+
+TEST(Stages, GiveAWitnessToEveryRowOverTransactionsThatFollowsFromSequential) {
+  const History history = lagging_history({.operations = 200, .keys = 2});
+  const std::vector<const Model*> models{&kSequential, &kSerializable, &kReadAtomic};
+  for (const Verdict& verdict : check(history, models, kLittleMemory)) {
+    EXPECT_FALSE(verdict.witness.empty()) << verdict.model->id;
+    EXPECT_EQ(validate_witness(history, *verdict.model, verdict.witness), "") << verdict.model->id;
+  }
+}
+
 TEST(Stages, PassACoreOnOneKeyToCache) {
   const History history = history_of("P1: W(x)1 W(x)2 W(y)3\nP2: R(x)2 R(x)1 R(y)-");
   const BaseRelations relations(history);

@@ -102,6 +102,31 @@ TEST(AlongTimes, FindsNoOrderWhereThereIsNone) {
   EXPECT_TRUE(ordered_along_times(written("0 w? x 1 | 0 w y 1 | 1 r y 1 | 1 r x - | 1 r x 1")));
 }
 
+TEST(AlongTimes, GivesUpALinearizationThatIsHardOnSeveralKeys) {
+  HistoryBuilder builder({.object = Object::stack});
+  builder.set_timed(true);
+  for (const int key : {0, 1}) {
+    const auto add = [&](Kind kind, int process, int value, Time call) {
+      builder.add({.kind = kind,
+                   .process = builder.process(process),
+                   .key = builder.key(key),
+                   .value = builder.value(value),
+                   .call = 100 * key + call,
+                   .response = 100 * key + call + 1});
+    };
+    for (int process = 0; process < 24; ++process) add(Kind::push, process, process % 12, 0);
+    for (int process = 0; process < 24; ++process) add(Kind::pop, process, process % 12, 10);
+    add(Kind::push, 1, 1, 20);
+    add(Kind::pop, 2, 2, 30);  // too early for a linearization
+    add(Kind::push, 3, 2, 40);
+  }
+  const History history = std::move(builder).build().value();
+  const std::vector<KeyId> keys{KeyId{0}, KeyId{1}};
+  Budget budget{Limits{.memory_bytes = 1 << 24}};
+  (void)order_along_times(BaseRelations(history), keys, Effort::brief, budget);
+  EXPECT_FALSE(budget.out_of_memory());
+}
+
 TEST(AlongTimes, StopsAtTheLimitOfMemory) {
   const History history = lagging_history({.operations = 20'000});
   const std::vector<KeyId> keys{KeyId{}};

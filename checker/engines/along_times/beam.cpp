@@ -199,14 +199,14 @@ namespace clio {
 std::optional<std::vector<OpId>> order_along_times(const BaseRelations& relations, std::span<const KeyId> keys, Effort effort,
                                                    Budget& budget) try {
   using namespace along_times;
-  constexpr std::uint64_t kWorkOfLayer = 3000, kStepsOfLinearization = 64;
-  const std::uint64_t times = effort == Effort::brief ? 1 : 30;
+  constexpr std::uint64_t kWorkOfLayer = 3000;
   if (effort == Effort::thorough) budget.begin_search();
   budget.phase("searching along the recorded times");
   const OrderUnits units(relations, keys, true);
+  // The complete search often ends soon on a short history, so a long guess would only delay it.
+  const std::uint64_t times = effort == Effort::brief ? 1 : std::clamp<std::uint64_t>(units.operations.size() / 16, 1, 30);
   for (const Hint hint : {Hint::versions, Hint::linearization, Hint::times}) {
-    Budget turn(budget, times * kStepsOfLinearization * units.operations.size());
-    const std::optional<Timetable> table = timetable(relations, units, hint, turn);
+    const std::optional<Timetable> table = timetable(relations, units, hint, effort, budget);
     if (!table || budget.spent_now()) continue;
     Moves moves(relations, keys, units, *table, budget);
     if (std::optional<std::vector<OpId>> order = Beam(moves, budget).run(times * kWorkOfLayer)) return order;

@@ -4,6 +4,7 @@
 #include <optional>
 #include <vector>
 
+#include "checker/engines/along_times.hpp"
 #include "checker/engines/order_units.hpp"
 #include "checker/limits.hpp"
 #include "checker/relations/base_relations.hpp"
@@ -29,7 +30,8 @@ enum class Hint : std::uint8_t {
   times,          ///< calls and returns; without them the order of the file
 };
 
-/// Nothing where the history does not give the hint. It always gives Hint::times. Cost: O(n log n); a linearization takes up to `budget`.
-[[nodiscard]] std::optional<Timetable> timetable(const BaseRelations& relations, const OrderUnits& units, Hint hint, Budget& budget);
+/// Nothing where the history does not give the hint. It always gives Hint::times. Cost: O(n log n); `effort` bounds a linearization.
+[[nodiscard]] std::optional<Timetable> timetable(const BaseRelations& relations, const OrderUnits& units, Hint hint, Effort effort,
+                                                 Budget& budget);
 
 }  // namespace clio::along_times
