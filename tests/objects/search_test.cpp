@@ -12,6 +12,7 @@
 #include "adapters/formats/native/call_line.hpp"
 #include "adapters/objects/shipped.hpp"
 #include "checker/check.hpp"
+#include "checker/engines/linearizable/attempt.hpp"
 #include "checker/engines/linearizable/eager.hpp"
 #include "checker/engines/linearizable/insertion.hpp"
 #include "checker/engines/linearizable/methods.hpp"
@@ -37,6 +38,16 @@ History read_with_builtin_text(const std::string& object, const std::string& lin
 std::string line(int process, const std::string& operation, const std::string& result, Time call, Time end) {
   return "{\"process\":" + std::to_string(process) + "," + operation + ",\"result\":" + result + ",\"call\":" + std::to_string(call) +
          ",\"return\":" + std::to_string(end) + "}\n";
+}
+
+// Sequential waits for this attempt, and each step of it calls the script many times.
+TEST(AttemptOnAScript, EndsBeforeItHasTriedAllSubsetsOfSeventeenAdditions) {
+  std::string lines;
+  for (int i = 0; i < 17; ++i) lines += line(i, R"("op":"add","value":)" + std::to_string(1 << i), "null", 0, 1);
+  lines += line(0, R"("op":"read")", "-1", 2, 3);
+  const History history = read_with_builtin_text("counter", lines);
+  Budget budget{Limits{}};
+  EXPECT_EQ(attempt_linearizable(BaseRelations(history), budget, Effort::thorough).answer, Answer::unknown);
 }
 
 /// What clients saw of an object that works, each operation taking effect at some time between call and return.

@@ -68,10 +68,11 @@ class Searched {
 
  private:
   [[nodiscard]] std::uint64_t longest_turn(KeyId key, std::optional<Effort> effort) const {
-    constexpr std::uint64_t kBrief = 1 << 13, kBriefOfOperation = 32, kThoroughOfAllKeys = 1 << 20;
+    constexpr std::uint64_t kBrief = 1 << 13, kBriefOfOperation = 32;
     if (!effort) return ~std::uint64_t{0};
     const std::uint64_t brief = kBrief + kBriefOfOperation * relations_.on_key(key).size();
-    return *effort == Effort::brief ? brief : 2 * brief + kThoroughOfAllKeys / keys_.size();
+    const std::uint64_t of_all_keys = relations_.history().object() == Object::user ? 1 << 17 : 1 << 20;  // a step calls a script many times
+    return *effort == Effort::brief ? brief : 2 * brief + of_all_keys / keys_.size();
   }
 
   const BaseRelations& relations_;
