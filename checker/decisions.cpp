@@ -202,7 +202,8 @@ class Decisions {
     for (Row& row : rows_) {
       Verdict& verdict = *row.verdict;
       const Model& model = *verdict.model;
-      if (!verdict.applies || verdict.answer != Answer::unknown || !inference.settles(*by.model, finding, model)) continue;
+      const bool open = verdict.answer == Answer::unknown || (gains_witness(by, verdict) && !finding.witness.empty());
+      if (!verdict.applies || !open || !inference.settles(*by.model, finding, model)) continue;
       Finding follows = Inference::consequence(*by.model, finding);
       if (row_of(*by.model) == nullptr) follows.engine = method_prefix() + follows.engine;
       const bool ordered = follows.answer == Answer::satisfied && model.agreed_by == Agreement::everyone;
@@ -221,6 +222,12 @@ class Decisions {
       }
       close(row);
     }
+  }
+
+  /// True if `verdict` followed from a model without an order of transactions, and `by` may bring the one that was asked for.
+  [[nodiscard]] bool gains_witness(const Verdict& by, const Verdict& verdict) const {
+    return options_.witness && &by != &verdict && by.model->unit == Unit::transaction && verdict.model->unit == Unit::transaction &&
+           verdict.answer == Answer::satisfied && verdict.witness.empty();
   }
 
   /// A model gets a witness unless a stronger one comes before it with its own. `witness` asks for some even then.

@@ -134,6 +134,13 @@ TEST(Stages, GiveAWitnessToEveryRowOverTransactionsThatFollowsFromSequential) {
   }
 }
 
+TEST(Stages, GiveALaterWitnessToARowThatFollowedFromCausalConvergent) {
+  const History history = history_of("P1: W(x)1 W(x)1 W(y)2\nP2: R(y)2 R(x)1");
+  const std::vector<const Model*> models{&kCausalConvergent, &kSnapshotIsolation, &kReadAtomic};
+  const std::vector<Verdict> verdicts = decide_models(BaseRelations(history), models, {.witness = true}, 0);
+  EXPECT_FALSE(verdicts.back().witness.empty());
+}
+
 TEST(Stages, PassACoreOnOneKeyToCache) {
   const History history = history_of("P1: W(x)1 W(x)2 W(y)3\nP2: R(x)2 R(x)1 R(y)-");
   const BaseRelations relations(history);
