@@ -8,6 +8,8 @@
 #include <vector>
 
 #include "checker/engines/merged_order.hpp"
+#include "checker/engines/serial_sources.hpp"
+#include "checker/engines/stage.hpp"
 
 namespace clio {
 namespace {
@@ -16,28 +18,6 @@ bool uses_one_key(const BaseRelations& relations) {
   std::size_t used = 0;
   for (std::size_t k = 0; k < relations.history().key_count() && used < 2; ++k) used += relations.on_key(id_at<KeyId>(k)).empty() ? 0U : 1U;
   return used == 1;
-}
-
-bool has_cas_of_unknown_outcome(const BaseRelations& relations) {
-  const History& history = relations.history();
-  for (std::size_t i = 0; relations.has_cas() && i < history.size(); ++i) {
-    if (history.kind(id_at<OpId>(i)) == Kind::cas && relations.optional(id_at<OpId>(i))) return true;
-  }
-  return false;
-}
-
-/// The sources of a serial order of operations on registers, in the form of Finding::sources.
-std::vector<OpId> sources_in_order(const BaseRelations& relations, const std::vector<OpId>& order, const Model& model) {
-  const History& history = relations.history();
-  std::vector<OpId> sources(history.size(), kNoOp);
-  std::vector<OpId> last(history.key_count(), kNoOp);
-  for (const OpId op : order) {
-    OpId& last_write = last[index(history.key(op))];
-    const bool found_expected = history.kind(op) == Kind::cas && model.unknown_cas == UnknownCas::found_expected;
-    if (relations.reads(op) || found_expected) sources[index(op)] = last_write;
-    if (relations.writes(op)) last_write = op;
-  }
-  return sources;
 }
 
 }  // namespace
@@ -87,7 +67,7 @@ void Inference::derive_witness(const Model& by, const Finding& finding, const Mo
   }
   to.witness = by == kLinearizable ? merged_order(history, finding.witness) : finding.witness;
   if (model == kSequential || history.object() != Object::register_) return;
-  to.sources = sources_in_order(*relations_, to.witness, model);
+  to.sources = sources_in_serial_order(*relations_, to.witness, model.unknown_cas);
   if (!over_transactions) std::erase_if(to.witness, [&](OpId op) { return !relations_->writes(op); });
 }
 

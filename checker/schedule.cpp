@@ -44,12 +44,6 @@ std::size_t rank_in(Stage stage, const Model& model) {
                   model);
 }
 
-/// True for the rows that need a search for an order even if every read has one source.
-bool searches_order(const Model& model) {
-  return model.agreed_by == Agreement::everyone &&
-         (model.sees == Visibility::arbitrated_before || model.sees == Visibility::snapshot || model.sees == Visibility::prefix);
-}
-
 bool orders_sessions(const Model& model) { return model == kSequential || model == kCache; }
 
 }  // namespace

@@ -3,6 +3,7 @@
 #include <cstddef>
 #include <cstdint>
 
+#include "checker/models/catalogue.hpp"
 #include "checker/relations/base_relations.hpp"
 
 namespace clio {
@@ -32,6 +33,21 @@ inline constexpr std::size_t kTinyHistoryMax = 16;
 /// True for the objects whose reads have sources. The others are judged by their specification.
 [[nodiscard]] constexpr bool reads_have_sources(Object object) {
   return object == Object::register_ || object == Object::list || object == Object::set;
+}
+
+/// True for the rows that need a search for an order even if every read has one source.
+[[nodiscard]] constexpr bool searches_order(const Model& model) {
+  return model.agreed_by == Agreement::everyone &&
+         (model.sees == Visibility::arbitrated_before || model.sees == Visibility::snapshot || model.sees == Visibility::prefix);
+}
+
+/// Without such an operation, rows over operations and over transactions judge a plain history alike.
+[[nodiscard]] inline bool has_cas_of_unknown_outcome(const BaseRelations& relations) {
+  const History& history = relations.history();
+  for (std::size_t i = 0; relations.has_cas() && i < history.size(); ++i) {
+    if (history.kind(id_at<OpId>(i)) == Kind::cas && relations.optional(id_at<OpId>(i))) return true;
+  }
+  return false;
 }
 
 }  // namespace clio

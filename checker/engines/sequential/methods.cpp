@@ -12,6 +12,7 @@
 
 #include "checker/engines/along_times.hpp"
 #include "checker/engines/decide_part.hpp"
+#include "checker/engines/order_units.hpp"
 #include "checker/engines/sequential/text_reads.hpp"
 #include "checker/engines/specification_search.hpp"
 
@@ -35,10 +36,7 @@ Finding from_sources(const Part& part, Budget& budget, Path path) {
   };
   const BaseRelations& relations = part.relations;
   if (size_of(part) == relations.participant_count()) return decide(relations);
-  std::vector<OpId> operations;
-  for (const KeyId key : part.keys) operations.insert(operations.end(), relations.on_key(key).begin(), relations.on_key(key).end());
-  std::sort(operations.begin(), operations.end());
-  return decide_part(relations.history(), operations, decide);
+  return decide_part(relations.history(), participants_on(relations, part.keys), decide);
 }
 
 Attempt by_clusters(const Part& part, Budget& /*budget*/) {

@@ -12,28 +12,10 @@
 #include <utility>
 
 #include "checker/engines/along_times.hpp"
+#include "checker/engines/serial_sources.hpp"
 #include "checker/engines/stage.hpp"
 
 namespace clio::transactional {
-namespace {
-
-/// Finding::sources for a serial order of transactions on registers.
-std::vector<OpId> sources_in_serial_order(const BaseRelations& relations, std::span<const OpId> order) {
-  const History& history = relations.history();
-  std::vector<OpId> sources(history.size(), kNoOp), last_write(history.key_count(), kNoOp);
-  for (const OpId first : order) {
-    const TxnId txn = history.transaction(first);
-    for (std::size_t i = 0; i < history.length_of(txn); ++i) {
-      const OpId op = id_at<OpId>(index(first) + i);
-      OpId& last = last_write[index(history.key(op))];
-      if (relations.reads(op) && last != kNoOp && history.transaction(last) != txn) sources[index(op)] = last;
-      if (relations.writes(op)) last = op;
-    }
-  }
-  return sources;
-}
-
-}  // namespace
 
 std::vector<KeyId> keys_in_use(const BaseRelations& relations) {
   std::vector<KeyId> keys;
@@ -51,8 +33,7 @@ std::vector<OpId> witness_of(const Transactions& transactions, const Ruling& rul
 }
 
 bool needs_guess_of_time(const Accesses& accesses) {
-  if (accesses.history().timed() || accesses.all_certain() || accesses.relations().participant_count() <= kUnpreparedSearchMax)
-    return false;
+  if (accesses.history().timed() || accesses.all_certain() || accesses.relations().participant_count() <= kTinyHistoryMax) return false;
   std::size_t certain = 0, before_source = 0;
   for (std::size_t i = 0; i < accesses.read_count(); ++i) {
     const ExternalRead& read = accesses.external_read(i);
@@ -87,7 +68,8 @@ std::optional<Finding> Guesses::along_times(const Model& model, Budget& budget) 
   if (!serial_.order || serial_.order->empty()) return std::nullopt;
   if (model.agreed_by != Agreement::everyone) return Finding::satisfied("along times");
   Finding finding = Finding::satisfied("along times", *serial_.order);
-  if (relations_->history().object() == Object::register_) finding.sources = sources_in_serial_order(*relations_, finding.witness);
+  if (relations_->history().object() == Object::register_)
+    finding.sources = sources_in_serial_order(*relations_, finding.witness, UnknownCas::wrote);
   return finding;
 }
 

@@ -1,6 +1,5 @@
 #pragma once
 
-#include <cstddef>
 #include <mutex>
 #include <optional>
 #include <span>
@@ -10,9 +9,6 @@
 #include "checker/engines/transactional/theory.hpp"
 
 namespace clio::transactional {
-
-/// For histories of up to so many operations the search is quicker than any preparation for it.
-inline constexpr std::size_t kUnpreparedSearchMax = 32;
 
 /// The keys that have participants, sorted.
 [[nodiscard]] std::vector<KeyId> keys_in_use(const BaseRelations& relations);

@@ -129,9 +129,7 @@ std::optional<Finding> decide_as_operations(const BaseRelations& relations, cons
   if (model.extends != Base::causal_and_real_time || !relations.gaps()) return std::nullopt;
   Finding finding = decide_linearizable(relations, budget, path);
   if (finding.answer == Answer::satisfied) return Finding::satisfied(std::move(finding.engine), merged_order(h, finding.witness));
-  for (std::size_t i = 0; i < h.size() && relations.has_cas(); ++i) {
-    if (h.kind(id_at<OpId>(i)) == Kind::cas && relations.optional(id_at<OpId>(i))) return std::nullopt;  // here it may have found anything
-  }
+  if (has_cas_of_unknown_outcome(relations)) return std::nullopt;  // here it may have found anything
   return finding;
 }
 
@@ -146,12 +144,9 @@ Finding judge_certain(const Transactions& transactions, const Model& model, Budg
   return Finding::satisfied(engine, witness_of(transactions, ruling));
 }
 
-/// Whether the row asks for one order, which is hard to find even where all sources are known.
-bool asks_for_order(const Model& model) { return model.sees == Visibility::prefix || model.sees == Visibility::snapshot || model.sees == Visibility::arbitrated_before; }
-
 /// The row with session order, which implies it. Stores nearly always keep session order, and without it wrong sources are slow to show.
 Model with_sessions(Model model) {
-  if (asks_for_order(model) && model.extends == Base::reads_from) model.extends = Base::causal;
+  if (searches_order(model) && model.extends == Base::reads_from) model.extends = Base::causal;
   return model;
 }
 
@@ -189,7 +184,7 @@ Finding TransactionalEngine::decide(const Model& model, Budget& budget, Path pat
   }
   const bool sources = reads_have_sources(relations_->history().object());
   const bool unambiguous = derived().unambiguous();
-  const bool all_stages = path == Path::automatic && !unambiguous && relations_->participant_count() > kUnpreparedSearchMax;
+  const bool all_stages = path == Path::automatic && !unambiguous && relations_->participant_count() > kTinyHistoryMax;
   const auto by_sources = [&](Path stage) { return sources ? decide_from_sources(model, budget, stage) : Finding::unknown("search by specification", "only a search decides it"); };
   if (path == Path::fast || all_stages) {
     Finding finding = by_sources(Path::fast);
@@ -211,13 +206,13 @@ Finding TransactionalEngine::decide_from_sources(const Model& model, Budget& bud
   Derived& derived = this->derived();
   const Accesses& accesses = derived.accesses();
   const char* const engine = engine_over_transactions(model);
-  if (path == Path::automatic && !accesses.all_certain() && relations_->participant_count() > kUnpreparedSearchMax) {
+  if (path == Path::automatic && !accesses.all_certain() && relations_->participant_count() > kTinyHistoryMax) {
     if (Finding finding = decide_from_sources(model, budget, Path::fast); finding.answer != Answer::unknown) return finding;
   }
   const Reservation reservation(budget, accesses.bytes() + Transactions::bytes(accesses));
   if (path == Path::guess) {
     if (accesses.all_certain() || !accesses.inconsistencies().empty()) return Finding::unknown(engine, "there are no sources to guess");
-    const std::span<const OpId> time = asks_for_order(model) ? derived.time(budget) : std::span<const OpId>();  // weaker rows often do without
+    const std::span<const OpId> time = searches_order(model) ? derived.time(budget) : std::span<const OpId>();  // weaker rows often do without
     Budget turn(budget, short_turn(relations_->participant_count()));
     return try_likeliest_sources(accesses, with_sessions(model), turn, time);
   }
@@ -226,7 +221,7 @@ Finding TransactionalEngine::decide_from_sources(const Model& model, Budget& bud
     Finding ambiguous = Finding::unknown(engine, accesses.all_certain() ? accesses.undecidable() : "some reads have several possible sources");
     if (!accesses.all_certain() && !any_certain(accesses)) return ambiguous;
     Budget turn(budget, short_turn(relations_->participant_count()));
-    Finding finding = judge_certain(derived.with_certain_sources(), model, asks_for_order(model) ? turn : budget);
+    Finding finding = judge_certain(derived.with_certain_sources(), model, searches_order(model) ? turn : budget);
     if (turn.turn_over() && finding.answer == Answer::unknown) return Finding::unknown(engine, "only a search decides it");
     if (finding.answer != Answer::satisfied || derived.unambiguous()) return finding;
     if (model == kSerializable && needs_guess_of_time(accesses)) derived.guesses.set_time(std::move(finding.witness));
