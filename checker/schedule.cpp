@@ -109,9 +109,10 @@ std::vector<const Model*> Schedule::models(Stage stage) const {
       models.push_back(helper);
     }
   }
-  // A model's own fast stage and guess come before those of its helpers, except for the attempt at a linearization.
+  // Helpers come last where they are less likely to answer: causal and the guesses at first, a linearization once a brief attempt failed.
   const auto place = [&](const Model* model) {
-    return std::pair(stage < Stage::trial && *model != kLinearizable && !asked(*model), rank_in(stage, *model));
+    const bool unlikely = *model == kLinearizable ? stage >= Stage::trial : stage < Stage::trial;
+    return std::pair(unlikely && !asked(*model), rank_in(stage, *model));
   };
   std::stable_sort(models.begin(), models.end(), [&](const Model* a, const Model* b) { return place(a) < place(b); });
   return models;
