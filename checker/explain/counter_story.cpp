@@ -11,7 +11,7 @@ class CounterTeller : public ObjectTeller {
   explicit CounterTeller(const ObjectTeller& about) : ObjectTeller(about) {}
 
   [[nodiscard]] std::optional<Story> story() const {
-    return first<CounterTeller>(*this, {&CounterTeller::impossible_sum, &CounterTeller::crossed_sums});
+    return first<CounterTeller>(*this, {&CounterTeller::fallen, &CounterTeller::impossible_sum, &CounterTeller::crossed_sums});
   }
 
  private:
@@ -58,6 +58,27 @@ class CounterTeller : public ObjectTeller {
   [[nodiscard]] std::optional<std::int64_t> amount(OpId put) const {
     const Value added = history_.value_at(value(put));
     return added.as_int() == nullptr ? std::nullopt : std::optional(*added.as_int());
+  }
+
+  /// A process reads less than it knows to be there, although no addition is negative. Under real time, the sums say more.
+  std::optional<Story> fallen() const {
+    if (model_.needs_times || !such([&](OpId op) { return puts(op) && amount(op) < 0; }).empty()) return std::nullopt;
+    for (const OpId op : such([&](OpId other) { return kind(other) == Kind::read; })) {
+      std::vector<OpId> known = such([&](OpId other) { return same_key(other, op) && before(other, op); });
+      std::sort(known.begin(), known.end(), [&](OpId a, OpId b) { return earlier_in_program(history_, a, b); });
+      const auto last_read = std::find_if(known.rbegin(), known.rend(), [&](OpId other) { return kind(other) == Kind::read; });
+      const bool has_read = last_read != known.rend();
+      if (has_read) known.erase(known.begin(), std::prev(last_read.base()));
+      const Value start = history_.value_at(history_.initial(history_.key(op)));
+      Total least = has_read || start.as_int() == nullptr ? 0 : *start.as_int();
+      for (const OpId other : known) least += amount(other).value_or(0);
+      if (known.empty() || least <= amount(op).value_or(0) || least != static_cast<std::int64_t>(least)) continue;
+      return Story{.anomaly = has_read && amount(known.front()) > amount(op) ? Anomaly::non_monotonic_read : Anomaly::order_violation,
+                   .sentence = event(op) + ", but the counter" + words_.of_key(op, "at") + started(op) + " must have been at " +
+                               std::to_string(static_cast<std::int64_t>(least)) + " or more. The read came after " + names(known) +
+                               " in the same process, and nothing can have lowered the counter."};
+    }
+    return std::nullopt;
   }
 
   /// A counter's reader whose sum no choice of additions gives.

@@ -4,7 +4,7 @@
 //
 // Other objects are replayed in one order. An operation may be missing if it changes nothing; if everything that stays and observes its key
 // certainly comes before it; or if nobody who stays could notice:
-// - counter: every read notices;
+// - counter: every read notices. Without real time, a read of the initial value does not if no addition to the key is negative;
 // - set: without an add, those who found the value notice; without a remove, those who missed the value, as long as some add of it stays;
 // - list: reads that contain the value;
 // - text: reads that begin with the value written, or contain the value appended; in rows of real time, whose cores are short anyway, every read;
@@ -108,6 +108,12 @@ Removal::Removal(const History& history, const Model& model, std::span<const OpI
   rank_places();
   if (history.object() == Object::mutex) pair_locks();
   if (object == Object::list || object == Object::set) date_findings();
+  if (object == Object::counter && !model.needs_times) {
+    only_rises_.assign(history.key_count(), true);
+    for (const OpId op : ops_) {
+      if (history.kind(op) == Kind::add && *history.value_at(history.value(op)).as_int() < 0) only_rises_[index(history.key(op))] = false;
+    }
+  }
   start_.assign(ops_.size(), 0);
   for (const OpId op : core) {
     const auto at = std::lower_bound(ops_.begin(), ops_.end(), op);
@@ -230,6 +236,7 @@ std::vector<ValueId> Removal::values_found(OpId observer) const {
 bool Removal::noticed(std::uint32_t observer, const Gone& gone) const {
   if (!gone.any) return false;
   const OpId op = ops_[observer];
+  if (!only_rises_.empty() && only_rises_[index(history_->key(op))] && history_->value(op) == history_->initial(history_->key(op))) return false;
   if (model_->extends == Base::reads_from) {  // only a transaction itself has an order
     return history_->status(op) != Status::ok || gone.several_transactions || gone.transaction != history_->transaction(op) || place_[observer] >= gone.place;
   }

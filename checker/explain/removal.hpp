@@ -110,6 +110,7 @@ class Removal {
   // Other objects.
   std::vector<std::uint32_t> place_;                              // by operation: rank by call, ties by id; grows along a session
   std::vector<std::uint32_t> found_until_;                        // lists and sets, by read: the last place of an operation that put in what it found
+  std::vector<bool> only_rises_;                                  // counters in rows without real time, by key: no addition is negative
   // Mutexes.
   std::vector<std::uint32_t> partner_;                            // the acquire's release or the release's acquire; kNone
   std::vector<std::uint32_t> holder_group_;                       // by operation: operations of one process on one key

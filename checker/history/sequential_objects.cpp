@@ -92,6 +92,9 @@ bool SequentialObjects::may_go(const History& h, OpId gone, const std::set<OpId>
   const auto none_kept = [&](const auto& what) { return std::none_of(kept.begin(), kept.end(), [&](OpId op) { return h.key(op) == h.key(gone) && what(op); }); };
   const auto takes_unknown = [&](OpId op) { return (h.kind(op) == Kind::dequeue || h.kind(op) == Kind::pop) && h.status(op) == Status::unknown; };
   if (!changes(h, gone) || none_kept([&](OpId op) { return looks(h, op) && !earlier(op) && !misses(h, op, gone); })) return true;
+  const auto lowers = [&](OpId op) { return h.kind(op) == Kind::add && *h.value_at(h.value(op)).as_int() < 0; };
+  const auto sees_a_sum = [&](OpId op) { return looks(h, op) && !earlier(op) && h.value(op) != h.initial(h.key(op)); };
+  if (h.object() == Object::counter) return !lowers(gone) && none_kept(lowers) && none_kept(sees_a_sum);
   if (h.object() != Object::queue && h.object() != Object::stack) return h.object() == Object::mutex && none_kept([&](OpId op) { return h.process(op) == h.process(gone); });
   if (takes_unknown(gone)) return !h.transactional() && all_taken(h, h.key(gone), kept);
   return none_kept([&](OpId op) { return takes_unknown(op) ? h.transactional() : h.value(op) == h.value(gone); });

@@ -6,7 +6,7 @@
 // - if everything that stays and observes the key comes before it in every order that the row allows (it settled before in real time, or precedes it in
 //   its process): what comes later is not observed;
 // - if what stays cannot tell that it is missing:
-//   counter: never;
+//   counter: if no addition is negative, a read of the initial value has seen none that changed it. (Rows of real time do without this rule;)
 //   set: without an add, a value is absent more often, so only who saw the value could tell; without a remove, only who missed it, and nobody if
 //     no add of the value stays either;
 //   queue, stack: all operations with one value go together: what remains of the order is again first-in first-out (last-in first-out); an unknown dequeue that had taken one of
@@ -75,6 +75,8 @@ class ObjectPart {
 
   /// For mutexes: the key's operations of each process in session order.
   void know(std::map<ProcessId, std::vector<OpId>> sessions) { sessions_ = std::move(sessions); }
+  /// For counters: some addition to the key is negative.
+  void know_that_it_falls() { falls_ = true; }
 
  private:
   [[nodiscard]] bool observes(OpId op) const {
@@ -139,9 +141,9 @@ class ObjectPart {
         const std::string& piece = *history_.values().entry(value).as_string();
         return history_.kind(gone) == Kind::append ? read.find(piece) != std::string::npos : read.starts_with(piece);
       }
+      case Object::counter: return model_.needs_times || falls_ || history_.value(observer) != history_.initial(history_.key(observer));
       case Object::register_:
-      case Object::user:
-      case Object::counter: return true;
+      case Object::user: return true;
     }
     return true;
   }
@@ -168,6 +170,7 @@ class ObjectPart {
   std::set<ValueId> values_, added_, put_;
   std::map<ValueId, int> left_;  // of a queue or stack: how often it was put in, and not certainly taken
   bool unknown_take_stays_ = false;  // a dequeue or pop
+  bool falls_ = false;
   std::map<ProcessId, std::vector<OpId>> sessions_;
 };
 
@@ -186,6 +189,11 @@ std::string object_not_closed(const History& history, const Model& model, std::s
       }
       if (const auto part = parts.find(key); part != parts.end()) part->second.know(std::move(of_process));
     }
+  }
+  for (std::size_t i = 0; history.object() == Object::counter && i < history.size(); ++i) {
+    const OpId op = id_at<OpId>(i);
+    if (history.kind(op) != Kind::add || !participates(history, op) || *history.value_at(history.value(op)).as_int() >= 0) continue;
+    if (const auto part = parts.find(history.key(op)); part != parts.end()) part->second.know_that_it_falls();
   }
   auto kept = operations.begin();
   for (std::size_t i = 0; i < history.size(); ++i) {

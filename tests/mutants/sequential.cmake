@@ -45,3 +45,9 @@ mutant(NAME along_times_ignores_versions FILE checker/engines/along_times/timeta
 mutant(NAME text_reads_take_any_base_for_the_only_one FILE ${part}/text_reads.cpp TESTS ${tests}
   FIND "} else if (std::exchange(found, at->second)) {" REPLACE "} else if (std::exchange(found, at->second) && text.empty()) {"
   CAUGHT_BY "TextReads.*")
+mutant(NAME counting_ignores_negative_additions FILE ${part}/counting.cpp TESTS ${tests}
+  FIND "number(history.value(op)) < 0; };" REPLACE "number(history.value(op)) < -1; };"
+  CAUGHT_BY "Counting.*")
+mutant(NAME fifo_order_takes_every_dequeue_for_an_empty_one FILE ${part}/fifo_order.cpp TESTS ${tests}
+  FIND "one_is_empty ? b : b + 1" REPLACE "one_is_empty || a < b ? b : b + 1"
+  CAUGHT_BY "FifoOrder.*")

@@ -13,6 +13,8 @@
 #include "checker/engines/along_times.hpp"
 #include "checker/engines/decide_part.hpp"
 #include "checker/engines/order_units.hpp"
+#include "checker/engines/sequential/counting.hpp"
+#include "checker/engines/sequential/fifo_order.hpp"
 #include "checker/engines/sequential/text_reads.hpp"
 #include "checker/engines/specification_search.hpp"
 
@@ -48,12 +50,25 @@ Attempt by_certain_reads(const Part& part, Budget& budget) {
   return reads_have_sources(part.relations.history().object()) ? from_sources(part, budget, Path::fast) : Attempt();
 }
 
-Attempt by_text_reads(const Part& part, Budget& /*budget*/) {
-  if (part.relations.history().object() != Object::text) return std::nullopt;
+/// Asks `contradiction` for a core on each key.
+Attempt refuted_on_some_key(const Part& part, const char* engine,
+                            std::optional<std::vector<OpId>> (*contradiction)(const BaseRelations&, KeyId)) {
   for (const KeyId key : part.keys) {
-    if (auto core = contradicting_text_read(part.relations, key)) return Finding::violated("reads of texts", *std::move(core));
+    if (auto core = contradiction(part.relations, key)) return Finding::violated(engine, *std::move(core));
   }
   return std::nullopt;
+}
+
+Attempt by_text_reads(const Part& part, Budget& /*budget*/) {
+  return part.relations.history().object() == Object::text ? refuted_on_some_key(part, "reads of texts", contradicting_text_read)
+                                                           : Attempt();
+}
+
+Attempt by_counting(const Part& part, Budget& /*budget*/) { return refuted_on_some_key(part, "counting", contradicting_count); }
+
+Attempt by_fifo_order(const Part& part, Budget& /*budget*/) {
+  return part.relations.history().object() == Object::queue ? refuted_on_some_key(part, "order of dequeues", contradicting_dequeues)
+                                                            : Attempt();
 }
 
 template <Effort kEffort>
@@ -81,8 +96,10 @@ struct StagedMethod {
 constexpr StagedMethod kStagedMethods[] = {
     {Stage::fast,   by_clusters},
     {Stage::fast,   by_text_reads},
+    {Stage::fast,   by_counting},
     {Stage::fast,   by_certain_reads},
     {Stage::guess,  along_times<Effort::brief>},
+    {Stage::trial,  by_fifo_order},  // after the guess, since it would cost satisfied histories as much again
     {Stage::trial,  by_short_search},
     {Stage::trial,  along_times<Effort::thorough>},
     {Stage::search, by_clusters},
