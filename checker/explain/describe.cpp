@@ -40,14 +40,14 @@ char letter_of(Kind kind, Object object) {
 
 bool has_value(Kind kind) { return kind != Kind::erase && kind != Kind::acquire && kind != Kind::release && kind != Kind::cas && kind != Kind::call; }
 
-/// What a read, dequeue or pop returned, as the pictures show it: "-" is the initial value; nothing where nothing came back.
+/// What a read, dequeue or pop returned, as the pictures show it: "-" is the initial value, except of a counter; nothing where nothing came back.
 std::string result_text(const History& history, OpId op, const ShortValues& shown) {
   const Value value = history.value_at(history.value(op));
   if (history.status(op) != Status::ok && value.is_null()) return {};
   if (history.kind(op) != Kind::read) return whole_text(shown(value));
   const bool collection = history.object() == Object::set || history.object() == Object::list;
   const Value initial = collection ? Value(Value::Array{}) : history.value_at(history.initial(history.key(op)));
-  return value == initial ? "-" : whole_text(shown(value));
+  return value == initial && history.object() != Object::counter ? "-" : whole_text(shown(value));
 }
 
 }  // namespace

@@ -27,7 +27,7 @@ TEST(Descriptions, MarkWhatIsUnknownOrFailed) {
 }
 
 TEST(Descriptions, HaveLettersForEveryObject) {
-  EXPECT_EQ(all_of(history_of("# object: counter\nP1: A(c)5 R(c)5")), "P1 A(c)5; P1 R(c)5");
+  EXPECT_EQ(all_of(history_of("# object: counter\nP1: R(c)0 A(c)5 R(c)5")), "P1 R(c)0; P1 A(c)5; P1 R(c)5");
   EXPECT_EQ(all_of(history_of("# object: set\nP1: A(s)1 X(s)1 H(s)1:no H(s)2 R(s)[1,b]")), "P1 A(s)1; P1 X(s)1; P1 H(s)1:no; P1 H(s)2; P1 R(s)[1,b]");
   EXPECT_EQ(all_of(history_of("# object: queue\nP1: E(q)1 Q(q)1 Q(q)null")), "P1 E(q)1; P1 Q(q)1; P1 Q(q)null");
   EXPECT_EQ(all_of(history_of("# object: stack\nP1: U(s)1 O(s)1")), "P1 U(s)1; P1 O(s)1");

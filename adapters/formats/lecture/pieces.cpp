@@ -70,7 +70,7 @@ std::string answer_text(const History& history, OpId op) {
     case Operand::none: break;
     case Operand::result:
       if (status != Status::ok && value.is_null()) break;  // nothing was returned
-      text += kind == Kind::read && value == initial_value(history, history.key(op)) ? "-" : text_of(value);
+      text += kind == Kind::read && history.object() != Object::counter && value == initial_value(history, history.key(op)) ? "-" : text_of(value);
       break;
     case Operand::given:
     case Operand::asked: text += text_of(value); break;
