@@ -12,13 +12,6 @@
 namespace clio {
 namespace {
 
-bool has_several_sources(const BaseRelations& relations, OpId op) {
-  if (!relations.participates(op) || (!relations.reads(op) && relations.history().kind(op) != Kind::cas)) return false;
-  if (relations.reads_other(op)) return true;
-  const CellId cell = relations.read_cell(op);
-  return relations.writers(cell).size() + (relations.is_initial(cell) ? 1 : 0) - (relations.write_cell(op) == cell ? 1 : 0) > 1;
-}
-
 bool is_ambiguous_cas(const BaseRelations& relations, OpId op) { return relations.writes(op) && has_several_sources(relations, op); }
 
 std::vector<OpId> every_operation(const History& history) {
@@ -41,6 +34,13 @@ std::optional<std::vector<OpId>> core_among(const History& history, const Model&
 }
 
 }  // namespace
+
+bool has_several_sources(const BaseRelations& relations, OpId op) {
+  if (!relations.participates(op) || (!relations.reads(op) && relations.history().kind(op) != Kind::cas)) return false;
+  if (relations.reads_other(op)) return true;
+  const CellId cell = relations.read_cell(op);
+  return relations.writers(cell).size() + (relations.is_initial(cell) ? 1 : 0) - (relations.write_cell(op) == cell ? 1 : 0) > 1;
+}
 
 bool inflated_by_cas(const History& history, const Model& model, std::span<const OpId> core) {
   if (history.object() != Object::register_ || history.transactional() || history.size() <= validate::kExplainedMax) return false;

@@ -5,8 +5,13 @@
 #include <vector>
 
 #include "checker/explain/explain.hpp"
+#include "checker/relations/base_relations.hpp"
 
 namespace clio {
+
+/// True if `op` is a read or compare-and-set of a register that may have seen any of several writes. The initial value counts as a
+/// write. Always true for a compare-and-set that found another value.
+[[nodiscard]] bool has_several_sources(const BaseRelations& relations, OpId op);
 
 // A closed core holds all possible sources of each compare-and-set in it. Where values repeat, these include other compare-and-sets, so
 // one of them brings in most writes of its key. These functions find a violation that is small enough to tell and to validate.

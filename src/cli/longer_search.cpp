@@ -39,6 +39,13 @@ std::string as_given(const CLI::Option& option) {
   return text;
 }
 
+/// An inherited file descriptor, as of `<(zcat run.gz)`, is gone when the command is pasted. Standard input stands in for a single one.
+std::string as_argument(const std::string& path, std::size_t paths) {
+  if (path == "/dev/stdin") return "-";
+  if (path.starts_with("/dev/fd/") || path.starts_with("/proc/self/fd/")) return paths == 1 ? "-" : "<(...)";
+  return shell_quoted(path.starts_with('-') && path != "-" ? "./" + path : path);
+}
+
 }  // namespace
 
 std::string longer_search(const CLI::App& check, std::span<const std::string> paths, const OpenModels& open) {
@@ -54,7 +61,7 @@ std::string longer_search(const CLI::App& check, std::span<const std::string> pa
     const bool for_report = name == "--report" || name == "--trace" || name == "--dot" || name == "--junit";
     if (option->count() > 0 && !replaced && !for_report) command += as_given(*option);
   }
-  for (const std::string& path : paths) command += " " + shell_quoted(path.starts_with('-') && path != "-" ? "./" + path : path);
+  for (const std::string& path : paths) command += " " + as_argument(path, paths.size());
   return Secrets(command).command();
 }
 

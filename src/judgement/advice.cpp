@@ -9,6 +9,8 @@
 #include <unordered_set>
 #include <utility>
 
+#include "checker/engines/likelihood.hpp"
+#include "checker/explain/ambiguous_cas.hpp"
 #include "checker/explain/small.hpp"
 #include "checker/history/user_object.hpp"
 #include "checker/relations/base_relations.hpp"
@@ -85,6 +87,7 @@ class Hardness {
     std::size_t ambiguous = 0;
     std::size_t failed = 0;
     std::size_t writes = 0;
+    bool with_cas = false;
     std::unordered_set<ValueId> values;
     for (std::size_t i = 0; i < history_.size(); ++i) {
       const OpId op = id_at<OpId>(i);
@@ -98,16 +101,16 @@ class Hardness {
         continue;
       }
       ++reads;
-      const CellId cell = relations_.read_cell(op);
-      const std::size_t others = relations_.writers(cell).size() - (relations_.write_cell(op) == cell ? 1 : 0);
-      if (others + (relations_.is_initial(cell) ? 1 : 0) > 1) ++ambiguous;
+      with_cas = with_cas || history_.kind(op) == Kind::cas;
+      if (has_several_sources(relations_, op)) ++ambiguous;
     }
     if (ambiguous > 0) {
       const std::string few = values.size() == 1 ? "only one value is" : "only " + std::to_string(values.size()) + " different values are";
-      facts_.push_back(share_of(ambiguous, reads, "read") + " could have come from several writes, because " +
-                       (2 * values.size() * history_.key_count() <= writes ? few + " written" : "values repeat") +
-                       ". With a new value for each write, " + these_models_ + (searched_.empty() && failed == 0 ? "" : " usually") +
-                       " fast.");
+      facts_.push_back(
+          share_of(ambiguous, reads, "read") +
+          (with_cas ? " and successful compare-and-sets could have seen any of" : " could have come from") + " several writes, because " +
+          (2 * values.size() * history_.key_count() <= writes ? few + " written" : "values repeat") +
+          ". With a new value for each write, " + these_models_ + (searched_.empty() && failed == 0 ? "" : " usually") + " fast.");
     }
     if (failed > 0) {
       facts_.push_back(counted(failed, "compare-and-set") +
@@ -145,11 +148,7 @@ class Hardness {
 
   void look_at_times() {
     if (history_.timed()) return;
-    std::size_t runs = 0;  // of lines of one process
-    for (std::size_t i = 0; i < history_.size(); ++i) {
-      if (i == 0 || history_.process(id_at<OpId>(i)) != history_.process(id_at<OpId>(i - 1))) ++runs;
-    }
-    const bool by_process = runs > 1 && runs == history_.process_count();
+    const bool by_process = history_.process_count() > 1 && sessions_listed_apart(history_);
     facts_.push_back(std::string("The history has no times") + (by_process ? " and lists one process after the other" : "") +
                      ". Record when each operation was called and returned, so that likely orders are tried first.");
   }

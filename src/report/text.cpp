@@ -213,7 +213,9 @@ std::string judgement_text(const Judgement& judgement, const TextOptions& option
     if (!told) text += options.told.empty() ? verdict_line(verdict, name_width, options.palette) : verdict_text(verdict, options);
   }
   if (judgement.verdicts.size() > 1) text += boundary_text(judgement, options.palette);
-  for (const TellingViolation& violation : telling_violations(judgement)) text += violation_text(judgement, violation, options);
+  for (const TellingViolation& violation : telling_violations(judgement)) {
+    if (!violation.counterexample->explanation.empty()) text += violation_text(judgement, violation, options);  // empty with --no-explain
+  }
   if (options.witness) {
     for (const Verdict& verdict : judgement.verdicts) {
       if (verdict.answer == Answer::satisfied && !verdict.witness.empty()) text += witness_text(judgement, verdict);

@@ -1,7 +1,9 @@
 // What users are told about models that stay unknown: the facts of the workload, and the command that searches longer.
 #include "src/judgement/advice.hpp"
 
+#include <fcntl.h>
 #include <gtest/gtest.h>
+#include <unistd.h>
 
 #include <atomic>
 #include <chrono>
@@ -61,6 +63,10 @@ TEST(AdviceFacts, CountTheReadsWithSeveralSources) {
             "usually fast.");
 }
 
+TEST(AdviceFacts, SayWhenCompareAndSetsAreCountedWithTheReads) {
+  EXPECT_TRUE(facts_for(kCausal, "P1: W(x)1 W(x)1\nP2: C(x)1>2 R(x)2").starts_with("1 of 2 reads and successful compare-and-sets could"));
+}
+
 TEST(AdviceFacts, BlameDistinctValuesOnlyForModelsThatSearchAnyway) {
   const std::string lanes = "# untimed\nP1: W(x)1 W(y)2\nP2: R(x)1 R(y)2";
   EXPECT_EQ(facts_for(kCausal, lanes), "");
@@ -110,6 +116,14 @@ TEST(AdviceCommand, IsTheUsersOwnForTheOpenModelsWithAHigherLimit) {
   EXPECT_EQ(advice.at("models"), nlohmann::json::array({"sequential"}));
   EXPECT_EQ(advice.at("command"),
             "clio check -m sequential --timeout 10 --json --memory 500 --jobs 1 --initial=-1 '" + root + "/it'\\''s here.jsonl'");
+}
+
+TEST(AdviceCommand, ReadsStandardInputInPlaceOfAnInheritedDescriptor) {
+  const TemporaryFolder folder;
+  const int descriptor = open(folder.write("a.jsonl", random_registers()).c_str(), O_RDONLY);
+  const Said said = run_clio({"check", "--timeout", "1e-9", "-m", "sequential", "/dev/fd/" + std::to_string(descriptor)});
+  close(descriptor);
+  EXPECT_NE(said.text.find("give the same input to:\n      clio check -m sequential --timeout 10 -\n"), std::string::npos) << said.text;
 }
 
 TEST(AdviceCommand, NamesOneHistoryOfAFolderAndHidesPasswords) {

@@ -121,6 +121,16 @@ TEST(Shrinking, WithTinyMemoryKeepsWhatItHasAndQuotesTheEngine) {
   EXPECT_NE(found.degraded.find("a smaller history could not be decided (the memory limit of 0 MiB was reached)"), std::string::npos) << found.degraded;
 }
 
+TEST(Shrinking, NamesNoTimeLimitThatNobodySet) {
+  const History history = with_planted_pair(4, 3);
+  const Decide slow = [](const History&, const Model&, Budget& budget) {
+    Budget none(budget.limits(), std::chrono::nanoseconds(0));
+    return Finding::unknown("pair", none.spent_now() ? none.reason() : "not asked for that");
+  };
+  const Counterexample found = explain(history, kSequential, participants_of(history), slow, Limits{});
+  EXPECT_NE(found.degraded.find("(its share of the time for explaining was over)"), std::string::npos) << found.degraded;
+}
+
 TEST(Shrinking, AddsTheSourcesThatACoreForgot) {
   const History history = with_planted_pair(2, 2);
   std::vector<OpId> reads;  // a core without any write is not closed

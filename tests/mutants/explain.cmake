@@ -8,7 +8,7 @@ mutant(NAME shrinking_keeps_a_superfluous_operation TESTS clio_evidence_tests FI
   FIND "if (chunk == 1) return removed;" REPLACE "if (chunk <= 2) return removed;"
   CAUGHT_BY "${registers}")
 mutant(NAME shrinking_takes_an_open_question_for_a_no TESTS clio_evidence_tests FILE checker/explain/shrink.cpp
-  FIND "open_reason_ = finding.reason;\n      return undecided_ = true, false;" REPLACE "return false;"
+  FIND ": finding.reason;\n      return undecided_ = true, false;" REPLACE ": finding.reason;\n      return false;"
   CAUGHT_BY "Shrinking.AdmitsQuestionsThatTheEngineLeftOpen" FEW)
 mutant(NAME shrinking_takes_an_open_question_for_a_yes TESTS clio_evidence_tests FILE checker/explain/shrink.cpp
   FIND "if (finding.answer == Answer::satisfied) return false;" REPLACE ""

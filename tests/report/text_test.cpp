@@ -25,6 +25,14 @@ Judgement large_judgement() {
   return judgement;
 }
 
+TEST(VerdictsAlone, NameNoAnomalyAndNoOperations) {
+  Judgement judgement = large_judgement();
+  judgement.verdicts.front().counterexample->explanation.clear();
+  const std::string text = judgement_text(judgement, {.palette = Palette(false)});
+  EXPECT_EQ(text.find("is violated: "), std::string::npos) << text;
+  EXPECT_EQ(text.find("operations 0"), std::string::npos) << text;
+}
+
 TEST(Pictures, ThatAreLeftOutForTheirSizeCanBeAskedFor) {
   const std::string text = judgement_text(test::made_judgement(), {.palette = Palette(false), .picture = true, .picture_operations_max = 2});
   EXPECT_NE(text.find(kHint), std::string::npos) << text;
