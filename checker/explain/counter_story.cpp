@@ -11,7 +11,7 @@ class CounterTeller : public ObjectTeller {
   explicit CounterTeller(const ObjectTeller& about) : ObjectTeller(about) {}
 
   [[nodiscard]] std::optional<Story> story() const {
-    return first<CounterTeller>(*this, {&CounterTeller::fallen, &CounterTeller::impossible_sum, &CounterTeller::crossed_sums});
+    return first<CounterTeller>(*this, {&CounterTeller::impossible_sum, &CounterTeller::crossed_sums, &CounterTeller::fallen});
   }
 
  private:
