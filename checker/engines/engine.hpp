@@ -23,7 +23,7 @@ struct Finding {
   /// (over all keys). Rows over transactions, causal-convergent included where the history has transactions: the effective transactions in arbitration order, each by its first
   /// operation. Unknown operations that never took effect are left out.
   std::vector<OpId> witness;
-  /// With a witness for causal-convergent or a row over transactions, where some read has several possible sources: by operation, the write that it read from in `witness`; kNoOp
+  /// Satisfied, the causal family or a row over transactions, where some read has several possible sources: by operation, the write that it read from; kNoOp
   /// stands for the initial value, and for what reads nothing or its own transaction's write. Otherwise empty.
   std::vector<OpId> sources;
   /// Violated: sorted operations that alone violate the model and that are closed: with a read they contain everything that may have been its
@@ -44,7 +44,7 @@ struct Finding {
   }
 };
 
-/// Which way an engine goes. `fast`, `guess` and `search` are the stages of a decision; tests force each path.
+/// Which way an engine goes. `fast`, `guess` and `search` serve the stages of a decision (stage.hpp); tests force each path.
 enum class Path : std::uint8_t {
   automatic,  ///< the stages in turn, until one answers
   fast,       ///< judges what the values leave no doubt about; unknown where reads with several possible sources could matter

@@ -1,7 +1,7 @@
 // Taking what only observes as soon as its answer is right loses nothing, since nobody else notices it. That is all that a lagging replica
 // needs: its reads end up at the old states that they returned. So only updates and unknown transactions are choices.
 //
-// The prices only rank states of one layer. They were chosen on histories of tests/benchmarks/lagging.py and of skewed clocks.
+// The prices only rank states of one layer. They were chosen by trial on histories of lagging replicas, with exact and with skewed clocks.
 #include "checker/engines/along_times/moves.hpp"
 
 #include <algorithm>
