@@ -13,7 +13,7 @@ namespace clio {
 /// How long a search along the times goes on before it gives up. Both are linear in the number of operations.
 enum class Effort : std::uint8_t {
   brief,     ///< enough for most histories that have an order near the recorded times
-  thorough,  ///< up to thirty times as long
+  thorough,  ///< up to ten times as long
 };
 
 /// Looks for one order of the transactions on `keys` (sorted) that keeps session order and gives the recorded results, for any object.

@@ -55,7 +55,9 @@ def measure(options, row, models, history):
         arguments = f"--store {store} --object {kind} --ops {operations} --values {values} {SHAPES[seed % len(SHAPES)]} --seed {seed}"
         arguments += " --plant" if planted else ""
         with history.open("w") as file:
-            subprocess.run([*shlex.split(options.generate), *arguments.split()], stdout=file, check=True)
+            if subprocess.run([*shlex.split(options.generate), *arguments.split()], stdout=file).returncode != 0:
+                print(f"{arguments}: the generator gave no history, so this seed is not counted", file=sys.stderr)
+                continue
         for model in models:
             try:
                 times[model].append(seconds_to_decide(options.clio, model, history, "violated" if planted else "satisfied"))

@@ -44,6 +44,7 @@ class Beam {
       if (level_ == 0) work_when_easy = moves_.work();
       work_max_ = std::min(work_when_easy + kAllowancesMax * allowance, earned + (strict() ? 0 : allowance));
       if (layer_ % kBetweenCheckpoints == 0) checkpoint();
+      if (moves_.work() >= next_account_) reserve_memory();
       if (advance()) return std::move(order_);
       if (budget_.spent()) return std::nullopt;
       const std::int32_t placed = std::min(layer_, moves_.placed_until());
@@ -142,7 +143,9 @@ class Beam {
       for (std::uint32_t i = 0; i < states_.size(); ++i) states_[i].family = i;
     }
     checkpoints_.push_back({states_, moves_.scope(), moves_.trail().newest()});
-    if (moves_.work() < next_account_) return;
+  }
+
+  void reserve_memory() {
     next_account_ = moves_.work() + (1u << 18);
     std::size_t bytes =
         moves_.bytes() + (by_update_.capacity() + by_unknown_.capacity()) * sizeof(Offer) + order_.capacity() * sizeof(OpId);
@@ -204,7 +207,7 @@ std::optional<std::vector<OpId>> order_along_times(const BaseRelations& relation
   budget.phase("searching along the recorded times");
   const OrderUnits units(relations, keys, true);
   // The complete search often ends soon on a short history, so a long guess would only delay it.
-  const std::uint64_t times = effort == Effort::brief ? 1 : std::clamp<std::uint64_t>(units.operations.size() / 16, 1, 30);
+  const std::uint64_t times = effort == Effort::brief ? 1 : std::clamp<std::uint64_t>(units.operations.size() / 32, 1, 10);
   for (const Hint hint : {Hint::versions, Hint::linearization, Hint::times}) {
     const std::optional<Timetable> table = timetable(relations, units, hint, effort, budget);
     if (!table || budget.spent_now()) continue;

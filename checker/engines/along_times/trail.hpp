@@ -78,7 +78,8 @@ class Trail {
   }
 
   [[nodiscard]] Version newest() const { return static_cast<Version>(nodes_.size() - 1); }
-  [[nodiscard]] std::size_t bytes() const { return nodes_.capacity() * sizeof(Node) + slots_.capacity() * sizeof(std::uint32_t); }
+  /// With the room that the next growth of the tree takes.
+  [[nodiscard]] std::size_t bytes() const { return 2 * nodes_.capacity() * sizeof(Node) + slots_.capacity() * sizeof(std::uint32_t); }
 
  private:
   struct Node {

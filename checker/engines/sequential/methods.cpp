@@ -83,7 +83,8 @@ Attempt by_search(const Part& part, Budget& budget) {
 }
 
 Attempt by_short_search(const Part& part, Budget& budget) {
-  Budget turn(budget, short_turn(size_of(part)));
+  constexpr std::uint64_t kMoreForSources = 1 << 20;  // the steps of that search are ten times as cheap
+  Budget turn(budget, short_turn(size_of(part)) + (reads_have_sources(part.relations.history().object()) ? kMoreForSources : 0));
   return by_search(part, turn);
 }
 
