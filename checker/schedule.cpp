@@ -44,6 +44,12 @@ std::size_t rank_in(Stage stage, const Model& model) {
                   model);
 }
 
+/// The length of the turn that comes before the guesses, in calls of Budget::spent(). With many sessions each step takes longer.
+std::uint64_t first_turn(const BaseRelations& relations) {
+  const std::uint64_t operations = relations.participant_count();
+  return (1 << 13) + operations + 256 * std::min<std::uint64_t>(operations, 5'000) / (16 + relations.session_count());
+}
+
 bool orders_sessions(const Model& model) { return model == kSequential || model == kCache; }
 
 }  // namespace
@@ -143,25 +149,34 @@ Finding Schedule::on_path(const Model& model, Path path, Budget& budget) {
   return model.scope == Scope::per_key ? decide_cache(*relations_, budget, path) : decide_sequential(*relations_, budget, path);
 }
 
+/// Parts are kept only while they are open: an answer uses them up, and the caller may discard it and ask again.
+Finding Schedule::in_parts(const Model& model, Stage stage, Budget& budget) {
+  std::optional<sequential::Parts>& kept = model == kCache ? cache_ : sequential_;
+  std::optional<sequential::Parts> parts = std::exchange(kept, std::nullopt);
+  if (!parts) parts.emplace(*relations_, model.scope);
+  Finding finding = parts->decide(stage, budget);
+  if (finding.answer == Answer::unknown) kept = std::move(parts);
+  return finding;
+}
+
 /// The turn has one thread, because threads that share it would make its end a matter of chance.
-Finding Schedule::search_for_a_turn(const Model& model, Budget& budget) {
+Finding Schedule::search_for_a_turn(const Model& model, std::uint64_t steps, Budget& budget) {
   Limits limits = budget.limits();
   limits.jobs = 1;
   Budget one_thread(limits, budget.time_left());
-  Budget turn(one_thread, short_turn(relations_->participant_count()));
-  return on_path(model, Path::search, turn);
+  Budget turn(one_thread, steps);
+  return orders_sessions(model) ? in_parts(model, Stage::search, turn) : on_path(model, Path::search, turn);
 }
 
 Finding Schedule::attempt(const Model& model, Stage stage, Budget& budget) {
   const bool at_once = asked(model) && stages_of(model) == bit_of(stage);
+  // A guess that fails takes a tenth of a second, while the search for sources often needs only a few rounds.
+  if (stage == Stage::guess && asked(model) && relations_->history().object() == Object::register_) {
+    Finding finding = search_for_a_turn(model, first_turn(*relations_), budget);
+    if (finding.answer != Answer::unknown) return finding;
+  }
   if (orders_sessions(model) && (!at_once || asked(kLinearizable))) {  // linearizable has its own attempts, which are not repeated
-    // Parts are kept only while they are open: an answer uses them up, and the caller may discard it and ask again.
-    std::optional<sequential::Parts>& kept = model == kCache ? cache_ : sequential_;
-    std::optional<sequential::Parts> parts = std::exchange(kept, std::nullopt);
-    if (!parts) parts.emplace(*relations_, model.scope);
-    Finding finding = parts->decide(at_once ? Stage::search : stage, budget);
-    if (finding.answer == Answer::unknown) kept = std::move(parts);
-    return finding;
+    return in_parts(model, at_once ? Stage::search : stage, budget);
   }
   if (at_once) return on_path(model, Path::automatic, budget);
   if (model == kLinearizable && stage != Stage::search) {
@@ -170,7 +185,7 @@ Finding Schedule::attempt(const Model& model, Stage stage, Budget& budget) {
   switch (stage) {
     case Stage::fast: return on_path(model, Path::fast, budget);
     case Stage::guess: return on_path(model, Path::guess, budget);
-    case Stage::trial: return search_for_a_turn(model, budget);
+    case Stage::trial: return search_for_a_turn(model, short_turn(relations_->participant_count()), budget);
     case Stage::search: break;
   }
   return on_path(model, Path::search, budget);

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <optional>
 #include <span>
 #include <vector>
@@ -43,7 +44,8 @@ class Schedule {
   [[nodiscard]] unsigned stages_of(const Model& model) const;
   [[nodiscard]] unsigned stages_of_helper(const Model& model) const;
   [[nodiscard]] Finding on_path(const Model& model, Path path, Budget& budget);
-  [[nodiscard]] Finding search_for_a_turn(const Model& model, Budget& budget);
+  [[nodiscard]] Finding in_parts(const Model& model, Stage stage, Budget& budget);
+  [[nodiscard]] Finding search_for_a_turn(const Model& model, std::uint64_t steps, Budget& budget);
 
   const BaseRelations* relations_;
   std::vector<const Model*> asked_;
