@@ -1,7 +1,7 @@
 // Cheap answers first. Every model passes through a stage before any model enters the next, and within a stage those come first whose
 // answers are likely to settle most:
 //   fast    linearizable for a short turn, since it settles everything if it holds; then the unambiguous part under each model.
-//   guess   strong models first, since a guess can only show that a model holds.
+//   guess   strong models first, since a guess can only show that a model holds. Registers get a very short search before it.
 //   trial   a short turn of each search. No guess has fitted, so a violation is likely, and weak models are easier to refute.
 //   search  the same without an end. Cache and sequential are the hardest and come last.
 // Where every read has one source, most models are polynomial and are decided at once in the first stage.

@@ -358,8 +358,8 @@ def threads_table(bench):
         [bench.groups(16, "--processes", "32", "--keys", "1", "--seed", "3", "--shape", "linearizable", "--gap", "0", "--values", "4", "--unknown", "0.05", "--cas", "0.4", operations=1500)])
     row("one history, 16 groups that share neither processes nor keys", "sequential",
         [bench.groups(16, "--processes", "16", "--keys", "60", "--seed", "1", "--shape", "sequential", operations=bench.operations // 16)])
-    row("one history on which four models end at 2 s each", None,
-        [bench.history("--processes", "16", "--keys", "1", "--seed", "1", "--shape", "linearizable", "--gap", "0", "--values", "10", "--unknown", "0.2", "--cas", "0.5", operations=2000)],
+    row("one history on which several models end at 2 s each", None,
+        [bench.history("--processes", "30", "--keys", "3", "--seed", "1", "--shape", "causal", "--values", "10", operations=20000)],
         limits=("--timeout", "2"))
     by_eight = [bench.history("--transactions", "causal", *TRANSACTIONS)]
     row("one history, transactions of 8", "read-atomic", by_eight)
