@@ -172,7 +172,7 @@ class Decisions {
       const bool ends = !limit.empty() || (own && schedule_.ends(model, stage));
       if (ends || stage == Stage::trial) give_back_memory();
       if (!ends) return;
-      verdict.reason = limit.empty() ? std::move(finding.reason) : limit;
+      verdict.reason = limit.empty() ? finding.reason : limit;
       verdict.engine = method_prefix() + finding.engine;
       for (Row& same : rows_) {
         if (&same != &row && *same.verdict->model == *verdict.model) *same.verdict = verdict;

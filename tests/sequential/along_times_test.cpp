@@ -111,8 +111,8 @@ TEST(AlongTimes, GivesUpALinearizationThatIsHardOnSeveralKeys) {
                    .process = builder.process(process),
                    .key = builder.key(key),
                    .value = builder.value(value),
-                   .call = 100 * key + call,
-                   .response = 100 * key + call + 1});
+                   .call = Time{100} * key + call,
+                   .response = Time{100} * key + call + 1});
     };
     for (int process = 0; process < 24; ++process) add(Kind::push, process, process % 12, 0);
     for (int process = 0; process < 24; ++process) add(Kind::pop, process, process % 12, 10);

@@ -108,7 +108,7 @@ History random_small_counter(std::uint64_t seed) {
                  .process = builder.process(static_cast<int>(dice.below(3))),
                  .key = builder.key("c"),
                  .value = builder.value(value)};
-    if (timed) op.call = 2 * (5 * i % 6);
+    if (timed) op.call = Time{2} * (5 * i % 6);
     if (timed && op.status == Status::ok) op.response = op.call + 1;
     builder.add(op);
   }
