@@ -109,7 +109,8 @@ void Moves::begin_layer(std::int32_t layer, std::int32_t level, Punctuality punc
   auto begin = std::partition_point(spares_.begin(), end, [&](std::uint32_t lane) { return first_window(lane).late + around < layer; });
   // A request that timed out may also have waited long, for instance for the end of a partition.
   if (punctuality_ == Punctuality::loose && level > 0) begin -= std::min<std::ptrdiff_t>(begin - spares_.begin(), 2 << level);
-  near_ = {end - std::min(end - begin, kUnknownsMax), end};
+  const auto count = static_cast<std::size_t>(std::min(end - begin, kUnknownsMax));
+  near_ = std::span(spares_).first(static_cast<std::size_t>(end - spares_.begin())).last(count);
 }
 
 /// Takes the lane's next item on trial, if the specification gives its results.

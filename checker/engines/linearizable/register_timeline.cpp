@@ -38,7 +38,8 @@ void cut_optional_stays(const RegisterProblem& problem, std::uint32_t lifetime, 
   for (std::size_t i = 0; i < stays.size(); ++i) {
     if (!problem.items[i].optional) continue;
     const auto later = std::upper_bound(calls.begin(), calls.end(), stays[i].from);
-    if (calls.end() - later > lifetime) stays[i].to = std::min(stays[i].to, later[lifetime]);
+    const auto last = static_cast<std::size_t>(later - calls.begin()) + lifetime;
+    if (last < calls.size()) stays[i].to = std::min(stays[i].to, calls[last]);
   }
 }
 
