@@ -7,7 +7,7 @@
 
 namespace clio::sequential {
 
-/// Looks for dequeues near each other that contradict first-in first-out order. Returns a closed core; nothing proves nothing.
+/// Looks for dequeues near each other that contradict first-in first-out order. Returns a closed core if it finds one.
 /// Precondition: a history of queues without transactions. Cost: linear in the operations on the key.
 [[nodiscard]] std::optional<std::vector<OpId>> contradicting_dequeues(const BaseRelations& relations, KeyId key);
 

@@ -7,7 +7,7 @@
 
 namespace clio::sequential {
 
-/// Looks for a read of a text that contradicts what its own process did to the key before. Returns a closed core; nothing proves nothing.
+/// Looks for a read of a text that contradicts what its own process did to the key before. Returns a closed core if it finds one.
 /// Precondition: a history of texts without transactions. Cost: about linear in the length of all texts on the key.
 [[nodiscard]] std::optional<std::vector<OpId>> contradicting_text_read(const BaseRelations& relations, KeyId key);
 
