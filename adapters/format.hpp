@@ -11,6 +11,7 @@
 #include <string_view>
 #include <vector>
 
+#include "checker/history/duration.hpp"
 #include "checker/history/history.hpp"
 #include "checker/limits.hpp"
 #include "checker/support/result.hpp"
@@ -38,6 +39,8 @@ struct ReadOptions {
   std::function<bool(const Value& key)> wanted_key = nullptr;  ///< operations on other keys are left out, and the others keep their ids; null: none is
   std::string file;                                      ///< the text's path, for messages that say what to type; load() sets it
   std::string* read_as = nullptr;                        ///< borrowed; readers of tables put there what Loaded::read_as says; load() sets it
+  std::optional<Duration> staleness = std::nullopt;      ///< overrides the history's bound for bounded-staleness
+  std::optional<Duration> settled_after = std::nullopt;  ///< marks as final the reads that were called so long after the last ok update of their key had returned
 };
 
 /// What a writer may leave out.

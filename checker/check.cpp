@@ -29,6 +29,7 @@ bool judged_for(const Model& model, Object object, bool transactional) {
 
 std::string not_applicable(const History& history, const Model& model) {
   if (model.needs_times && !history.timed() && !history.empty()) return "the history has no times";
+  if (model.change != Change::none) return "no engine decides it";
   const Object object = history.object();
   if (object != Object::register_ && !judged_for(model, object, history.transactional())) return "it is not defined for a " + std::string(name_of(object));
   if (history.transactional() && model.unit == Unit::operation) {

@@ -38,6 +38,7 @@ struct CheckOptions {
 [[nodiscard]] std::vector<Verdict> check(const History& history, std::span<const Model* const> models, const CheckOptions& options = {});
 
 /// Decides every model that applies to `history`, in table order: the rows over transactions if it has some, the others if not.
+/// Bounded-staleness is among them if the header has a bound, and eventual if the history has final reads. Regular has to be asked for.
 [[nodiscard]] std::vector<Verdict> classify(const History& history, const CheckOptions& options = {});
 
 /// The satisfied models that no other satisfied model implies, in table order.

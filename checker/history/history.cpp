@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <limits>
+#include <tuple>
 
 #include "checker/history/user_initial.hpp"
 #include "checker/support/assert.hpp"
@@ -25,8 +26,8 @@ std::optional<Enum> member_named(const std::array<std::string_view, N>& names, s
   return static_cast<Enum>(found - names.begin());
 }
 
-constexpr std::uint8_t flags_of(Status status, bool success) {
-  return static_cast<std::uint8_t>(static_cast<unsigned>(status) | (success ? 4u : 0u));
+constexpr std::uint8_t flags_of(Status status, bool success, bool final = false) {
+  return static_cast<std::uint8_t>(static_cast<unsigned>(status) | (success ? 4u : 0u) | (final ? 8u : 0u));
 }
 
 std::string operation_text(const History& history, OpId op) {
@@ -108,7 +109,41 @@ Operation History::at(OpId op) const {
           .response = timed_ ? response(op) : kNever,
           .node = node(op),
           .version = version(op),
-          .line = line(op)};
+          .line = line(op),
+          .final = marked_final(op)};
+}
+
+History with_final_marks(History history, std::span<const OpId> reads) {
+  const std::span<const std::uint8_t> before = history.columns_.flags.all();  // may be a view of a file
+  std::vector<std::uint8_t> flags(before.begin(), before.end());
+  for (const OpId op : reads) flags[index(op)] = flags_of(history.status(op), history.success(op), true);
+  history.columns_.flags = std::move(flags);
+  return history;
+}
+
+History with_staleness(History history, Time bound) {
+  CLIO_ASSERT(bound >= 0);
+  history.header_.staleness = bound;
+  return history;
+}
+
+History changed_view(const History& history, HistoryColumns changed, Time clock_uncertainty) {
+  CLIO_ASSERT(!history.transactional());
+  const auto borrow = [&]<class T>(HistoryColumn<T> HistoryColumns::*column) {
+    if ((changed.*column).empty()) changed.*column = HistoryColumn<T>((history.columns_.*column).all());
+  };
+  using C = HistoryColumns;
+  std::apply([&](auto... column) { (borrow(column), ...); },
+             std::tuple(&C::kind, &C::flags, &C::process, &C::key, &C::value, &C::expected, &C::call, &C::response, &C::node, &C::version, &C::line, &C::id_in_file));
+  History view;
+  view.header_ = history.header_;
+  view.header_.clock_uncertainty = clock_uncertainty;
+  view.timed_ = !changed.call.empty();
+  view.columns_ = std::move(changed);
+  view.processes_ = history.processes_, view.keys_ = history.keys_, view.nodes_ = history.nodes_;
+  view.initial_ = history.initial_;
+  view.borrowed_values_ = &history.values();
+  return view;
 }
 
 HistoryBuilder::HistoryBuilder(Header header) { history_.header_ = std::move(header); }
@@ -199,7 +234,7 @@ bool HistoryBuilder::push(const Operation& operation, bool starts_transaction) {
   const std::size_t position = h.columns_.kind.size();
   CLIO_ASSERT(position < index(kNoOp));
   h.columns_.kind.push_back(operation.kind);
-  h.columns_.flags.push_back(flags_of(operation.status, operation.success));
+  h.columns_.flags.push_back(flags_of(operation.status, operation.success, operation.final));
   h.columns_.process.push_back(operation.process);
   h.columns_.key.push_back(operation.key);
   h.columns_.value.push_back(operation.value);
@@ -407,6 +442,9 @@ void HistoryBuilder::check_rows(std::vector<InputError>& errors) const {
       errors.push_back({h.line(op), "a " + std::string(name_of(h.object())) + " has no operation \"" + std::string(name_of(h.kind(op))) +
                                         "\"; expected " + operations_of(h.object())});
     }
+    if (h.marked_final(op) && h.kind(op) != Kind::read && h.kind(op) != Kind::contains && h.kind(op) != Kind::dequeue && h.kind(op) != Kind::call) {
+      errors.push_back({h.line(op), "\"" + std::string(name_of(h.kind(op))) + "\" is marked final; expected the mark on reads and dequeues only"});
+    }
     if (!any_value) {
       const ValueId id = h.value(op);
       std::string wrong = ValueTable::is_small(id) ? wrong_value(h.object(), h.kind(op), h.status(op), Value(static_cast<std::int64_t>(id)))
@@ -478,7 +516,7 @@ Result<History, std::vector<InputError>> HistoryBuilder::build(std::size_t error
   }
   std::vector<InputError> errors;
   check_rows(errors);
-  check_sessions(errors);
+  if (!may_overlap_) check_sessions(errors);
   if (!errors.empty()) {
     std::stable_sort(errors.begin(), errors.end(), [](const InputError& a, const InputError& b) { return a.line < b.line; });
     if (errors_max != 0 && errors.size() > errors_max) errors.resize(errors_max);
@@ -506,6 +544,7 @@ Result<History, std::vector<InputError>> HistoryBuilder::build(std::size_t error
 SubHistory retold(const History& history, std::span<const OpId> operations, Header header, const std::function<void(Operation&, HistoryBuilder&)>& retell) {
   HistoryBuilder builder(std::move(header));
   builder.set_timed(history.timed());
+  builder.may_overlap_ = true;
   if (operations.size() == history.size()) {  // then what has a number keeps it
     for (const Value& name : history.processes_) static_cast<void>(builder.process(name));
     for (const Value& name : history.keys_) static_cast<void>(builder.key(name));

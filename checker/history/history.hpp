@@ -67,6 +67,7 @@ struct Operation {
   NodeId node = kNoNode;     ///< replica that answered
   std::optional<std::int64_t> version = std::nullopt;  ///< what that replica had applied
   std::uint32_t line = 0;    ///< 1-based line of the file, 0: none
+  bool final = false;        ///< of a read or dequeue: marked as made after the store had time to settle (final_reads.hpp)
 
   friend bool operator==(const Operation&, const Operation&) = default;
 };
@@ -79,6 +80,14 @@ struct Annotation {
   Value node;          ///< the replica concerned; null: none is named
 
   friend bool operator==(const Annotation&, const Annotation&) = default;
+};
+
+/// What the times of a history count.
+struct TimeUnit {
+  std::optional<int> exponent;  ///< one step of time is 10^exponent seconds: -9 for nanoseconds; nothing: unknown
+  int decimals = 0;             ///< the reader multiplied the file's times by 10^decimals to make them whole; no format holds it
+
+  friend bool operator==(const TimeUnit&, const TimeUnit&) = default;
 };
 
 /// What a history's file says about itself.
@@ -96,6 +105,8 @@ struct Header {
   std::vector<Annotation> annotations;                     ///< in file order
   std::vector<std::string> notes;                          ///< what of the file its reader left out or took for something else, a sentence each; no format holds them
   std::shared_ptr<const UserObject> user;                  ///< exactly where `object` is a user's
+  TimeUnit time_unit = {};
+  std::optional<Time> staleness = std::nullopt;            ///< the bound of bounded-staleness, in the unit of the operations' times; not negative
 
   friend bool operator==(const Header&, const Header&) = default;
 };
@@ -111,7 +122,7 @@ struct InputError {
 /// A history by columns: one entry an operation, empty where it says so.
 struct HistoryColumns {
   HistoryColumn<Kind> kind;
-  HistoryColumn<std::uint8_t> flags;  ///< the status in bits 0-1, success in bit 2
+  HistoryColumn<std::uint8_t> flags;  ///< the status in bits 0-1, success in bit 2, the mark of a final read in bit 3
   HistoryColumn<ProcessId> process;
   HistoryColumn<KeyId> key;
   HistoryColumn<ValueId> value;
@@ -153,6 +164,7 @@ class History {
   [[nodiscard]] Kind kind(OpId op) const { return columns_.kind[index(op)]; }
   [[nodiscard]] Status status(OpId op) const { return static_cast<Status>(columns_.flags[index(op)] & 3u); }
   [[nodiscard]] bool success(OpId op) const { return (columns_.flags[index(op)] & 4u) != 0; }
+  [[nodiscard]] bool marked_final(OpId op) const { return (columns_.flags[index(op)] & 8u) != 0; }
   [[nodiscard]] ProcessId process(OpId op) const { return columns_.process[index(op)]; }
   [[nodiscard]] KeyId key(OpId op) const { return columns_.key[index(op)]; }
   [[nodiscard]] ValueId value(OpId op) const { return columns_.value[index(op)]; }
@@ -181,13 +193,16 @@ class History {
   [[nodiscard]] const Value& process_name(ProcessId process) const { return processes_[index(process)]; }
   [[nodiscard]] const Value& key_name(KeyId key) const { return keys_[index(key)]; }  ///< null: the file named no key
   [[nodiscard]] const Value& node_name(NodeId node) const { return nodes_[index(node)]; }
-  [[nodiscard]] const ValueTable& values() const { return values_; }
-  [[nodiscard]] Value value_at(ValueId id) const { return values_.at(id); }
+  [[nodiscard]] const ValueTable& values() const { return borrowed_values_ != nullptr ? *borrowed_values_ : values_; }
+  [[nodiscard]] Value value_at(ValueId id) const { return values().at(id); }
   /// What the key holds before any operation (registers, counters and texts).
   [[nodiscard]] ValueId initial(KeyId key) const { return initial_[index(key)]; }
 
  private:
   friend class HistoryBuilder;
+  friend History with_final_marks(History history, std::span<const OpId> reads);
+  friend History with_staleness(History history, Time bound);
+  friend History changed_view(const History& history, HistoryColumns changed, Time clock_uncertainty);
   friend struct SubHistory sub_history(const History& history, std::span<const OpId> operations, std::span<const OpId> ids);
   friend struct SubHistory retold(const History& history, std::span<const OpId> operations, Header header, const std::function<void(Operation&, HistoryBuilder&)>& retell);
 
@@ -198,7 +213,16 @@ class History {
   std::vector<Value> processes_, keys_, nodes_;
   std::vector<ValueId> initial_;  // by key
   ValueTable values_;
+  const ValueTable* borrowed_values_ = nullptr;  // of a changed_view()
 };
+
+/// The same history with these operations marked final too.
+[[nodiscard]] History with_final_marks(History history, std::span<const OpId> reads);
+/// The same history with this bound for bounded-staleness. Precondition: it is not negative.
+[[nodiscard]] History with_staleness(History history, Time bound);
+/// The same operations under the same ids, with the kinds, flags, calls and responses that `changed` has; an empty column stays as it is.
+/// Operations of one process may overlap in it, so only real time orders them. Borrows `history`. Precondition: no transactions.
+[[nodiscard]] History changed_view(const History& history, HistoryColumns changed, Time clock_uncertainty);
 
 struct SubHistory;
 
@@ -275,6 +299,8 @@ class HistoryBuilder {
   [[nodiscard]] Result<History, std::vector<InputError>> build(std::size_t errors_max = 1) &&;
 
  private:
+  friend struct SubHistory retold(const History& history, std::span<const OpId> operations, Header header, const std::function<void(Operation&, HistoryBuilder&)>& retell);
+
   bool push(const Operation& operation, bool starts_transaction);  ///< false: it is left out
   bool wants(KeyId key);
   void append_wanted(const HistoryBuilder& part, std::size_t lines_before);
@@ -300,6 +326,7 @@ class HistoryBuilder {
   std::function<bool(const Value& name)> wanted_;                 // empty: all keys are
   std::vector<char> wanted_known_;                                // by key: 0, or whether it is wanted + 1
   std::size_t seen_ = 0;                                          // operations, with those left out
+  bool may_overlap_ = false;                                      // operations of one process, as in a part of a changed_view()
 };
 
 /// The history of some of the operations, in the same order, with the same header and the same ids in the file. Of a transaction those operations remain that are

@@ -106,15 +106,31 @@ const Model kAdyaReadCommitted{
     .meaning = "Transactions read committed final values only, and information flows in no circle.",
     .sees = Visibility::nothing, .extends = Base::reads_from, .agreed_by = Agreement::everyone, .scope = Scope::all_keys,
     .unit = Unit::transaction, .needs_times = false, .judged = Judged::versioned};
+const Model kRegular{
+    .id = "regular", .title = "Regularity", .abbreviation = "REG", .cite = "Lamport 1986; Shao, Welch, Pierce and Lee 2011",
+    .meaning = "Every read, taken alone with all updates, is linearizable; reads need not agree with each other.",
+    .sees = Visibility::arbitrated_before, .extends = Base::real_time, .agreed_by = Agreement::each_read, .scope = Scope::per_key,
+    .unit = Unit::operation, .needs_times = true, .judged = Judged::any_object, .unknown_cas = UnknownCas::found_expected, .change = Change::each_read_alone};
+const Model kBoundedStaleness{
+    .id = "bounded-staleness", .title = "Bounded staleness", .abbreviation = "BS", .cite = "Golab, Li and Shah 2011",
+    .meaning = "Linearizable, except that a read may return what was current up to a given time before its call.",
+    .sees = Visibility::arbitrated_before, .extends = Base::real_time, .agreed_by = Agreement::everyone, .scope = Scope::per_key,
+    .unit = Unit::operation, .needs_times = true, .judged = Judged::any_object, .unknown_cas = UnknownCas::found_expected, .change = Change::reads_earlier};
+const Model kEventual{
+    .id = "eventual", .title = "Eventual consistency", .abbreviation = "EC", .cite = "Terry et al. 1995; Vogels 2009",
+    .meaning = "The final reads agree and reflect every acknowledged update, and no read returns what no updates would give.",
+    .sees = Visibility::arbitrated_before, .extends = Base::real_time, .agreed_by = Agreement::each_read, .scope = Scope::per_key,
+    .unit = Unit::operation, .needs_times = false, .judged = Judged::any_object, .change = Change::settled};
 
 namespace {
 
 constexpr std::array kCatalogue{&kLinearizable, &kSequential,     &kCache,          &kCausalConvergent, &kCausal,           &kWeakCausal,
                                 &kPram,         &kReadYourWrites, &kMonotonicReads, &kMonotonicWrites,  &kWritesFollowReads,
                                 &kStrictSerializable, &kSerializable, &kSnapshotIsolation, &kPrefix, &kReadAtomic, &kReadCommitted,
-                                &kAdyaSerializable, &kAdyaSnapshotIsolation, &kAdyaReadCommitted};
+                                &kAdyaSerializable, &kAdyaSnapshotIsolation, &kAdyaReadCommitted, &kRegular, &kBoundedStaleness, &kEventual};
 
-constexpr std::size_t kOperationModels = 11;  // the first of them
+constexpr std::size_t kOperationModels = 11;    // the first of them
+constexpr std::size_t kAsynchronousModels = 3;  // the last
 
 constexpr std::array kTransactionModels{&kStrictSerializable, &kSerializable,   &kSnapshotIsolation, &kPrefix,         &kCausalConvergent,
                                         &kReadAtomic,         &kReadCommitted,  &kReadYourWrites,    &kMonotonicReads, &kMonotonicWrites,
@@ -138,6 +154,8 @@ constexpr std::array kImplications{
     Implication{&kReadAtomic, &kReadYourWrites, false},     Implication{&kReadCommitted, &kAdyaReadCommitted, false},
     Implication{&kSerializable, &kAdyaSerializable, false}, Implication{&kAdyaSerializable, &kAdyaSnapshotIsolation, false},
     Implication{&kSnapshotIsolation, &kAdyaSnapshotIsolation, false}, Implication{&kAdyaSnapshotIsolation, &kAdyaReadCommitted, false},
+    Implication{&kLinearizable, &kRegular, false},          Implication{&kLinearizable, &kBoundedStaleness, false},
+    Implication{&kLinearizable, &kEventual, false},
 };
 
 }  // namespace
@@ -145,6 +163,7 @@ constexpr std::array kImplications{
 std::span<const Model* const> catalogue() { return kCatalogue; }
 std::span<const Model* const> operation_models() { return std::span(kCatalogue).first(kOperationModels); }
 std::span<const Model* const> transaction_models() { return kTransactionModels; }
+std::span<const Model* const> asynchronous_models() { return std::span(kCatalogue).last(kAsynchronousModels); }
 
 const Model* model_named(std::string_view id) {
   const auto found = std::find_if(kCatalogue.begin(), kCatalogue.end(), [&](const Model* m) { return m->id == id; });

@@ -62,6 +62,14 @@ enum class UnknownCas : std::uint8_t {
   found_expected,  ///< it wrote because it found what it expected
 };
 
+/// How a row changes the history before it asks whether that is linearizable (docs/semantics.md, "What asynchronous stores promise").
+enum class Change : std::uint8_t {
+  none,             ///< the row judges the history as it is, by its other columns
+  each_read_alone,  ///< one history for each read, with all updates
+  reads_earlier,    ///< the call of every read is moved earlier by Header::staleness
+  settled,          ///< ok updates come before the final reads in any order; every other read may see any of the updates called before it returned
+};
+
 /// A consistency model: one row of the table (DESIGN section 3; over transactions, docs/semantics.md). A history satisfies it when reads-from can be chosen and an order arb
 /// exists, extending `extends`, acyclic, agreed by `agreed_by` over `scope`, such that for each read r of key k from write w, every
 /// other write of k that r `sees` comes before w in arb; a read of the initial value sees no write of k.
@@ -79,6 +87,7 @@ struct Model {
   bool needs_times;   ///< real time is part of it
   Judged judged;      ///< for which objects
   UnknownCas unknown_cas = UnknownCas::wrote;  ///< over operations; over transactions it always just wrote
+  Change change = Change::none;
 
   friend bool operator==(const Model& a, const Model& b) { return a.id == b.id; }
 };
@@ -90,7 +99,7 @@ struct Model {
 
 extern const Model kLinearizable, kSequential, kCache, kCausalConvergent, kCausal, kWeakCausal, kPram, kReadYourWrites, kMonotonicReads,
     kMonotonicWrites, kWritesFollowReads, kStrictSerializable, kSerializable, kSnapshotIsolation, kPrefix, kReadAtomic, kReadCommitted, kAdyaSerializable,
-    kAdyaSnapshotIsolation, kAdyaReadCommitted;
+    kAdyaSnapshotIsolation, kAdyaReadCommitted, kRegular, kBoundedStaleness, kEventual;
 
 /// All models, strongest first, in table order.
 [[nodiscard]] std::span<const Model* const> catalogue();
@@ -98,6 +107,8 @@ extern const Model kLinearizable, kSequential, kCache, kCausalConvergent, kCausa
 /// causal-convergent and the session guarantees between them). Strongest first.
 [[nodiscard]] std::span<const Model* const> operation_models();
 [[nodiscard]] std::span<const Model* const> transaction_models();
+/// The rows that change the history first: regular, bounded-staleness and eventual.
+[[nodiscard]] std::span<const Model* const> asynchronous_models();
 [[nodiscard]] const Model* model_named(std::string_view id);
 
 /// One step of the lattice: whatever satisfies `stronger` satisfies `weaker`.

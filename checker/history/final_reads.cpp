@@ -1,0 +1,100 @@
+// Tested by tests/history/final_reads_test.cpp.
+
+#include "checker/history/final_reads.hpp"
+
+#include <algorithm>
+#include <map>
+#include <utility>
+
+#include "checker/history/user_object.hpp"
+
+namespace clio {
+namespace {
+
+/// Whether it is an ok update that a final read has to wait for. A user's queue has its drain marked like the built-in one.
+bool is_acknowledged_write(const History& history, OpId op) {
+  const Kind kind = history.kind(op);
+  if (history.status(op) != Status::ok || kind == Kind::dequeue || history.marked_final(op)) return false;
+  return !is_read(history, op) && (kind != Kind::cas || history.success(op));
+}
+
+/// By key: the acknowledged write that returned last, or kNoOp. Without times, the last in the file.
+std::vector<OpId> last_writes(const History& history) {
+  std::vector<OpId> last(history.key_count(), kNoOp);
+  for (std::size_t i = 0; i < history.size(); ++i) {
+    const OpId op = id_at<OpId>(i);
+    if (!is_acknowledged_write(history, op)) continue;
+    OpId& of_key = last[index(history.key(op))];
+    if (of_key == kNoOp || !history.timed() || history.response(of_key) <= history.response(op)) of_key = op;
+  }
+  return last;
+}
+
+/// `to - from`, which may exceed a Time. Precondition: from <= to.
+std::uint64_t time_between(Time from, Time to) { return static_cast<std::uint64_t>(to) - static_cast<std::uint64_t>(from); }
+
+bool precedes_in_time(const History& history, OpId a, OpId b) {
+  return history.response(a) < history.call(b) &&
+         time_between(history.response(a), history.call(b)) > static_cast<std::uint64_t>(history.header().clock_uncertainty);
+}
+
+}  // namespace
+
+bool is_read(const History& history, OpId op) {
+  const Kind kind = history.kind(op);
+  return kind == Kind::read || kind == Kind::contains || (kind == Kind::call && only_reads_user_object(history, op));
+}
+
+FinalReads final_reads(const History& history) {
+  std::vector<OpId> marked;
+  for (std::size_t i = 0; i < history.size() && !history.transactional(); ++i) {
+    if (history.marked_final(id_at<OpId>(i)) && history.status(id_at<OpId>(i)) == Status::ok) marked.push_back(id_at<OpId>(i));
+  }
+  if (marked.empty()) return {};
+  const std::vector<OpId> last = last_writes(history);
+  std::map<std::pair<ProcessId, KeyId>, OpId> last_of_process;  // without times
+  for (std::size_t i = index(marked.front()); i < history.size() && !history.timed(); ++i) {
+    const OpId op = id_at<OpId>(i);
+    if (is_acknowledged_write(history, op)) last_of_process[{history.process(op), history.key(op)}] = op;
+  }
+  const auto blamed_for = [&](OpId read) {
+    const OpId write = last[index(history.key(read))];
+    if (history.timed()) return write != kNoOp && !precedes_in_time(history, write, read) ? write : kNoOp;
+    const auto own = last_of_process.find({history.process(read), history.key(read)});
+    return own != last_of_process.end() && own->second > read ? own->second : kNoOp;
+  };
+  FinalReads result;
+  std::vector<bool> has_final(history.key_count());
+  for (const OpId read : marked) {
+    if (const OpId update = blamed_for(read); update != kNoOp) {
+      result.early.push_back({read, update});
+    } else {
+      result.reads.push_back(read);
+      has_final[index(history.key(read))] = true;
+    }
+  }
+  for (std::size_t k = 0; k < last.size(); ++k) {
+    if (last[k] != kNoOp && !has_final[k]) result.unread.push_back(id_at<KeyId>(k));
+  }
+  return result;
+}
+
+std::vector<OpId> settled_reads(const History& history, Time after) {
+  if (history.empty() || history.transactional()) return {};
+  const std::vector<OpId> last = last_writes(history);
+  const std::span<const Time> calls = history.columns().call.all();
+  const Time begin = *std::min_element(calls.begin(), calls.end());
+  std::vector<OpId> reads;
+  for (std::size_t i = 0; i < history.size(); ++i) {
+    const OpId op = id_at<OpId>(i), write = last[index(history.key(op))];
+    const bool found_empty = history.kind(op) == Kind::dequeue && history.value(op) == kNull;
+    if (history.status(op) != Status::ok || !(is_read(history, op) || found_empty)) continue;
+    if (write != kNoOp && !precedes_in_time(history, write, op)) continue;
+    if (time_between(write == kNoOp ? begin : history.response(write), history.call(op)) >= static_cast<std::uint64_t>(after)) {
+      reads.push_back(op);
+    }
+  }
+  return reads;
+}
+
+}  // namespace clio
