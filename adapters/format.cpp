@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "adapters/asked_durations.hpp"
 #include "adapters/formats/awdit/awdit.hpp"
 #include "adapters/formats/axe/axe.hpp"
 #include "adapters/formats/cobra/cobra.hpp"
@@ -181,7 +182,9 @@ const Format* recognise(std::string_view path, std::string_view beginning) {
   return claimed || !is_table(beginning) ? claimed : format_named("csv");  // whose reader says which names it lacks
 }
 
-HistoryOrErrors read_text(const Format& format, std::string_view text, const ReadOptions& options) {
+namespace {
+
+HistoryOrErrors read_as_object(const Format& format, std::string_view text, const ReadOptions& options) {
   if (!options.object) return format.read(text, options);
   if (const std::optional<Object> built_in = built_in_object_of(*options.object)) {  // more models judge it than its script, and faster
     ReadOptions plain = options;
@@ -197,8 +200,6 @@ HistoryOrErrors read_text(const Format& format, std::string_view text, const Rea
   }
   return !history || history->header().user ? std::move(history) : native::as_calls(*history, options.object);
 }
-
-namespace {
 
 /// What load() does with an input once it is there.
 Result<Loaded, std::vector<InputError>> load_input(const std::string& path, Result<InputText, InputError> input, const Format* format, const ReadOptions& options) {
@@ -235,11 +236,12 @@ Result<Loaded, std::vector<InputError>> load_input(const std::string& path, Resu
     options.progress->total = text.size();
     options.progress->phase = "reading";
   }
-  HistoryOrErrors history = read_text(*format, text, with_owner);
+  HistoryOrErrors history = read_as_object(*format, text, with_owner);
   if (!history && !given && !options.object && format == &kFormats.front() && names_in_json(text) == JsonNames::operations) {  // names of its own stand further below, such as an "error"
     format = format_named("json");
     history = format->read(text, with_owner);
   }
+  if (history) history = with_asked_durations(*std::move(history), format, options);
   if (!history) return Unexpected(naming_the_encoding(std::move(history).error(), path));
   if (options.wanted_key) return Loaded{only_wanted(*std::move(history), options), format, std::move(read_as)};
   if (history->empty() && !blank) {
@@ -252,6 +254,11 @@ Result<Loaded, std::vector<InputError>> load_input(const std::string& path, Resu
 
 }  // namespace
 
+HistoryOrErrors read_text(const Format& format, std::string_view text, const ReadOptions& options) {
+  HistoryOrErrors history = read_as_object(format, text, options);
+  return history ? with_asked_durations(*std::move(history), &format, options) : std::move(history);
+}
+
 Result<Loaded, std::vector<InputError>> load_bytes(const std::string& name, std::string_view bytes, const ReadOptions& options) {
   return load_input(name, InputText::of(bytes), nullptr, options);
 }
@@ -260,10 +267,12 @@ Result<Loaded, std::vector<InputError>> load(const std::string& path, const Form
   if (path != "-" && is_folder(path)) {
     Result<Loaded, std::vector<InputError>> folder = load_folder(path, format, options);
     if (folder && options.wanted_key) folder = Loaded{only_wanted(std::move(folder->history), options), folder->format};
-    if (!folder || !options.object || folder->history.header().user) return folder;
-    HistoryOrErrors calls = native::as_calls(folder->history, options.object);
-    if (!calls) return Unexpected(std::move(calls).error());
-    return Loaded{std::move(calls).value(), folder->format};
+    if (!folder) return folder;
+    HistoryOrErrors history = std::move(folder->history);
+    if (options.object && !history->header().user) history = native::as_calls(*history, options.object);
+    if (history) history = with_asked_durations(*std::move(history), folder->format, options);
+    if (!history) return Unexpected(std::move(history).error());
+    return Loaded{std::move(history).value(), folder->format};
   }
   return load_input(path, path == "-" ? InputText::standard_input() : InputText::file(path), format, options);
 }

@@ -68,13 +68,14 @@ class Operation:
             recorder.ok(write)
     """
 
-    __slots__ = ("_id", "_op", "_process", "_recorder")
+    __slots__ = ("_final", "_id", "_op", "_process", "_recorder")
 
     def __init__(self, recorder: "Recorder", id: int, process: str, op: str) -> None:
         self._recorder: Optional["Recorder"] = recorder  # None once completed
         self._id = id
         self._process = process
         self._op = op
+        self._final = False
 
     def __enter__(self) -> "Operation":
         return self
@@ -106,13 +107,14 @@ class Recorder:
     """
 
     def __init__(self, path: Union[str, "os.PathLike[str]"], *, name: str = "", about: str = "", object: str = "register",
-                 initial: Optional[Mapping[Name, Value]] = None, clock: Optional[Callable[[], int]] = None) -> None:
+                 initial: Optional[Mapping[Name, Value]] = None, clock: Optional[Callable[[], int]] = None, time_unit: str = "") -> None:
         """Makes the file. FileExistsError: there is one that is not empty. A recording is never written over, nor continued.
 
         name, about -- for people
         object      -- register, counter, set, queue, stack, list, mutex or text; or any other, whose operations call() records
         initial     -- what registers and counters held before the first operation, by key; the others held nothing
         clock       -- monotonic, in any unit; without one, nanoseconds since the recorder was made
+        time_unit   -- of your clock: ns, us, ms or s; without one, durations such as 500ms cannot be asked for
         """
         header: Dict[str, Any] = {"clio_recording": 1}
         header.update((field, text) for field, text in (("name", name), ("about", about)) if text)
@@ -120,6 +122,10 @@ class Recorder:
         if initial:
             header["initial"] = {str(_name(key)): _value(value) for key, value in initial.items()}
         header["clock"] = {"uncertainty": 0}  # one clock stamps everything
+        if time_unit not in (("", "ns", "us", "ms", "s") if clock else ("", "ns")):
+            raise ValueError(f"time_unit is that of your own clock: ns, us, ms or s, not {time_unit!r}")
+        if time_unit or not clock:
+            header["time_unit"] = time_unit or "ns"
         line = _json(header) + "\n"
         began = time.monotonic_ns()
         self._clock = clock or (lambda: time.monotonic_ns() - began)
@@ -190,6 +196,17 @@ class Recorder:
             self._write(line)
         return operation
 
+    def mark_final(self, operation: Operation) -> None:
+        """Marks a read (or contains, or a dequeue of a queue's last drain) that was invoked after the store had time to settle.
+
+        Call it before the operation is completed. The model `eventual` judges such reads.
+        """
+        if operation._recorder is not self:
+            raise RuntimeError("an operation is marked after its completion, or by another recorder")
+        if self._operations and operation._op not in ("read", "contains", "dequeue"):
+            raise ValueError(f"only read, contains and dequeue can be final, not {operation._op}")
+        operation._final = True
+
     def ok(self, operation: Operation, *answer: Json, node: Optional[Name] = None, version: Optional[int] = None) -> None:
         """It took effect. `answer` is what read, dequeue or pop returned (None: nothing was there), or whether cas or contains succeeded. Of call() it is
         whatever was returned; without it any answer is right.
@@ -235,7 +252,7 @@ class Recorder:
         self.close()
 
     def _complete(self, operation: Operation, fields: Dict[str, Any]) -> None:
-        rest = _json(fields)[1:-1]
+        rest = _json({**fields, "final": True} if operation._final else fields)[1:-1]
         now = self._clock()  # before waiting for others: no later than need be
         line = f'{{"complete":{operation._id},{rest},"time":{now:d}}}\n'
         with self._lock:

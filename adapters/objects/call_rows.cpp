@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "adapters/objects/lua_text.hpp"
 #include "checker/support/listed.hpp"
 #include "checker/support/nearest.hpp"
 
@@ -22,6 +23,26 @@ std::string unknown_operation(const UserObject& object, std::string_view name) {
          (hint.empty() ? "expected " + listed(known, "or") : hint);
 }
 
+std::string not_a_read(const UserObject& object, std::string_view name) {
+  return "the object " + object.name() + " does not list " + Value(std::string(name)).to_json() + " in `reads`";
+}
+
+CallRows::CallRows(std::shared_ptr<const UserObject> object) : object_(std::move(object)), server_(object_->serve()) {}
+
+std::string CallRows::take_mark(Operation& row, Value& request) {
+  const std::string operation = *request.member("op")->as_string();
+  if (!reads_final_) reads_final_ = object_->source() == object_->name() || lua::may_read_member(object_->source(), "final");
+  row.final = object_->only_reads(operation);
+  if (*reads_final_) return {};
+  if (!row.final) return "found the mark of a final read, but " + not_a_read(*object_, operation) + "; expected the mark on reads only";
+  Value::Members others;
+  request.each_member([&](const std::string& name, const Value& value) {
+    if (name != "final") others.emplace_back(name, value);
+  });
+  request = Value::object(std::move(others));
+  return {};
+}
+
 std::string CallRows::fill(Operation& row, const std::string& operation, Value::Members request, std::optional<Value> answer,
                            const Value& process, HistoryBuilder& builder) {
   request.emplace_back("op", operation);
@@ -32,6 +53,9 @@ std::string CallRows::fill(Operation& row, Value request, std::optional<Value> a
   const std::string& operation = *request.member("op")->as_string();
   const std::vector<std::string>& known = object_->operations();
   if (!known.empty() && !std::binary_search(known.begin(), known.end(), operation)) return unknown_operation(*object_, operation);
+  if (const Value* const mark = request.member("final"); mark != nullptr && *mark == Value(true)) {
+    if (std::string wrong = take_mark(row, request); !wrong.empty()) return wrong;
+  }
   row.kind = Kind::call;
   row.success = answer.has_value();
   row.value = answer ? builder.moved_value(*std::move(answer)) : kNull;

@@ -16,10 +16,14 @@ namespace clio {
 /// What is wrong with an operation that the object does not have.
 [[nodiscard]] std::string unknown_operation(const UserObject& object, std::string_view name);
 
+/// Why an operation of this name cannot be a final read.
+[[nodiscard]] std::string not_a_read(const UserObject& object, std::string_view name);
+
 /// Makes a history's rows of what was asked of a user's object, for every reader.
+/// A request's `"final":true` marks a final read. It stays in the request only if the object may read that member.
 class CallRows {
  public:
-  explicit CallRows(std::shared_ptr<const UserObject> object) : object_(std::move(object)), server_(object_->serve()) {}
+  explicit CallRows(std::shared_ptr<const UserObject> object);
 
   /// Fills in what was asked, of which key, and the answer, if there is one. `request`: all that was asked, without the operation's name.
   /// Answers what is wrong, or an empty string.
@@ -29,8 +33,11 @@ class CallRows {
   [[nodiscard]] std::string fill(Operation& row, Value request, std::optional<Value> answer, const Value& process, HistoryBuilder& builder);
 
  private:
+  [[nodiscard]] std::string take_mark(Operation& row, Value& request);
+
   std::shared_ptr<const UserObject> object_;
   std::unique_ptr<UserObject::Server> server_;
+  std::optional<bool> reads_final_;  ///< whether the object may read the member "final"; found out at the first mark
 };
 
 }  // namespace clio

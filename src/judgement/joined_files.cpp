@@ -14,6 +14,7 @@
 #include <stdexcept>
 #include <utility>
 
+#include "adapters/asked_durations.hpp"
 #include "adapters/formats/native/call_line.hpp"
 #include "adapters/input/input_text.hpp"
 #include "adapters/text/shell_word.hpp"
@@ -155,6 +156,37 @@ void require_one_clock(const std::vector<JoinedFile>& files) {
     throw CannotJoin("the times of " + both_paths(*ends_first, *begins_last) + " are so far apart that their units may differ" + choice);
 }
 
+/// The unit of the scaled times, as far as all files agree on it.
+TimeUnit common_unit(const std::vector<JoinedFile>& files) {
+  const auto scaled_unit = [](const JoinedFile& file) {
+    TimeUnit unit = file.history.header().time_unit;
+    for (Time factor = file.factor; factor > 1; factor /= 10) {
+      ++unit.decimals;
+      if (unit.exponent) --*unit.exponent;
+    }
+    return unit;
+  };
+  TimeUnit common = scaled_unit(files.front());
+  for (const JoinedFile& file : files) {
+    const TimeUnit unit = scaled_unit(file);
+    if (unit.exponent != common.exponent) common.exponent.reset();
+    common.decimals = std::min(common.decimals, unit.decimals);  // a plain number then means the shortest time that it can
+  }
+  return common;
+}
+
+/// The staleness bound of the files that state one.
+std::optional<Time> common_bound(const std::vector<JoinedFile>& files) {
+  std::optional<Time> common;
+  for (const JoinedFile& file : files) {
+    const std::optional<Time> own = file.history.header().staleness;
+    if (own && common && *common != file.scaled(*own))
+      throw CannotJoin(file.path + " has another staleness bound than a file before it; expected the same, which --staleness can give");
+    if (own) common = file.scaled(*own);
+  }
+  return common;
+}
+
 class Joiner {
  public:
   Joiner(std::vector<JoinedFile> files, const JoinOptions& options, const Question& question) : files_(std::move(files)) {
@@ -164,10 +196,12 @@ class Joiner {
     choose_processes(options.processes, question);
   }
 
-  [[nodiscard]] History history() {
+  [[nodiscard]] History history(const ReadOptions& reading) {
     const Header& first = files_.front().history.header();
     HistoryBuilder builder(Header{.object = first.object, .initial = first.initial, .initial_of = first.initial_of, .user = first.user});
     builder.set_timed(timed_);
+    if (timed_) builder.header().time_unit = common_unit(files_);
+    if (timed_ && !reading.staleness) builder.header().staleness = common_bound(files_);
     for (const JoinedFile& file : files_) {
       const Header& header = file.history.header();
       if (timed_) builder.header().clock_uncertainty = std::max(builder.header().clock_uncertainty, file.scaled(header.clock_uncertainty));
@@ -180,6 +214,8 @@ class Joiner {
       throw CannotJoin(built.error().front().message +
                        (per_file_ ? "" : " (--join-processes per-file takes a name for another client in each file)"));
     }
+    built = with_asked_durations(*std::move(built), nullptr, reading);
+    if (!built) throw CannotJoin(built.error().front().message);
     return std::move(built).value();
   }
 
@@ -282,11 +318,13 @@ Judgement judge_joined(const std::vector<std::string>& paths, const Format* form
     std::vector<JoinedFile> files;
     std::vector<std::string> notes;
     std::set<std::filesystem::path> seen;
+    ReadOptions of_file = reading;  // durations are applied to the joined history: a key's last write may be in any file
+    of_file.staleness = of_file.settled_after = std::nullopt;
     for (const std::string& path : paths) {
       std::error_code error;
       if (const auto real = std::filesystem::canonical(path, error); !error && !seen.insert(real).second)
         throw CannotJoin(path + " is given twice; expected each file once");
-      Result<Loaded, std::vector<InputError>> loaded = load(path, format, reading);
+      Result<Loaded, std::vector<InputError>> loaded = load(path, format, of_file);
       if (!loaded) return refused(path, loaded.error().front());
       if (loaded->history.empty())
         notes.push_back(path + " has no operations");
@@ -303,7 +341,7 @@ Judgement judge_joined(const std::vector<std::string>& paths, const Format* form
       }
     }
     Joiner joiner(std::move(files), options, question);
-    Judgement judgement = judge(name, Loaded{.history = joiner.history(), .format = format, .read_as = read_as}, question);
+    Judgement judgement = judge(name, Loaded{.history = joiner.history(reading), .format = format, .read_as = read_as}, question);
     judgement.warnings.insert(judgement.warnings.end(), notes.begin(), notes.end());
     judgement.warnings.insert(judgement.warnings.end(), joiner.warnings().begin(), joiner.warnings().end());
     for (Verdict& verdict : judgement.verdicts) {

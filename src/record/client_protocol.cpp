@@ -117,7 +117,7 @@ Result<ClientAnswerLine, std::string> read_answer(std::string_view line, const C
       if (why == nullptr) return wrong("\"why\" is " + member.description() + "; expected a string");
       answer.why = *why;
     } else {
-      return wrong("found the unknown field " + quoted(name) + "; expected id, status, value, success, node, version or why");
+      return wrong("found the unknown field " + quoted(std::string_view(name)) + "; expected id, status, value, success, node, version or why");
     }
   }
   if (answer.status == Status::ok && expected == "value" && json->find(expected) == nullptr) return wrong("\"value\" is missing; expected what was read, null where there was nothing");

@@ -198,7 +198,7 @@ TEST(LectureReader, FindsEveryErrorWhereAsked) {
             "4 column 11: found a tab; expected blanks, since columns are time\n"
             "5 column 1: found ':'; expected a process: a word, an integer or a string in quotes, and a colon\n"
             "6 column 10: found 'R(x)1'; expected a blank between operations\n"
-            "6 column 21: found ':no'; expected no colon, since only C (cas) and H (contains) answer \":no\"\n");
+            "6 column 21: found ':no'; expected \":final\" or no colon, since only C (cas) and H (contains) answer \":no\"\n");
 }
 
 TEST(LectureReader, DeeplyNestedArraysAreRefusedNotOverflown) {

@@ -8,6 +8,7 @@ std::string difference(const History& a, const History& b) {
   x.initial_of.clear(), y.initial_of.clear();
   x.cut_off.clear(), y.cut_off.clear();  // about one file, not about the history
   x.order_for_times.clear(), y.order_for_times.clear();
+  x.time_unit = y.time_unit = {};  // writers may drop it
   x.notes.clear(), y.notes.clear();
   if (!(x == y)) return "the header";
   if (a.size() != b.size() || a.transactional() != b.transactional()) return "size or transactions";

@@ -360,6 +360,8 @@ bool is_native(JsonCursor& cursor, std::string_view name, const Names& names) {
     fits = word && native::status_named(*word);
   else if (field == native::Field::call || field == native::Field::response)
     fits = !word && (cursor.integer() || cursor.take_word("null") || cursor.at_end());
+  else if (field == native::Field::final)
+    fits = !word && (cursor.take_word("true") || cursor.take_word("false") || cursor.at_end());
   cursor.go_to(begin);
   return fits;
 }

@@ -21,6 +21,9 @@ namespace clio::lecture {
 enum class Operand { none, given, result, expected_and_new, asked };
 [[nodiscard]] Operand operand_of(Kind kind);
 
+/// Stands behind the answer of a final read.
+inline constexpr std::string_view kFinalMark = ":final";
+
 /// Headers and answers may be in capitals.
 [[nodiscard]] bool equal_but_for_case(std::string_view a, std::string_view b);
 

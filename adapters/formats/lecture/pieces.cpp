@@ -77,6 +77,8 @@ std::string answer_text(const History& history, OpId op) {
     case Operand::expected_and_new: text += text_of(history.value_at(history.expected(op))) + '>' + text_of(value); break;
   }
   if ((kind == Kind::cas || kind == Kind::contains) && !history.success(op)) text += ":no";
+  // In a transaction a mark can only follow a result.
+  if (history.marked_final(op)) text.append(history.transactional() && text.back() == ')' ? "null" : "").append(kFinalMark);
   return text;
 }
 

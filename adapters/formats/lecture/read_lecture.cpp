@@ -62,6 +62,12 @@ bool starts_operation(const Cursor& cursor) {
   return cursor.peek(letter) >= 'A' && cursor.peek(letter) <= 'Z' && cursor.peek(letter + 1) == '(';
 }
 
+/// The mark of a read that is unknown or failed.
+bool at_mark_without_result(const Cursor& cursor) {
+  const char next = cursor.peek(lecture::kFinalMark.size());
+  return cursor.rest().starts_with(lecture::kFinalMark) && (next == '?' || next == '!');
+}
+
 /// Goes behind the bracket that closes a transaction, from somewhere within it: what else is in it is not looked at.
 void skip_transaction(Cursor& cursor) {
   bool quoted = false;
@@ -90,6 +96,7 @@ class LectureReader {
   bool read_capital_header(std::string_view name, std::string_view content);
   void read_initial(std::string_view content);
   void read_expect(std::string_view content);
+  void read_staleness(std::string_view content);
   void finish_headers();
   void read_process_line(std::string_view line);
   bool read_process_name(Cursor& cursor, ProcessId& process);
@@ -168,7 +175,7 @@ void LectureReader::read_line(std::string_view line) {
 }
 
 void LectureReader::read_comment(std::string_view line) {
-  static constexpr std::string_view kHeaders[] = {"name", "object", "initial", "expect"};
+  static constexpr std::string_view kHeaders[] = {"name", "object", "initial", "expect", "staleness"};
   line.remove_prefix(1);
   const std::string_view content = trimmed(line);
   if (content == "untimed") return read_header("untimed", {});
@@ -217,6 +224,8 @@ void LectureReader::read_header(std::string_view name, std::string_view content)
     read_initial(content);
   } else if (name == "expect") {
     read_expect(content);
+  } else if (name == "staleness") {
+    read_staleness(content);
   } else if (const auto object = object_named(content)) {
     builder_.header().object = *object;
   } else {
@@ -279,6 +288,14 @@ void LectureReader::read_expect(std::string_view content) {
     }
     expect.emplace_back(model, holds);
   }
+}
+
+void LectureReader::read_staleness(std::string_view content) {
+  const Result<Duration, std::string> bound = duration_of(content);
+  if (!bound || bound->in_seconds || bound->exponent != 0 || bound->digits == kNever) {
+    return fail("in \"# staleness:\": found \"" + shortened(content, 40) + "\"; expected a number of columns");
+  }
+  builder_.header().staleness = bound->digits;
 }
 
 void LectureReader::finish_headers() {
@@ -457,7 +474,7 @@ bool LectureReader::read_operand(Cursor& cursor, const Value& key, Operation& op
   switch (lecture::operand_of(operation.kind)) {
     case Operand::none: return true;
     case Operand::result:
-      if (cursor.peek() == '?' || cursor.peek() == '!') return true;  // nothing was returned
+      if (cursor.peek() == '?' || cursor.peek() == '!' || at_mark_without_result(cursor)) return true;  // nothing was returned
       if (in_transaction_ && (cursor.peek() == ' ' || cursor.peek() == ']')) {  // likewise, if its status turns out to be such
         if (without_result_.empty()) {
           without_result_ = "column " + std::to_string(cursor.column()) + ": found " + found_at(cursor) +
@@ -487,10 +504,10 @@ bool LectureReader::read_operand(Cursor& cursor, const Value& key, Operation& op
 }
 
 bool LectureReader::read_answer(Cursor& cursor, Operation& operation) {
-  if (cursor.peek() == ':') {
+  if (cursor.peek() == ':' && !cursor.rest().starts_with(lecture::kFinalMark)) {
     const bool answers = operation.kind == Kind::cas || operation.kind == Kind::contains;
     if (!answers || cursor.peek(1) != 'n' || cursor.peek(2) != 'o') {
-      fail(cursor, answers ? "\":no\" or no colon" : "no colon, since only C (cas) and H (contains) answer \":no\"");
+      fail(cursor, answers ? "\":no\", \":final\" or no colon" : "\":final\" or no colon, since only C (cas) and H (contains) answer \":no\"");
       return false;
     }
     cursor.advance();
@@ -498,6 +515,8 @@ bool LectureReader::read_answer(Cursor& cursor, Operation& operation) {
     cursor.advance();
     operation.success = false;
   }
+  operation.final = cursor.rest().starts_with(lecture::kFinalMark);
+  for (std::size_t i = 0; operation.final && i < lecture::kFinalMark.size(); ++i) cursor.advance();
   return true;
 }
 
@@ -530,7 +549,7 @@ bool recognises_lecture(std::string_view beginning) {
     if (line.empty()) continue;
     if (line.front() == '#') {
       const std::string_view content = trimmed(line.substr(1));
-      for (const std::string_view header : {"name:", "object:", "initial:", "expect:"}) has_header |= content.substr(0, header.size()) == header;
+      for (const std::string_view header : {"name:", "object:", "initial:", "expect:", "staleness:"}) has_header |= content.substr(0, header.size()) == header;
       continue;
     }
     // The first process that did something decides: NAME ':' LETTER '('.

@@ -37,6 +37,29 @@ std::size_t picture_bytes(const Layout& layout, const Pieces& pieces) {
   return bytes;
 }
 
+/// A column for each step of time, so that a staleness bound keeps its meaning. Nothing if an operation is shorter than its text.
+std::optional<Layout> at_own_times(const Pieces& pieces, std::size_t processes) {
+  constexpr std::uint64_t kColumnsMax = 10'000;
+  Time begin = kNever;
+  for (const lecture::Block& block : pieces.blocks) begin = std::min(begin, block.call);
+  const auto column = [&](Time time) { return static_cast<std::uint64_t>(time) - static_cast<std::uint64_t>(begin); };
+  Layout layout;
+  std::vector<std::vector<std::size_t>> ends(processes);  // by process and line: the last column in use
+  for (const lecture::Block& block : pieces.blocks) {
+    const std::uint64_t first = column(block.call), last = block.response == kNever ? first + block.width - 1 : column(block.response);
+    if (first > kColumnsMax || last > kColumnsMax || last + 1 < first + block.width) return std::nullopt;
+    std::vector<std::size_t>& lines = ends[index(block.process)];
+    auto line = std::find_if(lines.begin(), lines.end(), [&](std::size_t end) { return end + 1 < first; });
+    if (line == lines.end()) line = lines.emplace(line);
+    lecture::Place& place = layout.places.emplace_back();
+    place.first = static_cast<std::size_t>(first);
+    place.last = *line = static_cast<std::size_t>(last);
+    place.line = static_cast<decltype(place.line)>(line - lines.begin());
+  }
+  for (const std::vector<std::size_t>& lines : ends) layout.lines.emplace_back(std::max<std::size_t>(lines.size(), 1));
+  return layout;
+}
+
 void draw(const History& history, const Pieces& pieces, const Layout& layout, std::ostream& out) {
   std::vector<std::vector<std::vector<std::size_t>>> lines(history.process_count());
   std::size_t label_columns = 0;
@@ -73,7 +96,7 @@ bool is_misread(std::string_view line) {
   if (line.find('\r') != std::string_view::npos || (!line.empty() && (line.back() == ' ' || line.back() == '\t'))) return true;
   line.remove_prefix(std::min(line.find_first_not_of(" \t"), line.size()));
   if (equal_but_for_case(line, "untimed")) return true;
-  for (const std::string_view header : {"name:", "object:", "initial:", "expect:"}) {
+  for (const std::string_view header : {"name:", "object:", "initial:", "expect:", "staleness:"}) {
     if (equal_but_for_case(line.substr(0, header.size()), header)) return true;
   }
   return false;
@@ -94,7 +117,7 @@ std::string one_line(std::string text) {
   return text;
 }
 
-void write_header(const History& history, std::ostream& out) {
+void write_header(const History& history, bool with_bound, std::ostream& out) {
   const Header& header = history.header();
   if (!header.name.empty()) out << "# name: " << header_text(one_line(header.name)) << '\n';
   if (!header.about.empty()) {
@@ -108,6 +131,7 @@ void write_header(const History& history, std::ostream& out) {
   }
   if (header.object != Object::register_) out << "# object: " << header_text(object_name(header)) << '\n';
   if (!history.timed()) out << "# untimed\n";
+  if (header.staleness && with_bound) out << "# staleness: " << *header.staleness << '\n';
   if (!header.initial.is_null() || !header.initial_of.empty()) {
     out << "# initial:";
     if (!header.initial.is_null()) out << ' ' << text_of(header.initial);
@@ -159,15 +183,18 @@ std::vector<std::string> what_it_cannot_hold(const History& history, const Piece
 
 std::vector<std::string> write_lecture(const History& history, std::ostream& out, const WriteOptions& options) {
   const Pieces pieces = pieces_of(history);
-  const Layout layout = lay_out(pieces.blocks, history.process_count());
+  const std::optional<Layout> exact = history.header().staleness && history.timed() ? at_own_times(pieces, history.process_count()) : std::nullopt;
+  const Layout layout = exact ? *exact : lay_out(pieces.blocks, history.process_count());
   const std::size_t bytes = picture_bytes(layout, pieces);
   if (bytes > kPictureBytesMax) {
     return {"so many operations: the picture would be of " + std::to_string(bytes >> 20) + " MiB; at most " +
             std::to_string(kPictureBytesMax >> 20) + " are drawn"};
   }
   std::vector<std::string> missing = what_it_cannot_hold(history, pieces, layout);
+  const bool with_bound = exact || !history.timed();
+  if (history.header().staleness && !with_bound) missing.push_back("the staleness bound, since the times do not fit columns as they are");
   if (!missing.empty() && !options.lossy) return missing;
-  write_header(history, out);
+  write_header(history, with_bound, out);
   draw(history, pieces, layout, out);
   return missing;
 }

@@ -116,11 +116,13 @@ HistoryOrErrors as_calls(const History& history, const std::shared_ptr<const Use
   builder.set_timed(history.timed());
   std::vector<InputError> errors;
   const bool reads_node = may_read(*object, Field::node), reads_version = may_read(*object, Field::version);
+  std::string unmarked;
   const auto call_from = [&](OpId op) {
     Operation row = history.at(op);
     const std::string name(clio::name_of(row.kind));
     const std::string_view answer = answer_member(name);
     const Fields fields = allowed_fields(row.kind);
+    if (row.final && !object->only_reads(name)) row.final = false, unmarked = name;
     Value::Members request;
     if (const Value& key = history.key_name(row.key); !key.is_null()) request.emplace_back("key", key);
     if (fields.has(Field::expected)) request.emplace_back("expected", history.value_at(row.expected));
@@ -147,6 +149,7 @@ HistoryOrErrors as_calls(const History& history, const std::shared_ptr<const Use
       builder.add(rows.front());
   }
   if (!errors.empty()) return Unexpected(std::move(errors));
+  if (!unmarked.empty()) builder.header().notes.push_back("the final marks were left out: " + not_a_read(*object, unmarked));
   return std::move(builder).build();
 }
 

@@ -137,7 +137,8 @@ class CarefulReader {
       case Field::node: if (is_name(field, json)) row.node = builder_.node(json.scalar); return;
       case Field::value: row.value = value(field, json); return;
       case Field::expected: row.expected = value(field, json); return;
-      case Field::success: return success(json, row);
+      case Field::success: return truth(field, json, row.success);
+      case Field::final: return truth(field, json, row.final);
       case Field::call: return time(field, json, row.call);
       case Field::response:
         line_.return_given = json.type != Json::Type::null;
@@ -163,11 +164,11 @@ class CarefulReader {
     return builder_.value(to_value(json));
   }
 
-  void success(const Json& json, Operation& row) {
+  void truth(Field field, const Json& json, bool& truth) {
     if (const bool* b = json.scalar.as_bool()) {
-      row.success = *b;
+      truth = *b;
     } else {
-      wrong_type(Field::success, json, "true or false");
+      wrong_type(field, json, "true or false");
     }
   }
 

@@ -167,6 +167,7 @@ bool FastLineReader::Parser::object(od::object fields, HistoryBuilder& builder, 
       case Field::expected: good = read_value(json, builder, row.expected); break;
       case Field::value: good = read_value(json, builder, row.value); break;
       case Field::success: good = !json.get_bool().get(row.success); break;
+      case Field::final: good = !json.get_bool().get(row.final); break;
       case Field::call: good = read_time(json, row.call); break;
       case Field::response: {
         line.return_given = *token_of(json) != 'n';

@@ -12,10 +12,10 @@
 namespace clio::native {
 
 /// The fields of an operation or transaction line, in the order in which they are written.
-enum class Field : std::uint8_t { process, op, txn, key, expected, value, success, call, response, status, node, version };
+enum class Field : std::uint8_t { process, op, txn, key, expected, value, success, call, response, status, node, version, final };
 
-inline constexpr std::array<std::string_view, 12> kFieldNames{"process", "op",       "txn",    "key",    "expected", "value",
-                                                              "success", "call",     "return", "status", "node",     "version"};
+inline constexpr std::array<std::string_view, 13> kFieldNames{"process", "op",       "txn",    "key",    "expected", "value",
+                                                              "success", "call",     "return", "status", "node",     "version", "final"};
 
 [[nodiscard]] constexpr std::string_view name_of(Field field) { return kFieldNames[static_cast<std::size_t>(field)]; }
 [[nodiscard]] std::optional<Field> field_named(std::string_view name);
@@ -48,7 +48,7 @@ class Fields {
 /// What stands on a line that holds one operation, on one that holds a transaction, and on an operation of a transaction.
 inline constexpr Fields kTimeFields(Field::process, Field::call, Field::response, Field::status, Field::node, Field::version);
 inline constexpr Fields kTransactionLineFields = kTimeFields.also(Fields(Field::txn));
-inline constexpr Fields kInnerFields(Field::op, Field::key, Field::expected, Field::value, Field::success, Field::node, Field::version);
+inline constexpr Fields kInnerFields(Field::op, Field::key, Field::expected, Field::value, Field::success, Field::node, Field::version, Field::final);
 inline constexpr Fields kOperationLineFields = kTimeFields.also(kInnerFields);
 
 /// Of key, expected, value and success: those that an operation of this kind may have, and those that it must have. (The key is asked for on

@@ -15,7 +15,7 @@ namespace clio::native {
 namespace {
 
 constexpr std::int64_t kVersion = 1;
-constexpr std::array<std::string_view, 7> kMembers{"clio", "name", "about", "object", "initial", "expect", "clock"};
+constexpr std::array<std::string_view, 9> kMembers{"clio", "name", "about", "object", "initial", "expect", "clock", "time_unit", "staleness"};
 constexpr std::array kObjects{Object::register_, Object::counter, Object::set, Object::queue, Object::stack, Object::list, Object::mutex, Object::text};
 
 class HeaderReader {
@@ -38,12 +38,15 @@ class HeaderReader {
         expect(member);
       } else if (name == "clock") {
         clock(member);
-      } else if (name != "initial") {
+      } else if (name == "time_unit") {
+        time_unit(member);
+      } else if (name != "initial" && name != "staleness") {
         error("found the unknown field " + in_quotes(name) + " of a header; expected " +
               listed(kMembers, "or", [&](std::string_view known) { return std::string(known == kMembers.front() ? version_ : known); }));
       }
     }
     if (const Json* member = json.find("initial")) initial(*member, object_known);  // after the object, which decides what is right
+    if (const Json* member = json.find("staleness")) staleness(*member);          // after the unit
     return object_known;
   }
 
@@ -150,6 +153,26 @@ class HeaderReader {
       }
     }
     if (!json.find("uncertainty")) error("\"clock\" has no \"uncertainty\"; expected an integer of 0 or more, in the unit of the times");
+  }
+
+  /// "ns", or a power of ten such as "100us".
+  void time_unit(const Json& json) {
+    const std::string text = json.scalar.as_string() ? *json.scalar.as_string() : std::string();
+    const Result<Duration, std::string> read = duration_of(text.find_first_of("0123456789") == 0 ? text : "1" + text);
+    Duration step = read ? *read : Duration{};
+    for (; step.digits != 0 && step.digits % 10 == 0; step.digits /= 10) ++step.exponent;
+    if (!step.in_seconds || step.digits != 1) return wrong_type("time_unit", json, "\"ns\", \"us\", \"ms\", \"s\" or a power of ten such as \"100us\"");
+    header_.time_unit.exponent = step.exponent;
+  }
+
+  void staleness(const Json& json) {
+    const std::int64_t* steps = json.scalar.as_int();
+    if (steps && *steps >= 0 && *steps != kNever) return static_cast<void>(header_.staleness = *steps);
+    const Result<Duration, std::string> duration = duration_of(json.scalar.as_string() ? *json.scalar.as_string() : std::string());
+    if (!duration || !duration->in_seconds) return wrong_type("staleness", json, "an integer of 0 or more, in the unit of the times, or a duration such as \"500ms\"");
+    const Result<Time, std::string> bound = time_of(*duration, header_.time_unit);
+    if (!bound) return wrong_type("staleness", json, "an integer in the unit of the times, since the header has no \"time_unit\"");
+    header_.staleness = *bound;
   }
 
   Header& header_;

@@ -25,6 +25,12 @@ bool can_be_name(const Value& name) {
   return name.as_int() || name.as_string() || std::holds_alternative<std::uint64_t>(name.data());
 }
 
+/// "ns", or "100us" for a unit without a name.
+std::string unit_text(int exponent) {
+  const std::string step = duration_text(1, {.exponent = exponent});
+  return step.find_first_not_of("0123456789.") == 1 ? step.substr(1) : step;
+}
+
 /// As Header names a key: a string itself, an integer by its digits.
 std::string header_name(const Value& key) { return key.as_string() ? *key.as_string() : key.to_json(); }
 
@@ -99,6 +105,8 @@ class NativeWriter {
       integer(h.clock_uncertainty);
       block_ += '}';
     }
+    if (h.time_unit.exponent) field("time_unit"), json(Value(unit_text(*h.time_unit.exponent)));
+    if (h.staleness) field("staleness"), integer(*h.staleness);
     block_ += "}\n";
   }
 
@@ -150,6 +158,7 @@ class NativeWriter {
       for (std::size_t i = 0; i < length; ++i) {
         block_ += i == 0 ? "{" : ",{";
         operation(id_at<OpId>(index(first) + i));
+        mark(id_at<OpId>(index(first) + i));
         block_ += '}';
       }
       block_ += ']';
@@ -158,6 +167,7 @@ class NativeWriter {
       operation(first);
       times(first);
       replica(first);
+      mark(first);
     }
     block_ += "}\n";
   }
@@ -199,10 +209,17 @@ class NativeWriter {
     if (status != Status::ok) field(Field::status), block_ += '"', block_ += clio::name_of(status), block_ += '"';
   }
 
+  [[nodiscard]] bool is_argument(OpId op, Field field) const {
+    return history_.kind(op) == Kind::call && history_.values().entry(history_.expected(op)).member(name_of(field)) != nullptr;
+  }
+
+  void mark(OpId op) {
+    if (history_.marked_final(op) && !is_argument(op, Field::final)) field(Field::final), block_ += "true";
+  }
+
   void replica(OpId op) {
-    const auto is_argument = [&](Field field) { return history_.kind(op) == Kind::call && history_.values().entry(history_.expected(op)).member(name_of(field)) != nullptr; };
-    if (const NodeId node = history_.node(op); node != kNoNode && !is_argument(Field::node)) field(Field::node), name(history_.node_name(node));
-    if (const std::optional<std::int64_t> version = history_.version(op); version && !is_argument(Field::version)) field(Field::version), integer(*version);
+    if (const NodeId node = history_.node(op); node != kNoNode && !is_argument(op, Field::node)) field(Field::node), name(history_.node_name(node));
+    if (const std::optional<std::int64_t> version = history_.version(op); version && !is_argument(op, Field::version)) field(Field::version), integer(*version);
   }
 
   const History& history_;

@@ -193,6 +193,7 @@ bool PlainLineReader::object(Cursor& cursor, HistoryBuilder& builder, Line& line
       case Field::expected: good = cursor.take_value(builder, row.expected); break;
       case Field::value: good = cursor.take_value(builder, row.value); break;
       case Field::success: good = cursor.take_bool(row.success); break;
+      case Field::final: good = cursor.take_bool(row.final); break;
       case Field::call: good = cursor.take_integer(row.call); break;
       case Field::response:
         line.return_given = cursor.next() != 'n';

@@ -28,6 +28,7 @@ namespace clio::native {
     case 'r': return is("return\"", Field::response);
     case 's': return name[1] == 't' ? is("status\"", Field::status) : is("success\"", Field::success);
     case 'n': return is("node\"", Field::node);
+    case 'f': return is("final\"", Field::final);
     default: return std::nullopt;
   }
 }

@@ -37,8 +37,8 @@ using native::Field;
 using native::Fields;
 
 constexpr std::string_view kVersionField = "clio_recording";
-constexpr std::array<std::string_view, 8> kInvocationFields{"invoke", "process", "op", "txn", "key", "expected", "value", "time"};
-constexpr std::array<std::string_view, 8> kCompletionFields{"complete", "status", "txn", "value", "success", "node", "version", "time"};
+constexpr std::array<std::string_view, 9> kInvocationFields{"invoke", "process", "op", "txn", "key", "expected", "value", "final", "time"};
+constexpr std::array<std::string_view, 9> kCompletionFields{"complete", "status", "txn", "value", "success", "node", "version", "final", "time"};
 
 /// What an operation of this kind is answered; what it is given stands on its invocation.
 Fields answer_of(Kind kind) {
@@ -328,6 +328,7 @@ class RecordingReader {
     const Fields answer = answer_of(kind);
     for (const auto& [name, value] : completion.members) {
       if (name == "txn" && tree.find(name)) set_member(tree, name, value);
+      if (name == "final" && value.scalar != Value(false)) set_member(tree, name, value);
       const std::optional<Field> field = native::field_named(name);
       if (!field || !Fields(Field::status, Field::value, Field::success, Field::node, Field::version).has(*field)) continue;
       if ((field == Field::value || field == Field::success) && !answer.has(*field)) {

@@ -65,6 +65,7 @@ class Recorder {
     /// Monotonic, in any unit, called by several threads at once; without one, nanoseconds since the recorder was made.
     std::function<std::int64_t()> clock;
     std::vector<std::pair<Name, Value>> initial;  ///< what registers and counters held before the first operation, by key; the others held nothing
+    std::string time_unit = {};     ///< of `clock`: "ns", "us", "ms" or "s"; without one, durations such as 500ms cannot be asked for
   };
 
   /// Makes the file. A file that is there and not empty is refused (std::system_error, EEXIST): a recording is never written over.
@@ -88,6 +89,10 @@ class Recorder {
   /// Operations that take effect at once, each with its "op", "key" and what else it is given. Its answer (Members) is "txn": the same again,
   /// with what each was answered.
   [[nodiscard]] Operation transaction(const Name& process, const std::vector<Members>& operations);
+
+  /// Marks a read (or contains, or a dequeue of a queue's last drain) that was invoked after the store had time to settle. Call it before
+  /// the operation is completed. The model `eventual` judges such reads.
+  void mark_final(Operation& operation);
 
   /// It took effect, and its answer says nothing more: write, delete, ...
   void ok(Operation& operation);
@@ -201,7 +206,8 @@ struct Recorder::Replica {
 class Recorder::Operation {
  public:
   Operation(Operation&& other) noexcept
-      : recorder_(std::exchange(other.recorder_, nullptr)), id_(other.id_), process_(std::move(other.process_)), answer_(other.answer_) {}
+      : recorder_(std::exchange(other.recorder_, nullptr)), id_(other.id_), process_(std::move(other.process_)), answer_(other.answer_),
+        may_be_final_(other.may_be_final_), final_(other.final_) {}
   Operation& operator=(Operation&&) = delete;
   ~Operation() {
     if (recorder_ == nullptr) return;
@@ -219,6 +225,8 @@ class Recorder::Operation {
   std::int64_t id_;
   std::string process_;
   Answer answer_;
+  bool may_be_final_ = true;  ///< of call() only the object knows
+  bool final_ = false;
 };
 
 inline Recorder::Value::Value(std::string_view text) : json_("\"") {
@@ -260,7 +268,13 @@ inline Recorder::Recorder(const std::string& path, Options options) : clock_(std
     header.append(i == 0 ? ",\"initial\":{" : ",").append(key.front() == '"' ? key : '"' + key + '"').append(":").append(options.initial[i].second.json());
   }
   if (!options.initial.empty()) header += '}';
-  header += ",\"clock\":{\"uncertainty\":0}}\n";  // one clock stamps everything
+  header += ",\"clock\":{\"uncertainty\":0}";  // one clock stamps everything
+  const std::string unit = clock_ ? options.time_unit : "ns";
+  if (!options.time_unit.empty() && (unit != options.time_unit || (unit != "ns" && unit != "us" && unit != "ms" && unit != "s"))) {
+    throw std::invalid_argument("clio::Recorder: time_unit is that of your own clock: ns, us, ms or s");
+  }
+  if (!unit.empty()) header += ",\"time_unit\":\"" + unit + '"';
+  header += "}\n";
   if (!clock_) {
     clock_ = [began = std::chrono::steady_clock::now()] {
       return static_cast<std::int64_t>(std::chrono::duration_cast<std::chrono::nanoseconds>(std::chrono::steady_clock::now() - began).count());
@@ -309,7 +323,9 @@ inline Recorder::Operation Recorder::begin(const Name& process, std::string_view
   std::string given;
   if (expected != nullptr) given += ",\"expected\":" + expected->json();
   if (value != nullptr) given += ",\"value\":" + value->json();
-  return begin(process, text_of({{"op", op}}) + (key ? text_of({{"key", key->value()}}) : "") + given, sort.answer);
+  Operation operation = begin(process, text_of({{"op", op}}) + (key ? text_of({{"key", key->value()}}) : "") + given, sort.answer);
+  operation.may_be_final_ = op == "read" || op == "contains" || op == "dequeue";
+  return operation;
 }
 
 inline std::string Recorder::text_of(const Members& members) {
@@ -327,7 +343,9 @@ inline Recorder::Operation Recorder::call(const Name& process, std::string_view 
 }
 
 inline Recorder::Operation Recorder::transaction(const Name& process, const std::vector<Members>& operations) {
-  return begin(process, text_of({{"txn", operations}}), Answer::result);
+  Operation operation = begin(process, text_of({{"txn", operations}}), Answer::result);
+  operation.may_be_final_ = false;
+  return operation;
 }
 
 inline Recorder::Operation Recorder::begin(const Name& process, const std::string& asked, Answer answer) {
@@ -342,6 +360,12 @@ inline Recorder::Operation Recorder::begin(const Name& process, const std::strin
   ++next_;
   state.busy = true;
   return Operation(*this, id, process.json(), answer);
+}
+
+inline void Recorder::mark_final(Operation& operation) {
+  if (operation.recorder_ != this) throw std::logic_error("clio::Recorder: an operation is marked after its completion, or by another recorder");
+  if (!operation.may_be_final_) throw std::invalid_argument("clio::Recorder: only read, contains and dequeue can be final");
+  operation.final_ = true;
 }
 
 inline void Recorder::ok(Operation& operation) { end(operation, "ok", nullptr, nullptr); }
@@ -377,6 +401,7 @@ inline void Recorder::end(Operation& operation, std::string_view status, const s
     line += ",\"node\":" + replica->node.json();
     if (replica->version) line += ",\"version\":" + std::to_string(*replica->version);
   }
+  if (operation.final_) line += ",\"final\":true";
   line += ",\"time\":" + std::to_string(time) + "}\n";
   const std::lock_guard<std::mutex> lock(mutex_);
   operation.recorder_ = nullptr;

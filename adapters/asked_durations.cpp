@@ -1,0 +1,58 @@
+// Tested by tests/adapters/final_marks_test.cpp.
+#include "adapters/asked_durations.hpp"
+
+#include <utility>
+
+#include "adapters/lint.hpp"
+#include "checker/history/final_reads.hpp"
+
+namespace clio {
+namespace {
+
+/// The duration in steps of the history's time, or what is wrong.
+Result<Time, std::string> steps_of(const Duration& duration, Rounding rounding, const History& history, const Format* format) {
+  if (!history.timed()) return Unexpected(std::string("the history has no times"));
+  // Where a file writes its times, a call may equal its line number by chance.
+  const bool written = format != nullptr && (format->id == "native" || format->id == "recording" || format->id == "columnar");
+  if (!written && times_are_places(history)) {
+    const std::string& why = history.header().order_for_times;
+    return Unexpected("the history has only the order of its events, and no times of a clock" + (why.empty() ? why : " (" + why + ")"));
+  }
+  return time_of(duration, history.header().time_unit, rounding);
+}
+
+History with_reader_note(const History& history, std::string note) {
+  Header header = history.header();
+  header.notes.push_back(std::move(note));
+  std::vector<OpId> all(history.size());
+  for (std::size_t i = 0; i < all.size(); ++i) all[i] = id_at<OpId>(i);
+  const auto copy_values = [&](Operation& row, HistoryBuilder& builder) {
+    row.value = builder.value(history.value_at(row.value));
+    row.expected = builder.value(history.value_at(row.expected));
+  };
+  return retold(history, all, std::move(header), copy_values).history;
+}
+
+}  // namespace
+
+HistoryOrErrors with_asked_durations(History history, const Format* format, const ReadOptions& options) {
+  const auto refuse = [](const char* flag, const std::string& why) {
+    return Unexpected(std::vector<InputError>{{0, std::string(flag) + " cannot be applied: " + why}});
+  };
+  if (options.staleness) {
+    const Result<Time, std::string> bound = history.empty() ? Time{0} : steps_of(*options.staleness, Rounding::down, history, format);
+    if (!bound) return refuse("--staleness", bound.error());
+    history = with_staleness(std::move(history), *bound);
+  }
+  if (!options.settled_after || history.empty()) return history;
+  const Result<Time, std::string> after = steps_of(*options.settled_after, Rounding::up, history, format);
+  if (!after) return refuse("--settled-after", after.error());
+  const std::vector<OpId> reads = settled_reads(history, *after);
+  if (!reads.empty()) return with_final_marks(std::move(history), reads);
+  const std::string why = history.transactional() ? "reads in transactions are never final"
+                                                  : "none was called " + duration_text(*after, history.header().time_unit) +
+                                                        " or more after the last ok update of its key had returned";
+  return with_reader_note(history, "--settled-after marks no read: " + why);
+}
+
+}  // namespace clio
