@@ -6,13 +6,15 @@
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
-#include <span>
+#include <optional>
+#include <set>
 #include <sstream>
 
 #include "adapters/format.hpp"
 #include "adapters/formats/lecture/lecture.hpp"
 #include "checker/check.hpp"
 #include "checker/relations/base_relations.hpp"
+#include "tests/oracle/reference_asynchronous.hpp"
 #include "tests/oracle/reference_evaluator.hpp"
 #include "tests/oracle/reference_transactions.hpp"
 #include "tests/oracle/separations.hpp"
@@ -40,8 +42,24 @@ std::vector<std::string> sample_files() {
 
 std::string relative(const std::string& path) { return fs::path(path).lexically_relative(kFolder).generic_string(); }
 
-/// The rows by which the history is classified.
-std::span<const Model* const> rows_of(const History& h) { return h.transactional() ? transaction_models() : operation_models(); }
+/// The rows that a sample must expect something of: those that apply. Regular counts only where the sample names it.
+std::vector<const Model*> rows_of(const History& h) {
+  std::vector<const Model*> rows;
+  for (const Model* model : h.transactional() ? transaction_models() : operation_models()) {
+    if (not_applicable(h, *model).empty()) rows.push_back(model);
+  }
+  const auto applies = [&](const Model& model) { return oracle::asynchronous_verdict(h, model).has_value(); };
+  const auto& expect = h.header().expect;
+  const bool names_regular = std::any_of(expect.begin(), expect.end(), [](const auto& one) { return one.first == kRegular.id; });
+  for (const Model* model : asynchronous_models()) {
+    if ((*model != kRegular || names_regular) && applies(*model)) rows.push_back(model);
+  }
+  return rows;
+}
+
+bool by_definition(const History& h, const Model& model) {
+  return model.change == Change::none ? oracle::satisfied_by_definition(h, model) : oracle::asynchronous_verdict(h, model).value();
+}
 
 class Sample : public testing::TestWithParam<std::string> {
  protected:
@@ -65,7 +83,7 @@ TEST_P(Sample, ExpectsSomethingOfEveryModelThatAppliesAndOfNoOther) {
   const History h = history();
   std::string expected, applicable;
   for (const auto& [model, holds] : h.header().expect) expected += model + " ";
-  for (const Model* model : rows_of(h)) applicable += not_applicable(h, *model).empty() ? std::string(model->id) + " " : "";
+  for (const Model* model : rows_of(h)) applicable += std::string(model->id) + " ";
   EXPECT_EQ(expected, applicable);
 }
 
@@ -74,7 +92,7 @@ TEST_P(Sample, HasTheVerdictsOfTheDefinitions) {
   const History h = history();
   ASSERT_LE(BaseRelations(h).participant_count(), oracle::kParticipantsMax) << "too long for the reference evaluator";
   for (const auto& [model, holds] : h.header().expect) {
-    EXPECT_EQ(oracle::satisfied_by_definition(h, *model_named(model)), holds) << model << "\n" << draw_lecture(h);
+    EXPECT_EQ(by_definition(h, *model_named(model)), holds) << model << "\n" << draw_lecture(h);
   }
 }
 
@@ -119,6 +137,23 @@ TEST(Samples, ThereAreEnoughOfThem) {
   EXPECT_EQ(separating, oracle::pairs_outside_the_lattice().size() + oracle::pairs_of_transactions().size()) << "one history for each ordered pair of models that the lattice does not order";
 }
 
+TEST(Samples, SeparateTheAsynchronousRowsFromEachOtherAndFromSequential) {
+  if (updating()) GTEST_SKIP();
+  std::set<std::pair<std::string, std::string>> separated;
+  for (const std::string& path : sample_files()) {
+    const auto expect = load(path).value().history.header().expect;
+    for (const auto& [first, first_holds] : expect) {
+      for (const auto& [second, second_holds] : expect) {
+        if (first_holds && !second_holds) separated.emplace(first, second);
+      }
+    }
+  }
+  const std::vector<std::string> ids{"regular", "bounded-staleness", "eventual", "sequential"};
+  for (const std::string& holds : ids) {
+    for (const std::string& fails : ids) EXPECT_EQ(separated.contains({holds, fails}), holds != fails) << holds << " and " << fails;
+  }
+}
+
 TEST(Samples, AreRewrittenOnDemand) {
   if (!updating()) GTEST_SKIP() << "set CLIO_UPDATE_EXPECTED to rewrite what they expect";
   for (const std::string& path : sample_files()) {
@@ -128,8 +163,7 @@ TEST(Samples, AreRewrittenOnDemand) {
     const History& h = loaded->history;
     std::string expect, line;
     for (const Model* model : rows_of(h)) {
-      if (!not_applicable(h, *model).empty()) continue;
-      const std::string token = " " + std::string(model->id) + (oracle::satisfied_by_definition(h, *model) ? "=yes" : "=no");
+      const std::string token = " " + std::string(model->id) + (by_definition(h, *model) ? "=yes" : "=no");
       if (line.size() + token.size() > 100) expect += std::exchange(line, "") + "\n";
       line += (line.empty() ? "# expect:" : "") + token;
     }
