@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "checker/asynchronous/asynchronous.hpp"
 #include "checker/decisions.hpp"
 
 namespace clio {
@@ -28,8 +29,8 @@ bool judged_for(const Model& model, Object object, bool transactional) {
 }  // namespace
 
 std::string not_applicable(const History& history, const Model& model) {
+  if (model.change != Change::none) return asynchronous::not_applicable(history, model);
   if (model.needs_times && !history.timed() && !history.empty()) return "the history has no times";
-  if (model.change != Change::none) return "no engine decides it";
   const Object object = history.object();
   if (object != Object::register_ && !judged_for(model, object, history.transactional())) return "it is not defined for a " + std::string(name_of(object));
   if (history.transactional() && model.unit == Unit::operation) {
@@ -59,7 +60,17 @@ std::vector<Verdict> classify(const BaseRelations& relations, const CheckOptions
   for (const Model* model : relations.history().transactional() ? transaction_models() : operation_models()) {
     if (not_applicable(relations.history(), *model).empty()) models.push_back(model);
   }
-  return check(relations, models, options);
+  for (const Model* model : {&kBoundedStaleness, &kEventual}) {
+    if (not_applicable(relations.history(), *model).empty()) models.push_back(model);
+  }
+  // Eventual may turn out not to apply: nothing is violated, but a key has no final read.
+  CheckOptions own = options;
+  own.decided = [&](const Verdict& verdict) {
+    if (options.decided && verdict.applies) options.decided(verdict);
+  };
+  std::vector<Verdict> verdicts = check(relations, models, own);
+  std::erase_if(verdicts, [](const Verdict& verdict) { return !verdict.applies; });
+  return verdicts;
 }
 
 namespace {

@@ -14,6 +14,7 @@
 #include <string>
 #include <utility>
 
+#include "checker/asynchronous/asynchronous.hpp"
 #include "checker/explain/explain.hpp"
 #include "checker/history/as_built_in.hpp"
 #include "checker/schedule.hpp"
@@ -297,27 +298,41 @@ class Decisions {
   std::vector<const Model*> answered_helpers_;
 };
 
+/// Decides the rows that judge the history as it is. Each verdict names its model.
+void decide_by_stages(const BaseRelations& relations, std::vector<Verdict*> verdicts, const CheckOptions& options,
+                      std::size_t at_once_max) {
+  for (Verdict* verdict : verdicts) {
+    verdict->reason = not_applicable(relations.history(), *verdict->model);
+    verdict->applies = verdict->reason.empty();
+  }
+  std::stable_sort(verdicts.begin(), verdicts.end(),
+                   [](const Verdict* a, const Verdict* b) { return first_rank(*a->model) < first_rank(*b->model); });
+  std::optional<Stopwatch> preparing(std::in_place, *verdicts.front());
+  const std::optional<History> built_in = as_built_in(relations.history());
+  std::optional<BaseRelations> of_built_in;
+  if (built_in) of_built_in.emplace(*built_in);
+  preparing.reset();
+  Decisions(relations.history(), of_built_in ? *of_built_in : relations, verdicts, options, at_once_max).run();
+}
+
 }  // namespace
 
 std::vector<Verdict> decide_models(const BaseRelations& relations, std::span<const Model* const> models, const CheckOptions& options,
                                    std::size_t at_once_max) {
   std::vector<Verdict> verdicts(models.size());
-  if (models.empty()) return verdicts;
-  std::vector<Verdict*> in_order;
+  std::vector<Verdict*> staged;
+  const Verdict* linearizable = nullptr;
   for (std::size_t i = 0; i < models.size(); ++i) {
     verdicts[i].model = models[i];
-    verdicts[i].reason = not_applicable(relations.history(), *models[i]);
-    verdicts[i].applies = verdicts[i].reason.empty();
-    in_order.push_back(&verdicts[i]);
+    if (models[i]->change == Change::none) staged.push_back(&verdicts[i]);
+    if (*models[i] == kLinearizable) linearizable = &verdicts[i];
   }
-  std::stable_sort(in_order.begin(), in_order.end(),
-                   [](const Verdict* a, const Verdict* b) { return first_rank(*a->model) < first_rank(*b->model); });
-  std::optional<Stopwatch> preparing(std::in_place, *in_order.front());
-  const std::optional<History> built_in = as_built_in(relations.history());
-  std::optional<BaseRelations> of_built_in;
-  if (built_in) of_built_in.emplace(*built_in);
-  preparing.reset();
-  Decisions(relations.history(), of_built_in ? *of_built_in : relations, in_order, options, at_once_max).run();
+  if (!staged.empty()) decide_by_stages(relations, std::move(staged), options, at_once_max);
+  for (Verdict& verdict : verdicts) {
+    if (verdict.model->change == Change::none) continue;
+    verdict = asynchronous::decide(relations, *verdict.model, options, Path::automatic, linearizable);
+    if (options.decided) options.decided(verdict);
+  }
   return verdicts;
 }
 

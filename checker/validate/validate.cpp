@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "checker/history/as_built_in.hpp"
+#include "checker/support/assert.hpp"
 #include "checker/support/limit_reached.hpp"
 #include "checker/validate/closed.hpp"
 #include "checker/validate/definition.hpp"
@@ -67,6 +68,7 @@ Confirmation confirm_on_script(const History& history, const Model& model, std::
 }  // namespace
 
 WitnessCheck check_witness(const History& history, const Model& model, std::span<const OpId> witness, std::span<const OpId> sources, unsigned jobs, Budget* budget) try {
+  CLIO_ASSERT(model.change == Change::none);
   if (model.agreed_by != Agreement::everyone) return {.wrong = "the row " + std::string(model.id) + " has no order for everyone"};
   if (judged_over_transactions(model, history.transactional())) return validate::check_transactions(history, model, witness, sources, {.jobs = jobs, .budget = budget});
   if (model.sees != Visibility::arbitrated_before) return validate::check_arbitration(history, witness, sources, {.budget = budget});
@@ -90,6 +92,7 @@ Confirmation validate_counterexample(const History& history, const Model& model,
 }
 
 Confirmation validate_counterexample(const History& history, const Model& model, std::span<const OpId> operations, std::uint64_t steps_max, Budget* budget) try {
+  CLIO_ASSERT(model.change == Change::none);
   const bool fit = std::all_of(operations.begin(), operations.end(), [&](OpId op) { return index(op) < history.size() && validate::participates(history, op); });
   const bool ascending = std::adjacent_find(operations.begin(), operations.end(), std::greater_equal<>()) == operations.end();
   if (!fit || !ascending || operations.empty()) return Confirmation::refuted;

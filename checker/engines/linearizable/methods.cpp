@@ -89,6 +89,7 @@ constexpr Method kMethods[] = {
     {"zones",                 kRegisters,             kPolynomial, nullptr},  // see goes_to_zones()
     {"mutex as register",     bits_of(Object::mutex), kPolynomial, [](Question& q) -> Attempt { return reduced_mutex(*q.relations, q.key, q.budget, q.path); }},
     {"set as registers",      bits_of(Object::set),   kPolynomial, [](Question& q) -> Attempt { return reduced_set(*q.relations, q.key, q.budget, q.path); }},
+    {"growing set",           bits_of(Object::set),   kPolynomial, [](Question& q) -> Attempt { return growing_set(*q.relations, q.key, q.budget); }},
     {"list as register",      bits_of(Object::list),  kPolynomial, [](Question& q) -> Attempt { return reduced_list(*q.relations, q.key, q.budget, q.path); }},
     {"chains",                kRegisters,             kPolynomial, by_chains},
     {"prompt timeouts",       kRegisters,             kSpecial,    [](Question& q) -> Attempt { return search_with_prompt_timeouts(q.as_register(), q.budget); }},

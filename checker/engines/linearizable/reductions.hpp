@@ -14,6 +14,8 @@ namespace clio::linearizable {
 [[nodiscard]] KeyFinding reduced_mutex(const BaseRelations& relations, KeyId key, Budget& budget, Path path);
 /// A set that is never read as a whole: a register for each element.
 [[nodiscard]] std::optional<KeyFinding> reduced_set(const BaseRelations& relations, KeyId key, Budget& budget, Path path);
+/// A set without remove and contains needs no register: its reads have one possible order (growing_set.cpp).
+[[nodiscard]] std::optional<KeyFinding> growing_set(const BaseRelations& relations, KeyId key, Budget& budget);
 /// A list in whose longest read no value occurs twice, each appended once: one register that holds its length.
 [[nodiscard]] std::optional<KeyFinding> reduced_list(const BaseRelations& relations, KeyId key, Budget& budget, Path path);
 

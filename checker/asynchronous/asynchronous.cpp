@@ -1,0 +1,159 @@
+// Each row asks one or two questions of a changed history (changed_histories.hpp), and questions.cpp answers them.
+// Tested by tests/oracle against the reference, and by tests/asynchronous.
+
+#include "checker/asynchronous/asynchronous.hpp"
+
+#include <algorithm>
+#include <new>
+#include <optional>
+
+#include "checker/asynchronous/changed_histories.hpp"
+#include "checker/asynchronous/counterexamples.hpp"
+#include "checker/asynchronous/questions.hpp"
+#include "checker/asynchronous/queues.hpp"
+#include "checker/explain/describe.hpp"
+#include "checker/history/final_reads.hpp"
+#include "checker/history/user_object.hpp"
+#include "checker/support/give_back_memory.hpp"
+
+namespace clio::asynchronous {
+namespace {
+
+template <class Wanted>
+OpId first_operation(const History& history, const Wanted& wanted) {
+  for (std::size_t i = 0; i < history.size(); ++i) {
+    if (wanted(id_at<OpId>(i))) return id_at<OpId>(i);
+  }
+  return kNoOp;
+}
+
+std::string why_no_reads(const History& history) {
+  if (history.transactional()) return "it is defined over single operations, and the history has transactions";
+  if (history.object() != Object::user) {
+    return has_operation(history.object(), Kind::read) ? "" : "a " + std::string(name_of(history.object())) + " has no reads";
+  }
+  const UserObject& object = *history.header().user;
+  const auto reads = [&](const std::string& name) { return object.only_reads(name); };
+  if (std::any_of(object.operations().begin(), object.operations().end(), reads)) return {};
+  if (first_operation(history, [&](OpId op) { return is_read(history, op); }) != kNoOp) return {};
+  return "the object " + object.name() + " does not list any operation in `reads`";
+}
+
+std::string why_not_eventual(const History& history) {
+  const bool queue = history.object() == Object::queue && !history.transactional();
+  if (std::string why = queue ? "" : why_no_reads(history); !why.empty()) return why;
+  const FinalReads finals = final_reads(history);
+  if (finals.reads.empty() && !finals.early.empty()) {
+    return "no read is final: each marked one was called before an ok update of its key had returned";
+  }
+  if (finals.reads.empty()) {
+    return queue ? "the queue was never drained: mark the dequeues of the drain with \"final\":true"
+                 : "the history has no final read: read every key after the store has settled, and mark these reads with "
+                   "\"final\":true, or say with --settled-after DURATION how long settling takes";
+  }
+  const OpId answered = first_operation(history, [&](OpId op) {
+    return history.kind(op) == Kind::call && history.status(op) == Status::ok && history.success(op) && !is_read(history, op);
+  });
+  if (answered == kNoOp) return {};
+  return "the update " + describe(history, answered) + " has an answer, which may depend on the order of the updates";
+}
+
+/// One row on its way to a verdict.
+class Decision {
+ public:
+  Decision(const BaseRelations& relations, const CheckOptions& options, Path path, Verdict& verdict)
+      : relations_(relations), history_(relations.history()), options_(options), path_(path), verdict_(verdict), budget_(options.limits) {}
+
+  void regular() { conclude(history_, each_read_alone(relations_, history_, budget_, path_)); }
+
+  void bounded_staleness() {
+    const History view = with_earlier_reads(history_, *history_.header().staleness);
+    Finding finding = linearization_of(view, budget_, path_);
+    if (options_.witness || options_.keep_witnesses) verdict_.witness = std::move(finding.witness);
+    conclude(view, finding);
+  }
+
+  void eventual(std::span<const OpId> finals) {
+    if (history_.object() == Object::queue) {
+      verdict_.counterexample = violation_of_queues(relations_, finals);
+      verdict_.answer = verdict_.counterexample ? Answer::violated : Answer::satisfied;
+      verdict_.engine = "counting";
+      return;
+    }
+    std::optional<History> view = settled_history(history_, finals);
+    const Finding converged = convergence(relations_, *view, finals, budget_, path_);
+    if (converged.answer == Answer::violated) return conclude(*view, converged);
+    view = with_unknown_updates(history_, finals);
+    const Finding explained = each_read_alone(relations_, *view, budget_, path_);
+    conclude(*view, explained.answer == Answer::violated ? explained : both(converged, explained));
+  }
+
+ private:
+  void conclude(const History& view, const Finding& finding) {
+    if (finding.answer == Answer::violated) {
+      verdict_.counterexample =
+          options_.explain ? counterexample_of(history_, *verdict_.model, view, finding, options_.limits)
+                           : Counterexample{.operations = finding.core, .degraded = "not explained and not validated, as was asked"};
+    }
+    verdict_.answer = finding.answer;
+    verdict_.reason = finding.reason;
+    verdict_.engine = finding.engine;
+  }
+
+  const BaseRelations& relations_;
+  const History& history_;
+  const CheckOptions& options_;
+  Path path_;
+  Verdict& verdict_;
+  Budget budget_;
+};
+
+std::string without_final_read(const History& history, std::span<const KeyId> keys) {
+  return "key " + describe(history.key_name(keys.front())) + " was written, but has no final read" +
+         (keys.size() > 1 ? " (" + std::to_string(keys.size()) + " such keys)" : "") + "; the other keys show no violation";
+}
+
+}  // namespace
+
+std::string why_no_staleness(const History& history) {
+  return history.timed() || history.empty() ? why_no_reads(history) : "the history has no times";
+}
+
+std::string not_applicable(const History& history, const Model& model) {
+  if (model.change == Change::settled) return why_not_eventual(history);
+  std::string why = why_no_staleness(history);
+  if (!why.empty() || model.change != Change::reads_earlier || history.header().staleness) return why;
+  return "it needs a bound: give one with --staleness DURATION; `clio stats` shows the least that holds";
+}
+
+Verdict decide(const BaseRelations& relations, const Model& model, const CheckOptions& options, Path path, const Verdict* linearizable) {
+  const Budget::Clock::time_point start = Budget::Clock::now();
+  const History& history = relations.history();
+  Verdict verdict{.model = &model, .reason = asynchronous::not_applicable(history, model)};
+  verdict.applies = verdict.reason.empty();
+  if (!verdict.applies) return verdict;
+  const FinalReads finals = model.change == Change::settled ? final_reads(history) : FinalReads();
+  try {
+    Decision decision(relations, options, path, verdict);
+    // A drain need not end with an empty dequeue, so a linearizable queue may still have lost its last elements.
+    if (linearizable != nullptr && linearizable->answer == Answer::satisfied && history.object() != Object::queue) {
+      verdict.answer = Answer::satisfied;
+      verdict.engine = "linearizable holds";
+      verdict.unchecked = linearizable->unchecked;
+    } else if (model.change == Change::settled) {
+      decision.eventual(finals.reads);
+    } else {
+      model.change == Change::reads_earlier ? decision.bounded_staleness() : decision.regular();
+    }
+  } catch (const std::bad_alloc&) {
+    give_back_memory();
+    verdict = {.model = &model, .reason = "out of memory", .engine = "memory"};
+  }
+  if (verdict.answer == Answer::satisfied && !finals.unread.empty()) {
+    verdict = {.model = &model, .reason = without_final_read(history, finals.unread), .applies = false};
+  }
+  verdict.spent = std::chrono::duration_cast<std::chrono::nanoseconds>(Budget::Clock::now() - start);
+  return verdict;
+}
+
+}  // namespace clio::asynchronous

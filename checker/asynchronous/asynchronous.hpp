@@ -1,0 +1,21 @@
+#pragma once
+
+#include <string>
+
+#include "checker/check.hpp"
+#include "checker/engines/engine.hpp"
+
+// The rows that change a history and then ask for linearizability: regular, bounded-staleness and eventual.
+namespace clio::asynchronous {
+
+/// Why the row cannot be judged for the history; empty if it can.
+[[nodiscard]] std::string not_applicable(const History& history, const Model& model);
+/// Why bounded-staleness could not be judged even with a bound.
+[[nodiscard]] std::string why_no_staleness(const History& history);
+
+/// Decides a row, validates the evidence and explains a violation. Tests force the general search with Path::complete.
+/// `linearizable`: that verdict on the same history, if there is one.
+[[nodiscard]] Verdict decide(const BaseRelations& relations, const Model& model, const CheckOptions& options = {},
+                             Path path = Path::automatic, const Verdict* linearizable = nullptr);
+
+}  // namespace clio::asynchronous

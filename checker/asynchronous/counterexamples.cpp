@@ -1,0 +1,131 @@
+// The core violates linearizability in the changed history, so the usual explainer shrinks it there and has it validated. The changed times
+// would mislead a reader, so the sentences come from the recorded history. Tested by tests/asynchronous and tests/oracle.
+
+#include "checker/asynchronous/counterexamples.hpp"
+
+#include <algorithm>
+
+#include "checker/asynchronous/blamed_elements.hpp"
+#include "checker/asynchronous/changed_histories.hpp"
+#include "checker/asynchronous/stories.hpp"
+#include "checker/explain/cause.hpp"
+#include "checker/explain/explain.hpp"
+#include "checker/history/final_reads.hpp"
+#include "checker/measures/least_staleness.hpp"
+#include "checker/schedule.hpp"
+#include "checker/validate/read_proofs.hpp"
+
+namespace clio::asynchronous {
+namespace {
+
+constexpr std::size_t kFewOperations = 12;
+
+/// Explains all operations of a part, and answers with the ids and the key of the whole.
+Counterexample explain_part(const History& whole, const SubHistory& part, const Decide& decide, const Limits& limits) {
+  std::vector<OpId> all(part.origin.size());
+  for (std::size_t i = 0; i < all.size(); ++i) all[i] = id_at<OpId>(i);
+  Counterexample counterexample = explain(part.history, kLinearizable, all, decide, limits);
+  counterexample.operations = in_whole(part, std::move(counterexample.operations));
+  for (Edge& edge : counterexample.cycle) {
+    edge.from = part.origin[index(edge.from)];
+    edge.to = part.origin[index(edge.to)];
+    if (edge.key) edge.key = whole.key(edge.from);
+  }
+  return counterexample;
+}
+
+class Explainer {
+ public:
+  Explainer(const History& history, const History& view, const Limits& limits)
+      : history_(history), view_(view), limits_(limits), budget_(limits, limits.explain_time) {}
+
+  Counterexample of(const Model& model, const Finding& finding) {
+    shrink(model, finding);
+    if (model == kEventual) {
+      result_.cycle.clear();
+      tell_eventual(history_, elements_, result_);
+    } else if (sum_only_) {
+      tell_impossible_sum(history_, view_, result_);
+    } else if (model == kBoundedStaleness && result_.operations.size() <= kRetoldMax) {
+      retell_with_recorded_times();
+    }
+    if (model != kEventual) result_.explanation += remark_on_elements(history_, elements_, result_);
+    if (model == kBoundedStaleness) result_.explanation.insert(0, lead_of_staleness() + " ");
+    result_.cause = cause_of(history_, result_);
+    return std::move(result_);
+  }
+
+ private:
+  static constexpr std::size_t kRetoldMax = 5000;
+
+  /// The limits with the time that is left for explaining.
+  [[nodiscard]] Limits remaining() const {
+    Limits limits = limits_;
+    limits.time = limits.explain_time = budget_.time_left();
+    return limits;
+  }
+
+  void shrink(const Model& model, const Finding& finding) {
+    const std::vector<OpId>& core = finding.core;
+    const Object object = view_.object();
+    const auto reads = [&](OpId op) { return is_read(view_, op); };
+    if ((object == Object::set || object == Object::list) && (model == kEventual || core.size() > kFewOperations)) {
+      BlamedElements blamed = blamed_elements(view_, core, budget_);
+      elements_ = std::move(blamed.elements);
+      result_ = explain_part(view_, projected(view_, blamed.operations, elements_), decide_by_schedule, remaining());
+    } else if (object == Object::counter && core.size() > 2 * kFewOperations && std::count_if(core.begin(), core.end(), reads) == 1) {
+      sum_only_ = true;
+      result_ = {.operations = core, .degraded = "not minimal: a sum depends on all its additions"};
+      result_.validated =
+          validate::confirm_impossible_sum(view_, *std::find_if(core.begin(), core.end(), reads)) == Confirmation::confirmed;
+      if (!result_.validated) result_.degraded += "; not validated: too many operations to try every case";
+    } else {
+      result_ = explain(view_, kLinearizable, core, decide_by_schedule, remaining(), view_, finding.first_wrong);
+    }
+  }
+
+  [[nodiscard]] SubHistory recorded_part() const {
+    return elements_.empty() ? sub_history(history_, result_.operations) : projected(history_, result_.operations, elements_);
+  }
+
+  /// What violates bounded-staleness violates linearizability. Nothing may be left out now, so every smaller part counts as satisfied.
+  void retell_with_recorded_times() {
+    const Decide keep_all = [](const History&, const Model&, Budget&) { return Finding::satisfied({}); };
+    Counterexample retold = explain_part(history_, recorded_part(), keep_all, remaining());
+    result_.anomaly = retold.anomaly;
+    result_.explanation = std::move(retold.explanation);
+    result_.cycle = std::move(retold.cycle);
+  }
+
+  [[nodiscard]] std::string lead_of_staleness() const {
+    if (result_.operations.size() > kRetoldMax) return too_stale(history_, {});
+    const SubHistory part = recorded_part();
+    LeastStaleness needed = least_staleness(part.history, remaining()).value_or(LeastStaleness());
+    if (needed.read != kNoOp) needed.read = part.origin[index(needed.read)];
+    return too_stale(history_, proved_for_whole(needed) ? needed : LeastStaleness());
+  }
+
+  /// A counterexample leaves out the sources that real time excludes, and a larger bound may bring them back.
+  [[nodiscard]] bool proved_for_whole(const LeastStaleness& needed) const {
+    if (needed.outcome == LeastStaleness::Outcome::undecided) return false;
+    if (view_.object() != Object::register_) return true;
+    const Time violated = needed.outcome == LeastStaleness::Outcome::none ? kNever : std::max<Time>(needed.at_least - 1, 0);
+    return validate_counterexample(with_earlier_reads(history_, violated), kLinearizable, result_.operations) == Confirmation::confirmed;
+  }
+
+  const History &history_, &view_;
+  const Limits& limits_;
+  Budget budget_;
+  Counterexample result_;
+  std::vector<Value> elements_;  // of a set or list that was cut down
+  bool sum_only_ = false;        // a counter's read with all its additions
+};
+
+}  // namespace
+
+Counterexample counterexample_of(const History& history, const Model& model, const History& view, const Finding& finding,
+                                 const Limits& limits) {
+  return Explainer(history, view, limits).of(model, finding);
+}
+
+}  // namespace clio::asynchronous

@@ -1,0 +1,11 @@
+#pragma once
+
+#include "checker/engines/engine.hpp"
+
+namespace clio::asynchronous {
+
+/// Shrinks, validates and explains a violation that was found in `view`, one of the row's changed histories of `history`.
+[[nodiscard]] Counterexample counterexample_of(const History& history, const Model& model, const History& view, const Finding& finding,
+                                               const Limits& limits);
+
+}  // namespace clio::asynchronous
