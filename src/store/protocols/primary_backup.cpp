@@ -33,6 +33,9 @@
 // long as it is cut off, which sequential consistency allows; a node that learns that it is out turns reads away. After a restart a
 // node's prefix may be shorter than before: the session's length guards that too.
 //
+// Local reads converge (eventual), since the primary repeats the commitment. A node that rejoins may have been out for any length of
+// time, so it answers local reads only once it shows what it was brought.
+//
 // Fencing. A backup takes messages of its newest view only, so a deposed primary commits nothing, and serves no reads when its lease is
 // over. A node with a new life knows no view until the manager has made one with that life, and takes nothing before that.
 //
@@ -129,7 +132,7 @@ void PrimaryBackup::read_locally(Time now, const ClientRequest& request, Effects
   if (!view_.members.contains(self_)) return turn_away(request, effects);
   const Version wanted = bugs_.forgets_context ? 0 : shown(request.context);
   const bool nobody_has_more = !policy_.synchronous && may_serve(now);  // what the session has seen beyond this is lost
-  if (shows() >= wanted || nobody_has_more) return answer_read(request.token, request.command.key, effects);
+  if (shows() >= std::max(wanted, shows_min_) || nobody_has_more) return answer_read(request.token, request.command.key, effects);
   parked_.push_back({.token = request.token, .key = request.command.key, .wanted = wanted, .until = now + timing_.retry});
 }
 
@@ -148,7 +151,7 @@ void PrimaryBackup::answer_read(Token token, Key key, Effects& effects) const {
 void PrimaryBackup::answer_parked(Time now, Effects& effects) {
   if (parked_.empty()) return;
   std::erase_if(parked_, [&](const Parked& parked) {
-    if (shows() >= parked.wanted) answer_read(parked.token, parked.key, effects);
+    if (shows() >= std::max(parked.wanted, shows_min_)) answer_read(parked.token, parked.key, effects);
     else if (now >= parked.until) effects.reply(parked.token, {.outcome = Outcome::redirected, .value = {}, .redirect = leads() ? kNobody : view_.primary, .context = {}});
     else return false;
     return true;

@@ -141,6 +141,7 @@ class PrimaryBackup final : public ManagedProtocol {
 
   std::map<Session, Asked> asked_;
   std::vector<Parked> parked_;   ///< local reads that wait for what their session has seen
+  Version shows_min_ = 0;        ///< local reads wait for so many writes: after rejoining, all that it is brought
 };
 
 /// A replica with its membership agent.

@@ -20,6 +20,7 @@
 // Tested by tests/store/primary_backup_test.cpp, tests/store/transcripts_test.cpp.
 
 #include <algorithm>
+#include <limits>
 #include <utility>
 
 #include "src/store/protocols/primary_backup.hpp"
@@ -81,6 +82,7 @@ void PrimaryBackup::install(Time now, const View& view, Effects& effects) {
     }
   }
   if (!view_.members.contains(self_)) {
+    shows_min_ = std::numeric_limits<Version>::max();
     for (Parked& parked : parked_) parked.until = now;
     answer_parked(now, effects);
     return effects.cancel_timer(kTick);
@@ -90,6 +92,7 @@ void PrimaryBackup::install(Time now, const View& view, Effects& effects) {
     brought_ = true;
     for (Backup& backup : backups_) backup = {.brought = true, .held = end(), .waiting_since = now};
   }
+  if (takes_part()) shows_min_ = std::min(shows_min_, end());
   if (leads()) establish_if_all_are_brought();
   else report(effects);
 }
@@ -240,6 +243,7 @@ void PrimaryBackup::on(Time now, Node from, const Bring& bring, Effects& effects
     log_.insert(log_.end(), bring.entries.begin(), bring.entries.end());
     brought_ = true;
     brought_in_ = bring.view;
+    shows_min_ = std::min(shows_min_, end());
     count_what_is_ordered();
     persist_record(effects);
     if (!policy_.synchronous) apply_up_to(end(), now, effects);
