@@ -29,6 +29,7 @@
 #include "src/record/system_run.hpp"
 #include "src/record/tcp_run.hpp"
 #include "src/store/catalogue/catalogue.hpp"
+#include "src/store/run/settling.hpp"
 #include "src/text/joined.hpp"
 #include "src/text/secrets.hpp"
 #include "src/text/words.hpp"
@@ -396,6 +397,9 @@ class RecordCommand final : public Command {
     if (!real) out << "; " << counted(run.count.syncs, "sync");
     out << '\n';
     for (const store::Fault& fault : run.schedule) out << "  " << text_of(fault) << '\n';
+    if (scenario.config.workload.final_reads && !store::has_final_reads(scenario.config)) {
+      out << "  the closing reads are not marked final, because replicas may need longer to settle; give --settle " << store::settling_time(scenario.config) << " or more\n";
+    }
     if (!run.broken.empty()) out << "  an invariant broke " << run.broken << '\n';
     if (!run.unavailable.empty()) out << "  not available again: " << run.unavailable << '\n';
   }

@@ -23,6 +23,7 @@
 #include "src/record/members.hpp"
 #include "src/record/settings.hpp"
 #include "src/store/catalogue/catalogue.hpp"
+#include "src/store/run/settling.hpp"
 #include "src/text/joined.hpp"
 #include "src/text/secrets.hpp"
 
@@ -122,7 +123,7 @@ Expectation expectation(Members& subject, const Case& one) {
   if (promise && keeps != nullptr && !included) expected(subject.path("keeps"), *keeps, "models: only an included protocol has a promise");
   if (promise && included) {
     if (one.config.options.mutant.empty()) {
-      const store::Promise said = one.config.protocol->promise(one.config.options, one.config.reads);
+      const store::Promise said = store::promise_of(one.config);
       expect.keeps = models_called(said.keeps);
       if (keeps != nullptr) expect.caught = models_called(said.caught);
     }

@@ -83,9 +83,10 @@ class Shrinker {
     shrunk_.faults_before = shrunk_.faults_after = drawn.schedule->size();
     std::vector<std::size_t> next(drawn.plan->size());
     for (const store::Recorded& operation : original.operations) {
+      if (operation.final_read) continue;  // its session may have no plan
       auto& session = (*drawn.plan)[store::index(operation.session)];
       std::size_t& mine = next[store::index(operation.session)];
-      if (operation.final_read || mine == session.size()) continue;
+      if (mine == session.size()) continue;
       session[mine].at = operation.call;
       session[mine++].think = 0;
     }

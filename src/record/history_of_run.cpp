@@ -6,6 +6,7 @@
 
 #include "checker/support/assert.hpp"
 #include "src/record/settings.hpp"
+#include "src/store/run/settling.hpp"
 
 namespace clio {
 namespace {
@@ -35,6 +36,7 @@ Header header_of(const store::RunConfig& config) {
   header.name = std::string(config.protocol->id) + ", seed " + std::to_string(config.seed);
   header.about = "clio record " + options_of(config);
   header.one_clock = true;
+  header.time_unit.exponent = -6;
   return header;
 }
 
@@ -42,13 +44,14 @@ History history_of(const store::RunResult& run, const store::RunConfig& config, 
   HistoryBuilder builder(header);
   builder.set_timed(true);
   builder.reserve(run.operations.size());
+  const bool settled = store::has_final_reads(config);
   std::vector<KeyId> keys;
   for (std::size_t i = 0; i < config.workload.keys; ++i) keys.push_back(builder.key(std::string_view("k" + std::to_string(i))));
   const auto value = [&](const store::Value& v) { return v ? builder.value(*v) : kNull; };
   for (const store::Recorded& recorded : run.operations) {
     Operation operation{.kind = kind_of(recorded.command.operation), .status = status_of(recorded.status),
                         .process = builder.process(static_cast<std::int64_t>(store::index(recorded.session))),
-                        .key = keys[recorded.command.key], .call = recorded.call};
+                        .key = keys[recorded.command.key], .call = recorded.call, .final = settled && recorded.final_read};
     if (operation.status != Status::unknown) operation.response = recorded.response;
     const bool answered = operation.status == Status::ok;
     if (operation.kind == Kind::read) {

@@ -22,6 +22,7 @@ Journal::Journal(const std::string& out, const std::string& name, const std::str
   options.about = about;
   options.object = object;
   options.initial = std::move(initial);
+  options.time_unit = "us";
   options.clock = [began = std::chrono::steady_clock::now()] {
     return static_cast<std::int64_t>(std::chrono::duration_cast<std::chrono::microseconds>(std::chrono::steady_clock::now() - began).count());
   };

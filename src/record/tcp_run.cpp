@@ -26,6 +26,7 @@
 #include "src/record/settings.hpp"
 #include "src/store/client/driver.hpp"
 #include "src/store/net/node_process.hpp"
+#include "src/store/run/settling.hpp"
 
 namespace clio {
 namespace {
@@ -41,7 +42,7 @@ class TcpRun final : private Driver::World {
   TcpRun(const RunConfig& config, const TcpOptions& options)
       : config_(config), options_(options), nodes_(node_count(config)), run_(prepared(config)),
         network_(config.faults, nodes_, config.options.nodes, config.workload.sessions, Random(config.seed).fork(kNetwork)), replicas_(nodes_),
-        sessions_(config.workload.sessions) {
+        sessions_(Driver::sessions_max(config)) {
     fault_active_.resize(run_.schedule.size());
     for (const Fault& fault : run_.schedule) {
       if (fault.kind == Fault::Kind::join) replicas_[index(fault.node)].member = false;
@@ -297,6 +298,7 @@ class TcpRun final : private Driver::World {
   }
   void completed(std::size_t operation, const Token& token) override {
     if (const auto running = in_flight_.find(operation); running != in_flight_.end()) {
+      if (run_.operations[operation].final_read && has_final_reads(config_)) options_.journal->mark_final(running->second);
       record_completion(*options_.journal, running->second, run_.operations[operation]);
       in_flight_.erase(running);
     }

@@ -33,7 +33,7 @@ TEST_P(LectureScenarios, ComeOutAsExpected) {
 
 INSTANTIATE_TEST_SUITE_P(Files, LectureScenarios, testing::ValuesIn(scenario_files()), [](const auto& tested) { return tested.param; });
 
-TEST(LectureScenarios, AreAllThere) { EXPECT_GE(scenario_files().size(), 19u); }
+TEST(LectureScenarios, AreAllThere) { EXPECT_GE(scenario_files().size(), 23u); }
 
 }  // namespace
 }  // namespace clio

@@ -2,6 +2,9 @@
 // plan must be answered; then, after a time to settle, each session reads each key until it is answered. Once healed, a client that gets no
 // certain answer for `liveness` makes the run unavailable and stops.
 //
+// Sessions move away from replicas that fail, and a replica that lags behind a session's context sends it elsewhere. So the workload's final
+// reads may miss the very replica that has not converged. Extra sessions, which carry no context, make up for the reads that are missing.
+//
 // Tested by tests/store/simulation_test.cpp.
 
 #include "src/store/client/driver.hpp"
@@ -9,6 +12,7 @@
 #include <algorithm>
 
 #include "checker/support/assert.hpp"
+#include "src/store/run/settling.hpp"
 
 namespace clio::store {
 namespace {
@@ -49,7 +53,7 @@ std::string_view name_of(Completed::Status status) {
   return "";
 }
 
-Driver::Driver(const RunConfig& config, RunResult& run, World& world) : config_(config), run_(run), world_(world) {
+Driver::Driver(const RunConfig& config, RunResult& run, World& world) : config_(config), run_(run), world_(world), read_finally_at_(config.workload.keys) {
   CLIO_ASSERT(run.plan.size() == config.workload.sessions);
   for (std::size_t i = 0; i < config.workload.sessions; ++i)
     clients_.push_back({.session = ClientSession(session_at(i), policy_of(config)), .seen = std::vector<Value>(config.workload.keys)});
@@ -61,18 +65,17 @@ void Driver::start(Time now) {
 
 /// When a client that has nothing running begins the next operation of its plan.
 Time Driver::next_at(const Client& client, Session session, Time now) const {
-  const std::vector<Planned>& plan = run_.plan[index(session)];
   // Never in the moment of the answer: intervals are closed, and operations that touch would be concurrent.
-  if (client.planned >= plan.size()) return now + 1;
+  if (is_extra(session) || client.planned >= run_.plan[index(session)].size()) return now + 1;
+  const std::vector<Planned>& plan = run_.plan[index(session)];
   return std::max(plan[client.planned].at, now + std::max<Time>(1, plan[client.planned].think));
 }
 
 void Driver::next_operation(Time now, Session session) {
   Client& client = clients_[index(session)];
   if (client.over) return;
-  const std::vector<Planned>& plan = run_.plan[index(session)];
-  if (client.planned < plan.size()) {
-    const Planned& planned = plan[client.planned++];
+  if (!is_extra(session) && client.planned < run_.plan[index(session)].size()) {
+    const Planned& planned = run_.plan[index(session)][client.planned++];
     Command command{.operation = planned.operation, .key = planned.key};
     if (planned.operation != Operation::read) command.value = planned.value;
     if (planned.operation == Operation::cas) command.expected = client.seen[planned.key];
@@ -80,9 +83,26 @@ void Driver::next_operation(Time now, Session session) {
   }
   if (!reading_finally_) return plan_over(now);  // and waits for the others
   const std::size_t final_reads = config_.workload.final_reads ? config_.workload.keys : 0;
+  const Node home = node_at(index(session) % config_.options.nodes);
+  while (is_extra(session) && client.final_reads < final_reads && read_finally_at_[client.final_reads].contains(home)) ++client.final_reads;
   if (client.final_reads < final_reads) return begin(client, session, {.operation = Operation::read, .key = static_cast<Key>(client.final_reads)}, now);
+  end(client, now);
+}
+
+/// Starts the extra sessions once the workload's last session has ended. That invalidates `client`.
+void Driver::end(Client& client, Time now) {
   client.over = true;
-  ++clients_over_;
+  if (++clients_over_ != config_.workload.sessions || !run_.unavailable.empty()) return;
+  if (!reads_are_local(config_.reads) || !has_final_reads(config_)) return;
+  const auto read_everywhere = [&](NodeSet replicas) { return replicas.size() == config_.options.nodes; };
+  if (std::all_of(read_finally_at_.begin(), read_finally_at_.end(), read_everywhere)) return;
+  SessionPolicy policy = policy_of(config_);
+  policy.reads = Reads::sticky;
+  policy.returns_home = true;
+  for (std::size_t i = clients_.size(); i < sessions_max(config_); ++i) {
+    clients_.push_back({.session = ClientSession(session_at(i), policy), .seen = std::vector<Value>(config_.workload.keys), .answered_at = now});
+    world_.begin_at(session_at(i), now + 1);
+  }
 }
 
 void Driver::plan_over(Time now) {
@@ -96,7 +116,7 @@ void Driver::begin(Client& client, Session session, const Command& command, Time
   client.operation = run_.operations.size();
   run_.operations.push_back({.session = session, .command = command, .call = now, .final_read = reading_finally_});
   const bool elsewhere = std::find(config_.replay.at_primary.begin(), config_.replay.at_primary.end(), client.operation) != config_.replay.at_primary.end();
-  const ClientSession::Step step = client.session.start(now, command, elsewhere ? Reads::primary : config_.reads);
+  const ClientSession::Step step = elsewhere ? client.session.start(now, command, Reads::primary) : client.session.start(now, command);
   world_.invoked(client.operation, client.session.token());
   follow(client, session, step, now);
 }
@@ -136,6 +156,7 @@ void Driver::record(Client& client, const Completed& completed, Time now) {
     operation.version = answer.version;
     const bool read = operation.command.operation == Operation::read;
     if (read) operation.value = answer.value;
+    if (operation.final_read) read_finally_at_[operation.command.key].insert(completed.node);
     const bool wrote = operation.command.operation == Operation::write || (!read && answer.success);
     client.seen[operation.command.key] = wrote ? operation.command.value : answer.value;
   }
@@ -148,8 +169,7 @@ void Driver::give_up(Client& client, Session session, Time now) {
                        " us after everything had healed at " + std::to_string(healed_at_) + "; last asked: " +
                        text_of(run_.operations[client.operation].command);
   }
-  client.over = true;
-  ++clients_over_;
+  end(client, now);
   if (!reading_finally_) plan_over(now);
 }
 

@@ -9,6 +9,8 @@ namespace clio::store {
 
 /// The clients of a run: each works off its part of the plan, and once everything has healed reads each key; what they see is recorded, the
 /// invocation first. The same for both runtimes, which bring time and messages.
+///
+/// Where reads are local, extra sessions then read each key at each replica that has not answered a final read of it.
 class Driver {
  public:
   /// What a runtime does for clients.
@@ -30,6 +32,9 @@ class Driver {
   /// `run` must hold the plan; operations are recorded there. Both are borrowed, like `config`.
   Driver(const RunConfig& config, RunResult& run, World& world);
 
+  /// How many sessions may ask: those of the workload, then one extra session for each replica.
+  [[nodiscard]] static std::size_t sessions_max(const RunConfig& config) { return config.workload.sessions + config.options.nodes; }
+
   void start(Time now);
   void next_operation(Time now, Session session);
   void woken(Time now, Session session, std::uint64_t number);
@@ -41,7 +46,7 @@ class Driver {
   struct Client {
     ClientSession session;
     std::size_t planned = 0;      ///< operations of the plan begun
-    std::size_t final_reads = 0;  ///< answered
+    std::size_t final_reads = 0;  ///< keys that it is done with
     std::size_t operation = 0;    ///< the running one's place in the record
     std::uint64_t wake = 0;       ///< number of the newest wake-up
     std::vector<Value> seen;      ///< by key: what it read or wrote last
@@ -55,11 +60,14 @@ class Driver {
   void record(Client& client, const Completed& completed, Time now);
   void plan_over(Time now);
   void give_up(Client& client, Session session, Time now);
+  void end(Client& client, Time now);
+  [[nodiscard]] bool is_extra(Session session) const { return index(session) >= config_.workload.sessions; }
 
   const RunConfig& config_;
   RunResult& run_;
   World& world_;
   std::vector<Client> clients_;
+  std::vector<NodeSet> read_finally_at_;  ///< by key: the replicas that have answered a final read
   std::size_t clients_over_ = 0, plans_over_ = 0;
   bool healed_ = false, reading_finally_ = false;
   Time healed_at_ = 0;

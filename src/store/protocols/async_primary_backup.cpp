@@ -13,8 +13,8 @@
 // write, go back from what it read, and see effects without causes. So nothing of the table is promised under faults, at the primary or
 // elsewhere. (A local read that waits for more than anybody holds is answered by the primary, which knows that the rest is lost: better
 // available than stuck.) Waiting for all backups of the view makes the writes of the primary's clients synchronous: reads at the primary
-// are linearizable again; local reads are not sequential, since backups still show what not every member holds. Waiting for some makes a
-// loss rarer, and needs a backup that holds the write to be out of the manager's sight together with the primary.
+// are linearizable again; local reads converge but are not sequential, since backups still show what not every member holds. Waiting for some
+// makes a loss rarer, and needs a backup that holds the write to be out of the manager's sight together with the primary.
 //
 // The mutants that break the primary's order show against a promise: with writes that wait for all backups. Otherwise a failover breaks
 // as much without them.
@@ -41,6 +41,7 @@ Promise async_promise(const Options& options, Reads reads) {
     if (waits_for_half) return {.keeps = {}, .caught = {}};
     return {.keeps = {}, .caught = {"linearizable", "sequential"}};
   }
+  if (waits_for_all) return {.keeps = {"eventual"}, .caught = {"linearizable"}};
   if (waits_for_half) return {.keeps = {}, .caught = {"linearizable"}};
   return {.keeps = {}, .caught = {"linearizable", "sequential"}};
 }

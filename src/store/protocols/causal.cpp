@@ -27,6 +27,9 @@
 //   sends the session back there (also if it is down: the session waits). It does not keep causal-convergent. Where sessions roam (reads
 //   `any`), each read by itself is explained by the order of its replica: weak-causal, and no more.
 //
+// Last writer wins also keeps eventual: every write is sent until each replica holds it, and equal writes give equal values. No other
+// model says that a write ever arrives, so only eventual catches a replica that waits for one for ever (the mutant never-delivers-one).
+//
 // Retries, unknown writes, restarts. A write is retried only where it was asked first (the entry's `writes_move` is false), and is
 // remembered there, durably, by the session's last number: so it is one write. For the same reason a write that must wait is never sent
 // elsewhere: a duplicate of the request could come back here. An unknown write is applied once or never; its session does not rely on it,
@@ -183,6 +186,7 @@ void Replica::receive(Node from, const Writes& message, Effects& effects) {
   const std::uint64_t held = before[index(from)];
   for (const Write& write : message.writes) {
     if (write.origin != from || write.number <= held || write.number > held + kWindow) continue;
+    if (options_.has("never-delivers-one") && from == node_at(0) && write.number == 1 && index(self_) + 1 == all_.size()) continue;
     arrived_[index(from)].try_emplace(write.number, write);
   }
   apply_what_can_be(effects);

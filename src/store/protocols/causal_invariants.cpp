@@ -68,7 +68,7 @@ class CausalInvariants final : public Invariants {
 };
 
 Promise promise(const Options& options, Reads reads) {
-  if (options.last_writer_wins) return {.keeps = {"causal-convergent"}, .caught = {"causal"}};
+  if (options.last_writer_wins) return {.keeps = {"causal-convergent", "eventual"}, .caught = {"causal"}};
   if (reads == Reads::any) return {.keeps = {"weak-causal"}, .caught = {"causal"}};
   return {.keeps = {"causal"}, .caught = {"causal-convergent"}};
 }
@@ -93,7 +93,8 @@ const Entry& causal_entry() {
                   {"clock-not-carried", "a replica answers a session that has seen more than it holds", Reads::any, "causal-convergent"},
                   {"last-writer-by-arrival", "of two writes the one that arrives last wins", Reads::sticky, "causal-convergent"},
                   {"lies-about-completion", "a write is answered before it is done", Reads::sticky, "causal-convergent"},
-                  {"not-durable", "writes are answered, sent and acknowledged without being durable", Reads::sticky, "causal-convergent"}},
+                  {"not-durable", "writes are answered, sent and acknowledged without being durable", Reads::sticky, "causal-convergent"},
+                  {"never-delivers-one", "the first write of n0 never reaches the last replica", Reads::sticky, "eventual"}},
       .promise = causal::promise,
       .replica = causal::replica,
       .invariants = causal::invariants};

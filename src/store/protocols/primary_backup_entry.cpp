@@ -9,7 +9,7 @@ namespace {
 
 Promise promise(const Options&, Reads reads) {
   if (reads == Reads::primary) return {.keeps = {"linearizable"}, .caught = {}};
-  return {.keeps = {"sequential"}, .caught = {"linearizable"}};
+  return {.keeps = {"sequential", "eventual"}, .caught = {"linearizable"}};
 }
 
 std::unique_ptr<Protocol> replica(Node self, const Options& options) { return primary_backup_replica(self, options, {.synchronous = true}); }

@@ -34,7 +34,9 @@
 //   - all others: keys are renewed one by one, so a later write can be seen without an earlier one of another key: monotonic-reads only.
 // A session that moves between replicas without its version keeps nothing of the table.
 //
-// A time to live bounds staleness, which no model of the table speaks of: a value is shown for at most that long (by the replica's clock)
+// Replicas converge (eventual): the origin pushes a change until it is acknowledged, polls go on for ever, and pulled values expire.
+//
+// A time to live bounds staleness: a value is shown for at most that long (by the replica's clock)
 // after the question that it answers was asked. Pushed and polled values may be as old as the network's worst delay or the longest
 // partition.
 //
@@ -128,7 +130,7 @@ class ReadOnlyInvariants final : public Invariants {
 
 Promise replicas_promise(const Options&, Reads reads) {
   if (reads == Reads::primary) return {.keeps = {"linearizable"}, .caught = {}};
-  return {.keeps = {"sequential"}, .caught = {"linearizable"}};
+  return {.keeps = {"sequential", "eventual"}, .caught = {"linearizable"}};
 }
 
 std::unique_ptr<Protocol> replica_or_origin(Node self, const Options& options) {

@@ -12,7 +12,13 @@
 namespace clio::store {
 
 Network::Network(const Faults& faults, std::size_t nodes, std::size_t homes, std::size_t sessions, Random random)
-    : faults_(faults), nodes_(nodes), homes_(homes), endpoints_(nodes + sessions), random_(random), sent_(endpoints_ * endpoints_) {}
+    : faults_(faults), nodes_(nodes), homes_(homes), endpoints_(nodes + sessions), random_(random), sent_(endpoints_ * endpoints_ + 2 * homes * nodes) {}
+
+std::size_t Network::link_of(Endpoint from, Endpoint to) const {
+  if (from < endpoints_ && to < endpoints_) return from * endpoints_ + to;
+  const std::size_t extra = std::max(from, to) - endpoints_;
+  return endpoints_ * endpoints_ + 2 * (extra * nodes_ + std::min(from, to)) + (node(from) ? 1 : 0);
+}
 
 Node Network::shares_links_of(Endpoint endpoint) const {
   return node(endpoint) || (endpoint - nodes_) % 2 == 1 ? place(endpoint) : kNobody;
@@ -40,7 +46,7 @@ bool Network::cut(Node from, Node to, Time now) const {
 void Network::end(const Fault& fault) { std::erase(active_, &fault); }
 
 Network::Fate Network::fate(Endpoint from, Endpoint to, Time now) {
-  const std::size_t link = from * endpoints_ + to;
+  const std::size_t link = link_of(from, to);
   Fate fate{.number = ++sent_[link]};
   Random draw = random_.fork((static_cast<std::uint64_t>(link) << 32) | fate.number);
   const double chance = draw.fraction();  // one draw decides between loss, duplication and reordering

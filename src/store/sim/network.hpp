@@ -15,7 +15,8 @@ using Endpoint = std::uint32_t;
 /// from the seed, the link and n.
 class Network {
  public:
-  /// `nodes` endpoints are nodes, manager included; `homes` replicas have sessions beside them.
+  /// `nodes` endpoints are nodes, manager included; `homes` replicas have sessions beside them. After `sessions` come `homes` extra sessions,
+  /// whose links are numbered last, so they change the fate of no other message.
   Network(const Faults& faults, std::size_t nodes, std::size_t homes, std::size_t sessions, Random random);
 
   enum class Loss : std::uint8_t { none, chance, cut };
@@ -38,6 +39,7 @@ class Network {
   [[nodiscard]] Node place(Endpoint endpoint) const { return node_at(node(endpoint) ? endpoint : (endpoint - nodes_) % homes_); }
   /// The node whose links an endpoint shares, so that it is cut off with it; kNobody: it reaches everybody.
   [[nodiscard]] Node shares_links_of(Endpoint endpoint) const;
+  [[nodiscard]] std::size_t link_of(Endpoint from, Endpoint to) const;
   [[nodiscard]] bool cut(Node from, Node to, Time now) const;
 
   Faults faults_;

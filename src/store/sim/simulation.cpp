@@ -214,7 +214,7 @@ void Simulation::perform(Node node, std::vector<Effect>& effects, std::size_t fr
     } else if (const auto* cancel = std::get_if<CancelTimer>(&effect)) {
       machine.timers.erase(static_cast<std::uint64_t>(cancel->timer));
     } else if (auto* reply = std::get_if<Reply>(&effect)) {
-      if (index(reply->token.session) >= config_.workload.sessions) continue;
+      if (index(reply->token.session) >= Driver::sessions_max(config_)) continue;
       if (config_.replay.hold_answers && reply->answer.outcome == Outcome::ok && reply->answer.success && !everybody_holds(reply->token)) {
         held_answers_.emplace_back(node, std::move(*reply));
         continue;
