@@ -39,6 +39,7 @@
 #include "src/record/client_errors.hpp"
 #include "src/record/client_process.hpp"
 #include "src/record/client_protocol.hpp"
+#include "src/record/closing_reads.hpp"
 #include "src/record/found_before.hpp"
 #include "src/record/history_of_run.hpp"
 
@@ -54,6 +55,7 @@ constexpr auto kEndingMax = std::chrono::milliseconds(200);    // a client that 
 constexpr auto kClosingMax = std::chrono::milliseconds(1000);  // and so long to end when it is asked nothing more, or has not even begun
 constexpr auto kAgainAfter = std::chrono::milliseconds(100);   // between two looks of which the first failed
 constexpr int kRefusedShare = 6;                               // of the patience: so long may reads fail before the run; some clients say `fail` where there is nothing
+constexpr int kClosingTriesMax = 10;                           // of one session to read one key at the end
 constexpr int kLooksMax = 10;                                  // at keys of which the sessions read different values
 
 Recorder::Value recorded(const Value& value);
@@ -99,7 +101,8 @@ class WithoutSigpipe {
 class ClientRun {
  public:
   ClientRun(const store::RunConfig& config, const std::string& command, const ClientRunHooks& hooks)
-      : config_(config), command_(command), hooks_(hooks), plan_(draw_plan(config.workload, store::Random(config.seed).fork(2))), choices_(store::Random(config.seed).fork(3)), signals_(io_, SIGINT, SIGTERM) {
+      : config_(config), command_(command), hooks_(hooks), plan_(draw_plan(config.workload, store::Random(config.seed).fork(2))), choices_(store::Random(config.seed).fork(3)),
+        closing_(config.workload.keys, hooks.random_replicas), signals_(io_, SIGINT, SIGTERM) {
     signals_.async_wait([this](boost::system::error_code error, int number) {
       if (!error) stop("stopped by signal " + std::to_string(number));
     });
@@ -165,13 +168,17 @@ class ClientRun {
     std::uint64_t waits = 0;         ///< numbers what the timer is for
     std::vector<Value> seen;         ///< by key: what it has read or written last; of other objects the last operation with its answer
     std::vector<std::size_t> looks;  ///< the keys to look at before the run
-    std::size_t looked = 0, planned = 0, final_reads = 0;
+    std::size_t looked = 0, planned = 0;
+    std::size_t closing_key = 0;     ///< the key of its closing reads
+    int closing_tries = 0;           ///< how often it has read that key
+    bool final = false;              ///< whether its operation is marked final
     ClientRequestLine next;          ///< the operation that waits for the client to be ready
     Clock::time_point since;         ///< when it was first tried to have the present look or operation asked
     std::optional<Clock::time_point> refused_since;  ///< when a look before the run was first answered `fail`
     ClientRequestLine request;       ///< in flight, or the last one
     std::size_t key = 0;
     bool waiting = false;            ///< for an answer
+    bool answered = false;           ///< whether its last operation was ok
     std::optional<Recorder::Operation> operation;  ///< in flight, if it is one and no look
   };
 
@@ -257,11 +264,25 @@ class ClientRun {
       if (++plans_over_ == sessions_.size()) read_finally();
       return;
     }
-    while (config_.workload.final_reads && session.final_reads < config_.workload.keys) {
-      const std::size_t key = session.final_reads++;
-      if (hooks_.workload == nullptr) return ask(session, {.kind = Kind::read}, key);
-      const Value call = called(session, key, true);
-      if (!call.is_null() && hooks_.workload->only_reads(call)) return ask(session, request_of(call), key);
+    const bool failed = session.closing_tries > 0 && closing_.lacks_answer(session.closing_key) && !session.answered;
+    if (failed) return after(session, kAgainAfter, [this, &session] { read_next_key(session); });
+    read_next_key(session);
+  }
+
+  /// Each session reads each key once, and again while the key lacks a final read. A queue is drained first.
+  void read_next_key(Session& session) {
+    for (; config_.workload.final_reads && session.closing_key < config_.workload.keys; ++session.closing_key, session.closing_tries = 0) {
+      const std::size_t key = session.closing_key;
+      const bool in_time = Clock::now() - closing_.last_answer() < patience() / kRefusedShare;
+      const bool again = marks_final_ && in_time && session.closing_tries < kClosingTriesMax && closing_.is_incomplete(key);
+      if (session.closing_tries > 0 && !again) continue;
+      const Value call = hooks_.workload == nullptr ? Value() : called(session, key, true);
+      const ClientRequestLine request = call.is_null() ? ClientRequestLine{.kind = Kind::read} : request_of(call);
+      const bool drains = request.kind == Kind::dequeue && again;
+      if (hooks_.workload != nullptr && !drains && (call.is_null() || !hooks_.workload->only_reads(call))) continue;
+      session.final = marks_final_ && (!drains || closing_.is_drained(key));
+      ++session.closing_tries;
+      return ask(session, request, key);
     }
     ++over_;
   }
@@ -271,6 +292,8 @@ class ClientRun {
     Session& first = *sessions_.front();  // which has nothing to do, like all
     if (hooks_.healed && !hooks_.healed()) return after(first, kAgainAfter, [this] { read_finally(); });
     reading_finally_ = true;
+    marks_final_ = hooks_.transaction_max == 1 && (!hooks_.recovered || hooks_.recovered());
+    closing_.begin(Clock::now() + std::chrono::microseconds(config_.settle));
     for (const std::unique_ptr<Session>& one : sessions_) after(*one, std::chrono::microseconds(config_.settle), [this, one = one.get()] { next(*one); });
   }
 
@@ -411,6 +434,8 @@ class ClientRun {
                               : asked.kind == Kind::read ? recorder_->invoke(process, op, key)
                               : asked.kind == Kind::cas  ? recorder_->invoke(process, op, key, recorded(asked.expected), recorded(asked.value))
                                                          : recorder_->invoke(process, op, key, recorded(asked.value)));
+    if (session.final) recorder_->mark_final(*session.operation);
+    session.answered = false;
     after(session, std::chrono::microseconds(config_.policy.deadline), [this, &session] {
       lost(session, "did not answer within " + std::to_string(config_.policy.deadline / store::kMillisecond) + " ms");
     });
@@ -438,6 +463,7 @@ class ClientRun {
     listen(session);
     if (!session.operation) return looked(session, answer ? *answer : ClientAnswerLine{});
     record(session, *answer);
+    if (answer->status == Status::ok) count_for_closing(session, *answer);
     next(session);
   }
 
@@ -478,6 +504,21 @@ class ClientRun {
     }
     session.operation.reset();
     if (answer.status != Status::ok && !answer.why.empty()) note(session, described(request) + ": " + std::string(name_of(answer.status)) + ", " + Value(answer.why.substr(0, 100)).to_json());
+  }
+
+  void count_for_closing(Session& session, const ClientAnswerLine& answer) {
+    session.answered = true;
+    const ClientRequestLine& request = session.request;
+    if (!reading_finally_) {
+      const bool reads = request.call.is_null() ? request.kind == Kind::read : hooks_.transaction_max > 1 || hooks_.workload->only_reads(request.call);
+      if (!reads) closing_.updated(session.key);
+    } else if (session.final) {
+      closing_.read(session.key, answer.node, Clock::now());
+    } else if (request.kind == Kind::dequeue) {
+      const Value* const taken = session.seen[session.key].member("result");
+      closing_.dequeued(session.key, taken == nullptr ? Value() : *taken, Clock::now());
+      if (++drained_ <= writes_ + sessions_.size() * config_.workload.keys) session.closing_tries = 0;  // it may never get empty
+    }
   }
 
   /// An operation with its answer, which stands in "result" wherever the client had it.
@@ -548,6 +589,8 @@ class ClientRun {
   store::Plan plan_;
   store::Random choices_;         ///< of the workload of an object
   std::int64_t values_ = 0;       ///< given to its operations so far
+  std::size_t drained_ = 0;       ///< dequeues that were answered while queues were drained
+  ClosingReads closing_;
   FoundBefore found_;
   std::size_t writes_ = 0;
   std::set<std::size_t> written_keys_;
@@ -558,6 +601,7 @@ class ClientRun {
   std::size_t next_name_ = 0, looks_over_ = 0, plans_over_ = 0, over_ = 0;
   int rounds_ = 0;
   bool reading_finally_ = false;
+  bool marks_final_ = false;  ///< whether the closing reads are final: the store has recovered, and they are no transactions
   bool answered_ = false;  ///< any client, anything that could be understood
   std::string wrong_;
   ClientRunResult result_;

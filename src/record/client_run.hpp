@@ -59,6 +59,10 @@ struct ClientRunHooks {
   /// Called before the first operation if the run will overwrite keys that may hold somebody's data. Returns how long the run waits, so that
   /// the user can interrupt it.
   std::function<std::chrono::seconds(const Overwritten&)> overwrites = {};
+  /// Asked once `healed` is true: whether the store is whole again. If it is not, the closing reads are not marked final.
+  std::function<bool()> recovered = {};
+  /// How many servers answer reads at random. Final reads are repeated until each of them has answered one for every key.
+  std::size_t random_replicas = 0;
 };
 
 /// Runs `command` once a session and has the sessions ask for `config`'s workload over the protocol of docs/clients.md; each operation is recorded

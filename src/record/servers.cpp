@@ -181,6 +181,7 @@ class Servers::Thread {
     asked_to_heal_ = true;
     return healed_;
   }
+  [[nodiscard]] bool recovered() const { return recovered_; }
   std::vector<std::string> events() {
     const std::lock_guard lock(mutex_);
     return events_;
@@ -314,7 +315,8 @@ class Servers::Thread {
       ready_.reset();
       if (!answered_) return fail(why);
       tell(why);
-      all_ready();
+      recovered_ = false;
+      healed_ = true;
     }
     look_.expires_after(kLookAfter);
     look_.async_wait([this](boost::system::error_code error) {
@@ -428,7 +430,7 @@ class Servers::Thread {
   // Shared with the clients' thread.
   std::promise<std::string> started_;
   std::string arguments_;  ///< set before started_
-  std::atomic<bool> asked_to_heal_ = false, healed_ = false;
+  std::atomic<bool> asked_to_heal_ = false, healed_ = false, recovered_ = true;
   std::mutex mutex_;
   std::vector<std::string> events_;
   std::thread thread_;
@@ -447,6 +449,7 @@ Result<std::unique_ptr<Servers>, std::string> Servers::start(const SystemProgram
 const std::string& Servers::arguments() const { return thread_->arguments(); }
 void Servers::begin() { thread_->begin(); }
 bool Servers::healed() { return thread_->healed(); }
+bool Servers::recovered() const { return thread_->recovered(); }
 std::vector<std::string> Servers::events() { return thread_->events(); }
 
 }  // namespace clio

@@ -46,6 +46,8 @@ class Servers {
   void begin();
   /// Ends all faults when it is first asked. True once all servers take part again, or do not within `liveness`.
   [[nodiscard]] bool healed();
+  /// Whether all servers take part again. Call it once healed() is true.
+  [[nodiscard]] bool recovered() const;
   /// What went wrong by itself or as planned, in words and in order. Call it after the run.
   [[nodiscard]] std::vector<std::string> events();
 

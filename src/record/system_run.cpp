@@ -1,6 +1,7 @@
 // Tested by tests/systems/.
 #include "src/record/system_run.hpp"
 
+#include <algorithm>
 #include <memory>
 #include <system_error>
 #include <utility>
@@ -19,6 +20,7 @@ store::RunConfig default_system_config() {
   config.workload.operations = 2000;
   config.workload.think = 20 * store::kMillisecond;
   config.duration = 10 * store::kSecond;
+  config.settle = store::kSecond;
   return config;
 }
 
@@ -28,6 +30,10 @@ Result<ClientRunResult, std::string> run_system(const store::RunConfig& config, 
   std::string settings;
   if (!run.reads.empty()) settings += " --reads " + run.reads;
   if (!run.object.empty()) settings += " --object " + shell_quoted(run.object);
+  if (run.reads == "any") {
+    hooks.random_replicas =
+        run.at.empty() ? config.options.nodes : 1 + static_cast<std::size_t>(std::count(run.at.begin(), run.at.end(), ','));
+  }
   if (!run.at.empty()) return run_clients(config, "exec " + program->line("client", settings + " --at " + shell_quoted(run.at)), hooks);
 
   settings += " --nodes " + std::to_string(config.options.nodes);
@@ -45,6 +51,7 @@ Result<ClientRunResult, std::string> run_system(const store::RunConfig& config, 
     return recorder;
   };
   hooks.healed = [&servers] { return (*servers)->healed(); };
+  hooks.recovered = [&servers] { return (*servers)->recovered(); };
   Result<ClientRunResult, std::string> result =
       run_clients(config, "exec " + program->line("client", settings + " " + (*servers)->arguments()), hooks);
   if (result) result->events = (*servers)->events();

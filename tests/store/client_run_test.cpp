@@ -23,6 +23,7 @@
 #include "adapters/format.hpp"
 #include "adapters/objects/shipped.hpp"
 #include "checker/check.hpp"
+#include "checker/history/final_reads.hpp"
 #include "src/record/child.hpp"
 #include "src/record/journal.hpp"
 #include "tests/support/paths.hpp"
@@ -243,6 +244,28 @@ TEST_F(ClientRuns, TakeAKeyWhoseReadsFailForOneThatHoldsNothing) {
   EXPECT_EQ(result->found, 0u);
   ASSERT_FALSE(result->notes.empty());
   EXPECT_NE(result->notes.front().find("failed before the run (no such key): taken to hold nothing"), std::string::npos) << result->notes.front();
+}
+
+TEST_F(ClientRuns, RepeatAFinalReadUntilAWrittenKeyHasOne) {
+  config_.workload.final_reads = true;
+  config_.workload.sessions = 1;
+  config_.workload.operations = 1;
+  ASSERT_TRUE(run(answering(R"(*'"id":3,'*|*'"id":4,'*) echo "{\"id\":$n,\"status\":\"fail\"}";;)")).has_value());
+  ASSERT_EQ(history_.size(), 4u) << "a write, two reads that fail, and one that is answered";
+  EXPECT_EQ(final_reads(history_).reads, std::vector{id_at<OpId>(3)});
+  EXPECT_EQ(history_.header().time_unit.exponent, -6);
+}
+
+TEST_F(ClientRuns, DrainAQueueBeforeItsFinalDequeue) {
+  object_ = "queue";
+  workload_ = std::make_unique<ObjectWorkload>(*object_named_or_built_in(object_));
+  config_.workload.final_reads = true;
+  config_.workload.sessions = 1;
+  config_.workload.operations = 12;
+  ASSERT_TRUE(run(answering(R"(*dequeue*) taken=$((taken+1)); [ $taken -le 12 ] && v=$taken || v=null; echo "{\"id\":$n,\"status\":\"ok\",\"value\":$v}";;
+                               *) echo "{\"id\":$n,\"status\":\"ok\"}";;)")).has_value());
+  ASSERT_EQ(history_.size(), 26u) << "twelve enqueues, twelve dequeues, one that finds nothing, and the final one";
+  EXPECT_EQ(final_reads(history_).reads, std::vector{id_at<OpId>(25)});
 }
 
 TEST_F(ClientRuns, TakeWhatReplicasDisagreeAboutForAWriteUnderWay) {

@@ -13,6 +13,7 @@ RecordedSystem::RecordedSystem(std::string system, const std::string& installed)
     : config_(default_system_config()), system_(std::move(system)) {
   config_.workload.operations = 600;
   config_.workload.think = 2 * store::kMillisecond;
+  config_.settle = 200 * store::kMillisecond;
   if (const auto program = SystemProgram::named(system_); !program)
     missing_ = program.error();
   else if (std::system(("{ " + installed + "; } >/dev/null 2>&1").c_str()) != 0)
