@@ -48,6 +48,34 @@ TEST(Causes, AreNotInvented) {
   EXPECT_EQ(stale_read({"n1", 7}, {"n3", 7}).cause, std::nullopt) << "the replica was not behind";
 }
 
+/// n0 acknowledges W(x)1 as version 1, `writers` acknowledge writes of y with `versions`, and a final read at n1 finds nothing in x.
+std::optional<std::string> cause_of_lost_write(const std::vector<const char*>& writers, const std::vector<std::int64_t>& versions) {
+  HistoryBuilder builder;
+  builder.set_timed(true);
+  Time now = 0;
+  const auto add = [&](Kind kind, const char* key, ValueId value, const char* node, std::int64_t version) {
+    now += 10;
+    builder.add({.kind = kind, .process = builder.process(1), .key = builder.key(key), .value = value, .call = now, .response = now + 5,
+                 .node = builder.node(node), .version = version, .final = kind == Kind::read});
+  };
+  add(Kind::write, "x", builder.value(1), "n0", 1);
+  for (std::size_t i = 0; i < writers.size(); ++i) add(Kind::write, "y", builder.value(static_cast<std::int64_t>(i)), writers[i], versions[i]);
+  add(Kind::read, "x", kNull, "n1", versions.back());
+  const auto built = std::move(builder).build();
+  return explained(*built, kLinearizable).cause;
+}
+
+TEST(Causes, NameAFailoverWhereAnotherNodeHandsOutTheVersionAgain) {
+  EXPECT_EQ(cause_of_lost_write({"n1", "n1"}, {1, 2}),
+            "a failover lost op 0: n0 acknowledged op 0 at t=15 as version 1; then n1 acknowledged op 1 at t=25 as version 1, so it had taken over without it");
+}
+
+TEST(Causes, NameNoFailoverWithoutProof) {
+  EXPECT_EQ(cause_of_lost_write({"n1", "n1"}, {2, 3}), std::nullopt) << "n1 went on from the write";
+  EXPECT_EQ(cause_of_lost_write({"n1", "n0", "n1", "n0"}, {1, 2, 2, 3}), std::nullopt) << "all nodes take writes";
+  EXPECT_EQ(cause_of_lost_write({"n1", "n1", "n1"}, {1, 5, 2}), std::nullopt) << "versions do not count the store's writes";
+}
+
 TEST(Causes, TellOfAReadThatWentBack) {
   HistoryBuilder builder;
   const auto add = [&](Kind kind, int process, int value, const char* node, std::optional<std::int64_t> version) {
