@@ -7,12 +7,15 @@
 
 #include <algorithm>
 #include <array>
+#include <chrono>
 #include <csignal>
 #include <filesystem>
 #include <optional>
 #include <span>
 
 #include "checker/check.hpp"
+#include "checker/history/duration.hpp"
+#include "checker/measures/least_staleness.hpp"
 #include "checker/support/ordered_work.hpp"
 #include "src/compare/comparison.hpp"
 #include "src/compare/measure.hpp"
@@ -27,6 +30,7 @@ namespace {
 
 constexpr const char* kSystemFaults = "crash,pause,partition";
 constexpr unsigned kSideBySide = 8;  // runs: they wait most of the time
+constexpr std::chrono::seconds kMeasuringMax{60};
 
 struct SystemWay {
   const char* system;
@@ -67,6 +71,7 @@ struct Run {
   std::string recording;
   std::string why_none;
   std::optional<Judgement> judgement;
+  std::optional<LeastStaleness> staleness;
 };
 
 /// Empty if the judgement says something about the store.
@@ -84,18 +89,49 @@ Run run_of(const SystemWay& way, std::uint64_t seed, const SystemRecorder& recor
   config.seed = seed;
   config.faults = *faults_of_servers(kSystemFaults);
   const std::string path = kept_recording(way, seed);
-  Run run{.seed = seed, .recording = path + ".rec", .why_none = "", .judgement = {}};
+  Run run{.seed = seed, .recording = path + ".rec", .why_none = "", .judgement = {}, .staleness = {}};
   std::filesystem::remove(run.recording);
   Result<RecordedRun, std::string> recorded = record(config, {.system = way.system, .reads = way.reads}, path);
   if (recorded) run.judgement = judge(path, Loaded{.history = std::move(recorded->history)}, {});
   run.why_none = recorded ? why_unusable(*run.judgement) : recorded.error();
   if (!run.why_none.empty()) run.judgement.reset();
+  if (run.judgement) run.staleness = least_staleness(run.judgement->history(), {.time = kMeasuringMax});
   if (!recorded && recorded.error().find("stopped by signal") != std::string::npos) {
     std::filesystem::remove(run.recording);
     throw Interrupted();
   }
   return run;
 }
+
+/// The least staleness bound over several runs.
+class StalenessOfRuns {
+ public:
+  void add(const LeastStaleness& measured, const TimeUnit& unit) {
+    if (measured.outcome == LeastStaleness::Outcome::none) {
+      ++unbounded_;
+      return;
+    }
+    bound_ = std::max(bound_.value_or(0), measured.at_least);
+    exact_ = exact_ && measured.outcome == LeastStaleness::Outcome::exact;
+    unit_ = unit;
+  }
+
+  /// With three digits: rounded up, or down after "at least".
+  [[nodiscard]] Cell bound() const {
+    if (!bound_) return Cell::nothing();
+    Time step = 1;
+    while (*bound_ / step >= 1000) step *= 10;
+    return Cell::word(exact_ ? duration_text((*bound_ + step - 1) / step * step, unit_)
+                             : "at least " + duration_text(*bound_ / step * step, unit_));
+  }
+  [[nodiscard]] Cell unbounded() const { return bound_ || unbounded_ > 0 ? Cell::count(unbounded_) : Cell::nothing(); }
+
+ private:
+  std::optional<Time> bound_;  // over the runs that have one
+  bool exact_ = true;
+  std::size_t unbounded_ = 0;
+  TimeUnit unit_;
+};
 
 /// What all runs of a way came to.
 struct SystemRuns {
@@ -106,10 +142,12 @@ struct SystemRuns {
   std::vector<const Model*> strongest;
   std::string violation;       ///< the first
   std::size_t operations = 0;  ///< of its smallest history
+  StalenessOfRuns staleness;
 
   void add(const Run& run) {
     if (!run.judgement && failed.empty()) why_none = run.why_none;
     if (!run.judgement) failed.push_back(run.seed);
+    if (run.staleness) staleness.add(*run.staleness, run.judgement->history().header().time_unit);
     if (!run.judgement || !violates_first(*run.judgement, run.seed)) std::filesystem::remove(run.recording);
   }
 
@@ -119,7 +157,11 @@ struct SystemRuns {
       for (const Verdict& verdict : judgement.verdicts)
         verdicts.push_back({.model = verdict.model, .answer = verdict.answer, .applies = verdict.applies});
     }
-    for (std::size_t i = 0; i < verdicts.size(); ++i) verdicts[i].answer = worse(verdicts[i].answer, judgement.verdicts[i].answer);
+    for (Verdict& so_far : verdicts) {  // a run without final reads has no verdict on eventual
+      const auto own =
+          std::find_if(judgement.verdicts.begin(), judgement.verdicts.end(), [&](const Verdict& one) { return one.model == so_far.model; });
+      so_far.answer = worse(so_far.answer, own == judgement.verdicts.end() ? Answer::unknown : own->answer);
+    }
     strongest = clio::strongest(judgement.history(), verdicts);
     if (!violation.empty() || judgement.weakest_violated.empty()) return false;
     const Model* const model = judgement.weakest_violated.front();
@@ -142,7 +184,9 @@ std::vector<Cell> row_of(const SystemWay& way, const SystemRuns& runs) {
           Cell::count(runs.failed.size()),
           Cell::word(holds),
           violated ? Cell::word(runs.violation) : Cell::nothing(),
-          violated ? Cell::count(runs.operations) : Cell::nothing()};
+          violated ? Cell::count(runs.operations) : Cell::nothing(),
+          runs.staleness.bound(),
+          runs.staleness.unbounded()};
 }
 
 std::string failures_text(const SystemWay& way, const SystemRuns& runs) {
@@ -169,13 +213,16 @@ Table compare_recorded_systems(std::uint64_t seed, std::size_t seeds, const Syst
       "a row's run is had again by: clio record --system SYSTEM --launch --reads READS --faults " + std::string(kSystemFaults) +
           " --seed SEED -o run.jsonl",
       "the recording of each first violation is kept: " + (std::filesystem::temp_directory_path() / "clio-SYSTEM-READS-SEED.rec").string()};
-  table.columns = {{"system", "system", "the store, with settings of its own"},
-                   {"reads", "reads", "who answers reads"},
-                   {"runs", "runs", "that were judged"},
-                   {"failed", "failed", "runs that could not be made or judged; the other columns say nothing about them"},
-                   {"holds", "holds in all runs", "the strongest models"},
-                   {"violation", "first violation", "the weakest model that is violated, and what went wrong"},
-                   {"operations", "opera-\ntions", "of its smallest history"}};
+  table.columns = {
+      {"system", "system", "the store, with settings of its own"},
+      {"reads", "reads", "who answers reads"},
+      {"runs", "runs", "that were judged"},
+      {"failed", "failed", "runs that could not be made or judged; the other columns say nothing about them"},
+      {"holds", "holds in all runs", "the strongest models"},
+      {"violation", "first violation", "the weakest model that is violated, and what went wrong"},
+      {"operations", "opera-\ntions", "of its smallest history"},
+      {"staleness", "staleness", "the least bound with which bounded-staleness holds in all runs that have one; 0 is linearizable"},
+      {"unbounded", "no\nbound", "runs that no bound explains, for example because a write was lost"}};
   constexpr std::size_t kWays = std::size(kSystemWays);
   std::array<SystemRuns, kWays> runs;
   std::size_t taken = 0;

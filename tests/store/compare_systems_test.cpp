@@ -25,5 +25,29 @@ TEST(ComparedSystems, CountAndNameTheRunsThatFailed) {
             "warning: redis with reads primary was not judged in 2 runs (seed 900002, 900003); the first: no server came up: port in use");
 }
 
+TEST(ComparedSystems, StateTheLargestStalenessAndCountTheRunsWithoutABound) {
+  constexpr std::uint64_t kFirstSeed = 900'011;
+  const auto record = [](const store::RunConfig& config, const SystemRun& run, const std::string&) -> Result<RecordedRun, std::string> {
+    const auto number = static_cast<Time>(config.seed - kFirstSeed);
+    Header header;
+    header.time_unit.exponent = -6;
+    HistoryBuilder builder(header);
+    builder.set_timed(true);
+    const ProcessId process = builder.process(0);
+    const KeyId key = builder.key("x");
+    builder.add({.kind = Kind::write, .process = process, .key = key, .value = builder.value(1), .call = 0, .response = 10});
+    const ValueId found = run.reads != "any" ? builder.value(1) : number == 2 ? builder.value(7) : kNull;
+    const Time call = 10 + 12'345 * (number + 1);
+    builder.add(
+        {.kind = Kind::read, .process = process, .key = key, .value = found, .call = call, .response = call + 1, .final = number == 0});
+    return RecordedRun{.result = {}, .history = std::move(builder).build().value()};
+  };
+  const Table table = compare_recorded_systems(kFirstSeed, 3, record);
+  EXPECT_EQ(table.at(0, "staleness").text(), "0");
+  EXPECT_EQ(table.at(0, "unbounded").text(), "0");
+  EXPECT_EQ(table.at(2, "staleness").text(), "24.7ms");
+  EXPECT_EQ(table.at(2, "unbounded").text(), "1");
+}
+
 }  // namespace
 }  // namespace clio
