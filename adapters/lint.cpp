@@ -15,6 +15,8 @@
 #include "adapters/text/blanks.hpp"
 #include "adapters/unwritten_reads.hpp"
 #include "checker/explain/short_values.hpp"
+#include "checker/history/duration.hpp"
+#include "checker/history/final_reads.hpp"
 
 namespace clio {
 namespace {
@@ -42,6 +44,8 @@ class Linter {
   void look_at_holders();
   void look_at_sessions();
   void look_at_clocks();
+  void look_at_final_reads();
+  void look_at_the_bound();
 
   void report(std::string_view rule, const Tally& tally, std::string message) {
     findings_.push_back({rule, std::move(message), tally.first, tally.count});
@@ -339,6 +343,37 @@ void Linter::look_at_clocks() {
   }
 }
 
+void Linter::look_at_final_reads() {
+  const FinalReads finals = final_reads(history_);
+  if (!finals.early.empty()) {
+    const auto [read, update] = finals.early.front();
+    report("early-final-reads", {read, finals.early.size()},
+           counted(finals.early.size(), "read is", "reads are") + " marked final but called before an ok update of the same key returned (first: " + op_text(read) +
+               ", before " + op_text(update) + "): eventual takes such a read for an ordinary one; stop the updates before the final reads");
+  }
+  if (finals.unread.empty()) return;
+  const Value& name = history_.key_name(finals.unread.front());
+  report("no-final-read", {std::nullopt, finals.unread.size()},
+         counted(finals.unread.size(), "key was", "keys were") + " written but had no final read" + (name.is_null() ? "" : " (first: " + shortened(name).to_json() + ")") +
+             ": a lost write would go unnoticed there, so eventual cannot be satisfied; read every key at the end");
+}
+
+void Linter::look_at_the_bound() {
+  const std::optional<Time> bound = history_.header().staleness;
+  if (!bound || *bound == 0 || !history_.timed() || history_.empty()) return;
+  Time first = kNever, last = std::numeric_limits<Time>::min();
+  for_each_operation([&](OpId op) {
+    first = std::min(first, history_.call(op));
+    last = std::max(last, history_.status(op) == Status::unknown ? history_.call(op) : history_.response(op));
+  });
+  const std::uint64_t length = static_cast<std::uint64_t>(last) - static_cast<std::uint64_t>(first);
+  if (length > static_cast<std::uint64_t>(*bound)) return;
+  const TimeUnit& unit = history_.header().time_unit;
+  report("long-staleness", {std::nullopt, 1},
+         "the staleness bound is " + duration_text(*bound, unit) + ", but the whole history lasts " + duration_text(static_cast<Time>(length), unit) +
+             ": no read can be too old, so bounded-staleness says little; record for longer, or check the unit of the bound");
+}
+
 std::vector<LintFinding> Linter::run() && {
   look_for_the_end();
   look_for_notes();
@@ -355,20 +390,12 @@ std::vector<LintFinding> Linter::run() && {
   look_at_holders();
   look_at_sessions();
   look_at_clocks();
+  look_at_final_reads();
+  look_at_the_bound();
   return std::move(findings_);
 }
 
 }  // namespace
-
-bool times_are_places(const History& history) {
-  if (!history.timed()) return false;
-  if (!history.header().order_for_times.empty()) return true;
-  for (std::size_t i = 0; i < history.size(); ++i) {
-    const OpId op = id_at<OpId>(i);
-    if (history.line(op) == 0 || history.call(op) != static_cast<Time>(history.line(op))) return false;
-  }
-  return true;
-}
 
 std::vector<LintFinding> lint(const History& history) { return lint(BaseRelations(history)); }
 

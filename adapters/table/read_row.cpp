@@ -127,6 +127,7 @@ std::string TableReader::read_kind(Operation& row) {
 /// Operation, process and key.
 std::string TableReader::begin(Operation& row) {
   if (std::string wrong = read_kind(row); !wrong.empty()) return wrong;
+  row.final = is_marked();
   Value name_read;
   if (!given(Field::process)) return "found an empty process; expected an integer or a name";
   if (std::string wrong = read_name(cell(Field::process), name_read); !wrong.empty()) return "as the process " + wrong;
@@ -470,6 +471,7 @@ std::string TableReader::read_event() {
 std::string TableReader::finish_event(std::size_t position, const Operation& event) {
   Operation& row = operations_[position];
   const std::string call = ", unlike its call in line " + std::to_string(row.line) + "; expected the same";
+  if (is_marked()) row.final = row.final || may_be_final(calls_ ? event_calls_[position].operation : std::string(name_of(row.kind)));
   if (calls_) {
     row.status = event.status;
     row.response = event.response;

@@ -65,6 +65,7 @@ std::string TableReader::prepare() {
   if (columns_.rows() == 0) columns_.look(source_.names(), {});
   if (std::string wrong = columns_.settle(); !wrong.empty()) return wrong;
   if (std::string wrong = join_columns(); !wrong.empty()) return wrong;
+  find_marks();
   unknown_ = columns_.unknown();
   if (calls_) find_members();
   group_spellings();
@@ -106,6 +107,7 @@ std::string TableReader::prepare() {
   }
   builder_.set_timed(timed_);
   if (std::string wrong = look_at_times(); !wrong.empty()) return wrong;
+  settle_unit();
   return calls_ ? std::string() : look_for_keys();
 }
 

@@ -79,6 +79,9 @@ class TableReader {
   void join_days();
   std::string join_places();
   void group_spellings();
+  void find_marks();
+  [[nodiscard]] bool may_be_final(std::string_view word);
+  void settle_unit();
   std::string look_at_returns();
   std::string survey_results();
   void note_stored(const Cell& given);
@@ -91,6 +94,7 @@ class TableReader {
   bool next_row();
   std::string read_row();
   [[nodiscard]] bool says_nothing() const;
+  [[nodiscard]] bool is_marked() const;
   std::string read_operation();
   std::string read_event();
   std::string begin(Operation& row);
@@ -206,6 +210,7 @@ class TableReader {
   std::vector<Join> joins_;
   std::vector<std::string> joined_;  ///< the texts of the row read last
 
+  std::size_t marks_ = Columns::kNone;  ///< the column that marks final reads
   bool timed_ = false;
   bool spans_ = false;                      ///< one time of each operation is given, and how long it took
   int duration_unit_ = 0, times_unit_ = 0;  ///< where spans_

@@ -485,6 +485,12 @@ Time Times::rounding(int unit, int times_unit) const {
          last_digit(std::min(whole - unit - duration_decimals_, kDigitsMax));
 }
 
+TimeUnit Times::unit(std::optional<int> named) const {
+  if (dates_) return {.exponent = -9};
+  if (units_) return {.exponent = -scale_, .decimals = scale_ - unit_max_};
+  return {.exponent = named ? std::optional(-scale_ - *named) : std::nullopt, .decimals = scale_};
+}
+
 std::optional<Time> Times::duration(std::string_view text, int unit, int times_unit) const {
   std::optional<int> own = unit;
   const std::optional<Decimal> number = number_of(without_blanks(text), own);

@@ -38,6 +38,8 @@ class Times {
   /// How far a time may lie from what it says because it and the durations seen are rounded: one of the last digit of each. `unit` and
   /// `times_unit` as above.
   [[nodiscard]] Time rounding(int unit, int times_unit) const;
+  /// What the results of of() count. `named` is the unit of the columns, as above. Precondition: settle() has been called.
+  [[nodiscard]] TimeUnit unit(std::optional<int> named) const;
   /// A duration in the scale of the times.
   [[nodiscard]] std::optional<Time> duration(std::string_view text, int unit, int times_unit) const;
 

@@ -210,7 +210,7 @@ TEST(JepsenDrain, IsADequeueOfEachElementInTheirOrder) {
   EXPECT_EQ(linearizable(then(
                 {{0, "invoke", "drain", "nil"}, {0, "fail", "drain", "nil"}, {0, "invoke", "dequeue", "nil"}, {0, "ok", "dequeue", "11"}})),
             Answer::satisfied);
-  EXPECT_EQ(edn_of(then({{0, "invoke", "drain", "nil"}, {0, "ok", "drain", "[]"}})).size(), 2u);
+  EXPECT_EQ(edn_of(then({{0, "invoke", "drain", "nil"}, {0, "ok", "drain", "[]"}})).size(), 3u);
 }
 
 TEST(JepsenDrain, ThatCrashedMayHaveTakenAnything) {

@@ -102,6 +102,22 @@ TEST_F(RecorderTest, WritesOperationsOfOtherObjects) {
   EXPECT_EQ(check(history(), kLinearizable).answer, Answer::violated);
 }
 
+TEST_F(RecorderTest, MarksFinalReadsAndStatesItsUnit) {
+  Recorder recorder(path_);
+  auto write = recorder.invoke(1, "write", "x", 5);
+  EXPECT_THROW(recorder.mark_final(write), std::invalid_argument);
+  recorder.ok(write);
+  auto read = recorder.invoke(1, "read", "x");
+  recorder.mark_final(read);
+  auto moved = std::move(read);
+  recorder.ok(moved, 5);
+  EXPECT_THROW(recorder.mark_final(moved), std::logic_error);
+  const History recorded = history();
+  EXPECT_TRUE(recorded.marked_final(OpId{1}));
+  EXPECT_EQ(recorded.header().time_unit.exponent, -9);
+  EXPECT_THROW(Recorder(folder_ / "other.rec", {.time_unit = "ms"}), std::invalid_argument) << "its own clock counts nanoseconds";
+}
+
 TEST_F(RecorderTest, WritesTransactions) {
   Recorder::Options options = counting();
   options.object = "list";

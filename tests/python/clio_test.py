@@ -87,6 +87,15 @@ class RecordingTest(ClioTest):
         self.assertEqual(len(self.lines()), 1 + 2 * 2000)
         self.assertTrue(clio.check(recorder, "linearizable"))
 
+    def test_a_read_can_be_marked_final(self):
+        recorder = self.recorder()
+        self.assertRaises(ValueError, recorder.mark_final, recorder.invoke("a", "write", "x", 1))
+        read = recorder.invoke("b", "read", "x")
+        recorder.mark_final(read)
+        recorder.ok(read, 1)
+        self.assertEqual(self.lines()[0]["time_unit"], "ns")
+        self.assertIs(self.lines()[-1]["final"], True)
+
     def test_each_line_is_in_the_file_when_the_call_returns(self):
         recorder = self.recorder(name="a \"name\"", about="ü", initial={"x": 4, 7: [1, "a"]}, clock=iter(range(100)).__next__)
         header = {"clio_recording": 1, "name": "a \"name\"", "about": "ü", "object": "register", "initial": {"x": 4, "7": [1, "a"]}, "clock": {"uncertainty": 0}}

@@ -5,6 +5,7 @@
 #include <string>
 
 #include "adapters/formats/dbcop/dbcop.hpp"
+#include "adapters/formats/final_marks.hpp"
 #include "adapters/text/integers.hpp"
 
 namespace clio {
@@ -73,6 +74,8 @@ class DbcopTextWriter {
     say(keys, "names of keys that are neither integers nor words");
     say(!h.header().name.empty() || !h.header().about.empty() || !h.header().expect.empty(), "the header's name, description and expectations");
     say(!h.header().annotations.empty(), "annotations");
+    say(has_final_marks(h), "the marks of final reads");
+    say(h.header().staleness.has_value(), "the staleness bound");
     return lost;
   }
 

@@ -66,6 +66,7 @@ class CallMaker {
         versions_(mvcc_ && std::any_of(requests.begin(), requests.end(), shows_versions)) {
     builder_.header().object = Object::user;
     builder_.header().user = object;
+    builder_.header().time_unit.exponent = -9;  // Go's time.Duration
     builder_.header().notes = std::move(notes);
     builder_.set_timed(true);
     if (mvcc_) return;

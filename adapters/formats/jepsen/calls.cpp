@@ -13,6 +13,7 @@
 #include "adapters/events/trial.hpp"
 #include "adapters/formats/jepsen/times.hpp"
 #include "adapters/names/names.hpp"
+#include "adapters/objects/call_rows.hpp"
 
 namespace clio::jepsen {
 namespace {
@@ -75,11 +76,15 @@ class CallReader {
     if (options_.initial) header.initial = *options_.initial;
     builder_.set_timed(log.called);
     settle_times(log, lexer_.syntax(), header);
+    std::string unmarked;
     for (const Recorded& recorded : log.operations) {
       Operation& row = rows_.emplace_back(Operation{.status = status_of(recorded, dialect_)});
       set_who_and_when(log, recorded, builder_, row);
       calls_.push_back(events_of(log, recorded, row.status));
+      row.final = recorded.final && options_.object->only_reads(calls_.back().operation);
+      if (recorded.final && !row.final) unmarked = calls_.back().operation;
     }
+    if (!unmarked.empty()) header.notes.push_back("final marks were left out: " + not_a_read(*options_.object, unmarked));
     if (values_hold_keys()) std::for_each(calls_.begin(), calls_.end(), split_key);
     for (std::size_t i = 0; i < calls_.size(); ++i) {
       if (split_cas(calls_[i])) answer_cas(log.operations[i], rows_[i], calls_[i]);

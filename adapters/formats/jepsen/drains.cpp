@@ -49,20 +49,21 @@ std::vector<std::uint32_t> answers_before(const Log& log) {
   return count;
 }
 
-/// Notes elements that were in before the last drain and came out nowhere: the drain says nothing of them, and so no model misses them.
-void note_lost(Log& log, const Recorded& drain) {
+/// Notes elements that were in before the last drain and came out nowhere.
+void note_lost(Log& log, const Recorded& drain, bool stack) {
   std::size_t put = 0, taken = 0;
   for (const Recorded& recorded : log.operations) {
     const bool puts = recorded.function == Function::enqueue || recorded.function == Function::push;
     if (puts)
       put += recorded.outcome == Outcome::ok && recorded.returned_at < drain.called_at ? 1 : 0;
-    else
+    else if (!recorded.element || !recorded.answered.absent())
       taken += recorded.outcome != Outcome::fail ? 1 : 0;
   }
   if (put <= taken) return;
   log.notes.push_back("at least " + std::to_string(put - taken) + (put - taken == 1 ? " element was" : " elements were") +
                       " put in before the drain in line " + std::to_string(drain.line) +
-                      " and came out nowhere: lost, if it took out all there was, which no model asks for");
+                      " and came out nowhere: lost, if it took out all there was, which " + (stack ? "no model" : "the model eventual") +
+                      " asks for");
 }
 
 }  // namespace
@@ -102,11 +103,15 @@ void expand_drains(Log& log, std::string_view text, Lexer& lexer) {
         log.sorted && recorded.called &&
         answers[recorded.returned_at] == answers[std::min<std::size_t>(recorded.called_at + std::size_t{1}, answers.size() - 1)];
     beside += !alone && elements.size() > 1 ? 1 : 0;
+    // A dequeue that found the queue empty carries the mark of a drain that returned []. With nil the drain says nothing.
+    if (elements.empty() && !stack && recorded.outcome == Outcome::ok && begin_answer(recorded, text, lexer) == Token::open)
+      elements.emplace_back();
     for (std::size_t i = 0; i < elements.size(); ++i) {
       Recorded& one = all.emplace_back(recorded);
       one.function = stack ? Function::pop : Function::dequeue;
       one.outcome = Outcome::ok;
       one.element = true;
+      one.final = recorded.outcome == Outcome::ok;
       one.answered = elements[i];
       if (i == 0) continue;
       if (alone) {
@@ -140,7 +145,7 @@ void expand_drains(Log& log, std::string_view text, Lexer& lexer) {
     if (is_drain(recorded) && recorded.outcome == Outcome::ok && recorded.called) last = recorded;
   }
   log.operations = std::move(all);
-  if (last) note_lost(log, *last);
+  if (last) note_lost(log, *last, stack);
 }
 
 }  // namespace clio::jepsen

@@ -23,6 +23,7 @@ constexpr std::array kFunctions{
     FunctionName{"set", Function::write},         FunctionName{"broadcast", Function::broadcast},
     FunctionName{"dec", Function::subtract},      FunctionName{"decr", Function::subtract},
     FunctionName{"subtract", Function::subtract}, FunctionName{"decrement", Function::subtract},
+    FunctionName{"final-read", Function::read},   FunctionName{"read-final", Function::read},
 };
 
 }  // namespace

@@ -67,6 +67,7 @@ struct Event {
   Error error = Error::none;
   bool error_is_code = false;  ///< it is a number, which means this in Maelstrom's files only
   bool has_error = false;
+  std::optional<bool> final;    ///< :final?
   Span name, key, value, node;  ///< name: :f
   std::string trouble;          ///< what is wrong with its :type or :f, if it is a client's
 };

@@ -15,6 +15,7 @@
 #include "adapters/formats/jepsen/advice.hpp"
 #include "adapters/formats/jepsen/beginning.hpp"
 #include "adapters/formats/jepsen/calls.hpp"
+#include "adapters/formats/jepsen/closing_reads.hpp"
 #include "adapters/formats/jepsen/learned_values.hpp"
 #include "adapters/formats/jepsen/locks.hpp"
 #include "adapters/formats/jepsen/log.hpp"
@@ -179,6 +180,7 @@ bool HistoryReader::prepare() {
     jepsen::note_tokens_and_reentry(log_, text_, lexer_);
   }
   jepsen::settle_times(log_, lexer_.syntax(), header);
+  jepsen::mark_closing_reads(log_, form_, text_, lexer_, header);
   return true;
 }
 
@@ -411,6 +413,7 @@ void HistoryReader::add(const Recorded& recorded) {
   Operation row{.status = jepsen::status_of(recorded, dialect_)};
   if (!row_of(recorded, row)) return;
   jepsen::set_who_and_when(log_, recorded, builder_, row);
+  row.final = recorded.final && (row.kind == Kind::read || row.kind == Kind::dequeue);
   if (object() == Object::register_) nil_reads_.look(row);
   if (learns_) rows_.push_back(row);
   else builder_.add(row);

@@ -38,6 +38,13 @@ std::string text_of(const Span& span, std::string_view text, Syntax syntax) {
   }
 }
 
+/// The form of an :f, with its colon or quotes.
+bool names_final_read(std::string_view name) {
+  constexpr std::size_t kLength = 10;
+  return name.size() > kLength && name.size() <= kLength + 2 &&
+         (name.substr(1, kLength) == "final-read" || name.substr(1, kLength) == "read-final");
+}
+
 /// Whether a client may have done this: an operation of an object, or a transaction, whose :f may be missing.
 bool may_be_clients(const Event& event) {
   return event.function == Function::none ? !event.value.absent() : event.function != Function::other;
@@ -76,6 +83,7 @@ void LogBuilder::take(const Event& event) {
   if (event.index) {
     if (last_index_ && *event.index <= *last_index_ && log_.index_line == 0) log_.index_line = line_number(event.line);
     last_index_ = event.index;
+    log_.indexed = true;
   }
   if (event.time && *event.time == kNever)
     return error(event.line, "found the time " + std::to_string(kNever) + "; expected an integer below it");
@@ -147,6 +155,8 @@ Recorded& LogBuilder::begin(const Event& event, const Process& process) {
   recorded.name = event.name;
   recorded.key = event.key;
   recorded.asked = event.value;
+  recorded.final = event.final.value_or(false) || names_final_read(event.name.of(text_));
+  log_.says_final = log_.says_final || event.final.has_value() || recorded.final;
   return recorded;
 }
 
@@ -160,6 +170,8 @@ void LogBuilder::end(Recorded& recorded, const Event& event) {
   recorded.returned_at = position_;
   recorded.response = event.time.value_or(0);
   recorded.answered = event.value;
+  recorded.final = recorded.final || event.final.value_or(false);
+  log_.says_final = log_.says_final || event.final.has_value();
   recorded.repeats = event.value.of(text_) == recorded.asked.of(text_);  // now, while both are near
 }
 
@@ -208,7 +220,10 @@ void LogBuilder::complete(const Event& event, const Process& process) {
   };
   const events::Match match =
       process.by == Recorded::By::nobody ? without_process_.complete(fits) : pairing_of(process).complete(process.number);
-  if (event.function == Function::drain && draining_.erase({process.by, process.number}) != 0) return;
+  if (event.function == Function::drain && draining_.erase({process.by, process.number}) != 0) {
+    if (event.type == Type::ok) mark_drained(process);
+    return;
+  }
   if (match.fault != events::Fault::none) return error(event.line, about_unpaired(event, process, match.fault));
   if (match.operation == events::kNoOperation) return complete_uncalled(event, process);
   Recorded& recorded = log_.operations[match.operation];
@@ -226,6 +241,15 @@ void LogBuilder::complete(const Event& event, const Process& process) {
     }
   }
   end(recorded, event);
+}
+
+/// The dequeues that a process has recorded since it began to drain are final.
+void LogBuilder::mark_drained(const Process& process) {
+  for (auto recorded = log_.operations.rbegin(); recorded != log_.operations.rend(); ++recorded) {
+    if (recorded->by != process.by || recorded->process != process.number) continue;
+    if (recorded->function == Function::drain) return;
+    recorded->final = true;
+  }
 }
 
 /// It may have been called at any time since its process last answered.

@@ -28,6 +28,7 @@ struct Recorded {
   bool called = true;    ///< false: there is no invocation, and `asked` is what was answered
   bool element = false;  ///< `answered` is one of several values that a drain returned
   bool repeats = false;  ///< `answered` is the same text as `asked`
+  bool final = false;    ///< it is a final read, if it is a read or a dequeue
   Function function = Function::none;
   Outcome outcome = Outcome::open;
   Error error = Error::none;
@@ -59,6 +60,9 @@ struct Log {
   bool ties = false;                   ///< and some call comes at the time of an earlier answer
   std::uint32_t index_line = 0;        ///< where an :index is no greater than the one before; 0: nowhere
   bool drained = false;                ///< some operations are parts of one drain (drains.hpp)
+  bool says_final = false;             ///< some event says whether it is a final read
+  bool indexed = false;                ///< some event has an :index
+  std::optional<TimeUnit> time_unit;   ///< where the file shows it: by a fraction, or by the name of the member
   Nemesis nemesis;                     ///< what it did
   std::vector<std::string> notes;      ///< for the history's header
   std::vector<FurtherMember> members;  ///< by position
@@ -97,6 +101,7 @@ class LogBuilder {
   Process process_of(const Event& event);
   void invoke(const Event& event, const Process& process);
   void complete(const Event& event, const Process& process);
+  void mark_drained(const Process& process);
   void complete_uncalled(const Event& event, const Process& process);
   Recorded& begin(const Event& event, const Process& process);
   void end(Recorded& recorded, const Event& event);

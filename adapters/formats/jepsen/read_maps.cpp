@@ -29,13 +29,13 @@ using edn::Token;
 constexpr std::size_t kFieldsMax = 256;  // of one event
 constexpr std::size_t kUnknownMax = 8;   // members that a note names
 
-enum class Field : std::uint8_t { type, f, process, value, time, index, key, error, node, result, further, other };
-constexpr std::size_t kFieldCount = 12;
+enum class Field : std::uint8_t { type, f, process, value, time, index, key, error, node, result, final, further, other };
+constexpr std::size_t kFieldCount = 13;
 
 Field field_named(std::string_view name) {
   switch (name.empty() ? '\0' : name.front()) {
     case 't': return name == "type" ? Field::type : name == "time" ? Field::time : Field::other;
-    case 'f': return name == "f" ? Field::f : Field::other;
+    case 'f': return name == "f" ? Field::f : name == "final?" ? Field::final : Field::other;
     case 'p': return name == "process" ? Field::process : Field::other;
     case 'v': return name == "value" ? Field::value : Field::other;
     case 'i': return name == "index" ? Field::index : Field::other;
@@ -65,10 +65,10 @@ Field field_of(names::Field field) {
 
 /// What Jepsen and its tests add to events, which says nothing of what clients saw.
 bool is_remark(std::string_view name) {
-  static constexpr std::array<std::string_view, 24> kRemarks{
-      "clock",  "clock-offsets", "debug",  "link",    "links", "op-index", "sub-index", "sub-via",
-      "via",    "latency",       "thread", "ts",      "node",  "nodes",    "exception", "exception-class",
-      "final?", "txn-id",        "rpcs",   "msg-ids", "polls", "stats",    "messages",  "comment"};
+  static constexpr std::array<std::string_view, 23> kRemarks{
+      "clock",  "clock-offsets", "debug",   "link",  "links", "op-index", "sub-index", "sub-via",
+      "via",    "latency",       "thread",  "ts",    "node",  "nodes",    "exception", "exception-class",
+      "txn-id", "rpcs",          "msg-ids", "polls", "stats", "messages", "comment"};
   return std::find(kRemarks.begin(), kRemarks.end(), name) != kRemarks.end();
 }
 
@@ -107,6 +107,7 @@ class MapReader {
     }
     if (log && !unknown_.empty()) log->notes.push_back(about_unknown());
     if (log) words_.report(options_);
+    if (log) log->time_unit = time_unit();
     return log;
   }
 
@@ -131,6 +132,7 @@ class MapReader {
   void take_result();
   [[nodiscard]] bool is_remark_of_logger() const;
   void read_time();
+  [[nodiscard]] std::optional<TimeUnit> time_unit() const;
   bool once(Field field, std::size_t begin);
   void read_process();
   bool read_error();
@@ -395,6 +397,7 @@ bool MapReader::read_field(Field field) {
       if (lexer_.token() == Token::number) event_.index = integer_field("index");
       return lexer_.skip();
     case Field::error: return read_error();
+    case Field::final: event_.final = lexer_.token() == Token::boolean && lexer_.truth(); return lexer_.skip();
     case Field::value: return span(event_.value);
     case Field::key: return span(event_.key);
     case Field::node: return span(event_.node);
@@ -467,6 +470,14 @@ void MapReader::read_time() {
   const auto [end, wrong] = std::from_chars(digits.data(), digits.data() + digits.size(), time);
   if (wrong != std::errc()) return error(field_text("time") + " is " + lexer_.description() + "; expected one of fewer digits");
   event_.time = time;
+}
+
+/// Nothing for whole numbers in Jepsen's own :time.
+std::optional<TimeUnit> MapReader::time_unit() const {
+  const std::string& name = members_[static_cast<std::size_t>(Field::time)].name;
+  if (name.empty() && time_digits_ == 0) return std::nullopt;
+  const std::optional<int> unit = name.empty() ? std::nullopt : words_.names().unit_of(name);
+  return TimeUnit{.exponent = unit ? std::optional(-*unit - time_digits_) : std::nullopt, .decimals = time_digits_};
 }
 
 std::optional<std::int64_t> MapReader::integer_field(std::string_view name) {

@@ -104,6 +104,23 @@ std::string why_positions(const Log& log, const std::string& field) {
                                                                  : std::string();
 }
 
+/// Jepsen counts nanoseconds, but files in its format are also typed by hand or written with other clocks. If those were taken for
+/// nanoseconds, a bound such as 500ms would allow anything. So the times must be those of this century, or look like a run of Jepsen:
+/// numbered events, times that count from the start, a run of a second or more, and operations that mostly take 50 microseconds or more.
+bool counts_nanoseconds(const Log& log) {
+  constexpr Time kSecond = 1'000'000'000, kOperationMin = 50'000;
+  constexpr Time kYear2008 = 1'200'000'000 * kSecond, kYear2039 = 2'200'000'000 * kSecond, kStartMax = 1'000 * kSecond;
+  if (log.earliest >= kYear2008 && log.latest < kYear2039) return true;
+  if (!log.indexed || log.earliest < 0 || log.earliest > kStartMax || log.latest - log.earliest < kSecond) return false;
+  std::size_t answered = 0, slow = 0;
+  for (const Recorded& recorded : log.operations) {
+    if (!recorded.called || recorded.outcome != Outcome::ok) continue;
+    ++answered;
+    slow += recorded.response - recorded.call >= kOperationMin ? 1 : 0;
+  }
+  return slow > answered / 2;
+}
+
 }  // namespace
 
 std::string hand_out_times(Log& log, const std::string& field) {
@@ -131,6 +148,8 @@ void settle_times(Log& log, edn::Syntax syntax, Header& header) {
   };
   if (log.called) {
     header.order_for_times = hand_out_times(log, field("time"));
+    if (header.order_for_times.empty() && log.time_unit) header.time_unit = *log.time_unit;
+    if (header.order_for_times.empty() && !log.time_unit && counts_nanoseconds(log)) header.time_unit.exponent = -9;
     if (!header.order_for_times.empty() && log.index_line != 0) {
       log.notes.push_back(field("index") + " does not grow from event to event (first in line " + std::to_string(log.index_line) +
                           "), as where each client counts its own: events are taken in the order in which they stand");

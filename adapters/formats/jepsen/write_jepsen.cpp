@@ -15,6 +15,8 @@
 #include <vector>
 
 #include "adapters/edn/lexer.hpp"
+#include "adapters/formats/final_marks.hpp"
+#include "adapters/formats/jepsen/closing_reads.hpp"
 #include "adapters/formats/jepsen/jepsen_history.hpp"
 #include "adapters/formats/jepsen/nemesis.hpp"
 #include "adapters/objects/call_rows.hpp"
@@ -116,6 +118,7 @@ class Objections {
       break;
     }
     if (h.clock_uncertainty != 0 || h.one_clock) add("what is known of the clocks");
+    if (h.staleness) add("the staleness bound");
     if (syntax_ == Syntax::json && !(h.name.empty() && h.about.empty())) add("the name and description");
   }
 
@@ -157,6 +160,7 @@ class Objections {
 
   void about_operations() {
     if (any([&](OpId op) { return history_.node(op) != kNoNode || history_.version(op).has_value(); })) add("the replicas that answered");
+    if (history_.transactional() && has_final_marks(history_)) add("the marks of final reads in transactions");
     if (has(Kind::contains)) add("the operation contains");
     if (history_.transactional() && any([&](OpId op) {
           const Kind kind = history_.kind(op);
@@ -377,6 +381,8 @@ class EventWriter {
     field("process"), text_ += numbered_ ? std::to_string(index(process)) : history_.process_name(process).to_json();
     field("time"), text_ += std::to_string(time);
     field("index"), text_ += std::to_string(index_++);
+    if (history_.marked_final(op) && !history_.transactional()) field("final?"), text_ += "true";
+    else if (std::exchange(denies_final_, false)) field("final?"), text_ += "false";
     if (mismatch) field("error"), name("precondition-failed");
     text_ += json_ ? "}" : "}\n";
   }
@@ -475,6 +481,7 @@ class EventWriter {
   std::ostream& out_;
   bool json_;
   bool numbered_ = false;  ///< processes get numbers, since some have other names
+  bool denies_final_ = jepsen::may_seem_to_close(history_) && !has_final_marks(history_);  ///< in the next event, so that the reader marks nothing
   std::string text_;
   std::vector<TxnId> order_;
   std::vector<Event> events_;

@@ -372,6 +372,17 @@ bool spreads(JsonCursor cursor) {
   return cursor.skip_value() && cursor.since(begin).find('\n') != std::string_view::npos;
 }
 
+/// A file may have a member `time_unit` or `staleness` of its own, with content that a native header would refuse.
+bool is_own_word_on_times(const std::string& name, const Json& value) {
+  const std::string word = names::plain_word(name);
+  if (word != "timeunit" && word != "staleness") return false;
+  Header header{.time_unit = {.exponent = 0}};
+  std::vector<std::string> wrong;
+  bool object_known = true;
+  native::read_header({.type = Json::Type::object, .scalar = {}, .items = {}, .members = {{name, value}}}, header, wrong, object_known);
+  return !wrong.empty();
+}
+
 /// Takes what an object before or around the operations says of the history; the rest is named in a note.
 std::vector<InputError> describe(const JsonSource& source, Header& header, bool& object_known) {
   if (!source.header().empty()) {
@@ -388,7 +399,7 @@ std::vector<InputError> describe(const JsonSource& source, Header& header, bool&
   std::string others;
   for (const auto& [name, text] : source.description()) {
     const Result<Json, JsonFault> json = parse_json(text);
-    if (json && name != "annotation" && is_native_header(name))
+    if (json && name != "annotation" && is_native_header(name) && !is_own_word_on_times(name, *json))
       known.members.push_back({name, *json});
     else
       others += (others.empty() ? "" : ", ") + table::shown(name);

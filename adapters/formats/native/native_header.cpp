@@ -183,8 +183,9 @@ class HeaderReader {
 }  // namespace
 
 bool is_header(const Json& json) {
-  return json.type == Json::Type::object &&
-         (json.members.empty() || std::find(kMembers.begin(), kMembers.end(), names::plain_word(json.members.front().name)) != kMembers.end());
+  if (json.type != Json::Type::object || json.members.empty()) return json.type == Json::Type::object;
+  const std::string first = names::plain_word(json.members.front().name);
+  return std::any_of(kMembers.begin(), kMembers.end(), [&](std::string_view member) { return names::plain_word(member) == first; });
 }
 
 void read_header(const Json& json, Header& header, std::vector<std::string>& errors, bool& object_known, std::string_view version) {

@@ -5,6 +5,7 @@
 #include <charconv>
 #include <ostream>
 
+#include "adapters/formats/final_marks.hpp"
 #include "adapters/formats/plume/plume.hpp"
 #include "adapters/formats/plume/plume_line.hpp"
 #include "adapters/text/integers.hpp"
@@ -51,6 +52,8 @@ class PlumeWriter {
     say(!all_integers(h.key_count(), [&](std::size_t i) { return h.key_name(id_at<KeyId>(i)); }), "names of keys that are no integers");
     say(!h.header().name.empty() || !h.header().about.empty() || !h.header().expect.empty(), "the header's name, description and expectations");
     say(!h.header().annotations.empty(), "annotations");
+    say(has_final_marks(h), "the marks of final reads");
+    say(h.header().staleness.has_value(), "the staleness bound");
     return lost;
   }
 

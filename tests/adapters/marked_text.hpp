@@ -1,0 +1,55 @@
+#pragma once
+
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <sstream>
+#include <string>
+#include <string_view>
+
+#include "adapters/format.hpp"
+
+namespace clio::test {
+
+/// The history of a text in the format with this id, or its first error.
+inline Result<History, std::string> read_in(std::string_view format, std::string text, const ReadOptions& options = {}) {
+  const std::size_t size = text.size();
+  text.append(kPaddingBytes, '"');
+  HistoryOrErrors history = read_text(*format_named(format), std::string_view(text).substr(0, size), options);
+  if (!history) return Unexpected(history.error().front().message);
+  return std::move(history).value();
+}
+
+/// The same; an error fails the test.
+inline History history_in(std::string_view format, const std::string& text, const ReadOptions& options = {}) {
+  Result<History, std::string> history = read_in(format, text, options);
+  if (history) return std::move(history).value();
+  ADD_FAILURE() << history.error() << "\n" << text;
+  return {};
+}
+
+inline std::string error_in(std::string_view format, const std::string& text, const ReadOptions& options = {}) {
+  const Result<History, std::string> history = read_in(format, text, options);
+  return history ? "no error" : history.error();
+}
+
+/// What the format writes of a history; whatever it cannot hold is left out.
+inline std::string text_in(std::string_view format, const History& history) {
+  std::ostringstream out;
+  static_cast<void>(format_named(format)->write(history, out, {.lossy = true}));
+  return out.str();
+}
+
+/// A letter for each operation: F if it is marked final, else a point.
+inline std::string marks_of(const History& history) {
+  std::string marks;
+  for (std::size_t i = 0; i < history.size(); ++i) marks += history.marked_final(id_at<OpId>(i)) ? 'F' : '.';
+  return marks;
+}
+
+inline bool has_note(const History& history, std::string_view part) {
+  const std::vector<std::string>& notes = history.header().notes;
+  return std::any_of(notes.begin(), notes.end(), [&](const std::string& note) { return note.find(part) != std::string::npos; });
+}
+
+}  // namespace clio::test
