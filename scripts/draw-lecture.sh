@@ -10,9 +10,9 @@ mkdir -p "$docs/pictures"
 {
   echo "# The lecture's histories"
   echo
-  echo "Each history of the lecture, with the strongest model that holds and the weakest that is violated. A line is a client, and time runs to the right: \`W(x)1\` wrote 1 to x, \`R(x)1\` read 1 from it, \`R(x)-\` found nothing ([notation](../adapters/formats/lecture/README.md))."
+  echo "Each history of the lecture, with the strongest model that holds and the weakest that is violated. A line is a client, and time runs to the right: \`W(x)1\` wrote 1 to x, \`R(x)1\` read 1 from it, \`R(x)-\` found nothing, and \`:final\` marks a read made after the store had settled ([notation](../adapters/formats/lecture/README.md))."
   echo
-  echo "The picture shows why the weakest violated model does not hold: each arrow says that one operation came before another, and together they form a cycle. If every model holds, it shows an order that explains every answer, with the state after each step."
+  echo "The picture shows why the weakest violated model does not hold: each arrow says that one operation came before another, and together they form a cycle. For eventual it shows the write and the final read that lacks it. If every model holds, it shows an order that explains every answer, with the state after each step."
   echo
   echo "The [playground](playground.md) opens each of them in a browser, to change it and see what breaks. \`clio check histories/lecture/NAME.history\` explains one in words. \`scripts/draw-lecture.sh\` writes this page."
   for history in histories/lecture/*.history; do
