@@ -4,8 +4,10 @@
 #include "checker/history/footprints.hpp"
 
 #include <algorithm>
+#include <limits>
 
 #include "checker/history/as_built_in.hpp"
+#include "checker/history/final_reads.hpp"
 
 namespace clio {
 namespace {
@@ -231,6 +233,14 @@ bool Footprints::shown_before(Index a, Index b) const {
 
 bool Footprints::write_together(Index a, Index b) const {
   return std::any_of(units[a].writes.begin(), units[a].writes.end(), [&](const auto& write) { return writes(b, write.first); });
+}
+
+History reads_called_earlier(const History& history, Time bound) {
+  std::vector<Time> calls(history.columns().call.all().begin(), history.columns().call.all().end());
+  for (std::size_t i = 0; i < calls.size(); ++i) {
+    if (is_read(history, id_at<OpId>(i))) calls[i] = std::max(calls[i], std::numeric_limits<Time>::min() + bound) - bound;
+  }
+  return changed_view(history, {.call = std::move(calls)}, history.header().clock_uncertainty);
 }
 
 }  // namespace clio

@@ -94,4 +94,8 @@ struct Footprints {
   std::map<std::pair<Index, Index>, std::vector<OpId>> appended_;   // lists: by unit and cell
 };
 
+/// What bounded-staleness asks to be linearizable: the history with the call of every read `bound` earlier. Borrows `history`.
+/// Precondition: no transactions; `bound` is not negative.
+[[nodiscard]] History reads_called_earlier(const History& history, Time bound);
+
 }  // namespace clio

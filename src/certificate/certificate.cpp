@@ -13,6 +13,7 @@
 #include <set>
 #include <sstream>
 
+#include "checker/check.hpp"
 #include "checker/history/digest.hpp"
 #include "checker/support/limit_reached.hpp"
 #include "src/certificate/refinement.hpp"
@@ -253,10 +254,34 @@ Text replayed(const History& history, const Verdict& verdict, const Facts& facts
   return because("the verifier refuses what the verdict came with: " + why);
 }
 
+/// A certificate of linearizability of the history with earlier reads, under a head that names the history itself and the bound.
+Text of_bounded_staleness(const History& history, const Verdict& verdict, Budget& budget) {
+  const Time bound = history.header().staleness.value_or(0);
+  const History moved = reads_called_earlier(history, bound);
+  Verdict inner = verdict;
+  inner.model = &kLinearizable;
+  if (inner.answer == Answer::satisfied && inner.witness.empty()) {
+    Limits limits = budget.limits();
+    limits.time = budget.time_left();
+    inner = check(moved, kLinearizable, {.limits = limits, .explain = false, .witness = true});
+    if (inner.answer == Answer::unknown) return because(inner.reason);
+  }
+  Text proof = make(moved, inner, budget);
+  if (!proof) return proof;
+  std::string text = head(history, verdict) + "staleness " + std::to_string(bound) + "\n" + proof->substr(head(moved, inner).size());
+  const verify::Answer answer = verified(history, text, budget);
+  if (answer.outcome != verify::Ruling::accepted) return because("the certificate was made, and the verifier refuses it: " + answer.message);
+  return text;
+}
+
 }  // namespace
 
 Result<std::string, std::string> make(const History& history, const Verdict& verdict, Budget& budget) try {
   if (verdict.answer == Answer::unknown) return because(verdict.applies ? "nothing was decided" : verdict.reason);
+  if (verdict.model->change == Change::reads_earlier) return of_bounded_staleness(history, verdict, budget);
+  if (verdict.model->change != Change::none) {
+    return because(std::string(verdict.model->id) + " explains each read by an order of its own, which certificates cannot hold (docs/certificates.md)");
+  }
   const verify::Row* const row = verify::row_named(verdict.model->id);
   if (row == nullptr) return because("the verifier does not know this model");
   verify::Steps steps{std::uint64_t{1} << 62, [&] { stop_if_spent_now(&budget); }};

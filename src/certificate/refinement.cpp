@@ -18,7 +18,7 @@
 
 namespace clio::certificate {
 
-using verify::Cell;
+using Cell = Footprints::Cell;
 using verify::Reading;
 using verify::Row;
 

@@ -26,6 +26,7 @@ constexpr Row kRows[] = {
     {"adya-serializable", "a", "r"},
     {"adya-snapshot-isolation", "r w ar aw", "r"},
     {"adya-read-committed", "", "r"},
+    {"bounded-staleness", "a", "rt", Row::everyone, Row::operations, true},  // as linearizable, of reads_called_earlier()
 };
 
 struct View {

@@ -3,8 +3,6 @@
 #include <algorithm>
 #include <map>
 #include <set>
-#include <string>
-#include <string_view>
 #include <vector>
 
 #include "checker/history/footprints.hpp"
@@ -15,7 +13,6 @@ namespace clio::verify {
 using Index = Footprints::Index;
 using Unit = Footprints::Unit;
 using Reading = Footprints::Reading;
-using Cell = Footprints::Cell;
 inline constexpr Index kNone = Footprints::kNone;  // as a source: the initial value
 
 /// What stops the verifier is thrown, as its answer; verify() catches it and adds the line.

@@ -46,7 +46,6 @@ class Propagation {
     next_ = kept;
     return derived;
   }
-  [[nodiscard]] bool refuted() const { return refuted_; }
 
  private:
   static constexpr int kTrue = 0;  // no atom's: true, and contained nowhere
@@ -133,7 +132,7 @@ class Reader {
   /// Requires that the lines prove the verdict. Answers a condition on which they do, or nothing.
   std::string conclude(bool satisfied) {
     if (!satisfied && f_.replayed()) return require_unexplained(f_, only_, steps_);
-    satisfied ? require_satisfied(f_, execution_, steps_) : require(proof_ && proof_->refuted(), "the clauses and the proof lead to no contradiction");
+    satisfied ? require_satisfied(f_, execution_, steps_) : require(proof_ && proof_->derived({}), "the clauses and the proof lead to no contradiction");
     return {};
   }
 
@@ -294,7 +293,10 @@ std::string checked(const History& history, std::string_view text, Steps& steps,
   if (row == nullptr) unreadable(model);
   if (!satisfied && verdict != "violated") unreadable(verdict);
   require(field("history") == digest(history), "it is the certificate of another history");
-  Reader reader(history, *row, steps);
+  const std::optional<Time> bound = model == "bounded-staleness" ? std::optional(number<Time>(field("staleness"))) : std::nullopt;
+  require(!bound || (*bound >= 0 && *bound == history.header().staleness.value_or(*bound) && !history.transactional()), "this bound is not the history's");
+  const History moved = bound ? reads_called_earlier(history, *bound) : History();
+  Reader reader(bound ? moved : history, *row, steps);
   while (!text.empty()) {
     ++line;
     std::string_view words = take(text, '\n');
@@ -304,7 +306,7 @@ std::string checked(const History& history, std::string_view text, Steps& steps,
     satisfied ? reader.execution_line(kind, words) : reader.proof_line(kind, words);
   }
   line = 0;
-  return std::string(row->id) + " is " + std::string(verdict) + reader.conclude(satisfied);
+  return std::string(row->id) + " is " + std::string(verdict) + (bound ? " with the bound " + duration_text(*bound, history.header().time_unit) : "") + reader.conclude(satisfied);
 }
 
 }  // namespace

@@ -4,7 +4,7 @@
 #include <string>
 #include <string_view>
 
-#include "checker/history/history.hpp"
+#include "checker/history/duration.hpp"
 
 namespace clio::verify {
 

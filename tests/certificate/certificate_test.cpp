@@ -63,6 +63,33 @@ TEST(Certificates, AreMadeOfListsThatShowAnAppendTwice) {
   }
 }
 
+class StalenessCertificates : public testing::TestWithParam<Object> {};
+
+TEST_P(StalenessCertificates, ProveTheVerdictForTheirOwnBoundOnly) {
+  oracle::Dice dice(test::random_seed(36));
+  std::size_t bound_matters = 0;
+  for (std::size_t i = 0, count = test::random_count(400); i < count; ++i) {
+    const oracle::Plan plan = oracle::random_plan(dice, {.object = GetParam(), .steps_min = 3, .steps_max = 7});
+    const Time bound = dice.between(1, 12);
+    const History plain = oracle::history_of(plan), history = with_staleness(oracle::history_of(plan), bound);
+    if (!not_applicable(history, kBoundedStaleness).empty()) continue;
+    SCOPED_TRACE(oracle::show(plan));
+    const Verdict verdict = check(history, kBoundedStaleness);
+    Budget budget({});
+    const auto made = certificate::make(history, verdict, budget);
+    ASSERT_TRUE(made) << made.error();
+    EXPECT_EQ(verified(plain, *made), verify::Ruling::accepted);
+    EXPECT_EQ(verified(with_staleness(oracle::history_of(plan), bound + 1), *made), verify::Ruling::refused);
+    if (check(plain, kLinearizable).answer == verdict.answer) continue;
+    ++bound_matters;
+    const std::string line = "staleness " + std::to_string(bound);
+    EXPECT_EQ(verified(plain, std::string(*made).replace(made->find(line), line.size(), "staleness 0")), verify::Ruling::refused);
+  }
+  EXPECT_GT(bound_matters, 0u);
+}
+
+INSTANTIATE_TEST_SUITE_P(All, StalenessCertificates, testing::Values(Object::register_, Object::set, Object::list, Object::counter, Object::text));
+
 class RandomCertificates : public testing::TestWithParam<Object> {};
 
 TEST_P(RandomCertificates, ExistForTheTrueVerdictAndForNoOther) {

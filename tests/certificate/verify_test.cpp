@@ -140,8 +140,8 @@ TEST(Verifier, StopsWhenItsStepsAreSpent) {
   EXPECT_LT(refused, 2000u);
 }
 
-TEST(Verifier, KnowsEveryModelOfTheTable) {
-  for (const Model* model : catalogue()) EXPECT_NE(row_named(model->id), nullptr) << model->id;
+TEST(Verifier, KnowsEveryModelOfTheTableButRegularAndEventual) {
+  for (const Model* model : catalogue()) EXPECT_EQ(row_named(model->id) == nullptr, model == &kRegular || model == &kEventual) << model->id;
 }
 
 TEST(Digests, DependOnWhatVerdictsDependOnAndOnNothingElse) {

@@ -48,7 +48,7 @@ void check_certificate_of(const History& history, const Holds& holds, std::strin
   const auto choice = static_cast<unsigned char>(input.front());
   const Model& model = *catalogue()[choice / 2 % catalogue().size()];
   const bool satisfied = choice % 2 == 0;
-  const std::string certificate = "clio-certificate 1\nmodel " + std::string(model.id) + "\nverdict " + (satisfied ? "satisfied" : "violated") + "\nhistory " + digest(history) + "\n" + std::string(input.substr(1));
+  const std::string certificate = "clio-certificate 1\nmodel " + std::string(model.id) + "\nverdict " + (satisfied ? "satisfied" : "violated") + "\nhistory " + digest(history) + (model == kBoundedStaleness ? "\nstaleness 0\n" : "\n") + std::string(input.substr(1));
   const verify::Answer answer = verify::verify(history, certificate, kStepsMax);
   must(!answer.message.empty(), "an answer has words", certificate);
   must(answer.outcome != verify::Ruling::accepted || satisfied == holds(model), "no false verdict is accepted", certificate);
