@@ -25,6 +25,7 @@ import subprocess
 import threading
 import time
 from concurrent.futures import Future
+from decimal import Decimal
 from functools import partial
 from typing import Any, BinaryIO, Callable, Dict, Iterable, List, Mapping, NamedTuple, Optional, Sequence, Set, Tuple, Union, overload
 
@@ -387,21 +388,24 @@ class Verdicts(Dict[str, Verdict]):
 
 
 History = Union[str, bytes, "os.PathLike[str]", Recorder, Iterable[Mapping[str, Any]]]
+Duration = Union[str, int, float]  # "500ms", or a number in the unit of the history's times
 
 
 @overload
 def check(history: History, models: str, *, object: Union[str, "os.PathLike[str]", None] = None, format: Optional[str] = None,
-          columns: Optional[Dict[str, str]] = None, timeout: Optional[float] = None, memory: Optional[int] = None) -> Verdict: ...
+          columns: Optional[Dict[str, str]] = None, timeout: Optional[float] = None, memory: Optional[int] = None,
+          staleness: Optional[Duration] = None, settled_after: Optional[Duration] = None) -> Verdict: ...
 
 
 @overload
 def check(history: History, models: Union[List[str], Tuple[str, ...], None] = None, *, object: Union[str, "os.PathLike[str]", None] = None,
-          format: Optional[str] = None, columns: Optional[Dict[str, str]] = None, timeout: Optional[float] = None, memory: Optional[int] = None) -> Verdicts: ...
+          format: Optional[str] = None, columns: Optional[Dict[str, str]] = None, timeout: Optional[float] = None, memory: Optional[int] = None,
+          staleness: Optional[Duration] = None, settled_after: Optional[Duration] = None) -> Verdicts: ...
 
 
 def check(history: History, models: Union[str, List[str], Tuple[str, ...], None] = None, *, object: Union[str, "os.PathLike[str]", None] = None,
           format: Optional[str] = None, columns: Optional[Dict[str, str]] = None, timeout: Optional[float] = None,
-          memory: Optional[int] = None) -> Union[Verdict, Verdicts]:
+          memory: Optional[int] = None, staleness: Optional[Duration] = None, settled_after: Optional[Duration] = None) -> Union[Verdict, Verdicts]:
     """Judges a history by a model, by a list of models, or by every model that applies.
 
         clio.check("history.rec", "linearizable")
@@ -418,6 +422,8 @@ def check(history: History, models: Union[str, List[str], Tuple[str, ...], None]
     columns -- what the names of a table or of JSON mean, such as {"process": "user", "write": "save"}; needs the program `clio`
     timeout -- seconds for each model; the answer is unknown after that
     memory  -- MiB for the search tables of each model; the answer is unknown beyond that
+    staleness -- the bound of bounded-staleness: "500ms", or a number in the unit of the history's times
+    settled_after -- for eventual: a read is final if it was called at least this long after the last ok update of its key had returned
 
     Raises Error if the history cannot be read or a model is not known.
     """
@@ -431,6 +437,7 @@ def check(history: History, models: Union[str, List[str], Tuple[str, ...], None]
         if limit is not None and not limit > 0:
             raise Error(f"the limit {limit} is not greater than 0")
     source = _source(history, format, None if object is None else os.fsdecode(object))
+    source = source._replace(staleness=_duration(staleness), settled_after=_duration(settled_after))
     library = _library()
     if library is not None and not columns:
         judged = _interruptible(partial(_judged_by_library, library, source, ",".join(names), timeout, memory))
@@ -454,6 +461,8 @@ class _Source(NamedTuple):
     text: bytes
     format: Optional[str]
     object: Optional[str] = None  # a file or a name
+    staleness: Optional[str] = None
+    settled_after: Optional[str] = None
 
     @property
     def place(self) -> str:
@@ -484,6 +493,12 @@ def _source(history: History, format: Optional[str], object: Optional[str] = Non
         except (TypeError, ValueError) as error:
             raise Error(f"line {number}: {error}") from error
     return _Source(None, "".join(lines).encode(), format or "native", object)
+
+
+def _duration(duration: Optional[Duration]) -> Optional[str]:
+    if duration == "" or "\0" in str(duration):
+        raise Error(f"{duration!r} is no duration")
+    return f"{Decimal(repr(duration)):f}" if isinstance(duration, float) else None if duration is None else str(duration)
 
 
 def _near(folder: str, name: str) -> List[str]:
@@ -531,16 +546,22 @@ class _Options(ctypes.Structure):
     _fields_ = [("timeout_seconds", ctypes.c_double), ("memory_mib", ctypes.c_size_t), ("jobs", ctypes.c_uint), ("witness", ctypes.c_int)]
 
 
+class _Reading(ctypes.Structure):
+    """clio_reading of clio.h."""
+
+    _fields_ = [("object", ctypes.c_void_p), ("format", ctypes.c_char_p), ("staleness", ctypes.c_char_p), ("settled_after", ctypes.c_char_p)]
+
+
 def _judged_by_library(library: ctypes.CDLL, source: _Source, models: str, timeout: Optional[float], memory: Optional[int]) -> Dict[str, Any]:
     object, history, text = ctypes.c_void_p(), ctypes.c_void_p(), ctypes.c_void_p()
-    format = None if source.format is None else source.format.encode()
     try:
         if source.object is not None and library.clio_object_from_lua(os.fsencode(source.object), None, ctypes.byref(object), ctypes.byref(text)) != 0:
             raise Error(ctypes.string_at(text.value or 0).decode())
+        reading = _Reading(object, *(None if word is None else word.encode() for word in (source.format, source.staleness, source.settled_after)))
         if source.path is None:
-            status = library.clio_load_text_of(object, source.text, ctypes.c_size_t(len(source.text)), format, ctypes.byref(history), ctypes.byref(text))
+            status = library.clio_load_text_with(ctypes.byref(reading), source.text, ctypes.c_size_t(len(source.text)), ctypes.byref(history), ctypes.byref(text))
         else:
-            status = library.clio_load_file_of(object, source.path, format, ctypes.byref(history), ctypes.byref(text))
+            status = library.clio_load_file_with(ctypes.byref(reading), source.path, ctypes.byref(history), ctypes.byref(text))
         if status == 0:
             options = _Options(timeout or 0, memory or 0, os.cpu_count() or 1, 0)
             library.clio_check(history, models.encode(), ctypes.byref(options), ctypes.byref(text))
@@ -559,7 +580,8 @@ def _judged_by_library(library: ctypes.CDLL, source: _Source, models: str, timeo
 
 def _judged_by_program(source: _Source, models: str, columns: Optional[Dict[str, str]], timeout: Optional[float], memory: Optional[int]) -> Dict[str, Any]:
     program = _program()
-    options = {"--model": models, "--object": source.object, "--format": source.format, "--columns": columns and json.dumps(columns), "--timeout": timeout, "--memory": memory}
+    options = {"--model": models, "--object": source.object, "--format": source.format, "--columns": columns and json.dumps(columns), "--timeout": timeout, "--memory": memory,
+               "--staleness": source.staleness, "--settled-after": source.settled_after}
     command = [program, "check", "--json", *(f"{option}={value}" for option, value in options.items() if value)]
     run = subprocess.run([*command, "--", source.path or "-"], input=source.text, stdout=subprocess.PIPE, stderr=subprocess.PIPE)
     try:
@@ -577,8 +599,8 @@ def _judged_by_program(source: _Source, models: str, columns: Optional[Dict[str,
 
 
 # Fields of a native history.
-_OF_HEADER = {"clio", "name", "about", "object", "initial", "expect", "clock"}
-_OF_OPERATION = {"process", "op", "key", "expected", "value", "success", "call", "return", "status", "node", "version", "txn"}
+_OF_HEADER = {"clio", "name", "about", "object", "initial", "expect", "clock", "time_unit", "staleness"}
+_OF_OPERATION = {"process", "op", "key", "expected", "value", "success", "call", "return", "status", "node", "version", "txn", "final"}
 
 
 def _operations(source: _Source, ids: List[int]) -> List[Dict[str, Any]]:

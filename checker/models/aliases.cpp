@@ -20,6 +20,10 @@ constexpr std::array kAliases{
     Alias{"PL-2.99", &kAdyaSerializable},
     Alias{"PL-SI", &kAdyaSnapshotIsolation},
     Alias{"PL-2", &kAdyaReadCommitted},
+    Alias{"regularity", &kRegular},
+    Alias{"delta-atomic", &kBoundedStaleness},
+    Alias{"delta-atomicity", &kBoundedStaleness},
+    Alias{"eventual-consistency", &kEventual},
 };
 
 constexpr std::array kNoRows{
@@ -43,6 +47,7 @@ constexpr std::array kNoRows{
     NoRow{"strong-session-PL-2", "PL-2 with each session in its own order", &kReadCommitted, &kAdyaReadCommitted},
     NoRow{"strong-session-read-committed", "PL-2 with each session in its own order", &kReadCommitted, &kAdyaReadCommitted},
     NoRow{"strong-snapshot-isolation", "snapshot isolation in which a snapshot holds all that committed before in real time", &kStrictSerializable, &kSnapshotIsolation},
+    NoRow{"convergence", "replicas end up equal, whatever they have lost or shown before", &kEventual, nullptr},
 };
 
 bool same(std::string_view a, std::string_view b) {

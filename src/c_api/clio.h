@@ -83,6 +83,18 @@ CLIO_API int clio_object_from_functions(const char *name, const clio_object_func
 CLIO_API int clio_load_file_of(const clio_object *object, const char *path, const char *format, clio_history **history, char **error);
 CLIO_API int clio_load_text_of(const clio_object *object, const char *text, size_t length, const char *format, clio_history **history, char **error);
 
+/* How a history is read. Zero-initialise it: NULL stands for the default of each member. Durations are written as for `clio check`: "500ms", "250". */
+typedef struct clio_reading {
+  const clio_object *object;
+  const char *format;
+  const char *staleness;     /* the bound of bounded-staleness; default: what the history says */
+  const char *settled_after; /* for eventual: reads are final that were called at least this long after the last ok update of their key had returned */
+} clio_reading;
+
+/* As clio_load_file and clio_load_text, with these options. `reading` may be NULL. */
+CLIO_API int clio_load_file_with(const clio_reading *reading, const char *path, clio_history **history, char **error);
+CLIO_API int clio_load_text_with(const clio_reading *reading, const char *text, size_t length, clio_history **history, char **error);
+
 /* The number of operations. */
 CLIO_API size_t clio_history_size(const clio_history *history);
 

@@ -15,6 +15,7 @@
 #include "adapters/process_memory.hpp"
 #include "src/c_api/clio.h"
 #include "src/c_api/function_object.hpp"
+#include "src/judgement/asynchrony.hpp"
 #include "src/report/json.hpp"
 #include "src/report/version.hpp"
 
@@ -22,6 +23,7 @@
 struct clio_history {
   std::string path;
   clio::History history;
+  clio::ReadOptions reading;
 };
 
 struct clio_object {
@@ -78,9 +80,25 @@ clio::Limits limits_of(const clio_options* options) {
   return limits;
 }
 
+std::optional<clio::Duration> duration_named(const std::string& name, const char* text) {
+  if (text == nullptr) return std::nullopt;
+  const clio::Result<clio::Duration, std::string> duration = clio::duration_of(text);
+  if (!duration) throw BadArgument(name + ": " + duration.error());
+  return *duration;
+}
+
+clio::ReadOptions reading_of(const clio_reading* reading) {
+  clio::ReadOptions options;
+  if (reading == nullptr) return options;
+  if (reading->object != nullptr) options.object = reading->object->object;
+  options.staleness = duration_named("staleness", reading->staleness);
+  options.settled_after = duration_named("settled_after", reading->settled_after);
+  return options;
+}
+
 /// Runs `load`, which may throw, and hands out what it read or what was wrong.
 template <class Load>
-int hand_out(const std::string& path, clio_history** history, char** error, const Load& load) noexcept {
+int hand_out(const std::string& path, const clio_reading* reading, clio_history** history, char** error, const Load& load) noexcept {
   if (error != nullptr) *error = nullptr;
   const auto failed = [&](int status, const std::string& message) {
     if (error != nullptr) *error = copy_of(message);
@@ -89,12 +107,13 @@ int hand_out(const std::string& path, clio_history** history, char** error, cons
   try {
     if (history == nullptr) return failed(CLIO_UNUSABLE, "the place for the history is null");
     *history = nullptr;
-    clio::Result<clio::Loaded, std::vector<clio::InputError>> loaded = load();
+    const clio::ReadOptions options = reading_of(reading);
+    clio::Result<clio::Loaded, std::vector<clio::InputError>> loaded = load(format_of(reading == nullptr ? nullptr : reading->format), options);
     if (!loaded) {
       const clio::InputError& first = loaded.error().front();
       return failed(CLIO_UNUSABLE, (first.line == 0 ? "" : "line " + std::to_string(first.line) + ": ") + first.message);
     }
-    *history = new clio_history{path, std::move(loaded.value().history)};
+    *history = new clio_history{path, std::move(loaded.value().history), options};
     return CLIO_OK;
   } catch (const BadArgument& bad) {
     return failed(CLIO_UNUSABLE, bad.what());
@@ -124,12 +143,6 @@ int hand_out_object(clio_object** object, char** error, const Make& make) noexce
   }
   if (error != nullptr) *error = copy_of(message);
   return status;
-}
-
-clio::ReadOptions reading_of(const clio_object* object) {
-  clio::ReadOptions options;
-  if (object != nullptr) options.object = object->object;
-  return options;
 }
 
 clio::Judgement failed_judgement(const clio_history* history) {
@@ -165,22 +178,31 @@ int clio_object_from_functions(const char* name, const clio_object_functions* fu
 }
 
 int clio_load_file_of(const clio_object* object, const char* path, const char* format, clio_history** history, char** error) {
-  return hand_out(path == nullptr ? "" : path, history, error, [&] {
+  const clio_reading reading{.object = object, .format = format};
+  return clio_load_file_with(&reading, path, history, error);
+}
+
+int clio_load_file_with(const clio_reading* reading, const char* path, clio_history** history, char** error) {
+  return hand_out(path == nullptr ? "" : path, reading, history, error, [&](const clio::Format* format, const clio::ReadOptions& options) {
     if (path == nullptr) throw BadArgument("the path is null");
-    return clio::load(path, format_of(format), reading_of(object));
+    return clio::load(path, format, options);
   });
 }
 
 int clio_load_text_of(const clio_object* object, const char* text, size_t length, const char* format, clio_history** history, char** error) {
-  return hand_out("", history, error, [&]() -> clio::Result<clio::Loaded, std::vector<clio::InputError>> {
+  const clio_reading reading{.object = object, .format = format};
+  return clio_load_text_with(&reading, text, length, history, error);
+}
+
+int clio_load_text_with(const clio_reading* reading, const char* text, size_t length, clio_history** history, char** error) {
+  return hand_out("", reading, history, error, [&](const clio::Format* known, const clio::ReadOptions& options) -> clio::Result<clio::Loaded, std::vector<clio::InputError>> {
     if (text == nullptr && length > 0) throw BadArgument("the text is null");
     const clio::Result<clio::InputText, clio::InputError> input = clio::InputText::of(text == nullptr ? std::string_view() : std::string_view(text, length));
     if (!input) return clio::Unexpected(std::vector<clio::InputError>{input.error()});
     const std::string_view whole = input->text();
-    const clio::Format* known = format_of(format);
     if (known == nullptr) known = clio::recognise("", whole.substr(0, clio::kBeginningBytes));
     if (known == nullptr) throw BadArgument("the format is not recognised; name it");
-    clio::HistoryOrErrors read = clio::read_text(*known, whole, reading_of(object));
+    clio::HistoryOrErrors read = clio::read_text(*known, whole, options);
     if (!read) return clio::Unexpected(std::move(read).error());
     return clio::Loaded{.history = std::move(read).value(), .format = known};
   });
@@ -210,7 +232,8 @@ int clio_check(const clio_history* history, const char* models, const clio_optio
     question.options.limits = limits_of(options);
     question.options.witness = question.options.keep_witnesses = options != nullptr && options->witness != 0;
     question.measure_staleness = true;
-    const clio::Judgement judgement = clio::judge(history->path, history->history, question);
+    clio::Judgement judgement = clio::judge(history->path, history->history, question);
+    clio::warn_of_unused_durations(judgement, history->reading);
     if (json != nullptr) *json = copy_of(clio::judgement_json(judgement, {.witness = question.options.witness}));
     return clio::exit_status(clio::exit_status_of(judgement));
   } catch (const BadArgument& bad) {

@@ -26,6 +26,7 @@
 #include "src/cli/shard_identity.hpp"
 #include "src/cli/stop_on_signal.hpp"
 #include "src/cli/terminal_width.hpp"
+#include "src/judgement/asynchrony.hpp"
 #include "src/judgement/joined_files.hpp"
 #include "src/judgement/out_of_memory.hpp"
 #include "src/judgement/parts_of_a_run.hpp"
@@ -46,6 +47,8 @@ constexpr const char* kCheckExamples =
     "  clio check history.jsonl                       classify: the strongest models that hold\n"
     "  clio check -m linearizable history.jsonl       exit 0 if it holds, 1 if it is violated\n"
     "  clio check -m causal,sequential --json runs/   one JSON object a line, for each history of a folder\n"
+    "  clio check -m eventual --settled-after 5s history.jsonl          replicas converge, and nothing acknowledged is lost\n"
+    "  clio check -m bounded-staleness --staleness 500ms history.jsonl  no read is older than that\n"
     "  clio check -m sequential --certificate why.cert history.jsonl && clio verify why.cert history.jsonl\n"
     "  clio check --picture history.jsonl             the counterexamples with their cycles' arrows (clio draw: SVG, TikZ)\n"
     "  clio check --report why.html runs/             one page to look at: verdicts, timeline, counterexamples step by step\n"
@@ -141,6 +144,7 @@ class CheckCommand final : public Command {
       in_order<Judgement>(
           histories, side_by_side, [&](std::size_t i) { return judge_input(join_ ? std::span(inputs) : std::span(inputs).subspan(i, 1), format, reading, question); },
           [&](Judgement judgement) {
+            warn_of_unused_durations(judgement, reading);
             if (!alone && judgement.judged()) {
               if (auto warning = parts.look_at(judgement.path, judgement.history())) judgement.warnings.push_back(std::move(*warning));
             }
@@ -203,9 +207,11 @@ class CheckCommand final : public Command {
   void take_share(const Question& question, const std::vector<Input>& inputs, ReadOptions& reading) {
     const Shard shard = usable(shard_named(shard_), "--shard: ");
     if (inputs.size() != 1 || inputs.front().path == "-") throw UsageError("--shard is about one file, which all shards read");
-    if (question.models.empty()) throw UsageError("--shard needs models that are judged key by key: -m linearizable, -m cache, or both");
+    if (question.models.empty()) throw UsageError("--shard needs models that are judged key by key: -m linearizable, cache, regular or bounded-staleness");
     for (const Model* model : question.models) {
-      if (model->id != kLinearizable.id && model->id != kCache.id) throw UsageError("--shard: " + std::string(model->id) + " is about all keys together, so shards cannot judge it; linearizable and cache are judged key by key");
+      if (*model == kLinearizable || *model == kCache || *model == kRegular || *model == kBoundedStaleness) continue;
+      const char* const why = *model == kEventual ? " needs the final reads of all keys" : " is about all keys together";
+      throw UsageError("--shard: " + std::string(model->id) + why + ", so shards cannot judge it; linearizable, cache, regular and bounded-staleness are judged key by key");
     }
     for (const std::string* output : {&certificate_, &report_, &dot_, &junit_}) {
       if (!output->empty()) throw UsageError("--shard prints its verdict for --merge and writes nothing else");
@@ -285,7 +291,8 @@ class CheckCommand final : public Command {
   /// What a page shows besides. A trace that was asked for has to be readable; one that merely lies beside the history is left out, which the page says.
   [[nodiscard]] PageExtras extras_of(const Judgement& judgement) const {
     if (!judgement.judged()) return {};
-    PageExtras extras{.longer_search = text_.longer_search};
+    PageExtras extras{.longer_search = text_.longer_search, .limits = limits_.limits()};
+    extras.limits.interrupted = &StopOnSignal::asked();
     const std::string path = trace_.empty() ? trace_beside(judgement.path) : trace_;
     if (path.empty()) {
       extras.figures = figures_of(judgement);

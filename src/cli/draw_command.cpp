@@ -12,6 +12,7 @@
 #include "src/cli/progress_line.hpp"
 #include "src/cli/terminal_width.hpp"
 #include "src/draw/renderers.hpp"
+#include "src/judgement/asynchrony.hpp"
 #include "src/judgement/violations.hpp"
 #include "src/report/text.hpp"
 #include "src/text/words.hpp"
@@ -69,7 +70,10 @@ class DrawCommand final : public Command {
       if (!picture) return refused(console, picture.error());
       return written(file, form == "ascii" ? notation(console, history) : rendered(*picture, form, console));
     }
-    const Judgement judgement = judged(console, history, models);
+    Judgement judgement = judged(console, history, models);
+    judgement.warnings.clear();
+    warn_of_unused_durations(judgement, {.staleness = reading.staleness});  // marks of final reads show in every picture
+    for (const std::string& warning : judgement.warnings) console.err << printable(path_) << ": " << warning << '\n';
     if (!judgement.judged()) {
       console.err << printable(path_) << ": internal error: " << judgement.internal_error << '\n';
       return ExitStatus::internal;

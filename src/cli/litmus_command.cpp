@@ -106,9 +106,21 @@ class LitmusCommand final : public Command {
     }
   }
 
+  /// The history's table, the asynchronous rows if it expects one of them, and whatever else it expects.
+  static std::vector<const Model*> columns_of(const Judgement& judgement) {
+    const std::span<const Model* const> table = judgement.history().transactional() ? transaction_models() : operation_models();
+    std::vector<const Model*> columns(table.begin(), table.end());
+    const auto asynchronous = [](const Verdict& verdict) { return verdict.model->change != Change::none; };
+    if (std::any_of(judgement.verdicts.begin(), judgement.verdicts.end(), asynchronous)) columns.insert(columns.end(), asynchronous_models().begin(), asynchronous_models().end());
+    for (const Verdict& verdict : judgement.verdicts) {
+      if (std::find(columns.begin(), columns.end(), verdict.model) == columns.end()) columns.push_back(verdict.model);
+    }
+    return columns;
+  }
+
   void print_head(std::span<const Model* const> columns, Console& console) {
-    if (columns_.data() == columns.data()) return;
-    columns_ = columns;
+    if (std::equal(columns_.begin(), columns_.end(), columns.begin(), columns.end())) return;
+    columns_.assign(columns.begin(), columns.end());
     std::string line(path_width_, ' ');
     for (const Model* model : columns_) line += "  " + padded(model->abbreviation, cell_width(*model));
     while (line.ends_with(' ')) line.pop_back();
@@ -119,7 +131,7 @@ class LitmusCommand final : public Command {
     const Judgement& judgement = row.judgement;
     const std::string path = padded(printable(judgement.path), path_width_);
     if (judgement.judged() && !row.expected.empty()) {
-      print_head(judgement.history().transactional() ? transaction_models() : operation_models(), console);
+      print_head(columns_of(judgement), console);
     } else if (columns_.empty()) {
       print_head(operation_models(), console);
     }
@@ -188,7 +200,7 @@ class LitmusCommand final : public Command {
   ColourOption colour_;
   Palette palette_;
   std::size_t path_width_ = 0;
-  std::span<const Model* const> columns_;  ///< of the last head
+  std::vector<const Model*> columns_;  ///< of the last head
   ExitStatus outcome_ = ExitStatus::holds;
   std::size_t as_expected_ = 0, mismatches_ = 0, without_expectation_ = 0;
   std::vector<std::string> surprises_;

@@ -20,7 +20,7 @@ LiveVerdicts::~LiveVerdicts() { (void)end(); }
 void LiveVerdicts::decided(const Judgement& judgement, const Verdict& verdict) {
   const std::lock_guard lock(mutex_);
   if (verdicts_.empty()) untold_ = head_text(judgement, options_);
-  untold_ += verdict_text(verdict, options_);
+  untold_ += verdict_text(judgement.history(), verdict, options_);
   verdicts_.push_back({verdict.model, verdict.answer});
   if (telling_) tell();
 }

@@ -52,6 +52,7 @@ std::string longer_search(const CLI::App& check, std::span<const std::string> pa
   const std::map<std::string, std::string> limits = higher_limits(open);
   if (limits.empty()) return {};
   const bool narrowed = check.count("--shard") == 0;  // --merge needs the same models from all shards
+  const auto is_open = [&](const Model& model) { return std::find(open.models.begin(), open.models.end(), &model) != open.models.end(); };
   std::string command = "clio check";
   if (narrowed) command += " -m " + joined(open.models, ",", &Model::id);
   for (const auto& [name, value] : limits) command.append(" ").append(name).append(" ").append(value);
@@ -59,7 +60,9 @@ std::string longer_search(const CLI::App& check, std::span<const std::string> pa
     const std::string name = option->get_name();
     const bool replaced = option->get_positional() || limits.contains(name) || (narrowed && name == "--model");
     const bool for_report = name == "--report" || name == "--trace" || name == "--dot" || name == "--junit";
-    if (option->count() > 0 && !replaced && !for_report) command += as_given(*option);
+    const bool for_decided =
+        narrowed && ((name == "--staleness" && !is_open(kBoundedStaleness)) || (name == "--settled-after" && !is_open(kEventual)));
+    if (option->count() > 0 && !replaced && !for_report && !for_decided) command += as_given(*option);
   }
   for (const std::string& path : paths) command += " " + as_argument(path, paths.size());
   return Secrets(command).command();

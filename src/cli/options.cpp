@@ -134,6 +134,18 @@ void InputOptions::add_reading(CLI::App& command, FormatOption format) {
              "Jepsen: a failed cas saw another value, or did not happen")
       ->group(kReading);
   command.add_option("--columns", columns_, "Tables and JSON: what the file's words mean, such as process=client,write=save, or a JSON file that says it")->type_name("FIELD=COLUMN,...|FILE")->group(kReading);
+  const auto duration = [](const std::string& text) {
+    const Result<Duration, std::string> read = duration_of(text);
+    return read ? std::string() : read.error();
+  };
+  command.add_option("--staleness", staleness_, "The bound of bounded-staleness: how old a read may be, such as 500ms, or a number in the unit of the history's times")
+      ->type_name("DURATION")
+      ->group(kReading)
+      ->check(duration);
+  command.add_option("--settled-after", settled_after_, "For eventual: a read is final if it was called at least this long after the last ok update of its key had returned")
+      ->type_name("DURATION")
+      ->group(kReading)
+      ->check(duration);
 }
 
 const Format* InputOptions::format() const { return format_.empty() ? nullptr : known_format(format_); }
@@ -155,6 +167,8 @@ ReadOptions InputOptions::read_options() const {
   }
   if (!read_nil_.empty()) options.read_nil = read_nil_ == "initial" ? ReadOptions::ReadNil::initial : ReadOptions::ReadNil::unknown;
   if (!fail_cas_.empty()) options.fail_cas = fail_cas_ == "none" ? ReadOptions::FailCas::none : ReadOptions::FailCas::mismatch;
+  if (!staleness_.empty()) options.staleness = usable(duration_of(staleness_));
+  if (!settled_after_.empty()) options.settled_after = usable(duration_of(settled_after_));
   if (columns_.empty()) return options;
   const bool json = columns_.front() == '{';
   if (json || columns_.find('=') == std::string::npos) {

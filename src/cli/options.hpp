@@ -38,7 +38,7 @@ class InputOptions {
 
  private:
   std::vector<std::string> paths_;
-  std::string format_, initial_, object_, read_nil_, fail_cas_, columns_;
+  std::string format_, initial_, object_, read_nil_, fail_cas_, columns_, staleness_, settled_after_;
   const CLI::Option* initial_option_ = nullptr;
 };
 

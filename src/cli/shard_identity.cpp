@@ -11,6 +11,16 @@
 #include "checker/support/running_digest.hpp"
 
 namespace clio {
+namespace {
+
+/// The same text for 500ms and 0.5s.
+std::string duration_identity(Duration duration) {
+  if (duration.digits == 0) return "0";
+  for (; duration.digits % 10 == 0; ++duration.exponent) duration.digits /= 10;
+  return std::to_string(duration.digits) + "e" + std::to_string(duration.exponent) + (duration.in_seconds ? "s" : "");
+}
+
+}  // namespace
 
 std::string digest_of_content(const std::string& path) {
   const Result<std::vector<std::string>, InputError> files = files_at(path, {.wanted = [](std::string_view) { return true; }});
@@ -37,6 +47,8 @@ std::string digest_of_options(const Format* format, const ReadOptions& reading, 
   if (reading.read_nil) add("read-nil", *reading.read_nil == ReadOptions::ReadNil::initial ? "initial" : "unknown");
   if (reading.fail_cas) add("fail-cas", *reading.fail_cas == ReadOptions::FailCas::none ? "none" : "mismatch");
   for (const auto& [word, column] : reading.columns) add("column " + word, column);
+  if (reading.staleness) add("staleness", duration_identity(*reading.staleness));
+  if (reading.settled_after) add("settled-after", duration_identity(*reading.settled_after));
   if (header.user) add("object", header.user->source());
   for (const std::string& key : std::set(slice.keys.begin(), slice.keys.end())) add("key", key);
   for (const std::string& process : std::set(slice.processes.begin(), slice.processes.end())) add("process", process);

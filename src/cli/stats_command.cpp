@@ -8,6 +8,8 @@
 #include "src/cli/progress_line.hpp"
 #include "src/draw/measures.hpp"
 #include "src/report/html/shades.hpp"
+#include "src/report/json.hpp"
+#include "src/report/statistics_json.hpp"
 #include "src/report/statistics_text.hpp"
 #include "src/report/text.hpp"
 #include "src/text/words.hpp"
@@ -18,7 +20,8 @@ namespace {
 constexpr const char* kStatsExamples =
     "Examples:\n"
     "  clio stats history.jsonl\n"
-    "  clio stats --timeout 5 runs/     the bound on the search for k-atomicity\n"
+    "  clio stats --timeout 5 runs/     limits each search: for k-atomicity, and for the least staleness bound (10 s without it)\n"
+    "  clio stats --json --settled-after 5s history.jsonl    for programs; with final reads, also the writes that were lost\n"
     "  clio stats --report run.html --trace run.trace --unit us run.jsonl    plots: staleness, latency, throughput, availability, faults shaded\n"
     "  clio stats --report plots.svg run.jsonl                               the plots alone; plots.json has their data\n"
     "Staleness is a certain lower bound: by how many writes, and for how long, the value read was certainly overwritten.";
@@ -26,8 +29,9 @@ constexpr const char* kStatsExamples =
 class StatsCommand final : public Command {
  public:
   explicit StatsCommand(CLI::App& program) {
-    CLI::App& command = *program.add_subcommand("stats", "Count: sizes, concurrency, latency, staleness, which replicas answered");
+    CLI::App& command = *program.add_subcommand("stats", "Count: sizes, concurrency, latency, staleness, lost writes, which replicas answered");
     input_.add_paths(command);
+    command.add_flag("--json", json_, "One JSON object a line for each history");
     command.add_option("--report", report_, "Write plots of what is measured: OUT.html, OUT.svg, or their data as OUT.json; of one history")->type_name("OUT")->group(kPlots);
     command.add_option("--trace", trace_, "A trace of the run ('clio record --trace'): its faults are shaded")->type_name("FILE")->group(kPlots);
     add_choice(command, "--unit", unit_, {"ns", "us", "ms", "s"}, "What the history's times are measured in, for the axes")->group(kPlots);
@@ -59,19 +63,21 @@ class StatsCommand final : public Command {
       progress.history_done();
       progress.clear();
       if (text) {
-        console.out << (first ? "" : "\n") << *text << std::flush;
+        console.out << (first || json_ ? "" : "\n") << *text << std::flush;
         first = false;
-      } else {
-        console.out << std::flush;
-        console.err << error_text(input.path, text.error()) << '\n';
-        outcome = worse(outcome, ExitStatus::unusable);
+        continue;
       }
+      if (json_) console.out << judgement_json({.path = input.path, .error = text.error()}) << '\n';
+      console.out << std::flush;
+      if (!json_) console.err << error_text(input.path, text.error()) << '\n';
+      outcome = worse(outcome, ExitStatus::unusable);
     }
     return outcome;
   }
 
  private:
   static constexpr const char* kPlots = "Plots";
+  static constexpr std::chrono::seconds kLeastBoundTime{10};
 
   static Derived kind_of(const std::string& path) { return path.ends_with(".html") ? Derived::page : path.ends_with(".svg") ? Derived::svg : Derived::charts; }
 
@@ -82,10 +88,13 @@ class StatsCommand final : public Command {
     limits.progress->phase = "counting";
     const History& history = loaded->history;
     const BaseRelations relations(history);
-    const std::optional<Staleness> staleness = measure_staleness(relations);
-    const Atomicity atomicity = staleness ? decide_atomicity(relations, limits) : Atomicity{};
-    if (plots) plot(input.path, history, staleness, *plots, console);
-    return statistics_text(input.path, history, statistics_of(history), staleness, atomicity, palette);
+    MeasuredHistory measured{.statistics = statistics_of(history), .staleness = measure_staleness(relations)};
+    if (measured.staleness) measured.atomicity = decide_atomicity(relations, limits);
+    Limits bounded = limits;
+    bounded.time = limits.time.value_or(kLeastBoundTime);
+    measured.asynchrony = measure_asynchrony(history, bounded);
+    if (plots) plot(input.path, history, measured.staleness, *plots, console);
+    return json_ ? statistics_json(input.path, history, measured) + "\n" : statistics_text(input.path, history, measured, palette);
   }
 
   void plot(const std::string& path, const History& history, const std::optional<Staleness>& staleness, OutputFile& file, Console& console) const {
@@ -112,6 +121,7 @@ class StatsCommand final : public Command {
 
   InputOptions input_;
   std::string report_, trace_, unit_;
+  bool json_ = false;
   LimitOptions limits_;
   ColourOption colour_;
 };

@@ -12,6 +12,7 @@
 #include "adapters/formats/lecture/notation.hpp"
 #include "adapters/formats/lecture/pieces.hpp"
 #include "checker/explain/describe.hpp"
+#include "src/judgement/asynchrony.hpp"
 #include "src/text/words.hpp"
 
 namespace clio::draw {
@@ -115,6 +116,11 @@ std::string transaction_story(const History& history, const History& texts, OpId
   return printable(text) + (piece.whole.empty() ? piece.text : piece.whole);
 }
 
+std::string model_with_bound(const History& history, const Model& model) {
+  const std::string bound = bound_text(history, model);
+  return std::string(model.id) + (bound.empty() ? "" : " (" + bound + ")");
+}
+
 /// The piece and the part of an operation.
 std::pair<std::size_t, std::size_t> place_of(const History& history, OpId op) {
   const TxnId txn = history.transaction(op);
@@ -133,7 +139,8 @@ Result<Picture, std::string> picture_of(const History& history) { return lanes_a
 Result<Picture, std::string> picture_of(const History& history, const Model& model, const Counterexample& counterexample, bool whole) {
   std::vector<OpId> all(history.size());
   for (std::size_t i = 0; i < all.size(); ++i) all[i] = id_at<OpId>(i);
-  const SubHistory drawn = sub_history(history, whole ? all : counterexample.operations);
+  const Excerpt excerpt = whole ? Excerpt{.operations = std::move(all)} : excerpt_of(history, model, counterexample, kPiecesMax);
+  const SubHistory drawn = sub_history(history, excerpt.operations);
   Result<Picture, std::string> picture = lanes_and_pieces(drawn.history, whole);
   if (!picture) return picture;
   if (whole) {
@@ -143,7 +150,8 @@ Result<Picture, std::string> picture_of(const History& history, const Model& mod
       });
     }
   }
-  picture->caption = std::string(model.id) + " is violated: " + name_of(counterexample);
+  if (excerpt.updates_left_out > 0) picture->notes.push_back("not drawn: " + counted(excerpt.updates_left_out, "update") + " of the counterexample");
+  picture->caption = model_with_bound(history, model) + " is violated: " + name_of(counterexample);
   picture->sentence = printable(counterexample.explanation);
   const auto in_picture = [&](OpId op) {
     const auto found = std::lower_bound(drawn.origin.begin(), drawn.origin.end(), op);
@@ -164,7 +172,7 @@ Result<Picture, std::string> picture_of_witness(const History& history, const Ve
   Result<Picture, std::string> picture = lanes_and_pieces(history);
   if (!picture) return picture;
   const bool transactions = judged_over_transactions(*verdict.model, history.transactional());
-  picture->caption = std::string(verdict.model->id) + " holds in the order of the numbers" + (verdict.model->scope == Scope::per_key && history.key_count() > 1 ? ", key by key" : "") +
+  picture->caption = model_with_bound(history, *verdict.model) + " holds in the order of the numbers" + (verdict.model->scope == Scope::per_key && history.key_count() > 1 ? ", key by key" : "") +
                      (verdict.snapshots.empty() ? "" : ", that of the commits; each transaction reads from a snapshot");
   const std::optional<History> shorter = with_short_values(history);
   const std::vector<std::string> states = states_after(history, verdict.witness, transactions);

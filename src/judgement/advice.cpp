@@ -58,7 +58,7 @@ class Hardness {
 
   /// Whether the model takes a search even if all values are distinct.
   [[nodiscard]] bool always_searched(const Model& model) const {
-    if (takes_values_out()) return model != kLinearizable;
+    if (takes_values_out()) return model != kLinearizable && model.change == Change::none;
     if (model.sees == Visibility::prefix || model.sees == Visibility::snapshot) return true;
     const bool one_order = model.agreed_by == Agreement::everyone && model.sees == Visibility::arbitrated_before;
     return one_order && model.scope != Scope::per_key && history_.key_count() > 1;

@@ -11,6 +11,7 @@
 #include "checker/support/async.hpp"
 #include "checker/validate/validate.hpp"
 #include "src/judgement/advice.hpp"
+#include "src/judgement/asynchrony.hpp"
 #include "src/judgement/out_of_memory.hpp"
 
 namespace clio {
@@ -43,6 +44,8 @@ void warn(Judgement& judgement, const Question& question, std::vector<LintFindin
     if (finding.rule == "repeated-values" && open == judgement.verdicts.size()) continue;
     if (finding.rule != "no-operations") judgement.warnings.push_back(std::move(finding.message));
   }
+  if (!question.warn) return;
+  for (std::string& warning : warnings_beside_eventual(judgement)) judgement.warnings.push_back(std::move(warning));
 }
 
 /// k = 1 is linearizability, which may be known already, or known to be beyond the limits. A measure beside the verdicts gets less than
@@ -65,13 +68,8 @@ Atomicity atomicity_of(const Judgement& judgement, const BaseRelations& relation
 /// theirs is, too. Where nobody asked for that row, it is decided for this alone: mostly the few operations that violate ours violate
 /// theirs, and else it may take as long as ours did.
 void compare_with_elle(Judgement& judgement, const BaseRelations& relations, const Question& question) {
-  const auto verdict_on = [&](const Model& model) {
-    const auto found =
-        std::find_if(judgement.verdicts.begin(), judgement.verdicts.end(), [&](const Verdict& verdict) { return *verdict.model == model; });
-    return found == judgement.verdicts.end() ? nullptr : &*found;
-  };
   const auto holds = [&](const Model& theirs, const Verdict& ours) {
-    if (const Verdict* known = verdict_on(theirs)) return known->answer == Answer::satisfied;
+    if (const Verdict* known = verdict_on(judgement, theirs)) return known->answer == Answer::satisfied;
     Limits limits = question.options.limits;
     const std::chrono::nanoseconds patience = std::max<std::chrono::nanoseconds>(ours.spent, std::chrono::milliseconds(100));
     limits.time = limits.time ? std::min(*limits.time / 4, patience) : patience;
@@ -87,10 +85,10 @@ void compare_with_elle(Judgement& judgement, const BaseRelations& relations, con
     const Model *ours, *theirs;
     std::string_view class_of_adya, name;
   };
-  for (const Pair& pair :
-       {Pair{verdict_on(kSerializable) != nullptr ? &kSerializable : &kStrictSerializable, &kAdyaSerializable, "PL-3", "serializable"},
-        Pair{&kSnapshotIsolation, &kAdyaSnapshotIsolation, "PL-SI", "snapshot isolation"}}) {
-    const Verdict* ours = verdict_on(*pair.ours);
+  for (const Pair& pair : {Pair{verdict_on(judgement, kSerializable) != nullptr ? &kSerializable : &kStrictSerializable, &kAdyaSerializable,
+                                "PL-3", "serializable"},
+                           Pair{&kSnapshotIsolation, &kAdyaSnapshotIsolation, "PL-SI", "snapshot isolation"}}) {
+    const Verdict* ours = verdict_on(judgement, *pair.ours);
     if (!question.warn || ours == nullptr || ours->answer != Answer::violated || !holds(*pair.theirs, *ours)) continue;
     judgement.warnings.push_back(std::string(pair.ours->id) + " is violated, but " + std::string(pair.theirs->id) + " (" +
                                  std::string(pair.class_of_adya) + ") holds, and that is what Elle and its users call " +

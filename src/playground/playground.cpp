@@ -1,6 +1,7 @@
 // Tested by tests/playground/.
 #include "src/playground/playground.hpp"
 
+#include <algorithm>
 #include <charconv>
 #include <new>
 #include <nlohmann/json.hpp>
@@ -13,6 +14,7 @@
 #include "adapters/formats/lecture/lecture.hpp"
 #include "adapters/input/input_text.hpp"
 #include "adapters/text/shell_word.hpp"
+#include "src/judgement/asynchrony.hpp"
 #include "src/judgement/judgement.hpp"
 #include "src/report/html/document.hpp"
 #include "src/report/json.hpp"
@@ -34,6 +36,20 @@ Question question() {
   question.options.limits.explain_time = std::chrono::seconds(1);
   question.measure_staleness = true;
   return question;
+}
+
+/// Nobody can ask for regular here, so it is judged too if the history has a bound, has final reads, or expects something of it.
+Judgement with_regular(Judgement judgement) {
+  if (!judgement.judged()) return judgement;
+  const History& history = judgement.history();
+  const auto& expected = history.header().expect;
+  const bool wanted = verdict_on(judgement, kBoundedStaleness) != nullptr || verdict_on(judgement, kEventual) != nullptr ||
+                      std::any_of(expected.begin(), expected.end(), [](const auto& one) { return one.first == kRegular.id; });
+  if (!wanted || !not_applicable(history, kRegular).empty()) return judgement;
+  judgement.verdicts.push_back(check(history, kRegular, question().options));
+  judgement.strongest = strongest(history, judgement.verdicts);
+  judgement.weakest_violated = weakest_violated(history, judgement.verdicts);
+  return judgement;
 }
 
 std::string problem(const InputError& error) {
@@ -109,7 +125,7 @@ std::string answer_typed(std::string_view text) {
   const HistoryOrErrors history = read_notation(text, places);
   if (!history) return problem(history.error().front());
   if (history->size() > kOperationsMax) return too_large({}, history->size());
-  const Judgement judgement = judge({}, *history, question());
+  const Judgement judgement = with_regular(judge({}, *history, question()));
   return answer(judgement, {{"text", text}, {"operations", operations_json(places)}});
 }
 
@@ -119,7 +135,7 @@ std::string answer_file(std::string_view name, std::string_view bytes) {
   if (!loaded) return problem(loaded.error().front());
   if (loaded->history.size() > kOperationsMax) return too_large(name, loaded->history.size());
   const OrderedJson beside = editable(*loaded, bytes);
-  return answer(judge(std::string(name), std::move(loaded), question()), beside);
+  return answer(with_regular(judge(std::string(name), std::move(loaded), question())), beside);
 }
 
 }  // namespace

@@ -65,6 +65,20 @@ std::string_view text_of(Agreement agreement) {
   return {};
 }
 
+/// What a row asks, by its columns.
+std::string definition_text(const Model& model) {
+  switch (model.change) {
+    case Change::none: break;
+    case Change::each_read_alone: return "linearizable with each read alone; per key; needs times; any object with reads";
+    case Change::reads_earlier: return "linearizable with the calls of reads moved earlier; per key; needs times and a bound (--staleness); any object with reads";
+    case Change::settled: return "linearizable with the ok updates before the final reads, in any order; per key; needs final reads (marks or --settled-after); any object with reads, and queues";
+  }
+  return "a read must see " + text_of(model) + "; arb extends " + std::string(text_of(model.extends)) + "; agreed by " + std::string(text_of(model.agreed_by)) + "; " +
+         (model.scope == Scope::per_key ? "per key" : "over all keys") + (model.needs_times ? "; needs times" : "") +
+         (model.unit == Unit::operation ? "" : model.unit == Unit::transaction ? "; over transactions" : "; over operations or transactions") + "; " +
+         std::string(text_of(model.judged));
+}
+
 /// Implications that no two others compose.
 std::vector<Implication> direct_implications() {
   std::vector<Implication> direct;
@@ -158,14 +172,10 @@ std::string catalogue_text(const Palette& palette) {
   for (const Model* model : catalogue()) {
     if (model == operation_models().front()) text += palette.strong("Over operations") + "\n";
     if (*model == kStrictSerializable) text += "\n" + palette.strong("Over transactions (with those above that are over either)") + "\n";
+    if (model == asynchronous_models().front()) text += "\n" + palette.strong("What asynchronous stores promise (over operations)") + "\n";
     text += palette.strong(model->id) + palette.faint("  " + std::string(model->title) + " (" + std::string(model->cite) + ")") + "\n  " +
             std::string(model->meaning) + "\n";
-    text += palette.faint("  a read must see " + text_of(*model) + "; arb extends " +
-                          std::string(text_of(model->extends)) + "; agreed by " + std::string(text_of(model->agreed_by)) + "; " +
-                          (model->scope == Scope::per_key ? "per key" : "over all keys") + (model->needs_times ? "; needs times" : "") +
-                          (model->unit == Unit::operation ? "" : model->unit == Unit::transaction ? "; over transactions" : "; over operations or transactions") + "; " +
-                          std::string(text_of(model->judged))) +
-            "\n";
+    text += palette.faint("  " + definition_text(*model)) + "\n";
   }
   text += "\n" + palette.strong("What implies what") + "\n" + indented(lattice_text(), "  ") + "\n";
   text += "\n" + palette.strong("Objects that ship with Clio, beside register, counter, set, queue, stack, list, mutex and text (docs/objects.md)") + "\n" + objects_text();

@@ -6,6 +6,8 @@
 #include "adapters/json/shallow_json.hpp"
 #include "checker/models/aliases.hpp"
 #include "checker/models/anomalies.hpp"
+#include "src/report/asynchrony_report.hpp"
+#include "src/report/statistics_json.hpp"
 #include "src/text/words.hpp"
 
 namespace clio {
@@ -44,21 +46,16 @@ OrderedJson violation_json(const Judgement& judgement, const Counterexample& cou
 
 OrderedJson verdict_json(const Judgement& judgement, const Verdict& verdict, const JsonOptions& options) {
   OrderedJson json{{"model", verdict.model->id}, {"verdict", name_of(verdict.answer)}, {"seconds", seconds(verdict.spent)}};
+  const Header& header = judgement.history().header();
+  if (*verdict.model == kBoundedStaleness && header.staleness) json["bound"] = duration_json(*header.staleness, header.time_unit);
   if (verdict.answer == Answer::unknown) json["reason"] = verdict.reason;
   else if (!verdict.engine.empty()) json["method"] = verdict.engine;
   if (!verdict.unchecked.empty()) json["unchecked"] = verdict.unchecked;
   if (verdict.counterexample) json["violation"] = violation_json(judgement, *verdict.counterexample);
-  const bool ordered = *verdict.model == kLinearizable || *verdict.model == kSequential;
+  const bool ordered = *verdict.model == kLinearizable || *verdict.model == kSequential || (*verdict.model == kBoundedStaleness && !verdict.witness.empty());
   const bool transactions = judged_over_transactions(*verdict.model, judgement.history().transactional());
   if (options.witness && verdict.answer == Answer::satisfied && (ordered || (transactions && !verdict.witness.empty()))) json["witness"] = ids(judgement, verdict.witness);
   if (json.contains("witness") && !verdict.snapshots.empty()) json["snapshots"] = verdict.snapshots;
-  return json;
-}
-
-OrderedJson staleness_json(const Staleness& staleness, const Atomicity& atomicity) {
-  OrderedJson json{{"versions_max", staleness.versions_max}, {"time_max", staleness.time_max}, {"versions", OrderedJson::object()}};
-  for (const auto& [versions, reads] : staleness.versions) json["versions"][std::to_string(versions)] = reads;
-  if (atomicity.k != Atomicity::Bound::undecided) json["k"] = static_cast<int>(atomicity.k);
   return json;
 }
 
@@ -146,6 +143,9 @@ std::string judgement_json(const Judgement& judgement, const JsonOptions& option
   if (!judgement.read_as.empty()) json["read_as"] = judgement.read_as;
   if (!judgement.warnings.empty()) json["warnings"] = judgement.warnings;
   if (judgement.staleness) json["staleness"] = staleness_json(*judgement.staleness, judgement.atomicity);
+  if (const Verdict* eventual = verdict_on(judgement, kEventual); eventual != nullptr && eventual->applies) {
+    add_asynchrony(json, history, {.lost = lost_writes(history), .duplicates = duplicate_dequeues(history)});
+  }
   json["results"] = OrderedJson::array();
   for (const Verdict& verdict : judgement.verdicts) json["results"].push_back(verdict_json(judgement, verdict, options));
   if (const auto advice = advice_on(history, judgement.verdicts, options.longer_search)) json["advice"] = json_of(*advice);
@@ -176,7 +176,8 @@ std::string catalogue_json() {
                               {"meaning", model->meaning},
                               {"unit", model->unit == Unit::operation ? "operation" : model->unit == Unit::transaction ? "transaction" : "either"},
                               {"needs_times", model->needs_times},
-                              {"any_object", model->judged == Judged::any_object}});
+                              {"any_object", model->judged == Judged::any_object && model->change == Change::none}});
+    if (model->change != Change::none) json["models"].back()["asynchronous"] = true;
   }
   for (const Implication& step : implications()) {
     json["implications"].push_back({{"stronger", step.stronger->id}, {"weaker", step.weaker->id}, {"needs_gaps", step.needs_gaps}});

@@ -117,7 +117,7 @@ Result<MergedVerdicts, std::string> merged_verdicts(const std::vector<std::pair<
   if (const auto pair = pair_that_differs(shares, "options_digest")) {
     return Unexpected(*pair +
                       " were made with different options; expected the same --format, --object (and script), --initial, --columns, "
-                      "--read-nil, --fail-cas and slice");
+                      "--read-nil, --fail-cas, --staleness, --settled-after and slice");
   }
   std::vector<std::pair<Shard, std::string>> places;
   for (const Share& share : shares) places.emplace_back(share.shard, share.place);
@@ -140,6 +140,9 @@ Result<MergedVerdicts, std::string> merged_verdicts(const std::vector<std::pair<
     const std::size_t rank = rank_of(result);
     const Answer answer = kAnswers.at(rank);
     if (answer != Answer::satisfied) result["shard"] = text_of(worst->shard);
+    const auto bounded = [&](const Share& share) { return share.json.at("operations") != 0 && result_of(share).contains("bound"); };
+    if (const auto one = std::find_if(shares.begin(), shares.end(), bounded); one != shares.end())
+      result["bound"] = result_of(*one).at("bound");
     double seconds = 0;
     for (const Share& share : shares) seconds += result_of(share).value("seconds", 0.0);
     result["seconds"] = seconds;
@@ -152,7 +155,9 @@ Result<MergedVerdicts, std::string> merged_verdicts(const std::vector<std::pair<
     }
     merged.outcome = worse(merged.outcome, kOutcomes.at(rank));
     const std::string model = result.at("model"), by_shard = answer == Answer::satisfied ? "" : ", by shard " + text_of(worst->shard);
-    merged.text += "  " + Palette().sign(answer) + " " + model + "  " + std::string(name_of(answer)) + by_shard + "\n";
+    merged.text += "  " + Palette().sign(answer) + " " + model + "  " + std::string(name_of(answer)) + by_shard;
+    if (result.contains("bound")) merged.text += ", bound " + result.at("bound").at("text").get<std::string>();
+    merged.text += "\n";
     if (result.contains("violation")) reasons += "\n  " + model + ": " + result.at("violation").value("explanation", std::string()) + "\n";
     if (result.contains("reason")) reasons += "\n  " + model + ": " + result.at("reason").get<std::string>() + "\n";
     json["results"].push_back(std::move(result));

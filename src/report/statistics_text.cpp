@@ -5,6 +5,7 @@
 
 #include "adapters/lint.hpp"
 #include "checker/history/user_object.hpp"
+#include "src/report/asynchrony_report.hpp"
 #include "src/text/words.hpp"
 
 namespace clio {
@@ -103,8 +104,8 @@ std::string k_text(const Atomicity& atomicity) {
 
 }  // namespace
 
-std::string statistics_text(const std::string& path, const History& history, const Statistics& statistics,
-                            const std::optional<Staleness>& staleness, const Atomicity& atomicity, const Palette& palette) {
+std::string statistics_text(const std::string& path, const History& history, const MeasuredHistory& measured, const Palette& palette) {
+  const auto& [statistics, staleness, atomicity, asynchrony] = measured;
   std::string text = palette.strong(printable(path));
   if (!history.header().name.empty()) text += palette.faint("  " + printable(history.header().name));
   text += "\n" + row(palette, "operations", outcomes(statistics.by_status));
@@ -119,6 +120,9 @@ std::string statistics_text(const std::string& path, const History& history, con
   const bool places = times_are_places(history);
   text += places ? row(palette, "times", "none: the order of the file stands for them") : history.timed() ? times(palette, statistics, history.transactional()) : row(palette, "times", "none");
   if (staleness) text += staleness_rows(palette, *staleness, places) + row(palette, "k-atomicity", k_text(atomicity));
+  for (const NumberText& number : asynchrony_text(history, asynchrony)) {
+    for (std::size_t i = 0; i < number.lines.size(); ++i) text += row(palette, i == 0 ? number.label : "", printable(number.lines[i]));
+  }
   return text;
 }
 

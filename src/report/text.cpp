@@ -9,6 +9,7 @@
 #include "checker/history/user_object.hpp"
 #include "src/draw/renderers.hpp"
 #include "src/judgement/advice.hpp"
+#include "src/judgement/asynchrony.hpp"
 #include "src/judgement/violations.hpp"
 #include "src/text/words.hpp"
 
@@ -33,9 +34,10 @@ std::string sizes(const History& history) {
   return text;
 }
 
-std::string verdict_line(const Verdict& verdict, std::size_t name_width, const Palette& palette) {
+std::string verdict_line(const History& history, const Verdict& verdict, std::size_t name_width, const Palette& palette) {
   std::string line = "  " + palette.sign(verdict.answer) + " " + padded(verdict.model->id, name_width) + "  " +
                      palette.of(verdict.answer, padded(name_of(verdict.answer), 9)) + "  " + palette.faint(duration_text(verdict.spent));
+  if (const std::string bound = bound_text(history, *verdict.model); !bound.empty()) line += "  " + bound;
   if (verdict.answer == Answer::unknown) line += "  " + verdict.reason;
   if (!verdict.unchecked.empty()) line += "  not checked again: " + verdict.unchecked;
   return line + "\n";
@@ -73,8 +75,8 @@ std::string edge_text(const Judgement& judgement, const Edge& edge, const ShortV
   return text;
 }
 
-std::string operations_text(const Judgement& judgement, const Counterexample& counterexample, const TextOptions& options) {
-  const std::vector<OpId>& operations = counterexample.operations;
+std::string operations_text(const Judgement& judgement, const Excerpt& excerpt, const TextOptions& options) {
+  const std::vector<OpId>& operations = excerpt.operations;
   const std::size_t shown = std::min(operations.size(), kListedOperationsMax);
   std::string list = operations.size() == 1 ? "operation " : "operations ";
   for (std::size_t begin = 0, end = 0; begin < shown; begin = end) {  // those of one line together
@@ -85,6 +87,7 @@ std::string operations_text(const Judgement& judgement, const Counterexample& co
     list += (begin == 0 ? "" : ", ") + listed(ids) + in_line(line);
   }
   if (shown < operations.size()) list += " and " + std::to_string(operations.size() - shown) + " more";
+  if (excerpt.updates_left_out > 0) list += ", and " + counted(excerpt.updates_left_out, "update") + ", which --json lists";
   return options.palette.faint(wrapped(list, options.width, "    ")) + "\n";
 }
 
@@ -113,11 +116,11 @@ Result<std::string, std::string> picture_text(const Judgement& judgement, const 
 }
 
 /// The counterexample in lecture notation, and its cycle edge by edge.
-std::string notation_text(const Judgement& judgement, const Counterexample& counterexample, const TextOptions& options) {
+std::string notation_text(const Judgement& judgement, const Counterexample& counterexample, const Excerpt& excerpt, const TextOptions& options) {
   std::string text;
-  if (counterexample.operations.size() <= kDrawnOperationsMax) {
-    const std::string drawing = draw_lecture(sub_history(judgement.history(), counterexample.operations).history);
-    const std::string letters = legend(judgement.history(), counterexample.operations);
+  if (excerpt.operations.size() <= kDrawnOperationsMax) {
+    const std::string drawing = draw_lecture(sub_history(judgement.history(), excerpt.operations).history);
+    const std::string letters = legend(judgement.history(), excerpt.operations);
     if (!drawing.empty()) text += "\n" + indented(drawing, "      ") + "\n";
     if (!drawing.empty() && !letters.empty()) text += "      " + options.palette.faint(letters) + "\n";
     if (!drawing.empty()) text += "\n";
@@ -137,12 +140,13 @@ std::string violation_text(const Judgement& judgement, const TellingViolation& v
   if (!violation.implied.empty()) text += options.palette.faint(", and with it " + listed_ids(violation.implied));
   text += "\n";
   if (!counterexample.explanation.empty()) text += wrapped(counterexample.explanation, options.width, "    ") + "\n";
+  const Excerpt excerpt = excerpt_of(judgement.history(), *models.front(), counterexample, kDrawnOperationsMax);
   const bool with_arrows = options.picture && !counterexample.cycle.empty();
   const Result<std::string, std::string> picture = with_arrows ? picture_text(judgement, *models.front(), counterexample, options) : Result<std::string, std::string>(std::string());
-  text += with_arrows && picture ? "\n" + *picture + "\n" : notation_text(judgement, counterexample, options);
+  text += with_arrows && picture ? "\n" + *picture + "\n" : notation_text(judgement, counterexample, excerpt, options);
   if (!picture) text += options.palette.faint(wrapped(picture.error(), options.width, "    ")) + "\n";
   if (counterexample.cause) text += wrapped("cause: " + *counterexample.cause, options.width, "    ") + "\n";
-  text += operations_text(judgement, counterexample, options);
+  text += operations_text(judgement, excerpt, options);
   if (!counterexample.degraded.empty())
     text += options.palette.doubtful(wrapped("degraded: " + counterexample.degraded, options.width, "    ")) + "\n";
   return text;
@@ -199,9 +203,9 @@ std::string head_text(const Judgement& judgement, const TextOptions& options) {
   return title_text(judgement, options.palette) + "  " + sizes(judgement.history()) + "\n";
 }
 
-std::string verdict_text(const Verdict& verdict, const TextOptions& options) {
+std::string verdict_text(const History& history, const Verdict& verdict, const TextOptions& options) {
   constexpr std::size_t kNameWidth = 22;  // of the longest
-  return verdict_line(verdict, kNameWidth, options.palette);
+  return verdict_line(history, verdict, kNameWidth, options.palette);
 }
 
 std::string judgement_text(const Judgement& judgement, const TextOptions& options) {
@@ -210,7 +214,7 @@ std::string judgement_text(const Judgement& judgement, const TextOptions& option
   for (const Verdict& verdict : judgement.verdicts) name_width = std::max(name_width, verdict.model->id.size());
   for (const Verdict& verdict : judgement.verdicts) {
     const bool told = std::any_of(options.told.begin(), options.told.end(), [&](const Told& one) { return one.model == verdict.model && one.answer == verdict.answer; });
-    if (!told) text += options.told.empty() ? verdict_line(verdict, name_width, options.palette) : verdict_text(verdict, options);
+    if (!told) text += options.told.empty() ? verdict_line(judgement.history(), verdict, name_width, options.palette) : verdict_text(judgement.history(), verdict, options);
   }
   if (judgement.verdicts.size() > 1) text += boundary_text(judgement, options.palette);
   for (const TellingViolation& violation : telling_violations(judgement)) {

@@ -34,7 +34,7 @@ struct TextOptions {
 /// Its first lines: name and sizes. Of the judgement no more than path and history count.
 [[nodiscard]] std::string head_text(const Judgement& judgement, const TextOptions& options);
 /// The line of one verdict, alone.
-[[nodiscard]] std::string verdict_text(const Verdict& verdict, const TextOptions& options);
+[[nodiscard]] std::string verdict_text(const History& history, const Verdict& verdict, const TextOptions& options);
 
 /// A few lines for one history of many: its name and what it says of itself, the strongest models that hold, the weakest that are violated and one sentence why.
 /// Precondition: judgement.judged(), without asking for particular models.

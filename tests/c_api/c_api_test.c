@@ -157,6 +157,25 @@ static void objects_of_the_callers_are_judged(void) {
   clio_free_object(NULL);
 }
 
+static void durations_are_given_when_a_history_is_loaded(void) {
+  const char *text = "P1: W(x)1\nP2:        R(x)- R(x)1\n";
+  clio_history *history = NULL;
+  char *said = NULL;
+  clio_reading reading = {.format = "lecture", .staleness = "3", .settled_after = "5"};
+  EXPECT(clio_load_text_with(&reading, text, strlen(text), &history, &said) == CLIO_OK);
+  EXPECT(clio_check(history, "bounded-staleness,eventual", NULL, &said) == CLIO_OK);
+  EXPECT(contains(said, "\"bound\":{\"time\":3,") && !contains(said, "changes no verdict"));
+  clio_free_text(said);
+  EXPECT(clio_check(history, "eventual", NULL, &said) == CLIO_OK && contains(said, "--staleness changes no verdict"));
+  clio_free_text(said);
+  clio_free_history(history);
+  reading.staleness = "soon";
+  EXPECT(clio_load_text_with(&reading, text, strlen(text), &history, &said) == CLIO_UNUSABLE);
+  EXPECT(history == NULL && contains(said, "staleness: found \"soon\""));
+  clio_free_text(said);
+  EXPECT(clio_load_file_with(NULL, NULL, &history, NULL) == CLIO_UNUSABLE);
+}
+
 static void *checks_of_one_thread(void *history) {
   intptr_t wrong = 0;
   for (int i = 0; i < CHECKS; ++i) {
@@ -187,6 +206,7 @@ int main(int argc, char **argv) {
   mistakes_are_answered();
   the_catalogue_is_printed();
   objects_of_the_callers_are_judged();
+  durations_are_given_when_a_history_is_loaded();
   several_threads_check_one_history(argv[1]);
   if (failures == 0) puts("the C interface does what clio.h says");
   return failures == 0 ? EXIT_SUCCESS : EXIT_FAILURE;

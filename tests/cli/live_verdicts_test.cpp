@@ -40,7 +40,8 @@ TEST(LiveVerdicts, ArePrintedAsTheyComeAfterAWhile) {
   live.decided(judgement, kSecond);
   const std::vector<Told> told = live.end();
   ASSERT_EQ(told.size(), 2u);
-  EXPECT_EQ(printed, head_text(judgement, options) + verdict_text(kFirst, options) + verdict_text(kSecond, options));
+  EXPECT_EQ(printed, head_text(judgement, options) + verdict_text(judgement.history(), kFirst, options) +
+                         verdict_text(judgement.history(), kSecond, options));
 
   // The report goes on from there; a verdict that has changed since is told again.
   judgement.verdicts = {{.model = &kLinearizable, .answer = Answer::violated}, {.model = &kCache, .answer = Answer::unknown}};

@@ -41,7 +41,7 @@ TEST(Nearest, KnowsAbbreviationsLongerFormsAndParts) {
 }
 
 TEST(Nearest, SaysNothingWhereNothingIsNear) {
-  for (const char* word : {"nonsense", "", "x", "-", "eventual"}) EXPECT_EQ(model_meant(word), "") << word;
+  for (const char* word : {"nonsense", "", "x", "-", "durable"}) EXPECT_EQ(model_meant(word), "") << word;
   EXPECT_EQ(model_meant(std::string(1'000'000, 'l')), "");
   EXPECT_EQ(meant("a", {}), "");
 }

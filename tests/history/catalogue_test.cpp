@@ -15,10 +15,11 @@ TEST(Catalogue, NamesEveryModelOnceAndFindsItByName) {
     EXPECT_FALSE(model->cite.empty());
     EXPECT_FALSE(model->meaning.empty());
   }
-  EXPECT_EQ(ids.size(), 20u);
+  EXPECT_EQ(ids.size(), 23u);
   EXPECT_EQ(operation_models().size(), 11u);
   EXPECT_EQ(transaction_models().size(), 14u);
-  EXPECT_EQ(model_named("eventual"), nullptr);
+  EXPECT_EQ(asynchronous_models().size(), 3u);
+  EXPECT_EQ(model_named("convergence"), nullptr);
 }
 
 TEST(Aliases, AreNamesOfTheRowsThatTheyAreExactly) {
@@ -30,6 +31,7 @@ TEST(Aliases, AreNamesOfTheRowsThatTheyAreExactly) {
   EXPECT_EQ(model_called("pl-2.99"), &kAdyaSerializable);
   EXPECT_EQ(model_called("PL-SI"), &kAdyaSnapshotIsolation);
   EXPECT_EQ(model_called("PL-2"), &kAdyaReadCommitted);
+  EXPECT_EQ(model_called("Delta-Atomic"), &kBoundedStaleness);
   EXPECT_EQ(model_called("Serializable"), nullptr);
   EXPECT_EQ(model_called(""), nullptr);
 }
@@ -71,6 +73,14 @@ TEST(Implications, OfLinearizableAreUsedOnlyWhereProcessesLeaveGaps) {
   EXPECT_FALSE(implies(kLinearizable, kSequential, false));
   EXPECT_FALSE(implies(kLinearizable, kPram, false));
   EXPECT_TRUE(implies(kSequential, kPram, false));
+}
+
+TEST(Implications, LeadToTheAsynchronousRowsFromLinearizableAndFromThemNowhere) {
+  for (const Model* row : asynchronous_models()) {
+    EXPECT_TRUE(implies(kLinearizable, *row, false)) << row->id;
+    EXPECT_FALSE(implies(kSequential, *row)) << row->id;
+    for (const Model* other : catalogue()) EXPECT_EQ(implies(*row, *other), other == row) << row->id << " and " << other->id;
+  }
 }
 
 TEST(Implications, NeverRunInACircle) {

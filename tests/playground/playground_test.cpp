@@ -48,6 +48,14 @@ TEST(Playground, GivesThePageThatAReportHas) {
   EXPECT_EQ(page, report);
 }
 
+TEST(Playground, JudgesRegularBesideTheOtherAsynchronousRows) {
+  const Json answer = typed("P1: W(x)1\nP2:        R(x)- R(x)1:final\n");
+  EXPECT_EQ(verdict(answer, "eventual"), "satisfied");
+  EXPECT_EQ(verdict(answer, "regular"), "violated");
+  EXPECT_EQ(verdict(answer, "bounded-staleness"), "not-asked");
+  EXPECT_EQ(verdict(typed("P1: W(x)1 R(x)1\n"), "regular"), "no such model");
+}
+
 TEST(Playground, SaysWhereOperationsStand) {
   const std::string text = "# object: register\nP\u00e4: W(\u00e9)\u00fc--  C(x)1>2:no?\nP2: [W(x)10 R(x)] ?\n";
   const Json wrong = typed(text);

@@ -381,6 +381,16 @@ class JudgingTest(ClioTest):
         self.assertFalse(clio.check(untimed, "linearizable"))
         self.assertEqual(clio.check(untimed, ["linearizable", "sequential"]).answer, "unknown")
 
+    def test_a_staleness_bound_and_the_time_to_settle(self):
+        late = [{"clio": 1, "time_unit": "ms"},
+                {"process": 0, "op": "write", "key": "x", "value": 1, "call": 0, "return": 5},
+                {"process": 1, "op": "read", "key": "x", "value": None, "call": 25, "return": 30},
+                {"process": 1, "op": "read", "key": "x", "value": 1, "call": 2005, "return": 2010}]
+        for bound, answer in (("20ms", "satisfied"), (19.5, "violated"), (0, "violated")):
+            self.assertEqual(self.answers(late, ["bounded-staleness"], staleness=bound)[0][1], answer)
+        self.assertEqual(self.answers(late, settled_after="2s")[-1][:2], ("eventual", "satisfied"))
+        self.assertIn('found "soon"', self.answers(late, ["eventual"], settled_after="soon"))
+
     def test_an_answer_that_a_limit_left_unknown_has_advice(self):
         repeated = [{"process": i % 3, "op": "read" if i % 2 else "write", "key": "x", "value": 1} for i in range(600)]
         verdict = clio.check(repeated, "causal", timeout=1e-9)

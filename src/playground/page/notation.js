@@ -64,7 +64,8 @@ function stretched(text, place, columns) {
 function answered(text, place, operand, outcome) {
   return changed(text, place, (block) => {
     const body = bodyOf(block, place), from = place.value[0] - block.begin, to = place.value[1] - block.begin, length = block.letters.length;
-    const behind = outcome === undefined ? body.slice(to) : [...outcome, ...body.slice(to).join("").replace(/^(:no)?[?!]?/, "")];
+    const withOutcome = (_, final = "") => (outcome === ":no" ? outcome + final : final + outcome);
+    const behind = outcome === undefined ? body.slice(to) : [...body.slice(to).join("").replace(/^(?::no)?(:final)?[?!]?/, withOutcome)];
     block.letters = [...body.slice(0, from), ...operand, ...behind];
     while (length > body.length && block.letters.length < length) block.letters.push("-");
   });

@@ -141,7 +141,7 @@ class PlayPage extends HistoryPage {
   offer(op, focus) {
     const place = this.placeOf(op), { history, menu, timeline, text } = this;
     if (!place) return menu.hidePopover();
-    const operand = written(text, place.line, place.value), outcome = /^(:no|[?!])?/.exec(written(text, place.line, [place.value[1], place.value[1] + 3]))[0];
+    const operand = written(text, place.line, place.value), outcome = /^(:no|[?!])?/.exec(written(text, place.line, [place.value[1], place.value[1] + 7]).replace(/^:final/, ""))[0];
     const outcomes = OUTCOMES.filter(([mark]) => mark !== ":no" || "CH".includes(history.kind[op]));
     const button = (said, pressed, change, ...by) => h("button", { type: "button", "aria-pressed": pressed, onclick: () => text === this.hooks.written() && this.hooks.write(change(text, place, ...by)) }, said);
     const values = this.valuesFor(op), held = menu.contains(document.activeElement) ? document.activeElement.textContent : null;

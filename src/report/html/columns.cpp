@@ -210,8 +210,8 @@ std::string operation_columns(const History& history) {
   const std::size_t size = history.size();
   const Time base = history.timed() ? base_of(history) : 0;
   std::string kinds, outcomes;
-  Array process, key, value, expected, call, span, line, id, node, version, source, length;
-  bool has_expected = false, has_version = false, has_id = false;
+  Array process, key, value, expected, call, span, line, id, node, version, source, length, finals;
+  bool has_expected = false, has_version = false, has_id = false, has_final = false;
   Time call_before = base;
   std::int64_t line_before = 0, id_before = -1;
   for (std::size_t i = 0; i < size; ++i) {
@@ -219,6 +219,8 @@ std::string operation_columns(const History& history) {
     const bool called = history.kind(op) == Kind::call;
     kinds += called ? '*' : lecture::letter_of(history.object(), history.kind(op)).value_or('?');
     outcomes += outcome(history, op);
+    if (history.marked_final(op)) finals.number(static_cast<std::int64_t>(i));
+    has_final = has_final || history.marked_final(op);
     process.number(static_cast<std::int64_t>(index(history.process(op))));
     key.number(static_cast<std::int64_t>(index(history.key(op))));
     value.number(called ? value_of.text(call_text(history, op, ShortValues())) : value_of(history.value(op)));
@@ -285,6 +287,7 @@ std::string operation_columns(const History& history) {
   if (has_version) column("version", std::move(version));
   column("source", std::move(source));
   if (history.transactional()) column("transactions", std::move(length));
+  if (has_final) column("final", std::move(finals));
   if (has_initial) column("initial", std::move(initial));
   json += ",\"names\":{\"processes\":" + texts.list(processes.first, processes.second) + ",\"keys\":" + texts.list(keys.first, keys.second) +
           ",\"nodes\":" + texts.list(nodes.first, nodes.second) + ",\"values\":" + texts.list(value_of.begin(), texts.size()) + ",\"cut\":" + std::to_string(texts.cut()) + "}}";

@@ -12,6 +12,7 @@
 #include "checker/history/user_object.hpp"
 #include "src/draw/measures.hpp"
 #include "src/judgement/violations.hpp"
+#include "src/report/asynchrony_report.hpp"
 #include "src/report/html/columns.hpp"
 #include "src/report/html/shades.hpp"
 #include "src/report/json.hpp"
@@ -23,12 +24,13 @@ using OrderedJson = nlohmann::ordered_json;
 
 constexpr std::size_t kStaleReadsMax = 20'000;
 
-/// The models of the table by which a history like this is classified, and those that were asked besides.
+/// The models of the table by which a history like this is classified, those that were asked besides, and the asynchronous rows if one of them was.
 std::vector<const Model*> shown_models(const Judgement& judgement) {
   const auto family = judgement.history().transactional() ? transaction_models() : operation_models();
+  const bool asynchronous = std::any_of(judgement.verdicts.begin(), judgement.verdicts.end(), [](const Verdict& verdict) { return verdict.model->change != Change::none; });
   std::vector<const Model*> models;
   for (const Model* model : catalogue()) {
-    const bool of_the_family = std::find(family.begin(), family.end(), model) != family.end();
+    const bool of_the_family = model->change != Change::none ? asynchronous : std::find(family.begin(), family.end(), model) != family.end();
     const bool asked = std::any_of(judgement.verdicts.begin(), judgement.verdicts.end(), [&](const Verdict& verdict) { return *verdict.model == *model; });
     if (of_the_family || asked) models.push_back(model);
   }
@@ -60,6 +62,9 @@ class Page {
               {"figures", OrderedJson::array()}};
     for (const Figure& figure : extras_.figures) json["figures"].push_back({{"title", figure.title}, {"svg", figure.svg}});
     if (judgement_.staleness) json["staleness"] = staleness();
+    for (const NumberText& number : asynchrony_text(history_, measure_asynchrony(judgement_, extras_.limits))) {
+      json["numbers"].push_back({{"label", number.label}, {"lines", number.lines}});
+    }
     if (const auto advice = advice_on(history_, judgement_.verdicts, extras_.longer_search)) json["advice"] = json_of(*advice);
     if (!extras_.trace_problem.empty()) json["traceProblem"] = extras_.trace_problem;
     std::string text = json_line(json);
@@ -90,6 +95,8 @@ class Page {
       if (asked && verdict->answer == Answer::unknown) json["reason"] = verdict->reason;
       if (asked && !verdict->unchecked.empty()) json["unchecked"] = verdict->unchecked;
       if (!asked && judgement_.classified) json["reason"] = not_applicable(history_, *model);
+      if (!asked && judgement_.classified && model->change != Change::none && not_applicable(history_, *model).empty()) json["reason"] = "ask for it with -m " + std::string(model->id);
+      if (const std::string bound = bound_text(history_, *model); !bound.empty()) json["bound"] = bound;
       const auto among = [&](const std::vector<const Model*>& some) { return std::find(some.begin(), some.end(), model) != some.end(); };
       if (among(judgement_.strongest)) json["strongest"] = true;
       if (among(judgement_.weakest_violated)) json["weakest"] = true;

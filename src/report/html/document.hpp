@@ -29,6 +29,7 @@ struct PageExtras {
   std::vector<Figure> figures;
   std::vector<std::string> account;  ///< what led to the violation, event by event, where somebody has found that out
   std::string longer_search = {};    ///< the command that goes on with the models that stayed unknown; may be empty
+  Limits limits = {};                ///< the search for the least staleness bound stays within these, and within 2 s
 };
 
 /// Plots of what can be measured of the history: staleness, latency, throughput, availability, with the faults of its trace and the spans of its annotations shaded. Of few operations (fewer than kFiguresFrom) there

@@ -8,7 +8,7 @@ const FIELDS = {
   node: (history, op, word) => same(history.nodeText(op), word),
   id: (history, op, word) => String(history.id[op]) === word,
   line: (history, op, word) => String(history.line[op]) === word,
-  is: (history, op, word) => ({ o: "ok", n: "ok no", u: "unknown pending", f: "failed" })[history.outcome[op]].split(" ").some((one) => one.startsWith(word)) || (word === "stale" && history.stale.has(op)),
+  is: (history, op, word) => ({ o: "ok", n: "ok no", u: "unknown pending", f: "failed" })[history.outcome[op]].split(" ").some((one) => one.startsWith(word)) || (word === "stale" && history.stale.has(op)) || (word === "final" && history.final.has(op)),
 };
 
 function same(text, word) {

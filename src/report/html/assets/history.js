@@ -34,6 +34,7 @@ class History {
     for (const name of ["processes", "keys", "nodes", "values"]) this.names[name] = columns.names[name].map(shown);
     this.cut = columns.names.cut;
     this.initial = columns.initial || null;
+    this.final = new Set(columns.final);
     this.id = running(columns.id, n, -1, (i) => i);
     this.line = running(columns.line, n, 0, () => 0);
     this.byId = columns.id ? new Map(Array.from(this.id, (id, i) => [id, i])) : null;
@@ -143,13 +144,14 @@ class History {
   /** In lecture notation, without the process: "R(x)a", "C(x)1>2:no". */
   label(op) {
     const kind = this.kind[op], outcome = this.outcome[op], value = this.valueText(this.value[op]);
-    if (kind === "*") return isolated(value) + (outcome === "u" ? "?" : outcome === "f" ? "!" : "");
+    const end = (this.final.has(op) ? ":final" : "") + (outcome === "u" ? "?" : outcome === "f" ? "!" : "");
+    if (kind === "*") return isolated(value) + end;
     let text = `${kind}(${isolated(this.keyText(op))})`;
     if (kind === "C") text += `${isolated(this.valueText(this.expected[op]))}>${isolated(value)}`;
     else if (kind === "R") text += outcome !== "o" && value === "null" ? "" : this.isInitial(op) ? "-" : isolated(value);
     else if (kind === "Q" || kind === "O") text += outcome !== "o" && value === "null" ? "" : isolated(value);
     else if (kind !== "D" && kind !== "L" && kind !== "F") text += isolated(value);
-    return text + (outcome === "n" ? ":no" : outcome === "u" ? "?" : outcome === "f" ? "!" : "");
+    return text + (outcome === "n" ? ":no" : "") + end;
   }
   /** With its process: "P2 R(x)a". */
   full(op) {

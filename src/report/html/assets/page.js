@@ -117,7 +117,7 @@ class HistoryPage {
       accountOf(data),
       measuresOf(data));
 
-    replace(this.suggestions, ["is:unknown", "is:failed", "is:stale"].map((value) => h("option", { value })), history.names.keys.slice(0, 100).map((key) => h("option", { value: `key:${key}` })), history.names.processes.slice(0, 100).map((process) => h("option", { value: /\s/.test(process) ? `process:"${process}"` : `process:${process}` })));
+    replace(this.suggestions, ["is:unknown", "is:failed", "is:stale", ...(history.final.size ? ["is:final"] : [])].map((value) => h("option", { value })), history.names.keys.slice(0, 100).map((key) => h("option", { value: `key:${key}` })), history.names.processes.slice(0, 100).map((process) => h("option", { value: /\s/.test(process) ? `process:"${process}"` : `process:${process}` })));
     this.choices = {};
     replace(this.toolbar,
       this.violations.length ? this.choice("scope", "What is shown", [["core", `counterexample`], ["whole", `whole history`]], (value) => this.setScope(value)) : null,
@@ -501,7 +501,7 @@ function legend(page) {
   return h("div", { class: "legend" },
     swatch("write", kinds[0]), kinds[1] ? swatch("read", kinds[1]) : null,
     history.outcome.includes("u") ? swatch("open", "unknown: without end") : null, history.outcome.includes("f") ? swatch("failed", "failed") : null,
-    page.violations.length ? swatch("marked", "of the counterexample") : null, history.stale.size ? swatch("stale", "certainly stale") : null,
+    page.violations.length ? swatch("marked", "of the counterexample") : null, history.stale.size ? swatch("stale", "certainly stale") : null, history.final.size ? swatch("final", "marked final") : null,
     [...used].map((relation) => h("span", {}, relationMark(relation), relation)),
     page.trace ? [swatch("lost", "message lost"), swatch("late", "late"), swatch("fault", "fault"), swatch("leads", "leads")] : null);
 }

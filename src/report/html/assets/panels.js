@@ -5,7 +5,7 @@ function listOfModels(document, places) {
 }
 
 function chips(models, verdict) {
-  return h("span", { class: "chips" }, models.map((model) => h("span", { class: `chip ${verdict}` }, h("span", { "aria-hidden": "true" }, SIGN[verdict] + " "), model.id)));
+  return h("span", { class: "chips" }, models.map((model) => h("span", { class: `chip ${verdict}` }, h("span", { "aria-hidden": "true" }, SIGN[verdict] + " "), model.id, model.bound ? ` (${model.bound})` : null)));
 }
 
 function headline(document) {
@@ -28,7 +28,7 @@ function modelTable(document) {
       h("thead", {}, h("tr", {}, h("th", { scope: "col" }, "model"), h("th", { scope: "col" }, "verdict"), h("th", { scope: "col", class: "number" }, "time"))),
       h("tbody", {}, document.models.map((model) =>
         h("tr", {}, h("th", { scope: "row", title: model.meaning }, model.id),
-          h("td", { class: model.verdict }, `${SIGN[model.verdict]} ${SAID[model.verdict]}`, model.reason ? h("div", { class: "sub" }, quoted(shown(model.reason))) : null, model.unchecked ? h("div", { class: "sub" }, `not checked again: ${model.unchecked}`) : null),
+          h("td", { class: model.verdict }, `${SIGN[model.verdict]} ${SAID[model.verdict]}`, model.bound ? `, ${model.bound}` : null, model.reason ? h("div", { class: "sub" }, quoted(shown(model.reason))) : null, model.unchecked ? h("div", { class: "sub" }, `not checked again: ${model.unchecked}`) : null),
           h("td", { class: "number" }, model.seconds === undefined ? "" : model.seconds < 0.001 ? `${Math.round(model.seconds * 1e6)} µs` : model.seconds < 1 ? `${(model.seconds * 1e3).toPrecision(3)} ms` : `${model.seconds.toPrecision(3)} s`))))));
 }
 
@@ -82,7 +82,8 @@ function accountOf(document) {
 }
 
 function measuresOf(document) {
-  const { staleness } = document, parts = [];
+  const { staleness, numbers } = document, parts = [];
+  if (numbers) parts.push(h("dl", { class: "facts" }, numbers.map(({ label, lines }) => h("div", {}, h("dt", {}, label), h("dd", {}, lines.map((line, i) => h("div", { class: i ? "sub" : null }, quoted(shown(line)))))))));
   if (staleness) {
     const most = Math.max(1, ...staleness.versions.map(([, reads]) => reads));
     parts.push(
@@ -96,7 +97,7 @@ function measuresOf(document) {
   for (const figure of document.figures) {
     parts.push(h("figure", {}, h("img", { src: "data:image/svg+xml;charset=utf-8," + encodeURIComponent(figure.svg), alt: figure.title }), h("figcaption", {}, figure.title)));
   }
-  return parts.length ? h("section", { "aria-label": "Measures" }, h("h2", {}, document.figures.length ? "Measures" : "Staleness"), parts) : null;
+  return parts.length ? h("section", { "aria-label": "Measures" }, h("h2", {}, document.figures.length || numbers ? "Measures" : "Staleness"), parts) : null;
 }
 
 function share(part) {
@@ -114,6 +115,7 @@ function operationDetails(page, op) {
   if (history.kind[op] === "C") row("expected, new", quoted(history.valueText(history.expected[op])), ", ", quoted(history.valueText(history.value[op])));
   else if (!"DLF".includes(history.kind[op])) row(history.observes(op) && history.kind[op] !== "H" ? "returned" : "value", quoted(history.valueText(history.value[op])));
   row("outcome", history.outcomeText(op));
+  if (history.final.has(op)) row("marked final", "made after the store had time to settle");
   if (history.timed) row("from, to", `${history.time(history.call[op])}, ${isFinite(history.end[op]) ? `${history.time(history.end[op])} (${grouped(history.end[op] - history.call[op])})` : "never answered"}`);
   if (history.nodeText(op)) row("answered by", quoted(history.nodeText(op)), history.version && history.version[op] !== null ? `, which had applied version ${grouped(history.version[op])}` : null);
   if (history.transactional) {

@@ -463,6 +463,10 @@ class Timeline {
       c.moveTo(to - 8, y), c.lineTo(to, y), c.lineTo(to, y + 8);
       c.fill();
     }
+    if (history.final.has(op)) {  // a line below a final read
+      c.fillStyle = this.colours.accent;
+      c.fillRect(from, y + h - Math.min(3, h), Math.max(w - 1, 2), Math.min(3, h));
+    }
     if (history.kind[op] === "C" && w > 10) {  // reads and writes at once
       c.fillStyle = this.colours["read-line"];
       c.fillRect(from + 2, y + 2, 3, h - 4);
