@@ -17,9 +17,9 @@ HistoryOrErrors read_advised(const std::string& events, const ReadOptions& optio
 }
 
 TEST(JepsenAdvice, NamesTheShippedObjectThatHasTheOperations) {
-  const HistoryOrErrors history = read_advised(advised_operation("generate", "nil", "17"));
+  const HistoryOrErrors history = read_advised(advised_operation("resolve", "17", "17"));
   ASSERT_FALSE(history);
-  EXPECT_TRUE(history.error().front().message.ends_with("add --object ids")) << history.error().front().message;
+  EXPECT_TRUE(history.error().front().message.ends_with("add --object promise")) << history.error().front().message;
 }
 
 TEST(JepsenAdvice, AsksWhetherWritesAddWhereReadsAnswerVectors) {

@@ -183,12 +183,6 @@ TEST(JepsenHistory, AKeywordAndAStringOfOneNameAreNotMixed) {
             "0 found the keyword :x and the string \"x\" as values or keys; expected one of them, since both would be \"x\"\n");
 }
 
-TEST(JepsenHistory, BankAccountsAskForTheirObject) {
-  EXPECT_EQ(errors("{:process 0, :type :invoke, :f :transfer, :value {:from 0, :to 1, :amount 5}}"),
-            "1 found :transfer, as in a history of bank accounts; expected --object bank, and --initial with the first balances, "
-            "such as '{\"0\":10,\"1\":10}'\n");
-}
-
 TEST(JepsenHistory, RecognisesItselfByContent) {
   EXPECT_TRUE(recognises_jepsen_edn(kRegister));
   EXPECT_TRUE(recognises_jepsen_edn("#jepsen.history.Op{:type :invoke}"));

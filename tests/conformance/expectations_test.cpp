@@ -150,11 +150,6 @@ void expect_axe_tests(const Row& row) {
 void expect_row(const Row& row) {
   if (!verdicts_of(row).empty()) return expect_axe_tests(row);
   const auto loaded = load(row.root + "/" + row.file, nullptr, options_of(row));
-  if (row.file.find("/bank") != std::string::npos) {
-    ASSERT_FALSE(loaded) << row << ": bank accounts need --object bank";
-    EXPECT_NE(loaded.error().front().message.find("bank accounts"), std::string::npos) << loaded.error().front().message;
-    return;
-  }
   ASSERT_TRUE(loaded) << row << ": line " << loaded.error().front().line << ": " << loaded.error().front().message;
   EXPECT_EQ(loaded->format->id, format_of(row)) << row;
   EXPECT_FALSE(loaded->history.empty()) << row;

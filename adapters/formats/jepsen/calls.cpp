@@ -97,12 +97,7 @@ class CallReader {
   }
 
  private:
-  Value form(const Span& span) {
-    if (span.absent()) return {};
-    lexer_.restart(span.of(text_));
-    lexer_.next();
-    return plain_form(lexer_);
-  }
+  Value form(const Span& span) { return plain_value(span, text_, lexer_); }
 
   void add_further(const Log& log, std::uint32_t position, Value::Members& members) {
     auto member =
@@ -205,6 +200,13 @@ class CallReader {
 };
 
 }  // namespace
+
+Value plain_value(const Span& span, std::string_view text, edn::Lexer& lexer) {
+  if (span.absent()) return {};
+  lexer.restart(span.of(text));
+  lexer.next();
+  return plain_form(lexer);
+}
 
 HistoryOrErrors calls_of(Log log, std::string_view text, edn::Syntax syntax, Dialect dialect, const ReadOptions& options) {
   return CallReader(text, syntax, dialect, options).read(std::move(log));

@@ -13,4 +13,7 @@ namespace clio::jepsen {
 /// Precondition: options.object is set.
 [[nodiscard]] HistoryOrErrors calls_of(Log log, std::string_view text, edn::Syntax syntax, Dialect dialect, const ReadOptions& options);
 
+/// A form of the text as scripts get it: keywords are strings, and maps are objects. Null if it is absent.
+[[nodiscard]] Value plain_value(const Span& span, std::string_view text, edn::Lexer& lexer);
+
 }  // namespace clio::jepsen

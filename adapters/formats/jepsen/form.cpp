@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <map>
 #include <optional>
+#include <set>
 
 #include "adapters/formats/elle/transactions.hpp"
 #include "adapters/formats/jepsen/values.hpp"
@@ -45,7 +46,6 @@ class FormFinder {
   Result<Form, InputError> find(Dialect dialect) {
     Form form;
     if (dialect == Dialect::porcupine) return Form{.object = Object::text, .keys = Form::Keys::fields, .transactional = false};
-    if (auto bank = find_bank()) return Unexpected(*std::move(bank));
     if (log_.operations.empty()) return form;
     if (!log_.operations.front().key.absent()) form.keys = Form::Keys::fields;
     const bool under_keys = holds_transactions_under_keys();
@@ -57,7 +57,7 @@ class FormFinder {
     if (form.keys == Form::Keys::none) {
       const Result<bool, InputError> tuples = all_tuples();
       if (!tuples) return Unexpected(tuples.error());
-      if (*tuples) form.keys = Form::Keys::tuples;
+      if (*tuples && !reads_elements_without_key()) form.keys = Form::Keys::tuples;
     }
     form.object = object(form.keys == Form::Keys::tuples);
     form.versioned = form.object == Object::register_ && is_versioned(form.keys == Form::Keys::tuples);
@@ -68,24 +68,6 @@ class FormFinder {
   [[nodiscard]] bool has(Function function) const {
     return std::any_of(log_.operations.begin(), log_.operations.end(),
                        [&](const Recorded& recorded) { return recorded.function == function; });
-  }
-
-  std::optional<InputError> find_bank() {
-    const bool writes = std::any_of(log_.operations.begin(), log_.operations.end(),
-                                    [](const Recorded& r) { return r.function == Function::write || r.function == Function::cas; });
-    for (const Recorded& recorded : log_.operations) {
-      bool bank = recorded.function == Function::transfer;
-      if (!writes && recorded.function == Function::read && recorded.outcome == Outcome::ok && !recorded.answered.absent()) {
-        lexer_.restart(recorded.answered.of(text_));
-        bank |= lexer_.next() == Token::open && lexer_.bracket() == '{';
-      }
-      if (!bank) continue;
-      return InputError{recorded.line,
-                        "found " + (recorded.function == Function::transfer ? shown(recorded.name.of(text_)) : "a read of a map") +
-                            ", as in a history of bank accounts; expected --object bank, and --initial with the first balances, "
-                            "such as '{\"0\":10,\"1\":10}'"};
-    }
-    return std::nullopt;
   }
 
   bool is_transactional() {
@@ -194,6 +176,27 @@ class FormFinder {
     return without == 0 && (with != 0 || plain_keys);
   }
 
+  /// Whether the first read answers more than two plain values, where others add. That is a set's elements, and no [KEY VALUE].
+  bool reads_elements_without_key() {
+    const auto read = std::find_if(log_.operations.begin(), log_.operations.end(),
+                                   [](const Recorded& r) { return r.function == Function::read && r.outcome == Outcome::ok; });
+    return read != log_.operations.end() && seek_value(lexer_, read->answered, text_, true) && lexer_.depth() == 1 &&
+           lexer_.token() != Token::open && lexer_.skip() && lexer_.next() != Token::close && has(Function::add);
+  }
+
+  /// Whether the first adds repeat an integer. A counter's test does that, and a set's test does not.
+  bool repeats_amounts(bool tuples) {
+    constexpr std::size_t kAddsCompared = 64;
+    std::set<std::string_view> added;
+    for (const Recorded& recorded : log_.operations) {
+      if (recorded.function != Function::add) continue;
+      if (!seek_value(lexer_, recorded.asked, text_, tuples) || lexer_.token() != Token::number || !lexer_.integer()) return false;
+      if (!added.insert(recorded.asked.of(text_)).second) return true;
+      if (added.size() == kAddsCompared) break;
+    }
+    return false;
+  }
+
   Object object(bool tuples) {
     bool adds = false, increments = false;  // :add may be a set's
     for (const Recorded& recorded : log_.operations) {
@@ -225,7 +228,7 @@ class FormFinder {
       if (adds) return several ? Object::set : Object::counter;
       return several && lexer_.bracket() == '#' ? Object::set : Object::register_;
     }
-    return increments ? Object::counter : adds ? Object::set : Object::register_;
+    return increments || (adds && repeats_amounts(tuples)) ? Object::counter : adds ? Object::set : Object::register_;
   }
 
   /// The first read says it.

@@ -22,6 +22,7 @@
 #include "adapters/formats/jepsen/read_maps.hpp"
 #include "adapters/formats/jepsen/times.hpp"
 #include "adapters/formats/jepsen/values.hpp"
+#include "adapters/formats/jepsen/workloads.hpp"
 #include "adapters/formats/native/native_header.hpp"
 #include "adapters/formats/native/short_names.hpp"
 #include "adapters/names/names.hpp"
@@ -440,7 +441,12 @@ HistoryOrErrors jepsen::read_history(std::string_view text, Syntax syntax, Diale
 }
 
 HistoryOrErrors jepsen::history_of(Log log, std::string_view text, Syntax syntax, Dialect dialect, const ReadOptions& options) {
-  return options.object ? calls_of(std::move(log), text, syntax, dialect, options) : HistoryReader(text, syntax, dialect, options).read(std::move(log));
+  if (options.object) return calls_of(std::move(log), text, syntax, dialect, options);
+  const Result<std::optional<Workload>, InputError> workload = find_workload(log, text, syntax, dialect, options);
+  if (!workload) return Unexpected(std::vector{workload.error()});
+  if (!*workload) return HistoryReader(text, syntax, dialect, options).read(std::move(log));
+  log.notes.push_back((*workload)->note);
+  return calls_of(std::move(log), text, syntax, dialect, (*workload)->options);
 }
 
 HistoryOrErrors read_jepsen_edn(std::string_view text, const ReadOptions& options) { return jepsen::read_history(text, Syntax::edn, Dialect::jepsen, options); }
