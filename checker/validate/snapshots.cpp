@@ -8,6 +8,7 @@
 //   variables, force) in which all reads fit. It is the bound, or the place after some read's source; so it is the snapshot that these sources force.
 // - If any choice of sources satisfies the axiom, the snapshot that it forces is one in which all reads fit, hence s exists, and lies not after it.
 // - The least one is found from below: a read that does not fit pushes s behind the next write with a right value; no less would do.
+// If the row extends real time, the bound also holds every transaction that returned before T3 was called.
 // Nothing else has to be asked for snapshot isolation: that nobody in between wrote what T3 writes is that all who wrote it before T3 are within s.
 //
 // Cost: O(n log n); with repeated values the pushing is bounded by steps. Tested by tests/evidence/transactions_witness_test.cpp.
@@ -29,7 +30,7 @@ struct SnapshotRead {
 class SnapshotWalk {
  public:
   SnapshotWalk(const Order& order, const Model& model, const WitnessBounds& bounds)
-      : order_(order), accesses_(order), sessions_(extends_session_order(model)), shared_(model.sees == Visibility::snapshot), steps_(bounds.steps_max), budget_(bounds.budget) {}
+      : order_(order), accesses_(order), sessions_(extends_session_order(model)), real_time_(extends_real_time(model)), shared_(model.sees == Visibility::snapshot), steps_(bounds.steps_max), budget_(bounds.budget) {}
 
   WitnessCheck check() {
     if (!accesses_.wrong().empty()) return {.wrong = accesses_.wrong()};
@@ -38,8 +39,13 @@ class SnapshotWalk {
     std::vector<std::uint32_t> snapshots;
     snapshots.reserve(order_.size());
     std::vector<std::uint32_t> session(order_.history().process_count(), 0);  // how much of the order ends with its last transaction
+    const std::vector<Time> ends = real_time_ ? earliest_ends() : std::vector<Time>();
     for (std::uint32_t place = 0; place < order_.size(); ++place) {
       std::uint32_t snapshot = sessions_ ? session[order_.process(place)] : 0;
+      if (real_time_) {
+        const auto first_not_before = std::lower_bound(ends.begin(), ends.end(), order_.history().call(order_.first(place)));
+        snapshot = std::max(snapshot, static_cast<std::uint32_t>(first_not_before - ends.begin()));
+      }
       written_.clear();
       accesses_.each_final_write(order_.at(place), [&](OpId, std::uint32_t variable, std::uint32_t) {
         if (shared_ && walked_[variable] > 0) snapshot = std::max(snapshot, writers.of(variable)[walked_[variable] - 1].place + 1);
@@ -58,6 +64,14 @@ class SnapshotWalk {
   }
 
  private:
+  /// For each place, the earliest end of the transactions from there on. The result is sorted.
+  [[nodiscard]] std::vector<Time> earliest_ends() const {
+    std::vector<Time> ends(order_.size());
+    Time earliest = kNever;
+    for (std::uint32_t place = order_.size(); place-- > 0;) ends[place] = earliest = std::min(earliest, latest_end(order_.history(), order_.first(place)));
+    return ends;
+  }
+
   /// Raises the snapshot until every read fits.
   std::string push(Writers& writers, std::uint32_t& snapshot) {
     for (bool pushed = true; pushed;) {
@@ -86,7 +100,7 @@ class SnapshotWalk {
 
   const Order& order_;
   Accesses accesses_;
-  bool sessions_, shared_;
+  bool sessions_, real_time_, shared_;
   std::uint64_t steps_;
   Budget* budget_;
   std::vector<std::uint32_t> walked_;  // by variable: how many of its writes the walk has passed

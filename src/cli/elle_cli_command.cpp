@@ -2,9 +2,9 @@
 // changing one word.
 //
 // What elle-cli asks of a history becomes a question to the engines: a file is loaded, seen as elle-cli's checker sees it
-// (elle_cli_history.hpp), and judged for the rows that its model's name stands for (elle_cli_names.hpp). The exit status is Clio's:
-// `unknown` is never 0. Tested by: tests/cli/elle_cli_test.cpp and tests/cli/transcripts/elle_cli.txt. What users need to know:
-// docs/elle-cli.md.
+// (elle_cli_history.hpp), and judged for the rows that its model's name stands for (elle_cli_names.hpp). Jepsen's checkers of single
+// workloads are in elle_cli_checkers.hpp. The exit status is Clio's: `unknown` is never 0. Tested by: tests/cli/elle_cli_test.cpp and
+// tests/cli/transcripts/elle_cli.txt. What users need to know: docs/elle-cli.md.
 
 #include <algorithm>
 #include <array>
@@ -13,8 +13,10 @@
 #include <ostream>
 
 #include "adapters/formats/elle/elles_reading.hpp"
+#include "adapters/formats/jepsen/read_maps.hpp"
 #include "adapters/input/input_text.hpp"
 #include "src/cli/command.hpp"
+#include "src/cli/elle_cli_checkers.hpp"
 #include "src/cli/elle_cli_history.hpp"
 #include "src/cli/elle_cli_names.hpp"
 #include "src/cli/known_words.hpp"
@@ -23,6 +25,7 @@
 #include "src/report/html/page.hpp"
 #include "src/report/json.hpp"
 #include "src/report/text.hpp"
+#include "src/text/words.hpp"
 
 namespace clio {
 namespace {
@@ -31,6 +34,7 @@ constexpr const char* kElleCliExamples =
     "Examples:\n"
     "  clio elle-cli --model list-append history.edn\n"
     "  clio elle-cli --model rw-register --consistency-models snapshot-isolation runs/*.json\n"
+    "  clio elle-cli --model set-full --verbose history.edn\n"
     "Exit status: 0 every file is true, 1 some file is false, 2 bad usage or unreadable input, 3 some file is unknown and none is false.";
 
 /// One of elle-cli's checkers: the object that its histories hold.
@@ -46,29 +50,27 @@ constexpr std::array kElleCheckers{
     ElleChecker{"mutex", Object::mutex, false},
 };
 
-/// elle-cli's checkers that Clio does not have, and what to do instead.
-struct MissingChecker {
-  std::string_view name, instead;
+/// One of Jepsen's checkers of a single workload.
+struct WorkloadChecker {
+  std::string_view name;
+  jepsen::CheckerResult (*check)(const jepsen::CheckerInput&);
+  std::string_view update;  ///< the workload's operation besides :read; empty: the checker does not look at :f
 };
-constexpr std::array kMissingCheckers{
-    MissingChecker{"bank", "'clio check --object bank --initial BALANCES' judges bank accounts"},
-    MissingChecker{"comments", "it is a check of one test's tables"},
-    MissingChecker{"counter", "it only looks whether reads are within bounds; 'clio check -m linearizable' decides more"},
-    MissingChecker{"long-fork", "'--model rw-register --consistency-models snapshot-isolation' finds long forks"},
-    MissingChecker{"sequential", "it is a check of one test's tables"},
-    MissingChecker{"set", "it only looks for lost elements; 'clio check -m linearizable' decides more"},
-    MissingChecker{"set-full", "it only looks for lost elements; 'clio check -m linearizable' decides more"},
+constexpr std::array kWorkloadCheckers{
+    WorkloadChecker{"set", jepsen::check_set, "add"},          WorkloadChecker{"set-full", jepsen::check_set_full, "add"},
+    WorkloadChecker{"counter", jepsen::check_counter, "add"},  WorkloadChecker{"bank", jepsen::check_bank, "transfer"},
+    WorkloadChecker{"long-fork", jepsen::check_long_fork, ""},
 };
 
 const ElleChecker& elle_checker_named(const std::string& name) {
   const auto found =
       std::find_if(kElleCheckers.begin(), kElleCheckers.end(), [&](const ElleChecker& checker) { return checker.name == name; });
   if (found != kElleCheckers.end()) return *found;
-  const auto missing =
-      std::find_if(kMissingCheckers.begin(), kMissingCheckers.end(), [&](const MissingChecker& checker) { return checker.name == name; });
-  if (missing != kMissingCheckers.end()) throw UsageError("--model " + name + " is not supported: " + std::string(missing->instead));
+  if (name == "comments" || name == "sequential")
+    throw UsageError("--model " + name + " is not supported: it is a check of one test's tables");
   std::vector<std::string_view> names;
   for (const ElleChecker& checker : kElleCheckers) names.push_back(checker.name);
+  for (const WorkloadChecker& checker : kWorkloadCheckers) names.push_back(checker.name);
   throw UsageError("--model \"" + name + "\" is not known; " + expected_word(name, names));
 }
 
@@ -82,12 +84,45 @@ std::string_view elle_word(Answer answer) {
   return "unknown";
 }
 
+/// The start of what --verbose prints.
+std::string validity_json(Answer answer) {
+  const std::string word(elle_word(answer));
+  return R"({"valid?":)" + (answer == Answer::unknown ? '"' + word + '"' : word);
+}
+
+std::string checker_result_json(const std::string& file, const jepsen::CheckerResult& result) {
+  std::string json = validity_json(result.answer);
+  for (const auto& [name, value] : result.fields) json.append(",\"").append(name).append("\":").append(value.to_json());
+  Value::Members ours{{"path", file}};
+  if (!result.explanation.empty()) ours.emplace_back("explanation", result.explanation);
+  return json + R"(,"clio":)" + Value::object(std::move(ours)).to_json() + "}\n";
+}
+
+ExitStatus elle_status(Answer answer) {
+  return answer == Answer::satisfied ? ExitStatus::holds : answer == Answer::violated ? ExitStatus::violated : ExitStatus::undecided;
+}
+
+/// Jepsen's checkers ignore operations with other names, so the wrong checker may find nothing wrong. Empty if there are none.
+std::string ignored_operations(const WorkloadChecker& checker, const jepsen::CheckerInput& input) {
+  const auto is_other = [&](const jepsen::Recorded& operation) {
+    return !input.is(operation, "read") && !input.is(operation, checker.update);
+  };
+  const std::vector<jepsen::Recorded>& all = input.log.operations;
+  const auto first = std::find_if(all.begin(), all.end(), is_other);
+  if (checker.update.empty() || first == all.end()) return {};
+  return "--model " + std::string(checker.name) + " ignores " +
+         counted(static_cast<std::uint64_t>(std::count_if(first, all.end(), is_other)), "operation") + " other than read and " +
+         std::string(checker.update) + ", first in line " + std::to_string(first->line);
+}
+
 class ElleCliCommand final : public Command {
  public:
   explicit ElleCliCommand(CLI::App& program) {
     CLI::App& command = *program.add_subcommand("elle-cli", "Judge histories as elle-cli does: its options, its output");
     command.add_option("FILE", files_, "Histories in EDN or JSON")->type_name("")->required();
-    command.add_option("-m,--model", model_, "The checker: list-append, rw-register, cas-register or mutex")
+    command
+        .add_option("-m,--model", model_,
+                    "The checker: list-append, rw-register, cas-register, mutex, set, set-full, counter, bank or long-fork")
         ->type_name("MODEL")
         ->required()
         ->take_last();
@@ -103,26 +138,29 @@ class ElleCliCommand final : public Command {
         ->type_name("ANOMALIES")
         ->take_last();
     add_choice(command, "-f,--format", format_, {"edn", "json"}, "The files' format; without it, it is recognised")->take_last();
-    command.add_flag("-v,--verbose", verbose_, "Print a JSON object for each file, with what 'clio check --json' says");
-    command.add_option("-d,--directory", directory_, "Write the evidence there, as report.html")->type_name("DIRECTORY")->take_last();
+    command.add_flag("-v,--verbose", verbose_, "Print a JSON object for each file, with the reasons for its answer");
+    command.add_option("-d,--directory", directory_, "Write the evidence there, as report.html or report.json")
+        ->type_name("DIRECTORY")
+        ->take_last();
+    command.add_option("-g,--group-size", group_size_, "long-fork: the number of keys in each read")->type_name("N")->take_last();
+    command.add_flag("-n,--allow-negative-balances", negative_balances_, "bank: accounts may be overdrawn");
+    command.add_option("-o,--total-amount", total_amount_, "bank: the sum of all balances; without it, that of the first read")
+        ->type_name("N")
+        ->take_last();
     for (const char* name : {"-s,--cycle-search-timeout", "-t,--plot-timeout", "-b,--max-plot-bytes"}) {
       command.add_option(name, without_effect_, "Accepted, without effect")->type_name("N")->take_last()->group(kAccepted);
     }
     command.add_option("-p,--plot-format", without_effect_, "Accepted, without effect")->type_name("FORMAT")->take_last()->group(kAccepted);
+    command.add_option("--max-transfer", without_effect_, "Accepted, without effect")->type_name("N")->take_last()->group(kAccepted);
     limits_.add(command);
-    // Options of checkers that are missing: known, so that they are refused by name and not as misspelt ones.
-    for (const char* name : {"-g,--group-size", "--max-transfer", "-o,--total-amount"})
-      refused_.push_back(command.add_option(name, without_effect_)->group(""));
-    refused_.push_back(command.add_flag("-n,--allow-negative-balances")->group(""));
     command.footer(kElleCliExamples);
   }
 
   ExitStatus run(Console& console) override {
-    const ElleChecker& checker = elle_checker_named(model_);
-    for (const CLI::Option* option : refused_) {
-      if (option->count() > 0)
-        throw UsageError("--" + option->get_lnames().front() + " is not supported: it belongs to a checker that Clio does not have");
+    for (const WorkloadChecker& checker : kWorkloadCheckers) {
+      if (checker.name == model_) return run_workload_checker(checker, console);
     }
+    const ElleChecker& checker = elle_checker_named(model_);
     if (checker.of_elle) {
       asked_ = elle_models_named(consistency_models_);
       require_ruled_out(anomalies_, asked_);
@@ -131,9 +169,7 @@ class ElleCliCommand final : public Command {
     OutputFile* page = nullptr;
     std::optional<HtmlReport> html;
     if (!directory_.empty()) {
-      std::error_code failed;
-      std::filesystem::create_directories(directory_, failed);  // open() says what is wrong
-      page = &outputs.open({"--directory", directory_ + "/report.html", Derived::page});
+      page = &open_in_directory(outputs, "report.html", Derived::page);
       html.emplace(page->stream());
     }
     ExitStatus outcome = ExitStatus::holds;
@@ -156,6 +192,59 @@ class ElleCliCommand final : public Command {
     Judgement judgement;
     Answer answer = Answer::unknown;
   };
+
+  OutputFile& open_in_directory(Outputs& outputs, const std::string& name, std::optional<Derived> kind) const {
+    std::error_code failed;
+    std::filesystem::create_directories(directory_, failed);  // open() says what is wrong
+    return outputs.open({"--directory", directory_ + "/" + name, kind});
+  }
+
+  ExitStatus run_workload_checker(const WorkloadChecker& checker, Console& console) const {
+    Outputs outputs(console, files_);
+    OutputFile* const evidence = directory_.empty() ? nullptr : &open_in_directory(outputs, "report.json", std::nullopt);
+    ExitStatus outcome = ExitStatus::holds;
+    for (const std::string& file : files_) {
+      const Result<jepsen::CheckerResult, InputError> result = check_workload(file, checker, console);
+      outcome = worse(outcome, result ? elle_status(result->answer) : ExitStatus::unusable);
+      if (!result) {
+        console.err << error_text(file, result.error()) << '\n';
+        continue;
+      }
+      if (result->answer == Answer::unknown) console.err << file << ": unknown, because " << result->explanation << '\n';
+      if (evidence != nullptr) evidence->stream() << checker_result_json(file, *result);
+      console.out << (verbose_ ? checker_result_json(file, *result) : file + " \t " + std::string(elle_word(result->answer)) + "\n")
+                  << std::flush;
+    }
+    if (evidence != nullptr) evidence->commit();
+    return outcome;
+  }
+
+  [[nodiscard]] Result<jepsen::CheckerResult, InputError> check_workload(const std::string& file, const WorkloadChecker& checker,
+                                                                         Console& console) const {
+    const Result<InputText, InputError> input = file == "-" ? InputText::standard_input() : InputText::file(file);
+    if (!input) return Unexpected(input.error());
+    const std::string_view text = input->text();
+    const bool is_json =
+        format_.empty() ? recognise(file, text.substr(0, kBeginningBytes)) == format_named("jepsen-json") : format_ == "json";
+    const edn::Syntax syntax = is_json ? edn::Syntax::json : edn::Syntax::edn;
+    ReadOptions reading;
+    reading.file = file;
+    const Result<jepsen::Log, std::vector<InputError>> log = jepsen::read_maps(text, syntax, reading);
+    if (!log) return Unexpected(log.error().front());
+    const jepsen::CheckerInput events{.log = *log,
+                                      .text = text,
+                                      .syntax = syntax,
+                                      .group_size = group_size_,
+                                      .negative_balances = negative_balances_,
+                                      .total_amount = total_amount_};
+    if (const std::string ignored = ignored_operations(checker, events); !ignored.empty())
+      console.err << file << ": warning: " << ignored << '\n';
+    try {
+      return checker.check(events);
+    } catch (const jepsen::Unjudgeable& reason) {
+      return jepsen::CheckerResult{.answer = Answer::unknown, .fields = {}, .explanation = reason.what()};
+    }
+  }
 
   [[nodiscard]] Result<elle::Readings, std::vector<InputError>> read_file(const std::string& file, const ElleChecker& checker) const {
     ReadOptions reading;
@@ -205,19 +294,24 @@ class ElleCliCommand final : public Command {
       return judged;
     }
     Question question;
-    question.models = checker.of_elle ? rows_asked(history) : std::vector{&kLinearizable};
+    const std::vector<ElleModel> models = models_for(history);
+    question.models = checker.of_elle ? rows_of(models) : std::vector{&kLinearizable};
     question.options.limits = limits_.limits();
     question.options.explain = question.options.keep_witnesses = verbose_ || !directory_.empty();
     question.warn = verbose_ || !directory_.empty();
     const std::optional<ElleDependencies> dependencies = checker.of_elle ? std::optional(ElleDependencies(history)) : std::nullopt;
     const bool below_snapshots = std::none_of(question.models.begin(), question.models.end(),
-                                              [](const Model* row) { return implies(*row, kAdyaSnapshotIsolation); });
+                                              [](const Model* row) { return implies_for_elle(*row, kAdyaSnapshotIsolation); });
     if (checker.object == Object::mutex) history = mutex_as_register(history);
-    if (checker.of_elle && checker.object == Object::register_) history = with_unseen_writes(std::move(history));
-    if (checker.object == Object::list && below_snapshots) history = with_own_appends_read(std::move(history));
+    if (question.models.front() == &kReadUncommitted)
+      history = write_orders_alone(history);
+    else if (checker.of_elle && checker.object == Object::register_)
+      history = with_unseen_writes(std::move(history));
+    else if (checker.object == Object::list && below_snapshots)
+      history = with_own_appends_read(std::move(history));
     judged.judgement = judge(file, Loaded{.history = std::move(history), .format = nullptr}, question);
     if (judged.judgement.judged())
-      judged.answer = dependencies ? answer_of(judged.judgement, *dependencies) : judged.judgement.verdicts.front().answer;
+      judged.answer = dependencies ? answer_of(models, judged.judgement, *dependencies) : judged.judgement.verdicts.front().answer;
     return judged;
   }
 
@@ -229,35 +323,43 @@ class ElleCliCommand final : public Command {
     return true;
   }
 
-  /// Where nobody knows when operations were called, Elle looks for cycles in the data alone.
-  static const Model* row_for(const History& history, const Model* row) {
-    return row != nullptr && row->needs_times && !history.timed() ? &kAdyaSerializable : row;
+  /// The models that were asked, with the rows that can judge this history.
+  [[nodiscard]] std::vector<ElleModel> models_for(const History& history) const {
+    std::vector<ElleModel> models = asked_;
+    for (ElleModel& model : models) {
+      if (model.holds_with == &kReadUncommitted && appends_twice(history)) model = {model.name, &kAdyaReadCommitted, nullptr};
+      for (const Model** row : {&model.holds_with, &model.violated_with}) {
+        // Where nobody knows when operations were called, Elle looks for cycles in the data alone.
+        if (*row == nullptr || !(*row)->needs_times || history.timed()) continue;
+        *row = *row == &kStrongSnapshotIsolation ? &kAdyaSnapshotIsolation : &kAdyaSerializable;
+      }
+    }
+    return models;
   }
 
-  [[nodiscard]] std::vector<const Model*> rows_asked(const History& history) const {
+  static std::vector<const Model*> rows_of(std::span<const ElleModel> models) {
     std::vector<const Model*> rows;
-    for (const ElleModel& model : asked_) {
-      for (const Model* row : {row_for(history, model.holds_with), row_for(history, model.violated_with)}) {
+    for (const ElleModel& model : models) {
+      for (const Model* row : {model.holds_with, model.violated_with}) {
         if (row != nullptr && std::find(rows.begin(), rows.end(), row) == rows.end()) rows.push_back(row);
       }
     }
     return rows;
   }
 
-  [[nodiscard]] Answer answer_for(const ElleModel& model, const Judgement& judgement, const ElleDependencies& dependencies) const {
+  static Answer answer_for(const ElleModel& model, const Judgement& judgement, const ElleDependencies& dependencies) {
     const auto answers = [&](const Model* row, Answer answer) {
       return row != nullptr && std::any_of(judgement.verdicts.begin(), judgement.verdicts.end(),
                                            [&](const Verdict& verdict) { return *verdict.model == *row && verdict.answer == answer; });
     };
-    if (answers(row_for(judgement.history(), model.violated_with), Answer::violated)) return Answer::violated;
-    const Model* const row = row_for(judgement.history(), model.holds_with);
-    return answers(row, Answer::satisfied) && dependencies.exist_in(*row) ? Answer::satisfied : Answer::unknown;
+    if (answers(model.violated_with, Answer::violated)) return Answer::violated;
+    return answers(model.holds_with, Answer::satisfied) && dependencies.exist_in(*model.holds_with) ? Answer::satisfied : Answer::unknown;
   }
 
   /// Violated where one model is; satisfied where all are.
-  [[nodiscard]] Answer answer_of(const Judgement& judgement, const ElleDependencies& dependencies) const {
+  static Answer answer_of(std::span<const ElleModel> models, const Judgement& judgement, const ElleDependencies& dependencies) {
     Answer worst = Answer::satisfied;
-    for (const ElleModel& model : asked_) {
+    for (const ElleModel& model : models) {
       const Answer answer = answer_for(model, judgement, dependencies);
       if (answer == Answer::violated) return answer;
       if (answer == Answer::unknown) worst = answer;
@@ -274,22 +376,21 @@ class ElleCliCommand final : public Command {
                   << '\n';
       return exit_status_of(judgement);
     }
-    const std::string word(elle_word(answer));
     if (verbose_)
-      console.out << R"({"valid?":)" << (answer == Answer::unknown ? '"' + word + '"' : word) << R"(,"clio":)" << judgement_json(judgement)
-                  << "}\n";
+      console.out << validity_json(answer) << R"(,"clio":)" << judgement_json(judgement) << "}\n";
     else
-      console.out << judgement.path << " \t " << word << '\n';
+      console.out << judgement.path << " \t " << elle_word(answer) << '\n';
     console.out << std::flush;
-    return answer == Answer::satisfied ? ExitStatus::holds : answer == Answer::violated ? ExitStatus::violated : ExitStatus::undecided;
+    return elle_status(answer);
   }
 
   std::vector<std::string> files_;
   std::string model_, consistency_models_ = "strict-serializable", anomalies_, format_, directory_;
   std::string without_effect_;
-  bool verbose_ = false;
+  bool verbose_ = false, negative_balances_ = false;
+  std::size_t group_size_ = 0;
+  std::optional<std::int64_t> total_amount_;
   LimitOptions limits_;
-  std::vector<const CLI::Option*> refused_;
   std::vector<ElleModel> asked_;
 };
 

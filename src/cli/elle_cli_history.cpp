@@ -1,6 +1,8 @@
 #include "src/cli/elle_cli_history.hpp"
 
 #include <algorithm>
+#include <optional>
+#include <span>
 #include <string>
 #include <unordered_map>
 #include <unordered_set>
@@ -100,6 +102,29 @@ void add_lists_with_own_appends(const History& lists, TxnId txn, std::vector<Imp
   for (auto& [op, list] : reads) implied.push_back({.cause = op, .value = Value(std::move(list))});
 }
 
+/// The operations that write and did not fail, in order.
+std::vector<OpId> possible_writes(const History& history) {
+  std::vector<OpId> writes;
+  for (std::size_t i = 0; i < history.size(); ++i) {
+    if (writes_data(history.kind(id_at<OpId>(i))) && history.status(id_at<OpId>(i)) != Status::fail) writes.push_back(id_at<OpId>(i));
+  }
+  return writes;
+}
+
+/// The elements that an ok read of a list returned; nothing for any other operation.
+std::span<const Value> list_read_by(const History& history, OpId op) {
+  const bool reads = history.kind(op) == Kind::read && history.status(op) == Status::ok;
+  const ValueId list = history.value(op);
+  const Value::Array* const elements = reads && !ValueTable::is_small(list) ? history.values().entry(list).as_array() : nullptr;
+  return elements != nullptr ? std::span<const Value>(*elements) : std::span<const Value>();
+}
+
+bool has_duplicates(std::span<const Value> list) {
+  Value::Array sorted(list.data(), list.data() + list.size());
+  std::sort(sorted.begin(), sorted.end());
+  return std::adjacent_find(sorted.begin(), sorted.end()) != sorted.end();
+}
+
 bool depend_on_data(const History& history) {
   const UnseenWrites unseen(history);
   std::vector<Touched> readers(history.key_count()), writers(history.key_count());
@@ -176,6 +201,59 @@ History with_own_appends_read(History lists) {
   }
   if (reads.empty()) return lists;
   return with_implied(lists, reads, {.kind = Kind::read}, "they repeat the reads that show a transaction's own appends");
+}
+
+bool appends_twice(const History& history) {
+  if (history.object() != Object::list) return false;
+  std::unordered_set<std::uint64_t> appended;
+  const std::vector<OpId> appends = possible_writes(history);
+  return !std::all_of(appends.begin(), appends.end(),
+                      [&](OpId op) { return appended.insert(packed(history.key(op), history.value(op))).second; });
+}
+
+History write_orders_alone(const History& history) {
+  if (history.object() != Object::list) return {};
+  std::vector<OpId> writes = possible_writes(history), longest(history.key_count(), kNoOp);
+  for (std::size_t i = 0; i < history.size(); ++i) {
+    const OpId op = id_at<OpId>(i);
+    const std::span<const Value> list = list_read_by(history, op);
+    if (has_duplicates(list)) {
+      std::erase_if(writes, [&](OpId write) { return history.key(write) != history.key(op); });
+      writes.insert(std::lower_bound(writes.begin(), writes.end(), op), op);
+      return sub_history(history, writes).history;
+    }
+    OpId& best = longest[index(history.key(op))];
+    if (!list.empty() && (best == kNoOp || list.size() >= list_read_by(history, best).size())) best = op;
+  }
+  if (writes.empty()) return {};
+  std::unordered_map<std::uint64_t, OpId> append_of;
+  for (const OpId op : writes) append_of.emplace(packed(history.key(op), history.value(op)), op);
+  // Of a transaction's adjacent appends only the first stays. So no read shows a part of them, or shows them in the wrong order.
+  std::vector<bool> shown(history.size()), repeats(history.size());
+  std::vector<std::optional<TxnId>> last_appender(history.key_count());
+  std::vector<ImpliedOperation> reads;
+  for (const OpId read : longest) {
+    if (read == kNoOp) continue;
+    std::optional<TxnId>& last = last_appender[index(history.key(read))];
+    Value::Array order;
+    for (const Value& element : list_read_by(history, read)) {
+      ValueId id = kNull;
+      const auto append = history.values().find(element, id) ? append_of.find(packed(history.key(read), id)) : append_of.end();
+      if (append == append_of.end()) continue;
+      shown[index(append->second)] = true;
+      repeats[index(append->second)] = last == history.transaction(append->second);
+      if (!repeats[index(append->second)]) order.push_back(element);
+      last = history.transaction(append->second);
+    }
+    reads.push_back({.cause = read, .value = Value(std::move(order))});
+  }
+  std::erase_if(writes, [&](OpId op) {
+    return shown[index(op)] ? static_cast<bool>(repeats[index(op)]) : last_appender[index(history.key(op))] == history.transaction(op);
+  });
+  if (reads.empty()) return sub_history(history, writes).history;
+  for (std::size_t i = 0; i < reads.size(); ++i) writes.push_back(id_at<OpId>(history.size() + i));
+  const std::string note = "they show the order of the transactions in the longest read of each list, and the other reads are left out";
+  return sub_history(with_implied(history, reads, {.kind = Kind::read}, note), writes).history;
 }
 
 History mutex_as_register(const History& mutexes) {

@@ -18,6 +18,15 @@ namespace clio {
 /// meaningful times. Precondition: no model that is asked needs real time.
 [[nodiscard]] History with_own_appends_read(History lists);
 
+/// What read uncommitted judges: the appends, and for each list one added read that shows the order of its appenders. As in Elle, the
+/// longest read gives that order. The result has no cycle of reads and writes exactly if the history has no cycle of writes (G0). If a read
+/// holds an element twice, the result is that read with the appends of its key. Registers show no order of writes, so nothing is left of
+/// them. Precondition: !appends_twice(history).
+[[nodiscard]] History write_orders_alone(const History& history);
+
+/// Whether a value is appended twice to one list by transactions that did not fail. Then reads do not show who appended it.
+[[nodiscard]] bool appends_twice(const History& history);
+
 /// Knossos's mutex as a register: whoever holds it, anybody may release it. Acquiring is a compare-and-set from free to held, releasing the
 /// opposite. All locks are one. Precondition: a history of mutexes.
 [[nodiscard]] History mutex_as_register(const History& mutexes);

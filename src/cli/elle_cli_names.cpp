@@ -15,6 +15,33 @@
 #include "src/text/words.hpp"
 
 namespace clio {
+
+const Model kStrongSnapshotIsolation{
+    .id = "strong-snapshot-isolation",
+    .title = "Strong snapshot isolation",
+    .abbreviation = "Strong SI",
+    .cite = "Daudjee and Salem 2006",
+    .meaning = "Snapshot isolation in which a snapshot holds every transaction that returned before its own was called.",
+    .sees = Visibility::snapshot,
+    .extends = Base::causal_and_real_time,
+    .agreed_by = Agreement::everyone,
+    .scope = Scope::all_keys,
+    .unit = Unit::transaction,
+    .needs_times = true,
+    .judged = Judged::versioned};
+const Model kReadUncommitted{.id = "read-uncommitted",
+                             .title = "Adya's PL-1",
+                             .abbreviation = "PL-1",
+                             .cite = "Adya 1999",
+                             .meaning = "The orders in which transactions wrote the keys form no cycle.",
+                             .sees = Visibility::nothing,
+                             .extends = Base::reads_from,
+                             .agreed_by = Agreement::everyone,
+                             .scope = Scope::all_keys,
+                             .unit = Unit::transaction,
+                             .needs_times = false,
+                             .judged = Judged::versioned};
+
 namespace {
 
 /// What Elle means by names that are rows or lie elsewhere in checker/models/aliases, which has all others.
@@ -26,6 +53,9 @@ constexpr ElleModel kMeantByElle[] = {
     {"repeatable-read", &kAdyaSerializable, &kAdyaSerializable},
     {"snapshot-isolation", &kAdyaSnapshotIsolation, &kAdyaSnapshotIsolation},
     {"read-committed", &kAdyaReadCommitted, &kAdyaReadCommitted},
+    {"strong-snapshot-isolation", &kStrongSnapshotIsolation, &kStrongSnapshotIsolation},
+    {"read-uncommitted", &kReadUncommitted, &kReadUncommitted},
+    {"PL-1", &kReadUncommitted, &kReadUncommitted},
     {"forward-consistent-view", &kAdyaSnapshotIsolation, &kAdyaReadCommitted},
     {"PL-FCV", &kAdyaSnapshotIsolation, &kAdyaReadCommitted},
 };
@@ -71,12 +101,12 @@ constexpr std::array kElleAnomalies{
     ElleAnomaly{"G-nonadjacent-item-process", &kSnapshotIsolation},
     ElleAnomaly{"G2-process", &kSerializable},
     ElleAnomaly{"G2-item-process", &kSerializable},
-    ElleAnomaly{"G0-realtime", &kStrictSerializable},
-    ElleAnomaly{"G1c-realtime", &kStrictSerializable},
-    ElleAnomaly{"G-single-realtime", &kStrictSerializable},
-    ElleAnomaly{"G-single-item-realtime", &kStrictSerializable},
-    ElleAnomaly{"G-nonadjacent-realtime", &kStrictSerializable},
-    ElleAnomaly{"G-nonadjacent-item-realtime", &kStrictSerializable},
+    ElleAnomaly{"G0-realtime", &kStrongSnapshotIsolation},
+    ElleAnomaly{"G1c-realtime", &kStrongSnapshotIsolation},
+    ElleAnomaly{"G-single-realtime", &kStrongSnapshotIsolation},
+    ElleAnomaly{"G-single-item-realtime", &kStrongSnapshotIsolation},
+    ElleAnomaly{"G-nonadjacent-realtime", &kStrongSnapshotIsolation},
+    ElleAnomaly{"G-nonadjacent-item-realtime", &kStrongSnapshotIsolation},
     ElleAnomaly{"G2-realtime", &kStrictSerializable},
     ElleAnomaly{"G2-item-realtime", &kStrictSerializable},
 };
@@ -93,10 +123,18 @@ typename Table::value_type entry_named(const Table& table, const std::string& na
 
 }  // namespace
 
+bool implies_for_elle(const Model& stronger, const Model& weaker) {
+  if (stronger == weaker) return true;
+  return implies(stronger == kStrongSnapshotIsolation ? kSnapshotIsolation : stronger,
+                 weaker == kStrongSnapshotIsolation ? kStrictSerializable : weaker);
+}
+
 std::vector<ElleModel> elle_models_named(const std::string& list) {
   if (list.empty()) throw UsageError("--consistency-models needs a model");
   std::vector<ElleModel> models;
   for (const std::string& name : split_at_commas(list)) models.push_back(entry_named(elle_models(), name, "--consistency-models"));
+  const auto is_weakest = [](const ElleModel& model) { return model.holds_with == &kReadUncommitted; };
+  if (!std::all_of(models.begin(), models.end(), is_weakest)) std::erase_if(models, is_weakest);
   return models;
 }
 
@@ -105,7 +143,7 @@ void require_ruled_out(const std::string& anomalies, std::span<const ElleModel> 
   for (const std::string& name : split_at_commas(anomalies)) {
     const Model* const row = entry_named(kElleAnomalies, name, "--anomalies").ruled_out_by;
     const auto rules_it_out = [&](const ElleModel& model) {
-      return row == nullptr || (model.violated_with != nullptr && implies(*model.violated_with, *row));
+      return row == nullptr || (model.violated_with != nullptr && implies_for_elle(*model.violated_with, *row));
     };
     if (std::any_of(models.begin(), models.end(), rules_it_out)) continue;
     const std::vector<ElleModel> all = elle_models();

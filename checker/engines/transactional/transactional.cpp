@@ -108,7 +108,7 @@ const char* engine_over_transactions(const Model& model) {
 Finding unless_undecidable(const Accesses& accesses, SerialOrders& serial_orders, const Model& model, Budget& budget, Finding finding) {
   if (finding.answer != Answer::satisfied || accesses.undecidable().empty()) return finding;
   if (model.sees == Visibility::arbitrated_before) return serial_orders.decide(model, budget);
-  Finding serial = serial_orders.proof(model, budget);
+  Finding serial = model.needs_times ? serial_orders.decide(kStrictSerializable, budget) : serial_orders.proof(model, budget);
   switch (serial.answer) {
     case Answer::satisfied: return Finding::satisfied(std::move(serial.engine), model.agreed_by == Agreement::everyone ? std::move(serial.witness) : std::vector<OpId>());
     case Answer::violated: return Finding::unknown(std::move(finding.engine), accesses.undecidable() + ", and no serial order explains the history");

@@ -34,6 +34,9 @@ std::vector<const Model*> shown_models(const Judgement& judgement) {
     const bool asked = std::any_of(judgement.verdicts.begin(), judgement.verdicts.end(), [&](const Verdict& verdict) { return *verdict.model == *model; });
     if (of_the_family || asked) models.push_back(model);
   }
+  for (const Verdict& verdict : judgement.verdicts) {
+    if (model_named(verdict.model->id) == nullptr) models.push_back(verdict.model);  // clio elle-cli has rows of its own
+  }
   return models;
 }
 
