@@ -17,14 +17,14 @@
 namespace clio::asynchronous {
 namespace {
 
-/// The elements that the core's operations name, in the order of the file, and then those that its reads have from nowhere.
-std::vector<Value> suspects_of(const History& view, std::span<const OpId> core, std::span<const OpId> operations) {
+/// The elements that the core's operations name, in the order of the file, and then the others that its reads show.
+std::vector<Value> suspects_of(const History& view, std::span<const OpId> core) {
   std::vector<Value> suspects;
   std::unordered_set<ValueId> named;
   for (const OpId op : core) {
     if (view.kind(op) != Kind::read && named.insert(view.value(op)).second) suspects.push_back(view.value_at(view.value(op)));
   }
-  const Elements known(view, operations);
+  const Elements known(view, core);
   std::set<Value> strange;
   for (const OpId op : core) {
     if (view.kind(op) != Kind::read) continue;
@@ -62,7 +62,7 @@ BlamedElements blamed_elements(const History& view, std::span<const OpId> core, 
     blamed.operations.push_back(op);
     reads += is_read(view, op) ? 1 : 0;
   }
-  const std::vector<Value> all = suspects_of(view, core, blamed.operations);
+  const std::vector<Value> all = suspects_of(view, core);
   const auto suffices = [&](std::span<const Value> more) {
     if (budget.spent_now()) return false;
     const SubHistory part = projected(view, blamed.operations, sorted_union(blamed.elements, more));

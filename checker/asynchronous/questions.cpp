@@ -58,7 +58,10 @@ class ViewQuestions {
       if (certain && reads.size() == before) unread.push_back(key);
     }
     if (!unread.empty() && violated(search(with_updates({}, unread), std::nullopt))) return result_;
-    if (!reads.empty() && wants_guesses()) old_reads_ = with_earlier_reads(relations_.history(), kNever);
+    if (!reads.empty() && wants_guesses()) {
+      old_reads_ = with_earlier_reads(relations_.history(), kNever);
+      unordered_reads_ = with_earlier_reads(view_, kNever);
+    }
     if (!reads.empty() && violated_alone(reads)) return result_;
     if (result_.answer == Answer::satisfied) require_valid(proofs_.check_complete());
     return result_;
@@ -121,7 +124,7 @@ class ViewQuestions {
   /// Looks for a linearization of the operations: to the end, or with that effort.
   Finding search(std::span<const OpId> operations, std::optional<Effort> effort) {
     stop_if_spent_now(&budget_);
-    const SubHistory part = sub_history(view_, operations);
+    const SubHistory part = sub_history(unordered_reads_ ? *unordered_reads_ : view_, operations);
     Finding finding;
     for (const History* stricter : {&relations_.history(), old_reads_ ? &std::as_const(*old_reads_) : nullptr}) {
       if (stricter == nullptr || !wants_guesses() || finding.answer == Answer::satisfied) continue;
@@ -187,7 +190,8 @@ class ViewQuestions {
   Budget& budget_;
   Path path_;
   validate::ReadProofs proofs_;
-  std::optional<History> old_reads_;  // the recorded history, in which reads may be as old as they like
+  std::optional<History> old_reads_;        // the recorded history, in which reads may be as old as they like
+  std::optional<History> unordered_reads_;  // the view, likewise; its updates are all unknown, so this only frees reads from each other
   Finding result_ = Finding::satisfied({});
 };
 
