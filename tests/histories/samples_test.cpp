@@ -96,6 +96,17 @@ TEST_P(Sample, HasTheVerdictsOfTheDefinitions) {
   }
 }
 
+TEST_P(Sample, GetsTheDefinedVerdictsOfTheAsynchronousRows) {
+  const History h = history();
+  for (const Model* model : asynchronous_models()) {
+    const Verdict verdict = check(h, *model);
+    const std::optional<bool> holds = oracle::asynchronous_verdict(h, *model);
+    EXPECT_EQ(verdict.applies, holds.has_value()) << model->id << ": " << verdict.reason;
+    EXPECT_EQ(name_of(verdict.answer), !holds ? "unknown" : *holds ? "satisfied" : "violated") << model->id;
+    EXPECT_TRUE(!verdict.counterexample || verdict.counterexample->validated) << model->id;
+  }
+}
+
 TEST_P(Sample, IsReadAgainFromItsPicture) {
   const History h = history();
   std::ostringstream picture;

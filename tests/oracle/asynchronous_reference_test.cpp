@@ -86,6 +86,8 @@ TEST(RegularByDefinition, JudgesEachReadAloneWithAllUpdates) {
   EXPECT_EQ(regular_of("register", "P1: W(x)1 R(x)-"), "no");
   EXPECT_EQ(regular_of("register", "P1: W(x)1\nP2: W(x)2 R(x)1 R(x)2"), "yes");
   EXPECT_EQ(regular_of("register", "P1: W(x)1 C(x)1>2:no"), "no");
+  EXPECT_EQ(regular_of("register", "P1: W(x)1 C(x)1>2? R(x)2"), "yes");
+  EXPECT_EQ(regular_of("register", "P1: W(x)1 C(x)7>2? R(x)2"), "no");
   EXPECT_EQ(regular_of("register", "P1: W(x)1? R(x)1 R(x)-"), "yes");
   EXPECT_EQ(regular_of("set", "P1: A(s)1---------\nP2: A(s)2---------\nP3: R(s)[1] R(s)[2]"), "yes");
   EXPECT_EQ(regular_of("set", "P1: A(s)1 A(s)2\nP2: R(s)[2]-----"), "no");  // the read shows an add without an earlier one

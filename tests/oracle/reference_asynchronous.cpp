@@ -82,7 +82,8 @@ bool key_has_order(const History& h, KeyId key, const OrderQuestion& question) {
       State next = state;
       if (h.object() == Object::counter) {
         if (h.kind(op) == Kind::read && !returns_the_sum(h, op, own, left)) continue;
-      } else if (question.cas_writes && h.kind(op) == Kind::cas) {
+      } else if (h.kind(op) == Kind::cas && (question.cas_writes || h.status(op) == Status::unknown)) {
+        if (!question.cas_writes && next.second.front() != h.value_at(h.expected(op))) continue;
         write_only(h, op, next.second);
       } else if (!perform(h, op, next.second)) {
         continue;
@@ -152,17 +153,18 @@ bool queue_keeps_its_elements(const History& h, const OpList& finals) {
   return true;
 }
 
+bool keeps_eventual(const History& h, const OpList& finals) {
+  if (h.object() == Object::queue) return queue_keeps_its_elements(h, finals);
+  const auto from_nowhere = [&](OpId op) { return is_ok_read(h, op) && !is_among(finals, op) && !comes_from_somewhere(h, op); };
+  return final_reads_converge(h, finals) && operations_where(h, from_nowhere).empty();
+}
+
 std::optional<bool> eventual_verdict(const History& h) {
   const OpList finals = final_by_definition(h);
   const OpList writes = operations_where(h, [&](OpId op) { return is_ok_write(h, op); });
   const auto has_answer = [&](OpId op) { return h.kind(op) == Kind::call && h.success(op); };
   if (finals.empty() || std::any_of(writes.begin(), writes.end(), has_answer)) return std::nullopt;
-  if (h.object() == Object::queue) {
-    if (!queue_keeps_its_elements(h, finals)) return false;
-  } else {
-    const auto from_nowhere = [&](OpId op) { return is_ok_read(h, op) && !is_among(finals, op) && !comes_from_somewhere(h, op); };
-    if (!final_reads_converge(h, finals) || !operations_where(h, from_nowhere).empty()) return false;
-  }
+  if (!keeps_eventual(h, finals)) return false;
   for (const OpId write : writes) {
     if (std::none_of(finals.begin(), finals.end(), [&](OpId read) { return h.key(read) == h.key(write); })) return std::nullopt;
   }
@@ -197,6 +199,13 @@ std::optional<bool> asynchronous_verdict(const History& h, const Model& model) {
   if (model == kRegular) return each_read_holds_alone(h);
   const std::optional<Time> bound = h.header().staleness;
   return bound ? std::optional(holds_with_bound(h, *bound)) : std::nullopt;
+}
+
+bool part_violates(const History& h, std::span<const OpId> operations, const Model& model) {
+  const SubHistory part = sub_history(h, operations);
+  if (model != kEventual) return !asynchronous_verdict(part.history, model).value_or(true);
+  const OpList finals = final_by_definition(h);
+  return !keeps_eventual(part.history, operations_where(part.history, [&](OpId op) { return is_among(finals, part.origin[index(op)]); }));
 }
 
 std::optional<Wide> least_bound_by_definition(const History& h) {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <optional>
+#include <span>
 #include <vector>
 
 #include "checker/history/history.hpp"
@@ -16,6 +17,9 @@ __extension__ using Wide = __int128;
 
 /// Whether the history satisfies the row; nothing if the row does not apply. Precondition: it is linearizable or one of the three.
 [[nodiscard]] std::optional<bool> asynchronous_verdict(const History& history, const Model& model);
+
+/// Whether some operations (sorted) violate the row on their own. Those of them are final that are final in the whole history.
+[[nodiscard]] bool part_violates(const History& history, std::span<const OpId> operations, const Model& model);
 
 /// The marked reads that are final, sorted.
 [[nodiscard]] std::vector<OpId> final_by_definition(const History& history);
