@@ -10,20 +10,32 @@
 
 #include "checker/asynchronous/asynchronous.hpp"
 #include "checker/decisions.hpp"
+#include "checker/engines/counter_bounds.hpp"
+#include "checker/engines/transactional/accesses.hpp"
+#include "checker/judged_as.hpp"
 
 namespace clio {
 namespace {
 
 /// Of objects other than registers.
-bool judged_for(const Model& model, Object object, bool transactional) {
-  const bool versioned = object == Object::list || object == Object::set;
+bool judged_for(const Model& model, const History& history) {
+  if (judged_by_bounds(model, history)) return true;
   switch (model.judged) {
     case Judged::registers: return false;
-    case Judged::versioned_transactions: return versioned && transactional;
-    case Judged::versioned: return versioned;
+    case Judged::versioned_transactions:
+    case Judged::versioned: return history.object() == Object::list || history.object() == Object::set;
     case Judged::any_object: return true;
   }
   return false;
+}
+
+/// True if a row on plain lists is unknown only because a read shows a value that was appended twice. No limit could change that.
+bool undecidable_list(const BaseRelations& relations, const Verdict& verdict) {
+  const History& history = relations.history();
+  if (verdict.answer != Answer::unknown || history.object() != Object::list || history.transactional()) return false;
+  if (verdict.model->unit != Unit::either) return false;
+  const std::string why = transactional::Accesses(relations).undecidable();
+  return !why.empty() && verdict.reason.starts_with(why);
 }
 
 }  // namespace
@@ -32,7 +44,15 @@ std::string not_applicable(const History& history, const Model& model) {
   if (model.change != Change::none) return asynchronous::not_applicable(history, model);
   if (model.needs_times && !history.timed() && !history.empty()) return "the history has no times";
   const Object object = history.object();
-  if (object != Object::register_ && !judged_for(model, object, history.transactional())) return "it is not defined for a " + std::string(name_of(object));
+  if (object != Object::register_ && !judged_for(model, history)) {
+    const bool only_without = object == Object::counter && is_counter_guarantee(model);
+    return "it is not defined for " + std::string(only_without ? "transactions on a " : "a ") + std::string(name_of(object));
+  }
+  if (const std::optional<KeyId> key = judged_by_bounds(model, history) ? counter_with_both_signs(history) : std::nullopt) {
+    const Value& name = history.key_name(*key);
+    return "it is defined for a counter only if its adds all have one sign, and " + (name.is_null() ? "this one" : name.to_json()) +
+           " has positive and negative adds: a read does not show which of them it saw";
+  }
   if (history.transactional() && model.unit == Unit::operation) {
     return "it is defined over single operations, and the history has transactions" +
            (model == kLinearizable ? ": strict-serializable is the like of it" : model == kSequential ? std::string(": serializable is the like of it") : std::string());
@@ -64,12 +84,13 @@ std::vector<Verdict> classify(const BaseRelations& relations, const CheckOptions
     if (not_applicable(relations.history(), *model).empty()) models.push_back(model);
   }
   // Eventual may turn out not to apply: nothing is violated, but a key has no final read.
+  const auto left_out = [&](const Verdict& verdict) { return !verdict.applies || undecidable_list(relations, verdict); };
   CheckOptions own = options;
   own.decided = [&](const Verdict& verdict) {
-    if (options.decided && verdict.applies) options.decided(verdict);
+    if (options.decided && !left_out(verdict)) options.decided(verdict);
   };
   std::vector<Verdict> verdicts = check(relations, models, own);
-  std::erase_if(verdicts, [](const Verdict& verdict) { return !verdict.applies; });
+  std::erase_if(verdicts, left_out);
   return verdicts;
 }
 

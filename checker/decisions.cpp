@@ -17,6 +17,7 @@
 #include "checker/asynchronous/asynchronous.hpp"
 #include "checker/explain/explain.hpp"
 #include "checker/history/as_built_in.hpp"
+#include "checker/judged_as.hpp"
 #include "checker/schedule.hpp"
 #include "checker/speculation.hpp"
 #include "checker/support/assert.hpp"
@@ -235,7 +236,7 @@ class Decisions {
   [[nodiscard]] bool wants_witness(const Model& by, const Model& model) {
     if (!options_.witness && !options_.keep_witnesses) return false;
     if (row_of(by) == nullptr || first_rank(by) > first_rank(model) || !implies(by, model)) return true;
-    return options_.witness && (model == kSequential || judged_over_transactions(model, history_.transactional()));
+    return options_.witness && (model == kSequential || judged_over_transactions(model, history_));
   }
 
   void close(Row& row) const {

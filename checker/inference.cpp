@@ -10,6 +10,7 @@
 #include "checker/engines/merged_order.hpp"
 #include "checker/engines/serial_sources.hpp"
 #include "checker/engines/stage.hpp"
+#include "checker/judged_as.hpp"
 
 namespace clio {
 namespace {
@@ -25,6 +26,8 @@ bool uses_one_key(const BaseRelations& relations) {
 Inference::Inference(const BaseRelations& relations) : relations_(&relations), one_key_(uses_one_key(relations)) {}
 
 bool Inference::follows(const Model& stronger, const Model& weaker) const {
+  // The orders that lists show bind read-your-writes over all keys, and cache judges each key alone.
+  if (stronger == kCache && weaker == kReadYourWrites && !one_key_ && relations_->history().object() == Object::list) return false;
   if (!implies(one_key_ && stronger == kCache ? kSequential : stronger, weaker, relations_->gaps())) return false;
   const bool reads_more = stronger.unknown_cas == UnknownCas::wrote && weaker.unknown_cas == UnknownCas::found_expected;
   return !reads_more || relations_->history().transactional() || !has_cas_of_unknown_outcome(*relations_);
@@ -53,8 +56,8 @@ Finding Inference::consequence(const Model& by, const Finding& finding) {
 
 void Inference::derive_witness(const Model& by, const Finding& finding, const Model& model, Finding& to) const {
   const History& history = relations_->history();
-  const bool over_transactions = judged_over_transactions(model, history.transactional());
-  if (by == model || (over_transactions && judged_over_transactions(by, history.transactional()))) {
+  const bool over_transactions = judged_over_transactions(model, history);
+  if (by == model || (over_transactions && judged_over_transactions(by, history))) {
     to.witness = finding.witness;  // a weaker row sees less of the same order
     to.sources = finding.sources;
     return;

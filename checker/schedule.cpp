@@ -16,7 +16,9 @@
 #include <utility>
 
 #include "checker/check.hpp"
+#include "checker/engines/counter_bounds.hpp"
 #include "checker/engines/linearizable/attempt.hpp"
+#include "checker/judged_as.hpp"
 
 namespace clio {
 namespace {
@@ -72,14 +74,14 @@ bool Schedule::asked(const Model& model) const {
 }
 
 bool Schedule::over_transactions(const Model& model) const {
-  return judged_over_transactions(model, relations_->history().transactional());
+  return judged_over_transactions(model, relations_->history());
 }
 
 unsigned Schedule::stages_of(const Model& model) const {
   if (model == kSequential && inference_.one_key() && asked(kCache)) return 0;
   if (!asked(model)) return stages_of_helper(model);
-  if (tiny_) return kFastStage;
   const History& history = relations_->history();
+  if (tiny_ || judged_by_bounds(model, history)) return kFastStage;
   const bool alone = asked_.size() == 1;
   if (model == kLinearizable) {
     const bool helped = !certain_ && history.object() == Object::register_;
@@ -127,6 +129,7 @@ std::vector<const Model*> Schedule::models(Stage stage) const {
 bool Schedule::ends(const Model& model, Stage stage) const { return stages_of(model) < 2 * bit_of(stage); }
 
 bool Schedule::helps(const Model& helper, Stage stage, const Model& model) const {
+  if (judged_by_bounds(model, relations_->history())) return false;  // no helper is cheaper
   if (helper != kCausal) return inference_.proves(helper, model);
   return inference_.refutes(helper, model) && (stage == Stage::fast || model != kLinearizable);
 }
@@ -144,6 +147,7 @@ bool Schedule::concurrent() {
 
 Finding Schedule::on_path(const Model& model, Path path, Budget& budget) {
   if (over_transactions(model)) return transactional_.decide(model, budget, path);
+  if (judged_by_bounds(model, relations_->history())) return decide_by_bounds(*relations_, model);
   if (!searches_order(model)) return decide_causal_family(*relations_, model, budget, path);
   if (model.extends == Base::real_time) return decide_linearizable(*relations_, budget, path);
   return model.scope == Scope::per_key ? decide_cache(*relations_, budget, path) : decide_sequential(*relations_, budget, path);

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "checker/judged_as.hpp"
 #include "checker/support/assert.hpp"
 
 namespace clio {
@@ -14,7 +15,7 @@ using namespace transactional;
 Core::Core(const History& history, const Model& model, std::span<const OpId> operations)
     : history_(&history),
       model_(&model),
-      over_transactions_(judged_over_transactions(model, history.transactional())),
+      over_transactions_(judged_over_transactions(model, history)),
       part_(sub_history(history, operations)),
       relations_(part_.history),
       accesses_(relations_, over_transactions_ ? UnknownCas::wrote : model.unknown_cas) {}

@@ -14,13 +14,16 @@
 #include "checker/explain/anomaly.hpp"
 #include "checker/explain/cause.hpp"
 #include "checker/explain/contradiction.hpp"
+#include "checker/explain/few_elements.hpp"
 #include "checker/explain/headline.hpp"
 #include "checker/explain/impossible_read.hpp"
 #include "checker/explain/object_story.hpp"
 #include "checker/explain/sentence.hpp"
 #include "checker/explain/shrink.hpp"
 #include "checker/explain/words.hpp"
+#include "checker/explain/wrong_count.hpp"
 #include "checker/history/user_object.hpp"
+#include "checker/judged_as.hpp"
 #include "checker/support/limit_reached.hpp"
 #include "checker/support/listed.hpp"
 #include "checker/validate/validate.hpp"
@@ -110,7 +113,7 @@ void confirm(const History& history, const History& judged, const Model& model, 
 }
 
 void tell(const History& history, const Model& model, Counterexample& counterexample, Budget& budget) {
-  const bool shown_whole = history.object() == Object::counter || ((history.object() == Object::list || history.object() == Object::set) && !judged_over_transactions(model, history.transactional()));
+  const bool shown_whole = history.object() == Object::counter || ((history.object() == Object::list || history.object() == Object::set) && !judged_over_transactions(model, history));
   const std::size_t told_max = shown_whole ? kSummedMax : kToldMax;
   if (counterexample.operations.size() > told_max || budget.spent_now()) {
     counterexample.anomaly = history.object() == Object::register_ ? Anomaly::other_cycle : Anomaly::order_violation;
@@ -120,7 +123,7 @@ void tell(const History& history, const Model& model, Counterexample& counterexa
   }
   const Words words(history, counterexample.operations);
   const Object object = history.object();
-  const bool transactions = judged_over_transactions(model, history.transactional());
+  const bool transactions = judged_over_transactions(model, history);
   std::optional<Core> core;  // of objects whose reads have sources
   if (object == Object::register_ || (transactions && (object == Object::list || object == Object::set))) core.emplace(history, model, counterexample.operations);
   std::optional<Story> story;
@@ -132,7 +135,7 @@ void tell(const History& history, const Model& model, Counterexample& counterexa
   }
   if (story) {
     counterexample.anomaly = story->anomaly;
-    counterexample.phenomenon = story->phenomenon;
+    if (history.transactional() || model.unit == Unit::transaction) counterexample.phenomenon = story->phenomenon;
     counterexample.explanation = story->headline.empty() ? std::move(story->sentence) : story->headline + ". " + with_capital(std::move(story->sentence));
     counterexample.cycle = std::move(story->cycle);
   } else {
@@ -189,6 +192,13 @@ Counterexample explain(const History& history, const Model& model, std::span<con
   Counterexample counterexample{.operations = {core.begin(), core.end()}};
   try {
     Budget budget(limits, limits.explain_time);
+    if (judged_by_bounds(model, history)) {
+      counterexample = counterexample_of_count(history, model);
+      counterexample.explanation = with_capital(std::move(counterexample.explanation));
+      confirm(history, judged, model, counterexample, budget);
+      counterexample.cause = cause_of(history, counterexample);
+      return counterexample;
+    }
     std::optional<std::vector<OpId>> smaller;
     std::optional<History> weaker;
     if (!budget.spent_now() && inflated_by_cas(history, model, core)) {
@@ -196,6 +206,7 @@ Counterexample explain(const History& history, const Model& model, std::span<con
       if (!smaller) weaker = violated_with_cas_as_writes(history, model, core, decide, budget);
     }
     if (!smaller) smaller = without_other_reads(judged, model, core, first_wrong, decide, budget);
+    if (history.object() == Object::set) weaker = with_few_elements(history, model, *smaller, decide, budget);
     const History& told = weaker ? *weaker : history;
     Shrunk shrunk = shrink(weaker ? *weaker : judged, model, *smaller, decide, budget);
     if (!shrunk.operations.empty()) counterexample.operations = std::move(shrunk.operations);
@@ -203,6 +214,7 @@ Counterexample explain(const History& history, const Model& model, std::span<con
     counterexample.degraded = std::move(shrunk.degraded);
     tell(told, model, counterexample, budget);
     if (weaker) counterexample.explanation += remark_on_cas(history, *weaker, counterexample.operations);
+    if (weaker && history.object() == Object::set) counterexample.explanation += " (Reads are shown without the elements that do not matter.)";
     point_to(first_wrong, history, model, counterexample);
     counterexample.explanation = with_capital(std::move(counterexample.explanation));
     confirm(told, judged, model, counterexample, budget);

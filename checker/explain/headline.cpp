@@ -111,6 +111,9 @@ class Summary {
       return registers() ? did(reading) + after(reading, write) : who(reading) + " missed " + what(write, reading) + " before";
     // What the reader, or another one before it, had read by then: the newer write itself, or something that came after it.
     const OpId earlier = this->link(*last).op_to;
+    const OpId shown = this->link(*last).op_from;
+    if (earlier == reading && !history().transactional() && history().kind(shown) == Kind::add)
+      return who(reading) + " found " + what(shown, reading) + " but missed " + what(write, reading) + " before that";
     if (earlier == reading || last - known.rbegin() > 1) return {};
     if (registers() && history().key(earlier) == history().key(reading)) {
       if (last == known.rbegin() && known.size() == 1)

@@ -33,6 +33,7 @@
 
 #include "checker/explain/small.hpp"
 #include "checker/history/user_object.hpp"
+#include "checker/judged_as.hpp"
 
 namespace clio {
 namespace {
@@ -85,7 +86,7 @@ struct Removal::Gone {
 };
 
 Removal::Removal(const History& history, const Model& model, std::span<const OpId> core, std::uint64_t needs_max)
-    : history_(&history), model_(&model), needs_max_(needs_max), over_transactions_(judged_over_transactions(model, history.transactional())) {
+    : history_(&history), model_(&model), needs_max_(needs_max), over_transactions_(judged_over_transactions(model, history)) {
   const Object object = history.object();
   versioned_ = over_transactions_ && (object == Object::register_ || object == Object::set || object == Object::list);
   if (versioned_ && object != Object::register_) {

@@ -24,7 +24,7 @@ const Model kCausalConvergent{
     .id = "causal-convergent", .title = "Causal convergence (CCv)", .abbreviation = "CCv", .cite = "Bouajjani, Enea, Guerraoui and Hamza 2017",
     .meaning = "Reads respect causality, and everyone resolves concurrent writes in the same order.",
     .sees = Visibility::causal, .extends = Base::causal, .agreed_by = Agreement::everyone, .scope = Scope::all_keys,
-    .unit = Unit::either, .needs_times = false, .judged = Judged::versioned_transactions, .unknown_cas = UnknownCas::found_expected};
+    .unit = Unit::either, .needs_times = false, .judged = Judged::versioned, .unknown_cas = UnknownCas::found_expected};
 const Model kCausal{
     .id = "causal", .title = "Causal memory (CM)", .abbreviation = "CM", .cite = "Ahamad, Neiger, Burns, Kohli and Hutto 1995",
     .meaning = "Each process sees all writes in one order of its own that respects causality.",
@@ -44,23 +44,23 @@ const Model kReadYourWrites{
     .id = "read-your-writes", .title = "Read your writes", .abbreviation = "RYW", .cite = "Terry et al. 1994",
     .meaning = "A read sees the earlier writes of its own process.",
     .sees = Visibility::session, .extends = Base::session_order, .agreed_by = Agreement::each_process, .scope = Scope::all_keys,
-    .unit = Unit::either, .needs_times = false, .judged = Judged::versioned_transactions};
+    .unit = Unit::either, .needs_times = false, .judged = Judged::versioned};
 const Model kMonotonicReads{
     .id = "monotonic-reads", .title = "Monotonic reads", .abbreviation = "MR", .cite = "Terry et al. 1994",
     .meaning = "A read sees what earlier reads of its process returned.",
     .sees = Visibility::read_then_session, .extends = Base::session_order, .agreed_by = Agreement::each_process, .scope = Scope::all_keys,
-    .unit = Unit::either, .needs_times = false, .judged = Judged::versioned_transactions};
+    .unit = Unit::either, .needs_times = false, .judged = Judged::versioned};
 const Model kMonotonicWrites{
     .id = "monotonic-writes", .title = "Monotonic writes", .abbreviation = "MW", .cite = "Terry et al. 1994",
     .meaning = "Who sees a write sees the earlier writes of that write's process.",
     .sees = Visibility::session_then_read, .extends = Base::session_order, .agreed_by = Agreement::each_process, .scope = Scope::all_keys,
-    .unit = Unit::either, .needs_times = false, .judged = Judged::versioned_transactions};
+    .unit = Unit::either, .needs_times = false, .judged = Judged::versioned};
 const Model kWritesFollowReads{
     .id = "writes-follow-reads", .title = "Writes follow reads", .abbreviation = "WFR", .cite = "Terry et al. 1994",
     .meaning = "Who sees a write sees what that write's process had read before it.",
     .sees = Visibility::read_then_session_then_read, .extends = Base::session_order, .agreed_by = Agreement::each_process,
     .scope = Scope::all_keys,
-    .unit = Unit::either, .needs_times = false, .judged = Judged::versioned_transactions};
+    .unit = Unit::either, .needs_times = false, .judged = Judged::versioned};
 const Model kStrictSerializable{
     .id = "strict-serializable", .title = "Strict serializability", .abbreviation = "SSER", .cite = "Papadimitriou 1979; Herlihy and Wing 1990",
     .meaning = "Transactions seem to run one after the other, each at one instant between its call and its return.",

@@ -78,6 +78,9 @@ class CausalWalk {
   struct Seat {  // where a transaction appears in clocks
     std::uint32_t session, position;
   };
+  struct Add {
+    std::uint32_t place, variable;
+  };
   struct Choice {
     std::uint32_t taken, of;
   };
@@ -115,6 +118,7 @@ class CausalWalk {
     if (order_.history().object() == Object::set) {  // a read has a source for each element
       choices_matter_ = true;
       keep_all();
+      list_only_adds();
       return {};
     }
     source_.assign(order_.history().size(), kNoPlace);
@@ -146,6 +150,22 @@ class CausalWalk {
       }
     }
     return wrong;
+  }
+  /// Fills only_adds_ if the history is plain, nothing is removed, and no element is added twice.
+  void list_only_adds() {
+    const History& history = order_.history();
+    if (history.transactional()) return;
+    std::vector<std::vector<Add>> adds(history.key_count());
+    bool only = true;
+    for (std::uint32_t place = 0; place < order_.size(); ++place) {
+      accesses_.each_final_write(order_.at(place), [&](OpId op, std::uint32_t variable, std::uint32_t there) {
+        only = only && there == 1 && writers_->of(variable).size() == 1;
+        adds[index(history.key(op))].push_back({place, variable});
+      });
+    }
+    if (!only) return;
+    only_adds_ = std::move(adds);
+    found_.resize(accesses_.variables());
   }
   void keep_all() {
     left_.assign(order_.size(), kForGood);
@@ -197,6 +217,7 @@ class CausalWalk {
 
   std::string take_reads(std::uint32_t place, std::uint32_t* clock) {
     if (!order_.history().transactional() && !choices_matter_) return take_operation(place, clock);
+    if (!only_adds_.empty() && order_.history().kind(order_.first(place)) == Kind::read) return take_growing_set(place, clock);
     reads_.clear();
     const bool looked_up = !source_.empty();
     std::string text = accesses_.each_external_read(order_.at(place), [&](OpId op, std::uint32_t variable, Wanted wanted) {
@@ -226,6 +247,26 @@ class CausalWalk {
       if (std::string wrong = read.source == kChosen ? std::string() : wrong_source(read.op, read.variable, read.source, clock, reader); !wrong.empty()) return wrong;
     }
     return {};
+  }
+  /// The same of a read of a set that only grows, in one pass from the latest add back: an earlier add never brings a later one into sight.
+  std::string take_growing_set(std::uint32_t place, std::uint32_t* clock) {
+    const OpId op = order_.first(place);
+    if (aside(place)) return {};
+    stop_if_spent(budget_);
+    std::size_t without_source = 0;
+    static_cast<void>(accesses_.each_external_read(order_.at(place), [&](OpId, std::uint32_t variable, Wanted wanted) {
+      found_[variable] = static_cast<std::uint8_t>(wanted.value);
+      without_source += wanted.value;
+    }));
+    const std::vector<Add>& adds = only_adds_[index(order_.history().key(op))];
+    const auto later = std::partition_point(adds.begin(), adds.end(), [&](const Add& add) { return add.place < place; });
+    for (auto add = std::make_reverse_iterator(later); add != adds.rend(); ++add) {
+      const bool found = found_[add->variable] != 0, seen = sees(clock, add->place);
+      if (seen && !found) return named(op) + " sees " + named(order_.first(add->place)) + ", but did not return its element";
+      if (found && !seen) join(add->place, clock, {static_cast<std::uint32_t>(order_.process(place)), position_[place]});
+      if (found) --without_source;
+    }
+    return without_source == 0 ? std::string() : named(op) + " has no source that the order and what it sees allow";
   }
   /// The same of a single operation whose source is known: what most histories consist of.
   std::string take_operation(std::uint32_t place, std::uint32_t* clock) {
@@ -372,6 +413,8 @@ class CausalWalk {
   std::vector<std::uint32_t> left_;      // by place: readers that still need its clock
   std::uint64_t kept_for_good_ = 0;
   bool choices_matter_ = false;
+  std::vector<std::vector<Add>> only_adds_;  // of sets that only grow, by key, in the order; otherwise empty
+  std::vector<std::uint8_t> found_;          // by variable: whether the read at hand returned it
 
   // Of one walk.
   std::vector<std::uint32_t> walked_;    // by variable: how many of its writes

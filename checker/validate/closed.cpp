@@ -32,6 +32,7 @@
 #include <utility>
 #include <vector>
 
+#include "checker/judged_as.hpp"
 #include "checker/support/limit_reached.hpp"
 #include "checker/validate/specification.hpp"
 #include "checker/validate/transactions.hpp"
@@ -97,7 +98,7 @@ class ObjectPart {
     return (kind == Kind::dequeue || kind == Kind::pop) && history_.status(op) == Status::ok && history_.value(op) == kNull;
   }
   [[nodiscard]] bool certainly_before(OpId a, OpId b) const {
-    if (judged_over_transactions(model_, history_.transactional())) {
+    if (judged_over_transactions(model_, history_)) {
       if (history_.transaction(a) == history_.transaction(b)) return a < b;
       return (extends_session_order(model_) && session_ordered(history_, a, b)) || (extends_real_time(model_) && before_in_real_time(history_, a, b));
     }
@@ -129,7 +130,7 @@ class ObjectPart {
       case Object::queue:
       case Object::stack: {
         const bool takes_unknown = history_.status(gone) == Status::unknown && (history_.kind(gone) == Kind::dequeue || history_.kind(gone) == Kind::pop);
-        const bool over_transactions = judged_over_transactions(model_, history_.transactional());
+        const bool over_transactions = judged_over_transactions(model_, history_);
         if (over_transactions && (unknown_take_stays_ || takes_unknown)) return true;
         return takes_unknown ? std::any_of(left_.begin(), left_.end(), [](const auto& of) { return of.second > 0; }) : values_.contains(value);
       }
@@ -152,7 +153,7 @@ class ObjectPart {
     std::vector<OpId> certain;
     std::copy_if(session.begin(), session.end(), std::back_inserter(certain), [&](OpId op) { return history_.status(op) == Status::ok; });
     const auto touch = [&](OpId a, OpId b) { return !certainly_before(a, b); };
-    if (judged_over_transactions(model_, history_.transactional())) return std::any_of(session.begin(), session.end(), [&](OpId op) { return kept_.contains(op); });
+    if (judged_over_transactions(model_, history_)) return std::any_of(session.begin(), session.end(), [&](OpId op) { return kept_.contains(op); });
     if (history_.status(gone) == Status::unknown || std::adjacent_find(certain.begin(), certain.end(), touch) != certain.end()) {
       return std::any_of(certain.begin(), certain.end(), [&](OpId op) { return kept_.contains(op); });
     }
@@ -259,7 +260,7 @@ bool Excluded::holds(OpId write, OpId reading) const {
 
 std::string not_closed(const History& history, const Model& model, std::span<const OpId> operations, Budget* budget) {
   const Object object = history.object();
-  const bool versioned = judged_over_transactions(model, history.transactional()) && (object == Object::set || object == Object::list);
+  const bool versioned = judged_over_transactions(model, history) && (object == Object::set || object == Object::list);
   return object == Object::register_ || versioned ? reads_not_closed(history, model, operations, budget) : object_not_closed(history, model, operations, budget);
 }
 

@@ -16,6 +16,7 @@
 #include <algorithm>
 #include <string>
 
+#include "checker/judged_as.hpp"
 #include "checker/validate/closed.hpp"
 #include "checker/validate/specification.hpp"
 #include "checker/validate/transactions.hpp"
@@ -201,7 +202,7 @@ std::string wrong_shape(const Model& model, const std::vector<Edge>& cycle) {
 
 std::string validate_cycle(const History& history, const Model& model, const Counterexample& counterexample) {
   const std::vector<Edge>& cycle = counterexample.cycle;
-  const bool transactions = judged_over_transactions(model, history.transactional());
+  const bool transactions = judged_over_transactions(model, history);
   for (std::size_t i = 0; i < cycle.size(); ++i) {
     const Edge& edge = cycle[i];
     for (const OpId op : {edge.from, edge.to}) {

@@ -4,6 +4,7 @@
 #include "checker/validate/specification.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace clio::validate {
 
@@ -57,7 +58,7 @@ bool Specification::apply_counter(OpId op) {
 bool Specification::apply_set(OpId op) {
   const ValueId value = history_->value(op);
   switch (history_->kind(op)) {
-    case Kind::add: members_.insert(value); return true;
+    case Kind::add: members_.try_emplace(value); return true;
     case Kind::remove: members_.erase(value); return true;
     case Kind::contains: return members_.contains(value) == history_->success(op);
     default: {
@@ -67,14 +68,21 @@ bool Specification::apply_set(OpId op) {
   }
 }
 
-bool Specification::holds_exactly(const Value& array) const {
+bool Specification::holds_exactly(const Value& array) {
   const Value::Array* read = array.as_array();
   if (read == nullptr || read->size() != members_.size()) return false;
-  std::set<ValueId> seen;
+  ++reads_;
   return std::all_of(read->begin(), read->end(), [&](const Value& member) {
     ValueId id{};
-    return history_->values().find(member, id) && members_.contains(id) && seen.insert(id).second;
+    const auto held = history_->values().find(member, id) ? members_.find(id) : members_.end();
+    return held != members_.end() && std::exchange(held->second, reads_) != reads_;
   });
+}
+
+std::set<ValueId> Specification::sorted_members() const {
+  std::set<ValueId> sorted;
+  for (const auto& [member, read] : members_) sorted.insert(member);
+  return sorted;
 }
 
 bool Specification::apply_sequence(OpId op) {
@@ -145,7 +153,7 @@ std::string Specification::state_text() const {
   switch (history_->object()) {
     case Object::register_: return history_->value_at(current_).to_json();
     case Object::counter: return std::to_string(static_cast<long long>(sum_));
-    case Object::set: return listed(members_);
+    case Object::set: return listed(sorted_members());
     case Object::queue:
     case Object::stack:
     case Object::list: return listed(sequence_);
@@ -165,7 +173,7 @@ void Specification::encode(std::vector<std::uint64_t>& words) const {
       return;
     case Object::set:
       words.push_back(members_.size());
-      for (const ValueId value : members_) words.push_back(index(value));
+      for (const ValueId value : sorted_members()) words.push_back(index(value));
       return;
     case Object::queue:
     case Object::stack:

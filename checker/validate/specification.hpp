@@ -5,6 +5,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <unordered_map>
 #include <vector>
 
 #include "checker/history/history.hpp"
@@ -41,12 +42,14 @@ class Specification {
   [[nodiscard]] bool apply_sequence(OpId op);
   [[nodiscard]] bool apply_mutex(OpId op);
   [[nodiscard]] bool apply_text(OpId op);
-  [[nodiscard]] bool holds_exactly(const Value& array) const;
+  [[nodiscard]] bool holds_exactly(const Value& array);
+  [[nodiscard]] std::set<ValueId> sorted_members() const;
 
   const History* history_;
   ValueId current_;               // register
   Sum sum_ = 0;                   // counter
-  std::set<ValueId> members_;     // set
+  std::unordered_map<ValueId, std::uint64_t> members_;  // set: each with the number of the last read that returned it
+  std::uint64_t reads_ = 0;
   std::deque<ValueId> sequence_;  // queue, stack and list: oldest first
   std::string text_;              // text
   bool held_ = false;             // mutex

@@ -99,12 +99,19 @@ void Accesses::lower_sets() {
   }
 }
 
+/// As std::lower_bound, at once where the elements are consecutive numbers.
+template <class Iterator>
+static Iterator find_element(Iterator first, Iterator last, ValueId element) {
+  const std::ptrdiff_t guess = first == last ? 0 : static_cast<std::ptrdiff_t>(index(element) - index(*first));
+  return guess >= 0 && guess < last - first && first[guess] == element ? first + guess : std::lower_bound(first, last, element);
+}
+
 void Accesses::find_members(OpId op) {
   ++member_stamp_;
   const auto first = element_.begin() + element_begin_[index(history_.key(op))], last = element_.begin() + element_begin_[index(history_.key(op)) + 1];
   for (const Value& member : *history_.values().entry(history_.value(op)).as_array()) {
     ValueId id{};
-    const auto found = history_.values().find(member, id) ? std::lower_bound(first, last, id) : last;
+    const auto found = history_.values().find(member, id) ? find_element(first, last, id) : last;
     if (found == last || *found != id) {
       if (wrong_.empty()) wrong_ = named(op) + " returned " + member.to_json() + ", which nobody added";
       continue;

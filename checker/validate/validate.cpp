@@ -8,9 +8,11 @@
 #include <vector>
 
 #include "checker/history/as_built_in.hpp"
+#include "checker/judged_as.hpp"
 #include "checker/support/assert.hpp"
 #include "checker/support/limit_reached.hpp"
 #include "checker/validate/closed.hpp"
+#include "checker/validate/counter_bounds.hpp"
 #include "checker/validate/definition.hpp"
 #include "checker/validate/specification.hpp"
 #include "checker/validate/transactions.hpp"
@@ -70,7 +72,7 @@ Confirmation confirm_on_script(const History& history, const Model& model, std::
 WitnessCheck check_witness(const History& history, const Model& model, std::span<const OpId> witness, std::span<const OpId> sources, unsigned jobs, Budget* budget) try {
   CLIO_ASSERT(model.change == Change::none);
   if (model.agreed_by != Agreement::everyone) return {.wrong = "the row " + std::string(model.id) + " has no order for everyone"};
-  if (judged_over_transactions(model, history.transactional())) return validate::check_transactions(history, model, witness, sources, {.jobs = jobs, .budget = budget});
+  if (judged_over_transactions(model, history)) return validate::check_transactions(history, model, witness, sources, {.jobs = jobs, .budget = budget});
   if (model.sees != Visibility::arbitrated_before) return validate::check_arbitration(history, witness, sources, {.budget = budget});
   if (model.extends == Base::real_time || model.scope == Scope::per_key) return {.wrong = validate::wrong_order_of_keys(history, model, witness)};
   return {.wrong = validate::wrong_order_of_all(history, witness)};
@@ -79,7 +81,7 @@ WitnessCheck check_witness(const History& history, const Model& model, std::span
 }
 
 std::vector<std::uint32_t> snapshot_points(const History& history, const Model& model, std::span<const OpId> witness) {
-  if (!judged_over_transactions(model, history.transactional())) return {};
+  if (!judged_over_transactions(model, history)) return {};
   return validate::check_transactions(history, model, witness, {}).snapshots;
 }
 
@@ -96,6 +98,7 @@ Confirmation validate_counterexample(const History& history, const Model& model,
   const bool fit = std::all_of(operations.begin(), operations.end(), [&](OpId op) { return index(op) < history.size() && validate::participates(history, op); });
   const bool ascending = std::adjacent_find(operations.begin(), operations.end(), std::greater_equal<>()) == operations.end();
   if (!fit || !ascending || operations.empty()) return Confirmation::refuted;
+  if (judged_by_bounds(model, history)) return validate::breaks_a_bound(history, model, operations, budget) ? Confirmation::confirmed : Confirmation::refuted;
   const auto parts = parts_of(history, model, operations);
   // Of parts that cannot be searched nothing is known in the end: then what is dear need not be asked first.
   if (std::all_of(parts.begin(), parts.end(), [&](const auto& part) { return count_transactions(history, part.second) > validate::kExplainedMax; })) return Confirmation::too_large;

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "adapters/objects/shipped.hpp"
+#include "checker/judged_as.hpp"
 #include "checker/models/aliases.hpp"
 #include "checker/models/anomalies.hpp"
 #include "checker/models/catalogue.hpp"
@@ -49,7 +50,7 @@ std::string_view text_of(Base base) {
 std::string_view text_of(Judged judged) {
   switch (judged) {
     case Judged::registers: return "registers";
-    case Judged::versioned_transactions: return "registers, and transactions on sets and lists";
+    case Judged::versioned_transactions:
     case Judged::versioned: return "registers, sets, lists";
     case Judged::any_object: return "any object";
   }
@@ -175,7 +176,7 @@ std::string catalogue_text(const Palette& palette) {
     if (model == asynchronous_models().front()) text += "\n" + palette.strong("What asynchronous stores promise (over operations)") + "\n";
     text += palette.strong(model->id) + palette.faint("  " + std::string(model->title) + " (" + std::string(model->cite) + ")") + "\n  " +
             std::string(model->meaning) + "\n";
-    text += palette.faint("  " + definition_text(*model)) + "\n";
+    text += palette.faint("  " + definition_text(*model) + (is_counter_guarantee(*model) ? ", counters whose adds have one sign" : "")) + "\n";
   }
   text += "\n" + palette.strong("What implies what") + "\n" + indented(lattice_text(), "  ") + "\n";
   text += "\n" + palette.strong("Objects that ship with Clio, beside register, counter, set, queue, stack, list, mutex and text (docs/objects.md)") + "\n" + objects_text();

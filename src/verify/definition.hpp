@@ -45,8 +45,8 @@ struct Row {
   enum { everyone, each_process, each_read } agreed = everyone;
   enum { operations, register_operations, either, transactions } judges = transactions;
   bool per_key = false;
-  /// Whether the row judges transactions, of this history.
-  [[nodiscard]] bool over_transactions(const History& history) const { return judges == transactions || (judges == either && history.transactional()); }
+  /// Whether the row judges transactions, of this history. A plain operation on a set or list is one.
+  [[nodiscard]] bool over_transactions(const History& h) const { return judges == transactions || (judges == either && (h.transactional() || h.object() != Object::register_)); }
 };
 [[nodiscard]] const Row* row_named(std::string_view id);
 

@@ -34,6 +34,10 @@ TEST_P(SampleCertificates, AreMadeAndAcceptedForEveryModelThatIsJudged) {
     const Verdict verdict = check(history, *model, {.witness = true});
     Budget budget({});
     const auto certificate = certificate::make(history, verdict, budget);
+    if (history.object() == Object::counter && model->unit == Unit::either) {
+      EXPECT_EQ(certificate ? "made" : certificate.error(), "a counter has no sources, and the model asks for sources");
+      continue;
+    }
     ASSERT_TRUE(certificate) << verdict.model->id << ": " << certificate.error();
     EXPECT_EQ(verified(history, *certificate), verify::Ruling::accepted) << verdict.model->id << "\n" << *certificate;
   }

@@ -5,6 +5,7 @@
 #include "adapters/format.hpp"
 #include "checker/check.hpp"
 #include "checker/relations/base_relations.hpp"
+#include "tests/support/histories.hpp"
 #include "tests/support/paths.hpp"
 
 namespace clio {
@@ -34,6 +35,23 @@ TEST(Inference, AnswersAModelThatWasGivenUpBeforeAWeakerOneTurnedOutViolated) {
     EXPECT_FALSE(of(verdicts, kCausalConvergent).counterexample->operations.empty());
   }
   EXPECT_GT(settled, 0u);
+}
+
+TEST(Inference, DoesNotTakeReadYourWritesFromCacheOnSeveralLists) {
+  const History history = test::history_of("# object: list\nP1: A(x)1 A(y)1\nP2: A(y)2 A(x)2\nP3: R(x)[2,1] R(y)[1,2]");
+  const std::vector<Verdict> verdicts = classify(history);
+  EXPECT_EQ(of(verdicts, kCache).answer, Answer::satisfied);
+  EXPECT_EQ(of(verdicts, kReadYourWrites).answer, Answer::violated);
+}
+
+TEST(Classification, LeavesOutWhatAValueAppendedTwiceKeepsUnknown) {
+  const History history = test::history_of("# object: list\nP1: A(x)1 R(x)[]\nP2: A(x)1 R(x)[1]");
+  std::size_t told = 0;
+  const std::vector<Verdict> verdicts = classify(history, {.decided = [&](const Verdict&) { ++told; }});
+  for (const Verdict& verdict : verdicts) EXPECT_EQ(verdict.answer, Answer::violated) << verdict.model->id;
+  EXPECT_EQ(verdicts.size(), 5u) << "up to read-your-writes";
+  EXPECT_EQ(told, verdicts.size());
+  EXPECT_NE(check(history, kMonotonicReads).reason.find("appended to it twice"), std::string::npos);
 }
 
 TEST(Inference, LeavesNothingOpenInAnySampleThatTheLatticeSettles) {

@@ -6,7 +6,9 @@
 
 #include "checker/check.hpp"
 #include "checker/decisions.hpp"
+#include "checker/engines/counter_bounds.hpp"
 #include "checker/engines/engine.hpp"
+#include "checker/judged_as.hpp"
 #include "tests/oracle/evidence_agreement.hpp"
 #include "tests/oracle/reference_evaluator.hpp"
 
@@ -20,6 +22,8 @@ Finding decide(const BaseRelations& relations, const Model& model, Budget& budge
   if (model == kLinearizable) return decide_linearizable(relations, budget, path);
   if (model == kCache) return decide_cache(relations, budget, path);
   if (model == kSequential) return decide_sequential(relations, budget, path);
+  if (judged_by_bounds(model, relations.history())) return decide_by_bounds(relations, model);
+  if (judged_over_transactions(model, relations.history())) return TransactionalEngine(relations).decide(model, budget, path);
   return decide_causal_family(relations, model, budget, path);
 }
 
@@ -32,6 +36,7 @@ class OperationsCompared final : public Comparison {
     const BaseRelations relations(history_);
     if (history_.timed() && relations.gaps() != reference_.gaps()) complain() << "gaps() is " << relations.gaps();
     for (const Model* model : operation_models()) {
+      if (reference_.applies(*model) != not_applicable(history_, *model).empty()) complain() << model->id << " applies only for one side";
       if (!reference_.applies(*model) || (model->needs_times && !history_.timed())) continue;
       const bool holds = reference_.satisfies(*model);
       for (const Path path : {Path::automatic, Path::fast, Path::guess, Path::search, Path::complete}) {
@@ -39,8 +44,9 @@ class OperationsCompared final : public Comparison {
         Budget budget{Limits{}};
         const Finding finding = decide(relations, *model, budget, path);
         const std::string where = std::string(model->id) + " (" + std::string(name_of(path)) + ", " + finding.engine + "): ";
-        if (path == Path::guess && finding.answer == Answer::violated) complain() << where << "a guess claims a violation";
-        if (!agrees(finding.answer, finding.reason, holds, path == Path::fast || path == Path::guess, where)) continue;
+        const bool has_paths = !judged_by_bounds(*model, history_);
+        if (has_paths && path == Path::guess && finding.answer == Answer::violated) complain() << where << "a guess claims a violation";
+        if (!agrees(finding.answer, finding.reason, holds, path == Path::fast || path == Path::guess || may_be_open(finding.reason), where)) continue;
         holds ? witness(*model, finding.witness, where, true) : violation(*model, finding.core, where + "core");
       }
     }
@@ -58,7 +64,8 @@ class OperationsCompared final : public Comparison {
       const std::string where = "check, " + std::string(model.id) + " (" + verdict.engine + "): ";
       const bool holds = reference_.satisfies(model);
       Budget threads{Limits{.jobs = 3}};
-      if (decide(relations, model, threads, Path::automatic).answer != verdict.answer) complain() << where << "three threads answer otherwise";
+      const Finding again = decide(relations, model, threads, Path::automatic);
+      if (again.answer != verdict.answer && !may_be_open(again.reason)) complain() << where << "three threads answer otherwise";
       if (!agrees(verdict.answer, verdict.reason, holds, false, where)) continue;
       if (!holds && !verdict.counterexample) {
         complain() << where << "no counterexample";

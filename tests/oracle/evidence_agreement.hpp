@@ -19,6 +19,11 @@ class Comparison {
   virtual ~Comparison() = default;
 
  protected:
+  /// What no limit excuses but the engine says that it cannot tell: whose element a value is that was appended to a list twice.
+  [[nodiscard]] bool may_be_open(std::string_view reason) const {
+    return history_.object() == Object::list && reason.find("appended to it twice") != std::string_view::npos;
+  }
+
   explicit Comparison(const Plan& plan) : history_(history_of(plan)) {}
 
   std::ostream& complain() { return complaints_ << (complaints_.tellp() == 0 ? "" : "\n"); }

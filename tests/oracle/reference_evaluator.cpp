@@ -16,6 +16,7 @@
 #include <unordered_set>
 
 #include "checker/support/assert.hpp"
+#include "tests/oracle/reference_transactions.hpp"
 
 namespace clio::oracle {
 
@@ -80,7 +81,12 @@ bool Reference::can_read_initial(std::size_t reader) const {
   return (history_->initial(key(reader)) == r.wanted) != r.other;
 }
 
+bool Reference::as_transactions(const Model& model) const {
+  return model.unit == Unit::either && (history_->object() == Object::set || history_->object() == Object::list);
+}
+
 bool Reference::applies(const Model& model) const {
+  if (as_transactions(model) || bounds_apply(model)) return true;
   return (history_->timed() || history_->empty() || !model.needs_times) && (history_->object() == Object::register_ || model.judged == Judged::any_object);
 }
 
@@ -100,6 +106,8 @@ std::vector<Set> Reference::judged_apart(const Model& model) const {
 
 bool Reference::satisfies(const Model& model) const {
   CLIO_ASSERT(applies(model));
+  if (as_transactions(model)) return TransactionReference(*history_).satisfies(model);
+  if (bounds_apply(model)) return reads_keep_bounds(model);
   for (const Set universe : judged_apart(model)) {
     const bool holds = history_->object() == Object::register_ ? some_choice_holds(model, universe) : some_replay_holds(model, universe);
     if (!holds) return false;
@@ -288,6 +296,7 @@ bool Reference::wanted(const Model& model, OpId write, std::span<const OpId> ope
 }
 
 bool Reference::proves(const Model& model, std::span<const OpId> witness) const {
+  if (as_transactions(model)) return TransactionReference(*history_).proves(model, witness);
   std::vector<std::size_t> order;
   Set named = 0;
   for (const OpId op : witness) {

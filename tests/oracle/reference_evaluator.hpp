@@ -25,6 +25,8 @@ class Reference {
   [[nodiscard]] bool satisfies(const Model& model) const;
   /// Whether the row can be judged: times for real-time rows, registers for most.
   [[nodiscard]] bool applies(const Model& model) const;
+  /// True if the row is left to TransactionReference: causal-convergent and the session guarantees on sets and lists.
+  [[nodiscard]] bool as_transactions(const Model& model) const;
   /// Whether an order of operations proves that the history satisfies a row agreed by everyone, as Finding::witness describes such orders.
   [[nodiscard]] bool proves(const Model& model, std::span<const OpId> witness) const;
   /// Whether session order lies within real time.
@@ -77,6 +79,10 @@ class Reference {
   // Other objects (reference_objects.cpp).
   [[nodiscard]] bool some_replay_holds(const Model& model, Set universe) const;
   [[nodiscard]] bool replays(std::span<const std::size_t> order) const;
+  [[nodiscard]] std::int64_t number(std::size_t e) const { return *history_->value_at(history_->value(participants_[e].op)).as_int(); }
+  [[nodiscard]] bool has_add_of_sign(KeyId counter, int sign) const;
+  [[nodiscard]] bool bounds_apply(const Model& model) const;
+  [[nodiscard]] bool reads_keep_bounds(const Model& model) const;
 
   const History* history_;
   std::vector<Participant> participants_;

@@ -16,6 +16,41 @@ bool Reference::replays(std::span<const std::size_t> order) const {
                      [&](std::size_t e) { return perform(*history_, participants_[e].op, held[index(key(e))]); });
 }
 
+bool Reference::has_add_of_sign(KeyId counter, int sign) const {
+  for (std::size_t e = 0; e < participants_.size(); ++e) {
+    if (key(e) == counter && !participants_[e].reads && sign * number(e) > 0) return true;
+  }
+  return false;
+}
+
+bool Reference::bounds_apply(const Model& model) const {
+  if (history_->object() != Object::counter || (model != kReadYourWrites && model != kMonotonicReads)) return false;
+  for (std::size_t e = 0; e < participants_.size(); ++e) {
+    if (has_add_of_sign(key(e), 1) && has_add_of_sign(key(e), -1)) return false;
+  }
+  return true;
+}
+
+bool Reference::reads_keep_bounds(const Model& model) const {
+  for (std::size_t r = 0; r < participants_.size(); ++r) {
+    if (!participants_[r].reads) continue;
+    const int sign = has_add_of_sign(key(r), -1) ? -1 : 1;
+    const Value initial = history_->value_at(history_->initial(key(r)));
+    std::int64_t least = initial.as_int() == nullptr ? 0 : sign * *initial.as_int(), most = least;
+    for (std::size_t e = 0; e < participants_.size(); ++e) {
+      if (key(e) != key(r)) continue;
+      if (participants_[e].reads) {
+        if (model == kMonotonicReads && session_ordered(e, r) && sign * number(r) < sign * number(e)) return false;
+        continue;
+      }
+      if (model == kReadYourWrites && session_ordered(e, r)) least += sign * number(e);
+      if (!session_ordered(r, e)) most += sign * number(e);
+    }
+    if (sign * number(r) < least || sign * number(r) > most) return false;
+  }
+  return true;
+}
+
 bool Reference::some_replay_holds(const Model& model, Set universe) const {
   struct State {
     Set placed;

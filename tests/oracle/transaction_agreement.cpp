@@ -4,6 +4,7 @@
 
 #include "checker/check.hpp"
 #include "checker/engines/engine.hpp"
+#include "checker/judged_as.hpp"
 #include "checker/validate/validate.hpp"
 #include "tests/oracle/agreement.hpp"
 #include "tests/oracle/evidence_agreement.hpp"
@@ -17,7 +18,7 @@ class TransactionsCompared final : public Comparison {
  public:
   explicit TransactionsCompared(const Plan& plan) : Comparison(plan), reference_(history_) {
     for (const Model* model : transaction_models()) {
-      if (reference_.applies(*model) && judged_over_transactions(*model, history_.transactional())) rows_.push_back(model);
+      if (reference_.applies(*model) && judged_over_transactions(*model, history_)) rows_.push_back(model);
     }
     holds_ = reference_.satisfied(rows_);
   }
@@ -61,11 +62,6 @@ class TransactionsCompared final : public Comparison {
   }
 
  private:
-  /// What no limit excuses but the engine says that it cannot tell: whose element a value is that was appended to a list twice.
-  [[nodiscard]] bool may_be_open(std::string_view reason) const {
-    return history_.object() == Object::list && reason.find("appended to it twice") != std::string_view::npos;
-  }
-
   [[nodiscard]] bool proves(const Model& model, std::span<const OpId> witness) const override { return reference_.proves(model, witness); }
   [[nodiscard]] bool violates(const Model& model, std::span<const OpId> operations) const override { return !TransactionReference(history_, operations).satisfies(model); }
   [[nodiscard]] bool judges_closedness() const override {

@@ -86,5 +86,16 @@ TEST(PlainHistories, AreJudgedByTheRowsOverTransactionsToo) {
   EXPECT_EQ(comparisons.disagreements(), 0u) << "of " << comparisons.compared() << " histories";
 }
 
+TEST(PlainHistories, OfSetsAndListsHaveEvidenceOverTransactions) {
+  Comparisons comparisons({.paths = 0, .evidence = 1}, transaction_disagreement);
+  Dice dice(0xC112);
+  for (std::uint64_t left = random_count(300, 10'000); left > 0; --left) {
+    Plan plan = random_plan(dice, {.object = left % 2 == 0 ? Object::set : Object::list, .steps_min = 3, .steps_max = 6});
+    plan.timed = false;  // strict-serializable takes its cores from linearizable, which closes them by real time
+    comparisons.compare(plan);
+  }
+  EXPECT_EQ(comparisons.disagreements(), 0u) << "of " << comparisons.compared() << " histories";
+}
+
 }  // namespace
 }  // namespace clio::oracle

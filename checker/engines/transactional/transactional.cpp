@@ -18,6 +18,7 @@
 #include "checker/engines/merged_order.hpp"
 #include "checker/engines/specification_search.hpp"
 #include "checker/engines/stage.hpp"
+#include "checker/engines/transactional/growing_sets.hpp"
 #include "checker/engines/transactional/guesses.hpp"
 #include "checker/engines/transactional/source_search.hpp"
 
@@ -60,14 +61,24 @@ class SerialOrders {
 };
 
 struct TransactionalEngine::Derived {
-  Derived(const BaseRelations& relations, UnknownCas unknown_cas) : serial_orders(relations), guesses(relations) {
-    if (reads_have_sources(relations.history().object())) accesses_if_any.emplace(relations, unknown_cas);
-  }
+  Derived(const BaseRelations& of, UnknownCas cas) : relations(of), unknown_cas(cas), serial_orders(of), guesses(of) {}
 
-  /// Precondition: the object has sources.
-  [[nodiscard]] const Accesses& accesses() const { return *accesses_if_any; }
+  /// Made when first asked for. Precondition: the object has sources.
+  [[nodiscard]] const Accesses& accesses() {
+    std::call_once(accesses_once, [&] { accesses_if_any.emplace(relations, unknown_cas); });
+    return *accesses_if_any;
+  }
+  /// The answer if the history is of sets that only grow, which need no accesses. Path::complete and Path::guess do without this method.
+  [[nodiscard]] std::optional<Finding> on_growing_sets(const Model& model, Budget& budget, Path path) {
+    const History& history = relations.history();
+    if (history.object() != Object::set || history.transactional() || !decided_on_growing_sets(model)) return std::nullopt;
+    if (path == Path::complete || path == Path::guess) return std::nullopt;
+    std::call_once(growing_once, [&] { growing = std::make_unique<GrowingSets>(relations); });
+    if (!growing->only_grow()) return std::nullopt;
+    return decide_growing_sets(*growing, model, budget);
+  }
   /// Whether the values tell all that each read saw.
-  [[nodiscard]] bool unambiguous() const { return accesses_if_any && accesses().all_certain() && accesses().undecidable().empty(); }
+  [[nodiscard]] bool unambiguous() { return reads_have_sources(relations.history().object()) && accesses().all_certain() && accesses().undecidable().empty(); }
 
   /// Made once they are to be judged.
   [[nodiscard]] const Transactions& with_certain_sources() {
@@ -78,7 +89,11 @@ struct TransactionalEngine::Derived {
   /// An order of the transactions that stands for time. Empty: the history's times or the file's order do.
   [[nodiscard]] std::span<const OpId> time(Budget& budget) { return needs_guess_of_time(accesses()) ? guesses.time(with_certain_sources(), budget) : std::span<const OpId>(); }
 
+  const BaseRelations& relations;
+  UnknownCas unknown_cas;
+  std::once_flag accesses_once, growing_once;
   std::optional<Accesses> accesses_if_any;
+  std::unique_ptr<GrowingSets> growing;
   SerialOrders serial_orders;
   Guesses guesses;
   std::once_flag transactions_once;
@@ -182,6 +197,7 @@ Finding TransactionalEngine::decide(const Model& model, Budget& budget, Path pat
   if (path != Path::complete) {
     if (std::optional<Finding> finding = decide_as_operations(*relations_, model, budget, path)) return *std::move(finding);
   }
+  if (std::optional<Finding> finding = derived().on_growing_sets(model, budget, path)) return *std::move(finding);
   const bool sources = reads_have_sources(relations_->history().object());
   const bool unambiguous = derived().unambiguous();
   const bool all_stages = path == Path::automatic && !unambiguous && relations_->participant_count() > kTinyHistoryMax;
@@ -204,6 +220,7 @@ Finding TransactionalEngine::decide(const Model& model, Budget& budget, Path pat
 
 Finding TransactionalEngine::decide_from_sources(const Model& model, Budget& budget, Path path) {
   Derived& derived = this->derived();
+  if (std::optional<Finding> finding = derived.on_growing_sets(model, budget, path)) return *std::move(finding);
   const Accesses& accesses = derived.accesses();
   const char* const engine = engine_over_transactions(model);
   if (path == Path::automatic && !accesses.all_certain() && relations_->participant_count() > kTinyHistoryMax) {
