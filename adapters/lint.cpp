@@ -10,6 +10,7 @@
 #include <unordered_map>
 #include <unordered_set>
 
+#include "adapters/formats/final_marks.hpp"
 #include "adapters/lint_tally.hpp"
 #include "adapters/missing_answers.hpp"
 #include "adapters/text/blanks.hpp"
@@ -352,6 +353,9 @@ void Linter::look_at_final_reads() {
     report("early-final-reads", {read, finals.early.size()},
            counted(finals.early.size(), "read is", "reads are") + " marked final but called before an ok update of the same key returned (first: " + op_text(read) +
                ", before " + op_text(update) + "): eventual takes such a read for an ordinary one; stop the updates before the final reads");
+  }
+  if (finals.reads.empty() && finals.early.empty() && !history_.transactional() && has_final_marks(history_)) {
+    report("no-final-read", {std::nullopt, 1}, "every read that is marked final failed or timed out, so eventual does not apply; repeat final reads until they are answered");
   }
   if (finals.unread.empty()) return;
   const Value& name = history_.key_name(finals.unread.front());

@@ -174,6 +174,7 @@ TEST(FinalMarks, LintNamesEarlyReadsUnreadKeysAndALongBound) {
   EXPECT_EQ(rules("# staleness: 15\nP1: W(x)1 R(x)1:final"), "");
   EXPECT_EQ(rules("# staleness: 16\nP1: W(x)1 R(x)1:final"), "long-staleness ");
   EXPECT_EQ(rules("P1: W(y)1 W(x)1 R(x)1:final"), "no-final-read ");
+  EXPECT_EQ(rules("P1: W(x)1 R(x)1 R(x):final!"), "no-final-read ");
   EXPECT_EQ(rules("P1: R(x)-:final W(x)1 R(x)1:final"), "early-final-reads ");
 }
 

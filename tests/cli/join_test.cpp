@@ -32,6 +32,17 @@ class JoinedLogs : public testing::Test {
   std::string said_;
 };
 
+TEST_F(JoinedLogs, KeepTheirMarksAndTheirUnit) {
+  const std::string names = "process,op,key,value,call_ms,return_ms,final\n";
+  const std::string ann = folder_.write("ann.csv", names + "ann,write,k,7,1010,1020,\n");
+  const std::string bob = folder_.write("bob.csv", names + "bob,read,k,,1030.5,1040,\nbob,read,k,7,1100,1110,true\n");
+  EXPECT_EQ(join("eventual", ann, bob), 0) << said_;
+  EXPECT_EQ(join("eventual", ann, bob, {"--settled-after", "11ms"}), 0) << said_;
+  EXPECT_EQ(join("eventual", ann, bob, {"--settled-after", "10ms"}), 1) << said_;
+  EXPECT_EQ(join("bounded-staleness", ann, bob, {"--staleness", "10.5"}), 0) << said_;
+  EXPECT_EQ(join("bounded-staleness", ann, bob, {"--staleness", "10.4ms"}), 1) << said_;
+}
+
 TEST_F(JoinedLogs, AreNamedWhenJudgedAloneAndViolateTogether) {
   const std::string ann = table("ann.csv", "ann,write,k,7,10,20\n"), bob = table("bob.csv", "bob,write,j,1,25,26\nbob,read,k,,30,40\n");
   for (const auto& paths : {std::vector{folder_.path().string()}, std::vector{ann, bob}}) {
