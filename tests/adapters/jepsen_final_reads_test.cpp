@@ -87,6 +87,7 @@ TEST(JepsenFinalReads, ADrainThatEndsWellIsFinal) {
   const auto filled = [] { return StoredRun().ask(0, "enqueue", "1", "1").ask(0, "enqueue", "2", "2"); };
   EXPECT_EQ(filled().ask(0, "drain", "nil", "[1 2]").marks(), "..FF");
   EXPECT_EQ(filled().event(0, "invoke", "drain", "nil").event(0, "info", "drain", "[1]").marks(), "....");
+  EXPECT_EQ(filled().ask(0, "drain", "nil", "[1 2]").ask(1, "drain", "nil", "[]").marks(), "..FF");
   const History empty = filled().ask(0, "drain", "nil", "[]").history();
   EXPECT_EQ(marks_of(empty), "..F");
   EXPECT_EQ(empty.value(OpId{2}), kNull);

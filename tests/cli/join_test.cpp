@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "src/judgement/joined_files.hpp"
 #include "tests/cli/run_clio.hpp"
 #include "tests/support/temporary_folder.hpp"
 
@@ -37,10 +38,11 @@ TEST_F(JoinedLogs, KeepTheirMarksAndTheirUnit) {
   const std::string ann = folder_.write("ann.csv", names + "ann,write,k,7,1010,1020,\n");
   const std::string bob = folder_.write("bob.csv", names + "bob,read,k,,1030.5,1040,\nbob,read,k,7,1100,1110,true\n");
   EXPECT_EQ(join("eventual", ann, bob), 0) << said_;
-  EXPECT_EQ(join("eventual", ann, bob, {"--settled-after", "11ms"}), 0) << said_;
-  EXPECT_EQ(join("eventual", ann, bob, {"--settled-after", "10ms"}), 1) << said_;
-  EXPECT_EQ(join("bounded-staleness", ann, bob, {"--staleness", "10.5"}), 0) << said_;
-  EXPECT_EQ(join("bounded-staleness", ann, bob, {"--staleness", "10.4ms"}), 1) << said_;
+  const ReadOptions reading{.staleness = duration_of("10.5").value(), .settled_after = duration_of("11ms").value()};
+  const Judgement judgement = judge_joined({ann, bob}, nullptr, reading, {}, {});
+  ASSERT_TRUE(judgement.judged());
+  EXPECT_EQ(judgement.history().header().staleness, 105);
+  EXPECT_FALSE(judgement.history().marked_final(OpId{1})) << "it was called 10.5 ms after the write in the other file";
 }
 
 TEST_F(JoinedLogs, AreNamedWhenJudgedAloneAndViolateTogether) {

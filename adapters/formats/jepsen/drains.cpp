@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <set>
 #include <utility>
 #include <vector>
 
@@ -49,6 +50,21 @@ std::vector<std::uint32_t> answers_before(const Log& log) {
   return count;
 }
 
+/// The queues, by the value that their drains are called with, from which a drain took something after the last enqueue.
+std::set<std::string_view> emptied_at_the_end(const Log& log, std::string_view text, Lexer& lexer) {
+  std::uint32_t filled_at = 0;
+  for (const Recorded& recorded : log.operations) {
+    if (recorded.function == Function::enqueue && recorded.outcome == Outcome::ok) filled_at = std::max(filled_at, recorded.returned_at);
+  }
+  std::set<std::string_view> queues;
+  std::vector<Span> elements;
+  for (const Recorded& recorded : log.operations) {
+    if (recorded.function != Function::drain || recorded.outcome != Outcome::ok || recorded.called_at < filled_at) continue;
+    if (elements_of(recorded, text, lexer, elements) && !elements.empty()) queues.insert(recorded.asked.of(text));
+  }
+  return queues;
+}
+
 /// Notes elements that were in before the last drain and came out nowhere.
 void note_lost(Log& log, const Recorded& drain, bool stack) {
   std::size_t put = 0, taken = 0;
@@ -75,6 +91,7 @@ void expand_drains(Log& log, std::string_view text, Lexer& lexer) {
   const std::vector<std::uint32_t> answers = answers_before(log);
   const bool stack = std::any_of(log.operations.begin(), log.operations.end(),
                                  [](const Recorded& r) { return r.function == Function::push || r.function == Function::pop; });
+  const std::set<std::string_view> emptied = emptied_at_the_end(log, text, lexer);
   std::vector<Recorded> all;
   all.reserve(log.operations.size());
   std::vector<Span> elements;
@@ -103,9 +120,9 @@ void expand_drains(Log& log, std::string_view text, Lexer& lexer) {
         log.sorted && recorded.called &&
         answers[recorded.returned_at] == answers[std::min<std::size_t>(recorded.called_at + std::size_t{1}, answers.size() - 1)];
     beside += !alone && elements.size() > 1 ? 1 : 0;
-    // A dequeue that found the queue empty carries the mark of a drain that returned []. With nil the drain says nothing.
-    if (elements.empty() && !stack && recorded.outcome == Outcome::ok && begin_answer(recorded, text, lexer) == Token::open)
-      elements.emplace_back();
+    // A drain that returned [] needs a dequeue to carry its mark, unless another drain has one. With nil it says nothing.
+    const bool found_empty = elements.empty() && recorded.outcome == Outcome::ok && begin_answer(recorded, text, lexer) == Token::open;
+    if (found_empty && !stack && !emptied.contains(recorded.asked.of(text))) elements.emplace_back();
     for (std::size_t i = 0; i < elements.size(); ++i) {
       Recorded& one = all.emplace_back(recorded);
       one.function = stack ? Function::pop : Function::dequeue;
