@@ -107,6 +107,8 @@ class AsynchronousComparisons {
     ++compared_;
     const AsynchronousComparison comparison(history, rows, closely);
     for (const Model* row : rows) ++counts_[{row->id, comparison.expected(*row)}];
+    const auto holds = [&](const Model& row) { return std::count(rows.begin(), rows.end(), &row) > 0 && comparison.expected(row) == true; };
+    only_regular_ += holds(kRegular) && !holds(kLinearizable) ? 1 : 0;
     if (comparison.complaints().empty()) return;
     ++disagreements_;
     std::vector<OpId> kept;
@@ -134,9 +136,11 @@ class AsynchronousComparisons {
   }
 
   [[nodiscard]] std::uint64_t compared() const { return compared_; }
+  [[nodiscard]] std::uint64_t only_regular() const { return only_regular_; }
 
  private:
   std::uint64_t compared_ = 0, disagreements_ = 0;
+  std::uint64_t only_regular_ = 0;  // histories that are regular, but not linearizable
   std::map<std::pair<std::string_view, std::optional<bool>>, std::uint64_t> counts_;
 };
 
@@ -237,6 +241,9 @@ TEST_P(RandomAsynchronousHistories, AreJudgedAsDefined) {
   std::cout << comparisons.compared() << " random histories: " << kind << '\n';
   for (const Model* row : rows) {
     if (kind.workload.object != Object::queue || *row == kLinearizable || *row == kEventual) comparisons.expect_neither_rare(*row);
+  }
+  if (kind.workload.object != Object::queue && comparisons.compared() >= 1'000) {
+    EXPECT_GE(comparisons.only_regular() * 100, comparisons.compared());
   }
 }
 

@@ -32,7 +32,8 @@ class ReplicatedRun {
     failed_percent_ = dice.chance(70) ? 0 : 15;
     delta_min_ = dice.chance(50) ? 0 : -2;
     bound_ = dice.between(0, 6);
-    free_at_.resize(1 + dice.below(4));
+    slow_updates_ = dice.chance(35);
+    free_at_.resize(slow_updates_ ? 6 : 1 + dice.below(4));
     for (Time& time : free_at_) time = dice.between(0, 4);
   }
 
@@ -61,7 +62,7 @@ class ReplicatedRun {
   [[nodiscard]] static bool only_reads(Kind kind) { return kind == Kind::read || kind == Kind::contains; }
 
   Step& ask(Kind kind, int key, Time not_before) {
-    const std::size_t process = dice_.below(free_at_.size());
+    const std::size_t process = !slow_updates_ ? dice_.below(free_at_.size()) : only_reads(kind) ? 0 : 1 + dice_.below(5);
     const int number = static_cast<int>(plan_.steps.size()) + 1;
     Step step{.kind = kind, .process = static_cast<int>(process), .key = key};
     const bool names_another = kind == Kind::remove || kind == Kind::contains;
@@ -71,6 +72,7 @@ class ReplicatedRun {
     if (kind == Kind::cas) step.expected = static_cast<int>(dice_.between(0, distinct_ ? number : 2));
     step.call = std::max(free_at_[process], not_before);
     step.response = step.call + dice_.between(0, dice_.chance(15) ? 2 * longest_ : longest_);
+    if (slow_updates_) step.response = step.call + (only_reads(kind) ? dice_.between(0, 1) : dice_.between(8, 16));
     free_at_[process] = step.response + dice_.between(0, 3);  // 0: the next call touches
     if (dice_.chance(only_reads(kind) ? unknown_percent_ / 5 : unknown_percent_)) {
       step.status = Status::unknown;
@@ -115,7 +117,8 @@ class ReplicatedRun {
     for (std::size_t i = 0; i < plan_.steps.size(); ++i) {
       const Step& step = plan_.steps[i];
       if (step.status == Status::fail ? dice_.chance(90) : step.status == Status::unknown && dice_.chance(30)) continue;
-      found.emplace_back(dice_.between(step.call, step.status == Status::unknown ? step.call + 20 : step.response), i);
+      const Time latest = step.status == Status::unknown ? step.call + 20 : slow_updates_ ? step.call : step.response;
+      found.emplace_back(dice_.between(step.call, latest), i);
     }
     std::sort(found.begin(), found.end());
     return found;
@@ -208,6 +211,7 @@ class ReplicatedRun {
   Dice& dice_;
   const ReplicaWorkload& workload_;
   bool distinct_ = false;
+  bool slow_updates_ = false;  // several reads overlap one update, which is where regular and linearizable differ
   int keys_ = 1;
   Time longest_ = 0, bound_ = 0;
   unsigned unknown_percent_ = 0, failed_percent_ = 0;
