@@ -10,6 +10,7 @@
 #include "checker/asynchronous/stories.hpp"
 #include "checker/explain/cause.hpp"
 #include "checker/explain/explain.hpp"
+#include "checker/history/as_built_in.hpp"
 #include "checker/history/final_reads.hpp"
 #include "checker/measures/least_staleness.hpp"
 #include "checker/schedule.hpp"
@@ -19,6 +20,17 @@ namespace clio::asynchronous {
 namespace {
 
 constexpr std::size_t kFewOperations = 12;
+
+/// A view in which the reads outside the core (sorted) have failed.
+History with_reads_of(const History& view, std::span<const OpId> core) {
+  std::vector<std::uint8_t> flags(view.columns().flags.all().begin(), view.columns().flags.all().end());
+  for (std::size_t i = 0; i < flags.size(); ++i) {
+    const OpId op = id_at<OpId>(i);
+    if (view.status(op) != Status::ok || !is_read(view, op) || std::binary_search(core.begin(), core.end(), op)) continue;
+    flags[i] |= static_cast<std::uint8_t>(Status::fail);  // ok is 0
+  }
+  return changed_view(view, {.flags = std::move(flags)}, view.header().clock_uncertainty);
+}
 
 /// Explains all operations of a part, and answers with the ids and the key of the whole.
 Counterexample explain_part(const History& whole, const SubHistory& part, const Decide& decide, const Limits& limits) {
@@ -79,9 +91,29 @@ class Explainer {
       result_.validated =
           validate::confirm_impossible_sum(view_, *std::find_if(core.begin(), core.end(), reads)) == Confirmation::confirmed;
       if (!result_.validated) result_.degraded += "; not validated: too many operations to try every case";
-    } else {
+    } else if (object == Object::register_) {
       result_ = explain(view_, kLinearizable, core, decide_by_schedule, remaining(), view_, finding.first_wrong);
+    } else {
+      explain_without_other_reads(finding);
     }
+  }
+
+  /// The explainer may widen a core to its whole key, where other reads could show a violation that is none of this row.
+  void explain_without_other_reads(const Finding& finding) {
+    const std::vector<OpId>& core = finding.core;
+    const History alone = with_reads_of(view_, core);
+    const OpId first_wrong = std::binary_search(core.begin(), core.end(), finding.first_wrong) ? finding.first_wrong : kNoOp;
+    const std::optional<History> built_in = as_built_in(alone);
+    if (!built_in) {
+      result_ = explain(alone, kLinearizable, core, decide_by_schedule, remaining(), alone, first_wrong);
+      return;
+    }
+    // The validator takes such a script for the built-in object, by whose rules the core may not be closed.
+    const BaseRelations relations(*built_in);
+    const std::span<const OpId> on_key = relations.on_key(alone.key(core.front()));
+    std::vector<OpId> all(on_key.begin(), on_key.end());
+    std::sort(all.begin(), all.end());
+    result_ = explain(alone, kLinearizable, all, decide_by_schedule, remaining(), *built_in);
   }
 
   [[nodiscard]] SubHistory recorded_part() const {

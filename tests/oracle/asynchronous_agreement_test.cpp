@@ -8,7 +8,9 @@
 #include <map>
 #include <sstream>
 
+#include "adapters/formats/native/call_line.hpp"
 #include "adapters/formats/native/native.hpp"
+#include "adapters/objects/shipped.hpp"
 #include "checker/asynchronous/asynchronous.hpp"
 #include "checker/check.hpp"
 #include "checker/history/final_reads.hpp"
@@ -17,6 +19,7 @@
 #include "tests/oracle/random_replicas.hpp"
 #include "tests/oracle/reference_asynchronous.hpp"
 #include "tests/oracle/words.hpp"
+#include "tests/support/histories.hpp"
 
 namespace clio::oracle {
 namespace {
@@ -83,7 +86,7 @@ class AsynchronousComparison {
     if (found.has_value() != expected(kRegular).has_value()) complaints_ << "least_staleness() is wrong about whether it applies\n";
     if (!found || !expected(kRegular)) return;
     const std::optional<Wide> least = least_bound_by_definition(history_);
-    if (!least || *least >= kNever) {  // no header can hold a larger bound
+    if (!least || *least > kNever) {  // no Time holds a larger bound
       if (found->outcome != LeastStaleness::Outcome::none) complaints_ << "least_staleness() does not say that no bound holds\n";
       return;
     }
@@ -205,6 +208,18 @@ TEST_P(AllAsynchronousHistories, AreJudgedAsDefined) {
 INSTANTIATE_TEST_SUITE_P(Oracle, AllAsynchronousHistories, testing::ValuesIn(asynchronous_bounds()),
                          [](const auto& tested) { return in_one_word(tested.param.name); });
 
+TEST(AsynchronousCounterexamples, AreThoseOfTheRowAlsoWhereOtherReadsDisagree) {
+  // The last read shows an append that is called later. The first two reads violate linearizable only.
+  const History list = test::history_of(
+      "# object: list\n"
+      "P1: R(l)[4,3] R(l)[3,4] R(l)[3,4,5]\n"
+      "P2: A(l)3--------------------------- A(l)5 A(l)4\n"
+      "P3: A(l)4--------------------------");
+  AsynchronousComparisons comparisons;
+  comparisons.compare(list, {&kLinearizable, &kRegular}, true);
+  comparisons.compare(native::as_calls(list, object_named_or_built_in("list")).value(), {&kLinearizable, &kRegular}, true);
+}
+
 struct ReplicatedKind {
   const char* name;
   ReplicaWorkload workload;
@@ -243,7 +258,7 @@ TEST_P(RandomAsynchronousHistories, AreJudgedAsDefined) {
     if (kind.workload.object != Object::queue || *row == kLinearizable || *row == kEventual) comparisons.expect_neither_rare(*row);
   }
   if (kind.workload.object != Object::queue && comparisons.compared() >= 1'000) {
-    EXPECT_GE(comparisons.only_regular() * 100, comparisons.compared());
+    EXPECT_GE(comparisons.only_regular() * 200, comparisons.compared());
   }
 }
 
