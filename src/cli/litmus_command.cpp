@@ -1,5 +1,5 @@
 // clio litmus: the verdicts of every history against what its header expects: a table, a row for each file, a column for each model. Histories with transactions have columns of their own;
-// a head stands above the first row and wherever the columns change.
+// a head stands above the first row and wherever a row needs other columns.
 
 #include <algorithm>
 #include <new>
@@ -119,7 +119,7 @@ class LitmusCommand final : public Command {
   }
 
   void print_head(std::span<const Model* const> columns, Console& console) {
-    if (std::equal(columns_.begin(), columns_.end(), columns.begin(), columns.end())) return;
+    if (columns.size() <= columns_.size() && std::equal(columns.begin(), columns.end(), columns_.begin())) return;
     columns_.assign(columns.begin(), columns.end());
     std::string line(path_width_, ' ');
     for (const Model* model : columns_) line += "  " + padded(model->abbreviation, cell_width(*model));
