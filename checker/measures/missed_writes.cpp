@@ -23,8 +23,8 @@
 namespace clio {
 namespace {
 
-__extension__ using Level = __int128;  // a time with its uncertainty, or a sum of deltas
-constexpr Level kAboveAllLevels = Level{1} << 100;
+__extension__ using ReadLevel = __int128;  // a time with its uncertainty, or a sum of deltas
+constexpr ReadLevel kAboveAllLevels = ReadLevel{1} << 100;
 
 /// Reads of one element that are consecutive in order of call: [begin, end).
 struct ReadRun {
@@ -43,8 +43,8 @@ class MissedWrites {
     std::sort(returned.begin(), returned.end());
     returned.erase(std::unique(returned.begin(), returned.end()), returned.end());
 
-    using Start = std::pair<ValueId, Level>;
-    std::vector<std::pair<Start, Level>> sources;  // by value and call: the latest end so far
+    using Start = std::pair<ValueId, ReadLevel>;
+    std::vector<std::pair<Start, ReadLevel>> sources;  // by value and call: the latest end so far
     if (std::binary_search(returned.begin(), returned.end(), history_.initial(key))) {
       sources.push_back({{history_.initial(key), -kAboveAllLevels}, -kAboveAllLevels});
     }
@@ -68,14 +68,14 @@ class MissedWrites {
   }
 
   void of_counter(KeyId key, std::vector<OpId>& adds, const std::vector<OpId>& reads, int sign) {
-    const auto number = [&](ValueId value) { return Level{*history_.value_at(value).as_int()} * sign; };
+    const auto number = [&](ValueId value) { return ReadLevel{*history_.value_at(value).as_int()} * sign; };
     Levels levels;
     for (const OpId read : reads) levels.emplace_back(number(history_.value(read)), read);
     prepare(levels);
     std::sort(adds.begin(), adds.end(), [&](OpId a, OpId b) { return std::pair(settled(a), a) < std::pair(settled(b), b); });
-    Level sum = number(history_.initial(key));
+    ReadLevel sum = number(history_.initial(key));
     for (const OpId add : adds) {
-      const Level delta = history_.status(add) == Status::ok ? number(history_.value(add)) : 0;
+      const ReadLevel delta = history_.status(add) == Status::ok ? number(history_.value(add)) : 0;
       sum += delta;
       if (delta != 0) note(add, last_below(levels, sum));
     }
@@ -102,13 +102,13 @@ class MissedWrites {
     }
     for (const auto& [value, element] : elements) {
       const std::span<const OpId> own = std::span<const OpId>(writes).subspan(element.begin, element.end - element.begin);
-      const std::array<std::vector<Level>, 2> first_calls{first_calls_from(own, false), first_calls_from(own, true)};
+      const std::array<std::vector<ReadLevel>, 2> first_calls{first_calls_from(own, false), first_calls_from(own, true)};
       for (std::uint32_t i = element.begin; i < element.end; ++i) {
         const OpId write = writes[i];
         // A read that shows the opposite misses the write, unless it overlaps or follows an opposite write that may have come later.
         const bool shown = history_.kind(write) == Kind::remove;
         const auto open = std::partition_point(own.begin(), own.end(), [&](OpId other) { return settled(other) < call(write); });
-        const Level until = first_calls[shown ? 0 : 1][static_cast<std::size_t>(open - own.begin())];
+        const ReadLevel until = first_calls[shown ? 0 : 1][static_cast<std::size_t>(open - own.begin())];
         note(write, last_in_runs(whole, runs[history_.object() == Object::list ? i : element.begin], shown, until));
         note(write, last_in_runs(element.asked[shown ? 1 : 0], {}, false, until));
       }
@@ -118,7 +118,7 @@ class MissedWrites {
   std::vector<OpId> result() && { return std::move(last_); }
 
  private:
-  using Levels = std::vector<std::pair<Level, OpId>>;
+  using Levels = std::vector<std::pair<ReadLevel, OpId>>;
 
   struct Element {
     std::uint32_t begin = 0, end = 0;             // its writes
@@ -126,10 +126,10 @@ class MissedWrites {
     std::array<std::vector<OpId>, 2> asked = {};  // `contains`, by answer
   };
 
-  [[nodiscard]] Level call(OpId op) const { return history_.timed() ? history_.call(op) : is_read(history_, op) ? 1 : 0; }
-  [[nodiscard]] Level settled(OpId op) const {
+  [[nodiscard]] ReadLevel call(OpId op) const { return history_.timed() ? history_.call(op) : is_read(history_, op) ? 1 : 0; }
+  [[nodiscard]] ReadLevel settled(OpId op) const {
     if (history_.status(op) == Status::unknown) return kAboveAllLevels;
-    return history_.timed() ? Level{history_.response(op)} + history_.header().clock_uncertainty : call(op);
+    return history_.timed() ? ReadLevel{history_.response(op)} + history_.header().clock_uncertainty : call(op);
   }
 
   void note(OpId write, OpId read) {
@@ -145,7 +145,7 @@ class MissedWrites {
     }
   }
 
-  static OpId last_below(const Levels& levels, Level level) {
+  static OpId last_below(const Levels& levels, ReadLevel level) {
     const auto above = std::partition_point(levels.begin(), levels.end(), [&](const auto& entry) { return entry.first < level; });
     return above == levels.begin() ? kNoOp : std::prev(above)->second;
   }
@@ -166,8 +166,8 @@ class MissedWrites {
   }
 
   /// By position, and one more: the first call among the removes from there on, or among the other writes.
-  [[nodiscard]] std::vector<Level> first_calls_from(std::span<const OpId> writes, bool of_removes) const {
-    std::vector<Level> first(writes.size() + 1, kAboveAllLevels);
+  [[nodiscard]] std::vector<ReadLevel> first_calls_from(std::span<const OpId> writes, bool of_removes) const {
+    std::vector<ReadLevel> first(writes.size() + 1, kAboveAllLevels);
     for (std::size_t i = writes.size(); i-- > 0;) {
       first[i] = (history_.kind(writes[i]) == Kind::remove) == of_removes ? std::min(first[i + 1], call(writes[i])) : first[i + 1];
     }
@@ -175,7 +175,7 @@ class MissedWrites {
   }
 
   /// The last called read that settled before `until`, among those inside the runs or among those outside.
-  [[nodiscard]] OpId last_in_runs(const std::vector<OpId>& reads, const std::vector<ReadRun>& runs, bool inside, Level until) const {
+  [[nodiscard]] OpId last_in_runs(const std::vector<OpId>& reads, const std::vector<ReadRun>& runs, bool inside, ReadLevel until) const {
     const auto called_later = std::partition_point(reads.begin(), reads.end(), [&](OpId read) { return call(read) < until; });
     for (auto end = static_cast<std::size_t>(called_later - reads.begin()); end > 0;) {
       const auto later = std::partition_point(runs.begin(), runs.end(), [&](const ReadRun& run) { return run.begin < end; });

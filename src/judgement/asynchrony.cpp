@@ -46,7 +46,7 @@ Asynchrony measure_asynchrony(const Judgement& judgement, Limits limits) {
   const Verdict* const verdict = verdict_on(judgement, kLinearizable);
   const bool linearizable = verdict != nullptr && verdict->answer == Answer::satisfied;
   const auto operations = static_cast<std::int64_t>(judgement.history().size());
-  const nanoseconds brief = std::chrono::milliseconds(250) + std::chrono::microseconds(5) * operations;
+  const nanoseconds brief = std::chrono::milliseconds(250) * (1 + operations / 50'000);
   const nanoseconds most = std::min<nanoseconds>(std::chrono::seconds(2), limits.time.value_or(nanoseconds::max()) / 4);
   limits.time = linearizable ? nanoseconds(1) : std::min(brief, most);
   limits.progress = nullptr;

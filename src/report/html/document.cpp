@@ -23,6 +23,7 @@ namespace {
 using OrderedJson = nlohmann::ordered_json;
 
 constexpr std::size_t kStaleReadsMax = 20'000;
+constexpr std::size_t kShownOperationsMax = 200;  // of a counterexample without a cycle
 
 /// The models of the table by which a history like this is classified, those that were asked besides, and the asynchronous rows if one of them was.
 std::vector<const Model*> shown_models(const Judgement& judgement) {
@@ -99,6 +100,7 @@ class Page {
       if (asked && !verdict->unchecked.empty()) json["unchecked"] = verdict->unchecked;
       if (!asked && judgement_.classified) json["reason"] = not_applicable(history_, *model);
       if (!asked && judgement_.classified && model->change != Change::none && not_applicable(history_, *model).empty()) json["reason"] = "ask for it with -m " + std::string(model->id);
+      if (model->change != Change::none) json["asynchronous"] = true;
       if (const std::string bound = bound_text(history_, *model); !bound.empty()) json["bound"] = bound;
       const auto among = [&](const std::vector<const Model*>& some) { return std::find(some.begin(), some.end(), model) != some.end(); };
       if (among(judgement_.strongest)) json["strongest"] = true;
@@ -134,7 +136,9 @@ class Page {
       OrderedJson json{{"anomaly", name_of(counterexample)}, {"models", OrderedJson::array()}, {"implied", places(violation.implied)}, {"explanation", counterexample.explanation}};
       for (const Verdict* verdict : violation.verdicts) json["models"].push_back(place(verdict->model));
       json["operations"] = OrderedJson::array();
-      for (const OpId op : counterexample.operations) json["operations"].push_back(index(op));
+      const Excerpt excerpt = excerpt_of(history_, *violation.verdicts.front()->model, counterexample, kShownOperationsMax);
+      for (const OpId op : excerpt.operations) json["operations"].push_back(index(op));
+      if (excerpt.updates_left_out > 0) json["updatesLeftOut"] = excerpt.updates_left_out;
       json["cycle"] = OrderedJson::array();
       for (const Edge& edge : counterexample.cycle) {
         json["cycle"].push_back({{"from", index(edge.from)}, {"to", index(edge.to)}, {"relation", name_of(edge.relation)}, {"key", edge.key ? OrderedJson(index(*edge.key)) : OrderedJson(-1)}, {"because", edge.because}});

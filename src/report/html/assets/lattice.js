@@ -1,6 +1,7 @@
 // The lattice of models as a drawing: the strongest above, a line to each model that follows. A node says its verdict three times: by its sign, its outline and its colour.
 //
 // Nodes stand on the rank that is one below the lowest of what implies them; within a rank their order is improved by the usual sweeps that put a node at the middle of its neighbours.
+// The rows of asynchronous stores imply nothing, so they stand in a column beside the first two ranks, where no line passes behind them.
 
 const SIGN = { satisfied: "✓", violated: "✗", unknown: "?", "not-asked": "·" };
 const SAID = { satisfied: "satisfied", violated: "violated", unknown: "unknown", "not-asked": "not judged" };
@@ -47,22 +48,26 @@ function outline(verdict, x, y, w, height) {
 
 function drawLattice(document, onpick) {
   const { models, lattice } = document;
-  const ranks = ranksOf(models, lattice);
-  sweep(ranks, lattice);
+  const beside = models.flatMap((model, i) => (model.asynchronous ? [i] : []));
+  const ranks = ranksOf(models, lattice).map((row) => row.filter((node) => !beside.includes(node)));
+  sweep(ranks, lattice.filter(([, weaker]) => !beside.includes(weaker)));
   const height = 26, gap = 26, space = 10, letter = 6.35;
   const width = (model) => model.id.length * letter + 34;
   const rows = ranks.map((row) => row.reduce((sum, node) => sum + width(models[node]) + space, -space));
   // A rank that is wider than the panel folds into two lines that overlap like bricks.
   const total = 372;
   const boxes = [];
+  const column = Math.max(0, ...beside.map((node) => width(models[node]) + 4));
+  beside.forEach((node, i) => (boxes[node] = { x: total - column, y: 6 + i * (height + 8), w: width(models[node]) }));
   let y = 6;
   ranks.forEach((row, r) => {
-    const lines = [];
-    const folds = Math.ceil(rows[r] / total);
+    const lines = [], room = r < 2 ? total - column : total;
+    if (r === 2 && beside.length) y = Math.max(y, boxes[beside.at(-1)].y + height + gap);
+    const folds = Math.ceil(rows[r] / room);
     const each = Math.ceil(row.length / folds);
     for (let i = 0; i < row.length; i += each) lines.push(row.slice(i, i + each));
     lines.forEach((line) => {
-      let x = (total - line.reduce((sum, node) => sum + width(models[node]) + space, -space)) / 2;
+      let x = (room - line.reduce((sum, node) => sum + width(models[node]) + space, -space)) / 2;
       for (const node of line) {
         boxes[node] = { x, y, w: width(models[node]) };
         x += boxes[node].w + space;
@@ -73,6 +78,11 @@ function drawLattice(document, onpick) {
   const drawing = s("svg", { class: "lattice", viewBox: `0 0 ${total} ${y - gap + 8}`, role: "group", "aria-label": "The models, the strongest above; each line leads from a model to one that it implies" });
   for (const [stronger, weaker, valid] of lattice) {
     const a = boxes[stronger], b = boxes[weaker];
+    if (beside.includes(weaker)) {
+      const from = a.x + a.w, middle = (from + b.x) / 2, top = a.y + height / 2, end = b.y + height / 2;
+      drawing.append(s("path", { class: "step", d: `M${from} ${top}C${middle} ${top} ${middle} ${end} ${b.x} ${end}` }));
+      continue;
+    }
     const x0 = a.x + a.w / 2, y0 = a.y + height, x1 = b.x + b.w / 2, y1 = b.y, bend = Math.max(10, (y1 - y0) / 2);
     drawing.append(s("path", { class: valid === 0 ? "step invalid" : "step", d: `M${x0} ${y0}C${x0} ${y0 + bend} ${x1} ${y1 - bend} ${x1} ${y1}` }));
   }

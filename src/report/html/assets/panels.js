@@ -62,6 +62,7 @@ function violationCard(page, violation, number) {
     h("p", { class: "sub" }, `${count(violation.operations.length, "operation")}: `,
       violation.operations.slice(0, 100).map((op, i) => [i ? ", " : "", opLink(page, op)]),
       violation.operations.length > 100 ? ` and ${violation.operations.length - 100} more` : null,
+      violation.updatesLeftOut ? `, and ${count(violation.updatesLeftOut, "update")} in the whole history` : null,
       violation.minimal ? ". None of them can be left out." : ".", violation.validated ? " An independent validator has confirmed it." : null));
   return card;
 }
