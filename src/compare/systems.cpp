@@ -107,10 +107,7 @@ Run run_of(const SystemWay& way, std::uint64_t seed, const SystemRecorder& recor
 class StalenessOfRuns {
  public:
   void add(const LeastStaleness& measured, const TimeUnit& unit) {
-    if (measured.outcome == LeastStaleness::Outcome::none) {
-      ++unbounded_;
-      return;
-    }
+    unbounded_ = unbounded_ || measured.outcome == LeastStaleness::Outcome::none;
     bound_ = std::max(bound_.value_or(0), measured.at_least);
     exact_ = exact_ && measured.outcome == LeastStaleness::Outcome::exact;
     unit_ = unit;
@@ -119,17 +116,16 @@ class StalenessOfRuns {
   /// With three digits: rounded up, or down after "at least".
   [[nodiscard]] Cell bound() const {
     if (!bound_) return Cell::nothing();
+    if (unbounded_) return Cell::word("no bound");
     Time step = 1;
     while (*bound_ / step >= 1000) step *= 10;
     return Cell::word(exact_ ? duration_text((*bound_ + step - 1) / step * step, unit_)
                              : "at least " + duration_text(*bound_ / step * step, unit_));
   }
-  [[nodiscard]] Cell unbounded() const { return bound_ || unbounded_ > 0 ? Cell::count(unbounded_) : Cell::nothing(); }
 
  private:
-  std::optional<Time> bound_;  // over the runs that have one
-  bool exact_ = true;
-  std::size_t unbounded_ = 0;
+  std::optional<Time> bound_;
+  bool exact_ = true, unbounded_ = false;
   TimeUnit unit_;
 };
 
@@ -185,8 +181,7 @@ std::vector<Cell> row_of(const SystemWay& way, const SystemRuns& runs) {
           Cell::word(holds),
           violated ? Cell::word(runs.violation) : Cell::nothing(),
           violated ? Cell::count(runs.operations) : Cell::nothing(),
-          runs.staleness.bound(),
-          runs.staleness.unbounded()};
+          runs.staleness.bound()};
 }
 
 std::string failures_text(const SystemWay& way, const SystemRuns& runs) {
@@ -213,16 +208,14 @@ Table compare_recorded_systems(std::uint64_t seed, std::size_t seeds, const Syst
       "a row's run is had again by: clio record --system SYSTEM --launch --reads READS --faults " + std::string(kSystemFaults) +
           " --seed SEED -o run.jsonl",
       "the recording of each first violation is kept: " + (std::filesystem::temp_directory_path() / "clio-SYSTEM-READS-SEED.rec").string()};
-  table.columns = {
-      {"system", "system", "the store, with settings of its own"},
-      {"reads", "reads", "who answers reads"},
-      {"runs", "runs", "that were judged"},
-      {"failed", "failed", "runs that could not be made or judged; the other columns say nothing about them"},
-      {"holds", "holds in all runs", "the strongest models"},
-      {"violation", "first violation", "the weakest model that is violated, and what went wrong"},
-      {"operations", "opera-\ntions", "of its smallest history"},
-      {"staleness", "staleness", "the least bound with which bounded-staleness holds in all runs that have one; 0 is linearizable"},
-      {"unbounded", "no\nbound", "runs that no bound explains, for example because a write was lost"}};
+  table.columns = {{"system", "system", "the store, with settings of its own"},
+                   {"reads", "reads", "who answers reads"},
+                   {"runs", "runs", "that were judged"},
+                   {"failed", "failed", "runs that could not be made or judged; the other columns say nothing about them"},
+                   {"holds", "holds in all runs", "the strongest models"},
+                   {"violation", "first violation", "the weakest model that is violated, and what went wrong"},
+                   {"operations", "opera-\ntions", "of its smallest history"},
+                   {"staleness", "staleness", "the least bound with which bounded-staleness holds in all runs; 0 is linearizable"}};
   constexpr std::size_t kWays = std::size(kSystemWays);
   std::array<SystemRuns, kWays> runs;
   std::size_t taken = 0;

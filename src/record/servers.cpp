@@ -314,7 +314,7 @@ class Servers::Thread {
                               (missing.empty() ? "" : ": " + missing);
       ready_.reset();
       if (!answered_) return fail(why);
-      tell(why);
+      tell(why + "; the closing reads are not marked final");
       recovered_ = false;
       healed_ = true;
     }

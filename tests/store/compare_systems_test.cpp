@@ -25,7 +25,7 @@ TEST(ComparedSystems, CountAndNameTheRunsThatFailed) {
             "warning: redis with reads primary was not judged in 2 runs (seed 900002, 900003); the first: no server came up: port in use");
 }
 
-TEST(ComparedSystems, StateTheLargestStalenessAndCountTheRunsWithoutABound) {
+TEST(ComparedSystems, StateTheStalenessBoundThatHoldsInAllRuns) {
   constexpr std::uint64_t kFirstSeed = 900'011;
   const auto record = [](const store::RunConfig& config, const SystemRun& run, const std::string&) -> Result<RecordedRun, std::string> {
     const auto number = static_cast<Time>(config.seed - kFirstSeed);
@@ -36,7 +36,7 @@ TEST(ComparedSystems, StateTheLargestStalenessAndCountTheRunsWithoutABound) {
     const ProcessId process = builder.process(0);
     const KeyId key = builder.key("x");
     builder.add({.kind = Kind::write, .process = process, .key = key, .value = builder.value(1), .call = 0, .response = 10});
-    const ValueId found = run.reads != "any" ? builder.value(1) : number == 2 ? builder.value(7) : kNull;
+    const ValueId found = run.reads != "any" ? builder.value(1) : run.system == "etcd" && number == 1 ? builder.value(7) : kNull;
     const Time call = 10 + 12'345 * (number + 1);
     builder.add(
         {.kind = Kind::read, .process = process, .key = key, .value = found, .call = call, .response = call + 1, .final = number == 0});
@@ -44,9 +44,8 @@ TEST(ComparedSystems, StateTheLargestStalenessAndCountTheRunsWithoutABound) {
   };
   const Table table = compare_recorded_systems(kFirstSeed, 3, record);
   EXPECT_EQ(table.at(0, "staleness").text(), "0");
-  EXPECT_EQ(table.at(0, "unbounded").text(), "0");
-  EXPECT_EQ(table.at(2, "staleness").text(), "24.7ms");
-  EXPECT_EQ(table.at(2, "unbounded").text(), "1");
+  EXPECT_EQ(table.at(2, "staleness").text(), "37.1ms");
+  EXPECT_EQ(table.at(8, "staleness").text(), "no bound") << "one run read a value that nobody wrote";
 }
 
 }  // namespace
