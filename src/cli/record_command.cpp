@@ -129,6 +129,7 @@ class RecordCommand final : public Command {
     if (!scenario.name.empty()) header.name = scenario.name;
     if (!scenario.about.empty()) header.about = scenario.about;
     header.expect = scenario.expect;
+    if (!scenario.staleness.empty()) header.staleness = time_of(duration_of(scenario.staleness).value(), header.time_unit).value();
     const History history = history_of(run, config, header);
     if (out) {
       CLIO_ASSERT(write_native(history, out->stream()).empty());

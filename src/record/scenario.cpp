@@ -6,6 +6,7 @@
 
 #include <algorithm>
 
+#include "checker/history/duration.hpp"
 #include "checker/models/catalogue.hpp"
 #include "src/record/members.hpp"
 #include "src/record/settings.hpp"
@@ -112,6 +113,14 @@ void read_expectations(const OrderedJson& json, Scenario& scenario) {
   scenario.config.stop_when_broken = scenario.invariants;
 }
 
+void read_staleness(Members& members, Scenario& scenario) {
+  scenario.staleness = members.text("staleness");
+  const bool needed = std::any_of(scenario.expect.begin(), scenario.expect.end(), [](const auto& one) { return one.first == kBoundedStaleness.id; });
+  if (scenario.staleness.empty() && needed) throw WrongMember{"staleness is missing; expected the bound of bounded-staleness, such as \"50ms\""};
+  const Result<Duration, std::string> bound = duration_of(scenario.staleness);
+  if (!scenario.staleness.empty() && !(bound && bound->in_seconds)) expected("staleness", scenario.staleness, "a duration with its unit, such as \"50ms\"");
+}
+
 /// Laid out for people: one member a line, and one operation or fault a line.
 std::string lines_of(const OrderedJson& json) {
   std::string text = "{";
@@ -148,6 +157,7 @@ Result<Scenario, std::string> read_scenario(std::string_view text) {
     if (const OrderedJson* plan = members.find("plan")) read_plan(*plan, scenario.config);
     if (const OrderedJson* schedule = members.find("schedule")) read_schedule(*schedule, scenario.config);
     if (const OrderedJson* expect = members.find("expect")) read_expectations(*expect, scenario);
+    read_staleness(members, scenario);
     members.nothing_else();
   } catch (const WrongMember& wrong) {
     return Unexpected(wrong.message);
@@ -193,6 +203,7 @@ std::string scenario_json(const Scenario& scenario) {
       json["schedule"].push_back(std::move(one));
     }
   }
+  if (!scenario.staleness.empty()) json["staleness"] = scenario.staleness;
   for (const auto& [model, holds] : scenario.expect) json["expect"][model] = holds;
   if (!scenario.available) json["expect"]["available"] = false;
   if (!scenario.invariants) json["expect"]["invariants"] = false;

@@ -19,6 +19,7 @@ struct Scenario {
   std::vector<std::pair<std::string, bool>> expect;   ///< model id and whether it holds, in file order
   bool available = true;                              ///< whether everything must be answered once everything has healed
   bool invariants = true;                             ///< whether the protocol's invariants must hold
+  std::string staleness = {};                         ///< the bound of bounded-staleness, a duration with its unit; empty: none
 };
 
 /// Reads a scenario. The error names the member and what was expected there (or the line, where the text is no JSON).
