@@ -60,6 +60,9 @@ class Checks {
   [[nodiscard]] std::string of_runs(std::uint64_t count) const {
     return " in " + std::to_string(count) + " of " + counted(one_.runs, "run");
   }
+  [[nodiscard]] std::string with_its_bound(const Model& model) const {
+    return std::string(model.id) + (model == kBoundedStaleness ? " of " + one_.expect.staleness : "");
+  }
   /// ", for example under seed 7": of the kept ones, which need not be the first.
   static std::string example(const Check& check) {
     return check.failures.empty() ? "" : ", for example under seed " + std::to_string(check.failures.front()->seed);
@@ -91,7 +94,7 @@ class Checks {
     if (const std::uint64_t count = count_of(one_.violated, model.id); count > 0) {
       check.standing = CheckStanding::failed, check.grade = Grade::violated;
       const auto first = one_.first_violated.find(model.id);
-      check.message = std::string(model.id) + " is violated" + of_runs(count) +
+      check.message = with_its_bound(model) + " is violated" + of_runs(count) +
                       (first == one_.first_violated.end() ? "" : ", first under seed " + std::to_string(first->second));
       for (const Failure& failure : one_.failures) {
         if (failure.grade == Grade::violated && (failure.model == nullptr || implies(model, *failure.model)))
@@ -109,7 +112,7 @@ class Checks {
   void caught(const Model& model) {
     Check& check = add("is caught at " + std::string(model.id), &model);
     if (one_.runs == 0 || count_of(one_.violated, model.id) > 0) return;
-    not_caught(check, std::string(model.id) + " was never violated");
+    not_caught(check, with_its_bound(model) + " was never violated");
   }
 
   void breaks() {

@@ -147,6 +147,7 @@ class Comparison {
     models(before, now, common, weaker);
     expectations(before, now, weaker);
     measurements(before, now);
+    if (before.staleness && now.staleness) staleness(*before.staleness, *now.staleness, now, common);
   }
 
   /// What is asked: less is a weakening of the gate.
@@ -168,6 +169,12 @@ class Comparison {
     for (const Model* model : now.expect.caught) {
       if (!contains(before.expect.caught, model))
         changed(now.name + ": has to be caught at " + std::string(model->id) + " now, had not to before");
+    }
+    if (!before.expect.staleness.empty() && !now.expect.staleness.empty()) {
+      const std::optional<double> ratio = bound_ratio(before.expect.staleness, now.expect.staleness);
+      const std::string text = now.name + ": the bound of bounded-staleness was " + before.expect.staleness + " before, is " + now.expect.staleness + " now";
+      const bool looser = ratio.value_or(1) > 1 && contains(before.expect.keeps, &kBoundedStaleness) && !kept(now, &kLinearizable);
+      if (ratio != 1.0) looser ? weakened(text) : changed(text);
     }
     const auto flag = [&](bool was, bool is, bool instead, const std::string& what) {
       if (was && !is && !instead) weakened(now.name + ": had to " + what + " before, has not to now");
@@ -264,6 +271,7 @@ class Comparison {
 
   /// Whether a class that runs have come down to says already that the model is violated.
   static bool explained(const std::set<std::string>& down, const Model& model) {
+    if (model.change != Change::none) return false;  // it stands beside the classes
     return std::any_of(down.begin(), down.end(), [&](const std::string& strength) {
       const Model* left = model_named(strength);
       return left == nullptr || !implies(*left, model);
@@ -281,7 +289,8 @@ class Comparison {
                                counted(now.runs, "run") + " now" +
                                (first == now.first_violated.end() ? "" : " (first under seed " + std::to_string(first->second) + ")");
       const bool same_seeds = first == now.first_violated.end() || common.contains(first->second);
-      same_seeds ? weakened(text) : changed(text + ", which the base did not run");
+      const bool counts = model->change == Change::none || contains(now.expect.keeps, model);
+      same_seeds && counts ? weakened(text) : changed(same_seeds ? text : text + ", which the base did not run");
     }
   }
 
@@ -319,6 +328,21 @@ class Comparison {
     relative(now, "messages an operation", static_cast<double>(before.messages) / static_cast<double>(before.operations),
              static_cast<double>(now.messages) / static_cast<double>(now.operations), tolerances_.messages, messages_text(before),
              messages_text(now), true);
+  }
+
+  /// Growth fails the gate only where it is certain and somebody cares: the case is simulated and keeps a bound, and the base ran that seed.
+  void staleness(const LeastBound& was, const LeastBound& is, const CaseResult& now, const Range& common) {
+    using Kind = LeastBound::Kind;
+    std::optional<double> ratio = bound_ratio(was.bound, is.bound);
+    if (was.kind == Kind::none) ratio = is.kind == Kind::none ? 1 : 0;
+    else if (is.kind == Kind::none) ratio = std::numeric_limits<double>::infinity();
+    const bool simulated = now.source == Source::simulated;
+    if (ratio && std::abs(*ratio - 1) <= (simulated ? 0 : tolerances_.staleness)) return;
+    const bool grown = ratio.value_or(1) > 1 && was.kind != Kind::at_least, shrunk = ratio.value_or(1) < 1 && is.kind != Kind::at_least;
+    const std::string text = now.name + ": the least staleness bound " + (grown ? "has grown" : shrunk ? "has shrunk" : "may have changed") + ": " +
+                             bound_text(was) + " before, now " + bound_and_read_text(is);
+    const bool counts = simulated && contains(now.expect.keeps, &kBoundedStaleness) && common.contains(is.seed);
+    grown && counts && ratio.value_or(1) > 1 + tolerances_.staleness ? weakened(text) : changed(text);
   }
 
   /// `counts`: more fails; in real time it does not, for another machine or a busy one takes longer too.

@@ -14,8 +14,10 @@
 #include "adapters/formats/csv/csv.hpp"
 #include "adapters/names/names.hpp"
 #include "adapters/objects/shipped.hpp"
+#include "checker/history/duration.hpp"
 #include "checker/models/catalogue.hpp"
 #include "checker/support/nearest.hpp"
+#include "src/gate/staleness.hpp"
 #include "src/gate/without_effect.hpp"
 #include "src/record/client_run.hpp"
 #include "src/record/servers.hpp"
@@ -114,6 +116,19 @@ std::vector<const Model*> models(Members& subject, const std::string& member) {
   return all;
 }
 
+/// The bound comes with bounded-staleness, and only with it.
+std::string staleness_of(Members& subject, const Case& one, const Expectation& expect) {
+  const Json* bound = subject.find("staleness");
+  const std::string where = subject.path("staleness");
+  const bool asked = expect.asks_about(&kBoundedStaleness);
+  if (bound == nullptr && asked) throw WrongMember{where + " is missing; expected the bound of bounded-staleness, such as \"50ms\""};
+  if (bound == nullptr) return {};
+  if (!asked) throw WrongMember{where + " is " + shown(*bound) + ", but no model uses it; add \"bounded-staleness\" to " + subject.path("keeps")};
+  std::string text = read_duration(*bound, where);
+  if (one.source != Source::command && !duration_of(text)->in_seconds) expected(where, *bound, "a duration with its unit, such as \"50ms\"");
+  return text;
+}
+
 /// What a subject must be; a protocol's promise where nothing is said. A mutant promises nothing.
 Expectation expectation(Members& subject, const Case& one) {
   Expectation expect;
@@ -126,11 +141,19 @@ Expectation expectation(Members& subject, const Case& one) {
       const store::Promise said = store::promise_of(one.config);
       expect.keeps = models_called(said.keeps);
       if (keeps != nullptr) expect.caught = models_called(said.caught);
+      // Nobody has named eventual, so it must not fail a gate whose final reads may be missing, or too early on a busy machine.
+      if (one.source != Source::simulated || !subject.truth("available", true)) std::erase(expect.keeps, &kEventual);
     }
   } else if (!promise) {
     expect.keeps = models(subject, "keeps");
   }
   if (subject.find("caught") != nullptr) expect.caught = models(subject, "caught");
+  expect.staleness = staleness_of(subject, one, expect);
+  if (expect.asks_about(&kEventual) && one.source != Source::command) {
+    const std::string lacking = "\"" + one.name() + "\" asks about eventual, but its runs have no final reads; set ";
+    if (!one.config.workload.final_reads) throw WrongMember{lacking + "\"final-reads\" to true"};
+    if (included && !store::has_final_reads(one.config)) throw WrongMember{lacking + "\"settle\" to at least " + std::to_string(store::settling_time(one.config))};
+  }
   const Json* invariants = subject.find("invariants");
   if (invariants != nullptr && !included) expected(subject.path("invariants"), *invariants, "an included protocol: only those have invariants that are watched");
   if (invariants != nullptr && *invariants == "broken") {
@@ -256,6 +279,10 @@ class Reader {
       if (!base.format.empty() && format_named(base.format) == nullptr) expected(subject.path("format"), base.format, "a format that clio check knows");
       if (const Json* columns = subject.find("columns")) base.columns = columns_of(*columns, subject.path("columns"), base);
     }
+    if (const Json* after = subject.find("settled_after")) {
+      if (base.source != Source::command) expected(subject.path("settled_after"), *after, "none: Clio makes the final reads itself, after the setting \"settle\"");
+      base.settled_after = read_duration(*after, subject.path("settled_after"));
+    }
     const bool workload_applies = base.source != Source::command, faults_apply = base.source != Source::command && base.source != Source::client;
     const Json* own = subject.find("settings");
     if (own != nullptr && !workload_applies) expected(subject.path("settings"), *own, "none: a command decides for itself");
@@ -309,6 +336,13 @@ std::vector<std::string_view> ids_of(const std::vector<const Model*>& models) {
 }
 
 bool contains(const std::vector<const Model*>& models, const Model* model) { return std::find(models.begin(), models.end(), model) != models.end(); }
+
+bool Expectation::asks_about(const Model* model) const { return contains(keeps, model) || contains(caught, model); }
+
+void drop_eventual(Config& config) {
+  for (Case& one : config.cases) std::erase(one.expect.keeps, &kEventual), std::erase(one.expect.caught, &kEventual);
+  std::erase_if(config.cases, [](const Case& one) { return one.expect.keeps.empty() && one.expect.caught.empty() && !one.expect.breaks_invariant; });
+}
 
 std::string_view name_of(Source source) {
   switch (source) {

@@ -37,6 +37,9 @@ struct Expectation {
   bool invariants = true;            ///< the protocol's invariants must hold after every step (simulated)
   bool breaks_invariant = false;     ///< instead: some run must break one
   bool available = true;             ///< once faults have healed, everything must be answered
+  std::string staleness = {};        ///< the bound of bounded-staleness, as duration_of() reads it; empty unless that model is asked about
+  /// Whether the model is to be kept or caught.
+  [[nodiscard]] bool asks_about(const Model* model) const;
   bool operator==(const Expectation&) const = default;
 };
 
@@ -62,6 +65,7 @@ struct Case {
   bool canary = false;              ///< a deliberate bug that has to be caught: it stops at the first run that catches it
   std::size_t line = 0;             ///< where the subject begins in the configuration, 1-based
   std::string key_prefix = {};      ///< of a client: what the names of its keys begin with
+  std::string settled_after = {};   ///< of a command: ReadOptions::settled_after, as duration_of() reads it; empty: none
 
   /// "SUBJECT / WORKLOAD / FAULTS", without what is empty.
   [[nodiscard]] std::string name() const;
@@ -95,6 +99,9 @@ struct Config {
 /// Reads a configuration. The error is one message: the member, what was found, what was expected (or the line, where the text is no JSON).
 /// Paths in commands are relative to the folder that the gate runs in.
 [[nodiscard]] Result<Config, std::string> read_config(std::string_view json);
+
+/// Makes the configuration what it was before protocols promised eventual: for shards whose runs were not judged for it.
+void drop_eventual(Config& config);
 
 /// The gate of the store itself: every protocol under every read policy against its promise, and every mutant as a canary.
 [[nodiscard]] Config self_test(std::uint64_t seeds);

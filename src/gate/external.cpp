@@ -106,6 +106,8 @@ Run judged_file(const Case& one, std::uint64_t seed, const std::string& path, co
   ReadOptions reading;
   reading.columns = one.columns;
   reading.object = one.object;
+  if (one.source != Source::simulated && !one.expect.staleness.empty()) reading.staleness = duration_of(one.expect.staleness).value();
+  if (!one.settled_after.empty()) reading.settled_after = duration_of(one.settled_after).value();
   Result<Loaded, std::vector<InputError>> loaded = load(path, one.format.empty() ? nullptr : format_named(one.format), reading);
   if (!loaded) {
     const InputError& error = loaded.error().front();

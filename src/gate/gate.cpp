@@ -283,6 +283,7 @@ class Gate {
       made.run.history = traced.history, made.run.store_run = traced.store_run;
     }
     evidence_.keep(folder, one, made.run);
+    set_bound(made.run, one);
     if (!look_into) {
       write_account(one, made.run, config_, options_.program.string(), evidence_, folder);
       return write_page(one, made.run, config_, evidence_, folder);
@@ -337,6 +338,7 @@ void count_verdicts(CaseResult& known, const Run& run) {
     if (known.violated[std::string(model->id)]++ == 0) known.first_violated[std::string(model->id)] = run.seed;
   }
   for (const Model* model : run.undecided) ++known.undecided[std::string(model->id)];
+  if (run.staleness) add_run(known.staleness, *run.staleness);
 }
 
 GateResult run_gate(const Config& config, std::string_view configuration, const std::string& path, const GateOptions& options) {

@@ -52,7 +52,7 @@ StillFails same_failure(const Case& one, const Run& run, const Model* about, con
   const Grade grade = run.grade;
   return [&one, about, invariant, grade, &config](const store::RunConfig& made, const store::RunResult& result) {
     if (about != nullptr) {
-      return check(history_of(result, made, header_of(made)), *about, check_options(config, false)).answer == Answer::violated;
+      return check(with_bound(history_of(result, made, header_of(made)), one), *about, check_options(config, false)).answer == Answer::violated;
     }
     if (invariant) return !result.broken.empty();
     if (grade == Grade::not_available) return !result.unavailable.empty();
@@ -122,9 +122,10 @@ class Investigation {
     small_run_ = store::simulate(*small_);
     Header header = header_of(*small_);
     header.about = "clio record --scenario smallest.json";
-    small_history_ = history_of(*small_run_, *small_, header);
+    small_history_ = with_bound(history_of(*small_run_, *small_, header), case_);
     Scenario scenario{.name = case_.name() + ", seed " + std::to_string(run_.seed), .about = "The smallest run that fails like it: " + small_what() + ".", .config = *small_, .expect = {}};
     if (about_ != nullptr) scenario.expect.emplace_back(about_->id, false);
+    scenario.staleness = case_.expect.staleness;
     scenario.available = small_run_->unavailable.empty();
     scenario.invariants = small_run_->broken.empty();
     evidence_.write(folder_ + "/smallest.json", scenario_json(scenario));
@@ -157,7 +158,8 @@ class Investigation {
       for (const std::uint64_t operation : failure_.operations) failure_.lines.push_back(operation + 2);  // behind the header, 1-based
     }
     failure_.key = joined(keys, ", ");
-    failure_.core = draw_lecture(sub_history(history(), counterexample.operations).history);
+    core_ = counterexample.operations;
+    failure_.core = draw_lecture(sub_history(history(), core_).history);
     if (small_run_) {
       const Cause cause = cause_of(*small_, *small_run_, history(), *about_, counterexample, same_failure(case_, run_, about_, config_));
       if (config_.interrupted != nullptr && config_.interrupted->load()) return;  // an undecided replay would pass for one that does not fail
@@ -174,7 +176,15 @@ class Investigation {
     } else {
       failure_.command = shell_quoted(folder + "/repro.sh");
     }
-    if (!failure_.core.empty()) {
+    if (!core_.empty() && about_ == &kBoundedStaleness) {  // a drawing keeps the order of times, but not how far they are apart
+      Header header = history().header();
+      header.expect = {{std::string(about_->id), false}};
+      std::ostringstream core;
+      WriteOptions lossy;
+      lossy.lossy = true;
+      (void)write_native(retold(history(), core_, std::move(header), [](Operation&, HistoryBuilder&) {}).history, core, lossy);
+      evidence_.write(folder_ + "/core.jsonl", core.view());
+    } else if (!failure_.core.empty()) {
       const std::string header = "# name: the core of " + printable(case_.name()) + ", seed " + std::to_string(run_.seed) + "\n# expect: " + std::string(about_->id) + "=no\n";
       evidence_.write(folder_ + "/core.history", header + failure_.core);
     }
@@ -197,6 +207,7 @@ class Investigation {
   const std::string& folder_;
   const Model* about_;
   Failure failure_;
+  std::vector<OpId> core_;
   std::optional<store::RunConfig> small_;
   std::optional<store::RunResult> small_run_;
   std::optional<History> small_history_;

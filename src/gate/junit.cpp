@@ -47,6 +47,7 @@ std::string output(const CaseResult& one) {
     text += "available " + percent(one.availability()) + ", latency p50 " + latency_text(one.latency, 0.50) + ", p99 " +
             latency_text(one.latency, 0.99) + ", " + messages_text(one) + " messages an operation\n";
   }
+  if (one.staleness) text += "least staleness bound: " + bound_and_read_text(*one.staleness) + "\n";
   return text;
 }
 

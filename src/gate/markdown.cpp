@@ -86,11 +86,11 @@ std::string cases_markdown(const GateResult& result) {
     if (one.canary) continue;
     rows += row({std::string(emoji(exit_status_of(one))), escaped(one.name), std::to_string(one.runs), escaped(findings_text(one)),
                  caught_text(one), one.operations == 0 ? "-" : percent(one.availability()), latency_text(one.latency, 0.50),
-                 latency_text(one.latency, 0.99), messages_text(one)});
+                 latency_text(one.latency, 0.99), messages_text(one), one.staleness ? bound_text(*one.staleness) : "-"});
   }
   return rows.empty() ? ""
-                      : "\n| | case | runs | findings | caught at | available | p50 | p99 | msgs/op "
-                        "|\n|---|---|---:|---|---|---:|---:|---:|---:|\n" +
+                      : "\n| | case | runs | findings | caught at | available | p50 | p99 | msgs/op | staleness "
+                        "|\n|---|---|---:|---|---|---:|---:|---:|---:|---:|\n" +
                             rows;
 }
 
@@ -143,7 +143,7 @@ std::string markdown_report(const GateResult& result) {
     for (const std::string& complaint : complaints_of(one)) complaints.push_back("in " + one.name + ": " + complaint);
   }
   text += markdown_list("Warnings", result.warnings) + markdown_list("Weaker than the base", result.weakenings) + markdown_list("Why the gate fails", complaints) + markdown_list("When histories were read", warnings) + cases_markdown(result) +
-          canaries_markdown(result);
+          canaries_markdown(result) + markdown_list("Least staleness bound, and the read that needs it", stalest_reads(result));
   for (const CaseResult& one : result.cases) {
     for (const Failure* failure : failures_of(one)) text += failure_section(result, one, *failure);
   }

@@ -93,7 +93,10 @@ Run judged_again(const Kept& kept, const Case& one, const Config& config) {
     run.grade = Grade::not_run, run.what = "the run has left no history";
   } else {
     Case reading = one;
-    if (!as_the_subject_wrote(kept)) reading.columns.clear();
+    if (!as_the_subject_wrote(kept)) {  // the native form has the final marks, and the bound of a real run
+      reading.columns.clear(), reading.settled_after.clear();
+      if (one.source != Source::simulated) reading.expect.staleness.clear();
+    }
     run = judged_file(reading, kept.seed, kept.history, config);
     if (run.history && !kept.hash.empty() && hex_text(run.hash) != kept.hash) run.grade = Grade::not_run, run.what = "its history is not the one that was judged when it was run";
   }
@@ -101,6 +104,14 @@ Run judged_again(const Kept& kept, const Case& one, const Config& config) {
   if (live && (run.grade == Grade::passed || run.grade > *kept.grade || !run.history)) run.grade = *kept.grade, run.what = kept.what;
   if (run.grade == kept.grade) run.output = kept.output;
   return run;
+}
+
+/// A protocol may promise eventual now, but runs that were recorded before that have no final marks.
+void keep_promises_as_they_were(Config& config, const GateResult& then) {
+  for (Case& one : config.cases) {
+    const auto before = std::find_if(then.cases.begin(), then.cases.end(), [&](const CaseResult& known) { return known.name == one.name(); });
+    if (one.command.empty() && before != then.cases.end() && !before->expect.asks_about(&kEventual)) std::erase(one.expect.keeps, &kEventual);
+  }
 }
 
 void not_judged(CaseResult& known, GateResult& result, const std::string& folder, std::uint64_t seed, const std::string& what) {
@@ -121,6 +132,8 @@ GateResult recheck(const fs::path& folder, unsigned jobs) {
     if (!read) throw UnwritableEvidence((folder / "configuration.json").string() + ": " + read.error());
     config = std::move(read).value();
   }
+  const Result<GateResult, std::string> then = fs::exists(folder / "result.json") ? read_result(text_of(folder / "result.json")) : Result<GateResult, std::string>(Unexpected(std::string("result.json is missing")));
+  if (then) keep_promises_as_they_were(config, *then);
   GateResult result;
   result.name = config.name, result.configuration = (folder / "configuration.json").string(), result.program = version_and_commit(), result.seeds = config.seeds;
   std::map<std::string, std::size_t> cases;
@@ -171,7 +184,6 @@ GateResult recheck(const fs::path& folder, unsigned jobs) {
   }
 
   // What the gate itself came to: what cannot be seen in kept runs is taken from there.
-  const Result<GateResult, std::string> then = fs::exists(folder / "result.json") ? read_result(text_of(folder / "result.json")) : Result<GateResult, std::string>(Unexpected(std::string("result.json is missing")));
   if (!then) {
     result.interrupted = true, result.interruption = "whatever ended the gate before its result was written (" + then.error() + ")";
   } else {

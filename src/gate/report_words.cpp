@@ -33,6 +33,18 @@ std::string latency_text(const Distribution& latency, double share) {
   return latency.count() == 0 ? "-" : duration_text(std::chrono::microseconds(latency.percentile(share)));
 }
 
+std::vector<std::string> stalest_reads(const GateResult& result) {
+  std::vector<std::string> all;
+  std::uint64_t linearizable = 0;
+  for (const CaseResult& one : result.cases) {
+    if (one.canary || !one.staleness) continue;
+    if (bound_text(*one.staleness) == "0") ++linearizable;
+    else all.push_back(one.name + ": " + bound_and_read_text(*one.staleness));
+  }
+  if (linearizable > 0) all.push_back("0 (linearizable) in " + counted(linearizable, all.empty() ? "case" : "other case"));
+  return all;
+}
+
 std::string conclusion(const GateResult& result) {
   std::uint64_t violated = 0, open = 0;
   for (const CaseResult& one : result.cases) {

@@ -29,6 +29,8 @@ namespace clio::gate {
 [[nodiscard]] std::string messages_text(const CaseResult& one);
 /// "12.5 ms"; "-" where nothing was measured.
 [[nodiscard]] std::string latency_text(const Distribution& latency, double share);
+/// "CASE: 12.5ms (seed 7, P2 R(k0)5, op 31)" for each case that needs a bound above 0, then one line for those that need none. Not for canaries.
+[[nodiscard]] std::vector<std::string> stalest_reads(const GateResult& result);
 
 /// Every line of the text as a terminal may have it, tabs too as escapes, with a newline behind the last.
 [[nodiscard]] std::string printable_lines(std::string_view text);

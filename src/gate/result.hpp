@@ -80,6 +80,7 @@ struct CaseResult {
   std::vector<std::pair<std::uint64_t, std::string>> weaker;         ///< seeds whose strongest model is not the strongest one that some run has, ascending; "undecided": not known; the first ones of each strength, where there are many
   std::uint64_t run_twice = 0;                                       ///< runs that were made again and compared
 
+  std::optional<LeastBound> staleness = std::nullopt;                ///< over the runs to which bounded-staleness applies; nothing: there is none
   Distribution latency;                                              ///< microseconds, of operations answered while faults could happen
   std::uint64_t operations = 0, answered = 0, messages = 0, bytes = 0;
   double availability_least = 1;                                     ///< of the worst run
@@ -122,12 +123,13 @@ inline constexpr int kResultSchema = 1;
 [[nodiscard]] Result<GateResult, std::string> read_result(std::string_view json);
 
 struct Tolerances {
-  double latency = 0.10, availability = 0.01, messages = 0.05;  ///< relative, absolute, relative
+  double latency = 0.10, availability = 0.01, messages = 0.05, staleness = 0.10;  ///< relative, but for availability
 };
 /// Sets `result` against an earlier one over the same seeds: fills in weakenings and changes, which it empties first. Weakenings are: a seed whose
 /// run is less strong than before; a model violated that never was; an expectation no longer met or no longer asked; availability, latency
 /// percentiles and messages an operation that are worse by more than the tolerances (latencies in real time differ from machine to machine: of
-/// simulated cases only); a case that is gone; no seed in common. The opposite of each, and a case that is new, is a change. Where the seeds are
+/// simulated cases only); a case that is gone; no seed in common. A staleness bound that has grown and a lost
+/// eventual are weakenings only for a case that keeps the model (docs/gate.md). The opposite of each, and a case that is new, is a change. Where the seeds are
 /// not the same, this is said, and runs are compared under the common ones. Precondition: the seeds of a case are consecutive.
 void compare_to_base(GateResult& result, const GateResult& base, const Tolerances& tolerances = {});
 

@@ -109,6 +109,8 @@ Json case_json(const CaseResult& one) {
             {"bytes", one.bytes},
             {"failures", Json::array()},
             {"complaints", one.complaints}};
+  if (!one.expect.staleness.empty()) json["expect"]["staleness"] = one.expect.staleness;
+  if (one.staleness) json["staleness"] = least_bound_json(*one.staleness);
   if (!one.warnings.empty()) json["warnings"] = one.warnings;
   for (const auto& [grade, count] : one.grades) json["findings"][std::string(name_of(grade))] = count;
   for (const auto& [seed, model] : one.weaker) json["weaker"].push_back(Json::array({seed, model}));
@@ -234,11 +236,13 @@ Distribution read_latency(const Json& json, const std::string& where) {
 
 Expectation read_expectation(const Json& json, const std::string& where) {
   Required members(json, where);
+  const Json* bound = members.find("staleness");
   return {.keeps = members.models("keeps"),
           .caught = members.models("caught"),
           .invariants = members.yes("invariants"),
           .breaks_invariant = members.yes("breaks_invariant"),
-          .available = members.yes("available")};
+          .available = members.yes("available"),
+          .staleness = bound == nullptr ? "" : read_duration(*bound, members.path("staleness"))};
 }
 
 CaseResult read_case(const Json& json, const std::string& where) {
@@ -274,6 +278,7 @@ CaseResult read_case(const Json& json, const std::string& where) {
     one.weaker.emplace_back(Required::count_of(pair[0], at), pair[1].get<std::string>());
   }
   one.run_twice = members.count("run_twice");
+  if (const Json* least = members.find("staleness")) one.staleness = read_least_bound(*least, members.path("staleness"));
   one.latency = read_latency(members.required("latency"), members.path("latency"));
   one.operations = members.count("operations");
   one.answered = members.count("answered");

@@ -11,6 +11,8 @@
 #include <sstream>
 
 #include "adapters/formats/native/native.hpp"
+#include "checker/history/duration.hpp"
+#include "checker/history/user_object.hpp"
 #include "checker/support/assert.hpp"
 #include "src/judgement/advice.hpp"
 #include "src/record/history_of_run.hpp"
@@ -20,9 +22,10 @@
 namespace clio::gate {
 namespace {
 
+/// Availability and messages are those of the workload. Extra final reads are left out, so that results compare with bases that have none.
 void count(Run& run, const History& history) {
-  run.operations = history.size();
-  for (std::size_t i = 0; i < history.size(); ++i) {
+  run.operations = run.store_run && run.store_run->before_extra_reads ? run.store_run->before_extra_reads->operations : history.size();
+  for (std::size_t i = 0; i < run.operations; ++i) {
     const auto op = static_cast<OpId>(i);
     run.wrote = run.wrote || (history.status(op) != Status::fail && history.kind(op) != Kind::read);
     switch (history.status(op)) {
@@ -42,7 +45,7 @@ std::string violated_text(std::span<const Model* const> strongest_first) {
 
 /// Says which limit to raise, and why the models that the case asks about are hard.
 std::string gate_advice(const History& history, const Case& one, std::vector<Verdict> verdicts) {
-  std::erase_if(verdicts, [&](const Verdict& verdict) { return !contains(one.expect.keeps, verdict.model) && !contains(one.expect.caught, verdict.model); });
+  std::erase_if(verdicts, [&](const Verdict& verdict) { return !one.expect.asks_about(verdict.model); });
   const OpenModels open = open_models(verdicts);
   std::vector<std::string> limits;
   if (open.seconds) limits.emplace_back("limits.timeout");
@@ -57,7 +60,7 @@ void conclude(Run& run, const Case& one, std::string invariant, std::string unav
   std::vector<const Model*> broken;
   std::copy_if(run.violated.begin(), run.violated.end(), std::back_inserter(broken), [&](const Model* model) { return contains(one.expect.keeps, model); });
   std::vector<const Model*> open;
-  std::copy_if(run.undecided.begin(), run.undecided.end(), std::back_inserter(open), [&](const Model* model) { return contains(one.expect.keeps, model) || contains(one.expect.caught, model); });
+  std::copy_if(run.undecided.begin(), run.undecided.end(), std::back_inserter(open), [&](const Model* model) { return one.expect.asks_about(model); });
   const auto find = [&](Grade grade, std::string what) { run.grade = grade, run.what = std::move(what); };
   if (!broken.empty()) return find(Grade::violated, violated_text(broken));
   if (!invariant.empty() && one.expect.invariants) return find(Grade::invariant_broken, "an invariant broke " + invariant);
@@ -65,6 +68,18 @@ void conclude(Run& run, const Case& one, std::string invariant, std::string unav
   if (run.ok == 0) return find(Grade::nothing_done, run.operations == 0 ? "the run has no operations" : "none of " + counted(run.operations, "operation") + " was answered");
   if (!unavailable.empty() && one.expect.available) return find(Grade::not_available, "not available again: " + unavailable);
   if (!open.empty()) return find(Grade::undecided, listed_ids(open) + (inapplicable.empty() ? " could not be decided within the limits" : " could not be judged: " + inapplicable));
+}
+
+/// Only a run that violates linearizable needs measuring. The answer never changes the run's finding.
+std::optional<LeastBound> staleness_of_run(const Run& run, const Config& config) {
+  if (run.ok == 0 || !not_applicable(*run.history, kRegular).empty()) return std::nullopt;  // as for bounded-staleness, without a bound
+  if (run.strongest == &kLinearizable) return LeastBound{.seed = run.seed};
+  const LeastBound unknown{.kind = LeastBound::Kind::at_least, .seed = run.seed};
+  try {
+    return contains(run.violated, &kLinearizable) ? least_bound(*run.history, run.seed, check_options(config, false).limits) : unknown;
+  } catch (const UserObjectError&) {  // the script fails in an order that no model has tried
+    return unknown;
+  }
 }
 
 }  // namespace
@@ -99,8 +114,22 @@ std::size_t weakness(std::string_view id) {
   return static_cast<std::size_t>(std::find_if(kOrder.begin(), kOrder.end(), [&](const Model* model) { return model->id == id; }) - kOrder.begin());
 }
 
+History with_bound(History history, const Case& one) {
+  if (one.source != Source::simulated || one.expect.staleness.empty()) return history;
+  const Result<Time, std::string> bound = time_of(duration_of(one.expect.staleness).value(), history.header().time_unit);
+  return bound ? with_staleness(std::move(history), *bound) : std::move(history);  // without a bound the model is not judged
+}
+
+void set_bound(Run& run, const Case& one) {
+  if (!run.history || one.source != Source::simulated || one.expect.staleness.empty()) return;
+  std::vector<OpId> all(run.history->size());
+  for (std::size_t i = 0; i < all.size(); ++i) all[i] = id_at<OpId>(i);
+  run.history = std::make_shared<const History>(with_bound(sub_history(*run.history, all).history, one));
+}
+
 void judge_run(Run& run, const Case& one, const Config& config) {
   CLIO_ASSERT(run.history != nullptr);
+  set_bound(run, one);
   const History& history = *run.history;
   const std::span<const Model* const> table = history.transactional() ? transaction_models() : operation_models();
   std::vector<const Model*>& models = run.judged;
@@ -110,6 +139,7 @@ void judge_run(Run& run, const Case& one, const Config& config) {
       if (!contains(models, model)) models.push_back(model);
     }
   }
+  if (!contains(models, &kEventual) && not_applicable(history, kEventual).empty()) models.push_back(&kEventual);
   std::stable_sort(models.begin(), models.end(), [](const Model* a, const Model* b) { return weakness(a->id) < weakness(b->id); });
   count(run, history);
   run.strength_known = !models.empty();
@@ -117,23 +147,25 @@ void judge_run(Run& run, const Case& one, const Config& config) {
   std::vector<Verdict> verdicts = check(history, models, check_options(config, false));
   for (const Verdict& verdict : verdicts) {
     if (!verdict.applies) {
-      if (!contains(one.expect.keeps, verdict.model) && !contains(one.expect.caught, verdict.model)) continue;
+      if (!one.expect.asks_about(verdict.model)) continue;
       inapplicable = verdict.reason;
     }
+    const bool ranked = verdict.model->change == Change::none;  // the others stand beside the chain of strengths
     switch (verdict.answer) {
       case Answer::violated: run.violated.push_back(verdict.model); break;
       case Answer::unknown:
         run.undecided.push_back(verdict.model);
-        if (run.strongest == nullptr) run.strength_known = false;
+        if (ranked && run.strongest == nullptr) run.strength_known = false;
         break;
       case Answer::satisfied:
-        if (run.strongest == nullptr) run.strongest = verdict.model;
+        if (ranked && run.strongest == nullptr) run.strongest = verdict.model;
         break;
     }
   }
   const store::RunResult* made = run.store_run.get();
   conclude(run, one, made == nullptr ? "" : made->broken, made == nullptr ? "" : made->unavailable, inapplicable);
   if (run.grade == Grade::undecided) run.what += gate_advice(history, one, std::move(verdicts));
+  run.staleness = staleness_of_run(run, config);
 }
 
 Run simulated_run(const Case& one, std::uint64_t seed, bool trace) {
@@ -148,8 +180,9 @@ Run simulated_run(const Case& one, std::uint64_t seed, bool trace) {
   std::ostringstream text;
   CLIO_ASSERT(write_native(*run.history, text).empty());
   run.hash = hash_of(text.view());
-  run.messages = made->count.sent;
-  run.bytes = made->count.bytes;
+  const store::RunResult::Count& of_workload = made->before_extra_reads ? made->before_extra_reads->count : made->count;
+  run.messages = of_workload.sent;
+  run.bytes = of_workload.bytes;
   for (const store::Recorded& operation : made->operations) {
     if (operation.status == store::Completed::Status::ok && !operation.final_read) run.latencies.push_back(operation.response - operation.call);
   }

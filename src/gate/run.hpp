@@ -10,6 +10,7 @@
 #include "checker/check.hpp"
 #include "checker/history/history.hpp"
 #include "src/gate/config.hpp"
+#include "src/gate/staleness.hpp"
 
 namespace clio::gate {
 
@@ -37,9 +38,10 @@ struct Run {
   std::string output;                          ///< of a real system that could not be judged: the end of what it said, printable
   std::vector<const Model*> violated;          ///< of all models that were judged, in table order
   std::vector<const Model*> undecided;
-  const Model* strongest = nullptr;            ///< the first satisfied model in table order, if any
+  const Model* strongest = nullptr;            ///< the first satisfied model in table order, if any; never one of asynchronous_models()
   std::vector<const Model*> judged;            ///< what was decided, strongest first
   bool strength_known = false;                 ///< no model before `strongest` is undecided
+  std::optional<LeastBound> staleness;         ///< nothing where bounded-staleness does not apply
   std::uint64_t hash = 0;                      ///< of the history in native form
   std::size_t operations = 0, ok = 0, failed = 0, unknown = 0;
   bool wrote = false;                          ///< some operation that is no read may have had an effect
@@ -54,8 +56,14 @@ struct Run {
 /// What the configuration says of deciding a run's models.
 [[nodiscard]] CheckOptions check_options(const Config& config, bool explain);
 
+/// The history with the case's staleness bound. A simulated run is recorded without it, so that `clio record` gives the same bytes; the
+/// history of a real run gets it when it is read, and stays as it is.
+[[nodiscard]] History with_bound(History history, const Case& one);
+/// The same for a run's history, if it has one.
+void set_bound(Run& run, const Case& one);
+
 /// Decides on the run's history all models by which histories like it are classified, so that a run that becomes weaker is seen whatever the case expects, and those that the case speaks of;
-/// and says what that means for the case. Precondition: run.history is set.
+/// measures its staleness, and says what that means for the case. Precondition: run.history is set.
 void judge_run(Run& run, const Case& one, const Config& config);
 
 /// How strong a model counts as where runs are compared: smaller is stronger; of both tables, and larger than all for what is no model's id.

@@ -14,7 +14,20 @@
 namespace clio::gate {
 namespace {
 
-Question question_of(const Config& config) { return {.options = check_options(config, true), .measure_staleness = true}; }
+/// Classifies the history. That leaves regular out, so a case that asks about it names all models.
+Judgement classified(std::string path, const History& history, const Case& one, const Config& config) {
+  Question question{.options = check_options(config, true), .measure_staleness = true};
+  if (one.expect.asks_about(&kRegular) && not_applicable(history, kRegular).empty()) {
+    for (const std::span<const Model* const> table : {operation_models(), asynchronous_models()}) {
+      for (const Model* model : table) {
+        if (not_applicable(history, *model).empty()) question.models.push_back(model);
+      }
+    }
+  }
+  Judgement judgement = judge(std::move(path), history, question);
+  judgement.classified = true;
+  return judgement;
+}
 
 void add_trace(PageExtras& extras, Result<Trace, InputError> trace) {
   if (trace) extras.trace = std::move(trace).value();
@@ -42,7 +55,7 @@ void write_page(const Case& one, const Run& run, const Config& config, Evidence&
     extras.title = name + ": the smallest run that fails like it";
     extras.account = small->account;
     add_trace(extras, small->run, small->history);
-    report.add(judge("smallest.jsonl", small->history, question_of(config)), extras);
+    report.add(classified("smallest.jsonl", small->history, one, config), extras);
   }
   PageExtras extras = extras_of_failure();
   extras.title = name;
@@ -51,7 +64,7 @@ void write_page(const Case& one, const Run& run, const Config& config, Evidence&
   } else if (const std::string beside = trace_beside((evidence.folder() / run_folder / "history.jsonl").string()); !beside.empty()) {
     add_trace(extras, trace_file(beside, *run.history));
   }
-  const Judgement judgement = judge("history.jsonl", *run.history, question_of(config));
+  const Judgement judgement = classified("history.jsonl", *run.history, one, config);
   extras.figures = figures_of(judgement, extras.trace);
   report.add(judgement, extras);
   report.finish();

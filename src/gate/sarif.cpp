@@ -148,6 +148,9 @@ class Report {
              {"invocations", Json::array({std::move(invocation)})},
              {"originalUriBaseIds", bases()},
              {"results", std::move(results_)}};
+    for (const CaseResult& one : gate_.cases) {
+      if (one.staleness) run["properties"]["staleness"][one.name] = least_bound_json(*one.staleness);
+    }
     return {{"$schema", "https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json"},
             {"version", "2.1.0"},
             {"runs", Json::array({std::move(run)})}};

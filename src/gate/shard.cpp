@@ -50,6 +50,7 @@ Made made_of(const Json& json, const Config& config) {
   run.hash = json.at("hash"), run.operations = json.at("operations"), run.ok = json.at("ok"), run.failed = json.at("failed"),
   run.unknown = json.at("unknown");
   run.messages = json.at("messages"), run.bytes = json.at("bytes");
+  if (json.contains("staleness")) run.staleness = read_least_bound(json.at("staleness"), "staleness");
   if (one.source != Source::simulated) made.elsewhere = json.at("folder").get<std::string>();
   return made;
 }
@@ -117,6 +118,7 @@ std::string line_of(const Made& made, const Config& config) {
                {"unknown", run.unknown},
                {"messages", run.messages},
                {"bytes", run.bytes}});
+  if (run.staleness) json["staleness"] = least_bound_json(*run.staleness);
   json["warnings"] = made.warnings;
   json["latency"] = Json::array();
   for (const auto& [upper, count] : made.latency.buckets()) json["latency"].push_back(Json::array({upper, count}));
@@ -133,7 +135,8 @@ std::string ShardFile::header(const Shard& shard, const Config& config, const st
                         {"count", config.seeds.count},
                         {"timeout_ms", config.timeout.count()},
                         {"memory_mib", config.memory_mib},
-                        {"objects", hash_of_objects(config)}});
+                        {"objects", hash_of_objects(config)},
+                        {"asynchronous_models", true}});
 }
 
 std::string ShardFile::end(std::uint64_t elapsed_ms, const std::string& interruption) {
@@ -158,6 +161,7 @@ Result<ShardFile, std::string> ShardFile::open(const fs::path& folder) {
     file.shard_ = *shard;
     file.program_ = members.text("program"), file.path_ = members.text("configuration");
     file.objects_ = members.text("objects");
+    file.asynchronous_models_ = members.truth("asynchronous_models", false);
     file.seeds_.from = static_cast<std::uint64_t>(members.number("from", 0, std::numeric_limits<std::int64_t>::max()));
     file.seeds_.count = static_cast<std::uint64_t>(members.number("count", 0, std::numeric_limits<std::int64_t>::max()));
     file.timeout_ms_ = members.number("timeout_ms", 1, std::numeric_limits<std::int64_t>::max());
@@ -179,7 +183,7 @@ Result<ShardFile, std::string> ShardFile::open(const fs::path& folder) {
 }
 
 std::string ShardFile::difference(const ShardFile& other) const {
-  if (program_ != other.program_) return "versions of the program (" + program_ + " and " + other.program_ + ")";
+  if (program_ != other.program_ || asynchronous_models_ != other.asynchronous_models_) return "versions of the program (" + program_ + " and " + other.program_ + ")";
   if (configuration_ != other.configuration_ || path_ != other.path_) return "configurations";
   if (objects_ != other.objects_) return "scripts of objects";
   if (!(seeds_ == other.seeds_)) return "seeds";
@@ -191,6 +195,7 @@ Result<Config, std::string> ShardFile::config() const {
   Result<Config, std::string> config =
       path_ == kSelfTest ? Result<Config, std::string>(self_test(seeds_.count)) : read_config(configuration_);
   if (!config) return config;
+  if (!asynchronous_models_) drop_eventual(*config);
   config->seeds = seeds_;
   config->timeout = std::chrono::milliseconds(timeout_ms_);
   config->memory_mib = memory_mib_;
@@ -212,6 +217,8 @@ void ShardFile::each_run(const Config& config, const std::function<void(Made)>& 
     try {
       made = made_of(parse_shallow<Json>(line), config);
     } catch (const std::exception&) {  // of the JSON library, or of a look-up
+      throw wrong("is damaged");
+    } catch (const WrongMember&) {
       throw wrong("is damaged");
     }
     if (!due.take(made)) {

@@ -119,7 +119,8 @@ std::string text_report(const GateResult& result, std::size_t width, const Palet
                      duration_text(std::chrono::milliseconds(result.elapsed_ms));
   if (!result.program.empty()) text += ", " + printable(result.program);
   text += "\n";
-  text += cases_table(result, width, palette) + canaries_table(result, width, palette);
+  text += cases_table(result, width, palette) + canaries_table(result, width, palette) +
+          list("least staleness bound, and the read that needs it:", stalest_reads(result), width);
   for (const CaseResult& one : result.cases) {
     for (const Failure* failure : failures_of(one)) text += failure_text(result, one, *failure, width, palette);
   }

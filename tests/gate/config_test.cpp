@@ -84,8 +84,7 @@ TEST(GateConfiguration, TakesAProtocolsPromiseWhereNothingElseIsSaid) {
   const Result<Config, std::string> config = read_config(kConfiguration);
   ASSERT_TRUE(config.has_value()) << config.error();
   const Expectation& local = config->cases[4].expect;
-  ASSERT_EQ(local.keeps.size(), 1u);
-  EXPECT_EQ(local.keeps[0]->id, "sequential");
+  EXPECT_EQ(local.keeps, (std::vector{&kSequential, &kEventual}));
   ASSERT_EQ(local.caught.size(), 1u);
   EXPECT_EQ(local.caught[0]->id, "linearizable");
   EXPECT_TRUE(local.invariants && local.available);

@@ -24,6 +24,7 @@ CaseResult made_case(const std::string& subject, const std::string& workload, co
   one.violated = {{"linearizable", 0}, {"sequential", 0}, {"causal", 0}};
   one.strongest = {{"linearizable", 100}};
   one.run_twice = 5;
+  one.staleness = LeastBound{.seed = 1};
   one.latency.add(310, 900);
   one.latency.add(12'000, 100);
   one.operations = 1000, one.answered = 992, one.messages = 4200, one.bytes = 99'000;
@@ -73,6 +74,7 @@ GateResult made_result() {
   violated.first_violated["linearizable"] = 17;
   violated.strongest = {{"linearizable", 97}, {"sequential", 3}};
   violated.weaker = {{17, "sequential"}, {40, "sequential"}, {41, "sequential"}};
+  violated.staleness = LeastBound{.bound = "12.5ms", .seed = 40, .read = "process 2 R(k0)-, op 5"};
   violated.failures = {made_violation()};
   result.cases.push_back(violated);
 
@@ -105,6 +107,7 @@ GateResult made_result() {
   undecided.expect.keeps = {&kCausal, &kPram};
   undecided.grades = {{Grade::passed, 99}, {Grade::undecided, 1}};
   undecided.undecided = {{"causal", 1}};
+  undecided.staleness = LeastBound{.kind = LeastBound::Kind::at_least, .bound = "3ms", .seed = 2};
   undecided.failures.resize(1);
   undecided.failures[0].seed = 8;
   undecided.failures[0].grade = Grade::undecided;
@@ -116,6 +119,7 @@ GateResult made_result() {
   CaseResult not_available = made_case("multi-paxos");
   not_available.line = 40;
   not_available.grades = {{Grade::passed, 98}, {Grade::not_available, 2}};
+  not_available.staleness = LeastBound{.kind = LeastBound::Kind::none, .seed = 30, .read = "process 1 R(k1)7, op 9"};
   not_available.failures.resize(1);
   not_available.failures[0].seed = 30;
   not_available.failures[0].grade = Grade::not_available;
@@ -149,6 +153,7 @@ GateResult made_result() {
   never.grades.clear();
   never.strongest.clear();
   never.latency = {};
+  never.staleness.reset();
   never.operations = never.answered = never.messages = never.bytes = 0;
   never.complete = false;
   result.cases.push_back(never);

@@ -64,7 +64,7 @@ TEST(MarkdownReport, ShowsHostileTextAsText) {
       EXPECT_TRUE(line.starts_with("##") ? at < 3 || line[at - 1] == '\\' : at > 0 && line[at - 1] == '\\') << line;
     }
     if (line.starts_with("|") && line.find("---") == std::string::npos) {
-      EXPECT_TRUE(cells(line) == 10 || cells(line) == 7) << line;
+      EXPECT_TRUE(cells(line) == 11 || cells(line) == 7) << line;
     }
     EXPECT_FALSE(markdown_has(line, "http://") || markdown_has(line, "www.")) << line;
   }

@@ -96,6 +96,7 @@ void Driver::end(Client& client, Time now) {
   if (!reads_are_local(config_.reads) || !has_final_reads(config_)) return;
   const auto read_everywhere = [&](NodeSet replicas) { return replicas.size() == config_.options.nodes; };
   if (std::all_of(read_finally_at_.begin(), read_finally_at_.end(), read_everywhere)) return;
+  run_.before_extra_reads = RunResult::BeforeExtraReads{.operations = run_.operations.size(), .count = run_.count};
   SessionPolicy policy = policy_of(config_);
   policy.reads = Reads::sticky;
   policy.returns_home = true;

@@ -75,6 +75,12 @@ struct RunResult {
     std::uint64_t steps = 0, sent = 0, delivered = 0, lost = 0, bytes = 0, syncs = 0;
   } count;
   Time ended = 0;
+  /// How far the run had come when extra sessions began their final reads (driver.hpp); nothing if it has none.
+  struct BeforeExtraReads {
+    std::size_t operations = 0;
+    Count count;
+  };
+  std::optional<BeforeExtraReads> before_extra_reads;
 };
 
 /// How many nodes run: the replicas and, where the protocol has one, the manager.

@@ -20,6 +20,7 @@
     <testcase classname="quorum / mixed / all" name="is decided within the limits" time="0.000000"/>
     <system-out>100 runs: 100 passed
 available 99.2%, latency p50 319 us, p99 12.3 ms, 4.2 messages an operation
+least staleness bound: 0
 </system-out>
   </testsuite>
   <testsuite name="async-primary-backup / mixed / all" tests="9" failures="1" errors="0" skipped="0" time="0.000000">
@@ -50,6 +51,7 @@ replay: clio record --protocol async-primary-backup --seed 17 --ops 2 -o history
     <testcase classname="async-primary-backup / mixed / all" name="is decided within the limits" time="0.000000"/>
     <system-out>100 runs: 97 passed and 3 violated
 available 99.2%, latency p50 319 us, p99 12.3 ms, 4.2 messages an operation
+least staleness bound: 12.5ms (seed 40, process 2 R(k0)-, op 5)
 </system-out>
   </testsuite>
   <testsuite name="quorum-one / mixed / all" tests="3" failures="0" errors="0" skipped="0" time="0.000000">
@@ -59,6 +61,7 @@ available 99.2%, latency p50 319 us, p99 12.3 ms, 4.2 messages an operation
     <system-out>4 runs: 4 passed
 caught at linearizable (seed 4)
 available 99.2%, latency p50 319 us, p99 12.3 ms, 4.2 messages an operation
+least staleness bound: 0
 </system-out>
   </testsuite>
   <testsuite name="quorum-late / mixed / all" tests="3" failures="1" errors="0" skipped="0" time="0.000000">
@@ -70,6 +73,7 @@ available 99.2%, latency p50 319 us, p99 12.3 ms, 4.2 messages an operation
     <system-out>100 runs: 100 passed
 caught at linearizable (never)
 available 99.2%, latency p50 319 us, p99 12.3 ms, 4.2 messages an operation
+least staleness bound: 0
 </system-out>
   </testsuite>
   <testsuite name="causal / mixed / all" tests="9" failures="0" errors="1" skipped="0" time="0.000000">
@@ -89,6 +93,7 @@ replay: clio check -m causal clio-gate/runs/causal/8/history.jsonl
     <testcase classname="causal / mixed / all" name="does something" time="0.000000"/>
     <system-out>100 runs: 99 passed and 1 undecided
 available 99.2%, latency p50 319 us, p99 12.3 ms, 4.2 messages an operation
+least staleness bound: at least 3ms (seed 2)
 </system-out>
   </testsuite>
   <testsuite name="multi-paxos / mixed / all" tests="9" failures="1" errors="0" skipped="0" time="0.000000">
@@ -108,6 +113,7 @@ replay: clio record --protocol multi-paxos --seed 30 -o history.jsonl
     <testcase classname="multi-paxos / mixed / all" name="is decided within the limits" time="0.000000"/>
     <system-out>100 runs: 98 passed and 2 not-available
 available 99.2%, latency p50 319 us, p99 12.3 ms, 4.2 messages an operation
+least staleness bound: no bound (seed 30, process 1 R(k1)7, op 9)
 </system-out>
   </testsuite>
   <testsuite name="mystore" tests="6" failures="0" errors="5" skipped="0" time="0.000000">
