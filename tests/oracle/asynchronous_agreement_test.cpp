@@ -220,6 +220,16 @@ TEST(AsynchronousCounterexamples, AreThoseOfTheRowAlsoWhereOtherReadsDisagree) {
   comparisons.compare(native::as_calls(list, object_named_or_built_in("list")).value(), {&kLinearizable, &kRegular}, true);
 }
 
+TEST(AsynchronousRareHistories, AreJudgedAsDefined) {
+  AsynchronousComparisons comparisons;
+  for (const char* text : {
+           "# object: set\nP1: A(s)1? R(s)[1]:final\nP2: A(s)2? R(s)[2]:final",  // each read fits alone, and they have one size
+           "# object: counter\nP1: R(c)5:final A(c)5?",                          // the read shows an addition that is called later
+       }) {
+    comparisons.compare(test::history_of(text), {&kRegular, &kEventual}, true);
+  }
+}
+
 struct ReplicatedKind {
   const char* name;
   ReplicaWorkload workload;

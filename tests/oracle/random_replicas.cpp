@@ -118,7 +118,8 @@ class ReplicatedRun {
       const Step& step = plan_.steps[i];
       if (step.status == Status::fail ? dice_.chance(90) : step.status == Status::unknown && dice_.chance(30)) continue;
       const Time latest = step.status == Status::unknown ? step.call + 20 : slow_updates_ ? step.call : step.response;
-      found.emplace_back(dice_.between(step.call, latest), i);
+      const bool before_its_call = step.status == Status::unknown && dice_.chance(15);  // as a wrong clock would have it
+      found.emplace_back(before_its_call ? step.call - dice_.between(1, 10) : dice_.between(step.call, latest), i);
     }
     std::sort(found.begin(), found.end());
     return found;
@@ -173,7 +174,8 @@ class ReplicatedRun {
       step.call = static_cast<Time>(origin + step.call * scale);
       step.response = static_cast<Time>(origin + step.response * scale);
     }
-    plan_.uncertainty = static_cast<Time>(std::min(plan_.uncertainty * scale, highest));
+    // The method `fifo` takes a dequeue for one that never returns if its response and the uncertainty add up to kNever.
+    plan_.uncertainty = plan_.object == Object::queue ? 0 : static_cast<Time>(std::min(plan_.uncertainty * scale, highest));
     bound_ = static_cast<Time>(dice_.chance(15) ? highest : std::min(bound_ * scale, highest));
   }
 
