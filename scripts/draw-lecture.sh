@@ -30,3 +30,9 @@ mkdir -p "$docs/pictures"
     echo "![$(sed -n 's/^# name: //p' "$history")](pictures/$name.svg)"
   done
 } >"$docs/lecture.md"
+
+# A violation of each asynchronous model, for docs/models.md.
+for sample in regular:regular_violated bounded-staleness:staleness_beyond_bound eventual:eventual_set_loses_element; do
+  name=${sample#*:}
+  "$clio" draw "histories/classics/$name.history" -m "${sample%:*}" --what counterexample --whole -o "$docs/pictures/$name.svg"
+done

@@ -98,7 +98,7 @@ TEST(LecturePictures, ShowWhatTheHistoriesSay) {
   }
   std::size_t histories = 0;
   for (const fs::directory_entry& entry : fs::directory_iterator(kRoot / "histories/lecture")) histories += entry.path().extension() == ".history" ? 1 : 0;
-  EXPECT_EQ(pictures, histories);
+  EXPECT_EQ(pictures, histories + 3) << "one for each of the lecture's histories, and for each asynchronous model";
 }
 
 TEST(TikzPictures, CompileWhereLatexIsInstalled) {
