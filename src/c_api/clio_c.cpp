@@ -91,8 +91,8 @@ clio::ReadOptions reading_of(const clio_reading* reading) {
   clio::ReadOptions options;
   if (reading == nullptr) return options;
   if (reading->object != nullptr) options.object = reading->object->object;
-  options.staleness = duration_named("staleness", reading->staleness);
-  options.settled_after = duration_named("settled_after", reading->settled_after);
+  options.staleness = duration_named("--staleness", reading->staleness);
+  options.settled_after = duration_named("--settled-after", reading->settled_after);
   return options;
 }
 
