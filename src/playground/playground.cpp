@@ -14,7 +14,6 @@
 #include "adapters/formats/lecture/lecture.hpp"
 #include "adapters/input/input_text.hpp"
 #include "adapters/text/shell_word.hpp"
-#include "src/judgement/asynchrony.hpp"
 #include "src/judgement/judgement.hpp"
 #include "src/report/html/document.hpp"
 #include "src/report/json.hpp"
@@ -38,14 +37,13 @@ Question question() {
   return question;
 }
 
-/// Nobody can ask for regular here, so it is judged too if the history has a bound, has final reads, or expects something of it.
+/// Regular has to be asked for, and a typed text asks by expecting something of it.
 Judgement with_regular(Judgement judgement) {
   if (!judgement.judged()) return judgement;
   const History& history = judgement.history();
   const auto& expected = history.header().expect;
-  const bool wanted = verdict_on(judgement, kBoundedStaleness) != nullptr || verdict_on(judgement, kEventual) != nullptr ||
-                      std::any_of(expected.begin(), expected.end(), [](const auto& one) { return one.first == kRegular.id; });
-  if (!wanted || !not_applicable(history, kRegular).empty()) return judgement;
+  const bool asked = std::any_of(expected.begin(), expected.end(), [](const auto& one) { return one.first == kRegular.id; });
+  if (!asked || !not_applicable(history, kRegular).empty()) return judgement;
   judgement.verdicts.push_back(check(history, kRegular, question().options));
   judgement.strongest = strongest(history, judgement.verdicts);
   judgement.weakest_violated = weakest_violated(history, judgement.verdicts);
@@ -135,7 +133,7 @@ std::string answer_file(std::string_view name, std::string_view bytes) {
   if (!loaded) return problem(loaded.error().front());
   if (loaded->history.size() > kOperationsMax) return too_large(name, loaded->history.size());
   const OrderedJson beside = editable(*loaded, bytes);
-  return answer(with_regular(judge(std::string(name), std::move(loaded), question())), beside);
+  return answer(judge(std::string(name), std::move(loaded), question()), beside);
 }
 
 }  // namespace

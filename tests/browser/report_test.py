@@ -166,7 +166,7 @@ class LectureTest(ReportTest):
                 signs = {"satisfied": "✓", "violated": "✗", "unknown": "?"}
                 for result in history["results"]:
                     self.assertEqual(drawn[result["model"]], [result["verdict"], signs[result["verdict"]]])
-                self.assertEqual(len(drawn), len(history["results"]))
+                self.assertEqual(sum(verdict != "not-asked" for verdict, _ in drawn.values()), len(history["results"]))
                 self.assertEqual(self.browser.run("return [...document.querySelectorAll('.headline .chip.satisfied')].map((chip) => chip.textContent.slice(2))"), history["strongest"])
                 violations = [result["violation"] for result in history["results"] if "violation" in result]
                 if not violations:

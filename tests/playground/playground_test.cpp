@@ -48,8 +48,8 @@ TEST(Playground, GivesThePageThatAReportHas) {
   EXPECT_EQ(page, report);
 }
 
-TEST(Playground, JudgesRegularBesideTheOtherAsynchronousRows) {
-  const Json answer = typed("P1: W(x)1\nP2:        R(x)- R(x)1:final\n");
+TEST(Playground, JudgesTheAsynchronousRowsThatTheTextAsksFor) {
+  const Json answer = typed("# expect: regular=yes\nP1: W(x)1\nP2:        R(x)- R(x)1:final\n");
   EXPECT_EQ(verdict(answer, "eventual"), "satisfied");
   EXPECT_EQ(verdict(answer, "regular"), "violated");
   EXPECT_EQ(verdict(answer, "bounded-staleness"), "not-asked");
