@@ -18,6 +18,7 @@
 #include <optional>
 #include <set>
 #include <unordered_map>
+#include <unordered_set>
 #include <utility>
 
 #include "checker/engines/transactional/own_writes.hpp"
@@ -34,6 +35,8 @@ constexpr transactional::Place kNowhere = 0xffffffff;
 static_assert(transactional::OwnWrites::kNone == static_cast<std::uint32_t>(kNoOp));
 
 transactional::Place place_of_key(const History& h, OpId op) { return static_cast<transactional::Place>(h.key(op)); }
+
+bool plain_sets(const History& h) { return h.object() == Object::set && !h.transactional(); }
 
 /// Whether it sets what it is about: the key, of a set the element.
 bool writes(const History& h, OpId op) {
@@ -68,7 +71,7 @@ Removal::Own Removal::own_writes(std::size_t places, PlaceOf place_of) const {
 }
 
 bool Removal::monotone() const {
-  if (history_->object() != Object::register_) return versioned_;
+  if (history_->object() != Object::register_) return versioned_ && !plain_sets(*history_);
   const bool in_real_time = model_->extends == Base::real_time || model_->extends == Base::causal_and_real_time;
   const bool torn = std::any_of(overwriting_.begin(), overwriting_.end(), [](std::uint32_t overwriting) { return overwriting != kNone; });
   return (needed_by_.empty() || !in_real_time) && !torn;
@@ -413,6 +416,14 @@ void Removal::trim_by_needs(Kept& kept) const {
   std::vector<std::uint32_t> lost;
   for (std::uint32_t i = 0; i < ops_.size(); ++i) {
     if (kept[i] == 0) lost.push_back(i);
+  }
+  if (plain_sets(*history_) && exact_) {  // where nothing that stays writes an element, the initial value explains its absence
+    const History& h = *history_;
+    std::unordered_set<std::uint64_t> written;
+    for (std::uint32_t i = 0; i < ops_.size(); ++i) {
+      if (kept[i] != 0 && writes(h, ops_[i])) written.insert(packed(h.key(ops_[i]), h.value(ops_[i])));
+    }
+    std::erase_if(lost, [&](std::uint32_t i) { return h.kind(ops_[i]) == Kind::remove && !written.contains(packed(h.key(ops_[i]), h.value(ops_[i]))); });
   }
   lose_dependents(std::move(lost), kept);
   for (bool more = !need_any_.empty(); more;) {

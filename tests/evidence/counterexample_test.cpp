@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include "checker/judged_as.hpp"
 #include "checker/validate/closed.hpp"
 #include "checker/validate/validate.hpp"
 #include "tests/evidence/random_evidence.hpp"
@@ -48,7 +49,7 @@ TEST_P(Counterexamples, OfSomeOperationsAreConfirmedOnlyWhereTheWholeHistoryIsVi
         for (std::size_t b = 0; b < all.size(); ++b) {
           if ((chosen >> b & 1) != 0) part.push_back(all[b]);
         }
-        const bool closed = validate::not_closed(history, *model, part).empty();
+        const bool closed = judged_by_bounds(*model, history) || validate::not_closed(history, *model, part).empty();
         if (GetParam() == Object::register_) {  // under real time the validator may ask for more sources than the reference
           const bool by_reference = reference.closed(*model, part);
           ASSERT_TRUE(model->needs_times ? !closed || by_reference : closed == by_reference) << model->id << " of " << ids_text(part) << "\n" << show(plan);

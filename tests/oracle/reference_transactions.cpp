@@ -493,6 +493,9 @@ bool TransactionReference::closed(const Model& model, std::span<const OpId> oper
     if (h.object() == Object::list || !kept(read.op) || hopeless(read.op)) continue;
     for (std::size_t w = 0; w < transactions_.size(); ++w) {
       if (!can_read(read, w) || kept(last_write(transactions_[w], read.place, kNoOp))) continue;
+      const auto stays_and_writes = [&](const Transaction& t) { return t.writes(read.place) && kept(last_write(t, read.place, kNoOp)); };
+      const bool removes = h.kind(last_write(transactions_[w], read.place, kNoOp)) == Kind::remove;
+      if (removes && std::none_of(transactions_.begin(), transactions_.end(), stays_and_writes)) continue;  // the initial value serves
       if (model.extends != Base::causal_and_real_time) return false;
       bool excluded = has(real_time_[read.reader], w);
       for (std::size_t between = 0; between < transactions_.size(); ++between) {
