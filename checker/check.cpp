@@ -11,7 +11,6 @@
 #include "checker/asynchronous/asynchronous.hpp"
 #include "checker/decisions.hpp"
 #include "checker/engines/counter_bounds.hpp"
-#include "checker/engines/transactional/accesses.hpp"
 #include "checker/judged_as.hpp"
 
 namespace clio {
@@ -27,15 +26,6 @@ bool judged_for(const Model& model, const History& history) {
     case Judged::any_object: return true;
   }
   return false;
-}
-
-/// True if a row on plain lists is unknown only because a read shows a value that was appended twice. No limit could change that.
-bool undecidable_list(const BaseRelations& relations, const Verdict& verdict) {
-  const History& history = relations.history();
-  if (verdict.answer != Answer::unknown || history.object() != Object::list || history.transactional()) return false;
-  if (verdict.model->unit != Unit::either) return false;
-  const std::string why = transactional::Accesses(relations).undecidable();
-  return !why.empty() && verdict.reason.starts_with(why);
 }
 
 }  // namespace
@@ -84,12 +74,14 @@ std::vector<Verdict> classify(const BaseRelations& relations, const CheckOptions
     if (not_applicable(relations.history(), *model).empty()) models.push_back(model);
   }
   // Eventual may turn out not to apply: nothing is violated, but a key has no final read.
-  const auto left_out = [&](const Verdict& verdict) { return !verdict.applies || undecidable_list(relations, verdict); };
+  const auto left_out = [&](const Verdict& verdict) {
+    return !verdict.applies || (verdict.answer == Answer::unknown && optional_in_classification(*verdict.model, relations.history()));
+  };
   CheckOptions own = options;
   own.decided = [&](const Verdict& verdict) {
     if (options.decided && !left_out(verdict)) options.decided(verdict);
   };
-  std::vector<Verdict> verdicts = check(relations, models, own);
+  std::vector<Verdict> verdicts = decide_models(relations, models, own, kTinyHistoryMax, Chosen::by_classification);
   std::erase_if(verdicts, left_out);
   return verdicts;
 }

@@ -52,8 +52,8 @@ class Decisions {
   /// `relations`: of the history, or of the same operations on a built-in object that does the same. `verdicts`: one for each model
   /// that was asked, in the order of first_rank().
   Decisions(const History& history, const BaseRelations& relations, std::span<Verdict* const> verdicts, const CheckOptions& options,
-            std::size_t at_once_max)
-      : history_(history), relations_(relations), options_(options), schedule_(relations, applicable(verdicts), at_once_max) {
+            std::size_t at_once_max, Chosen chosen)
+      : history_(history), relations_(relations), options_(options), schedule_(relations, applicable(verdicts), at_once_max, chosen) {
     for (Verdict* verdict : verdicts) rows_.push_back({.verdict = verdict});
   }
 
@@ -301,7 +301,7 @@ class Decisions {
 
 /// Decides the rows that judge the history as it is. Each verdict names its model.
 void decide_by_stages(const BaseRelations& relations, std::vector<Verdict*> verdicts, const CheckOptions& options,
-                      std::size_t at_once_max) {
+                      std::size_t at_once_max, Chosen chosen) {
   for (Verdict* verdict : verdicts) {
     verdict->reason = not_applicable(relations.history(), *verdict->model);
     verdict->applies = verdict->reason.empty();
@@ -313,13 +313,13 @@ void decide_by_stages(const BaseRelations& relations, std::vector<Verdict*> verd
   std::optional<BaseRelations> of_built_in;
   if (built_in) of_built_in.emplace(*built_in);
   preparing.reset();
-  Decisions(relations.history(), of_built_in ? *of_built_in : relations, verdicts, options, at_once_max).run();
+  Decisions(relations.history(), of_built_in ? *of_built_in : relations, verdicts, options, at_once_max, chosen).run();
 }
 
 }  // namespace
 
 std::vector<Verdict> decide_models(const BaseRelations& relations, std::span<const Model* const> models, const CheckOptions& options,
-                                   std::size_t at_once_max) {
+                                   std::size_t at_once_max, Chosen chosen) {
   std::vector<Verdict> verdicts(models.size());
   std::vector<Verdict*> staged;
   const Verdict* linearizable = nullptr;
@@ -328,7 +328,7 @@ std::vector<Verdict> decide_models(const BaseRelations& relations, std::span<con
     if (models[i]->change == Change::none) staged.push_back(&verdicts[i]);
     if (*models[i] == kLinearizable) linearizable = &verdicts[i];
   }
-  if (!staged.empty()) decide_by_stages(relations, std::move(staged), options, at_once_max);
+  if (!staged.empty()) decide_by_stages(relations, std::move(staged), options, at_once_max, chosen);
   for (Verdict& verdict : verdicts) {
     if (verdict.model->change == Change::none) continue;
     verdict = asynchronous::decide(relations, *verdict.model, options, Path::automatic, linearizable);

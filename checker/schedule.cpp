@@ -61,12 +61,17 @@ std::size_t first_rank(const Model& model) {
                   model);
 }
 
-Schedule::Schedule(const BaseRelations& relations, std::vector<const Model*> asked, std::size_t at_once_max)
+bool optional_in_classification(const Model& model, const History& history) {
+  return model.unit == Unit::either && !history.transactional() && judged_over_transactions(model, history);
+}
+
+Schedule::Schedule(const BaseRelations& relations, std::vector<const Model*> asked, std::size_t at_once_max, Chosen chosen)
     : relations_(&relations),
       asked_(std::move(asked)),
       inference_(relations),
       tiny_(relations.participant_count() <= at_once_max),
       certain_(sources_are_certain(relations)),
+      chosen_(chosen),
       transactional_(relations) {}
 
 bool Schedule::asked(const Model& model) const {
@@ -191,6 +196,9 @@ Finding Schedule::attempt(const Model& model, Stage stage, Budget& budget) {
     case Stage::guess: return on_path(model, Path::guess, budget);
     case Stage::trial: return search_for_a_turn(model, short_turn(relations_->participant_count()), budget);
     case Stage::search: break;
+  }
+  if (chosen_ == Chosen::by_classification && optional_in_classification(model, relations_->history())) {
+    return search_for_a_turn(model, 4 * short_turn(relations_->participant_count()), budget);
   }
   return on_path(model, Path::search, budget);
 }

@@ -13,13 +13,21 @@
 
 namespace clio {
 
+/// How the models were chosen.
+enum class Chosen : std::uint8_t { by_name, by_classification };
+
+/// True for causal-convergent and the session guarantees on plain sets and lists. A classification gives their search one turn, and leaves
+/// them out if they stay unknown: they can be far harder than the other models of these objects.
+[[nodiscard]] bool optional_in_classification(const Model& model, const History& history);
+
 /// Says which models are attempted in each stage and in which order, and hands each attempt to its engine.
 ///
 /// A *helper* is a model that was not asked for, but whose cheap answer may settle one that was. Lifetime: borrows `relations`.
 class Schedule {
  public:
   /// `asked`: models that apply to the history. A history of at most `at_once_max` participants has one stage and no helpers.
-  Schedule(const BaseRelations& relations, std::vector<const Model*> asked, std::size_t at_once_max = kTinyHistoryMax);
+  Schedule(const BaseRelations& relations, std::vector<const Model*> asked, std::size_t at_once_max = kTinyHistoryMax,
+           Chosen chosen = Chosen::by_name);
 
   [[nodiscard]] const Inference& inference() const { return inference_; }
   /// The models of a stage, helpers included.
@@ -51,6 +59,7 @@ class Schedule {
   std::vector<const Model*> asked_;
   Inference inference_;
   bool tiny_, certain_;
+  Chosen chosen_;
   TransactionalEngine transactional_;
   std::optional<sequential::Parts> sequential_, cache_;
 };

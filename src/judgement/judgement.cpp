@@ -8,6 +8,7 @@
 
 #include "adapters/lint.hpp"
 #include "checker/history/user_object.hpp"
+#include "checker/schedule.hpp"
 #include "checker/support/async.hpp"
 #include "checker/validate/validate.hpp"
 #include "src/judgement/advice.hpp"
@@ -32,12 +33,26 @@ std::vector<LintFinding> findings_of(const History& recording, const BaseRelatio
   return &recording == &relations.history() ? lint(relations) : lint(recording);
 }
 
+/// The ids of the models that a classification gave up, separated by commas.
+std::string given_up(const Judgement& judgement) {
+  std::string ids;
+  for (const Model* model : operation_models()) {
+    const auto judges = [&](const Verdict& verdict) { return *verdict.model == *model; };
+    if (!judgement.classified || !optional_in_classification(*model, judgement.history())) continue;
+    if (std::none_of(judgement.verdicts.begin(), judgement.verdicts.end(), judges)) ids += (ids.empty() ? "" : ",") + std::string(model->id);
+  }
+  return ids;
+}
+
 /// What weakens the verdicts.
 void warn(Judgement& judgement, const Question& question, std::vector<LintFinding> findings) {
   if (!question.slice.everything()) {
     judgement.warnings.push_back("only a slice was judged (" + describe(question.slice) + "): a slice can hide or invent violations");
   }
   if (judgement.history().empty()) judgement.warnings.push_back("the history has no operations: every model holds, and nothing is proved");
+  if (const std::string ids = given_up(judgement); !ids.empty()) {
+    judgement.warnings.push_back("models that a short search did not decide are left out; to search in full, add -m " + ids);
+  }
   // If nothing was decided, the advice tells of repeated values, and no verdict is there for them to weaken.
   const std::size_t open = open_models(judgement.verdicts).models.size();
   for (LintFinding& finding : findings) {

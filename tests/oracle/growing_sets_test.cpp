@@ -141,5 +141,25 @@ TEST(GrowingSets, HaveCounterexamplesOfTheFewOperationsThatMatter) {
   }
 }
 
+TEST(SetsThatShrink, AreClassifiedWithoutALongSearchForCausalModels) {
+  Dice dice(0x5EB);
+  Plan plan{.object = Object::set};
+  plan.steps = {{.kind = Kind::add, .process = 5, .key = 1, .value = 1}, {.process = 5, .key = 1}};  // refutes all that is stronger
+  std::vector<std::set<int>> versions(10);
+  for (int i = 0; i < 150; ++i) {
+    std::set<int> next = versions.back();
+    const int element = static_cast<int>(dice.between(1, 20));
+    const bool removes = next.erase(element) != 0;
+    if (!removes) next.insert(element);
+    plan.steps.push_back({.kind = removes ? Kind::remove : Kind::add, .process = static_cast<int>(dice.below(5)), .value = element});
+    versions.push_back(next);
+    const std::set<int>& old = versions[versions.size() - 1 - dice.below(10)];
+    plan.steps.push_back({.process = static_cast<int>(dice.below(5)), .values = {old.begin(), old.end()}});
+  }
+  const std::vector<Verdict> verdicts = classify(history_of(plan), {.explain = false});
+  EXPECT_LT(verdicts.size(), 7U);
+  for (const Verdict& verdict : verdicts) EXPECT_NE(verdict.answer, Answer::unknown) << verdict.model->id;
+}
+
 }  // namespace
 }  // namespace clio::oracle
