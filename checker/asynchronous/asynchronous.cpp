@@ -46,6 +46,9 @@ std::string why_not_eventual(const History& history) {
   if (finals.reads.empty() && !finals.early.empty()) {
     return "no read is final: each marked one was called before an ok update of its key had returned";
   }
+  if (finals.reads.empty() && first_operation(history, [&](OpId op) { return history.marked_final(op); }) != kNoOp) {
+    return "none of the final reads was answered";
+  }
   if (finals.reads.empty()) {
     return queue ? "the queue was never drained: mark the dequeues of the drain with \"final\":true"
                  : "the history has no final read: read every key after the store has settled, and mark these reads with "

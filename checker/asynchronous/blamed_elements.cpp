@@ -71,6 +71,9 @@ BlamedElements blamed_elements(const History& view, std::span<const OpId> core, 
   // Invariant: the blamed elements and the suspects together show the violation.
   constexpr std::size_t kBlamedMax = 8;
   std::span<const Value> suspects = all;
+  if (const std::size_t named = Elements(view, core).size(); named < all.size() && suffices(suspects.first(named))) {
+    suspects = suspects.first(named);
+  }
   while (!suspects.empty() && blamed.elements.size() < kBlamedMax) {
     const std::size_t half = suspects.size() / 2;
     if (half > 0 && suffices(suspects.first(half))) {

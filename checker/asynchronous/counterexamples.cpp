@@ -1,5 +1,6 @@
-// The core violates linearizability in the changed history, so the usual explainer shrinks it there and has it validated. The changed times
-// would mislead a reader, so the sentences come from the recorded history. Tested by tests/asynchronous and tests/oracle.
+// The core violates linearizability in the changed history, so the usual explainer shrinks it there and has it validated. The times of
+// eventual's changed histories mean nothing to a reader, so that row has sentences of its own. Tested by tests/asynchronous and
+// tests/oracle.
 
 #include "checker/asynchronous/counterexamples.hpp"
 
@@ -33,10 +34,10 @@ History with_reads_of(const History& view, std::span<const OpId> core) {
 }
 
 /// Explains all operations of a part, and answers with the ids and the key of the whole.
-Counterexample explain_part(const History& whole, const SubHistory& part, const Decide& decide, const Limits& limits) {
+Counterexample explain_part(const History& whole, const SubHistory& part, const Limits& limits) {
   std::vector<OpId> all(part.origin.size());
   for (std::size_t i = 0; i < all.size(); ++i) all[i] = id_at<OpId>(i);
-  Counterexample counterexample = explain(part.history, kLinearizable, all, decide, limits);
+  Counterexample counterexample = explain(part.history, kLinearizable, all, decide_by_schedule, limits);
   counterexample.operations = in_whole(part, std::move(counterexample.operations));
   for (Edge& edge : counterexample.cycle) {
     edge.from = part.origin[index(edge.from)];
@@ -58,17 +59,15 @@ class Explainer {
       tell_eventual(history_, elements_, result_);
     } else if (sum_only_) {
       tell_impossible_sum(history_, view_, result_);
-    } else if (model == kBoundedStaleness && result_.operations.size() <= kRetoldMax) {
-      retell_with_recorded_times();
     }
     if (model != kEventual) result_.explanation += remark_on_elements(history_, elements_, result_);
-    if (model == kBoundedStaleness) result_.explanation.insert(0, lead_of_staleness() + " ");
+    if (model == kBoundedStaleness) result_.explanation.insert(0, lead_of_staleness());
     result_.cause = cause_of(history_, result_);
     return std::move(result_);
   }
 
  private:
-  static constexpr std::size_t kRetoldMax = 5000;
+  static constexpr std::size_t kMeasuredMax = 5000;  // operations of a counterexample
 
   /// The limits with the time that is left for explaining.
   [[nodiscard]] Limits remaining() const {
@@ -84,7 +83,7 @@ class Explainer {
     if ((object == Object::set || object == Object::list) && (model == kEventual || core.size() > kFewOperations)) {
       BlamedElements blamed = blamed_elements(view_, core, budget_);
       elements_ = std::move(blamed.elements);
-      result_ = explain_part(view_, projected(view_, blamed.operations, elements_), decide_by_schedule, remaining());
+      result_ = explain_part(view_, projected(view_, blamed.operations, elements_), remaining());
     } else if (object == Object::counter && core.size() > 2 * kFewOperations && std::count_if(core.begin(), core.end(), reads) == 1) {
       sum_only_ = true;
       result_ = {.operations = core, .degraded = "not minimal: a sum depends on all its additions"};
@@ -116,22 +115,10 @@ class Explainer {
     result_ = explain(alone, kLinearizable, all, decide_by_schedule, remaining(), *built_in);
   }
 
-  [[nodiscard]] SubHistory recorded_part() const {
-    return elements_.empty() ? sub_history(history_, result_.operations) : projected(history_, result_.operations, elements_);
-  }
-
-  /// What violates bounded-staleness violates linearizability. Nothing may be left out now, so every smaller part counts as satisfied.
-  void retell_with_recorded_times() {
-    const Decide keep_all = [](const History&, const Model&, Budget&) { return Finding::satisfied({}); };
-    Counterexample retold = explain_part(history_, recorded_part(), keep_all, remaining());
-    result_.anomaly = retold.anomaly;
-    result_.explanation = std::move(retold.explanation);
-    result_.cycle = std::move(retold.cycle);
-  }
-
   [[nodiscard]] std::string lead_of_staleness() const {
-    if (result_.operations.size() > kRetoldMax) return too_stale(history_, {});
-    const SubHistory part = recorded_part();
+    if (result_.operations.size() > kMeasuredMax) return too_stale(history_, {});
+    const SubHistory part =
+        elements_.empty() ? sub_history(history_, result_.operations) : projected(history_, result_.operations, elements_);
     LeastStaleness needed = least_staleness(part.history, remaining()).value_or(LeastStaleness());
     if (needed.read != kNoOp) needed.read = part.origin[index(needed.read)];
     return too_stale(history_, proved_for_whole(needed) ? needed : LeastStaleness());

@@ -306,7 +306,7 @@ void tell_impossible_sum(const History& history, const History& view, Counterexa
   const Words words = Words(history, std::span(&read, 1)).with_keys();
   std::string text = words.deed(read) + " (" + words.number(read) + "), but the counter held " + sum_text(range.sum) + " after the " +
                      counted(range.certain, "addition") + " that the read must see";
-  if (range.possible > 0) text += ", and no choice of the " + std::to_string(range.possible) + " that it may see makes up the difference";
+  if (range.possible > 0) text += ", and those that it may see (" + std::to_string(range.possible) + ") cannot make up the difference";
   const bool behind =
       range.sum - *history.value_at(history.initial(history.key(read))).as_int() >= 0 ? value < range.least : value > range.most;
   counterexample.anomaly = behind ? Anomaly::stale_read : Anomaly::order_violation;
@@ -325,11 +325,15 @@ std::string remark_on_elements(const History& history, std::span<const Value> el
 std::string too_stale(const History& history, const LeastStaleness& needed) {
   const TimeUnit& unit = history.header().time_unit;
   const std::string bound = duration_text(*history.header().staleness, unit);
-  if (needed.outcome == LeastStaleness::Outcome::none) return "No bound on staleness would allow this.";
-  if (needed.read == kNoOp) return "A staleness of " + bound + " does not explain this.";
-  const Words words(history, std::span(&needed.read, 1));
-  return "The read by " + words.process(needed.read) + " (" + words.number(needed.read) + ") is at least " +
-         duration_text(needed.at_least, unit) + " stale, and the bound is " + bound + ".";
+  std::string text = "A staleness of " + bound + " does not explain this.";
+  if (needed.outcome == LeastStaleness::Outcome::none) {
+    text = "No bound on staleness would allow this.";
+  } else if (needed.read != kNoOp) {
+    const Words words(history, std::span(&needed.read, 1));
+    text = "The read by " + words.process(needed.read) + " (" + words.number(needed.read) + ") is at least " +
+           duration_text(needed.at_least, unit) + " stale, and the bound is " + bound + ".";
+  }
+  return text + (*history.header().staleness == 0 ? " " : " Even with the calls of all reads moved " + bound + " earlier: ");
 }
 
 }  // namespace clio::asynchronous

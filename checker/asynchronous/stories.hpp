@@ -19,7 +19,7 @@ void tell_impossible_sum(const History& history, const History& view, Counterexa
 /// Says that only these elements were shown of the reads, if they returned more. Starts with a space, or is empty.
 [[nodiscard]] std::string remark_on_elements(const History& history, std::span<const Value> elements, const Counterexample& counterexample);
 
-/// The first sentence for bounded-staleness. `needed`: by the counterexample.
+/// What stands before the explanation of bounded-staleness, which tells of the moved calls. `needed`: by the counterexample.
 [[nodiscard]] std::string too_stale(const History& history, const LeastStaleness& needed);
 
 }  // namespace clio::asynchronous

@@ -255,7 +255,9 @@ std::vector<OpId> sweep(const BaseRelations& relations, const History& view, Key
   const OpId read = view.object() == Object::counter ? first_misfit(SweptCounter(view, key, budget), view, operations, budget, proved)
                                                      : first_misfit(SweptElements(view, operations), view, operations, budget, proved);
   if (read == kNoOp) return {};
-  std::erase_if(operations, [&](OpId op) { return op != read && only_looks(view, op); });
+  const bool later_adds_matter = view.object() != Object::counter;  // they tell a future read from one out of thin air
+  std::erase_if(operations,
+                [&](OpId op) { return only_looks(view, op) ? op != read : !later_adds_matter && in_real_time_order(view, read, op); });
   return operations;
 }
 

@@ -39,8 +39,9 @@ class BoundSearch {
     bool likely = true;  // that at_least holds, and it has not been tried
     for (bool at_least = true; open(); at_least = likely && !at_least) {
       const std::vector<OpId> core = probe(at_least ? result_.at_least : next_bound());
-      if (!core.empty()) likely = open() && jump(core);
+      likely = core.empty() ? likely && !at_least : open() && jump(core);
     }
+    if (result_.outcome != LeastStaleness::Outcome::undecided) result_.reason.clear();
     return result_;
   }
 
@@ -50,10 +51,16 @@ class BoundSearch {
     return result_;
   }
 
-  [[nodiscard]] bool open() const { return result_.outcome == LeastStaleness::Outcome::undecided && result_.reason.empty(); }
+  /// A bound that is too hard to decide is passed over a few times, so that a larger one that holds is still found.
+  [[nodiscard]] bool open() const {
+    constexpr int kUndecidedMax = 4;
+    const bool untried = !result_.at_most || lowest() < *result_.at_most;
+    return result_.outcome == LeastStaleness::Outcome::undecided && untried && undecided_ < kUndecidedMax && hard_ < longest_;
+  }
+  [[nodiscard]] Time lowest() const { return std::max(result_.at_least, hard_ + 1); }
 
   [[nodiscard]] Time next_bound() const {
-    const Time low = result_.at_least;
+    const Time low = lowest();
     if (result_.at_most) return low + (*result_.at_most - low) / 2;
     return low > longest_ / 2 ? longest_ : std::max(2 * low, longest_ / static_cast<Time>(history_.size()));
   }
@@ -61,10 +68,17 @@ class BoundSearch {
   /// Tries a bound; answers the core if it is violated.
   std::vector<OpId> probe(Time bound) {
     view_ = asynchronous::with_earlier_reads(history_, bound);
-    Finding finding = budget_.spent_now() ? Finding::unknown({}, budget_.reason()) : asynchronous::linearization_of(view_, budget_);
-    if (finding.answer == Answer::unknown) result_.reason = finding.reason;
+    const std::optional<std::chrono::nanoseconds> left = budget_.time_left();
+    Budget share(budget_.limits(), left ? std::optional(*left / 2) : std::nullopt);
+    Finding finding = share.spent_now() ? Finding::unknown({}, {}) : asynchronous::linearization_of(view_, share);
     if (finding.answer == Answer::satisfied) result_.at_most = bound;
     if (finding.answer == Answer::violated) rule_out(bound, stalest_read(finding, bound));
+    if (finding.answer == Answer::unknown) {
+      const bool late = share.time_left() == std::chrono::nanoseconds(0);
+      result_.reason = late ? "the time for measuring was over" : finding.reason.empty() ? share.reason() : finding.reason;
+      hard_ = bound;
+      ++undecided_;
+    }
     if (result_.at_most == result_.at_least) result_.outcome = LeastStaleness::Outcome::exact;
     return std::move(finding.core);
   }
@@ -114,7 +128,9 @@ class BoundSearch {
   const History& history_;
   Budget& budget_;
   Time longest_ = 0;  // with this bound every read is called first
-  History view_;      // of the last bound that was tried
+  Time hard_ = -1;    // the last bound that was undecided
+  int undecided_ = 0;
+  History view_;  // of the last bound that was tried
   LeastStaleness result_;
 };
 

@@ -1,6 +1,6 @@
 // A read at instant t is linearizable with the updates if the updates before it can be all that returned before t and some of those that
 // are open at t. Open updates all overlap each other, so any choice among them is allowed.
-// Tested by tests/evidence/read_proofs_test.cpp.
+// Tested by tests/asynchronous/read_proofs_test.cpp.
 
 #include "checker/validate/read_proofs.hpp"
 
@@ -122,6 +122,19 @@ class Moment {
   std::size_t certain_ = 0;  // elements that must be there
 };
 
+Confirmation confirm_no_subset(std::span<const std::int64_t> deltas, Sum wanted, std::size_t& steps_left) {
+  Sum least = 0, most = 0;
+  for (const std::int64_t delta : deltas) (delta < 0 ? least : most) += delta;
+  if (wanted < least || wanted > most) return Confirmation::confirmed;
+  std::set<Sum> sums{0};
+  for (const std::int64_t delta : deltas) {
+    if (steps_left < sums.size()) return Confirmation::too_large;
+    steps_left -= sums.size();
+    for (const Sum sum : std::vector(sums.begin(), sums.end())) sums.insert(sum + delta);
+  }
+  return sums.contains(wanted) ? Confirmation::refuted : Confirmation::confirmed;
+}
+
 }  // namespace
 
 struct ReadProofs::State {
@@ -208,29 +221,31 @@ bool reads_agree(const History& history, std::span<const OpId> reads) {
 }
 
 Confirmation confirm_impossible_sum(const History& history, OpId read) {
-  constexpr std::size_t kStepsMax = 2'000'000;
-  Sum wanted = Sum{number_of(history, history.value(read))} - number_of(history, history.initial(history.key(read))), least = 0, most = 0;
-  std::vector<std::int64_t> free;
+  Sum wanted = Sum{number_of(history, history.value(read))} - number_of(history, history.initial(history.key(read)));
+  std::vector<OpId> overlapping;
+  std::set<Time> instants{latest_end(history, read)};  // the choice is widest just before a return
   for (std::size_t i = 0; i < history.size(); ++i) {
     const OpId op = id_at<OpId>(i);
     if (history.key(op) != history.key(read) || history.kind(op) != Kind::add || !participates(history, op)) continue;
-    const std::int64_t delta = number_of(history, history.value(op));
     if (before_in_real_time(history, op, read)) {
-      wanted -= delta;
+      wanted -= number_of(history, history.value(op));
     } else if (!before_in_real_time(history, read, op)) {
-      free.push_back(delta);
-      (delta < 0 ? least : most) += delta;
+      overlapping.push_back(op);
+      instants.insert(std::min(latest_end(history, op), latest_end(history, read)));
     }
   }
-  if (wanted < least || wanted > most) return Confirmation::confirmed;
-  std::set<Sum> sums{0};
-  std::size_t steps = 0;
-  for (const std::int64_t delta : free) {
-    if ((steps += sums.size()) > kStepsMax) return Confirmation::too_large;
-    for (const Sum sum : std::vector(sums.begin(), sums.end())) sums.insert(sum + delta);
+  std::size_t steps_left = 2'000'000;
+  for (const Time instant : instants) {
+    Sum rest = wanted;
+    std::vector<std::int64_t> open;
+    for (const OpId op : overlapping) {
+      const std::int64_t delta = number_of(history, history.value(op));
+      if (latest_end(history, op) < instant) rest -= delta;
+      if (latest_end(history, op) >= instant && history.call(op) <= instant) open.push_back(delta);
+    }
+    if (const Confirmation one = confirm_no_subset(open, rest, steps_left); one != Confirmation::confirmed) return one;
   }
-  // Real time may forbid the choice that gives the sum, which only a search over orders would show.
-  return sums.contains(wanted) ? Confirmation::too_large : Confirmation::confirmed;
+  return Confirmation::confirmed;
 }
 
 bool queues_lose_nothing(const History& history, std::span<const OpId> final_reads) {

@@ -91,6 +91,7 @@ constexpr Method kMethods[] = {
     {"set as registers",      bits_of(Object::set),   kPolynomial, [](Question& q) -> Attempt { return reduced_set(*q.relations, q.key, q.budget, q.path); }},
     {"growing set",           bits_of(Object::set),   kPolynomial, [](Question& q) -> Attempt { return growing_set(*q.relations, q.key, q.budget); }},
     {"list as register",      bits_of(Object::list),  kPolynomial, [](Question& q) -> Attempt { return reduced_list(*q.relations, q.key, q.budget, q.path); }},
+    {"one-way counter",       bits_of(Object::counter), kSpecial,  [](Question& q) -> Attempt { return one_way_counter(*q.relations, q.key, q.budget); }},
     {"chains",                kRegisters,             kPolynomial, by_chains},
     {"prompt timeouts",       kRegisters,             kSpecial,    [](Question& q) -> Attempt { return search_with_prompt_timeouts(q.as_register(), q.budget); }},
     {"short register search", kRegisters,             kGeneral,    [](Question& q) -> Attempt { return search_register_briefly(q.as_register(), q.budget); }},

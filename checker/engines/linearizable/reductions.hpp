@@ -16,6 +16,8 @@ namespace clio::linearizable {
 [[nodiscard]] std::optional<KeyFinding> reduced_set(const BaseRelations& relations, KeyId key, Budget& budget, Path path);
 /// A set without remove and contains needs no register: its reads have one possible order (growing_set.cpp).
 [[nodiscard]] std::optional<KeyFinding> growing_set(const BaseRelations& relations, KeyId key, Budget& budget);
+/// Likewise for a counter whose deltas have one sign, but it is a guess: nothing if it finds no order (one_way_counter.cpp).
+[[nodiscard]] std::optional<KeyFinding> one_way_counter(const BaseRelations& relations, KeyId key, Budget& budget);
 /// A list in whose longest read no value occurs twice, each appended once: one register that holds its length.
 [[nodiscard]] std::optional<KeyFinding> reduced_list(const BaseRelations& relations, KeyId key, Budget& budget, Path path);
 
