@@ -322,7 +322,7 @@ std::vector<Verdict> decide_models(const BaseRelations& relations, std::span<con
                                    std::size_t at_once_max, Chosen chosen) {
   std::vector<Verdict> verdicts(models.size());
   std::vector<Verdict*> staged;
-  const Verdict* linearizable = nullptr;
+  Verdict* linearizable = nullptr;
   for (std::size_t i = 0; i < models.size(); ++i) {
     verdicts[i].model = models[i];
     if (models[i]->change == Change::none) staged.push_back(&verdicts[i]);
@@ -333,6 +333,7 @@ std::vector<Verdict> decide_models(const BaseRelations& relations, std::span<con
     if (verdict.model->change == Change::none) continue;
     verdict = asynchronous::decide(relations, *verdict.model, options, Path::automatic, linearizable);
     if (options.decided) options.decided(verdict);
+    if (linearizable != nullptr) asynchronous::refute_linearizable(relations.history(), verdict, *linearizable);
   }
   return verdicts;
 }

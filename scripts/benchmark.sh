@@ -6,6 +6,7 @@
 #        scripts/benchmark.sh --hard [--timeout S] [--memory MIB]            histories that no engine decides soon, and how well limits are kept on them
 #        scripts/benchmark.sh --objects [--peer PROGRAM] [--scripts FOLDER] [--grid] objects, beside another checker and as Lua scripts; --objects --help says what a peer reads and prints
 #        scripts/benchmark.sh --lagging [--seeds N] [--only TEXT]            stores with lagging replicas: the share of seeds that is decided within a second
+#        scripts/benchmark.sh --asynchronous [--scale X] [--only TEXT]       eventual, regular and bounded-staleness, beside linearizable and beside reading the file
 #        scripts/benchmark.sh --clean                                        how long a new user waits: both README commands in clones without a build or a compiler cache
 #        scripts/benchmark.sh --store [BENCHMARK OPTION...]                  simulated messages and judged runs a second, for each protocol
 set -euo pipefail
@@ -57,6 +58,10 @@ if [[ "${1:-}" == --lagging ]]; then
   shift
   cmake --build build-bench --target clio-lagging >&2
   exec python3 tests/benchmarks/lagging.py --clio build-bench/bin/clio --generate build-bench/bin/clio-lagging "$@"
+fi
+if [[ "${1:-}" == --asynchronous ]]; then
+  shift
+  exec python3 tests/benchmarks/asynchronous.py --clio build-bench/bin/clio "$@"
 fi
 if [[ "${1:-}" == --hard ]]; then
   shift

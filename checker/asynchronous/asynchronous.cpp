@@ -111,6 +111,9 @@ class Decision {
   Budget budget_;
 };
 
+/// A drain need not end with an empty dequeue, so a linearizable queue may still have lost its last elements.
+bool follows_from_linearizable(const History& history) { return history.object() != Object::queue; }
+
 std::string without_final_read(const History& history, std::span<const KeyId> keys) {
   return "key " + describe(history.key_name(keys.front())) + " was written, but has no final read" +
          (keys.size() > 1 ? " (" + std::to_string(keys.size()) + " such keys)" : "") + "; the other keys show no violation";
@@ -138,8 +141,7 @@ Verdict decide(const BaseRelations& relations, const Model& model, const CheckOp
   const FinalReads finals = model.change == Change::settled ? final_reads(history) : FinalReads();
   try {
     Decision decision(relations, options, path, verdict);
-    // A drain need not end with an empty dequeue, so a linearizable queue may still have lost its last elements.
-    if (linearizable != nullptr && linearizable->answer == Answer::satisfied && history.object() != Object::queue) {
+    if (linearizable != nullptr && linearizable->answer == Answer::satisfied && follows_from_linearizable(history)) {
       verdict.answer = Answer::satisfied;
       verdict.engine = "linearizable holds";
       verdict.unchecked = linearizable->unchecked;
@@ -157,6 +159,15 @@ Verdict decide(const BaseRelations& relations, const Model& model, const CheckOp
   }
   verdict.spent = std::chrono::duration_cast<std::chrono::nanoseconds>(Budget::Clock::now() - start);
   return verdict;
+}
+
+void refute_linearizable(const History& history, const Verdict& row, Verdict& linearizable) {
+  if (row.answer != Answer::violated || linearizable.answer != Answer::unknown) return;
+  if (!linearizable.applies || !follows_from_linearizable(history)) return;
+  linearizable.answer = Answer::violated;
+  linearizable.reason.clear();
+  linearizable.engine = std::string(row.model->id) + " is violated";
+  linearizable.counterexample = row.counterexample;
 }
 
 }  // namespace clio::asynchronous

@@ -18,4 +18,7 @@ namespace clio::asynchronous {
 [[nodiscard]] Verdict decide(const BaseRelations& relations, const Model& model, const CheckOptions& options = {},
                              Path path = Path::automatic, const Verdict* linearizable = nullptr);
 
+/// Makes an unknown verdict on linearizability violated if the verdict on a row shows that.
+void refute_linearizable(const History& history, const Verdict& row, Verdict& linearizable);
+
 }  // namespace clio::asynchronous

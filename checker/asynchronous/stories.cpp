@@ -33,6 +33,8 @@ std::string sum_text(Sum sum) {
 
 std::string counted(std::size_t count, const std::string& noun) { return std::to_string(count) + " " + noun + (count == 1 ? "" : "s"); }
 
+std::string times_text(std::size_t count) { return count == 1 ? "once" : count == 2 ? "twice" : counted(count, "time"); }
+
 /// "1, 2, 3 and 17 more".
 std::string some_of(std::span<const Value> values) {
   constexpr std::size_t kNamedMax = 5;
@@ -156,8 +158,9 @@ class EventualTeller {
     const std::string found =
         reads_all(read) ? who(read) + " found " + describe(value) + words_.of_key(read, "in") + place(read) : reader(read);
     if (sources > 0) {
-      const std::string limit = history_.object() == Object::set ? "a set holds it once" : "it was " + put + " " + counted(sources, "time");
-      say(Anomaly::duplicate_elements, found + " " + counted(count, "time") + ", but " + limit);
+      const std::string limit = history_.object() == Object::set ? "a set holds it once" : "it was " + put + " " + times_text(sources);
+      say(Anomaly::duplicate_elements,
+          "The read by " + who(read) + place(read) + " shows " + describe(value) + " " + times_text(count) + ", but " + limit);
     } else if (later != kNoOp) {
       say(Anomaly::future_read, found + ", but it was " + put + " only after that had returned" + place(later));
     } else if (failed != kNoOp) {
@@ -248,7 +251,7 @@ class EventualTeller {
         history_, key_, [&](OpId add) { return history_.status(add) == Status::ok; }, counts);
     say(Anomaly::lost_write,
         reader(read) + ", but with the " + counted(range.certain, "acknowledged addition") + " the counter holds " + sum_text(range.sum));
-    if (range.possible > 0) add("No choice of the " + counted(range.possible, "addition") + " that timed out makes up the difference");
+    if (range.possible > 0) add("The " + counted(range.possible, "addition") + " that timed out cannot make up the difference");
     const auto right = std::find_if(finals_.begin(), finals_.end(),
                                     [&](OpId other) { return history_.key(other) == key_ && *value_of(other).as_int() == range.sum; });
     if (right != finals_.end()) add(final_read(*right) + " has that sum");

@@ -20,7 +20,7 @@ struct Finding {
   std::string reason;           ///< why unknown
   /// Satisfied, rows agreed by everyone: for linearizable and cache the participants that took effect, key by key (keys in KeyId order), each key
   /// in its arbitration order; for sequential all of them in one order; for causal-convergent the writes that took effect in arbitration order
-  /// (over all keys). Rows over transactions, causal-convergent included where the history has transactions: the effective transactions in arbitration order, each by its first
+  /// (over all keys). Rows over transactions, causal-convergent included where it is judged over transactions (judged_as.hpp): the effective transactions in arbitration order, each by its first
   /// operation. Unknown operations that never took effect are left out.
   std::vector<OpId> witness;
   /// Satisfied, the causal family or a row over transactions, where some read has several possible sources: by operation, the write that it read from; kNoOp
@@ -62,7 +62,7 @@ enum class Path : std::uint8_t {
 /// The causal family and the session guarantees: every row that is not agreed by everyone, and causal-convergent. Registers only.
 /// (checker/engines/causal/)
 [[nodiscard]] Finding decide_causal_family(const BaseRelations& relations, const Model& model, Budget& budget, Path path = Path::automatic);
-/// Rows over transactions, and causal-convergent and the session guarantees where the history has transactions (checker/engines/transactional/). One for all rows of a history: what
+/// Rows over transactions, and causal-convergent and the session guarantees on transactions, sets and lists (checker/engines/transactional/). One for all rows of a history: what
 /// they need of it is derived once. Lifetime: borrows `relations`.
 class TransactionalEngine {
  public:

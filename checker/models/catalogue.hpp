@@ -51,7 +51,7 @@ enum class Unit : std::uint8_t {
 /// Which objects a row is judged for.
 enum class Judged : std::uint8_t {
   registers,
-  versioned_transactions,  ///< registers; in histories with transactions sets and lists too
+  versioned_transactions,  ///< no row has it; it is kept so that programs that name it still compile
   versioned,               ///< registers, sets and lists: what has sources
   any_object, ///< all, by their sequential specification
 };

@@ -85,7 +85,8 @@ TEST(LaggingReplicas, NeedExactlyTheirLeastBound) {
 }
 
 TEST(OneWayCounter, FindsTheOrderDespiteManyTimeouts) {
-  const History history = lagging_history({.replication = LaggingStore::Replication::primary, .object = Object::counter, .operations = 10'000});
+  const History history =
+      lagging_history({.replication = LaggingStore::Replication::primary, .object = Object::counter, .operations = 10'000});
   const Verdict verdict = check(history, kLinearizable, {.limits = {.time = std::chrono::minutes(1)}});
   EXPECT_EQ(verdict.answer, Answer::satisfied);
   EXPECT_EQ(verdict.engine, "one-way counter");

@@ -65,6 +65,7 @@ TEST(Inference, LeavesNothingOpenInAnySampleThatTheLatticeSettles) {
       if (given_up.answer != Answer::unknown) continue;
       ++open;
       for (const Verdict& known : verdicts) {
+        if (*known.model == kEventual && loaded.history.object() == Object::queue) continue;  // a drain may leave elements in a linearizable queue
         EXPECT_FALSE(known.answer == Answer::violated && implies(*given_up.model, *known.model, gaps)) << path << ": " << given_up.model->id;
         EXPECT_FALSE(known.answer == Answer::satisfied && implies(*known.model, *given_up.model, gaps)) << path << ": " << given_up.model->id;
       }
