@@ -20,7 +20,7 @@ namespace {
 constexpr const char* kStatsExamples =
     "Examples:\n"
     "  clio stats history.jsonl\n"
-    "  clio stats --timeout 5 runs/     limits each search: for k-atomicity, and for the least staleness bound (10 s without it)\n"
+    "  clio stats --timeout 5 runs/     limits each search: for k-atomicity, and for the least staleness bound (a few seconds without it)\n"
     "  clio stats --json --settled-after 5s history.jsonl    for programs; with final reads, also the writes that were lost\n"
     "  clio stats --report run.html --trace run.trace --unit us run.jsonl    plots: staleness, latency, throughput, availability, faults shaded\n"
     "  clio stats --report plots.svg run.jsonl                               the plots alone; plots.json has their data\n"
@@ -77,13 +77,14 @@ class StatsCommand final : public Command {
 
  private:
   static constexpr const char* kPlots = "Plots";
-  static constexpr std::chrono::seconds kLeastBoundTime{10};
 
   static Derived kind_of(const std::string& path) { return path.ends_with(".html") ? Derived::page : path.ends_with(".svg") ? Derived::svg : Derived::charts; }
 
   Result<std::string, InputError> text_of(const Input& input, const Format* format, const ReadOptions& reading, const Limits& limits, OutputFile* plots, Console& console, const Palette& palette) const {
     if (input.error) return Unexpected(*input.error);
+    const Budget::Clock::time_point start = Budget::Clock::now();
     const Result<Loaded, std::vector<InputError>> loaded = load(input.path, format, reading);
+    const std::chrono::nanoseconds for_least_bound = std::chrono::seconds(2) + 20 * (Budget::Clock::now() - start);
     if (!loaded) return Unexpected(loaded.error().front());
     limits.progress->phase = "counting";
     const History& history = loaded->history;
@@ -91,7 +92,7 @@ class StatsCommand final : public Command {
     MeasuredHistory measured{.statistics = statistics_of(history), .staleness = measure_staleness(relations)};
     if (measured.staleness) measured.atomicity = decide_atomicity(relations, limits);
     Limits bounded = limits;
-    bounded.time = limits.time.value_or(kLeastBoundTime);
+    bounded.time = limits.time.value_or(for_least_bound);
     measured.asynchrony = measure_asynchrony(history, bounded);
     if (plots) plot(input.path, history, measured.staleness, *plots, console);
     return json_ ? statistics_json(input.path, history, measured) + "\n" : statistics_text(input.path, history, measured, palette);
