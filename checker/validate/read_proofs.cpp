@@ -25,6 +25,21 @@ constexpr Time kDawn = std::numeric_limits<Time>::min();
 
 std::int64_t number_of(const History& history, ValueId value) { return *history.value_at(value).as_int(); }
 
+Confirmation confirm_no_subset(std::span<const std::int64_t> deltas, Sum wanted, std::size_t& steps_left) {
+  Sum least = 0, most = 0;
+  for (const std::int64_t delta : deltas) (delta < 0 ? least : most) += delta;
+  if (wanted < least || wanted > most) return Confirmation::confirmed;
+  std::set<Sum> sums{0};
+  for (const std::int64_t delta : deltas) {
+    if (steps_left < sums.size()) return Confirmation::too_large;
+    steps_left -= sums.size();
+    for (const Sum sum : std::vector(sums.begin(), sums.end())) sums.insert(sum + delta);
+  }
+  return sums.contains(wanted) ? Confirmation::refuted : Confirmation::confirmed;
+}
+
+}  // namespace
+
 /// What the updates of one counter, set or list allow at an instant that only moves forward.
 class Moment {
  public:
@@ -121,21 +136,6 @@ class Moment {
   std::unordered_map<ValueId, Element> elements_;
   std::size_t certain_ = 0;  // elements that must be there
 };
-
-Confirmation confirm_no_subset(std::span<const std::int64_t> deltas, Sum wanted, std::size_t& steps_left) {
-  Sum least = 0, most = 0;
-  for (const std::int64_t delta : deltas) (delta < 0 ? least : most) += delta;
-  if (wanted < least || wanted > most) return Confirmation::confirmed;
-  std::set<Sum> sums{0};
-  for (const std::int64_t delta : deltas) {
-    if (steps_left < sums.size()) return Confirmation::too_large;
-    steps_left -= sums.size();
-    for (const Sum sum : std::vector(sums.begin(), sums.end())) sums.insert(sum + delta);
-  }
-  return sums.contains(wanted) ? Confirmation::refuted : Confirmation::confirmed;
-}
-
-}  // namespace
 
 struct ReadProofs::State {
   const History& history;
