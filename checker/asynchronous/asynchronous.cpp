@@ -39,6 +39,8 @@ std::string why_no_reads(const History& history) {
   return "the object " + object.name() + " does not list any operation in `reads`";
 }
 
+bool only_acknowledges(const Value& answer) { return answer == Value("ok") || answer == Value("OK"); }
+
 std::string why_not_eventual(const History& history) {
   const bool queue = history.object() == Object::queue && !history.transactional();
   if (std::string why = queue ? "" : why_no_reads(history); !why.empty()) return why;
@@ -55,10 +57,12 @@ std::string why_not_eventual(const History& history) {
                    "\"final\":true, or say with --settled-after DURATION how long settling takes";
   }
   const OpId answered = first_operation(history, [&](OpId op) {
-    return history.kind(op) == Kind::call && history.status(op) == Status::ok && history.success(op) && !is_read(history, op);
+    return history.kind(op) == Kind::call && history.status(op) == Status::ok && history.success(op) && !is_read(history, op) &&
+           !only_acknowledges(history.value_at(history.value(op)));
   });
   if (answered == kNoOp) return {};
-  return "the update " + describe(history, answered) + " has an answer, which may depend on the order of the updates";
+  return "the update " + describe(history, answered) +
+         " has an answer, which may depend on the order of the updates; updates may answer \"ok\" or nothing";
 }
 
 /// One row on its way to a verdict.

@@ -6,21 +6,24 @@
 // Convergence. Final reads that agree can all follow the first of them to return, so it suffices that each fits alone. For the same reason
 // only those elements of a set need a search on which the reads differ.
 //
-// Without an order of the updates the search has far too many choices, so it first tries the order that their recorded times give.
-// Tested by tests/oracle against the reference, and by tests/asynchronous.
+// Without an order of the updates the search has far too many choices, so it first tries the order that their recorded times give. A user's
+// object gets a greedy guess before that (greedy_orders.hpp). Tested by tests/oracle against the reference, and by tests/asynchronous.
 
 #include "checker/asynchronous/questions.hpp"
 
 #include <algorithm>
+#include <iterator>
 #include <map>
 #include <optional>
 #include <set>
 #include <utility>
 
 #include "checker/asynchronous/changed_histories.hpp"
+#include "checker/asynchronous/greedy_orders.hpp"
 #include "checker/asynchronous/sweep.hpp"
 #include "checker/engines/elements.hpp"
 #include "checker/engines/linearizable/attempt.hpp"
+#include "checker/explain/small.hpp"
 #include "checker/history/final_reads.hpp"
 #include "checker/support/assert.hpp"
 #include "checker/support/limit_reached.hpp"
@@ -49,13 +52,15 @@ class ViewQuestions {
         if (std::vector<OpId> core = sweep_key(key); !core.empty()) return Finding::violated("sweep", std::move(core));
         continue;
       }
-      const std::size_t before = reads.size();
+      std::vector<OpId> of_key;
       bool certain = false;
       for (const OpId op : relations_.on_key(key)) {
         certain = certain || view_.status(op) == Status::ok;
-        if (view_.status(op) == Status::ok && is_read(view_, op)) reads.push_back(op);
+        if (view_.status(op) == Status::ok && is_read(view_, op)) of_key.push_back(op);
       }
-      if (certain && reads.size() == before) unread.push_back(key);
+      if (certain && of_key.empty()) unread.push_back(key);
+      const std::set<OpId> proved = guess_greedily(of_key, of_key.size());
+      std::copy_if(of_key.begin(), of_key.end(), std::back_inserter(reads), [&](OpId read) { return !proved.contains(read); });
     }
     if (!unread.empty() && violated(search(with_updates({}, unread), std::nullopt))) return result_;
     if (!reads.empty() && wants_guesses()) {
@@ -76,6 +81,7 @@ class ViewQuestions {
         if (std::vector<OpId> core = sweep_key(key); !core.empty()) return Finding::violated("sweep", std::move(core));
         if (validate::reads_agree(view_, reads)) continue;
       }
+      if (guess_greedily(reads, 1).size() == reads.size()) continue;
       if (!swept(key) || view_.object() != Object::set) {
         searched.insert(searched.end(), reads.begin(), reads.end());
       } else if (violated(search_differences(key, reads))) {
@@ -119,6 +125,30 @@ class ViewQuestions {
   [[nodiscard]] bool wants_guesses() const {
     const bool ordered_already = &view_ == &relations_.history() || view_.object() == Object::counter;
     return !ordered_already && relations_.history().timed() && path_ != Path::complete;
+  }
+
+  /// For eventual on a user's object: the reads of one key that a guess proves, if it needs no more than `orders_max` orders.
+  std::set<OpId> guess_greedily(std::span<const OpId> reads, std::size_t orders_max) {
+    const History& recorded = relations_.history();
+    if (view_.object() != Object::user || &view_ == &recorded || path_ == Path::complete || reads.empty()) return {};
+    std::vector<OpId> by_call = with_updates({}, {view_.key(reads.front())});
+    std::sort(by_call.begin(), by_call.end(), [&](OpId a, OpId b) { return earlier_in_program(recorded, a, b); });
+    budget_.begin_search();
+    std::vector<std::vector<OpId>> orders = greedy_orders(view_, by_call, reads, budget_);
+    if (orders.size() > orders_max) return {};
+    std::set<OpId> proved;
+    for (std::vector<OpId>& order : orders) {
+      stop_if_spent_now(&budget_);
+      std::vector<OpId> its_reads;
+      std::copy_if(order.begin(), order.end(), std::back_inserter(its_reads), [&](OpId op) { return is_read(view_, op); });
+      const SubHistory part = sub_history(view_, with_updates(its_reads));
+      for (OpId& op : order)
+        op = id_at<OpId>(static_cast<std::size_t>(std::lower_bound(part.origin.begin(), part.origin.end(), op) - part.origin.begin()));
+      require_valid(proofs_.check(part, order));
+      proved.insert(its_reads.begin(), its_reads.end());
+      add_names(result_.engine, "greedy orders");
+    }
+    return proved;
   }
 
   /// Looks for a linearization of the operations: to the end, or with that effort.

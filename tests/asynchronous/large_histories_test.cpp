@@ -8,6 +8,8 @@
 #include "checker/asynchronous/subset_sum.hpp"
 #include "checker/check.hpp"
 #include "checker/measures/least_staleness.hpp"
+#include "tests/objects/script_verdict.hpp"
+#include "tests/objects/text_object.hpp"
 #include "tests/support/lagging_store.hpp"
 
 namespace clio::test {
@@ -90,6 +92,34 @@ TEST(OneWayCounter, FindsTheOrderDespiteManyTimeouts) {
   const Verdict verdict = check(history, kLinearizable, {.limits = {.time = std::chrono::minutes(1)}});
   EXPECT_EQ(verdict.answer, Answer::satisfied);
   EXPECT_EQ(verdict.engine, "one-way counter");
+}
+
+TEST(UsersObjects, AreGuessedWhereASearchWouldTryEverySubset) {
+  const auto bag = object_of(R"(
+    reads = { "read" }
+    initial = { sum = 0, odd = 0 }
+    function add(state, op)
+      state.sum, state.odd = state.sum + op.value, state.odd + op.value % 2
+      return "ok"
+    end
+    function read(state) return state end)");
+  const auto eventual = [&](int last_sum) {
+    std::string lines;
+    int now = 0;
+    const auto add_line = [&](const std::string& members) {
+      now += 2;
+      lines += R"({"process":0,"call":)" + std::to_string(now) + R"(,"return":)" + std::to_string(now + 1) + "," + members + "}\n";
+    };
+    for (int i = 1; i <= 200; ++i) {
+      add_line(R"("op":"add","result":"ok","value":)" + std::to_string(1 + i % 2));
+      if (i % 10 == 0) add_line(R"("op":"read","result":{"odd":0,"sum":)" + std::to_string(i) + "}");  // only the adds of 2
+    }
+    add_line(R"("op":"read","final":true,"result":{"odd":100,"sum":)" + std::to_string(last_sum) + "}");
+    return check(read_lines(bag, lines).value(), kEventual, {.limits = {.time = std::chrono::minutes(1)}, .explain = false});
+  };
+  EXPECT_EQ(eventual(300).engine, "greedy orders");
+  EXPECT_EQ(eventual(300).answer, Answer::satisfied);
+  EXPECT_EQ(eventual(298).answer, Answer::violated);
 }
 
 TEST(SubsetSum, AgreesWithListingAllSums) {
