@@ -182,7 +182,11 @@ class Investigation {
       std::ostringstream core;
       WriteOptions lossy;
       lossy.lossy = true;
-      (void)write_native(retold(history(), core_, std::move(header), [](Operation&, HistoryBuilder&) {}).history, core, lossy);
+      const auto copy_values = [&](Operation& row, HistoryBuilder& builder) {
+        row.value = builder.value(history().value_at(row.value));
+        row.expected = builder.value(history().value_at(row.expected));
+      };
+      (void)write_native(retold(history(), core_, std::move(header), copy_values).history, core, lossy);
       evidence_.write(folder_ + "/core.jsonl", core.view());
     } else if (!failure_.core.empty()) {
       const std::string header = "# name: the core of " + printable(case_.name()) + ", seed " + std::to_string(run_.seed) + "\n# expect: " + std::string(about_->id) + "=no\n";

@@ -119,6 +119,13 @@ TEST_F(AsynchronousGate, ACommandKeepsABoundInTheUnitOfItsHistory) {
   EXPECT_EQ(exit_status_of(gate(writing(kNeverSeen) + R"("keeps": ["bounded-staleness"], "staleness": "9s")", 1)), ExitStatus::unusable);
 }
 
+TEST_F(AsynchronousGate, TheCoreOfAStaleReadKeepsItsTexts) {
+  const std::string history = "process,op,key,value,call,return\n1,write,x,old,1,2\n1,write,x,new,3,4\n2,read,x,old,20,21\n";
+  const GateResult result = gate(writing(history) + R"("keeps": ["bounded-staleness"], "staleness": 5)", 1);
+  expect_evidence(result, kBoundedStaleness);
+  EXPECT_NE(text_of(fs::path(result.folder) / result.cases[0].failures.at(0).folder / "core.jsonl").find("\"new\""), std::string::npos);
+}
+
 TEST_F(AsynchronousGate, ACommandGetsFinalReadsFromSettledAfter) {
   expect_evidence(gate(writing(kNeverSeen) + R"("keeps": ["eventual"], "settled_after": 5)", 1), kEventual);
 }
