@@ -5,6 +5,7 @@
 
 #include "adapters/lint.hpp"
 #include "checker/history/final_reads.hpp"
+#include "checker/history/parts.hpp"
 
 namespace clio {
 namespace {
@@ -19,18 +20,6 @@ Result<Time, std::string> steps_of(const Duration& duration, Rounding rounding, 
     return Unexpected("the history has only the order of its events, and no times of a clock" + (why.empty() ? why : " (" + why + ")"));
   }
   return time_of(duration, history.header().time_unit, rounding);
-}
-
-History with_reader_note(const History& history, std::string note) {
-  Header header = history.header();
-  header.notes.push_back(std::move(note));
-  std::vector<OpId> all(history.size());
-  for (std::size_t i = 0; i < all.size(); ++i) all[i] = id_at<OpId>(i);
-  const auto copy_values = [&](Operation& row, HistoryBuilder& builder) {
-    row.value = builder.value(history.value_at(row.value));
-    row.expected = builder.value(history.value_at(row.expected));
-  };
-  return retold(history, all, std::move(header), copy_values).history;
 }
 
 }  // namespace
@@ -52,7 +41,9 @@ HistoryOrErrors with_asked_durations(History history, const Format* format, cons
   const std::string why = history.transactional() ? "reads in transactions are never final"
                                                   : "none was called " + duration_text(*after, history.header().time_unit) +
                                                         " or more after the last ok update of its key had returned";
-  return with_reader_note(history, "--settled-after marks no read: " + why);
+  Header header = history.header();
+  header.notes.push_back("--settled-after marks no read: " + why);
+  return copy_with_header(history, all_operations(history), std::move(header));
 }
 
 }  // namespace clio

@@ -18,6 +18,7 @@
 #include "adapters/formats/native/native.hpp"
 #include "adapters/text/shell_word.hpp"
 #include "checker/check.hpp"
+#include "checker/history/parts.hpp"
 #include "checker/history/user_object.hpp"
 #include "checker/support/assert.hpp"
 #include "src/gate/cause.hpp"
@@ -182,11 +183,7 @@ class Investigation {
       std::ostringstream core;
       WriteOptions lossy;
       lossy.lossy = true;
-      const auto copy_values = [&](Operation& row, HistoryBuilder& builder) {
-        row.value = builder.value(history().value_at(row.value));
-        row.expected = builder.value(history().value_at(row.expected));
-      };
-      (void)write_native(retold(history(), core_, std::move(header), copy_values).history, core, lossy);
+      (void)write_native(copy_with_header(history(), core_, std::move(header)), core, lossy);
       evidence_.write(folder_ + "/core.jsonl", core.view());
     } else if (!failure_.core.empty()) {
       const std::string header = "# name: the core of " + printable(case_.name()) + ", seed " + std::to_string(run_.seed) + "\n# expect: " + std::string(about_->id) + "=no\n";

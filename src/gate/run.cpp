@@ -12,6 +12,7 @@
 
 #include "adapters/formats/native/native.hpp"
 #include "checker/history/duration.hpp"
+#include "checker/history/parts.hpp"
 #include "checker/history/user_object.hpp"
 #include "checker/support/assert.hpp"
 #include "src/judgement/advice.hpp"
@@ -122,9 +123,7 @@ History with_bound(History history, const Case& one) {
 
 void set_bound(Run& run, const Case& one) {
   if (!run.history || one.source != Source::simulated || one.expect.staleness.empty()) return;
-  std::vector<OpId> all(run.history->size());
-  for (std::size_t i = 0; i < all.size(); ++i) all[i] = id_at<OpId>(i);
-  run.history = std::make_shared<const History>(with_bound(sub_history(*run.history, all).history, one));
+  run.history = std::make_shared<const History>(with_bound(sub_history(*run.history, all_operations(*run.history)).history, one));
 }
 
 void judge_run(Run& run, const Case& one, const Config& config) {

@@ -1,0 +1,33 @@
+#pragma once
+
+#include <span>
+#include <utility>
+#include <vector>
+
+#include "checker/history/history.hpp"
+
+// Helpers around sub_history() and retold().
+namespace clio {
+
+[[nodiscard]] inline std::vector<OpId> all_operations(const History& history) {
+  std::vector<OpId> all(history.size());
+  for (std::size_t i = 0; i < all.size(); ++i) all[i] = id_at<OpId>(i);
+  return all;
+}
+
+/// The ids that operations of a part have in the whole.
+[[nodiscard]] inline std::vector<OpId> in_whole(const SubHistory& part, std::vector<OpId> operations) {
+  for (OpId& op : operations) op = part.origin[index(op)];
+  return operations;
+}
+
+/// A copy of the operations (sorted) under another header.
+[[nodiscard]] inline History copy_with_header(const History& history, std::span<const OpId> operations, Header header) {
+  const auto copy_values = [&](Operation& row, HistoryBuilder& builder) {
+    row.value = builder.value(history.value_at(row.value));
+    row.expected = builder.value(history.value_at(row.expected));
+  };
+  return retold(history, operations, std::move(header), copy_values).history;
+}
+
+}  // namespace clio
