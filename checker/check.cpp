@@ -38,8 +38,9 @@ std::string not_applicable(const History& history, const Model& model) {
     const bool only_without = object == Object::counter && is_counter_guarantee(model);
     return "it is not defined for " + std::string(only_without ? "transactions on a " : "a ") + std::string(name_of(object));
   }
-  if (const std::optional<KeyId> key = judged_by_bounds(model, history) ? counter_with_both_signs(history) : std::nullopt) {
-    const Value& name = history.key_name(*key);
+  const std::vector<int> signs = judged_by_bounds(model, history) ? signs_of_deltas(history) : std::vector<int>();
+  if (const auto mixed = std::find(signs.begin(), signs.end(), 0); mixed != signs.end()) {
+    const Value& name = history.key_name(static_cast<KeyId>(mixed - signs.begin()));
     return "it is defined for a counter only if its adds all have one sign, and " + (name.is_null() ? "this one" : name.to_json()) +
            " has positive and negative adds: a read does not show which of them it saw";
   }

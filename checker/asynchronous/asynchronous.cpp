@@ -65,7 +65,7 @@ std::string why_not_eventual(const History& history) {
          " has an answer, which may depend on the order of the updates; updates may answer \"ok\" or nothing";
 }
 
-/// One row on its way to a verdict.
+/// Decides one row and fills in its verdict.
 class Decision {
  public:
   Decision(const BaseRelations& relations, const CheckOptions& options, Path path, Verdict& verdict)
@@ -151,8 +151,10 @@ Verdict decide(const BaseRelations& relations, const Model& model, const CheckOp
       verdict.unchecked = linearizable->unchecked;
     } else if (model.change == Change::settled) {
       decision.eventual(finals.reads);
+    } else if (model.change == Change::reads_earlier) {
+      decision.bounded_staleness();
     } else {
-      model.change == Change::reads_earlier ? decision.bounded_staleness() : decision.regular();
+      decision.regular();
     }
   } catch (const std::bad_alloc&) {
     give_back_memory();

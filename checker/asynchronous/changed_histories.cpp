@@ -3,8 +3,10 @@
 #include "checker/asynchronous/changed_histories.hpp"
 
 #include <algorithm>
-#include <iterator>
+#include <optional>
 #include <unordered_set>
+#include <utility>
+#include <vector>
 
 #include "checker/explain/small.hpp"
 #include "checker/history/final_reads.hpp"
@@ -12,8 +14,13 @@
 namespace clio::asynchronous {
 namespace {
 
-/// The columns that eventual changes. At first every compare-and-set that may have written is a write, the other ones are left out, and all
-/// times are 0.
+constexpr unsigned kStatusBits = 3;  // of HistoryColumns::flags
+
+std::uint8_t with_status(std::uint8_t flags, Status status) {
+  return static_cast<std::uint8_t>((flags & ~kStatusBits) | static_cast<unsigned>(status));
+}
+
+/// The columns that eventual changes. All times start as 0. A compare-and-set becomes a write, or is left out if it found another value.
 class Edits {
  public:
   explicit Edits(const History& history)
@@ -29,9 +36,7 @@ class Edits {
   }
 
   [[nodiscard]] Status status(OpId op) const { return static_cast<Status>(flags_[index(op)] & kStatusBits); }
-  void set_status(OpId op, Status status) {
-    flags_[index(op)] = static_cast<std::uint8_t>((flags_[index(op)] & ~kStatusBits) | static_cast<unsigned>(status));
-  }
+  void set_status(OpId op, Status status) { flags_[index(op)] = with_status(flags_[index(op)], status); }
   void set_times(OpId op, Time call, Time response) { call_[index(op)] = call, response_[index(op)] = response; }
 
   [[nodiscard]] History view(const History& history, Time clock_uncertainty) && {
@@ -41,7 +46,6 @@ class Edits {
   }
 
  private:
-  static constexpr unsigned kStatusBits = 3;
   std::vector<Kind> kind_;
   std::vector<std::uint8_t> flags_;
   std::vector<Time> call_, response_;
@@ -55,7 +59,7 @@ class Relevance {
     for (const OpId read : final_reads) returned_.insert(packed(history.key(read), history.value(read)));
   }
 
-  /// Equal ok updates of a register or set stand for each other. Of the writes that no final read returned one is enough: it overwrites
+  /// Of equal ok updates of a register or set, one is enough. So is one of the writes whose value no final read returned: it overwrites
   /// the initial value, and the others can come before it.
   [[nodiscard]] bool matters(OpId update) {
     const bool ok = history_.status(update) == Status::ok;
@@ -133,26 +137,14 @@ History with_unknown_updates(const History& history, std::span<const OpId> left_
   return std::move(edits).view(history, history.timed() ? history.header().clock_uncertainty : 0);
 }
 
-SubHistory projected(const History& history, std::span<const OpId> operations, std::span<const Value> elements) {
-  const auto wanted = [&](const Value& value) { return std::binary_search(elements.begin(), elements.end(), value); };
-  std::vector<OpId> kept;
-  std::copy_if(operations.begin(), operations.end(), std::back_inserter(kept),
-               [&](OpId op) { return history.kind(op) == Kind::read || wanted(history.value_at(history.value(op))); });
-  return retold(history, kept, history.header(), [&](Operation& row, HistoryBuilder& builder) {
-    if (row.kind != Kind::read) {
-      row.value = builder.value(history.value_at(row.value));
-      return;
-    }
-    const Value::Array& all = *history.values().entry(row.value).as_array();
-    Value::Array shown;
-    std::copy_if(all.begin(), all.end(), std::back_inserter(shown), wanted);
-    row.value = builder.moved_value(std::move(shown));
-  });
-}
-
-std::vector<OpId> in_whole(const SubHistory& part, std::vector<OpId> operations) {
-  for (OpId& op : operations) op = part.origin[index(op)];
-  return operations;
+History with_reads_of(const History& history, std::span<const OpId> core) {
+  std::vector<std::uint8_t> flags(history.columns().flags.all().begin(), history.columns().flags.all().end());
+  for (std::size_t i = 0; i < flags.size(); ++i) {
+    const OpId op = id_at<OpId>(i);
+    if (history.status(op) != Status::ok || !is_read(history, op) || std::binary_search(core.begin(), core.end(), op)) continue;
+    flags[i] = with_status(flags[i], Status::fail);
+  }
+  return changed_view(history, {.flags = std::move(flags)}, history.header().clock_uncertainty);
 }
 
 }  // namespace clio::asynchronous

@@ -1,7 +1,6 @@
 #pragma once
 
 #include <span>
-#include <vector>
 
 #include "checker/history/history.hpp"
 
@@ -19,11 +18,7 @@ namespace clio::asynchronous {
 /// For "nothing from nowhere": all updates have an unknown outcome, and the reads in `left_out` are left out.
 [[nodiscard]] History with_unknown_updates(const History& history, std::span<const OpId> left_out);
 
-/// Some operations of a set or list, as if it had only these elements: the other updates are left out, and reads do not show the others.
-/// A history that is linearizable stays so. `operations` and `elements` are sorted.
-[[nodiscard]] SubHistory projected(const History& history, std::span<const OpId> operations, std::span<const Value> elements);
-
-/// The ids that operations of a part have in the whole.
-[[nodiscard]] std::vector<OpId> in_whole(const SubHistory& part, std::vector<OpId> operations);
+/// For explaining: the ok reads outside `core` (sorted) are left out.
+[[nodiscard]] History with_reads_of(const History& history, std::span<const OpId> core);
 
 }  // namespace clio::asynchronous

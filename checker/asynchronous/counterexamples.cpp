@@ -6,11 +6,12 @@
 
 #include <algorithm>
 
-#include "checker/asynchronous/blamed_elements.hpp"
 #include "checker/asynchronous/changed_histories.hpp"
+#include "checker/asynchronous/questions.hpp"
 #include "checker/asynchronous/stories.hpp"
 #include "checker/explain/cause.hpp"
 #include "checker/explain/explain.hpp"
+#include "checker/explain/few_elements.hpp"
 #include "checker/history/as_built_in.hpp"
 #include "checker/history/final_reads.hpp"
 #include "checker/measures/least_staleness.hpp"
@@ -22,31 +23,6 @@ namespace {
 
 constexpr std::size_t kFewOperations = 12;
 
-/// A view in which the reads outside the core (sorted) have failed.
-History with_reads_of(const History& view, std::span<const OpId> core) {
-  std::vector<std::uint8_t> flags(view.columns().flags.all().begin(), view.columns().flags.all().end());
-  for (std::size_t i = 0; i < flags.size(); ++i) {
-    const OpId op = id_at<OpId>(i);
-    if (view.status(op) != Status::ok || !is_read(view, op) || std::binary_search(core.begin(), core.end(), op)) continue;
-    flags[i] |= static_cast<std::uint8_t>(Status::fail);  // ok is 0
-  }
-  return changed_view(view, {.flags = std::move(flags)}, view.header().clock_uncertainty);
-}
-
-/// Explains all operations of a part, and answers with the ids and the key of the whole.
-Counterexample explain_part(const History& whole, const SubHistory& part, const Limits& limits) {
-  std::vector<OpId> all(part.origin.size());
-  for (std::size_t i = 0; i < all.size(); ++i) all[i] = id_at<OpId>(i);
-  Counterexample counterexample = explain(part.history, kLinearizable, all, decide_by_schedule, limits);
-  counterexample.operations = in_whole(part, std::move(counterexample.operations));
-  for (Edge& edge : counterexample.cycle) {
-    edge.from = part.origin[index(edge.from)];
-    edge.to = part.origin[index(edge.to)];
-    if (edge.key) edge.key = whole.key(edge.from);
-  }
-  return counterexample;
-}
-
 class Explainer {
  public:
   Explainer(const History& history, const History& view, const Limits& limits)
@@ -56,11 +32,10 @@ class Explainer {
     shrink(model, finding);
     if (model == kEventual) {
       result_.cycle.clear();
-      tell_eventual(history_, elements_, result_);
+      tell_eventual(history_, blamed_.elements, result_);
     } else if (sum_only_) {
       tell_impossible_sum(history_, view_, result_);
     }
-    if (model != kEventual) result_.explanation += remark_on_elements(history_, elements_, result_);
     if (model == kBoundedStaleness) result_.explanation.insert(0, lead_of_staleness());
     result_.cause = cause_of(history_, result_);
     return std::move(result_);
@@ -81,9 +56,10 @@ class Explainer {
     const Object object = view_.object();
     const auto reads = [&](OpId op) { return is_read(view_, op); };
     if ((object == Object::set || object == Object::list) && (model == kEventual || core.size() > kFewOperations)) {
-      BlamedElements blamed = blamed_elements(view_, core, budget_);
-      elements_ = std::move(blamed.elements);
-      result_ = explain_part(view_, projected(view_, blamed.operations, elements_), remaining());
+      blamed_ = blamed_elements(view_, kLinearizable, core, decide_briefly, budget_);
+      const History few = projected_in_place(view_, blamed_);
+      result_ = explain(few, kLinearizable, blamed_.operations, decide_by_schedule, remaining());
+      result_.explanation += remark_on_elements(view_, few, result_.operations);
     } else if (object == Object::counter && core.size() > 2 * kFewOperations && std::count_if(core.begin(), core.end(), reads) == 1) {
       sum_only_ = true;
       result_ = {.operations = core, .degraded = "not minimal: a sum depends on all its additions"};
@@ -97,7 +73,7 @@ class Explainer {
     }
   }
 
-  /// The explainer may widen a core to its whole key, where other reads could show a violation that is none of this row.
+  /// The explainer may widen a core to its whole key. The other reads are left out, because they could show what this row allows.
   void explain_without_other_reads(const Finding& finding) {
     const std::vector<OpId>& core = finding.core;
     const History alone = with_reads_of(view_, core);
@@ -118,7 +94,7 @@ class Explainer {
   [[nodiscard]] std::string lead_of_staleness() const {
     if (result_.operations.size() > kMeasuredMax) return too_stale(history_, {});
     const SubHistory part =
-        elements_.empty() ? sub_history(history_, result_.operations) : projected(history_, result_.operations, elements_);
+        blamed_.elements.empty() ? sub_history(history_, result_.operations) : projected(history_, {result_.operations, blamed_.elements});
     LeastStaleness needed = least_staleness(part.history, remaining()).value_or(LeastStaleness());
     if (needed.read != kNoOp) needed.read = part.origin[index(needed.read)];
     return too_stale(history_, proved_for_whole(needed) ? needed : LeastStaleness());
@@ -136,8 +112,8 @@ class Explainer {
   const Limits& limits_;
   Budget budget_;
   Counterexample result_;
-  std::vector<Value> elements_;  // of a set or list that was cut down
-  bool sum_only_ = false;        // a counter's read with all its additions
+  Projection blamed_;      // of a set or list that was cut down
+  bool sum_only_ = false;  // a counter's read with all its additions
 };
 
 }  // namespace

@@ -23,8 +23,10 @@
 #include "checker/asynchronous/sweep.hpp"
 #include "checker/engines/elements.hpp"
 #include "checker/engines/linearizable/attempt.hpp"
+#include "checker/explain/few_elements.hpp"
 #include "checker/explain/small.hpp"
 #include "checker/history/final_reads.hpp"
+#include "checker/history/parts.hpp"
 #include "checker/support/assert.hpp"
 #include "checker/support/limit_reached.hpp"
 #include "checker/support/name_list.hpp"
@@ -101,7 +103,7 @@ class ViewQuestions {
     return sweep(relations_, view_, key, budget_, [&](const validate::ReadProof& proof) { require_valid(proofs_.check(proof)); });
   }
 
-  /// Takes a finding into the result.
+  /// Merges the finding into the result. True if the result is now violated.
   bool violated(Finding finding) {
     result_ = finding.answer == Answer::violated ? std::move(finding) : both(std::move(result_), finding);
     return result_.answer == Answer::violated;
@@ -151,7 +153,7 @@ class ViewQuestions {
     return proved;
   }
 
-  /// Looks for a linearization of the operations: to the end, or with that effort.
+  /// Looks for a linearization of the operations. Without an `effort` the search is complete.
   Finding search(std::span<const OpId> operations, std::optional<Effort> effort) {
     stop_if_spent_now(&budget_);
     const SubHistory part = sub_history(unordered_reads_ ? *unordered_reads_ : view_, operations);
@@ -209,7 +211,7 @@ class ViewQuestions {
       }
       differing.insert(value);
     }
-    const SubHistory part = projected(view_, with_updates(reads), std::vector(differing.begin(), differing.end()));
+    const SubHistory part = projected(view_, {.operations = with_updates(reads), .elements = {differing.begin(), differing.end()}});
     Finding finding = linearization_of(part.history, budget_);
     finding.core = in_whole(part, std::move(finding.core));
     return finding;
@@ -238,6 +240,17 @@ Finding linearization_of(const History& view, Budget& budget, Path path) {
   Finding finding = decide_linearizable(BaseRelations(view, budget.jobs()), budget, path);
   if (finding.answer == Answer::satisfied && !view.empty()) require_valid(validate_witness(view, kLinearizable, finding.witness));
   return finding;
+}
+
+Finding decide_briefly(const History& history, const Model& /*linearizable*/, Budget& budget) try {
+  const BaseRelations relations(history);
+  const std::span<const OpId> operations = relations.on_key(KeyId{});
+  const bool one_read = std::count_if(operations.begin(), operations.end(), [&](OpId op) { return is_read(history, op); }) == 1;
+  if (!one_read || !sweep_applies(relations, history, KeyId{})) return attempt_linearizable(relations, budget, Effort::brief);
+  std::vector<OpId> core = sweep(relations, history, KeyId{}, budget, [](const validate::ReadProof&) {});
+  return core.empty() ? Finding::satisfied("sweep") : Finding::violated("sweep", std::move(core));
+} catch (const LimitReached&) {
+  return Finding::unknown("sweep", budget.reason());
 }
 
 Finding each_read_alone(const BaseRelations& relations, const History& view, Budget& budget, Path path) try {

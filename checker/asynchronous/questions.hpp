@@ -18,6 +18,9 @@ namespace clio::asynchronous {
 [[nodiscard]] Finding convergence(const BaseRelations& relations, const History& view, std::span<const OpId> final_reads, Budget& budget,
                                   Path path);
 
+/// Linearizability of one set or list, without a long search: it may be unknown. For blamed_elements(), which is why it takes a model.
+[[nodiscard]] Finding decide_briefly(const History& history, const Model& linearizable, Budget& budget);
+
 /// The finding for two parts, neither of which is violated.
 [[nodiscard]] Finding both(Finding one, const Finding& other);
 

@@ -11,25 +11,18 @@
 #include "checker/asynchronous/subset_sum.hpp"
 #include "checker/engines/elements.hpp"
 #include "checker/explain/describe.hpp"
+#include "checker/explain/phrases.hpp"
 #include "checker/explain/small.hpp"
 #include "checker/explain/words.hpp"
 #include "checker/history/duration.hpp"
 #include "checker/history/final_reads.hpp"
+#include "checker/measures/missed_writes.hpp"
 #include "checker/support/listed.hpp"
 
 namespace clio::asynchronous {
 namespace {
 
-std::string as_sentence(std::string text) {
-  if (text.starts_with("process ")) text.front() = 'P';
-  return text + ".";
-}
-
-std::string sum_text(Sum sum) {
-  std::string digits;
-  for (Sum rest = sum < 0 ? -sum : sum; digits.empty() || rest > 0; rest /= 10) digits.insert(0, 1, static_cast<char>('0' + rest % 10));
-  return sum < 0 ? "-" + digits : digits;
-}
+std::string as_sentence(std::string text) { return with_capital(std::move(text)) + "."; }
 
 std::string counted(std::size_t count, const std::string& noun) { return std::to_string(count) + " " + noun + (count == 1 ? "" : "s"); }
 
@@ -137,7 +130,7 @@ class EventualTeller {
   }
   void add(std::string text) { result_.explanation += " " + as_sentence(std::move(text)); }
 
-  /// Tells it if the read shows the value more often than updates can have put it there.
+  /// Explains a read that shows the value more often than updates can have put it there. False if it does not.
   bool from_nowhere(OpId read, const Value& value) {
     if (history_.object() == Object::register_ && history_.value(read) == history_.initial(key_)) return false;
     std::size_t sources = 0;
@@ -171,7 +164,7 @@ class EventualTeller {
     return true;
   }
 
-  /// Tells it if the counterexample has an ok update, of that element, which the final read lacks.
+  /// Explains an ok update (of that element) that the final read lacks. False if the counterexample has none.
   bool lost(OpId read, const std::optional<Value>& element) {
     const auto wanted = [&](OpId op) { return puts(op) && history_.status(op) == Status::ok && (!element || value_of(op) == *element); };
     const auto write = std::find_if(result_.operations.begin(), result_.operations.end(), wanted);
@@ -260,22 +253,15 @@ class EventualTeller {
   void tell_queue() {
     const auto unexplained = [&](OpId dequeue) { return history_.value(dequeue) != kNull && from_nowhere(dequeue, value_of(dequeue)); };
     if (reads_.size() == 1 && unexplained(reads_.front())) return;
-    std::multiset<ValueId> taken;
-    std::size_t timed_out = 0;
-    for (const OpId op : on_key_) {
-      if (history_.kind(op) == Kind::dequeue && history_.status(op) == Status::ok) taken.insert(history_.value(op));
-      timed_out += history_.kind(op) == Kind::dequeue && history_.status(op) == Status::unknown ? 1 : 0;
-    }
+    const auto timed_out = static_cast<std::size_t>(std::count_if(on_key_.begin(), on_key_.end(), [&](OpId op) {
+      return history_.kind(op) == Kind::dequeue && history_.status(op) == Status::unknown;
+    }));
     std::vector<Value> missing;
     OpId first = kNoOp;
-    for (const OpId op : on_key_) {
-      if (history_.kind(op) != Kind::enqueue || history_.status(op) != Status::ok) continue;
-      if (const auto match = taken.find(history_.value(op)); match != taken.end()) {
-        taken.erase(match);
-        continue;
-      }
+    for (const OpId op : unmatched_enqueues(history_)) {
+      if (history_.key(op) != key_) continue;
+      if (missing.empty()) first = op;
       missing.push_back(value_of(op));
-      first = first == kNoOp ? op : first;
     }
     say(Anomaly::lost_write, "The queue" + words_.of_key(first, "of") + " was drained, but " +
                                  counted(missing.size(), "acknowledged element") + " never came out: " + some_of(missing));
@@ -314,15 +300,6 @@ void tell_impossible_sum(const History& history, const History& view, Counterexa
       range.sum - *history.value_at(history.initial(history.key(read))).as_int() >= 0 ? value < range.least : value > range.most;
   counterexample.anomaly = behind ? Anomaly::stale_read : Anomaly::order_violation;
   counterexample.explanation = as_sentence(std::move(text));
-}
-
-std::string remark_on_elements(const History& history, std::span<const Value> elements, const Counterexample& counterexample) {
-  const auto other = [&](const Value& value) { return !std::binary_search(elements.begin(), elements.end(), value); };
-  const auto shortened = [&](OpId op) {
-    return history.kind(op) == Kind::read && std::any_of(shown_by(history, op).begin(), shown_by(history, op).end(), other);
-  };
-  if (elements.empty() || std::none_of(counterexample.operations.begin(), counterexample.operations.end(), shortened)) return {};
-  return " (The reads are shown without their elements other than " + some_of(elements) + ".)";
 }
 
 std::string too_stale(const History& history, const LeastStaleness& needed) {

@@ -16,10 +16,7 @@ void tell_eventual(const History& history, std::span<const Value> elements, Coun
 /// Likewise for one read of a counter that no additions explain in `view`.
 void tell_impossible_sum(const History& history, const History& view, Counterexample& counterexample);
 
-/// Says that only these elements were shown of the reads, if they returned more. Starts with a space, or is empty.
-[[nodiscard]] std::string remark_on_elements(const History& history, std::span<const Value> elements, const Counterexample& counterexample);
-
-/// What stands before the explanation of bounded-staleness, which tells of the moved calls. `needed`: by the counterexample.
+/// The first sentence of an explanation of bounded-staleness. `needed` is the least bound of the counterexample.
 [[nodiscard]] std::string too_stale(const History& history, const LeastStaleness& needed);
 
 }  // namespace clio::asynchronous

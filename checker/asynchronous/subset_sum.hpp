@@ -1,7 +1,6 @@
 #pragma once
 
 #include <span>
-#include <vector>
 
 #include "checker/limits.hpp"
 #include "checker/validate/read_proofs.hpp"

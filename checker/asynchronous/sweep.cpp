@@ -25,7 +25,7 @@ using linearizable::AtTime;
 using linearizable::kBeforeAllTime;
 using validate::ReadProof;
 
-/// A value may be current until a write has returned that was called after all its writes had.
+/// A value is overwritten once a write returns that was called after all writes of the value had returned.
 class SweptRegister {
  public:
   SweptRegister(const BaseRelations& relations, const History& view, KeyId key)

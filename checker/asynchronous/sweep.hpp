@@ -15,7 +15,7 @@ namespace clio::asynchronous {
 [[nodiscard]] bool sweep_applies(const BaseRelations& relations, const History& view, KeyId key);
 
 /// Decides whether each read of the key, alone with all updates, is linearizable, and hands each proof to `proved`.
-/// Answers a closed core with one read that is not, or nothing. Throws LimitReached once the budget is spent.
+/// Returns a closed core around one read that is not, or nothing. Throws LimitReached once the budget is spent.
 /// Cost: O(n log n) and the size of the reads; for a counter, a subset sum for each read.
 [[nodiscard]] std::vector<OpId> sweep(const BaseRelations& relations, const History& view, KeyId key, Budget& budget,
                                       const std::function<void(const validate::ReadProof&)>& proved);

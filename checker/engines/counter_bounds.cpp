@@ -95,18 +95,17 @@ class CounterBounds {
 
 }  // namespace
 
-std::optional<KeyId> counter_with_both_signs(const History& history) {
-  std::vector<std::int64_t> last(history.key_count(), 0);  // by key: the last add that was not 0
+std::vector<int> signs_of_deltas(const History& history) {
+  std::vector<bool> positive(history.key_count()), negative(history.key_count());
   for (std::size_t i = 0; i < history.size(); ++i) {
     const OpId op = id_at<OpId>(i);
     if (history.kind(op) != Kind::add || history.status(op) == Status::fail) continue;
     const std::int64_t delta = *history.value_at(history.value(op)).as_int();
-    if (delta == 0) continue;
-    std::int64_t& before = last[index(history.key(op))];
-    if (before != 0 && (before < 0) != (delta < 0)) return history.key(op);
-    before = delta;
+    if (delta != 0) (delta > 0 ? positive : negative)[index(history.key(op))] = true;
   }
-  return std::nullopt;
+  std::vector<int> signs(history.key_count());
+  for (std::size_t k = 0; k < signs.size(); ++k) signs[k] = !negative[k] ? 1 : positive[k] ? 0 : -1;
+  return signs;
 }
 
 std::optional<WrongCount> wrong_count(const BaseRelations& relations, const Model& model) {

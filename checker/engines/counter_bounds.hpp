@@ -22,8 +22,8 @@ struct WrongCount {
   std::vector<OpId> others;  ///< the adds or the earlier read that set the bound, sorted; none can be left out
 };
 
-/// A key with a positive and a negative add that did not fail, if there is one. Precondition: a history of counters. O(n).
-[[nodiscard]] std::optional<KeyId> counter_with_both_signs(const History& history);
+/// By key: 0 if the counter has a positive and a negative add that did not fail, else -1 if it has a negative one, else 1. O(n).
+[[nodiscard]] std::vector<int> signs_of_deltas(const History& history);
 
 /// The first wrong read of the first session that has one. Precondition: judged_by_bounds(), and no key has both signs. O(n log n).
 [[nodiscard]] std::optional<WrongCount> wrong_count(const BaseRelations& relations, const Model& model);

@@ -18,6 +18,7 @@
 #include "checker/explain/headline.hpp"
 #include "checker/explain/impossible_read.hpp"
 #include "checker/explain/object_story.hpp"
+#include "checker/explain/phrases.hpp"
 #include "checker/explain/sentence.hpp"
 #include "checker/explain/shrink.hpp"
 #include "checker/explain/words.hpp"
@@ -67,12 +68,6 @@ void tell_plainly(const Model& model, const Words& words, Counterexample& counte
     text += ": " + listed(names);
   }
   counterexample.explanation = text + ".";
-}
-
-/// Names like "process 7" may start a sentence.
-std::string with_capital(std::string text) {
-  if (text.starts_with("process ")) text.front() = 'P';
-  return text;
 }
 
 /// Of objects whose reads have sources.
@@ -214,7 +209,7 @@ Counterexample explain(const History& history, const Model& model, std::span<con
     counterexample.degraded = std::move(shrunk.degraded);
     tell(told, model, counterexample, budget);
     if (weaker) counterexample.explanation += remark_on_cas(history, *weaker, counterexample.operations);
-    if (weaker && history.object() == Object::set) counterexample.explanation += " (Reads are shown without the elements that do not matter.)";
+    if (weaker && history.object() == Object::set) counterexample.explanation += remark_on_elements(history, *weaker, counterexample.operations);
     point_to(first_wrong, history, model, counterexample);
     counterexample.explanation = with_capital(std::move(counterexample.explanation));
     confirm(told, judged, model, counterexample, budget);

@@ -1,146 +1,152 @@
 // A closed core holds the add of every element that its reads show: thousands, where two matter.
 //
-// The elements of a set are independent. So a history that satisfies a row still does if an element is taken out of it, with its
-// operations and its place in every read. This file takes out elements in chunks that halve, as long as the violation stays.
+// A history that satisfies a row still does if an element is taken out of it, with its operations and its place in every read. So this
+// file takes out elements in chunks that halve, as long as the violation stays.
 //
-// Tested by tests/oracle/growing_sets_test.cpp.
+// Tested by tests/oracle/growing_sets_test.cpp and tests/asynchronous.
 
 #include "checker/explain/few_elements.hpp"
 
 #include <algorithm>
 #include <iterator>
-#include <unordered_map>
-#include <unordered_set>
 #include <utility>
 
+#include "checker/engines/elements.hpp"
+#include "checker/explain/shrink.hpp"
 #include "checker/explain/small.hpp"
+#include "checker/history/final_reads.hpp"
+#include "checker/history/parts.hpp"
 #include "checker/validate/definition.hpp"
 
 namespace clio {
 namespace {
 
-constexpr std::size_t kShownMax = 8;  // elements; a counterexample keeps as many, and their adds, without being hard to read
+bool keeps_element(const Projection& projection, const Value& value) {
+  return std::binary_search(projection.elements.begin(), projection.elements.end(), value);
+}
 
-class Projection {
- public:
-  using Element = std::uint64_t;  // a key and a value
+/// The projection's operations without those that name another element.
+std::vector<OpId> kept_operations(const History& history, const Projection& projection) {
+  std::vector<OpId> kept;
+  std::copy_if(projection.operations.begin(), projection.operations.end(), std::back_inserter(kept),
+               [&](OpId op) { return history.kind(op) == Kind::read || keeps_element(projection, history.value_at(history.value(op))); });
+  return kept;
+}
 
-  explicit Projection(const History& history) : history_(history) {
-    for (std::size_t i = 0; i < history.size(); ++i) {
-      const OpId op = id_at<OpId>(i);
-      if (writes(op) && takes_part(history, op)) writers_[element_of(op)].push_back(op);
+Value projected_value(const History& history, const Projection& projection, const Operation& row) {
+  if (row.kind != Kind::read) return history.value_at(row.value);
+  if (row.status != Status::ok) return {};
+  const Value::Array& all = *history.values().entry(row.value).as_array();
+  Value::Array shown;
+  std::copy_if(all.begin(), all.end(), std::back_inserter(shown), [&](const Value& value) { return keeps_element(projection, value); });
+  return {std::move(shown)};
+}
+
+/// The elements that the core names or shows, its reads, and all updates of these elements on its keys.
+Projection projection_of_core(const History& history, std::span<const OpId> core) {
+  Projection projection;
+  std::vector<Value>& elements = projection.elements;
+  std::vector<bool> in_core(history.size()), on_key(history.key_count());
+  const Elements named(history, core);
+  for (const OpId op : core) {
+    in_core[index(op)] = true;
+    on_key[index(history.key(op))] = true;
+    if (history.kind(op) != Kind::read) {
+      elements.push_back(history.value_at(history.value(op)));
+    } else if (history.status(op) == Status::ok) {
+      std::copy_if(shown_by(history, op).begin(), shown_by(history, op).end(), std::back_inserter(elements),
+                   [&](const Value& value) { return named.find(value) == Elements::kNone; });
     }
   }
-
-  /// The written elements that the reads among the operations show, and with `named` also those of the other operations. Sorted.
-  [[nodiscard]] std::vector<Element> elements(std::span<const OpId> operations, bool named) const {
-    std::unordered_set<Element> found;
-    for (const OpId op : operations) {
-      if (history_.kind(op) != Kind::read) {
-        if (named) found.insert(element_of(op));
-        continue;
-      }
-      for (const Value& member : members(op)) {
-        if (const std::optional<Element> element = written(op, member)) found.insert(*element);
-      }
-    }
-    std::vector<Element> sorted(found.begin(), found.end());
-    std::sort(sorted.begin(), sorted.end());
-    return sorted;
+  std::sort(elements.begin(), elements.end());
+  elements.erase(std::unique(elements.begin(), elements.end()), elements.end());
+  for (const OpId op : all_operations(history)) {
+    const bool wanted = is_read(history, op) ? in_core[index(op)] : on_key[index(history.key(op))];
+    if (wanted && takes_part(history, op)) projection.operations.push_back(op);
   }
+  projection.operations = kept_operations(history, projection);
+  return projection;
+}
 
-  /// The reads of `core`, its contains of the elements, and all writes of the elements. Sorted.
-  [[nodiscard]] std::vector<OpId> operations(std::span<const OpId> core, const std::vector<Element>& elements) const {
-    std::vector<OpId> kept;
-    std::copy_if(core.begin(), core.end(), std::back_inserter(kept), [&](OpId op) {
-      return history_.kind(op) == Kind::read || (!writes(op) && std::binary_search(elements.begin(), elements.end(), element_of(op)));
-    });
-    for (const Element element : elements) {
-      if (const auto found = writers_.find(element); found != writers_.end()) {
-        kept.insert(kept.end(), found->second.begin(), found->second.end());
-      }
-    }
-    std::sort(kept.begin(), kept.end());
-    return kept;
+/// True if the projection violates the model. It then keeps only the reads that the engine blames.
+bool narrow_if_violated(const History& history, const Model& model, Projection& projection, const Decide& decide, const Budget& budget) {
+  const SubHistory part = projected(history, projection);
+  if (part.history.empty()) return false;
+  Limits limits = budget.limits();
+  limits.progress = nullptr;
+  const std::optional<std::chrono::nanoseconds> left = budget.time_left();
+  Budget attempt(limits, left ? std::optional(*left / 8) : std::nullopt);
+  const Finding finding = decide(part.history, model, attempt);
+  if (finding.answer != Answer::violated) return false;
+  std::vector<OpId> core = in_whole(part, finding.core);
+  std::sort(core.begin(), core.end());
+  projection.operations = part.origin;
+  std::erase_if(projection.operations, [&](OpId op) { return is_read(history, op) && !std::binary_search(core.begin(), core.end(), op); });
+  return true;
+}
+
+bool show_many_elements(const History& history, std::span<const OpId> operations) {
+  constexpr std::size_t kShownMax = 8;  // a counterexample with so many elements and their adds is still easy to read
+  std::size_t shown = 0;
+  for (const OpId op : operations) {
+    if (history.kind(op) == Kind::read && history.status(op) == Status::ok) shown += shown_by(history, op).size();
   }
-
-  /// The history of `operations`. The reads of `core` show the elements, and what nobody wrote. Other reads show nothing.
-  [[nodiscard]] SubHistory history(std::span<const OpId> operations, std::span<const OpId> core,
-                                   const std::vector<Element>& elements) const {
-    const std::unordered_set<Element> wanted(elements.begin(), elements.end());
-    std::size_t next = 0;
-    return retold(history_, operations, history_.header(), [&](Operation& row, HistoryBuilder& builder) {
-      const OpId op = operations[next++];
-      if (row.kind != Kind::read) {
-        row.value = builder.value(history_.value_at(row.value));
-        return;
-      }
-      Value::Array shown;
-      if (std::binary_search(core.begin(), core.end(), op)) {
-        std::copy_if(members(op).begin(), members(op).end(), std::back_inserter(shown), [&](const Value& member) {
-          const std::optional<Element> element = written(op, member);
-          return !element || wanted.contains(*element);
-        });
-      }
-      row.value = row.status == Status::ok ? builder.moved_value(std::move(shown)) : kNull;
-    });
-  }
-
- private:
-  [[nodiscard]] bool writes(OpId op) const { return history_.kind(op) == Kind::add || history_.kind(op) == Kind::remove; }
-  [[nodiscard]] Element element_of(OpId op) const { return packed(history_.key(op), history_.value(op)); }
-  [[nodiscard]] const Value::Array& members(OpId read) const { return *history_.values().entry(history_.value(read)).as_array(); }
-  [[nodiscard]] std::optional<Element> written(OpId read, const Value& member) const {
-    ValueId id{};
-    if (!history_.values().find(member, id) || !writers_.contains(packed(history_.key(read), id))) return std::nullopt;
-    return packed(history_.key(read), id);
-  }
-
-  const History& history_;
-  std::unordered_map<Element, std::vector<OpId>> writers_;
-};
-
-/// Takes out the elements without which the model is still violated. `core` follows the cores of the engine.
-void drop_elements(const Projection& projection, const Model& model, std::vector<Projection::Element>& elements, std::vector<OpId>& core,
-                   const Decide& decide, Budget& budget) {
-  for (std::size_t chunk = elements.size(); chunk > 1;) {
-    chunk = (chunk + 1) / 2;
-    for (std::size_t end = elements.size(); end > 0 && !budget.spent_now();) {  // late elements first
-      const std::size_t begin = end - std::min(end, chunk);
-      std::vector<Projection::Element> fewer = elements;
-      fewer.erase(fewer.begin() + static_cast<std::ptrdiff_t>(begin), fewer.begin() + static_cast<std::ptrdiff_t>(end));
-      end = begin;
-      const SubHistory part = projection.history(projection.operations(core, fewer), core, fewer);
-      Limits limits = budget.limits();
-      limits.progress = nullptr;
-      const std::optional<std::chrono::nanoseconds> left = budget.time_left();
-      Budget attempt(limits, left ? std::optional(*left / 8) : std::nullopt);
-      const Finding finding = decide(part.history, model, attempt);
-      if (finding.answer != Answer::violated) continue;
-      elements = std::move(fewer);
-      core.clear();
-      for (const OpId op : finding.core) core.push_back(part.origin[index(op)]);
-    }
-  }
+  return shown > kShownMax;
 }
 
 }  // namespace
 
+SubHistory projected(const History& history, const Projection& projection) {
+  return retold(history, kept_operations(history, projection), history.header(), [&](Operation& row, HistoryBuilder& builder) {
+    row.value = builder.moved_value(projected_value(history, projection, row));
+  });
+}
+
+History projected_in_place(const History& history, const Projection& projection) {
+  std::size_t next = 0;
+  const auto retell = [&](Operation& row, HistoryBuilder& builder) {
+    if (!std::binary_search(projection.operations.begin(), projection.operations.end(), id_at<OpId>(next++))) {
+      row.status = Status::fail;
+      row.response = row.call;
+    }
+    row.value = builder.moved_value(projected_value(history, projection, row));
+  };
+  return retold(history, all_operations(history), history.header(), retell).history;
+}
+
+Projection blamed_elements(const History& history, const Model& model, std::span<const OpId> core, const Decide& decide, Budget& budget) {
+  constexpr std::size_t kChunksMax = 64;  // if more chunks are needed, smaller ones will not make the counterexample readable
+  Projection blamed = projection_of_core(history, core);
+  for (auto chunk = std::ssize(blamed.elements); chunk > 1 && blamed.elements.size() / static_cast<std::size_t>(chunk) <= kChunksMax;) {
+    chunk = (chunk + 1) / 2;
+    for (auto end = std::ssize(blamed.elements); end > 0 && !budget.spent_now(); end -= chunk) {  // small values are tried last, and stay
+      Projection fewer = blamed;
+      fewer.elements.erase(fewer.elements.begin() + (end - std::min(end, chunk)), fewer.elements.begin() + end);
+      if (narrow_if_violated(history, model, fewer, decide, budget)) blamed = std::move(fewer);
+    }
+  }
+  return blamed;
+}
+
 std::optional<History> with_few_elements(const History& history, const Model& model, std::vector<OpId>& core, const Decide& decide,
                                          Budget& budget) {
-  if (history.size() <= validate::kExplainedMax || history.transactional() || model.change != Change::none || budget.spent_now())
+  if (history.size() <= validate::kExplainedMax || history.transactional() || !show_many_elements(history, core) || budget.spent_now()) {
     return std::nullopt;
-  const Projection projection(history);
-  if (projection.elements(core, false).size() <= kShownMax) return std::nullopt;
-  std::vector<Projection::Element> elements = projection.elements(core, true);
-  std::vector<OpId> fewer = core, all(history.size());
-  drop_elements(projection, model, elements, fewer, decide, budget);
-  for (std::size_t i = 0; i < all.size(); ++i) all[i] = id_at<OpId>(i);
-  History projected = projection.history(all, fewer, elements).history;
-  core = shrink(projected, model, projection.operations(fewer, elements), decide, budget).operations;
-  if (projection.elements(core, false).size() > kShownMax) return projected;
-  core = projection.operations(core, projection.elements(core, true));
+  }
+  const Projection blamed = blamed_elements(history, model, core, decide, budget);
+  History few = projected_in_place(history, blamed);
+  core = shrink(few, model, blamed.operations, decide, budget).operations;
+  if (show_many_elements(history, core)) return few;
+  core = projection_of_core(history, core).operations;
   return std::nullopt;
+}
+
+std::string remark_on_elements(const History& history, const History& projected, std::span<const OpId> operations) {
+  const auto shortened = [&](OpId op) {
+    return projected.kind(op) == Kind::read && projected.status(op) == Status::ok &&
+           shown_by(projected, op).size() < shown_by(history, op).size();
+  };
+  return std::any_of(operations.begin(), operations.end(), shortened) ? " (Reads are shown without the elements that do not matter.)" : "";
 }
 
 }  // namespace clio

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "checker/engines/counter_bounds.hpp"
+#include "checker/explain/phrases.hpp"
 #include "checker/explain/words.hpp"
 #include "checker/support/assert.hpp"
 #include "checker/support/listed.hpp"
@@ -19,10 +20,9 @@ constexpr std::size_t kAddsNamedMax = 6;
 
 /// "3: P1 add(1) (op 0) and P1 add(2) (op 1)", or "3000 in 900 adds".
 std::string sum_of_adds(const History& history, const std::vector<OpId>& adds, const Words& words) {
-  __extension__ __int128 sum = 0;
+  WideSum sum = 0;
   for (const OpId add : adds) sum += *history.value_at(history.value(add)).as_int();
-  const auto fitting = static_cast<std::int64_t>(sum);
-  const std::string total = fitting == sum ? std::to_string(fitting) : "more than 64 bits hold";
+  const std::string total = sum_text(sum);
   if (adds.size() > kAddsNamedMax) return total + " in " + std::to_string(adds.size()) + " adds";
   std::vector<std::string> names;
   names.reserve(adds.size());

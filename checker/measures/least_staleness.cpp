@@ -11,9 +11,9 @@
 #include <set>
 
 #include "checker/asynchronous/asynchronous.hpp"
-#include "checker/asynchronous/blamed_elements.hpp"
 #include "checker/asynchronous/changed_histories.hpp"
 #include "checker/asynchronous/questions.hpp"
+#include "checker/explain/few_elements.hpp"
 #include "checker/explain/small.hpp"
 #include "checker/history/final_reads.hpp"
 #include "checker/measures/staleness.hpp"
@@ -36,7 +36,7 @@ class BoundSearch {
         if (stale.time > result_.at_least && is_read(history_, stale.read)) result_.at_least = stale.time, result_.read = stale.read;
       }
     }
-    bool likely = true;  // that at_least holds, and it has not been tried
+    bool likely = true;  // at_least is untried and probably holds
     for (bool at_least = true; open(); at_least = likely && !at_least) {
       const std::vector<OpId> core = probe(at_least ? result_.at_least : next_bound());
       likely = core.empty() ? likely && !at_least : open() && jump(core);
@@ -65,7 +65,7 @@ class BoundSearch {
     return low > longest_ / 2 ? longest_ : std::max(2 * low, longest_ / static_cast<Time>(history_.size()));
   }
 
-  /// Tries a bound; answers the core if it is violated.
+  /// Tries a bound, and returns the core if it is violated.
   std::vector<OpId> probe(Time bound) {
     view_ = asynchronous::with_earlier_reads(history_, bound);
     const std::optional<std::chrono::nanoseconds> left = budget_.time_left();
@@ -104,14 +104,14 @@ class BoundSearch {
     return best;
   }
 
-  /// Raises at_least to what the core needs.
+  /// Raises at_least to the bound that the core needs. False if it stays as it is.
   bool jump(std::span<const OpId> core) {
     constexpr std::size_t kSmallCore = 64;
     const bool elements = history_.object() == Object::set || history_.object() == Object::list;
     if (!elements && core.size() > kSmallCore) return false;
-    const asynchronous::BlamedElements blamed =
-        elements ? asynchronous::blamed_elements(view_, core, budget_) : asynchronous::BlamedElements();
-    const SubHistory part = elements ? asynchronous::projected(history_, blamed.operations, blamed.elements) : sub_history(history_, core);
+    const SubHistory part = elements
+                                ? projected(history_, blamed_elements(view_, kLinearizable, core, asynchronous::decide_briefly, budget_))
+                                : sub_history(history_, core);
     if (part.origin.size() > kSmallCore) return false;
     const LeastStaleness needed = BoundSearch(part.history, budget_).of_core();
     const Time violated = needed.outcome == LeastStaleness::Outcome::none ? longest_ : needed.at_least - 1;

@@ -18,7 +18,10 @@
 #include <unordered_map>
 #include <utility>
 
+#include "checker/engines/counter_bounds.hpp"
+#include "checker/engines/elements.hpp"
 #include "checker/history/final_reads.hpp"
+#include "checker/history/parts.hpp"
 
 namespace clio {
 namespace {
@@ -90,8 +93,8 @@ class MissedWrites {
       elements.try_emplace(history_.value(writes[i]), Element{.begin = i}).first->second.end = i + 1;
     }
     std::vector<OpId> whole;
-    std::vector<std::vector<ReadRun>> runs(
-        writes.size());  // of a set at the element's first write; of a list, of the n-th copy at the n-th
+    // By write. A set keeps an element's runs at its first write. A list keeps those of the n-th copy at the n-th append.
+    std::vector<std::vector<ReadRun>> runs(writes.size());
     for (const OpId read : reads) {
       if (history_.kind(read) == Kind::read) {
         extend_runs(read, static_cast<std::uint32_t>(whole.size()), elements, runs);
@@ -152,7 +155,7 @@ class MissedWrites {
 
   void extend_runs(OpId read, std::uint32_t number, std::unordered_map<ValueId, Element>& elements,
                    std::vector<std::vector<ReadRun>>& runs) const {
-    for (const Value& value : *history_.values().entry(history_.value(read)).as_array()) {
+    for (const Value& value : shown_by(history_, read)) {
       ValueId id{};
       const auto found = history_.values().find(value, id) ? elements.find(id) : elements.end();
       if (found == elements.end()) continue;
@@ -203,16 +206,17 @@ bool may_write(const History& history, OpId op) {
 
 bool is_ok_write(const History& history, OpId op) { return history.status(op) == Status::ok && may_write(history, op); }
 
-std::vector<int> signs_of_deltas(const History& history) {
-  std::vector<bool> positive(history.key_count()), negative(history.key_count());
-  for (std::size_t i = 0; i < history.size(); ++i) {
-    const OpId op = id_at<OpId>(i);
-    const std::int64_t delta = may_write(history, op) ? *history.value_at(history.value(op)).as_int() : 0;
-    if (delta != 0) (delta > 0 ? positive : negative)[index(history.key(op))] = true;
+std::vector<OpId> unmatched_enqueues(const History& history) {
+  const auto is_ok = [&](OpId op, Kind kind) { return history.kind(op) == kind && history.status(op) == Status::ok; };
+  std::unordered_map<std::uint64_t, std::int64_t> dequeued;
+  for (const OpId op : all_operations(history)) {
+    if (is_ok(op, Kind::dequeue)) ++dequeued[packed(history.key(op), history.value(op))];
   }
-  std::vector<int> signs(history.key_count());
-  for (std::size_t k = 0; k < signs.size(); ++k) signs[k] = !negative[k] ? 1 : positive[k] ? 0 : -1;
-  return signs;
+  std::vector<OpId> unmatched;
+  for (const OpId op : all_operations(history)) {
+    if (is_ok(op, Kind::enqueue) && --dequeued[packed(history.key(op), history.value(op))] < 0) unmatched.push_back(op);
+  }
+  return unmatched;
 }
 
 std::vector<OpId> last_reads_that_miss(const History& history, std::span<const OpId> reads) {

@@ -16,7 +16,7 @@ namespace clio {
 /// Cost: O(n log n), and linear in the size of the reads.
 [[nodiscard]] std::vector<OpId> last_reads_that_miss(const History& history, std::span<const OpId> reads);
 
-/// By key: 1 if no add of the counter that did not fail is negative, -1 if some are and none is positive, else 0.
-[[nodiscard]] std::vector<int> signs_of_deltas(const History& history);
+/// The ok enqueues that no ok dequeue of their value and key matches, sorted. Dequeues match the first enqueues in the file.
+[[nodiscard]] std::vector<OpId> unmatched_enqueues(const History& history);
 
 }  // namespace clio

@@ -8,8 +8,10 @@
 #include <limits>
 #include <unordered_map>
 
+#include "checker/engines/counter_bounds.hpp"
 #include "checker/history/as_built_in.hpp"
 #include "checker/history/final_reads.hpp"
+#include "checker/history/parts.hpp"
 #include "checker/measures/missed_writes.hpp"
 
 namespace clio {
@@ -43,7 +45,7 @@ struct CounterSide {
   }
 };
 
-/// Answers, by key, whether the counter has lost an add.
+/// Returns, by key, whether the counter has lost an add.
 std::vector<bool> count_lost_adds(const History& history, const std::vector<OpId>& finals, LostWrites& lost) {
   const auto number = [&](ValueId value) { return Amount{*history.value_at(value).as_int()}; };
   std::vector<bool> has_lost(history.key_count());
@@ -72,25 +74,15 @@ std::vector<bool> count_lost_adds(const History& history, const std::vector<OpId
 }
 
 void count_lost_enqueues(const History& history, const std::vector<bool>& drained, LostWrites& lost) {
-  std::unordered_map<std::uint64_t, std::size_t> dequeued;
-  std::vector<std::size_t> unknown(history.key_count());
-  for (std::size_t i = 0; i < history.size(); ++i) {
-    const OpId op = id_at<OpId>(i);
-    if (history.kind(op) != Kind::dequeue) continue;
-    if (history.status(op) == Status::ok) ++dequeued[packed(history.key(op), history.value(op))];
-    if (history.status(op) == Status::unknown) ++unknown[index(history.key(op))];
+  std::vector<std::size_t> unknown(history.key_count()), unmatched(history.key_count());
+  for (const OpId op : all_operations(history)) {
+    if (history.kind(op) == Kind::dequeue && history.status(op) == Status::unknown) ++unknown[index(history.key(op))];
   }
-  std::vector<std::size_t> unmatched(history.key_count());
-  for (std::size_t i = 0; i < history.size(); ++i) {
-    const OpId op = id_at<OpId>(i);
+  for (const OpId op : unmatched_enqueues(history)) {
     const std::size_t key = index(history.key(op));
-    if (!is_ok_write(history, op) || !drained[key]) continue;
-    if (std::size_t& left = dequeued[packed(history.key(op), history.value(op))]; left > 0) {
-      --left;
-    } else if (++unmatched[key] > unknown[key]) {
-      ++lost.count;
-      if (unknown[key] == 0) lost.writes.push_back(op);
-    }
+    if (!drained[key] || ++unmatched[key] <= unknown[key]) continue;
+    ++lost.count;
+    if (unknown[key] == 0) lost.writes.push_back(op);
   }
 }
 

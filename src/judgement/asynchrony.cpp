@@ -3,7 +3,6 @@
 
 #include <algorithm>
 #include <chrono>
-#include <new>
 
 #include "adapters/lint.hpp"
 #include "checker/explain/describe.hpp"
@@ -18,8 +17,6 @@ std::optional<LeastStaleness> least_staleness_or_failure(const History& history,
   return least_staleness(history, limits);
 } catch (const UserObjectError& wrong) {
   return LeastStaleness{.reason = wrong.what()};
-} catch (const std::bad_alloc&) {
-  return LeastStaleness{.reason = "out of memory"};
 }
 
 }  // namespace

@@ -37,9 +37,8 @@ std::vector<LintFinding> findings_of(const History& recording, const BaseRelatio
 std::string given_up(const Judgement& judgement) {
   std::string ids;
   for (const Model* model : operation_models()) {
-    const auto judges = [&](const Verdict& verdict) { return *verdict.model == *model; };
     if (!judgement.classified || !optional_in_classification(*model, judgement.history())) continue;
-    if (std::none_of(judgement.verdicts.begin(), judgement.verdicts.end(), judges)) ids += (ids.empty() ? "" : ",") + std::string(model->id);
+    if (verdict_on(judgement, *model) == nullptr) ids += (ids.empty() ? "" : ",") + std::string(model->id);
   }
   return ids;
 }

@@ -37,8 +37,8 @@ mutant(NAME sweep_misses_a_lost_element FILE checker/asynchronous/sweep.cpp
 mutant(NAME unknown_dequeues_excuse_nothing FILE checker/asynchronous/queues.cpp
   FIND "static_cast<std::int64_t>(core.size())" REPLACE "std::int64_t{0}"
   CAUGHT_BY "${random}/Queues")
-mutant(NAME explanations_use_other_reads FILE checker/asynchronous/counterexamples.cpp
-  FIND "view.status(op) != Status::ok || !is_read(view, op)" REPLACE "true"
+mutant(NAME explanations_use_other_reads FILE checker/asynchronous/changed_histories.cpp
+  FIND "history.status(op) != Status::ok || !is_read(history, op)" REPLACE "true"
   CAUGHT_BY "AsynchronousCounterexamples.*")
 mutant(NAME growing_set_may_shrink FILE checker/engines/linearizable/growing_set.cpp
   FIND "size_ == shown.size()" REPLACE "true"

@@ -103,8 +103,9 @@ class BankHistory {
     Balances balances;
     bool integers = true;
     plain_value(read.answered, text_, lexer_).each_member([&](const std::string& account, const Value& balance) {
-      integers = integers && balance.as_int() != nullptr && *balance.as_int()<kBalanceMax&& * balance.as_int()> - kBalanceMax;
-      if (integers) balances[account] = *balance.as_int();
+      const std::int64_t* const amount = balance.as_int();
+      integers = integers && amount != nullptr && -kBalanceMax < *amount && *amount < kBalanceMax;
+      if (integers) balances[account] = *amount;
     });
     return integers && !balances.empty() ? std::optional(std::move(balances)) : std::nullopt;
   }

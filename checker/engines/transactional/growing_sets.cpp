@@ -6,6 +6,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "checker/engines/elements.hpp"
+
 namespace clio::transactional {
 
 GrowingSets::GrowingSets(const BaseRelations& relations) : relations_(&relations) {
@@ -16,7 +18,7 @@ GrowingSets::GrowingSets(const BaseRelations& relations) : relations_(&relations
     if (!relations.participates(op)) continue;
     if (history.kind(op) == Kind::remove) return;
     if (history.kind(op) == Kind::add && !adds_.try_emplace(packed(history.key(op), history.value(op)), op).second) return;
-    if (history.kind(op) == Kind::read) elements += history.values().entry(history.value(op)).as_array()->size();
+    if (history.kind(op) == Kind::read) elements += shown_by(history, op).size();
     if (history.kind(op) == Kind::contains) ++elements;
   }
   only_grow_ = true;
@@ -46,7 +48,7 @@ void GrowingSets::take_read(OpId op, std::uint32_t number, std::uint32_t first_o
     if (std::exchange(last_shown_[index(add)], number) < first_of_session) std::swap(shown_[range.begin + range.newly++], shown_.back());
   };
   if (history.kind(op) == Kind::read) {
-    for (const Value& element : *history.values().entry(history.value(op)).as_array()) {
+    for (const Value& element : shown_by(history, op)) {
       ValueId id{};
       show(history.values().find(element, id) ? add_of(key, id) : kNoOp);
     }
