@@ -63,6 +63,11 @@ TEST(ReadFromNowhere, SaysWhatBecameOfTheWrite) {
             "thin-air-read: P1 read 6 in its final read (op 1), but the additions before it can give at most 3.");
 }
 
+TEST(VanishedElement, IsToldWithoutTransactions) {
+  const std::string text = story(kMonotonicReads, "# object: set\nP1: A(s)1\nP2:       R(s)[1] R(s)[]");
+  EXPECT_TRUE(text.starts_with("non-monotonic-read: P2 missed the 1 that P1 had added, after it had seen it.")) << text;
+}
+
 TEST(TooStale, GivesTheBoundThatTheReadNeeds) {
   const std::string text = story(kBoundedStaleness, "# staleness: 3\nP1: W(x)1 W(x)2           R(x)1");
   EXPECT_TRUE(text.starts_with("read-your-writes-violation: The read by P1 (op 2) is at least 12 stale, and the bound is 3. Even with"))
