@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "adapters/lint.hpp"
+#include "adapters/moved_times.hpp"
 #include "checker/history/final_reads.hpp"
 #include "checker/history/parts.hpp"
 
@@ -13,6 +14,7 @@ namespace {
 /// The duration in steps of the history's time, or what is wrong.
 Result<Time, std::string> steps_of(const Duration& duration, Rounding rounding, const History& history, const Format* format) {
   if (!history.timed()) return Unexpected(std::string("the history has no times"));
+  if (const std::string_view note = moved_times(history.header()); !note.empty()) return Unexpected(std::string(note));
   // Where a file writes its times, a call may equal its line number by chance.
   const bool written = format != nullptr && (format->id == "native" || format->id == "recording" || format->id == "columnar");
   if (!written && times_are_places(history)) {
@@ -32,6 +34,9 @@ HistoryOrErrors with_asked_durations(History history, const Format* format, cons
     const Result<Time, std::string> bound = history.empty() ? Time{0} : steps_of(*options.staleness, Rounding::down, history, format);
     if (!bound) return refuse("--staleness", bound.error());
     history = with_staleness(std::move(history), *bound);
+  } else if (const Header& header = history.header(); header.staleness && !history.empty()) {
+    const std::string why = header.order_for_times + std::string(moved_times(header));  // at most one of them is there
+    if (!why.empty()) return refuse("the file's staleness bound", why);
   }
   if (!options.settled_after || history.empty()) return history;
   const Result<Time, std::string> after = steps_of(*options.settled_after, Rounding::up, history, format);

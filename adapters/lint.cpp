@@ -7,6 +7,7 @@
 #include <charconv>
 #include <limits>
 #include <map>
+#include <set>
 #include <unordered_map>
 #include <unordered_set>
 
@@ -47,6 +48,7 @@ class Linter {
   void look_at_sessions();
   void look_at_clocks();
   void look_at_final_reads();
+  void look_for_silent_readers(const std::vector<OpId>& finals);
   void look_at_the_bound();
 
   void report(std::string_view rule, const Tally& tally, std::string message) {
@@ -357,11 +359,26 @@ void Linter::look_at_final_reads() {
   if (finals.reads.empty() && finals.early.empty() && !history_.transactional() && has_final_marks(history_)) {
     report("no-final-read", {std::nullopt, 1}, "every read that is marked final failed or timed out, so eventual does not apply; repeat final reads until they are answered");
   }
-  if (finals.unread.empty()) return;
+  if (finals.unread.empty()) return look_for_silent_readers(finals.reads);
   const Value& name = history_.key_name(finals.unread.front());
   report("no-final-read", {std::nullopt, finals.unread.size()},
-         counted(finals.unread.size(), "key was", "keys were") + " written but had no final read" + (name.is_null() ? "" : " (first: " + shortened(name).to_json() + ")") +
+         counted(finals.unread.size(), "key was", "keys were") + " written but had no final read" + (history_.object() == Object::set ? " of all elements" : "") +
+             (name.is_null() ? "" : " (first: " + shortened(name).to_json() + ")") +
              ": a lost write would go unnoticed there, so eventual cannot be satisfied; read every key at the end");
+}
+
+void Linter::look_for_silent_readers(const std::vector<OpId>& finals) {
+  if (finals.empty() || history_.object() == Object::queue) return;
+  std::set<std::pair<ProcessId, KeyId>> answered;
+  for (const OpId read : finals) answered.emplace(history_.process(read), history_.key(read));
+  Tally silent;
+  for_each_operation([&](OpId op) {
+    if (history_.marked_final(op) && history_.status(op) != Status::ok && !answered.contains({history_.process(op), history_.key(op)})) silent.add(op);
+  });
+  if (silent.count == 0) return;
+  report("unanswered-final-reads", silent,
+         counted(silent.count, "final read", "final reads") + " failed or timed out (first: " + op_text(*silent.first) +
+             "): eventual says nothing of a replica that did not answer");
 }
 
 void Linter::look_at_the_bound() {

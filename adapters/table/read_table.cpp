@@ -13,6 +13,7 @@
 #include <map>
 
 #include "adapters/formats/native/native_header.hpp"
+#include "adapters/moved_times.hpp"
 #include "adapters/table/cells.hpp"
 #include "adapters/table/table_reader.hpp"
 #include "adapters/text/shell_word.hpp"
@@ -354,7 +355,13 @@ void TableReader::add_events() {
     }
   }
   events::OrderedTimes times;
-  for (const Moment& moment : moments) *moment.time = times.next(*moment.time, moment.answer);
+  Time moved = 0;
+  for (const Moment& moment : moments) {
+    const Time next = times.next(*moment.time, moment.answer);
+    moved = std::max(moved, next - *moment.time);
+    *moment.time = next;
+  }
+  if (point_) note_moved_times(moved, builder_.header());
   if (calls_) fill_calls();
   if (!errors_.empty()) return;
   builder_.reserve(operations_.size());

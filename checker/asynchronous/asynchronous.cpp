@@ -120,6 +120,7 @@ bool follows_from_linearizable(const History& history) { return history.object()
 
 std::string without_final_read(const History& history, std::span<const KeyId> keys) {
   return "key " + describe(history.key_name(keys.front())) + " was written, but has no final read" +
+         (history.object() == Object::set ? " of all its elements" : "") +
          (keys.size() > 1 ? " (" + std::to_string(keys.size()) + " such keys)" : "") + "; the other keys show no violation";
 }
 

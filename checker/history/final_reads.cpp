@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <utility>
 
 #include "checker/history/user_object.hpp"
@@ -36,6 +37,25 @@ std::uint64_t time_between(Time from, Time to) { return static_cast<std::uint64_
 bool precedes_in_time(const History& history, OpId a, OpId b) {
   return history.response(a) < history.call(b) &&
          time_between(history.response(a), history.call(b)) > static_cast<std::uint64_t>(history.header().clock_uncertainty);
+}
+
+/// A `contains` shows one element only. Takes `has_final` from the sets whose final reads leave out an element that was written.
+void drop_partly_read(const History& history, const std::vector<OpId>& finals, std::vector<bool>& has_final) {
+  std::vector<bool> whole(history.key_count());
+  std::set<std::pair<KeyId, ValueId>> asked;
+  for (const OpId read : finals) {
+    if (history.kind(read) == Kind::contains) {
+      asked.emplace(history.key(read), history.value(read));
+    } else {
+      whole[index(history.key(read))] = true;
+    }
+  }
+  for (std::size_t i = 0; i < history.size() && !asked.empty(); ++i) {
+    const OpId op = id_at<OpId>(i);
+    const KeyId key = history.key(op);
+    if (!whole[index(key)] && is_acknowledged_write(history, op) && !asked.contains({key, history.value(op)}))
+      has_final[index(key)] = false;
+  }
 }
 
 }  // namespace
@@ -73,6 +93,7 @@ FinalReads final_reads(const History& history) {
       has_final[index(history.key(read))] = true;
     }
   }
+  drop_partly_read(history, result.reads, has_final);
   for (std::size_t k = 0; k < last.size(); ++k) {
     if (last[k] != kNoOp && !has_final[k]) result.unread.push_back(id_at<KeyId>(k));
   }

@@ -11,6 +11,7 @@
 #include <sstream>
 
 #include "adapters/formats/native/native.hpp"
+#include "adapters/moved_times.hpp"
 #include "checker/history/duration.hpp"
 #include "checker/history/parts.hpp"
 #include "checker/history/user_object.hpp"
@@ -75,6 +76,7 @@ void conclude(Run& run, const Case& one, std::string invariant, std::string unav
 std::optional<LeastBound> staleness_of_run(const Run& run, const Config& config) {
   if (run.ok == 0 || !not_applicable(*run.history, kRegular).empty()) return std::nullopt;  // as for bounded-staleness, without a bound
   if (run.strongest == &kLinearizable) return LeastBound{.seed = run.seed};
+  if (!run.history->header().order_for_times.empty() || !moved_times(run.history->header()).empty()) return std::nullopt;
   const LeastBound unknown{.kind = LeastBound::Kind::at_least, .seed = run.seed};
   try {
     return contains(run.violated, &kLinearizable) ? least_bound(*run.history, run.seed, check_options(config, false).limits) : unknown;

@@ -5,6 +5,7 @@
 #include <chrono>
 
 #include "adapters/lint.hpp"
+#include "adapters/moved_times.hpp"
 #include "checker/explain/describe.hpp"
 #include "checker/history/final_reads.hpp"
 #include "checker/history/user_object.hpp"
@@ -28,6 +29,10 @@ Asynchrony measure_asynchrony(const History& history, const Limits& limits) {
   measured.lacks_final_reads = !measured.lost && can_measure_losses(history);
   measured.duplicates = duplicate_dequeues(history);
   if (!history.timed() || times_are_places(history)) return measured;
+  if (const std::string_view note = moved_times(history.header()); !note.empty()) {
+    if (not_applicable(history, kRegular).empty()) measured.least = LeastStaleness{.reason = std::string(note)};
+    return measured;
+  }
   measured.least = least_staleness_or_failure(history, limits);
   std::vector<std::int64_t> times;
   for (const WriteDelay& delay : write_delays(history).value_or(std::vector<WriteDelay>())) {
@@ -95,7 +100,7 @@ std::vector<std::string> warnings_beside_eventual(const Judgement& judgement) {
     return {counted(duplicates.size(), "dequeue") +
             " returned a duplicate, which eventual allows: " + some_operations(history, duplicates)};
   }
-  if (verdict->answer != Answer::satisfied || history.object() != Object::register_) return {};
+  if (verdict->answer != Answer::satisfied || (history.object() != Object::register_ && history.object() != Object::set)) return {};
   const std::optional<LostWrites> lost = lost_writes(history);
   if (!lost || lost->count == 0) return {};
   return {counted(lost->count, "acknowledged write") +

@@ -131,16 +131,30 @@ void find_common_scale(std::vector<JoinedFile>& files) {
   }
 }
 
+TimeUnit scaled_unit(const JoinedFile& file) {
+  TimeUnit unit = file.history.header().time_unit;
+  for (Time factor = file.factor; factor > 1; factor /= 10) {
+    ++unit.decimals;
+    if (unit.exponent) --*unit.exponent;
+  }
+  return unit;
+}
+
 /// Refuses times that seem to have different units or zones, or to count from each file's own start, as those of Clio's recorders and
 /// Jepsen do.
 void require_one_clock(const std::vector<JoinedFile>& files) {
   const std::string choice =
       "; add --join-times shared if all times are of one clock and unit, or --join-times none to judge without real time";
-  const JoinedFile *own_start = nullptr, *ends_first = nullptr, *begins_last = nullptr;
+  const JoinedFile *own_start = nullptr, *ends_first = nullptr, *begins_last = nullptr, *with_unit = nullptr;
   Time first_end = kNever, last_begin = 0;
   for (const JoinedFile& file : files) {
     if (file.scale.local != files.front().scale.local)
       throw CannotJoin("only one of " + both_paths(files.front(), file) + " has dates without a zone, which may be local time" + choice);
+    if (const std::optional<int> exponent = scaled_unit(file).exponent) {
+      if (with_unit != nullptr && scaled_unit(*with_unit).exponent != exponent)
+        throw CannotJoin(both_paths(*with_unit, file) + " state different units for their times" + choice);
+      with_unit = &file;
+    }
     const TimeSpan read = time_span_of(file.history).value_or(TimeSpan{});
     const TimeSpan span{.first = file.scaled(read.first), .last = file.scaled(read.last)};
     const bool relative = file.format->id == "recording" || file.format->id.starts_with("jepsen");
@@ -158,14 +172,6 @@ void require_one_clock(const std::vector<JoinedFile>& files) {
 
 /// The unit of the scaled times, as far as all files agree on it.
 TimeUnit common_unit(const std::vector<JoinedFile>& files) {
-  const auto scaled_unit = [](const JoinedFile& file) {
-    TimeUnit unit = file.history.header().time_unit;
-    for (Time factor = file.factor; factor > 1; factor /= 10) {
-      ++unit.decimals;
-      if (unit.exponent) --*unit.exponent;
-    }
-    return unit;
-  };
   TimeUnit common = scaled_unit(files.front());
   for (const JoinedFile& file : files) {
     const TimeUnit unit = scaled_unit(file);

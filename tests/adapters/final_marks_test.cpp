@@ -4,6 +4,7 @@
 #include "adapters/lint.hpp"
 #include "adapters/objects/shipped.hpp"
 #include "checker/history/digest.hpp"
+#include "checker/history/final_reads.hpp"
 #include "tests/adapters/marked_text.hpp"
 
 namespace clio {
@@ -32,6 +33,50 @@ std::string objections_of(std::string_view format, const History& history) {
 
 TEST(FinalMarks, TheNativeFormatWritesWhatItRead) {
   EXPECT_EQ(text_in("native", history_in("native", kHeaderWithBound + kOneMarkedRead)), kHeaderWithBound + kOneMarkedRead);
+}
+
+TEST(FinalMarks, AContainsCoversOnlyItsElement) {
+  const std::string set = R"({"clio":1,"object":"set"}
+{"process":0,"op":"add","value":1}
+{"process":0,"op":"add","value":2}
+{"process":1,"op":"contains","value":1,"success":true,"final":true}
+)";
+  const auto unread = [&](const std::string& more) { return final_reads(history_in("native", set + more)).unread.size(); };
+  EXPECT_EQ(unread(""), 1u);
+  EXPECT_EQ(unread(R"({"process":1,"op":"contains","value":2,"success":true,"final":true})"), 0u);
+  EXPECT_EQ(unread(R"({"process":1,"op":"read","value":[1,2],"final":true})"), 0u);
+}
+
+TEST(FinalMarks, LintNamesAReaderThatNeverAnswered) {
+  const auto warns = [](const std::string& more) {
+    const std::vector<LintFinding> findings = lint(history_in("native", kOneMarkedRead + more));
+    return std::any_of(findings.begin(), findings.end(), [](const LintFinding& one) { return one.rule == "unanswered-final-reads"; });
+  };
+  EXPECT_TRUE(warns(R"({"process":2,"op":"read","key":0,"call":60,"return":65,"status":"fail","final":true})"));
+  EXPECT_FALSE(warns(R"({"process":1,"op":"read","key":0,"call":60,"return":65,"status":"fail","final":true})"));
+}
+
+TEST(FinalMarks, DurationsAreRefusedWhereBreakingTiesMovedTheTimes) {
+  std::string table = "process,type,op,key,value,time_ms\n", edn;
+  for (int i = 0; i < 40; ++i) {
+    const std::string value = std::to_string(i), time = std::to_string(i / 10);
+    for (const char* type : {"invoke", "ok"}) {
+      table.append("0,").append(type).append(",write,x,").append(value).append(",").append(time).append("\n");
+      edn.append("{:process 0 :f :write :type :")
+          .append(type)
+          .append(" :value ")
+          .append(value)
+          .append(" :time ")
+          .append(time)
+          .append("}\n");
+    }
+  }
+  ReadOptions options{.staleness = typed_duration("5")};
+  EXPECT_NE(error_in("csv", table, options).find("moved times by up to 36ms"), std::string::npos);
+  EXPECT_NE(error_in("jepsen-edn", edn, options).find("moved times by up to 36,"), std::string::npos);
+  EXPECT_FALSE(history_in("csv", table).header().time_unit.exponent) << "a converted file must not state the unit";
+  options.columns["ties"] = "concurrent";
+  EXPECT_EQ(history_in("csv", table, options).header().staleness, 5);
 }
 
 TEST(FinalMarks, EveryReaderOfNativeLinesTakesThem) {

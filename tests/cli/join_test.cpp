@@ -45,6 +45,13 @@ TEST_F(JoinedLogs, KeepTheirMarksAndTheirUnit) {
   EXPECT_FALSE(judgement.history().marked_final(OpId{1})) << "it was called 10.5 ms after the write in the other file";
 }
 
+TEST_F(JoinedLogs, AreRefusedIfTheyStateDifferentUnits) {
+  const std::string ann = folder_.write("ann.csv", "process,op,key,value,call_ms,return_ms\nann,write,k,7,100000,100001\n");
+  const std::string bob = folder_.write("bob.csv", "process,op,key,value,call_s,return_s\nbob,read,k,,2000,2001\n");
+  EXPECT_EQ(join("linearizable", ann, bob), 2) << said_;
+  EXPECT_NE(said_.find("state different units"), std::string::npos) << said_;
+}
+
 TEST_F(JoinedLogs, AreNamedWhenJudgedAloneAndViolateTogether) {
   const std::string ann = table("ann.csv", "ann,write,k,7,10,20\n"), bob = table("bob.csv", "bob,write,j,1,25,26\nbob,read,k,,30,40\n");
   for (const auto& paths : {std::vector{folder_.path().string()}, std::vector{ann, bob}}) {

@@ -166,7 +166,10 @@ std::optional<bool> eventual_verdict(const History& h) {
   if (finals.empty() || std::any_of(writes.begin(), writes.end(), has_answer)) return std::nullopt;
   if (!keeps_eventual(h, finals)) return false;
   for (const OpId write : writes) {
-    if (std::none_of(finals.begin(), finals.end(), [&](OpId read) { return h.key(read) == h.key(write); })) return std::nullopt;
+    const auto covers = [&](OpId read) {
+      return h.key(read) == h.key(write) && (h.kind(read) != Kind::contains || h.value(read) == h.value(write));
+    };
+    if (std::none_of(finals.begin(), finals.end(), covers)) return std::nullopt;
   }
   return true;
 }

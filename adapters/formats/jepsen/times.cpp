@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "adapters/events/pairing.hpp"
+#include "adapters/moved_times.hpp"
 
 namespace clio::jepsen {
 namespace {
@@ -67,11 +68,13 @@ void sort_by_time(std::vector<Moment>& moments) {
 }
 
 /// False where the times would grow beyond what a time holds.
-bool give(Log& log, const std::vector<Moment>& moments, bool order_alone) {
+bool give(Log& log, const std::vector<Moment>& moments, bool order_alone, Time& moved) {
   events::OrderedTimes times;
   for (const Moment& moment : moments) {
     Recorded& recorded = log.operations[moment.operation];
-    (moment.answer ? recorded.response : recorded.call) = times.next(order_alone ? 0 : moment.time, moment.answer);
+    const Time given = order_alone ? 0 : moment.time, next = times.next(given, moment.answer);
+    (moment.answer ? recorded.response : recorded.call) = next;
+    moved = std::max(moved, next - given);
   }
   return !times.exhausted();
 }
@@ -123,7 +126,7 @@ bool counts_nanoseconds(const Log& log) {
 
 }  // namespace
 
-std::string hand_out_times(Log& log, const std::string& field) {
+std::string hand_out_times(Log& log, const std::string& field, Time& moved) {
   std::string why = why_positions(log, field);
   const std::size_t missing = place_missing_calls(log);
   if (missing != 0) {
@@ -137,7 +140,7 @@ std::string hand_out_times(Log& log, const std::string& field) {
   } else if (!why.empty() || log.ties || !log.sorted || !as_it_stands) {
     std::vector<Moment> moments = moments_of(log, !why.empty());
     sort_by_time(moments);
-    if (!give(log, moments, false)) give(log, moments, true);
+    if (!give(log, moments, false, moved)) give(log, moments, true, moved);
   }
   return why;
 }
@@ -146,8 +149,9 @@ void settle_times(Log& log, edn::Syntax syntax, Header& header) {
   const auto field = [&](std::string_view name) {
     return syntax == edn::Syntax::edn ? ":" + std::string(name) : Value(std::string(name)).to_json();
   };
+  Time moved = 0;
   if (log.called) {
-    header.order_for_times = hand_out_times(log, field("time"));
+    header.order_for_times = hand_out_times(log, field("time"), moved);
     if (header.order_for_times.empty() && log.time_unit) header.time_unit = *log.time_unit;
     if (header.order_for_times.empty() && !log.time_unit && counts_nanoseconds(log)) header.time_unit.exponent = -9;
     if (!header.order_for_times.empty() && log.index_line != 0) {
@@ -163,6 +167,8 @@ void settle_times(Log& log, edn::Syntax syntax, Header& header) {
                                                : header.order_for_times.empty() ? Times::clock
                                                                                 : Times::positions);
   header.notes = std::move(log.notes);
+  // The elements of a drain take one step each. Without a unit, nothing tells whether that is long.
+  if (header.order_for_times.empty() && (header.time_unit.exponent || !log.drained)) note_moved_times(moved, header);
 }
 
 Status status_of(const Recorded& recorded, Dialect dialect) {

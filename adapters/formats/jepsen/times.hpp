@@ -12,8 +12,9 @@ namespace clio::jepsen {
 /// after keeps its order; everything else keeps its time.
 ///
 /// Where an event has no time (or -1, as Jepsen writes it), or all have the same, positions in the file are the times. The result says why,
-/// for the header's `order_for_times`, and is empty otherwise. `field` is how messages name :time. Precondition: log.called.
-[[nodiscard]] std::string hand_out_times(Log& log, const std::string& field);
+/// for the header's `order_for_times`, and is empty otherwise. `field` is how messages name :time. `moved` is raised to the furthest
+/// that a time was moved. Precondition: log.called.
+[[nodiscard]] std::string hand_out_times(Log& log, const std::string& field, Time& moved);
 
 /// The same with what the header says of it, of the nemesis, and whatever else is to be noted of the log.
 void settle_times(Log& log, edn::Syntax syntax, Header& header);
