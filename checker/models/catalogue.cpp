@@ -118,7 +118,7 @@ const Model kBoundedStaleness{
     .unit = Unit::operation, .needs_times = true, .judged = Judged::any_object, .unknown_cas = UnknownCas::found_expected, .change = Change::reads_earlier};
 const Model kEventual{
     .id = "eventual", .title = "Eventual consistency", .abbreviation = "EC", .cite = "Terry et al. 1995; Vogels 2009",
-    .meaning = "The final reads agree and reflect every acknowledged update, and no read returns what no updates would give.",
+    .meaning = "The final reads agree and reflect all acknowledged updates in some order (a register's older write may win), and no read returns what no updates would give.",
     .sees = Visibility::arbitrated_before, .extends = Base::real_time, .agreed_by = Agreement::each_read, .scope = Scope::per_key,
     .unit = Unit::operation, .needs_times = false, .judged = Judged::any_object, .change = Change::settled};
 

@@ -47,7 +47,7 @@ constexpr const char* kCheckExamples =
     "  clio check history.jsonl                       classify: the strongest models that hold\n"
     "  clio check -m linearizable history.jsonl       exit 0 if it holds, 1 if it is violated\n"
     "  clio check -m causal,sequential --json runs/   one JSON object a line, for each history of a folder\n"
-    "  clio check -m eventual --settled-after 5s history.jsonl          replicas converge, and nothing acknowledged is lost\n"
+    "  clio check -m eventual --settled-after 5s history.jsonl          replicas converge; a register's older write may win\n"
     "  clio check -m bounded-staleness --staleness 500ms history.jsonl  no read is older than that\n"
     "  clio check -m sequential --certificate why.cert history.jsonl && clio verify why.cert history.jsonl\n"
     "  clio check --picture history.jsonl             the counterexamples with their cycles' arrows (clio draw: SVG, TikZ)\n"

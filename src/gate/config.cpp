@@ -152,7 +152,7 @@ Expectation expectation(Members& subject, const Case& one) {
   if (expect.asks_about(&kEventual) && one.source != Source::command) {
     const std::string lacking = "\"" + one.name() + "\" asks about eventual, but its runs have no final reads; set ";
     if (!one.config.workload.final_reads) throw WrongMember{lacking + "\"final-reads\" to true"};
-    if (included && !store::has_final_reads(one.config)) throw WrongMember{lacking + "\"settle\" to at least " + std::to_string(store::settling_time(one.config))};
+    if (included && !store::has_final_reads(one.config)) throw WrongMember{lacking + "\"settle\" to at least " + std::to_string(store::settling_time(one.config)) + " (microseconds)"};
   }
   const Json* invariants = subject.find("invariants");
   if (invariants != nullptr && !included) expected(subject.path("invariants"), *invariants, "an included protocol: only those have invariants that are watched");

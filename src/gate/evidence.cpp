@@ -62,6 +62,7 @@ Json judged(const Run& run) {
   json["violated"] = ids_of(run.violated);
   if (!run.undecided.empty()) json["undecided"] = ids_of(run.undecided);
   if (run.staleness) json["staleness"] = least_bound_json(*run.staleness);
+  if (run.lost_writes > 0) json["lost_writes"] = run.lost_writes;
   json["hash"] = hex_text(run.hash);
   json["operations"] = run.operations, json["ok"] = run.ok, json["failed"] = run.failed, json["unknown"] = run.unknown;
   if (run.messages > 0) json["messages"] = run.messages, json["bytes"] = run.bytes;

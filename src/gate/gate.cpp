@@ -339,6 +339,7 @@ void count_verdicts(CaseResult& known, const Run& run) {
   }
   for (const Model* model : run.undecided) ++known.undecided[std::string(model->id)];
   if (run.staleness) add_run(known.staleness, *run.staleness);
+  if (run.lost_writes > 0 && known.losing++ == 0) known.first_losing = run.seed;
 }
 
 GateResult run_gate(const Config& config, std::string_view configuration, const std::string& path, const GateOptions& options) {

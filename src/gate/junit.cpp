@@ -71,7 +71,7 @@ std::string whole(const GateResult& result) {
   }
   tests += junit_case(suite, "is no weaker than its base", {}, body);
   std::string said = conclusion(result) + "\n";
-  for (const std::string& warning : result.warnings) said += "warning: " + warning + "\n";
+  for (const std::string& warning : warnings_of(result)) said += "warning: " + warning + "\n";
   for (const std::string& change : result.changes) said += "changed: " + change + "\n";
   return junit_suite(suite, counts, std::chrono::milliseconds(result.elapsed_ms), tests, said);
 }

@@ -45,6 +45,17 @@ std::vector<std::string> stalest_reads(const GateResult& result) {
   return all;
 }
 
+std::vector<std::string> warnings_of(const GateResult& result) {
+  std::vector<std::string> all = result.warnings;
+  for (const CaseResult& one : result.cases) {
+    if (one.losing == 0) continue;
+    all.push_back(one.name + ": " + std::to_string(one.losing) + " of " + counted(one.runs, "run") +
+                  " lost acknowledged writes against older ones (first: seed " + std::to_string(one.first_losing) +
+                  "), which eventual allows; to fail on that, keep bounded-staleness or regular");
+  }
+  return all;
+}
+
 std::string conclusion(const GateResult& result) {
   std::uint64_t violated = 0, open = 0;
   for (const CaseResult& one : result.cases) {

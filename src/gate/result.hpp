@@ -81,6 +81,7 @@ struct CaseResult {
   std::uint64_t run_twice = 0;                                       ///< runs that were made again and compared
 
   std::optional<LeastBound> staleness = std::nullopt;                ///< over the runs to which bounded-staleness applies; nothing: there is none
+  std::uint64_t losing = 0, first_losing = 0;                        ///< runs with Run::lost_writes, and the first such seed
   Distribution latency;                                              ///< microseconds, of operations answered while faults could happen
   std::uint64_t operations = 0, answered = 0, messages = 0, bytes = 0;
   double availability_least = 1;                                     ///< of the worst run

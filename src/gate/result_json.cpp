@@ -111,6 +111,7 @@ Json case_json(const CaseResult& one) {
             {"complaints", one.complaints}};
   if (!one.expect.staleness.empty()) json["expect"]["staleness"] = one.expect.staleness;
   if (one.staleness) json["staleness"] = least_bound_json(*one.staleness);
+  if (one.losing > 0) json["lost_writes"] = {{"runs", one.losing}, {"first_seed", one.first_losing}};
   if (!one.warnings.empty()) json["warnings"] = one.warnings;
   for (const auto& [grade, count] : one.grades) json["findings"][std::string(name_of(grade))] = count;
   for (const auto& [seed, model] : one.weaker) json["weaker"].push_back(Json::array({seed, model}));
@@ -279,6 +280,11 @@ CaseResult read_case(const Json& json, const std::string& where) {
   }
   one.run_twice = members.count("run_twice");
   if (const Json* least = members.find("staleness")) one.staleness = read_least_bound(*least, members.path("staleness"));
+  if (const Json* lost = members.find("lost_writes")) {
+    Required losses(*lost, members.path("lost_writes"));
+    one.losing = losses.count("runs");
+    one.first_losing = losses.count("first_seed");
+  }
   one.latency = read_latency(members.required("latency"), members.path("latency"));
   one.operations = members.count("operations");
   one.answered = members.count("answered");

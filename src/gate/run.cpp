@@ -15,6 +15,7 @@
 #include "checker/history/duration.hpp"
 #include "checker/history/parts.hpp"
 #include "checker/history/user_object.hpp"
+#include "checker/measures/write_visibility.hpp"
 #include "checker/support/assert.hpp"
 #include "src/judgement/advice.hpp"
 #include "src/record/history_of_run.hpp"
@@ -160,6 +161,9 @@ void judge_run(Run& run, const Case& one, const Config& config) {
         break;
       case Answer::satisfied:
         if (ranked && run.strongest == nullptr) run.strongest = verdict.model;
+        if (verdict.model == &kEventual && contains(one.expect.keeps, &kEventual) && history.object() == Object::register_) {
+          run.lost_writes = lost_writes(history).value_or(LostWrites{}).count;
+        }
         break;
     }
   }

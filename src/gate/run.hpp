@@ -42,6 +42,7 @@ struct Run {
   std::vector<const Model*> judged;            ///< what was decided, strongest first
   bool strength_known = false;                 ///< no model before `strongest` is undecided
   std::optional<LeastBound> staleness;         ///< nothing where bounded-staleness does not apply
+  std::uint64_t lost_writes = 0;               ///< acknowledged writes that lost against an older one; counted only where eventual is kept and holds
   std::uint64_t hash = 0;                      ///< of the history in native form
   std::size_t operations = 0, ok = 0, failed = 0, unknown = 0;
   bool wrote = false;                          ///< some operation that is no read may have had an effect

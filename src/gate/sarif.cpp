@@ -150,6 +150,7 @@ class Report {
              {"results", std::move(results_)}};
     for (const CaseResult& one : gate_.cases) {
       if (one.staleness) run["properties"]["staleness"][one.name] = least_bound_json(*one.staleness);
+      if (one.losing > 0) run["properties"]["lost_writes"][one.name] = {{"runs", one.losing}, {"first_seed", one.first_losing}};
     }
     return {{"$schema", "https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json"},
             {"version", "2.1.0"},

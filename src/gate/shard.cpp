@@ -51,6 +51,7 @@ Made made_of(const Json& json, const Config& config) {
   run.unknown = json.at("unknown");
   run.messages = json.at("messages"), run.bytes = json.at("bytes");
   if (json.contains("staleness")) run.staleness = read_least_bound(json.at("staleness"), "staleness");
+  if (json.contains("lost_writes")) run.lost_writes = json.at("lost_writes");
   if (one.source != Source::simulated) made.elsewhere = json.at("folder").get<std::string>();
   return made;
 }
@@ -119,6 +120,7 @@ std::string line_of(const Made& made, const Config& config) {
                {"messages", run.messages},
                {"bytes", run.bytes}});
   if (run.staleness) json["staleness"] = least_bound_json(*run.staleness);
+  if (run.lost_writes > 0) json["lost_writes"] = run.lost_writes;
   json["warnings"] = made.warnings;
   json["latency"] = Json::array();
   for (const auto& [upper, count] : made.latency.buckets()) json["latency"].push_back(Json::array({upper, count}));

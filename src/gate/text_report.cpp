@@ -129,7 +129,7 @@ std::string text_report(const GateResult& result, std::size_t width, const Palet
     for (const std::string& warning : one.warnings) warnings.push_back(one.name + ": " + warning);
     for (const std::string& complaint : complaints_of(one)) complaints.push_back(one.name + ": " + complaint);
   }
-  text += list("warnings:", result.warnings, width) + list("when histories were read:", warnings, width) + list("why the gate fails:", complaints, width) + list("weaker than the base:", result.weakenings, width) +
+  text += list("warnings:", warnings_of(result), width) + list("when histories were read:", warnings, width) + list("why the gate fails:", complaints, width) + list("weaker than the base:", result.weakenings, width) +
           list("changed against the base:", result.changes, width);
   const ExitStatus outcome = exit_status_of(result);
   const std::string end = hanging(printable(conclusion(result)), width, 2);

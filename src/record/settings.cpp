@@ -25,12 +25,12 @@ std::string number_text(T value) {
 }
 
 template <class T>
-std::optional<std::string> read_number(std::string_view text, T& target, T least, T most) {
+std::optional<std::string> read_number(std::string_view text, T& target, T least, T most, const char* unit = "") {
   T value{};
   const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
   if (error != std::errc{} || end != text.data() + text.size() || !(value >= least) || !(value <= most)) {
     const bool open = most == std::numeric_limits<T>::max();
-    return "a number " + (open ? "of at least " + number_text(least) : "from " + number_text(least) + " to " + number_text(most));
+    return "a number " + (open ? "of at least " + number_text(least) : "from " + number_text(least) + " to " + number_text(most)) + unit;
   }
   target = value;
   return std::nullopt;
@@ -72,6 +72,9 @@ constexpr store::Time kForever = 3600 * store::kSecond;
       [](RunConfig& c, std::string_view text) {                           \
         return read_number<std::decay_t<decltype(c.PATH)>>(text, c.PATH, LEAST, MOST); \
       }
+#define CLIO_MICROSECONDS(PATH, LEAST)                    \
+  [](const RunConfig& c) { return number_text(c.PATH); }, \
+      [](RunConfig& c, std::string_view text) { return read_number<store::Time>(text, c.PATH, LEAST, kForever, " (microseconds)"); }
 #define CLIO_CHOICE(PATH, CHOICES)                            \
   [](const RunConfig& c) { return choice_text(c.PATH, CHOICES); }, \
       [](RunConfig& c, std::string_view text) { return read_choice(text, c.PATH, CHOICES); }
@@ -97,7 +100,7 @@ const Setting kSettings[] = {
     {"read-ratio", "RATIO", kAsked, "Share of reads", CLIO_NUMBER(workload.reads, 0.0, 1.0)},
     {"cas-ratio", "RATIO", kAsked, "Share of the other operations that are compare-and-set", CLIO_NUMBER(workload.cas, 0.0, 1.0)},
     {"skew", "S", kAsked, "The i-th key is asked for as often as 1 / i^S", CLIO_NUMBER(workload.skew, 0.0, 10.0)},
-    {"think", "US", kAsked, "Mean time between an answer and the next operation", CLIO_NUMBER(workload.think, 0, kForever)},
+    {"think", "US", kAsked, "Mean time between an answer and the next operation", CLIO_MICROSECONDS(workload.think, 0)},
     {"bursts", "RATIO", kAsked, "Share of operations that follow at once", CLIO_NUMBER(workload.bursts, 0.0, 1.0)},
     {"final-reads", "yes|no", kAsked, "Read every key once everything has healed", CLIO_CHOICE(workload.final_reads, kYesNo)},
     {"faults", "none|all|LIST", kWrong, "Kinds of faults, or their members with values, separated by commas",
@@ -129,18 +132,18 @@ const Setting kSettings[] = {
     {"approach", "paxos|single-acceptor|accept-first|accept-every", kHow, "paxos: how a value is decided; all but the first do not work", CLIO_CHOICE(options.approach, kApproach)},
     {"back-off", "yes|no", kHow, "paxos: whether a proposer that lost waits a random time", CLIO_CHOICE(options.back_off, kYesNo)},
     {"snapshot-every", "N", kHow, "multi-paxos, causal: log entries between snapshots", CLIO_NUMBER(options.snapshot_every, 1, kMany)},
-    {"time-to-live", "US", kHow, "read-only-replicas: how long a pulled value is used", CLIO_NUMBER(options.timing.time_to_live, 0, kForever)},
-    {"poll", "US", kHow, "read-only-replicas: time between polls", CLIO_NUMBER(options.timing.poll, 1, kForever)},
-    {"heartbeat", "US", kHow, "Time between signs of life", CLIO_NUMBER(options.timing.heartbeat, 1, kForever)},
-    {"suspect-after", "US", kHow, "Silence that counts as a failure", CLIO_NUMBER(options.timing.suspect_after, 1, kForever)},
-    {"lease", "US", kHow, "How long a primary or leader may rely on not being replaced", CLIO_NUMBER(options.timing.lease, 1, kForever)},
-    {"election", "US", kHow, "Silence of a leader before a follower stands", CLIO_NUMBER(options.timing.election, 1, kForever)},
-    {"retry", "US", kHow, "Time before an unanswered message is sent again", CLIO_NUMBER(options.timing.retry, 1, kForever)},
-    {"attempt", "US", kClients, "Silence before a session asks again", CLIO_NUMBER(policy.attempt, 1, kForever)},
-    {"deadline", "US", kClients, "Silence before a session gives an operation up", CLIO_NUMBER(policy.deadline, 1, kForever)},
-    {"duration", "US", kLength, "Faults end then, or earlier when everything is asked and answered", CLIO_NUMBER(duration, 0, kForever)},
-    {"settle", "US", kLength, "Time between the last operation and the final reads", CLIO_NUMBER(settle, 0, kForever)},
-    {"liveness", "US", kLength, "Once healed, everything must be answered within this; so must the first request of a client", CLIO_NUMBER(liveness, 1, kForever)},
+    {"time-to-live", "US", kHow, "read-only-replicas: how long a pulled value is used", CLIO_MICROSECONDS(options.timing.time_to_live, 0)},
+    {"poll", "US", kHow, "read-only-replicas: time between polls", CLIO_MICROSECONDS(options.timing.poll, 1)},
+    {"heartbeat", "US", kHow, "Time between signs of life", CLIO_MICROSECONDS(options.timing.heartbeat, 1)},
+    {"suspect-after", "US", kHow, "Silence that counts as a failure", CLIO_MICROSECONDS(options.timing.suspect_after, 1)},
+    {"lease", "US", kHow, "How long a primary or leader may rely on not being replaced", CLIO_MICROSECONDS(options.timing.lease, 1)},
+    {"election", "US", kHow, "Silence of a leader before a follower stands", CLIO_MICROSECONDS(options.timing.election, 1)},
+    {"retry", "US", kHow, "Time before an unanswered message is sent again", CLIO_MICROSECONDS(options.timing.retry, 1)},
+    {"attempt", "US", kClients, "Silence before a session asks again", CLIO_MICROSECONDS(policy.attempt, 1)},
+    {"deadline", "US", kClients, "Silence before a session gives an operation up", CLIO_MICROSECONDS(policy.deadline, 1)},
+    {"duration", "US", kLength, "Faults end then, or earlier when everything is asked and answered", CLIO_MICROSECONDS(duration, 0)},
+    {"settle", "US", kLength, "Time between the last operation and the final reads", CLIO_MICROSECONDS(settle, 0)},
+    {"liveness", "US", kLength, "Once healed, everything must be answered within this; so must the first request of a client", CLIO_MICROSECONDS(liveness, 1)},
 };
 
 #undef CLIO_NUMBER

@@ -126,6 +126,17 @@ TEST_F(AsynchronousGate, TheCoreOfAStaleReadKeepsItsTexts) {
   EXPECT_NE(text_of(fs::path(result.folder) / result.cases[0].failures.at(0).folder / "core.jsonl").find("\"new\""), std::string::npos);
 }
 
+TEST_F(AsynchronousGate, AWriteThatLosesAgainstAnOlderOneIsReported) {
+  const std::string losing = writing("process,op,key,value,call,return,final\n1,write,x,1,0,1,\n1,write,x,2,2,3,\n2,read,x,1,8,9,true\n");
+  const GateResult result = gate(losing + R"("keeps": ["eventual"])", 2);
+  EXPECT_EQ(exit_status_of(result), ExitStatus::holds);
+  EXPECT_EQ(result.cases[0].losing, 2u);
+  EXPECT_EQ(result.cases[0].first_losing, 1u);
+  EXPECT_NE(text_report(result).find("2 of 2 runs lost acknowledged writes"), std::string::npos) << text_report(result);
+  EXPECT_EQ(read_result(result_json(result)).value(), result);
+  EXPECT_EQ(exit_status_of(gate(losing + R"("keeps": ["regular"])", 1)), ExitStatus::violated);
+}
+
 TEST_F(AsynchronousGate, ACommandGetsFinalReadsFromSettledAfter) {
   expect_evidence(gate(writing(kNeverSeen) + R"("keeps": ["eventual"], "settled_after": 5)", 1), kEventual);
 }
@@ -184,6 +195,7 @@ TEST(AsynchronousConfig, NamesWhatIsMissing) {
       {R"("command": "x {out}", "keeps": ["eventual"], "settled_after": "soon")", R"(settled_after: found "soon"; expected a duration)"},
       {R"("client": "x", "keeps": ["eventual"], "settled_after": "1s")", "Clio makes the final reads itself"},
       {R"("client": "x", "keeps": ["eventual"], "settings": {"final-reads": false})", R"(no final reads; set "final-reads" to true)"},
+      {R"("protocol": "read-only-replicas", "settings": {"poll": "60ms"})", "to 3600000000 (microseconds)"},
       {R"("protocol": "causal", "keeps": ["eventual"], "settings": {"settle": 1})", R"(no final reads; set "settle" to at least)"},
   };
   for (const auto& [members, message] : kWrong) {
