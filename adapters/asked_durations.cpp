@@ -11,6 +11,14 @@
 namespace clio {
 namespace {
 
+/// How a file of this format can say what its times count.
+std::string how_to_state_unit(const Format* format) {
+  const std::string_view id = format != nullptr ? format->id : "";
+  if (id == "native" || id == "recording") return R"(put "time_unit":"ms" (or ns, us, s) into its header, or )";
+  if (id == "csv" || id == "json") return "name the unit and your columns as in --columns call_ms=Start,return_ms=End, or ";
+  return format != nullptr && format->takes_columns ? "add --columns time_ns=time (or time_us, time_ms, time_s), or " : "";
+}
+
 /// The duration in steps of the history's time, or what is wrong.
 Result<Time, std::string> steps_of(const Duration& duration, Rounding rounding, const History& history, const Format* format) {
   if (!history.timed()) return Unexpected(std::string("the history has no times"));
@@ -21,7 +29,38 @@ Result<Time, std::string> steps_of(const Duration& duration, Rounding rounding, 
     const std::string& why = history.header().order_for_times;
     return Unexpected("the history has only the order of its events, and no times of a clock" + (why.empty() ? why : " (" + why + ")"));
   }
-  return time_of(duration, history.header().time_unit, rounding);
+  const TimeUnit& unit = history.header().time_unit;
+  const Result<Time, std::string> steps = time_of(duration, unit, rounding);
+  if (!steps) {
+    return Unexpected("the history does not say what its times count; " + how_to_state_unit(format) + "give a plain number in their unit");
+  }
+  // A bound that becomes 0, or a fraction without a unit, was most likely meant in another unit.
+  const bool rounded = *time_of(duration, unit, Rounding::down) != *time_of(duration, unit, Rounding::up);
+  if (!rounded || (duration.in_seconds && *steps != 0)) return steps;
+  const std::string finer = "it is finer than the history's times, which count in steps of " + duration_text(1, unit) + "; ";
+  if (duration.in_seconds) return Unexpected(finer + "give 0, or at least one step");
+  return Unexpected(finer + (unit.exponent ? "add a unit, as in 0.5s or 500ms" : "give a multiple of that"));
+}
+
+/// Why settled_reads() finds nothing with `after`, and the longest duration with which it would.
+std::string why_none_settled(const History& history, Time after) {
+  if (history.transactional()) return "reads in transactions are never final";
+  if (settled_reads(history, 0).empty()) return "none was called after the last ok update of its key had returned";
+  Time marks_some = 0;
+  for (Time marks_none = after; marks_none - marks_some > 1;) {
+    const Time middle = marks_some + (marks_none - marks_some) / 2;
+    (settled_reads(history, middle).empty() ? marks_none : marks_some) = middle;
+  }
+  const TimeUnit& unit = history.header().time_unit;
+  return "none was called " + duration_text(after, unit) +
+         " or more after the last ok update of its key had returned; the longest duration that marks one is " +
+         duration_text(marks_some, unit);
+}
+
+History with_reader_note(const History& history, std::string note) {
+  Header header = history.header();
+  header.notes.push_back(std::move(note));
+  return copy_with_header(history, all_operations(history), std::move(header));
 }
 
 }  // namespace
@@ -41,14 +80,13 @@ HistoryOrErrors with_asked_durations(History history, const Format* format, cons
   if (!options.settled_after || history.empty()) return history;
   const Result<Time, std::string> after = steps_of(*options.settled_after, Rounding::up, history, format);
   if (!after) return refuse("--settled-after", after.error());
+  if (const TimeUnit unit = history.header().time_unit; unit.exponent && !options.settled_after->in_seconds && *after != 0) {
+    history = with_reader_note(history,
+                               "--settled-after has no unit, so it counts as the history's times do: it is " + duration_text(*after, unit));
+  }
   const std::vector<OpId> reads = settled_reads(history, *after);
   if (!reads.empty()) return with_final_marks(std::move(history), reads);
-  const std::string why = history.transactional() ? "reads in transactions are never final"
-                                                  : "none was called " + duration_text(*after, history.header().time_unit) +
-                                                        " or more after the last ok update of its key had returned";
-  Header header = history.header();
-  header.notes.push_back("--settled-after marks no read: " + why);
-  return copy_with_header(history, all_operations(history), std::move(header));
+  return with_reader_note(history, "--settled-after marks no read: " + why_none_settled(history, *after));
 }
 
 }  // namespace clio

@@ -220,6 +220,7 @@ Result<Loaded, std::vector<InputError>> load_input(const std::string& path, Resu
     if (!given && !format) format = format_named("csv");
     else if (!given && format == &kFormats.front() && !headed) format = format_named("json");
     if (!format->takes_columns) return whole_file("--columns says what the names of tables and JSON mean (formats csv and json); this is " + std::string(format->title) + ", whose names are fixed");
+    if (options.columns.contains("final") && !options.object && format->id != "csv" && format->id != "json") return whole_file("--columns final=... names a column of a table; in this format, mark a read with :final? true");
   }
   if (!format) {
     const std::optional<InputError> encoding = legacy_encoding(text, path);

@@ -385,16 +385,19 @@ void Linter::look_at_the_bound() {
   const std::optional<Time> bound = history_.header().staleness;
   if (!bound || *bound == 0 || !history_.timed() || history_.empty()) return;
   Time first = kNever, last = std::numeric_limits<Time>::min();
+  bool marked = false;
   for_each_operation([&](OpId op) {
+    marked = marked || history_.marked_final(op);
+    if (history_.marked_final(op)) return;  // the pause before final reads is no part of the workload
     first = std::min(first, history_.call(op));
     last = std::max(last, history_.status(op) == Status::unknown ? history_.call(op) : history_.response(op));
   });
   const std::uint64_t length = static_cast<std::uint64_t>(last) - static_cast<std::uint64_t>(first);
-  if (length > static_cast<std::uint64_t>(*bound)) return;
+  if (last < first || length > static_cast<std::uint64_t>(*bound)) return;
   const TimeUnit& unit = history_.header().time_unit;
   report("long-staleness", {std::nullopt, 1},
-         "the staleness bound is " + duration_text(*bound, unit) + ", but the whole history lasts " + duration_text(static_cast<Time>(length), unit) +
-             ": no read can be too old, so bounded-staleness says little; record for longer, or check the unit of the bound");
+         "the staleness bound is " + duration_text(*bound, unit) + (marked ? ", but the history without its final reads lasts " : ", but the whole history lasts ") +
+             duration_text(static_cast<Time>(length), unit) + (marked ? ": no other read" : ": no read") + " can be too old, so bounded-staleness says little; record for longer, or check the unit of the bound");
 }
 
 std::vector<LintFinding> Linter::run() && {

@@ -161,7 +161,7 @@ std::optional<Field> time_called(std::string word) {
 std::string known_words() {
   std::string text;
   for (const std::string_view name : kFieldNames) text += std::string(text.empty() ? "" : ", ") + std::string(name);
-  return text + ", answer, exact, loose, ties, an operation (read, write, ...), or ok, fail, unknown or invoke";
+  return text + ", answer, final, exact, loose, ties, an operation (read, write, ...), or ok, fail, unknown or invoke";
 }
 
 std::vector<std::string> lines_of(std::string_view text) {
@@ -333,6 +333,8 @@ Names::Names(const ReadOptions& options) : object_(options.object) {
       only_answers_ = true;
       columns_[static_cast<std::size_t>(Field::result)] = words;
       for (const std::string& word : words) fields_.emplace(word, Field::result);
+    } else if (clio == "final") {  // the reader of tables looks it up; the column holds none of the fields
+      for (const std::string& word : words) fields_.emplace(word, Field::ignore);
     } else if (clio == "ties") {  // the reader of tables looks it up
       if (text != "concurrent" && text != "ordered" && wrong_.empty())
         wrong_ = "found ties=" + text + " in the mapping; expected ties=concurrent or ties=ordered";

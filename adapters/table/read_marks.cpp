@@ -6,28 +6,50 @@
 
 namespace clio::table {
 
+namespace {
+
+/// Nothing if the cell is neither a mark nor its absence. People tick a cell of a spreadsheet with x.
+std::optional<bool> mark_of(const Cell& cell) { return cell.text == "x" || cell.text == "X" ? true : truth_of(cell); }
+
+}  // namespace
+
 /// A column of that name may be the table's own. It holds marks only if it says true or false, and true of reads alone.
+/// Otherwise it is left out, or is an error if the mapping names it.
 void TableReader::find_marks() {
-  const auto says_truth = [](const std::string& word) { return truth_of({Cell::Type::bare, word}).has_value(); };
-  for (const std::size_t c : columns_.unknown()) {
+  const auto mapping = options_.columns.find("final");
+  const bool mapped = mapping != options_.columns.end() && !names_.maps_operation(mapping->second);  // an object may have final()
+  const std::string name = mapped ? mapping->second : "final";
+  const auto leave_out = [&](const std::string& why) {
+    const std::string column = "the column " + shown(columns_[std::exchange(marks_, Columns::kNone)].name);
+    if (mapped) return errors_.push_back({0, column + " cannot mark final reads: " + why});
+    builder_.header().notes.push_back(column + " was left out: " + why);
+  };
+  for (std::size_t c = 0; c < columns_.count(); ++c) {
     const Column& column = columns_[c];
-    const bool named = names::plain_word(column.name) == "final" && !names_.is_member(column.name);
-    if (named && !column.more && std::all_of(column.words.begin(), column.words.end(), says_truth)) marks_ = c;
+    const bool free = mapped || (!column.used && !names_.maps_field(column.name) && !names_.is_member(column.name));
+    if (free && (column.name == name || (marks_ == Columns::kNone && names::plain_word(column.name) == names::plain_word(name))))
+      marks_ = c;
   }
-  if (marks_ == Columns::kNone) return;
+  if (marks_ == Columns::kNone) {
+    if (mapped) errors_.push_back({0, "found no column " + shown(name) + "; expected it to mark the final reads, as --columns says"});
+    return;
+  }
+  const std::vector<std::string>& words = columns_[marks_].words;
+  const auto other = std::find_if(words.begin(), words.end(), [](const std::string& word) { return !mark_of({Cell::Type::bare, word}); });
+  if (other != words.end() || columns_[marks_].more) {
+    return leave_out("it holds " + (other != words.end() ? shown(*other) : "many different words") +
+                     "; expected true, yes, 1 or x for a final read, else false, no, 0 or nothing");
+  }
   columns_.use(marks_);
   source_.restart();
   while (source_.next(cells_)) {
     const std::string_view word = cell(Field::op).text;
     if (!source_.fault().empty() || !is_marked() || !kind_of(word) || may_be_final(word)) continue;
-    builder_.header().notes.push_back("the column " + shown(columns_[marks_].name) + " was left out: it is true of " + shown(word) +
-                                      " in line " + std::to_string(source_.line()) + ", and only reads can be final");
-    marks_ = Columns::kNone;
-    return;
+    return leave_out("it is true of " + shown(word) + " in line " + std::to_string(source_.line()) + ", and only reads can be final");
   }
 }
 
-bool TableReader::is_marked() const { return marks_ < cells_.size() && !is_blank(cells_[marks_]) && truth_of(cells_[marks_]) == true; }
+bool TableReader::is_marked() const { return marks_ < cells_.size() && !is_blank(cells_[marks_]) && mark_of(cells_[marks_]) == true; }
 
 bool TableReader::may_be_final(std::string_view word) {
   if (calls_) return options_.object->only_reads(names_.call(word).value_or(std::string(word)));

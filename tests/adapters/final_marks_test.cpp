@@ -160,6 +160,17 @@ TEST(FinalMarks, ATableHasThemInAColumn) {
   EXPECT_EQ(marks_of(history_in("json", "client=0 op=put value=1\nclient=0 op=get value=1 final=true\n")), ".F");
 }
 
+TEST(FinalMarks, TheMappingNamesTheirColumn) {
+  const std::string text = "process,op,value,Final read?\n0,write,1,\n0,read,1,no\n0,read,1,";
+  const ReadOptions mapped{.columns = {{"final", "Final read?"}}};
+  EXPECT_EQ(marks_of(history_in("csv", text + "x\n", mapped)), "..F");
+  EXPECT_EQ(error_in("csv", text + "last\n", mapped),
+            "the column 'Final read?' cannot mark final reads: it holds 'last'; expected true, yes, 1 or x for a final read, else false, "
+            "no, 0 or nothing");
+  EXPECT_EQ(error_in("csv", "process,op,value\n0,write,1\n", mapped),
+            "found no column 'Final read?'; expected it to mark the final reads, as --columns says");
+}
+
 TEST(FinalMarks, AColumnOfThatNameWithOtherContentIsLeftOut) {
   for (const char* rows : {"0,write,x,1,draft\n0,read,x,1,true\n", "0,write,x,1,true\n0,read,x,1,true\n"}) {
     const History history = history_in("csv", std::string("process,op,key,value,final\n") + rows);
@@ -197,8 +208,31 @@ TEST(AskedDurations, TheyOverrideTheBoundAndAddMarks) {
   EXPECT_EQ(history_in("native", text, {.staleness = typed_duration("2.9ms")}).header().staleness, 2);
   EXPECT_EQ(marks_of(history_in("native", text, {.settled_after = typed_duration("5ms")})), ".FF");
   EXPECT_EQ(marks_of(history_in("native", text, {.settled_after = typed_duration("5.1ms")})), "..F");
-  EXPECT_TRUE(
-      has_note(history_in("native", text, {.settled_after = typed_duration("1s")}), "marks no read: none was called 1s or more after"));
+  EXPECT_TRUE(has_note(history_in("native", text, {.settled_after = typed_duration("1s")}), "longest duration that marks one is 25ms"));
+  const History plain = history_in("native", text, {.settled_after = typed_duration("5")});
+  EXPECT_TRUE(has_note(plain, "it is 5ms"));
+  EXPECT_EQ(marks_of(plain), ".FF");
+}
+
+TEST(AskedDurations, WhatWasLikelyMeantInAnotherUnitIsRefused) {
+  const std::string text = kHeaderWithBound + kOneMarkedRead;
+  const std::string finer = " cannot be applied: it is finer than the history's times, which count in steps of 1ms; ";
+  EXPECT_EQ(error_in("native", text, {.staleness = typed_duration("0.5")}), "--staleness" + finer + "add a unit, as in 0.5s or 500ms");
+  EXPECT_EQ(error_in("native", text, {.staleness = typed_duration("500us")}), "--staleness" + finer + "give 0, or at least one step");
+  EXPECT_EQ(error_in("native", text, {.settled_after = typed_duration("1.5")}),
+            "--settled-after" + finer + "add a unit, as in 0.5s or 500ms");
+  EXPECT_EQ(history_in("native", text, {.staleness = typed_duration("0.0")}).header().staleness, 0);
+}
+
+TEST(AskedDurations, AnUnknownUnitIsAskedForInTheWayOfTheFormat) {
+  const auto says = [](const char* format, const std::string& text, const char* how) {
+    return error_in(format, text, {.staleness = typed_duration("5ms")}).find(how) != std::string::npos;
+  };
+  EXPECT_TRUE(says("native", kOneMarkedRead, R"("time_unit":"ms")"));
+  EXPECT_TRUE(says("csv", "process,op,value,Start,End\n0,write,1,10,20\n", "--columns call_ms=Start,return_ms=End"));
+  EXPECT_TRUE(says("jepsen-edn",
+                   "{:process 0 :type :invoke :f :write :value 1 :time 70}\n{:process 0 :type :ok :f :write :value 1 :time 90}",
+                   "--columns time_ns=time"));
 }
 
 TEST(AskedDurations, TheyNeedTimesOfAClock) {
@@ -206,8 +240,6 @@ TEST(AskedDurations, TheyNeedTimesOfAClock) {
   EXPECT_EQ(error_in("native", R"({"process":0,"op":"read","value":1})", five), "--staleness cannot be applied: the history has no times");
   EXPECT_EQ(error_in("jepsen-edn", "{:process 0 :type :invoke :f :read}", five),
             "--staleness cannot be applied: the history has only the order of its events, and no times of a clock (no event has a :time)");
-  EXPECT_EQ(error_in("native", kOneMarkedRead, {.settled_after = typed_duration("5ms")}),
-            "--settled-after cannot be applied: the history does not say what its times count; expected a plain number in their unit");
 }
 
 TEST(FinalMarks, LintNamesEarlyReadsUnreadKeysAndALongBound) {
@@ -216,8 +248,8 @@ TEST(FinalMarks, LintNamesEarlyReadsUnreadKeysAndALongBound) {
     for (const LintFinding& finding : lint(history_in("lecture", text))) all += std::string(finding.rule) + " ";
     return all;
   };
-  EXPECT_EQ(rules("# staleness: 15\nP1: W(x)1 R(x)1:final"), "");
-  EXPECT_EQ(rules("# staleness: 16\nP1: W(x)1 R(x)1:final"), "long-staleness ");
+  EXPECT_EQ(rules("# staleness: 9\nP1: W(x)1 R(x)1          R(x)1:final"), "");
+  EXPECT_EQ(rules("# staleness: 10\nP1: W(x)1 R(x)1          R(x)1:final"), "long-staleness ");
   EXPECT_EQ(rules("P1: W(y)1 W(x)1 R(x)1:final"), "no-final-read ");
   EXPECT_EQ(rules("P1: W(x)1 R(x)1 R(x):final!"), "no-final-read ");
   EXPECT_EQ(rules("P1: R(x)-:final W(x)1 R(x)1:final"), "early-final-reads ");
