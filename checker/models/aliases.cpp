@@ -69,6 +69,7 @@ const Model* model_called(std::string_view name) {
 std::string nearest_models(std::string_view name) {
   const auto found = std::find_if(kNoRows.begin(), kNoRows.end(), [&](const NoRow& row) { return same(row.name, name); });
   if (found == kNoRows.end()) return {};
+  if (found->stronger == &kEventual) return "Clio has no model " + std::string(name) + "; use -m eventual";
   std::string text = "\"" + std::string(name) + "\" is no row of the table (" + std::string(found->meaning) + "); the nearest: ";
   if (found->stronger != nullptr) text += std::string(found->stronger->id) + ", which is at least as strong";
   if (found->stronger != nullptr && found->weaker != nullptr) text += ", and ";

@@ -16,6 +16,7 @@
 
 #include "adapters/lint.hpp"
 #include "src/judgement/statistics.hpp"
+#include "checker/history/duration.hpp"
 #include "src/text/words.hpp"
 
 namespace clio::draw {
@@ -200,7 +201,12 @@ Series percentile_curve(std::string name, std::size_t count, double end, const s
   return series;
 }
 
-std::vector<Chart> charts_of(const History& history, const std::optional<Staleness>& staleness, const MeasureOptions& options) {
+std::vector<Chart> charts_of(const History& history, const std::optional<Staleness>& staleness, const MeasureOptions& asked) {
+  MeasureOptions options = asked;
+  if (const TimeUnit& unit = history.header().time_unit; options.unit.empty() && unit.exponent) {
+    options.unit = duration_text(1, unit);  // "1ms" is called "ms", but "100us" stays
+    if (options.unit[0] == '1' && options.unit[1] != '0') options.unit.erase(0, 1);
+  }
   std::vector<Chart> charts;
   if (staleness && staleness->reads > 0) add_staleness(*staleness, options.unit, charts);
   const bool places = times_are_places(history);

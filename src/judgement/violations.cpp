@@ -40,7 +40,9 @@ std::vector<TellingViolation> telling_violations(const Judgement& judgement, con
         std::any_of(violated.begin(), violated.end(), [&](const Verdict* other) { return stands_for(other, verdict); });
     if (told_by_a_weaker_one) continue;
     const auto same = std::find_if(telling.begin(), telling.end(), [&](const TellingViolation& t) {
-      return same_reason(*t.counterexample, *verdict->counterexample, judgement.classified);
+      // Only the explanation of bounded-staleness says how stale the read was.
+      const bool own_words = *verdict->model == kBoundedStaleness || *t.verdicts.front()->model == kBoundedStaleness;
+      return same_reason(*t.counterexample, *verdict->counterexample, judgement.classified && !own_words);
     });
     if (same != telling.end()) {
       same->verdicts.push_back(verdict);

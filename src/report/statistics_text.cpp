@@ -4,6 +4,7 @@
 #include <array>
 
 #include "adapters/lint.hpp"
+#include "checker/history/duration.hpp"
 #include "checker/history/user_object.hpp"
 #include "src/report/asynchrony_report.hpp"
 #include "src/text/words.hpp"
@@ -67,7 +68,7 @@ std::string times(const Palette& palette, const Statistics& statistics, bool tra
   return text;
 }
 
-std::string staleness_rows(const Palette& palette, const Staleness& staleness, bool places) {
+std::string staleness_rows(const Palette& palette, const Staleness& staleness, bool places, const TimeUnit& unit) {
   std::string text =
       row(palette, "staleness",
           counted(staleness.reads, "read") + ", " + std::to_string(staleness.stale.size()) + " certainly stale" +
@@ -76,9 +77,10 @@ std::string staleness_rows(const Palette& palette, const Staleness& staleness, b
   std::vector<std::int64_t> ages;
   for (const StaleRead& read : staleness.stale) ages.push_back(read.time);
   const Spread age = spread_of(std::move(ages));
+  const auto of = [&](Time time) { return unit.exponent ? duration_text(time, unit) : std::to_string(time); };
   if (!places) text += row(palette, "",
-              "of the stale: p50 " + std::to_string(age.p50) + ", p90 " + std::to_string(age.p90) + ", p99 " + std::to_string(age.p99) +
-                  ", max " + std::to_string(age.max) + " in time");
+              "of the stale: p50 " + of(age.p50) + ", p90 " + of(age.p90) + ", p99 " + of(age.p99) + ", max " + of(age.max) +
+                  (unit.exponent ? "" : " in time"));
   std::size_t rows = 0, rest = 0;
   for (const auto& [versions, reads] : staleness.versions) {
     if (++rows > kVersionsMax) {
@@ -119,7 +121,7 @@ std::string statistics_text(const std::string& path, const History& history, con
     text += row(palette, "nodes", shares<NodeId>(statistics.by_node, [&](NodeId id) { return history.node_name(id); }));
   const bool places = times_are_places(history);
   text += places ? row(palette, "times", "none: the order of the file stands for them") : history.timed() ? times(palette, statistics, history.transactional()) : row(palette, "times", "none");
-  if (staleness) text += staleness_rows(palette, *staleness, places) + row(palette, "k-atomicity", k_text(atomicity));
+  if (staleness) text += staleness_rows(palette, *staleness, places, history.header().time_unit) + row(palette, "k-atomicity", k_text(atomicity));
   for (const NumberText& number : asynchrony_text(history, asynchrony)) {
     for (std::size_t i = 0; i < number.lines.size(); ++i) text += row(palette, i == 0 ? number.label : "", printable(number.lines[i]));
   }

@@ -17,6 +17,7 @@ namespace clio {
 namespace {
 
 constexpr std::size_t kListedOperationsMax = 100;  // of a witness
+constexpr std::size_t kWithUpdatesMax = 12;        // a larger counterexample of an asynchronous model shows only its reads
 constexpr std::string_view kAskForPicture = "--picture draws this with its cycle's arrows";
 
 /// "2 (line 5)": how one finds an operation in its file.
@@ -140,7 +141,7 @@ std::string violation_text(const Judgement& judgement, const TellingViolation& v
   if (!violation.implied.empty()) text += options.palette.faint(", and with it " + listed_ids(violation.implied));
   text += "\n";
   if (!counterexample.explanation.empty()) text += wrapped(counterexample.explanation, options.width, "    ") + "\n";
-  const Excerpt excerpt = excerpt_of(judgement.history(), *models.front(), counterexample, kDrawnOperationsMax);
+  const Excerpt excerpt = excerpt_of(judgement.history(), *models.front(), counterexample, kWithUpdatesMax);
   const bool with_arrows = options.picture && !counterexample.cycle.empty();
   const Result<std::string, std::string> picture = with_arrows ? picture_text(judgement, *models.front(), counterexample, options) : Result<std::string, std::string>(std::string());
   text += with_arrows && picture ? "\n" + *picture + "\n" : notation_text(judgement, counterexample, excerpt, options);
@@ -168,6 +169,7 @@ std::string warnings_text(const Judgement& judgement, const TextOptions& options
 
 /// Where the models that hold end.
 std::string boundary_text(const Judgement& judgement, const Palette& palette) {
+  if (std::none_of(judgement.verdicts.begin(), judgement.verdicts.end(), [](const Verdict& verdict) { return verdict.applies; })) return {};
   std::string text = "  strongest: " + (judgement.strongest.empty() ? "none of these" : palette.strong(listed_ids(judgement.strongest))) + "\n";
   if (!judgement.weakest_violated.empty()) text += "  weakest violated: " + palette.strong(listed_ids(judgement.weakest_violated)) + "\n";
   return text;
