@@ -386,8 +386,9 @@ class JudgingTest(ClioTest):
                 {"process": 0, "op": "write", "key": "x", "value": 1, "call": 0, "return": 5},
                 {"process": 1, "op": "read", "key": "x", "value": None, "call": 25, "return": 30},
                 {"process": 1, "op": "read", "key": "x", "value": 1, "call": 2005, "return": 2010}]
-        for bound, answer in (("20ms", "satisfied"), (19.5, "violated"), (0, "violated")):
+        for bound, answer in (("20ms", "satisfied"), (19.0, "violated"), (0, "violated")):
             self.assertEqual(self.answers(late, ["bounded-staleness"], staleness=bound)[0][1], answer)
+        self.assertIn("add a unit", self.answers(late, ["bounded-staleness"], staleness=0.5))
         self.assertEqual(self.answers(late, settled_after="2s")[-1][:2], ("eventual", "satisfied"))
         self.assertIn('found "soon"', self.answers(late, ["eventual"], settled_after="soon"))
 
