@@ -5,6 +5,8 @@
 #include "checker/asynchronous/counterexamples.hpp"
 
 #include <algorithm>
+#include <iterator>
+#include <optional>
 
 #include "checker/asynchronous/changed_histories.hpp"
 #include "checker/asynchronous/questions.hpp"
@@ -36,7 +38,7 @@ class Explainer {
     } else if (sum_only_) {
       tell_impossible_sum(history_, view_, result_);
     }
-    if (model == kBoundedStaleness) result_.explanation.insert(0, lead_of_staleness());
+    if (model == kBoundedStaleness) tell_too_stale(history_, bound_needed(), result_);
     result_.cause = cause_of(history_, result_);
     return std::move(result_);
   }
@@ -54,17 +56,23 @@ class Explainer {
   void shrink(const Model& model, const Finding& finding) {
     const std::vector<OpId>& core = finding.core;
     const Object object = view_.object();
-    const auto reads = [&](OpId op) { return is_read(view_, op); };
+    std::vector<OpId> reads;
+    std::copy_if(core.begin(), core.end(), std::back_inserter(reads), [&](OpId op) { return is_read(view_, op); });
+    std::stable_sort(reads.begin(), reads.end(), [&](OpId a, OpId b) { return view_.call(a) < view_.call(b); });
+    const bool many_additions = object == Object::counter && core.size() > 2 * kFewOperations;
     if ((object == Object::set || object == Object::list) && (model == kEventual || core.size() > kFewOperations)) {
       blamed_ = blamed_elements(view_, kLinearizable, core, decide_briefly, budget_);
       const History few = projected_in_place(view_, blamed_);
       result_ = explain(few, kLinearizable, blamed_.operations, decide_by_schedule, remaining());
       result_.explanation += remark_on_elements(view_, few, result_.operations);
-    } else if (object == Object::counter && core.size() > 2 * kFewOperations && std::count_if(core.begin(), core.end(), reads) == 1) {
+    } else if (many_additions && reads.size() == 2 && validate::counter_went_back(view_, reads[0], reads[1])) {
+      result_ = {.operations = {std::min(reads[0], reads[1]), std::max(reads[0], reads[1])}, .minimal = true, .validated = true};
+      went_back_ =
+          LeastStaleness{.outcome = LeastStaleness::Outcome::exact, .at_least = age_of(history_, reads[0], reads[1]), .read = reads[1]};
+    } else if (many_additions && reads.size() == 1) {
       sum_only_ = true;
       result_ = {.operations = core, .degraded = "not minimal: a sum depends on all its additions"};
-      result_.validated =
-          validate::confirm_impossible_sum(view_, *std::find_if(core.begin(), core.end(), reads)) == Confirmation::confirmed;
+      result_.validated = validate::confirm_impossible_sum(view_, reads[0]) == Confirmation::confirmed;
       if (!result_.validated) result_.degraded += "; not validated: too many operations to try every case";
     } else if (object == Object::register_) {
       result_ = explain(view_, kLinearizable, core, decide_by_schedule, remaining(), view_, finding.first_wrong);
@@ -91,13 +99,14 @@ class Explainer {
     result_ = explain(alone, kLinearizable, all, decide_by_schedule, remaining(), *built_in);
   }
 
-  [[nodiscard]] std::string lead_of_staleness() const {
-    if (result_.operations.size() > kMeasuredMax) return too_stale(history_, {});
+  /// What the counterexample needs; undecided if that is not known.
+  [[nodiscard]] LeastStaleness bound_needed() const {
+    if (went_back_ || result_.operations.size() > kMeasuredMax) return went_back_.value_or(LeastStaleness());
     const SubHistory part =
         blamed_.elements.empty() ? sub_history(history_, result_.operations) : projected(history_, {result_.operations, blamed_.elements});
     LeastStaleness needed = least_staleness(part.history, remaining()).value_or(LeastStaleness());
     if (needed.read != kNoOp) needed.read = part.origin[index(needed.read)];
-    return too_stale(history_, proved_for_whole(needed) ? needed : LeastStaleness());
+    return proved_for_whole(needed) ? needed : LeastStaleness();
   }
 
   /// A counterexample leaves out the sources that real time excludes, and a larger bound may bring them back.
@@ -112,8 +121,9 @@ class Explainer {
   const Limits& limits_;
   Budget budget_;
   Counterexample result_;
-  Projection blamed_;      // of a set or list that was cut down
-  bool sum_only_ = false;  // a counter's read with all its additions
+  Projection blamed_;                        // of a set or list that was cut down
+  std::optional<LeastStaleness> went_back_;  // what two reads of a counter need
+  bool sum_only_ = false;                    // a counter's read with all its additions
 };
 
 }  // namespace

@@ -64,7 +64,10 @@ std::optional<Counterexample> violation_of_queues(const BaseRelations& relations
   CLIO_ASSERT(validate::queues_lose_nothing(history, drains) == core.empty());
   if (core.empty()) return std::nullopt;
   std::sort(core.begin(), core.end());
-  Counterexample counterexample{.operations = std::move(core), .minimal = true, .validated = true};
+  Counterexample counterexample{.operations = std::move(core), .validated = true};
+  counterexample.minimal = counterexample.operations.size() <= 2;
+  if (!counterexample.minimal)
+    counterexample.degraded = "not minimal: it holds all dequeues that timed out, and all operations on the lost values";
   tell_eventual(history, {}, counterexample);
   return counterexample;
 }

@@ -187,7 +187,10 @@ class EventualTeller {
     if (history_.timed()) std::stable_sort(reads.begin(), reads.end(), [&](OpId a, OpId b) { return history_.call(a) < history_.call(b); });
     const auto last = std::find_if(reads.rbegin(), reads.rend(), [&](OpId read) { return count_in(read, value) > 0; });
     if (last == reads.rend()) return add("No read ever showed it");
-    if (is_final(*last)) return add(final_read(*last) + " has it");
+    if (is_final(*last)) {
+      const bool later = in_real_time_order(history_, reads_.front(), *last);
+      return add(final_read(*last) + " has it" + (later ? ", so the store may not have settled yet" : ""));
+    }
     add("It was last seen by " + who(*last) + (history_.timed() ? " at " + Words::at(history_.response(*last)) : "") + place(*last));
   }
 
@@ -302,18 +305,40 @@ void tell_impossible_sum(const History& history, const History& view, Counterexa
   counterexample.explanation = as_sentence(std::move(text));
 }
 
-std::string too_stale(const History& history, const LeastStaleness& needed) {
+Time age_of(const History& history, OpId earlier, OpId later) {
+  if (!in_real_time_order(history, earlier, later)) return 0;
+  return static_cast<Time>(std::min<Sum>(Sum{history.call(later)} - settled(history, earlier), kNever));
+}
+
+void tell_too_stale(const History& history, const LeastStaleness& needed, Counterexample& counterexample) {
   const TimeUnit& unit = history.header().time_unit;
-  const std::string bound = duration_text(*history.header().staleness, unit);
-  std::string text = "A staleness of " + bound + " does not explain this.";
-  if (needed.outcome == LeastStaleness::Outcome::none) {
-    text = "No bound on staleness would allow this.";
-  } else if (needed.read != kNoOp) {
-    const Words words(history, std::span(&needed.read, 1));
-    text = "The read by " + words.process(needed.read) + " (" + words.number(needed.read) + ") is at least " +
-           duration_text(needed.at_least, unit) + " stale, and the bound is " + bound + ".";
+  const std::string bound = duration_text(*history.header().staleness, unit), age = duration_text(needed.at_least, unit);
+  const std::vector<OpId>& operations = counterexample.operations;
+  const OpId read = needed.outcome == LeastStaleness::Outcome::exact ? needed.read : kNoOp;
+  const auto missed = std::find_if(operations.begin(), operations.end(),
+                                   [&](OpId op) { return read != kNoOp && age_of(history, op, read) == needed.at_least; });
+  if (missed == operations.end()) {
+    std::string lead = "A staleness of " + bound + " does not explain this.";
+    if (needed.outcome == LeastStaleness::Outcome::none) lead = "No bound on staleness would allow this.";
+    if (needed.outcome == LeastStaleness::Outcome::none && !counterexample.cycle.empty()) {
+      lead += " The model asks for one order of all updates; for the lag alone, see `visible in` of `clio stats`.";
+    }
+    if (*history.header().staleness > 0) lead += " Even with the calls of all reads moved " + bound + " earlier:";
+    counterexample.explanation.insert(0, lead + " ");
+    return;
   }
-  return text + (*history.header().staleness == 0 ? " " : " Even with the calls of all reads moved " + bound + " earlier: ");
+  const Words words = Words(history, std::vector{*missed, read}).with_keys();
+  const std::string unseen = words.deed(read) + " (" + words.number(read) + "), though " + words.whose(*missed, read) + " " +
+                             words.had_done(*missed) + " (" + words.number(*missed) + ")";
+  const std::string times = words.brief(*missed) + " returned at " + Words::at(history.response(*missed)) + ", and " + words.brief(read) +
+                            " was called at " + Words::at(history.call(read));
+  counterexample.anomaly = Anomaly::stale_read;
+  counterexample.explanation =
+      as_sentence(unseen) + " The read is at least " + age + " stale, and the bound is " + bound + ": " + times + ".";
+  counterexample.cycle = {{.from = *missed, .to = read, .relation = Relation::real_time, .because = times}};
+  const std::string older = words.deed(read) + ", which does not reflect it";
+  counterexample.cycle.push_back({read, *missed, Relation::anti_dependency, history.key(read), older});
+  if (is_read(history, *missed)) counterexample.cycle.clear();  // two reads are no anti-dependency
 }
 
 }  // namespace clio::asynchronous

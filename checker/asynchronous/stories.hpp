@@ -16,7 +16,10 @@ void tell_eventual(const History& history, std::span<const Value> elements, Coun
 /// Likewise for one read of a counter that no additions explain in `view`.
 void tell_impossible_sum(const History& history, const History& view, Counterexample& counterexample);
 
-/// The first sentence of an explanation of bounded-staleness. `needed` is the least bound of the counterexample.
-[[nodiscard]] std::string too_stale(const History& history, const LeastStaleness& needed);
+/// Rewrites an explanation that tells of the moved calls of bounded-staleness. `needed`: the bound that the counterexample needs.
+void tell_too_stale(const History& history, const LeastStaleness& needed, Counterexample& counterexample);
+
+/// How long `earlier` had certainly returned when `later` was called; 0 if it had not.
+[[nodiscard]] Time age_of(const History& history, OpId earlier, OpId later);
 
 }  // namespace clio::asynchronous

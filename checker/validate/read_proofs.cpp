@@ -248,6 +248,16 @@ Confirmation confirm_impossible_sum(const History& history, OpId read) {
   return Confirmation::confirmed;
 }
 
+bool counter_went_back(const History& history, OpId earlier, OpId later) {
+  const Sum change = Sum{number_of(history, history.value(later))} - number_of(history, history.value(earlier));
+  for (std::size_t i = 0; i < history.size(); ++i) {
+    const OpId op = id_at<OpId>(i);
+    if (history.key(op) != history.key(later) || history.kind(op) != Kind::add || !participates(history, op)) continue;
+    if (change < 0 ? number_of(history, history.value(op)) < 0 : number_of(history, history.value(op)) > 0) return false;
+  }
+  return change != 0 && history.key(earlier) == history.key(later) && before_in_real_time(history, earlier, later);
+}
+
 bool queues_lose_nothing(const History& history, std::span<const OpId> final_reads) {
   struct Item {
     std::int64_t left = 0;  // ok enqueues less ok dequeues

@@ -53,6 +53,9 @@ class ReadProofs {
 /// Confirms that no choice among the additions that overlap a counter's read gives its answer. Any number of additions is fine.
 [[nodiscard]] Confirmation confirm_impossible_sum(const History& history, OpId read);
 
+/// Whether a counter went back from one read to the other, which it precedes, although no addition moves it that way.
+[[nodiscard]] bool counter_went_back(const History& history, OpId earlier, OpId later);
+
 /// Whether the queues keep what eventual asks of them. `final_reads`: the drains.
 [[nodiscard]] bool queues_lose_nothing(const History& history, std::span<const OpId> final_reads);
 

@@ -57,6 +57,16 @@ TEST(ReadProofs, MustCoverEveryReadWithinItsInterval) {
   EXPECT_EQ(proofs.check_complete(), "operation 1 has no proof");
 }
 
+TEST(CounterWentBack, OnlyIfNoAdditionMovesItThatWay) {
+  const auto went_back = [](const std::string& text) {
+    return validate::counter_went_back(history_of("# object: counter\n" + text), op(1), op(2));
+  };
+  EXPECT_TRUE(went_back("P1: A(c)1? R(c)1 R(c)0"));
+  EXPECT_FALSE(went_back("P1: A(c)1? R(c)0 R(c)1"));
+  EXPECT_FALSE(went_back("P1: A(c)1? R(c)1 R(c)0 A(c)-1?"));
+  EXPECT_FALSE(went_back("P1: A(c)1? R(c)1\nP2:        R(c)0"));
+}
+
 TEST(ImpossibleSum, IsConfirmedOnlyIfNoChoiceGivesIt) {
   const auto confirmation = [](const std::string& read) {
     return validate::confirm_impossible_sum(history_of("# object: counter\nP1: A(c)1 A(c)2? A(c)4? " + read), op(3));

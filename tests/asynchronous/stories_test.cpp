@@ -69,9 +69,9 @@ TEST(VanishedElement, IsToldWithoutTransactions) {
 }
 
 TEST(TooStale, GivesTheBoundThatTheReadNeeds) {
-  const std::string text = story(kBoundedStaleness, "# staleness: 3\nP1: W(x)1 W(x)2           R(x)1");
-  EXPECT_TRUE(text.starts_with("read-your-writes-violation: The read by P1 (op 2) is at least 12 stale, and the bound is 3. Even with"))
-      << text;
+  EXPECT_EQ(story(kBoundedStaleness, "# staleness: 3\nP1: W(x)1 W(x)2           R(x)1"),
+            "stale-read: P1 read 1 (op 2), though it had written 2 (op 1). The read is at least 12 stale, and the bound is 3: "
+            "P1 W(x)2 returned at t=15, and P1 R(x)1 was called at t=27.");
   EXPECT_TRUE(story(kBoundedStaleness, "# staleness: 3\nP1: W(x)1 R(x)2").starts_with("thin-air-read: No bound on staleness"));
 }
 
