@@ -300,8 +300,8 @@ class Decisions {
 };
 
 /// Decides the rows that judge the history as it is. Each verdict names its model.
-void decide_by_stages(const BaseRelations& relations, std::vector<Verdict*> verdicts, const CheckOptions& options,
-                      std::size_t at_once_max, Chosen chosen) {
+void decide_by_stages(const BaseRelations& relations, std::vector<Verdict*> verdicts, const CheckOptions& options, std::size_t at_once_max,
+                      Chosen chosen) {
   for (Verdict* verdict : verdicts) {
     verdict->reason = not_applicable(relations.history(), *verdict->model);
     verdict->applies = verdict->reason.empty();

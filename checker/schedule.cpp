@@ -78,9 +78,7 @@ bool Schedule::asked(const Model& model) const {
   return std::any_of(asked_.begin(), asked_.end(), [&](const Model* other) { return *other == model; });
 }
 
-bool Schedule::over_transactions(const Model& model) const {
-  return judged_over_transactions(model, relations_->history());
-}
+bool Schedule::over_transactions(const Model& model) const { return judged_over_transactions(model, relations_->history()); }
 
 unsigned Schedule::stages_of(const Model& model) const {
   if (model == kSequential && inference_.one_key() && asked(kCache)) return 0;

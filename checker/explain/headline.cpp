@@ -121,7 +121,8 @@ class Summary {
       return did(reading) + " after " + whose(earlier, reading) + " had " + words_.observed(earlier, false);
     }
     const bool together = case_.write(this->link(*last).from, link.place) == write;
-    if (together && !history().transactional()) return who(reading) + " missed " + what(write, reading) + ", after " + whose(earlier, reading) + " had seen it";
+    if (together && !history().transactional())
+      return who(reading) + " missed " + what(write, reading) + ", after " + whose(earlier, reading) + " had seen it";
     return did(earlier) + " but missed " + what(write, reading) + (together ? " in the same transaction" : " before that");
   }
   /// "the 1 that P2 had written to x", "that P2 had deleted x".

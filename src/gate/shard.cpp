@@ -185,7 +185,8 @@ Result<ShardFile, std::string> ShardFile::open(const fs::path& folder) {
 }
 
 std::string ShardFile::difference(const ShardFile& other) const {
-  if (program_ != other.program_ || asynchronous_models_ != other.asynchronous_models_) return "versions of the program (" + program_ + " and " + other.program_ + ")";
+  if (program_ != other.program_ || asynchronous_models_ != other.asynchronous_models_)
+    return "versions of the program (" + program_ + " and " + other.program_ + ")";
   if (configuration_ != other.configuration_ || path_ != other.path_) return "configurations";
   if (objects_ != other.objects_) return "scripts of objects";
   if (!(seeds_ == other.seeds_)) return "seeds";

@@ -61,7 +61,7 @@ class ShardFile {
   std::filesystem::path folder_;
   Shard shard_;
   std::string configuration_, path_, program_;
-  std::string objects_;  ///< a hash of the scripts of the subjects' objects; empty in shards of earlier versions
+  std::string objects_;               ///< a hash of the scripts of the subjects' objects; empty in shards of earlier versions
   bool asynchronous_models_ = false;  ///< whether the program that made it knew them
   Seeds seeds_;
   std::int64_t timeout_ms_ = 0;
