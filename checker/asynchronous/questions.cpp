@@ -12,6 +12,7 @@
 #include "checker/asynchronous/questions.hpp"
 
 #include <algorithm>
+#include <array>
 #include <iterator>
 #include <map>
 #include <optional>
@@ -48,12 +49,10 @@ class ViewQuestions {
   Finding each_read() {
     std::vector<OpId> reads;  // key by key
     std::vector<KeyId> unread;
+    if (violated(sweep_all())) return result_;
     for (std::size_t k = 0; k < view_.key_count(); ++k) {
       const KeyId key = id_at<KeyId>(k);
-      if (swept(key)) {
-        if (std::vector<OpId> core = sweep_key(key); !core.empty()) return Finding::violated("sweep", std::move(core));
-        continue;
-      }
+      if (swept(key)) continue;
       std::vector<OpId> of_key;
       bool certain = false;
       for (const OpId op : relations_.on_key(key)) {
@@ -78,11 +77,9 @@ class ViewQuestions {
     std::map<KeyId, std::vector<OpId>> by_key;
     for (const OpId read : final_reads) by_key[view_.key(read)].push_back(read);
     std::vector<OpId> searched;
+    if (violated(sweep_all())) return result_;
     for (const auto& [key, reads] : by_key) {
-      if (swept(key)) {
-        if (std::vector<OpId> core = sweep_key(key); !core.empty()) return Finding::violated("sweep", std::move(core));
-        if (validate::reads_agree(view_, reads)) continue;
-      }
+      if (swept(key) && validate::reads_agree(view_, reads)) continue;
       if (guess_greedily(reads, 1).size() == reads.size()) continue;
       if (!swept(key) || view_.object() != Object::set) {
         searched.insert(searched.end(), reads.begin(), reads.end());
@@ -96,11 +93,16 @@ class ViewQuestions {
   }
 
  private:
-  [[nodiscard]] bool swept(KeyId key) const { return path_ != Path::complete && sweep_applies(relations_, view_, key); }
+  [[nodiscard]] bool swept(KeyId key) const { return std::binary_search(swept_.begin(), swept_.end(), key); }
 
-  std::vector<OpId> sweep_key(KeyId key) {
-    add_names(result_.engine, "sweep");
-    return sweep(relations_, view_, key, budget_, [&](const validate::ReadProof& proof) { require_valid(proofs_.check(proof)); });
+  Finding sweep_all() {
+    for (std::size_t k = 0; k < view_.key_count() && path_ != Path::complete; ++k) {
+      if (sweep_applies(relations_, view_, id_at<KeyId>(k))) swept_.push_back(id_at<KeyId>(k));
+    }
+    if (swept_.empty()) return Finding::satisfied({});
+    std::vector<OpId> core =
+        sweep(relations_, view_, swept_, budget_, [&](const validate::ReadProof& proof) { require_valid(proofs_.check(proof)); });
+    return core.empty() ? Finding::satisfied("sweep") : Finding::violated("sweep", std::move(core));
   }
 
   /// Merges the finding into the result. True if the result is now violated.
@@ -222,6 +224,7 @@ class ViewQuestions {
   Budget& budget_;
   Path path_;
   validate::ReadProofs proofs_;
+  std::vector<KeyId> swept_;
   std::optional<History> old_reads_;        // the recorded history, in which reads may be as old as they like
   std::optional<History> unordered_reads_;  // the view, likewise; its updates are all unknown, so this only frees reads from each other
   Finding result_ = Finding::satisfied({});
@@ -247,7 +250,7 @@ Finding decide_briefly(const History& history, const Model& /*linearizable*/, Bu
   const std::span<const OpId> operations = relations.on_key(KeyId{});
   const bool one_read = std::count_if(operations.begin(), operations.end(), [&](OpId op) { return is_read(history, op); }) == 1;
   if (!one_read || !sweep_applies(relations, history, KeyId{})) return attempt_linearizable(relations, budget, Effort::brief);
-  std::vector<OpId> core = sweep(relations, history, KeyId{}, budget, [](const validate::ReadProof&) {});
+  std::vector<OpId> core = sweep(relations, history, std::array{KeyId{}}, budget, [](const validate::ReadProof&) {});
   return core.empty() ? Finding::satisfied("sweep") : Finding::violated("sweep", std::move(core));
 } catch (const LimitReached&) {
   return Finding::unknown("sweep", budget.reason());

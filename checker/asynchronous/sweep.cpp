@@ -26,33 +26,33 @@ using linearizable::kBeforeAllTime;
 using validate::ReadProof;
 
 /// A value is overwritten once a write returns that was called after all writes of the value had returned.
-class SweptRegister {
+/// All keys are swept at once, because following one key through a long history would miss the cache at every operation.
+class SweptRegisters {
  public:
-  SweptRegister(const BaseRelations& relations, const History& view, KeyId key)
-      : relations_(relations), view_(view), first_(index(relations.first_cell(key))), sources_(index(relations.end_cell(key)) - first_) {}
+  SweptRegisters(const BaseRelations& relations, const History& view)
+      : relations_(relations), view_(view), sources_(relations.cell_count(), kNoOp), latest_call_(view.key_count()) {}
 
   void call(OpId write) {
-    Source& source = sources_[index(relations_.write_cell(write)) - first_];
-    if (source.write == kNoOp || settled(view_, write) > source.end) source = {write, settled(view_, write)};
+    OpId& source = sources_[index(relations_.write_cell(write))];
+    if (source == kNoOp || settled(view_, write) > settled(view_, source)) source = write;
   }
-  void end(OpId write) { latest_call_ = std::max(latest_call_.value_or(kBeforeAllTime), view_.call(write)); }
+  void end(OpId write) {
+    std::optional<Time>& latest = latest_call_[index(view_.key(write))];
+    latest = std::max(latest.value_or(kBeforeAllTime), view_.call(write));
+  }
 
   bool allows(ReadProof& proof) const {
-    const std::size_t cell = index(relations_.read_cell(proof.read)) - first_;
-    proof.source = sources_[cell].write;
-    return proof.source == kNoOp ? cell == 0 && !latest_call_ : sources_[cell].end >= latest_call_;
+    const CellId cell = relations_.read_cell(proof.read);
+    const std::optional<Time>& latest_call = latest_call_[index(view_.key(proof.read))];
+    proof.source = sources_[index(cell)];
+    return proof.source == kNoOp ? relations_.is_initial(cell) && !latest_call : settled(view_, proof.source) >= latest_call;
   }
 
  private:
-  struct Source {  // of the writes of a value that were called, the last to return
-    OpId write = kNoOp;
-    Time end = 0;
-  };
   const BaseRelations& relations_;
   const History& view_;
-  std::size_t first_;
-  std::vector<Source> sources_;      // by cell; the initial value is the first
-  std::optional<Time> latest_call_;  // of the writes that have returned
+  std::vector<OpId> sources_;                     // by cell: of its writes that were called, the last to return
+  std::vector<std::optional<Time>> latest_call_;  // by key: of the writes that have returned
 };
 
 /// Each element is a register that is in or out. A list also keeps the order of appends that do not overlap.
@@ -179,6 +179,8 @@ template <class Swept>
 OpId first_misfit(Swept object, const History& view, std::span<const OpId> operations, Budget& budget,
                   const std::function<void(const ReadProof&)>& proved) {
   std::vector<AtTime> calls, ends, scratch;
+  calls.reserve(operations.size());
+  ends.reserve(operations.size());
   for (const OpId op : operations) {
     calls.push_back({view.call(op), static_cast<std::uint32_t>(op)});
     if (view.status(op) == Status::ok) ends.push_back({settled(view, op), static_cast<std::uint32_t>(op)});
@@ -216,7 +218,7 @@ std::vector<OpId> core_of_register(const History& view, std::span<const OpId> op
   OpId source = kNoOp, overwrite = kNoOp;
   const auto merit = [&](OpId write) { return std::pair(!in_real_time_order(view, read, write), settled(view, write)); };
   for (const OpId op : operations) {
-    if (only_looks(view, op)) continue;
+    if (only_looks(view, op) || view.key(op) != view.key(read)) continue;
     if (view.value(op) == view.value(read) && (source == kNoOp || merit(op) > merit(source))) source = op;
     if (in_real_time_order(view, op, read) && (overwrite == kNoOp || view.call(op) >= view.call(overwrite))) overwrite = op;
   }
@@ -224,6 +226,20 @@ std::vector<OpId> core_of_register(const History& view, std::span<const OpId> op
   std::erase(core, kNoOp);
   std::sort(core.begin(), core.end());
   return core;
+}
+
+std::vector<OpId> sweep_registers(const BaseRelations& relations, const History& view, std::span<const KeyId> keys, Budget& budget,
+                                  const std::function<void(const ReadProof&)>& proved) {
+  std::vector<bool> wanted(view.key_count());
+  for (const KeyId key : keys) wanted[index(key)] = true;
+  std::vector<OpId> operations;
+  operations.reserve(relations.participant_count());
+  for (std::size_t i = 0; i < view.size(); ++i) {
+    const OpId op = id_at<OpId>(i);
+    if (takes_part(view, op) && wanted[index(view.key(op))]) operations.push_back(op);
+  }
+  const OpId read = first_misfit(SweptRegisters(relations, view), view, operations, budget, proved);
+  return read == kNoOp ? std::vector<OpId>() : core_of_register(view, operations, read);
 }
 
 }  // namespace
@@ -242,23 +258,23 @@ bool sweep_applies(const BaseRelations& relations, const History& view, KeyId ke
   }
 }
 
-std::vector<OpId> sweep(const BaseRelations& relations, const History& view, KeyId key, Budget& budget,
+std::vector<OpId> sweep(const BaseRelations& relations, const History& view, std::span<const KeyId> keys, Budget& budget,
                         const std::function<void(const ReadProof&)>& proved) {
-  std::vector<OpId> operations;
-  for (const OpId op : relations.on_key(key)) {
-    if (view.status(op) != Status::fail) operations.push_back(op);
+  if (view.object() == Object::register_) return sweep_registers(relations, view, keys, budget, proved);
+  for (const KeyId key : keys) {
+    std::vector<OpId> operations;
+    for (const OpId op : relations.on_key(key)) {
+      if (view.status(op) != Status::fail) operations.push_back(op);
+    }
+    const bool counter = view.object() == Object::counter;
+    const OpId read = counter ? first_misfit(SweptCounter(view, key, budget), view, operations, budget, proved)
+                              : first_misfit(SweptElements(view, operations), view, operations, budget, proved);
+    if (read == kNoOp) continue;
+    // Of a set or list the later updates stay: they tell a future read from one out of thin air.
+    std::erase_if(operations, [&](OpId op) { return only_looks(view, op) ? op != read : counter && in_real_time_order(view, read, op); });
+    return operations;
   }
-  if (view.object() == Object::register_) {
-    const OpId read = first_misfit(SweptRegister(relations, view, key), view, operations, budget, proved);
-    return read == kNoOp ? std::vector<OpId>() : core_of_register(view, operations, read);
-  }
-  const OpId read = view.object() == Object::counter ? first_misfit(SweptCounter(view, key, budget), view, operations, budget, proved)
-                                                     : first_misfit(SweptElements(view, operations), view, operations, budget, proved);
-  if (read == kNoOp) return {};
-  const bool later_adds_matter = view.object() != Object::counter;  // they tell a future read from one out of thin air
-  std::erase_if(operations,
-                [&](OpId op) { return only_looks(view, op) ? op != read : !later_adds_matter && in_real_time_order(view, read, op); });
-  return operations;
+  return {};
 }
 
 }  // namespace clio::asynchronous

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <functional>
+#include <span>
 #include <vector>
 
 #include "checker/limits.hpp"
@@ -14,10 +15,10 @@ namespace clio::asynchronous {
 /// Whether sweep() takes the key: a register without compare-and-sets, a counter, a set, or a list to which no value is appended twice.
 [[nodiscard]] bool sweep_applies(const BaseRelations& relations, const History& view, KeyId key);
 
-/// Decides whether each read of the key, alone with all updates, is linearizable, and hands each proof to `proved`.
+/// Decides whether each read of these keys, alone with all updates, is linearizable, and hands each proof to `proved`.
 /// Returns a closed core around one read that is not, or nothing. Throws LimitReached once the budget is spent.
 /// Cost: O(n log n) and the size of the reads; for a counter, a subset sum for each read.
-[[nodiscard]] std::vector<OpId> sweep(const BaseRelations& relations, const History& view, KeyId key, Budget& budget,
+[[nodiscard]] std::vector<OpId> sweep(const BaseRelations& relations, const History& view, std::span<const KeyId> keys, Budget& budget,
                                       const std::function<void(const validate::ReadProof&)>& proved);
 
 }  // namespace clio::asynchronous

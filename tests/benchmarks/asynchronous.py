@@ -12,6 +12,7 @@ import bisect
 import heapq
 import json
 import math
+import multiprocessing
 import os
 import pathlib
 import random
@@ -131,8 +132,10 @@ def main():
                 if options.only not in f"| {workload[0]} | {store} |":
                     continue
                 path = (options.data or pathlib.Path(folder)) / f"{workload[0]} {store} {options.scale:g}.jsonl"
-                if not path.exists():
-                    write(path, workload, store, options.scale)
+                if not path.exists():  # in a process of its own, because children inherit the peak memory of this one
+                    writer = multiprocessing.Process(target=write, args=(path, workload, store, options.scale))
+                    writer.start()
+                    writer.join()
                 print(row(options.clio, path, workload, store), flush=True)
 
 

@@ -29,7 +29,7 @@ mutant(NAME regular_reads_must_agree FILE checker/asynchronous/questions.cpp
   FIND "blamed <= 1" REPLACE "true"
   CAUGHT_BY "${random}/Texts")
 mutant(NAME sweep_takes_touching_for_ordered FILE checker/asynchronous/sweep.cpp
-  FIND "sources_[cell].end >= latest_call_" REPLACE "sources_[cell].end > latest_call_"
+  FIND "proof.source) >= latest_call" REPLACE "proof.source) > latest_call"
   CAUGHT_BY "${random}/Registers")
 mutant(NAME sweep_misses_a_lost_element FILE checker/asynchronous/sweep.cpp
   FIND "required == required_" REPLACE "true"
