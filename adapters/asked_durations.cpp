@@ -30,7 +30,7 @@ Result<Time, std::string> steps_of(const Duration& duration, Rounding rounding, 
     return Unexpected("the history has only the order of its events, and no times of a clock" + (why.empty() ? why : " (" + why + ")"));
   }
   const TimeUnit& unit = history.header().time_unit;
-  const Result<Time, std::string> steps = time_of(duration, unit, rounding);
+  Result<Time, std::string> steps = time_of(duration, unit, rounding);
   if (!steps) {
     return Unexpected("the history does not say what its times count; " + how_to_state_unit(format) + "give a plain number in their unit");
   }

@@ -70,7 +70,7 @@ class OneWayCounter {
   }
 
  private:
-  static constexpr std::size_t kDeltasMax = 256, kStepsMin = 1 << 21, kStepsOfGap = 4096;
+  static constexpr std::size_t kBytesOfVector = 48, kDeltasMax = 256, kStepsMin = 1 << 21, kStepsOfGap = 4096;
 
   struct Add {
     OpId op{};
@@ -153,7 +153,8 @@ class OneWayCounter {
     }
     std::stable_sort(candidates_.begin(), candidates_.end(), [](const auto& a, const auto& b) { return a.first.rank() < b.first.rank(); });
     std::vector<State> beam;
-    for (auto [state, rest] : candidates_) {
+    for (const auto& [candidate, rest] : candidates_) {
+      State state = candidate;
       std::vector<std::uint32_t> used = used_[state.used];
       draw(gap, rest, state, [&](std::size_t delta, std::uint32_t count, double) { used[delta] += count; });
       const auto same = [&](const State& other) {
@@ -161,7 +162,7 @@ class OneWayCounter {
       };
       if (std::any_of(beam.begin(), beam.end(), same)) continue;
       if (rest != 0) {
-        reservation_.add(sizeof(used) + sizeof(std::uint32_t) * used.size());
+        reservation_.add(kBytesOfVector + sizeof(std::uint32_t) * used.size());
         state.used = static_cast<std::uint32_t>(used_.size());
         used_.push_back(std::move(used));
       }
