@@ -29,6 +29,9 @@ OpId first_operation(const History& history, const Wanted& wanted) {
 
 std::string why_no_reads(const History& history) {
   if (history.transactional()) return "it is defined over single operations, and the history has transactions";
+  for (std::size_t k = 0; k < history.key_count() && history.object() == Object::counter; ++k) {  // only a HistoryBuilder allows it
+    if (history.value_at(history.initial(id_at<KeyId>(k))).as_int() == nullptr) return "the counter's initial value is not an integer";
+  }
   if (history.object() != Object::user) {
     return has_operation(history.object(), Kind::read) ? "" : "a " + std::string(name_of(history.object())) + " has no reads";
   }
