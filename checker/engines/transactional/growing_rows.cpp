@@ -115,7 +115,7 @@ class MustSee {
       return !history_.success(read) && add != kNoOp && marked(add) ? add : kNoOp;
     }
     const std::span<const OpId> shown = sets_.shown(read);
-    if (std::count_if(shown.begin(), shown.end(), marked) == marked_on_[index(key)]) return kNoOp;
+    if (static_cast<std::size_t>(std::count_if(shown.begin(), shown.end(), marked)) == marked_on_[index(key)]) return kNoOp;
     std::vector<bool> is_shown(history_.size());
     for (const OpId add : shown) is_shown[index(add)] = true;
     return *std::find_if(marked_.begin(), marked_.end(), [&](OpId add) { return history_.key(add) == key && !is_shown[index(add)]; });
