@@ -5,7 +5,8 @@ The store has five replicas and ten clients. With a `primary`, a replica applies
 store is `prompt`. With `gossip`, it applies its own updates at once and those of each other replica late. A store that `loses` drops one
 acknowledged update. One update in a hundred times out, and half of these take effect. Every replica is read at the end.
 
-Figures are the processor time and the peak memory of the whole process. The script fails on a wrong verdict.
+Figures are the processor time and the peak memory of the whole process, in the median of three runs.
+The script fails on a wrong verdict.
 """
 import argparse
 import bisect
@@ -97,6 +98,12 @@ def write(path, workload, store, scale):
 
 
 def run(command):
+    """The median of three runs by their seconds; one run if it reaches the time limit."""
+    first = run_once(command)
+    return first if first[1] > 5 else sorted([first, run_once(command), run_once(command)], key=lambda one: one[1])[1]
+
+
+def run_once(command):
     """The output, the seconds and the MiB."""
     with subprocess.Popen(command, stdout=subprocess.PIPE, text=True) as process:
         output = process.stdout.read()
