@@ -240,7 +240,10 @@ class ElleCliCommand final : public Command {
     if (const std::string ignored = ignored_operations(checker, events); !ignored.empty())
       console.err << file << ": warning: " << ignored << '\n';
     try {
-      return checker.check(events);
+      jepsen::CheckerResult result = checker.check(events);
+      if (result.answer == Answer::satisfied && !checker.update.empty() && events.ok_reads().empty())
+        console.err << file << ": warning: no read was answered, so nothing was checked; Jepsen calls that true\n";
+      return result;
     } catch (const jepsen::Unjudgeable& reason) {
       return jepsen::CheckerResult{.answer = Answer::unknown, .fields = {}, .explanation = reason.what()};
     }

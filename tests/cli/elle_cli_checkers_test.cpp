@@ -122,8 +122,10 @@ TEST(ElleCliSamples, GetTheLinesThatElleClisTestsExpect) {
       {"long-fork", "long-fork.edn", "false"}};
   for (const auto& [model, name, word] : samples) {
     const std::string file = peer_histories() + "/elle-cli/jepsen/" + name;
+    const bool unread = std::string(model) == "counter";  // elle-cli's samples of counters have no read
+    const std::string warning = unread ? file + ": warning: no read was answered, so nothing was checked; Jepsen calls that true\n" : "";
     EXPECT_EQ(run_clio({"elle-cli", "--model", model, "--group-size", "3", file}).text,
-              std::string(file).append(" \t ").append(word) + "\n");
+              std::string(warning).append(file).append(" \t ").append(word) + "\n");
   }
 }
 
