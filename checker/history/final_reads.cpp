@@ -12,7 +12,7 @@
 namespace clio {
 namespace {
 
-/// Whether it is an ok update that a final read has to wait for. A user's queue has its drain marked like the built-in one.
+/// Whether it is an ok update that a final read has to wait for.
 bool is_acknowledged_write(const History& history, OpId op) {
   const Kind kind = history.kind(op);
   if (history.status(op) != Status::ok || kind == Kind::dequeue || history.marked_final(op)) return false;
