@@ -84,13 +84,20 @@ struct Edge {
 struct Counterexample {
   Anomaly anomaly = Anomaly::other_cycle;
   std::optional<Phenomenon> phenomenon = std::nullopt;  ///< over transactions, where the literature has a class for it
-  std::string explanation;         ///< a sentence or two for people
+  std::string explanation;         ///< what went wrong, in a sentence or two for people
   std::vector<OpId> operations;    ///< sorted; on their own (all other operations removed) they violate the model
   std::vector<Edge> cycle;         ///< closed: each edge starts where the one before ended (over transactions: in the transaction where it ended); empty where no order is to blame (thin air)
   bool minimal = false;            ///< no operation can be left out
   bool validated = false;          ///< the independent validator confirmed it
   std::string degraded;            ///< why it is not minimal, not short or not validated; empty: it is all three
   std::optional<std::string> cause;
+  std::string proof = {};  ///< the chain of reasons behind `explanation`; empty if that says it all
+  /// The operation that is most likely at fault: a wrong answer, or an update that was lost. kNoOp if the violation was not explained.
+  OpId blamed = kNoOp;
+  /// The few operations that `explanation` is about, sorted, with `blamed`. Unlike `operations` they are no proof, and they may include
+  /// others, such as a failed write.
+  std::vector<OpId> shown = {};
+  std::vector<std::string> remarks = {};  ///< one short sentence each, on what else was considered: other sources, timed-out operations
 };
 
 /// "lost-update (G-single)": the usual name, and the class where there is one.

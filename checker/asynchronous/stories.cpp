@@ -24,10 +24,6 @@ namespace {
 
 std::string as_sentence(std::string text) { return with_capital(std::move(text)) + "."; }
 
-std::string counted(std::size_t count, const std::string& noun) { return std::to_string(count) + " " + noun + (count == 1 ? "" : "s"); }
-
-std::string times_text(std::size_t count) { return count == 1 ? "once" : count == 2 ? "twice" : counted(count, "time"); }
-
 /// "1, 2, 3 and 17 more".
 std::string some_of(std::span<const Value> values) {
   constexpr std::size_t kNamedMax = 5;
@@ -151,9 +147,9 @@ class EventualTeller {
     const std::string found =
         reads_all(read) ? who(read) + " found " + describe(value) + words_.of_key(read, "in") + place(read) : reader(read);
     if (sources > 0) {
-      const std::string limit = history_.object() == Object::set ? "a set holds it once" : "it was " + put + " " + times_text(sources);
+      const std::string limit = history_.object() == Object::set ? "a set holds it once" : "it was " + put + " " + how_often(sources);
       say(Anomaly::duplicate_elements,
-          "The read by " + who(read) + place(read) + " shows " + describe(value) + " " + times_text(count) + ", but " + limit);
+          "The read by " + who(read) + place(read) + " shows " + describe(value) + " " + how_often(count) + ", but " + limit);
     } else if (later != kNoOp) {
       say(Anomaly::future_read, found + ", but it was " + put + " only after that had returned" + place(later));
     } else if (failed != kNoOp) {
@@ -203,7 +199,7 @@ class EventualTeller {
     for (const OpId op : on_key_) {
       if (puts(op) && history_.status(op) == Status::ok && excused.insert(value_of(op)).second) lacking.push_back(value_of(op));
     }
-    if (lacking.size() > 1) add("In all, that read lacks " + counted(lacking.size(), "acknowledged element") + ": " + some_of(lacking));
+    if (lacking.size() > 1) add("In all, that read lacks " + how_many(lacking.size(), "acknowledged element") + ": " + some_of(lacking));
   }
 
   /// What a read shows, of a set or list only among the blamed elements.
@@ -224,7 +220,7 @@ class EventualTeller {
     });
     if (other == reads_.end()) {
       return say(Anomaly::order_violation,
-                 "No one order of the updates gives what " + counted(reads_.size(), "final read") + " returned. For one, " + reader(first));
+                 "No one order of the updates gives what " + how_many(reads_.size(), "final read") + " returned. For one, " + reader(first));
     }
     say(Anomaly::divergence, "The final reads" + (elements_.empty() ? "" : words_.of_key(first, "of")) + " differ" +
                                  (elements_.empty() ? "" : " in " + some_of(elements_)) + ": " + who(first) + " " + view_of(first) +
@@ -246,8 +242,8 @@ class EventualTeller {
     const SumRange range = range_of(
         history_, key_, [&](OpId add) { return history_.status(add) == Status::ok; }, counts);
     say(Anomaly::lost_write,
-        reader(read) + ", but with the " + counted(range.certain, "acknowledged addition") + " the counter holds " + sum_text(range.sum));
-    if (range.possible > 0) add("The " + counted(range.possible, "addition") + " that timed out cannot make up the difference");
+        reader(read) + ", but with the " + how_many(range.certain, "acknowledged addition") + " the counter holds " + sum_text(range.sum));
+    if (range.possible > 0) add("The " + how_many(range.possible, "addition") + " that timed out cannot make up the difference");
     const auto right = std::find_if(finals_.begin(), finals_.end(),
                                     [&](OpId other) { return history_.key(other) == key_ && *value_of(other).as_int() == range.sum; });
     if (right != finals_.end()) add(final_read(*right) + " has that sum");
@@ -267,8 +263,8 @@ class EventualTeller {
       missing.push_back(value_of(op));
     }
     say(Anomaly::lost_write, "The queue" + words_.of_key(first, "of") + " was drained, but " +
-                                 counted(missing.size(), "acknowledged element") + " never came out: " + some_of(missing));
-    if (timed_out > 0) add("Only " + counted(timed_out, "dequeue") + " timed out");
+                                 how_many(missing.size(), "acknowledged element") + " never came out: " + some_of(missing));
+    if (timed_out > 0) add("Only " + how_many(timed_out, "dequeue") + " timed out");
     tell_acknowledged(first);
   }
 
@@ -297,7 +293,7 @@ void tell_impossible_sum(const History& history, const History& view, Counterexa
   const std::int64_t value = *history.value_at(history.value(read)).as_int();
   const Words words = Words(history, std::span(&read, 1)).with_keys();
   std::string text = words.deed(read) + " (" + words.number(read) + "), but the counter held " + sum_text(range.sum) + " after the " +
-                     counted(range.certain, "addition") + " that the read must see";
+                     how_many(range.certain, "addition") + " that the read must see";
   if (range.possible > 0) text += ", and those that it may see (" + std::to_string(range.possible) + ") cannot make up the difference";
   const bool behind =
       range.sum - *history.value_at(history.initial(history.key(read))).as_int() >= 0 ? value < range.least : value > range.most;

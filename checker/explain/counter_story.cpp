@@ -74,7 +74,7 @@ class CounterTeller : public ObjectTeller {
       for (const OpId other : known) least += amount(other).value_or(0);
       if (known.empty() || least <= amount(op).value_or(0) || least != static_cast<std::int64_t>(least)) continue;
       return Story{.anomaly = has_read && amount(known.front()) > amount(op) ? Anomaly::non_monotonic_read : Anomaly::order_violation,
-                   .sentence = event(op) + ", but the counter" + words_.of_key(op, "at") + started(op) + " must have been at " +
+                   .explanation = event(op) + ", but the counter" + words_.of_key(op, "at") + started(op) + " must have been at " +
                                std::to_string(static_cast<std::int64_t>(least)) + " or more. The read came after " + names(known) +
                                " in the same process, and nothing can have lowered the counter."};
     }
@@ -106,7 +106,7 @@ class CounterTeller : public ObjectTeller {
       sentence += ". ";
       if (parts.front().starts_with("process ") || parts.front().starts_with("nothing ")) parts.front().front() -= 'a' - 'A';
       for (std::size_t i = 0; i < parts.size(); ++i) sentence += (i == 0 ? "" : "; ") + parts[i];
-      return Story{.anomaly = Anomaly::order_violation, .sentence = sentence + "."};
+      return Story{.anomaly = Anomaly::order_violation, .explanation = sentence + "."};
     }
     return std::nullopt;
   }
@@ -141,14 +141,14 @@ class CounterTeller : public ObjectTeller {
           };
           const std::string first = why(*left, *only_left, *only_right), second = why(*right, *only_right, *only_left);
           return Story{.anomaly = Anomaly::divergence,
-                       .sentence = contradiction(*only_left, *only_right, first, second),
-                       .headline = both(a, b) + " each counted an addition that the other one missed",
+                       .explanation = both(a, b) + " each counted an addition that the other one missed" + ".",
+                       .proof = contradiction(*only_left, *only_right, first, second),
                        .cycle = {forced(*only_left, *only_right, Relation::write_order, first), forced(*only_right, *only_left, Relation::write_order, second)}};
         }
         if (only_left && before(a, b)) {
           const std::string without = deed(a) + ", which takes " + words_.full(*only_left) + ", and " + deed(b) + ", which is without it";
-          return Story{.anomaly = Anomaly::non_monotonic_read, .sentence = contradiction(a, b, reason(a, b), without),
-                       .headline = named_.process(b) + " missed an addition that " + whose(a, b) + " had counted before"};
+          return Story{.anomaly = Anomaly::non_monotonic_read, .explanation = named_.process(b) + " missed an addition that " + whose(a, b) + " had counted before" + ".",
+                       .proof = contradiction(a, b, reason(a, b), without)};
         }
       }
     }

@@ -11,16 +11,12 @@
 #include <exception>
 
 #include "checker/explain/ambiguous_cas.hpp"
-#include "checker/explain/anomaly.hpp"
 #include "checker/explain/cause.hpp"
-#include "checker/explain/contradiction.hpp"
 #include "checker/explain/few_elements.hpp"
-#include "checker/explain/headline.hpp"
-#include "checker/explain/impossible_read.hpp"
 #include "checker/explain/object_story.hpp"
 #include "checker/explain/phrases.hpp"
-#include "checker/explain/sentence.hpp"
 #include "checker/explain/shrink.hpp"
+#include "checker/explain/version_story.hpp"
 #include "checker/explain/words.hpp"
 #include "checker/explain/wrong_count.hpp"
 #include "checker/history/user_object.hpp"
@@ -70,21 +66,6 @@ void tell_plainly(const Model& model, const Words& words, Counterexample& counte
   counterexample.explanation = text + ".";
 }
 
-/// Of objects whose reads have sources.
-std::optional<Story> story_of_versions(const Core& core, const Words& words, Budget& budget) {
-  if (std::optional<Story> story = story_of_impossible_read(core, words.with_keys())) return story;
-  budget.phase("looking for the shortest cycle");
-  const std::optional<Contradiction> contradiction = find_contradiction(core, budget);
-  if (!contradiction) return std::nullopt;
-  const Case at(core, contradiction->sources);
-  const std::string headline = headline_of(at, *contradiction, words.with_keys());
-  return Story{.anomaly = anomaly_of(at, *contradiction),
-               .sentence = sentence_of(at, *contradiction, words),
-               .headline = headline.empty() ? no_order(core.model(), core.operations().size()) : headline,
-               .cycle = edges_of(at, *contradiction, words),
-               .phenomenon = contradiction->phenomenon};
-}
-
 std::string why_undecided(Budget& budget) {
   if (!budget.spent()) return "too many operations to try every case";
   return budget.time_left() == std::chrono::nanoseconds(0) ? "the time for explaining was over" : budget.reason();
@@ -107,7 +88,7 @@ void confirm(const History& history, const History& judged, const Model& model, 
   }
 }
 
-void tell(const History& history, const Model& model, Counterexample& counterexample, Budget& budget) {
+void find_story(const History& history, const Model& model, Counterexample& counterexample, const Decide& decide, Budget& budget) {
   const bool shown_whole = history.object() == Object::counter || ((history.object() == Object::list || history.object() == Object::set) && !judged_over_transactions(model, history));
   const std::size_t told_max = shown_whole ? kSummedMax : kToldMax;
   if (counterexample.operations.size() > told_max || budget.spent_now()) {
@@ -119,27 +100,22 @@ void tell(const History& history, const Model& model, Counterexample& counterexa
   const Words words(history, counterexample.operations);
   const Object object = history.object();
   const bool transactions = judged_over_transactions(model, history);
-  std::optional<Core> core;  // of objects whose reads have sources
-  if (object == Object::register_ || (transactions && (object == Object::list || object == Object::set))) core.emplace(history, model, counterexample.operations);
+  const bool versions = object == Object::register_ || (transactions && (object == Object::list || object == Object::set));
   std::optional<Story> story;
-  if (core) story = story_of_versions(*core, words, budget);
+  if (versions) story = story_of_versions(history, model, counterexample.operations, decide, budget);
   try {
-    if (!core && !transactions) story = story_of_object(history, model, counterexample.operations, words, budget);
+    if (!versions && !transactions) story = story_of_object(history, model, counterexample.operations, words, budget);
   } catch (const LimitReached&) {
     degrade(counterexample, "no cycle: " + budget.reason());
   }
   if (story) {
-    counterexample.anomaly = story->anomaly;
-    if (history.transactional() || model.unit == Unit::transaction) counterexample.phenomenon = story->phenomenon;
-    counterexample.explanation = story->headline.empty() ? std::move(story->sentence) : story->headline + ". " + with_capital(std::move(story->sentence));
-    counterexample.cycle = std::move(story->cycle);
+    if (!history.transactional() && model.unit != Unit::transaction) story->phenomenon.reset();
+    tell(history, std::move(*story), counterexample);
   } else {
-    if (!core) counterexample.anomaly = Anomaly::order_violation;
+    if (!versions) counterexample.anomaly = Anomaly::order_violation;
     tell_plainly(model, words, counterexample);
-    if (core && budget.spent_now()) degrade(counterexample, "no cycle: " + budget.reason());
+    if (versions && budget.spent_now()) degrade(counterexample, "no cycle: " + budget.reason());
   }
-  counterexample.explanation += remarks_of(history, counterexample.operations, words);
-  if (core && model.extends == Base::real_time) counterexample.explanation += excluded_sources(*core, words);
 }
 
 /// A large core of a user's object with no reads but `first_wrong` and the last few before it, if that still violates the model. Its changes
@@ -207,8 +183,8 @@ Counterexample explain(const History& history, const Model& model, std::span<con
     if (!shrunk.operations.empty()) counterexample.operations = std::move(shrunk.operations);
     counterexample.minimal = shrunk.minimal;
     counterexample.degraded = std::move(shrunk.degraded);
-    tell(told, model, counterexample, budget);
-    if (weaker) counterexample.explanation += remark_on_cas(history, *weaker, counterexample.operations);
+    find_story(told, model, counterexample, decide, budget);
+    if (weaker) counterexample.proof += remark_on_cas(history, *weaker, counterexample.operations);
     if (weaker && history.object() == Object::set) counterexample.explanation += remark_on_elements(history, *weaker, counterexample.operations);
     point_to(first_wrong, history, model, counterexample);
     counterexample.explanation = with_capital(std::move(counterexample.explanation));

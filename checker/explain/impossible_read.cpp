@@ -66,7 +66,7 @@ class ImpossibleRead {
   [[nodiscard]] std::string put() const { return is_list() ? "appended " : history_.object() == Object::set ? "added " : "wrote "; }
   [[nodiscard]] std::string number() const { return " (" + words_.number(read_) + ")"; }
   [[nodiscard]] Story say(Anomaly anomaly, std::optional<Phenomenon> phenomenon, const std::string& but) const {
-    return {.anomaly = anomaly, .sentence = words_.deed(read_) + number() + ", but " + but + ".", .phenomenon = phenomenon};
+    return {.anomaly = anomaly, .explanation = words_.deed(read_) + number() + ", but " + but + ".", .phenomenon = phenomenon};
   }
 
   /// What nobody wrote, or only a failed operation; or an unknown compare-and-set that cannot have succeeded.
@@ -87,7 +87,7 @@ class ImpossibleRead {
                      words_.text(history_.expected(others_.front())) + ", which was never there");
     }
     if (history_.object() == Object::register_ && history_.kind(read_) == Kind::read)
-      return {.anomaly = Anomaly::thin_air_read, .sentence = words_.deed(read_) + ", which nobody wrote" + number() + "."};
+      return {.anomaly = Anomaly::thin_air_read, .explanation = words_.deed(read_) + ", which nobody wrote" + number() + "."};
     const bool own = sets_register(history_, read_) && history_.value(read_) == value;
     return say(Anomaly::thin_air_read, {}, (own ? "nobody else " : "nobody ") + put() + text);
   }

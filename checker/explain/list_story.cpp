@@ -23,8 +23,8 @@ class ListTeller : public ObjectTeller {
         if (kind(earlier) != Kind::read || kind(later) != Kind::read || !same_key(earlier, later) || !before(earlier, later)) continue;
         if (found(later).size() >= found(earlier).size()) continue;
         const std::string shorter = text(value(later)) + " is shorter than " + text(value(earlier)) + ", and a list only grows";
-        return Story{.anomaly = Anomaly::non_monotonic_read, .sentence = contradiction(earlier, later, reason(earlier, later), shorter),
-                     .headline = named_.process(later) + " read a shorter list" + named_.of_key(later, "from") + " than " + whose(earlier, later) + " had read before"};
+        return Story{.anomaly = Anomaly::non_monotonic_read, .explanation = named_.process(later) + " read a shorter list" + named_.of_key(later, "from") + " than " + whose(earlier, later) + " had read before" + ".",
+                     .proof = contradiction(earlier, later, reason(earlier, later), shorter)};
       }
     }
     return std::nullopt;
@@ -83,11 +83,11 @@ class ListTeller : public ObjectTeller {
           const auto why = [&](OpId op, ValueId there) { return event(op) + ", with " + text(there) + " in place " + place; };
           const OpId first = puts_of(a, x).front(), second = puts_of(a, y).front();
           return Story{.anomaly = Anomaly::divergence,
-                       .sentence = contradiction(first, second, why(a, x), why(b, y)),
-                       .headline = both(a, b) + " found " + text(x) + " and " + text(y) + " in the same place of the list" + named_.of_key(a, ""),
+                       .explanation = both(a, b) + " found " + text(x) + " and " + text(y) + " in the same place of the list" + named_.of_key(a, "") + ".",
+                       .proof = contradiction(first, second, why(a, x), why(b, y)),
                        .cycle = {forced(first, second, Relation::write_order, why(a, x)), forced(second, first, Relation::write_order, why(b, y))}};
         }
-        return Story{.anomaly = Anomaly::divergence, .sentence = event(a) + " and " + event(b) + ": neither list continues the other, although a list only grows."};
+        return Story{.anomaly = Anomaly::divergence, .explanation = event(a) + " and " + event(b) + ": neither list continues the other, although a list only grows."};
       }
     }
     return std::nullopt;

@@ -42,8 +42,8 @@ class MutexTeller : public ObjectTeller {
           return not_later + "released it (" + number(*end) + ") only later: " + reason(other, *end);
         };
         return Story{.anomaly = Anomaly::double_success,
-                     .sentence = contradiction(a, b, why(b, end_b, a), why(a, end_a, b)),
-                     .headline = named_.process(a) + " and " + named_.process(b) + " held the lock" + named_.of_key(a, "of") + " at once",
+                     .explanation = named_.process(a) + " and " + named_.process(b) + " held the lock" + named_.of_key(a, "of") + " at once" + ".",
+                     .proof = contradiction(a, b, why(b, end_b, a), why(a, end_a, b)),
                      .cycle = {forced(a, b, Relation::write_order, why(b, end_b, a)), forced(b, a, Relation::write_order, why(a, end_a, b))}};
       }
     }
@@ -57,7 +57,7 @@ class MutexTeller : public ObjectTeller {
         if (kind(a) != Kind::acquire || kind(b) != Kind::acquire || !ok(a) || !ok(b) || !same_key(a, b) || history_.process(a) != history_.process(b)) continue;
         if (!before(a, b) || released_between(a, b)) continue;
         return Story{.anomaly = Anomaly::double_success,
-                     .sentence = words_.process(a) + " acquired the lock" + words_.of_key(a, "of") + " twice, in " + words_.full(a) + " and then in " + words_.full(b) +
+                     .explanation = words_.process(a) + " acquired the lock" + words_.of_key(a, "of") + " twice, in " + words_.full(a) + " and then in " + words_.full(b) +
                                  ", without having released it in between" + (model_.extends == Base::real_time ? ": " + reason(a, b) : "") + "."};
       }
     }
@@ -78,13 +78,13 @@ class MutexTeller : public ObjectTeller {
       };
       if (std::none_of(ops_.begin(), ops_.end(), acquires)) {
         return Story{.anomaly = Anomaly::order_violation,
-                     .sentence = event(op) + ", but did not hold it then: only the process that holds a lock can release it."};
+                     .explanation = event(op) + ", but did not hold it then: only the process that holds a lock can release it."};
       }
       for (const OpId last : ops_) {
         if (kind(last) != Kind::release || !ok(last) || !same_key(last, op) || history_.process(last) != history_.process(op) || !before(last, op)) continue;
         if (std::any_of(ops_.begin(), ops_.end(), [&](OpId other) { return acquires(other) && !before(other, last); })) continue;
         return Story{.anomaly = Anomaly::order_violation,
-                     .sentence = words_.process(op) + " released the lock" + words_.of_key(op, "of") + " twice, in " + words_.full(last) + " and then in " +
+                     .explanation = words_.process(op) + " released the lock" + words_.of_key(op, "of") + " twice, in " + words_.full(last) + " and then in " +
                                  words_.full(op) + ", without having acquired it in between" + (model_.extends == Base::real_time ? ": " + reason(last, op) : "") + "."};
       }
     }

@@ -21,10 +21,10 @@ std::optional<Story> ObjectTeller::from_nowhere() const {
       if (history_.values().find(seen, id) && !puts_of(op, id).empty()) continue;
       const std::optional<OpId> failed = history_.values().find(seen, id) ? failed_writer_of(history_, history_.key(op), id) : std::nullopt;
       if (failed) {
-        return Story{.anomaly = Anomaly::aborted_read, .sentence = event(op) + ", but only " + words_.full(*failed) + " " + put_word() + " " + text(seen) + ", and that failed."};
+        return Story{.anomaly = Anomaly::aborted_read, .explanation = event(op) + ", but only " + words_.full(*failed) + " " + put_word() + " " + text(seen) + ", and that failed."};
       }
       const bool alone = kind(op) != Kind::read;
-      return Story{.anomaly = Anomaly::thin_air_read, .sentence = deed(op) + (alone ? ", which nobody had " : ", but nobody had ") + put_word() + (alone ? "" : " " + text(seen)) + " (" + number(op) + ")."};
+      return Story{.anomaly = Anomaly::thin_air_read, .explanation = deed(op) + (alone ? ", which nobody had " : ", but nobody had ") + put_word() + (alone ? "" : " " + text(seen)) + " (" + number(op) + ")."};
     }
   }
   return std::nullopt;
@@ -54,11 +54,11 @@ std::optional<Story> ObjectTeller::found_too_often() const {
       const std::vector<OpId> put = puts_of(op, id);
       const auto times = static_cast<std::size_t>(std::count(read.begin(), read.end(), seen));
       if (history_.object() == Object::set && times > 1) {
-        return Story{.anomaly = Anomaly::duplicate_elements, .sentence = event(op) + ", with " + text(seen) + " in it " + std::to_string(times) + " times, but a set holds a value once."};
+        return Story{.anomaly = Anomaly::duplicate_elements, .explanation = event(op) + ", with " + text(seen) + " in it " + std::to_string(times) + " times, but a set holds a value once."};
       }
       if (times <= put.size()) continue;
       return Story{.anomaly = Anomaly::duplicate_elements,
-                   .sentence = event(op) + ", with " + text(seen) + " in it " + std::to_string(times) + " times, but it was appended only " +
+                   .explanation = event(op) + ", with " + text(seen) + " in it " + std::to_string(times) + " times, but it was appended only " +
                                (put.size() == 1 ? "once: " : std::to_string(put.size()) + " times: ") + names(put) + "."};
     }
   }

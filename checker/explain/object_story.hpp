@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "checker/explain/story.hpp"
 #include "checker/explain/words.hpp"
 #include "checker/history/history.hpp"
 #include "checker/limits.hpp"
@@ -12,15 +13,6 @@
 #include "checker/verdict.hpp"
 
 namespace clio {
-
-/// What went wrong, in words.
-struct Story {
-  Anomaly anomaly{};
-  std::string sentence;            ///< how that follows
-  std::string headline = {};       ///< "12 came out of the queue before 11, which went in first"; empty where the sentence says it as plainly
-  std::vector<Edge> cycle = {};  ///< where an order is to blame
-  std::optional<Phenomenon> phenomenon = {};  ///< over transactions, where the literature has a class for it
-};
 
 /// The usual ways in which a counter, set, queue, stack, list or mutex is violated, looked for in a small violating core; nothing where it is none of
 /// them. Cost: O(operations^2), for lists times their length. Throws LimitReached once `budget` is spent.

@@ -114,8 +114,8 @@ class ObjectTeller {
   /// The history has a before b; the object's answers have b before a.
   [[nodiscard]] Story crossed(Anomaly anomaly, std::string headline, OpId a, OpId b, Relation relation, const std::string& but_because) const {
     return {.anomaly = anomaly,
-            .sentence = contradiction(a, b, reason(a, b), but_because),
-            .headline = std::move(headline),
+            .explanation = std::move(headline) + ".",
+            .proof = contradiction(a, b, reason(a, b), but_because),
             .cycle = {fact(a, b), forced(b, a, relation, but_because)}};
   }
 

@@ -1,6 +1,9 @@
 #pragma once
 
+#include <cstddef>
 #include <string>
+
+#include "checker/history/ids.hpp"
 
 namespace clio {
 
@@ -9,6 +12,15 @@ namespace clio {
   if (text.starts_with("process ")) text.front() = 'P';
   return text;
 }
+
+/// "once", "twice", "3 times".
+[[nodiscard]] std::string how_often(std::size_t count);
+
+/// "1 write", "3 writes". The noun has a regular plural.
+[[nodiscard]] std::string how_many(std::size_t count, const std::string& noun);
+
+/// The time from `begin` to a later `end`, rounded for people: "1.7 ms", "340 us", "12 s". One step of time is 10^exponent seconds.
+[[nodiscard]] std::string rounded_duration(Time begin, Time end, int exponent);
 
 __extension__ using WideSum = __int128;  ///< of a counter's additions
 

@@ -30,16 +30,16 @@ class QueueTeller : public ObjectTeller {
         const auto had = [&](OpId taker) { return words_.process(taker) + " got " + once + ", so it was still there"; };
         const bool same = history_.process(takers[0]) == history_.process(takers[1]);
         return Story{.anomaly = Anomaly::double_success,
-                     .sentence = words_.full(takers[0]) + " came before " + words_.full(takers[1]) + ", because " + had(takers[0]) + "; but " +
+                     .explanation = both(takers[0], takers[1]) + (same ? " " : " both ") + taken_word() + " the only " + text(value(op)) + named_.of_key(op, "from") + (same ? " twice" : "") + ".",
+                     .proof = words_.full(takers[0]) + " came before " + words_.full(takers[1]) + ", because " + had(takers[0]) + "; but " +
                                  words_.brief(takers[1]) + " came before " + words_.brief(takers[0]) + ", because " + words_.process(takers[1]) +
                                  " got the same " + text(value(op)) + ": a contradiction.",
-                     .headline = both(takers[0], takers[1]) + (same ? " " : " both ") + taken_word() + " the only " + text(value(op)) + named_.of_key(op, "from") + (same ? " twice" : ""),
                      .cycle = {forced(takers[0], takers[1], Relation::write_order, had(takers[0])), forced(takers[1], takers[0], Relation::write_order, had(takers[1]))}};
       }
       std::vector<std::string> names;
       for (const OpId taker : takers) names.push_back(words_.full(taker));
       return Story{.anomaly = Anomaly::double_success,
-                   .sentence = listed(names) + " each returned " + text(value(op)) + ", which had been " + put_word() + " only " +
+                   .explanation = listed(names) + " each returned " + text(value(op)) + ", which had been " + put_word() + " only " +
                                (put.size() == 1 ? "once." : std::to_string(put.size()) + " times.")};
     }
     return std::nullopt;

@@ -60,8 +60,8 @@ class SetTeller : public ObjectTeller {
           });
           if (removable) continue;
           const std::string without = text(value(put)) + " is in " + words_.brief(earlier) + " and not in " + words_.brief(later) + ", and nobody can have removed it in between";
-          return Story{.anomaly = Anomaly::non_monotonic_read, .sentence = contradiction(earlier, later, reason(earlier, later), without),
-                       .headline = named_.process(later) + " did not find " + text(value(put)) + named_.of_key(later, "in") + ", though " + whose(earlier, later) + " had found it before and nobody had removed it"};
+          return Story{.anomaly = Anomaly::non_monotonic_read, .explanation = named_.process(later) + " did not find " + text(value(put)) + named_.of_key(later, "in") + ", though " + whose(earlier, later) + " had found it before and nobody had removed it" + ".",
+                       .proof = contradiction(earlier, later, reason(earlier, later), without)};
         }
       }
     }

@@ -109,7 +109,7 @@ class UserObjectTeller : public ObjectTeller {
       for (const Value& answer : right) answers.push_back(text(answer));
       const std::string would = right.size() > kAnswersMax ? object + " would have answered something else"
                                                            : object + " would have answered " + listed(answers, "or");
-      return Story{.anomaly = Anomaly::order_violation, .sentence = event(op) + ", but after the other operations " + would + "."};
+      return Story{.anomaly = Anomaly::order_violation, .explanation = event(op) + ", but after the other operations " + would + "."};
     }
     return std::nullopt;
   }

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "checker/explain/describe.hpp"
+#include "checker/explain/phrases.hpp"
 #include "checker/explain/small.hpp"
 
 namespace clio {
@@ -18,6 +19,16 @@ Words Words::with_keys() const {
 }
 
 std::string Words::number(OpId op) const { return "op " + std::to_string(index(history_->id_in_file(op))); }
+
+std::string Words::place(OpId op) const { return history_->line(op) == 0 ? "" : " (line " + std::to_string(history_->line(op)) + ")"; }
+
+std::string Words::at_node(OpId op) const { return history_->node(op) == kNoNode ? "" : " at " + describe(history_->node_name(history_->node(op))); }
+
+std::string Words::after(OpId earlier, OpId later) const {
+  const std::optional<int> exponent = history_->header().time_unit.exponent;
+  if (!exponent || !in_real_time_order(*history_, earlier, later)) return "after";
+  return rounded_duration(history_->response(earlier), history_->call(later), *exponent) + " after";
+}
 
 std::string Words::full(OpId op) const { return plain(op) + " (" + number(op) + ")"; }
 

@@ -26,6 +26,13 @@ class Words {
   [[nodiscard]] std::string whose(OpId op, OpId other) const;
   /// "op 5", by its place in the file.
   [[nodiscard]] std::string number(OpId op) const;
+  /// " (line 7)"; empty if the operation has no line in a file.
+  [[nodiscard]] std::string place(OpId op) const;
+  /// " at n1", the replica that answered; empty if the history does not say.
+  [[nodiscard]] std::string at_node(OpId op) const;
+  /// "1.7 ms after": how long after `earlier` had returned `later` was called. Just "after" if the unit of time is unknown, or if the two
+  /// are not in this order in real time.
+  [[nodiscard]] std::string after(OpId earlier, OpId later) const;
   /// "P2 read a from x".
   [[nodiscard]] std::string deed(OpId op) const { return process(op) + " " + did(op); }
   /// What was done, after its process: "wrote a to x", "found no value".

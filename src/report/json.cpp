@@ -41,6 +41,10 @@ OrderedJson violation_json(const Judgement& judgement, const Counterexample& cou
   for (const Edge& edge : counterexample.cycle) json["cycle"].push_back(edge_json(judgement, edge));
   if (!counterexample.degraded.empty()) json["degraded"] = counterexample.degraded;
   if (counterexample.cause) json["cause"] = *counterexample.cause;
+  if (counterexample.blamed != kNoOp) json["blamed"] = index(judgement.in_file(counterexample.blamed));
+  if (!counterexample.shown.empty()) json["shown"] = ids(judgement, counterexample.shown);
+  if (!counterexample.remarks.empty()) json["remarks"] = counterexample.remarks;
+  if (!counterexample.proof.empty()) json["proof"] = counterexample.proof;
   return json;
 }
 

@@ -58,7 +58,7 @@ TEST(ObjectStories, NumberOperationsAsTheirFileDoes) {
     Budget budget({});
     const std::optional<Story> story = story_of_object(part.history, kLinearizable, all, Words(part.history, all), budget);
     ASSERT_TRUE(story) << picture;
-    EXPECT_NE(story->sentence.find(words), std::string::npos) << story->sentence;
+    EXPECT_NE((story->explanation + story->proof).find(words), std::string::npos) << (story->explanation + story->proof);
   }
 }
 

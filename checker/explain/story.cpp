@@ -1,0 +1,34 @@
+#include "checker/explain/story.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "checker/explain/phrases.hpp"
+#include "checker/explain/small.hpp"
+
+namespace clio {
+
+void tell(const History& history, Story story, Counterexample& counterexample) {
+  std::vector<OpId>& shown = story.shown;
+  if (shown.empty() && counterexample.operations.size() <= kShownOperationsMax) shown = counterexample.operations;
+  if (shown.empty()) {
+    for (const Edge& edge : story.cycle) shown.insert(shown.end(), {edge.from, edge.to});
+  }
+  if (story.blamed != kNoOp) shown.push_back(story.blamed);
+  std::sort(shown.begin(), shown.end());
+  shown.erase(std::unique(shown.begin(), shown.end()), shown.end());
+  if (story.blamed == kNoOp && !shown.empty()) {
+    story.blamed = *std::max_element(shown.begin(), shown.end(), [&](OpId a, OpId b) { return earlier_in_program(history, a, b); });
+  }
+  for (std::string& remark : story.remarks) remark = with_capital(std::move(remark));
+  counterexample.anomaly = story.anomaly;
+  counterexample.phenomenon = story.phenomenon;
+  counterexample.explanation = with_capital(std::move(story.explanation));
+  counterexample.proof = with_capital(std::move(story.proof));
+  counterexample.cycle = std::move(story.cycle);
+  counterexample.blamed = story.blamed;
+  counterexample.shown = std::move(shown);
+  counterexample.remarks = std::move(story.remarks);
+}
+
+}  // namespace clio
