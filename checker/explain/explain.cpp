@@ -29,7 +29,7 @@ namespace clio {
 namespace {
 
 constexpr std::size_t kToldMax = 192;   // operations that are looked at together
-constexpr std::size_t kSummedMax = 5000;  // of a counter, a list or a set, whose readings are looked at one by one
+constexpr std::chrono::nanoseconds kTellingTime = std::chrono::seconds(1);  // also where shrinking has used up the time
 constexpr std::size_t kListedMax = 12;  // operations that a sentence names one by one
 constexpr std::uint64_t kValidatingStepsMax = 2'000'000;
 constexpr std::chrono::nanoseconds kValidatingTimeMin = std::chrono::milliseconds(100);  // also where shrinking has used up the time
@@ -56,16 +56,6 @@ std::string no_order(const Model& model, std::size_t operations) {
   return "No order " + which + whose + keeping + " gives all the recorded answers";
 }
 
-void tell_plainly(const Model& model, const Words& words, Counterexample& counterexample) {
-  std::string text = no_order(model, counterexample.operations.size());
-  if (counterexample.operations.size() <= kListedMax) {
-    std::vector<std::string> names;
-    for (const OpId op : counterexample.operations) names.push_back(words.full(op));
-    text += ": " + listed(names);
-  }
-  counterexample.explanation = text + ".";
-}
-
 std::string why_undecided(Budget& budget) {
   if (!budget.spent()) return "too many operations to try every case";
   return budget.time_left() == std::chrono::nanoseconds(0) ? "the time for explaining was over" : budget.reason();
@@ -89,33 +79,27 @@ void confirm(const History& history, const History& judged, const Model& model, 
 }
 
 void find_story(const History& history, const Model& model, Counterexample& counterexample, const Decide& decide, Budget& budget) {
-  const bool shown_whole = history.object() == Object::counter || ((history.object() == Object::list || history.object() == Object::set) && !judged_over_transactions(model, history));
-  const std::size_t told_max = shown_whole ? kSummedMax : kToldMax;
-  if (counterexample.operations.size() > told_max || budget.spent_now()) {
-    counterexample.anomaly = history.object() == Object::register_ ? Anomaly::other_cycle : Anomaly::order_violation;
-    counterexample.explanation = no_order(model, counterexample.operations.size()) + ".";
-    degrade(counterexample, counterexample.operations.size() > told_max ? "no cycle: too many operations" : "no cycle: " + budget.reason());
-    return;
-  }
-  const Words words(history, counterexample.operations);
   const Object object = history.object();
   const bool transactions = judged_over_transactions(model, history);
   const bool versions = object == Object::register_ || (transactions && (object == Object::list || object == Object::set));
+  const std::vector<OpId>& operations = counterexample.operations;
   std::optional<Story> story;
-  if (versions) story = story_of_versions(history, model, counterexample.operations, decide, budget);
-  try {
-    if (!versions && !transactions) story = story_of_object(history, model, counterexample.operations, words, budget);
-  } catch (const LimitReached&) {
-    degrade(counterexample, "no cycle: " + budget.reason());
+  if (versions && operations.size() > kToldMax) {
+    degrade(counterexample, "no cycle: too many operations");
+  } else if (versions) {
+    if (!budget.spent_now()) story = story_of_versions(history, model, operations, decide, budget);
+    if (!story && budget.spent_now()) degrade(counterexample, "no cycle: " + budget.reason());
+  } else if (!transactions) {
+    Budget own(budget.limits(), kTellingTime);
+    try {
+      story = story_of_object(history, model, operations, Words(history, operations), own);
+    } catch (const LimitReached&) {
+      story.reset();
+    }
   }
-  if (story) {
-    if (!history.transactional() && model.unit != Unit::transaction) story->phenomenon.reset();
-    tell(history, std::move(*story), counterexample);
-  } else {
-    if (!versions) counterexample.anomaly = Anomaly::order_violation;
-    tell_plainly(model, words, counterexample);
-    if (versions && budget.spent_now()) degrade(counterexample, "no cycle: " + budget.reason());
-  }
+  if (!story) story = Story{.anomaly = object == Object::register_ ? Anomaly::other_cycle : Anomaly::order_violation, .explanation = no_order(model, operations.size()) + "."};
+  if (!history.transactional() && model.unit != Unit::transaction) story->phenomenon.reset();
+  tell(history, std::move(*story), counterexample);
 }
 
 /// A large core of a user's object with no reads but `first_wrong` and the last few before it, if that still violates the model. Its changes
@@ -185,7 +169,9 @@ Counterexample explain(const History& history, const Model& model, std::span<con
     counterexample.degraded = std::move(shrunk.degraded);
     find_story(told, model, counterexample, decide, budget);
     if (weaker) counterexample.proof += remark_on_cas(history, *weaker, counterexample.operations);
-    if (weaker && history.object() == Object::set) counterexample.explanation += remark_on_elements(history, *weaker, counterexample.operations);
+    if (weaker && history.object() == Object::set) {
+      if (std::string remark = remark_on_elements(history, *weaker, counterexample.operations); !remark.empty()) counterexample.remarks.push_back(std::move(remark));
+    }
     point_to(first_wrong, history, model, counterexample);
     counterexample.explanation = with_capital(std::move(counterexample.explanation));
     confirm(told, judged, model, counterexample, budget);

@@ -146,7 +146,7 @@ std::string remark_on_elements(const History& history, const History& projected,
     return projected.kind(op) == Kind::read && projected.status(op) == Status::ok &&
            shown_by(projected, op).size() < shown_by(history, op).size();
   };
-  return std::any_of(operations.begin(), operations.end(), shortened) ? " (Reads are shown without the elements that do not matter.)" : "";
+  return std::any_of(operations.begin(), operations.end(), shortened) ? "Reads are shown without the elements that do not matter." : "";
 }
 
 }  // namespace clio
