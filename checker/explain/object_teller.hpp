@@ -83,8 +83,10 @@ class ObjectTeller {
   [[nodiscard]] std::string text(const Value& shown) const { return words_.text(shown); }
   [[nodiscard]] std::string text(ValueId id) const { return words_.text(id); }
   [[nodiscard]] std::string number(OpId op) const { return words_.number(op); }
-  /// "P1 enqueued 1 (op 0)".
-  [[nodiscard]] std::string event(OpId op) const { return deed(op) + " (" + number(op) + ")"; }
+  [[nodiscard]] std::string place(OpId op) const { return words_.place(op); }
+  [[nodiscard]] std::string at_node(OpId op) const { return words_.at_node(op); }
+  /// "P1 enqueued 1 at n1 (line 7)".
+  [[nodiscard]] std::string event(OpId op) const { return deed(op) + at_node(op) + place(op); }
   [[nodiscard]] std::string deed(OpId op) const { return words_.deed(op); }
   [[nodiscard]] std::string whose(OpId op, OpId other) const { return words_.whose(op, other); }
   /// "P1 and P2"; "P1" where it is one.
