@@ -98,9 +98,7 @@ class ObjectTeller {
   [[nodiscard]] std::string taken_word() const { return history_.object() == Object::queue ? "dequeued" : "popped"; }
   /// Why a is before b.
   [[nodiscard]] std::string reason(OpId a, OpId b) const {
-    if (model_.extends == Base::real_time) {
-      return words_.brief(a) + " returned at " + Words::at(history_.response(a)) + ", before " + words_.brief(b) + " was called at " + Words::at(history_.call(b));
-    }
+    if (model_.extends == Base::real_time) return words_.returned_before(a, b);
     return words_.process(a) + " " + words_.did(a) + " before it " + words_.did(b);
   }
   [[nodiscard]] std::string contradiction(OpId a, OpId b, const std::string& because, const std::string& but_because) const {

@@ -7,8 +7,30 @@
 #include "checker/explain/small.hpp"
 
 namespace clio {
+namespace {
+
+/// Whether the file starts with a line that holds one operation after another. Those of one transaction or request do not count.
+bool has_crowded_lines(const History& history) {
+  constexpr std::size_t kSampled = 64;
+  for (std::size_t i = 1; i < std::min(history.size(), kSampled); ++i) {
+    const OpId a = id_at<OpId>(i - 1), b = id_at<OpId>(i);
+    const bool together = history.transaction(a) == history.transaction(b) || (history.timed() && history.call(a) == history.call(b));
+    if (history.line(a) == history.line(b) && !together) return true;
+  }
+  return false;
+}
+
+/// "1.7 ms " from the response of `earlier` to the call of `later`. Empty if that is not known.
+std::string gap_between(const History& history, OpId earlier, OpId later) {
+  const std::optional<int> exponent = history.header().time_unit.exponent;
+  if (!exponent || !history.header().order_for_times.empty() || !in_real_time_order(history, earlier, later)) return {};
+  return rounded_duration(history.response(earlier), history.call(later), *exponent) + " ";
+}
+
+}  // namespace
 
 Words::Words(const History& history, std::span<const OpId> operations) : history_(&history), operations_(operations.begin(), operations.end()), shown_(history, operations) {
+  crowded_lines_ = has_crowded_lines(history);
   for (const OpId op : operations_) several_keys_ = several_keys_ || history.key(op) != history.key(operations_.front());
 }
 
@@ -20,14 +42,29 @@ Words Words::with_keys() const {
 
 std::string Words::number(OpId op) const { return "op " + std::to_string(index(history_->id_in_file(op))); }
 
-std::string Words::place(OpId op) const { return history_->line(op) == 0 ? "" : " (line " + std::to_string(history_->line(op)) + ")"; }
+std::string Words::place(OpId op) const {
+  return history_->line(op) == 0 || crowded_lines_ ? "" : " (line " + std::to_string(history_->line(op)) + ")";
+}
 
-std::string Words::at_node(OpId op) const { return history_->node(op) == kNoNode ? "" : " at " + describe(history_->node_name(history_->node(op))); }
+std::string Words::node(OpId op) const {
+  if (history_->node(op) == kNoNode) return {};
+  const Value& name = history_->node_name(history_->node(op));
+  return (name.as_string() ? "" : "node ") + describe(name);
+}
 
-std::string Words::after(OpId earlier, OpId later) const {
-  const std::optional<int> exponent = history_->header().time_unit.exponent;
-  if (!exponent || !in_real_time_order(*history_, earlier, later)) return "after";
-  return rounded_duration(history_->response(earlier), history_->call(later), *exponent) + " after";
+std::string Words::at_node(OpId op) const { return history_->node(op) == kNoNode ? "" : " at " + node(op); }
+
+std::string Words::after(OpId earlier, OpId later) const { return gap_between(*history_, earlier, later) + "after"; }
+
+std::string Words::before(OpId earlier, OpId later) const { return gap_between(*history_, earlier, later) + "before"; }
+
+std::string Words::returned_before(OpId earlier, const std::string& earlier_name, OpId later, const std::string& later_name) const {
+  const Header& header = history_->header();
+  if (header.time_unit.exponent || !header.order_for_times.empty())
+    return earlier_name + " returned " + before(earlier, later) + " " + later_name + " was called";
+  const std::string margin = header.clock_uncertainty == 0 ? "" : " (give or take " + std::to_string(header.clock_uncertainty) + ")";
+  return earlier_name + " returned at t=" + std::to_string(history_->response(earlier)) + margin + ", before " + later_name +
+         " was called at t=" + std::to_string(history_->call(later));
 }
 
 std::string Words::full(OpId op) const { return plain(op) + " (" + number(op) + ")"; }
@@ -58,7 +95,14 @@ std::string Words::text(const Value& value) const { return whole_text(shown_(val
 
 std::string Words::of_key(OpId op, std::string_view preposition) const {
   if (!several_keys_) return {};
-  return (preposition.empty() ? "" : " " + std::string(preposition)) + " " + text(history_->key_name(history_->key(op)));
+  return (preposition.empty() ? "" : " " + std::string(preposition)) + " " + key(op);
+}
+
+std::string Words::key(OpId op) const {
+  const Value& name = history_->key_name(history_->key(op));
+  if (name.is_null()) return "the key";
+  const std::string shown = text(name);
+  return (shown.find_first_of("-0123456789") == 0 || shown.find_first_not_of("\"0123456789") == std::string::npos ? "key " : "") + shown;
 }
 
 std::string Words::written(OpId write) const { return text(history_->kind(write) == Kind::erase ? kNull : history_->value(write)); }
@@ -73,7 +117,7 @@ std::string Words::answer(OpId reading, bool initial) const {
 std::string Words::observed(OpId reading, bool initial) const {
   if (history_->kind(reading) != Kind::cas) return (answer(reading, initial) == "no value" ? "found " : "read ") + answer(reading, initial);
   if (is_failed_cas(*history_, reading)) return "found " + answer(reading, initial);
-  return "replaced " + answer(reading, initial) + " by " + text(history_->value(reading));
+  return "replaced " + answer(reading, initial) + " with " + text(history_->value(reading));
 }
 
 std::string Words::met(OpId reading, bool initial) const {
@@ -88,14 +132,14 @@ std::string Words::phrase(OpId op, bool past) const {
   switch (kind) {
     case Kind::read:
       if (history_->object() == Object::register_ && history_->value(op) == kNull && history_->initial(history_->key(op)) == kNull) {
-        return verb("found", "found") + " no value" + of_key(op, "at");
+        return verb("found", "found") + " no value" + of_key(op, "in");
       }
       return verb("read", "read") + " " + given + of_key(op, "from");
     case Kind::write: return verb("wrote", "written") + " " + given + of_key(op, "to");
-    case Kind::erase: return verb("deleted", "deleted") + " " + (several_keys_ ? text(history_->key_name(history_->key(op))) : "the value");
+    case Kind::erase: return verb("deleted", "deleted") + " " + (several_keys_ ? key(op) : "the value");
     case Kind::cas:
-      if (is_failed_cas(*history_, op)) return verb("found", "found") + " something other than " + text(history_->expected(op)) + of_key(op, "at");
-      return verb("replaced", "replaced") + " " + text(history_->expected(op)) + " by " + given + of_key(op, "at");
+      if (is_failed_cas(*history_, op)) return verb("found", "found") + " something other than " + text(history_->expected(op)) + of_key(op, "in");
+      return verb("replaced", "replaced") + " " + text(history_->expected(op)) + " with " + given + of_key(op, "in");
     case Kind::add: return verb("added", "added") + " " + given + of_key(op, "to");
     case Kind::remove: return verb("removed", "removed") + " " + given + of_key(op, "from");
     case Kind::contains: return verb("found", "found") + " " + given + (history_->success(op) ? " present" : " absent") + of_key(op, "in");

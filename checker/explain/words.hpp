@@ -26,13 +26,22 @@ class Words {
   [[nodiscard]] std::string whose(OpId op, OpId other) const;
   /// "op 5", by its place in the file.
   [[nodiscard]] std::string number(OpId op) const;
-  /// " (line 7)"; empty if the operation has no line in a file.
+  /// " (line 7)". Empty if the operation has no line, or if the file puts many operations on a line, as lecture notation does.
   [[nodiscard]] std::string place(OpId op) const;
+  /// "n1" or "node 1", the replica that answered; empty if the history does not say.
+  [[nodiscard]] std::string node(OpId op) const;
   /// " at n1", the replica that answered; empty if the history does not say.
   [[nodiscard]] std::string at_node(OpId op) const;
   /// "1.7 ms after": how long after `earlier` had returned `later` was called. Just "after" if the unit of time is unknown, or if the two
   /// are not in this order in real time.
   [[nodiscard]] std::string after(OpId earlier, OpId later) const;
+  /// "1.7 ms before", likewise.
+  [[nodiscard]] std::string before(OpId earlier, OpId later) const;
+  /// "P1 W(x)a returned 1.7 ms before P2 R(x)- was called", for proofs. Gives the two time stamps if their unit is unknown, and no
+  /// numbers if the times are only the order of events. Precondition: the two are in this order in real time.
+  [[nodiscard]] std::string returned_before(OpId earlier, OpId later) const { return returned_before(earlier, brief(earlier), later, brief(later)); }
+  /// The same with other names for the two.
+  [[nodiscard]] std::string returned_before(OpId earlier, const std::string& earlier_name, OpId later, const std::string& later_name) const;
   /// "P2 read a from x".
   [[nodiscard]] std::string deed(OpId op) const { return process(op) + " " + did(op); }
   /// What was done, after its process: "wrote a to x", "found no value".
@@ -41,7 +50,7 @@ class Words {
   [[nodiscard]] std::string had_done(OpId op) const;
   /// What a reading event returned: "a", "no value", "the initial 0".
   [[nodiscard]] std::string answer(OpId reading, bool initial) const;
-  /// "read a", "replaced a by b", of a reading event.
+  /// "read a", "replaced a with b", of a reading event.
   [[nodiscard]] std::string observed(OpId reading, bool initial) const;
   /// "read a", "found a", of a reading event, without what it put in its place.
   [[nodiscard]] std::string met(OpId reading, bool initial) const;
@@ -49,8 +58,8 @@ class Words {
   [[nodiscard]] std::string written(OpId write) const;
   /// " to x", " of x", ...: empty where all operations are on one key.
   [[nodiscard]] std::string of_key(OpId op, std::string_view preposition) const;
-  /// "x", or "the key".
-  [[nodiscard]] std::string key(OpId op) const { return several_keys_ ? text(history_->key_name(history_->key(op))) : "the key"; }
+  /// "x", "key 3", or "the key" if it has no name.
+  [[nodiscard]] std::string key(OpId op) const;
   /// How a value gets in: "written", "appended", "enqueued".
   [[nodiscard]] std::string_view put() const;
   /// "a", "[1,2]": shortened where it is long, so that it differs from the other values of these operations.
@@ -68,6 +77,7 @@ class Words {
   std::vector<OpId> operations_;
   ShortValues shown_;
   bool several_keys_ = false;
+  bool crowded_lines_ = false;  // a line of the file holds a sequence of operations
 };
 
 }  // namespace clio
