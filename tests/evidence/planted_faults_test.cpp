@@ -1,0 +1,144 @@
+// Explanations must find a known fault among repeated values, timeouts and failed updates: its name, and the operation at fault.
+//
+// CLIO_RANDOM sets the number of histories and CLIO_SEED picks other ones. If CLIO_PLANTED_FOLDER names a folder, every history with a
+// wrong explanation is written there, instead of being printed.
+
+#include "tests/evidence/planted_faults.hpp"
+
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <cstdlib>
+#include <filesystem>
+#include <fstream>
+#include <iostream>
+#include <map>
+#include <sstream>
+
+#include "adapters/formats/native/native.hpp"
+#include "checker/check.hpp"
+#include "tests/evidence/random_evidence.hpp"
+
+namespace clio::test {
+namespace {
+
+struct PlantedCase {
+  const char* name;
+  FaultyStore store;
+  Anomaly anomaly;
+};
+
+std::ostream& operator<<(std::ostream& out, const PlantedCase& planted) { return out << planted.name; }
+
+const PlantedCase kPlantedCases[] = {
+    {"StaleReadOfRegister", {StoreFault::stale_read, Object::register_}, Anomaly::stale_read},
+    {"StaleReadOfCasRegister", {StoreFault::stale_read, Object::register_, true}, Anomaly::stale_read},
+    {"StaleReadOfList", {StoreFault::stale_read, Object::list}, Anomaly::stale_read},
+    {"StaleReadOfText", {StoreFault::stale_read, Object::text}, Anomaly::stale_read},
+    {"StaleReadOfSet", {StoreFault::stale_read, Object::set}, Anomaly::stale_read},
+    {"LostWriteOfRegister", {StoreFault::lost_write, Object::register_}, Anomaly::lost_write},
+    {"LostWriteOfCasRegister", {StoreFault::lost_write, Object::register_, true}, Anomaly::lost_write},
+    {"LostWriteOfList", {StoreFault::lost_write, Object::list}, Anomaly::lost_write},
+    {"LostWriteOfText", {StoreFault::lost_write, Object::text}, Anomaly::lost_write},
+    {"LostWriteOfSet", {StoreFault::lost_write, Object::set}, Anomaly::lost_write},
+    {"DoubledAppendOfList", {StoreFault::doubled_append, Object::list}, Anomaly::duplicate_elements},
+    {"DoubledAppendOfText", {StoreFault::doubled_append, Object::text}, Anomaly::duplicate_elements},
+    {"DirtyReadOfRegister", {StoreFault::dirty_read, Object::register_}, Anomaly::aborted_read},
+    {"DirtyReadOfCasRegister", {StoreFault::dirty_read, Object::register_, true}, Anomaly::aborted_read},
+    {"DirtyReadOfList", {StoreFault::dirty_read, Object::list}, Anomaly::aborted_read},
+    {"DirtyReadOfText", {StoreFault::dirty_read, Object::text}, Anomaly::aborted_read},
+    {"DirtyReadOfSet", {StoreFault::dirty_read, Object::set}, Anomaly::aborted_read},
+};
+
+bool is_among(OpId op, const std::vector<OpId>& operations) {
+  return std::find(operations.begin(), operations.end(), op) != operations.end();
+}
+
+bool blames_the_culprit(const Counterexample& told, const FaultyHistory& faulty) {
+  return is_among(told.blamed, faulty.culprits) && (faulty.doubled == kNoOp || is_among(faulty.doubled, told.shown));
+}
+
+class PlantedFaults : public testing::TestWithParam<PlantedCase> {
+ protected:
+  /// The next violated history that no other fault gives.
+  FaultyHistory next_history() {
+    while (true) {
+      std::optional<FaultyHistory> faulty = faulty_history(GetParam().store, ++seed_);
+      if (faulty && !faulty->ambiguous) return *std::move(faulty);
+      if (faulty) ++ambiguous_;
+    }
+  }
+
+  /// Notes a wrong explanation of the latest history.
+  void note_mistake(const FaultyHistory& faulty, const Verdict& verdict) {
+    const Counterexample& told = *verdict.counterexample;
+    const auto place = [&](OpId op) { return op == kNoOp ? std::string("nothing") : "line " + std::to_string(faulty.history.line(op)); };
+    ++mistakes_[std::string(name_of(told.anomaly)) + (blames_the_culprit(told, faulty) ? "" : " with another operation")];
+    const bool first = details_.empty();
+    if (++mistake_count_ <= 5) {
+      details_ += "seed " + std::to_string(seed_) + ": planted at " + place(faulty.culprits.front()) +
+                  (faulty.doubled == kNoOp ? "" : " (the append is at " + place(faulty.doubled) + ")") + ", but " +
+                  std::string(verdict.model->id) + " has " + name_of(told) + " and blames " + place(told.blamed) + ": " +
+                  told.explanation.substr(0, 300) + "\n";
+    }
+    std::ostringstream lines;
+    EXPECT_TRUE(write_native(faulty.history, lines).empty());
+    if (const char* folder = std::getenv("CLIO_PLANTED_FOLDER")) {
+      std::filesystem::create_directories(folder);
+      std::ofstream(std::string(folder) + "/" + GetParam().name + "_" + std::to_string(seed_) + ".jsonl") << lines.str();
+    } else if (first) {
+      first_history_ = "The history of seed " + std::to_string(seed_) + ":\n" + lines.str();
+    }
+  }
+
+  /// Prints the rate, and fails below 95 of 100.
+  void expect_few_mistakes(const std::string& how, std::size_t count) const {
+    std::cout << GetParam() << ", " << how << ": " << count - mistake_count_ << " of " << count << " right (" << ambiguous_
+              << " ambiguous ones skipped)";
+    for (const auto& [mistake, times] : mistakes_) std::cout << "; " << times << " " << mistake;
+    std::cout << '\n';
+    EXPECT_LE(100 * mistake_count_, 5 * count) << details_ << first_history_;
+  }
+
+ private:
+  std::uint64_t seed_ = random_seed(0);
+  std::size_t ambiguous_ = 0, mistake_count_ = 0;
+  std::map<std::string, std::size_t> mistakes_;  // how often each was made
+  std::string details_, first_history_;
+};
+
+TEST_P(PlantedFaults, AreNamedAndBlamedUnderLinearizable) {
+  const std::size_t count = random_count(100);
+  for (std::size_t i = 0; i < count; ++i) {
+    const FaultyHistory faulty = next_history();
+    const Verdict verdict = check(faulty.history, kLinearizable);
+    ASSERT_TRUE(verdict.counterexample);
+    if (verdict.counterexample->anomaly != GetParam().anomaly || !blames_the_culprit(*verdict.counterexample, faulty))
+      note_mistake(faulty, verdict);
+  }
+  expect_few_mistakes("linearizable", count);
+}
+
+/// A weaker model has its own name for the anomaly, such as a missed own write, so only the operation counts.
+/// Classifying a list can take seconds and the limits make the rate depend on the machine, so this runs only on request.
+TEST_P(PlantedFaults, AreBlamedByTheWeakestViolatedModel) {
+  if (std::getenv("CLIO_PLANTED_CLASSIFIED") == nullptr) GTEST_SKIP() << "set CLIO_PLANTED_CLASSIFIED to measure this";
+  const Limits limits{.search_time = std::chrono::milliseconds(50), .explain_time = std::chrono::seconds(1)};
+  const std::size_t count = random_count(20);
+  for (std::size_t i = 0; i < count; ++i) {
+    const FaultyHistory faulty = next_history();
+    const std::vector<Verdict> verdicts = classify(faulty.history, {.limits = limits});
+    const std::vector<const Model*> weakest = weakest_violated(faulty.history, verdicts);
+    ASSERT_FALSE(weakest.empty());
+    const Verdict& verdict =
+        *std::find_if(verdicts.begin(), verdicts.end(), [&](const Verdict& it) { return it.model == weakest.front(); });
+    ASSERT_TRUE(verdict.counterexample);
+    if (!blames_the_culprit(*verdict.counterexample, faulty)) note_mistake(faulty, verdict);
+  }
+  expect_few_mistakes("classified", count);
+}
+
+INSTANTIATE_TEST_SUITE_P(All, PlantedFaults, testing::ValuesIn(kPlantedCases), testing::PrintToStringParamName());
+
+}  // namespace
+}  // namespace clio::test
