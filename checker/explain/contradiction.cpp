@@ -134,4 +134,17 @@ std::optional<Contradiction> find_contradiction(const Core& core, Budget& budget
   return Cases(core, budget).refute_all();
 }
 
+std::optional<Contradiction> likeliest_contradiction(const Core& core, Budget& budget) {
+  const transactional::Accesses& accesses = core.accesses();
+  if (!accesses.inconsistencies().empty()) return std::nullopt;
+  const Likelihood likelihood(accesses.relations());
+  Core::Sources sources = core.no_choice();
+  for (std::size_t i = 0; i < sources.size(); ++i) {
+    if (accesses.external_read(i).source == kOpen) sources[i] = accesses.best(accesses.external_read(i), likelihood);
+  }
+  std::optional<Contradiction> found = refute(Case(core, sources), budget);
+  if (found) found->sources = std::move(sources);
+  return found;
+}
+
 }  // namespace clio

@@ -65,4 +65,7 @@ struct Contradiction {
 /// spent.
 [[nodiscard]] std::optional<Contradiction> find_contradiction(const Core& core, Budget& budget);
 
+/// The contradiction of one case only, that in which every read has its likeliest source (checker/engines/likelihood.hpp).
+[[nodiscard]] std::optional<Contradiction> likeliest_contradiction(const Core& core, Budget& budget);
+
 }  // namespace clio

@@ -13,6 +13,7 @@
 #include "checker/explain/ambiguous_cas.hpp"
 #include "checker/explain/cause.hpp"
 #include "checker/explain/few_elements.hpp"
+#include "checker/explain/likeliest_sources.hpp"
 #include "checker/explain/object_story.hpp"
 #include "checker/explain/phrases.hpp"
 #include "checker/explain/shrink.hpp"
@@ -84,9 +85,7 @@ void find_story(const History& history, const Model& model, Counterexample& coun
   const bool versions = object == Object::register_ || (transactions && (object == Object::list || object == Object::set));
   const std::vector<OpId>& operations = counterexample.operations;
   std::optional<Story> story;
-  if (versions && operations.size() > kToldMax) {
-    degrade(counterexample, "no cycle: too many operations");
-  } else if (versions) {
+  if (versions) {
     if (!budget.spent_now()) story = story_of_versions(history, model, operations, decide, budget);
     if (!story && budget.spent_now()) degrade(counterexample, "no cycle: " + budget.reason());
   } else if (!transactions) {
@@ -163,7 +162,7 @@ Counterexample explain(const History& history, const Model& model, std::span<con
     if (!smaller) smaller = without_other_reads(judged, model, core, first_wrong, decide, budget);
     if (history.object() == Object::set) weaker = with_few_elements(history, model, *smaller, decide, budget);
     const History& told = weaker ? *weaker : history;
-    Shrunk shrunk = shrink(weaker ? *weaker : judged, model, *smaller, decide, budget);
+    Shrunk shrunk = stale_rather_than_future(told, model, shrink(weaker ? *weaker : judged, model, *smaller, decide, budget), decide, budget);
     if (!shrunk.operations.empty()) counterexample.operations = std::move(shrunk.operations);
     counterexample.minimal = shrunk.minimal;
     counterexample.degraded = std::move(shrunk.degraded);

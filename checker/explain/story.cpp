@@ -5,6 +5,7 @@
 
 #include "checker/explain/phrases.hpp"
 #include "checker/explain/small.hpp"
+#include "checker/support/sort_and_unique.hpp"
 
 namespace clio {
 
@@ -15,8 +16,7 @@ void tell(const History& history, Story story, Counterexample& counterexample) {
     for (const Edge& edge : story.cycle) shown.insert(shown.end(), {edge.from, edge.to});
   }
   if (story.blamed != kNoOp) shown.push_back(story.blamed);
-  std::sort(shown.begin(), shown.end());
-  shown.erase(std::unique(shown.begin(), shown.end()), shown.end());
+  sort_and_unique(shown);
   if (story.blamed == kNoOp && !shown.empty()) {
     story.blamed = *std::max_element(shown.begin(), shown.end(), [&](OpId a, OpId b) { return earlier_in_program(history, a, b); });
   }

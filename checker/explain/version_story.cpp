@@ -1,31 +1,230 @@
+// The counterexample gives the proof and the cycle. The sentence is about one case of it, that of the likeliest sources.
+// Tested by tests/evidence/likeliest_story_test.cpp and tests/evidence/transcript_test.cpp.
+
 #include "checker/explain/version_story.hpp"
+
+#include <algorithm>
+#include <utility>
 
 #include "checker/explain/anomaly.hpp"
 #include "checker/explain/contradiction.hpp"
 #include "checker/explain/headline.hpp"
 #include "checker/explain/impossible_read.hpp"
+#include "checker/explain/likeliest_sources.hpp"
+#include "checker/explain/phrases.hpp"
 #include "checker/explain/sentence.hpp"
+#include "checker/explain/small.hpp"
+#include "checker/explain/suspect.hpp"
+#include "checker/judged_as.hpp"
+#include "checker/support/listed.hpp"
+#include "checker/support/sort_and_unique.hpp"
 
 namespace clio {
+namespace {
 
-std::optional<Story> story_of_versions(const History& history, const Model& model, std::span<const OpId> operations, const Decide&,
-                                       Budget& budget) {
+constexpr std::size_t kInCycleMax = 192;  // operations among which a cycle is looked for
+
+/// The latest reading that the contradiction hangs on, and `preferred` if that is one of them. kNoOp if there is none.
+OpId blamed_in(const Case& at, const Contradiction& contradiction, OpId preferred) {
+  const History& history = at.core().history();
+  OpId blamed = kNoOp;
+  bool concluded = false;  // a reading that missed something goes before one that only saw something
+  for (const std::vector<std::size_t>* cycle : {&contradiction.cycle, &contradiction.other}) {
+    for (const std::size_t i : with_reasons(contradiction.links, *cycle)) {
+      const Link& link = contradiction.links[i];
+      if (!link.read) continue;
+      const OpId reading = at.read(*link.read).op;
+      if (reading == preferred) return preferred;
+      if (blamed == kNoOp || (link.concluded() != concluded ? link.concluded() : earlier_in_program(history, blamed, reading))) {
+        blamed = reading, concluded = link.concluded();
+      }
+    }
+  }
+  return blamed;
+}
+
+/// The operations that the contradiction speaks of.
+std::vector<OpId> operations_in(const Case& at, const Contradiction& contradiction) {
+  std::vector<OpId> operations;
+  for (const std::vector<std::size_t>* cycle : {&contradiction.cycle, &contradiction.other}) {
+    for (const std::size_t i : with_reasons(contradiction.links, *cycle)) {
+      const Link& link = contradiction.links[i];
+      operations.insert(operations.end(), {link.op_from, link.op_to, link.read ? at.read(*link.read).op : kNoOp});
+      if (at.operations(link.from).size() == 1) operations.push_back(at.operations(link.from).front());
+    }
+  }
+  std::erase(operations, kNoOp);
+  sort_and_unique(operations);
+  return operations;
+}
+
+/// The story of the one case that the contradiction shows.
+Story story_of_case(const Core& core, Contradiction contradiction, OpId suspect) {
+  const Case at(core, contradiction.sources);
+  const Words words(core.history(), core.operations());
+  Story story{.anomaly = anomaly_of(at, contradiction),
+              .proof = sentence_of(at, contradiction, words),
+              .cycle = edges_of(at, contradiction, words),
+              .phenomenon = contradiction.phenomenon,
+              .blamed = blamed_in(at, contradiction, suspect)};
+  if (contradiction.cases > 1 || core.operations().size() > kShownOperationsMax) story.shown = operations_in(at, contradiction);
+  contradiction.cases = 1;
+  contradiction.others.clear();
+  story.explanation = headline_of(at, contradiction, words.with_keys()) + ".";
+  return story;
+}
+
+/// The story of all cases of the counterexample.
+std::optional<Story> proven_story(const History& history, const Model& model, std::span<const OpId> operations, OpId suspect,
+                                  Budget& budget) {
+  if (operations.size() > kInCycleMax) return std::nullopt;
   const Core core(history, model, operations);
   const Words words(history, operations);
-  if (std::optional<Story> story = story_of_impossible_read(core, words.with_keys())) return story;
+  std::optional<Story> story = story_of_impossible_read(core, words.with_keys());
+  if (!story) {
+    const std::optional<Contradiction> contradiction = find_contradiction(core, budget);
+    if (!contradiction) return std::nullopt;
+    story = story_of_case(core, *contradiction, suspect);
+    // Over transactions the class of the cycle has to hold for every case.
+    const std::optional<Contradiction> likeliest = contradiction->cases > 1 ? likeliest_contradiction(core, budget) : std::nullopt;
+    if (likeliest && likeliest->phenomenon == contradiction->phenomenon) {
+      std::string proof = std::move(story->proof);
+      story = story_of_case(core, *likeliest, suspect);
+      story->proof = std::move(proof);
+      story->shown = operations_in(Case(core, likeliest->sources), *likeliest);
+    }
+    if (contradiction->cases > 1) story->remarks.emplace_back("Other writes of the values that were read fit no better.");
+    if (model.extends == Base::real_time) story->proof += excluded_sources(core, words);
+  }
+  story->proof += remarks_of(history, operations, words);
+  return story;
+}
+
+History with_plain_writes(const History& history, std::span<const OpId> operations) {
+  std::vector<Kind> kinds(history.columns().kind.all().begin(), history.columns().kind.all().end());
+  std::vector<ValueId> expected(history.columns().expected.all().begin(), history.columns().expected.all().end());
+  for (const OpId op : operations) kinds[index(op)] = Kind::write, expected[index(op)] = kNull;
+  return changed_view(history, {.kind = std::move(kinds), .expected = std::move(expected)}, history.header().clock_uncertainty);
+}
+
+/// Tells the violation of a register without transactions, where the operations around the counterexample say more than it does.
+class RegisterTeller {
+ public:
+  RegisterTeller(const History& history, const Model& model, std::span<const OpId> operations, const Decide& decide, Budget& budget)
+      : history_(history),
+        model_(model),
+        operations_(operations),
+        decide_(decide),
+        budget_(budget),
+        sources_(history),
+        suspect_(suspect_in(sources_, model, operations, decide, budget)) {}
+
+  std::optional<Story> story() {
+    std::optional<Story> story = proven_story(history_, model_, operations_, suspect_.reading, budget_);
+    if (suspect_.reading == kNoOp || sources_.source(suspect_.reading) == kNoOp) return story;
+    if (values_repeat()) story = likeliest(std::move(story));
+    if (!story) return std::nullopt;
+    if (suspect_.lost != kNoOp) {
+      tell_of_lost_write(*story);
+    } else if (story->blamed != kNoOp && sources_.relations().reads(story->blamed)) {
+      tell_of_failed_write(*story);
+    }
+    add_remarks(*story);
+    return story;
+  }
+
+ private:
+  [[nodiscard]] bool values_repeat() const {
+    return std::any_of(operations_.begin(), operations_.end(),
+                       [&](OpId op) { return sources_.relations().reads(op) && sources_.count(op) > 1; });
+  }
+
+  std::optional<Story> likeliest(std::optional<Story> proven) {
+    const std::optional<LikeliestViolation> few = likeliest_violation(sources_, model_, operations_, suspect_.reading, decide_, budget_);
+    if (!few || few->operations.size() > kInCycleMax) return proven;
+    const std::optional<History> plainer =
+        few->as_writes.empty() ? std::nullopt : std::optional(with_plain_writes(history_, few->as_writes));
+    const Core core(plainer ? *plainer : history_, model_, few->operations);
+    const std::optional<Contradiction> contradiction = likeliest_contradiction(core, budget_);
+    if (!contradiction) return proven;
+    Story story = story_of_case(core, *contradiction, suspect_.reading);
+    story.shown = few->operations;
+    // Other sources may satisfy the session guarantees, and only real time excludes these.
+    const bool of_session = story.anomaly == Anomaly::read_your_writes_violation || story.anomaly == Anomaly::non_monotonic_read;
+    if (of_session && model_.extends == Base::real_time) story.anomaly = Anomaly::stale_read;
+    story.proof =
+        proven ? std::move(proven->proof) : story.proof + "\nEvery other way to match reads with writes ends in a contradiction too.";
+    const auto in_proof = [&](const Edge& edge) { return std::binary_search(operations_.begin(), operations_.end(), edge.from); };
+    if (!std::all_of(story.cycle.begin(), story.cycle.end(), in_proof))
+      story.cycle = proven ? std::move(proven->cycle) : std::vector<Edge>();
+    return story;
+  }
+
+  void tell_of_lost_write(Story& story) const {
+    story.blamed = suspect_.lost;
+    if (story.anomaly == Anomaly::lost_update && history_.kind(suspect_.lost) == Kind::cas) return;
+    story.anomaly = Anomaly::lost_write;
+    story.shown = suspect_.missed_by;
+    story.shown.push_back(suspect_.lost);
+    if (const OpId older = sources_.source(suspect_.missed_by.front()); older != kInitialValue) story.shown.push_back(older);
+    const Words words = Words(history_, story.shown).with_keys();
+    std::vector<std::string> misses;
+    for (const OpId op : suspect_.missed_by) {
+      misses.push_back(words.process(op) + " " + words.met(op, sources_.source(op) == kInitialValue) + words.at_node(op) + words.place(op));
+    }
+    story.explanation = words.deed(suspect_.lost) + words.at_node(suspect_.lost) + words.place(suspect_.lost) +
+                        ", which was acknowledged but seems lost. Afterwards " + listed(misses) + ".";
+  }
+
+  void tell_of_failed_write(Story& story) const {
+    const OpId reading = story.blamed, failed = sources_.failed_source(reading);
+    if (failed == kNoOp) return;
+    story.anomaly = Anomaly::aborted_read;
+    story.shown = {failed, reading};
+    const Words words = Words(history_, story.shown).with_keys();
+    story.explanation = words.deed(reading) + words.at_node(reading) + words.place(reading) + ". That is the value of a write by " +
+                        words.process(failed) + " that failed" + words.place(failed) + ".";
+  }
+
+  void add_remarks(Story& story) const {
+    const auto shown = [&](OpId op) {
+      return story.shown.empty() || std::find(story.shown.begin(), story.shown.end(), op) != story.shown.end();
+    };
+    const OpId reading = suspect_.lost != kNoOp ? suspect_.missed_by.front() : story.blamed;
+    if (reading != kNoOp && sources_.relations().reads(reading) && !is_failed_cas(history_, reading)) {
+      const std::span<const OpId> writes = sources_.relations().writers(sources_.relations().read_cell(reading));
+      const auto others =
+          static_cast<std::size_t>(std::count_if(writes.begin(), writes.end(), [&](OpId op) { return op != reading && !shown(op); }));
+      if (others > 0) {
+        story.remarks = {
+            (others == 1 ? "The other write of that value fits" : "The " + std::to_string(others) + " other writes of that value fit") +
+            " no better."};
+      }
+    }
+    const auto timed_out = static_cast<std::size_t>(std::count_if(
+        operations_.begin(), operations_.end(), [&](OpId op) { return history_.status(op) == Status::unknown && !shown(op); }));
+    if (timed_out > 0)
+      story.remarks.push_back(how_many(timed_out, "timed-out operation") + (timed_out == 1 ? " does" : " do") + " not help.");
+  }
+
+  const History& history_;
+  const Model& model_;
+  std::span<const OpId> operations_;
+  const Decide& decide_;
+  Budget& budget_;
+  LikeliestSources sources_;
+  Suspect suspect_;
+};
+
+}  // namespace
+
+std::optional<Story> story_of_versions(const History& history, const Model& model, std::span<const OpId> operations, const Decide& decide,
+                                       Budget& budget) {
   budget.phase("looking for the shortest cycle");
-  const std::optional<Contradiction> contradiction = find_contradiction(core, budget);
-  if (!contradiction) return std::nullopt;
-  const Case at(core, contradiction->sources);
-  const std::string headline = headline_of(at, *contradiction, words.with_keys());
-  const std::string chain = sentence_of(at, *contradiction, words);
-  std::string proof = headline.empty() ? std::string() : chain;
-  if (model.extends == Base::real_time) proof += excluded_sources(core, words);
-  return Story{.anomaly = anomaly_of(at, *contradiction),
-               .explanation = headline.empty() ? chain : headline + ".",
-               .proof = proof + remarks_of(history, operations, words),
-               .cycle = edges_of(at, *contradiction, words),
-               .phenomenon = contradiction->phenomenon};
+  if (history.object() != Object::register_ || judged_over_transactions(model, history) || history.transactional()) {
+    return proven_story(history, model, operations, kNoOp, budget);
+  }
+  return RegisterTeller(history, model, operations, decide, budget).story();
 }
 
 }  // namespace clio

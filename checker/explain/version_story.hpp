@@ -8,7 +8,7 @@
 
 namespace clio {
 
-/// Explains a small violating core of an object whose reads have sources: registers, and lists and sets that are judged as transactions.
+/// Explains a violating core of an object whose reads have sources: registers, and lists and sets that are judged as transactions.
 /// Nothing if there are too many cases or the budget is spent.
 [[nodiscard]] std::optional<Story> story_of_versions(const History& history, const Model& model, std::span<const OpId> operations,
                                                      const Decide& decide, Budget& budget);
