@@ -76,6 +76,7 @@ class CheckCommand final : public Command {
     command.add_flag("--json", json_, "One JSON object a line for each history")->group(kOutput);
     command.add_flag("--events", events_, "As --json, and before that a line for each verdict as soon as it is known")->group(kOutput);
     command.add_flag("--no-explain", no_explain_, "Verdicts alone: violations are neither explained nor made small")->group(kOutput);
+    command.add_flag("--proof", proof_, "Also print each step of the reasoning behind a violation")->group(kOutput)->excludes("--no-explain");
     command.add_flag("--witness", witness_, "Also the orders that prove satisfied models")->group(kOutput);
     CLI::Option* picture = command.add_flag("--picture", picture_, "Draw counterexamples with their cycle's arrows, those of many histories too; on a terminal small ones always are")->group(kOutput);
     command.add_flag("--no-picture", no_picture_, "Never draw arrows")->group(kOutput)->excludes(picture);
@@ -112,12 +113,13 @@ class CheckCommand final : public Command {
     std::optional<HtmlReport> html;
     if (page) html.emplace(page->stream());
     text_ = {.palette = colour_.palette(console), .witness = witness_, .width = console.out_is_terminal || picture_ ? std::min<std::size_t>(100, terminal_width(console)) : 100};
-    text_.picture = picture_ || (console.out_is_terminal && !no_picture_);
-    if (!picture_) text_.picture_operations_max = kSmallPicture;
+    text_.arrows = picture_ ? Arrows::always : console.out_is_terminal && !no_picture_ ? Arrows::if_they_fit : Arrows::never;
+    text_.proof = proof_;
+    text_.places = &places_;
 
     const std::size_t histories = join_ ? 1 : inputs.size();
     const bool alone = histories <= 1;
-    in_short_ = !alone && models_.empty() && !picture_ && !no_picture_ && !witness_;
+    in_short_ = !alone && models_.empty() && !picture_ && !no_picture_ && !witness_ && !proof_;
     const unsigned side_by_side = alone ? 1 : limits_.jobs();
     reading.jobs = question.options.limits.jobs = alone ? limits_.jobs() : 1;
     {
@@ -133,7 +135,7 @@ class CheckCommand final : public Command {
           const std::lock_guard lock(printing);
           console.out << event << '\n' << std::flush;
         };
-      } else if (alone && !json_) {
+      } else if (alone && !json_ && question.models.size() != 1) {
         live.emplace(text_, kPatience, [&](const std::string& text) {
           progress.clear();
           console.out << text << std::flush;
@@ -181,7 +183,6 @@ class CheckCommand final : public Command {
  private:
   static constexpr const char* kOutput = "Output";
   static constexpr std::chrono::seconds kPatience{1};  ///< until verdicts are printed one by one
-  static constexpr std::size_t kSmallPicture = 12;  ///< operations, so that a terminal shows it beside the verdicts
 
   [[nodiscard]] std::vector<std::string> files_read(const std::vector<Input>& inputs) const {
     std::vector<std::string> files;
@@ -234,17 +235,17 @@ class CheckCommand final : public Command {
     return merged.outcome;
   }
 
-  [[nodiscard]] Judgement judge_together(std::span<const Input> inputs, const Format* format, const ReadOptions& reading, const Question& question) const {
+  [[nodiscard]] Judgement judge_together(std::span<const Input> inputs, const Format* format, const ReadOptions& reading, const Question& question) {
     std::vector<std::string> paths;
     for (const Input& input : inputs) paths.push_back(input.path);
     JoinOptions options;
     if (!join_processes_.empty()) options.processes = join_processes_ == "shared" ? JoinOptions::Processes::shared : JoinOptions::Processes::per_file;
     if (!join_times_.empty()) options.times = join_times_ == "shared" ? JoinOptions::Times::shared : JoinOptions::Times::none;
-    return judge_joined(paths, format, reading, options, question);
+    return judge_joined(paths, format, reading, options, question, &places_);
   }
 
   /// One history: a file, or with --join several.
-  Judgement judge_input(std::span<const Input> inputs, const Format* format, const ReadOptions& reading, const Question& question) const {
+  Judgement judge_input(std::span<const Input> inputs, const Format* format, const ReadOptions& reading, const Question& question) {
     const auto unreadable = std::find_if(inputs.begin(), inputs.end(), [](const Input& one) { return one.error.has_value(); });
     const Input& input = unreadable == inputs.end() ? inputs.front() : *unreadable;
     Judgement failed;
@@ -271,7 +272,7 @@ class CheckCommand final : public Command {
     ++counts_[static_cast<std::size_t>(exit_status_of(judgement))];
     outcome_ = worse(outcome_, exit_status_of(judgement));
     if (!dot_.empty()) dot_clusters_ += dot_cluster(judgement);
-    if (!junit_.empty()) junit_suites_ += junit_suite(judgement, text_.longer_search);
+    if (!junit_.empty()) junit_suites_ += junit_suite(judgement, text_.longer_search, &places_);
     if (json_) {
       JsonOptions options = json_options_;
       options.witness = witness_;
@@ -347,11 +348,12 @@ class CheckCommand final : public Command {
   bool merge_ = false, join_ = false;
   std::string join_processes_, join_times_;
   JsonOptions json_options_;
-  bool events_ = false, no_explain_ = false;
+  bool events_ = false, no_explain_ = false, proof_ = false;
   bool json_ = false, witness_ = false, picture_ = false, no_picture_ = false;
   std::string report_, trace_, dot_, junit_, certificate_;
 
   TextOptions text_;
+  FilePlaces places_;  ///< with --join
   ExitStatus outcome_ = ExitStatus::holds;
   std::array<std::size_t, 5> counts_{};
   std::size_t reported_ = 0;

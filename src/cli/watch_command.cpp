@@ -86,13 +86,14 @@ class WatchCommand final : public Command {
     command.add_option("--status", status_every_, "Print a status line on standard error this often, also without a terminal")
         ->type_name("SECONDS")
         ->check(number_from(0.001));
+    command.add_flag("--proof", proof_, "Also print each step of the reasoning behind a violation");
     command.add_flag("--json", json_, "One JSON object a line for each event");
     colour_.add(command);
     command.footer(kWatchExamples);
   }
 
   ExitStatus run(Console& console) override {
-    text_ = {.palette = colour_.palette(console)};
+    text_ = {.palette = colour_.palette(console), .proof = proof_};
     watch::Watch watch = begun(console);
     Result<watch::GrowingFile, std::string> file = watch::GrowingFile::open(path_);
     if (!file) throw UsageError(path_ + ": " + file.error());
@@ -319,7 +320,7 @@ class WatchCommand final : public Command {
   std::string path_, object_, checkpoint_;
   std::vector<std::string> models_;
   std::atomic<bool> out_of_time_{false};
-  bool keep_going_ = false, json_ = false;
+  bool keep_going_ = false, proof_ = false, json_ = false;
   std::optional<double> idle_, status_every_;
   std::uint64_t memory_mib_ = 1024;
   double timeout_ = 60;

@@ -12,25 +12,14 @@
 #include "adapters/formats/lecture/notation.hpp"
 #include "adapters/formats/lecture/pieces.hpp"
 #include "checker/explain/describe.hpp"
+#include "checker/history/parts.hpp"
 #include "src/judgement/asynchrony.hpp"
+#include "src/judgement/violations.hpp"
+#include "src/text/fitting.hpp"
 #include "src/text/words.hpp"
 
 namespace clio::draw {
 namespace {
-
-/// At most `columns_max` columns of a text, the last of which is an ellipsis where something is cut off.
-std::string shortened(const std::string& text, std::size_t columns_max) {
-  if (columns(text) <= columns_max) return text;
-  std::size_t end = 0, used = 0;
-  while (end < text.size()) {
-    const lecture::CodePoint next = lecture::code_point_at(text, end);
-    const std::size_t width = columns_of_character(next.value);
-    if (used + width > columns_max - 1) break;
-    used += width;
-    end += next.bytes;
-  }
-  return text.substr(0, end) + "…";
-}
 
 std::string when(const History& history, OpId op) {
   if (!history.timed()) return {};
@@ -48,8 +37,8 @@ std::string about(const History& history, TxnId txn) {
   return text + listed(ids) + in_line(history.line(first)) + when(history, first);
 }
 
-/// `texts` is the history with short values.
-Piece piece_of(const History& history, const History& texts, TxnId txn, bool bracketed) {
+/// `texts` is the history with short values. `own_texts`, by operation, replace lecture notation.
+Piece piece_of(const History& history, const History& texts, TxnId txn, bool bracketed, const std::vector<std::string>& own_texts = {}) {
   const OpId first = history.first_of(txn);
   Piece piece{.process = history.process(first), .transaction = bracketed, .status = history.status(first)};
   std::string whole = bracketed ? "[" : "";
@@ -57,14 +46,14 @@ Piece piece_of(const History& history, const History& texts, TxnId txn, bool bra
   std::size_t at = piece.text.size();
   for (std::size_t i = 0; i < history.length_of(txn); ++i) {
     const OpId op = id_at<OpId>(index(first) + i);
-    const std::string text = printable(lecture::answer_text(texts, op));
+    const std::string text = own_texts.empty() ? printable(lecture::answer_text(texts, op)) : own_texts[index(op)];
     whole += (i == 0 ? "" : " ") + text;
     if (i >= kPartsMax) {  // all of the rest stands behind one ellipsis
       if (i == kPartsMax) piece.text += " …", at += 2;
       piece.parts.push_back({.op = op, .offset = at - 1, .width = 1});
       continue;
     }
-    const std::string shown = shortened(text, kOperationColumnsMax);
+    const std::string shown = own_texts.empty() ? clipped(text, kOperationColumnsMax) : text;
     if (i != 0) piece.text += ' ', ++at;
     piece.parts.push_back({.op = op, .offset = at, .width = columns(shown)});
     piece.text += shown;
@@ -80,7 +69,7 @@ Piece piece_of(const History& history, const History& texts, TxnId txn, bool bra
 }
 
 /// `whole`: nothing smaller was asked for, so the error says how to ask for less.
-Result<Picture, std::string> lanes_and_pieces(const History& history, bool whole = true) {
+Result<Picture, std::string> lanes_and_pieces(const History& history, bool whole = true, const std::vector<std::string>& own_texts = {}) {
   const std::string most = " to draw, and a picture shows ";
   if (history.transaction_count() > kPiecesMax) {
     return Unexpected(counted(history.transaction_count(), history.transactional() ? "transaction" : "operation") + most + std::to_string(kPiecesMax) + " at most" +
@@ -95,14 +84,14 @@ Result<Picture, std::string> lanes_and_pieces(const History& history, bool whole
   Picture picture{.title = printable(history.header().name), .timed = history.timed()};
   for (std::size_t p = 0; p < history.process_count(); ++p) {
     const std::string name = printable(lecture::text_of(clio::shortened(history.process_name(id_at<ProcessId>(p)))));
-    picture.lanes.push_back(shortened(name, kOperationColumnsMax));
+    picture.lanes.push_back(clipped(name, kOperationColumnsMax));
     if (picture.lanes.back() != name) picture.notes.push_back(picture.lanes.back() + " is " + name);
   }
   picture.blocks = lecture::pieces_of(history).blocks;
   const bool everywhere = lecture::brackets_everywhere(history);
   for (std::size_t t = 0; t < history.transaction_count(); ++t) {
     const TxnId txn = id_at<TxnId>(t);
-    picture.pieces.push_back(piece_of(history, texts, txn, everywhere || history.length_of(txn) > 1));
+    picture.pieces.push_back(piece_of(history, texts, txn, everywhere || history.length_of(txn) > 1, own_texts));
     const Piece& piece = picture.pieces.back();
     picture.blocks[t].width = piece.width;
     if (!piece.whole.empty()) picture.notes.push_back(picture.lanes[index(piece.process)] + " " + piece.text + " is " + piece.whole);
@@ -127,6 +116,23 @@ std::pair<std::size_t, std::size_t> place_of(const History& history, OpId op) {
   return {index(txn), index(op) - index(history.first_of(txn))};
 }
 
+/// An operation's id in the drawn history, if it is drawn.
+std::optional<OpId> id_among(const SubHistory& drawn, OpId op) {
+  const auto found = std::lower_bound(drawn.origin.begin(), drawn.origin.end(), op);
+  if (found == drawn.origin.end() || *found != op) return std::nullopt;
+  return id_at<OpId>(static_cast<std::size_t>(found - drawn.origin.begin()));
+}
+
+/// Nothing unless both ends are drawn.
+std::optional<Arrow> arrow_of(const SubHistory& drawn, const Edge& edge) {
+  const std::optional<OpId> from = id_among(drawn, edge.from), to = id_among(drawn, edge.to);
+  if (!from || !to) return std::nullopt;
+  Arrow arrow{.relation = edge.relation, .label = std::string(name_of(edge.relation))};
+  std::tie(arrow.from, arrow.from_part) = place_of(drawn.history, *from);
+  std::tie(arrow.to, arrow.to_part) = place_of(drawn.history, *to);
+  return arrow;
+}
+
 }  // namespace
 
 std::string Step::state_and_snapshot() const {
@@ -137,33 +143,36 @@ std::string Step::state_and_snapshot() const {
 Result<Picture, std::string> picture_of(const History& history) { return lanes_and_pieces(history); }
 
 Result<Picture, std::string> picture_of(const History& history, const Model& model, const Counterexample& counterexample, bool whole) {
-  std::vector<OpId> all(history.size());
-  for (std::size_t i = 0; i < all.size(); ++i) all[i] = id_at<OpId>(i);
-  const Excerpt excerpt = whole ? Excerpt{.operations = std::move(all)} : excerpt_of(history, model, counterexample, kPiecesMax);
-  const SubHistory drawn = sub_history(history, excerpt.operations);
+  const DrawnOperations chosen = drawn_operations(history, model, counterexample, kPiecesMax);
+  const SubHistory drawn = sub_history(history, whole ? all_operations(history) : chosen.operations);
   Result<Picture, std::string> picture = lanes_and_pieces(drawn.history, whole);
   if (!picture) return picture;
   if (whole) {
     for (Piece& piece : picture->pieces) {
       piece.faint = std::none_of(piece.parts.begin(), piece.parts.end(), [&](const Part& part) {
-        return std::binary_search(counterexample.operations.begin(), counterexample.operations.end(), part.op);
+        return std::binary_search(chosen.operations.begin(), chosen.operations.end(), part.op);
       });
     }
   }
-  if (excerpt.updates_left_out > 0) picture->notes.push_back("not drawn: " + counted(excerpt.updates_left_out, "update") + " of the counterexample");
-  picture->caption = model_with_bound(history, model) + " is violated: " + name_of(counterexample);
+  if (!whole && !chosen.left_out.empty()) picture->notes.push_back(chosen.left_out);
+  picture->caption = violation_title(history, model, counterexample);
   picture->sentence = printable(counterexample.explanation);
-  const auto in_picture = [&](OpId op) {
-    const auto found = std::lower_bound(drawn.origin.begin(), drawn.origin.end(), op);
-    return place_of(drawn.history, id_at<OpId>(static_cast<std::size_t>(found - drawn.origin.begin())));
-  };
   const ShortValues shown(history, counterexample.operations);
   for (const Edge& edge : counterexample.cycle) {
-    Arrow arrow{.relation = edge.relation, .label = std::string(name_of(edge.relation))};
-    std::tie(arrow.from, arrow.from_part) = in_picture(edge.from);
-    std::tie(arrow.to, arrow.to_part) = in_picture(edge.to);
+    Arrow arrow = arrow_of(drawn, edge).value();
     arrow.story = printable(describe(history, edge.from, shown) + " before " + describe(history, edge.to, shown) + ", " + describe_relation(history, edge) + (edge.because.empty() ? "" : ": " + edge.because));
     picture->arrows.push_back(std::move(arrow));
+  }
+  return picture;
+}
+
+Result<Picture, std::string> picture_with_texts(const SubHistory& drawn, const std::vector<std::string>& texts, const Counterexample& counterexample) {
+  Result<Picture, std::string> picture = lanes_and_pieces(drawn.history, false, texts);
+  if (!picture) return picture;
+  picture->notes.clear();
+  picture->blamed = id_among(drawn, counterexample.blamed);
+  for (const Edge& edge : counterexample.cycle) {
+    if (std::optional<Arrow> arrow = arrow_of(drawn, edge)) picture->arrows.push_back(std::move(*arrow));
   }
   return picture;
 }

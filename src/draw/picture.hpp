@@ -56,7 +56,7 @@ struct Step {
 /// control characters and of characters that turn the direction of text; nothing else is escaped.
 struct Picture {
   std::string title;                   ///< the history's name; may be empty
-  std::string caption;                 ///< "linearizable is violated: stale-read"; may be empty
+  std::string caption;                 ///< "linearizable is violated: stale read"; may be empty
   std::string sentence;                ///< the counterexample's explanation; may be empty
   std::vector<std::string> lanes;      ///< names of the processes, by ProcessId of the drawn history; of kOperationColumnsMax columns at most
   std::vector<std::string> notes;      ///< what is shortened, each with the whole of it, to stand below the picture
@@ -65,6 +65,7 @@ struct Picture {
   std::vector<Arrow> arrows;           ///< the cycle, in its order
   std::vector<Step> steps;             ///< the witness, in its order
   bool timed = false;                  ///< what stands clear to the left came before in real time; otherwise only lanes have an order
+  std::optional<OpId> blamed = {};     ///< the operation most likely at fault, as in Part::op
 };
 
 inline constexpr std::size_t kOperationColumnsMax = 32;
@@ -76,6 +77,8 @@ inline constexpr std::size_t kLanesMax = 60;
 [[nodiscard]] Result<Picture, std::string> picture_of(const History& history);
 /// The counterexample of a verdict on `history`: its operations and its cycle; with `whole` the history's other operations beside them.
 [[nodiscard]] Result<Picture, std::string> picture_of(const History& history, const Model& model, const Counterexample& counterexample, bool whole = false);
+/// Some operations of a counterexample with the caller's text for each, and the edges of the cycle between them. It has no caption and no notes.
+[[nodiscard]] Result<Picture, std::string> picture_with_texts(const SubHistory& drawn, const std::vector<std::string>& texts, const Counterexample& counterexample);
 /// A satisfied model's witness: the history, the positions in the order, the state after each step. Precondition: verdict.witness is not empty.
 [[nodiscard]] Result<Picture, std::string> picture_of_witness(const History& history, const Verdict& verdict);
 

@@ -14,7 +14,7 @@ namespace clio::draw {
 struct TextForm {
   std::size_t width = 100;     ///< columns: the picture is folded, sentences are broken; 0: neither
   bool ascii = false;          ///< lines of - | + instead of box-drawing characters
-  bool words = true;           ///< caption and sentence too, not only the picture and its list of edges or steps
+  bool sketch = false;         ///< only the lanes and arrows, without caption, sentence and list of edges
   Palette palette = Palette();
 };
 /// Lanes in lecture notation, aligned in terminal columns, with arrows or numbers between them; below, the edges or steps one by one. Ends with a newline.

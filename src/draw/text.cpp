@@ -132,11 +132,23 @@ class BandText {
     for (const Label& label : band_.labels) canvas_.write(label.cell.row, left_ + label.cell.column, label.text, style_of(label.of));
     for (const Label& number : band_.numbers) canvas_.write(number.cell.row, left_ + number.cell.column, number.text, {Tone::strong});
     std::string text;
-    for (std::size_t r = 0; r < band_.rows.size(); ++r) text += canvas_.row(r, form_.palette) + "\n";
+    for (std::size_t r = 0; r < band_.rows.size(); ++r) text += canvas_.row(r, form_.palette) + "\n" + underline(r);
     return text;
   }
 
  private:
+  /// A line of carets below the blamed operation, if that stands in this row and there are others beside it.
+  [[nodiscard]] std::string underline(std::size_t row) const {
+    if (!picture_.arrows.empty() || (picture_.pieces.size() == 1 && picture_.pieces.front().parts.size() == 1)) return {};
+    for (const Stretch& stretch : band_.stretches) {
+      if (stretch.row != row || !stretch.begins) continue;
+      for (const Part& part : picture_.pieces[stretch.piece].parts) {
+        if (part.op == picture_.blamed) return std::string(left_ + stretch.first + part.offset, ' ') + form_.palette.bad(std::string(part.width, '^')) + "\n";
+      }
+    }
+    return {};
+  }
+
   [[nodiscard]] Style style_of(std::size_t arrow) const { return {Tone::arrow, picture_.arrows[arrow].relation}; }
 
   void interval(const Stretch& stretch) {
@@ -204,6 +216,20 @@ std::string notes_text(const Picture& picture, const TextForm& form) {
   return text.empty() ? text : "\n" + text;
 }
 
+/// "(1: real-time, 2: write-order)": the arrows that had no room for the name of their relation.
+std::string unnamed_arrows(const Picture& picture, const Drawing& drawing, const TextForm& form) {
+  std::vector<bool> named(picture.arrows.size(), false);
+  for (const Band& band : drawing.bands) {
+    for (const Label& label : band.labels) named[label.of] = named[label.of] || label.text.ends_with(picture.arrows[label.of].label);
+  }
+  std::string text;
+  for (std::size_t a = 0; a < named.size(); ++a) {
+    if (!named[a]) text += (text.empty() ? "(" : ", ") + std::to_string(a + 1) + ": " + picture.arrows[a].label;
+  }
+  if (text.empty()) return text;
+  return form.palette.faint(form.width == 0 ? text + ")" : wrapped(text + ")", form.width, "")) + "\n";
+}
+
 /// For ASCII output, what is not ASCII in the picture's own signs.
 std::string plain(std::string text, bool ascii) {
   if (!ascii) return text;
@@ -214,21 +240,22 @@ std::string plain(std::string text, bool ascii) {
 }  // namespace
 
 std::string text_of(const Picture& picture, const TextForm& form) {
-  LayoutOptions options{.gap = picture.arrows.empty() && picture.steps.empty() ? 0u : 2u};
+  LayoutOptions options{.gap = picture.arrows.empty() && picture.steps.empty() ? (form.sketch ? 1u : 0u) : 2u};
   std::size_t names = 2;
   for (const std::string& lane : picture.lanes) names = std::max(names, columns(lane) + 2);
   if (form.width > 0) options.columns_max = form.width > names + 20 ? form.width - names : 20;
   const Drawing drawing = lay_out(picture, options);
   std::string text;
-  if (form.words && !picture.caption.empty()) text += (form.width == 0 ? picture.caption : wrapped(picture.caption, form.width, "")) + "\n\n";
+  if (!form.sketch && !picture.caption.empty()) text += (form.width == 0 ? picture.caption : wrapped(picture.caption, form.width, "")) + "\n\n";
   for (std::size_t b = 0; b < drawing.bands.size(); ++b) text += (b == 0 ? "" : "\n") + BandText(picture, drawing, drawing.bands[b], form).text();
+  if (form.sketch) return plain(text + unnamed_arrows(picture, drawing, form), form.ascii);
   if (!picture.arrows.empty()) text += "\n";
   const std::size_t number_width = std::to_string(picture.arrows.size()).size();
   for (std::size_t a = 0; a < picture.arrows.size(); ++a) {
     text += item(a + 1, number_width, picture.arrows[a].story, form.width, [&](const std::string& digits) { return form.palette.of(picture.arrows[a].relation, digits); });
   }
   if (!picture.steps.empty()) text += "\n" + steps_text(picture, form);
-  if (form.words && !picture.sentence.empty()) text += "\n" + (form.width == 0 ? picture.sentence : wrapped(picture.sentence, form.width, "")) + "\n";
+  if (!picture.sentence.empty()) text += "\n" + (form.width == 0 ? picture.sentence : wrapped(picture.sentence, form.width, "")) + "\n";
   return plain(text + notes_text(picture, form), form.ascii);
 }
 

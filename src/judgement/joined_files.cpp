@@ -22,6 +22,7 @@
 #include "checker/models/catalogue.hpp"
 #include "src/judgement/parts_of_a_run.hpp"
 #include "src/judgement/time_scale.hpp"
+#include "src/judgement/violations.hpp"
 #include "src/text/joined.hpp"
 #include "src/text/words.hpp"
 
@@ -225,16 +226,17 @@ class Joiner {
     return std::move(built).value();
   }
 
-  /// "Operation 0 is a.csv:2, 2 is b.csv:2."
+  /// "Operation 0 is in a.csv:2, 2 is in b.csv:2."
   [[nodiscard]] std::string places(const Judgement& judgement, const std::vector<OpId>& operations) const {
     std::vector<std::string> all;
     for (std::size_t i = 0; i < std::min(operations.size(), kPlacesTold); ++i) {
       const std::size_t id = index(judgement.in_file(operations[i]));
-      const auto& [file, line] = places_[id];
-      all.push_back(std::to_string(id) + " is in " + file->path + (line != 0 ? ":" + std::to_string(line) : ""));
+      const auto [file, line] = places_.of_operation[id];
+      all.push_back(std::to_string(id) + " is in " + places_.paths[file] + (line != 0 ? ":" + std::to_string(line) : ""));
     }
     return "Operation " + joined(all, ", ") + ".";
   }
+  [[nodiscard]] FilePlaces all_places() && { return std::move(places_); }
   [[nodiscard]] const std::vector<std::string>& warnings() const { return warnings_; }
 
  private:
@@ -271,6 +273,8 @@ class Joiner {
 
   void add(const JoinedFile& file, HistoryBuilder& builder) {
     const History& history = file.history;
+    const auto file_number = static_cast<std::uint32_t>(places_.paths.size());
+    places_.paths.push_back(file.path);
     std::vector<ProcessId> processes;
     for (std::size_t i = 0; i < history.process_count(); ++i) {
       const Value& name = history.process_name(id_at<ProcessId>(i));
@@ -290,7 +294,7 @@ class Joiner {
       rows.clear();
       for (std::size_t i = 0; i < history.length_of(transaction); ++i) {
         Operation& row = rows.emplace_back(history.at(id_at<OpId>(index(history.first_of(transaction)) + i)));
-        places_.emplace_back(&file, std::exchange(row.line, 0));
+        places_.of_operation.push_back({.file = file_number, .line = std::exchange(row.line, 0)});
         row.process = processes[index(row.process)];
         row.key = builder.key(history.key_name(row.key));
         row.value = builder.value(history.value_at(row.value));
@@ -309,14 +313,14 @@ class Joiner {
   std::vector<JoinedFile> files_;
   bool timed_ = false, per_file_ = false;
   std::set<std::string> renamed_;
-  std::vector<std::pair<const JoinedFile*, std::uint32_t>> places_;  ///< file and line, by operation
+  FilePlaces places_;
   std::vector<std::string> warnings_;
 };
 
 }  // namespace
 
 Judgement judge_joined(const std::vector<std::string>& paths, const Format* format, const ReadOptions& reading, const JoinOptions& options,
-                       const Question& question) {
+                       const Question& question, FilePlaces* places) {
   constexpr std::size_t kPathsNamed = 4;
   const std::string name = paths.size() <= kPathsNamed ? joined(paths, " + ") : paths.front() + " + " + counted(paths.size() - 1, "file");
   const auto refused = [](const std::string& path, InputError error) { return Judgement{.path = path, .error = std::move(error)}; };
@@ -351,8 +355,12 @@ Judgement judge_joined(const std::vector<std::string>& paths, const Format* form
     judgement.warnings.insert(judgement.warnings.end(), notes.begin(), notes.end());
     judgement.warnings.insert(judgement.warnings.end(), joiner.warnings().begin(), joiner.warnings().end());
     for (Verdict& verdict : judgement.verdicts) {
-      if (verdict.counterexample) verdict.counterexample->explanation += " " + joiner.places(judgement, verdict.counterexample->operations);
+      if (!verdict.counterexample || verdict.counterexample->explanation.empty()) continue;
+      std::vector<std::string> steps = proof_steps(judgement.history(), *verdict.counterexample);
+      steps.push_back(joiner.places(judgement, verdict.counterexample->operations));
+      verdict.counterexample->proof = joined(steps, "\n");
     }
+    if (places != nullptr) *places = std::move(joiner).all_places();
     return judgement;
   } catch (const CannotJoin& reason) {
     return refused(name, {.line = 0, .message = std::string("cannot be joined: ") + reason.what()});

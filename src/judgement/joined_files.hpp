@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "adapters/format.hpp"
+#include "src/judgement/file_places.hpp"
 #include "src/judgement/judgement.hpp"
 
 namespace clio {
@@ -18,8 +19,9 @@ struct JoinOptions {
 };
 
 /// Reads the files, joins their operations into one history and judges that. Operations are numbered through the files in the order given,
-/// and explanations end with the file and line of each. The judgement has an error if the files cannot be joined without a guess.
+/// and proofs end with the file and line of each. `places`, if given, receives those of all operations. The judgement has an error if the
+/// files cannot be joined without a guess.
 [[nodiscard]] Judgement judge_joined(const std::vector<std::string>& paths, const Format* format, const ReadOptions& reading,
-                                     const JoinOptions& options, const Question& question);
+                                     const JoinOptions& options, const Question& question, FilePlaces* places = nullptr);
 
 }  // namespace clio

@@ -1,21 +1,55 @@
 #include "src/judgement/violations.hpp"
 
 #include <algorithm>
+#include <array>
+#include <utility>
 
+#include "checker/explain/describe.hpp"
 #include "checker/relations/base_relations.hpp"
+#include "src/judgement/asynchrony.hpp"
+#include "src/text/words.hpp"
 
 namespace clio {
 namespace {
 
-bool same_edge(const Edge& a, const Edge& b) {
-  return a.from == b.from && a.to == b.to && a.relation == b.relation && a.because == b.because;
+/// True if a reader of both would hear the same twice.
+bool same_reason(const Verdict& first, const Verdict& second) {
+  const Counterexample &a = *first.counterexample, &b = *second.counterexample;
+  if (a.operations != b.operations && (a.shown.empty() || a.shown != b.shown)) return false;
+  if (!a.explanation.empty() && a.explanation == b.explanation) return true;
+  // Only the explanation of bounded-staleness says how stale the read was.
+  return a.anomaly == b.anomaly && *first.model != kBoundedStaleness && *second.model != kBoundedStaleness;
 }
 
-/// Whoever asked for a model wants its own words; classifying, the same operations need no second telling.
-bool same_reason(const Counterexample& a, const Counterexample& b, bool classified) {
-  if (a.anomaly != b.anomaly || a.operations != b.operations) return false;
-  return classified ||
-         (a.explanation == b.explanation && std::equal(a.cycle.begin(), a.cycle.end(), b.cycle.begin(), b.cycle.end(), same_edge));
+bool is_about_causality(Anomaly anomaly) {
+  return anomaly == Anomaly::causality_violation || anomaly == Anomaly::circular_causality ||
+         anomaly == Anomaly::writes_follow_reads_violation || anomaly == Anomaly::monotonic_writes_violation;
+}
+
+const Model* best_known(const TellingViolation& violation) {
+  // Of the models over transactions the weakest says most. Of the others people know linearizable best.
+  static constexpr std::array kKnown{&kCausal,       &kLinearizable,       &kSequential, &kReadCommitted,   &kSnapshotIsolation,
+                                     &kSerializable, &kStrictSerializable, &kEventual,   &kBoundedStaleness};
+  const Model* const own = violation.verdicts.front()->model;
+  if (std::any_of(kKnown.begin(), kKnown.end(), [&](const Model* known) { return *known == *own; })) return own;
+  std::vector<const Model*> refuted = violation.implied;
+  for (const Verdict* verdict : violation.verdicts) refuted.push_back(verdict->model);
+  for (const Model* known : kKnown) {
+    if (*known == kCausal && !is_about_causality(violation.counterexample->anomaly)) continue;
+    const auto found = std::find_if(refuted.begin(), refuted.end(), [&](const Model* model) { return *model == *known; });
+    if (found != refuted.end()) return *found;
+  }
+  return own;
+}
+
+/// "stale read", "non-monotonic read", "own write missed".
+std::string anomaly_in_words(Anomaly anomaly) {
+  if (anomaly == Anomaly::other_cycle) return "cycle of dependencies";
+  std::string name(name_of(anomaly));
+  const bool compound = anomaly != Anomaly::own_write_missed && anomaly != Anomaly::circular_information_flow;
+  const std::size_t last = std::min(name.rfind('-'), name.size());
+  std::replace(name.begin() + static_cast<std::ptrdiff_t>(compound ? last : 0), name.end(), '-', ' ');
+  return name;
 }
 
 }  // namespace
@@ -39,27 +73,76 @@ std::vector<TellingViolation> telling_violations(const Judgement& judgement, con
         judgement.classified && !asked_first(verdict) &&
         std::any_of(violated.begin(), violated.end(), [&](const Verdict* other) { return stands_for(other, verdict); });
     if (told_by_a_weaker_one) continue;
-    const auto same = std::find_if(telling.begin(), telling.end(), [&](const TellingViolation& t) {
-      // Only the explanation of bounded-staleness says how stale the read was.
-      const bool own_words = *verdict->model == kBoundedStaleness || *t.verdicts.front()->model == kBoundedStaleness;
-      return same_reason(*t.counterexample, *verdict->counterexample, judgement.classified && !own_words);
-    });
+    const auto same =
+        std::find_if(telling.begin(), telling.end(), [&](const TellingViolation& t) { return same_reason(*t.verdicts.front(), *verdict); });
     if (same != telling.end()) {
       same->verdicts.push_back(verdict);
     } else {
       telling.push_back({.counterexample = &*verdict->counterexample, .verdicts = {verdict}, .implied = {}});
     }
   }
-  if (!judgement.classified) return telling;
   for (TellingViolation& violation : telling) {
     for (const Verdict* other : violated) {
       const bool told_here = std::find(violation.verdicts.begin(), violation.verdicts.end(), other) != violation.verdicts.end();
       const bool follows =
           std::any_of(violation.verdicts.begin(), violation.verdicts.end(), [&](const Verdict* v) { return stands_for(v, other); });
-      if (!told_here && follows) violation.implied.push_back(other->model);
+      if (judgement.classified && !told_here && follows) violation.implied.push_back(other->model);
     }
+    violation.headline = asked_first(violation.verdicts.front()) ? violation.verdicts.front()->model : best_known(violation);
   }
   return telling;
+}
+
+std::vector<const Model*> TellingViolation::besides_headline() const {
+  std::vector<const Model*> models;
+  for (const Verdict* verdict : verdicts) {
+    if (*verdict->model != *headline) models.push_back(verdict->model);
+  }
+  return models;
+}
+
+std::string violation_title(const History& history, const Model& model, const Counterexample& counterexample) {
+  const std::string bound = bound_text(history, model);
+  return std::string(model.id) + (bound.empty() ? "" : " (" + bound + ")") + " is violated: " + anomaly_in_words(counterexample.anomaly) +
+         (counterexample.phenomenon ? " (" + std::string(name_of(*counterexample.phenomenon)) + ")" : "");
+}
+
+std::vector<std::string> proof_steps(const History& history, const Counterexample& counterexample) {
+  std::vector<std::string> steps;
+  const std::string& proof = counterexample.proof;
+  for (std::size_t begin = 0, end = 0; (begin = proof.find_first_not_of(" \n", end)) != std::string::npos;) {
+    end = std::min(proof.find('\n', begin), proof.size());
+    steps.push_back(proof.substr(begin, end - begin));
+  }
+  if (!steps.empty() || counterexample.cycle.empty()) return steps;
+  const ShortValues shown(history, counterexample.operations);
+  for (const Edge& edge : counterexample.cycle) {
+    steps.push_back(describe(history, edge.from, shown) + " before " + describe(history, edge.to, shown) + " [" +
+                    describe_relation(history, edge) + "]" + (edge.because.empty() ? "" : ", because " + edge.because));
+  }
+  return steps;
+}
+
+std::vector<OpId> with_cycle(std::vector<OpId> operations, const Counterexample& counterexample) {
+  for (const Edge& edge : counterexample.cycle) operations.insert(operations.end(), {edge.from, edge.to});
+  std::sort(operations.begin(), operations.end());
+  operations.erase(std::unique(operations.begin(), operations.end()), operations.end());
+  return operations;
+}
+
+DrawnOperations drawn_operations(const History& history, const Model& model, const Counterexample& counterexample, std::size_t size_max) {
+  constexpr std::size_t kSmallCycleMax = 16;
+  const std::vector<OpId>& all = counterexample.operations;
+  const bool small_cycle = !counterexample.cycle.empty() && all.size() <= kSmallCycleMax;
+  DrawnOperations drawn{.operations = with_cycle(small_cycle || counterexample.shown.empty()
+                                                     ? excerpt_of(history, model, counterexample, size_max).operations
+                                                     : counterexample.shown,
+                                                 counterexample),
+                        .left_out = {}};
+  const auto left_out = std::count_if(all.begin(), all.end(),
+                                      [&](OpId op) { return !std::binary_search(drawn.operations.begin(), drawn.operations.end(), op); });
+  if (left_out > 0) drawn.left_out = "not drawn: " + counted(static_cast<std::size_t>(left_out), "operation") + " of the counterexample";
+  return drawn;
 }
 
 }  // namespace clio

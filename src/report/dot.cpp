@@ -1,7 +1,6 @@
 #include "src/report/dot.hpp"
 
 #include "checker/explain/describe.hpp"
-#include "src/judgement/asynchrony.hpp"
 #include "src/judgement/violations.hpp"
 #include "src/text/palette.hpp"
 #include "src/text/words.hpp"
@@ -19,12 +18,12 @@ std::string dot_cluster(const Judgement& judgement) {
     for (const Verdict* verdict : violation.verdicts) models.emplace_back(verdict->model->id);
     const std::string id = path + "#" + std::to_string(number++);
     const auto node = [&](OpId op) { return dot_quoted(id + "#" + std::to_string(index(judgement.in_file(op)))); };
-    const Excerpt excerpt = excerpt_of(history, *violation.verdicts.front()->model, *violation.counterexample, kDrawnOperationsMax);
-    const std::string left_out = excerpt.updates_left_out == 0 ? "" : "\nnot drawn: " + counted(excerpt.updates_left_out, "update");
+    const DrawnOperations drawn = drawn_operations(history, *violation.verdicts.front()->model, *violation.counterexample, kDrawnOperationsMax);
+    const std::string left_out = drawn.left_out.empty() ? "" : "\n" + drawn.left_out;
     text += "  subgraph " + dot_quoted("cluster " + id) + " {\n    label=" +
             dot_quoted(path + "\n" + listed(models) + " violated: " + name_of(*violation.counterexample) + left_out) +
             ";\n    tooltip=" + dot_quoted(violation.counterexample->explanation) + ";\n";
-    const std::vector<OpId>& operations = excerpt.operations;
+    const std::vector<OpId>& operations = drawn.operations;
     const ShortValues shown(history, operations);
     for (std::size_t i = 0, end = 0; i < operations.size(); i = end) {  // those of one transaction stand in a box
       while (end < operations.size() && history.transaction(operations[end]) == history.transaction(operations[i])) ++end;

@@ -1,34 +1,27 @@
 #include "src/report/junit.hpp"
 
-#include "adapters/formats/lecture/lecture.hpp"
 #include "src/judgement/advice.hpp"
 #include "src/report/junit_document.hpp"
-#include "src/text/words.hpp"
+#include "src/report/violation_text.hpp"
 
 namespace clio {
 namespace {
 
 
-std::string violation(const Judgement& judgement, const Verdict& verdict, JUnitCounts& counts) {
+std::string violation(const Judgement& judgement, const Verdict& verdict, const FilePlaces* places, JUnitCounts& counts) {
   const Counterexample& counterexample = *verdict.counterexample;
   if (judgement.classified) {
     ++counts.skipped;
     return junit_element("skipped", {}, "violated, which nobody asked about: " + name_of(counterexample));
   }
   ++counts.failures;
-  std::string text = counterexample.explanation;
-  if (counterexample.operations.size() <= kDrawnOperationsMax) {
-    text += "\n\n" + draw_lecture(sub_history(judgement.history(), counterexample.operations).history);
-  }
-  for (const Edge& edge : counterexample.cycle) {
-    text += "\n" + std::to_string(index(judgement.in_file(edge.from))) + " before " + std::to_string(index(judgement.in_file(edge.to))) +
-            " [" + std::string(name_of(edge.relation)) + "]: " + edge.because;
-  }
-  if (counterexample.cause) text += "\ncause: " + *counterexample.cause;
+  const std::string text = counterexample.explanation.empty()
+                               ? std::string()
+                               : violation_text(judgement.history(), *verdict.model, {}, counterexample, {.proof = true, .places = places});
   return junit_element("failure", name_of(counterexample), std::string(verdict.model->id) + " is violated", text);
 }
 
-std::string cases(const Judgement& judgement, JUnitCounts& counts) {
+std::string cases(const Judgement& judgement, const FilePlaces* places, JUnitCounts& counts) {
   if (!judgement.judged()) {
     ++counts.tests;
     ++counts.errors;
@@ -45,7 +38,7 @@ std::string cases(const Judgement& judgement, JUnitCounts& counts) {
     std::string body;
     switch (verdict.answer) {
       case Answer::satisfied: break;
-      case Answer::violated: body = violation(judgement, verdict, counts); break;
+      case Answer::violated: body = violation(judgement, verdict, places, counts); break;
       case Answer::unknown:
         ++counts.errors;
         body = junit_element("error", verdict.applies ? "undecided" : "not-applicable", verdict.reason);
@@ -58,9 +51,9 @@ std::string cases(const Judgement& judgement, JUnitCounts& counts) {
 
 }  // namespace
 
-std::string junit_suite(const Judgement& judgement, const std::string& longer_search) {
+std::string junit_suite(const Judgement& judgement, const std::string& longer_search, const FilePlaces* places) {
   JUnitCounts counts;
-  const std::string body = cases(judgement, counts);
+  const std::string body = cases(judgement, places, counts);
   std::chrono::nanoseconds time{0};
   for (const Verdict& verdict : judgement.verdicts) time += verdict.spent;
   std::string warnings;

@@ -2,23 +2,20 @@
 
 #include <algorithm>
 
-#include "adapters/formats/lecture/lecture.hpp"
-#include "adapters/formats/lecture/notation.hpp"
 #include "adapters/text/shell_word.hpp"
 #include "checker/explain/describe.hpp"
 #include "checker/history/user_object.hpp"
-#include "src/draw/renderers.hpp"
 #include "src/judgement/advice.hpp"
 #include "src/judgement/asynchrony.hpp"
 #include "src/judgement/violations.hpp"
+#include "src/report/warning_lines.hpp"
+#include "src/text/fitting.hpp"
 #include "src/text/words.hpp"
 
 namespace clio {
 namespace {
 
 constexpr std::size_t kListedOperationsMax = 100;  // of a witness
-constexpr std::size_t kWithUpdatesMax = 12;        // a larger counterexample of an asynchronous model shows only its reads
-constexpr std::string_view kAskForPicture = "--picture draws this with its cycle's arrows";
 
 /// "2 (line 5)": how one finds an operation in its file.
 std::string place(const Judgement& judgement, OpId op) {
@@ -68,111 +65,79 @@ std::string witness_text(const Judgement& judgement, const Verdict& verdict) {
   return text;
 }
 
-std::string edge_text(const Judgement& judgement, const Edge& edge, const ShortValues& shown, const TextOptions& options) {
-  const History& history = judgement.history();
-  std::string text = "    " + options.palette.strong(describe(history, edge.from, shown)) + " before " +
-                     options.palette.strong(describe(history, edge.to, shown)) + "  " + options.palette.faint("[" + describe_relation(history, edge) + "]") + "\n";
-  if (!edge.because.empty()) text += wrapped("because " + edge.because, options.width, "      ") + "\n";
-  return text;
-}
-
-std::string operations_text(const Judgement& judgement, const Excerpt& excerpt, const TextOptions& options) {
-  const std::vector<OpId>& operations = excerpt.operations;
-  const std::size_t shown = std::min(operations.size(), kListedOperationsMax);
-  std::string list = operations.size() == 1 ? "operation " : "operations ";
-  for (std::size_t begin = 0, end = 0; begin < shown; begin = end) {  // those of one line together
-    const std::uint32_t line = judgement.history().line(operations[begin]);
-    std::vector<std::string> ids;
-    for (; end < shown && judgement.history().line(operations[end]) == line; ++end)
-      ids.push_back(std::to_string(index(judgement.in_file(operations[end]))));
-    list += (begin == 0 ? "" : ", ") + listed(ids) + in_line(line);
-  }
-  if (shown < operations.size()) list += " and " + std::to_string(operations.size() - shown) + " more";
-  if (excerpt.updates_left_out > 0) list += ", and " + counted(excerpt.updates_left_out, "update") + ", which --json lists";
-  return options.palette.faint(wrapped(list, options.width, "    ")) + "\n";
-}
-
-/// What the letters of a drawing mean, but for R and W: "(E: enqueue, Q: dequeue)".
-std::string legend(const History& history, const std::vector<OpId>& operations) {
-  std::string text;
-  for (char letter = 'A'; letter <= 'Z'; ++letter) {
-    const std::optional<Kind> kind = lecture::kind_of(history.object(), letter);
-    if (!kind || *kind == Kind::read || *kind == Kind::write) continue;
-    if (std::none_of(operations.begin(), operations.end(), [&](OpId op) { return history.kind(op) == *kind; })) continue;
-    text += (text.empty() ? "" : ", ") + std::string(1, letter) + ": " + (*kind == Kind::cas ? "compare-and-set" : std::string(name_of(*kind)));
-  }
-  return text.empty() ? text : "(" + text + ")";
-}
-
-/// The counterexample with its cycle's arrows between the lanes, then its edges one by one; the error says why it cannot be drawn.
-Result<std::string, std::string> picture_text(const Judgement& judgement, const Model& model, const Counterexample& counterexample, const TextOptions& options) {
-  constexpr std::string_view kIndent = "    ";
-  if (options.picture_operations_max && counterexample.operations.size() > *options.picture_operations_max) return Unexpected(std::string(kAskForPicture));
-  const Result<draw::Picture, std::string> picture = draw::picture_of(judgement.history(), model, counterexample);
-  if (!picture) return Unexpected("not drawn: " + picture.error());
-  const std::size_t width = options.width > kIndent.size() ? options.width - kIndent.size() : options.width;
-  const std::string letters = legend(judgement.history(), counterexample.operations);
-  return indented(draw::text_of(*picture, {.width = width, .words = false, .palette = options.palette}), kIndent) + "\n" +
-         (letters.empty() ? "" : std::string(kIndent) + options.palette.faint(letters) + "\n");
-}
-
-/// The counterexample in lecture notation, and its cycle edge by edge.
-std::string notation_text(const Judgement& judgement, const Counterexample& counterexample, const Excerpt& excerpt, const TextOptions& options) {
-  std::string text;
-  if (excerpt.operations.size() <= kDrawnOperationsMax) {
-    const std::string drawing = draw_lecture(sub_history(judgement.history(), excerpt.operations).history);
-    const std::string letters = legend(judgement.history(), excerpt.operations);
-    if (!drawing.empty()) text += "\n" + indented(drawing, "      ") + "\n";
-    if (!drawing.empty() && !letters.empty()) text += "      " + options.palette.faint(letters) + "\n";
-    if (!drawing.empty()) text += "\n";
-  }
-  if (counterexample.cycle.empty()) return text;
-  const ShortValues shown(judgement.history(), counterexample.operations);
-  for (const Edge& edge : counterexample.cycle) text += edge_text(judgement, edge, shown, options);
-  return text;
-}
-
-std::string violation_text(const Judgement& judgement, const TellingViolation& violation, const TextOptions& options) {
-  const Counterexample& counterexample = *violation.counterexample;
-  std::vector<const Model*> models;
-  for (const Verdict* verdict : violation.verdicts) models.push_back(verdict->model);
-  std::string text = "\n  " + options.palette.bad(listed_ids(models) + (models.size() == 1 ? " is" : " are") +
-                                                  " violated: " + name_of(counterexample));
-  if (!violation.implied.empty()) text += options.palette.faint(", and with it " + listed_ids(violation.implied));
-  text += "\n";
-  if (!counterexample.explanation.empty()) text += wrapped(counterexample.explanation, options.width, "    ") + "\n";
-  const Excerpt excerpt = excerpt_of(judgement.history(), *models.front(), counterexample, kWithUpdatesMax);
-  const bool with_arrows = options.picture && !counterexample.cycle.empty();
-  const Result<std::string, std::string> picture = with_arrows ? picture_text(judgement, *models.front(), counterexample, options) : Result<std::string, std::string>(std::string());
-  text += with_arrows && picture ? "\n" + *picture + "\n" : notation_text(judgement, counterexample, excerpt, options);
-  if (!picture) text += options.palette.faint(wrapped(picture.error(), options.width, "    ")) + "\n";
-  if (counterexample.cause) text += wrapped("cause: " + *counterexample.cause, options.width, "    ") + "\n";
-  text += operations_text(judgement, excerpt, options);
-  if (!counterexample.degraded.empty())
-    text += options.palette.doubtful(wrapped("degraded: " + counterexample.degraded, options.width, "    ")) + "\n";
-  return text;
-}
-
 std::string title_text(const Judgement& judgement, const Palette& palette) {
   const std::string& name = judgement.history().header().name;
   return palette.strong(printable(judgement.path)) + (name.empty() ? "" : palette.faint("  " + printable(name))) + "\n";
 }
 
-std::string warnings_text(const Judgement& judgement, const TextOptions& options) {
+/// On one line, to be copied.
+std::string read_as_text(const Judgement& judgement, const Palette& palette) {
+  return judgement.read_as.empty() ? "" : palette.faint("  read as: --columns " + printable(shell_quoted(judgement.read_as))) + "\n";
+}
+
+std::vector<std::string> ids_with(const Judgement& judgement, Answer answer) {
+  std::vector<std::string> ids;
+  for (const Verdict& verdict : judgement.verdicts) {
+    if (verdict.answer == answer) ids.emplace_back(verdict.model->id);
+  }
+  return ids;
+}
+
+bool all_agree(const Judgement& judgement) {
+  const Answer first = judgement.verdicts.front().answer;
+  return first != Answer::unknown && judgement.verdicts.size() > 1 && ids_with(judgement, first).size() == judgement.verdicts.size();
+}
+
+/// The answer of a classification: a line for each of what holds, what is violated and what is undecided.
+std::string answer_lines(const Judgement& judgement, const TextOptions& options) {
+  const auto line = [&](Answer answer, const std::string& label, const std::string& models) {
+    const std::string indent(label.size() + 5, ' ');
+    return "  " + options.palette.sign(answer) + " " + options.palette.of(answer, label) + " " +
+           wrapped(models, options.width, indent).substr(indent.size()) + "\n";
+  };
+  const std::vector<std::string> held = ids_with(judgement, Answer::satisfied);
+  const std::vector<std::string> violated = ids_with(judgement, Answer::violated);
+  const std::vector<std::string> undecided = ids_with(judgement, Answer::unknown);
+  std::vector<std::string> strongest;
+  for (const Model* model : judgement.strongest) strongest.emplace_back(model->id);
+  if (held.size() > strongest.size()) strongest.push_back(counted(held.size() - strongest.size(), "weaker model"));
+  if (all_agree(judgement)) {
+    const std::string all = "all " + counted(judgement.verdicts.size(), "model");
+    if (violated.empty()) return line(Answer::satisfied, all + " hold:", listed(held.size() <= 3 ? held : strongest));
+    const std::string label = all + " are violated:";
+    return line(Answer::violated, label, listed_within(violated, options.width - std::min(options.width, label.size() + 5)));
+  }
   std::string text;
-  if (!judgement.read_as.empty())  // on one line, to be copied
-    text += options.palette.faint("  read as: --columns " + printable(shell_quoted(judgement.read_as))) + "\n";
-  for (const std::string& warning : judgement.warnings)
-    text += options.palette.doubtful("  warning:") + wrapped(printable(warning), options.width, "           ").substr(10) + "\n";
+  if (!held.empty()) text += line(Answer::satisfied, "holds:", listed(strongest));
+  if (!violated.empty()) text += line(Answer::violated, "violated:", listed(violated));
+  if (!undecided.empty()) text += line(Answer::unknown, "undecided:", listed(undecided));
   return text;
 }
 
-/// Where the models that hold end.
-std::string boundary_text(const Judgement& judgement, const Palette& palette) {
-  if (std::none_of(judgement.verdicts.begin(), judgement.verdicts.end(), [](const Verdict& verdict) { return verdict.applies; })) return {};
-  std::string text = "  strongest: " + (judgement.strongest.empty() ? "none of these" : palette.strong(listed_ids(judgement.strongest))) + "\n";
-  if (!judgement.weakest_violated.empty()) text += "  weakest violated: " + palette.strong(listed_ids(judgement.weakest_violated)) + "\n";
+/// A line for each verdict that has not been printed yet. Where the answer says it all, only for those that have a note.
+std::string table_text(const Judgement& judgement, const TextOptions& options, bool notes_only) {
+  const History& history = judgement.history();
+  std::size_t name_width = 0;
+  for (const Verdict& verdict : judgement.verdicts) name_width = std::max(name_width, verdict.model->id.size());
+  std::string text;
+  for (const Verdict& verdict : judgement.verdicts) {
+    const auto same = [&](const Told& one) { return one.model == verdict.model && one.answer == verdict.answer; };
+    if (std::any_of(options.told.begin(), options.told.end(), same)) continue;
+    if (notes_only && verdict.unchecked.empty() && bound_text(history, *verdict.model).empty()) continue;
+    text += options.told.empty() ? verdict_line(history, verdict, name_width, options.palette) : verdict_text(history, verdict, options);
+  }
   return text;
+}
+
+ViolationForm violation_form(const TextOptions& options) {
+  return {.palette = options.palette, .width = options.width, .arrows = options.arrows, .proof = options.proof, .places = options.places};
+}
+
+/// Empty with --no-explain.
+std::vector<TellingViolation> explained_violations(const Judgement& judgement) {
+  std::vector<TellingViolation> violations = telling_violations(judgement);
+  std::erase_if(violations, [](const TellingViolation& violation) { return violation.counterexample->explanation.empty(); });
+  return violations;
 }
 
 /// The models that stayed unknown, why they are hard, and the command that searches longer. The command stays on one line, to be copied.
@@ -182,17 +147,6 @@ std::string advice_text(const Advice& advice, const TextOptions& options) {
   if (advice.command.empty()) return text;
   const char* const how = advice.command.ends_with(" -") ? "To search longer, give the same input to" : "To search longer";
   return text + "    " + how + ":\n      " + options.palette.strong(printable(advice.command)) + "\n";
-}
-
-/// Up to the first full stop that is in no string.
-std::string first_sentence(const std::string& text) {
-  bool quoted = false;
-  for (std::size_t i = 0; i < text.size(); ++i) {
-    if (text[i] == '\\' && quoted) ++i;
-    else if (text[i] == '"') quoted = !quoted;
-    else if (text[i] == '.' && !quoted && (i + 1 == text.size() || text[i + 1] == ' ')) return text.substr(0, i + 1);
-  }
-  return text;
 }
 
 }  // namespace
@@ -211,17 +165,26 @@ std::string verdict_text(const History& history, const Verdict& verdict, const T
 }
 
 std::string judgement_text(const Judgement& judgement, const TextOptions& options) {
-  std::string text = (options.told.empty() ? head_text(judgement, options) : std::string()) + warnings_text(judgement, options);
-  std::size_t name_width = 0;
-  for (const Verdict& verdict : judgement.verdicts) name_width = std::max(name_width, verdict.model->id.size());
-  for (const Verdict& verdict : judgement.verdicts) {
-    const bool told = std::any_of(options.told.begin(), options.told.end(), [&](const Told& one) { return one.model == verdict.model && one.answer == verdict.answer; });
-    if (!told) text += options.told.empty() ? verdict_line(judgement.history(), verdict, name_width, options.palette) : verdict_text(judgement.history(), verdict, options);
+  const History& history = judgement.history();
+  const std::vector<TellingViolation> violations = explained_violations(judgement);
+  const WarningLines warnings = warning_lines(judgement, options.palette);
+  const auto apart = [](const std::string& lines) { return lines.empty() ? lines : "\n" + lines; };
+  std::string text;
+  std::string table;  // if it follows the violations
+  if (!options.told.empty()) {  // the table has been growing for a while, and the answer closes it
+    text = table_text(judgement, options, false) + (judgement.classified ? "\n" + answer_lines(judgement, options) : "");
+  } else if (judgement.classified) {
+    text = title_text(judgement, options.palette) + answer_lines(judgement, options) + "  " + sizes(history) + "\n";
+    table = table_text(judgement, options, all_agree(judgement));
+  } else {
+    const bool headline_says_it = judgement.verdicts.size() == 1 && !violations.empty();
+    text = head_text(judgement, options) + (headline_says_it ? "" : table_text(judgement, options, false));
   }
-  if (judgement.verdicts.size() > 1) text += boundary_text(judgement, options.palette);
-  for (const TellingViolation& violation : telling_violations(judgement)) {
-    if (!violation.counterexample->explanation.empty()) text += violation_text(judgement, violation, options);  // empty with --no-explain
+  text += read_as_text(judgement, options.palette) + warnings.likely_causes;
+  for (const TellingViolation& violation : violations) {
+    text += "\n" + violation_text(history, *violation.headline, violation.besides_headline(), *violation.counterexample, violation_form(options));
   }
+  text += (violations.empty() ? warnings.others : apart(warnings.others)) + apart(table);
   if (options.witness) {
     for (const Verdict& verdict : judgement.verdicts) {
       if (verdict.answer == Answer::satisfied && !verdict.witness.empty()) text += witness_text(judgement, verdict);
@@ -236,15 +199,16 @@ std::string judgement_in_short(const Judgement& judgement, const TextOptions& op
   std::string about = judgement.history().header().about;
   std::replace(about.begin(), about.end(), '\n', ' ');
   if (!about.empty()) text += wrapped(printable(about), options.width, "  ") + "\n";
-  text += warnings_text(judgement, options) + boundary_text(judgement, options.palette);
-  std::vector<const Model*> undecided;
-  for (const Verdict& verdict : judgement.verdicts) {
-    if (verdict.answer == Answer::unknown) undecided.push_back(verdict.model);
-    if (verdict.counterexample && verdict.model == judgement.weakest_violated.front())
-      text += wrapped(first_sentence(verdict.counterexample->explanation), options.width, "    ") + "\n";
+  const WarningLines warnings = warning_lines(judgement, options.palette);
+  text += answer_lines(judgement, options) + read_as_text(judgement, options.palette) + warnings.likely_causes;
+  if (const std::vector<TellingViolation> violations = explained_violations(judgement); !violations.empty()) {
+    const TellingViolation& first = violations.front();
+    text += violation_headline(judgement.history(), *first.headline, first.besides_headline(), *first.counterexample, violation_form(options));
+    text += wrapped(printable(first.counterexample->explanation), options.width, "    ") + "\n";
   }
-  if (undecided.empty()) return text;
-  return text + advice_text(advice_on(judgement.history(), judgement.verdicts, options.longer_search).value_or(Advice{.models = undecided}), options);
+  text += warnings.others;
+  const auto advice = advice_on(judgement.history(), judgement.verdicts, options.longer_search);
+  return advice ? text + advice_text(*advice, options) : text;
 }
 
 }  // namespace clio

@@ -87,6 +87,8 @@ Violation Watch::explained(const History& held, const Model& model, std::size_t 
     told.counterexample->explanation =
         "The key no longer held this value when it was read, or never did: it was overwritten so long ago that the write is not "
         "remembered, or nobody wrote it.";
+    told.counterexample->proof.clear();
+    told.counterexample->remarks.clear();
   }
   return violation;
 }
