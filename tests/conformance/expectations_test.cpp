@@ -12,10 +12,9 @@
 
 #include "adapters/format.hpp"
 #include "adapters/formats/axe/axe.hpp"
-#include "adapters/formats/csv/csv.hpp"
-#include "adapters/json/strict_json.hpp"
 #include "checker/check.hpp"
 #include "tests/adapters/native_text.hpp"
+#include "tests/support/expected_rows.hpp"
 #include "tests/support/histories.hpp"
 #include "tests/support/paths.hpp"
 
@@ -24,24 +23,9 @@ namespace {
 
 namespace fs = std::filesystem;
 
-struct Row {
-  std::string root, file, model, holds, options;
-};
-
-std::ostream& operator<<(std::ostream& out, const Row& row) { return out << row.file << " " << row.model << " " << row.holds; }
-
-std::vector<Row> rows_of(const std::string& root) {
-  std::vector<Row> rows;
-  std::ifstream table(root + "/EXPECTED.tsv");
-  for (std::string line; std::getline(table, line);) {
-    if (line.empty() || line.front() == '#') continue;
-    Row row{.root = root};
-    std::istringstream fields(line);
-    for (std::string* field : {&row.file, &row.model, &row.holds, &row.options}) std::getline(fields, *field, '\t');
-    rows.push_back(std::move(row));
-  }
-  return rows;
-}
+using Row = test::ExpectedRow;
+using test::options_of;
+using test::rows_of;
 
 const std::string kOwn = test::source_dir() + "/tests/conformance/formats";
 
@@ -49,29 +33,6 @@ const std::string kOwn = test::source_dir() + "/tests/conformance/formats";
 std::vector<Row> peer_rows() {
   if (test::peer_histories().empty()) return {Row{}};
   return rows_of(test::peer_histories());
-}
-
-ReadOptions options_of(const Row& row) {
-  std::istringstream words(row.options);
-  ReadOptions options;
-  for (std::string option, value; words >> option >> value;) {
-    if (option == "--initial") {
-      const auto json = parse_json(value);
-      EXPECT_TRUE(json) << value;
-      if (json) options.initial = json->scalar;
-    } else if (option == "--read-nil") {
-      options.read_nil = value == "unknown" ? ReadOptions::ReadNil::unknown : ReadOptions::ReadNil::initial;
-    } else if (option == "--fail-cas") {
-      options.fail_cas = value == "none" ? ReadOptions::FailCas::none : ReadOptions::FailCas::mismatch;
-    } else if (option == "--columns") {
-      const auto columns = read_columns(row.root + "/" + value);
-      EXPECT_TRUE(columns) << value;
-      if (columns) options.columns = *columns;
-    } else {
-      ADD_FAILURE() << "unknown option " << option;
-    }
-  }
-  return options;
 }
 
 /// The format that a file of the data is of: its folder says it.

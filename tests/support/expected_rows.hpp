@@ -1,0 +1,25 @@
+#pragma once
+
+#include <ostream>
+#include <string>
+#include <vector>
+
+#include "adapters/format.hpp"
+
+namespace clio::test {
+
+/// A row of the table EXPECTED.tsv in the folder `root`. `options` are those of the command line.
+struct ExpectedRow {
+  std::string root, file, model, holds, options;
+};
+
+inline std::ostream& operator<<(std::ostream& out, const ExpectedRow& row) {
+  return out << row.file << " " << row.model << " " << row.holds;
+}
+
+[[nodiscard]] std::vector<ExpectedRow> rows_of(const std::string& root);
+
+/// How the row's file is read. Fails the test on an unknown option.
+[[nodiscard]] ReadOptions options_of(const ExpectedRow& row);
+
+}  // namespace clio::test
