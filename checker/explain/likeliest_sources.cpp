@@ -58,6 +58,22 @@ std::optional<LikeliestViolation> violation_by(std::span<const OpId> readings, A
   return found;
 }
 
+/// Whether the key may have held what a compare-and-set expected, by the operations that overlap it and the last one before. Most fail
+/// only because it held something else, and then they wrote nothing that a read could have seen.
+bool may_have_matched(const BaseRelations& relations, OpId cas) {
+  const History& history = relations.history();
+  OpId last = kNoOp;
+  for (const OpId op : relations.on_key(history.key(cas))) {
+    if (history.status(op) != Status::ok || is_failed_cas(history, op) || in_real_time_order(history, cas, op)) continue;
+    if (!in_real_time_order(history, op, cas)) {
+      if (history.value(op) == history.expected(cas)) return true;
+    } else if (last == kNoOp || history.response(last) < history.response(op)) {
+      last = op;
+    }
+  }
+  return last != kNoOp && history.value(last) == history.expected(cas);
+}
+
 }  // namespace
 
 OpId LikeliestSources::source(OpId reading, Among among) const {
@@ -99,13 +115,12 @@ OpId LikeliestSources::failed_source(OpId reading) const {
   if (!h.timed() || is_failed_cas(h, reading)) return kNoOp;
   OpId latest = kNoOp;
   for (std::size_t i = 0; i < h.size(); ++i) {
-    // A failed compare-and-set is too common to be a suspect: it only says that the key held something else.
     const OpId op = id_at<OpId>(i);
-    if (h.status(op) != Status::fail || h.kind(op) != Kind::write || h.key(op) != h.key(reading)) continue;
+    if (h.status(op) != Status::fail || !sets_register(h, op) || h.key(op) != h.key(reading)) continue;
     if (!may_observe(h, reading, h.value(op)) || in_real_time_order(h, reading, op)) continue;
     if (latest == kNoOp || earlier_in_program(h, latest, op)) latest = op;
   }
-  if (latest == kNoOp) return kNoOp;
+  if (latest == kNoOp || (h.kind(latest) == Kind::cas && !may_have_matched(relations_, latest))) return kNoOp;
   const OpId other = source(reading);
   if (other == kNoOp || (other != kInitialValue && in_real_time_order(h, reading, other))) return latest;
   if (other != kInitialValue && earlier_in_program(h, latest, other)) return kNoOp;

@@ -72,6 +72,16 @@ class Surroundings {
   std::vector<OpId> operations_;
 };
 
+/// The last few of the operations that have a property, the latest first.
+std::vector<OpId> latest_of(const History& history, std::span<const OpId> operations, const auto& property) {
+  constexpr std::size_t kSuspectsMax = 16;
+  std::vector<OpId> found;
+  std::copy_if(operations.begin(), operations.end(), std::back_inserter(found), property);
+  std::sort(found.begin(), found.end(), [&](OpId a, OpId b) { return earlier_in_program(history, b, a); });
+  found.resize(std::min(found.size(), kSuspectsMax));
+  return found;
+}
+
 /// Whether the reading's likeliest source had been overwritten, or came too late.
 bool looks_wrong(const LikeliestSources& sources, OpId reading) {
   const OpId source = sources.source(reading);
@@ -104,17 +114,11 @@ std::vector<OpId> readings_that_missed(OpId write, const LikeliestSources& sourc
 }  // namespace
 
 Suspect suspect_in(const LikeliestSources& sources, const Model& model, std::span<const OpId> core, const Decide& decide, Budget& budget) {
-  constexpr std::size_t kSuspectsMax = 16;
   const History& history = sources.history();
-  std::vector<OpId> latest_first(core.begin(), core.end());
-  std::sort(latest_first.begin(), latest_first.end(), [&](OpId a, OpId b) { return earlier_in_program(history, b, a); });
-  std::vector<OpId> readings;
-  std::copy_if(latest_first.begin(), latest_first.end(), std::back_inserter(readings),
-               [&](OpId op) { return sources.relations().reads(op); });
+  const std::vector<OpId> readings = latest_of(history, core, [&](OpId op) { return sources.relations().reads(op); });
   if (readings.empty()) return {};
   const bool in_real_time = model.extends == Base::real_time;
   if (!history.timed() || (readings.size() == 1 && !in_real_time)) return {.reading = readings.front()};
-  readings.resize(std::min(readings.size(), kSuspectsMax));
 
   const Surroundings around(sources.relations(), readings, in_real_time ? core : std::span<const OpId>(readings), decide, budget);
   Suspect suspect;
@@ -124,9 +128,10 @@ Suspect suspect_in(const LikeliestSources& sources, const Model& model, std::spa
     if (suspect.reading == kNoOp || rank > best) suspect.reading = reading, best = rank;
   }
   if (!in_real_time || (best.first && !history.marked_final(suspect.reading))) return suspect;
-  latest_first.resize(std::min(latest_first.size(), 4 * kSuspectsMax));
-  for (const OpId write : latest_first) {
-    if (history.status(write) != Status::ok || !sets_register(history, write)) continue;
+  // The counterexample need not hold the lost write: it may show the same answer with an older source.
+  for (const OpId write : latest_of(history, around.operations(), [&](OpId op) {
+         return history.status(op) == Status::ok && sets_register(history, op) && in_real_time_order(history, op, readings.front());
+       })) {
     suspect.missed_by = readings_that_missed(write, sources, around.operations());
     if (suspect.missed_by.empty() || !around.fit_without(write)) continue;
     suspect.lost = write;

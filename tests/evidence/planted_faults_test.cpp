@@ -58,6 +58,15 @@ bool blames_the_culprit(const Counterexample& told, const FaultyHistory& faulty)
   return is_among(told.blamed, faulty.culprits) && (faulty.doubled == kNoOp || is_among(faulty.doubled, told.shown));
 }
 
+/// A stale read that also breaks a session guarantee may have the name of that.
+bool has_the_name(Anomaly planted, const Counterexample& told, const History& history) {
+  const Model* guarantee = told.anomaly == Anomaly::read_your_writes_violation ? &kReadYourWrites
+                           : told.anomaly == Anomaly::non_monotonic_read       ? &kMonotonicReads
+                                                                               : nullptr;
+  if (planted != Anomaly::stale_read || guarantee == nullptr) return told.anomaly == planted;
+  return check(history, *guarantee, {.explain = false}).answer == Answer::violated;
+}
+
 class PlantedFaults : public testing::TestWithParam<PlantedCase> {
  protected:
   /// The next violated history that no other fault gives.
@@ -113,7 +122,7 @@ TEST_P(PlantedFaults, AreNamedAndBlamedUnderLinearizable) {
     const FaultyHistory faulty = next_history();
     const Verdict verdict = check(faulty.history, kLinearizable);
     ASSERT_TRUE(verdict.counterexample);
-    if (verdict.counterexample->anomaly != GetParam().anomaly || !blames_the_culprit(*verdict.counterexample, faulty))
+    if (!has_the_name(GetParam().anomaly, *verdict.counterexample, faulty.history) || !blames_the_culprit(*verdict.counterexample, faulty))
       note_mistake(faulty, verdict);
   }
   expect_few_mistakes("linearizable", count);
