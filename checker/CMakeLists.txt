@@ -9,7 +9,7 @@ endif()
 
 # What finds words for a violation that has been found.
 clio_cold_sources(clio_checker clio_checker_sources "explain/[a-z]+_story" explain/anomaly explain/cause explain/contradiction explain/describe explain/headline
-  explain/impossible_read explain/sentence explain/short_values explain/words asynchronous/stories asynchronous/counterexamples "models/[a-z_]+")
+  explain/impossible_read explain/sentence explain/short_values explain/words explain/version_words asynchronous/stories asynchronous/counterexamples "models/[a-z_]+")
 add_library(clio_checker STATIC ${clio_checker_sources})
 add_library(clio::checker ALIAS clio_checker)
 set_target_properties(clio_checker PROPERTIES EXPORT_NAME checker)

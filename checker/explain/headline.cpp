@@ -1,17 +1,22 @@
-// The first sentence about a contradiction.
+// The one or two sentences about a contradiction.
 //
-// Nearly every contradiction hangs on one reading that missed a newer write: the way from that write to the reading says how it could have
-// known, and that is the sentence. Where several readings are needed, the sentence names what they have in common, if people have a word
-// for it. Tested by tests/evidence/headline_test.cpp and tests/evidence/transcript_test.cpp.
+// Most cycles hang on one read that missed a write. The path from that write to the read says why the read should have seen it, and that
+// is the sentence. Cycles with two such reads often have a well-known shape: lost update, write skew, long fork, two orders of two writes.
+// Cycles without one are reads from the future, or lists in an impossible order. Each group ends with a general sentence, and where the
+// argument needs many cases the sentence lists the answers that do not fit together.
+// Tested by tests/evidence/headline_test.cpp and tests/evidence/transcript_test.cpp.
 
 #include "checker/explain/headline.hpp"
 
 #include <algorithm>
+#include <optional>
 #include <set>
+#include <utility>
 #include <vector>
 
-#include "checker/explain/describe.hpp"
+#include "checker/explain/phrases.hpp"
 #include "checker/explain/small.hpp"
+#include "checker/explain/version_words.hpp"
 #include "checker/support/listed.hpp"
 
 namespace clio {
@@ -20,217 +25,332 @@ namespace {
 using Trail = std::vector<std::size_t>;
 using Why = Link::Why;
 
-class Summary {
+/// A read that does not show a write which came before it.
+struct MissedWrite {
+  const Link* link = nullptr;  ///< the anti-dependency or write order that follows from the read
+  OpId read{}, write{};
+  Trail known;  ///< from the write to the read
+  Trail newer;  ///< from the read's source to the write
+};
+
+class Headline {
  public:
-  Summary(const Case& at, const Contradiction& contradiction, const Words& words) : case_(at), it_(contradiction), words_(words) {}
+  Headline(const Case& at, const Contradiction& contradiction, const Words& words)
+      : case_(at), history_(at.core().history()), it_(contradiction), words_(words), say_(history_, words) {}
 
   [[nodiscard]] std::string text() const {
-    if (it_.orders > 1) return {};  // what holds in one case only is nothing to begin with
-    if (it_.cases > 1) {
-      std::set<std::size_t> open = open_readings(case_.core(), it_);
-      for (const Contradiction& other : it_.others) open.merge(open_readings(case_.core(), other));
-      if (!open.empty()) return open.size() == 1 && !it_.others.empty() ? unexplained(*open.begin()) : std::string();
-    }
-    return it_.other.empty() ? text_of(it_.cycle) : either_way();
+    if (it_.orders > 1) return answers_that_clash();
+    return it_.other.empty() ? of_cycle(it_.cycle) : of_either_order();
   }
 
  private:
+  static constexpr std::size_t kNamedMax = 3;  // items of a list in a sentence
+
   [[nodiscard]] const Link& link(std::size_t i) const { return it_.links[i]; }
   [[nodiscard]] bool is(std::size_t i, Relation relation) const { return link(i).relation == relation; }
-  [[nodiscard]] const History& history() const { return case_.core().history(); }
-  [[nodiscard]] bool registers() const { return history().object() == Object::register_; }
-  [[nodiscard]] std::string who(OpId op) const { return words_.process(op); }
-  [[nodiscard]] std::string did(OpId op) const { return words_.deed(op); }
-  [[nodiscard]] bool own(OpId a, OpId b) const { return history().process(a) == history().process(b); }
-  [[nodiscard]] std::string whose(OpId op, OpId other) const { return words_.whose(op, other); }
-  [[nodiscard]] std::string names(OpId a, OpId b) const {
-    return history().process(a) < history().process(b) ? who(a) + " and " + who(b) : who(b) + " and " + who(a);
+  [[nodiscard]] bool registers() const { return history_.object() == Object::register_; }
+  [[nodiscard]] bool own(OpId a, OpId b) const { return history_.process(a) == history_.process(b); }
+  [[nodiscard]] bool together(OpId a, OpId b) const { return history_.transaction(a) == history_.transaction(b); }
+  [[nodiscard]] Trail only(Trail trail, Relation relation) const {
+    std::erase_if(trail, [&](std::size_t i) { return !is(i, relation); });
+    return trail;
   }
-  [[nodiscard]] std::string put() const { return std::string(words_.put()); }
-  [[nodiscard]] OpId reading(const Link& link) const { return case_.read(*link.read).op; }
-  [[nodiscard]] std::size_t count(const Trail& trail, Relation relation) const {
-    return static_cast<std::size_t>(std::count_if(trail.begin(), trail.end(), [&](std::size_t i) { return is(i, relation); }));
+  /// Whether it consists of session order and real time alone.
+  [[nodiscard]] bool by_time(const Trail& trail) const {
+    return only(trail, Relation::session_order).size() + only(trail, Relation::real_time).size() == trail.size();
   }
-  /// Whether it follows from a reading's answer.
-  [[nodiscard]] bool derived(std::size_t i) const { return is(i, Relation::anti_dependency) || link(i).why == Why::overtaken; }
-
-  /// A reading that none of its possible sources explains.
-  [[nodiscard]] std::string unexplained(std::size_t number) const {
-    const OpId op = case_.read(number).op;
-    if (!registers() || is_failed_cas(history(), op)) return {};
-    const bool initial = case_.core().choices(number).front() == transactional::kInitialValue;
-    return did(op) + ", and no " + (initial ? "source" : "write") + " of " + words_.text(observed_value(history(), op)) + " explains that";
+  [[nodiscard]] bool by_facts(const Trail& trail) const {
+    return std::none_of(trail.begin(), trail.end(), [&](std::size_t i) { return link(i).concluded(); });
   }
-
-  /// Where the order of two writes is open, and neither will do.
-  [[nodiscard]] std::string either_way() const {
-    const auto missed_in = [&](const Trail& cycle) {
-      return std::find_if(cycle.begin(), cycle.end(), [&](std::size_t i) { return is(i, Relation::anti_dependency); });
-    };
-    const auto one = missed_in(it_.cycle), other = missed_in(it_.other);
-    const auto settled = [&](std::size_t i) { return !link(i).concluded() || link(i).why == Why::supposed; };
-    if (other == it_.other.end() && std::all_of(it_.other.begin(), it_.other.end(), settled))
-      return text_of(it_.cycle);  // the history itself says which came first
-    if (one == it_.cycle.end() || other == it_.other.end()) return {};
-    const Link &a = link(*one), &b = link(*other);
-    if (a.from == b.to && a.to == b.from && a.place == b.place) return both_changed(a) + "neither saw the other's change";
-    const std::string text = text_of(it_.cycle);
-    return text == text_of(it_.other) ? text : std::string();
-  }
-
-  [[nodiscard]] std::string text_of(const Trail& cycle) const {
-    Trail hangs_on;
-    std::copy_if(cycle.begin(), cycle.end(), std::back_inserter(hangs_on), [&](std::size_t i) { return derived(i); });
-    if (hangs_on.empty()) return nothing_missed(cycle);
-    if (hangs_on.size() > 2) return {};
-    const Link &first = link(hangs_on.front()), &last = link(hangs_on.back());
-    const std::size_t missed_by = count(cycle, Relation::anti_dependency);
-    if (case_.core().over_transactions() && cycle.size() == 2 &&
-        (missed_by == 2 || (missed_by == 1 && count(cycle, Relation::write_order) == 1)))
-      return both(cycle);
-    if (hangs_on.size() == 1) return missed(first, known_before(cycle, hangs_on.front()));
-    return two_missed(cycle, first, last);
-  }
-
-  // One reading missed a newer write.
-
-  /// The way from the write that a reading missed to that reading.
-  [[nodiscard]] Trail known_before(const Trail& cycle, std::size_t i) const {
-    if (is(i, Relation::write_order)) return link(i).path;
-    const Trail rest = rest_of(cycle, i);
-    return rest.size() == 1 && is(rest.front(), Relation::visibility) ? link(rest.front()).path : rest;
-  }
-  [[nodiscard]] std::string missed(const Link& link, const Trail& known) const {
-    const OpId reading = this->reading(link), write = link.relation == Relation::write_order ? link.op_from : link.op_to;
-    if (known.empty() ||
-        std::any_of(known.begin(), known.end(), [&](std::size_t i) { return this->link(i).concluded() || is(i, Relation::write_order); }))
-      return {};
-    if (registers() && may_observe(history(), reading, history().value(write))) return {};
-    const auto last = std::find_if(known.rbegin(), known.rend(), [&](std::size_t i) { return is(i, Relation::reads_from); });
-    if (last == known.rend())
-      return registers() ? did(reading) + after(reading, write) : who(reading) + " missed " + what(write, reading) + " before";
-    // What the reader, or another one before it, had read by then: the newer write itself, or something that came after it.
-    const OpId earlier = this->link(*last).op_to;
-    const OpId shown = this->link(*last).op_from;
-    if (earlier == reading && !history().transactional() && history().kind(shown) == Kind::add)
-      return who(reading) + " found " + what(shown, reading) + " but missed " + what(write, reading) + " before that";
-    if (earlier == reading || last - known.rbegin() > 1) return {};
-    if (registers() && history().key(earlier) == history().key(reading)) {
-      if (last == known.rbegin() && known.size() == 1)
-        return who(reading) + " read " + words_.key(reading) + " twice in one transaction, with different answers";
-      return did(reading) + " after " + whose(earlier, reading) + " had " + words_.observed(earlier, false);
+  /// Replaces each link that only abbreviates a path with that path.
+  [[nodiscard]] Trail expanded(const Trail& trail) const {
+    Trail all;
+    for (const std::size_t i : trail) {
+      const Trail part = is(i, Relation::visibility) || link(i).why == Why::path ? expanded(link(i).path) : Trail{i};
+      all.insert(all.end(), part.begin(), part.end());
     }
-    const bool together = case_.write(this->link(*last).from, link.place) == write;
-    if (together && !history().transactional())
-      return who(reading) + " missed " + what(write, reading) + ", after " + whose(earlier, reading) + " had seen it";
-    return did(earlier) + " but missed " + what(write, reading) + (together ? " in the same transaction" : " before that");
+    return all;
   }
-  /// "the 1 that P2 had written to x", "that P2 had deleted x".
-  [[nodiscard]] std::string what(OpId write, OpId reader) const {
-    const Kind kind = history().kind(write);
-    if (kind == Kind::erase || kind == Kind::remove) return "that " + whose(write, reader) + " " + words_.had_done(write);
-    return "the " + words_.written(write) + " that " + whose(write, reader) + " had " + put() + words_.of_key(write, "to");
-  }
-  /// " after 7 had been written"; where the reading found what there was at first: ", though P1 had written 7 before".
-  [[nodiscard]] std::string after(OpId reading, OpId write) const {
-    const bool deleted = history().kind(write) == Kind::erase;
-    const std::string done = whose(write, reading) + " had " + (deleted ? "deleted that" : "written " + words_.written(write));
-    const bool initial = std::any_of(case_.reads().begin(), case_.reads().end(),
-                                     [&](const Case::Read& read) { return read.op == reading && read.source == Case::kInitial; });
-    if (initial) return ", though " + done + " before";
-    return " after " +
-           (own(write, reading) ? done : (deleted ? "that" : words_.written(write)) + " had been " + (deleted ? "deleted" : "written"));
-  }
-
-  // Two readings, each of which is fine without the other.
-
-  /// Two transactions that both missed, or overwrote, the other.
-  [[nodiscard]] std::string both(const Trail& cycle) const {
-    const Link& first = link(is(cycle.front(), Relation::anti_dependency) ? cycle.front() : cycle.back());
-    if (own(first.op_from, first.op_to)) return {};
-    const std::size_t missed = count(cycle, Relation::anti_dependency);
-    if (case_.write(first.from, first.place) && case_.write(first.to, first.place) && link(cycle.front()).place == link(cycle.back()).place)
-      return both_changed(first) +
-             (missed == 2 ? "neither saw the other's change" : who(first.op_from) + " did not see the other's change");
-    return missed == 2 ? names(first.op_from, first.op_to) + " each missed what the other had " + put() : std::string();
-  }
-  [[nodiscard]] std::string both_changed(const Link& missed) const {
-    return names(missed.op_from, missed.op_to) + " both changed " + words_.key(missed.op_to) + ", and ";
-  }
-  [[nodiscard]] std::string two_missed(const Trail& cycle, const Link& a, const Link& b) const {
-    const OpId first = reading(a), second = reading(b);
-    const auto replaces = [&](OpId op) { return history().kind(op) == Kind::cas && !is_failed_cas(history(), op); };
-    if (first != second && replaces(first) && replaces(second) && a.place == b.place &&
-        case_.read(*a.read).source == case_.read(*b.read).source) {
-      const std::string same = " the same " + words_.text(observed_value(history(), first)) + words_.of_key(first, "at");
-      return own(first, second) ? who(first) + " replaced" + same + " twice" : who(first) + " and " + who(second) + " both replaced" + same;
-    }
-    if (a.relation == Relation::write_order && b.relation == Relation::write_order) {
-      const std::string left = missed(a, a.path), right = missed(b, b.path);
-      if (left.empty() || right.empty() || left == right) return {};
-      return left + (right.find(" but ") == std::string::npos ? ", but " : "; ") + right;
-    }
-    if (a.relation != b.relation || own(first, second)) return {};
-    const std::string readers = who(first) + " and " + who(second);
-    // Each missed a write that the other one knew of: its own, or one that it had read.
-    const std::size_t read = count(cycle, Relation::reads_from), in_session = count(cycle, Relation::session_order);
-    if (read == 0 && in_session == 2 && cycle.size() == 4 && own(a.op_to, second) && own(b.op_to, first))
-      return readers + " each missed what the other had " + put();
-    for (std::size_t i = 0; i < cycle.size(); ++i) {
-      if (is(cycle[i], Relation::anti_dependency) && !is(cycle[(i + 1) % cycle.size()], Relation::reads_from)) return {};
-    }
-    if (read != 2 || read + in_session + 2 != cycle.size()) return {};
-    return readers + " saw the " + written(a.op_to) + " and the " + written(b.op_to) + " appear in opposite orders";
-  }
-  [[nodiscard]] std::string written(OpId write) const { return words_.written(write) + words_.of_key(write, "at"); }
-
-  /// Reads of what had not been written, or writes in opposite orders.
-  [[nodiscard]] std::string nothing_missed(const Trail& cycle) const {
-    Trail reads, orders;
+  /// In the order of the reads.
+  [[nodiscard]] std::vector<MissedWrite> misses_in(const Trail& cycle) const {
+    std::vector<MissedWrite> misses;
     for (const std::size_t i : cycle) {
-      if (is(i, Relation::reads_from)) reads.push_back(i);
-      if (is(i, Relation::write_order)) orders.push_back(i);
+      const Link& it = link(i);
+      if (is(i, Relation::anti_dependency)) misses.push_back({&it, it.op_from, it.op_to, rest_of(cycle, i), expanded(it.path)});
+      if (it.why == Why::overtaken) misses.push_back({&it, case_.read(*it.read).op, it.op_from, expanded(it.path), rest_of(cycle, i)});
     }
-    if (orders.empty() && reads.size() == 1) {
-      const OpId reading = link(reads[0]).op_to, write = link(reads[0]).op_from;
-      const std::string what = history().kind(reading) == Kind::read ? "it" : words_.written(write);
-      if (!registers()) return did(reading) + " before " + whose(write, reading) + " " + words_.did(write);
-      return did(reading) + " before " + (own(write, reading) ? "writing " : who(write) + " wrote ") + what;
-    }
-    if (orders.empty() && count(cycle, Relation::real_time) == 0) return each_read_too_early(reads);
-    if (cycle.size() != 2 || orders.empty()) return {};
-    const Link& order = link(orders[0]);
-    if (orders.size() == 2) {
-      return "The writes of " + names(order.op_from, order.op_to) + " took effect in one order at " + words_.key(order.op_from) +
-             " and in the other at " + words_.key(link(orders[1]).op_from);
-    }
-    if (!reads.empty()) return {};
-    return "The " + words_.written(order.op_from) + " of " + who(order.op_from) + " took effect before the " + words_.written(order.op_to) +
-           " of " + who(order.op_to) + words_.of_key(order.op_to, "at") + ", though it came later";
+    std::stable_sort(misses.begin(), misses.end(),
+                     [&](const auto& a, const auto& b) { return earlier_in_program(history_, a.read, b.read); });
+    return misses;
   }
-  [[nodiscard]] std::string each_read_too_early(const Trail& reads) const {
-    std::set<ProcessId> readers;
-    for (const std::size_t i : reads) readers.insert(history().process(link(i).op_to));
-    if (readers.size() < 2) return {};
-    if (case_.core().over_transactions()) {
-      if (reads.size() != 2) return {};
-      return names(link(reads[0]).op_to, link(reads[1]).op_to) + " each read what the other had " + put() + ", as if both had come first";
-    }
+  /// False if the write left the value that was read: then only the choice of a source makes it a miss.
+  [[nodiscard]] bool visible(const MissedWrite& miss) const { return !say_.agrees(miss.read, miss.write); }
+
+  [[nodiscard]] std::string of_cycle(const Trail& links) const {
+    const Trail cycle = expanded(links);
+    const std::vector<MissedWrite> misses = misses_in(cycle);
+    if (misses.empty()) return by_facts(cycle) ? nothing_missed(cycle) : answers_that_clash();
+    if (!std::all_of(misses.begin(), misses.end(), [&](const MissedWrite& miss) { return visible(miss); })) return answers_that_clash();
+    if (misses.size() == 1) return one_missed(misses.front());
+    const std::optional<std::string> known_shape = misses.size() == 2 ? two_missed(cycle, misses.front(), misses.back()) : std::nullopt;
+    return known_shape ? *known_shape : several_missed(cycle, misses);
+  }
+
+  // Phrases.
+
+  /// "P2's transaction (line 7)", or "P2 (line 7)".
+  [[nodiscard]] std::string actor(OpId op) const {
+    return words_.process(op) + (history_.transactional() ? "'s transaction" : "") + say_.where(op);
+  }
+  /// " after", ", 2 ms after".
+  [[nodiscard]] static std::string set_off(const std::string& gap) { return (gap.find(' ') == std::string::npos ? " " : ", ") + gap + " "; }
+  /// ", by way of P2 (line 4) and P3 (line 6)": the processes on a path, apart from those at its ends.
+  [[nodiscard]] std::string by_way_of(const Trail& path) const {
+    std::set<ProcessId> named{case_.process(link(path.front()).from), case_.process(link(path.back()).to)};
     std::vector<std::string> names;
-    for (const ProcessId reader : readers) names.push_back(describe(history(), reader));
-    return listed(names) + " each read " + (names.size() == 2 ? "the other's value" : "a value of another one") +
-           " before writing their own";
+    for (const std::size_t i : path) {
+      if (named.insert(case_.process(link(i).to)).second) names.push_back(say_.who(case_.operations(link(i).to).front()));
+    }
+    if (names.empty()) return {};
+    return ", by way of " + (names.size() > kNamedMax ? std::to_string(names.size()) + " other processes" : listed(names));
+  }
+  /// A clause that says why the write `first` is before the write `second`, given the path between their transactions.
+  [[nodiscard]] std::string ordered(OpId first, const Trail& path, OpId second) const {
+    if (path.empty()) {
+      const auto [a, b] = std::minmax(first, second);
+      return words_.process(a) + " " + say_.wrote(a) + " and " + say_.wrote(b) + " in one transaction" + words_.place(a);
+    }
+    const std::string then = say_.wrote(second, {.after = first}) + words_.place(second);
+    if (by_time(path)) {
+      return words_.process(first) + " " + say_.wrote(first, {.past = true}) + words_.place(first) + " before " +
+             words_.whose(second, first) + " " + then;
+    }
+    const Link& start = link(path.front());
+    if (start.relation == Relation::reads_from && start.op_from == first && own(start.op_to, second) &&
+        by_time({path.begin() + 1, path.end()})) {
+      return words_.process(second) + " " + say_.answer(start.op_to, first, {.past = true}) +
+             (path.size() == 1 ? " when it " : " before it ") + then;
+    }
+    return say_.the_write(second) + words_.place(second) + " came after " + the_write_of(first, second) + by_way_of(path);
+  }
+  /// The second write of a clause: by the name of its process, and without a key that has been named.
+  [[nodiscard]] std::string the_write_of(OpId write, OpId named) const {
+    return words_.process(write) + "'s " + say_.change(write, {.after = named}) + words_.place(write);
+  }
+
+  // One read missed a write.
+
+  /// The last reads-from on the way to the read, if only time follows it.
+  [[nodiscard]] std::optional<std::size_t> last_seen(const MissedWrite& miss) const {
+    const auto last = std::find_if(miss.known.rbegin(), miss.known.rend(), [&](std::size_t i) { return !by_time({i}); });
+    return last != miss.known.rend() && is(*last, Relation::reads_from) ? std::optional(*last) : std::nullopt;
+  }
+  /// Whether one clause tells it: the write itself had been acknowledged or read.
+  [[nodiscard]] bool direct(const MissedWrite& miss) const {
+    const std::optional<std::size_t> seen = last_seen(miss);
+    return by_time(miss.known) || (seen && link(*seen).op_from == miss.write && !together(link(*seen).op_to, miss.read));
+  }
+  /// "P2 read 6 after P3 had read 7". Precondition: the way to the read is by time, or has a last_seen().
+  [[nodiscard]] std::string read_after(const MissedWrite& miss, bool newer) const {
+    const OpId read = miss.read, write = miss.write;
+    const Phrasing how{.after = read, .past = true, .newer = newer};
+    const bool timed = !only(miss.known, Relation::real_time).empty();
+    const auto after = [&](OpId op) { return say_.finding(read, write) + set_off(timed ? words_.after(op, read) : "after"); };
+    if (const std::optional<std::size_t> seen = last_seen(miss))
+      return after(link(*seen).op_to) + say_.finding(link(*seen).op_to, link(*seen).op_from, how);
+    if (!timed)
+      return after(write) + (history_.kind(read) == Kind::cas ? words_.process(write) : "it") + " " + say_.wrote(write, how) +
+             say_.where(write);
+    if (const std::string node = words_.node(write); !node.empty()) {
+      const bool by_value = newer && say_.noun(write) == "write";
+      return after(write) + node + " had acknowledged " +
+             (by_value ? "the newer " + words_.written(write) + words_.place(write) : the_write_of(write, read));
+    }
+    return after(write) + say_.the_write(write, how) + words_.place(write) +
+           (history_.transactional() ? " had committed" : " had been acknowledged");
+  }
+
+  [[nodiscard]] std::string one_missed(const MissedWrite& miss) const {
+    const OpId read = miss.read, write = miss.write;
+    if (direct(miss)) {
+      const int source = case_.read(*miss.link->read).source;
+      const bool newer = registers() && !is_failed_cas(history_, read) && observed_value(history_, read) != kNull;
+      // Without a clock, "newer" needs a reason.
+      const bool caused =
+          newer && source >= 0 && by_facts(miss.newer) && !by_time(miss.newer) && only(miss.known, Relation::real_time).empty();
+      return read_after(miss, newer) +
+             (caused ? ". " + with_capital(ordered(*case_.write(source, miss.link->place), miss.newer, write)) : "");
+    }
+    if (const std::optional<std::size_t> seen = last_seen(miss)) {
+      const OpId other = link(*seen).op_to, shown = link(*seen).op_from;
+      if (shown == write) return read_twice(read, other, write);
+      const Trail before(miss.known.begin(), std::find(miss.known.begin(), miss.known.end(), *seen));
+      const std::string first = !together(other, read)
+                                    ? read_after(miss, false)
+                                    : actor(read) + " " + say_.answer(other, shown) + " but " + say_.answer(read, write, {.after = other});
+      return first + ". " + with_capital(ordered(write, before, shown));
+    }
+    const std::string missed = actor(read) + " missed " + the_write_of(write, kNoOp);
+    const Link& last = link(miss.known.back());
+    if (miss.known.size() == 1 && last.relation == Relation::write_order) {
+      return missed + ", though its own " + say_.change(last.op_to) + " took effect after " +
+             (last.op_from == write ? "it" : "that transaction");
+    }
+    return missed + ", though it came after that " + say_.noun(write) + by_way_of(miss.known);
+  }
+  [[nodiscard]] std::string read_twice(OpId one, OpId other, OpId write) const {
+    const auto [first, second] = std::minmax(one, other);
+    return actor(first) + " read " + words_.key(first) + " twice: first it " + say_.answer(first, write, {.after = first}) + ", then it " +
+           say_.answer(second, write, {.after = first});
+  }
+
+  // Several reads missed a write.
+
+  /// Two transactions or compare-and-sets that changed one key, and each missed the other.
+  [[nodiscard]] std::optional<std::string> lost_update(const MissedWrite& a, const MissedWrite& b) const {
+    if (a.link->place != b.link->place || !together(a.read, b.write) || !together(b.read, a.write) || together(a.read, b.read))
+      return std::nullopt;
+    if (!history_.transactional()) {
+      return words_.deed(a.read) + say_.where(a.read) + ", and " + words_.whose(b.read, a.read) + " replaced the same " +
+             words_.text(history_.expected(b.read)) + " with " + words_.written(b.read) + say_.where(b.read);
+    }
+    const std::string both = own(a.read, b.read) ? actor(a.read) + " and another of its own" + say_.where(b.read)
+                                                 : say_.who(a.read) + " and " + say_.who(b.read);
+    const std::string key = words_.key(a.read);
+    const ValueId value = observed_value(history_, a.read);
+    if (!registers() || value != observed_value(history_, b.read) || is_failed_cas(history_, a.read) || is_failed_cas(history_, b.read)) {
+      return both + " both read " + key + " and then changed it. Neither saw the other's " + say_.noun(a.write) + " (" +
+             words_.written(b.write) + " and " + words_.written(a.write) + ")";
+    }
+    const bool committed = history_.status(a.read) == Status::ok && history_.status(b.read) == Status::ok;
+    return both + " both read " + key + " as " + (value == kNull ? "empty" : words_.text(value)) + ", both wrote it, and both " +
+           (committed ? "committed" : "took effect");
+  }
+  /// Two reads that put two writes in opposite orders.
+  [[nodiscard]] std::optional<std::string> opposite_orders(const MissedWrite& a, const MissedWrite& b) const {
+    if (direct(a) && direct(b)) return read_after(a, false) + ", but " + read_after(b, false);
+    if (!together(a.read, b.read) || a.known.size() != 1 || b.known.size() != 1 || !last_seen(a) || !last_seen(b)) return std::nullopt;
+    const Link &first = link(b.known.front()), &second = link(a.known.front());
+    if (first.op_to != a.read || second.op_to != b.read) return std::nullopt;
+    if (a.link->place == b.link->place) return read_twice(a.read, b.read, a.write);
+    return actor(a.read) + " " + say_.answer(a.read, a.write) + " and " + say_.answer(b.read, b.write, {.after = a.read}) + ". " +
+           with_capital(say_.who(b.write)) + " and " + say_.who(a.write) + " each changed both in one transaction, so it saw half of each";
+  }
+  [[nodiscard]] std::optional<std::string> two_missed(const Trail& cycle, const MissedWrite& a, const MissedWrite& b) const {
+    if (std::optional<std::string> lost = lost_update(a, b)) return lost;
+    if (only(cycle, Relation::write_order).size() == cycle.size() && cycle.size() == 2) return opposite_orders(a, b);
+    if (only(cycle, Relation::anti_dependency).size() != 2 || own(a.read, b.read)) return std::nullopt;
+    const Trail reads = only(cycle, Relation::reads_from);
+    if (reads.size() + only(cycle, Relation::session_order).size() + 2 != cycle.size()) return std::nullopt;
+    if (reads.empty()) {  // write skew, or store buffering
+      const auto half = [&](const MissedWrite& miss, OpId write) {
+        return words_.process(write) + " " + say_.wrote(write) + " and " + say_.answer(miss.read, miss.write) + say_.where(miss.read);
+      };
+      return half(a, b.write) + "; " + half(b, a.write) + ". Each missed the other's " + (registers() ? "write" : "change");
+    }
+    const auto saw = [&](OpId reader, OpId write) {
+      return std::any_of(reads.begin(), reads.end(), [&](std::size_t i) { return link(i).op_from == write && own(link(i).op_to, reader); });
+    };
+    if (reads.size() != 2 || !saw(a.read, b.write) || !saw(b.read, a.write)) return std::nullopt;
+    return say_.who(a.read) + " saw " + say_.the_write(b.write) + " but not " + say_.the_write(a.write) + ". " +  // long fork
+           with_capital(say_.who(b.read)) + " saw the second but not the first";
+  }
+  [[nodiscard]] std::string several_missed(const Trail& cycle, const std::vector<MissedWrite>& misses) const {
+    if (only(cycle, Relation::anti_dependency).size() != misses.size()) return answers_that_clash();
+    const auto missed = [&](const MissedWrite& miss) {
+      return say_.who(miss.read) + " missed " + (own(miss.read, miss.write) ? "its own " : words_.process(miss.write) + "'s ") +
+             say_.change(miss.write);
+    };
+    const std::string more = misses.size() == 2 ? "" : "With " + how_many(misses.size() - 2, "more such read") + ", that";
+    return missed(misses[0]) + ", and " + missed(misses[1]) + ". " + (more.empty() ? "That" : more) + " closes a cycle of " +
+           how_many(cycle.size(), history_.transactional() ? "transaction" : "operation") + ", each before the next";
+  }
+
+  /// The order of two writes is open, and each order closes a cycle.
+  [[nodiscard]] std::string of_either_order() const {
+    const Trail one = expanded(it_.cycle), other = expanded(it_.other);
+    std::vector<MissedWrite> misses = misses_in(one), others = misses_in(other);
+    if (others.empty()) return of_cycle(one);  // the history rules out the other order
+    if (misses.empty()) return of_cycle(other);
+    if (earlier_in_program(history_, others.front().read, misses.front().read)) std::swap(misses, others);
+    const MissedWrite &a = misses.front(), &b = others.front();
+    if (misses.size() > 1 || others.size() > 1 || !visible(a) || !visible(b)) return answers_that_clash();
+    if (std::optional<std::string> lost = lost_update(a, b)) return *lost;
+    if (a.read == b.read && a.write == b.write) return one_missed(a);
+    const std::optional<std::string> opposite = by_facts(a.known) && by_facts(b.known) ? opposite_orders(a, b) : std::nullopt;
+    return opposite ? *opposite : answers_that_clash();
+  }
+
+  // No read missed a write.
+
+  [[nodiscard]] std::string nothing_missed(const Trail& cycle) const {
+    const Trail reads = only(cycle, Relation::reads_from), orders = only(cycle, Relation::write_order);
+    if (!orders.empty()) return list_out_of_order(cycle, orders);
+    const Link& first = link(reads.front());
+    const OpId read = first.op_to, write = first.op_from;
+    const std::string found = say_.finding(read, write);
+    if (reads.size() == 1) {
+      const bool timed = !only(cycle, Relation::real_time).empty();
+      return found + set_off(timed ? words_.before(read, write) : "before") + say_.the_write(write, {.after = read}) + words_.place(write) +
+             " began";
+    }
+    const Link& second = link(reads.back());
+    if (reads.size() == 2 && own(read, second.op_from) && own(write, second.op_to) && !own(read, write)) {
+      return found + ", and " + say_.finding(second.op_to, second.op_from) + ". Each saw the other's " + say_.noun(write) +
+             (history_.transactional() ? ", so neither can have come first" : " before making its own");
+    }
+    return found + ", but " + the_write_of(write, read) + " came after that " + (history_.transactional() ? "transaction" : "read") +
+           by_way_of(rest_of(cycle, reads.front()));
+  }
+  [[nodiscard]] std::string list_out_of_order(const Trail& cycle, const Trail& orders) const {
+    const auto shown = [&](const Link& order) -> std::optional<std::string> {
+      const OpId read = say_.read_that_orders(case_.core().operations(), order.op_from, order.op_to);
+      return read == kNoOp ? std::nullopt : std::optional(say_.order_in_list(read, order.op_from, order.op_to));
+    };
+    const Link &order = link(orders.front()), &back = link(orders.back());
+    const std::optional<std::string> first = shown(order), second = shown(back);
+    if (!first || !second) return answers_that_clash();
+    if (cycle.size() == 2 && orders.size() == 2) {
+      return "The appends of " + say_.who(order.op_from) + " and " + say_.who(order.op_to) + " took effect in opposite orders: " + *first +
+             ", but " + *second;
+    }
+    return *first + ", but " + ordered(order.op_to, rest_of(cycle, orders.front()), order.op_from);
+  }
+
+  /// The last resort: the answers of the counterexample, the latest ones if there are many.
+  [[nodiscard]] std::string answers_that_clash() const {
+    std::vector<OpId> reads;
+    for (const OpId op : case_.core().operations()) {
+      const Kind kind = history_.kind(op);
+      if (history_.status(op) == Status::ok && (kind == Kind::read || kind == Kind::cas || kind == Kind::contains)) reads.push_back(op);
+    }
+    std::sort(reads.begin(), reads.end(), [&](OpId a, OpId b) { return earlier_in_program(history_, a, b); });
+    const std::size_t first = reads.size() > kNamedMax ? reads.size() - kNamedMax + 1 : 0;
+    std::vector<std::string> parts;
+    for (std::size_t i = first; i < reads.size(); ++i)
+      parts.push_back(registers() ? say_.finding(reads[i], kNoOp) : say_.the_read(reads[i]));
+    if (!registers()) {
+      if (first > 0) parts.push_back(how_many(first, "earlier read"));
+      return "However the changes are ordered, they do not explain " + listed(parts) + (parts.size() > 1 ? " together" : "");
+    }
+    return listed(parts) + ". However the writes are ordered, they do not explain " +
+           (first > 0           ? "these and " + how_many(first, "earlier answer") + " together"
+            : reads.size() == 1 ? "that"
+            : reads.size() == 2 ? "both"
+                                : "all three");
   }
 
   const Case& case_;
+  const History& history_;
   const Contradiction& it_;
   const Words& words_;
+  VersionWords say_;
 };
 
 }  // namespace
 
 std::string headline_of(const Case& at, const Contradiction& contradiction, const Words& words) {
-  return Summary(at, contradiction, words).text();
+  return Headline(at, contradiction, words).text();
 }
 
 }  // namespace clio

@@ -7,9 +7,10 @@
 
 namespace clio {
 
-/// What went wrong, as one says it to a colleague: "P2 read 6 after 7 had been written". Without a full stop; empty where a contradiction
-/// comes to no such sentence. It tells what the history shows (who read, wrote, and what before), never a supposition, so it is true
-/// whatever sources and orders the contradiction supposes.
+/// What went wrong, as one says it to a colleague: "P2 read 6 (line 3), 2 ms after n0 had acknowledged the newer 7 (line 2)".
+///
+/// One or two sentences that name operations, without the last full stop. Never empty. They tell what the history shows: who read what,
+/// and what had been acknowledged or seen by then. Only "newer" and "by way of" rely on the sources that the case gives to the reads.
 [[nodiscard]] std::string headline_of(const Case& at, const Contradiction& contradiction, const Words& words);
 
 }  // namespace clio

@@ -1,4 +1,5 @@
-// Reads that no order explains: of what nobody wrote, or of what its transaction should have hidden or shown. Tested by
+// Reads that no order explains: of what nobody wrote, or of what a transaction should have hidden or shown. The engine's tables say which
+// read is wrong and how. This file finds the element and the write that it is about. Tested by tests/evidence/headline_test.cpp and
 // tests/evidence/transcript_test.cpp.
 
 #include "checker/explain/impossible_read.hpp"
@@ -6,12 +7,14 @@
 #include <algorithm>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
-#include "checker/explain/object_story.hpp"
-#include "checker/explain/sentence.hpp"
+#include "checker/explain/phrases.hpp"
 #include "checker/explain/small.hpp"
+#include "checker/explain/version_words.hpp"
 
 namespace clio {
 namespace {
@@ -21,134 +24,238 @@ using transactional::Fault;
 class ImpossibleRead {
  public:
   ImpossibleRead(const Core& core, const Words& words)
-      : core_(core), history_(core.history()), it_(core.accesses().inconsistencies().front()), words_(words), read_(core.whole(it_.read)) {
+      : core_(core),
+        history_(core.history()),
+        it_(core.accesses().inconsistencies().front()),
+        words_(words),
+        say_(history_, words),
+        read_(core.whole(it_.read)),
+        elements_(say_.elements(read_)) {
     for (const OpId op : it_.operations) {
       if (core.whole(op) != read_) others_.push_back(core.whole(op));
     }
   }
 
   [[nodiscard]] Story story() const {
-    const auto other = [&](auto property) { return std::find_if(others_.begin(), others_.end(), property); };
     switch (it_.fault) {
       case Fault::thin_air:
       case Fault::aborted: return unwritten();
-      case Fault::intermediate: {
-        if (!core_.over_transactions()) return unwritten();
-        if (is_list()) return torn_appends();
-        const auto writer = other([&](OpId op) { return history_.transaction(op) != history_.transaction(read_); });
-        return say(Anomaly::intermediate_read, Phenomenon::g1b,
-                   (writer == others_.end() ? "its transaction" : whole_transaction(*writer)) +
-                       " overwrote that itself, so that nobody else should have seen it");
-      }
-      case Fault::future: return say(Anomaly::future_read, {}, "its own transaction " + put() + words_.text(suspect()) + " only later");
-      case Fault::own_write_missed: {
-        const auto own = std::find_if(others_.rbegin(), others_.rend(),
-                                      [&](OpId op) { return history_.transaction(op) == history_.transaction(read_) && op < read_; });
-        if (own == others_.rend()) return say(Anomaly::own_write_missed, {}, "its own transaction had just changed that");
-        return say(Anomaly::own_write_missed, {},
-                   "in the same transaction it " + words_.had_done(*own) + " before" +
-                       (is_list() ? ", and all that it had appended should stand at the end, in its order" : ""));
-      }
-      case Fault::duplicate_elements:
-        return say(Anomaly::duplicate_elements, {}, is_list() ? "each of its elements was appended once" : "a set holds an element once");
-      case Fault::incompatible_order: {
-        const auto list = other([&](OpId op) { return history_.kind(op) == Kind::read; });
-        return say(Anomaly::incompatible_order, {},
-                   (list == others_.end() ? "another read" : words_.full(*list)) +
-                       " shows another order: neither list is the beginning of the other");
-      }
+      case Fault::intermediate: return !core_.over_transactions() ? unwritten() : is_list() ? torn_appends() : intermediate();
+      case Fault::future: return future();
+      case Fault::own_write_missed: return own_write_missed();
+      case Fault::duplicate_elements: return duplicate();
+      case Fault::incompatible_order: return incompatible();
     }
     return {};
   }
 
  private:
   [[nodiscard]] bool is_list() const { return history_.object() == Object::list; }
-  [[nodiscard]] std::string put() const { return is_list() ? "appended " : history_.object() == Object::set ? "added " : "wrote "; }
-  [[nodiscard]] std::string number() const { return " (" + words_.number(read_) + ")"; }
-  [[nodiscard]] Story say(Anomaly anomaly, std::optional<Phenomenon> phenomenon, const std::string& but) const {
-    return {.anomaly = anomaly, .explanation = words_.deed(read_) + number() + ", but " + but + ".", .phenomenon = phenomenon};
+  [[nodiscard]] bool is_register() const { return history_.object() == Object::register_; }
+  [[nodiscard]] std::string put() const { return is_register() ? "wrote" : std::string(words_.put()); }
+  [[nodiscard]] Value value_of(OpId op) const { return history_.value_at(history_.value(op)); }
+  /// Whether it changes the key that was read.
+  [[nodiscard]] bool changes(OpId op) const {
+    const Kind kind = history_.kind(op);
+    return history_.key(op) == history_.key(read_) && kind != Kind::read && kind != Kind::contains && !is_failed_cas(history_, op);
+  }
+  /// The changes to that key in the whole transaction of `op`.
+  [[nodiscard]] std::vector<OpId> changes_with(OpId op) const {
+    const TxnId txn = history_.transaction(op);
+    std::vector<OpId> all;
+    for (std::size_t i = 0; i < history_.length_of(txn); ++i) {
+      if (const OpId other = id_at<OpId>(index(history_.first_of(txn)) + i); changes(other)) all.push_back(other);
+    }
+    return all;
+  }
+  [[nodiscard]] bool same_place(OpId a, OpId b) const { return is_register() || history_.value(a) == history_.value(b); }
+  [[nodiscard]] std::size_t position(OpId append) const {
+    return static_cast<std::size_t>(std::find(elements_.begin(), elements_.end(), value_of(append)) - elements_.begin());
   }
 
-  /// What nobody wrote, or only a failed operation; or an unknown compare-and-set that cannot have succeeded.
+  /// Blames the read, and shows it with `others`.
+  [[nodiscard]] Story told(Anomaly anomaly, const std::string& text, std::vector<OpId> others = {},
+                           std::optional<Phenomenon> phenomenon = {}) const {
+    others.push_back(read_);
+    return {.anomaly = anomaly, .explanation = text + ".", .phenomenon = phenomenon, .blamed = read_, .shown = std::move(others)};
+  }
+  /// For a fault whose element cannot be singled out.
+  [[nodiscard]] std::string whole_answer() const { return words_.deed(read_) + say_.where(read_); }
+
+  /// The first element that no operation of the counterexample put there, or what a register held.
+  [[nodiscard]] std::optional<Value> unwritten_value() const {
+    if (is_register()) return history_.value_at(observed_value(history_, read_));
+    std::set<Value> added;
+    for (const OpId op : core_.operations()) {
+      if (changes(op) && history_.kind(op) != Kind::remove) added.insert(value_of(op));
+    }
+    const auto found = std::find_if(elements_.begin(), elements_.end(), [&](const Value& element) { return !added.contains(element); });
+    return found == elements_.end() ? std::nullopt : std::optional(*found);
+  }
+  /// The failed writes of a value. The likeliest source is the last: the latest that was called before the read returned.
+  [[nodiscard]] std::vector<OpId> failed_writes(const Value& value) const {
+    std::vector<OpId> failed;
+    ValueId id{};
+    if (!history_.values().find(value, id)) return failed;
+    for (std::size_t i = 0; i < history_.size(); ++i) {
+      const OpId op = id_at<OpId>(i);
+      if (history_.status(op) == Status::fail && history_.value(op) == id && changes(op) && history_.kind(op) != Kind::remove)
+        failed.push_back(op);
+    }
+    const auto rank = [&](OpId op) {
+      return std::pair(!in_real_time_order(history_, read_, op), history_.timed() ? history_.call(op) : 0);
+    };
+    std::stable_sort(failed.begin(), failed.end(), [&](OpId a, OpId b) { return rank(a) < rank(b); });
+    return failed;
+  }
+  /// What nobody wrote, or only a failed operation; or a timed-out compare-and-set that cannot have succeeded.
   [[nodiscard]] Story unwritten() const {
-    const ValueId value = suspect();
-    const std::string text = words_.text(value);
-    if (is_failed_cas(history_, read_))
-      return say(Anomaly::thin_air_read, {}, "nothing else was ever written" + words_.of_key(read_, "to"));
-    if (const auto failed = failed_writer_of(history_, history_.key(read_), value)) {
-      const bool transactions = core_.over_transactions();
-      return say(
-          Anomaly::aborted_read, transactions ? std::optional(Phenomenon::g1a) : std::nullopt,
-          "only " + words_.full(*failed) + " " + put() + text + (transactions ? ", and that transaction failed" : ", and that failed"));
+    const std::optional<Value> value = unwritten_value();
+    if (!value) return told(Anomaly::thin_air_read, whole_answer() + ", which is not a " + std::string(name_of(history_.object())));
+    const std::string text = words_.text(*value), there = words_.of_key(read_, "").empty() ? "" : " there";
+    const std::string found = is_register() ? say_.finding(read_, kNoOp)
+                                            : words_.process(read_) + " found " + text + words_.of_key(read_, "in") + say_.where(read_);
+    if (is_failed_cas(history_, read_)) return told(Anomaly::thin_air_read, found + ", but nothing else was ever written" + there);
+    if (const std::vector<OpId> failed = failed_writes(*value); !failed.empty()) {
+      const OpId write = failed.back();
+      const std::string unit = history_.transactional() ? "transaction" : say_.noun(write);
+      const std::string but = failed.size() == 1 ? "only " + words_.process(write) + " " + put() + " " + text + there + say_.where(write) +
+                                                       ", and that " + unit + " failed"
+                                                 : "every " + unit + " that " + put() + " " + text + there + " failed, such as " +
+                                                       words_.process(write) + "'s" + say_.where(write);
+      return told(Anomaly::aborted_read, found + ", but " + but, {write},
+                  core_.over_transactions() ? std::optional(Phenomenon::g1a) : std::nullopt);
     }
     if (!others_.empty() && history_.kind(others_.front()) == Kind::cas && !core_.over_transactions()) {
-      return say(Anomaly::thin_air_read, {},
-                 "only " + words_.full(others_.front()) + " might have written " + text + ", and that would have had to find " +
-                     words_.text(history_.expected(others_.front())) + ", which was never there");
+      const OpId cas = others_.front();
+      return told(Anomaly::thin_air_read,
+                  found + ". " + with_capital(say_.subject(cas)) + words_.place(cas) + " could have written that, but the " +
+                      words_.text(history_.expected(cas)) + " that it expected was never there",
+                  {cas});
     }
-    if (history_.object() == Object::register_ && history_.kind(read_) == Kind::read)
-      return {.anomaly = Anomaly::thin_air_read, .explanation = words_.deed(read_) + ", which nobody wrote" + number() + "."};
-    const bool own = sets_register(history_, read_) && history_.value(read_) == value;
-    return say(Anomaly::thin_air_read, {}, (own ? "nobody else " : "nobody ") + put() + text);
-  }
-  /// Where a list's read shows something that nobody, or only a failed transaction, appended: that element; otherwise the read's own value.
-  [[nodiscard]] ValueId suspect() const {
-    const Value value = history_.value_at(history_.value(read_));
-    const Value::Array* elements = history_.object() == Object::register_ ? nullptr : value.as_array();
-    if (elements == nullptr) return observed_value(history_, read_);
-    for (const Value& element : *elements) {
-      ValueId id{};
-      if (!history_.values().find(element, id)) continue;
-      const bool put = std::any_of(core_.operations().begin(), core_.operations().end(), [&](OpId op) {
-        return (history_.kind(op) == Kind::append || history_.kind(op) == Kind::add) && history_.key(op) == history_.key(read_) &&
-               history_.value(op) == id;
-      });
-      if (!put) return id;
-    }
-    return history_.value(read_);
+    const bool own = sets_register(history_, read_) && value_of(read_) == *value;
+    if (is_register() && value->is_null())
+      return told(Anomaly::thin_air_read, found + ", but it had an initial value and nobody deleted it");
+    return told(Anomaly::thin_air_read, found + ", but nobody " + (own ? "else " : "") + put() + " " + text + there);
   }
 
-  [[nodiscard]] std::string whole_transaction(OpId op) const {
-    std::vector<OpId> of;
-    std::copy_if(core_.operations().begin(), core_.operations().end(), std::back_inserter(of),
-                 [&](OpId other) { return history_.transaction(other) == history_.transaction(op); });
-    return transaction_text(history_, of, words_);
+  /// Of a register or set: a value that its writer's transaction did not leave behind.
+  [[nodiscard]] Story intermediate() const {
+    for (const OpId write : others_) {
+      if (!changes(write) || history_.kind(write) == Kind::remove || !say_.agrees(read_, write)) continue;
+      const std::vector<OpId> all = changes_with(write);
+      const OpId last = *std::find_if(all.rbegin(), all.rend(), [&](OpId op) { return same_place(op, write); });
+      if (say_.agrees(read_, last)) continue;
+      return told(Anomaly::intermediate_read,
+                  say_.finding(read_, write) + " from the middle of a transaction: " + words_.process(write) + " " +
+                      say_.wrote(write, {.after = read_}) + " and then " + say_.wrote(last, {.after = read_}) + words_.place(write),
+                  {write, last}, Phenomenon::g1b);
+    }
+    return told(Anomaly::intermediate_read, whole_answer() + " from the middle of another transaction", {}, Phenomenon::g1b);
   }
+
+  [[nodiscard]] Story future() const {
+    for (const OpId write : changes_with(read_)) {
+      if (write < read_ || history_.kind(write) == Kind::remove || !say_.agrees(read_, write)) continue;
+      return told(Anomaly::future_read, say_.finding(read_, write) + " before the same transaction " + say_.wrote(write, {.after = read_}),
+                  {write});
+    }
+    return told(Anomaly::future_read, whole_answer() + ", which the same transaction " + put() + " only later");
+  }
+
+  [[nodiscard]] Story own_write_missed() const {
+    std::vector<OpId> own = changes_with(read_);
+    std::erase_if(own, [&](OpId op) { return op >= read_; });
+    for (auto write = own.rbegin(); write != own.rend(); ++write) {
+      const bool undone = std::any_of(own.rbegin(), write, [&](OpId later) { return same_place(later, *write); });
+      const bool asked = history_.kind(read_) != Kind::contains || same_place(read_, *write);
+      if (undone || !asked || say_.agrees(read_, *write)) continue;
+      return told(Anomaly::own_write_missed,
+                  say_.finding(read_, *write) + " after the same transaction " + say_.wrote(*write, {.after = read_, .past = true}),
+                  {*write});
+    }
+    const auto [append, element] = std::mismatch(own.rbegin(), own.rend(), elements_.rbegin(), elements_.rend(),
+                                                 [&](OpId op, const Value& shown) { return value_of(op) == shown; });
+    if (append == own.rend() || element == elements_.rend())
+      return told(Anomaly::own_write_missed, whole_answer() + ", which misses a change of the same transaction");
+    return told(Anomaly::own_write_missed,
+                say_.the_read(read_) + " has " + words_.text(*element) + " where " + words_.written(*append) +
+                    " belongs. The list should end with what the same transaction had appended, in that order",
+                {*append});
+  }
+
+  [[nodiscard]] Story duplicate() const {
+    std::set<Value> seen;
+    const auto twice = std::find_if(elements_.begin(), elements_.end(), [&](const Value& element) { return !seen.insert(element).second; });
+    const std::string shows = say_.the_read(read_) + " shows " + words_.text(*twice) + " " +
+                              how_often(static_cast<std::size_t>(std::count(elements_.begin(), elements_.end(), *twice)));
+    const auto append = std::find_if(others_.begin(), others_.end(), [&](OpId op) { return changes(op) && value_of(op) == *twice; });
+    if (!is_list() || append == others_.end()) return told(Anomaly::duplicate_elements, shows + "; a set holds each element once");
+    return told(Anomaly::duplicate_elements, shows + "; it was appended once" + words_.place(*append), {*append});
+  }
+
+  [[nodiscard]] Story incompatible() const {
+    const OpId other = *std::find_if(others_.begin(), others_.end(), [&](OpId op) { return history_.kind(op) == Kind::read; });
+    const Value::Array theirs = say_.elements(other);
+    const auto [here, there] = std::mismatch(elements_.begin(), elements_.end(), theirs.begin(), theirs.end());
+    std::vector<OpId> shown{other};
+    for (const OpId op : others_) {
+      if (changes(op) && (value_of(op) == *here || value_of(op) == *there)) shown.push_back(op);
+    }
+    const bool start = here == elements_.begin();
+    return told(Anomaly::incompatible_order,
+                say_.the_read(read_) +
+                    (start ? " starts with " + words_.text(*here) : " has " + words_.text(*here) + " after " + words_.text(*(here - 1))) +
+                    ", but " + say_.the_read(other, {.after = read_}) +
+                    (start ? " starts with " + words_.text(*there) : " has " + words_.text(*there) + " there"),
+                std::move(shown));
+  }
+
   /// A list in which one transaction's appends do not stand together, all of them, in their order.
   [[nodiscard]] Story torn_appends() const {
-    const Value list = history_.value_at(history_.value(read_));
-    const Value::Array& elements = *list.as_array();
     std::map<TxnId, std::vector<OpId>> appends;
     for (const OpId op : others_) {
-      if (history_.kind(op) == Kind::append) appends[history_.transaction(op)].push_back(op);
+      if (changes(op)) appends[history_.transaction(op)].push_back(op);
     }
+    const std::size_t absent = elements_.size();
     for (const auto& [txn, own] : appends) {
-      std::vector<std::ptrdiff_t> at;
-      for (const OpId append : own) {
-        const auto here = std::find(elements.begin(), elements.end(), history_.value_at(history_.value(append)));
-        if (here != elements.end()) at.push_back(here - elements.begin());
+      const std::string by = words_.process(own.front()) + " appended ", in_one = " in one transaction" + words_.place(own.front());
+      for (std::size_t i = 1; i < own.size(); ++i) {
+        const OpId a = own[i - 1], b = own[i];
+        if ((position(a) == absent) == (position(b) == absent)) continue;
+        const auto [found, missing] = position(a) == absent ? std::pair(b, a) : std::pair(a, b);
+        return told(Anomaly::intermediate_read, say_.order_in_list(read_, found, missing) + ", though " + by + "both" + in_one, {a, b},
+                    Phenomenon::g1b);
       }
-      const std::string whose = whole_transaction(own.front());
-      if (at.empty() || own.size() < 2) continue;
-      if (at.size() < own.size())
-        return say(Anomaly::intermediate_read, Phenomenon::g1b,
-                   "that is in the middle of " + whose + ", whose appends take effect together");
-      if (!std::is_sorted(at.begin(), at.end()))
-        return say(Anomaly::incompatible_order, {}, "that is not the order in which " + whose + " appended");
-      if (at.back() - at.front() >= static_cast<std::ptrdiff_t>(own.size())) {
-        return say(Anomaly::dirty_write, Phenomenon::g0,
-                   "that has something of others between the appends of " + whose + ", which take effect together");
+      const auto swapped = std::adjacent_find(own.begin(), own.end(), [&](OpId a, OpId b) { return position(b) < position(a); });
+      if (swapped != own.end()) {
+        return told(Anomaly::incompatible_order,
+                    say_.order_in_list(read_, swapped[1], swapped[0]) + ", but " + by + "them in the other order" + in_one,
+                    {swapped[0], swapped[1]});
       }
+      const auto apart = std::adjacent_find(own.begin(), own.end(), [&](OpId a, OpId b) { return position(b) > position(a) + 1; });
+      if (apart == own.end()) continue;
+      const Value& between = elements_[position(apart[0]) + 1];
+      std::vector<OpId> shown{apart[0], apart[1]};
+      std::copy_if(others_.begin(), others_.end(), std::back_inserter(shown),
+                   [&](OpId op) { return changes(op) && value_of(op) == between; });
+      return told(Anomaly::dirty_write,
+                  say_.the_read(read_) + " has " + words_.text(between) + " between " + words_.written(apart[0]) + " and " +
+                      words_.written(apart[1]) + ", which " + words_.process(own.front()) + " appended" + in_one,
+                  std::move(shown), Phenomenon::g0);
     }
-    return say(Anomaly::intermediate_read, Phenomenon::g1b, "that shows a part of what one transaction appended");
+    return told(Anomaly::intermediate_read, say_.the_read(read_) + " shows only a part of what one transaction appended", {},
+                Phenomenon::g1b);
   }
 
   const Core& core_;
   const History& history_;
   const transactional::Inconsistency& it_;
   const Words& words_;
+  VersionWords say_;
   OpId read_;
-  std::vector<OpId> others_;  // that show it
+  Value::Array elements_;     // of a list or set
+  std::vector<OpId> others_;  // that show the fault
 };
 
 }  // namespace

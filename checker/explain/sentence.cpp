@@ -1,17 +1,20 @@
-// A contradiction in words: who came before whom and why, who missed what and why, until it is a circle. Facts in a row are told in one
-// breath; everything that follows from a reading's answer gets a clause with its reason. What a reason rests on and is itself a conclusion
-// is told first, as a sentence of its own. Where either order of two writes closes a circle both are told. The form is Elle's (Kingsbury
-// and Alvaro, VLDB 2020). Tested by tests/evidence/transcript_test.cpp.
+// A contradiction as a proof, one step a line: who came before whom and why, who missed what and why, until the steps form a cycle. What a
+// step rests on is told before it, and no step is told twice. Where either order of two writes closes a cycle, both are told. The form is
+// Elle's (Kingsbury and Alvaro, VLDB 2020). The edges of a cycle get the same reasons, but each must stand alone, so it carries its
+// premises with it. Tested by tests/evidence/transcript_test.cpp.
 
 #include "checker/explain/sentence.hpp"
 
 #include <algorithm>
 #include <map>
+#include <optional>
 #include <set>
 #include <utility>
 
 #include "checker/explain/describe.hpp"
+#include "checker/explain/phrases.hpp"
 #include "checker/explain/small.hpp"
+#include "checker/explain/version_words.hpp"
 #include "checker/support/listed.hpp"
 
 namespace clio {
@@ -28,22 +31,44 @@ std::string without_process(const History& history, OpId op, const Words& words)
   return text;
 }
 
+/// A transaction as people write it: "P1 [R(x)- W(x)1]". A single operation has no brackets, and long ones are shortened.
+std::string transaction_text(const History& history, std::span<const OpId> operations, const Words& words) {
+  if (operations.size() == 1) return words.plain(operations.front());
+  std::string text = words.process(operations.front()) + " [";
+  for (std::size_t i = 0; i < std::min(operations.size(), kShownMax); ++i)
+    text += (i == 0 ? "" : " ") + without_process(history, operations[i], words);
+  if (operations.size() > kShownMax) text += " ...";
+  return text + "]" + (history.status(operations.front()) == Status::unknown ? "?" : "");
+}
+
+/// "P1 W(x)1 (line 3)", or with its number if it has no line of its own.
+std::string located(OpId op, const Words& words) { return words.place(op).empty() ? words.full(op) : words.plain(op) + words.place(op); }
+
+/// A sentence as one more line of a proof.
+std::string proof_line(const std::string& sentence) { return "\n" + with_capital(sentence) + "."; }
+
+std::string other_ways(std::size_t count, const std::string& what) {
+  return proof_line((count == 1 ? "The other way " : "Each of the " + std::to_string(count) + " other ways ") + what + " ends in a cycle too");
+}
+
 class Speaker {
  public:
-  Speaker(const Case& at, const Contradiction& contradiction, const Words& words) : case_(at), it_(contradiction), words_(words) {}
+  Speaker(const Case& at, const Contradiction& contradiction, const Words& words)
+      : case_(at), it_(contradiction), words_(words), say_(at.core().history(), words) {}
 
-  /// The contradiction of this case alone. Transactions that were `named` before, in other cases, are not named in full again; they go by
-  /// their first operations.
-  std::string sentence(std::set<OpId>& named, bool instead = false) {
+  /// The lines of this case alone. Transactions that other cases have `named` are not introduced again; the set holds their first operations.
+  std::string proof(std::set<OpId>& named, bool instead = false) {
     named_ = std::move(named);
-    std::string text = suppositions(instead);
-    if (it_.viewer) text += "As " + describe(history(), *it_.viewer) + " saw it, ";
-    text += lemmas(it_.cycle);
-    text += lemmas(it_.other);
-    text += it_.other.empty() ? joined(clauses(it_.cycle)) + ": a contradiction." : either_way();
-    if (it_.orders > 1) text += others(it_.orders - 1, "to put the writes in order");
+    suppose_sources(instead);
+    if (it_.viewer) add("These steps are about the order that " + describe(history(), *it_.viewer) + " saw");
+    if (it_.other.empty()) {
+      prove_cycle(it_.cycle);
+    } else {
+      prove_either_order();
+    }
+    if (it_.orders > 1) text_ += other_ways(it_.orders - 1, "to order the writes");
     named = std::move(named_);
-    return text;
+    return text_;
   }
 
   [[nodiscard]] std::vector<Edge> edges() const {
@@ -57,7 +82,7 @@ class Speaker {
         const Link& after = link(it_.cycle[(i + 1) % n]);
         edge.from = before.op_to != kNoOp ? before.op_to : shown(here.from);
         edge.to = after.op_from != kNoOp ? after.op_from : shown(here.to);
-        edge.because = here.relation == Relation::real_time ? clock_reason(here) : session_reason(edge.from, edge.to);
+        edge.because = here.relation == Relation::real_time ? reason(here) : session_reason(edge.from, edge.to);
       } else {
         edge.key = history().key(here.op_from);
         edge.because = reason(here);
@@ -67,53 +92,49 @@ class Speaker {
     return edges;
   }
 
-  [[nodiscard]] static std::string others(std::size_t count, const std::string& what) {
-    return count == 1 ? " The other way " + what + " ends in a contradiction too."
-                      : " Each of the " + std::to_string(count) + " other ways " + what + " ends in a contradiction too.";
-  }
-
  private:
   [[nodiscard]] const History& history() const { return case_.core().history(); }
   [[nodiscard]] Object object() const { return history().object(); }
   [[nodiscard]] const Link& link(std::size_t i) const { return it_.links[i]; }
   [[nodiscard]] bool is(std::size_t i, Relation relation) const { return link(i).relation == relation; }
   [[nodiscard]] bool is_supposed(std::size_t i) const { return is(i, Relation::write_order) && link(i).why == Why::supposed; }
-  /// Whether it is told as a sentence of its own, where something rests on it.
-  [[nodiscard]] bool is_lemma(std::size_t i) const {
-    return link(i).concluded() && !link(i).path.empty() && !is_supposed(link(i).path.front());
-  }
 
   // Transactions.
   [[nodiscard]] OpId shown(int transaction) const { return case_.operations(transaction).front(); }
-  [[nodiscard]] std::string ids(int transaction) const {
-    const auto operations = case_.operations(transaction);
-    const auto id = [&](OpId op) { return std::to_string(index(history().id_in_file(op))); };
-    if (operations.size() == 1) return " (op " + id(operations.front()) + ")";
-    if (operations.size() > kShownMax) return " (ops " + id(operations.front()) + " to " + id(operations.back()) + ")";
-    std::vector<std::string> all;
-    for (const OpId op : operations) all.push_back(id(op));
-    return " (ops " + listed(all) + ")";
-  }
   [[nodiscard]] std::string text(int transaction) const { return transaction_text(history(), case_.operations(transaction), words_); }
-  [[nodiscard]] std::string brief(int transaction) const {
-    for (int other = 0; other < case_.size(); ++other) {
-      if (other != transaction && text(other) == text(transaction)) return text(transaction) + ids(transaction);
-    }
-    return text(transaction);
+  /// " (line 7)", or else the number of its first operation.
+  [[nodiscard]] std::string place(int transaction) const {
+    const std::string line = words_.place(shown(transaction));
+    return line.empty() ? " (" + words_.number(shown(transaction)) + ")" : line;
   }
-  /// With the ids when it is named for the first time.
+  [[nodiscard]] bool any_other(int transaction, auto property) const {
+    for (int other = 0; other < case_.size(); ++other) {
+      if (other != transaction && property(other)) return true;
+    }
+    return false;
+  }
+  /// With its place only if another one looks the same.
+  [[nodiscard]] std::string brief(int transaction) const {
+    const bool alike = any_other(transaction, [&](int other) { return text(other) == text(transaction); });
+    return text(transaction) + (alike ? place(transaction) : "");
+  }
+  /// In full the first time. After that, a transaction of several operations goes by its process.
   std::string name(int transaction) {
-    return named_.insert(shown(transaction)).second ? text(transaction) + ids(transaction) : brief(transaction);
+    const std::string line = words_.place(shown(transaction));
+    if (named_.insert(shown(transaction)).second) return line.empty() ? brief(transaction) : text(transaction) + line;
+    if (case_.operations(transaction).size() == 1) return brief(transaction);
+    if (!any_other(transaction, [&](int other) { return case_.process(other) == case_.process(transaction); })) return process(shown(transaction));
+    return line.empty() ? brief(transaction) : process(shown(transaction)) + line;
   }
 
   // Operations.
   [[nodiscard]] std::string process(OpId op) const { return words_.process(op); }
   [[nodiscard]] bool own(OpId a, OpId b) const { return history().process(a) == history().process(b); }
   [[nodiscard]] bool from_initial(std::size_t read) const { return case_.read(read).source == Case::kInitial; }
-  /// "read a", "replaced a by b", "read [1,2] from l".
-  [[nodiscard]] std::string observed(std::size_t read) const {
+  /// "read a", "replaced a with b", "did not find 2 in l": what a reading showed of a write.
+  [[nodiscard]] std::string observed(std::size_t read, OpId write) const {
     const OpId op = case_.read(read).op;
-    return object() == Object::register_ ? words_.observed(op, from_initial(read)) : words_.did(op);
+    return object() == Object::register_ ? words_.observed(op, from_initial(read)) + words_.of_key(op, "in") : say_.answer(op, write);
   }
   /// What a write put there: "the 1 that P1 wrote to x".
   [[nodiscard]] std::string written_by(OpId write, OpId reading) const {
@@ -122,28 +143,47 @@ class Speaker {
     const std::string what = deleted ? "null" : words_.written(write);
     if (object() == Object::list) return "the " + what + " that " + whose + " appended" + words_.of_key(write, "to");
     if (object() == Object::set) return "the " + what + " that " + whose + (history().kind(write) == Kind::remove ? " removed" : " added");
-    if (own(write, reading)) return "its own " + what + words_.of_key(write, "at");
+    if (own(write, reading)) return "its own " + what + words_.of_key(write, "in");
     return "the " + what + " that " + whose + (deleted ? " left by deleting" : " wrote") + words_.of_key(write, deleted ? "" : "to");
   }
 
   // Reasons.
+
+  /// Why a link holds, with the premises that this needs.
   [[nodiscard]] std::string reason(const Link& link) const {
+    if (const std::optional<std::string> whole = simple_reason(link)) return *whole;
+    if (link.relation == Relation::visibility || link.why == Why::path) return told(link.path);
+    return reason_after_premises(link) + ": " + told(link.path);
+  }
+  /// The reason as one clause, if that can hold its premises too.
+  [[nodiscard]] std::optional<std::string> simple_reason(const Link& link) const {
     switch (link.relation) {
       case Relation::session_order: return session_reason(shown(link.from), shown(link.to));
-      case Relation::real_time: return clock_reason(link);
+      case Relation::real_time: return words_.returned_before(shown(link.from), brief(link.from), shown(link.to), brief(link.to));
       case Relation::reads_from: return source_reason(link);
-      case Relation::write_order: return order_reason(link);
       case Relation::anti_dependency: return missed_reason(link);
-      case Relation::visibility: return told(link.path);
+      case Relation::visibility: return std::nullopt;
+      case Relation::write_order: break;
     }
-    return {};
+    switch (link.why) {
+      case Why::fact: return list_reason(link);
+      case Why::path: return std::nullopt;
+      case Why::overtaken: return overtaken_reason(link);
+      case Why::otherwise: return "otherwise " + told(turned(link.path)) + ", which is a cycle";
+      case Why::supposed: return "one of them came first, and the other order has a cycle too";
+    }
+    return std::nullopt;
   }
-  [[nodiscard]] std::string session_reason(OpId from, OpId to) const { return words_.deed(from) + " before it " + words_.did(to); }
-  [[nodiscard]] std::string clock_reason(const Link& link) const {
-    const Time uncertainty = history().header().clock_uncertainty;
-    return brief(link.from) + " returned at " + Words::at(history().response(shown(link.from))) +
-           (uncertainty == 0 ? "" : " (give or take " + std::to_string(uncertainty) + ")") + ", before " + brief(link.to) +
-           " was called at " + Words::at(history().call(shown(link.to)));
+  /// Of an anti-dependency or an overtaken write whose path is told apart.
+  [[nodiscard]] std::string reason_after_premises(const Link& link) const {
+    const OpId reading = case_.read(*link.read).op;
+    if (link.relation == Relation::anti_dependency)
+      return process(reading) + " " + observed(*link.read, link.op_to) + ", which is older than " + written_by(link.op_to, reading);
+    return process(reading) + " " + observed(*link.read, link.op_from) + ", although " + brief(link.from) + " came before that";
+  }
+  [[nodiscard]] std::string session_reason(OpId from, OpId to) const {
+    if (object() != Object::register_) return process(from) + " ran them in this order";
+    return words_.deed(from) + " before it " + words_.did(to);
   }
   [[nodiscard]] std::string source_reason(const Link& link) const {
     const std::string what = written_by(link.op_from, link.op_to), who = process(link.op_to);
@@ -157,142 +197,97 @@ class Speaker {
            what;
   }
 
-  [[nodiscard]] std::string order_reason(const Link& link) const {
-    switch (link.why) {
-      case Why::fact: return list_reason(link);
-      case Why::path: return told(link.path);
-      case Why::overtaken: return overtaken_reason(link);
-      case Why::otherwise: return "otherwise " + joined(clauses_briefly(turned(link.path)));
-      case Why::supposed: return "one of them came first, and the other way round there is a circle too";
-    }
-    return {};
-  }
   /// Why `from` (newer, in the reading's past) is before the reading's source.
-  [[nodiscard]] std::string overtaken_reason(const Link& link) const {
+  [[nodiscard]] std::optional<std::string> overtaken_reason(const Link& link) const {
     const OpId reading = case_.read(*link.read).op;
-    const std::string who = process(reading) + " ", seen = who + observed(*link.read);
+    const std::string seen = process(reading) + " " + observed(*link.read, link.op_from);
     const Link &first = it_.links[link.path.front()], &last = it_.links[link.path.back()];
-    const bool timed = last.relation == Relation::real_time;
+    const auto timed = [&](OpId earlier) { return words_.returned_before(earlier, brief(last.from), reading, brief(last.to)) + ", and yet " + seen; };
     if (link.path.size() == 1 && last.relation == Relation::session_order) return seen + " after it " + words_.had_done(link.op_from);
-    if (link.path.size() == 1 && timed) {
-      return who + "still " + observed(*link.read) + " when called at " + Words::at(history().call(reading)) + ", after " +
-             brief(link.from) + " had returned at " + Words::at(history().response(link.op_from));
-    }
+    if (link.path.size() == 1 && last.relation == Relation::real_time) return timed(link.op_from);
     if (link.path.size() == 2 && first.relation == Relation::reads_from && first.place == link.place) {
-      const std::string had = " had " + observed(*first.read);
+      const std::string had = " " + say_.answer(first.op_to, link.op_from, {.after = reading, .past = true});
       if (last.relation == Relation::session_order) return seen + " after it" + had;
-      if (timed)
-        return seen + " when called at " + Words::at(history().call(reading)) + ", after " + process(first.op_to) + had + " by " +
-               Words::at(history().response(first.op_to));
+      if (last.relation == Relation::real_time) return timed(first.op_to);
     }
-    return seen + ", although " + brief(link.from) + " came before that: " + told(link.path);
+    return std::nullopt;
   }
   /// Which list showed the order.
   [[nodiscard]] std::string list_reason(const Link& link) const {
-    const Value first = history().value_at(history().value(link.op_from)), second = history().value_at(history().value(link.op_to));
-    const auto holds = [&](OpId list, const Value& element) {
-      const Value read = history().value_at(history().value(list));
-      const Value::Array* elements = read.as_array();
-      return elements != nullptr && std::find(elements->begin(), elements->end(), element) != elements->end();
-    };
-    OpId telling = kNoOp;
-    for (const OpId op : case_.core().operations()) {
-      if (history().kind(op) != Kind::read || history().key(op) != history().key(link.op_from) || history().status(op) != Status::ok)
-        continue;
-      if (holds(op, first) && (telling == kNoOp || holds(op, second))) telling = op;
-    }
-    if (telling == kNoOp) return "the lists that were read say so";
-    return words_.deed(telling) + (holds(telling, second) ? ", where " + words_.text(first) + " stands before " : ", without ") +
-           words_.text(second);
+    const OpId read = say_.read_that_orders(case_.core().operations(), link.op_from, link.op_to);
+    return read == kNoOp ? "the lists that were read say so" : say_.order_in_list(read, link.op_from, link.op_to);
   }
 
   /// Why a reading's transaction has not seen a write.
-  [[nodiscard]] std::string missed_reason(const Link& link) const {
+  [[nodiscard]] std::optional<std::string> missed_reason(const Link& link) const {
     const bool is_own = own(link.op_from, link.op_to);
     const std::string whose = words_.whose(link.op_to, link.op_from), newer = words_.written(link.op_to);
-    const std::string read = words_.deed(link.op_from);
-    if (object() == Object::list) return read + ", without the " + newer + " that " + whose + " appended";
-    if (object() == Object::set)
-      return read + ", as if " + whose + " had not " + (history().kind(link.op_to) == Kind::remove ? "removed " : "added ") + newer;
+    if (object() != Object::register_) {
+      return process(link.op_from) + " " + say_.answer(link.op_from, link.op_to) + ", which " + whose + " " +
+             (history().kind(link.op_to) == Kind::remove ? "removed" : std::string(words_.put()));
+    }
     const std::string found =
-        process(link.op_from) + " " + words_.met(link.op_from, from_initial(*link.read)) + words_.of_key(link.op_from, "at");
+        process(link.op_from) + " " + words_.met(link.op_from, from_initial(*link.read)) + words_.of_key(link.op_from, "in");
     if (from_initial(*link.read)) {
       if (case_.core().over_transactions()) return found + ", as if " + whose + " had not written " + newer;
       return found + (is_own ? ", as if it had never written " : ", so " + whose + " had not yet written ") + newer;
     }
+    if (link.path.size() != 1) return std::nullopt;
     const Link& on = this->link(link.path.front());
-    if (link.path.size() == 1 && on.relation == Relation::write_order) return found + ", which " + whose + " overwrote with " + newer;
-    if (link.path.size() == 1 && on.relation == Relation::reads_from && on.place == link.place)
-      return found + ", which " + whose + " replaced by " + newer;
-    if (link.path.size() == 1 && on.relation == Relation::session_order)
-      return found + ", which " + whose + " wrote before it " + words_.did(link.op_to);
-    return found + ", which was written before " + newer + ": " + told(link.path);
+    if (on.relation == Relation::write_order) return found + ", which " + whose + " overwrote with " + newer;
+    if (on.relation == Relation::reads_from && on.place == link.place) return found + ", which " + whose + " replaced with " + newer;
+    if (on.relation == Relation::session_order) return found + ", which " + whose + " wrote before it " + words_.did(link.op_to);
+    return std::nullopt;
   }
 
-  /// Facts and conclusions one after the other; conclusions without their reasons, which were told before.
+  /// A path in one clause: facts by their reasons, conclusions without them.
   [[nodiscard]] std::string told(const Trail& path) const {
     std::vector<std::string> parts;
-    for (std::size_t at = 0; at < path.size(); ++at) {
-      const Link& here = link(path[at]);
-      if (is_lemma(path[at])) {
-        parts.push_back(brief(here.from) + came_before(here) + brief(here.to));
-      } else if (here.relation == Relation::reads_from && at + 1 < path.size() && is(path[at + 1], Relation::session_order)) {
-        // In one breath: "read the a that P1 wrote before it wrote b".
-        parts.push_back(reason(here) + " before it " + words_.did(shown(link(path[++at]).to)));
-      } else {
-        parts.push_back(reason(here));
-      }
+    for (const std::size_t i : path) {
+      const Link& here = link(i);
+      const bool bare = here.concluded() && !(is(i, Relation::anti_dependency) && simple_reason(here));
+      parts.push_back(bare ? brief(here.from) + came_before(here) + brief(here.to) : reason(here));
     }
     return listed(parts);
   }
 
-  // Clauses.
+  // Steps.
+  void add(const std::string& sentence) { text_ += proof_line(sentence); }
   [[nodiscard]] std::string came_before(const Link& link) const {
     return link.relation == Relation::anti_dependency && case_.core().over_transactions() ? " missed " : " came before ";
   }
-  std::string clause(const Link& first, int to, const std::string& because) {
-    const std::string who = name(first.from);
-    return who + came_before(first) + name(to) + ", because " + because;
+  std::string claim(const Link& link) {
+    const std::string first = name(link.from);
+    return first + came_before(link) + name(link.to);
   }
-  /// Facts in a row are one clause, unless the whole cycle is made of them.
-  std::vector<std::string> clauses(const Trail& links) {
-    const auto fact = [&](std::size_t i) { return !link(i).concluded(); };
-    const bool round = link(links.back()).to == link(links.front()).from && std::all_of(links.begin(), links.end(), fact);
-    std::vector<std::string> all;
-    for (auto at = links.begin(); at != links.end();) {
-      const auto end = !fact(*at) || round ? at + 1 : std::find_if_not(at, links.end(), fact);
-      const Trail run(at, end);
-      all.push_back(clause(link(run.front()), link(run.back()).to, run.size() == 1 ? reason(link(run.front())) : told(run)));
-      at = end;
+  /// Tells a link after its premises, unless it has been told.
+  void prove(std::size_t i) {
+    const Link& here = link(i);
+    if (is_supposed(i)) {
+      if (supposed_.insert({here.from, here.to}).second) add("Suppose that " + claim(here));
+      return;
     }
-    return all;
-  }
-  /// For reasons: nobody is introduced there.
-  [[nodiscard]] std::vector<std::string> clauses_briefly(const Trail& links) const {
-    std::vector<std::string> all;
-    for (const std::size_t i : links)
-      all.push_back(brief(link(i).from) + came_before(link(i)) + brief(link(i).to) +
-                    (is_lemma(i) || is_supposed(i) ? "" : ", because " + reason(link(i))));
-    return all;
-  }
-  [[nodiscard]] static std::string joined(const std::vector<std::string>& clauses) {
-    std::string text;
-    for (std::size_t c = 0; c < clauses.size(); ++c) text += (c == 0 ? "" : c + 1 == clauses.size() ? "; but " : "; ") + clauses[c];
-    return text;
-  }
-
-  /// The conclusions that those of a cycle rest on.
-  std::string lemmas(const Trail& cycle) {
-    std::string text;
-    for (const std::size_t i : cycle) {
-      for (const std::size_t premise : link(i).path) tell_first(premise, text);
+    if (!told_.insert(i).second) return;
+    const std::optional<std::string> simple = simple_reason(here);
+    for (const std::size_t premise : here.path) {
+      // A simple reason holds its facts. What it concludes from a supposition that it refutes itself is no step of the proof.
+      const bool refuted = here.why == Why::otherwise && rests_on_supposition(premise);
+      if (!simple || (!refuted && (link(premise).concluded() || is(premise, Relation::write_order)))) prove(premise);
     }
-    return text;
+    if (is(i, Relation::visibility) || here.why == Why::path) return;  // its path says it all
+    if (is(i, Relation::real_time)) {
+      const std::string first = name(here.from);
+      return add(words_.returned_before(shown(here.from), first, shown(here.to), name(here.to)));
+    }
+    const std::string what = claim(here);
+    if (is(i, Relation::session_order)) return add(what + " in the session of " + process(shown(here.from)));
+    add(what + ", because " + (simple ? *simple : reason_after_premises(here)));
   }
-  void tell_first(std::size_t i, std::string& text) {
-    if (!is_lemma(i) || !told_.insert(i).second) return;
-    for (const std::size_t premise : link(i).path) tell_first(premise, text);
-    text += clause(link(i), link(i).to, reason(link(i))) + ". ";
+  void prove_cycle(const Trail& cycle) {
+    for (const std::size_t i : cycle) prove(i);
+    std::string chain = name(link(cycle.front()).from);
+    for (const std::size_t i : cycle) chain += " -> " + name(link(i).to);
+    add("That is a cycle: " + chain);
   }
 
   // Either order of two writes.
@@ -302,71 +297,60 @@ class Speaker {
     const auto supposed = std::find_if(cycle.begin(), cycle.end(), [&](std::size_t i) { return is_supposed(i); });
     return supposed == cycle.end() ? cycle : rest_of(cycle, *supposed);
   }
+  [[nodiscard]] bool rests_on_supposition(std::size_t i) const { return is_supposed(i) || (!link(i).path.empty() && is_supposed(link(i).path.front())); }
   [[nodiscard]] const Link& supposed_in(const Trail& cycle) const {
-    const auto rests_on_it = [&](std::size_t i) { return is_supposed(i) || (!link(i).path.empty() && is_supposed(link(i).path.front())); };
-    const std::size_t i = *std::find_if(cycle.begin(), cycle.end(), rests_on_it);
+    const std::size_t i = *std::find_if(cycle.begin(), cycle.end(), [&](std::size_t at) { return rests_on_supposition(at); });
     return is_supposed(i) ? link(i) : link(link(i).path.front());
   }
-  std::string either_way() {
-    const Link& supposed = supposed_in(it_.cycle);
-    const Trail back = turned(it_.other);
-    const auto fact = [&](std::size_t i) { return !link(i).concluded() && !is(i, Relation::write_order); };
-    if (std::all_of(back.begin(), back.end(), fact)) {  // nothing to suppose: the row's base says which came first
-      const std::string first = clause(link(back.front()), supposed.to, told(back)) + ". ";
-      return first + joined(clauses(turned(it_.cycle))) + ": a contradiction.";
+  void prove_either_order() {
+    for (const auto& [cycle, other] : {std::pair(it_.cycle, it_.other), std::pair(it_.other, it_.cycle)}) {
+      const Trail back = turned(other);
+      if (std::any_of(back.begin(), back.end(), [&](std::size_t i) { return link(i).concluded(); })) continue;
+      for (const std::size_t i : back) prove(i);  // nothing to suppose: the history says which came first
+      supposed_.insert({supposed_in(cycle).from, supposed_in(cycle).to});
+      return prove_cycle(cycle);
     }
-    const std::string verb = object() == Object::register_ ? "wrote " : object() == Object::list ? "appended to " : "changed ";
-    std::string text = name(supposed.from);
-    text += " and " + name(supposed.to) + " both " + verb + words_.key(supposed.op_from) + ", one after the other. ";
-    text += "If " + brief(supposed.from) + " came first, " + joined(clauses(turned(it_.cycle))) + ". ";
-    return text + "If " + brief(supposed.to) + " came first, " + joined(clauses(turned(it_.other))) + ". Either way it is a contradiction.";
+    const Link& supposed = supposed_in(it_.cycle);
+    const std::string first = name(supposed.from), second = name(supposed.to);
+    add(first + " and " + second + " both changed " + words_.key(supposed.op_from) + ", so one of them came first");
+    for (const Trail* cycle : {&it_.cycle, &it_.other}) {
+      const Link& order = supposed_in(*cycle);
+      supposed_.insert({order.from, order.to});
+      add((cycle == &it_.cycle ? "Suppose that " : "Suppose instead that ") + name(order.from) + " came first");
+      prove_cycle(*cycle);
+    }
   }
 
-  /// Which sources the case at hand takes, of the readings that it speaks of and that have a choice.
-  std::string suppositions(bool instead) {
-    std::vector<std::string> parts;
+  /// Which sources this case takes for the readings that it speaks of and that have a choice.
+  void suppose_sources(bool instead) {
     for (const std::size_t number : open_readings(case_.core(), it_)) {
       const Case::Read& read = case_.read(number);
-      const std::string reading = case_.operations(read.by).size() == 1 ? name(read.by) : words_.full(read.op);
-      parts.push_back(reading + " read " + (from_initial(number) ? "the initial value" : "from " + name(read.source)));
+      const std::string reading = case_.operations(read.by).size() == 1 ? name(read.by) : located(read.op, words_);
+      add((std::exchange(instead, false) ? "Suppose instead that " : "Suppose that ") + reading + " read " +
+          (from_initial(number) ? "the initial value" : "from " + name(read.source)));
     }
-    return parts.empty() ? "" : (instead ? "Suppose instead that " : "Suppose that ") + listed(parts) + ". ";
   }
 
   const Case& case_;
   const Contradiction& it_;
   const Words& words_;
+  VersionWords say_;
+  std::string text_;
   std::set<OpId> named_;
-  std::set<std::size_t> told_;  // lemmas
+  std::set<std::size_t> told_;              // links
+  std::set<std::pair<int, int>> supposed_;  // orders of two transactions
 };
 
 }  // namespace
 
-std::string transaction_text(const History& history, std::span<const OpId> operations, const Words& words) {
-  if (operations.size() == 1) return words.plain(operations.front());
-  std::string text = words.process(operations.front()) + " [";
-  for (std::size_t i = 0; i < std::min(operations.size(), kShownMax); ++i)
-    text += (i == 0 ? "" : " ") + without_process(history, operations[i], words);
-  if (operations.size() > kShownMax) text += " ...";
-  return text + "]" + (history.status(operations.front()) == Status::unknown ? "?" : "");
-}
-
 std::string sentence_of(const Case& at, const Contradiction& contradiction, const Words& words) {
   const Core& core = at.core();
   std::set<OpId> named;
-  std::string text = Speaker(at, contradiction, words).sentence(named);
+  std::string text = Speaker(at, contradiction, words).proof(named).substr(1);
   if (contradiction.cases == 1) return text;
-  if (contradiction.others.empty()) return text + Speaker::others(contradiction.cases - 1, "to match reads with writes");
-  std::set<std::size_t> supposed = open_readings(core, contradiction);
-  for (const Contradiction& other : contradiction.others) {
-    text += " " + Speaker(Case(core, other.sources), other, words).sentence(named, true);
-    supposed.merge(open_readings(core, other));
-  }
-  // One reading, every one of its possible sources told: then that is all.
-  if (supposed.size() == 1 && core.choices(*supposed.begin()).size() == contradiction.cases) {
-    return text + " Nothing else can have been the source of " + words.brief(at.read(*supposed.begin()).op) + ".";
-  }
-  return text + " There is no other way to match reads with writes.";
+  if (contradiction.others.empty()) return text + other_ways(contradiction.cases - 1, "to match reads with writes");
+  for (const Contradiction& other : contradiction.others) text += Speaker(Case(core, other.sources), other, words).proof(named, true);
+  return text + proof_line("There is no other way to match reads with writes");
 }
 
 std::vector<Edge> edges_of(const Case& at, const Contradiction& contradiction, const Words& words) {
@@ -377,27 +361,22 @@ std::string remarks_of(const History& history, std::span<const OpId> operations,
   const bool several = std::any_of(operations.begin(), operations.end(), [&](OpId op) {
     return history.status(op) == Status::unknown && history.length_of(history.transaction(op)) > 1;
   });
-  if (several)
-    return " (What is marked ? timed out: each such transaction may have taken effect, wholly, at any time after its call, or never.)";
+  if (several) return proof_line("Transactions marked ? timed out: each may have taken effect as a whole at any time after its call, or never");
   std::vector<std::string> unknown;
   for (const OpId op : operations) {
     if (history.status(op) == Status::unknown) unknown.push_back(words.brief(op));
   }
   if (unknown.empty()) return {};
-  if (unknown.size() == 1) return " (" + unknown.front() + " timed out: it may have taken effect at any time after its call, or never.)";
-  const std::string which =
-      unknown.size() <= 3 ? listed(unknown) + " timed out" : "The " + std::to_string(unknown.size()) + " operations marked ? timed out";
-  return " (" + which + ": each may have taken effect at any time after its call, or never.)";
+  if (unknown.size() == 1) return proof_line(unknown.front() + " timed out: it may have taken effect at any time after its call, or never");
+  const std::string which = unknown.size() <= 3 ? listed(unknown) : std::to_string(unknown.size()) + " operations, marked ?,";
+  return proof_line(which + " timed out: each may have taken effect at any time after its call, or never");
 }
 
 namespace {
 
 /// Why, in real time, the reading cannot have read from the write.
 std::string impossible_because(const History& history, OpId write, OpId reading, const Words& words) {
-  if (in_real_time_order(history, reading, write)) {
-    return "it was called at " + Words::at(history.call(write)) + ", after " + words.brief(reading) + " had returned at " +
-           Words::at(history.response(reading));
-  }
+  if (in_real_time_order(history, reading, write)) return words.returned_before(reading, "the read", write, "that write");
   std::optional<OpId> overwrite;  // the one that returned first
   for (std::size_t i = 0; i < history.size(); ++i) {
     const OpId op = id_at<OpId>(i);
@@ -406,9 +385,8 @@ std::string impossible_because(const History& history, OpId write, OpId reading,
       continue;
     if (in_real_time_order(history, op, reading) && (!overwrite || history.response(op) < history.response(*overwrite))) overwrite = op;
   }
-  if (!overwrite) return "it was overwritten before that was called";
-  return words.full(*overwrite) + " had overwritten it by " + Words::at(history.response(*overwrite)) + ", before " + words.brief(reading) +
-         " was called at " + Words::at(history.call(reading));
+  if (!overwrite) return "it was overwritten before the read was called";
+  return located(*overwrite, words) + " overwrote it " + words.before(*overwrite, reading) + " the read was called";
 }
 
 }  // namespace
@@ -431,16 +409,14 @@ std::string excluded_sources(const Core& core, const Words& words) {
   }
   if (left_out.empty()) return {};
   const auto [reader, write] = left_out.front();
-  const std::string because = impossible_because(history, write, reader, words);
-  if (left_out.size() == 1) {
-    return " (" + words.full(write) + " wrote " + words.written(write) + " too, but cannot be the source of " + words.brief(reader) +
-           ", because " + because + ".)";
-  }
+  const std::string example = located(write, words) + " cannot be the source of " + words.brief(reader) + ", because " +
+                              impossible_because(history, write, reader, words);
+  if (left_out.size() == 1) return proof_line(example);
   const bool one_value =
       std::all_of(left_out.begin(), left_out.end(), [&](const auto& other) { return other.first == left_out.front().first; });
-  return " (No other write of " + (one_value ? words.written(write) : "the values read here") + " can be the source, of " +
-         std::to_string(left_out.size()) + ": each had been overwritten before the read was called, or was called after it had returned. " +
-         words.full(write) + ", for one, cannot be the source of " + words.brief(reader) + ", because " + because + ".)";
+  return proof_line("The history has " + std::to_string(left_out.size()) + " more writes of " + (one_value ? words.written(write) : "these values") +
+                    ", but each was overwritten before the read was called, or was called after it returned") +
+         proof_line("For example, " + example);
 }
 
 }  // namespace clio

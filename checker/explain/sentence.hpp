@@ -10,21 +10,17 @@
 
 namespace clio {
 
-/// A transaction of a counterexample as people write it: "P1 [R(x)- W(x)1]", of the given operations; a single one without brackets, long
-/// ones shortened.
-[[nodiscard]] std::string transaction_text(const History& history, std::span<const OpId> operations, const Words& words);
-
-/// A contradiction in words: "A came before B, because ...; but B came before A, because ...: a contradiction."
+/// The proof of a contradiction, one sentence a line: "A came before B, because ...", and at the end the cycle. The lines are separated by
+/// '\n'.
 [[nodiscard]] std::string sentence_of(const Case& at, const Contradiction& contradiction, const Words& words);
 
 /// Its cycle as edges between operations of the whole history, each with its reason.
 [[nodiscard]] std::vector<Edge> edges_of(const Case& at, const Contradiction& contradiction, const Words& words);
 
-/// What is unusual about the operations: those that timed out. Empty, or sentences with a blank before.
+/// A line to append to a proof, starting with '\n', about the operations that timed out. Empty if none did.
 [[nodiscard]] std::string remarks_of(const History& history, std::span<const OpId> operations, const Words& words);
 
-/// Which writes of values that were read are not among the operations, because real time excludes them as sources. Likewise. O(n log
-/// operations).
+/// Lines to append to a proof, each starting with '\n', about the writes that real time excludes as sources. O(n log operations).
 [[nodiscard]] std::string excluded_sources(const Core& core, const Words& words);
 
 }  // namespace clio
