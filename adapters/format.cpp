@@ -29,6 +29,7 @@
 #include "adapters/input/files.hpp"
 #include "adapters/input/input_text.hpp"
 #include "adapters/input/other_files.hpp"
+#include "adapters/input/unrecognised.hpp"
 #include "adapters/objects/shipped.hpp"
 #include "adapters/session_files.hpp"
 #include "adapters/text/encoding.hpp"
@@ -115,17 +116,6 @@ const std::array kFormats{
            .read = read_jepsen_json, .write = write_jepsen_json, .takes_columns = true},
 };
 
-std::string known_formats() {
-  std::string text;
-  for (const Format& format : kFormats) {
-    if (!text.empty()) text += ", ";
-    text += format.id;
-    for (std::size_t i = 0; i < format.extensions.size(); ++i) text += (i == 0 ? " (" : ", ") + std::string(format.extensions[i]);
-    if (!format.extensions.empty()) text += ")";
-  }
-  return text;
-}
-
 /// Whether the path's extension (of a compressed file: that which it had before) is one of the format's.
 bool claims(const Format& format, std::string_view path) {
   path = without_compression(path);
@@ -201,6 +191,14 @@ HistoryOrErrors read_as_object(const Format& format, std::string_view text, cons
   return !history || history->header().user ? std::move(history) : native::as_calls(*history, options.object);
 }
 
+/// Whether a text that the guessed format has refused is clearly something else, so that the reader's error would mislead.
+bool was_wrong_guess(const Format& format, std::string_view text, const InputError& error) {
+  const std::string_view beginning = text.substr(0, kBeginningBytes);
+  if (format.id == "jepsen-log") return !format.recognises(beginning) && error.message.starts_with("found no operation");  // any *.log
+  if (format.id != "csv" && format.id != "json") return false;
+  return (is_binary_data(text) && !begins_as_utf8(beginning.substr(0, beginning.find('\0')))) || (format.id == "csv" && is_printed_objects(text));
+}
+
 /// What load() does with an input once it is there.
 Result<Loaded, std::vector<InputError>> load_input(const std::string& path, Result<InputText, InputError> input, const Format* format, const ReadOptions& options) {
   if (!input) return Unexpected(std::vector<InputError>{std::move(input).error()});
@@ -222,11 +220,7 @@ Result<Loaded, std::vector<InputError>> load_input(const std::string& path, Resu
     if (!format->takes_columns) return whole_file("--columns says what the names of tables and JSON mean (formats csv and json); this is " + std::string(format->title) + ", whose names are fixed");
     if (options.columns.contains("final") && !options.object && format->id != "csv" && format->id != "json") return whole_file("--columns final=... names a column of a table; in this format, mark a read with :final? true");
   }
-  if (!format) {
-    const std::optional<InputError> encoding = legacy_encoding(text, path);
-    return whole_file("the format is not recognised; expected one of " + known_formats() + ", or name it with --format" +
-                      (encoding ? "; line " + std::to_string(encoding->line) + ", " + encoding->message : ""));
-  }
+  if (!format) return whole_file(about_unrecognised(text, path));
   ReadOptions with_owner = options;
   with_owner.text_owner = kept;
   with_owner.file = path;
@@ -242,6 +236,7 @@ Result<Loaded, std::vector<InputError>> load_input(const std::string& path, Resu
     format = format_named("json");
     history = format->read(text, with_owner);
   }
+  if (!history && !given && options.columns.empty() && was_wrong_guess(*format, text, history.error().front())) return whole_file(about_unrecognised(text, path));
   if (history) history = with_asked_durations(*std::move(history), format, options);
   if (!history) return Unexpected(naming_the_encoding(std::move(history).error(), path));
   if (options.wanted_key) return Loaded{only_wanted(*std::move(history), options), format, std::move(read_as)};

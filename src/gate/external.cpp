@@ -111,7 +111,7 @@ Run judged_file(const Case& one, std::uint64_t seed, const std::string& path, co
   Result<Loaded, std::vector<InputError>> loaded = load(path, one.format.empty() ? nullptr : format_named(one.format), reading);
   if (!loaded) {
     const InputError& error = loaded.error().front();
-    return failed(seed, Grade::not_run, "its history cannot be read: " + (error.line > 0 ? "line " + std::to_string(error.line) + ": " : "") + error.message);
+    return failed(seed, Grade::not_run, "its history cannot be read: " + (error.line > 0 ? "line " + std::to_string(error.line) + ": " : "") + error.message.substr(0, error.message.find('\n')));
   }
   Run run;
   run.seed = seed;

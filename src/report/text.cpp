@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "adapters/text/shell_word.hpp"
+#include "adapters/input/unrecognised.hpp"
 #include "checker/explain/describe.hpp"
 #include "checker/history/user_object.hpp"
 #include "src/judgement/advice.hpp"
@@ -152,7 +153,8 @@ std::string advice_text(const Advice& advice, const TextOptions& options) {
 }  // namespace
 
 std::string error_text(const std::string& path, const InputError& error) {
-  return printable(path) + (error.line == 0 ? "" : ":" + std::to_string(error.line)) + ": " + printable(error.message);
+  const bool several_lines = error.message.starts_with(kNotRecognised);  // in other messages, a line break comes from the user's file
+  return printable(path) + (error.line == 0 ? "" : ":" + std::to_string(error.line)) + ": " + (several_lines ? printable_text(error.message) : printable(error.message));
 }
 
 std::string head_text(const Judgement& judgement, const TextOptions& options) {

@@ -92,9 +92,10 @@ TEST_F(Loading, ReadsAsTheFormatThatIsAskedFor) {
   EXPECT_FALSE(loaded);
 }
 
-TEST_F(Loading, SaysWhichFormatsThereAreWhereNoneFits) {
+TEST_F(Loading, NamesTheNearestFormatsWhereNoneFits) {
   const std::string message = message_of(load(file("picture.png", "\x89PNG and so on")));
-  EXPECT_TRUE(message.starts_with("the format is not recognised; expected one of native (.jsonl, .ndjson), ")) << message;
+  EXPECT_TRUE(message.starts_with("the format is not recognised; ")) << message;
+  EXPECT_NE(message.find("--format native "), std::string::npos) << message;
 }
 
 TEST_F(Loading, TellsAnArchiveFromATextThatBeginsLikeOne) {
