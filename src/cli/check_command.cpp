@@ -42,54 +42,57 @@
 namespace clio {
 namespace {
 
-constexpr const char* kCheckExamples =
-    "Examples:\n"
-    "  clio check history.jsonl                       classify: the strongest models that hold\n"
-    "  clio check -m linearizable history.jsonl       exit 0 if it holds, 1 if it is violated\n"
-    "  clio check -m causal,sequential --json runs/   one JSON object a line, for each history of a folder\n"
-    "  clio check -m eventual --settled-after 5s history.jsonl          replicas converge; a register's older write may win\n"
-    "  clio check -m bounded-staleness --staleness 500ms history.jsonl  no read is older than that\n"
-    "  clio check -m sequential --certificate why.cert history.jsonl && clio verify why.cert history.jsonl\n"
-    "  clio check --picture history.jsonl             the counterexamples with their cycles' arrows (clio draw: SVG, TikZ)\n"
-    "  clio check --report why.html runs/             one page to look at: verdicts, timeline, counterexamples step by step\n"
-    "  clio check --dot why.dot history.jsonl         the counterexamples as a graph\n"
-    "  clio check -m linearizable --shard 3/8 big.clio > 3.json   on eight machines; then: clio check --merge *.json\n"
-    "  clio check --join logs/                        the files are parts of one run, such as one log for each client\n"
-    "  clio check --timeout 10 --memory 2048 big.jsonl\n"
-    "  clio convert --from lecture --to native in.history - | clio check -";
+constexpr const char* kCheckFooter = R"(Examples:
+  clio check history.jsonl                        show which models hold
+  clio check -m linearizable history.jsonl        exit with 1 if it is not linearizable
+  clio check -m causal,sequential --json runs/    check each history in a folder, print JSON
+  clio check --report report.html history.jsonl   write a report to explore in a browser
+  clio check --join logs/                         check one log per client as one history
+  clio check -m bounded-staleness --staleness 500ms history.jsonl
+
+Exit status (for several histories, the first of 4, 2, 1, 3, 0 that applies):
+  0  every model named with -m holds; without -m, all were decided, even if some are violated
+  1  a model named with -m is violated
+  2  bad usage, unreadable input, or a model named with -m does not apply to the history
+  3  a model is undecided, because a limit was reached or the check was interrupted
+  4  internal error)";
 
 class CheckCommand final : public Command {
  public:
   explicit CheckCommand(CLI::App& program) {
-    CLI::App& command = *program.add_subcommand("check", "Judge histories: which models hold, and why the others do not");
+    CLI::App& command = *program.add_subcommand("check", "Check which consistency models hold, and explain the violations");
     command_ = &command;
     input_.add_paths(command);
-    command.add_option("-m,--model", models_, "Models to judge, separated by commas ('clio models' lists them); without it, every model that applies")
+    command.add_option("-m,--model", models_, "Check these models, separated by commas; 'clio models' lists them")->default_str("all that apply")
         ->type_name("MODEL")
         ->allow_extra_args(false)
         ->multi_option_policy(CLI::MultiOptionPolicy::TakeAll);
-    command.add_option("--shard", shard_, "Judge one share of the keys only, 1/8 to 8/8, without keeping the others in memory; prints JSON")->type_name("K/N");
-    command.add_flag("--merge", merge_, "The paths are what all shards have printed: join their verdicts");
-    CLI::Option* join = command.add_flag("--join", join_, "Judge all files as one history: they are parts of one run")->excludes("--shard", "--merge");
-    add_choice(command, "--join-processes", join_processes_, {"shared", "per-file"}, "A process name that is in several files is one client, or another in each file")->needs(join);
-    add_choice(command, "--join-times", join_times_, {"shared", "none"}, "The times of all files are of one clock and unit, or are left out")->needs(join);
-    command.add_flag("--json", json_, "One JSON object a line for each history")->group(kOutput);
-    command.add_flag("--events", events_, "As --json, and before that a line for each verdict as soon as it is known")->group(kOutput);
-    command.add_flag("--no-explain", no_explain_, "Verdicts alone: violations are neither explained nor made small")->group(kOutput);
-    command.add_flag("--proof", proof_, "Also print each step of the reasoning behind a violation")->group(kOutput)->excludes("--no-explain");
-    command.add_flag("--witness", witness_, "Also the orders that prove satisfied models")->group(kOutput);
-    CLI::Option* picture = command.add_flag("--picture", picture_, "Draw counterexamples with their cycle's arrows, those of many histories too; on a terminal small ones always are")->group(kOutput);
+    command.add_flag("--json", json_, "Print one line of JSON for each history");
+    command.add_flag("--events", events_, "Like --json, but also print each verdict as soon as it is known")->group(kOutput);
+    command.add_flag("--no-explain", no_explain_, "Print only the verdicts")->group(kOutput);
+    command.add_flag("--proof", proof_, "Also print each step of the reasoning behind a violation")->excludes("--no-explain");
+    command.add_flag("--witness", witness_, "For each model that holds, print the order of operations that proves it")->group(kOutput);
+    CLI::Option* picture = command.add_flag("--picture", picture_, "Draw the arrows of every counterexample")->default_str("on a terminal, where they fit")->group(kOutput);
     command.add_flag("--no-picture", no_picture_, "Never draw arrows")->group(kOutput)->excludes(picture);
-    command.add_option("--report", report_, "Write an HTML page to look at: the models, the counterexamples on a timeline, the messages of a trace.jsonl beside the history")->type_name("OUT")->group(kOutput);
-    command.add_option("--trace", trace_, "With --report and one history: what happened between the nodes, as 'clio record --trace' writes it")->type_name("FILE")->group(kOutput);
+    command.add_option("--report", report_, "Write an HTML report with the verdicts and a timeline")->type_name("OUT");
+    command.add_option("--trace", trace_, "Show this trace of 'clio record --trace' in the report of one history")->default_str("trace.jsonl beside the history")->type_name("FILE")->group(kOutput);
     command.add_option("--dot", dot_, "Write the counterexamples as a Graphviz graph")->type_name("OUT")->group(kOutput);
-    command.add_option("--certificate", certificate_, "Write a proof of the verdict on one model and one history, which 'clio verify' checks")->type_name("OUT")->group(kOutput);
+    command.add_option("--certificate", certificate_, "Write a certificate of one verdict, which 'clio verify' can check")->type_name("OUT")->group(kOutput);
     command.add_option("--junit", junit_, "Write the verdicts as JUnit XML")->type_name("OUT")->group(kOutput);
     colour_.add(command);
     limits_.add(command);
+    const auto search = std::chrono::duration_cast<std::chrono::seconds>(*limits_.limits_of_classifying().search_time);
+    command.get_option("--timeout")->default_str("no limit; without -m, " + std::to_string(search.count()) + " for each hard search");
+    CLI::Option* memory = command.get_option("--memory");
+    memory->default_str(memory->get_default_str() + "; without -m, half of the machine's for a hard search");
     input_.add_reading(command);
     slice_.add(command);
-    command.footer(kCheckExamples);
+    command.add_option("--shard", shard_, "Check only share K of N of the keys, such as 3/8, and print JSON for --merge")->type_name("K/N")->group(kSeveral);
+    command.add_flag("--merge", merge_, "Combine the results of all shards, given as PATHs")->group(kSeveral);
+    CLI::Option* join = command.add_flag("--join", join_, "Check all files together, as parts of one run")->excludes("--shard", "--merge")->group(kSeveral);
+    add_choice(command, "--join-processes", join_processes_, {"shared", "per-file"}, "With --join, whether a process name in several files is one client or a different one in each file")->default_str("refuse if it matters")->needs(join)->group(kSeveral);
+    add_choice(command, "--join-times", join_times_, {"shared", "none"}, "With --join, whether the files share one clock, or their times are ignored")->default_str("shared, but refuse if in doubt")->needs(join)->group(kSeveral);
+    command.footer(kCheckFooter);
   }
 
   ExitStatus run(Console& console) override {
@@ -181,7 +184,8 @@ class CheckCommand final : public Command {
   }
 
  private:
-  static constexpr const char* kOutput = "Output";
+  static constexpr const char* kOutput = "More output";
+  static constexpr const char* kSeveral = "Several files or machines";
   static constexpr std::chrono::seconds kPatience{1};  ///< until verdicts are printed one by one
 
   [[nodiscard]] std::vector<std::string> files_read(const std::vector<Input>& inputs) const {

@@ -17,6 +17,7 @@ struct OptionView {
   std::vector<std::string> names;  ///< "-m", "--model"; of a positional argument: its name
   std::string type;                ///< "" for flags
   std::string description;
+  std::string default_value;       ///< in words where it is no fixed value; empty: the option has none
   std::string group;
   bool positional = false;
   bool required = false;
@@ -28,8 +29,12 @@ struct CommandView {
   std::string name;  ///< empty: the program itself
   std::string description;
   std::string footer;
-  std::vector<OptionView> options;
+  std::vector<OptionView> options;  ///< group by group, in the order of the groups' first definition
 };
+
+[[nodiscard]] CommandView view_of_command(const CLI::App& command);
+/// "Threads to use (default: one per processor)".
+[[nodiscard]] std::string described_with_default(const OptionView& option);
 
 /// The program first, then its commands in the order of their definition; hidden ones are left out.
 [[nodiscard]] std::vector<CommandView> view_of(const CLI::App& program);

@@ -3,6 +3,7 @@
 #include <ostream>
 
 #include "src/cli/command.hpp"
+#include "src/cli/help.hpp"
 #include "src/cli/known_words.hpp"
 #include "src/cli/options.hpp"
 #include "src/compare/comparison.hpp"
@@ -11,27 +12,30 @@
 namespace clio {
 namespace {
 
-constexpr const char* kCompareExamples =
-    "Examples:\n"
-    "  clio compare cdn                       the gain of read-only replicas near their clients\n"
-    "  clio compare failures --seeds 50       more runs: rarer losses show\n"
-    "  clio compare push-pull --json\n"
-    "  clio compare systems --seeds 3         Redis, PostgreSQL, etcd and ZooKeeper, as far as they are installed\n"
-    "The same seeds give the same table, since runs are simulated in virtual time; but for systems, whose runs are real: each takes half a minute, and eight go on at a time.";
+constexpr const char* kCompareFooter = R"(Runs are simulated, so the same seeds give the same table. Only 'systems' runs real servers: each
+run takes half a minute, and eight run at a time.
+
+Examples:
+  clio compare cdn                   see what read-only replicas near the clients gain
+  clio compare failures --seeds 50   make more runs, to see rarer losses
+  clio compare systems --seeds 3     compare Redis, PostgreSQL, etcd and ZooKeeper, if installed
+
+Exit status:
+  0  the table was printed, whatever it shows
+  2  bad usage
+  4  internal error)";
 
 class CompareCommand final : public Command {
  public:
   explicit CompareCommand(CLI::App& program) {
-    CLI::App& command = *program.add_subcommand("compare", "Run ways to replicate side by side and print what each costs and keeps");
-    std::string about = "What is compared";
-    for (const Comparison& comparison : comparisons()) {
-      (((about += about.find(';') == std::string::npos ? ": " : "; ") += comparison.id) += ", ") += comparison.about;
-    }
-    command.add_option("comparison", which_, about)->type_name(joined(comparisons(), "|", &Comparison::id))->required();
-    command.add_option("--seed", seed_, "The first run's seed")->type_name("S")->default_str("1");
-    command.add_option("--seeds", seeds_, "Runs for each row")->type_name("N")->default_str("10");
-    command.add_flag("--json", json_, "As one JSON object");
-    command.footer(kCompareExamples);
+    CLI::App& command = *program.add_subcommand("compare", "Compare the costs and guarantees of replication methods");
+    HelpRows rows;
+    for (const Comparison& comparison : comparisons()) rows.emplace_back(comparison.id, comparison.about);
+    command.add_option("COMPARISON", which_, "One of the comparisons below")->type_name(joined(comparisons(), "|", &Comparison::id))->required();
+    command.add_option("--seed", seed_, "The seed of the first run")->type_name("S")->capture_default_str();
+    command.add_option("--seeds", seeds_, "Number of runs for each row of the table")->type_name("N")->capture_default_str();
+    command.add_flag("--json", json_, "Print one JSON object");
+    command.footer(help_section("Comparisons", rows) + kCompareFooter);
   }
 
   ExitStatus run(Console& console) override {

@@ -11,11 +11,27 @@
 namespace clio {
 namespace {
 
+constexpr const char* kCompletionFooter = R"help(Examples:
+  eval "$(clio completion bash)"    complete clio's commands in this shell
+
+Exit status:
+  0  the script was printed
+  2  bad usage
+  4  internal error)help";
+
+constexpr const char* kManFooter = R"(Examples:
+  clio man | man -l -    read the page
+
+Exit status:
+  0  the page was printed
+  2  bad usage
+  4  internal error)";
+
 class CompletionCommand final : public Command {
  public:
   explicit CompletionCommand(CLI::App& program) : program_(program) {
-    CLI::App& command = *program.add_subcommand("completion", "Print the completion script of a shell")->group("");
-    add_choice(command, "SHELL", shell_, {"bash", "zsh", "fish"}, "Which shell")->required();
+    CLI::App& command = *program.add_subcommand("completion", "Print the completion script for a shell")->footer(kCompletionFooter);
+    add_choice(command, "SHELL", shell_, {"bash", "zsh", "fish"}, "The shell")->option_text("SHELL")->required();
   }
 
   ExitStatus run(Console& console) override {
@@ -31,7 +47,7 @@ class CompletionCommand final : public Command {
 
 class ManCommand final : public Command {
  public:
-  explicit ManCommand(CLI::App& program) : program_(program) { program.add_subcommand("man", "Print the manual page")->group(""); }
+  explicit ManCommand(CLI::App& program) : program_(program) { program.add_subcommand("man", "Print the manual page")->footer(kManFooter); }
 
   ExitStatus run(Console& console) override {
     console.out << manual_page(view_of(program_), kVersion);

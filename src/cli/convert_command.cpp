@@ -4,20 +4,27 @@
 #include <ostream>
 
 #include "src/cli/command.hpp"
+#include "src/cli/help.hpp"
 #include "src/cli/options.hpp"
 #include "src/cli/output_file.hpp"
 #include "src/cli/progress_line.hpp"
 #include "src/report/text.hpp"
+#include "src/text/joined.hpp"
 #include "src/text/words.hpp"
 
 namespace clio {
 namespace {
 
-constexpr const char* kConvertExamples =
-    "Examples:\n"
-    "  clio convert --from jepsen-log --to native etcd.log etcd.jsonl\n"
-    "  clio convert --to lecture small.jsonl -            draw a history\n"
-    "  clio convert --to lecture --lossy run.jsonl run.history";
+constexpr const char* kConvertFooter = R"(Examples:
+  clio convert history.edn history.jsonl            convert Jepsen's format to Clio's
+  clio convert --to lecture --lossy small.jsonl -   print a history in lecture notation
+  clio convert big.jsonl big.clio                   write binary columns, which load fastest
+
+Exit status:
+  0  the history was written
+  2  bad usage, unreadable input, or the format cannot hold the history (see --lossy)
+  3  out of memory
+  4  internal error)";
 
 /// "native|lecture": the formats that Clio writes, as help and completions name choices.
 std::string written_formats() {
@@ -28,17 +35,25 @@ std::string written_formats() {
   return text;
 }
 
+std::string formats_section() {
+  HelpRows rows;
+  for (const Format& format : formats()) {
+    rows.emplace_back(format.id, std::string(format.title) + (format.extensions.empty() ? "" : " (" + joined(format.extensions, ", ") + ")"));
+  }
+  return help_section("Formats (for --from, and for --format of other commands)", rows);
+}
+
 class ConvertCommand final : public Command {
  public:
   explicit ConvertCommand(CLI::App& program) {
-    CLI::App& command = *program.add_subcommand("convert", "Write a history in another format");
-    command.add_option("--from", from_, "The format of IN (" + format_names() + "); without it, it is recognised")->type_name("FORMAT");
-    command.add_option("--to", to_, "The format of OUT; without it, OUT's extension says it")->type_name(written_formats());
-    command.add_option("IN", in_, "A history, or - for standard input")->type_name("")->required();
-    command.add_option("OUT", out_, "Where to, or - for standard output")->type_name("")->required();
+    CLI::App& command = *program.add_subcommand("convert", "Convert a history to another format");
+    command.add_option("IN", in_, "A history file, or - for standard input")->type_name("")->required();
+    command.add_option("OUT", out_, "The file to write, or - for standard output")->type_name("")->required();
+    command.add_option("--from", from_, "The format of IN, from the list below")->default_str("detected")->type_name("FORMAT");
+    command.add_option("--to", to_, "The format of OUT")->default_str("by its extension")->type_name(written_formats())->option_text("FORMAT");
     command.add_flag("--lossy", lossy_, "Leave out what the format cannot hold, with a warning");
     input_.add_reading(command, InputOptions::FormatOption::absent);
-    command.footer(kConvertExamples);
+    command.footer(formats_section() + kConvertFooter);
   }
 
   ExitStatus run(Console& console) override {

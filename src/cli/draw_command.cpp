@@ -20,30 +20,35 @@
 namespace clio {
 namespace {
 
-constexpr const char* kDrawExamples =
-    "Examples:\n"
-    "  clio draw small.history --as svg -o small.svg              the history: lanes and intervals\n"
-    "  clio draw run.jsonl -m linearizable                        what the verdict rests on: the cycle, or the order that explains everything\n"
-    "  clio draw run.jsonl --what counterexample --as tikz        the cycle against the weakest violated model, for a paper\n"
-    "  clio draw small.history -m causal --whole --as svg -o f.svg   the other operations too, faint\n"
-    "  clio draw big.jsonl --key x --from 100 --to 200 --as svg   a part of it\n"
-    "\n"
-    "A picture shows 200 operations or transactions at most, and 60 processes. ascii of a history is lecture notation, which 'clio check' reads.";
+constexpr const char* kDrawFooter = R"(A picture shows at most 200 operations or transactions, and 60 processes. A history drawn as ascii
+is in lecture notation, which 'clio check' reads.
+
+Examples:
+  clio draw history.jsonl -o history.svg                    draw the operations of each process
+  clio draw history.jsonl -m linearizable                   draw why the model holds or is violated
+  clio draw history.jsonl --what counterexample --as tikz   draw a violation for a paper
+  clio draw history.jsonl --key x --from 0 --to 200         draw a part of the history
+
+Exit status:
+  0  the picture was drawn, whatever the verdict
+  2  bad usage, unreadable input, too much to draw, or nothing to draw (also if undecided)
+  3  out of memory
+  4  internal error)";
 
 class DrawCommand final : public Command {
  public:
   explicit DrawCommand(CLI::App& program) {
-    CLI::App& command = *program.add_subcommand("draw", "Draw a history, a counterexample or a witness order: text, SVG, TikZ or Graphviz");
-    command.add_option("HISTORY", path_, "A history, or - for standard input")->type_name("")->required();
-    add_choice(command, "--as", form_, {"ascii", "svg", "tikz", "dot"}, "The picture's form; without it, OUT's extension says it, else ascii");
-    add_choice(command, "--what", what_, {"history", "counterexample", "witness"}, "What is drawn; without it the history, or with -m what the verdict rests on");
-    command.add_option("-m,--model", model_, "The model whose counterexample or witness is drawn; without it, the weakest violated or the strongest satisfied one")->type_name("MODEL");
-    command.add_flag("--whole", whole_, "Of a counterexample: the history's other operations too, faint");
-    command.add_option("-o,--output", out_, "Where to, or - for standard output")->type_name("OUT")->default_str("-");
+    CLI::App& command = *program.add_subcommand("draw", "Draw a history or the reason for a verdict as text, SVG, TikZ or Graphviz");
+    command.add_option("HISTORY", path_, "A history file, or - for standard input")->type_name("")->required();
+    command.add_option("-o,--output", out_, "Write the picture to this file; - is standard output")->type_name("OUT")->default_str(out_);
+    add_choice(command, "--as", form_, {"ascii", "svg", "tikz", "dot"}, "The format of the picture")->default_str("by the extension of OUT, else ascii");
+    add_choice(command, "--what", what_, {"history", "counterexample", "witness"}, "What to draw; a witness is the order that proves a model")->default_str("the history; with -m, the reason for the verdict");
+    command.add_option("-m,--model", model_, "Draw the counterexample or witness of this model")->default_str("with --what, the weakest violated or strongest satisfied model")->type_name("MODEL");
+    command.add_flag("--whole", whole_, "Also draw the operations outside the counterexample, faintly");
     limits_.add(command);
     input_.add_reading(command);
     slice_.add(command);
-    command.footer(kDrawExamples);
+    command.footer(kDrawFooter);
   }
 
   ExitStatus run(Console& console) override {

@@ -30,12 +30,17 @@
 namespace clio {
 namespace {
 
-constexpr const char* kElleCliExamples =
-    "Examples:\n"
-    "  clio elle-cli --model list-append history.edn\n"
-    "  clio elle-cli --model rw-register --consistency-models snapshot-isolation runs/*.json\n"
-    "  clio elle-cli --model set-full --verbose history.edn\n"
-    "Exit status: 0 every file is true, 1 some file is false, 2 bad usage or unreadable input, 3 some file is unknown and none is false.";
+constexpr const char* kElleCliFooter = R"(Examples:
+  clio elle-cli --model list-append history.edn
+  clio elle-cli --model rw-register --consistency-models snapshot-isolation runs/*.json
+  clio elle-cli --model set-full --verbose history.edn
+
+Exit status:
+  0  the answer is true for every file
+  1  the answer is false for a file
+  2  bad usage or unreadable input
+  3  the answer is unknown for a file, and false for none
+  4  internal error)";
 
 /// One of elle-cli's checkers: the object that its histories hold.
 struct ElleChecker {
@@ -118,42 +123,43 @@ std::string ignored_operations(const WorkloadChecker& checker, const jepsen::Che
 class ElleCliCommand final : public Command {
  public:
   explicit ElleCliCommand(CLI::App& program) {
-    CLI::App& command = *program.add_subcommand("elle-cli", "Judge histories as elle-cli does: its options, its output");
+    CLI::App& command = *program.add_subcommand("elle-cli", "Check Jepsen's histories with the options and output of elle-cli");
     command.add_option("FILE", files_, "Histories in EDN or JSON")->type_name("")->required();
     command
         .add_option("-m,--model", model_,
-                    "The checker: list-append, rw-register, cas-register, mutex, set, set-full, counter, bank or long-fork")
-        ->type_name("MODEL")
+                    "The checker")
+        ->type_name("list-append|rw-register|cas-register|mutex|set|set-full|counter|bank|long-fork")
+        ->option_text("CHECKER")
         ->required()
         ->take_last();
     command
         .add_option("-c,--consistency-models", consistency_models_,
-                    "list-append, rw-register: the models that must hold, separated by commas, as Elle names them")
+                    "For list-append and rw-register, the models that must hold, by Elle's names and separated by commas")
         ->type_name("MODELS")
         ->capture_default_str()
         ->take_last();
     command
         .add_option("-a,--anomalies", anomalies_,
-                    "list-append, rw-register: anomalies that must be absent; the consistency models have to rule them out")
+                    "For list-append and rw-register, anomalies that must not occur. The consistency models must forbid them")
         ->type_name("ANOMALIES")
         ->take_last();
-    add_choice(command, "-f,--format", format_, {"edn", "json"}, "The files' format; without it, it is recognised")->take_last();
+    add_choice(command, "-f,--format", format_, {"edn", "json"}, "The format of the files")->default_str("detected")->take_last();
     command.add_flag("-v,--verbose", verbose_, "Print a JSON object for each file, with the reasons for its answer");
-    command.add_option("-d,--directory", directory_, "Write the evidence there, as report.html or report.json")
+    command.add_option("-d,--directory", directory_, "Write the evidence to report.html or report.json in this folder")
         ->type_name("DIRECTORY")
         ->take_last();
-    command.add_option("-g,--group-size", group_size_, "long-fork: the number of keys in each read")->type_name("N")->take_last();
-    command.add_flag("-n,--allow-negative-balances", negative_balances_, "bank: accounts may be overdrawn");
-    command.add_option("-o,--total-amount", total_amount_, "bank: the sum of all balances; without it, that of the first read")
+    command.add_option("-g,--group-size", group_size_, "For long-fork, the number of keys in each read (required)")->type_name("N")->take_last();
+    command.add_flag("-n,--allow-negative-balances", negative_balances_, "For bank, allow balances below zero");
+    command.add_option("-o,--total-amount", total_amount_, "For bank, the sum of all balances")->default_str("the sum in the first read")
         ->type_name("N")
         ->take_last();
-    for (const char* name : {"-s,--cycle-search-timeout", "-t,--plot-timeout", "-b,--max-plot-bytes"}) {
-      command.add_option(name, without_effect_, "Accepted, without effect")->type_name("N")->take_last()->group(kAccepted);
-    }
-    command.add_option("-p,--plot-format", without_effect_, "Accepted, without effect")->type_name("FORMAT")->take_last()->group(kAccepted);
-    command.add_option("--max-transfer", without_effect_, "Accepted, without effect")->type_name("N")->take_last()->group(kAccepted);
     limits_.add(command);
-    command.footer(kElleCliExamples);
+    for (const char* name : {"-s,--cycle-search-timeout", "-t,--plot-timeout", "-b,--max-plot-bytes"}) {
+      command.add_option(name, without_effect_, "Ignored")->type_name("N")->take_last()->group(kAccepted);
+    }
+    command.add_option("-p,--plot-format", without_effect_, "Ignored")->type_name("NAME")->take_last()->group(kAccepted);
+    command.add_option("--max-transfer", without_effect_, "Ignored")->type_name("N")->take_last()->group(kAccepted);
+    command.footer(kElleCliFooter);
   }
 
   ExitStatus run(Console& console) override {
@@ -186,7 +192,7 @@ class ElleCliCommand final : public Command {
   }
 
  private:
-  static constexpr const char* kAccepted = "Accepted for elle-cli's sake";
+  static constexpr const char* kAccepted = "Accepted for compatibility with elle-cli";
 
   struct Judged {
     Judgement judgement;

@@ -21,17 +21,19 @@
 namespace clio {
 namespace {
 
-constexpr const char* kGateExamples =
-    "Examples:\n"
-    "  clio gate gate.json                              run it; evidence goes to clio-gate/DATE, and clio-gate/latest points there\n"
-    "  clio gate gate.json --base main/result.json      and fail where this change is weaker than that result\n"
-    "  clio gate --recheck clio-gate/latest             judge saved runs again, without running anything\n"
-    "  clio gate gate.json --shard 3/8                  run one of eight shares, each on another machine\n"
-    "  clio gate --merge shards                         and judge them as one, once all are there\n"
-    "  clio gate --self-test                            the included store: every promise kept, every mutant caught\n"
-    "\n"
-    "Exit status: 0 every expectation is met; 1 a promise is broken, something is weaker than the base, or a canary survives; 2 bad usage, or\n"
-    "a run that could not be made; 3 something could not be judged, or the gate was interrupted; 4 internal error.";
+constexpr const char* kGateFooter = R"(Examples:
+  clio gate gate.json                           run it; the evidence goes to clio-gate/latest
+  clio gate gate.json --base main/result.json   also fail if this change is weaker than main
+  clio gate gate.json --shard 3/8               run one of eight shares on this machine
+  clio gate --merge shards/                     combine the shares into one result
+  clio gate --self-test --seeds 20              test the included store
+
+Exit status (the first of 4, 2, 1, 3, 0 that applies):
+  0  every expectation is met; with --shard, the share is complete, even if runs failed
+  1  a promise is broken, a result is weaker than the base, or a deliberate bug was not caught
+  2  bad usage, or a run could not be made
+  3  a run is undecided, or the gate was interrupted
+  4  internal error)";
 
 /// One line on a terminal: how many runs, how fast, how long still.
 class GateProgress {
@@ -70,20 +72,23 @@ class GateProgress {
 class GateCommand final : public Command {
  public:
   explicit GateCommand(CLI::App& program) {
-    CLI::App& command = *program.add_subcommand("gate", "Judge a change of protocol: many seeds under faults, each run against its promise");
-    command.add_option("CONFIG", path_, "The configuration (docs/gate.md)")->type_name("");
-    command.add_flag("--self-test", self_test_, "Instead: every protocol of the included store, and every mutant as a canary");
-    command.add_option("--recheck", recheck_, "Instead: judge the runs that a gate has kept in FOLDER again")->type_name("FOLDER");
-    command.add_option("--shard", shard_, "Run one share of the seeds only: 1/8 to 8/8")->type_name("K/N");
-    command.add_option("--merge", merge_, "Instead: put the shards in these folders together")->type_name("DIR...");
-    command.add_option("--base", base_, "An earlier result.json: fail where something is weaker than there")->type_name("RESULT")->group(kOutput);
-    command.add_option("--out", out_, "Where the folder of this gate's evidence is made")->type_name("DIR")->default_str("clio-gate")->group(kOutput);
-    command.add_flag("--json", json_, "The result as JSON instead of a report for people")->group(kOutput);
-    command.add_option("--seeds", seeds_, "How many seeds, instead of what the configuration says")->type_name("N")->group("Limits");
-    command.add_option("--from", from_, "The first seed, instead of what the configuration says")->type_name("S")->group("Limits");
-    limits_.add(command);
+    CLI::App& command = *program.add_subcommand("gate", "Test a protocol in CI: run many seeds under faults and check each run");
+    const gate::Config usual;
+    command.add_option("CONFIG", path_, "A JSON file that says what to run and what it promises (docs/gate.md)")->type_name("");
+    command.add_option("--base", base_, "Fail if anything is weaker than in this earlier result.json")->type_name("FILE");
+    command.add_option("--out", out_, "Save the evidence in a new folder below this one")->type_name("DIR")->default_str(out_);
+    command.add_flag("--json", json_, "Print the result as JSON");
+    command.add_option("--seeds", seeds_, "Number of seeds")->default_str(kConfigured + std::to_string(usual.seeds.count))->type_name("N");
+    command.add_option("--from", from_, "The first seed")->default_str(kConfigured + std::to_string(usual.seeds.from))->type_name("S");
+    command.add_option("--shard", shard_, "Run only share K of N of the seeds, such as 3/8")->type_name("K/N");
     colour_.add(command);
-    command.footer(kGateExamples);
+    command.add_flag("--self-test", self_test_, "Test every protocol of the included store, and that each of its deliberate bugs is caught")->group(kInstead);
+    command.add_option("--recheck", recheck_, "Check the runs that a gate saved in this folder again")->type_name("FOLDER")->group(kInstead);
+    command.add_option("--merge", merge_, "Combine the shards in these folders into one result")->type_name("DIR...")->group(kInstead);
+    limits_.add(command);
+    command.get_option("--timeout")->default_str(kConfigured + std::to_string(std::chrono::duration_cast<std::chrono::seconds>(usual.timeout).count()));
+    command.get_option("--memory")->default_str(kConfigured + std::to_string(usual.memory_mib));
+    command.footer(kGateFooter);
   }
 
   ExitStatus run(Console& console) override {
@@ -99,7 +104,8 @@ class GateCommand final : public Command {
   }
 
  private:
-  static constexpr const char* kOutput = "Output";
+  static constexpr const char* kInstead = "Instead of CONFIG";
+  static constexpr const char* kConfigured = "as CONFIG says, else ";
 
   gate::GateResult rechecked() {
     try {

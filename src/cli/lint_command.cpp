@@ -13,20 +13,25 @@
 namespace clio {
 namespace {
 
-constexpr const char* kLintExamples =
-    "Examples:\n"
-    "  clio lint history.jsonl     all errors with their lines, and what weakens a verdict\n"
-    "  clio lint runs/             every history of a folder\n"
-    "Exit status: 0 nothing found, 1 something found, 2 bad usage or a path that cannot be read.";
+constexpr const char* kLintFooter = R"(Examples:
+  clio lint history.jsonl   list all errors and warnings with their lines
+  clio lint runs/           do so for each history in a folder
+
+Exit status:
+  0  nothing was found
+  1  a file has errors or warnings
+  2  bad usage, or a path cannot be read
+  3  out of memory
+  4  internal error)";
 
 class LintCommand final : public Command {
  public:
   explicit LintCommand(CLI::App& program) {
-    CLI::App& command = *program.add_subcommand("lint", "Say what in a recording would weaken or falsify a verdict");
+    CLI::App& command = *program.add_subcommand("lint", "Find flaws in a history that could weaken or falsify a verdict");
     input_.add_paths(command);
     colour_.add(command);
     input_.add_reading(command);
-    command.footer(kLintExamples);
+    command.footer(kLintFooter);
   }
 
   ExitStatus run(Console& console) override {

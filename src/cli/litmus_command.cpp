@@ -17,11 +17,15 @@
 namespace clio {
 namespace {
 
-constexpr const char* kLitmusExamples =
-    "Examples:\n"
-    "  clio litmus histories\n"
-    "Exit status: 0 everything as expected, 1 some verdict is not, 2 a file cannot be read or expects nothing, 3 a verdict could not be "
-    "decided.";
+constexpr const char* kLitmusFooter = R"(Examples:
+  clio litmus histories/lecture   print a table of the verdicts, with ! at unexpected ones
+
+Exit status:
+  0  every verdict is as expected
+  1  a verdict is not as expected
+  2  bad usage, unreadable input, or a history without "expect" in its header
+  3  a model is undecided within the limits
+  4  internal error)";
 
 /// One file's verdicts beside what its header expects of the same models.
 struct Row {
@@ -32,12 +36,12 @@ struct Row {
 class LitmusCommand final : public Command {
  public:
   explicit LitmusCommand(CLI::App& program) {
-    CLI::App& command = *program.add_subcommand("litmus", "Compare verdicts with what the headers expect: a table");
+    CLI::App& command = *program.add_subcommand("litmus", "Check that histories get the verdicts that their headers expect");
     input_.add_paths(command);
     colour_.add(command);
     limits_.add(command);
     input_.add_reading(command);
-    command.footer(kLitmusExamples);
+    command.footer(kLitmusFooter);
   }
 
   ExitStatus run(Console& console) override {

@@ -31,14 +31,17 @@ std::string italic(std::string_view text) { return "\\fI" + roff(text) + "\\fR";
 std::string option_entry(const OptionView& option) {
   std::string names = joined(option.names, ", ", option.positional ? italic : bold);
   if (!option.type.empty()) names += " " + italic(option.type);
-  return ".TP\n" + names + "\n" + roff(option.description) + ".\n";
+  return ".TP\n" + names + "\n" + roff(described_with_default(option)) + ".\n";
 }
 
 /// "check [OPTIONS] PATH..."
 std::string synopsis(const CommandView& command) {
   std::string text = bold("clio " + command.name) + " [" + italic("OPTIONS") + "]";
   for (const OptionView& option : command.options) {
-    if (option.positional) text += " " + italic(option.names.front()) + (option.repeatable ? "..." : "");
+    if (!option.positional && option.required) text += " " + bold(option.names.back()) + " " + italic(option.type);
+    if (!option.positional) continue;
+    const std::string argument = italic(option.names.front()) + (option.repeatable ? "..." : "");
+    text += option.required ? " " + argument : " [" + argument + "]";
   }
   return text;
 }
@@ -52,7 +55,7 @@ std::string manual_page(const std::vector<CommandView>& commands, std::string_vi
   const CommandView& program = commands.front();
   std::string text = ".\\\" Written by 'clio man' from the program's own commands.\n.TH CLIO 1 \"\" \"clio " + std::string(version) +
                      "\" \"User Commands\"\n";
-  text += ".SH NAME\nclio \\- judge recorded histories of replicated stores\n.SH SYNOPSIS\n";
+  text += ".SH NAME\nclio \\- check recorded histories against consistency models\n.SH SYNOPSIS\n";
   for (const CommandView& command : commands) {
     if (!command.name.empty()) text += synopsis(command) + "\n.br\n";
   }
@@ -66,19 +69,19 @@ std::string manual_page(const std::vector<CommandView>& commands, std::string_vi
   for (const CommandView& command : commands) {
     if (command.name.empty()) continue;
     text += ".SS " + roff(command.name) + "\n" + roff(command.description) + ".\n";
-    for (const OptionView& option : command.options) text += option_entry(option);
+    std::string group;
+    for (const OptionView& option : command.options) {
+      if (option.group != group) text += ".PP\n" + roff(option.group) + ":\n";
+      group = option.group;
+      text += option_entry(option);
+    }
     if (!command.footer.empty()) text += ".PP\n" + example_block(command.footer);
   }
   text +=
       ".SH \"EXIT STATUS\"\n"
-      ".TP\n.B 0\nEvery asked model holds; where none is asked, every file was judged.\n"
-      ".TP\n.B 1\nSome asked model is violated; lint: something was found; verify: the certificate proves nothing; litmus: a verdict is not the expected one.\n"
-      ".TP\n.B 2\nBad usage, unreadable input, or an asked model that does not apply.\n"
-      ".TP\n.B 3\nUndecided within the limits, and nothing violated.\n"
-      ".TP\n.B 4\nInternal error.\n"
-      ".PP\nOver several files 4 goes before 2, 1, 3 and 0.\n"
+      "Each command lists its own above. If several apply, the first of 4, 2, 1, 3 and 0 counts.\n"
       ".SH FILES\nPages and histories that are named here, such as docs/gate.md, lie in share/doc/clio where Clio is installed (/usr/share/doc/clio).\n"
-      ".SH ENVIRONMENT\n.TP\n.B NO_COLOR\nSet and not empty: no colours, unless asked for with \\-\\-color always.\n";
+      ".SH ENVIRONMENT\n.TP\n.B NO_COLOR\nIf it is set and not empty, Clio uses no colours, except with \\-\\-color always.\n";
   return text;
 }
 

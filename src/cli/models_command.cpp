@@ -10,18 +10,22 @@
 namespace clio {
 namespace {
 
-constexpr const char* kModelsExamples =
-    "Examples:\n"
-    "  clio models            the table and the lattice\n"
-    "  clio models --json     with the closed lists of anomalies and relations";
+constexpr const char* kModelsFooter = R"(Examples:
+  clio models          list the names that -m and --object take
+  clio models --json   print the models, anomalies and relations for a program
+
+Exit status:
+  0  the list was printed
+  2  bad usage
+  4  internal error)";
 
 class ModelsCommand final : public Command {
  public:
   explicit ModelsCommand(CLI::App& program) {
-    CLI::App& command = *program.add_subcommand("models", "Print the model table, what implies what, anomalies and relations");
-    command.add_flag("--json", json_, "As one JSON object");
+    CLI::App& command = *program.add_subcommand("models", "List the models, which implies which, the objects and the anomalies");
+    command.add_flag("--json", json_, "Print one JSON object");
     colour_.add(command);
-    command.footer(kModelsExamples);
+    command.footer(kModelsFooter);
   }
 
   ExitStatus run(Console& console) override {

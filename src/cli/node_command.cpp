@@ -7,6 +7,7 @@
 #include "src/cli/command.hpp"
 #include "src/cli/file_kind.hpp"
 #include "src/cli/known_words.hpp"
+#include "src/cli/options.hpp"
 #include "src/record/settings.hpp"
 #include "src/store/catalogue/catalogue.hpp"
 #include "src/store/net/node_process.hpp"
@@ -14,27 +15,33 @@
 namespace clio {
 namespace {
 
-constexpr const char* kNodeExamples =
-    "Examples:\n"
-    "  clio node --protocol quorum --nodes 3 --self 0 --port 7000 --peers 7000,7001,7002 --disk n0.sqlite\n"
-    "\n"
-    "It prints \"listening PORT\" once it can be reached and runs until SIGTERM. The wire format is in docs/formats/store-wire.md.";
+constexpr const char* kNodeFooter = R"(The node prints "listening PORT" when it is ready, and runs until SIGTERM. It accepts the other
+settings of 'clio record' too, but they have no effect. docs/formats/store-wire.md has its messages.
+
+Examples:
+  clio node --protocol quorum --self 0 --port 7000 --peers 7000,7001,7002 --disk n0.sqlite
+
+Exit status:
+  0  the node was stopped by SIGTERM
+  2  bad usage, or the node cannot use its port or disk
+  4  internal error)";
 
 class NodeCommand final : public Command {
  public:
   explicit NodeCommand(CLI::App& program) {
     CLI::App& command = *program.add_subcommand("node", "Run one replica of the included store as a process");
-    command.add_option("--self", self_, "Which replica this is, from 0; as many as --nodes: the manager")->type_name("N")->required();
-    command.add_option("--peers", peers_, "The loopback port where each node is reached, its own included")->type_name("PORT,...")->delimiter(',')->required();
-    command.add_option("--port", port_, "The loopback port to listen on; 0 takes any")->type_name("PORT");
-    command.add_option("--disk", disk_, "The database of its durable state")->type_name("FILE")->required();
-    command.add_option("--trace", trace_, "Append what it does to this file")->type_name("FILE");
-    command.add_flag("--spare", spare_, "Stand by until SIGUSR2 asks it to join; SIGUSR1 asks it to leave again (protocols with a manager)");
-    for (const Setting& setting : settings())
-      command.add_option("--" + std::string(setting.name), values_[std::string(setting.name)], std::string(setting.about))
-          ->type_name(std::string(setting.type))
-          ->group("As clio record --help says");
-    command.footer(kNodeExamples);
+    command.add_option("--self", self_, "This replica's number, from 0. The number after the last replica is the manager")->type_name("N")->required();
+    command.add_option("--peers", peers_, "The loopback ports of all nodes, including this one")->type_name("PORT,...")->delimiter(',')->required();
+    command.add_option("--port", port_, "The loopback port to listen on; 0 picks a free one")->default_str(std::to_string(port_))->type_name("PORT");
+    command.add_option("--disk", disk_, "The SQLite file for the node's durable state")->type_name("FILE")->required();
+    command.add_option("--trace", trace_, "Append the node's events to this file")->type_name("FILE");
+    command.add_flag("--spare", spare_, "Wait for SIGUSR2 to join, and leave on SIGUSR1 (only protocols with a manager)");
+    for (const Setting& setting : settings()) {
+      CLI::Option* option = add_setting(command, setting, values_[std::string(setting.name)]);
+      if (setting.name == "protocol") option->description("The protocol to run (required)");
+      if (!setting.group.starts_with("Protocol")) option->group(setting.name == "protocol" || setting.name == "nodes" ? "Options" : "");
+    }
+    command.footer(kNodeFooter);
   }
 
   ExitStatus run(Console& console) override {

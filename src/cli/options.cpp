@@ -20,14 +20,16 @@
 #include "src/cli/known_words.hpp"
 #include "src/report/json.hpp"
 #include "src/report/text.hpp"
+#include "src/store/catalogue/catalogue.hpp"
 #include "src/text/joined.hpp"
 #include "src/text/words.hpp"
 
 namespace clio {
 namespace {
 
-constexpr const char* kReading = "How files are read";
-constexpr const char* kSlices = "Slices (a slice can hide or invent violations)";
+constexpr const char* kReading = "Reading files";
+constexpr const char* kSlices = "Selecting operations (this can hide violations, or cause false ones)";
+constexpr const char* kAsynchronous = "Asynchronous stores";
 constexpr const char* kLimits = "Limits";
 
 template <class Items, class IdOf>
@@ -51,6 +53,19 @@ std::string instead_of_model(const std::string& name) {
   for (const NoRow& row : models_without_row()) names.push_back(row.name);
   if (const std::string hint = did_you_mean(asked, names); !hint.empty()) return unknown + hint;
   return unknown + expected_word(asked, ids);
+}
+
+/// What to say of a name that is no format's. It may be an extension, a typing error, or the tool that writes the format.
+std::string instead_of_format(const std::string& name) {
+  if (const Format* format = recognise("file." + name, {})) return "did you mean " + std::string(format->id) + "?";
+  if (std::string hint = did_you_mean(name, ids_of(formats(), [](const Format& f) { return f.id; })); !hint.empty()) return hint;
+  std::vector<std::string_view> of_tool;
+  for (const Format& format : formats()) {
+    const std::string title = CLI::detail::to_lower(std::string(format.title));
+    if (name.size() >= 4 && title.find(CLI::detail::to_lower(name)) != std::string::npos) of_tool.push_back(format.id);
+  }
+  if (!of_tool.empty() && of_tool.size() <= 3) return "did you mean " + listed(of_tool, "or") + "?";
+  return "try native, json or csv; 'clio convert --help' lists all";
 }
 
 /// The integer that the whole text is, if it fits.
@@ -94,14 +109,19 @@ CLI::Option* add_choice(CLI::App& command, const std::string& name, std::string&
   return command.add_option(name, value, description)->type_name(joined(choices, "|"))->check(check);
 }
 
-std::string format_names() {
-  return listed(formats(), "or", &Format::id);
+CLI::Option* add_setting(CLI::App& command, const Setting& setting, std::string& value) {
+  CLI::Option* option = command.add_option("--" + std::string(setting.name), value, std::string(setting.about))->group(std::string(setting.group));
+  if (setting.name == "protocol") return option->type_name(joined(store::protocols(), "|", &store::Entry::id))->option_text("PROTOCOL");
+  option->type_name(std::string(setting.type));
+  if (setting.type == "US") option->option_text("MICROSECONDS");
+  if (setting.name == "reads") return option->option_text("POLICY")->default_str("depends on the protocol or system");
+  const std::string usual = setting.get(default_config(*store::protocols().front()));
+  return option->default_str(usual.empty() ? "none" : usual);
 }
 
 const Format* known_format(const std::string& id) {
   const Format* format = format_named(id);
-  if (format == nullptr)
-    throw UsageError("unknown format \"" + id + "\"; " + expected_word(id, ids_of(formats(), [](const Format& f) { return f.id; })));
+  if (format == nullptr) throw UsageError("unknown format \"" + id + "\"; " + instead_of_format(id));
   return format;
 }
 
@@ -118,33 +138,33 @@ std::vector<const Model*> models_named(const std::vector<std::string>& lists) {
 }
 
 void InputOptions::add_paths(CLI::App& command) {
-  command.add_option("PATH", paths_, "A history, a folder (every history below it), or - for standard input")->type_name("")->required();
+  command.add_option("PATH", paths_, "A history file, a folder of histories, or - for standard input")->type_name("")->required();
 }
 
 void InputOptions::add_reading(CLI::App& command, FormatOption format) {
   if (format == FormatOption::present) {
-    command.add_option("--format", format_, "The files' format (" + format_names() + "); without it, it is recognised")->type_name("FORMAT")->group(kReading);
+    command.add_option("--format", format_, "Read the files in this format; 'clio convert --help' lists all formats")->default_str("detected")->type_name("FORMAT")->group(kReading);
   }
-  initial_option_ = command.add_option("--initial", initial_, "What every key holds before any write: JSON, or a bare word")
+  initial_option_ = command.add_option("--initial", initial_, "The value of every key before the first write, as JSON or a plain word")->default_str("as the file says, else empty")
                         ->type_name("VALUE")
                         ->group(kReading);
-  command.add_option("--object", object_, "What the operations are on: a Lua file that says what a correct server would do, or an object that 'clio models' lists")->type_name("FILE|NAME")->group(kReading);
-  add_choice(command, "--read-nil", read_nil_, {"unknown", "initial"}, "Jepsen: what an ok read of nil says")->group(kReading);
+  command.add_option("--object", object_, "The type of object that the operations act on: a name from 'clio models', or a Lua script that describes it")->default_str("detected")->type_name("FILE|NAME")->group(kReading);
+  add_choice(command, "--read-nil", read_nil_, {"unknown", "initial"}, "In Jepsen's files, whether a read of nil returned an unknown value or the initial one")->default_str("initial")->group(kReading);
   add_choice(command, "--fail-cas", fail_cas_, {"mismatch", "none"},
-             "Jepsen: a failed cas saw another value, or did not happen")
+             "In Jepsen's files, whether a failed cas found another value or did not happen")->default_str("decided by its :error and the format")
       ->group(kReading);
-  command.add_option("--columns", columns_, "Tables and JSON: what the file's words mean, such as process=client,write=save, or a JSON file that says it")->type_name("FIELD=COLUMN,...|FILE")->group(kReading);
+  command.add_option("--columns", columns_, "Map Clio's names to those in your CSV or JSON, such as process=client,write=save, or name a JSON file with the mapping")->default_str("detected")->type_name("MAPPING|FILE")->group(kReading);
   const auto duration = [](const std::string& text) {
     const Result<Duration, std::string> read = duration_of(text);
     return read ? std::string() : read.error();
   };
-  command.add_option("--staleness", staleness_, "The bound of bounded-staleness: how old a read may be, such as 500ms, or a number in the unit of the history's times")
+  command.add_option("--staleness", staleness_, "How stale a read may be under bounded-staleness, such as 500ms. A plain number is in the history's time unit")->default_str("as the file says")
       ->type_name("DURATION")
-      ->group(kReading)
+      ->group(kAsynchronous)
       ->check(duration);
-  command.add_option("--settled-after", settled_after_, "For eventual: a read is final if it was called at least this long after the last ok update of its key had returned")
+  command.add_option("--settled-after", settled_after_, "For eventual, treat a read as final if it began at least this long after the last successful update of its key")->default_str("only reads that the file marks are final")
       ->type_name("DURATION")
-      ->group(kReading)
+      ->group(kAsynchronous)
       ->check(duration);
 }
 
@@ -227,12 +247,12 @@ std::vector<std::string> InputOptions::pages() const {
 }
 
 void SliceOptions::add(CLI::App& command) {
-  command.add_option("--key", slice_.keys, "Only operations on this key (in JSON quotes: the string alone); may be repeated")
+  command.add_option("--key", slice_.keys, "Keep only operations on this key; may be repeated. Use JSON quotes to match only a string")
       ->type_name("KEY")
       ->group(kSlices)
       ->allow_extra_args(false)
       ->multi_option_policy(CLI::MultiOptionPolicy::TakeAll);
-  command.add_option("--process", slice_.processes, "Only operations of this process (likewise); may be repeated")
+  command.add_option("--process", slice_.processes, "Keep only operations of this process; may be repeated")
       ->type_name("PROCESS")
       ->group(kSlices)
       ->allow_extra_args(false)
@@ -240,8 +260,8 @@ void SliceOptions::add(CLI::App& command) {
   const auto time = [](const std::string& text) {
     return integer<Time>(text) ? std::string() : "\"" + text + "\" is not an integer of 64 bits";
   };
-  command.add_option("--from", slice_.from, "Only operations called at this time or later")->type_name("TIME")->group(kSlices)->check(time);
-  command.add_option("--to", slice_.to, "Only operations called at this time or earlier")->type_name("TIME")->group(kSlices)->check(time);
+  command.add_option("--from", slice_.from, "Keep only operations called at or after this time")->type_name("TIME")->group(kSlices)->check(time);
+  command.add_option("--to", slice_.to, "Keep only operations called at or before this time")->type_name("TIME")->group(kSlices)->check(time);
 }
 
 void LimitOptions::add(CLI::App& command) {
@@ -254,16 +274,16 @@ void LimitOptions::add(CLI::App& command) {
     const auto number = integer<std::uint64_t>(text);
     return number && *number > 0 ? std::string() : "\"" + text + "\" is not an integer greater than 0";
   };
-  command.add_option("--timeout", timeout_, "Give up on each model of a history after so long")
+  command.add_option("--timeout", timeout_, "Give up on a model after this time; its verdict is then unknown")->default_str("no limit")
       ->type_name("SECONDS")
       ->group(kLimits)
       ->check(positive);
-  command.add_option("--memory", memory_mib_, "Give up on a model whose search tables grow beyond this")
+  command.add_option("--memory", memory_mib_, "Give up on a model if its search needs more memory than this")->default_str("3/4 of the available memory, for the whole process")
       ->type_name("MIB")
       ->group(kLimits)
       ->check(positive_integer)
       ->each([](const std::string&) { give_back_large_blocks_at_once(); });
-  command.add_option("--jobs,-j", jobs_, "Threads to use; without it, one for each processor")
+  command.add_option("--jobs,-j", jobs_, "Number of threads")->default_str("one per processor")
       ->type_name("N")
       ->group(kLimits)
       ->check(positive_integer);
@@ -296,7 +316,7 @@ Limits LimitOptions::limits_of_classifying() const {
 }
 
 void ColourOption::add(CLI::App& command) {
-  add_choice(command, "--color", when_, {"auto", "always", "never"}, "Colours; auto: on a terminal, unless NO_COLOR is set");
+  add_choice(command, "--color", when_, {"auto", "always", "never"}, "When to use colours; auto means on a terminal, unless NO_COLOR is set")->default_str(when_);
 }
 
 Palette ColourOption::palette(const Console& console) const {

@@ -79,13 +79,15 @@ class ColourOption {
 
 /// The models of comma-separated lists, each once, in the order asked. Throws UsageError naming the known ones; an empty name is not one.
 [[nodiscard]] std::vector<const Model*> models_named(const std::vector<std::string>& lists);
-/// "native, lecture or jepsen-log": all formats, for messages and help.
-[[nodiscard]] std::string format_names();
-/// A format of the table. Throws UsageError naming the known ones.
+/// A format of the table. Throws UsageError naming the nearest ones.
 [[nodiscard]] const Format* known_format(const std::string& id);
 
 /// Adds an option that takes one of a few words; its type name "a|b|c" is also what completes it in a shell.
 CLI::Option* add_choice(CLI::App& command, const std::string& name, std::string& value, const std::vector<std::string>& choices,
                         const std::string& description);
+
+struct Setting;
+/// Adds the option for a setting of the store, with its default. `value` stays empty unless the option is given.
+CLI::Option* add_setting(CLI::App& command, const Setting& setting, std::string& value);
 
 }  // namespace clio

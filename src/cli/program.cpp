@@ -11,6 +11,7 @@
 #include "adapters/text/shell_word.hpp"
 #include "checker/history/user_object.hpp"
 #include "checker/support/nearest.hpp"
+#include "src/cli/help.hpp"
 #include "src/cli/known_words.hpp"
 #include "src/cli/printable_output.hpp"
 #include "src/report/version.hpp"
@@ -21,39 +22,51 @@
 namespace clio {
 namespace {
 
-constexpr const char* kProgramExamples =
-    "Examples:\n"
-    "  clio check history.jsonl                 which models the history satisfies\n"
-    "  clio check -m sequential,causal runs/    whether every history of a folder satisfies both\n"
-    "  clio litmus histories                    compare verdicts with what the files expect\n"
-    "  clio COMMAND --help                      options and examples of a command\n"
-    "\n"
-    "Exit status: 0 every asked model holds (or, asking for none, every file was judged); 1 some asked model is violated;\n"
-    "2 bad usage or unreadable input; 3 undecided within the limits; 4 internal error.";
+constexpr const char* kProgramFooter = R"(Examples:
+  clio check history.jsonl                  show which models hold, and explain the violations
+  clio check -m linearizable history.jsonl  exit with 1 if the history is not linearizable
+  clio check --report report.html runs/     check a folder and write an HTML report
+  clio check --help                         show the options, examples and exit statuses of check
+
+Exit status (see each command's help for details):
+  0  success; every model named with -m holds
+  1  a model named with -m is violated
+  2  bad usage or unreadable input
+  3  undecided within the limits, or out of memory
+  4  internal error)";
 
 struct Named {
   std::string_view name;
   std::unique_ptr<Command> (*add)(CLI::App&);
+  const char* group;  ///< its heading in the help; empty: hidden
 };
-constexpr Named kCommands[] = {{"check", add_check}, {"watch", add_watch}, {"verify", add_verify}, {"litmus", add_litmus}, {"lint", add_lint}, {"stats", add_stats}, {"record", add_record}, {"gate", add_gate}, {"compare", add_compare},
-                               {"convert", add_convert}, {"draw", add_draw}, {"models", add_models}, {"elle-cli", add_elle_cli}, {"node", add_node}, {"completion", add_completion}, {"man", add_man}};
+constexpr const char* kToCheck = "Check histories";
+constexpr const char* kToInspect = "Inspect and convert histories";
+constexpr const char* kToRun = "Run and test stores";
+constexpr const char* kToCheckOtherwise = "Check in other ways";
+constexpr Named kCommands[] = {
+    {"check", add_check, kToCheck}, {"watch", add_watch, kToCheck}, {"models", add_models, kToCheck},
+    {"lint", add_lint, kToInspect}, {"stats", add_stats, kToInspect}, {"draw", add_draw, kToInspect}, {"convert", add_convert, kToInspect},
+    {"record", add_record, kToRun}, {"gate", add_gate, kToRun}, {"compare", add_compare, kToRun}, {"node", add_node, kToRun},
+    {"verify", add_verify, kToCheckOtherwise}, {"litmus", add_litmus, kToCheckOtherwise}, {"elle-cli", add_elle_cli, kToCheckOtherwise},
+    {"completion", add_completion, ""}, {"man", add_man, ""}};
 
 /// The command line: the commands and what CLI11 knows of them.
 class Program {
  public:
   /// `called`: the first argument. A command that is called needs no other one, except for those that tell of all; the options of all take longer than a small history.
-  explicit Program(std::string_view called) : app_("Judges recorded histories of replicated stores: which consistency models they satisfy, and why not.", "clio") {
-    app_.set_version_flag("--version", std::string("clio ") + kVersion, "Print the version and leave");
-    app_.get_help_ptr()->description("Print this help and leave");
+  explicit Program(std::string_view called) : app_("Clio checks recorded histories of replicated stores against consistency models, such as linearizability, and explains each violation.", "clio") {
+    app_.set_version_flag("--version", std::string("clio ") + kVersion, "Show the version and exit");
+    app_.get_help_ptr()->description("Show this help and exit");
     app_.require_subcommand(1);
-    app_.footer(kProgramExamples);
-    app_.get_formatter()->column_width(34);
+    app_.footer(kProgramFooter);
+    app_.formatter_fn([](const CLI::App* app, const std::string&, CLI::AppFormatMode) { return help_text(*app); });
     const bool alone = called != "completion" && called != "man" && std::any_of(std::begin(kCommands), std::end(kCommands), [&](const Named& command) { return command.name == called; });
     for (const Named& named : kCommands) {
       if (alone && named.name != called) continue;
       std::unique_ptr<Command> command = named.add(app_);
-      CLI::App* subcommand = app_.get_subcommand(std::string(named.name));
-      subcommand->get_help_ptr()->description("Print this help and leave");
+      CLI::App* subcommand = app_.get_subcommand(std::string(named.name))->group(named.group);
+      subcommand->get_help_ptr()->description("Show this help and exit");
       commands_.emplace_back(subcommand, std::move(command));
     }
   }

@@ -37,17 +37,20 @@
 namespace clio {
 namespace {
 
-constexpr const char* kRecordExamples =
-    "Examples:\n"
-    "  clio record --protocol quorum --nodes 5 --faults all --seed 7 -o run.jsonl\n"
-    "  clio record --protocol async-primary-backup --faults crash,loss=0.05 -o run.jsonl --trace trace.jsonl\n"
-    "  clio record --scenario histories/lecture/scenarios/async_failover.json\n"
-    "  clio record --protocol multi-paxos --mutant quorum-of-f --faults all -o run.jsonl; clio check -m linearizable run.jsonl\n"
-    "  clio record --client 'python3 client.py' --clients 8 --ops 2000 -o run.jsonl      any store, over docs/clients.md\n"
-    "  clio record --system redis --launch --reads any --faults crash,pause -o run.jsonl   a real one, docs/real-stores.md\n"
-    "\n"
-    "Exit status: 0 the run was recorded; 1 an invariant of the protocol broke, or it did not answer again after everything had healed,\n"
-    "or, of a scenario, something is not as expected (the history is written all the same); 2 bad usage, or no operation of a client succeeded; 3 a verdict could not be decided.";
+constexpr const char* kRecordFooter = R"(Examples:
+  clio record --client 'python3 client.py' --clients 8 --ops 2000 -o run.jsonl
+  clio record --system redis --launch --reads any --faults crash,pause -o run.jsonl
+  clio record --protocol quorum --nodes 5 --faults all --seed 7 -o run.jsonl
+  clio record --protocol async-primary-backup --faults crash,loss=0.05 -o run.jsonl
+  clio record --scenario histories/lecture/scenarios/async_failover.json
+
+Exit status:
+  0  the run was recorded; 'clio check' says whether it is consistent
+  1  the included store broke an invariant or did not recover, or a scenario did not go as
+     expected; the history is still written
+  2  bad usage, the run could not be made, or no operation of a client succeeded
+  3  a model that a scenario expects is undecided
+  4  internal error)";
 
 /// "190 ok, 3 failed, 15 unknown".
 std::string statuses_text(std::size_t ok, std::size_t failed, std::size_t unknown) {
@@ -74,40 +77,46 @@ std::string milliseconds(store::Time time) { return std::to_string(time / store:
 class RecordCommand final : public Command {
  public:
   explicit RecordCommand(CLI::App& program) {
-    CLI::App& command = *program.add_subcommand("record", "Run the included store, or clients of any other, and write what they saw");
+    CLI::App& command = *program.add_subcommand("record", "Record a history of your server, a real store such as Redis, or the included store");
+    const std::string source(setting_named("protocol")->group), workload(setting_named("keys")->group);
+    command.add_option("--client", client_, "Your own server, through a client program. A shell runs the command once for each client (docs/clients.md)")->type_name("COMMAND")->group(source);
+    command.add_option("--system", system_, "A real store: redis, postgres, etcd or zookeeper. Its own settings may follow, as in 'redis --wait 1' (docs/real-stores.md)")->type_name("SYSTEM")->group(source);
+    command.add_option("-o,--out", out_, "Write the history to this file; - is standard output. Required, except with --scenario")->type_name("OUT");
+    command.add_flag("--launch", launch_, "With --system, start its servers on this machine and stop them after the run");
+    command.add_option("--at", at_, "With --system, use these running servers instead")->type_name("HOST:PORT,...");
+    const store::RunConfig of_store, of_client = default_client_config(), of_launch = default_system_config();
     for (const Setting& setting : settings()) {
-      const std::string type = setting.name == "protocol" ? joined(store::protocols(), "|", &store::Entry::id) : std::string(setting.type);
-      command.add_option("--" + std::string(setting.name), values_[std::string(setting.name)], std::string(setting.about))
-          ->type_name(type)
-          ->group(std::string(setting.group));
+      CLI::Option* option = add_setting(command, setting, values_[std::string(setting.name)]);
+      if (setting.name == "protocol") continue;
+      const auto add_default = [&](const store::RunConfig& config, const store::RunConfig& otherwise, const char* when) {
+        if (setting.get(config) != setting.get(otherwise)) option->default_str(option->get_default_str() + "; " + setting.get(config) + when);
+      };
+      add_default(of_client, of_store, " with --client or --system");
+      add_default(of_launch, of_client, " with --launch");
     }
-    command.add_option("--scenario", scenario_, "A run told as a story, with what is expected of it (docs/formats/scenario.md)")->type_name("FILE")->group("Scenarios");
-    command.add_option("--client", client_, "Ask another store: a program that speaks the protocol of docs/clients.md, run by a shell, once a session")
-        ->type_name("COMMAND")
-        ->group("Who takes part");
-    command.add_option("--system", system_, "Ask a real store that Clio knows, such as redis; settings of its own may follow: 'redis --wait 1' (docs/real-stores.md)")
-        ->type_name("SYSTEM")
-        ->group("Who takes part");
-    command.add_flag("--launch", launch_, "Start the system's servers on this machine, and end them after the run")->group("Who takes part");
-    command.add_option("--at", at_, "Servers of the system that run already")->type_name("HOST:PORT,...")->group("Who takes part");
-    command.add_option("--key-prefix", key_prefix_, "With --client and --system: what the names of all keys begin with; with --at it is clio- by default, otherwise empty")
+    CLI::Option* faults = command.get_option("--faults");
+    faults->description(faults->get_description() + ". The kinds are " + listed(store::fault_names()));
+    command.add_option("--scenario", scenario_, "The included store, following a scripted run with expected results (docs/formats/scenario.md)")->type_name("FILE")->group(source);
+    command.add_option("--key-prefix", key_prefix_, "With --client or --system, start every key with this text")
         ->type_name("TEXT")
+        ->default_str(std::string(kOwnKeyPrefix) + " with --at, else none")
         ->each([this](const std::string&) { has_key_prefix_ = true; })
-        ->group("What clients ask for");
-    command.add_option("--object", object_, "What keys hold, with --client and --system: a Lua file that says what clients ask for, a built-in object, or one that 'clio models' lists")
+        ->group(workload);
+    command.add_option("--object", object_, "With --client or --system, the type of object at each key: a name from 'clio models', or a Lua script")
         ->type_name("FILE|NAME")
-        ->group("What clients ask for");
-    command.add_option("--transactions", transaction_max_, "With --object: ask for transactions of up to so many operations")
-        ->check(CLI::Range(1, 100))
+        ->default_str("register")
+        ->group(workload);
+    command.add_option("--transactions", transaction_max_, "With --object, send transactions of up to N operations, at most 100")
+        ->check(CLI::Range(1, 100).description(""))
         ->type_name("N")
-        ->group("What clients ask for");
-    add_choice(command, "--runtime", runtime_, {"sim", "tcp"}, "Simulated in virtual time (the same seed gives the same run), or processes on this machine")
-        ->default_str("sim")
-        ->group("Who takes part");
-    command.add_option("--folder", folder_, "Where processes keep their databases; without it a temporary folder")->type_name("DIR")->group("Who takes part");
-    command.add_option("-o,--out", out_, "Where the history goes (native JSON Lines), or - for standard output")->type_name("OUT")->group(kOutput);
-    command.add_option("--trace", trace_, "Also write what happened: messages, applied writes, views, faults")->type_name("OUT")->group(kOutput);
-    command.footer(kRecordExamples);
+        ->capture_default_str()
+        ->group(workload);
+    add_choice(command, "--runtime", runtime_, {"sim", "tcp"}, "Simulate the store, so that a seed repeats a run exactly, or run it as processes on this machine")
+        ->default_str(runtime_)
+        ->group(kIncluded);
+    command.add_option("--folder", folder_, "With --runtime tcp, keep the nodes' databases in this folder")->type_name("DIR")->default_str("a temporary one")->group(kIncluded);
+    command.add_option("--trace", trace_, "Also write a trace of messages, applied writes, views and faults")->type_name("OUT")->group(kIncluded);
+    command.footer(kRecordFooter);
   }
 
   ExitStatus run(Console& console) override {
@@ -147,7 +156,7 @@ class RecordCommand final : public Command {
   }
 
  private:
-  static constexpr const char* kOutput = "Output";
+  static constexpr const char* kIncluded = "Running the included store";
   static constexpr const char* kOwnKeyPrefix = "clio-";  ///< in stores that Clio did not start
   static constexpr std::chrono::seconds kTimeToInterrupt{5};
 

@@ -17,28 +17,36 @@
 namespace clio {
 namespace {
 
-constexpr const char* kStatsExamples =
-    "Examples:\n"
-    "  clio stats history.jsonl\n"
-    "  clio stats --timeout 5 runs/     limits each search: for k-atomicity, and for the least staleness bound (a few seconds without it)\n"
-    "  clio stats --json --settled-after 5s history.jsonl    for programs; with final reads, also the writes that were lost\n"
-    "  clio stats --report run.html --trace run.trace --unit us run.jsonl    plots: staleness, latency, throughput, availability, faults shaded\n"
-    "  clio stats --report plots.svg run.jsonl                               the plots alone; plots.json has their data\n"
-    "Staleness is a certain lower bound: by how many writes, and for how long, the value read was certainly overwritten.";
+constexpr const char* kStatsFooter = R"(Staleness is a lower bound: by how many writes, and for how long, a value was certainly out of date.
+
+Examples:
+  clio stats history.jsonl                      print the measurements
+  clio stats --settled-after 5s history.jsonl   also count the lost writes
+  clio stats --report plots.html run.jsonl      plot staleness, latency, throughput and availability
+
+Exit status:
+  0  every history was measured, even if a limit ended a search
+  2  bad usage, unreadable input, or nothing to plot
+  3  out of memory
+  4  internal error)";
 
 class StatsCommand final : public Command {
  public:
   explicit StatsCommand(CLI::App& program) {
-    CLI::App& command = *program.add_subcommand("stats", "Count: sizes, concurrency, latency, staleness, lost writes, which replicas answered");
+    CLI::App& command = *program.add_subcommand("stats", "Measure size, concurrency, latency, staleness and lost writes");
     input_.add_paths(command);
-    command.add_flag("--json", json_, "One JSON object a line for each history");
-    command.add_option("--report", report_, "Write plots of what is measured: OUT.html, OUT.svg, or their data as OUT.json; of one history")->type_name("OUT")->group(kPlots);
-    command.add_option("--trace", trace_, "A trace of the run ('clio record --trace'): its faults are shaded")->type_name("FILE")->group(kPlots);
-    add_choice(command, "--unit", unit_, {"ns", "us", "ms", "s"}, "What the history's times are measured in, for the axes")->group(kPlots);
+    command.add_flag("--json", json_, "Print one line of JSON for each history");
+    command.add_option("--report", report_, "Plot one history. OUT ends in .html, .svg, or .json for the data")->type_name("OUT")->group(kPlots);
+    command.add_option("--trace", trace_, "Shade the faults of this trace of 'clio record --trace'")->type_name("FILE")->group(kPlots);
+    add_choice(command, "--unit", unit_, {"ns", "us", "ms", "s"}, "The unit of the history's times, for the axes")->default_str("as the file says")->group(kPlots);
     colour_.add(command);
     limits_.add(command);
+    command.get_option("--timeout")
+        ->description("Give up each search after this time")
+        ->default_str("no limit for k-atomicity; for the least staleness bound, " + std::to_string(kLeastBoundTime.count()) + " s plus " + std::to_string(kLeastBoundReadings) + " times the reading time");
+    command.get_option("--memory")->description("Give up a search that needs more memory than this");
     input_.add_reading(command);
-    command.footer(kStatsExamples);
+    command.footer(kStatsFooter);
   }
 
   ExitStatus run(Console& console) override {
@@ -77,6 +85,8 @@ class StatsCommand final : public Command {
 
  private:
   static constexpr const char* kPlots = "Plots";
+  static constexpr std::chrono::seconds kLeastBoundTime{2};
+  static constexpr int kLeastBoundReadings = 20;
 
   static Derived kind_of(const std::string& path) { return path.ends_with(".html") ? Derived::page : path.ends_with(".svg") ? Derived::svg : Derived::charts; }
 
@@ -84,7 +94,7 @@ class StatsCommand final : public Command {
     if (input.error) return Unexpected(*input.error);
     const Budget::Clock::time_point start = Budget::Clock::now();
     const Result<Loaded, std::vector<InputError>> loaded = load(input.path, format, reading);
-    const std::chrono::nanoseconds for_least_bound = std::chrono::seconds(2) + 20 * (Budget::Clock::now() - start);
+    const std::chrono::nanoseconds for_least_bound = kLeastBoundTime + kLeastBoundReadings * (Budget::Clock::now() - start);
     if (!loaded) return Unexpected(loaded.error().front());
     limits.progress->phase = "counting";
     const History& history = loaded->history;

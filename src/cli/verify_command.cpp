@@ -14,21 +14,26 @@
 namespace clio {
 namespace {
 
-constexpr const char* kVerifyExamples =
-    "Examples:\n"
-    "  clio check -m sequential --certificate why.cert history.jsonl\n"
-    "  clio verify why.cert history.jsonl     says what the certificate proves of the history\n"
-    "Exit status: 0 it proves its verdict, 1 it does not, 2 bad usage, or a file that cannot be read.";
+constexpr const char* kVerifyFooter = R"(Examples:
+  clio check -m sequential --certificate why.cert history.jsonl   write a certificate
+  clio verify why.cert history.jsonl                              check it
+
+Exit status:
+  0  the certificate proves its verdict, whether that is "satisfied" or "violated"
+  1  the certificate does not prove its verdict
+  2  bad usage or unreadable input
+  3  out of memory
+  4  internal error)";
 
 class VerifyCommand final : public Command {
  public:
   explicit VerifyCommand(CLI::App& program) {
-    CLI::App& command = *program.add_subcommand("verify", "Verify that a certificate proves its verdict on a history");
-    command.add_option("CERTIFICATE", certificate_, "What 'clio check --certificate' wrote")->type_name("")->required();
-    command.add_option("HISTORY", history_, "The history, or - for standard input; to be read as it was when the certificate was made")->type_name("")->required();
+    CLI::App& command = *program.add_subcommand("verify", "Check that a certificate proves its verdict about a history");
+    command.add_option("CERTIFICATE", certificate_, "A file that 'clio check --certificate' wrote")->type_name("")->required();
+    command.add_option("HISTORY", history_, "The history, or - for standard input. Give the same options for reading as when the certificate was made")->type_name("")->required();
     colour_.add(command);
     input_.add_reading(command);
-    command.footer(kVerifyExamples);
+    command.footer(kVerifyFooter);
   }
 
   ExitStatus run(Console& console) override {

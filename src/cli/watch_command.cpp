@@ -26,13 +26,18 @@
 namespace clio {
 namespace {
 
-constexpr const char* kWatchExamples =
-    "Examples:\n"
-    "  clio watch run.rec                                    linearizable; until it is violated, or Ctrl-C\n"
-    "  clio watch -m causal-convergent --keep-going run.rec  tells every violation\n"
-    "  my-test | clio watch -                                until the pipe is closed\n"
-    "  clio watch --checkpoint run.watch run.rec             goes on where it was, if it was interrupted\n"
-    "Exit status: 0 every line was judged and holds, 1 violated, 2 bad usage or a broken or replaced recording, 3 unknown.";
+constexpr const char* kWatchFooter = R"(Examples:
+  clio watch run.rec                          check linearizability until a violation or Ctrl-C
+  clio watch -m cache --keep-going run.rec    report every violation
+  my-test | clio watch -                      check until the pipe closes
+  clio watch --checkpoint run.watch run.rec   resume after an interruption
+
+Exit status:
+  0  every line was checked, and the models hold
+  1  a model is violated
+  2  bad usage, or the recording is unreadable, malformed or was replaced
+  3  a model is undecided, lines remain unchecked, or the recording has no operation
+  4  internal error)";
 
 using Clock = std::chrono::steady_clock;
 
@@ -58,38 +63,40 @@ std::string model_id(const watch::Standing& standing) { return std::string(stand
 class WatchCommand final : public Command {
  public:
   explicit WatchCommand(CLI::App& program) {
-    CLI::App& command = *program.add_subcommand("watch", "Judge a recording while it is being written");
+    CLI::App& command = *program.add_subcommand("watch", "Check a recording while it is being written");
     command.add_option("RECORDING", path_, "A file that a recorder appends to, or - for standard input")->type_name("")->required();
     command
         .add_option(
             "-m,--model", models_,
-            "Models to judge, separated by commas: linearizable (if none is named), cache, causal-convergent, and the session guarantees")
+            "Check these models, separated by commas: linearizable, cache, causal-convergent or a session guarantee")->default_str(std::string(kLinearizable.id))
         ->type_name("MODEL")
         ->allow_extra_args(false)
         ->multi_option_policy(CLI::MultiOptionPolicy::TakeAll);
-    command.add_option("--object", object_, "What the operations are on: a Lua file, or an object that 'clio models' lists")
+    command.add_option("--object", object_, "The type of object that the operations act on: a name from 'clio models', or a Lua script that describes it")->default_str("as the recording says")
         ->type_name("FILE|NAME");
-    command.add_flag("--keep-going", keep_going_, "Go on after a violation, and tell all");
-    command.add_option("--idle", idle_, "Take a file for ended once it has not grown for so long; 0: judge what is there")
+    command.add_flag("--keep-going", keep_going_, "Continue after a violation, and report all of them");
+    command.add_option("--idle", idle_, "Stop when the file has not grown for this long; 0 checks only what is there")->default_str("wait forever")
         ->type_name("SECONDS")
         ->check(number_from(0));
     command
         .add_option("--checkpoint", checkpoint_,
-                    "Keep in this file what is needed to go on after an interruption, and go on from it if it is there")
+                    "Save the progress in this file, and resume from it if it exists")
         ->type_name("OUT");
-    command.add_option("--memory", memory_mib_, "Stay within about this much (1024); what is older than fits may leave an answer unknown")
-        ->type_name("MIB")
-        ->check(number_from(64));
-    command.add_option("--timeout", timeout_, "Give up on a model once it takes longer than this (60) to judge what is held")
-        ->type_name("SECONDS")
-        ->check(number_from(0.001));
-    command.add_option("--status", status_every_, "Print a status line on standard error this often, also without a terminal")
+    command.add_option("--status", status_every_, "Print a status line on standard error this often")->default_str(short_decimals(kStatusSeconds, 3) + " on a terminal, else never")
         ->type_name("SECONDS")
         ->check(number_from(0.001));
     command.add_flag("--proof", proof_, "Also print each step of the reasoning behind a violation");
-    command.add_flag("--json", json_, "One JSON object a line for each event");
+    command.add_flag("--json", json_, "Print one line of JSON for each event");
     colour_.add(command);
-    command.footer(kWatchExamples);
+    command.add_option("--memory", memory_mib_, "Use about this much memory. Dropping old operations to fit may leave a verdict unknown")->default_str(std::to_string(memory_mib_))
+        ->type_name("MIB")
+        ->group("Limits")
+        ->check(number_from(64));
+    command.add_option("--timeout", timeout_, "Give up on a model if one check of the operations in memory takes longer than this")->default_str(short_decimals(timeout_, 3))
+        ->type_name("SECONDS")
+        ->group("Limits")
+        ->check(number_from(0.001));
+    command.footer(kWatchFooter);
   }
 
   ExitStatus run(Console& console) override {
@@ -112,6 +119,7 @@ class WatchCommand final : public Command {
  private:
   static constexpr std::chrono::milliseconds kPatience{50};
   static constexpr std::chrono::seconds kBetweenCheckpoints{10};
+  static constexpr double kStatusSeconds = 0.5;
   static constexpr int kPiecesAfterSignal = 16;    ///< read to catch up; with a longer backlog the answer is unknown
   static constexpr std::size_t kMemoryOfText = 6;  ///< bytes in use at most for one of the text that is held
 
@@ -300,7 +308,7 @@ class WatchCommand final : public Command {
 
   void show_status(const watch::Watch& watch, const watch::GrowingFile& file, Console& console) {
     const Clock::time_point now = Clock::now();
-    const std::chrono::duration<double> every(status_every_.value_or(0.5));
+    const std::chrono::duration<double> every(status_every_.value_or(kStatusSeconds));
     if ((!console.err_is_terminal && !status_every_) || now - status_shown_ < every) return;
     status_shown_ = now;
     const std::string text = "line " + std::to_string(watch.lines()) + "  " + counted(watch.operations(), "operation") + "  " +

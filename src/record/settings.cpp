@@ -79,11 +79,12 @@ constexpr store::Time kForever = 3600 * store::kSecond;
   [](const RunConfig& c) { return choice_text(c.PATH, CHOICES); }, \
       [](RunConfig& c, std::string_view text) { return read_choice(text, c.PATH, CHOICES); }
 
-constexpr std::string_view kWho = "Who takes part", kAsked = "What clients ask for", kWrong = "What goes wrong", kHow = "How the protocol works", kClients = "How clients try",
-                           kLength = "How long";
+// `clio node` shows the groups that begin with "Protocol".
+constexpr std::string_view kSource = "What to record (choose one)", kCommon = "Options", kAsked = "Workload", kHow = "Protocol settings", kTimers = "Protocol timers",
+                           kLength = "Timeouts and length of the run";
 
 const Setting kSettings[] = {
-    {"protocol", "PROTOCOL", kWho, "The protocol that replicates the store", [](const RunConfig& c) { return std::string(c.protocol->id); },
+    {"protocol", "PROTOCOL", kSource, "The included store, with this protocol", [](const RunConfig& c) { return std::string(c.protocol->id); },
      [](RunConfig& c, std::string_view text) -> std::optional<std::string> {
        const store::Entry* entry = store::protocol_named(text);
        if (entry == nullptr) return "one of " + joined(store::protocols(), ", ", &store::Entry::id);
@@ -92,18 +93,18 @@ const Setting kSettings[] = {
        c.seed = seed;
        return std::nullopt;
      }},
-    {"nodes", "N", kWho, "Replicas", CLIO_NUMBER(options.nodes, 1, store::kNodesMax - 1)},
-    {"clients", "N", kWho, "Sessions that ask at the same time", CLIO_NUMBER(workload.sessions, 1, 10'000)},
-    {"ops", "N", kAsked, "Operations of all sessions together; final reads come on top", CLIO_NUMBER(workload.operations, 0, kMany)},
-    {"keys", "N", kAsked, "Keys k0, k1, ...", CLIO_NUMBER(workload.keys, 1, 1'000'000)},
-    {"reads", "primary|sticky|any|quorum|lease", kAsked, "Who answers reads", CLIO_CHOICE(reads, kReads)},
-    {"read-ratio", "RATIO", kAsked, "Share of reads", CLIO_NUMBER(workload.reads, 0.0, 1.0)},
-    {"cas-ratio", "RATIO", kAsked, "Share of the other operations that are compare-and-set", CLIO_NUMBER(workload.cas, 0.0, 1.0)},
-    {"skew", "S", kAsked, "The i-th key is asked for as often as 1 / i^S", CLIO_NUMBER(workload.skew, 0.0, 10.0)},
-    {"think", "US", kAsked, "Mean time between an answer and the next operation", CLIO_MICROSECONDS(workload.think, 0)},
-    {"bursts", "RATIO", kAsked, "Share of operations that follow at once", CLIO_NUMBER(workload.bursts, 0.0, 1.0)},
-    {"final-reads", "yes|no", kAsked, "Read every key once everything has healed", CLIO_CHOICE(workload.final_reads, kYesNo)},
-    {"faults", "none|all|LIST", kWrong, "Kinds of faults, or their members with values, separated by commas",
+    {"nodes", "N", kCommon, "Number of replicas", CLIO_NUMBER(options.nodes, 1, store::kNodesMax - 1)},
+    {"clients", "N", kCommon, "Number of concurrent clients", CLIO_NUMBER(workload.sessions, 1, 10'000)},
+    {"ops", "N", kCommon, "Number of operations of all clients together, not counting final reads", CLIO_NUMBER(workload.operations, 0, kMany)},
+    {"keys", "N", kAsked, "Number of keys, named k0, k1, ...", CLIO_NUMBER(workload.keys, 1, 1'000'000)},
+    {"reads", "primary|sticky|any|quorum|lease", kAsked, "Which replicas answer reads", CLIO_CHOICE(reads, kReads)},
+    {"read-ratio", "RATIO", kAsked, "Fraction of operations that are reads", CLIO_NUMBER(workload.reads, 0.0, 1.0)},
+    {"cas-ratio", "RATIO", kAsked, "Fraction of the other operations that are compare-and-set", CLIO_NUMBER(workload.cas, 0.0, 1.0)},
+    {"skew", "S", kAsked, "Choose the i-th key with weight 1 / i^S; 0 is uniform", CLIO_NUMBER(workload.skew, 0.0, 10.0)},
+    {"think", "US", kAsked, "Mean pause before a client's next operation", CLIO_MICROSECONDS(workload.think, 0)},
+    {"bursts", "RATIO", kAsked, "Fraction of operations sent without a pause", CLIO_NUMBER(workload.bursts, 0.0, 1.0)},
+    {"final-reads", "yes|no", kAsked, "Read every key at the end, after all faults have healed", CLIO_CHOICE(workload.final_reads, kYesNo)},
+    {"faults", "none|all|LIST", kCommon, "Faults to inject, separated by commas, such as crash,loss=0.05",
      [](const RunConfig& c) { return store::text_of(c.faults); },
      [](RunConfig& c, std::string_view text) -> std::optional<std::string> {
        std::string unknown;
@@ -116,34 +117,34 @@ const Setting kSettings[] = {
        c.faults = *faults;
        return std::nullopt;
      }},
-    {"mutant", "NAME", kWrong, "A deliberate bug of the protocol", [](const RunConfig& c) { return c.options.mutant; },
+    {"mutant", "NAME", kHow, "Switch on this deliberate bug of the protocol (docs/store.md)", [](const RunConfig& c) { return c.options.mutant; },
      [](RunConfig& c, std::string_view text) -> std::optional<std::string> {
        c.options.mutant = text;
        return std::nullopt;
      }},
-    {"seed", "S", kWrong, "What decides everything that is left to chance", CLIO_NUMBER(seed, 0, std::numeric_limits<std::uint64_t>::max())},
-    {"members-min", "N", kHow, "primary-backup: the fewest members of a view; 0 is half of the nodes, rounded up", CLIO_NUMBER(options.members_min, 0, store::kNodesMax)},
-    {"wait-for", "K", kHow, "async-primary-backup: backups that hold a write before it is answered", CLIO_NUMBER(options.wait_for, 0, store::kNodesMax)},
-    {"read-quorum", "N", kHow, "quorum: replicas that a read asks; 0 is a majority", CLIO_NUMBER(options.read_quorum, 0, store::kNodesMax)},
-    {"write-quorum", "N", kHow, "quorum: replicas that hold a write; 0 is a majority", CLIO_NUMBER(options.write_quorum, 0, store::kNodesMax)},
-    {"when", "push|pull|poll", kHow, "read-only-replicas: when replicas learn of a write", CLIO_CHOICE(options.when, kWhen)},
-    {"what", "state|operation|invalidation", kHow, "read-only-replicas: what travels", CLIO_CHOICE(options.what, kWhat)},
-    {"concurrent", "last-writer|arrival", kHow, "causal: which of concurrent writes stays", CLIO_CHOICE(options.last_writer_wins, kConcurrent)},
-    {"approach", "paxos|single-acceptor|accept-first|accept-every", kHow, "paxos: how a value is decided; all but the first do not work", CLIO_CHOICE(options.approach, kApproach)},
-    {"back-off", "yes|no", kHow, "paxos: whether a proposer that lost waits a random time", CLIO_CHOICE(options.back_off, kYesNo)},
-    {"snapshot-every", "N", kHow, "multi-paxos, causal: log entries between snapshots", CLIO_NUMBER(options.snapshot_every, 1, kMany)},
-    {"time-to-live", "US", kHow, "read-only-replicas: how long a pulled value is used", CLIO_MICROSECONDS(options.timing.time_to_live, 0)},
-    {"poll", "US", kHow, "read-only-replicas: time between polls", CLIO_MICROSECONDS(options.timing.poll, 1)},
-    {"heartbeat", "US", kHow, "Time between signs of life", CLIO_MICROSECONDS(options.timing.heartbeat, 1)},
-    {"suspect-after", "US", kHow, "Silence that counts as a failure", CLIO_MICROSECONDS(options.timing.suspect_after, 1)},
-    {"lease", "US", kHow, "How long a primary or leader may rely on not being replaced", CLIO_MICROSECONDS(options.timing.lease, 1)},
-    {"election", "US", kHow, "Silence of a leader before a follower stands", CLIO_MICROSECONDS(options.timing.election, 1)},
-    {"retry", "US", kHow, "Time before an unanswered message is sent again", CLIO_MICROSECONDS(options.timing.retry, 1)},
-    {"attempt", "US", kClients, "Silence before a session asks again", CLIO_MICROSECONDS(policy.attempt, 1)},
-    {"deadline", "US", kClients, "Silence before a session gives an operation up", CLIO_MICROSECONDS(policy.deadline, 1)},
-    {"duration", "US", kLength, "Faults end then, or earlier when everything is asked and answered", CLIO_MICROSECONDS(duration, 0)},
-    {"settle", "US", kLength, "Time between the last operation and the final reads", CLIO_MICROSECONDS(settle, 0)},
-    {"liveness", "US", kLength, "Once healed, everything must be answered within this; so must the first request of a client", CLIO_MICROSECONDS(liveness, 1)},
+    {"seed", "S", kCommon, "Seed for all random choices", CLIO_NUMBER(seed, 0, std::numeric_limits<std::uint64_t>::max())},
+    {"members-min", "N", kHow, "For primary-backup, the fewest members of a view; 0 means half of the nodes, rounded up", CLIO_NUMBER(options.members_min, 0, store::kNodesMax)},
+    {"wait-for", "K", kHow, "For async-primary-backup, how many backups must have a write before it is acknowledged", CLIO_NUMBER(options.wait_for, 0, store::kNodesMax)},
+    {"read-quorum", "N", kHow, "For quorum, how many replicas a read asks; 0 means a majority", CLIO_NUMBER(options.read_quorum, 0, store::kNodesMax)},
+    {"write-quorum", "N", kHow, "For quorum, how many replicas must have a write; 0 means a majority", CLIO_NUMBER(options.write_quorum, 0, store::kNodesMax)},
+    {"when", "push|pull|poll", kHow, "For read-only-replicas, how replicas learn of a write", CLIO_CHOICE(options.when, kWhen)},
+    {"what", "state|operation|invalidation", kHow, "For read-only-replicas, what is sent to the replicas", CLIO_CHOICE(options.what, kWhat)},
+    {"concurrent", "last-writer|arrival", kHow, "For causal, which of two concurrent writes wins", CLIO_CHOICE(options.last_writer_wins, kConcurrent)},
+    {"approach", "paxos|single-acceptor|accept-first|accept-every", kHow, "For paxos, how a value is chosen; all but paxos are broken on purpose", CLIO_CHOICE(options.approach, kApproach)},
+    {"back-off", "yes|no", kHow, "For paxos, whether a proposer waits a random time after losing", CLIO_CHOICE(options.back_off, kYesNo)},
+    {"snapshot-every", "N", kHow, "For multi-paxos and causal, the number of log entries between snapshots", CLIO_NUMBER(options.snapshot_every, 1, kMany)},
+    {"time-to-live", "US", kTimers, "For read-only-replicas, how long a pulled value is cached", CLIO_MICROSECONDS(options.timing.time_to_live, 0)},
+    {"poll", "US", kTimers, "For read-only-replicas, the time between polls", CLIO_MICROSECONDS(options.timing.poll, 1)},
+    {"heartbeat", "US", kTimers, "Time between heartbeats", CLIO_MICROSECONDS(options.timing.heartbeat, 1)},
+    {"suspect-after", "US", kTimers, "Treat a node as failed after it has been silent this long", CLIO_MICROSECONDS(options.timing.suspect_after, 1)},
+    {"lease", "US", kTimers, "Length of a primary's or leader's lease", CLIO_MICROSECONDS(options.timing.lease, 1)},
+    {"election", "US", kTimers, "Start an election after the leader has been silent this long", CLIO_MICROSECONDS(options.timing.election, 1)},
+    {"retry", "US", kTimers, "Resend an unanswered message after this time", CLIO_MICROSECONDS(options.timing.retry, 1)},
+    {"attempt", "US", kLength, "A client retries a request after this time", CLIO_MICROSECONDS(policy.attempt, 1)},
+    {"deadline", "US", kLength, "A client gives up on an operation after this time", CLIO_MICROSECONDS(policy.deadline, 1)},
+    {"duration", "US", kLength, "Stop injecting faults after this time, or when all operations are done", CLIO_MICROSECONDS(duration, 0)},
+    {"settle", "US", kLength, "Pause between the last operation and the final reads", CLIO_MICROSECONDS(settle, 0)},
+    {"liveness", "US", kLength, "Time allowed for all answers after faults have healed, and for a client's first answer", CLIO_MICROSECONDS(liveness, 1)},
 };
 
 #undef CLIO_NUMBER

@@ -1,0 +1,93 @@
+// What every help has in common. The words themselves are in transcripts/help.txt and transcripts/usage.txt.
+
+#include <gtest/gtest.h>
+
+#include <sstream>
+#include <string>
+#include <vector>
+
+#include "adapters/format.hpp"
+#include "tests/cli/run_clio.hpp"
+
+namespace clio {
+namespace {
+
+/// "", for the program itself, then the commands that the manual page has, then the hidden ones.
+std::vector<std::string> commands_with_help() {
+  std::vector<std::string> commands{""};
+  std::istringstream manual(test::run_clio({"man"}).text);
+  for (std::string line; std::getline(manual, line);) {
+    std::erase(line, '\\');
+    if (line.starts_with(".SS ")) commands.push_back(line.substr(4));
+  }
+  commands.insert(commands.end(), {"completion", "man"});
+  return commands;
+}
+
+std::string help_of(const std::string& command) {
+  const test::Said said = command.empty() ? test::run_clio({"--help"}) : test::run_clio({command, "--help"});
+  EXPECT_EQ(said.status, 0) << command;
+  return said.text;
+}
+
+/// The text with each run of spaces and line breaks as one space.
+std::string unwrapped_help(const std::string& text) {
+  std::istringstream words(text);
+  std::string line;
+  for (std::string word; words >> word;) line += word + " ";
+  return line;
+}
+
+TEST(Help, HasAtMost100ColumnsInEveryLine) {
+  const std::vector<std::string> commands = commands_with_help();
+  ASSERT_GE(commands.size(), 17U);
+  for (const std::string& command : commands) {
+    std::istringstream help(help_of(command));
+    for (std::string line; std::getline(help, line);) {
+      EXPECT_LE(line.size(), 100U) << command << ": " << line;
+      EXPECT_FALSE(line.ends_with(' ')) << command << ": " << line;
+    }
+  }
+}
+
+TEST(Help, HasExamplesAndTheExitStatusesOfEachCommand) {
+  for (const std::string& command : commands_with_help()) {
+    const std::string help = help_of(command);
+    const std::size_t examples = help.find("\nExamples:\n");
+    const std::size_t statuses = help.find("\nExit status");
+    EXPECT_LT(help.find("clio " + command, examples), statuses) << command;
+    for (const char* status : {"\n  0  ", "\n  2  ", "\n  4  "}) EXPECT_NE(help.find(status, statuses), std::string::npos) << command;
+    EXPECT_EQ(test::run_clio({command, "--no-such-option"}).status, 2) << command;
+  }
+}
+
+TEST(Help, HasNoWordsOfTheParser) {
+  for (const std::string& command : commands_with_help()) {
+    const std::string help = help_of(command);
+    for (const char* word : {"Excludes:", "Needs:", "REQUIRED", "Positionals", "SUBCOMMAND", ":INT"}) {
+      EXPECT_EQ(help.find(word), std::string::npos) << command << ": " << word;
+    }
+  }
+}
+
+TEST(Help, StatesTheDefaultsOfEachWayToRecordAsTheManualDoes) {
+  const std::string deadline = "2000000 with --client or --system)";
+  EXPECT_NE(unwrapped_help(help_of("record")).find(deadline), std::string::npos);
+  std::string manual = test::run_clio({"man"}).text;
+  std::erase(manual, '\\');
+  EXPECT_NE(manual.find(deadline), std::string::npos);
+}
+
+TEST(Help, OfConvertListsAllFormats) {
+  const std::string help = help_of("convert");
+  for (const Format& format : formats()) EXPECT_NE(help.find("\n  " + std::string(format.id) + " "), std::string::npos) << format.id;
+}
+
+TEST(Help, NamesTheFormatThatAnExtensionOrAToolStandsFor) {
+  const auto said_of = [](const std::string& name) { return test::run_clio({"check", "--format", name, "-"}).text; };
+  EXPECT_EQ(said_of("jsonl"), "clio: unknown format \"jsonl\"; did you mean native?\n");
+  EXPECT_EQ(said_of("knossos"), "clio: unknown format \"knossos\"; did you mean jepsen-edn?\n");
+}
+
+}  // namespace
+}  // namespace clio
