@@ -4,6 +4,7 @@
 #include "checker/explain/version_story.hpp"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 #include "checker/explain/anomaly.hpp"
@@ -100,6 +101,30 @@ std::optional<Story> proven_story(const History& history, const Model& model, st
   return story;
 }
 
+/// Remarks on what the story leaves out: other sources of `reading`, and timed-out operations of the counterexample.
+void count_the_rest(const History& history, std::span<const OpId> operations, OpId reading, Story& story) {
+  const std::span<const OpId> shown = story.shown.empty() ? operations : std::span<const OpId>(story.shown);
+  const auto left_out = [&](OpId op) { return std::find(shown.begin(), shown.end(), op) == shown.end(); };
+  const bool read_a_value = history.object() == Object::register_ && reading != kNoOp && !is_failed_cas(history, reading) &&
+                            (history.kind(reading) == Kind::read || history.kind(reading) == Kind::cas);
+  std::size_t others = 0;
+  for (std::size_t i = 0; read_a_value && i < history.size(); ++i) {
+    const OpId op = id_at<OpId>(i);
+    if (history.key(op) != history.key(reading) || history.value(op) != observed_value(history, reading)) continue;
+    if (op != reading && takes_part(history, op) && sets_register(history, op) && left_out(op)) ++others;
+  }
+  if (others == 1) story.remarks = {"The other write of that value fits no better."};
+  if (others > 1) story.remarks = {"The " + std::to_string(others) + " other writes of that value fit no better."};
+  std::set<TxnId> timed_out;
+  for (const OpId op : operations) {
+    if (history.status(op) == Status::unknown) timed_out.insert(history.transaction(op));
+  }
+  for (const OpId op : shown) timed_out.erase(history.transaction(op));
+  if (timed_out.empty()) return;
+  story.remarks.push_back(how_many(timed_out.size(), history.transactional() ? "timed-out transaction" : "timed-out operation") +
+                          (timed_out.size() == 1 ? " does" : " do") + " not help.");
+}
+
 History with_plain_writes(const History& history, std::span<const OpId> operations) {
   std::vector<Kind> kinds(history.columns().kind.all().begin(), history.columns().kind.all().end());
   std::vector<ValueId> expected(history.columns().expected.all().begin(), history.columns().expected.all().end());
@@ -129,7 +154,7 @@ class RegisterTeller {
     } else if (story->blamed != kNoOp && sources_.relations().reads(story->blamed)) {
       tell_of_failed_write(*story);
     }
-    add_remarks(*story);
+    count_the_rest(history_, operations_, suspect_.lost != kNoOp ? suspect_.missed_by.front() : story->blamed, *story);
     return story;
   }
 
@@ -186,27 +211,6 @@ class RegisterTeller {
                         words.process(failed) + " that failed" + words.place(failed) + ".";
   }
 
-  void add_remarks(Story& story) const {
-    const auto shown = [&](OpId op) {
-      return story.shown.empty() || std::find(story.shown.begin(), story.shown.end(), op) != story.shown.end();
-    };
-    const OpId reading = suspect_.lost != kNoOp ? suspect_.missed_by.front() : story.blamed;
-    if (reading != kNoOp && sources_.relations().reads(reading) && !is_failed_cas(history_, reading)) {
-      const std::span<const OpId> writes = sources_.relations().writers(sources_.relations().read_cell(reading));
-      const auto others =
-          static_cast<std::size_t>(std::count_if(writes.begin(), writes.end(), [&](OpId op) { return op != reading && !shown(op); }));
-      if (others > 0) {
-        story.remarks = {
-            (others == 1 ? "The other write of that value fits" : "The " + std::to_string(others) + " other writes of that value fit") +
-            " no better."};
-      }
-    }
-    const auto timed_out = static_cast<std::size_t>(std::count_if(
-        operations_.begin(), operations_.end(), [&](OpId op) { return history_.status(op) == Status::unknown && !shown(op); }));
-    if (timed_out > 0)
-      story.remarks.push_back(how_many(timed_out, "timed-out operation") + (timed_out == 1 ? " does" : " do") + " not help.");
-  }
-
   const History& history_;
   const Model& model_;
   std::span<const OpId> operations_;
@@ -222,7 +226,9 @@ std::optional<Story> story_of_versions(const History& history, const Model& mode
                                        Budget& budget) {
   budget.phase("looking for the shortest cycle");
   if (history.object() != Object::register_ || judged_over_transactions(model, history) || history.transactional()) {
-    return proven_story(history, model, operations, kNoOp, budget);
+    std::optional<Story> story = proven_story(history, model, operations, kNoOp, budget);
+    if (story && !story->cycle.empty()) count_the_rest(history, operations, story->blamed, *story);
+    return story;
   }
   return RegisterTeller(history, model, operations, decide, budget).story();
 }
