@@ -99,7 +99,14 @@ bool mentions(std::string text, std::string name) {
 
 std::string string_at(const Json& object, std::string_view name) { return *object.find(name)->scalar.as_string(); }
 
-OpId operation_of(const Json& id) { return id_at<OpId>(static_cast<std::size_t>(*id.scalar.as_int())); }
+/// JSON numbers operations in the order of their file, which some formats do not keep.
+OpId operation_of(const Json& id, const History& history) {
+  for (std::size_t i = 0; i < history.size(); ++i) {
+    if (index(history.id_in_file(op(i))) == static_cast<std::size_t>(*id.scalar.as_int())) return op(i);
+  }
+  ADD_FAILURE() << "the history has no operation " << id.scalar.to_json();
+  return op(0);
+}
 
 /// What `clio check` prints for the row's file; without a model it classifies.
 std::string output_for(const ExpectedRow& row, const std::string& model, const Strings& more = {}) {
@@ -155,10 +162,10 @@ Strings faults_of_story(const std::string& block, const Json& violation, const H
     faults.emplace_back("no operation is blamed");
     return faults;
   }
-  const OpId blamed = operation_of(*violation.find("blamed"));
+  const OpId blamed = operation_of(*violation.find("blamed"), history);
   const Json* shown = violation.find("shown");
   if (shown == nullptr ||
-      std::none_of(shown->items.begin(), shown->items.end(), [&](const Json& id) { return operation_of(id) == blamed; }))
+      std::none_of(shown->items.begin(), shown->items.end(), [&](const Json& id) { return operation_of(id, history) == blamed; }))
     faults.emplace_back("the blamed operation is not shown");
   const std::uint32_t line = history.line(blamed);
   if (line != 0 && !mentions_line(unwrapped(block), line)) faults.emplace_back("the line of the blamed operation is missing");
@@ -306,8 +313,8 @@ TEST(ExplanationsOfEtcd, CallNoReadAFutureReadIfItsValueWasWrittenEarlier) {
       for (const Violation& violation : violations_for(row, model)) {
         if (string_at(violation.json, "anomaly") != "future-read") continue;
         const Json* blamed = violation.json.find("blamed");
-        EXPECT_TRUE(blamed != nullptr && loaded->history.kind(operation_of(*blamed)) != Kind::write &&
-                    !was_written_earlier(loaded->history, operation_of(*blamed)))
+        EXPECT_TRUE(blamed != nullptr && loaded->history.kind(operation_of(*blamed, loaded->history)) != Kind::write &&
+                    !was_written_earlier(loaded->history, operation_of(*blamed, loaded->history)))
             << row.file << ", " << violation.model << ": " << string_at(violation.json, "explanation");
       }
     }
