@@ -8,6 +8,7 @@
 #include <fstream>
 #include <iostream>
 #include <iterator>
+#include <optional>
 #include <regex>
 #include <set>
 #include <sstream>
@@ -64,10 +65,11 @@ std::size_t sentences_in(const std::string& text) {
 
 /// Each block is a line "... is violated: ..." with the lines that are indented below it.
 Strings blocks_in(const std::string& output) {
+  static const std::regex kHeadline("^ *[a-z].* (is|are) violated: ");  // the summary above begins with a sign
   const Strings lines = lines_in(output);
   Strings blocks;
   for (std::size_t i = 0; i < lines.size(); ++i) {
-    if (lines[i].find(" is violated: ") == std::string::npos && lines[i].find(" are violated: ") == std::string::npos) continue;
+    if (!std::regex_search(lines[i], kHeadline)) continue;
     const std::size_t indent = lines[i].find_first_not_of(' ');
     std::string block = lines[i];
     while (i + 1 < lines.size() && lines[i + 1].find_first_not_of(' ') > indent) block += "\n" + lines[++i];
@@ -174,6 +176,18 @@ Strings faults_of_story(const std::string& block, const Json& violation, const H
   return faults;
 }
 
+/// Finds the block's violation by its explanation. Several models can have the same sentence, about different operations.
+Strings faults_of_block(const std::string& block, const std::vector<Violation>& violations, const History& history) {
+  const std::string body = unwrapped(block.substr(block.find('\n') + 1));
+  std::optional<Strings> fewest;
+  for (const Violation& violation : violations) {
+    if (!body.starts_with(unwrapped(string_at(violation.json, "explanation")))) continue;
+    Strings faults = faults_of_story(block, violation.json, history);
+    if (!fewest || faults.size() < fewest->size()) fewest = std::move(faults);
+  }
+  return fewest.value_or(Strings{"the block does not begin with an explanation that JSON has"});
+}
+
 class ExplanationLimits : public testing::Test {
  protected:
   /// Checks the plain command, and -m with the row's model, the strongest violated model and the weakest ones.
@@ -214,11 +228,7 @@ class ExplanationLimits : public testing::Test {
     for (const std::string& block : blocks) {
       (model.empty() ? words_classified_ : words_with_model_).push_back(words_in(block).size());
       Strings faults = faults_of_layout(block);
-      const std::string text = unwrapped(block);
-      const auto told = std::find_if(violations.begin(), violations.end(), [&](const Violation& violation) {
-        return text.find(unwrapped(string_at(violation.json, "explanation"))) != std::string::npos;
-      });
-      const Strings more = told == violations.end() ? Strings{"JSON has another explanation"} : faults_of_story(block, told->json, history);
+      const Strings more = faults_of_block(block, violations, history);
       faults.insert(faults.end(), more.begin(), more.end());
       if (!faults.empty()) ADD_FAILURE() << command << ": " << testing::PrintToString(faults) << "\n" << block;
     }
