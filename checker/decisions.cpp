@@ -267,7 +267,7 @@ class Decisions {
       if (model.agreed_by == Agreement::everyone) validate(verdict, finding, limits);
     } else if (options_.explain) {
       verdict.counterexample =
-          explain(history_, model, finding.core, decide_by_schedule, limits, relations_.history(), finding.first_wrong);
+          explain(history_, model, finding.core, decide_by_schedule, limits, relations_.history(), finding.first_wrong, verdict.spent);
       finding.core = verdict.counterexample->operations;
     } else {
       verdict.counterexample = Counterexample{.operations = finding.core, .degraded = "not explained and not validated, as was asked"};

@@ -1,9 +1,12 @@
-// From an engine's core to a counterexample for people: shrink it, find the contradiction, name it, say it, have it confirmed.
+// From an engine's core to a counterexample for people: shrink it, choose who tells its story, have it confirmed.
 //
-// Every step is bounded and may fall short without losing what the earlier ones found: a core that could not be shrunk to the end is still a proof; one
-// without a cycle still has its operations and a sentence. `degraded` collects what fell short. Nothing here decides whether the history
-// violates the model: that was the engine, and the validator has the last word on the evidence.
-// Tested by tests/evidence/explain_random_test.cpp, and within limits by tests/evidence/shrink_test.cpp.
+// Registers and transactions are told by their cycle, other built-in objects by their usual mistakes. Everything else, and whatever these
+// tellers cannot tell, is told by its first wrong answer. So every explanation names an operation.
+//
+// Every step is bounded and may fall short without losing what the earlier ones found: a core that could not be shrunk to the end is still a proof.
+// `degraded` collects what fell short. Nothing here decides whether the history violates the model: that was the engine, and the validator has the
+// last word on the evidence.
+// Tested by tests/evidence/explain_random_test.cpp and first_wrong_test.cpp, and within limits by tests/evidence/shrink_test.cpp.
 
 #include "checker/explain/explain.hpp"
 
@@ -11,12 +14,14 @@
 #include <exception>
 
 #include "checker/explain/ambiguous_cas.hpp"
+#include "checker/explain/answer_story.hpp"
 #include "checker/explain/cause.hpp"
 #include "checker/explain/few_elements.hpp"
 #include "checker/explain/likeliest_sources.hpp"
 #include "checker/explain/object_story.hpp"
 #include "checker/explain/phrases.hpp"
 #include "checker/explain/shrink.hpp"
+#include "checker/explain/small.hpp"
 #include "checker/explain/version_story.hpp"
 #include "checker/explain/words.hpp"
 #include "checker/explain/wrong_count.hpp"
@@ -29,32 +34,15 @@
 namespace clio {
 namespace {
 
-constexpr std::size_t kToldMax = 192;   // operations that are looked at together
-constexpr std::chrono::nanoseconds kTellingTime = std::chrono::seconds(1);  // also where shrinking has used up the time
-constexpr std::size_t kListedMax = 12;  // operations that a sentence names one by one
+constexpr std::size_t kSmallHistoryMax = 192;   // operations
+constexpr std::size_t kShrunkUpdatesMax = 192;  // of one key of a user's object
 constexpr std::uint64_t kValidatingStepsMax = 2'000'000;
-constexpr std::chrono::nanoseconds kValidatingTimeMin = std::chrono::milliseconds(100);  // also where shrinking has used up the time
+constexpr std::chrono::nanoseconds kTellingTime = std::chrono::seconds(1);
+constexpr std::chrono::nanoseconds kStepTimeMin = std::chrono::milliseconds(100);  // for telling and validating, also where shrinking has used up the time
 
 void degrade(Counterexample& counterexample, const std::string& why) {
   if (!counterexample.degraded.empty()) counterexample.degraded += "; ";
   counterexample.degraded += why;
-}
-
-/// What no order can do, for a violation without a story.
-std::string no_order(const Model& model, std::size_t operations) {
-  const std::string these = operations == 1 ? "this operation" : "these " + std::to_string(operations) + " operations";
-  const std::string which = model.unit == Unit::transaction ? "of the transactions of " + these : "of " + these;
-  const bool all_before = model.agreed_by == Agreement::everyone && model.sees == Visibility::arbitrated_before;
-  std::string keeping;
-  switch (model.extends) {
-    case Base::real_time: keeping = " that keeps real time"; break;
-    case Base::causal_and_real_time: keeping = " that keeps real time and each process's own order"; break;
-    case Base::causal: keeping = all_before ? " that keeps each process's own order" : " that keeps causes before effects"; break;
-    case Base::session_order: keeping = " that keeps each process's own order"; break;
-    case Base::reads_from: break;
-  }
-  const std::string whose = model.agreed_by == Agreement::everyone ? "" : " as one process saw them";
-  return "No order " + which + whose + keeping + " gives all the recorded answers";
 }
 
 std::string why_undecided(Budget& budget) {
@@ -64,7 +52,7 @@ std::string why_undecided(Budget& budget) {
 
 void confirm(const History& history, const History& judged, const Model& model, Counterexample& counterexample, const Budget& budget) {
   const std::optional<std::chrono::nanoseconds> left = budget.time_left();
-  Budget own(budget.limits(), left ? std::optional(std::max(*left, kValidatingTimeMin)) : std::nullopt);
+  Budget own(budget.limits(), left ? std::optional(std::max(*left, kStepTimeMin)) : std::nullopt);
   switch (validate_counterexample(history, model, counterexample.operations, kValidatingStepsMax, &own)) {
     case Confirmation::confirmed: counterexample.validated = true; break;
     case Confirmation::confirmed_on_built_in:
@@ -79,54 +67,6 @@ void confirm(const History& history, const History& judged, const Model& model, 
   }
 }
 
-void find_story(const History& history, const Model& model, Counterexample& counterexample, const Decide& decide, Budget& budget) {
-  const Object object = history.object();
-  const bool transactions = judged_over_transactions(model, history);
-  const bool versions = object == Object::register_ || (transactions && (object == Object::list || object == Object::set));
-  const std::vector<OpId>& operations = counterexample.operations;
-  std::optional<Story> story;
-  if (versions) {
-    if (!budget.spent_now()) story = story_of_versions(history, model, operations, decide, budget);
-    if (!story && budget.spent_now()) degrade(counterexample, "no cycle: " + budget.reason());
-  } else if (!transactions) {
-    Budget own(budget.limits(), kTellingTime);
-    try {
-      story = story_of_object(history, model, operations, Words(history, operations), own);
-    } catch (const LimitReached&) {
-      story.reset();
-    }
-  }
-  if (!story) story = Story{.anomaly = object == Object::register_ ? Anomaly::other_cycle : Anomaly::order_violation, .explanation = no_order(model, operations.size()) + "."};
-  if (!history.transactional() && model.unit != Unit::transaction) story->phenomenon.reset();
-  tell(history, std::move(*story), counterexample);
-}
-
-/// A large core of a user's object with no reads but `first_wrong` and the last few before it, if that still violates the model. Its changes
-/// can seldom be left out, and shrinking would take many searches to find the reads that matter.
-std::vector<OpId> without_other_reads(const History& history, const Model& model, std::span<const OpId> core, OpId first_wrong, const Decide& decide, const Budget& budget) {
-  std::vector<OpId> fewer(core.begin(), core.end());
-  if (first_wrong == kNoOp || core.size() <= kToldMax) return fewer;
-  const auto other_read = [&](OpId op) { return op != first_wrong && only_reads_user_object(history, op); };
-  std::vector<OpId> recent = fewer;
-  std::erase_if(recent, [&](OpId op) { return !other_read(op) || history.response(op) >= history.call(first_wrong); });
-  std::stable_sort(recent.begin(), recent.end(), [&](OpId a, OpId b) { return history.response(a) > history.response(b); });
-  recent.resize(std::min(recent.size(), kListedMax));
-  std::erase_if(fewer, [&](OpId op) { return other_read(op) && std::find(recent.begin(), recent.end(), op) == recent.end(); });
-  const std::optional<std::chrono::nanoseconds> left = budget.time_left();
-  Budget attempt(budget.limits(), left ? std::optional(*left / 4) : std::nullopt);
-  if (fewer.size() < core.size() && decide(sub_history(history, fewer).history, model, attempt).answer != Answer::violated) return {core.begin(), core.end()};
-  return fewer;
-}
-
-/// Says where to look if the explanation names no operation.
-void point_to(OpId first_wrong, const History& history, const Model& model, Counterexample& counterexample) {
-  const std::size_t size = counterexample.operations.size();
-  if (first_wrong == kNoOp || !counterexample.explanation.starts_with(no_order(model, size) + ".")) return;
-  const Words words(history, std::span(&first_wrong, 1));
-  const std::string line = history.line(first_wrong) == 0 ? "" : ", line " + std::to_string(history.line(first_wrong));
-  counterexample.explanation += " The first answer that does not fit the earlier ones (" + words.number(first_wrong) + line + "): " + words.deed(first_wrong) + ".";
-}
-
 /// Says which compare-and-sets were told as the plain writes that they are in `weaker`.
 std::string remark_on_cas(const History& history, const History& weaker, std::span<const OpId> operations) {
   const Words words(history, operations);
@@ -135,50 +75,189 @@ std::string remark_on_cas(const History& history, const History& weaker, std::sp
     if (history.kind(op) != weaker.kind(op)) names.push_back(words.full(op));
   }
   if (names.empty()) return {};
-  if (names.size() == 1) return " (" + names.front() + " counts as a plain write here: what it found does not matter.)";
-  return " (" + (names.size() <= 3 ? listed(names) : "The compare-and-sets") + " count as plain writes here: what they found does not matter.)";
+  if (names.size() == 1) return with_capital(names.front()) + " counts as a plain write here: what it found does not matter.";
+  return (names.size() <= 3 ? with_capital(listed(names)) : "The compare-and-sets") + " count as plain writes here: what they found does not matter.";
+}
+
+/// The operations on the keys of the core. If the model orders all keys together and the history is small, all operations.
+std::vector<OpId> around(const History& history, const Model& model, std::span<const OpId> core) {
+  std::vector<bool> wanted(history.key_count(), model.scope == Scope::all_keys && history.size() <= kSmallHistoryMax);
+  for (const OpId op : core) wanted[index(history.key(op))] = true;
+  std::vector<OpId> operations;
+  for (std::size_t i = 0; i < history.size(); ++i) {
+    const OpId op = id_at<OpId>(i);
+    if (wanted[index(history.key(op))] && takes_part(history, op)) operations.push_back(op);
+  }
+  return operations;
+}
+
+/// A closed core that violates the model because its first `count` answers do: no later reads, and under real time no updates after the
+/// first moment without an open one.
+std::vector<OpId> core_up_to(const AnswerPrefixes& prefixes, std::size_t count) {
+  const History& history = prefixes.history();
+  std::vector<OpId> core = prefixes.members(count), later;
+  std::set_difference(prefixes.operations().begin(), prefixes.operations().end(), core.begin(), core.end(), std::back_inserter(later));
+  std::erase_if(later, [&](OpId op) { return only_looks(history, op); });
+  if (later.empty()) return core;
+  std::sort(later.begin(), later.end(), [&](OpId a, OpId b) { return earlier_in_program(history, a, b); });
+  Time open_until = settled(history, core.front());
+  for (const OpId op : core) open_until = std::max(open_until, settled(history, op));
+  for (const OpId op : later) {
+    if (history.call(op) > open_until) break;
+    open_until = std::max(open_until, settled(history, op));
+    core.push_back(op);
+  }
+  std::sort(core.begin(), core.end());
+  return core;
+}
+
+class Explainer {
+ public:
+  Explainer(const History& history, const History& judged, const Model& model, const Decide& decide, const Limits& limits, std::chrono::nanoseconds verdict_time,
+            Counterexample& counterexample)
+      : history_(history), judged_(judged), model_(model), decide_(decide), limits_(limits), budget_(limits, limits.explain_time),
+        telling_time_(std::max(kTellingTime, verdict_time)), counterexample_(counterexample) {
+    if (limits.explain_time) telling_time_ = std::min(telling_time_, std::max(*limits.explain_time, kStepTimeMin));
+  }
+
+  void run(OpId first_wrong) {
+    if (judged_by_bounds(model_, history_)) {
+      counterexample_ = counterexample_of_count(history_, model_);
+      counterexample_.explanation = with_capital(std::move(counterexample_.explanation));
+      confirm(history_, judged_, model_, counterexample_, budget_);
+    } else if (judged_.object() == Object::user) {
+      explain_user_object(model_.scope == Scope::per_key ? first_wrong : kNoOp);
+    } else {
+      explain_built_in();
+    }
+    counterexample_.cause = cause_of(history_, counterexample_);
+  }
+
+ private:
+  /// Finds the wrong answer first, because that says whether shrinking can pay off. Any update of a user's object may matter to all later
+  /// answers, so those before the wrong one stay.
+  void explain_user_object(OpId hint) {
+    Budget telling(limits_, telling_time_);
+    const AnswerPrefixes prefixes(history_, model_, around(history_, model_, counterexample_.operations));
+    const FirstWrong first = find_first_wrong(prefixes, hint, decide_, telling);
+    Story story = story_of_first_wrong(prefixes, first, true, decide_, telling);
+    counterexample_.operations = core_up_to(prefixes, first.violated);
+    const std::vector<OpId> staying = prefixes.members(first.fitting + 1);
+    const auto updates = std::count_if(staying.begin(), staying.end(), [&](OpId op) { return history_.key(op) == history_.key(story.blamed) && !only_looks(history_, op); });
+    if (static_cast<std::size_t>(updates) > kShrunkUpdatesMax) {
+      tell(history_, std::move(story), counterexample_);
+      degrade(counterexample_, "not minimal: an answer may depend on all earlier updates");
+      confirm(history_, judged_, model_, counterexample_, telling);
+      return;
+    }
+    take(shrink(history_, model_, counterexample_.operations, decide_, budget_));
+    tell(history_, first.found() && in_core(story.blamed) ? std::move(story) : story_of_core(history_), counterexample_);
+    confirm(history_, judged_, model_, counterexample_, budget_);
+  }
+
+  void explain_built_in() {
+    std::vector<OpId> core = counterexample_.operations;
+    std::optional<History> weaker;
+    if (!budget_.spent_now() && inflated_by_cas(history_, model_, core)) {
+      std::optional<std::vector<OpId>> smaller = unambiguous_core(history_, model_, decide_, budget_);
+      if (smaller) core = std::move(*smaller);
+      else weaker = violated_with_cas_as_writes(history_, model_, core, decide_, budget_);
+    }
+    if (history_.object() == Object::set) weaker = with_few_elements(history_, model_, core, decide_, budget_);
+    const History& told = weaker ? *weaker : history_;
+    take(stale_rather_than_future(told, model_, shrink(weaker ? *weaker : judged_, model_, core, decide_, budget_), decide_, budget_));
+
+    std::optional<Story> story = story_of_teller(told);
+    // A script that was recognised as a built-in object is much faster to decide as that object.
+    if (!story) story = story_of_answer(weaker || history_.size() <= kSmallHistoryMax ? told : judged_);
+    if (!history_.transactional() && model_.unit != Unit::transaction) story->phenomenon.reset();
+    if (weaker) add_remarks(*weaker, *story);
+    tell(told, std::move(*story), counterexample_);
+    confirm(told, judged_, model_, counterexample_, budget_);
+  }
+
+  void take(Shrunk shrunk) {
+    if (!shrunk.operations.empty()) counterexample_.operations = std::move(shrunk.operations);
+    counterexample_.minimal = shrunk.minimal;
+    counterexample_.degraded = std::move(shrunk.degraded);
+  }
+
+  [[nodiscard]] bool in_core(OpId op) const { return std::binary_search(counterexample_.operations.begin(), counterexample_.operations.end(), op); }
+
+  /// The story by the teller of the object, if it has one.
+  std::optional<Story> story_of_teller(const History& told) {
+    const Object object = told.object();
+    const bool transactions = judged_over_transactions(model_, told);
+    const std::vector<OpId>& operations = counterexample_.operations;
+    if (object == Object::register_ || (transactions && (object == Object::list || object == Object::set))) {
+      std::optional<Story> story;
+      if (!budget_.spent_now()) story = story_of_versions(told, model_, operations, decide_, budget_);
+      if (!story && budget_.spent_now()) degrade(counterexample_, "no cycle: " + budget_.reason());
+      return story;
+    }
+    if (transactions) return std::nullopt;
+    Budget telling(limits_, telling_time_);
+    try {
+      return story_of_object(told, model_, operations, Words(told, operations), telling);
+    } catch (const LimitReached&) {
+      return std::nullopt;
+    }
+  }
+
+  /// Prefers the first wrong answer among all operations on the core's keys, since only these tell everything that it could have been. But
+  /// that may be another violation than the core shows.
+  Story story_of_answer(const History& told) {
+    Budget telling(limits_, telling_time_);
+    const AnswerPrefixes prefixes(told, model_, around(told, model_, counterexample_.operations));
+    const FirstWrong first = find_first_wrong(prefixes, kNoOp, decide_, telling);
+    const bool same = prefixes.operations().size() == counterexample_.operations.size();
+    if (same || (first.found() && in_core(prefixes.answers()[first.fitting]))) return story_of_first_wrong(prefixes, first, true, decide_, telling);
+    return story_of_core(told);
+  }
+
+  /// The first wrong answer of the shrunk core alone.
+  Story story_of_core(const History& told) {
+    Budget telling(limits_, std::max(telling_time_ / 4, kStepTimeMin));
+    const AnswerPrefixes prefixes(told, model_, counterexample_.operations);
+    const FirstWrong first = find_first_wrong(prefixes, kNoOp, decide_, telling);
+    return story_of_first_wrong(prefixes, first, told.object() == Object::user, decide_, telling);
+  }
+
+  void add_remarks(const History& weaker, Story& story) const {
+    const std::string on_cas = remark_on_cas(history_, weaker, counterexample_.operations);
+    if (!on_cas.empty()) story.proof += (story.proof.empty() ? "" : "\n") + on_cas;
+    if (history_.object() != Object::set) return;
+    if (std::string remark = remark_on_elements(history_, weaker, counterexample_.operations); !remark.empty()) story.remarks.push_back(std::move(remark));
+  }
+
+  const History &history_, &judged_;
+  const Model& model_;
+  const Decide& decide_;
+  const Limits& limits_;
+  Budget budget_;
+  std::chrono::nanoseconds telling_time_;
+  Counterexample& counterexample_;
+};
+
+/// Names the last answer of the core, without deciding anything.
+void tell_last_answer(const History& history, const Model& model, const Limits& limits, Counterexample& counterexample) {
+  const AnswerPrefixes prefixes(history, model, counterexample.operations);
+  Budget none(limits);
+  none.stop();
+  tell(history, story_of_first_wrong(prefixes, {.violated = prefixes.answers().size()}, false, {}, none), counterexample);
 }
 
 }  // namespace
 
 Counterexample explain(const History& history, const Model& model, std::span<const OpId> core, const Decide& decide, const Limits& limits, const History& judged,
-                       OpId first_wrong) {
+                       OpId first_wrong, std::chrono::nanoseconds verdict_time) {
   Counterexample counterexample{.operations = {core.begin(), core.end()}};
   try {
-    Budget budget(limits, limits.explain_time);
-    if (judged_by_bounds(model, history)) {
-      counterexample = counterexample_of_count(history, model);
-      counterexample.explanation = with_capital(std::move(counterexample.explanation));
-      confirm(history, judged, model, counterexample, budget);
-      counterexample.cause = cause_of(history, counterexample);
-      return counterexample;
-    }
-    std::optional<std::vector<OpId>> smaller;
-    std::optional<History> weaker;
-    if (!budget.spent_now() && inflated_by_cas(history, model, core)) {
-      smaller = unambiguous_core(history, model, decide, budget);
-      if (!smaller) weaker = violated_with_cas_as_writes(history, model, core, decide, budget);
-    }
-    if (!smaller) smaller = without_other_reads(judged, model, core, first_wrong, decide, budget);
-    if (history.object() == Object::set) weaker = with_few_elements(history, model, *smaller, decide, budget);
-    const History& told = weaker ? *weaker : history;
-    Shrunk shrunk = stale_rather_than_future(told, model, shrink(weaker ? *weaker : judged, model, *smaller, decide, budget), decide, budget);
-    if (!shrunk.operations.empty()) counterexample.operations = std::move(shrunk.operations);
-    counterexample.minimal = shrunk.minimal;
-    counterexample.degraded = std::move(shrunk.degraded);
-    find_story(told, model, counterexample, decide, budget);
-    if (weaker) counterexample.proof += remark_on_cas(history, *weaker, counterexample.operations);
-    if (weaker && history.object() == Object::set) {
-      if (std::string remark = remark_on_elements(history, *weaker, counterexample.operations); !remark.empty()) counterexample.remarks.push_back(std::move(remark));
-    }
-    point_to(first_wrong, history, model, counterexample);
-    counterexample.explanation = with_capital(std::move(counterexample.explanation));
-    confirm(told, judged, model, counterexample, budget);
-    counterexample.cause = cause_of(history, counterexample);
+    Explainer(history, judged, model, decide, limits, verdict_time, counterexample).run(first_wrong);
   } catch (const UserObjectError&) {
     throw;
   } catch (const std::exception& problem) {
-    if (counterexample.explanation.empty()) counterexample.explanation = no_order(model, counterexample.operations.size()) + ".";
+    if (counterexample.explanation.empty()) tell_last_answer(history, model, limits, counterexample);
     degrade(counterexample, std::string("explaining was given up: ") + problem.what());
   }
   return counterexample;

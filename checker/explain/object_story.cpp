@@ -86,7 +86,7 @@ std::optional<Story> story_of_object(const History& history, const Model& model,
     case Object::stack: return story_of_queue(about);
     case Object::list: return story_of_list(about);
     case Object::mutex: return story_of_mutex(about);
-    case Object::user: return story_of_user_object(about);
+    case Object::user:
     case Object::text:
     case Object::register_: break;
   }

@@ -146,6 +146,5 @@ class ObjectTeller {
 [[nodiscard]] std::optional<Story> story_of_counter(const ObjectTeller& about);
 [[nodiscard]] std::optional<Story> story_of_list(const ObjectTeller& about);
 [[nodiscard]] std::optional<Story> story_of_mutex(const ObjectTeller& about);
-[[nodiscard]] std::optional<Story> story_of_user_object(const ObjectTeller& about);
 
 }  // namespace clio

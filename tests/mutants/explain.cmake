@@ -83,13 +83,13 @@ mutant(NAME causes_need_no_proof TESTS clio_evidence_tests FILE checker/explain/
 
 # What fell short.
 mutant(NAME degraded_is_not_said TESTS clio_evidence_tests FILE checker/explain/explain.cpp
-  FIND "counterexample.degraded = std::move(shrunk.degraded);" REPLACE ""
+  FIND "counterexample_.degraded = std::move(shrunk.degraded);" REPLACE ""
   CAUGHT_BY "Shrinking.WithoutAnyTimeKeepsTheCoreAndSaysSo")
 mutant(NAME what_is_too_large_counts_as_validated TESTS clio_evidence_tests FILE checker/explain/explain.cpp
   FIND "case Confirmation::too_large: degrade(" REPLACE "case Confirmation::too_large: counterexample.validated = true; if (false) degrade("
   CAUGHT_BY "Shrinking.WithoutAnyTimeKeepsTheCoreAndSaysSo" FEW)
 mutant(NAME a_missing_cycle_is_not_said TESTS clio_evidence_tests FILE checker/explain/explain.cpp
-  FIND "degrade(counterexample, counterexample.operations.size() > told_max ?" REPLACE "if (false) degrade(counterexample, counterexample.operations.size() > told_max ?"
+  FIND "if (!story && budget_.spent_now()) degrade(" REPLACE "if (false) degrade("
   CAUGHT_BY "Shrinking.WithoutAnyTimeKeepsTheCoreAndSaysSo")
 
 # Compare-and-sets with many sources.

@@ -1,0 +1,244 @@
+// Words for the first wrong answer: "Process 2's txn on pods/b (line 7) got revision 3; expected 4."
+//
+// The wording says how much is known. "Expected 4": nothing else fits. "Only 4 or 5 would fit": the list is complete. "4, for example,
+// would fit": there may be others. "Might fit": time ran out before a candidate was confirmed.
+//
+// Tested by tests/evidence/first_wrong_test.cpp.
+
+#include "checker/explain/answer_story.hpp"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+#include "checker/explain/describe.hpp"
+#include "checker/explain/difference.hpp"
+#include "checker/explain/right_answers.hpp"
+#include "checker/explain/small.hpp"
+#include "checker/explain/words.hpp"
+#include "checker/history/user_object.hpp"
+#include "checker/support/listed.hpp"
+
+namespace clio {
+namespace {
+
+constexpr std::size_t kWholeAnswerMax = 24, kWholeRequestMax = 40;  // bytes that a sentence quotes in full
+constexpr std::size_t kDifferencesMax = 2;
+constexpr std::size_t kShownBeforeMax = 2, kShownMeanwhileMax = 3;
+
+std::string no_order(const Model& model, std::size_t answers) {
+  const bool all_before = model.agreed_by == Agreement::everyone && model.sees == Visibility::arbitrated_before;
+  std::string keeping;
+  switch (model.extends) {
+    case Base::real_time: keeping = " that keeps real time"; break;
+    case Base::causal_and_real_time: keeping = " that keeps real time and each process's own order"; break;
+    case Base::causal: keeping = all_before ? " that keeps each process's own order" : " that keeps causes before effects"; break;
+    case Base::session_order: keeping = " that keeps each process's own order"; break;
+    case Base::reads_from: break;
+  }
+  const std::string whose = model.agreed_by == Agreement::everyone ? "" : ", as one process saw it,";
+  const std::string earlier =
+      answers == 2 ? " along with the one before it" : " along with the " + std::to_string(answers - 1) + " before it";
+  return "No order" + std::string(model.unit == Unit::transaction ? " of the transactions" : "") + keeping + whose +
+         " explains this answer" + (answers > 1 ? earlier : "") + ".";
+}
+
+/// Collects the members named "key", at any depth.
+void collect_keys(const Value& request, std::set<Value>& keys) {
+  if (const Value* key = request.member("key")) keys.insert(*key);
+  if (const auto* const parts = std::get_if<Value::Array>(&request.data())) {
+    for (const Value& part : *parts) collect_keys(part, keys);
+  }
+}
+
+class AnswerTeller {
+ public:
+  AnswerTeller(const AnswerPrefixes& prefixes, std::size_t count, OpId op)
+      : prefixes_(prefixes), history_(prefixes.history()), count_(count), op_(op), words_(Words(history_, std::span(&op, 1)).with_keys()) {}
+
+  /// `right`: null if it is not known that this answer is the first wrong one.
+  [[nodiscard]] Story story(const RightAnswers* right) const {
+    Story story{.anomaly = history_.object() == Object::register_ ? Anomaly::other_cycle : Anomaly::order_violation,
+                .explanation = {},
+                .proof = no_order(prefixes_.model(), count_),
+                .blamed = op_,
+                .shown = context()};
+    if (right == nullptr) {
+      story.explanation = event() + ". No order explains all answers up to this one; the first wrong answer may be an earlier one.";
+      return story;
+    }
+    if (count_ > 1) story.proof += "\nWithout this answer there is such an order.";
+    const std::vector<Value>& offered = right->fitting.empty() ? right->undecided : right->fitting;
+    if (offered.empty()) {
+      story.explanation = event() + (right->complete ? impossible() : ", which no order explains along with the earlier answers") + ".";
+      return story;
+    }
+    std::vector<std::string> texts;
+    for (std::size_t i = 0; i < offered.size() && i < kRightAnswersMax; ++i) texts.push_back(text_of(offered[i]));
+    if (!right->fitting.empty()) story.proof += "\nThere is one too if it answers " + listed(texts, "or") + ".";
+    const Value wrong = answer_of(history_, op_);
+    const auto is_short = [](const Value& value) { return !value.is_object() && whole_text(value).size() <= kWholeAnswerMax; };
+    if (const std::optional<WideSum> total = usual_total(wrong, *right)) {
+      story.explanation = subject() + " got numbers that sum to " + sum_text(*total_of(wrong)) + ", not " + sum_text(*total) + ".";
+      story.remarks.push_back("The other possible answers, and all earlier ones, sum to " + sum_text(*total) + ".");
+    } else if (is_short(wrong) && is_short(offered.front())) {
+      story.explanation = event() + "; " + alternatives(std::move(texts), *right) + ".";
+    } else {
+      tell_differences(wrong, offered.front(), *right, story);
+    }
+    return story;
+  }
+
+ private:
+  [[nodiscard]] std::set<Value> keys_of(OpId op) const {
+    std::set<Value> keys;
+    if (history_.kind(op) == Kind::call) collect_keys(history_.values().entry(history_.expected(op)), keys);
+    return keys;
+  }
+
+  /// "P2's acquire(backup) at n1 (line 7)".
+  [[nodiscard]] std::string subject() const {
+    std::string request = std::string(operation_name(history_, op_));
+    if (history_.kind(op_) != Kind::call) {
+      request += words_.of_key(op_, history_.kind(op_) == Kind::read ? "of" : "from");
+    } else if (std::string whole = request_text(history_, op_, ShortValues()); whole.size() <= kWholeRequestMax) {
+      request = std::move(whole);
+    } else {
+      const std::set<Value> keys = keys_of(op_);
+      request = describe(request) + (keys.size() == 1 ? " on " + describe(*keys.begin()) : "");
+    }
+    return words_.process(op_) + "'s " + request + words_.at_node(op_) + words_.place(op_);
+  }
+
+  [[nodiscard]] std::string event() const {
+    if (history_.kind(op_) != Kind::call) return words_.deed(op_) + words_.at_node(op_) + words_.place(op_);
+    return subject() + (history_.success(op_) ? " got " + words_.text(history_.value(op_)) : " succeeded");
+  }
+
+  [[nodiscard]] std::string impossible() const {
+    const Kind kind = history_.kind(op_);
+    if (kind != Kind::call && kind != Kind::acquire && kind != Kind::release)
+      return ", but no answer there fits along with the earlier ones";
+    return ", but at that point a correct " + std::string(object_name(history_.header())) + " would have waited or refused";
+  }
+
+  [[nodiscard]] std::string text_of(const Value& answer) const {
+    const Kind kind = history_.kind(op_);
+    if (kind == Kind::cas) return *answer.as_bool() ? "success" : "failure";
+    if (kind == Kind::contains) return *answer.as_bool() ? "\"present\"" : "\"absent\"";
+    return answer.is_null() && (kind == Kind::dequeue || kind == Kind::pop) ? "\"empty\"" : describe(answer);
+  }
+
+  [[nodiscard]] static bool only_one(const RightAnswers& right) {
+    return right.complete && right.fitting.size() + right.undecided.size() == 1;
+  }
+
+  [[nodiscard]] std::string alternatives(std::vector<std::string> texts, const RightAnswers& right) const {
+    if (only_one(right)) return (history_.kind(op_) == Kind::cas ? "expected the compare-and-set to end in " : "expected ") + texts.front();
+    const bool all = right.complete && right.fitting.size() + right.undecided.size() == texts.size();
+    std::sort(texts.begin(), texts.end(),
+              [](const std::string& a, const std::string& b) { return std::pair(a.size(), a) < std::pair(b.size(), b); });
+    const std::string fit = right.fitting.empty() ? " might fit" : " would fit";
+    return all ? "only " + listed(texts, "or") + fit : listed(texts, "or") + ", for example," + fit;
+  }
+
+  void tell_differences(const Value& wrong, const Value& nearest, const RightAnswers& right, Story& story) const {
+    std::vector<Difference> found = differences(wrong, nearest);
+    if (found.empty()) found.push_back({.got = describe(wrong), .expected = describe(nearest)});
+    if (found.size() > kDifferencesMax) {
+      story.remarks.push_back("The two answers differ in " + how_many(found.size() - kDifferencesMax, "more place") + ".");
+      found.resize(kDifferencesMax);
+    }
+    const std::string expected = listed(found, "and", &Difference::expected);
+    const std::string other = only_one(right)         ? "expected "
+                              : right.fitting.empty() ? "a similar answer that might fit has "
+                                                      : "a similar answer that would fit has ";
+    story.explanation = subject() + " got " + listed(found, "and", &Difference::got) + "; " + other + expected + ".";
+  }
+
+  /// The total that the candidates and the earlier answers to the same request share, if they are not all the same and the wrong answer has
+  /// another total. Balances of a bank are like that.
+  [[nodiscard]] std::optional<WideSum> usual_total(const Value& wrong, const RightAnswers& right) const {
+    if (history_.kind(op_) != Kind::call || !total_of(wrong)) return std::nullopt;
+    const Value& first = right.fitting.empty() ? right.undecided.front() : right.fitting.front();
+    const std::optional<WideSum> total = total_of(first);
+    bool same_total = total && total != total_of(wrong), varied = false;
+    const auto add = [&](const Value& answer) {
+      same_total = same_total && total_of(answer) == total;
+      varied = varied || answer != first;
+    };
+    std::for_each(right.fitting.begin(), right.fitting.end(), add);
+    std::for_each(right.undecided.begin(), right.undecided.end(), add);
+    for (std::size_t i = 0; i + 1 < count_; ++i) {
+      const OpId op = prefixes_.answers()[i];
+      if (history_.expected(op) == history_.expected(op_) && history_.success(op)) add(history_.value_at(history_.value(op)));
+    }
+    return same_total && varied ? total : std::nullopt;
+  }
+
+  /// The last acknowledged updates before the answer and during it, and the last read before it. Requests that name its key are preferred.
+  [[nodiscard]] std::vector<OpId> context() const {
+    std::vector<OpId> others = prefixes_.members(count_);
+    if (others.size() <= kShownOperationsMax) return others;
+    std::erase_if(others, [&](OpId op) {
+      const bool later = history_.timed() ? in_real_time_order(history_, op_, op) : op_ < op;
+      return op == op_ || later || history_.key(op) != history_.key(op_) || history_.status(op) != Status::ok;
+    });
+    std::sort(others.begin(), others.end(), [&](OpId a, OpId b) { return earlier_in_program(history_, b, a); });
+    if (const std::set<Value> keys = keys_of(op_); keys.size() == 1) {
+      std::stable_partition(others.begin(), others.end(), [&](OpId op) { return keys_of(op).contains(*keys.begin()); });
+    }
+    std::vector<OpId> shown{op_};
+    std::size_t before = 0, meanwhile = 0, reads = 0;
+    for (const OpId op : others) {
+      const bool finished = !history_.timed() || in_real_time_order(history_, op, op_);
+      const bool wanted = only_looks(history_, op) ? finished && reads++ == 0
+                          : finished               ? before++ < kShownBeforeMax
+                                                   : meanwhile++ < kShownMeanwhileMax;
+      if (wanted) shown.push_back(op);
+    }
+    return shown;
+  }
+
+  const AnswerPrefixes& prefixes_;
+  const History& history_;
+  std::size_t count_;
+  OpId op_;
+  Words words_;
+};
+
+}  // namespace
+
+Story story_of_first_wrong(const AnswerPrefixes& prefixes, const FirstWrong& first, bool all_updates, const Decide& decide,
+                           Budget& budget) {
+  const History& history = prefixes.history();
+  const std::vector<OpId>& answers = prefixes.answers();
+  if (answers.empty()) return {.anomaly = Anomaly::order_violation, .explanation = "No order explains these updates."};
+  const std::size_t count = first.violated;
+  const AnswerTeller teller(prefixes, count, answers[count - 1]);
+  if (!first.found()) return teller.story(nullptr);
+  const auto right_answers_of = [&](OpId op) {
+    RightAnswers right;
+    if (!budget.spent_now()) right = right_answers(prefixes, count, op, decide, budget);
+    right.complete = right.complete && all_updates;
+    return right;
+  };
+  const RightAnswers right = right_answers_of(answers[count - 1]);
+
+  // The prefix also checks the later dequeues, pops and locks of the same transaction, so one of those may be the wrong one.
+  const auto nothing_fits = [](const RightAnswers& found) { return found.fitting.empty() && found.undecided.empty(); };
+  bool alone = true;
+  for (std::size_t i = count; nothing_fits(right) && i < answers.size(); ++i) {
+    const OpId op = answers[i];
+    if (history.transaction(op) != history.transaction(answers[count - 1])) break;
+    if (only_looks(history, op) || history.kind(op) == Kind::cas || history.kind(op) == Kind::call) continue;
+    alone = false;
+    const RightAnswers other = right_answers_of(op);
+    if (!other.fitting.empty()) return AnswerTeller(prefixes, count, op).story(&other);
+  }
+  Story story = teller.story(&right);
+  if (!alone) story.remarks.emplace_back("A later operation of the same transaction may be the wrong one.");
+  return story;
+}
+
+}  // namespace clio

@@ -1,0 +1,104 @@
+// Learns from the engine what a user's operation could have answered.
+//
+// The object is wrapped, and the operation's request is marked. Whenever the engine tries the marked request in some state, the wrapper
+// notes what the real object answers there, and then refuses. An engine may say "violated" only after it has tried the request in every
+// state where success would have led to an order. So the noted answers include all right ones, for every model, at the cost of one search.
+//
+// Tested by tests/evidence/first_wrong_test.cpp.
+
+#include <memory>
+#include <mutex>
+#include <set>
+#include <utility>
+
+#include "checker/explain/right_answers.hpp"
+#include "checker/history/user_object.hpp"
+#include "checker/history/value_bytes.hpp"
+
+namespace clio {
+namespace {
+
+constexpr std::size_t kOfferedBytesMax = std::size_t{1} << 20;
+constexpr std::string_view kMarkOfRequest = "\x01 wanted";
+
+class ListeningObject final : public UserObject {
+ public:
+  ListeningObject(const UserObject& real, Value request) : real_(&real), request_(std::move(request)) {}
+
+  [[nodiscard]] const std::string& name() const override { return real_->name(); }
+  [[nodiscard]] const std::string& source() const override { return real_->source(); }
+  [[nodiscard]] const std::vector<std::string>& operations() const override { return real_->operations(); }
+  [[nodiscard]] bool only_reads(std::string_view operation) const override { return real_->only_reads(operation); }
+  [[nodiscard]] bool asks_who() const override { return real_->asks_who(); }
+  [[nodiscard]] std::unique_ptr<Server> serve() const override { return std::make_unique<Listener>(*this); }
+
+  [[nodiscard]] Value marked_request() const {
+    Value::Members members{{std::string(kMarkOfRequest), true}};
+    request_.each_member([&](const std::string& name, const Value& member) { members.emplace_back(name, member); });
+    return Value::object(std::move(members));
+  }
+
+  /// Precondition: the search has ended.
+  [[nodiscard]] RightAnswers offered(bool exhaustive) const {
+    return {.fitting = {}, .undecided = {offered_.begin(), offered_.end()}, .complete = exhaustive && bytes_ <= kOfferedBytesMax};
+  }
+
+ private:
+  class Listener final : public Server {
+   public:
+    explicit Listener(const ListeningObject& object) : object_(&object), real_(object.real_->serve()) {}
+
+    std::string initial(const Value& key, const Value& given) override { return real_->initial(key, given); }
+    std::vector<Value> answers(std::string_view state, const Call& call) override { return real_->answers(state, call); }
+    std::string text_of(std::string_view state) override { return real_->text_of(state); }
+    bool reply(std::string_view state, const Call& call, Reply& reply) override {
+      return !marked(call) && real_->reply(state, call, reply);
+    }
+    void step(std::string_view state, const Call& call, std::vector<std::string>& after) override {
+      if (marked(call)) {
+        object_->note(real_->answers(state, {.request = object_->request_, .process = call.process}));
+      } else {
+        real_->step(state, call, after);
+      }
+    }
+
+   private:
+    static bool marked(const Call& call) { return call.request.member(kMarkOfRequest) != nullptr; }
+
+    const ListeningObject* object_;
+    std::unique_ptr<Server> real_;
+  };
+
+  void note(const std::vector<Value>& answers) const {
+    const std::lock_guard lock(mutex_);
+    for (const Value& answer : answers) {
+      if (bytes_ > kOfferedBytesMax || !offered_.insert(answer).second) continue;
+      std::string bytes;
+      value_bytes::write(answer, bytes);
+      bytes_ += sizeof(Value) + bytes.size();
+    }
+  }
+
+  const UserObject* real_;
+  Value request_;
+  mutable std::mutex mutex_;
+  mutable std::set<Value> offered_;
+  mutable std::size_t bytes_ = 0;
+};
+
+}  // namespace
+
+RightAnswers offered_answers(const AnswerPrefixes& prefixes, std::size_t count, OpId op, const Decide& decide, Budget& budget) {
+  const History& history = prefixes.history();
+  const auto object = std::make_shared<ListeningObject>(*history.header().user, history.value_at(history.expected(op)));
+  Header header = history.header();
+  header.user = object;
+  const SubHistory part = prefixes.prefix(count, std::move(header), [&](OpId edited, Operation& row, HistoryBuilder& builder) {
+    if (edited == op) row.expected = builder.value(object->marked_request());
+  });
+  // Under real time the search reaches the operation last, so it needs all the time. Other searches meet it early and may never end.
+  const int share = prefixes.model().needs_times ? 1 : 2;
+  return object->offered(decide_within(part.history, prefixes.model(), decide, budget, share).answer == Answer::violated);
+}
+
+}  // namespace clio
