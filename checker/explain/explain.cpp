@@ -135,14 +135,14 @@ class Explainer {
 
  private:
   /// Finds the wrong answer first, because that says whether shrinking can pay off. Any update of a user's object may matter to all later
-  /// answers, so those before the wrong one stay.
+  /// answers, so the core keeps every update that the wrong one depends on.
   void explain_user_object(OpId hint) {
     Budget telling(limits_, telling_time_);
     const AnswerPrefixes prefixes(history_, model_, around(history_, model_, counterexample_.operations));
     const FirstWrong first = find_first_wrong(prefixes, hint, decide_, telling);
     Story story = story_of_first_wrong(prefixes, first, true, decide_, telling);
     counterexample_.operations = core_up_to(prefixes, first.violated);
-    const std::vector<OpId> staying = prefixes.members(first.fitting + 1);
+    const std::vector<OpId> staying = core_up_to(prefixes, first.fitting + 1);
     const auto updates = std::count_if(staying.begin(), staying.end(), [&](OpId op) { return history_.key(op) == history_.key(story.blamed) && !only_looks(history_, op); });
     if (static_cast<std::size_t>(updates) > kShrunkUpdatesMax) {
       tell(history_, std::move(story), counterexample_);

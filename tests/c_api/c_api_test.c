@@ -142,7 +142,7 @@ static void objects_of_the_callers_are_judged(void) {
     EXPECT(clio_load_text_of(objects[i], twice, strlen(twice), "native", &history, &said) == CLIO_OK);
     clio_free_object(objects[i]);
     EXPECT(clio_check(history, "sequential", NULL, &said) == CLIO_VIOLATED);
-    EXPECT(contains(said, "a correct ids would have answered 2"));
+    EXPECT(contains(said, "got 1; expected 2."));
     clio_free_text(said);
     clio_free_history(history);
   }

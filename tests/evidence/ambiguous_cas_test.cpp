@@ -30,7 +30,7 @@ TEST(AmbiguousCas, CountsAsAWriteIfWhatItFoundDoesNotMatter) {
     const Counterexample& why = *verdict.counterexample;
     EXPECT_EQ(why.operations, (std::vector{OpId{100}, OpId{101}})) << verdict.model->id;
     EXPECT_TRUE(why.minimal && why.validated) << why.degraded;
-    EXPECT_NE(why.explanation.find("(op 100) counts as a plain write"), std::string::npos) << why.explanation;
+    EXPECT_NE(why.proof.find("(op 100) counts as a plain write"), std::string::npos) << why.proof;
   }
 }
 
@@ -60,7 +60,7 @@ TEST(AmbiguousCas, KeepsItsSourcesIfTheViolationNeedsWhatItFound) {
   const Verdict verdict = check(history, kWeakCausal);
   ASSERT_TRUE(verdict.counterexample);
   EXPECT_EQ(verdict.counterexample->operations.size(), history.size());
-  EXPECT_EQ(verdict.counterexample->explanation.find("plain write"), std::string::npos);
+  EXPECT_EQ(verdict.counterexample->proof.find("plain write"), std::string::npos);
 }
 
 }  // namespace

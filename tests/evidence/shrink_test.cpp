@@ -1,5 +1,7 @@
 // Shrinking within limits: what is needed is found in large cores, and a spent limit is admitted.
 
+#include "checker/explain/describe.hpp"
+#include "checker/explain/phrases.hpp"
 #include "checker/explain/shrink.hpp"
 
 #include <gtest/gtest.h>
@@ -80,7 +82,9 @@ TEST(Shrinking, WithoutAnyTimeKeepsTheCoreAndSaysSo) {
   EXPECT_FALSE(found.minimal);
   EXPECT_FALSE(found.validated);
   EXPECT_TRUE(found.cycle.empty());
-  EXPECT_EQ(found.explanation, "No order of these 4804 operations that keeps each process's own order gives all the recorded answers.");
+  ASSERT_NE(found.blamed, kNoOp);
+  EXPECT_EQ(history.kind(found.blamed), Kind::read);
+  EXPECT_TRUE(found.explanation.starts_with(with_capital(describe(history, history.process(found.blamed))))) << found.explanation;
   EXPECT_NE(found.degraded.find("not minimal: the time limit of 0 s was reached"), std::string::npos) << found.degraded;
   EXPECT_NE(found.degraded.find("no cycle"), std::string::npos) << found.degraded;
   EXPECT_NE(found.degraded.find("not validated"), std::string::npos) << found.degraded;
@@ -157,6 +161,7 @@ TEST(Shrinking, SurvivesAnEngineThatThrows) {
   const Decide throws = [](const History&, const Model&, Budget&) -> Finding { throw std::bad_alloc(); };
   const Counterexample found = explain(history, kSequential, participants_of(history), throws, Limits{});
   EXPECT_EQ(found.operations, participants_of(history));
+  EXPECT_NE(found.blamed, kNoOp);
   EXPECT_NE(found.degraded.find("explaining was given up"), std::string::npos) << found.degraded;
 }
 
