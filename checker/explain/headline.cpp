@@ -9,6 +9,7 @@
 #include "checker/explain/headline.hpp"
 
 #include <algorithm>
+#include <array>
 #include <optional>
 #include <set>
 #include <utility>
@@ -71,6 +72,15 @@ class Headline {
     }
     return all;
   }
+  /// A read of a whole set may agree with the change that it missed. Then this is another change of that transaction, which it lacks.
+  [[nodiscard]] OpId plainly_missed(const MissedWrite& miss) const {
+    if (history_.object() != Object::set || history_.kind(miss.read) != Kind::read || visible(miss)) return miss.write;
+    for (const OpId op : case_.core().operations()) {
+      const bool changes = history_.kind(op) == Kind::add || history_.kind(op) == Kind::remove;
+      if (changes && together(op, miss.write) && history_.key(op) == history_.key(miss.read) && !say_.agrees(miss.read, op)) return op;
+    }
+    return miss.write;
+  }
   /// In the order of the reads.
   [[nodiscard]] std::vector<MissedWrite> misses_in(const Trail& cycle) const {
     std::vector<MissedWrite> misses;
@@ -79,6 +89,7 @@ class Headline {
       if (is(i, Relation::anti_dependency)) misses.push_back({&it, it.op_from, it.op_to, rest_of(cycle, i), expanded(it.path)});
       if (it.why == Why::overtaken) misses.push_back({&it, case_.read(*it.read).op, it.op_from, expanded(it.path), rest_of(cycle, i)});
     }
+    for (MissedWrite& miss : misses) miss.write = plainly_missed(miss);
     std::stable_sort(misses.begin(), misses.end(),
                      [&](const auto& a, const auto& b) { return earlier_in_program(history_, a.read, b.read); });
     return misses;
@@ -93,7 +104,7 @@ class Headline {
     if (!std::all_of(misses.begin(), misses.end(), [&](const MissedWrite& miss) { return visible(miss); })) return answers_that_clash();
     if (misses.size() == 1) return one_missed(misses.front());
     const std::optional<std::string> known_shape = misses.size() == 2 ? two_missed(cycle, misses.front(), misses.back()) : std::nullopt;
-    return known_shape ? *known_shape : several_missed(cycle, misses);
+    return known_shape ? *known_shape : several_missed(misses);
   }
 
   // Phrases.
@@ -118,7 +129,10 @@ class Headline {
   [[nodiscard]] std::string ordered(OpId first, const Trail& path, OpId second) const {
     if (path.empty()) {
       const auto [a, b] = std::minmax(first, second);
-      return words_.process(a) + " " + say_.wrote(a) + " and " + say_.wrote(b) + " in one transaction" + words_.place(a);
+      const bool same_verb = say_.noun(a) == say_.noun(b) && history_.kind(b) != Kind::erase;
+      const std::string also = say_.wrote(b, {.after = a});
+      return words_.process(a) + " " + say_.wrote(a) + " and " + (same_verb ? also.substr(also.find(' ') + 1) : also) +
+             " in one transaction" + words_.place(a);
     }
     const std::string then = say_.wrote(second, {.after = first}) + words_.place(second);
     if (by_time(path)) {
@@ -150,6 +164,10 @@ class Headline {
     const std::optional<std::size_t> seen = last_seen(miss);
     return by_time(miss.known) || (seen && link(*seen).op_from == miss.write && !together(link(*seen).op_to, miss.read));
   }
+  /// Whether it returned a value, beside which another can be called newer.
+  [[nodiscard]] bool has_old_value(OpId read) const {
+    return registers() && !is_failed_cas(history_, read) && observed_value(history_, read) != kNull;
+  }
   /// "P2 read 6 after P3 had read 7". Precondition: the way to the read is by time, or has a last_seen().
   [[nodiscard]] std::string read_after(const MissedWrite& miss, bool newer) const {
     const OpId read = miss.read, write = miss.write;
@@ -162,7 +180,7 @@ class Headline {
       return after(write) + (history_.kind(read) == Kind::cas ? words_.process(write) : "it") + " " + say_.wrote(write, how) +
              say_.where(write);
     if (const std::string node = words_.node(write); !node.empty()) {
-      const bool by_value = newer && say_.noun(write) == "write";
+      const bool by_value = newer && history_.value(write) != kNull;
       return after(write) + node + " had acknowledged " +
              (by_value ? "the newer " + words_.written(write) + words_.place(write) : the_write_of(write, read));
     }
@@ -174,15 +192,16 @@ class Headline {
     const OpId read = miss.read, write = miss.write;
     if (direct(miss)) {
       const int source = case_.read(*miss.link->read).source;
-      const bool newer = registers() && !is_failed_cas(history_, read) && observed_value(history_, read) != kNull;
+      const bool newer = has_old_value(read);
       // Without a clock, "newer" needs a reason.
-      const bool caused =
-          newer && source >= 0 && by_facts(miss.newer) && !by_time(miss.newer) && only(miss.known, Relation::real_time).empty();
+      const bool caused = newer && source >= 0 && !own(read, write) && by_facts(miss.newer) && !by_time(miss.newer) &&
+                          only(miss.known, Relation::real_time).empty();
       return read_after(miss, newer) +
              (caused ? ". " + with_capital(ordered(*case_.write(source, miss.link->place), miss.newer, write)) : "");
     }
     if (const std::optional<std::size_t> seen = last_seen(miss)) {
       const OpId other = link(*seen).op_to, shown = link(*seen).op_from;
+      if (other == read && registers()) return answers_that_clash();
       if (shown == write) return read_twice(read, other, write);
       const Trail before(miss.known.begin(), std::find(miss.known.begin(), miss.known.end(), *seen));
       const std::string first = !together(other, read)
@@ -190,7 +209,8 @@ class Headline {
                                     : actor(read) + " " + say_.answer(other, shown) + " but " + say_.answer(read, write, {.after = other});
       return first + ". " + with_capital(ordered(write, before, shown));
     }
-    const std::string missed = actor(read) + " missed " + the_write_of(write, kNoOp);
+    const std::string missed = actor(read) + (registers() ? " " + say_.answer(read, write) + " and so" : "") + " missed " +
+                               the_write_of(write, registers() ? read : kNoOp);
     const Link& last = link(miss.known.back());
     if (miss.known.size() == 1 && last.relation == Relation::write_order) {
       return missed + ", though its own " + say_.change(last.op_to) + " took effect after " +
@@ -211,6 +231,7 @@ class Headline {
     if (a.link->place != b.link->place || !together(a.read, b.write) || !together(b.read, a.write) || together(a.read, b.read))
       return std::nullopt;
     if (!history_.transactional()) {
+      if (history_.expected(a.read) != history_.expected(b.read)) return std::nullopt;
       return words_.deed(a.read) + say_.where(a.read) + ", and " + words_.whose(b.read, a.read) + " replaced the same " +
              words_.text(history_.expected(b.read)) + " with " + words_.written(b.read) + say_.where(b.read);
     }
@@ -228,7 +249,19 @@ class Headline {
   }
   /// Two reads that put two writes in opposite orders.
   [[nodiscard]] std::optional<std::string> opposite_orders(const MissedWrite& a, const MissedWrite& b) const {
+    if (registers() && direct(a) && direct(b) && has_old_value(b.read) && last_seen(b) && link(*last_seen(b)).op_to == a.read) {
+      // The value goes from old to new and back.
+      const std::optional<std::size_t> seen = last_seen(a);
+      const std::string earlier = seen ? say_.finding(link(*seen).op_to, a.write, {.past = true})
+                                       : words_.process(a.write) + " " + say_.wrote(a.write, {.past = true}) + say_.where(a.write);
+      return read_after(b, true) + ". " + with_capital(earlier) + " before that";
+    }
     if (direct(a) && direct(b)) return read_after(a, false) + ", but " + read_after(b, false);
+    if (registers() && direct(a) != direct(b) && a.link->place == b.link->place) {
+      const MissedWrite &plain = direct(a) ? a : b, &other = direct(a) ? b : a;
+      return read_after(plain, false) + ". But " + say_.the_read(other.read, {.after = plain.read}) + " shows that " +
+             words_.written(plain.write) + " was written last";
+    }
     if (!together(a.read, b.read) || a.known.size() != 1 || b.known.size() != 1 || !last_seen(a) || !last_seen(b)) return std::nullopt;
     const Link &first = link(b.known.front()), &second = link(a.known.front());
     if (first.op_to != a.read || second.op_to != b.read) return std::nullopt;
@@ -238,7 +271,7 @@ class Headline {
   }
   [[nodiscard]] std::optional<std::string> two_missed(const Trail& cycle, const MissedWrite& a, const MissedWrite& b) const {
     if (std::optional<std::string> lost = lost_update(a, b)) return lost;
-    if (only(cycle, Relation::write_order).size() == cycle.size() && cycle.size() == 2) return opposite_orders(a, b);
+    if (cycle.size() == 2 && only(cycle, Relation::write_order).size() == 2) return opposite_orders(a, b);
     if (only(cycle, Relation::anti_dependency).size() != 2 || own(a.read, b.read)) return std::nullopt;
     const Trail reads = only(cycle, Relation::reads_from);
     if (reads.size() + only(cycle, Relation::session_order).size() + 2 != cycle.size()) return std::nullopt;
@@ -255,30 +288,39 @@ class Headline {
     return say_.who(a.read) + " saw " + say_.the_write(b.write) + " but not " + say_.the_write(a.write) + ". " +  // long fork
            with_capital(say_.who(b.read)) + " saw the second but not the first";
   }
-  [[nodiscard]] std::string several_missed(const Trail& cycle, const std::vector<MissedWrite>& misses) const {
-    if (only(cycle, Relation::anti_dependency).size() != misses.size()) return answers_that_clash();
-    const auto missed = [&](const MissedWrite& miss) {
+  /// Names the first two misses.
+  [[nodiscard]] std::string several_missed(const std::vector<MissedWrite>& misses) const {
+    const auto needs_more_words = [&](const MissedWrite& miss) {
+      return !direct(miss) && miss.link->relation != Relation::anti_dependency;
+    };
+    if (std::any_of(misses.begin(), misses.end(), needs_more_words)) return answers_that_clash();
+    const auto clause = [&](const MissedWrite& miss) {
+      if (direct(miss)) return read_after(miss, false);
       return say_.who(miss.read) + " missed " + (own(miss.read, miss.write) ? "its own " : words_.process(miss.write) + "'s ") +
              say_.change(miss.write);
     };
-    const std::string more = misses.size() == 2 ? "" : "With " + how_many(misses.size() - 2, "more such read") + ", that";
-    return missed(misses[0]) + ", and " + missed(misses[1]) + ". " + (more.empty() ? "That" : more) + " closes a cycle of " +
-           how_many(cycle.size(), history_.transactional() ? "transaction" : "operation") + ", each before the next";
+    const bool timed =
+        std::any_of(misses.begin(), misses.end(), [&](const MissedWrite& miss) { return !only(miss.known, Relation::real_time).empty(); });
+    return clause(misses[0]) + ", and " + clause(misses[1]) + ". No single order " + (timed ? "that keeps real time " : "") + "allows " +
+           (misses.size() == 2 ? "both" : "these and " + how_many(misses.size() - 2, "more such read"));
   }
 
   /// The order of two writes is open, and each order closes a cycle.
   [[nodiscard]] std::string of_either_order() const {
     const Trail one = expanded(it_.cycle), other = expanded(it_.other);
-    std::vector<MissedWrite> misses = misses_in(one), others = misses_in(other);
+    const std::vector<MissedWrite> misses = misses_in(one), others = misses_in(other);
     if (others.empty()) return of_cycle(one);  // the history rules out the other order
     if (misses.empty()) return of_cycle(other);
-    if (earlier_in_program(history_, others.front().read, misses.front().read)) std::swap(misses, others);
-    const MissedWrite &a = misses.front(), &b = others.front();
-    if (misses.size() > 1 || others.size() > 1 || !visible(a) || !visible(b)) return answers_that_clash();
-    if (std::optional<std::string> lost = lost_update(a, b)) return *lost;
-    if (a.read == b.read && a.write == b.write) return one_missed(a);
-    const std::optional<std::string> opposite = by_facts(a.known) && by_facts(b.known) ? opposite_orders(a, b) : std::nullopt;
-    return opposite ? *opposite : answers_that_clash();
+    const bool swapped = earlier_in_program(history_, others.front().read, misses.front().read);
+    const MissedWrite &a = (swapped ? others : misses).front(), &b = (swapped ? misses : others).front();
+    if (misses.size() == 1 && others.size() == 1 && visible(a) && visible(b)) {
+      if (std::optional<std::string> lost = lost_update(a, b)) return *lost;
+      if (a.read == b.read && a.write == b.write) return one_missed(a);
+      const std::optional<std::string> opposite = by_facts(a.known) && by_facts(b.known) ? opposite_orders(a, b) : std::nullopt;
+      if (opposite) return *opposite;
+      if (one.size() == other.size()) return several_missed({a, b});
+    }
+    return of_cycle(one.size() >= other.size() ? one : other);  // the shorter cycle only settles the order of the writes
   }
 
   // No read missed a write.
@@ -325,19 +367,20 @@ class Headline {
       if (history_.status(op) == Status::ok && (kind == Kind::read || kind == Kind::cas || kind == Kind::contains)) reads.push_back(op);
     }
     std::sort(reads.begin(), reads.end(), [&](OpId a, OpId b) { return earlier_in_program(history_, a, b); });
-    const std::size_t first = reads.size() > kNamedMax ? reads.size() - kNamedMax + 1 : 0;
+    const std::size_t left_out = reads.size() > kNamedMax ? reads.size() - kNamedMax + 1 : 0;
+    reads.erase(reads.begin(), reads.begin() + static_cast<std::ptrdiff_t>(left_out));
+    const bool one_reader =
+        std::all_of(reads.begin(), reads.end(), [&](OpId op) { return own(op, reads.front()) && history_.kind(op) == Kind::read; });
     std::vector<std::string> parts;
-    for (std::size_t i = first; i < reads.size(); ++i)
-      parts.push_back(registers() ? say_.finding(reads[i], kNoOp) : say_.the_read(reads[i]));
-    if (!registers()) {
-      if (first > 0) parts.push_back(how_many(first, "earlier read"));
-      return "However the changes are ordered, they do not explain " + listed(parts) + (parts.size() > 1 ? " together" : "");
+    for (const OpId op : reads) {
+      if (!registers()) parts.push_back(say_.the_read(op));
+      if (registers())
+        parts.push_back(one_reader && op != reads.front() ? say_.answer(op, kNoOp) + say_.where(op) : say_.finding(op, kNoOp));
     }
-    return listed(parts) + ". However the writes are ordered, they do not explain " +
-           (first > 0           ? "these and " + how_many(first, "earlier answer") + " together"
-            : reads.size() == 1 ? "that"
-            : reads.size() == 2 ? "both"
-                                : "all three");
+    const std::string earlier = how_many(left_out, "earlier read");
+    if (!registers()) return "No single order of the changes explains " + listed(parts) + (left_out > 0 ? " together with " + earlier : "");
+    const std::array<std::string, kNamedMax + 1> all{"", "that", "both", "all three"};
+    return listed(parts) + ". No single order of the writes explains " + (left_out > 0 ? "these and " + earlier : all[reads.size()]);
   }
 
   const Case& case_;

@@ -121,8 +121,8 @@ class ImpossibleRead {
       const std::string unit = history_.transactional() ? "transaction" : say_.noun(write);
       const std::string but = failed.size() == 1 ? "only " + words_.process(write) + " " + put() + " " + text + there + say_.where(write) +
                                                        ", and that " + unit + " failed"
-                                                 : "every " + unit + " that " + put() + " " + text + there + " failed, such as " +
-                                                       words_.process(write) + "'s" + say_.where(write);
+                                                 : "every " + unit + (history_.transactional() ? " that " + put() : " of") + " " + text +
+                                                       there + " failed, such as " + words_.process(write) + "'s" + say_.where(write);
       return told(Anomaly::aborted_read, found + ", but " + but, {write},
                   core_.over_transactions() ? std::optional(Phenomenon::g1a) : std::nullopt);
     }
@@ -135,7 +135,7 @@ class ImpossibleRead {
     }
     const bool own = sets_register(history_, read_) && value_of(read_) == *value;
     if (is_register() && value->is_null())
-      return told(Anomaly::thin_air_read, found + ", but it had an initial value and nobody deleted it");
+      return told(Anomaly::thin_air_read, found + ", but nobody deleted the initial " + words_.text(history_.initial(history_.key(read_))));
     return told(Anomaly::thin_air_read, found + ", but nobody " + (own ? "else " : "") + put() + " " + text + there);
   }
 
@@ -147,11 +147,11 @@ class ImpossibleRead {
       const OpId last = *std::find_if(all.rbegin(), all.rend(), [&](OpId op) { return same_place(op, write); });
       if (say_.agrees(read_, last)) continue;
       return told(Anomaly::intermediate_read,
-                  say_.finding(read_, write) + " from the middle of a transaction: " + words_.process(write) + " " +
+                  say_.finding(read_, write) + ", a value from the middle of a transaction: " + words_.process(write) + " " +
                       say_.wrote(write, {.after = read_}) + " and then " + say_.wrote(last, {.after = read_}) + words_.place(write),
                   {write, last}, Phenomenon::g1b);
     }
-    return told(Anomaly::intermediate_read, whole_answer() + " from the middle of another transaction", {}, Phenomenon::g1b);
+    return told(Anomaly::intermediate_read, whole_answer() + ", a value from the middle of another transaction", {}, Phenomenon::g1b);
   }
 
   [[nodiscard]] Story future() const {

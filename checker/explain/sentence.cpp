@@ -134,7 +134,7 @@ class Speaker {
   /// "read a", "replaced a with b", "did not find 2 in l": what a reading showed of a write.
   [[nodiscard]] std::string observed(std::size_t read, OpId write) const {
     const OpId op = case_.read(read).op;
-    return object() == Object::register_ ? words_.observed(op, from_initial(read)) + words_.of_key(op, "in") : say_.answer(op, write);
+    return object() == Object::register_ ? words_.observed(op, from_initial(read)) + words_.of_key(op, history().kind(op) == Kind::read ? "from" : "in") : say_.answer(op, write);
   }
   /// What a write put there: "the 1 that P1 wrote to x".
   [[nodiscard]] std::string written_by(OpId write, OpId reading) const {
@@ -368,7 +368,7 @@ std::string remarks_of(const History& history, std::span<const OpId> operations,
   }
   if (unknown.empty()) return {};
   if (unknown.size() == 1) return proof_line(unknown.front() + " timed out: it may have taken effect at any time after its call, or never");
-  const std::string which = unknown.size() <= 3 ? listed(unknown) : std::to_string(unknown.size()) + " operations, marked ?,";
+  const std::string which = unknown.size() <= 3 ? listed(unknown) : "The " + std::to_string(unknown.size()) + " operations marked ?";
   return proof_line(which + " timed out: each may have taken effect at any time after its call, or never");
 }
 
@@ -409,7 +409,7 @@ std::string excluded_sources(const Core& core, const Words& words) {
   }
   if (left_out.empty()) return {};
   const auto [reader, write] = left_out.front();
-  const std::string example = located(write, words) + " cannot be the source of " + words.brief(reader) + ", because " +
+  const std::string example = located(write, words) + " cannot be the source of " + located(reader, words) + ", because " +
                               impossible_because(history, write, reader, words);
   if (left_out.size() == 1) return proof_line(example);
   const bool one_value =

@@ -43,7 +43,7 @@ std::string VersionWords::of_key(OpId op, std::string_view preposition, Phrasing
 }
 
 std::string VersionWords::value_text(ValueId value, Phrasing how) const {
-  return (how.newer && history_.object() == Object::register_ ? "the newer " : "") + words_.text(value);
+  return (how.newer && value != kNull ? "the newer " : "") + words_.text(value);
 }
 
 std::string VersionWords::subject(OpId op, Phrasing how) const {

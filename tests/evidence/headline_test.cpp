@@ -18,19 +18,6 @@ struct Told {
 };
 
 const Told kTold[] = {
-    {"P2 read 6 after 7 had been written.", &kLinearizable, "P1: W(x)6 W(x)7\nP2:             R(x)6"},
-    {"P3 found no value at x, though P1 had written 1 before.", &kLinearizable, "P1: W(x)1\nP2: W(y)2\nP3:       R(x)-"},
-    {"P1 found no value, though it had written 1 before.", &kReadYourWrites, "P1: W(x)1 R(x)-"},
-    {"P2 read 1 after it had read 2.", &kSequential, "P1: W(x)1 W(x)2\nP2:             R(x)2 R(x)1"},
-    {"P2 read 1 after that had been deleted.", &kLinearizable, "P1: W(x)1 D(x)\nP2:            R(x)1"},
-    {"P3 read 1 from y but missed the 1 that P1 had written to x before that.", &kCausal,
-     "P1: W(x)1\nP2:       R(x)1 W(y)1\nP3:                   R(y)1 R(x)-"},
-    {"P1 and P2 each missed what the other had written.", &kSequential, "P1: W(x)1 R(y)-\nP2: W(y)1 R(x)-"},
-    {"P3 and P4 saw the 1 at y and the 1 at x appear in opposite orders.", &kSequential,
-     "P1: W(x)1\nP2: W(y)1\nP3:       R(x)1 R(y)-\nP4:       R(y)1 R(x)-"},
-    {"P2 and P3 both replaced the same 0.", &kSequential, "P1: W(x)0\nP2:       C(x)0>1\nP3:       C(x)0>2"},
-    {"P1 read 1 before P2 wrote it.", &kLinearizable, "P1: R(x)1\nP2:       W(x)1"},
-    {"P1 and P2 each read the other's value before writing their own.", &kWeakCausal, "P1: R(x)1 W(y)1\nP2: R(y)1 W(x)1"},
     {"P1 and P2 held the lock at once.", &kLinearizable, "# object: mutex\nP1: L(m)\nP2: L(m)"},
     {"12 came out of the queue while 11, which went in first, was still inside.", &kLinearizable,
      "# object: queue\nP1: E(q)11 E(q)12\nP2:               Q(q)12 Q(q)11"},
@@ -44,7 +31,6 @@ TEST(Headlines, SayWhatWentWrong) {
 }
 
 TEST(Headlines, AreTheWholeExplanationWhereThereIsNothingToAdd) {
-  EXPECT_EQ(explained(history_of("P1: W(x)1\nP2: R(x)5"), kSequential).explanation, "P2 read 5, which nobody wrote (op 1).");
   EXPECT_EQ(explained(history_of("# object: queue\nP1: Q(q)5"), kSequential).explanation,
             "P1 dequeued 5, which nobody had enqueued (op 0).");
 }

@@ -60,7 +60,7 @@ mutant(NAME aborted_reads_come_from_thin_air TESTS clio_evidence_tests FILE chec
 
 # The words.
 mutant(NAME reasons_name_the_wrong_read TESTS clio_evidence_tests FILE checker/explain/sentence.cpp
-  FIND "const std::string had = \" had \" + observed(*first.read);" REPLACE "const std::string had = \" had \" + observed(*link.read);"
+  FIND "say_.answer(first.op_to, link.op_from," REPLACE "say_.answer(reading, link.op_from,"
   CAUGHT_BY "${transcript}")
 mutant(NAME reasons_name_the_wrong_writer TESTS clio_evidence_tests FILE checker/explain/sentence.cpp
   FIND "const std::string whose = words_.whose(link.op_to, link.op_from)" REPLACE "const std::string whose = process(link.op_from)"
