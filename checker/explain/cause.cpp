@@ -1,6 +1,11 @@
-// A cause is told only as far as the recording proves it: who answered, when, and which version the replica had applied. "Behind" needs both versions,
-// or a version and the certainty that a write acknowledged elsewhere is missing; otherwise the sentence says who answered whom, and no more.
-// A failover shows in a store with one primary at a time: after a write was acknowledged, another node hands out its version again, or an older one.
+// A cause is told only as far as the recording proves it. It starts from a read of the story and an earlier operation on the same key.
+//
+// - A replica was behind if it answered the read with a lower version than that of the earlier operation.
+// - A failover shows in a store with one primary at a time: after a write was acknowledged, another node hands out its version again, or an
+//   older one.
+// - Without versions, all that is known is that two different replicas answered.
+//
+// Cost: at most kShownOperationsMax reads, each against every operation of the counterexample; one sort of the history's writes.
 // Tested by tests/evidence/cause_test.cpp.
 
 #include "checker/explain/cause.hpp"
@@ -9,98 +14,207 @@
 #include <vector>
 
 #include "checker/explain/describe.hpp"
+#include "checker/explain/phrases.hpp"
 #include "checker/explain/small.hpp"
+#include "checker/explain/story.hpp"
 
 namespace clio {
 namespace {
 
-std::string node_name(const History& history, OpId op) { return describe(history.node_name(history.node(op))); }
-std::string op_name(const History& history, OpId op) { return "op " + std::to_string(index(history.id_in_file(op))); }
-
-std::string acknowledged(const History& history, OpId op) {
-  std::string text = node_name(history, op) + " acknowledged " + op_name(history, op);
-  if (history.timed() && history.response(op) != kNever) text += " at t=" + std::to_string(history.response(op));
-  if (const auto version = history.version(op)) text += " as version " + std::to_string(*version);
-  return text;
+/// A replica that lags or loses writes does not explain values that should not exist.
+bool is_about_missed_updates(Anomaly anomaly) {
+  return anomaly != Anomaly::thin_air_read && anomaly != Anomaly::aborted_read && anomaly != Anomaly::future_read &&
+         anomaly != Anomaly::intermediate_read && anomaly != Anomaly::duplicate_elements;
 }
 
-std::string answered(const History& history, OpId op) {
-  return op_name(history, op) + " read " + node_name(history, op) + (history.timed() ? " at t=" + std::to_string(history.call(op)) : "");
-}
-
-bool reads(const History& history, OpId op) {
-  const Kind kind = history.kind(op);
-  return kind == Kind::read || kind == Kind::contains || (kind == Kind::cas && is_failed_cas(history, op));
-}
-bool changes(const History& history, OpId op) { return !reads(history, op); }
-
-/// The acknowledged writes that have a node and a version, by their responses. Empty unless they look like those of one primary at a time: the node
-/// changes seldom, and versions rise while it stays.
-std::vector<OpId> writes_of_primaries(const History& history) {
-  constexpr std::size_t kWritesPerFailoverMin = 4;
-  std::vector<OpId> writes;
-  for (std::size_t i = 0; i < history.size() && history.timed(); ++i) {
-    const OpId op = id_at<OpId>(i);
-    const Kind kind = history.kind(op);
-    const bool wrote = kind == Kind::write || kind == Kind::add || kind == Kind::append || (kind == Kind::cas && history.success(op));
-    if (wrote && history.status(op) == Status::ok && history.node(op) != kNoNode && history.version(op)) writes.push_back(op);
+class CauseFinder {
+ public:
+  CauseFinder(const History& history, const Counterexample& counterexample) : history_(history), counterexample_(counterexample) {
+    shown_ = answered(counterexample.shown);
+    all_ = answered(counterexample.operations);
+    find_reads(shown_);
+    if (reads_.empty()) find_reads(all_);
   }
-  std::stable_sort(writes.begin(), writes.end(), [&](OpId a, OpId b) { return history.response(a) < history.response(b); });
-  std::size_t failovers = 0;
-  for (std::size_t i = 1; i < writes.size(); ++i) {
-    const OpId before = writes[i - 1], write = writes[i];
-    if (history.node(before) != history.node(write)) ++failovers;
-    else if (in_real_time_order(history, before, write) && history.version(write) < history.version(before)) return {};
-  }
-  return failovers <= 1 + writes.size() / kWritesPerFailoverMin ? writes : std::vector<OpId>();
-}
 
-/// Names a write among `ops` that a failover lost, if `wanted` takes a later reading among them that missed it.
-std::optional<std::string> lost_in_failover(const History& history, const std::vector<OpId>& ops, const auto& wanted) {
-  if (std::none_of(ops.begin(), ops.end(), [&](OpId op) { return reads(history, op) && wanted(op); })) return std::nullopt;
-  const std::vector<OpId> writes = writes_of_primaries(history);
-  for (const OpId write : ops) {
-    const auto missed = [&](OpId reading) {
-      return reads(history, reading) && wanted(reading) && history.key(reading) == history.key(write) && in_real_time_order(history, write, reading) &&
-             history.value(write) != observed_value(history, reading);
-    };
-    if (std::none_of(ops.begin(), ops.end(), missed)) continue;
-    const auto next = std::find_if(std::find(writes.begin(), writes.end(), write), writes.end(), [&](OpId later) {
-      return history.node(later) != history.node(write) && in_real_time_order(history, write, later) && history.version(later) <= history.version(write);
-    });
-    if (next == writes.end()) continue;
-    return "a failover lost " + op_name(history, write) + ": " + acknowledged(history, write) + "; then " + acknowledged(history, *next) + ", so it had taken over without it";
+  [[nodiscard]] std::optional<std::string> find() const {
+    // A final read comes after the store has settled. If it misses a write, that write is lost and not just late.
+    const bool settled = !reads_.empty() && history_.marked_final(reads_.front());
+    const bool lost = settled || counterexample_.anomaly == Anomaly::lost_write;
+    for (const std::vector<OpId>* earlier : {&shown_, &all_}) {
+      std::optional<std::string> cause = lost ? failover(*earlier) : behind(*earlier);
+      if (!cause) cause = lost ? behind(*earlier) : failover(*earlier);
+      if (cause) return cause;
+      if (shown_.size() > 1) break;  // the story has its own pair, and other operations are not what it is about
+    }
+    return different_replicas(shown_.empty() ? all_ : shown_);
   }
-  return std::nullopt;
-}
+
+ private:
+  [[nodiscard]] std::vector<OpId> answered(std::vector<OpId> operations) const {
+    std::erase_if(operations, [&](OpId op) { return history_.status(op) != Status::ok || history_.node(op) == kNoNode; });
+    return operations;
+  }
+
+  /// The blamed read comes first, then the latest ones.
+  void find_reads(const std::vector<OpId>& operations) {
+    std::copy_if(operations.begin(), operations.end(), std::back_inserter(reads_), [&](OpId op) { return observes(op); });
+    std::sort(reads_.begin(), reads_.end(), [&](OpId a, OpId b) { return earlier_in_program(history_, b, a); });
+    std::stable_partition(reads_.begin(), reads_.end(), [&](OpId op) { return op == counterexample_.blamed; });
+    reads_.resize(std::min(reads_.size(), kShownOperationsMax));
+  }
+
+  [[nodiscard]] bool observes(OpId op) const {
+    const Kind kind = history_.kind(op);
+    return kind == Kind::read || kind == Kind::contains || kind == Kind::cas;
+  }
+  [[nodiscard]] bool updates(OpId op) const {
+    const Kind kind = history_.kind(op);
+    return kind == Kind::add || kind == Kind::remove || kind == Kind::append || sets_register(history_, op);
+  }
+  [[nodiscard]] bool precedes(OpId earlier, OpId read) const {
+    return history_.key(earlier) == history_.key(read) && history_.transaction(earlier) != history_.transaction(read) &&
+           (in_real_time_order(history_, earlier, read) || in_session_order(history_, earlier, read));
+  }
+
+  /// False if the answer shows the update. A counter's sum never shows which additions it holds.
+  [[nodiscard]] bool misses(OpId read, OpId update) const {
+    if (!updates(update) || !precedes(update, read)) return false;
+    if (history_.object() == Object::register_) return !may_observe(history_, read, history_.value(update));
+    const bool removed = history_.kind(update) == Kind::remove;
+    if (history_.kind(read) == Kind::contains) return history_.value(read) == history_.value(update) && history_.success(read) == removed;
+    const Value answer = history_.value_at(history_.value(read)), put = history_.value_at(history_.value(update));
+    if (const Value::Array* elements = answer.as_array()) {
+      return (std::find(elements->begin(), elements->end(), put) != elements->end()) == removed;
+    }
+    return answer.as_string() == nullptr || put.as_string() == nullptr || answer.as_string()->find(*put.as_string()) == std::string::npos;
+  }
+
+  [[nodiscard]] std::string replica(OpId op) const {
+    const Value& name = history_.node_name(history_.node(op));
+    return (name.as_string() != nullptr ? "" : "node ") + describe(name);
+  }
+
+  [[nodiscard]] std::optional<std::string> behind(const std::vector<OpId>& operations) const {
+    for (const OpId read : reads_) {
+      const std::optional<std::int64_t> had = history_.version(read);
+      if (!had) continue;
+      OpId newest = read;
+      for (const OpId op : operations) {
+        if (precedes(op, read) && history_.version(op) > history_.version(newest)) newest = op;
+      }
+      // The version of a successful compare-and-set is the one that it created, not the one that it found.
+      if (newest == read || updates(read)) continue;
+      const std::int64_t was = *history_.version(newest);
+      const WideSum gap = WideSum{was} - *had;
+      const std::string versions = gap == 1 ? "one version" : sum_text(gap) + " versions";
+      if (history_.node(newest) == history_.node(read)) {
+        return replica(read) + " had gone back " + versions + " (from " + std::to_string(was) + " to " + std::to_string(*had) + ").";
+      }
+      return replica(read) + " was " + versions + " behind (" + std::to_string(*had) + " of " + std::to_string(was) + ").";
+    }
+    return std::nullopt;
+  }
+
+  /// The acknowledged writes that have a node and a version, by their responses. Empty unless they look like those of one primary at a
+  /// time: the node changes seldom, and versions rise while it stays.
+  [[nodiscard]] std::vector<OpId> writes_of_primaries() const {
+    constexpr std::size_t kWritesPerFailoverMin = 4;
+    std::vector<OpId> writes;
+    for (std::size_t i = 0; i < history_.size() && history_.timed(); ++i) {
+      const OpId op = id_at<OpId>(i);
+      if (updates(op) && history_.status(op) == Status::ok && history_.node(op) != kNoNode && history_.version(op)) writes.push_back(op);
+    }
+    std::stable_sort(writes.begin(), writes.end(), [&](OpId a, OpId b) { return history_.response(a) < history_.response(b); });
+    std::size_t failovers = 0;
+    for (std::size_t i = 1; i < writes.size(); ++i) {
+      const OpId before = writes[i - 1], write = writes[i];
+      if (history_.node(before) != history_.node(write)) {
+        ++failovers;
+      } else if (in_real_time_order(history_, before, write) && history_.version(write) < history_.version(before)) {
+        return {};
+      }
+    }
+    return failovers <= 1 + writes.size() / kWritesPerFailoverMin ? writes : std::vector<OpId>();
+  }
+
+  /// Names the last of `operations` (sorted) that a failover lost and that one of the reads misses.
+  [[nodiscard]] std::optional<std::string> failover(const std::vector<OpId>& operations) const {
+    if (reads_.empty() || operations.empty()) return std::nullopt;
+    const std::vector<OpId> writes = writes_of_primaries();
+    // Walking backwards, `lowest` is the write with the lowest version among those from `next_primary` on.
+    OpId lowest = kNoOp;
+    std::size_t next_primary = writes.size();
+    for (std::size_t i = writes.size(); i-- > 0;) {
+      const OpId write = writes[i];
+      if (i + 1 < writes.size() && history_.node(writes[i + 1]) != history_.node(write)) {
+        for (; next_primary > i + 1; --next_primary) {
+          const OpId later = writes[next_primary - 1];
+          if (lowest == kNoOp || history_.version(later) <= history_.version(lowest)) lowest = later;
+        }
+      }
+      if (lowest == kNoOp || history_.version(lowest) > history_.version(write)) continue;
+      if (history_.node(lowest) == history_.node(write) || !in_real_time_order(history_, write, lowest)) continue;
+      if (!std::binary_search(operations.begin(), operations.end(), write)) continue;
+      if (std::none_of(reads_.begin(), reads_.end(), [&](OpId read) { return misses(read, write); })) continue;
+      const std::string version = std::to_string(*history_.version(lowest));
+      const std::uint32_t line = history_.line(lowest);
+      return "a failover lost " + named(write) + ": " + replica(lowest) + " took over from " + replica(write) +
+             (history_.version(lowest) == history_.version(write) ? " and reused version " : " and went back to version ") + version +
+             (line == 0 ? "" : " (line " + std::to_string(line) + ")") + ".";
+    }
+    return std::nullopt;
+  }
+
+  /// "the write of 14"; "the write" if the value is long or there is none.
+  [[nodiscard]] std::string named(OpId update) const {
+    constexpr std::size_t kValueBytesMax = 16;
+    const std::string value = describe(history_.value_at(history_.value(update)));
+    const bool told = history_.value(update) != kNull && value.size() <= kValueBytesMax && !history_.transactional();
+    return "the " + (history_.kind(update) == Kind::cas ? "write" : noun_of(history_, update)) + (told ? " of " + value : "");
+  }
+
+  [[nodiscard]] std::optional<std::string> different_replicas(const std::vector<OpId>& operations) const {
+    const auto said = [&](OpId op) { return mentions(counterexample_.explanation, describe(history_.node_name(history_.node(op)))); };
+    for (const OpId read : reads_) {
+      for (const OpId update : operations) {
+        if (history_.node(update) == history_.node(read) || (history_.version(update) && history_.version(read))) continue;
+        if (!misses(read, update)) continue;
+        if (said(update) && said(read)) return std::nullopt;
+        return named(update) + " went to " + replica(update) + ", and the " + noun_of(history_, read) + " to " + replica(read) + ".";
+      }
+    }
+    return std::nullopt;
+  }
+
+  const History& history_;
+  const Counterexample& counterexample_;
+  std::vector<OpId> shown_, all_;  // those that a replica answered, sorted
+  std::vector<OpId> reads_;
+};
 
 }  // namespace
 
 std::optional<std::string> cause_of(const History& history, const Counterexample& counterexample) {
-  if (history.node_count() == 0 || counterexample.operations.size() > 64) return std::nullopt;
-  std::vector<OpId> ops;
-  for (const OpId op : counterexample.operations) {
-    if (history.status(op) == Status::ok && history.node(op) != kNoNode) ops.push_back(op);
+  if (history.node_count() == 0 || !is_about_missed_updates(counterexample.anomaly)) return std::nullopt;
+  return CauseFinder(history, counterexample).find();
+}
+
+bool mentions(std::string_view text, std::string_view word) {
+  const auto in_word = [&](std::size_t at) {
+    const char c = at < text.size() ? text[at] : ' ';
+    return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
+  };
+  for (std::size_t at = text.find(word); !word.empty() && at != std::string_view::npos; at = text.find(word, at + 1)) {
+    if ((at == 0 || !in_word(at - 1)) && !in_word(at + word.size())) return true;
   }
-  if (auto lost = lost_in_failover(history, ops, [&](OpId reading) { return history.marked_final(reading); })) return lost;
-  // A reading from a replica that had applied less than a write, or another reading, of the key that came before it.
-  std::optional<std::string> weaker;
-  for (const OpId reading : ops) {
-    if (!reads(history, reading)) continue;
-    for (const OpId earlier : ops) {
-      if (earlier == reading || history.key(earlier) != history.key(reading)) continue;
-      if (!in_real_time_order(history, earlier, reading) && !in_session_order(history, earlier, reading)) continue;
-      const auto had = history.version(reading), was = history.version(earlier);
-      const std::string first = changes(history, earlier) ? acknowledged(history, earlier) : answered(history, earlier) + (was ? " with version " + std::to_string(*was) + " applied" : "");
-      if (had && was && *had < *was) return first + "; " + answered(history, reading) + ", which had applied version " + std::to_string(*had) + " only";
-      if (!weaker && changes(history, earlier) && history.value(earlier) != observed_value(history, reading) && history.node(earlier) != history.node(reading) &&
-          !(had && was)) {
-        weaker = first + "; " + answered(history, reading) + ", another replica";
-      }
-    }
-  }
-  if (auto lost = lost_in_failover(history, ops, [](OpId) { return true; })) return lost;
-  return weaker;
+  return false;
+}
+
+std::string noun_of(const History& history, OpId op) {
+  if (history.length_of(history.transaction(op)) > 1) return "transaction";
+  const Kind kind = history.kind(op);
+  if (kind == Kind::cas) return "compare-and-set";
+  return kind == Kind::contains ? "lookup" : std::string(name_of(kind));
 }
 
 }  // namespace clio

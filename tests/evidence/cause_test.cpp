@@ -4,6 +4,8 @@
 
 #include <gtest/gtest.h>
 
+#include "checker/history/parts.hpp"
+#include "tests/adapters/native_text.hpp"
 #include "tests/evidence/brute.hpp"
 
 namespace clio::test {
@@ -32,13 +34,36 @@ Counterexample stale_read(Where write, Where read) {
 }
 
 TEST(Causes, NameTheReplicaThatWasBehind) {
-  EXPECT_EQ(stale_read({"n1", 7}, {"n3", 3}).cause, "n1 acknowledged op 1 at t=120 as version 7; op 2 read n3 at t=200, which had applied version 3 only");
-  EXPECT_EQ(stale_read({"n1", 7}, {"n1", 3}).cause, "n1 acknowledged op 1 at t=120 as version 7; op 2 read n1 at t=200, which had applied version 3 only");
+  EXPECT_EQ(stale_read({"n1", 7}, {"n3", 3}).cause, "n3 was 4 versions behind (3 of 7).");
+  EXPECT_EQ(stale_read({"n1", 7}, {"n1", 3}).cause, "n1 had gone back 4 versions (from 7 to 3).");
 }
 
-TEST(Causes, SayNoMoreThanWhoAnsweredWithoutVersions) {
-  EXPECT_EQ(stale_read({"n1"}, {"n3"}).cause, "n1 acknowledged op 1 at t=120; op 2 read n3 at t=200, another replica");
-  EXPECT_EQ(stale_read({"n1"}, {"n3", 3}).cause, "n1 acknowledged op 1 at t=120; op 2 read n3 at t=200, another replica");
+/// Explained by hand, so that the story is known: the last two operations are shown, and the last is blamed.
+std::optional<std::string> cause_in(const std::string& lines, const std::string& explanation = {}, Anomaly anomaly = Anomaly::stale_read) {
+  const History history = native(lines);
+  const OpId last = id_at<OpId>(history.size() - 1);
+  return cause_of(history, {.anomaly = anomaly, .explanation = explanation, .operations = all_operations(history), .blamed = last,
+                            .shown = {id_at<OpId>(history.size() - 2), last}});
+}
+
+TEST(Causes, SayWhoAnsweredWithoutVersionsUnlessTheExplanationDoes) {
+  const std::string lines = R"({"process":1,"op":"write","key":"x","value":2,"call":0,"return":1,"node":"n1"}
+{"process":2,"op":"read","key":"x","value":null,"call":2,"return":3,"node":"n3"})";
+  EXPECT_EQ(cause_in(lines), "the write of 2 went to n1, and the read to n3.");
+  EXPECT_EQ(cause_in(lines, "P2 found no value at n3, after n1 had acknowledged 2."), std::nullopt);
+}
+
+TEST(Causes, AreAboutTheStoryOfALargeCounterexampleOfAnyObject) {
+  for (const auto& [object, update, answer] : {std::tuple{"counter", "add", "0"}, {"set", "add", "[]"}, {"list", "append", "[]"}}) {
+    std::string lines = R"({"clio":1,"object":")" + std::string(object) + "\"}\n";
+    for (int i = 1; i <= 100; ++i) {
+      const std::string n = std::to_string(i);
+      lines += R"({"process":1,"op":")" + std::string(update) + R"(","key":"x","node":"n0","value":)" + n + R"(,"version":)" + n + "}\n";
+    }
+    lines += R"({"process":1,"op":"read","key":"x","node":"n1","version":99,"value":)" + std::string(answer) + "}\n";
+    EXPECT_EQ(cause_in(lines), "n1 was one version behind (99 of 100).") << object;
+    EXPECT_EQ(cause_in(lines, {}, Anomaly::duplicate_elements), std::nullopt) << "lag doubles nothing";
+  }
 }
 
 TEST(Causes, AreNotInvented) {
@@ -66,8 +91,7 @@ std::optional<std::string> cause_of_lost_write(const std::vector<const char*>& w
 }
 
 TEST(Causes, NameAFailoverWhereAnotherNodeHandsOutTheVersionAgain) {
-  EXPECT_EQ(cause_of_lost_write({"n1", "n1"}, {1, 2}),
-            "a failover lost op 0: n0 acknowledged op 0 at t=15 as version 1; then n1 acknowledged op 1 at t=25 as version 1, so it had taken over without it");
+  EXPECT_EQ(cause_of_lost_write({"n1", "n1"}, {1, 2}), "a failover lost the write of 1: n1 took over from n0 and reused version 1.");
 }
 
 TEST(Causes, NameNoFailoverWithoutProof) {
@@ -86,7 +110,7 @@ TEST(Causes, TellOfAReadThatWentBack) {
   add(Kind::read, 2, 2, "n2", 2);
   add(Kind::read, 2, 1, "n3", 1);
   const auto built = std::move(builder).build();
-  EXPECT_EQ(explained(*built, kSequential).cause, "op 2 read n2 with version 2 applied; op 3 read n3, which had applied version 1 only");
+  EXPECT_EQ(explained(*built, kSequential).cause, "n3 was one version behind (1 of 2).");
 }
 
 }  // namespace

@@ -78,7 +78,7 @@ mutant(NAME locks_are_acquired_again_unnoticed TESTS clio_evidence_tests FILE ch
   FIND "if (!before(a, b) || released_between(a, b)) continue;" REPLACE "continue;"
   CAUGHT_BY "${names}")
 mutant(NAME causes_need_no_proof TESTS clio_evidence_tests FILE checker/explain/cause.cpp
-  FIND "if (had && was && *had < *was) return" REPLACE "if (had && was) return"
+  FIND "history_.version(op) > history_.version(newest)" REPLACE "history_.version(op) >= history_.version(newest)"
   CAUGHT_BY "Causes.*:Cause.*:*Cause*")
 
 # What fell short.
