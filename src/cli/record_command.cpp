@@ -354,8 +354,9 @@ class RecordCommand final : public Command {
     const ClientRunResult run = usable(client_.empty() ? run_system(config, system, hooks) : run_clients(config, client_, hooks));
     if (!recorded) throw UsageError(run.stopped + " before anything was recorded");
     if (!run.stopped.empty()) throw UsageError(run.stopped + "; " + recorded->path() + " holds what was recorded until then");
-    const Result<Loaded, std::vector<InputError>> history = load(recorded->path(), format_named("recording"), {.object = held.built_in ? nullptr : held.text});
+    Result<Loaded, std::vector<InputError>> history = load(recorded->path(), format_named("recording"), {.object = held.built_in ? nullptr : held.text});
     if (!history) throw std::runtime_error(recorded->path() + ": " + history.error().front().message);
+    history->history = with_faults(std::move(history->history), run.faults);
     CLIO_ASSERT(write_native(history->history, out.stream()).empty());
     out.commit();
     recorded->remove();

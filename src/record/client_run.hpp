@@ -33,6 +33,7 @@ struct ClientRunResult {
   std::vector<std::string> notes;    ///< what went wrong with clients, in order; the first kNotesMax
   std::size_t notes_left_out = 0;
   std::vector<std::string> events;   ///< what happened to servers that were started for the run, faults included
+  std::vector<store::Fault> faults;  ///< those that the servers met, with the times at which they really began and ended
   store::Time ended = 0;
   std::string stopped;               ///< what ended the run early, in words; empty: it came to its end
 

@@ -4,6 +4,9 @@
 
 #include "src/record/history_of_run.hpp"
 
+#include <algorithm>
+
+#include "checker/history/parts.hpp"
 #include "checker/support/assert.hpp"
 #include "src/record/settings.hpp"
 #include "src/store/run/settling.hpp"
@@ -20,7 +23,29 @@ Status status_of(store::Completed::Status status) {
   return Status::unknown;
 }
 
+/// "crash of n0", from its begin to its end.
+Annotation annotation_of(const store::Fault& fault) {
+  const bool joins = fault.kind == store::Fault::Kind::join;
+  const std::string text = text_of(fault);
+  Annotation annotation{.begin = fault.at, .end = joins ? fault.at : std::max(fault.at, fault.until), .text = text.substr(0, text.rfind(joins ? " at " : " from "))};
+  if (fault.kind != store::Fault::Kind::partition) annotation.node = Value("n" + std::to_string(store::index(fault.node)));
+  return annotation;
+}
+
+/// All faults heal when the planned operations are over, and the final reads begin `settle` later. Faults planned for later never begin.
+store::Time healed_at(const store::RunResult& run, const store::RunConfig& config) {
+  const auto first = std::find_if(run.operations.begin(), run.operations.end(), [](const store::Recorded& one) { return one.final_read; });
+  return std::min(config.duration, first == run.operations.end() ? run.ended : first->call - config.settle);
+}
+
 }  // namespace
+
+History with_faults(History history, std::span<const store::Fault> faults) {
+  if (faults.empty() || !history.timed()) return history;
+  Header header = history.header();
+  for (const store::Fault& fault : faults) header.annotations.push_back(annotation_of(fault));
+  return copy_with_header(history, all_operations(history), std::move(header));
+}
 
 Kind kind_of(store::Operation operation) {
   switch (operation) {
@@ -44,6 +69,11 @@ History history_of(const store::RunResult& run, const store::RunConfig& config, 
   HistoryBuilder builder(header);
   builder.set_timed(true);
   builder.reserve(run.operations.size());
+  const store::Time healed = healed_at(run, config);
+  for (store::Fault fault : run.schedule) {
+    fault.until = std::min(fault.until, healed);
+    if (fault.at <= healed) builder.header().annotations.push_back(annotation_of(fault));
+  }
   const bool settled = store::has_final_reads(config);
   std::vector<KeyId> keys;
   for (std::size_t i = 0; i < config.workload.keys; ++i) keys.push_back(builder.key(std::string_view("k" + std::to_string(i))));

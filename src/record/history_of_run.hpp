@@ -1,5 +1,7 @@
 #pragma once
 
+#include <span>
+
 #include "adapters/formats/recording/recorder.hpp"
 #include "checker/history/history.hpp"
 #include "src/store/run/run.hpp"
@@ -9,8 +11,10 @@ namespace clio {
 /// What a history calls an operation of the store.
 [[nodiscard]] Kind kind_of(store::Operation operation);
 /// The history that the clients of a simulated run recorded: processes are sessions 0, 1, ..., keys "k0", "k1", ..., nodes "n0", "n1", ...,
-/// times virtual microseconds. `header` is its header; ids are the positions in `run.operations`.
+/// times virtual microseconds. `header` is its header; ids are the positions in `run.operations`. The run's faults are its annotations.
 [[nodiscard]] History history_of(const store::RunResult& run, const store::RunConfig& config, const Header& header);
+/// The same history with an annotation for each fault.
+[[nodiscard]] History with_faults(History history, std::span<const store::Fault> faults);
 /// A header that names the run and says how it is had again.
 [[nodiscard]] Header header_of(const store::RunConfig& config);
 

@@ -186,6 +186,10 @@ class Servers::Thread {
     const std::lock_guard lock(mutex_);
     return events_;
   }
+  std::vector<Fault> faults() {
+    const std::lock_guard lock(mutex_);
+    return ended_faults_;
+  }
 
  private:
   struct Server {
@@ -366,6 +370,7 @@ class Servers::Thread {
     schedule_ = store::draw_schedule(config_.faults, config_.options.nodes, config_.options.nodes, false, config_.duration,
                                      store::Random(config_.seed).fork(store::kSchedule));
     active_.resize(schedule_.size());
+    began_at_.resize(schedule_.size());
     for (std::size_t i = 0; i < schedule_.size(); ++i) {
       at(schedule_[i].at, [this, i] { begin_fault(i); });
       at(schedule_[i].until, [this, i] { end_fault(i); });
@@ -384,6 +389,7 @@ class Servers::Thread {
     const Fault& fault = schedule_[number];
     active_[number] = true;
     tell(text_of(fault));
+    began_at_[number] = now();
     if (fault.kind == Fault::Kind::crash)
       each_of(fault.node, [](Server& server) { server.wanted = false, server.process.end(); });
     else if (fault.kind == Fault::Kind::pause || fault.kind == Fault::Kind::slow)
@@ -402,6 +408,10 @@ class Servers::Thread {
       each_of(fault.node, [](Server& server) { server.process.signal(SIGCONT); });
     else
       network_.end(fault);
+    const std::lock_guard lock(mutex_);
+    ended_faults_.push_back(fault);
+    ended_faults_.back().at = began_at_[number];
+    ended_faults_.back().until = now();
   }
 
   void heal() {
@@ -425,6 +435,7 @@ class Servers::Thread {
   std::optional<Clock::time_point> began_;
   std::vector<Fault> schedule_;
   std::vector<bool> active_;
+  std::vector<store::Time> began_at_;  ///< by fault
   bool answered_ = false;  ///< whether started_ has its value
 
   // Shared with the clients' thread.
@@ -433,6 +444,7 @@ class Servers::Thread {
   std::atomic<bool> asked_to_heal_ = false, healed_ = false, recovered_ = true;
   std::mutex mutex_;
   std::vector<std::string> events_;
+  std::vector<Fault> ended_faults_;
   std::thread thread_;
 };
 
@@ -451,5 +463,6 @@ void Servers::begin() { thread_->begin(); }
 bool Servers::healed() { return thread_->healed(); }
 bool Servers::recovered() const { return thread_->recovered(); }
 std::vector<std::string> Servers::events() { return thread_->events(); }
+std::vector<Fault> Servers::faults() { return thread_->faults(); }
 
 }  // namespace clio

@@ -50,6 +50,8 @@ class Servers {
   [[nodiscard]] bool recovered() const;
   /// What went wrong by itself or as planned, in words and in order. Call it after the run.
   [[nodiscard]] std::vector<std::string> events();
+  /// The faults that have begun and ended, with their real times since begin(). Call it after the run.
+  [[nodiscard]] std::vector<store::Fault> faults();
 
  private:
   class Thread;

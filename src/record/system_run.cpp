@@ -10,6 +10,7 @@
 #include "adapters/input/temporary.hpp"
 #include "adapters/objects/shipped.hpp"
 #include "adapters/text/shell_word.hpp"
+#include "src/record/history_of_run.hpp"
 #include "src/record/servers.hpp"
 
 namespace clio {
@@ -54,7 +55,10 @@ Result<ClientRunResult, std::string> run_system(const store::RunConfig& config, 
   hooks.recovered = [&servers] { return (*servers)->recovered(); };
   Result<ClientRunResult, std::string> result =
       run_clients(config, "exec " + program->line("client", settings + " " + (*servers)->arguments()), hooks);
-  if (result) result->events = (*servers)->events();
+  if (result) {
+    result->events = (*servers)->events();
+    result->faults = (*servers)->faults();
+  }
   return result;
 }
 
@@ -78,7 +82,8 @@ Result<RecordedRun, std::string> record_system(const store::RunConfig& config, c
   if (!result->stopped.empty()) return Unexpected(result->stopped);
   Result<Loaded, std::vector<InputError>> loaded = load(journal->path(), format_named("recording"));
   if (!loaded) return Unexpected(journal->path() + ": " + loaded.error().front().message);
-  return RecordedRun{std::move(result).value(), std::move(loaded->history)};
+  History history = with_faults(std::move(loaded->history), result->faults);
+  return RecordedRun{std::move(result).value(), std::move(history)};
 }
 
 }  // namespace clio

@@ -119,6 +119,19 @@ const char* const kScenario = R"({
   "expect": {"linearizable": true, "available": true}
 })";
 
+TEST(RunHistory, HasAnAnnotationForEachFaultThatBegan) {
+  store::RunConfig config = toy_config();
+  const store::Fault crash{.kind = store::Fault::Kind::crash, .at = 100, .until = 200, .node = store::node_at(0)};
+  const store::Fault never{.kind = store::Fault::Kind::pause, .at = config.duration + 1, .until = config.duration + 2, .node = store::node_at(0)};
+  config.schedule = {crash, never};
+  const History history = history_of(store::simulate(config), config, header_of(config));
+  const Annotation expected{.begin = 100, .end = 200, .text = "crash of n0", .node = Value("n0")};
+  EXPECT_EQ(history.header().annotations, std::vector{expected});
+  const History again = with_faults(history_of(store::simulate(config), config, header_of(config)), std::span(&crash, 1));
+  EXPECT_EQ(again.header().annotations, (std::vector{expected, expected}));
+  EXPECT_EQ(again.size(), history.size());
+}
+
 TEST(Scenarios, SayWhoAsksWhatAndWhen) {
   const Result<Scenario, std::string> scenario = read_scenario(kScenario);
   ASSERT_TRUE(scenario.has_value()) << scenario.error();

@@ -18,6 +18,7 @@ TEST_F(Etcd, IsLinearizableUnderCrashesAndPartitions) {
   run("", "quorum");
   EXPECT_EQ(answer(kLinearizable), Answer::satisfied);
   EXPECT_FALSE(result_.events.empty()) << "the seed draws faults";
+  EXPECT_FALSE(result_.faults.empty()) << "the history gets an annotation for each";
 }
 
 TEST_F(Etcd, ShowsStaleSerializableReads) {
