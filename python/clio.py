@@ -323,6 +323,12 @@ class Verdict:
     model       -- its id, as `clio models` lists it
     answer      -- "satisfied", "violated" or "unknown"
     explanation -- why it is violated or unknown; empty if it is satisfied
+    cause       -- what the replicas did, if `node` and `version` show it; else empty
+    meanwhile   -- a phrase for each annotation near the violation: "crash of n0, 12 ms before the read"
+    remarks     -- what else was considered, a sentence each
+    proof       -- the chain of reasons behind the explanation, a step a line; may be empty
+    blamed      -- the operation that is most likely at fault, or None
+    shown       -- the few operations that the explanation is about
     operations  -- those of the counterexample, which violate the model on their own
     warnings    -- what makes the answer weaker than it looks
     advice      -- if a limit left it unknown: what in the workload makes the question hard
@@ -333,6 +339,11 @@ class Verdict:
         self.model: str = result["model"]
         self.answer: str = result["verdict"]
         self.explanation: str = result["violation"]["explanation"] if "violation" in result else result.get("reason", "")
+        violation = result.get("violation", {})
+        self.cause: str = violation.get("cause", "")
+        self.meanwhile: List[str] = [annotation["phrase"] for annotation in violation.get("meanwhile", [])]
+        self.remarks: List[str] = violation.get("remarks", [])
+        self.proof: str = violation.get("proof", "")
         self.warnings = warnings
         self.advice: List[str] = []
         self.details = result
@@ -347,6 +358,18 @@ class Verdict:
         """
         ids = self.details["violation"]["operations"] if "violation" in self.details else []
         return _operations(self._source, ids) if ids else []
+
+    @property
+    def shown(self) -> List[Dict[str, Any]]:
+        """The few operations that the explanation is about, in the form of `operations`."""
+        ids = self.details.get("violation", {}).get("shown")
+        return _operations(self._source, ids) if ids else []
+
+    @property
+    def blamed(self) -> Optional[Dict[str, Any]]:
+        """The operation that is most likely at fault, in the form of `operations`."""
+        blamed = self.details.get("violation", {}).get("blamed")
+        return None if blamed is None else _operations(self._source, [blamed])[0]
 
     def __bool__(self) -> bool:
         return self.answer == "satisfied"

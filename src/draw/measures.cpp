@@ -17,6 +17,7 @@
 #include "adapters/lint.hpp"
 #include "src/judgement/statistics.hpp"
 #include "checker/history/duration.hpp"
+#include "src/judgement/annotations.hpp"
 #include "src/text/words.hpp"
 
 namespace clio::draw {
@@ -230,7 +231,7 @@ std::vector<Shade> faults_of_annotations(const History& history) {
   if (!history.timed() || history.annotations().empty()) return {};
   const Time last = end_of(history);
   std::vector<Shade> faults;
-  for (const Annotation& annotation : history.annotations()) {
+  for (const Annotation& annotation : lasting_annotations(history)) {
     const Time end = annotation.end == kNever ? std::max(last, annotation.begin) : annotation.end;
     faults.push_back({static_cast<double>(annotation.begin), static_cast<double>(end), annotation.text});
   }

@@ -214,6 +214,10 @@ class Joiner {
       if (timed_) builder.header().clock_uncertainty = std::max(builder.header().clock_uncertainty, file.scaled(header.clock_uncertainty));
       for (const std::string& note : header.notes) warnings_.push_back(file.path + ": " + note);
       if (!header.cut_off.empty()) warnings_.push_back(file.path + ": " + header.cut_off);
+      for (Annotation annotation : timed_ ? header.annotations : std::vector<Annotation>()) {
+        annotation.begin = file.scaled(annotation.begin), annotation.end = file.scaled(annotation.end);
+        builder.header().annotations.push_back(std::move(annotation));
+      }
       add(file, builder);
     }
     HistoryOrErrors built = std::move(builder).build();

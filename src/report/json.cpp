@@ -6,6 +6,7 @@
 #include "adapters/json/shallow_json.hpp"
 #include "checker/models/aliases.hpp"
 #include "checker/models/anomalies.hpp"
+#include "src/judgement/annotations.hpp"
 #include "src/report/asynchrony_report.hpp"
 #include "src/report/statistics_json.hpp"
 #include "src/text/words.hpp"
@@ -41,6 +42,13 @@ OrderedJson violation_json(const Judgement& judgement, const Counterexample& cou
   for (const Edge& edge : counterexample.cycle) json["cycle"].push_back(edge_json(judgement, edge));
   if (!counterexample.degraded.empty()) json["degraded"] = counterexample.degraded;
   if (counterexample.cause) json["cause"] = *counterexample.cause;
+  for (const auto& [annotation, phrase] : annotations_near(judgement.history(), counterexample)) {
+    OrderedJson one{{"annotation", annotation.text}, {"begin", annotation.begin}};
+    if (annotation.end != kNever) one["end"] = annotation.end;
+    if (!annotation.node.is_null()) one["node"] = json_of(annotation.node);
+    one["phrase"] = phrase;
+    json["meanwhile"].push_back(std::move(one));
+  }
   if (counterexample.blamed != kNoOp) json["blamed"] = index(judgement.in_file(counterexample.blamed));
   if (!counterexample.shown.empty()) json["shown"] = ids(judgement, counterexample.shown);
   if (!counterexample.remarks.empty()) json["remarks"] = counterexample.remarks;

@@ -11,6 +11,7 @@
 
 #include "checker/explain/describe.hpp"
 #include "src/draw/sketch.hpp"
+#include "src/judgement/annotations.hpp"
 #include "src/judgement/asynchrony.hpp"
 #include "src/judgement/violations.hpp"
 #include "src/text/fitting.hpp"
@@ -54,10 +55,11 @@ class ViolationBlock {
     return text.empty() ? text : wrapped_within(printable(text), width_, kBodyIndent, lines) + "\n";
   }
 
-  /// What went wrong and why. The limits add up to 15 lines, which leaves two for a further paragraph.
+  /// What went wrong and why. The limits add up to 17 lines.
   [[nodiscard]] std::string story() const {
     std::string text = paragraph(counterexample_.explanation, 7);
     if (counterexample_.cause) text += paragraph("cause: " + *counterexample_.cause, 4);
+    if (const std::string nearby = meanwhile_text(history_, counterexample_); !nearby.empty()) text += paragraph("meanwhile: " + nearby, 2);
     return text + paragraph(joined(counterexample_.remarks, " "), 4);
   }
 

@@ -157,7 +157,7 @@ class WritingTest(PlaygroundTest):
         self.assertIn("linearizable", self.text(".violation h3"))
         self.assertEqual(self.value("timeline.curves.filter(Boolean).length"), self.value("page.violation.cycle.length"))
         marked = self.browser.run("return [...document.querySelectorAll('.editor mark.violating')].map((mark) => mark.textContent)")
-        self.assertEqual(marked, self.value("page.violation.operations.map((op) => page.history.label(op))"))
+        self.assertEqual(marked, self.value("page.violation.focus.map((op) => page.history.label(op))"))
 
     def test_what_cannot_be_read_is_said_with_its_place_and_the_picture_stays(self):
         self.write(STALE)

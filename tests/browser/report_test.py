@@ -178,12 +178,31 @@ class LectureTest(ReportTest):
                 self.assertIn(told,
                               [[[edge["from"], edge["to"], edge["relation"], edge["because"]] for edge in violation["cycle"]] for violation in violations])
                 self.assertIn(operations, [violation["operations"] for violation in violations])
-                self.assertEqual(self.value("[page.scope, timeline.drawn.bars]"), ["core", len(operations)])
+                self.assertEqual(self.value("[page.scope, timeline.drawn.bars]"), ["core", self.value("page.violation.focus.length")])
+                if told:
+                    self.assertLessEqual(set(operations), set(self.value("page.violation.focus.map((op) => page.history.id[op])")))
                 self.assertEqual(self.value("timeline.curves.filter(Boolean).length"), len(told))
                 self.assertEqual(self.value("timeline.edgeLabels.length"), len(told))
                 self.assertIn(self.text(".violation.current .explanation"), [violation["explanation"] for violation in violations])
                 self.browser.click("[data-choice=scope] [data-value=whole]")
                 self.assertEqual(self.value("timeline.drawn.bars"), history["operations"])
+
+    def test_a_violation_shows_its_cause_its_annotations_and_the_blamed_operation(self):
+        path = write_lines(self.path("annotated.jsonl"), [
+            {"clio": 1, "time_unit": "ms"},
+            {"annotation": "crash of <b>n1</b>", "begin": 1050, "end": 1088},
+            {"annotation": "backup", "begin": 0, "end": 5},
+            {"process": 3, "op": "read", "key": "y", "value": None, "call": 0, "return": 10},
+            {"process": 1, "op": "write", "key": "x", "value": 1, "call": 1000, "return": 1010, "node": "n0", "version": 1},
+            {"process": 2, "op": "read", "key": "x", "value": None, "call": 1100, "return": 1110, "node": "n1", "version": 0}])
+        self.open(self.report(path))
+        self.assertEqual(self.text(".violation.current .cause"), "Cause: n1 was one version behind (0 of 1).")
+        self.assertEqual(self.text(".violation.current .meanwhile"), "Meanwhile: crash of <b>n1</b>, ended 12 ms before the read")
+        self.assertEqual(self.value("[timeline.blamed === page.violation.blamed, timeline.drawn.annotations]"), [True, 1])
+        self.assertFalse(self.browser.run("return [...document.querySelectorAll('.proof')].some((proof) => proof.open)"))
+        self.browser.click("[data-choice=scope] [data-value=whole]")
+        self.assertEqual(self.value("timeline.drawn.annotations"), 2)
+        self.assertEqual(self.browser.messages(), [])
 
     def test_bars_keep_the_order_of_real_time_on_both_axes(self):
         self.open(self.report(os.path.join(LECTURE, "causal_positive_1.history")))
@@ -679,7 +698,7 @@ class TraceTest(ReportTest):
         self.browser.click("table.matrix tbody a")
         self.assertEqual(self.browser.messages(), [])
         account = self.browser.run("return [...document.querySelectorAll('.account li')].map((item) => item.textContent)")
-        self.assertIn("acknowledged op", account[0])
+        self.assertIn("applied the write of", account[0])
         self.assertGreater(len(account), 3)
         self.assertTrue(self.value("timeline.trace !== null && page.violations.length > 0"))
         self.browser.run("location.hash = '#/h/2'")

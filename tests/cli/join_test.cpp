@@ -45,6 +45,15 @@ TEST_F(JoinedLogs, KeepTheirMarksAndTheirUnit) {
   EXPECT_FALSE(judgement.history().marked_final(OpId{1})) << "it was called 10.5 ms after the write in the other file";
 }
 
+TEST_F(JoinedLogs, KeepTheirAnnotations) {
+  const std::string ann = folder_.write("ann.jsonl", R"({"annotation":"crash of n0","begin":15,"end":35}
+{"process":"ann","op":"write","key":"k","value":7,"call":10,"return":20}
+{"process":"ann","op":"write","key":"j","value":7,"call":35,"return":45})");
+  const std::string bob = folder_.write("bob.jsonl", R"({"process":"bob","op":"read","key":"k","value":null,"call":30,"return":40})");
+  EXPECT_EQ(join("linearizable", ann, bob), 1) << said_;
+  EXPECT_TRUE(said("crash of n0, during the ")) << said_;
+}
+
 TEST_F(JoinedLogs, AreRefusedIfTheyStateDifferentUnits) {
   const std::string ann = folder_.write("ann.csv", "process,op,key,value,call_ms,return_ms\nann,write,k,7,100000,100001\n");
   const std::string bob = folder_.write("bob.csv", "process,op,key,value,call_s,return_s\nbob,read,k,,2000,2001\n");

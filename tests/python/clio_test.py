@@ -346,6 +346,15 @@ class JudgingTest(ClioTest):
             self.assertTrue(clio.check(STALE, ["sequential", "causal"]))
             self.assertGreater(len(clio.check(STALE)), 5)
 
+    def test_a_violation_has_its_cause_and_the_blamed_operation(self):
+        history = [{"annotation": "crash of n1", "begin": 7, "end": 8}, {**STALE[0], "node": "n0", "version": 1}, {**STALE[1], "node": "n1", "version": 0}]
+        for clio in self.ways.values():
+            verdict = clio.check(history, "linearizable")
+            self.assertEqual((verdict.cause, verdict.meanwhile), ("n1 was one version behind (0 of 1).", ["crash of n1, during the read"]))
+            self.assertEqual((verdict.blamed["op"], [each["id"] for each in verdict.shown]), ("read", [0, 1]))
+            holds = clio.check(history, "sequential")
+            self.assertEqual((holds.cause, holds.meanwhile, holds.remarks, holds.proof, holds.blamed, holds.shown), ("", [], [], "", None, []))
+
     def test_a_table_with_names_of_its_own(self):
         table = "who,did,item,amount\nann,save,x,1\nbob,fetch,x,2\n"
         columns = {"process": "who", "op": "did", "key": "item", "value": "amount", "write": "save", "read": "fetch"}

@@ -8,9 +8,11 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
+#include "adapters/text/utf8.hpp"
 #include "checker/engines/merged_order.hpp"
 #include "checker/history/user_object.hpp"
 #include "src/draw/measures.hpp"
+#include "src/judgement/annotations.hpp"
 #include "src/judgement/violations.hpp"
 #include "src/report/asynchrony_report.hpp"
 #include "src/report/html/columns.hpp"
@@ -23,7 +25,22 @@ namespace {
 using OrderedJson = nlohmann::ordered_json;
 
 constexpr std::size_t kStaleReadsMax = 20'000;
-constexpr std::size_t kShownOperationsMax = 200;  // of a counterexample without a cycle
+constexpr std::size_t kListedOnPageMax = 200;  // of a counterexample without a cycle
+constexpr std::size_t kAnnotationsMax = 1000;     // of more, the timeline has only those near violations
+
+/// [begin, end or null, text]
+OrderedJson annotation_json(const Annotation& annotation) {
+  constexpr std::size_t kCharactersMax = 120;
+  return {annotation.begin, annotation.end == kNever ? OrderedJson(nullptr) : OrderedJson(annotation.end), shortened(annotation.text, kCharactersMax)};
+}
+
+/// The operations that the timeline shows first: those of a figure, and all that the explanation is about.
+std::set<std::size_t> focus_of(const History& history, const Model& model, const Counterexample& counterexample) {
+  std::set<std::size_t> focus;
+  for (const OpId op : drawn_operations(history, model, counterexample, kListedOnPageMax).operations) focus.insert(index(op));
+  for (const OpId op : counterexample.shown) focus.insert(index(op));
+  return focus;
+}
 
 /// The models of the table by which a history like this is classified, those that were asked besides, and the asynchronous rows if one of them was.
 std::vector<const Model*> shown_models(const Judgement& judgement) {
@@ -60,6 +77,7 @@ class Page {
               {"models", models()},
               {"lattice", lattice()},
               {"violations", violations()},
+              {"annotations", annotations()},
               {"orders", orders()},
               {"failed", extras_.failed},
               {"account", extras_.account},
@@ -136,7 +154,7 @@ class Page {
       OrderedJson json{{"anomaly", name_of(counterexample)}, {"models", OrderedJson::array()}, {"implied", places(violation.implied)}, {"explanation", counterexample.explanation}};
       for (const Verdict* verdict : violation.verdicts) json["models"].push_back(place(verdict->model));
       json["operations"] = OrderedJson::array();
-      const Excerpt excerpt = excerpt_of(history_, *violation.verdicts.front()->model, counterexample, kShownOperationsMax);
+      const Excerpt excerpt = excerpt_of(history_, *violation.verdicts.front()->model, counterexample, kListedOnPageMax);
       for (const OpId op : excerpt.operations) json["operations"].push_back(index(op));
       if (excerpt.updates_left_out > 0) json["updatesLeftOut"] = excerpt.updates_left_out;
       json["cycle"] = OrderedJson::array();
@@ -146,8 +164,25 @@ class Page {
       json["minimal"] = counterexample.minimal, json["validated"] = counterexample.validated;
       if (!counterexample.degraded.empty()) json["degraded"] = counterexample.degraded;
       if (counterexample.cause) json["cause"] = *counterexample.cause;
+      json["title"] = violation_title(history_, *violation.headline, counterexample), json["headline"] = place(violation.headline);
+      json["focus"] = focus_of(history_, *violation.verdicts.front()->model, counterexample);
+      json["remarks"] = counterexample.remarks, json["proof"] = counterexample.proof;
+      if (counterexample.blamed != kNoOp) json["blamed"] = index(counterexample.blamed);
+      json["meanwhile"] = OrderedJson::array();
+      for (const NearbyAnnotation& nearby : annotations_near(history_, counterexample)) {
+        json["meanwhile"].push_back({{"phrase", nearby.phrase}, {"annotation", annotation_json(nearby.annotation)}});
+      }
       list.push_back(std::move(json));
     }
+    return list;
+  }
+
+  /// Null if there are too many.
+  [[nodiscard]] OrderedJson annotations() const {
+    const std::vector<Annotation> all = lasting_annotations(history_);
+    if (all.size() > kAnnotationsMax) return nullptr;
+    OrderedJson list = OrderedJson::array();
+    for (const Annotation& annotation : all) list.push_back(annotation_json(annotation));
     return list;
   }
 

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 
 #include "src/draw/measures.hpp"
 #include "src/text/words.hpp"
@@ -45,8 +46,11 @@ std::vector<draw::Shade> shades_of(const Trace& trace, const History& history) {
 std::vector<draw::Shade> shades_of(const std::optional<Trace>& trace, const History& history) {
   std::vector<draw::Shade> shades = draw::faults_of_annotations(history);
   if (!trace || !history.timed()) return shades;
-  const std::vector<draw::Shade> traced = shades_of(*trace, history);
-  shades.insert(shades.end(), traced.begin(), traced.end());
+  std::set<std::string> annotated;
+  for (const draw::Shade& shade : shades) annotated.insert(shade.name);
+  for (draw::Shade& shade : shades_of(*trace, history)) {  // `clio record` writes its faults into both files
+    if (!annotated.contains(shade.name.substr(0, shade.name.rfind(" from ")))) shades.push_back(std::move(shade));
+  }
   sort_by_begin(shades);
   return shades;
 }

@@ -187,7 +187,7 @@ class HistoryPage {
     let keep = null;
     if (core) {
       keep = new Uint8Array(history.size);
-      for (const op of this.violation.operations) keep[op] = 1;
+      for (const op of this.violation.focus) keep[op] = 1;
     }
     const found = matching(history, this.query);
     if (found && keep) for (let op = 0; op < keep.length; op++) keep[op] &= found[op];
@@ -195,8 +195,10 @@ class HistoryPage {
     this.found = found;
     const axis = history.timed ? this.axis || (core ? "order" : "time") : "time";
     const trace = this.withTrace && history.timed ? this.trace : null;
-    const focus = trace && core ? trace.about(this.violation.operations) : null;
-    const layout = new Layout(history, { lanes: this.lanes, axis, keep, events: focus ? trace.times(focus) : [] });
+    const focus = trace && core ? trace.about(this.violation.focus) : null;
+    const annotations = this.annotations(core, trace), marks = core ? annotations.flatMap(({ from, until }) => [from, until]).filter(isFinite) : [];
+    const layout = new Layout(history, { lanes: this.lanes, axis, keep, events: [...(focus ? trace.times(focus) : []), ...marks] });
+    this.timeline.annotate(annotations, Boolean(core));
     this.layout = layout;
     this.mark();
     this.timeline.show(layout, trace, focus);
@@ -211,9 +213,18 @@ class HistoryPage {
     this.element.dataset.scope = this.scope;
     this.element.dataset.shown = String(kept);
   }
+  /** Those near the violation, or all. The trace draws its own faults, so they are left out beside it. */
+  annotations(nearby, trace) {
+    const near = (violation) => violation.meanwhile.map((one) => one.annotation), base = Number(this.history.base);
+    const traced = new Set(trace ? trace.faults.map((fault) => faultName(fault)) : []);
+    return (nearby ? near(this.violation) : this.document.annotations ?? this.violations.flatMap(near))
+      .map(([from, until, text]) => ({ from: from - base, until: until === null ? Infinity : until - base, text: shown(text) }))
+      .filter(({ text }) => !traced.has(text));
+  }
   mark() {
     const { timeline, violation } = this;
-    timeline.marked = new Set(violation ? violation.operations : []);
+    timeline.blamed = violation?.blamed ?? -1;
+    timeline.marked = new Set(violation ? [...violation.operations, ...violation.focus] : []);
     timeline.edges = this.mode === "cycle" && violation ? violation.cycle : [];
     timeline.edge = this.mode === "cycle" && this.edge !== undefined ? this.edge : -1;
     timeline.points = this.mode === "witness" && this.replay ? { replay: this.replay, times: (this.times ??= this.replay.points()) } : null;
@@ -253,7 +264,7 @@ class HistoryPage {
   goOp(op, quietly) {
     if (this.layout.bar(op) < 0) {
       if (this.found && !this.found[op]) this.search.value = this.query = "";
-      if (this.scope === "core" && !this.violation.operations.includes(op)) this.scope = "whole";
+      if (this.scope === "core" && !this.violation.focus.includes(op)) this.scope = "whole";
       this.relayout();
     }
     this.timeline.chosen = { kind: "op", op };
@@ -328,10 +339,10 @@ class HistoryPage {
   }
   firstViolation() {
     let first = 0;
-    const earliest = (violation) => violation.operations.reduce((low, op) => Math.min(low, this.history.call[op]), Infinity);
+    const earliest = (violation) => violation.focus.reduce((low, op) => Math.min(low, this.history.call[op]), Infinity);
     this.violations.forEach((violation, i) => earliest(violation) < earliest(this.violations[first]) && (first = i));
     this.goEdge(first, 0);
-    this.timeline.revealAll(this.violations[first].operations);
+    this.timeline.revealAll(this.violations[first].focus);
   }
   pickModel(i) {
     const model = this.document.models[i];
@@ -501,9 +512,9 @@ function legend(page) {
   return h("div", { class: "legend" },
     swatch("write", kinds[0]), kinds[1] ? swatch("read", kinds[1]) : null,
     history.outcome.includes("u") ? swatch("open", "unknown: without end") : null, history.outcome.includes("f") ? swatch("failed", "failed") : null,
-    page.violations.length ? swatch("marked", "of the counterexample") : null, history.stale.size ? swatch("stale", "certainly stale") : null, history.final.size ? swatch("final", "marked final") : null,
+    page.violations.length ? swatch("marked", "of the counterexample") : null, page.violations.some((violation) => violation.blamed !== undefined) ? swatch("blamed", "most likely at fault") : null, history.stale.size ? swatch("stale", "certainly stale") : null, history.final.size ? swatch("final", "marked final") : null,
     [...used].map((relation) => h("span", {}, relationMark(relation), relation)),
-    page.trace ? [swatch("lost", "message lost"), swatch("late", "late"), swatch("fault", "fault"), swatch("leads", "leads")] : null);
+    page.trace ? [swatch("lost", "message lost"), swatch("late", "late"), swatch("fault", "fault"), swatch("leads", "leads")] : page.document.annotations?.length === 0 ? null : swatch("fault", "annotation"));
 }
 
 /** Keys, colours and paper, for the page that is open at the time. */

@@ -43,21 +43,32 @@ function relationText(history, edge) {
   return key ? [edge.relation, " on ", quoted(key)] : edge.relation;
 }
 
-/** One violation: its name, the sentence, the cycle edge by edge, what is to be said of the evidence. */
+/** One violation: its name, the sentence, the cause and what happened meanwhile; then the proof, the cycle edge by edge, and the evidence. */
 function violationCard(page, violation, number) {
   const { history } = page, document = history.document;
+  const others = [...violation.models, ...violation.implied].filter((model) => model !== violation.headline);
   const card = h("article", { class: "violation", "data-violation": number + 1 },
-    h("h3", {}, h("span", { class: "sign", "aria-hidden": "true" }, "✗ "), `${listOfModels(document, violation.models)} `, h("span", { class: "is" }, "violated: "), violation.anomaly),
-    violation.implied.length ? h("p", { class: "sub" }, `and with it ${listOfModels(document, violation.implied)}`) : null,
+    h("h3", {}, h("span", { class: "sign", "aria-hidden": "true" }, "✗ "), violation.title),
+    others.length ? h("p", { class: "sub" }, `It also breaks ${listOfModels(document, others)}.`) : null,
     h("p", { class: "explanation" }, quoted(shown(violation.explanation))),
+    violation.cause ? h("p", { class: "cause" }, h("strong", {}, "Cause: "), quoted(shown(violation.cause))) : null,
+    violation.meanwhile.length
+      ? h("p", { class: "meanwhile" }, h("strong", {}, "Meanwhile: "),
+          violation.meanwhile.map(({ phrase, annotation }, i) => [i ? "; " : "", h("bdi", { title: shown(annotation[2]) }, shown(phrase))]))
+      : null,
+    violation.remarks.map((remark) => h("p", { class: "sub remark" }, quoted(shown(remark)))),
+    violation.blamed === undefined ? null : h("p", { class: "blamed" }, "Most likely at fault: ", opLink(page, violation.blamed, quoted(history.full(violation.blamed))),
+      history.line[violation.blamed] ? ` (line ${history.line[violation.blamed]})` : null),
+    violation.proof
+      ? h("details", { class: "proof" }, h("summary", {}, "Proof"), violation.proof.split("\n").filter((step) => step.trim()).map((step) => h("p", {}, quoted(shown(step)))))
+      : null,
     violation.cycle.length
       ? h("ol", { class: "cycle" }, violation.cycle.map((edge, i) =>
           h("li", {}, h("button", { type: "button", class: "edge", "data-edge": i + 1, onclick: () => page.goEdge(number, i) },
             h("span", { class: "edge-line" }, quoted(history.full(edge.from), "op"), relationMark(edge.relation), quoted(history.full(edge.to), "op")),
             h("span", { class: "edge-relation" }, relationText(history, edge)),
             h("span", { class: "because" }, edge.because ? ["because ", quoted(shown(edge.because))] : null)))))
-      : h("p", { class: "sub" }, "No order is to blame: what was read cannot be explained by any."),
-    violation.cause ? h("p", { class: "cause" }, h("strong", {}, "Cause: "), quoted(shown(violation.cause))) : null,
+      : null,
     violation.degraded ? h("p", { class: "note" }, `degraded: ${violation.degraded}`) : null,
     h("p", { class: "sub" }, `${count(violation.operations.length, "operation")}: `,
       violation.operations.slice(0, 100).map((op, i) => [i ? ", " : "", opLink(page, op)]),

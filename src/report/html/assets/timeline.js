@@ -3,7 +3,7 @@
 // A frame costs what is visible: a binary search a row, then the bars from there. Bars narrower than two pixels are not drawn but counted, pixel by pixel, and a row of them is one strip; so a frame draws
 // for each row at most half as many bars as it has pixels, and a strip, however many operations there are. Bars that matter (of the counterexample, chosen) are drawn over the strips, never narrower than three pixels.
 
-const AXIS = 24, GUTTER_LEAST = 44, GUTTER_MOST = 150, FONT = 12;
+const AXIS = 24, GUTTER_LEAST = 44, GUTTER_MOST = 150, FONT = 12, ANNOTATION_ROWS = 4;
 
 /** A row of bars that are narrower than two pixels, as a strip of one pixel's height: the darker, the more of a pixel's time is taken and the more of that by changes. */
 class Crowd {
@@ -63,6 +63,9 @@ class Timeline {
     this.edges = [];         // of the cycle: { from, to, relation, because, number }
     this.edge = -1;
     this.marked = new Set(); // operations of the counterexample
+    this.blamed = -1;        // the one that is most likely at fault
+    this.annotations = [];   // { from, until, text, row }
+    this.annotationRows = 0;
     this.points = null;      // of the witness: { replay, times }
     this.drawn = { bars: 0, runs: 0, messages: 0 };
     this.draw = eachFrame(() => this.paint());
@@ -90,6 +93,17 @@ class Timeline {
     this.fit();
   }
 
+  /** Annotations stand in rows below the axis. Those `nearby` a violation get a row each, and are kept in view. */
+  annotate(annotations, nearby) {
+    const ends = [];
+    this.annotations = annotations.map((annotation) => {
+      const free = nearby ? -1 : ends.findIndex((end) => end <= annotation.from), row = free < 0 ? Math.min(ends.length, ANNOTATION_ROWS - 1) : free;
+      ends[row] = annotation.until;
+      return { ...annotation, row, nearby };
+    });
+    this.annotationRows = ends.length;
+  }
+
   // Geometry
 
   arrange() {
@@ -105,7 +119,7 @@ class Timeline {
     let gutter = GUTTER_LEAST;
     for (const lane of laneList.slice(0, 400)) gutter = Math.max(gutter, Math.min(GUTTER_MOST, this.context.measureText(lane.name).width + 20));
     // Lanes share the height with the nodes' lines, and grow as far as they have room; an arrow within a row needs room above the first.
-    const bow = this.edges.length && rows.length <= 12 ? 32 : 0;
+    const bow = (this.edges.length && rows.length <= 12 ? 32 : 0) + this.annotationRows * 14;
     this.faultRows = this.trace ? this.stackFaults() : 0;
     const strip = this.trace ? 18 + this.faultRows * 13 : 0;
     this.gap = laneList.length > 16 ? 2 : 6;
@@ -155,6 +169,7 @@ class Timeline {
         if (isFinite(message.arrived)) high = Math.max(high, this.layout.scale.to(message.arrived));
       }
     }
+    for (const { from, until, nearby } of this.annotations) if (nearby) low = Math.min(low, this.layout.scale.to(isFinite(until) ? until : from));
     const margin = (high - low) * 0.025;
     return { low: low - margin, high: high + margin };
   }
@@ -256,12 +271,14 @@ class Timeline {
     c.clip();
     const ticks = this.ticks();
     this.paintGrid(ticks);
+    this.paintAnnotations();
     if (this.trace) this.paintFaults();
     this.paintBars();
     if (this.trace) this.paintTrace();
     this.paintSources();
     this.paintPoints();
     this.paintCycle();
+    this.paintBlamed();
     this.paintChosen();
     c.restore();
     this.paintAxis(ticks);
@@ -537,6 +554,43 @@ class Timeline {
     c.beginPath();
     c.roundRect(box.x - 0.5, box.y - 0.5, box.w + 1, box.h + 1, 4);
     c.stroke();
+  }
+
+  /** A triangle that points at the operation. */
+  paintBlamed() {
+    const box = this.blamed < 0 ? null : this.box(this.blamed), c = this.context;
+    if (!box) return;
+    const x = box.x + Math.min(9, box.w / 2);
+    c.fillStyle = this.colours.violated;
+    c.beginPath();
+    c.moveTo(x - 6, box.y - 9);
+    c.lineTo(x + 6, box.y - 9);
+    c.lineTo(x, box.y - 1);
+    c.fill();
+  }
+
+  /** A band over the lanes for each. One whose end is not known gets no band, only its label. */
+  paintAnnotations() {
+    const c = this.context, { scale } = this.layout;
+    c.font = this.small.replace("11px", "10px");
+    c.textAlign = "left";
+    this.drawn.annotations = 0;
+    for (const { from, until, text, row, nearby } of this.annotations) {
+      const x0 = Math.max(this.gutter, this.x(scale.to(from))), x1 = isFinite(until) ? Math.min(this.width, this.x(scale.to(until))) : this.width;
+      if (x1 < this.gutter || x0 >= this.width) continue;
+      const y = AXIS + 2 + row * 14, width = Math.max(2, x1 - x0);
+      this.drawn.annotations++;
+      c.fillStyle = this.colours.fault;
+      c.globalAlpha = 0.06;
+      if (isFinite(until)) c.fillRect(x0, AXIS, width, this.height);
+      c.globalAlpha = isFinite(until) ? 0.28 : 0.08;
+      c.fillRect(x0, y, width, 12);
+      c.globalAlpha = 1;
+      c.fillRect(x0, y, 2, 12);
+      const room = (nearby ? this.width : x1) - x0 - 8;
+      c.fillStyle = this.colours.ink;
+      if (room > 24) c.fillText(ellipsis(c, isolated(text), room), x0 + 5, y + 6.5);
+    }
   }
 
   paintChosen() {

@@ -26,6 +26,10 @@ Timeline.prototype.stackFaults = function () {
   return Math.min(5, ends.length);
 };
 
+function faultName(fault) {
+  return fault.text.replace(/ (from \d+ to|at) \d+$/, "");
+}
+
 Timeline.prototype.paintFaults = function () {
   const c = this.context, to = this.layout.scale.to.bind(this.layout.scale);
   const strip = this.traceTop - this.scroll - this.faultRows * 13 - 4, bottom = this.nodeY(this.trace.nodes.length - 1) + this.nodeSpace / 2;
@@ -46,7 +50,7 @@ Timeline.prototype.paintFaults = function () {
     c.globalAlpha = 1;
     c.fillRect(x0, y, Math.min(2, x1 - x0), 12);
     this.faultBoxes.push({ i, x: x0, y, w: x1 - x0, h: bottom - y });
-    const words = ellipsis(c, fault.text.replace(/ from \d+ to \d+$/, ""), x1 - x0 - 8);
+    const words = ellipsis(c, faultName(fault), x1 - x0 - 8);
     c.fillStyle = this.colours.ink;
     if (words.length > 5) c.fillText(words, x0 + 5, y + 6.5);
   });

@@ -1,0 +1,203 @@
+// Which annotations a violation shows, and in which words.
+//
+// Jepsen records a fault as two steps of its nemesis, and only their names say that they belong together. The pairs here are those of
+// jepsen.nemesis and jepsen.nemesis.combined. A name may end in what it is about, as in start-partition or kill-pd. A step is paired only
+// if the history has its counterpart, so a user's "pause of n1" keeps its own end.
+//
+// Tested by tests/report/annotations_test.cpp.
+
+#include "src/judgement/annotations.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <limits>
+#include <map>
+#include <set>
+#include <tuple>
+
+#include "checker/explain/cause.hpp"
+#include "checker/explain/describe.hpp"
+#include "checker/explain/phrases.hpp"
+#include "checker/explain/words.hpp"
+#include "src/text/fitting.hpp"
+#include "src/text/joined.hpp"
+#include "src/text/words.hpp"
+
+namespace clio {
+namespace {
+
+using StepNames = std::set<std::string_view, std::less<>>;
+
+std::string_view step_name(const Annotation& annotation) { return std::string_view(annotation.text).substr(0, annotation.text.find(' ')); }
+
+/// The name of the step that undoes this one; empty if the history has none.
+std::string_view undoing_step(std::string_view name, const StepNames& names) {
+  const std::size_t dash = std::min(name.find('-'), name.size());
+  const std::string_view verb = name.substr(0, dash), about = name.substr(dash);
+  const auto step = [&](std::string_view other) {
+    const auto found = names.find(std::string(other).append(about));
+    return found == names.end() ? std::string_view() : *found;
+  };
+  const bool about_processes = about == "-node" || !step("kill").empty();  // then "start" ends a fault
+  if (verb == "kill" || (verb == "stop" && about_processes)) return step("restart").empty() ? step("start") : step("restart");
+  if (verb == "start" && !about_processes) return step("stop");
+  if (verb == "pause") return step("resume");
+  if (verb == "bump") return step("reset");
+  return {};
+}
+
+/// Chooses and words the annotations near the operations of one story.
+class NearbySearch {
+ public:
+  NearbySearch(const History& history, const Counterexample& counterexample) : history_(history), operations_(counterexample.shown) {
+    constexpr std::size_t kOperationsMax = 16;
+    if (operations_.empty()) operations_ = counterexample.operations;
+    std::stable_sort(operations_.begin(), operations_.end(), [&](OpId a, OpId b) { return history.call(a) > history.call(b); });
+    std::stable_partition(operations_.begin(), operations_.end(), [&](OpId op) { return op == counterexample.blamed; });
+    operations_.resize(std::min(operations_.size(), kOperationsMax));
+    for (const OpId op : operations_) {
+      first_ = std::min(first_, history.call(op));
+      last_ = std::max(last_, end_of(op));
+      if (history.node(op) != kNoNode) replicas_.insert(whole_text(history.node_name(history.node(op))));
+    }
+  }
+
+  [[nodiscard]] std::vector<NearbyAnnotation> find() const {
+    constexpr std::size_t kNearbyMax = 3, kColumnsMax = 140;
+    const std::vector<Annotation> all = lasting_annotations(history_);
+    const WideSum earliest = first_ - shortly();
+    std::vector<std::tuple<int, WideSum, std::size_t>> ranked;
+    for (std::size_t i = 0; i < all.size() && all[i].begin <= last_; ++i) {
+      if (all[i].end < earliest) continue;
+      WideSum nearest = distance(all[i], operations_.front());
+      for (const OpId op : operations_) nearest = std::min(nearest, distance(all[i], op));
+      ranked.emplace_back(rank_by_replica(all[i]), nearest, all.size() - i);  // of equal ones, the later
+    }
+    std::sort(ranked.begin(), ranked.end());
+    std::vector<NearbyAnnotation> nearby;
+    std::size_t used = 0;
+    for (const auto& rank : ranked) {
+      const Annotation& annotation = all[all.size() - std::get<2>(rank)];
+      const auto repeats = [&](const NearbyAnnotation& one) {
+        return one.annotation.text == annotation.text && one.annotation.node == annotation.node;
+      };
+      if (std::any_of(nearby.begin(), nearby.end(), repeats)) continue;
+      std::string phrase = what(annotation) + ", " + when(annotation);
+      used += columns(phrase) + 2;
+      if (nearby.size() == kNearbyMax || (!nearby.empty() && used > kColumnsMax)) break;
+      nearby.push_back({annotation, std::move(phrase)});
+    }
+    return nearby;
+  }
+
+ private:
+  /// An operation that timed out counts at its call.
+  [[nodiscard]] Time end_of(OpId op) const { return history_.response(op) == kNever ? history_.call(op) : history_.response(op); }
+
+  /// How long before the story a fault may have ended: as long as the story takes, or a twentieth of the history, but at most 10 s.
+  [[nodiscard]] WideSum shortly() const {
+    Time begin = first_, end = last_;
+    for (std::size_t i = 0; i < history_.size(); ++i) {
+      begin = std::min(begin, history_.call(id_at<OpId>(i)));
+      end = std::max(end, history_.call(id_at<OpId>(i)));
+    }
+    const WideSum span = std::max(WideSum{last_} - first_, (WideSum{end} - begin) / 20);
+    const std::optional<int> exponent = history_.header().time_unit.exponent;
+    return exponent ? std::min(span, static_cast<WideSum>(std::min(1e18, std::pow(10.0, 1 - *exponent)))) : span;
+  }
+
+  /// 0 if they overlap. Without an end, only the begin of an annotation is certain.
+  [[nodiscard]] WideSum distance(const Annotation& annotation, OpId op) const {
+    const Time end = annotation.end == kNever ? annotation.begin : annotation.end;
+    return std::max({WideSum{0}, WideSum{annotation.begin} - end_of(op), WideSum{history_.call(op)} - end});
+  }
+
+  /// 0 if it names a replica of the story, 2 if it is about another replica, else 1.
+  [[nodiscard]] int rank_by_replica(const Annotation& annotation) const {
+    if (replicas_.empty()) return 1;
+    if (!annotation.node.is_null() && replicas_.contains(whole_text(annotation.node))) return 0;
+    if (std::any_of(replicas_.begin(), replicas_.end(), [&](const std::string& name) { return mentions(annotation.text, name); })) return 0;
+    return annotation.node.is_null() ? 1 : 2;
+  }
+
+  [[nodiscard]] static std::string what(const Annotation& annotation) {
+    constexpr std::size_t kTextColumns = 48, kNodeColumns = 20;
+    std::string text = annotation.text.empty() ? "an annotation" : clipped(printable(annotation.text), kTextColumns);
+    if (annotation.text == "start") text.insert(0, "nemesis ");  // the word alone would say nothing
+    if (annotation.node.is_null()) return text;
+    const std::string node = clipped(printable(whole_text(annotation.node)), kNodeColumns);
+    return mentions(text, node) ? text : text + " at " + node;
+  }
+
+  /// "the read", with its line if the story has another read.
+  [[nodiscard]] std::string named(OpId op) const {
+    const std::string noun = noun_of(history_, op);
+    const bool alone = std::none_of(operations_.begin(), operations_.end(), [&](OpId other) {
+      return history_.transaction(other) != history_.transaction(op) && noun_of(history_, other) == noun;
+    });
+    if (alone) return "the " + noun;
+    const std::string place = Words(history_, operations_).place(op);
+    return place.empty() ? printable(describe(history_, history_.process(op))) + "'s " + noun : "the " + noun + place;
+  }
+
+  [[nodiscard]] std::string when(const Annotation& annotation) const {
+    const OpId op = *std::min_element(operations_.begin(), operations_.end(),
+                                      [&](OpId a, OpId b) { return distance(annotation, a) < distance(annotation, b); });
+    if (distance(annotation, op) == 0) return "during " + named(op);
+    const auto gap = [&](Time from, Time to) {
+      const std::optional<int> exponent = history_.header().time_unit.exponent;
+      return exponent && history_.header().order_for_times.empty() ? rounded_duration(from, to, *exponent) + " " : std::string();
+    };
+    const bool lasts = annotation.end != kNever && annotation.end != annotation.begin;
+    if (annotation.begin > end_of(op)) return (lasts ? "began " : "") + gap(end_of(op), annotation.begin) + "after " + named(op);
+    return (lasts ? "ended " : "") + gap(lasts ? annotation.end : annotation.begin, history_.call(op)) + "before " + named(op);
+  }
+
+  const History& history_;
+  std::vector<OpId> operations_;  // the blamed one first, then the latest
+  std::set<std::string> replicas_;
+  Time first_ = kNever, last_ = std::numeric_limits<Time>::min();
+};
+
+}  // namespace
+
+std::vector<Annotation> lasting_annotations(const History& history) {
+  if (!history.timed()) return {};
+  std::vector<const Annotation*> steps;
+  StepNames names;
+  for (const Annotation& annotation : history.annotations()) {
+    steps.push_back(&annotation);
+    names.insert(step_name(annotation));
+  }
+  std::stable_sort(steps.begin(), steps.end(), [](const Annotation* a, const Annotation* b) { return a->begin < b->begin; });
+  std::vector<Annotation> faults;
+  std::map<std::string_view, std::multimap<std::string, std::size_t>> open;  // by the step that undoes them, then by node
+  for (const Annotation* step : steps) {
+    if (const auto waiting = open.find(step_name(*step)); waiting != open.end()) {
+      auto& of_node = waiting->second;
+      const auto [begin, end] =
+          step->node.is_null() ? std::pair(of_node.begin(), of_node.end()) : of_node.equal_range(step->node.to_json());
+      for (auto fault = begin; fault != end; ++fault) faults[fault->second].end = step->end == kNever ? step->begin : step->end;
+      const bool undoes = begin != end;
+      of_node.erase(begin, end);
+      if (undoes || step->node.is_null()) continue;
+    }
+    faults.push_back(*step);
+    if (const std::string_view undoing = undoing_step(step_name(*step), names); !undoing.empty()) {
+      faults.back().end = kNever;
+      open[undoing].emplace(step->node.to_json(), faults.size() - 1);
+    }
+  }
+  return faults;
+}
+
+std::vector<NearbyAnnotation> annotations_near(const History& history, const Counterexample& counterexample) {
+  if (!history.timed() || history.annotations().empty() || (counterexample.shown.empty() && counterexample.operations.empty())) return {};
+  return NearbySearch(history, counterexample).find();
+}
+
+std::string meanwhile_text(const History& history, const Counterexample& counterexample) {
+  return joined(annotations_near(history, counterexample), "; ", [](const NearbyAnnotation& one) { return one.phrase; });
+}
+
+}  // namespace clio
