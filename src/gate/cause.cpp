@@ -21,6 +21,8 @@
 #include <map>
 #include <optional>
 
+#include "checker/explain/describe.hpp"
+#include "checker/explain/phrases.hpp"
 #include "checker/history/history.hpp"
 #include "src/text/words.hpp"
 
@@ -114,8 +116,6 @@ class CauseSearch {
     return std::any_of(run_.trace.begin(), run_.trace.end(), [&](const TraceEvent& event) { return event.what == What::stopped && event.node == node && event.at >= from && event.at <= until; });
   }
 
-  [[nodiscard]] std::string op_text(const Traced& traced) const { return "op " + std::to_string(traced.id) + " (" + traced.what + ")"; }
-
   void chain(Time time, const std::string& text) { events_.emplace(time, text); }
 
   /// The pair, the message between them, and what happened meanwhile.
@@ -128,19 +128,12 @@ class CauseSearch {
     chain(acknowledged.at, store::node_name(from) + " acknowledges op " + std::to_string(late_write_->id) + " to its client");
     chain(reader_->invoked->at, "session " + std::to_string(store::index(reader_->token.session)) + " asks: " + reader_->what + " (op " + std::to_string(reader_->id) + ")");
     chain(answered.at, store::node_name(there) + " answers op " + std::to_string(reader_->id) + ": " + answered.text);
-    std::string sentence = store::node_name(from) + " acknowledged " + op_text(*late_write_) + " at " + at(acknowledged.at);
     if (from != there) follow_message(from, there, arrived, answered.at);
-    if (arrived != nullptr && arrived->at > answered.at) {
-      chain(arrived->at, store::node_name(there) + " applies op " + std::to_string(late_write_->id));
-      sentence += " before " + store::node_name(there) + " applied it at " + at(arrived->at);
-    } else if (arrived != nullptr) {
-      chain(arrived->at, store::node_name(there) + " applies op " + std::to_string(late_write_->id));
-      sentence += ", " + store::node_name(there) + " applied it at " + at(arrived->at) + " and no longer held it after its crash";
-    } else {
-      sentence += ", and " + store::node_name(there) + " never applied it";
-    }
-    sentence += "; " + op_text(*reader_) + " was answered by " + store::node_name(there) + " at " + at(answered.at) + " without it.";
-    cause_.sentence = sentence;
+    const std::string replica = store::node_name(there), write = "the write of " + describe(history_.value_at(history_.value(id_at<OpId>(late_write_->id))));
+    if (arrived != nullptr) chain(arrived->at, replica + " applies op " + std::to_string(late_write_->id));
+    if (arrived == nullptr) cause_.sentence = replica + " never applied " + write + ".";
+    else if (arrived->at > answered.at) cause_.sentence = replica + " applied " + write + " only " + rounded_duration(answered.at, arrived->at, -6) + " after it had answered.";
+    else cause_.sentence = replica + " had applied " + write + ", but lost it in a crash.";
     meanwhile(late_write_->invoked->at, std::max(answered.at, arrived == nullptr ? 0 : arrived->at));
   }
 
@@ -228,7 +221,7 @@ class CauseSearch {
       sound.options.mutant.clear();
       of_the_mutant = confirmed("without " + std::string(mutant->name), sound);
     }
-    if (const std::optional<RunConfig> changed = of_the_mutant ? std::nullopt : synchronous()) cause_.asynchronous = confirmed("with writes acknowledged only when all replicas hold them", *changed);
+    if (const std::optional<RunConfig> changed = of_the_mutant ? std::nullopt : synchronous()) cause_.asynchronous = confirmed("with synchronous replication", *changed);
     RunConfig changed = config_;
     changed.trace = false;
     if (!suspects_.empty()) {
@@ -241,7 +234,7 @@ class CauseSearch {
     const bool other = config_.reads != store::Reads::primary && std::find(offered.begin(), offered.end(), store::Reads::primary) != offered.end();
     if (reader_ != nullptr && other && run_.operations[reader_->id].command.operation == store::Operation::read) {
       changed.replay.at_primary = {reader_->id};
-      (void)confirmed("with op " + std::to_string(reader_->id) + " asked at the primary", changed);
+      (void)confirmed("with the read asked at the primary", changed);
     }
   }
 
@@ -254,7 +247,7 @@ class CauseSearch {
     if (cause_.asynchronous) cause_.sentence = "Asynchronous replication: " + (cause_.sentence.empty() ? "writes are acknowledged before other replicas hold them." : cause_.sentence);
     if (!needed.empty()) {
       if (!cause_.sentence.empty()) cause_.sentence += ' ';
-      cause_.sentence += "Under the same seed, " + std::string(model_.id) + " is not violated " + listed(needed, "nor") + ".";
+      cause_.sentence += "The same seed passes " + listed(needed, "or") + ".";
     }
   }
 

@@ -16,6 +16,7 @@
 #include <sstream>
 
 #include "adapters/formats/native/native.hpp"
+#include "checker/history/parts.hpp"
 #include "src/gate/kept_secret.hpp"
 #include "src/record/settings.hpp"
 #include "src/report/commit.hpp"
@@ -69,7 +70,23 @@ Json judged(const Run& run) {
   return json;
 }
 
+std::string kept_text(const History& history) {
+  std::ostringstream text;
+  WriteOptions lossy;
+  lossy.lossy = true;
+  (void)write_native(history, text, lossy);
+  return std::move(text).str();
+}
+
 }  // namespace
+
+History as_kept(const History& history) {
+  ReadOptions options;
+  options.object = history.header().user;
+  Result<Loaded, std::vector<InputError>> loaded = load_bytes("history.jsonl", kept_text(history), options);
+  if (loaded && loaded->history.size() == history.size()) return std::move(loaded->history);
+  return sub_history(history, all_operations(history)).history;
+}
 
 std::string folder_name(std::string_view name) {
   constexpr std::size_t kLongest = 80;
@@ -144,13 +161,7 @@ void Evidence::keep_beginning(const std::string& run_folder, const Case& one, st
 }
 
 void Evidence::keep(const std::string& run_folder, const Case& one, const Run& run) {
-  if (run.history) {
-    std::ostringstream history;
-    WriteOptions lossy;
-    lossy.lossy = true;
-    (void)write_native(*run.history, history, lossy);
-    write(run_folder + "/history.jsonl", history.view());
-  }
+  if (run.history) write(run_folder + "/history.jsonl", kept_text(*run.history));
   if (run.store_run && !run.store_run->trace.empty()) write(run_folder + "/trace.jsonl", store::json_lines(run.store_run->trace));
   Json meta{{"schema", kJsonSchema}, {"program", version_and_commit()}};
   meta.update(what_is_run(one, run.seed));

@@ -61,6 +61,9 @@ class UnwritableEvidence : public std::runtime_error {
   using std::runtime_error::runtime_error;
 };
 
+/// The history as `clio check` reads it from the file that the gate keeps, so that explanations point to the lines of that file.
+[[nodiscard]] History as_kept(const History& history);
+
 /// A name as a folder's: letters, digits, '.', '-', '_'; other characters become '-', long ones are cut and told apart by a hash.
 [[nodiscard]] std::string folder_name(std::string_view name);
 

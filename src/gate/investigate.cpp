@@ -21,12 +21,15 @@
 #include "checker/history/parts.hpp"
 #include "checker/history/user_object.hpp"
 #include "checker/support/assert.hpp"
+#include "src/draw/sketch.hpp"
 #include "src/gate/cause.hpp"
 #include "src/gate/check_line.hpp"
 #include "src/gate/external.hpp"
 #include "src/gate/run_page.hpp"
 #include "src/gate/shrink.hpp"
+#include "src/judgement/annotations.hpp"
 #include "src/judgement/judgement.hpp"
+#include "src/judgement/violations.hpp"
 #include "src/record/history_of_run.hpp"
 #include "src/record/scenario.hpp"
 #include "src/record/settings.hpp"
@@ -123,7 +126,7 @@ class Investigation {
     small_run_ = store::simulate(*small_);
     Header header = header_of(*small_);
     header.about = "clio record --scenario smallest.json";
-    small_history_ = with_bound(history_of(*small_run_, *small_, header), case_);
+    small_history_ = as_kept(with_bound(history_of(*small_run_, *small_, header), case_));
     Scenario scenario{.name = case_.name() + ", seed " + std::to_string(run_.seed), .about = "The smallest run that fails like it: " + small_what() + ".", .config = *small_, .expect = {}};
     if (about_ != nullptr) scenario.expect.emplace_back(about_->id, false);
     scenario.staleness = case_.expect.staleness;
@@ -141,9 +144,19 @@ class Investigation {
   [[nodiscard]] std::string small_what() const { return about_ == nullptr ? failure_.what : std::string(about_->id) + " is violated"; }
 
   /// The history that the core is taken from.
-  [[nodiscard]] const History& history() const { return small_history_ ? *small_history_ : *run_.history; }
+  [[nodiscard]] const History& history() const { return small_history_ ? *small_history_ : *whole_history_; }
+
+  [[nodiscard]] std::vector<std::uint64_t> lines_of(const std::vector<OpId>& operations) const {
+    std::vector<std::uint64_t> lines;
+    for (const OpId op : operations) {
+      if (history().line(op) == 0) return {};
+      lines.push_back(history().line(op));
+    }
+    return lines;
+  }
 
   void find_core() {
+    if (!small_history_) whole_history_ = as_kept(*run_.history);
     const Verdict verdict = check(history(), *about_, check_options(config_, true));
     if (!verdict.counterexample) return;
     const Counterexample& counterexample = *verdict.counterexample;
@@ -155,9 +168,15 @@ class Investigation {
       const Value key = history().key_name(history().key(op));
       keys.insert(key.as_string() != nullptr ? *key.as_string() : json_of(key).dump());
     }
-    if (small_history_) {
-      for (const std::uint64_t operation : failure_.operations) failure_.lines.push_back(operation + 2);  // behind the header, 1-based
-    }
+    failure_.lines = lines_of(counterexample.operations);
+    failure_.shown_lines = lines_of(counterexample.shown);
+    failure_.shown_lines.erase(std::unique(failure_.shown_lines.begin(), failure_.shown_lines.end()), failure_.shown_lines.end());
+    failure_.title = violation_title(history(), *about_, counterexample);
+    const std::vector<OpId>& shown = counterexample.shown.empty() ? counterexample.operations : counterexample.shown;
+    if (shown.size() <= kDrawnOperationsMax) failure_.picture = draw::sketch_of(history(), counterexample, shown, {.width = 94, .lines_max = 8});
+    failure_.recorded_cause = counterexample.cause.value_or("");
+    failure_.meanwhile = meanwhile_text(history(), counterexample);
+    failure_.remarks = counterexample.remarks;
     failure_.key = joined(keys, ", ");
     core_ = counterexample.operations;
     failure_.core = draw_lecture(sub_history(history(), core_).history);
@@ -211,7 +230,7 @@ class Investigation {
   std::vector<OpId> core_;
   std::optional<store::RunConfig> small_;
   std::optional<store::RunResult> small_run_;
-  std::optional<History> small_history_;
+  std::optional<History> small_history_, whole_history_;  // as their files have them
 };
 
 }  // namespace
@@ -232,7 +251,7 @@ void write_account(const Case& one, const Run& run, const Config& config, const 
   Question question;
   question.models = models;
   question.options = check_options(config, true);
-  evidence.write(run_folder + "/result.json", judgement_json(judge("history.jsonl", *run.history, question)) + "\n");
+  evidence.write(run_folder + "/result.json", judgement_json(judge("history.jsonl", as_kept(*run.history), question)) + "\n");
 }
 
 Failure investigate(const Case& one, const Run& run, const Config& config, const std::string& program, Evidence& evidence, const std::string& run_folder, const std::atomic<int>* stop) {

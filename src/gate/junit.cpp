@@ -12,14 +12,14 @@ namespace {
 
 std::string failure_message(const GateResult& result, const Failure& failure) {
   std::string text = "seed " + std::to_string(failure.seed) + ": " +
-                     (failure.what.empty() ? std::string(meaning_of(failure.grade)) : failure.what) + "\n";
+                     (failure.what.empty() ? std::string(meaning_of(failure.grade)) : headline_text(failure)) + "\n";
   if (!failure.output.empty()) text += "it said:\n" + indented(failure.output, "  ") + "\n";
   if (!failure.explanation.empty()) text += failure.explanation + "\n";
-  if (const std::string cause = cause_text(failure); !cause.empty()) text += cause + "\n";
-  for (std::size_t i = 0; i < failure.chain.size(); ++i) text += "  " + std::to_string(i + 1) + ". " + failure.chain[i] + "\n";
+  for (const std::string& cause : cause_paragraphs(failure)) text += cause + "\n";
+  if (!picture_text(failure).empty()) text += "\n" + indented(picture_text(failure), "  ") + "\n\n";
+  text += place_text(result, failure) + "\n";
   if (const std::string shrunk = shrinking_text(failure); !shrunk.empty()) text += shrunk + "\n";
-  text += violation_text(result, failure) + "\n";
-  if (!failure.core.empty()) text += "\n" + indented(failure.core, "  ") + "\n\n";
+  for (std::size_t i = 0; i < failure.chain.size(); ++i) text += "  " + std::to_string(i + 1) + ". " + failure.chain[i] + "\n";
   if (!failure.command.empty()) text += "replay: " + failure.command + "\n";
   return text;
 }

@@ -109,15 +109,18 @@ std::string failure_section(const GateResult& result, const CaseResult& one, con
   std::string text = "\n### " + std::string(emoji(exit_status_of(failure.grade))) + " " + escaped(one.name) + ", seed " +
                      std::to_string(failure.seed) + ": " + std::string(name_of(failure.grade)) + "\n";
   // A word of ours stands before each sentence: none begins a line, where it could be a heading or a list.
-  if (!failure.what.empty()) text += paragraph("What: " + escaped(failure.what));
+  if (!failure.what.empty()) text += paragraph("What: " + escaped(headline_text(failure)));
   if (!failure.output.empty()) text += "\nIt said:\n\n" + fenced(failure.output, "text");
   if (!failure.explanation.empty()) text += paragraph("Why: " + escaped(failure.explanation));
-  if (const std::string cause = cause_text(failure); !cause.empty()) text += paragraph(escaped("C" + cause.substr(1)));
+  for (std::string cause : cause_paragraphs(failure)) {
+    cause.front() = static_cast<char>(cause.front() - 'a' + 'A');
+    text += paragraph(escaped(cause));
+  }
+  if (!picture_text(failure).empty()) text += "\n" + fenced(picture_text(failure), "text");
+  text += paragraph("**" + escaped(place_text(result, failure)) + "**");
+  if (const std::string shrunk = shrinking_text(failure); !shrunk.empty()) text += paragraph("Run: " + escaped(shrunk));
   if (!failure.chain.empty()) text += "\n";
   for (std::size_t i = 0; i < failure.chain.size(); ++i) text += std::to_string(i + 1) + ". " + item(failure.chain[i]) + "\n";
-  if (const std::string shrunk = shrinking_text(failure); !shrunk.empty()) text += paragraph("Run: " + escaped(shrunk));
-  text += paragraph("**" + escaped(violation_text(result, failure)) + "**");
-  if (!failure.core.empty()) text += "\n" + fenced(failure.core, "text");
   if (!failure.command.empty()) text += "\n" + fenced(failure.command, "sh");
   return text;
 }

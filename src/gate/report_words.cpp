@@ -6,6 +6,8 @@
 
 #include <algorithm>
 
+#include "adapters/text/utf8.hpp"
+#include "src/text/joined.hpp"
 #include "src/text/words.hpp"
 
 namespace clio::gate {
@@ -178,9 +180,37 @@ std::string shrinking_text(const Failure& failure) {
   return text;
 }
 
-std::string cause_text(const Failure& failure) {
-  if (failure.cause.empty()) return {};
-  return "cause: " + failure.cause + (failure.asynchronous ? " [asynchronous replication is to blame: confirmed by replay]" : "");
+std::string headline_text(const Failure& failure) {
+  if (failure.explanation.empty() || failure.model == nullptr) return failure.what;
+  const std::string violated = std::string(failure.model->id) + " is violated";
+  const std::string title = !failure.title.empty() ? failure.title : violated + (failure.anomaly.empty() ? "" : ": " + failure.anomaly);
+  if (failure.what.empty() || failure.what == violated) return title;
+  for (const std::string_view others : {", and so is ", ", and so are "}) {
+    const std::string begin = violated + std::string(others);
+    if (failure.what.starts_with(begin)) return title + ", which also breaks " + failure.what.substr(begin.size());
+  }
+  return failure.what + "; " + title;
+}
+
+std::vector<std::string> cause_paragraphs(const Failure& failure) {
+  std::vector<std::string> all;
+  if (!failure.recorded_cause.empty()) all.push_back("cause: " + failure.recorded_cause);
+  if (!failure.meanwhile.empty()) all.push_back("meanwhile: " + failure.meanwhile);
+  if (!failure.remarks.empty()) all.push_back("note: " + joined(failure.remarks, " "));
+  if (failure.cause.empty()) return all;
+  const bool unsaid = failure.asynchronous && !failure.cause.starts_with("Asynchronous replication");
+  all.push_back("simulator: " + failure.cause + (unsaid ? " [asynchronous replication is to blame: confirmed by replay]" : ""));
+  return all;
+}
+
+const std::string& picture_text(const Failure& failure) { return failure.title.empty() ? failure.core : failure.picture; }
+
+std::string place_text(const GateResult& result, const Failure& failure) {
+  if (failure.explanation.empty() || failure.model == nullptr) return violation_text(result, failure);
+  const std::vector<std::uint64_t>& lines = failure.shown_lines.empty() ? failure.lines : failure.shown_lines;
+  std::string text = lines.empty() ? numbered("operation", failure.operations) : numbered("line", lines);
+  if (!failure.key.empty()) text.insert(0, (failure.key.find(',') == std::string::npos ? "key " : "keys ") + shortened(failure.key, 40) + ", ");
+  return failure.folder.empty() ? text : text + " of " + folder_of(result, failure) + "/" + failure.history;
 }
 
 }  // namespace clio::gate

@@ -44,7 +44,14 @@ namespace clio::gate {
 [[nodiscard]] std::string violation_text(const GateResult& result, const Failure& failure);
 /// "shrunk from 200 operations and 5 faults to 3 and 1", with why it may not be the smallest; empty: nothing was shrunk.
 [[nodiscard]] std::string shrinking_text(const Failure& failure);
-/// "cause: ..." and whether asynchronous replication is to blame; empty: not known.
-[[nodiscard]] std::string cause_text(const Failure& failure);
+/// What went wrong in one line: "linearizable is violated: stale read".
+[[nodiscard]] std::string headline_text(const Failure& failure);
+/// What follows the explanation, a paragraph each: the cause, the annotations and the remarks in the words of `clio check`, then what the
+/// simulator adds. Each begins with a label in lower case.
+[[nodiscard]] std::vector<std::string> cause_paragraphs(const Failure& failure);
+/// The operations that the explanation is about, drawn. Results of older versions have only their core.
+[[nodiscard]] const std::string& picture_text(const Failure& failure);
+/// Where to look: "key x, lines 3 and 6 of runs/17/history.jsonl". Without an explanation it is violation_text().
+[[nodiscard]] std::string place_text(const GateResult& result, const Failure& failure);
 
 }  // namespace clio::gate

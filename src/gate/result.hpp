@@ -45,12 +45,18 @@ struct Failure {
   std::string history = "history.jsonl";    ///< the file there that `operations` and `lines` are of: the run's own history, or the shrunk run's
   const Model* model = nullptr;             ///< of a violation: the weakest violated one, which `core` violates
   std::string anomaly;                      ///< its usual name
+  std::string title;                        ///< the headline of `clio check`: "linearizable is violated: stale read"; empty in older results
   std::string key;                          ///< the core's keys, separated by commas
   std::vector<std::uint64_t> operations;    ///< the core's operations by their ids in the folder's `history`
   std::vector<std::uint64_t> lines;         ///< their lines in that file, one for each operation; empty: not known
-  std::string explanation;                  ///< "A before B, because ...; but B before A, because ...: a contradiction"
+  std::string explanation;                  ///< what went wrong, in a sentence or two
   std::string core;                         ///< the minimal history, in lecture notation
-  std::string cause;                        ///< how replication led to it, in one sentence, confirmed by replay; empty: not known
+  std::string picture;                      ///< the few operations that `explanation` is about, drawn; empty if they do not fit
+  std::vector<std::uint64_t> shown_lines;   ///< the lines of these operations in `history`
+  std::string recorded_cause;               ///< the cause that `clio check` finds in `history`; empty: none
+  std::string meanwhile;                    ///< the annotations near the violation, as `clio check` words them; empty: none
+  std::vector<std::string> remarks;         ///< as in Counterexample
+  std::string cause;                        ///< what the trace and the replays of a simulated run add; empty: not known
   std::vector<std::string> chain;           ///< the events that led to it, in order
   bool asynchronous = false;                ///< asynchronous replication is to blame: the replay with synchronous acknowledgement does not violate
   std::string command;                      ///< replays it exactly

@@ -60,6 +60,12 @@ Json failure_json(const Failure& failure) {
                {"faults_before", failure.faults_before},
                {"faults_after", failure.faults_after},
                {"shrinking", failure.shrinking}});
+  if (!failure.title.empty()) json["title"] = failure.title;
+  if (!failure.picture.empty()) json["picture"] = failure.picture;
+  if (!failure.shown_lines.empty()) json["shown_lines"] = failure.shown_lines;
+  if (!failure.recorded_cause.empty()) json["recorded_cause"] = failure.recorded_cause;
+  if (!failure.meanwhile.empty()) json["meanwhile"] = failure.meanwhile;
+  if (!failure.remarks.empty()) json["remarks"] = failure.remarks;
   return json;
 }
 
@@ -208,6 +214,12 @@ Failure read_failure(const Json& json, const std::string& where) {
   failure.lines = members.numbers("lines");
   failure.explanation = members.words("explanation");
   failure.core = members.words("core");
+  if (members.find("title") != nullptr) failure.title = members.words("title");
+  if (members.find("picture") != nullptr) failure.picture = members.words("picture");
+  if (members.find("shown_lines") != nullptr) failure.shown_lines = members.numbers("shown_lines");
+  if (members.find("recorded_cause") != nullptr) failure.recorded_cause = members.words("recorded_cause");
+  if (members.find("meanwhile") != nullptr) failure.meanwhile = members.words("meanwhile");
+  if (members.find("remarks") != nullptr) failure.remarks = members.list("remarks");
   failure.cause = members.words("cause");
   failure.chain = members.list("chain");
   failure.asynchronous = members.yes("asynchronous");

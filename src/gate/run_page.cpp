@@ -64,7 +64,8 @@ void write_page(const Case& one, const Run& run, const Config& config, Evidence&
   } else if (const std::string beside = trace_beside((evidence.folder() / run_folder / "history.jsonl").string()); !beside.empty()) {
     add_trace(extras, trace_file(beside, *run.history));
   }
-  const Judgement judgement = classified("history.jsonl", *run.history, one, config);
+  const History kept = as_kept(*run.history);
+  const Judgement judgement = classified("history.jsonl", kept, one, config);
   extras.figures = figures_of(judgement, extras.trace);
   report.add(judgement, extras);
   report.finish();

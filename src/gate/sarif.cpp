@@ -184,16 +184,18 @@ class Report {
     const bool modelled = failure.grade == Grade::violated && failure.model != nullptr;
     const std::string rule = modelled ? "violated/" + std::string(failure.model->id) : std::string(name_of(failure.grade));
     std::string text = one.name + ", seed " + std::to_string(failure.seed) + ": " + violation_text(gate_, failure) + ".";
-    for (const std::string& part : {failure.what, failure.explanation, cause_text(failure)}) {
-      if (!part.empty()) text += "\n" + part;
-    }
-    for (std::size_t i = 0; i < failure.chain.size(); ++i) text += "\n  " + std::to_string(i + 1) + ". " + failure.chain[i];
-    if (!failure.core.empty()) text += "\n\n" + indented(failure.core, "  ") + "\n";
+    const bool repeats = modelled && failure.what == std::string(failure.model->id) + " is violated";
+    if (!failure.what.empty() && !repeats) text += "\n" + failure.what;
+    if (!failure.explanation.empty()) text += "\n" + failure.explanation;
+    for (const std::string& cause : cause_paragraphs(failure)) text += "\n" + cause;
+    if (!picture_text(failure).empty()) text += "\n\n" + indented(picture_text(failure), "  ") + "\n";
     if (!failure.command.empty()) text += "\nreplay: " + failure.command;
     Json& result = add(rule, text, one.line, one.name + ": " + rule);
     if (!failure.folder.empty()) result["relatedLocations"] = history(failure);
     result["properties"] = {{"case", one.name},     {"seed", failure.seed},   {"replay", failure.command},
                             {"core", failure.core}, {"cause", failure.cause}, {"chain", failure.chain}};
+    if (!failure.recorded_cause.empty()) result["properties"]["recorded_cause"] = failure.recorded_cause;
+    if (!failure.meanwhile.empty()) result["properties"]["meanwhile"] = failure.meanwhile;
   }
 
   static Json history(const Failure& failure) {

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "src/gate/report_words.hpp"
+#include "src/report/violation_text.hpp"
 #include "src/text/words.hpp"
 
 namespace clio::gate {
@@ -90,16 +91,18 @@ std::string failure_text(const GateResult& result, const CaseResult& one, const 
       "\n" + mark(exit_status_of(failure.grade), palette) +
       palette.bad(" " + printable(one.name) + ", seed " + std::to_string(failure.seed) + ": " + std::string(name_of(failure.grade))) +
       "\n";
-  text += paragraph(failure.what);
+  const std::string above = paragraph(headline_text(failure));
+  text += palette.strong(above);
   if (!failure.output.empty()) text += indent + "it said:\n" + indented(printable_text(failure.output), "      ") + "\n";
-  text += paragraph(failure.explanation) + paragraph(cause_text(failure));
-  for (std::size_t i = 0; i < failure.chain.size(); ++i) {
-    const std::string number = "      " + std::to_string(i + 1) + ". ";
-    text += number + hanging(printable(failure.chain[i]), width, number.size()) + "\n";
-  }
-  text += paragraph(shrinking_text(failure));
-  text += palette.strong(wrapped(printable(violation_text(result, failure)), width, indent)) + "\n";
-  if (!failure.core.empty()) text += "\n" + indented(printable_lines(failure.core), "      ") + "\n\n";
+  std::string story = paragraph(failure.explanation);
+  for (const std::string& cause : cause_paragraphs(failure)) story += paragraph(cause);
+  std::string more = shrinking_text(failure);
+  if (!failure.chain.empty()) more += (more.empty() ? "" : "; ") + std::string("report.html there shows each event");
+  const std::string below = paragraph(place_text(result, failure)) + paragraph(more);
+  const std::string picture = picture_text(failure).empty() ? "" : indented(printable_lines(picture_text(failure)), "      ") + "\n";
+  const std::string block = above + story + picture + below;
+  const bool spaced = !picture.empty() && static_cast<std::size_t>(std::count(block.begin(), block.end(), '\n')) + 2 <= kViolationLinesMax;
+  text += story + (spaced ? "\n" + picture + "\n" : picture) + below;
   if (!failure.command.empty()) text += indent + "replay: " + printable(failure.command) + "\n";
   return text;
 }

@@ -9,6 +9,7 @@
 #include <nlohmann/json.hpp>
 
 #include "src/gate/evidence.hpp"
+#include "src/judgement/annotations.hpp"
 #include "tests/gate/files.hpp"
 #include "tests/support/paths.hpp"
 
@@ -61,7 +62,7 @@ TEST_F(Gates, FailWithTheSmallestRunThatBreaksThePromiseAndItsCause) {
   EXPECT_LE(failure.operations_after, 6u);
   EXPECT_LT(failure.faults_after, failure.faults_before);
   EXPECT_TRUE(failure.asynchronous) << failure.cause;
-  EXPECT_NE(failure.cause.find("acknowledged op"), std::string::npos) << failure.cause;
+  EXPECT_NE(failure.cause.find(" applied the write of "), std::string::npos) << failure.cause;
   EXPECT_FALSE(failure.chain.empty());
   EXPECT_FALSE(failure.core.empty());
   const fs::path kept = folder_ / "latest" / failure.folder;
@@ -73,6 +74,27 @@ TEST_F(Gates, FailWithTheSmallestRunThatBreaksThePromiseAndItsCause) {
   EXPECT_LT(page.find("\"path\":\"smallest.jsonl\""), page.find("\"path\":\"history.jsonl\""));
   EXPECT_NE(page.find("\"account\":[\"" + failure.cause.substr(0, 40)), std::string::npos);
   EXPECT_NE(page.find("\"trace\":{"), page.rfind("\"trace\":{"));
+}
+
+TEST_F(Gates, TellTheCauseAndTheFaultsAsCheckDoesForTheHistoryThatTheyKeep) {
+  const GateResult result = gate(configuration(kAsynchronous));
+  ASSERT_FALSE(result.cases[0].failures.empty());
+  const Failure& failure = result.cases[0].failures[0];
+  const auto loaded = load((folder_ / "latest" / failure.folder / failure.history).string());
+  ASSERT_TRUE(loaded);
+  const Verdict verdict = check(loaded->history, *failure.model);
+  ASSERT_TRUE(verdict.counterexample);
+  EXPECT_EQ(failure.explanation, verdict.counterexample->explanation);
+  EXPECT_EQ(verdict.counterexample->cause, failure.recorded_cause);
+  EXPECT_EQ(failure.meanwhile, meanwhile_text(loaded->history, *verdict.counterexample));
+  EXPECT_EQ(loaded->history.annotations().empty(), failure.faults_after == 0);
+  EXPECT_EQ(failure.lines.back(), loaded->history.line(verdict.counterexample->operations.back()));
+  for (const std::string& report : {text_report(result, 1000), junit_report(result), markdown_report(result), sarif_report(result)}) {
+    EXPECT_NE(report.find("ause: " + failure.recorded_cause), std::string::npos) << report;
+  }
+  const std::string text = text_report(result);
+  const std::size_t begin = text.find(failure.title), end = text.find("replay: ", begin);
+  EXPECT_LE(std::count(text.begin() + static_cast<std::ptrdiff_t>(begin), text.begin() + static_cast<std::ptrdiff_t>(end), '\n'), 20) << text;
 }
 
 /// repro.sh runs the same seed again, compares byte for byte, replays the smallest run, and judges: it exits 1 for the violation.

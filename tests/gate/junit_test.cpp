@@ -153,6 +153,9 @@ GateResult hostile_result() {
   for (CaseResult& one : result.cases) one.name = test::kHostile;
   Failure& failure = result.cases[1].failures[0];
   failure.what = failure.folder = failure.anomaly = failure.key = failure.explanation = failure.core = failure.cause = failure.command = failure.shrinking = test::kHostile;
+  failure.recorded_cause = failure.meanwhile = test::kHostile;
+  failure.remarks = {test::kHostile};
+  failure.title = failure.picture = test::kHostile;
   failure.chain = {test::kHostile, "\xFF\x01]]>"};
   result.name = test::kHostile;
   result.weakenings = result.changes = {test::kHostile};

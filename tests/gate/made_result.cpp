@@ -43,9 +43,14 @@ Failure made_violation() {
   failure.key = "k0";
   failure.operations = {2, 5};
   failure.lines = {4, 7};
-  failure.explanation = "P1 W(k0)1 came before P2 R(k0)-, because it was answered first; but the read missed it: a contradiction";
+  failure.explanation = "P2 found no value in k0 at n3, 80 us after n1 had acknowledged the write of 1.";
   failure.core = "P1: W(k0)1\nP2:           R(k0)-\n";
-  failure.cause = "n1 acknowledged the write at t=120 before n3 applied it at t=310; the read asked n3 at t=200";
+  failure.title = "linearizable is violated: stale read";
+  failure.picture = failure.core;
+  failure.shown_lines = failure.lines;
+  failure.recorded_cause = "n3 was one version behind (0 of 1).";
+  failure.meanwhile = "clog of n3, during the read";
+  failure.cause = "n3 applied the write of 1 only 110 us after it had answered.";
   failure.chain = {"t=100 n1 received W(k0)1", "t=120 n1 acknowledged it", "t=200 n3 answered the read", "t=310 n3 applied the write"};
   failure.asynchronous = true;
   failure.command = "clio record --protocol async-primary-backup --seed 17 --ops 2 -o history.jsonl";

@@ -49,6 +49,9 @@ TEST(MarkdownReport, ShowsHostileTextAsText) {
   for (CaseResult& one : result.cases) one.name = test::kHostile;
   Failure& failure = result.cases[1].failures[0];
   failure.what = failure.folder = failure.anomaly = failure.key = failure.explanation = failure.cause = failure.shrinking = test::kHostile;
+  failure.recorded_cause = failure.meanwhile = test::kHostile;
+  failure.remarks = {test::kHostile};
+  failure.title.clear();  // as in an older result, which draws its core
   failure.chain = {test::kHostile};
   failure.core = "P1: W(x)\"````\"\n";
   failure.command = "x '```' \x1b[31m";

@@ -53,6 +53,9 @@ TEST(TextReport, GivesATerminalNothingThatCommandsIt) {
   for (CaseResult& one : result.cases) one.name = test::kHostile;
   Failure& failure = result.cases[1].failures[0];
   failure.what = failure.folder = failure.anomaly = failure.key = failure.explanation = failure.core = failure.cause = failure.command = failure.shrinking = test::kHostile;
+  failure.recorded_cause = failure.meanwhile = test::kHostile;
+  failure.remarks = {test::kHostile};
+  failure.title = failure.picture = test::kHostile;
   failure.chain = {test::kHostile};
   result.name = result.configuration = result.program = result.interruption = test::kHostile;
   result.weakenings = result.changes = result.cases[0].complaints = {test::kHostile};
@@ -101,11 +104,11 @@ TEST(Words, TellShrinkingAndWhyItMayNotBeTheSmallest) {
 
 TEST(Words, BlameAsynchronousReplicationOnlyWhereTheReplayDid) {
   Failure failure = test::made_violation();
-  EXPECT_TRUE(has(cause_text(failure), "asynchronous replication is to blame"));
+  EXPECT_TRUE(has(cause_paragraphs(failure).back(), "asynchronous replication is to blame"));
   failure.asynchronous = false;
-  EXPECT_FALSE(has(cause_text(failure), "asynchronous"));
+  EXPECT_FALSE(has(cause_paragraphs(failure).back(), "asynchronous"));
   failure.cause.clear();
-  EXPECT_EQ(cause_text(failure), "");
+  EXPECT_EQ(cause_paragraphs(failure), (std::vector<std::string>{"cause: " + failure.recorded_cause, "meanwhile: " + failure.meanwhile}));
 }
 
 TEST(Words, ListAtMostTwentyOperations) {
