@@ -213,7 +213,7 @@ void Linter::look_at_slow_failures() {
   if (tally.count == 0) return;
   report("slow-failures", tally,
          counted(tally.count, "failed operation", "failed operations") + " took more than ten times as long as half of the ok ones, and longer than 99 of 100 (first: " +
-             op_text(*tally.first) + ", " + std::to_string(duration(*tally.first)) +
+             op_text(*tally.first) + ", " + duration_text(duration(*tally.first), history_.header().time_unit) +
              "): was a timeout recorded as a failure? That hides writes that took effect; a timeout is \"unknown\"");
 }
 

@@ -7,6 +7,11 @@ clio=${CLIO:-build/bin/clio}
 docs=${1:-docs}
 mkdir -p "$docs/pictures"
 
+# models_in MEMBER JSON: the models in that list of the JSON, as "a, b and c".
+models_in() {
+  sed -n "s/.*\"$1\":\[\([^]]*\)\].*/\1/p" <<<"$2" | sed 's/"//g; s/,\([^,]*\)$/ and \1/; s/,/, /g'
+}
+
 {
   echo "# The lecture's histories"
   echo
@@ -25,7 +30,11 @@ mkdir -p "$docs/pictures"
     echo
     grep -v '^#' "$history" | sed 's/^/    /'
     echo
-    "$clio" check "$history" | sed -n 's/^  strongest: \(.*\)/Strongest model that holds: \1./p; s/^  weakest violated: \(.*\)/Weakest that is violated: \1./p' || true
+    verdicts=$("$clio" check --json "$history" || true)
+    strongest=$(models_in strongest "$verdicts")
+    weakest=$(models_in weakest_violated "$verdicts")
+    echo "Strongest model that holds: ${strongest:-none of these}."
+    [ -z "$weakest" ] || echo "Weakest that is violated: $weakest."
     echo
     echo "![$(sed -n 's/^# name: //p' "$history")](pictures/$name.svg)"
   done

@@ -36,6 +36,7 @@
 #include "src/report/junit.hpp"
 #include "src/report/merged_verdicts.hpp"
 #include "src/report/text.hpp"
+#include "src/report/warning_lines.hpp"
 #include "src/text/shard.hpp"
 #include "src/text/words.hpp"
 
@@ -122,6 +123,7 @@ class CheckCommand final : public Command {
 
     const std::size_t histories = join_ ? 1 : inputs.size();
     const bool alone = histories <= 1;
+    text_.alone = alone;
     in_short_ = !alone && models_.empty() && !picture_ && !no_picture_ && !witness_ && !proof_;
     const unsigned side_by_side = alone ? 1 : limits_.jobs();
     reading.jobs = question.options.limits.jobs = alone ? limits_.jobs() : 1;
@@ -234,7 +236,7 @@ class CheckCommand final : public Command {
       if (!text) throw UsageError(error_text(path, text.error()));
       files.emplace_back(path, text->text());
     }
-    const MergedVerdicts merged = usable(merged_verdicts(files));
+    const MergedVerdicts merged = usable(merged_verdicts(files, {.proof = proof_}));
     console.out << (json_ ? merged.json + "\n" : merged.text);
     return merged.outcome;
   }
@@ -288,6 +290,7 @@ class CheckCommand final : public Command {
       console.out << std::flush;
       console.err << judgement.path << ": internal error: " << judgement.internal_error << '\n';
     } else {
+      warned_ = warned_ || !judgement.warnings.empty();
       if (reported_++ > 0) console.out << '\n';
       console.out << (in_short_ ? judgement_in_short(judgement, text_) : judgement_text(judgement, text_)) << std::flush;
     }
@@ -337,6 +340,7 @@ class CheckCommand final : public Command {
       parts.push_back(std::to_string(counts_[i]) + (i != 0 ? std::string(kWhat[i]) : models_.empty() ? " judged" : " satisfied"));
     }
     console.out << '\n' << counted(histories, "history") << ": " << listed(parts) << '\n';
+    if (warned_) console.out << kWarningsInFull << '\n';
     if (!in_short_ || reported_ == 0) return;
     console.out << "'clio check FILE' explains one of them, --picture explains and draws them all.\n";
     for (const std::string& page : input_.pages()) console.out << "About these histories: " << printable(page) << '\n';
@@ -361,6 +365,7 @@ class CheckCommand final : public Command {
   ExitStatus outcome_ = ExitStatus::holds;
   std::array<std::size_t, 5> counts_{};
   std::size_t reported_ = 0;
+  bool warned_ = false;
   bool in_short_ = false;  ///< many histories are classified: a few lines each
   std::string dot_clusters_, junit_suites_;
 };

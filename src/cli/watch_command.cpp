@@ -19,6 +19,7 @@
 #include "src/cli/stop_on_signal.hpp"
 #include "src/report/json.hpp"
 #include "src/report/text.hpp"
+#include "src/report/violation_text.hpp"
 #include "src/text/words.hpp"
 #include "src/watch/growing_file.hpp"
 #include "src/watch/watch.hpp"
@@ -241,10 +242,12 @@ class WatchCommand final : public Command {
         event.update(nlohmann::ordered_json::parse(judgement_json(violation.judgement)));
         console.out << json_line(event) << '\n';
       } else {
-        console.out << error_text(path_, {.line = violation.line,
-                                          .message = "violates " + std::string(violation.judgement.verdicts.front().model->id)})
-                    << "\n\n"
-                    << judgement_text(violation.judgement, text_) << '\n';
+        const Verdict& verdict = violation.judgement.verdicts.front();
+        console.out << error_text(path_, {.line = violation.line, .message = "violates " + std::string(verdict.model->id)}) << '\n';
+        if (verdict.counterexample) {
+          console.out << violation_text(violation.judgement.history(), *verdict.model, {}, *verdict.counterexample, text_);
+        }
+        console.out << '\n';
       }
     }
     tell_unknown(watch, console);
@@ -333,7 +336,7 @@ class WatchCommand final : public Command {
   std::uint64_t memory_mib_ = 1024;
   double timeout_ = 60;
 
-  TextOptions text_;
+  ViolationForm text_;
   std::vector<bool> told_unknown_;
   Clock::time_point saved_, status_shown_;
 };

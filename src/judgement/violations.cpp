@@ -42,16 +42,6 @@ const Model* best_known(const TellingViolation& violation) {
   return own;
 }
 
-/// "stale read", "non-monotonic read", "own write missed".
-std::string anomaly_in_words(Anomaly anomaly) {
-  if (anomaly == Anomaly::other_cycle) return "cycle of dependencies";
-  std::string name(name_of(anomaly));
-  const bool compound = anomaly != Anomaly::own_write_missed && anomaly != Anomaly::circular_information_flow;
-  const std::size_t last = std::min(name.rfind('-'), name.size());
-  std::replace(name.begin() + static_cast<std::ptrdiff_t>(compound ? last : 0), name.end(), '-', ' ');
-  return name;
-}
-
 }  // namespace
 
 std::vector<TellingViolation> telling_violations(const Judgement& judgement, const Model* first) {
@@ -101,9 +91,17 @@ std::vector<const Model*> TellingViolation::besides_headline() const {
   return models;
 }
 
+std::string anomaly_in_words(std::string name) {
+  if (name == name_of(Anomaly::other_cycle)) return "cycle of dependencies";
+  const bool compound = name != name_of(Anomaly::own_write_missed) && name != name_of(Anomaly::circular_information_flow);
+  const std::size_t last = std::min(name.rfind('-'), name.size());
+  std::replace(name.begin() + static_cast<std::ptrdiff_t>(compound ? last : 0), name.end(), '-', ' ');
+  return name;
+}
+
 std::string violation_title(const History& history, const Model& model, const Counterexample& counterexample) {
   const std::string bound = bound_text(history, model);
-  return std::string(model.id) + (bound.empty() ? "" : " (" + bound + ")") + " is violated: " + anomaly_in_words(counterexample.anomaly) +
+  return std::string(model.id) + (bound.empty() ? "" : " (" + bound + ")") + " is violated: " + anomaly_in_words(std::string(name_of(counterexample.anomaly))) +
          (counterexample.phenomenon ? " (" + std::string(name_of(*counterexample.phenomenon)) + ")" : "");
 }
 

@@ -26,6 +26,9 @@ struct TellingViolation {
 /// `first` comes before everything else, in that model's own words.
 [[nodiscard]] std::vector<TellingViolation> telling_violations(const Judgement& judgement, const Model* first = nullptr);
 
+/// An anomaly's name for people: "stale read", "non-monotonic read", "own write missed".
+[[nodiscard]] std::string anomaly_in_words(std::string name);
+
 /// "linearizable is violated: stale read", "serializable is violated: write skew (G2-item)".
 [[nodiscard]] std::string violation_title(const History& history, const Model& model, const Counterexample& counterexample);
 

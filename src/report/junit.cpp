@@ -1,5 +1,7 @@
 #include "src/report/junit.hpp"
 
+#include <algorithm>
+
 #include "src/judgement/advice.hpp"
 #include "src/report/junit_document.hpp"
 #include "src/report/violation_text.hpp"
@@ -7,6 +9,17 @@
 namespace clio {
 namespace {
 
+/// What --proof prints, without the headline, which is the failure's message. CI servers wrap lines themselves.
+std::string failure_text(const Judgement& judgement, const Verdict& verdict, const FilePlaces* places) {
+  const std::string block = violation_text(judgement.history(), *verdict.model, {}, *verdict.counterexample, {.width = 2000, .proof = true, .places = places});
+  std::string text;
+  for (std::size_t begin = block.find('\n') + 1, end = 0; begin < block.size(); begin = end) {
+    end = block.find('\n', begin) + 1;
+    const std::size_t indent = std::min<std::size_t>(4, end - begin - 1);
+    text.append(block, begin + indent, end - begin - indent);
+  }
+  return text;
+}
 
 std::string violation(const Judgement& judgement, const Verdict& verdict, const FilePlaces* places, JUnitCounts& counts) {
   const Counterexample& counterexample = *verdict.counterexample;
@@ -15,9 +28,7 @@ std::string violation(const Judgement& judgement, const Verdict& verdict, const 
     return junit_element("skipped", {}, "violated, which nobody asked about: " + name_of(counterexample));
   }
   ++counts.failures;
-  const std::string text = counterexample.explanation.empty()
-                               ? std::string()
-                               : violation_text(judgement.history(), *verdict.model, {}, counterexample, {.proof = true, .places = places});
+  const std::string text = counterexample.explanation.empty() ? std::string() : failure_text(judgement, verdict, places);
   return junit_element("failure", name_of(counterexample), std::string(verdict.model->id) + " is violated", text);
 }
 

@@ -10,7 +10,10 @@
 
 #include "adapters/json/shallow_json.hpp"
 #include "checker/support/name_list.hpp"
+#include "src/judgement/violations.hpp"
 #include "src/report/json.hpp"
+#include "src/report/warning_lines.hpp"
+#include "src/text/fitting.hpp"
 #include "src/text/palette.hpp"
 #include "src/text/shard.hpp"
 #include "src/text/words.hpp"
@@ -102,9 +105,40 @@ std::vector<std::string> warnings_of_shares(const std::vector<Share>& shares, st
   return warnings;
 }
 
+/// A violation as its shard has put it. There is no picture, because the merge does not read the history. Shards of earlier versions have
+/// the proof in the explanation, and no remarks.
+std::string violation_of_shard(const std::string& model, const OrderedJson& violation, const MergeOptions& options) {
+  const auto paragraph = [](const std::string& text, std::string_view indent) {
+    return text.empty() ? text : wrapped(printable(text), 100, indent) + "\n";
+  };
+  const std::string explanation = violation.value("explanation", "");
+  if (explanation.empty()) return {};
+  std::string text =
+      "\n  " + model + " is violated: " + anomaly_in_words(violation.value("anomaly", "")) + "\n" + paragraph(explanation, "    ");
+  if (violation.contains("cause")) text += paragraph("cause: " + violation.at("cause").get<std::string>(), "    ");
+  for (const std::string& remark : violation.value("remarks", std::vector<std::string>())) text += paragraph(remark, "    ");
+  std::vector<std::string> ids;
+  for (const OrderedJson& id :
+       violation.value(violation.contains("shown") && !options.proof ? "shown" : "operations", OrderedJson::array())) {
+    ids.push_back(id.dump());
+  }
+  const std::string proof = violation.value("proof", "");
+  text += (ids.size() == 1 ? "    operation " : "    operations ") + listed_within(ids, 60) +
+          (proof.empty() || options.proof ? "" : "; --proof shows each step") + "\n";
+  for (std::size_t begin = 0, end = 0; options.proof && begin < proof.size(); begin = end + 1) {
+    end = std::min(proof.find('\n', begin), proof.size());
+    text += paragraph(proof.substr(begin, end - begin), "      ");
+  }
+  const std::string degraded = violation.value("degraded", "");
+  if (!degraded.empty() && (options.proof || degraded.find("a bug of Clio") != std::string::npos))
+    text += paragraph("degraded: " + degraded, "    ");
+  return text;
+}
+
 }  // namespace
 
-Result<MergedVerdicts, std::string> merged_verdicts(const std::vector<std::pair<std::string, std::string>>& files) try {
+Result<MergedVerdicts, std::string> merged_verdicts(const std::vector<std::pair<std::string, std::string>>& files,
+                                                    const MergeOptions& options) try {
   Result<std::vector<Share>, std::string> found = shares_in(files);
   if (!found) return Unexpected(std::move(found).error());
   std::vector<Share>& shares = *found;
@@ -130,6 +164,7 @@ Result<MergedVerdicts, std::string> merged_verdicts(const std::vector<std::pair<
   OrderedJson json{{"schema", kJsonSchema}, {"history", shares.front().history()}, {"shards", shares.size()}, {"operations", operations},
                    {"pending", pending},    {"results", OrderedJson::array()}};
   std::string reasons;
+  std::set<std::string> explained;
   merged.text =
       shares.front().history() + "\n  " + counted(operations, "operation") + ", judged in " + counted(shares.size(), "shard") + "\n";
   for (std::size_t i = 0; i < shares.front().json.at("results").size(); ++i) {
@@ -158,15 +193,18 @@ Result<MergedVerdicts, std::string> merged_verdicts(const std::vector<std::pair<
     merged.text += "  " + Palette().sign(answer) + " " + model + "  " + std::string(name_of(answer)) + by_shard;
     if (result.contains("bound")) merged.text += ", bound " + result.at("bound").at("text").get<std::string>();
     merged.text += "\n";
-    if (result.contains("violation")) reasons += "\n  " + model + ": " + result.at("violation").value("explanation", std::string()) + "\n";
+    if (result.contains("violation") && explained.insert(result.at("violation").value("explanation", "")).second) {
+      reasons += violation_of_shard(model, result.at("violation"), options);
+    }
     if (result.contains("reason")) reasons += "\n  " + model + ": " + result.at("reason").get<std::string>() + "\n";
     json["results"].push_back(std::move(result));
   }
-  for (const std::string& warning : warnings_of_shares(shares, operations)) {
+  const std::vector<std::string> warnings = warnings_of_shares(shares, operations);
+  merged.text += reasons + (reasons.empty() || warnings.empty() ? "" : "\n");
+  for (const std::string& warning : warnings) {
     json["warnings"].push_back(warning);
-    merged.text += "  warning: " + warning + "\n";
+    merged.text += warning_line(warning);
   }
-  merged.text += reasons;
   merged.json = json_line(json);
   return merged;
 } catch (const nlohmann::json::exception& wrong) {  // a member that is missing, or of another type

@@ -16,8 +16,13 @@ struct MergedVerdicts {
   ExitStatus outcome = ExitStatus::holds;
 };
 
+struct MergeOptions {
+  bool proof = false;  ///< the text has the steps of each violation
+};
+
 /// `files` are paths and what stands there: lines as `clio check --shard` prints them. The error names what is missing, there twice, no
 /// shard's, or of another history or question.
-[[nodiscard]] Result<MergedVerdicts, std::string> merged_verdicts(const std::vector<std::pair<std::string, std::string>>& files);
+[[nodiscard]] Result<MergedVerdicts, std::string> merged_verdicts(const std::vector<std::pair<std::string, std::string>>& files,
+                                                                  const MergeOptions& options = {});
 
 }  // namespace clio

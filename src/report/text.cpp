@@ -186,7 +186,9 @@ std::string judgement_text(const Judgement& judgement, const TextOptions& option
   for (const TellingViolation& violation : violations) {
     text += "\n" + violation_text(history, *violation.headline, violation.besides_headline(), *violation.counterexample, violation_form(options));
   }
-  text += (violations.empty() ? warnings.others : apart(warnings.others)) + apart(table);
+  std::string later = warnings.others;
+  if (warnings.shortened && options.alone) later += options.palette.faint("  " + std::string(kWarningsInFull)) + "\n";
+  text += (violations.empty() ? later : apart(later)) + apart(table);
   if (options.witness) {
     for (const Verdict& verdict : judgement.verdicts) {
       if (verdict.answer == Answer::satisfied && !verdict.witness.empty()) text += witness_text(judgement, verdict);

@@ -22,6 +22,7 @@ struct TextOptions {
   std::size_t width = 100;  ///< columns of running text, and of pictures
   Arrows arrows = Arrows::never;
   bool proof = false;       ///< as in ViolationForm
+  bool alone = true;        ///< the only history of this run; after many, the caller says once where warnings stand in full
   std::vector<Told> told;   ///< printed by verdict_text() already, behind head_text(): judgement_text() goes on from there
   std::string longer_search = {};  ///< the command that goes on with the models that stayed unknown; may be empty
   const FilePlaces* places = nullptr;  ///< as in ViolationForm

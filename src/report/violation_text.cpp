@@ -40,7 +40,7 @@ class ViolationBlock {
 
   [[nodiscard]] std::string text(const std::string& headline) const {
     const std::string above = headline + story();
-    const std::string below = doubt() + form_.palette.faint(std::string(kBodyIndent) + where_to_look()) + "\n";
+    const std::string below = doubt() + form_.palette.faint(wrapped(where_to_look(), width_, kBodyIndent)) + "\n";
     const std::size_t used = lines_taken(above) + lines_taken(below);
     return above + picture(kViolationLinesMax - std::min(used, kViolationLinesMax)) + below + (form_.proof ? proof() : "");
   }

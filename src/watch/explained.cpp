@@ -8,10 +8,38 @@
 #include <memory>
 #include <utility>
 
+#include "checker/history/parts.hpp"
+#include "src/judgement/violations.hpp"
 #include "src/watch/closed_part.hpp"
 #include "src/watch/watch.hpp"
 
 namespace clio::watch {
+namespace {
+
+/// The operations that the counterexample names, as a history of their own. Changes its ids to those in that history.
+History cut_down(const History& history, Counterexample& counterexample) {
+  std::vector<OpId> named = counterexample.operations;
+  named.insert(named.end(), counterexample.shown.begin(), counterexample.shown.end());
+  named = with_cycle(std::move(named), counterexample);
+  History kept = sub_history(history, named).history;
+  const auto renumber = [&](OpId& op) {
+    op = id_at<OpId>(static_cast<std::size_t>(std::lower_bound(named.begin(), named.end(), op) - named.begin()));
+  };
+  std::for_each(counterexample.operations.begin(), counterexample.operations.end(), renumber);
+  std::for_each(counterexample.shown.begin(), counterexample.shown.end(), renumber);
+  if (counterexample.blamed != kNoOp) renumber(counterexample.blamed);
+  for (Edge& edge : counterexample.cycle) {
+    renumber(edge.from);
+    renumber(edge.to);
+    if (!edge.key) continue;
+    const auto on_key = std::find_if(named.begin(), named.end(), [&](OpId op) { return history.key(op) == *edge.key; });
+    edge.key =
+        on_key == named.end() ? std::nullopt : std::optional(kept.key(id_at<OpId>(static_cast<std::size_t>(on_key - named.begin()))));
+  }
+  return kept;
+}
+
+}  // namespace
 
 RecordedText Watch::archived_sources(const History& history, OpId reader) const {
   const std::optional<ValueId> found = found_by(history, reader);
@@ -67,20 +95,21 @@ Violation Watch::explained(const History& held, const Model& model, std::size_t 
 
   const CheckOptions options{.limits = settings_.limits, .keep_witnesses = false};
   const std::optional<SubHistory> part = without(history, left_out(BaseRelations(history), moment, model));
-  const Verdict verdict = check(part ? part->history : history, model, options);
-  std::vector<OpId> proof, ids;
-  for (const OpId op : verdict.counterexample ? verdict.counterexample->operations : std::vector<OpId>()) {
-    proof.push_back(part ? part->origin[index(op)] : op);
-    ids.push_back(id_at<OpId>(text->id_in_recording(index(view.origin[index(proof.back())]))));
-  }
+  const std::vector<OpId> operations = part ? part->origin : all_operations(history);
+  std::vector<OpId> ids;
+  ids.reserve(operations.size());
+  for (const OpId op : operations) ids.push_back(id_at<OpId>(text->id_in_recording(index(view.origin[index(op)]))));
+  const SubHistory numbered = sub_history(history, operations, ids);  // so that the words use the recording's numbers
+  Verdict verdict = check(numbered.history, model, options);
+  if (verdict.answer != Answer::violated)  // a limit has cut the explanation short, but the violation stands
+    verdict = {.model = &model, .answer = Answer::violated};
 
   Violation violation{.line = text_.number(line)};
   Judgement& judgement = violation.judgement;
-  judgement.owned = std::make_unique<const History>(sub_history(history, proof, ids).history);
+  judgement.owned = std::make_unique<const History>(verdict.counterexample ? cut_down(numbered.history, *verdict.counterexample)
+                                                                           : sub_history(history, {}).history);
   judgement.subject = judgement.owned.get();
-  judgement.verdicts.push_back(check(*judgement.subject, model, options));
-  if (judgement.verdicts.front().answer != Answer::violated)  // a limit has cut the explanation short, but the violation stands
-    judgement.verdicts.front() = {.model = &model, .answer = Answer::violated};
+  judgement.verdicts.push_back(std::move(verdict));
   judgement.weakest_violated.push_back(&model);
   if (Verdict& told = judgement.verdicts.front(); overwritten_or_never_written && told.counterexample) {
     told.counterexample->anomaly = Anomaly::order_violation;

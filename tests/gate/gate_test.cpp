@@ -108,7 +108,7 @@ TEST_F(Gates, LeaveAScriptThatReproducesTheRunByteForByte) {
   EXPECT_NE(said.find("as expected"), std::string::npos) << said;
   EXPECT_EQ(said.find("NOT as expected"), std::string::npos) << said;
   EXPECT_EQ(said.find("differ"), std::string::npos) << said;
-  EXPECT_NE(said.find("linearizable  violated"), std::string::npos) << said;
+  EXPECT_NE(said.find("linearizable is violated"), std::string::npos) << said;
 }
 
 TEST_F(Gates, AnswerTheSameWithAnyNumberOfThreads) {

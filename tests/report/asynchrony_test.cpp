@@ -70,12 +70,12 @@ TEST(Asynchrony, ShowsOnlyTheReadOfACounterThatHasLostOneOfManyAdds) {
   const Judgement judgement = judge("h", history, {.models = {&kEventual}});
   const std::optional<Counterexample>& counterexample = judgement.verdicts.at(0).counterexample;
   if (!counterexample) FAIL() << judgement.verdicts.at(0).reason;
-  EXPECT_NE(judgement_text(judgement, {.palette = Palette(false)}).find("operation 1000, and 1000 updates, which --json lists"),
+  EXPECT_NE(judgement_text(judgement, {.palette = Palette(false)}).find("operation 1000; "),
             std::string::npos);
   EXPECT_LT(dot_cluster(judgement).size(), 2000u);
   const Result<draw::Picture, std::string> picture = draw::picture_of(history, kEventual, *counterexample);
   ASSERT_TRUE(picture) << picture.error();
-  EXPECT_EQ(picture->notes, std::vector<std::string>{"not drawn: 1000 updates of the counterexample"});
+  EXPECT_EQ(picture->notes, std::vector<std::string>{"not drawn: 1000 operations of the counterexample"});
 }
 
 }  // namespace

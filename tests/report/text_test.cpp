@@ -1,56 +1,73 @@
-// What the text says of counterexamples that are not drawn with arrows.
+// The order of a report's parts, and the model that headlines a violation.
 
 #include "src/report/text.hpp"
 
 #include <gtest/gtest.h>
 
+#include "src/judgement/violations.hpp"
 #include "tests/report/made_judgement.hpp"
 #include "tests/support/histories.hpp"
 
 namespace clio {
 namespace {
 
-constexpr const char* kHint = "--picture draws this with its cycle's arrows";
+std::string report_on(const std::string& picture, const std::vector<const Model*>& models = {}) {
+  const History history = test::history_of(picture);
+  return judgement_text(judge("h", history, {.models = models}), {.palette = Palette(false)});
+}
 
-/// A judgement whose counterexample has more operations than a picture shows.
-Judgement large_judgement() {
-  Judgement judgement = test::made_judgement();
-  std::string lane = "P1:";
-  for (int i = 0; i < 201; ++i) lane += " W(x)" + std::to_string(i);
-  judgement.owned = std::make_unique<const History>(test::history_of(lane + "\n"));
-  judgement.subject = judgement.owned.get();
-  Counterexample& why = *judgement.verdicts.front().counterexample;
-  why.operations.clear();
-  for (std::size_t i = 0; i < 201; ++i) why.operations.push_back(id_at<OpId>(i));
-  return judgement;
+/// The headline of each violation that is told.
+std::string headlines_of(const std::string& picture, const std::vector<const Model*>& models = {}) {
+  const History history = test::history_of(picture);
+  const Judgement judgement = judge("h", history, {.models = models});
+  std::string ids;
+  for (const TellingViolation& violation : telling_violations(judgement))
+    ids += (ids.empty() ? "" : " ") + std::string(violation.headline->id);
+  return ids;
 }
 
 TEST(VerdictsAlone, NameNoAnomalyAndNoOperations) {
-  Judgement judgement = large_judgement();
+  Judgement judgement = test::made_judgement();
+  judgement.verdicts.resize(1);
   judgement.verdicts.front().counterexample->explanation.clear();
   const std::string text = judgement_text(judgement, {.palette = Palette(false)});
-  EXPECT_EQ(text.find("is violated: "), std::string::npos) << text;
-  EXPECT_EQ(text.find("operations 0"), std::string::npos) << text;
+  EXPECT_TRUE(text.ends_with("✗ sequential  violated   1.50 ms\n")) << text;
 }
 
-TEST(Pictures, ThatAreLeftOutForTheirSizeCanBeAskedFor) {
-  const std::string text = judgement_text(test::made_judgement(), {.palette = Palette(false), .picture = true, .picture_operations_max = 2});
-  EXPECT_NE(text.find(kHint), std::string::npos) << text;
-  EXPECT_EQ(text.find("not drawn"), std::string::npos) << text;
+TEST(TextReport, GivesTheAnswerThenViolationsThenWarningsThenTheTable) {
+  const std::string text = report_on("P1: W(x)1 W(x)1\nP2:             R(x)-");
+  EXPECT_TRUE(text.starts_with("h\n  ✓ holds: sequential and 9 weaker models\n  ✗ violated: linearizable\n")) << text;
+  EXPECT_LT(text.find("linearizable is violated"), text.find("warning: ")) << text;
+  EXPECT_LT(text.find("warning: "), text.find("✓ pram")) << text;
+  EXPECT_NE(text.find("✓ pram"), std::string::npos) << text;
 }
 
-TEST(Pictures, ThatWereAskedForAndCannotBeDrawnSayWhy) {
-  const std::string text = judgement_text(large_judgement(), {.palette = Palette(false), .picture = true});
-  EXPECT_NE(text.find("not drawn: 201 operations to draw, and a picture shows 200 at most\n"), std::string::npos) << text;
-  EXPECT_EQ(text.find(kHint), std::string::npos) << text;
+TEST(TextReport, PutsALikelyCauseBeforeTheViolation) {
+  const std::string text = report_on("P1: R(x)7", {&kLinearizable});
+  EXPECT_LT(text.find("--initial 7"), text.find("linearizable is violated")) << text;
 }
 
-TEST(Pictures, ThatAreDrawnOrWereNotAskedForSayNothing) {
-  for (const bool picture : {false, true}) {
-    const std::string text = judgement_text(test::made_judgement(), {.palette = Palette(false), .picture = picture});
-    EXPECT_EQ(text.find(kHint), std::string::npos) << text;
-    EXPECT_EQ(text.find("not drawn"), std::string::npos) << text;
-  }
+TEST(TextReport, HasNoTableWhereAllModelsAgree) {
+  EXPECT_EQ(report_on("P1: W(x)1 R(x)1"),
+            "h\n  ✓ all 11 models hold: linearizable and 10 weaker models\n  2 operations, 1 process, 1 key\n");
+}
+
+TEST(TextReport, SaysTheVerdictOnOneModelOnce) {
+  const std::string text = report_on("P1: W(x)1\nP2:       R(x)-", {&kLinearizable});
+  EXPECT_NE(text.find("linearizable is violated"), std::string::npos) << text;
+  EXPECT_EQ(text.find("violated"), text.rfind("violated")) << text;
+}
+
+TEST(Headlines, NameAModelThatPeopleKnow) {
+  EXPECT_EQ(headlines_of("# object: text\nP1: A(k)a R(k)-"), "linearizable");
+  EXPECT_EQ(headlines_of("# untimed\n# object: text\nP1: A(k)a R(k)-"), "sequential");
+  EXPECT_EQ(headlines_of("P1: W(x)1 R(y)-\nP2: W(y)1 R(x)-"), "sequential");
+  EXPECT_EQ(headlines_of("P1: [R(y)- W(x)1]\nP2: [R(x)- W(y)2]"), "serializable");
+}
+
+TEST(Headlines, NameOnlyModelsThatWereAskedForAndTellAnAnomalyOnce) {
+  EXPECT_EQ(headlines_of("P1: W(x)1 R(x)-", {&kCache}), "cache");
+  EXPECT_EQ(headlines_of("P1: W(x)1 R(x)-", {&kCache, &kSequential}), "sequential");
 }
 
 }  // namespace

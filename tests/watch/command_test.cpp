@@ -38,7 +38,7 @@ TEST(WatchCommand, TellsTheLineAndExitsWithOne) {
   const Said said = watch({folder.write("run.rec", kBeginning + kStaleEnd)});
   EXPECT_EQ(said.status, 1);
   EXPECT_NE(said.text.find("run.rec:5: violates linearizable\n"), std::string::npos) << said.text;
-  EXPECT_NE(said.text.find("operations 0 (line 2), 1 (line 4)"), std::string::npos) << said.text;
+  EXPECT_NE(said.text.find("lines 2, 4; --proof shows each step"), std::string::npos) << said.text;
 }
 
 TEST(WatchCommand, GoesOnFromItsCheckpoint) {

@@ -1,0 +1,63 @@
+#include "src/report/warning_lines.hpp"
+
+#include <gtest/gtest.h>
+
+#include "adapters/lint.hpp"
+#include "src/text/words.hpp"
+#include "tests/support/histories.hpp"
+
+namespace clio {
+namespace {
+
+// If lint rewords a finding and the table of short forms is not updated, the line is cut or loses its advice.
+TEST(WarningLines, OfLintAreWholeSentencesWithTheirAdvice) {
+  struct Case {
+    const char* picture;
+    const char* ending;
+  };
+  for (const Case& one : {
+           Case{"P1: W(x)1!\nP2:        R(x)1", "record it as \"unknown\""},
+           Case{"P1: R(x)7", "add --initial 7"},
+           Case{"P1: R(x)7 R(y)8", "start with an empty store"},
+           Case{"P1: W(b)16 W(c)1 R(c)16", "were keys mixed up?"},
+           Case{"P1: W(x)41 R(x)\"41\"", "numbers and strings?"},
+           Case{"P1: W(x)1 W(x)1 R(x)1", "so violations can hide"},
+           Case{"# object: mutex\nP1: L(s)      F(s)\nP2:      L(s)      F(s)", "--object semaphore --initial PERMITS"},
+           Case{"P1: W(x)1\nP1:     R(x)1", "a coarse clock?"},
+           Case{"P1:       R(x)1\nP1: W(x)1", "several clocks?"},
+           Case{"P1: W(x)1? R(x)-", "of the same process"},
+           Case{"P1: W(x)0        W(x)1\nP2:       R(x)1", "do the clocks differ?"},
+           Case{"P1: R(x)-:final W(x)1", "before the final reads"},
+           Case{"P1: W(x)1 W(y)1 R(x)1:final", "cannot be satisfied"},
+       }) {
+    std::string lines;
+    for (const LintFinding& finding : lint(test::history_of(one.picture))) {
+      const std::string line = warning_line(finding.message);
+      EXPECT_LE(columns(line.substr(0, line.size() - 1)), 100U) << line;
+      lines += line;
+    }
+    EXPECT_EQ(lines.find("…"), std::string::npos) << lines;
+    EXPECT_NE(lines.find(std::string(one.ending) + "\n"), std::string::npos) << lines;
+  }
+}
+
+TEST(WarningLines, LoseTheirLastClausesButNotWhatToType) {
+  const std::string fact = "the reader found something in this file that is odd";
+  const std::string detail = "; this is what follows from that for all the models";
+  EXPECT_EQ(warning_line(fact + " (first: line 7)" + detail), "  warning: " + fact + "\n");
+  const std::string line = warning_line(fact + detail + "; add --mend it" + detail);
+  EXPECT_TRUE(line.ends_with("; add --mend it\n")) << line;
+  EXPECT_LE(columns(line.substr(0, line.size() - 1)), 100U) << line;
+}
+
+TEST(WarningLines, AreLikelyCausesOnlyOfViolationsThatTheyWouldExplain) {
+  const History history = test::history_of("P1: W(x)0 W(x)0        W(x)1\nP2:             R(x)1");
+  const WarningLines timed = warning_lines(judge("h", history, {.models = {&kLinearizable}}), Palette());
+  EXPECT_NE(timed.likely_causes.find("do the clocks differ?"), std::string::npos) << timed.likely_causes;
+  EXPECT_NE(timed.others.find("repeats a value"), std::string::npos) << timed.others;
+  EXPECT_TRUE(timed.shortened);
+  EXPECT_EQ(warning_lines(judge("h", history, {.models = {&kSequential}}), Palette()).likely_causes, "");
+}
+
+}  // namespace
+}  // namespace clio
