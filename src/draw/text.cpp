@@ -132,7 +132,10 @@ class BandText {
     for (const Label& label : band_.labels) canvas_.write(label.cell.row, left_ + label.cell.column, label.text, style_of(label.of));
     for (const Label& number : band_.numbers) canvas_.write(number.cell.row, left_ + number.cell.column, number.text, {Tone::strong});
     std::string text;
-    for (std::size_t r = 0; r < band_.rows.size(); ++r) text += canvas_.row(r, form_.palette) + "\n" + underline(r);
+    for (std::size_t r = 0; r < band_.rows.size(); ++r) {
+      const bool idle = std::none_of(band_.stretches.begin(), band_.stretches.end(), [&](const Stretch& stretch) { return stretch.row == r; });
+      if (!(idle && form_.sketch && picture_.arrows.empty())) text += canvas_.row(r, form_.palette) + "\n" + underline(r);
+    }
     return text;
   }
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <iterator>
 #include <utility>
 
 #include "checker/explain/describe.hpp"
@@ -13,9 +14,11 @@ namespace clio {
 namespace {
 
 /// True if a reader of both would hear the same twice.
-bool same_reason(const Verdict& first, const Verdict& second) {
+bool same_reason(const Verdict& first, const Verdict& second, bool classified) {
   const Counterexample &a = *first.counterexample, &b = *second.counterexample;
-  if (a.operations != b.operations && (a.shown.empty() || a.shown != b.shown)) return false;
+  // Whoever asked for a model wants its own operations. Otherwise one wrong answer needs no second proof.
+  const bool same_culprit = classified && a.blamed != kNoOp && a.blamed == b.blamed;
+  if (!same_culprit && a.operations != b.operations && (a.shown.empty() || a.shown != b.shown)) return false;
   if (!a.explanation.empty() && a.explanation == b.explanation) return true;
   // Only the explanation of bounded-staleness says how stale the read was.
   return a.anomaly == b.anomaly && *first.model != kBoundedStaleness && *second.model != kBoundedStaleness;
@@ -26,14 +29,19 @@ bool is_about_causality(Anomaly anomaly) {
          anomaly == Anomaly::writes_follow_reads_violation || anomaly == Anomaly::monotonic_writes_violation;
 }
 
-const Model* best_known(const TellingViolation& violation) {
+const Model* best_known(const TellingViolation& violation, bool gaps) {
   // Of the models over transactions the weakest says most. Of the others people know linearizable best.
   static constexpr std::array kKnown{&kCausal,       &kLinearizable,       &kSequential, &kReadCommitted,   &kSnapshotIsolation,
                                      &kSerializable, &kStrictSerializable, &kEventual,   &kBoundedStaleness};
   const Model* const own = violation.verdicts.front()->model;
   if (std::any_of(kKnown.begin(), kKnown.end(), [&](const Model* known) { return *known == *own; })) return own;
-  std::vector<const Model*> refuted = violation.implied;
-  for (const Verdict* verdict : violation.verdicts) refuted.push_back(verdict->model);
+  std::vector<const Model*> refuted;
+  for (const Verdict* verdict : violation.verdicts) {
+    if (verdict->counterexample->operations != violation.counterexample->operations) continue;
+    refuted.push_back(verdict->model);
+    std::copy_if(violation.implied.begin(), violation.implied.end(), std::back_inserter(refuted),
+                 [&](const Model* stronger) { return implies(*stronger, *verdict->model, gaps); });
+  }
   for (const Model* known : kKnown) {
     if (*known == kCausal && !is_about_causality(violation.counterexample->anomaly)) continue;
     const auto found = std::find_if(refuted.begin(), refuted.end(), [&](const Model* model) { return *model == *known; });
@@ -64,7 +72,7 @@ std::vector<TellingViolation> telling_violations(const Judgement& judgement, con
         std::any_of(violated.begin(), violated.end(), [&](const Verdict* other) { return stands_for(other, verdict); });
     if (told_by_a_weaker_one) continue;
     const auto same =
-        std::find_if(telling.begin(), telling.end(), [&](const TellingViolation& t) { return same_reason(*t.verdicts.front(), *verdict); });
+        std::find_if(telling.begin(), telling.end(), [&](const TellingViolation& t) { return same_reason(*t.verdicts.front(), *verdict, judgement.classified); });
     if (same != telling.end()) {
       same->verdicts.push_back(verdict);
     } else {
@@ -78,7 +86,7 @@ std::vector<TellingViolation> telling_violations(const Judgement& judgement, con
           std::any_of(violation.verdicts.begin(), violation.verdicts.end(), [&](const Verdict* v) { return stands_for(v, other); });
       if (judgement.classified && !told_here && follows) violation.implied.push_back(other->model);
     }
-    violation.headline = asked_first(violation.verdicts.front()) ? violation.verdicts.front()->model : best_known(violation);
+    violation.headline = asked_first(violation.verdicts.front()) ? violation.verdicts.front()->model : best_known(violation, gaps);
   }
   return telling;
 }

@@ -90,7 +90,7 @@ bool all_agree(const Judgement& judgement) {
 }
 
 /// The answer of a classification: a line for each of what holds, what is violated and what is undecided.
-std::string answer_lines(const Judgement& judgement, const TextOptions& options) {
+std::string answer_lines(const Judgement& judgement, const TextOptions& options, bool with_undecided = true) {
   const auto line = [&](Answer answer, const std::string& label, const std::string& models) {
     const std::string indent(label.size() + 5, ' ');
     return "  " + options.palette.sign(answer) + " " + options.palette.of(answer, label) + " " +
@@ -111,7 +111,7 @@ std::string answer_lines(const Judgement& judgement, const TextOptions& options)
   std::string text;
   if (!held.empty()) text += line(Answer::satisfied, "holds:", listed(strongest));
   if (!violated.empty()) text += line(Answer::violated, "violated:", listed(violated));
-  if (!undecided.empty()) text += line(Answer::unknown, "undecided:", listed(undecided));
+  if (with_undecided && !undecided.empty()) text += line(Answer::unknown, "undecided:", listed(undecided));
   return text;
 }
 
@@ -132,6 +132,12 @@ std::string table_text(const Judgement& judgement, const TextOptions& options, b
 
 ViolationForm violation_form(const TextOptions& options) {
   return {.palette = options.palette, .width = options.width, .arrows = options.arrows, .proof = options.proof, .places = options.places};
+}
+
+/// The models beside a headline. If one violation breaks all models, the answer has said so.
+std::vector<const Model*> also_broken(const Judgement& judgement, const TellingViolation& violation) {
+  const bool all = judgement.classified && violation.verdicts.size() + violation.implied.size() == judgement.verdicts.size();
+  return all && all_agree(judgement) ? std::vector<const Model*>() : violation.besides_headline();
 }
 
 /// Empty with --no-explain.
@@ -184,7 +190,7 @@ std::string judgement_text(const Judgement& judgement, const TextOptions& option
   }
   text += read_as_text(judgement, options.palette) + warnings.likely_causes;
   for (const TellingViolation& violation : violations) {
-    text += "\n" + violation_text(history, *violation.headline, violation.besides_headline(), *violation.counterexample, violation_form(options));
+    text += "\n" + violation_text(history, *violation.headline, also_broken(judgement, violation), *violation.counterexample, violation_form(options));
   }
   std::string later = warnings.others;
   if (warnings.shortened && options.alone) later += options.palette.faint("  " + std::string(kWarningsInFull)) + "\n";
@@ -204,14 +210,14 @@ std::string judgement_in_short(const Judgement& judgement, const TextOptions& op
   std::replace(about.begin(), about.end(), '\n', ' ');
   if (!about.empty()) text += wrapped(printable(about), options.width, "  ") + "\n";
   const WarningLines warnings = warning_lines(judgement, options.palette);
-  text += answer_lines(judgement, options) + read_as_text(judgement, options.palette) + warnings.likely_causes;
+  const auto advice = advice_on(judgement.history(), judgement.verdicts, options.longer_search);  // names the undecided models
+  text += answer_lines(judgement, options, !advice) + read_as_text(judgement, options.palette) + warnings.likely_causes;
   if (const std::vector<TellingViolation> violations = explained_violations(judgement); !violations.empty()) {
     const TellingViolation& first = violations.front();
-    text += violation_headline(judgement.history(), *first.headline, first.besides_headline(), *first.counterexample, violation_form(options));
+    text += violation_headline(judgement.history(), *first.headline, also_broken(judgement, first), *first.counterexample, violation_form(options));
     text += wrapped(printable(first.counterexample->explanation), options.width, "    ") + "\n";
   }
   text += warnings.others;
-  const auto advice = advice_on(judgement.history(), judgement.verdicts, options.longer_search);
   return advice ? text + advice_text(*advice, options) : text;
 }
 

@@ -179,11 +179,18 @@ std::string violation_headline(const History& history, const Model& model, const
   const std::string line = "  " + violation_title(history, model, counterexample);
   std::vector<std::string> ids;
   ids.reserve(also.size());
-  for (const Model* other : also) ids.emplace_back(other->id);
+  for (const Model* other : also) {
+    // A read-your-writes violation breaks read-your-writes, which goes without saying.
+    if (!name_of(counterexample.anomaly).starts_with(other->id)) ids.emplace_back(other->id);
+  }
   const std::size_t room = std::max(form.width, columns(line)) - columns(line);
-  const std::string lead = ", which also breaks ";
-  std::string rest = ids.empty() ? "" : lead + listed_within(ids, room - std::min(room, lead.size()));
-  if (columns(rest) > room) rest = lead + counted(ids.size(), "other model");
+  std::string rest;
+  // The shorter words are for when the names would not fit otherwise.
+  for (const std::string_view lead : {", which also breaks ", "; also "}) {
+    if (ids.empty()) break;
+    rest = std::string(lead) + listed_within(ids, room - std::min(room, lead.size()));
+    if (columns(rest) <= room && !rest.ends_with(" more")) break;
+  }
   if (columns(rest) > room) rest.clear();
   return "  " + form.palette.bad(line.substr(2)) + (rest.empty() ? "" : form.palette.faint(rest)) + "\n";
 }

@@ -120,7 +120,7 @@ std::string abridged(std::string_view text, std::size_t width, std::span<const s
 
 std::string listed_within(std::span<const std::string> items, std::size_t width) {
   std::string text = listed(items);
-  for (std::size_t named = std::min(items.size(), width); named > 1 && columns(text) > width;) {
+  for (std::size_t named = std::min(items.size(), width + 2); named > 1 && columns(text) > width;) {
     --named;
     std::vector<std::string> some(items.begin(), items.begin() + static_cast<std::ptrdiff_t>(named));
     some.push_back(std::to_string(items.size() - named) + " more");

@@ -116,7 +116,7 @@ def row(clio, path, workload, store):
     cells = [f"{seconds:.2f} s"]
     for model, expected in zip(MODELS, VERDICTS[store]):
         output, seconds, peak = run([clio, "check", "--jobs", "1", "--timeout", "10", "-m", model, path])
-        verdict = next(word for word in output.split() if word in ("satisfied", "violated", "unknown"))
+        verdict = next(word for word in output.replace(":", " ").split() if word in ("satisfied", "violated", "unknown"))
         # Additions that timed out may make up for a lost one, and a register's lost write is overwritten anyway.
         if verdict != "unknown" and expected not in ("?", verdict[0]) and (store != "loses" or workload[1] == "set"):
             sys.exit(f"{workload[0]}, {store}: {model} is {verdict}")
