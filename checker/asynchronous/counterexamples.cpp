@@ -12,18 +12,33 @@
 #include "checker/asynchronous/questions.hpp"
 #include "checker/asynchronous/stories.hpp"
 #include "checker/explain/cause.hpp"
+#include "checker/explain/element_story.hpp"
 #include "checker/explain/explain.hpp"
 #include "checker/explain/few_elements.hpp"
 #include "checker/history/as_built_in.hpp"
 #include "checker/history/final_reads.hpp"
+#include "checker/history/parts.hpp"
 #include "checker/measures/least_staleness.hpp"
 #include "checker/schedule.hpp"
+#include "checker/support/limit_reached.hpp"
 #include "checker/validate/read_proofs.hpp"
 
 namespace clio::asynchronous {
 namespace {
 
 constexpr std::size_t kFewOperations = 12;
+constexpr std::chrono::nanoseconds kRetellingTime = std::chrono::seconds(1);  // also where shrinking has used up the time
+
+/// The same history, but explanations give neither its times nor their differences.
+History without_measures(const History& view) {
+  Header header = view.header();
+  header.order_for_times = "the calls of reads were moved";
+  const auto copy_values = [&](Operation& row, HistoryBuilder& builder) {
+    row.value = builder.moved_value(view.value_at(row.value));
+    row.expected = builder.moved_value(view.value_at(row.expected));
+  };
+  return retold(view, all_operations(view), std::move(header), copy_values).history;
+}
 
 class Explainer {
  public:
@@ -32,13 +47,14 @@ class Explainer {
 
   Counterexample of(const Model& model, const Finding& finding) {
     shrink(model, finding);
-    if (model == kEventual) {
-      result_.cycle.clear();
-      tell_eventual(history_, blamed_.elements, result_);
-    } else if (sum_only_) {
-      tell_impossible_sum(history_, view_, result_);
+    std::optional<Story> story = story_of(model);
+    if (model == kBoundedStaleness) {
+      const LeastStaleness needed = bound_needed();
+      if (!story && !has_elements(history_.object())) story = story_of_late_read(history_, result_.operations, needed);
+      story = with_bound(history_, needed, story ? std::move(*story) : story_of_explain());
     }
-    if (model == kBoundedStaleness) tell_too_stale(history_, bound_needed(), result_);
+    if (story) tell(history_, std::move(*story), result_);
+    if (few_) note_few_elements(view_, *few_, result_.operations, result_.proof);
     result_.cause = cause_of(history_, result_);
     return std::move(result_);
   }
@@ -53,6 +69,34 @@ class Explainer {
     return limits;
   }
 
+  /// The story in the recorded history, if this file has a teller for it.
+  [[nodiscard]] std::optional<Story> story_of(const Model& model) const {
+    const std::vector<OpId>& operations = result_.operations;
+    const auto reads = [&](OpId op) { return is_read(history_, op); };
+    const bool final_reads_differ = model == kEventual && std::count_if(operations.begin(), operations.end(), reads) > 1;
+    if (has_elements(history_.object()) && (!final_reads_differ || history_.object() == Object::text)) {
+      Budget telling(limits_, kRetellingTime);
+      try {
+        if (std::optional<Story> story = story_of_elements(history_, model, operations, telling)) return story;
+      } catch (const LimitReached&) {
+        if (model != kEventual) return std::nullopt;
+      }
+    }
+    if (model == kEventual) return story_of_eventual(history_, operations, blamed_.elements);
+    if (sum_only_) return story_of_impossible_sum(history_, view_, *std::find_if(operations.begin(), operations.end(), reads));
+    return std::nullopt;
+  }
+
+  [[nodiscard]] Story story_of_explain() const {
+    return {.anomaly = result_.anomaly,
+            .explanation = result_.explanation,
+            .proof = result_.proof,
+            .cycle = result_.cycle,
+            .blamed = result_.blamed,
+            .shown = result_.shown,
+            .remarks = result_.remarks};
+  }
+
   void shrink(const Model& model, const Finding& finding) {
     const std::vector<OpId>& core = finding.core;
     const Object object = view_.object();
@@ -62,9 +106,8 @@ class Explainer {
     const bool many_additions = object == Object::counter && core.size() > 2 * kFewOperations;
     if ((object == Object::set || object == Object::list) && (model == kEventual || core.size() > kFewOperations)) {
       blamed_ = blamed_elements(view_, kLinearizable, core, decide_briefly, budget_);
-      const History few = projected_in_place(view_, blamed_);
-      result_ = explain(few, kLinearizable, blamed_.operations, decide_by_schedule, remaining());
-      result_.explanation += remark_on_elements(view_, few, result_.operations);
+      few_ = projected_in_place(view_, blamed_);
+      result_ = explain(*few_, kLinearizable, blamed_.operations, decide_by_schedule, remaining());
     } else if (many_additions && reads.size() == 2 && validate::counter_went_back(view_, reads[0], reads[1])) {
       result_ = {.operations = {std::min(reads[0], reads[1]), std::max(reads[0], reads[1])}, .minimal = true, .validated = true};
       went_back_ =
@@ -122,6 +165,7 @@ class Explainer {
   Budget budget_;
   Counterexample result_;
   Projection blamed_;                        // of a set or list that was cut down
+  std::optional<History> few_;               // the view with only those elements
   std::optional<LeastStaleness> went_back_;  // what two reads of a counter need
   bool sum_only_ = false;                    // a counter's read with all its additions
 };
@@ -130,7 +174,8 @@ class Explainer {
 
 Counterexample counterexample_of(const History& history, const Model& model, const History& view, const Finding& finding,
                                  const Limits& limits) {
-  return Explainer(history, view, limits).of(model, finding);
+  if (model != kBoundedStaleness || has_elements(history.object())) return Explainer(history, view, limits).of(model, finding);
+  return Explainer(history, without_measures(view), limits).of(model, finding);
 }
 
 }  // namespace clio::asynchronous

@@ -68,7 +68,7 @@ std::optional<Counterexample> violation_of_queues(const BaseRelations& relations
   counterexample.minimal = counterexample.operations.size() <= 2;
   if (!counterexample.minimal)
     counterexample.degraded = "not minimal: it holds all dequeues that timed out, and all operations on the lost values";
-  tell_eventual(history, {}, counterexample);
+  tell(history, story_of_eventual(history, counterexample.operations, {}), counterexample);
   return counterexample;
 }
 

@@ -5,32 +5,25 @@
 #include <algorithm>
 #include <iterator>
 #include <optional>
-#include <set>
 #include <vector>
 
 #include "checker/asynchronous/subset_sum.hpp"
 #include "checker/engines/elements.hpp"
 #include "checker/explain/describe.hpp"
+#include "checker/explain/element_story.hpp"
 #include "checker/explain/phrases.hpp"
 #include "checker/explain/small.hpp"
 #include "checker/explain/words.hpp"
 #include "checker/history/duration.hpp"
 #include "checker/history/final_reads.hpp"
 #include "checker/measures/missed_writes.hpp"
-#include "checker/support/listed.hpp"
 
 namespace clio::asynchronous {
 namespace {
 
-std::string as_sentence(std::string text) { return with_capital(std::move(text)) + "."; }
-
-/// "1, 2, 3 and 17 more".
-std::string some_of(std::span<const Value> values) {
-  constexpr std::size_t kNamedMax = 5;
-  std::vector<std::string> names;
-  for (const Value& value : values.first(std::min(values.size(), kNamedMax))) names.push_back(describe(value));
-  if (values.size() > kNamedMax) names.push_back(std::to_string(values.size() - kNamedMax) + " more");
-  return listed(names);
+Story story_of(Anomaly anomaly, const std::string& text, OpId blamed, std::vector<OpId> shown) {
+  std::erase(shown, kNoOp);
+  return {.anomaly = anomaly, .explanation = text + ".", .blamed = blamed, .shown = std::move(shown)};
 }
 
 /// What a counter holds with the additions that `certain` picks, and how far those that `possible` picks can move it.
@@ -57,31 +50,35 @@ SumRange range_of(const History& history, KeyId key, const auto& certain, const 
 
 class EventualTeller {
  public:
-  EventualTeller(const History& history, std::span<const Value> elements, Counterexample& counterexample)
+  EventualTeller(const History& history, std::span<const OpId> operations, std::span<const Value> elements)
       : history_(history),
+        operations_(operations),
         elements_(elements),
-        result_(counterexample),
-        key_(history.key(counterexample.operations.front())),
+        key_(history.key(operations.front())),
         finals_(final_reads(history).reads),
-        reads_(reads_of(counterexample.operations)),
+        reads_(reads_of(operations)),
         words_(Words(history, std::span(reads_).first(std::min<std::size_t>(reads_.size(), 4))).with_keys()) {
     for (std::size_t i = 0; i < history.size(); ++i) {
       if (history.key(id_at<OpId>(i)) == key_) on_key_.push_back(id_at<OpId>(i));
     }
   }
 
-  void tell() {
-    if (reads_.empty()) return say(Anomaly::order_violation, "The object allows no order of the acknowledged updates");
-    const OpId read = reads_.front();
-    if (history_.object() == Object::queue) return tell_queue();
-    if (reads_.size() > 1) return tell_divergence();
-    if (history_.object() == Object::counter) return tell_counter(read);
-    if (history_.object() == Object::register_ && (from_nowhere(read, value_of(read)) || lost(read, std::nullopt))) return;
-    for (const Value& element : elements_) {
-      if (count_in(read, element) > 0 ? from_nowhere(read, element) : lost(read, element)) return;
+  [[nodiscard]] Story tell() const {
+    if (reads_.empty()) {
+      const OpId last = operations_.back();
+      return story_of(Anomaly::order_violation, "No order of the acknowledged updates allows that " + event(last), last, {});
     }
-    if (is_final(read)) return say(Anomaly::order_violation, reader(read) + ", which no order of the acknowledged updates gives");
-    say(Anomaly::thin_air_read, reader(read) + ", which no choice and order of the updates before it gives");
+    const OpId read = reads_.front();
+    if (history_.object() == Object::queue) return of_queue();
+    if (reads_.size() > 1) return divergence();
+    if (history_.object() == Object::counter) return of_counter(read);
+    if (history_.object() == Object::register_) {
+      if (std::optional<Story> story = from_nowhere(read)) return *story;
+      if (std::optional<Story> story = lost(read)) return *story;
+    }
+    if (is_final(read))
+      return story_of(Anomaly::order_violation, event(read) + ", which no order of the acknowledged updates gives", read, {read});
+    return story_of(Anomaly::thin_air_read, event(read) + ", which no choice and order of the updates before it gives", read, {read});
   }
 
  private:
@@ -95,111 +92,63 @@ class EventualTeller {
   }
   [[nodiscard]] bool is_final(OpId read) const { return std::binary_search(finals_.begin(), finals_.end(), read); }
   [[nodiscard]] Value value_of(OpId op) const { return history_.value_at(history_.value(op)); }
-  [[nodiscard]] bool puts(OpId op) const {
-    const Kind kind = history_.kind(op);
-    return sets_register(history_, op) || kind == Kind::add || kind == Kind::append || kind == Kind::enqueue;
-  }
+  [[nodiscard]] bool puts(OpId op) const { return sets_register(history_, op) || history_.kind(op) == Kind::enqueue; }
   [[nodiscard]] bool reads_all(OpId op) const {
     return history_.kind(op) == Kind::read && (history_.object() == Object::set || history_.object() == Object::list);
   }
-  /// How often an ok read shows the value.
-  [[nodiscard]] std::size_t count_in(OpId read, const Value& value) const {
-    if (!reads_all(read)) return value_of(read) == value && history_.success(read) ? 1 : 0;
-    return static_cast<std::size_t>(std::count(shown_by(history_, read).begin(), shown_by(history_, read).end(), value));
-  }
 
-  /// "P2 at n1".
-  [[nodiscard]] std::string who(OpId op) const {
-    return words_.process(op) + (history_.node(op) == kNoNode ? "" : " at " + describe(history_.node_name(history_.node(op))));
+  /// " at n1 (line 7)".
+  [[nodiscard]] std::string where(OpId op) const { return words_.at_node(op) + words_.place(op); }
+  [[nodiscard]] std::string event(OpId op) const {
+    const bool final = is_final(op) && history_.kind(op) != Kind::dequeue;
+    return words_.deed(op) + words_.at_node(op) + (final ? " in its final read" : "") + words_.place(op);
   }
-  [[nodiscard]] std::string place(OpId op) const { return " (" + words_.number(op) + ")"; }
-  [[nodiscard]] std::string reader(OpId read) const {
-    return who(read) + " " + words_.did(read) + (is_final(read) ? " in its final read" : "") + place(read);
-  }
-  [[nodiscard]] std::string final_read(OpId read) const {
-    return "The final read" + words_.of_key(read, "of") + " by " + who(read) + place(read);
-  }
+  [[nodiscard]] std::string final_read(OpId read) const { return words_.process(read) + "'s final read" + where(read); }
 
-  void say(Anomaly anomaly, std::string text) {
-    result_.anomaly = anomaly;
-    result_.explanation = as_sentence(std::move(text));
-  }
-  void add(std::string text) { result_.explanation += " " + as_sentence(std::move(text)); }
-
-  /// Explains a read that shows the value more often than updates can have put it there. False if it does not.
-  bool from_nowhere(OpId read, const Value& value) {
-    if (history_.object() == Object::register_ && history_.value(read) == history_.initial(key_)) return false;
-    std::size_t sources = 0;
+  /// A read of a register, or a dequeue, of a value that no update can have put there.
+  [[nodiscard]] std::optional<Story> from_nowhere(OpId read) const {
+    if (history_.value(read) == (history_.object() == Object::queue ? kNull : history_.initial(key_))) return std::nullopt;
     OpId failed = kNoOp, later = kNoOp;
     for (const OpId op : on_key_) {
-      if (!puts(op) || value_of(op) != value) continue;
+      if (!puts(op) || history_.value(op) != history_.value(read)) continue;
+      const bool too_late = in_real_time_order(history_, read, op);
       if (history_.status(op) == Status::fail) {
-        failed = op;
-      } else if (in_real_time_order(history_, read, op)) {
+        failed = failed == kNoOp || !too_late ? op : failed;
+      } else if (too_late) {
         later = later == kNoOp ? op : later;
       } else {
-        ++sources;
+        return std::nullopt;
       }
     }
-    const std::size_t count = count_in(read, value);
-    if (count <= (history_.object() == Object::set ? std::min<std::size_t>(sources, 1) : sources)) return false;
     const std::string put(words_.put());
-    const std::string found =
-        reads_all(read) ? who(read) + " found " + describe(value) + words_.of_key(read, "in") + place(read) : reader(read);
-    if (sources > 0) {
-      const std::string limit = history_.object() == Object::set ? "a set holds it once" : "it was " + put + " " + how_often(sources);
-      say(Anomaly::duplicate_elements,
-          "The read by " + who(read) + place(read) + " shows " + describe(value) + " " + how_often(count) + ", but " + limit);
-    } else if (later != kNoOp) {
-      say(Anomaly::future_read, found + ", but it was " + put + " only after that had returned" + place(later));
-    } else if (failed != kNoOp) {
-      say(Anomaly::aborted_read, found + ", but the attempt to put it there failed" + place(failed));
-    } else {
-      say(Anomaly::thin_air_read, found + ", but nobody had " + put + " it");
+    if (failed != kNoOp && (later == kNoOp || !in_real_time_order(history_, read, failed))) {
+      const std::string attempt = words_.process(failed) + "'s " + std::string(name_of(history_.kind(failed))) + " of it" + where(failed);
+      return story_of(Anomaly::aborted_read, event(read) + ", but " + attempt + " failed", read, {read, failed});
     }
-    return true;
+    if (later == kNoOp) return story_of(Anomaly::thin_air_read, event(read) + ", but nobody had " + put + " it", read, {read});
+    return story_of(Anomaly::future_read, event(read) + ", but it was " + put + " only later" + words_.place(later), read, {read, later});
   }
 
-  /// Explains an ok update (of that element) that the final read lacks. False if the counterexample has none.
-  bool lost(OpId read, const std::optional<Value>& element) {
-    const auto wanted = [&](OpId op) { return puts(op) && history_.status(op) == Status::ok && (!element || value_of(op) == *element); };
-    const auto write = std::find_if(result_.operations.begin(), result_.operations.end(), wanted);
-    if (!is_final(read) || write == result_.operations.end()) return false;
-    say(Anomaly::lost_write, element ? final_read(read) + " lacks " + describe(*element) : reader(read));
-    tell_acknowledged(*write);
-    tell_last_seen(value_of(*write));
-    if (reads_all(read)) tell_others_lost(read);
-    return true;
-  }
-
-  void tell_acknowledged(OpId write) {
-    const std::string node = history_.node(write) == kNoNode ? "" : " by " + describe(history_.node_name(history_.node(write)));
-    add(words_.process(write) + " " + words_.had_done(write) + place(write) + ", acknowledged" + node +
-        (history_.timed() ? " at " + Words::at(history_.response(write)) : ""));
-  }
-
-  void tell_last_seen(const Value& value) {
+  /// A final read of a register that lacks an acknowledged write of the counterexample.
+  [[nodiscard]] std::optional<Story> lost(OpId read) const {
+    const auto write =
+        std::find_if(operations_.begin(), operations_.end(), [&](OpId op) { return puts(op) && history_.status(op) == Status::ok; });
+    if (!is_final(read) || write == operations_.end()) return std::nullopt;
+    Story story = story_of(Anomaly::lost_write,
+                           event(read) + ", though " + words_.whose(*write, read) + " had written " + words_.written(*write) +
+                               where(*write) + " and that was acknowledged",
+                           *write, {*write, read});
     std::vector<OpId> reads = reads_of(on_key_);
     if (history_.timed()) std::stable_sort(reads.begin(), reads.end(), [&](OpId a, OpId b) { return history_.call(a) < history_.call(b); });
-    const auto last = std::find_if(reads.rbegin(), reads.rend(), [&](OpId read) { return count_in(read, value) > 0; });
-    if (last == reads.rend()) return add("No read ever showed it");
-    if (is_final(*last)) {
-      const bool later = in_real_time_order(history_, reads_.front(), *last);
-      return add(final_read(*last) + " has it" + (later ? ", so the store may not have settled yet" : ""));
+    const auto last =
+        std::find_if(reads.rbegin(), reads.rend(), [&](OpId other) { return history_.value(other) == history_.value(*write); });
+    if (last == reads.rend()) {
+      story.remarks = {"No read ever showed it."};
+    } else {
+      story.remarks = {remark_on_last_sight(history_, words_, *last, read)};
+      story.shown.push_back(*last);
     }
-    add("It was last seen by " + who(*last) + (history_.timed() ? " at " + Words::at(history_.response(*last)) : "") + place(*last));
-  }
-
-  void tell_others_lost(OpId read) {
-    std::set<Value> excused(shown_by(history_, read).begin(), shown_by(history_, read).end());
-    for (const OpId op : on_key_) {
-      if (history_.kind(op) == Kind::remove && history_.status(op) != Status::fail) excused.insert(value_of(op));
-    }
-    std::vector<Value> lacking;
-    for (const OpId op : on_key_) {
-      if (puts(op) && history_.status(op) == Status::ok && excused.insert(value_of(op)).second) lacking.push_back(value_of(op));
-    }
-    if (lacking.size() > 1) add("In all, that read lacks " + how_many(lacking.size(), "acknowledged element") + ": " + some_of(lacking));
+    return story;
   }
 
   /// What a read shows, of a set or list only among the blamed elements.
@@ -213,45 +162,56 @@ class EventualTeller {
     return "has " + some_of(shown) + (history_.object() == Object::list && shown.size() > 1 ? " in this order" : "");
   }
 
-  void tell_divergence() {
+  [[nodiscard]] Story divergence() const {
     const OpId first = reads_.front();
     const auto other = std::find_if(reads_.begin(), reads_.end(), [&](OpId read) {
       return history_.expected(read) == history_.expected(first) && view_of(read) != view_of(first);
     });
     if (other == reads_.end()) {
-      return say(Anomaly::order_violation,
-                 "No one order of the updates gives what " + how_many(reads_.size(), "final read") + " returned. For one, " + reader(first));
+      return story_of(
+          Anomaly::order_violation,
+          "No single order of the updates gives what " + how_many(reads_.size(), "final read") + " returned. For one, " + event(first),
+          first, {});
     }
-    say(Anomaly::divergence, "The final reads" + (elements_.empty() ? "" : words_.of_key(first, "of")) + " differ" +
-                                 (elements_.empty() ? "" : " in " + some_of(elements_)) + ": " + who(first) + " " + view_of(first) +
-                                 place(first) + ", but " + who(*other) + " " + view_of(*other) + place(*other));
+    const std::string subject = elements_.empty() ? " differ" : words_.of_key(first, "of") + " differ in " + some_of(elements_);
+    const auto says = [&](OpId read) { return words_.process(read) + words_.at_node(read) + " " + view_of(read) + words_.place(read); };
+    Story story =
+        story_of(Anomaly::divergence, "The final reads" + subject + ": " + says(first) + ", but " + says(*other), *other, {first, *other});
     const auto timed_out = [&](OpId op) { return history_.status(op) == Status::unknown && !is_read(history_, op); };
-    if (std::any_of(on_key_.begin(), on_key_.end(), timed_out)) add("No update that timed out explains that by coming late");
+    if (std::any_of(on_key_.begin(), on_key_.end(), timed_out)) story.remarks = {"No update that timed out explains that by coming late."};
+    return story;
   }
 
-  void tell_counter(OpId read) {
+  [[nodiscard]] Story of_counter(OpId read) const {
     const auto counts = [&](OpId add) { return !in_real_time_order(history_, read, add); };
     const SumRange any = range_of(
         history_, key_, [](OpId) { return false; }, counts);
     const std::int64_t value = *value_of(read).as_int();
     if (value < any.least || value > any.most) {
-      return say(Anomaly::thin_air_read, reader(read) + ", but the additions before it can give " +
-                                             (value > any.most ? "at most " + sum_text(any.most) : "no less than " + sum_text(any.least)));
+      const std::string limit = value > any.most ? "at most " + sum_text(any.most) : "no less than " + sum_text(any.least);
+      return story_of(Anomaly::thin_air_read, event(read) + ", but the additions before it can give " + limit, read, {read});
     }
-    if (!is_final(read)) return say(Anomaly::thin_air_read, reader(read) + ", but no choice of the additions before it gives that sum");
+    if (!is_final(read)) {
+      return story_of(Anomaly::thin_air_read, event(read) + ", but no choice of the additions before it gives that sum", read, {read});
+    }
     const SumRange range = range_of(
         history_, key_, [&](OpId add) { return history_.status(add) == Status::ok; }, counts);
-    say(Anomaly::lost_write,
-        reader(read) + ", but with the " + how_many(range.certain, "acknowledged addition") + " the counter holds " + sum_text(range.sum));
-    if (range.possible > 0) add("The " + how_many(range.possible, "addition") + " that timed out cannot make up the difference");
+    const std::string sum =
+        ", but with the " + how_many(range.certain, "acknowledged addition") + " the counter holds " + sum_text(range.sum);
+    Story story = story_of(Anomaly::lost_write, event(read) + sum, read, {read});
+    if (range.possible > 0)
+      story.remarks = {"The " + how_many(range.possible, "addition") + " that timed out cannot make up the difference."};
     const auto right = std::find_if(finals_.begin(), finals_.end(),
                                     [&](OpId other) { return history_.key(other) == key_ && *value_of(other).as_int() == range.sum; });
-    if (right != finals_.end()) add(final_read(*right) + " has that sum");
+    if (right != finals_.end()) {
+      story.remarks.push_back(final_read(*right) + " has that sum.");
+      story.shown.push_back(*right);
+    }
+    return story;
   }
 
-  void tell_queue() {
-    const auto unexplained = [&](OpId dequeue) { return history_.value(dequeue) != kNull && from_nowhere(dequeue, value_of(dequeue)); };
-    if (reads_.size() == 1 && unexplained(reads_.front())) return;
+  [[nodiscard]] Story of_queue() const {
+    if (std::optional<Story> story = reads_.size() == 1 ? from_nowhere(reads_.front()) : std::nullopt) return *story;
     const auto timed_out = static_cast<std::size_t>(std::count_if(on_key_.begin(), on_key_.end(), [&](OpId op) {
       return history_.kind(op) == Kind::dequeue && history_.status(op) == Status::unknown;
     }));
@@ -262,15 +222,20 @@ class EventualTeller {
       if (missing.empty()) first = op;
       missing.push_back(value_of(op));
     }
-    say(Anomaly::lost_write, "The queue" + words_.of_key(first, "of") + " was drained, but " +
-                                 how_many(missing.size(), "acknowledged element") + " never came out: " + some_of(missing));
-    if (timed_out > 0) add("Only " + how_many(timed_out, "dequeue") + " timed out");
-    tell_acknowledged(first);
+    const auto drain = std::find_if(reads_.rbegin(), reads_.rend(), [&](OpId op) { return is_final(op); });
+    const OpId last = drain == reads_.rend() ? kNoOp : *drain;
+    Story story = story_of(Anomaly::lost_write,
+                           "The queue" + words_.of_key(first, "of") + " was drained" + (last == kNoOp ? "" : words_.place(last)) +
+                               ", but " + how_many(missing.size(), "acknowledged element") + " never came out: " + some_of(missing) + ". " +
+                               with_capital(words_.process(first)) + " had enqueued " + describe(missing.front()) + where(first),
+                           first, {first, last});
+    if (timed_out > 0) story.remarks = {"Only " + how_many(timed_out, "dequeue") + " timed out."};
+    return story;
   }
 
   const History& history_;
+  std::span<const OpId> operations_;
   std::span<const Value> elements_;
-  Counterexample& result_;
   KeyId key_;
   std::vector<OpId> finals_;
   std::vector<OpId> reads_;  // of the counterexample
@@ -280,25 +245,25 @@ class EventualTeller {
 
 }  // namespace
 
-void tell_eventual(const History& history, std::span<const Value> elements, Counterexample& counterexample) {
-  EventualTeller(history, elements, counterexample).tell();
+Story story_of_eventual(const History& history, std::span<const OpId> operations, std::span<const Value> elements) {
+  return EventualTeller(history, operations, elements).tell();
 }
 
-void tell_impossible_sum(const History& history, const History& view, Counterexample& counterexample) {
-  const auto& operations = counterexample.operations;
-  const OpId read = *std::find_if(operations.begin(), operations.end(), [&](OpId op) { return is_read(history, op); });
+Story story_of_impossible_sum(const History& history, const History& view, OpId read) {
   const SumRange range = range_of(
       history, history.key(read), [&](OpId add) { return in_real_time_order(view, add, read); },
       [&](OpId add) { return !in_real_time_order(view, read, add); });
   const std::int64_t value = *history.value_at(history.value(read)).as_int();
   const Words words = Words(history, std::span(&read, 1)).with_keys();
-  std::string text = words.deed(read) + " (" + words.number(read) + "), but the counter held " + sum_text(range.sum) + " after the " +
-                     how_many(range.certain, "addition") + " that the read must see";
-  if (range.possible > 0) text += ", and those that it may see (" + std::to_string(range.possible) + ") cannot make up the difference";
   const bool behind =
       range.sum - *history.value_at(history.initial(history.key(read))).as_int() >= 0 ? value < range.least : value > range.most;
-  counterexample.anomaly = behind ? Anomaly::stale_read : Anomaly::order_violation;
-  counterexample.explanation = as_sentence(std::move(text));
+  Story story = story_of(behind ? Anomaly::stale_read : Anomaly::order_violation,
+                         words.deed(read) + words.at_node(read) + words.place(read) + ", but the counter held " + sum_text(range.sum) +
+                             " after the " + how_many(range.certain, "addition") + " that the read must see",
+                         read, {read});
+  if (range.possible > 0)
+    story.remarks = {"The " + how_many(range.possible, "addition") + " that it may see cannot make up the difference."};
+  return story;
 }
 
 Time age_of(const History& history, OpId earlier, OpId later) {
@@ -306,35 +271,45 @@ Time age_of(const History& history, OpId earlier, OpId later) {
   return static_cast<Time>(std::min<Sum>(Sum{history.call(later)} - settled(history, earlier), kNever));
 }
 
-void tell_too_stale(const History& history, const LeastStaleness& needed, Counterexample& counterexample) {
-  const TimeUnit& unit = history.header().time_unit;
-  const std::string bound = duration_text(*history.header().staleness, unit), age = duration_text(needed.at_least, unit);
-  const std::vector<OpId>& operations = counterexample.operations;
-  const OpId read = needed.outcome == LeastStaleness::Outcome::exact ? needed.read : kNoOp;
-  const auto missed = std::find_if(operations.begin(), operations.end(),
-                                   [&](OpId op) { return read != kNoOp && age_of(history, op, read) == needed.at_least; });
-  if (missed == operations.end()) {
-    std::string lead = "A staleness of " + bound + " does not explain this.";
-    if (needed.outcome == LeastStaleness::Outcome::none) lead = "No bound on staleness would allow this.";
-    if (needed.outcome == LeastStaleness::Outcome::none && !counterexample.cycle.empty()) {
-      lead += " The model asks for one order of all updates; for the lag alone, see `visible in` of `clio stats`.";
-    }
-    if (*history.header().staleness > 0) lead += " Even with the calls of all reads moved " + bound + " earlier:";
-    counterexample.explanation.insert(0, lead + " ");
-    return;
-  }
+std::optional<Story> story_of_late_read(const History& history, std::span<const OpId> operations, const LeastStaleness& needed) {
+  if (needed.outcome != LeastStaleness::Outcome::exact || needed.read == kNoOp) return std::nullopt;
+  const OpId read = needed.read;
+  const auto missed =
+      std::find_if(operations.begin(), operations.end(), [&](OpId op) { return age_of(history, op, read) == needed.at_least; });
+  if (missed == operations.end()) return std::nullopt;
   const Words words = Words(history, std::vector{*missed, read}).with_keys();
-  const std::string unseen = words.deed(read) + " (" + words.number(read) + "), though " + words.whose(*missed, read) + " " +
-                             words.had_done(*missed) + " (" + words.number(*missed) + ")";
-  const std::string times = words.brief(*missed) + " returned at " + Words::at(history.response(*missed)) + ", and " + words.brief(read) +
-                            " was called at " + Words::at(history.call(read));
-  counterexample.anomaly = Anomaly::stale_read;
-  counterexample.explanation =
-      as_sentence(unseen) + " The read is at least " + age + " stale, and the bound is " + bound + ": " + times + ".";
-  counterexample.cycle = {{.from = *missed, .to = read, .relation = Relation::real_time, .because = times}};
-  const std::string older = words.deed(read) + ", which does not reflect it";
-  counterexample.cycle.push_back({read, *missed, Relation::anti_dependency, history.key(read), older});
-  if (is_read(history, *missed)) counterexample.cycle.clear();  // two reads are no anti-dependency
+  Story story = story_of(Anomaly::stale_read,
+                         words.deed(read) + words.at_node(read) + words.place(read) + ", though " + words.whose(*missed, read) + " " +
+                             words.had_done(*missed) + words.at_node(*missed) + words.place(*missed),
+                         read, {*missed, read});
+  const std::string times = words.returned_before(*missed, read), older = words.deed(read) + ", which does not reflect it";
+  story.proof = times + ".\nBut " + older + ".";
+  if (!is_read(history, *missed)) {  // two reads are no anti-dependency
+    story.cycle = {{.from = *missed, .to = read, .relation = Relation::real_time, .because = times},
+                   {.from = read, .to = *missed, .relation = Relation::anti_dependency, .key = history.key(read), .because = older}};
+  }
+  return story;
+}
+
+Story with_bound(const History& history, const LeastStaleness& needed, Story story) {
+  const TimeUnit& unit = history.header().time_unit;
+  const std::string bound = duration_text(*history.header().staleness, unit);
+  const auto missed = [&](OpId op) { return age_of(history, op, needed.read) == needed.at_least; };
+  if (needed.outcome == LeastStaleness::Outcome::exact && story.blamed == needed.read && story.blamed != kNoOp &&
+      story.explanation.find(". ") == std::string::npos && std::any_of(story.shown.begin(), story.shown.end(), missed)) {
+    story.explanation += " The read is at least " + duration_text(needed.at_least, unit) + " stale, and the bound is " + bound + ".";
+    return story;
+  }
+  const bool none = needed.outcome == LeastStaleness::Outcome::none;
+  std::vector<std::string> remarks{none ? "No bound on staleness would allow this."
+                                        : "A staleness of " + bound + " does not explain this."};
+  if (none && !story.cycle.empty()) {
+    remarks.emplace_back("The model asks for one order of all updates; `clio stats` shows the lag alone as `visible in`.");
+  } else if (!story.remarks.empty()) {
+    remarks.push_back(story.remarks.front());
+  }
+  story.remarks = std::move(remarks);
+  return story;
 }
 
 }  // namespace clio::asynchronous

@@ -1,23 +1,28 @@
 #pragma once
 
+#include <optional>
 #include <span>
-#include <string>
 
+#include "checker/explain/story.hpp"
 #include "checker/history/history.hpp"
 #include "checker/measures/least_staleness.hpp"
-#include "checker/verdict.hpp"
 
-// The sentences of the three rows. `elements`: those of a set or list that show the violation, sorted; otherwise empty.
+// The stories of the three rows. `history` is the history as it was recorded, and `operations` are those of the counterexample.
 namespace clio::asynchronous {
 
-/// Sets the anomaly and the explanation of a violation of eventual. Of a queue, the operations are the lost enqueues or the wrong dequeue.
-void tell_eventual(const History& history, std::span<const Value> elements, Counterexample& counterexample);
+/// A violation of eventual. `elements`: those of a set or list that show it, sorted; otherwise empty. Of a queue, the operations are the
+/// lost enqueues or the wrong dequeue.
+[[nodiscard]] Story story_of_eventual(const History& history, std::span<const OpId> operations, std::span<const Value> elements);
 
-/// Likewise for one read of a counter that no additions explain in `view`.
-void tell_impossible_sum(const History& history, const History& view, Counterexample& counterexample);
+/// A read of a counter that no additions explain in `view`.
+[[nodiscard]] Story story_of_impossible_sum(const History& history, const History& view, OpId read);
 
-/// Rewrites an explanation that tells of the moved calls of bounded-staleness. `needed`: the bound that the counterexample needs.
-void tell_too_stale(const History& history, const LeastStaleness& needed, Counterexample& counterexample);
+/// The read that needs the bound `needed`, and the operation that it missed. Nothing if they are not known.
+[[nodiscard]] std::optional<Story> story_of_late_read(const History& history, std::span<const OpId> operations,
+                                                      const LeastStaleness& needed);
+
+/// Adds to a story what the bound of bounded-staleness is, and how far it falls short.
+[[nodiscard]] Story with_bound(const History& history, const LeastStaleness& needed, Story story);
 
 /// How long `earlier` had certainly returned when `later` was called; 0 if it had not.
 [[nodiscard]] Time age_of(const History& history, OpId earlier, OpId later);

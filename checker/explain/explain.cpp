@@ -189,16 +189,22 @@ class Explainer {
     const Object object = told.object();
     const bool transactions = judged_over_transactions(model_, told);
     const std::vector<OpId>& operations = counterexample_.operations;
-    if (object == Object::register_ || (transactions && (object == Object::list || object == Object::set))) {
-      std::optional<Story> story;
+    const bool plain_list = object == Object::list && !told.transactional() && model_.unit != Unit::transaction;
+    std::optional<Story> story;
+    if (object != Object::register_ && (!transactions || plain_list)) story = story_of_whole_object();
+    if (!story && (object == Object::register_ || (transactions && (object == Object::list || object == Object::set)))) {
       if (!budget_.spent_now()) story = story_of_versions(told, model_, operations, decide_, budget_);
       if (!story && budget_.spent_now()) degrade(counterexample_, "no cycle: " + budget_.reason());
-      return story;
     }
-    if (transactions) return std::nullopt;
+    return story;
+  }
+
+  /// These tellers get the recorded history, also where the reads of a set were cut down for shrinking.
+  std::optional<Story> story_of_whole_object() {
+    const std::vector<OpId>& operations = counterexample_.operations;
     Budget telling(limits_, telling_time_);
     try {
-      return story_of_object(told, model_, operations, Words(told, operations), telling);
+      return story_of_object(history_, model_, operations, Words(history_, operations), telling);
     } catch (const LimitReached&) {
       return std::nullopt;
     }
@@ -226,8 +232,7 @@ class Explainer {
   void add_remarks(const History& weaker, Story& story) const {
     const std::string on_cas = remark_on_cas(history_, weaker, counterexample_.operations);
     if (!on_cas.empty()) story.proof += (story.proof.empty() ? "" : "\n") + on_cas;
-    if (history_.object() != Object::set) return;
-    if (std::string remark = remark_on_elements(history_, weaker, counterexample_.operations); !remark.empty()) story.remarks.push_back(std::move(remark));
+    if (history_.object() == Object::set) note_few_elements(history_, weaker, counterexample_.operations, story.proof);
   }
 
   const History &history_, &judged_;

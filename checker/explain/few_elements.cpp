@@ -141,12 +141,13 @@ std::optional<History> with_few_elements(const History& history, const Model& mo
   return std::nullopt;
 }
 
-std::string remark_on_elements(const History& history, const History& projected, std::span<const OpId> operations) {
+void note_few_elements(const History& history, const History& projected, std::span<const OpId> operations, std::string& proof) {
   const auto shortened = [&](OpId op) {
     return projected.kind(op) == Kind::read && projected.status(op) == Status::ok &&
            shown_by(projected, op).size() < shown_by(history, op).size();
   };
-  return std::any_of(operations.begin(), operations.end(), shortened) ? "Reads are shown without the elements that do not matter." : "";
+  if (std::none_of(operations.begin(), operations.end(), shortened)) return;
+  proof += (proof.empty() ? "" : "\n") + std::string("The elements that do not matter are left out of the reads here.");
 }
 
 }  // namespace clio

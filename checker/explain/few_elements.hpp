@@ -32,7 +32,7 @@ struct Projection {
 [[nodiscard]] std::optional<History> with_few_elements(const History& history, const Model& model, std::vector<OpId>& core,
                                                        const Decide& decide, Budget& budget);
 
-/// A remark if a read among the operations is shorter in `projected`; otherwise empty.
-[[nodiscard]] std::string remark_on_elements(const History& history, const History& projected, std::span<const OpId> operations);
+/// Adds a line to the proof if a read among the operations is shorter in `projected`.
+void note_few_elements(const History& history, const History& projected, std::span<const OpId> operations, std::string& proof);
 
 }  // namespace clio

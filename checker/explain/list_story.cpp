@@ -1,101 +1,368 @@
-// Lists: elements from nowhere, before they were there or too often, lists that shrink, miss something, or fork.
-// Tested by tests/evidence/transcript_test.cpp and tests/evidence/explain_random_test.cpp.
+// Finds the element that a read of a list or text gets wrong.
+//
+// A text is a list once it is cut into the write that it begins with and the appended pieces. Nothing is told if the rest can be cut in
+// several ways. If several writes can be the beginning, the read has to be wrong with each of them, and the latest is told.
+//
+// Each read is first compared with the updates: by counting each value, and by the order of the values that were appended once. Where
+// values repeat, first_misfit() finds the place, and says which single mistake would explain the read. Then reads are compared with each
+// other.
+//
+// Tested by tests/evidence/element_story_test.cpp.
 
-#include "checker/explain/object_teller.hpp"
+#include <algorithm>
+#include <unordered_map>
+
+#include "checker/engines/elements.hpp"
+#include "checker/explain/element_teller.hpp"
+#include "checker/explain/first_misfit.hpp"
+#include "checker/explain/small.hpp"
+#include "checker/explain/text_pieces.hpp"
+#include "checker/support/limit_reached.hpp"
 
 namespace clio {
 namespace {
 
-class ListTeller : public ObjectTeller {
+class ListTeller : ElementTeller {
  public:
-  explicit ListTeller(const ObjectTeller& about) : ObjectTeller(about) {}
+  explicit ListTeller(const ViolatedKey& key) : ElementTeller(key), initial_(history_.initial(history_.key(key.operations.front()))) {
+    if (!is_text()) return;
+    heads_.add(string_of(initial_), initial_);
+    for (const auto& [id, it] : elements_) {
+      if (!it.puts.possible.empty() || !it.puts.failed.empty()) pieces_.add(string_of(id), id);
+      if (!it.writes.possible.empty() || !it.writes.failed.empty()) heads_.add(string_of(id), id);
+    }
+  }
 
-  [[nodiscard]] std::optional<Story> story() const {
-    if (ops_.size() > kComparedMax) return first<ListTeller>(*this, {&ListTeller::from_nowhere, &ListTeller::found_too_often, &ListTeller::from_the_future, &ListTeller::missed_in_list});
-    return first<ListTeller>(*this, {&ListTeller::from_nowhere, &ListTeller::found_too_often, &ListTeller::from_the_future, &ListTeller::shrinking_list, &ListTeller::missed_in_list, &ListTeller::reordered_list, &ListTeller::forked_list});
+  [[nodiscard]] std::optional<Story> tell() const {
+    std::map<OpId, Cut> cuts;  // of the reads that have only one
+    for (const OpId read : core_reads_) {
+      Parsed parsed = parse(read);
+      if (std::optional<Story> told = parsed.fault ? std::move(parsed.fault) : against_updates(parsed.cuts)) return at_first_read(*told);
+      if (parsed.cuts.size() == 1) cuts.emplace(read, std::move(parsed.cuts.front()));
+    }
+    return between_reads(cuts);
   }
 
  private:
-  /// A list that lost elements between two reads.
-  std::optional<Story> shrinking_list() const {
-    for (const OpId earlier : ops_) {
-      for (const OpId later : ops_) {
-        if (kind(earlier) != Kind::read || kind(later) != Kind::read || !same_key(earlier, later) || !before(earlier, later)) continue;
-        if (found(later).size() >= found(earlier).size()) continue;
-        const std::string shorter = text(value(later)) + " is shorter than " + text(value(earlier)) + ", and a list only grows";
-        return Story{.anomaly = Anomaly::non_monotonic_read, .explanation = named_.process(later) + " read a shorter list" + named_.of_key(later, "from") + " than " + whose(earlier, later) + " had read before" + ".",
-                     .proof = contradiction(earlier, later, reason(earlier, later), shorter)};
-      }
-    }
-    return std::nullopt;
+  static constexpr std::size_t kMatchedMax = 16;  // in a core of more reads, first_misfit() sees only those that counting has found wrong
+
+  /// A read as the write that it begins with (kNoOp: the initial value) and the elements after that.
+  struct Cut {
+    OpId read{}, base = kNoOp;
+    std::vector<ValueId> elements;
+    [[nodiscard]] ListRead list() const { return {.read = read, .base = base, .elements = elements}; }
+  };
+  struct Parsed {
+    std::vector<Cut> cuts = {};       ///< the likeliest last
+    std::optional<Story> fault = {};  ///< why there is none
+  };
+  using Counts = std::unordered_map<ValueId, std::size_t>;
+
+  [[nodiscard]] bool is_text() const { return history_.object() == Object::text; }
+  [[nodiscard]] std::string_view string_of(ValueId id) const { return *history_.values().entry(id).as_string(); }
+  [[nodiscard]] bool after_base(OpId base, OpId op) const { return base == kNoOp || before(base, op); }
+  /// Whether a read has to see what `sees` stands for. A session guarantee asks for one thing only.
+  [[nodiscard]] bool requires_that(Visibility sees) const {
+    return model_.sees == sees || model_.sees == Visibility::arbitrated_before || model_.sees == Visibility::causal;
   }
 
-  /// A list without what had been appended.
-  std::optional<Story> missed_in_list() const {
-    for (const OpId put : ops_) {
-      for (const OpId op : ops_) {
-        if (kind(put) != Kind::append || kind(op) != Kind::read || !same_key(put, op) || !before(put, op)) continue;
-        const std::vector<OpId> all = such([&](OpId other) { return puts(other) && same_key(other, op) && value(other) == value(put) && before(other, op); });
-        const std::vector<Value> read = found(op);
-        const auto times = static_cast<std::size_t>(std::count(read.begin(), read.end(), history_.value_at(value(put))));
-        if (times >= all.size()) continue;
-        return crossed(Anomaly::stale_read, named_.process(op) + " did not find " + (times == 0 ? "" : "every ") + text(value(put)) + " in the list" + named_.of_key(op, "") + ", though " + whose(all.back(), op) + " had appended it before", all.back(), op, Relation::anti_dependency,
-                       times == 0 ? deed(op) + ", without " + text(value(put))
-                                  : deed(op) + ", although " + text(value(put)) + " had been appended " + std::to_string(all.size()) + " times by then (" + names(all) + ")");
-      }
-    }
-    return std::nullopt;
+  // ---- From a read to its elements
+
+  [[nodiscard]] Parsed parse(OpId read) const {
+    if (is_text()) return parse_text(read);
+    std::vector<ValueId> elements = elements_of(read);
+    if (elements.size() < shown_by(history_, read).size()) return {.fault = foreign(read, shown_by(history_, read)[elements.size()])};
+    return {.cuts = {{.read = read, .elements = std::move(elements)}}};
   }
 
-  /// A list in another order than that of its appends.
-  std::optional<Story> reordered_list() const {
-    for (const OpId op : ops_) {
-      if (kind(op) != Kind::read) continue;
-      const std::vector<Value> read = found(op);
-      for (const OpId early : ops_) {
-        for (const OpId late : ops_) {
-          if (kind(early) != Kind::append || kind(late) != Kind::append || !same_key(early, op) || !same_key(late, op) || !before(early, late)) continue;
-          if (puts_of(op, value(early)).size() != 1 || puts_of(op, value(late)).size() != 1) continue;
-          const auto place = [&](OpId put) { return std::find(read.begin(), read.end(), history_.value_at(value(put))); };
-          if (place(late) == read.end() || place(early) < place(late)) continue;
-          const bool absent = place(early) == read.end();
-          return crossed(Anomaly::order_violation, named_.process(op) + " read " + text(value(late)) + (absent ? " without " : " before ") + text(value(early)) + named_.of_key(op, "in") + ", which had been appended first", early, late, Relation::write_order,
-                         deed(op) + " (" + number(op) + "), with " + text(value(late)) + (absent ? " but without " : " before ") + text(value(early)));
+  /// An acknowledged write between `base` and the read, or kNoOp.
+  [[nodiscard]] OpId overwriter(OpId base, OpId read) const {
+    const std::span<const OpId> writes = last_few(order_.preceding(writes_.acknowledged, read));
+    const auto found = std::find_if(writes.rbegin(), writes.rend(), [&](OpId write) { return after_base(base, write); });
+    return found == writes.rend() ? kNoOp : *found;
+  }
+
+  [[nodiscard]] Parsed parse_text(OpId read) const {
+    stop_if_spent_now(&budget_);
+    const std::string_view whole = string_of(history_.value(read));
+    std::vector<Cut> cuts;
+    std::optional<Cut> overwritten;
+    std::optional<ValueId> unwritten;
+    std::optional<std::size_t> reached;
+    for (const auto& [head, length] : heads_.prefixes_of(whole)) {
+      const TextPieces::Split split = pieces_.split(whole.substr(length));
+      reached = std::max(reached.value_or(0), length + split.reached);
+      if (split.ways == 0) continue;
+      std::vector<OpId> bases = element(head).writes.possible;
+      std::erase_if(bases, [&](OpId write) { return before(read, write); });
+      if (head == initial_) bases.insert(bases.begin(), kNoOp);
+      if (bases.empty()) unwritten = head;
+      for (const OpId base : bases) {
+        Cut cut{.read = read, .base = base, .elements = split.pieces};
+        if (overwriter(base, read) != kNoOp) {
+          overwritten = std::move(cut);
+        } else if (split.ways > 1) {
+          return {};
+        } else {
+          cuts.push_back(std::move(cut));
         }
       }
     }
+    if (!cuts.empty()) return {.cuts = std::move(cuts)};
+    if (overwritten) {
+      const OpId write = overwriter(overwritten->base, read);
+      Story told = missed({.read = read, .update = write, .later = put_after(write, overwritten->elements)});
+      if (overwritten->base != kNoOp) told.shown.push_back(overwritten->base);
+      return {.fault = std::move(told)};
+    }
+    if (unwritten) return {.fault = unfounded(read, *unwritten, element(*unwritten).writes)};
+    if (!reached) return {};
+    return {.fault = foreign(read, std::string(pieces_.up_to_next_piece(whole.substr(*reached))))};
+  }
+
+  // ---- One read and the updates
+
+  [[nodiscard]] std::optional<Story> against_updates(const std::vector<Cut>& cuts) const {
+    std::optional<Story> told;
+    for (std::size_t i = 0; i < cuts.size(); ++i) {
+      std::optional<Story> next = against_updates(cuts[i]);
+      if (!next) return std::nullopt;
+      const bool other_pieces = told && cuts[i].elements != cuts[i - 1].elements;
+      if (other_pieces && told->explanation != next->explanation) return std::nullopt;
+      told = std::move(next);
+    }
+    return told;
+  }
+
+  [[nodiscard]] std::optional<Story> against_updates(const Cut& cut) const {
+    stop_if_spent(&budget_);
+    Counts counts;
+    for (const ValueId id : cut.elements) ++counts[id];
+    std::optional<Story> told = surplus(cut, counts);
+    if (!told) told = misplaced(cut);
+    const std::optional<Miss> miss = told ? std::nullopt : missing(cut, counts);
+    const auto repeats = [&](ValueId id) { return element(id).puts.possible.size() + element(id).puts.failed.size() > 1; };
+    const bool repeated = (miss && miss->repeated) || std::any_of(cut.elements.begin(), cut.elements.end(), repeats);
+    if (repeated && order_.by_time() && model_.change != Change::settled && (told || miss || core_reads_.size() <= kMatchedMax)) {
+      if (std::optional<Story> likelier = one_mistake(cut, counts)) return likelier;
+    }
+    if (miss) return miss->repeated && model_.change != Change::settled ? stale(*miss) : missed(*miss);
+    return told;
+  }
+
+  /// An element that the read shows more often than it can have been appended.
+  [[nodiscard]] std::optional<Story> surplus(const Cut& cut, const Counts& counts) const {
+    for (const ValueId id : cut.elements) {
+      const std::size_t possible = order_.possible_before(element(id).puts, cut.read);
+      if (possible == 0) return unfounded(cut.read, id, element(id).puts);
+      if (counts.at(id) > possible) return doubled(cut.read, id, counts.at(id));
+    }
     return std::nullopt;
   }
 
-  /// Two lists of which neither continues the other.
-  std::optional<Story> forked_list() const {
-    for (const OpId a : ops_) {
-      for (const OpId b : ops_) {
-        if (a >= b || kind(a) != Kind::read || kind(b) != Kind::read || !same_key(a, b)) continue;
-        const std::vector<Value> left = found(a), right = found(b);
-        const auto common = static_cast<std::ptrdiff_t>(std::min(left.size(), right.size()));
-        const auto fork = std::mismatch(left.begin(), left.begin() + common, right.begin());
-        if (fork.first == left.begin() + common) continue;
-        ValueId x{}, y{};
-        const bool known = history_.values().find(*fork.first, x) && history_.values().find(*fork.second, y);
-        if (known && puts_of(a, x).size() == 1 && puts_of(a, y).size() == 1) {
-          const std::string place = std::to_string(fork.first - left.begin() + 1);
-          const auto why = [&](OpId op, ValueId there) { return event(op) + ", with " + text(there) + " in place " + place; };
-          const OpId first = puts_of(a, x).front(), second = puts_of(a, y).front();
-          return Story{.anomaly = Anomaly::divergence,
-                       .explanation = both(a, b) + " found " + text(x) + " and " + text(y) + " in the same place of the list" + named_.of_key(a, "") + ".",
-                       .proof = contradiction(first, second, why(a, x), why(b, y)),
-                       .cycle = {forced(first, second, Relation::write_order, why(a, x)), forced(second, first, Relation::write_order, why(b, y))}};
+  /// Two updates that the read shows in the wrong order.
+  [[nodiscard]] std::optional<Story> misplaced(const Cut& cut) const {
+    std::map<std::size_t, OpId> latest;  // by chain, of the updates so far
+    if (cut.base != kNoOp) latest[order_.chain(cut.base)] = cut.base;
+    for (const ValueId id : cut.elements) {
+      const OpId put = only_put(id);
+      if (put == kNoOp) continue;
+      OpId& late = latest.try_emplace(order_.chain(put), put).first->second;
+      if (before(put, late)) {
+        const std::string both = text(history_.value(late)) + words_.place(late) + " before " + text(id);
+        Story told = story(model_ == kMonotonicWrites ? Anomaly::monotonic_writes_violation : Anomaly::order_violation,
+                           finds(cut.read, both) + ", which " + words_.process(put) + " had appended first" + words_.place(put), cut.read,
+                           {put, late, cut.read});
+        prove(told, put, late, Relation::write_order, name(cut.read) + " shows the second first");
+        return told;
+      }
+      if (earlier_in_program(history_, late, put)) late = put;
+    }
+    return std::nullopt;
+  }
+
+  /// An acknowledged append that the read lacks, though it came before the read or before an append that the read shows.
+  [[nodiscard]] std::optional<Miss> missing(const Cut& cut, const Counts& counts) const {
+    std::vector<OpId> limits;
+    if (requires_that(Visibility::session)) limits.push_back(cut.read);
+    std::map<std::size_t, OpId> latest;  // by chain
+    for (const ValueId id : cut.elements) {
+      if (const OpId put = only_put(id); put != kNoOp) latest[order_.chain(put)] = put;
+    }
+    for (const auto& [chain, put] : latest) {
+      if (requires_that(Visibility::session_then_read) || core_reads_.size() == 1) limits.push_back(put);
+    }
+    for (const OpId limit : limits) {
+      if (!after_base(cut.base, limit)) continue;
+      const std::span<const OpId> earlier = order_.preceding(puts_.acknowledged, limit);
+      const std::size_t overwritten = cut.base == kNoOp ? 0 : order_.preceding(earlier, cut.base).size();
+      Counts left = counts;
+      OpId found = kNoOp;  // the first; one in the core is preferred
+      for (const OpId put : earlier.subspan(overwritten)) {
+        if (!after_base(cut.base, put)) continue;
+        if (std::size_t& shown = left[history_.value(put)]; shown > 0) {
+          --shown;
+        } else if (found == kNoOp || (in_core(put) && !in_core(found))) {
+          found = put;
         }
-        return Story{.anomaly = Anomaly::divergence, .explanation = event(a) + " and " + event(b) + ": neither list continues the other, although a list only grows."};
+      }
+      if (found == kNoOp) continue;
+      const OpId later = put_after(found, cut.elements);
+      if (later != kNoOp || limit == cut.read)
+        return Miss{.read = cut.read, .update = found, .later = later, .repeated = has_value(cut, found)};
+    }
+    return std::nullopt;
+  }
+
+  /// Whether the read has the value of the append anywhere, also as a part of other pieces.
+  [[nodiscard]] bool has_value(const Cut& cut, OpId append) const {
+    if (is_text()) return string_of(history_.value(cut.read)).find(string_of(history_.value(append))) != std::string_view::npos;
+    return std::find(cut.elements.begin(), cut.elements.end(), history_.value(append)) != cut.elements.end();
+  }
+
+  // ---- Repeated values
+
+  [[nodiscard]] std::optional<Misfit> misfit_of(const Cut& cut, const LeftOut& left_out = {}) const {
+    stop_if_spent_now(&budget_);
+    return first_misfit(history_, order_, puts_, cut.list(), left_out);
+  }
+
+  /// The story if the read is right but for one surplus element, one missing append, or its end.
+  [[nodiscard]] std::optional<Story> one_mistake(const Cut& cut, const Counts& counts) const {
+    const std::optional<Misfit> misfit = misfit_of(cut);
+    if (!misfit) return std::nullopt;
+    if (misfit->place == cut.elements.size()) return missed_among_equals(cut, misfit->overdue);
+    const ValueId id = cut.elements[misfit->place];
+    const bool too_many = counts.at(id) > order_.possible_before(element(id).puts, cut.read);
+    const OpId overdue = misfit->overdue;
+    const bool due = overdue != kNoOp && (before(overdue, cut.read) || put_after(overdue, cut.elements) != kNoOp);
+    if (!too_many && due && !misfit_of(cut, {.append = overdue})) return missed_among_equals(cut, overdue);
+    if (misfit_of(cut, {.place = misfit->place})) return std::nullopt;
+    const std::string seen = finds(cut.read, text(id)) + " at a place where no append of it fits; most likely ";
+    const std::vector<OpId>& failed = element(id).puts.failed;
+    const auto dirty = std::find_if(failed.rbegin(), failed.rend(), [&](OpId append) {
+      return !before(cut.read, append) && (overdue == kNoOp || !before(overdue, append));
+    });
+    if (dirty != failed.rend() && (misfit->twin == kNoOp || history_.response(*dirty) >= history_.call(misfit->twin))) {
+      if (order_.possible_before(element(id).puts, cut.read) == 0) return std::nullopt;
+      return story(Anomaly::aborted_read, seen + "it is that of " + short_name(*dirty) + ", which failed", cut.read, {*dirty, cut.read});
+    }
+    if (misfit->twin == kNoOp || (too_many && only_put(id) != kNoOp)) return std::nullopt;
+    Story told =
+        story(Anomaly::duplicate_elements, seen + short_name(misfit->twin) + " was applied twice", cut.read, {misfit->twin, cut.read});
+    if (too_many) {
+      told.explanation = doubled(cut.read, id, counts.at(id)).explanation;
+      told.remarks = {"Most likely " + short_name(misfit->twin) + " was applied twice."};
+    }
+    return told;
+  }
+
+  /// Other reads may show the value of a lost append, too. So it counts as lost if the last read that continues this one has the same gap.
+  [[nodiscard]] Story missed_among_equals(const Cut& cut, OpId append) const {
+    const Miss miss{.read = cut.read, .update = append, .later = put_after(append, cut.elements), .repeated = has_value(cut, append)};
+    if (!miss.repeated && only_put(history_.value(append)) != kNoOp) return missed(miss);
+    const auto last =
+        std::find_if(reads_.rbegin(), reads_.rend(), [&](OpId read) { return before(append, read) && continues(read, cut.read); });
+    if (last == reads_.rend()) return stale(miss);
+    for (const Cut& other : parse(*last).cuts) {
+      const std::optional<Misfit> gap = other.base == cut.base ? misfit_of(other) : std::nullopt;
+      if (!gap || gap->overdue == kNoOp || history_.value(gap->overdue) != history_.value(append)) continue;
+      if (*last != cut.read) return lost(miss, std::span(&*last, 1));
+      if (gap->place < other.elements.size()) return lost(miss, {});
+    }
+    return stale(miss);
+  }
+
+  // ---- Several reads
+
+  /// Whether the answer of `read` begins with that of `other`.
+  [[nodiscard]] bool continues(OpId read, OpId other) const {
+    stop_if_spent(&budget_);
+    if (is_text()) return string_of(history_.value(read)).starts_with(string_of(history_.value(other)));
+    const Value::Array &longer = shown_by(history_, read), &shorter = shown_by(history_, other);
+    return shorter.size() <= longer.size() && std::equal(shorter.begin(), shorter.end(), longer.begin());
+  }
+
+  /// All reads after a surplus element show it. This tells the story of the first one, by bisection over those that the told one continues.
+  [[nodiscard]] Story at_first_read(Story told) const {
+    if (told.anomaly != Anomaly::duplicate_elements && told.anomaly != Anomaly::aborted_read) return told;
+    const auto length = [&](OpId read) { return is_text() ? string_of(history_.value(read)).size() : shown_by(history_, read).size(); };
+    const auto story_of = [&](OpId read) {
+      const Parsed parsed = parse(read);
+      std::optional<Story> its = parsed.fault ? parsed.fault : against_updates(parsed.cuts);
+      return its && its->anomaly == told.anomaly ? its : std::nullopt;
+    };
+    std::vector<OpId> earlier(reads_.begin(), std::find(reads_.begin(), reads_.end(), told.blamed) + 1);
+    std::erase_if(earlier, [&](OpId read) { return !continues(told.blamed, read); });
+    std::vector<OpId> by_length = earlier;
+    std::stable_sort(by_length.begin(), by_length.end(), [&](OpId a, OpId b) { return length(a) < length(b); });
+    const auto shortest = std::partition_point(by_length.begin(), by_length.end(), [&](OpId read) { return !story_of(read); });
+    if (shortest == by_length.end()) return told;
+    return story_of(*std::find_if(earlier.begin(), earlier.end(), [&](OpId read) { return length(read) >= length(*shortest); }))
+        .value_or(told);
+  }
+
+  [[nodiscard]] std::optional<Story> between_reads(const std::map<OpId, Cut>& cuts) const {
+    std::map<OpId, const Cut*> longest;  // by base
+    for (const auto& [read, cut] : cuts) {
+      const Cut*& other = longest.try_emplace(cut.base, &cut).first->second;
+      const auto [left, right] = std::mismatch(other->elements.begin(), other->elements.end(), cut.elements.begin(), cut.elements.end());
+      if (left != other->elements.end() && right != cut.elements.end()) {
+        return forked(*other, cut, static_cast<std::size_t>(right - cut.elements.begin()));
+      }
+      if (right != cut.elements.end()) other = &cut;
+    }
+    if (!requires_that(Visibility::read_then_session)) return std::nullopt;
+    for (const auto& [read, cut] : cuts) {
+      for (const OpId earlier : last_few(order_.preceding(core_reads_, read))) {
+        const auto old = cuts.find(earlier);
+        if (old == cuts.end()) continue;
+        if (std::optional<Story> told = behind(old->second, cut)) return told;
       }
     }
     return std::nullopt;
   }
+
+  /// A read that shows less than an earlier one, or an older write. Precondition: reads with the same base do not fork.
+  [[nodiscard]] std::optional<Story> behind(const Cut& old, const Cut& cut) const {
+    if (old.base != cut.base) {
+      if (old.base == kNoOp || !after_base(cut.base, old.base)) return std::nullopt;
+      return story(going_back(),
+                   finds(cut.read, "an overwritten text") + despite(old.read, cut.read, "seen the newer " + text(history_.value(old.base))),
+                   cut.read, {cut.base, old.base, old.read, cut.read});
+    }
+    if (old.elements.size() <= cut.elements.size()) return std::nullopt;
+    const ValueId id = old.elements[cut.elements.size()];
+    if (only_put(id) != kNoOp && !has_value(cut, only_put(id))) return went_back(old.read, cut.read, id);
+    return story(going_back(), name(cut.read) + " ends too early" + despite(old.read, cut.read, "seen a further " + text(id)), cut.read,
+                 {old.read, cut.read});
+  }
+
+  /// Two reads that show different elements at one place.
+  [[nodiscard]] Story forked(const Cut& a, const Cut& b, std::size_t place) const {
+    const ValueId x = a.elements[place], y = b.elements[place];
+    const std::string where = place > 0         ? " after " + text(a.elements[place - 1])
+                              : a.base != kNoOp ? " after " + text(history_.value(a.base))
+                                                : " first";
+    const OpId later = earlier_in_program(history_, a.read, b.read) ? b.read : a.read, first = only_put(x), second = only_put(y);
+    Story told = story(Anomaly::divergence, finds(a.read, text(x)) + where + ", but " + short_name(b.read) + " shows " + text(y) + " there",
+                       later, {a.read, b.read, first, second});
+    if (first == kNoOp || second == kNoOp || !in_core(first) || !in_core(second)) return told;
+    const auto edge = [&](OpId from, OpId to, OpId read) {
+      const std::string because =
+          name(read) + " shows " + text(history_.value(from)) + ", and no " + text(history_.value(to)) + " before it";
+      return Edge{.from = from, .to = to, .relation = Relation::write_order, .key = history_.key(read), .because = because};
+    };
+    told.cycle = {edge(first, second, a.read), edge(second, first, b.read)};
+    return told;
+  }
+
+  ValueId initial_;
+  TextPieces heads_, pieces_;  // of a text: what it can begin with, and what was appended
 };
 
 }  // namespace
 
-std::optional<Story> story_of_list(const ObjectTeller& about) { return ListTeller(about).story(); }
+std::optional<Story> story_of_list(const ViolatedKey& key) { return ListTeller(key).tell(); }
 
 }  // namespace clio

@@ -9,6 +9,7 @@
 
 #include "checker/explain/object_story.hpp"
 
+#include "checker/explain/element_story.hpp"
 #include "checker/explain/object_teller.hpp"
 
 namespace clio {
@@ -44,27 +45,6 @@ std::optional<Story> ObjectTeller::from_the_future() const {
   return std::nullopt;
 }
 
-/// A value that a list holds more often than it was appended, or a set twice.
-std::optional<Story> ObjectTeller::found_too_often() const {
-  for (const OpId op : ops_) {
-    const std::vector<Value> read = kind(op) == Kind::read ? found(op) : std::vector<Value>{};
-    for (const Value& seen : read) {
-      ValueId id{};
-      if (!history_.values().find(seen, id)) continue;
-      const std::vector<OpId> put = puts_of(op, id);
-      const auto times = static_cast<std::size_t>(std::count(read.begin(), read.end(), seen));
-      if (history_.object() == Object::set && times > 1) {
-        return Story{.anomaly = Anomaly::duplicate_elements, .explanation = event(op) + ", with " + text(seen) + " in it " + std::to_string(times) + " times, but a set holds a value once."};
-      }
-      if (times <= put.size()) continue;
-      return Story{.anomaly = Anomaly::duplicate_elements,
-                   .explanation = event(op) + ", with " + text(seen) + " in it " + std::to_string(times) + " times, but it was appended only " +
-                               (put.size() == 1 ? "once: " : std::to_string(put.size()) + " times: ") + names(put) + "."};
-    }
-  }
-  return std::nullopt;
-}
-
 std::optional<OpId> failed_writer_of(const History& history, KeyId key, ValueId value) {
   for (std::size_t i = 0; i < history.size(); ++i) {
     const OpId op = id_at<OpId>(i);
@@ -81,13 +61,13 @@ std::optional<Story> story_of_object(const History& history, const Model& model,
   const ObjectTeller about(history, model, operations, words, budget);
   switch (history.object()) {
     case Object::counter: return story_of_counter(about);
-    case Object::set: return story_of_set(about);
+    case Object::set:
+    case Object::list:
+    case Object::text: return story_of_elements(history, model, operations, budget);
     case Object::queue:
     case Object::stack: return story_of_queue(about);
-    case Object::list: return story_of_list(about);
     case Object::mutex: return story_of_mutex(about);
     case Object::user:
-    case Object::text:
     case Object::register_: break;
   }
   return std::nullopt;

@@ -130,7 +130,6 @@ class ObjectTeller {
 
   [[nodiscard]] std::optional<Story> from_nowhere() const;
   [[nodiscard]] std::optional<Story> from_the_future() const;
-  [[nodiscard]] std::optional<Story> found_too_often() const;
 
   const History& history_;
   const Model& model_;
@@ -142,9 +141,7 @@ class ObjectTeller {
 
 // One teller an object; nothing where the violation is none of its situations.
 [[nodiscard]] std::optional<Story> story_of_queue(const ObjectTeller& about);  ///< and of a stack
-[[nodiscard]] std::optional<Story> story_of_set(const ObjectTeller& about);
 [[nodiscard]] std::optional<Story> story_of_counter(const ObjectTeller& about);
-[[nodiscard]] std::optional<Story> story_of_list(const ObjectTeller& about);
 [[nodiscard]] std::optional<Story> story_of_mutex(const ObjectTeller& about);
 
 }  // namespace clio

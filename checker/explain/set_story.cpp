@@ -1,76 +1,192 @@
-// Sets: something found from nowhere, before it was there or too often, missed, or still found.
-// Tested by tests/evidence/transcript_test.cpp and tests/evidence/explain_random_test.cpp.
+// Finds the element that a read of a set gets wrong. The elements of a set are independent, so each is judged alone: a read has to agree
+// with an earlier add, remove or read of the element unless an opposite update can lie between the two.
+//
+// If an element is added and removed several times, real time says more: first_wrong_read() finds the first read that nothing explains. If
+// a second read is wrong too, and both are right without one update, that update was lost.
+//
+// Tested by tests/evidence/element_story_test.cpp.
 
-#include "checker/explain/object_teller.hpp"
+#include <algorithm>
+#include <iterator>
+
+#include "checker/engines/elements.hpp"
+#include "checker/explain/element_sweep.hpp"
+#include "checker/explain/element_teller.hpp"
+#include "checker/support/limit_reached.hpp"
 
 namespace clio {
 namespace {
 
-class SetTeller : public ObjectTeller {
+class SetTeller : ElementTeller {
  public:
-  explicit SetTeller(const ObjectTeller& about) : ObjectTeller(about) {}
+  explicit SetTeller(const ViolatedKey& key) : ElementTeller(key) {}
 
-  [[nodiscard]] std::optional<Story> story() const {
-    if (ops_.size() > kComparedMax) return first<SetTeller>(*this, {&SetTeller::from_nowhere, &SetTeller::from_the_future, &SetTeller::missed_in_set});
-    return first<SetTeller>(*this, {&SetTeller::from_nowhere, &SetTeller::from_the_future, &SetTeller::found_too_often, &SetTeller::missed_in_set, &SetTeller::still_in_set, &SetTeller::lost_in_set});
+  [[nodiscard]] std::optional<Story> tell() const {
+    if (std::optional<Fault> fault = certain_fault()) {
+      std::optional<Story> likelier = fault->id ? by_sweep(*fault->id, &fault->story) : std::nullopt;
+      return likelier ? likelier : fault->story;
+    }
+    for (const auto& [id, it] : elements_) {
+      const bool named = std::any_of(it.removes.possible.begin(), it.removes.possible.end(), [&](OpId op) { return in_core(op); });
+      if (std::optional<Story> told = named ? by_sweep(id, nullptr) : std::nullopt) return told;
+    }
+    return std::nullopt;
   }
 
  private:
-  /// A set's reader that missed what had been added for good.
-  std::optional<Story> missed_in_set() const {
-    for (const OpId op : ops_) {
-      if (kind(op) != Kind::contains && kind(op) != Kind::read) continue;
-      for (const OpId put : ops_) {
-        if (kind(put) != Kind::add || !same_key(put, op) || (kind(op) == Kind::contains && value(op) != value(put))) continue;
-        if (finds(op, value(put)) || !before(put, op)) continue;
-        const auto removes = [&](OpId other) { return kind(other) == Kind::remove && same_key(other, op) && value(other) == value(put); };
-        if (std::any_of(ops_.begin(), ops_.end(), [&](OpId other) { return removes(other) && !before(other, put) && !before(op, other); })) continue;
-        return crossed(Anomaly::stale_read, named_.process(op) + " did not find " + text(value(put)) + named_.of_key(op, "in") + ", though " + whose(put, op) + " had added it before", put, op, Relation::anti_dependency,
-                       deed(op) + (kind(op) == Kind::read ? ", without " + text(value(put)) : "") +
-                           ", and nobody had removed it by then");
+  struct Fault {
+    Story story;
+    std::optional<ValueId> id = {};  ///< the element, if other reads of it may change the story
+  };
+
+  [[nodiscard]] std::optional<Fault> certain_fault() const {
+    for (const OpId read : core_reads_) {
+      if (std::optional<Fault> fault = against_updates(read)) return fault;
+    }
+    for (const OpId read : core_reads_) {
+      for (const OpId earlier : last_few(order_.preceding(core_reads_, read))) {
+        if (std::optional<Fault> fault = against_read(earlier, read)) return fault;
       }
     }
     return std::nullopt;
   }
 
-  /// A set's reader that found what had been removed for good.
-  std::optional<Story> still_in_set() const {
-    for (const OpId op : ops_) {
-      for (const OpId gone : ops_) {
-        if (kind(gone) != Kind::remove || !same_key(gone, op) || !finds(op, value(gone)) || !before(gone, op)) continue;
-        const std::vector<OpId> added = puts_of(op, value(gone));
-        if (!std::all_of(added.begin(), added.end(), [&](OpId put) { return before(put, gone) || before(op, put); })) continue;
-        return crossed(Anomaly::stale_read, named_.process(op) + " found " + text(value(gone)) + named_.of_key(op, "in") + " after " + whose(gone, op) + " had removed it", gone, op, Relation::anti_dependency,
-                       words_.process(op) + " still found " + text(value(gone)) + ", and nobody had added it again in between");
-      }
+  /// What the read found, sorted.
+  [[nodiscard]] std::vector<ValueId> found_by(OpId read) const {
+    stop_if_spent(&budget_);
+    if (history_.kind(read) == Kind::contains) return std::vector<ValueId>(history_.success(read) ? 1 : 0, history_.value(read));
+    std::vector<ValueId> found = elements_of(read);
+    std::sort(found.begin(), found.end());
+    return found;
+  }
+
+  /// One of the `updates` before the read that none of the `opposite` ones can have undone, or kNoOp.
+  [[nodiscard]] OpId in_force(const Updates& updates, const Updates& opposite, OpId read) const {
+    OpId found = kNoOp;
+    for (const OpId update : last_few(order_.preceding(updates.acknowledged, read))) {
+      if (order_.none_between(opposite, update, read) && (found == kNoOp || !in_core(found))) found = update;
+    }
+    return found;
+  }
+
+  [[nodiscard]] std::optional<Fault> against_updates(OpId read) const {
+    const std::vector<ValueId> found = found_by(read);
+    const bool whole = history_.kind(read) == Kind::read;
+    if (whole && found.size() < shown_by(history_, read).size()) return Fault{foreign(read, shown_by(history_, read)[found.size()])};
+    if (const auto twice = std::adjacent_find(found.begin(), found.end()); twice != found.end()) {
+      return Fault{doubled(read, *twice, static_cast<std::size_t>(std::count(twice, found.end(), *twice)))};
+    }
+    for (const ValueId id : found) {
+      const Element& it = element(id);
+      if (order_.possible_before(it.puts, read) == 0) return Fault{unfounded(read, id, it.puts)};
+      if (const OpId remove = in_force(it.removes, it.puts, read); remove != kNoOp) return Fault{still_there(read, remove), id};
+    }
+    OpId add = kNoOp;  // the earliest that is missing; one in the core is preferred
+    const auto look_for = [&](ValueId id, const Element& it) {
+      const OpId other = std::binary_search(found.begin(), found.end(), id) ? kNoOp : in_force(it.puts, it.removes, read);
+      if (other != kNoOp && (add == kNoOp || (in_core(other) != in_core(add) ? in_core(other) : before(other, add)))) add = other;
+    };
+    if (whole) {
+      for (const auto& [id, it] : elements_) look_for(id, it);
+    } else {
+      look_for(history_.value(read), element(history_.value(read)));
+    }
+    if (add == kNoOp) return std::nullopt;
+    return Fault{missed({.read = read, .update = add, .later = put_after(add, found)}), history_.value(add)};
+  }
+
+  [[nodiscard]] Story still_there(OpId read, OpId remove) const {
+    const std::string what = text(history_.value(remove));
+    Story told = story(Anomaly::stale_read, finds(read, what) + despite(remove, read, "removed it"), read, {remove, read});
+    prove(told, remove, read, Relation::anti_dependency, "the read shows " + what + ", and nobody can have added it in between");
+    return told;
+  }
+
+  [[nodiscard]] Story came_back(OpId earlier, OpId read, ValueId id) const {
+    return story(going_back(), finds(read, text(id)) + despite(earlier, read, "found it absent"), read, {earlier, read});
+  }
+
+  [[nodiscard]] std::optional<Fault> against_read(OpId earlier, OpId read) const {
+    const std::vector<ValueId> old = found_by(earlier), now = found_by(read);
+    std::vector<ValueId> changed;
+    std::set_symmetric_difference(old.begin(), old.end(), now.begin(), now.end(), std::back_inserter(changed));
+    for (const ValueId id : changed) {
+      if (!asks_for(earlier, id) || !asks_for(read, id)) continue;
+      const bool vanished = std::binary_search(old.begin(), old.end(), id);
+      if (!order_.none_between(vanished ? element(id).removes : element(id).puts, earlier, read)) continue;
+      Story told = vanished ? went_back(earlier, read, id) : came_back(earlier, read, id);
+      if (!vanished) told.remarks = {"Nobody can have added it in between."};
+      return Fault{std::move(told), id};
     }
     return std::nullopt;
   }
 
-  /// A set that lost a value between two readers, though nobody can have removed it.
-  std::optional<Story> lost_in_set() const {
-    for (const OpId earlier : ops_) {
-      for (const OpId put : ops_) {
-        if (kind(put) != Kind::add || !same_key(put, earlier) || !finds(earlier, value(put))) continue;
-        for (const OpId later : ops_) {
-          const bool observes = kind(later) == Kind::read || (kind(later) == Kind::contains && value(later) == value(put));
-          if (!observes || !same_key(earlier, later) || !before(earlier, later) || finds(later, value(put))) continue;
-          const bool removable = std::any_of(ops_.begin(), ops_.end(), [&](OpId other) {
-            return kind(other) == Kind::remove && same_key(other, later) && value(other) == value(put) && !before(other, earlier) && !before(later, other);
-          });
-          if (removable) continue;
-          const std::string without = text(value(put)) + " is in " + words_.brief(earlier) + " and not in " + words_.brief(later) + ", and nobody can have removed it in between";
-          return Story{.anomaly = Anomaly::non_monotonic_read, .explanation = named_.process(later) + " did not find " + text(value(put)) + named_.of_key(later, "in") + ", though " + whose(earlier, later) + " had found it before and nobody had removed it" + ".",
-                       .proof = contradiction(earlier, later, reason(earlier, later), without)};
-        }
+  // ---- Elements with several updates, under real time
+
+  /// `certain`: what is known without the sweep, if anything.
+  [[nodiscard]] std::optional<Story> by_sweep(ValueId id, const Story* certain) const {
+    const Element& it = element(id);
+    const std::size_t updates = it.puts.possible.size() + it.puts.failed.size() + it.removes.possible.size();
+    if (model_ != kLinearizable || updates < 2) return std::nullopt;
+    std::vector<Presence> operations;
+    for (const OpId read : reads_) {
+      if (asks_for(read, id)) operations.push_back({read, shows(read, id, Kind::add)});
+    }
+    const std::vector<Presence> reads = operations;
+    for (const OpId add : it.puts.possible) operations.push_back({add, true});
+    for (const OpId remove : it.removes.possible) operations.push_back({remove, false});
+    const auto wrong_without = [&](OpId op) { return first_wrong_read(history_, operations, op, budget_); };
+    const OpId read = wrong_without(kNoOp);
+    if (read == kNoOp) return std::nullopt;
+    const bool present = shows(read, id, Kind::add);
+    const std::span<const OpId> missed_updates = last_few(order_.preceding((present ? it.removes : it.puts).acknowledged, read));
+    if (const OpId second = wrong_without(read); second != kNoOp && shows(second, id, Kind::add) == present) {
+      for (auto update = missed_updates.rbegin(); update != missed_updates.rend(); ++update) {
+        const OpId next = wrong_without(*update);
+        if (next == kNoOp || before(second, next)) return lost({.read = read, .update = *update}, std::span(&second, 1));
       }
     }
-    return std::nullopt;
+    if (std::optional<Story> told = present ? dirty(read, id) : std::nullopt) return told;
+    const auto other =
+        std::find_if(reads.rbegin(), reads.rend(), [&](Presence one) { return one.present != present && before(one.op, read); });
+    const OpId earlier = other == reads.rend() ? kNoOp : other->op;
+    if (std::optional<Story> told = !present && earlier != kNoOp ? dirty(earlier, id) : std::nullopt) {
+      if (wrong_without(earlier) == kNoOp) return told;
+    }
+    if (certain != nullptr && std::find(certain->shown.begin(), certain->shown.end(), read) != certain->shown.end()) return std::nullopt;
+    return behind(read, id, missed_updates.empty() ? kNoOp : missed_updates.back(), earlier);
+  }
+
+  /// A read that shows the element right after a failed add of it: no acknowledged add of any element lies between the two.
+  [[nodiscard]] std::optional<Story> dirty(OpId read, ValueId id) const {
+    const std::vector<OpId>& failed = element(id).puts.failed;
+    const auto add = std::find_if(failed.rbegin(), failed.rend(), [&](OpId op) { return !before(read, op); });
+    if (add == failed.rend()) return std::nullopt;
+    const std::span<const OpId> adds = last_few(order_.preceding(puts_.acknowledged, read));
+    if (std::any_of(adds.begin(), adds.end(), [&](OpId op) { return history_.response(*add) < history_.call(op); })) return std::nullopt;
+    return story(Anomaly::aborted_read, finds(read, text(id)) + ", most likely from " + short_name(*add) + ", which failed", read,
+                 {*add, read});
+  }
+
+  /// A wrong read, against the later of an update and a read that came before it and disagree with it. Either may be kNoOp.
+  [[nodiscard]] std::optional<Story> behind(OpId read, ValueId id, OpId update, OpId earlier) const {
+    if (update == kNoOp && earlier == kNoOp) return std::nullopt;
+    const bool present = shows(read, id, Kind::add);
+    const Updates& excuses = present ? element(id).puts : element(id).removes;
+    const bool by_update = update != kNoOp && (earlier == kNoOp || order_.none_between(excuses, update, read) || before(earlier, update));
+    Story told = !by_update ? (present ? came_back(earlier, read, id) : went_back(earlier, read, id))
+                 : present  ? still_there(read, update)
+                            : stale({.read = read, .update = update});
+    if (order_.none_between(excuses, by_update ? update : earlier, read)) return told;
+    told.proof.clear();
+    told.cycle.clear();
+    told.remarks = {std::string("No order of its ") + (present ? "adds" : "removes") + " explains both this read and the earlier ones."};
+    return told;
   }
 };
 
 }  // namespace
 
-std::optional<Story> story_of_set(const ObjectTeller& about) { return SetTeller(about).story(); }
+std::optional<Story> story_of_set(const ViolatedKey& key) { return SetTeller(key).tell(); }
 
 }  // namespace clio

@@ -9,12 +9,15 @@
 namespace clio::test {
 namespace {
 
-/// "anomaly: explanation", or the reason why there is no verdict.
+/// "anomaly: explanation | remark", or the reason why there is no verdict.
 std::string story(const Model& model, const std::string& text) {
   const Verdict verdict = check(history_of(text), model);
   if (!verdict.counterexample) return verdict.answer == Answer::satisfied ? "satisfied" : verdict.reason;
   EXPECT_TRUE(verdict.counterexample->validated) << verdict.counterexample->degraded;
-  return name_of(*verdict.counterexample) + ": " + verdict.counterexample->explanation;
+  EXPECT_NE(verdict.counterexample->blamed, kNoOp);
+  std::string told = name_of(*verdict.counterexample) + ": " + verdict.counterexample->explanation;
+  for (const std::string& remark : verdict.counterexample->remarks) told += " | " + remark;
+  return told;
 }
 
 TEST(LostWrite, NamesTheUpdateAndWhoLastSawIt) {

@@ -72,7 +72,7 @@ mutant(NAME other_cases_are_not_told TESTS clio_evidence_tests FILE checker/expl
   FIND "if (contradiction.cases == 1) return text;" REPLACE "return text;"
   CAUGHT_BY "${transcript}")
 mutant(NAME lists_may_shrink TESTS clio_evidence_tests FILE checker/explain/list_story.cpp
-  FIND "if (found(later).size() >= found(earlier).size()) continue;" REPLACE "continue;"
+  FIND "if (old.elements.size() <= cut.elements.size()) return std::nullopt;" REPLACE "return std::nullopt;"
   CAUGHT_BY "${transcript}")
 mutant(NAME locks_are_acquired_again_unnoticed TESTS clio_evidence_tests FILE checker/explain/mutex_story.cpp
   FIND "if (!before(a, b) || released_between(a, b)) continue;" REPLACE "continue;"
