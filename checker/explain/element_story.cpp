@@ -268,7 +268,7 @@ Story ElementTeller::lost(const Miss& miss, std::span<const OpId> later_misses) 
   if (by_gap) {
     sentence += ", but shows the later " + text(history_.value(later)) + words_.place(later);
   } else if (later_misses.size() == 1) {
-    sentence += ", and so does a later read" + words_.place(later_misses.back());
+    sentence += ", and so does another read" + words_.place(later_misses.back());
   } else if (!later_misses.empty()) {
     sentence += ", and so do " + how_many(later_misses.size(), "later read");
   }

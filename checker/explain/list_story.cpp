@@ -10,6 +10,7 @@
 // Tested by tests/evidence/element_story_test.cpp.
 
 #include <algorithm>
+#include <iterator>
 #include <unordered_map>
 
 #include "checker/engines/elements.hpp"
@@ -40,7 +41,7 @@ class ListTeller : ElementTeller {
       if (std::optional<Story> told = parsed.fault ? std::move(parsed.fault) : against_updates(parsed.cuts)) return at_first_read(*told);
       if (parsed.cuts.size() == 1) cuts.emplace(read, std::move(parsed.cuts.front()));
     }
-    return between_reads(cuts);
+    return model_ == kRegular ? std::nullopt : between_reads(cuts);
   }
 
  private:
@@ -257,20 +258,27 @@ class ListTeller : ElementTeller {
     return told;
   }
 
-  /// Other reads may show the value of a lost append, too. So it counts as lost if the last read that continues this one has the same gap.
+  /// Other reads may show the value of a lost append, too. So it counts as lost if the last read does without it, and a second read or a
+  /// later element shows the same gap.
   [[nodiscard]] Story missed_among_equals(const Cut& cut, OpId append) const {
     const Miss miss{.read = cut.read, .update = append, .later = put_after(append, cut.elements), .repeated = has_value(cut, append)};
     if (!miss.repeated && only_put(history_.value(append)) != kNoOp) return missed(miss);
-    const auto last =
-        std::find_if(reads_.rbegin(), reads_.rend(), [&](OpId read) { return before(append, read) && continues(read, cut.read); });
-    if (last == reads_.rend()) return stale(miss);
-    for (const Cut& other : parse(*last).cuts) {
-      const std::optional<Misfit> gap = other.base == cut.base ? misfit_of(other) : std::nullopt;
-      if (!gap || gap->overdue == kNoOp || history_.value(gap->overdue) != history_.value(append)) continue;
-      if (*last != cut.read) return lost(miss, std::span(&*last, 1));
-      if (gap->place < other.elements.size()) return lost(miss, {});
-    }
-    return stale(miss);
+    std::vector<OpId> others;
+    std::copy_if(reads_.begin(), reads_.end(), std::back_inserter(others), [&](OpId read) {
+      return read != cut.read && before(append, read) && (continues(read, cut.read) || continues(cut.read, read));
+    });
+    if (others.empty()) return miss.later == kNoOp ? stale(miss) : lost(miss, {});
+    const auto same_gap = [&](OpId read, const LeftOut& left_out) {
+      const std::vector<Cut> cuts = parse(read).cuts;
+      return std::any_of(cuts.begin(), cuts.end(), [&](const Cut& other) {
+        if (other.base != cut.base) return false;
+        const std::optional<Misfit> gap = misfit_of(other, left_out);
+        return gap ? gap->overdue != kNoOp && history_.value(gap->overdue) == history_.value(append) : left_out.append != kNoOp;
+      });
+    };
+    if (same_gap(others.back(), {})) return lost(miss, std::span(others).last(1));
+    const OpId second = others[0];
+    return same_gap(second, {}) && same_gap(others.back(), {.append = append}) ? lost(miss, std::span(&second, 1)) : stale(miss);
   }
 
   // ---- Several reads

@@ -22,60 +22,60 @@ std::string story(const Model& model, const std::string& text) {
 
 TEST(LostWrite, NamesTheUpdateAndWhoLastSawIt) {
   EXPECT_EQ(story(kEventual, "# object: set\nP1: A(s)1 A(s)2 A(s)3 R(s)[1,2,3] R(s)[1]:final"),
-            "lost-write: The final read by P1 (op 4) lacks 2. P1 had added 2 (op 1), acknowledged at t=15. It was last seen by P1 at t=33 "
-            "(op 3). In all, that read lacks 2 acknowledged elements: 2 and 3.");
+            "lost-write: P1's acknowledged add of 2 is lost: P1's final read misses it. | It was last seen by P1. | In all, 2 acknowledged "
+            "elements are missing: 2 and 3.");
 }
 
 TEST(LostWrite, OfARegisterIsAFinalReadOfTheInitialValue) {
   EXPECT_EQ(
       story(kEventual, "P1: W(x)1 R(x)-:final"),
-      "lost-write: P1 found no value in its final read (op 1). P1 had written 1 (op 0), acknowledged at t=9. No read ever showed it.");
+      "lost-write: P1 found no value in its final read, though it had written 1 and that was acknowledged. | No read ever showed it.");
 }
 
 TEST(LostWrite, OfACounterGivesTheRightSum) {
   EXPECT_EQ(story(kEventual, "# object: counter\nP1: A(c)3 A(c)4 A(c)2? R(c)4:final R(c)7:final"),
-            "lost-write: P1 read 4 in its final read (op 3), but with the 2 acknowledged additions the counter holds 7. The 1 addition "
-            "that timed out cannot make up the difference. The final read by P1 (op 4) has that sum.");
+            "lost-write: P1 read 4 in its final read, but with the 2 acknowledged additions the counter holds 7. | The 1 addition that "
+            "timed out cannot make up the difference. | P1's final read has that sum.");
 }
 
 TEST(LostWrite, OfAQueueCountsTheDequeuesThatTimedOut) {
   EXPECT_EQ(story(kEventual, "# object: queue\nP1: E(q)1 E(q)2 E(q)3 Q(q)? Q(q)2:final"),
-            "lost-write: The queue was drained, but 2 acknowledged elements never came out: 1 and 3. Only 1 dequeue timed out. P1 had "
-            "enqueued 1 (op 0), acknowledged at t=9.");
+            "lost-write: The queue was drained, but 2 acknowledged elements never came out: 1 and 3. P1 had enqueued 1. | Only 1 dequeue "
+            "timed out.");
 }
 
 TEST(Divergence, SaysInWhatTheReadsDiffer) {
-  EXPECT_EQ(story(kEventual, "P1: W(x)1 W(x)2 R(x)1:final R(x)2:final"),
-            "divergence: The final reads differ: P1 read 1 (op 2), but P1 read 2 (op 3).");
+  EXPECT_EQ(story(kEventual, "P1: W(x)1 W(x)2 R(x)1:final R(x)2:final"), "divergence: The final reads differ: P1 read 1, but P1 read 2.");
   EXPECT_EQ(story(kEventual, "# object: list\nP1: A(l)1 A(l)2 A(l)3 R(l)[1,2,3]:final R(l)[1,3,2]:final"),
-            "divergence: The final reads differ in 2 and 3: P1 has 2 and 3 in this order (op 3), but P1 has 3 and 2 in this order (op 4).");
+            "divergence: The final reads differ in 2 and 3: P1 has 2 and 3 in this order, but P1 has 3 and 2 in this order.");
   EXPECT_EQ(story(kEventual, "# object: set\nP1: A(s)1 A(s)2? R(s)[1,2]:final R(s)[1]:final"),
-            "divergence: The final reads differ in 2: P1 has 2 (op 2), but P1 lacks it (op 3). No update that timed out explains that by "
-            "coming late.");
+            "divergence: The final reads differ in 2: P1 has 2, but P1 lacks it. | No update that timed out explains that by coming late.");
 }
 
 TEST(ReadFromNowhere, SaysWhatBecameOfTheWrite) {
-  EXPECT_EQ(story(kEventual, "P1: R(x)7 W(x)1 R(x)1:final"), "thin-air-read: P1 read 7 (op 0), but nobody had written it.");
-  EXPECT_EQ(story(kEventual, "P1: R(x)1 W(x)1 R(x)1:final"),
-            "future-read: P1 read 1 (op 0), but it was written only after that had returned (op 1).");
-  EXPECT_EQ(story(kEventual, "P1: W(x)1! R(x)1:final"),
-            "aborted-read: P1 read 1 in its final read (op 1), but the attempt to put it there failed (op 0).");
+  EXPECT_EQ(story(kEventual, "P1: R(x)7 W(x)1 R(x)1:final"), "thin-air-read: P1 read 7, but nobody had written it.");
+  EXPECT_EQ(story(kEventual, "P1: R(x)1 W(x)1 R(x)1:final"), "future-read: P1 read 1, but it was written only later.");
+  EXPECT_EQ(story(kEventual, "P1: W(x)1! R(x)1:final"), "aborted-read: P1 read 1 in its final read, but P1's write of it failed.");
   EXPECT_EQ(story(kEventual, "# object: set\nP1: A(s)1 R(s)[1,1]:final"),
-            "duplicate-elements: The read by P1 (op 1) shows 1 twice, but a set holds it once.");
+            "duplicate-elements: P1's final read shows 1 twice, but a set holds it once.");
   EXPECT_EQ(story(kEventual, "# object: counter\nP1: A(c)3 R(c)6:final"),
-            "thin-air-read: P1 read 6 in its final read (op 1), but the additions before it can give at most 3.");
+            "thin-air-read: P1 read 6 in its final read, but the additions before it can give at most 3.");
 }
 
 TEST(VanishedElement, IsToldWithoutTransactions) {
   const std::string text = story(kMonotonicReads, "# object: set\nP1: A(s)1\nP2:       R(s)[1] R(s)[]");
-  EXPECT_TRUE(text.starts_with("non-monotonic-read: P2 missed the 1 that P1 had added, after it had seen it.")) << text;
+  EXPECT_TRUE(text.starts_with("non-monotonic-read: P2 did not find 1 after it had found")) << text;
 }
 
 TEST(TooStale, GivesTheBoundThatTheReadNeeds) {
   EXPECT_EQ(story(kBoundedStaleness, "# staleness: 3\nP1: W(x)1 W(x)2           R(x)1"),
-            "stale-read: P1 read 1 (op 2), though it had written 2 (op 1). The read is at least 12 stale, and the bound is 3: "
-            "P1 W(x)2 returned at t=15, and P1 R(x)1 was called at t=27.");
-  EXPECT_TRUE(story(kBoundedStaleness, "# staleness: 3\nP1: W(x)1 R(x)2").starts_with("thin-air-read: No bound on staleness"));
+            "stale-read: P1 read 1, though it had written 2. The read is at least 12 stale, and the bound is 3.");
+  EXPECT_TRUE(story(kBoundedStaleness, "# staleness: 3\nP1: W(x)1 R(x)2").ends_with(" | No bound on staleness would allow this."));
+}
+
+TEST(TooStale, NamesTheElementThatAReadMisses) {
+  EXPECT_EQ(story(kBoundedStaleness, "# object: set\n# staleness: 3\nP1: A(s)1 A(s)2           R(s)[1]"),
+            "stale-read: P1 did not find 2, though P1 itself had added it before. The read is at least 12 stale, and the bound is 3.");
 }
 
 TEST(Eventual, NeverPassesWithoutAFinalReadOfEveryWrittenKey) {

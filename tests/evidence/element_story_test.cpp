@@ -68,7 +68,7 @@ TEST(ListStory, TellsALostAppendFromAStaleRead) {
 
 TEST(ListStory, FindsWhichOfEqualAppendsWasLost) {
   EXPECT_EQ(element_story("list", "P1: A(l)1 A(l)2 A(l)1 A(l)3 A(l)1 R(l)[1,2,3,1]"),
-            "lost-write of 2: P1's acknowledged append of 1 is most likely lost: P1's read has one too few.");
+            "lost-write of 2: P1's acknowledged append of 1 is most likely lost: P1's read has one too few, but shows the later 3.");
 }
 
 TEST(ListStory, CountsEqualAppends) {
@@ -85,7 +85,7 @@ TEST(ListStory, SpeaksForTheSessionGuaranteesToo) {
 
 TEST(SetStory, TellsALostUpdateFromAStaleRead) {
   EXPECT_EQ(element_story("set", "P1: A(s)1 X(s)1 R(s)[1] R(s)[1]"),
-            "lost-write of 1: P1's acknowledged remove of 1 is lost: P1's read still shows it, and so does a later read.");
+            "lost-write of 1: P1's acknowledged remove of 1 is lost: P1's read still shows it, and so does another read.");
   EXPECT_EQ(element_story("set", "P1: A(s)1 R(s)[] R(s)[1]"), "stale-read of 1: P1 did not find 1, though P1 itself had added it before.");
 }
 
@@ -102,7 +102,7 @@ TEST(SetStory, LooksAtTheWholeHistoryIfReadsWereCutDown) {
     return check(history_of("# object: set\nP1:" + adds + reads), kLinearizable).counterexample.value_or(Counterexample{});
   };
   EXPECT_EQ(told(without + with).explanation, "P1 did not find 7, though P1 itself had added it before.");
-  EXPECT_EQ(told(without + without).explanation, "P1's acknowledged add of 7 is lost: P1's read misses it, and so does a later read.");
+  EXPECT_EQ(told(without + without).explanation, "P1's acknowledged add of 7 is lost: P1's read misses it, and so does another read.");
 }
 
 // A story claims a violation, so a history that satisfies the model must have none.
