@@ -130,7 +130,7 @@ class Headline {
     if (path.empty()) {
       const auto [a, b] = std::minmax(first, second);
       const bool same_verb = say_.noun(a) == say_.noun(b) && history_.kind(b) != Kind::erase;
-      const std::string also = say_.wrote(b, {.after = a});
+      const std::string also = say_.wrote(b);
       return words_.process(a) + " " + say_.wrote(a) + " and " + (same_verb ? also.substr(also.find(' ') + 1) : also) +
              " in one transaction" + words_.place(a);
     }
@@ -146,6 +146,10 @@ class Headline {
              (path.size() == 1 ? " when it " : " before it ") + then;
     }
     return say_.the_write(second) + words_.place(second) + " came after " + the_write_of(first, second) + by_way_of(path);
+  }
+  /// "P1's write of 7 to x", or "its own write of 7 to x" if the reader made it.
+  [[nodiscard]] std::string write_for(OpId read, OpId write) const {
+    return own(read, write) ? "its own " + say_.change(write) : say_.the_write(write);
   }
   /// The second write of a clause: by the name of its process, and without a key that has been named.
   [[nodiscard]] std::string the_write_of(OpId write, OpId named) const {
@@ -259,8 +263,8 @@ class Headline {
     if (direct(a) && direct(b)) return read_after(a, false) + ", but " + read_after(b, false);
     if (registers() && direct(a) != direct(b) && a.link->place == b.link->place) {
       const MissedWrite &plain = direct(a) ? a : b, &other = direct(a) ? b : a;
-      return read_after(plain, false) + ". But " + say_.the_read(other.read, {.after = plain.read}) + " shows that " +
-             words_.written(plain.write) + " was written last";
+      return read_after(plain, false) + ". But another read, by " + say_.who(other.read) + ", shows that " + words_.written(plain.write) +
+             " was written last";
     }
     if (!together(a.read, b.read) || a.known.size() != 1 || b.known.size() != 1 || !last_seen(a) || !last_seen(b)) return std::nullopt;
     const Link &first = link(b.known.front()), &second = link(a.known.front());
@@ -285,7 +289,7 @@ class Headline {
       return std::any_of(reads.begin(), reads.end(), [&](std::size_t i) { return link(i).op_from == write && own(link(i).op_to, reader); });
     };
     if (reads.size() != 2 || !saw(a.read, b.write) || !saw(b.read, a.write)) return std::nullopt;
-    return say_.who(a.read) + " saw " + say_.the_write(b.write) + " but not " + say_.the_write(a.write) + ". " +  // long fork
+    return say_.who(a.read) + " saw " + write_for(a.read, b.write) + " but not " + write_for(a.read, a.write) + ". " +  // long fork
            with_capital(say_.who(b.read)) + " saw the second but not the first";
   }
   /// Names the first two misses.
@@ -293,11 +297,13 @@ class Headline {
     const auto needs_more_words = [&](const MissedWrite& miss) {
       return !direct(miss) && miss.link->relation != Relation::anti_dependency;
     };
-    if (std::any_of(misses.begin(), misses.end(), needs_more_words)) return answers_that_clash();
+    if (std::any_of(misses.begin(), misses.end(), needs_more_words)) {
+      const auto plain = std::find_if(misses.begin(), misses.end(), [](const auto& miss) { return miss.link->why != Why::overtaken; });
+      return plain == misses.end() ? answers_that_clash() : one_missed(*plain);  // the others only order writes on its path
+    }
     const auto clause = [&](const MissedWrite& miss) {
       if (direct(miss)) return read_after(miss, false);
-      return say_.who(miss.read) + " missed " + (own(miss.read, miss.write) ? "its own " : words_.process(miss.write) + "'s ") +
-             say_.change(miss.write);
+      return say_.who(miss.read) + " missed " + write_for(miss.read, miss.write);
     };
     const bool timed =
         std::any_of(misses.begin(), misses.end(), [&](const MissedWrite& miss) { return !only(miss.known, Relation::real_time).empty(); });

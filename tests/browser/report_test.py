@@ -331,7 +331,7 @@ class TimelineTest(ReportTest):
         self.assertIn("read from P1 W(x)1", self.text(".tip"))
         box = self.value("(() => { const at = timeline.canvas.getBoundingClientRect(), label = timeline.edgeLabels.find((one) => one.i === 1); return [at.left + label.x + label.w / 2, at.top + label.y + label.h / 2]; })()")
         self.browser.move(*box)
-        self.assertIn("still read 1", self.text(".tip"))
+        self.assertIn("and yet P2 read 1", self.text(".tip"))
         self.browser.press_at(*box)
         self.assertEqual(self.browser.run("return location.hash"), "#/h/1/edge/2")
         self.browser.move(5, 5)

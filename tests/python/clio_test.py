@@ -487,7 +487,7 @@ class ExampleTest(ClioTest):
         self.assertNotEqual(forgets, example)
         run = self.run_example(forgets)
         self.assertEqual(run.returncode, 1)
-        self.assertRegex(run.stderr, "AssertionError: .* a contradiction")
+        self.assertRegex(run.stderr, "AssertionError: .* (acknowledged|had read|had found)")
 
 
 if __name__ == "__main__":

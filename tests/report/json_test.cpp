@@ -77,8 +77,10 @@ TEST(JsonReport, NamesOperationsByTheirPlaceInTheFileAlsoInASlice) {
   const Json violation = printed(judge("a.history", history, {.models = {&kLinearizable}, .slice = {.keys = {"x"}}}))["results"][0]["violation"];
   EXPECT_EQ(violation["operations"], Json({1, 2, 3}));
   EXPECT_EQ(violation["cycle"][0]["from"], 1);
-  const std::string explanation = violation["explanation"];
-  EXPECT_NE(explanation.find("P1 W(x)1 (op 1) came before P1 W(x)2 (op 2)"), std::string::npos) << explanation;
+  // A proof numbers the operations that look alike.
+  const History alike = test::history_of("P1: W(y)7 W(x)1 W(x)2\nP2: R(x)1 W(x)3 R(x)1\n");
+  const std::string proof = printed(judge("a.history", alike, {.models = {&kSequential}, .slice = {.keys = {"x"}}}))["results"][0]["violation"]["proof"];
+  EXPECT_NE(proof.find("P2 R(x)1 (op 5)"), std::string::npos) << proof;
 }
 
 TEST(JsonReport, PrintsAWitnessOnlyWhereItIsAskedForAndHasAMeaning) {
