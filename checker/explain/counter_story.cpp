@@ -1,173 +1,323 @@
-// Counters: sums that nothing adds up to, and two readings of which each counted what the other did not.
-// Tested by tests/evidence/transcript_test.cpp and tests/evidence/explain_random_test.cpp.
+// Counters: a read outside its range, a read behind an earlier one, a sum that no choice of additions gives, and two reads of which
+// each counted what the other did not.
+//
+// A read does not say which additions it counted, so a guess is told with "as if". Later reads tell a lasting error from a passing one:
+// if an addition was lost or applied twice, none of them is right again.
+// Tested by tests/evidence/planted_objects_test.cpp and transcript_test.cpp.
 
-#include "checker/explain/object_teller.hpp"
+#include <set>
+
+#include "checker/explain/counter_ledger.hpp"
+#include "checker/explain/key_teller.hpp"
 
 namespace clio {
 namespace {
 
-class CounterTeller : public ObjectTeller {
+class CounterTeller : public KeyTeller {
  public:
-  explicit CounterTeller(const ObjectTeller& about) : ObjectTeller(about) {}
+  CounterTeller(const ObjectTeller& about, std::vector<OpId> operations)
+      : KeyTeller(about, operations),
+        ledger_(history_, model_, history_.key(operations.front()), of_key([&](OpId op) { return kind(op) == Kind::add && !failed(op); }),
+                of_key([&](OpId op) { return kind(op) == Kind::read && ok(op); })) {}
 
   [[nodiscard]] std::optional<Story> story() const {
-    return first<CounterTeller>(*this, {&CounterTeller::impossible_sum, &CounterTeller::crossed_sums, &CounterTeller::fallen});
+    std::vector<OpId> reads = of_key([&](OpId op) { return kind(op) == Kind::read && in_core(op); });
+    std::stable_sort(reads.begin(), reads.end(), [&](OpId a, OpId b) { return earlier_in_program(history_, a, b); });
+    for (const OpId read : reads) {
+      stop_if_spent(&budget_);
+      if (!ledger_.range(read).holds(amount(read))) return out_of_range(read);
+      if (const OpId earlier = ledger_.read_ahead_of(read); earlier != kNoOp) return behind(read, earlier);
+    }
+    std::vector<Choices> last;
+    for (std::size_t i = reads.size() - std::min(reads.size(), kReadsTriedMax); i < reads.size(); ++i) {
+      if (std::optional<Choices> choices = choices_of(reads[i])) last.push_back(std::move(*choices));
+    }
+    for (const Choices& choices : last) {
+      if (choices.fitting.empty()) return impossible_sum(choices);
+    }
+    for (const Choices& a : last) {
+      for (const Choices& b : last) {
+        if (std::optional<Story> story = crossed_sums(a, b)) return story;
+      }
+    }
+    return std::nullopt;
   }
 
  private:
-  __extension__ using Total = __int128;
+  using Range = CounterLedger::Range;
+  static constexpr std::size_t kReadsTriedMax = 8, kOpenAdditionsMax = 12, kSumsListedMax = 6;
 
-  /// A reading of a counter: which additions may have come before it, so that it read what it read.
-  struct Sum {
-    OpId reading{};
-    std::vector<OpId> certain, maybe;      // additions before it; and those that may or may not be
-    std::vector<std::uint32_t> choices;    // of maybe, as bits: those that give what was read
-    std::vector<std::int64_t> possible;    // what it could have read, sorted; empty: too many
+  [[nodiscard]] WideSum amount(OpId op) const { return ledger_.number(op); }
+  /// "P1's addition of 3 (line 7)".
+  [[nodiscard]] std::string addition(OpId op) const { return words_.process(op) + "'s addition of " + text(value(op)) + place(op); }
+  [[nodiscard]] static std::string range_text(const Range& range) {
+    return range.low == range.high ? sum_text(range.low) : "between " + sum_text(range.low) + " and " + sum_text(range.high);
+  }
+
+  // ---- a read outside its range
+
+  /// By how much a read is wrong, and whether later reads are too. `side` is 1 if it is too high and -1 if it is too low.
+  struct Error {
+    OpId read{};
+    int side = 0;
+    Range size;  // positive
+    std::size_t later = 0, later_wrong = 0;
+    OpId last_wrong = kNoOp;  // of the later reads
+    bool lasting = false;
   };
-  [[nodiscard]] std::optional<Sum> sum_of(OpId reading) const {
-    constexpr std::size_t kMaybeMax = 12, kPossibleMax = 8;
-    Sum sum{.reading = reading};
-    const Value start = history_.value_at(history_.initial(history_.key(reading)));
-    const Value read = history_.value_at(value(reading));
-    if (read.as_int() == nullptr) return std::nullopt;
-    Total certain = start.as_int() == nullptr ? 0 : *start.as_int();
-    for (const OpId put : ops_) {
-      if (kind(put) != Kind::add || !same_key(put, reading) || before(reading, put)) continue;
-      if (!amount(put)) return std::nullopt;
-      if (before(put, reading)) certain += *amount(put);
-      (before(put, reading) ? sum.certain : sum.maybe).push_back(put);
-    }
-    if (sum.maybe.size() > kMaybeMax) return std::nullopt;
-    std::vector<Total> totals;
-    for (std::uint32_t chosen = 0; chosen < (1u << sum.maybe.size()); ++chosen) {
-      Total total = certain;
-      for (std::size_t i = 0; i < sum.maybe.size(); ++i) total += (chosen >> i & 1u) != 0 ? *amount(sum.maybe[i]) : 0;
-      if (total == *read.as_int()) sum.choices.push_back(chosen);
-      totals.push_back(total);
-    }
-    std::sort(totals.begin(), totals.end());
-    totals.erase(std::unique(totals.begin(), totals.end()), totals.end());
-    for (const Total total : totals) {
-      const auto exact = static_cast<std::int64_t>(total);
-      if (totals.size() <= kPossibleMax && exact == total) sum.possible.push_back(exact);
-    }
-    if (sum.possible.size() != totals.size()) sum.possible.clear();
-    return sum;
-  }
-  /// What an addition adds, if that is an integer.
-  [[nodiscard]] std::optional<std::int64_t> amount(OpId put) const {
-    const Value added = history_.value_at(value(put));
-    return added.as_int() == nullptr ? std::nullopt : std::optional(*added.as_int());
+
+  [[nodiscard]] Range error_of(OpId read, int side) const {
+    const Range range = ledger_.range(read);
+    return side > 0 ? Range{amount(read) - range.high, amount(read) - range.low}
+                    : Range{range.low - amount(read), range.high - amount(read)};
   }
 
-  /// A process reads less than it knows to be there, although no addition is negative. Under real time, the sums say more.
-  std::optional<Story> fallen() const {
-    if (model_.needs_times || !such([&](OpId op) { return puts(op) && amount(op) < 0; }).empty()) return std::nullopt;
-    for (const OpId op : such([&](OpId other) { return kind(other) == Kind::read; })) {
-      std::vector<OpId> known = such([&](OpId other) { return same_key(other, op) && before(other, op); });
-      std::sort(known.begin(), known.end(), [&](OpId a, OpId b) { return earlier_in_program(history_, a, b); });
-      const auto last_read = std::find_if(known.rbegin(), known.rend(), [&](OpId other) { return kind(other) == Kind::read; });
-      const bool has_read = last_read != known.rend();
-      if (has_read) known.erase(known.begin(), std::prev(last_read.base()));
-      const Value start = history_.value_at(history_.initial(history_.key(op)));
-      Total least = has_read || start.as_int() == nullptr ? 0 : *start.as_int();
-      for (const OpId other : known) least += amount(other).value_or(0);
-      if (known.empty() || least <= amount(op).value_or(0) || least != static_cast<std::int64_t>(least)) continue;
-      return Story{.anomaly = has_read && amount(known.front()) > amount(op) ? Anomaly::non_monotonic_read : Anomaly::order_violation,
-                   .explanation = event(op) + ", but the counter" + words_.of_key(op, "at") + started(op) + " must have been at " +
-                               std::to_string(static_cast<std::int64_t>(least)) + " or more. The read came after " + names(known) +
-                               " in the same process, and nothing can have lowered the counter."};
+  /// The error lasts if no later read rules it out, and the late ones still show it. Under session order a read may simply be old.
+  [[nodiscard]] Error followed(OpId read, int side) const {
+    Error error{.read = read, .side = side, .size = error_of(read, side)};
+    const std::span<const OpId> later = ledger_.reads().after(read);
+    Range common = error.size;
+    std::size_t until = 0;
+    for (const OpId other : later) {
+      const Range size = error_of(other, side);
+      common = {std::max(common.low, size.low), std::min(common.high, size.high)};
+      ++error.later;
+      if (size.low <= 0) continue;
+      ++error.later_wrong;
+      error.last_wrong = other;
+      until = error.later;
     }
-    return std::nullopt;
+    const bool steady = common.low <= common.high;
+    const bool still_shown = until == later.size() || (steady && until > later.size() / 2);
+    error.lasting = real_time() && (later.empty() ? history_.marked_final(read) : common.high >= error.size.low && still_shown);
+    if (error.lasting) error.size = {steady ? common.low : error.size.low, common.high};
+    return error;
   }
 
-  /// A counter's reader whose sum no choice of additions gives.
-  std::optional<Story> impossible_sum() const {
-    for (const OpId op : ops_) {
-      if (kind(op) != Kind::read) continue;
-      const std::optional<Sum> sum = sum_of(op);
-      if (!sum || !sum->choices.empty()) continue;
-      std::string sentence = event(op);
-      if (sum->possible.empty()) {
-        sentence += ", which no choice among the additions makes";
-      } else {
-        std::vector<std::string> values;
-        for (const std::int64_t possible : sum->possible) values.push_back(std::to_string(possible));
-        const std::string last = values.back();
-        values.pop_back();
-        sentence += ", but the counter" + words_.of_key(op, "at") + started(op) + " can only have been at " + (values.empty() ? "" : listed_with_commas(values) + " or ") + last;
-      }
-      std::vector<std::string> parts;
-      if (!sum->certain.empty()) {
-        parts.push_back(names(sum->certain) + " came before that, because " + reasons_before(*sum));
-      }
-      if (!sum->maybe.empty()) parts.push_back(names(sum->maybe) + " may have come before it or after");
-      if (parts.empty()) parts.emplace_back("nothing can have been added before that");
-      sentence += ". ";
-      if (parts.front().starts_with("process ") || parts.front().starts_with("nothing ")) parts.front().front() -= 'a' - 'A';
-      for (std::size_t i = 0; i < parts.size(); ++i) sentence += (i == 0 ? "" : "; ") + parts[i];
-      return Story{.anomaly = Anomaly::order_violation, .explanation = sentence + "."};
-    }
-    return std::nullopt;
-  }
-  [[nodiscard]] static std::string listed_with_commas(const std::vector<std::string>& parts) {
-    std::string text;
-    for (const std::string& part : parts) text += (text.empty() ? "" : ", ") + part;
-    return text;
-  }
-  [[nodiscard]] std::string reasons_before(const Sum& sum) const {
-    if (sum.certain.size() == 1) return reason(sum.certain.front(), sum.reading);
-    if (model_.extends != Base::real_time) return words_.process(sum.reading) + " made them before it " + words_.did(sum.reading);
-    return "all of them had returned before " + words_.brief(sum.reading) + " was called at " + Words::at(history_.call(sum.reading));
-  }
-  /// ", which started at 5," where that needs saying.
-  [[nodiscard]] std::string started(OpId op) const {
-    const Value start = history_.value_at(history_.initial(history_.key(op)));
-    return start.as_int() == nullptr || *start.as_int() == 0 ? std::string() : ", which started at " + text(start) + ",";
+  /// The additions that would explain the error if `sign` times their amount was its size, the latest last. Leaves out those that had
+  /// returned before the last read that did not have the error.
+  [[nodiscard]] std::vector<OpId> suspects(const Error& error, int sign, auto eligible) const {
+    const std::span<const OpId> earlier = ledger_.reads().before(error.read);
+    const auto sound =
+        std::find_if(earlier.rbegin(), earlier.rend(), [&](OpId read) { return error_of(read, error.side).high < error.size.low; });
+    std::vector<OpId> found = of_key([&](OpId op) {
+      if (kind(op) != Kind::add || !eligible(op) || !error.size.holds(sign * amount(op))) return false;
+      // A stale read may miss what others have seen.
+      return sound == earlier.rend() || (sign != error.side && !error.lasting) || !history_.timed() ||
+             history_.response(op) >= history_.call(*sound);
+    });
+    std::stable_sort(found.begin(), found.end(), [&](OpId a, OpId b) { return earlier_in_program(history_, a, b); });
+    return found;
   }
 
-  /// Two readers of a counter, each of whom needs an addition that the other one excludes.
-  std::optional<Story> crossed_sums() const {
-    if (ops_.size() > kComparedMax) return std::nullopt;
-    for (const OpId a : ops_) {
-      for (const OpId b : ops_) {
-        if (a == b || kind(a) != Kind::read || kind(b) != Kind::read || !same_key(a, b)) continue;
-        const std::optional<Sum> left = sum_of(a), right = sum_of(b);
-        if (!left || !right || left->choices.size() != 1 || right->choices.size() != 1) continue;
-        const std::optional<OpId> only_left = counted_alone(*left, *right), only_right = counted_alone(*right, *left);
-        if (only_left && only_right && a < b) {
-          const auto why = [&](const Sum& sum, OpId with, OpId without) {
-            return deed(sum.reading) + " (" + number(sum.reading) + "), which takes " + words_.brief(with) + " but not " + words_.brief(without);
-          };
-          const std::string first = why(*left, *only_left, *only_right), second = why(*right, *only_right, *only_left);
-          return Story{.anomaly = Anomaly::divergence,
-                       .explanation = both(a, b) + " each counted an addition that the other one missed" + ".",
-                       .proof = contradiction(*only_left, *only_right, first, second),
-                       .cycle = {forced(*only_left, *only_right, Relation::write_order, first), forced(*only_right, *only_left, Relation::write_order, second)}};
-        }
-        if (only_left && before(a, b)) {
-          const std::string without = deed(a) + ", which takes " + words_.full(*only_left) + ", and " + deed(b) + ", which is without it";
-          return Story{.anomaly = Anomaly::non_monotonic_read, .explanation = named_.process(b) + " missed an addition that " + whose(a, b) + " had counted before" + ".",
-                       .proof = contradiction(a, b, reason(a, b), without)};
-        }
+  [[nodiscard]] Story out_of_range(OpId read) const {
+    const Range range = ledger_.range(read);
+    const Error error = followed(read, amount(read) > range.high ? 1 : -1);
+    Story story{
+        .anomaly = Anomaly::thin_air_read,
+        .explanation = opening(read) + ", but the counter must have been " + (range.low == range.high ? "at " : "") + range_text(range),
+        .proof = proof_of_range(read),
+        .blamed = read,
+        .shown = {read}};
+    const std::vector<OpId> missed = suspects(error, -error.side, [&](OpId op) { return before(op, read); });
+    const bool moved = ledger_.direction() == -error.side && ledger_.direction() * (amount(read) - ledger_.start()) >= 0;
+    if (moved || (ledger_.direction() == 0 && !missed.empty())) {
+      tell_missed(error, missed, story);
+    } else {
+      tell_extra(error, story);
+    }
+    story.explanation += ".";
+    if (error.lasting && error.last_wrong != kNoOp) {
+      const std::string wrong = error.side > 0 ? " too high" : " too low";
+      const std::string which = error.later == 1 ? "The only later read is"
+                                : error.later_wrong == error.later
+                                    ? "All " + std::to_string(error.later) + " later reads are"
+                                    : std::to_string(error.later_wrong) + " of " + std::to_string(error.later) + " later reads " +
+                                          (error.later_wrong == 1 ? "is" : "are");
+      story.explanation += " " + which + wrong + " as well.";
+      story.shown.push_back(error.last_wrong);
+    }
+    return story;
+  }
+
+  /// Adds a guess to the sentence, and says if other additions fit as well.
+  void guess(const std::vector<OpId>& suspects, const std::string& clause, Story& story) const {
+    story.explanation += ", as if " + clause;
+    story.shown.push_back(suspects.back());
+    if (suspects.size() > 1) story.remarks.push_back(how_many(suspects.size() - 1, "earlier addition") + " would fit as well.");
+  }
+
+  void tell_missed(const Error& error, const std::vector<OpId>& missed, Story& story) const {
+    story.anomaly = error.lasting ? Anomaly::lost_write : real_time() ? Anomaly::stale_read : Anomaly::read_your_writes_violation;
+    const std::span<const OpId> earlier = ledger_.additions().before(error.read);
+    if (error.lasting && !missed.empty()) {
+      guess(missed, addition(missed.back()) + " was lost", story);
+      story.blamed = missed.back();
+    } else if (!missed.empty() && (missed.size() == 1 || missed.back() == earlier.back())) {
+      guess({missed.back()}, "it missed " + addition(missed.back()), story);
+    } else if (!earlier.empty()) {
+      story.explanation += " after " + addition(earlier.back());
+      story.shown.push_back(earlier.back());
+    }
+  }
+
+  void tell_extra(const Error& error, Story& story) const {
+    const OpId read = error.read;
+    const std::vector<OpId> refused = suspects(error, error.side, [&](OpId op) { return failed(op) && !before(read, op); });
+    const std::vector<OpId> doubled = suspects(error, error.side, [&](OpId op) { return !failed(op) && !before(read, op); });
+    const std::span<const OpId> later = ledger_.additions().after(read);
+    if (!refused.empty()) {
+      story.anomaly = Anomaly::aborted_read;
+      guess(refused, addition(refused.back()) + " counted although it failed", story);
+    } else if (!doubled.empty()) {
+      story.anomaly = Anomaly::duplicate_elements;
+      guess(doubled, addition(doubled.back()) + " counted twice", story);
+    } else if (!later.empty() && !error.lasting && error.size.holds(error.side * amount(later.front()))) {
+      story.anomaly = Anomaly::future_read;
+      guess({later.front()}, "it counted " + addition(later.front()) + ", which came later", story);
+    }
+  }
+
+  [[nodiscard]] std::string proof_of_range(OpId read) const {
+    const std::span<const OpId> earlier = ledger_.additions().before(read);
+    WideSum sum = 0;
+    for (const OpId op : earlier) sum += amount(op);
+    const std::size_t open = ledger_.additions().not_after(read) - earlier.size();
+    std::vector<std::string> steps{"The counter started at " + sum_text(ledger_.start())};
+    if (!earlier.empty()) {
+      steps.push_back(how_many(earlier.size(), "addition") + " of " + sum_text(sum) + " in all came before the read" +
+                      (real_time() ? "" : " in its process"));
+    }
+    steps.push_back((open == 0 ? "No other addition" : how_many(open, earlier.empty() ? "addition" : "other addition")) +
+                    " may have come before it");
+    return as_steps(steps);
+  }
+
+  // ---- a read behind an earlier one
+
+  [[nodiscard]] Story behind(OpId read, OpId earlier) const {
+    const std::vector<OpId> since = ledger_.between(earlier, read);
+    WideSum added = 0;
+    for (const OpId op : since) added += amount(op);
+    const bool rises = ledger_.direction() > 0, went_back = ledger_.direction() * (amount(earlier) - amount(read)) > 0;
+    const bool own = history_.process(read) == history_.process(earlier);
+    const std::string one_way = rises ? "No addition lowers the counter" : "No addition raises the counter";
+    const std::string bound = "must have been at " + sum_text(amount(earlier) + added) + (rises ? " or more" : " or less");
+    Story story{.anomaly = went_back && own ? Anomaly::non_monotonic_read
+                           : real_time()    ? Anomaly::stale_read
+                                            : Anomaly::read_your_writes_violation,
+                .blamed = read,
+                .shown = {read, earlier}};
+    std::vector<std::string> steps{in_order(earlier, read), one_way, "So it " + bound};
+    const std::string seen = whose(earlier, read) + " had read " + text(value(earlier)) + at_node(earlier) + place(earlier);
+    if (went_back) {
+      story.explanation = opening(read) + " " + words_.after(earlier, read) + " " + seen + ". " + one_way + ".";
+    } else {
+      story.explanation = opening(read) + ", but the counter " + bound + ": " + seen + ", and " + sum_text(added) + " was added since" +
+                          (since.size() == 1 ? place(since.back()) : "") + ".";
+      story.shown.push_back(since.back());
+    }
+    if (!since.empty())
+      steps.insert(steps.begin() + 1, how_many(since.size(), "addition") + " of " + sum_text(added) + " in all came between them");
+    story.proof = as_steps(steps);
+    return story;
+  }
+
+  // ---- reads within their ranges
+
+  /// The ways to count the additions that may or may not have come before a read.
+  struct Choices {
+    OpId read{};
+    std::vector<OpId> open = {};
+    std::vector<std::uint32_t> fitting = {};  // subsets of `open`, as bits, that give what was read
+    std::set<WideSum> sums = {};
+  };
+
+  [[nodiscard]] std::optional<Choices> choices_of(OpId read) const {
+    const Timeline& additions = ledger_.additions();
+    if (additions.not_after(read) - additions.before(read).size() > kOpenAdditionsMax) return std::nullopt;
+    Choices choices{.read = read};
+    WideSum certain = ledger_.start();
+    for (const OpId op : additions.by_begin()) {
+      if (before(op, read)) {
+        certain += amount(op);
+      } else if (!before(read, op)) {
+        choices.open.push_back(op);
       }
     }
-    return std::nullopt;
+    for (std::uint32_t chosen = 0; chosen < (1U << choices.open.size()); ++chosen) {
+      WideSum sum = certain;
+      for (std::size_t i = 0; i < choices.open.size(); ++i) sum += (chosen >> i & 1U) != 0 ? amount(choices.open[i]) : 0;
+      if (sum == amount(read)) choices.fitting.push_back(chosen);
+      choices.sums.insert(sum);
+    }
+    return choices;
   }
-  /// An addition that the one reading counts and the other one does not.
-  [[nodiscard]] std::optional<OpId> counted_alone(const Sum& in, const Sum& out) const {
-    const auto counts = [&](const Sum& sum, OpId put) {
-      const auto maybe = std::find(sum.maybe.begin(), sum.maybe.end(), put);
-      if (maybe == sum.maybe.end()) return std::find(sum.certain.begin(), sum.certain.end(), put) != sum.certain.end();
-      return (sum.choices.front() >> (maybe - sum.maybe.begin()) & 1u) != 0;
+
+  [[nodiscard]] Story impossible_sum(const Choices& choices) const {
+    Story story{.anomaly = Anomaly::thin_air_read, .proof = proof_of_range(choices.read), .blamed = choices.read, .shown = {choices.read}};
+    if (choices.open.size() < kShownOperationsMax) story.shown.insert(story.shown.end(), choices.open.begin(), choices.open.end());
+    story.explanation = opening(choices.read);
+    if (choices.sums.size() > kSumsListedMax) {
+      const auto above = choices.sums.upper_bound(amount(choices.read));
+      story.explanation +=
+          ", but no choice of additions gives that. The nearest sums are " + sum_text(*std::prev(above)) + " and " + sum_text(*above) + ".";
+      return story;
+    }
+    story.explanation += ", but the counter can only have been at ";
+    for (const WideSum sum : choices.sums) {
+      story.explanation += (sum == *choices.sums.begin() ? "" : sum == *choices.sums.rbegin() ? " or " : ", ") + sum_text(sum);
+    }
+    story.explanation += ".";
+    return story;
+  }
+
+  /// An addition that `in` counts in every choice that fits, and `out` in none; kNoOp if there is none.
+  [[nodiscard]] OpId counted_alone(const Choices& in, const Choices& out) const {
+    const auto always = [&](const Choices& choices, OpId op, bool counted) {
+      const auto open = std::find(choices.open.begin(), choices.open.end(), op);
+      if (open == choices.open.end()) return before(op, choices.read) == counted;
+      return std::all_of(choices.fitting.begin(), choices.fitting.end(),
+                         [&](std::uint32_t chosen) { return ((chosen >> (open - choices.open.begin()) & 1U) != 0) == counted; });
     };
-    const auto found = std::find_if(ops_.begin(), ops_.end(), [&](OpId put) { return kind(put) == Kind::add && counts(in, put) && !counts(out, put); });
-    return found == ops_.end() ? std::nullopt : std::optional(*found);
+    for (const Choices* choices : {&in, &out}) {
+      for (const OpId op : choices->open) {
+        if (always(in, op, true) && always(out, op, false)) return op;
+      }
+    }
+    return kNoOp;
   }
+
+  [[nodiscard]] std::optional<Story> crossed_sums(const Choices& a, const Choices& b) const {
+    const OpId only_a = a.read == b.read ? kNoOp : counted_alone(a, b);
+    if (only_a == kNoOp) return std::nullopt;
+    const auto needs = [&](OpId read, OpId with, OpId without) {
+      return deed(read) + place(read) + ", which counts " + addition(with) + " but not " + addition(without);
+    };
+    if (const OpId only_b = counted_alone(b, a); only_b != kNoOp) {
+      const std::string first = needs(a.read, only_a, only_b), second = needs(b.read, only_b, only_a);
+      return Story{.anomaly = Anomaly::divergence,
+                   .explanation = opening(a.read) + " and " + whose(b.read, a.read) + " read " + text(value(b.read)) + at_node(b.read) +
+                                  place(b.read) + ". Each read misses what the other counts: " + addition(only_a) + " and " +
+                                  addition(only_b) + ".",
+                   .proof = as_steps({first, second, "So each of the two additions came before the other"}),
+                   .cycle = each_first(only_a, only_b, first, second),
+                   .blamed = b.read,
+                   .shown = {a.read, b.read, only_a, only_b}};
+    }
+    if (!before(a.read, b.read)) return std::nullopt;
+    return Story{.anomaly = Anomaly::non_monotonic_read,
+                 .explanation = opening(b.read) + ", which misses " + addition(only_a) + ". " + with_capital(words_.process(a.read)) +
+                                " had already counted it when it read " + text(value(a.read)) + place(a.read) + ".",
+                 .blamed = b.read,
+                 .shown = {a.read, b.read, only_a}};
+  }
+
+  CounterLedger ledger_;
 };
 
 }  // namespace
 
-std::optional<Story> story_of_counter(const ObjectTeller& about) { return CounterTeller(about).story(); }
+std::optional<Story> story_of_counter(const ObjectTeller& about) { return KeyTeller::story_of_any_key<CounterTeller>(about); }
 
 }  // namespace clio

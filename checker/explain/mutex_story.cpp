@@ -1,99 +1,141 @@
-// Locks: released by who did not hold it, acquired again, held twice.
-// Tested by tests/evidence/transcript_test.cpp and tests/evidence/explain_random_test.cpp.
+// Locks: released by a process that did not hold it, acquired again by its holder, or held by two processes at once.
+//
+// A process certainly holds the lock from the return of its k-th acknowledged acquire until the call of its k-th release, whether that
+// was acknowledged or timed out. One sweep finds two such holds that overlap. O(n log n).
+// Tested by tests/evidence/planted_objects_test.cpp and transcript_test.cpp.
 
-#include "checker/explain/object_teller.hpp"
+#include "checker/explain/key_teller.hpp"
 
 namespace clio {
 namespace {
 
-class MutexTeller : public ObjectTeller {
+class MutexTeller : public KeyTeller {
  public:
-  explicit MutexTeller(const ObjectTeller& about) : ObjectTeller(about) {}
+  using KeyTeller::KeyTeller;
 
   [[nodiscard]] std::optional<Story> story() const {
-    return first<MutexTeller>(*this, {&MutexTeller::released_unheld, &MutexTeller::acquired_again, &MutexTeller::held_twice});
+    std::map<ProcessId, std::vector<OpId>> sessions;
+    for (const OpId op : of_key([&](OpId other) { return !failed(other); })) sessions[history_.process(op)].push_back(op);
+    std::vector<Fault> faults;
+    std::vector<Hold> holds;
+    for (const auto& [process, session] : sessions) follow(session, faults, holds);
+    find_overlaps(std::move(holds), faults);
+    if (faults.empty()) return std::nullopt;
+    const auto told_in_core = [&](const Fault& fault) {
+      return in_core(fault.op) && (kind(fault.op) == Kind::release || in_core(fault.other));
+    };
+    const Fault fault = *std::min_element(faults.begin(), faults.end(), [&](const Fault& a, const Fault& b) {
+      return told_in_core(a) != told_in_core(b) ? told_in_core(a) : earlier_in_program(history_, a.op, b.op);
+    });
+    if (kind(fault.op) == Kind::release) return released_unheld(fault);
+    return history_.process(fault.op) == history_.process(fault.other) ? acquired_again(fault) : held_twice(fault);
   }
 
  private:
-  /// The release that ends an acquire: the next one of its process on the key.
-  [[nodiscard]] std::optional<OpId> release_of(OpId acquire) const {
-    std::optional<OpId> next;
-    for (const OpId op : ops_) {
-      if (history_.process(op) != history_.process(acquire) || !same_key(op, acquire) || op == acquire || !earlier_in_program(history_, acquire, op)) continue;
-      if (kind(op) == Kind::release && (!next || earlier_in_program(history_, op, *next))) next = op;
+  struct Hold {
+    OpId acquire{};
+    OpId release = kNoOp;
+  };
+  /// `op` must not have succeeded, because of `other`: the holder's acquire, or the process's own last release, if it has one.
+  struct Fault {
+    OpId op{};
+    OpId other = kNoOp;
+    OpId release = kNoOp;  // the end of the other hold
+  };
+
+  /// Adds the holds of one process, and the faults that it shows by itself.
+  void follow(const std::vector<OpId>& session, std::vector<Fault>& faults, std::vector<Hold>& holds) const {
+    const auto timeline = [&](auto property) {
+      std::vector<OpId> chosen;
+      std::copy_if(session.begin(), session.end(), std::back_inserter(chosen), property);
+      return Timeline(history_, model_, std::move(chosen));
+    };
+    const Timeline acquires = timeline([&](OpId op) { return kind(op) == Kind::acquire; });
+    const Timeline releases = timeline([&](OpId op) { return kind(op) == Kind::release; });
+    std::size_t held = 0;
+    for (const OpId op : acquires.by_end()) {
+      stop_if_spent(&budget_);
+      if (!ok(op)) break;
+      holds.push_back({op, held < releases.size() ? releases.by_begin()[held] : kNoOp});
+      ++held;
+      const std::span<const OpId> earlier = acquires.before(op);
+      if (earlier.size() > releases.not_after(op)) faults.push_back({op, earlier.back()});
     }
-    return next;
-  }
-  [[nodiscard]] bool unknown_of(ProcessId process, Kind wanted) const {
-    return std::any_of(ops_.begin(), ops_.end(), [&](OpId op) { return history_.process(op) == process && kind(op) == wanted && !ok(op); });
+    for (const OpId op : releases.by_end()) {
+      const std::span<const OpId> earlier = releases.before(op);
+      if (ok(op) && earlier.size() >= acquires.not_after(op)) faults.push_back({op, earlier.empty() ? kNoOp : earlier.back()});
+    }
   }
 
-  /// Two holders at once.
-  std::optional<Story> held_twice() const {
-    for (const OpId a : ops_) {
-      for (const OpId b : ops_) {
-        if (kind(a) != Kind::acquire || kind(b) != Kind::acquire || !ok(a) || !ok(b) || a >= b || !same_key(a, b)) continue;
-        if (history_.process(a) == history_.process(b) || unknown_of(history_.process(a), Kind::release) || unknown_of(history_.process(b), Kind::release)) continue;
-        const std::optional<OpId> end_a = release_of(a), end_b = release_of(b);
-        if ((end_b && !before(a, *end_b)) || (end_a && !before(b, *end_a))) continue;
-        const auto why = [&](OpId holder, const std::optional<OpId>& end, OpId other) {
-          const std::string not_later = words_.process(other) + " cannot have acquired it after " + words_.process(holder) + ", who ";
-          if (!end) return not_later + "had not released it by then";
-          return not_later + "released it (" + number(*end) + ") only later: " + reason(other, *end);
-        };
-        return Story{.anomaly = Anomaly::double_success,
-                     .explanation = named_.process(a) + " and " + named_.process(b) + " held the lock" + named_.of_key(a, "of") + " at once" + ".",
-                     .proof = contradiction(a, b, why(b, end_b, a), why(a, end_a, b)),
-                     .cycle = {forced(a, b, Relation::write_order, why(b, end_b, a)), forced(b, a, Relation::write_order, why(a, end_a, b))}};
-      }
-    }
-    return std::nullopt;
-  }
-
-  /// An acquire by someone who holds the lock already.
-  std::optional<Story> acquired_again() const {
-    for (const OpId a : ops_) {
-      for (const OpId b : ops_) {
-        if (kind(a) != Kind::acquire || kind(b) != Kind::acquire || !ok(a) || !ok(b) || !same_key(a, b) || history_.process(a) != history_.process(b)) continue;
-        if (!before(a, b) || released_between(a, b)) continue;
-        return Story{.anomaly = Anomaly::double_success,
-                     .explanation = words_.process(a) + " acquired the lock" + words_.of_key(a, "of") + " twice, in " + words_.full(a) + " and then in " + words_.full(b) +
-                                 ", without having released it in between" + (model_.extends == Base::real_time ? ": " + reason(a, b) : "") + "."};
-      }
-    }
-    return std::nullopt;
-  }
-  [[nodiscard]] bool released_between(OpId a, OpId b) const {
-    return std::any_of(ops_.begin(), ops_.end(), [&](OpId op) {
-      return kind(op) == Kind::release && same_key(op, a) && history_.process(op) == history_.process(a) && !before(op, a) && !before(b, op);
+  /// Under session order only two holds without an end exclude each other.
+  void find_overlaps(std::vector<Hold> holds, std::vector<Fault>& faults) const {
+    if (!real_time()) std::erase_if(holds, [](const Hold& hold) { return hold.release != kNoOp; });
+    std::stable_sort(holds.begin(), holds.end(), [&](const Hold& a, const Hold& b) {
+      return real_time() ? settled(history_, a.acquire) < settled(history_, b.acquire) : earlier_in_program(history_, a.acquire, b.acquire);
     });
+    const auto until = [&](const Hold& hold) { return hold.release == kNoOp ? kNever : history_.call(hold.release); };
+    const auto outlasts = [&](const Hold& hold, const Hold& other) {
+      return hold.release == kNoOp || before(other.acquire, hold.release) || before(other.acquire, hold.acquire);
+    };
+    const Hold* longest = nullptr;
+    for (const Hold& hold : holds) {
+      if (longest != nullptr && history_.process(longest->acquire) != history_.process(hold.acquire) && outlasts(*longest, hold) &&
+          outlasts(hold, *longest)) {
+        faults.push_back({hold.acquire, longest->acquire, longest->release});
+      }
+      if (longest == nullptr || until(hold) > until(*longest)) longest = &hold;
+    }
   }
 
-  /// A release by someone who has not acquired the lock, or not again since the last release.
-  std::optional<Story> released_unheld() const {
-    for (const OpId op : ops_) {
-      if (kind(op) != Kind::release || !ok(op)) continue;
-      const auto acquires = [&](OpId other) {
-        return kind(other) == Kind::acquire && history_.process(other) == history_.process(op) && same_key(other, op) && !before(op, other);
-      };
-      if (std::none_of(ops_.begin(), ops_.end(), acquires)) {
-        return Story{.anomaly = Anomaly::order_violation,
-                     .explanation = event(op) + ", but did not hold it then: only the process that holds a lock can release it."};
-      }
-      for (const OpId last : ops_) {
-        if (kind(last) != Kind::release || !ok(last) || !same_key(last, op) || history_.process(last) != history_.process(op) || !before(last, op)) continue;
-        if (std::any_of(ops_.begin(), ops_.end(), [&](OpId other) { return acquires(other) && !before(other, last); })) continue;
-        return Story{.anomaly = Anomaly::order_violation,
-                     .explanation = words_.process(op) + " released the lock" + words_.of_key(op, "of") + " twice, in " + words_.full(last) + " and then in " +
-                                 words_.full(op) + ", without having acquired it in between" + (model_.extends == Base::real_time ? ": " + reason(last, op) : "") + "."};
-      }
+  /// "m", or "the lock" if it has no name.
+  [[nodiscard]] std::string lock(OpId op) const {
+    const Value& name = history_.key_name(history_.key(op));
+    if (name.as_string() != nullptr) return text(name);
+    return name.as_int() != nullptr && history_.key_count() > 1 ? "lock " + text(name) : "the lock";
+  }
+  /// "P2 acquired m at n1 (line 7)".
+  [[nodiscard]] std::string act(OpId op) const {
+    return words_.process(op) + (kind(op) == Kind::acquire ? " acquired " : " released ") + lock(op) + at_node(op) + place(op);
+  }
+
+  [[nodiscard]] Story held_twice(const Fault& fault) const {
+    const std::string holder = words_.process(fault.other), intruder = words_.process(fault.op);
+    Story story{.anomaly = Anomaly::double_success, .blamed = fault.op, .shown = {fault.op, fault.other}};
+    story.explanation =
+        real_time() ? act(fault.op) + " while " + holder + " still held it" + place(fault.other) + "."
+                    : act(fault.other) + ", and so did " + intruder + at_node(fault.op) + place(fault.op) + ". Neither released it.";
+    const std::string kept = fault.release == kNoOp
+                                 ? holder + " never released it"
+                                 : holder + " released it" + place(fault.release) + " only after " + intruder + " had acquired it";
+    const std::string waited = intruder + " had not released it when " + holder + " acquired it";
+    if (fault.release != kNoOp) story.shown.push_back(fault.release);
+    story.proof = as_steps({act(fault.other), "The lock was not free for " + intruder + " afterwards: " + kept,
+                            intruder + " did not hold it earlier either: " + waited});
+    story.cycle = each_first(fault.other, fault.op, waited, kept);
+    return story;
+  }
+
+  [[nodiscard]] Story acquired_again(const Fault& fault) const {
+    return {.anomaly = Anomaly::double_success,
+            .explanation = act(fault.op) + " a second time, while it still held it" + place(fault.other) + ".",
+            .blamed = fault.op,
+            .shown = {fault.op, fault.other}};
+  }
+
+  [[nodiscard]] Story released_unheld(const Fault& fault) const {
+    Story story{.anomaly = Anomaly::order_violation, .explanation = act(fault.op), .blamed = fault.op, .shown = {fault.op}};
+    if (fault.other == kNoOp) {
+      story.explanation += " without having acquired it.";
+    } else {
+      story.explanation += ", but no longer held it: it had already released it" + place(fault.other) + ".";
+      story.shown.push_back(fault.other);
     }
-    return std::nullopt;
+    return story;
   }
 };
 
 }  // namespace
 
-std::optional<Story> story_of_mutex(const ObjectTeller& about) { return MutexTeller(about).story(); }
+std::optional<Story> story_of_mutex(const ObjectTeller& about) { return KeyTeller::story_of_any_key<MutexTeller>(about); }
 
 }  // namespace clio

@@ -1,146 +1,277 @@
-// Queues and stacks: something taken from nowhere, twice, before it was there, or out of turn.
-// Tested by tests/evidence/transcript_test.cpp and tests/evidence/explain_random_test.cpp.
+// Queues and stacks: a value that came from nowhere, came out twice, was lost or was overtaken. queue_ledger.cpp finds them.
+//
+// A small core says which fault to tell. The whole history says what became of the value: it came out later, or never. Where values
+// repeat, the whole history also says where the fault is, because a core that keeps only a few values shows it too late.
+// Tested by tests/evidence/planted_objects_test.cpp and transcript_test.cpp.
 
-#include "checker/explain/object_teller.hpp"
-#include "checker/support/listed.hpp"
+#include "checker/explain/key_teller.hpp"
+#include "checker/explain/queue_ledger.hpp"
 
 namespace clio {
 namespace {
 
-class QueueTeller : public ObjectTeller {
+class QueueTeller : public KeyTeller {
  public:
-  explicit QueueTeller(const ObjectTeller& about) : ObjectTeller(about) {}
+  QueueTeller(const ObjectTeller& about, std::vector<OpId> operations)
+      : KeyTeller(about, std::move(operations)), whole_(history_, model_, of_key([](OpId) { return true; }), budget_) {}
 
   [[nodiscard]] std::optional<Story> story() const {
-    const bool queue = history_.object() == Object::queue;
-    return first<QueueTeller>(*this, {&QueueTeller::from_nowhere, &QueueTeller::taken_twice, &QueueTeller::from_the_future,
-                                      queue ? &QueueTeller::out_of_turn : &QueueTeller::not_on_top, &QueueTeller::wrongly_empty, &QueueTeller::too_few_taken});
+    const std::vector<OpId> core = of_key([&](OpId op) { return in_core(op); });
+    const bool repeats = std::any_of(core.begin(), core.end(), [&](OpId op) { return puts(op) && whole_.copies(op).puts.size() > 1; });
+    if (core.size() > kSmallCoreMax || repeats) return story_by(whole_);
+    const QueueLedger small(history_, model_, core, budget_);
+    std::optional<Story> story = story_by(small);
+    if (!story) return real_time() ? never_empty(small) : std::nullopt;
+    if (story->anomaly != Anomaly::lost_write || history_.size() <= kSmallCoreMax) return story;
+    // The core may show a loss by a take that came long after it. The first sign is more useful.
+    std::optional<Story> first_sign = story_by(whole_);
+    return first_sign && first_sign->blamed == story->blamed ? first_sign : story;
   }
 
  private:
-  /// More takers than there was to take.
-  std::optional<Story> taken_twice() const {
-    for (const OpId op : ops_) {
-      if (!takes(op) || value(op) == kNull) continue;
-      const std::vector<OpId> takers = takes_of(op, value(op));
-      const std::vector<OpId> put = puts_of(op, value(op));
-      if (takers.size() <= put.size()) continue;
-      if (takers.size() == 2 && put.size() == 1) {
-        const std::string once = "the only " + text(value(op)) + " (" + event(put.front()) + ")";
-        const auto had = [&](OpId taker) { return words_.process(taker) + " got " + once + ", so it was still there"; };
-        const bool same = history_.process(takers[0]) == history_.process(takers[1]);
-        return Story{.anomaly = Anomaly::double_success,
-                     .explanation = both(takers[0], takers[1]) + (same ? " " : " both ") + taken_word() + " the only " + text(value(op)) + named_.of_key(op, "from") + (same ? " twice" : "") + ".",
-                     .proof = words_.full(takers[0]) + " came before " + words_.full(takers[1]) + ", because " + had(takers[0]) + "; but " +
-                                 words_.brief(takers[1]) + " came before " + words_.brief(takers[0]) + ", because " + words_.process(takers[1]) +
-                                 " got the same " + text(value(op)) + ": a contradiction.",
-                     .cycle = {forced(takers[0], takers[1], Relation::write_order, had(takers[0])), forced(takers[1], takers[0], Relation::write_order, had(takers[1]))}};
-      }
-      std::vector<std::string> names;
-      for (const OpId taker : takers) names.push_back(words_.full(taker));
-      return Story{.anomaly = Anomaly::double_success,
-                   .explanation = listed(names) + " each returned " + text(value(op)) + ", which had been " + put_word() + " only " +
-                               (put.size() == 1 ? "once." : std::to_string(put.size()) + " times.")};
+  static constexpr std::size_t kSmallCoreMax = 64, kValuesListedMax = 5;
+  using Copies = QueueLedger::Copies;
+  using Skip = QueueLedger::Skip;
+
+  [[nodiscard]] std::optional<Story> story_by(const QueueLedger& ledger) const {
+    const OpId extra = ledger.first_surplus();
+    const std::optional<Skip> skip = ledger.first_skip();
+    if (extra != kNoOp && (!skip || !earlier_in_program(history_, skip->take, extra))) return surplus(extra, extra);
+    if (!skip) return std::nullopt;
+    // Where values repeat, an extra copy first looks like a later copy that overtakes others. The counts show it only afterwards.
+    const OpId later = value(skip->take) == kNull ? kNoOp : whole_.first_surplus(whole_.copies(skip->take));
+    if (later == kNoOp) return skipped(*skip);
+    return surplus(whole_.copies(later).puts.size() > 1 ? skip->take : later, later);
+  }
+
+  [[nodiscard]] bool queue() const { return history_.object() == Object::queue; }
+  [[nodiscard]] std::string container() const { return queue() ? "queue" : "stack"; }
+  [[nodiscard]] std::string put_noun() const { return queue() ? "enqueue" : "push"; }
+  [[nodiscard]] std::string take_noun() const { return queue() ? "dequeue" : "pop"; }
+
+  // ---- a value came out too often
+
+  /// `take` most likely got the extra copy; at `proven` the counts show that there is one.
+  [[nodiscard]] Story surplus(OpId take, OpId proven) const {
+    const Copies& copies = whole_.copies(take);
+    if (const OpId refused = failed_source(take); refused != kNoOp) return from_failed(take, refused);
+    if (copies.puts.size() == 0) {
+      return {.anomaly = Anomaly::thin_air_read,
+              .explanation = opening(take) + ", which nobody had " + put_word() + ".",
+              .blamed = take,
+              .shown = {take}};
     }
-    return std::nullopt;
+    if (copies.puts.not_after(take) == 0) return from_later(take);
+    return doubled(take, proven);
   }
 
-  /// The only operation that put in, or took out, a value; nothing if there are several or an unknown taker might have.
-  [[nodiscard]] std::optional<OpId> only_put(OpId op) const {
-    const std::vector<OpId> all = puts_of(op, value(op));
-    return all.size() == 1 ? std::optional(all.front()) : std::nullopt;
+  /// The latest failed put that may have supplied the value. Among many puts it counts only if it stands where the extra copy does.
+  [[nodiscard]] OpId failed_source(OpId take) const {
+    const Copies& copies = whole_.copies(take);
+    const std::span<const OpId> puts = copies.puts.by_begin();
+    const std::size_t own = std::min(queue() ? copies.takes.before(take).size() : copies.puts.before(take).size(), puts.size());
+    OpId latest = kNoOp;
+    for (const OpId put : copies.failed_puts) {
+      const bool too_old = puts.size() > 1 && own > 1 && earlier_in_program(history_, put, puts[own - 2]);
+      const bool too_new = puts.size() > 1 && own + 1 < puts.size() && earlier_in_program(history_, puts[own + 1], put);
+      if (before(take, put) || too_old || too_new) continue;
+      if (latest == kNoOp || earlier_in_program(history_, latest, put)) latest = put;
+    }
+    return latest == kNoOp && puts.empty() && !copies.failed_puts.empty() ? copies.failed_puts.front() : latest;
   }
 
-  [[nodiscard]] bool anonymous_takers() const { return std::any_of(ops_.begin(), ops_.end(), [&](OpId op) { return takes_unknown(op); }); }
+  [[nodiscard]] Story from_failed(OpId take, OpId put) const {
+    const Copies& copies = whole_.copies(take);
+    const std::string attempt = words_.process(put) + "'s " + put_noun();
+    Story story{.anomaly = Anomaly::aborted_read, .blamed = take, .shown = {take, put}};
+    if (copies.puts.not_after(take) == 0) {
+      story.explanation = opening(take) + ", but " + attempt + " of " + text(value(put)) + " failed" + place(put) + ".";
+    } else {
+      story.explanation =
+          opening(take) + " once too often, as if " + attempt + " of it had taken effect although it failed" + place(put) + ".";
+      story.proof = as_steps({counts(take, whole_.first_surplus(copies))});
+    }
+    return story;
+  }
 
-  /// A queue gave a later value first.
-  std::optional<Story> out_of_turn() const {
-    for (const OpId late : ops_) {
-      if (!takes(late) || value(late) == kNull || takes_of(late, value(late)).size() != 1) continue;
-      const std::optional<OpId> put_late = only_put(late);
-      for (const OpId put_early : ops_) {
-        if (!put_late || !puts(put_early) || !same_key(put_early, late) || !before(put_early, *put_late) || puts_of(late, value(put_early)).size() != 1) continue;
-        const std::vector<OpId> early = takes_of(late, value(put_early));
-        if (early.size() == 1 && before(late, early.front())) {
-          return crossed(Anomaly::order_violation, text(value(late)) + " came out of the queue" + named_.of_key(late, "") + " before " + text(value(put_early)) + ", which went in first", put_early, *put_late,
-                         Relation::write_order, text(value(late)) + " left the queue first: " + reason(late, early.front()));
-        }
-        if (early.empty() && !anonymous_takers()) {
-          return crossed(Anomaly::order_violation, text(value(late)) + " came out of the queue" + named_.of_key(late, "") + " while " + text(value(put_early)) + ", which went in first, was still inside", put_early,
-                         *put_late, Relation::write_order, words_.process(late) + " dequeued " + text(value(late)) + " (" + number(late) + ") while " + text(value(put_early)) +
-                             " had not yet been dequeued, and a queue gives first what was enqueued first");
-        }
+  [[nodiscard]] Story from_later(OpId take) const {
+    const Copies& copies = whole_.copies(take);
+    const OpId put = copies.puts.after(take).front();
+    const std::string source = words_.process(take) + " got the " + text(value(put)) + " that " + whose(put, take) + " " + put_word();
+    return {.anomaly = Anomaly::future_read,
+            .explanation = opening(take) + " before " + whose(put, take) + " " + put_word() + " it" + place(put) + ".",
+            .proof = as_steps({in_order(take, put), "No other " + put_noun() + " of " + text(value(put)) + " can have come earlier"}),
+            .cycle = against_order(take, put, Relation::reads_from, source),
+            .blamed = take,
+            .shown = {take, put}};
+  }
+
+  /// "7 was dequeued 3 times but enqueued only twice".
+  [[nodiscard]] std::string counts(OpId take, OpId proven) const {
+    const Copies& copies = whole_.copies(take);
+    const bool in_all = copies.takes.size() > copies.puts.size();
+    const std::size_t in = in_all ? copies.puts.size() : copies.puts.not_after(proven);
+    const std::string times = how_often(in_all ? copies.takes.size() : in + 1);
+    return text(value(take)) +
+           (in_all ? " was " + taken_word() + " " + times + " but " + put_word()
+                   : " had been " + taken_word() + " " + times + " when it had been " + put_word()) +
+           " only " + how_often(in);
+  }
+
+  [[nodiscard]] Story doubled(OpId take, OpId proven) const {
+    const Copies& copies = whole_.copies(take);
+    OpId other = kNoOp;  // the take before it, or else any
+    for (const OpId op : copies.takes.by_end()) {
+      if (op != take && (other == kNoOp || copies.takes.end(op) <= copies.takes.end(take))) other = op;
+    }
+    Story story{.anomaly = Anomaly::double_success, .blamed = take, .shown = {take, other}};
+    const std::string what = text(value(take));
+    if (copies.puts.size() > 1) {
+      story.explanation = opening(take) + ", as if the " + what + " that " + whose(other, take) + " got" + place(other) +
+                          " came out twice: " + counts(take, proven) + ".";
+      return story;
+    }
+    const OpId put = copies.puts.by_begin().front();
+    const bool same = history_.process(take) == history_.process(other);
+    story.explanation = same ? opening(other) + " and then again" + at_node(take) + place(take)
+                             : opening(other) + ", and so did " + words_.process(take) + at_node(take) + place(take);
+    story.explanation += ". It was " + put_word() + " only once" + place(put) + ".";
+    story.shown.push_back(put);
+    const auto had = [&](OpId op) { return words_.process(op) + " got " + what + place(op) + ", so it was still there"; };
+    story.proof = as_steps({"Only " + words_.process(put) + " " + put_word() + " " + what + place(put), event(other) + ", which removed it",
+                            "But " + had(take)});
+    story.cycle = each_first(other, take, had(other), had(take));
+    return story;
+  }
+
+  // ---- a value did not come out when it had to
+
+  /// A stack may simply not have been emptied. Its value counts as lost only if the pops went on, or found nothing.
+  [[nodiscard]] bool lost(const Skip& skip) const {
+    if (skip.taken_later) return false;
+    const bool went_on = !queue() && whole_.copies(skip.skipped).takes.size() == 0 && !whole_.takes().after(skip.take).empty();
+    return went_on || whole_.left_behind(skip.skipped);
+  }
+
+  [[nodiscard]] Story skipped(const Skip& skip) const {
+    const Copies& copies = whole_.copies(skip.skipped);
+    Story story{.anomaly = skip.source == kNoOp ? Anomaly::stale_read : Anomaly::order_violation,
+                .blamed = skip.take,
+                .shown = {skip.take, skip.skipped}};
+    if (skip.source != kNoOp) story.shown.push_back(skip.source);
+    if (lost(skip)) {
+      story.anomaly = Anomaly::lost_write;
+      story.blamed = skip.skipped;
+      story.explanation = loss(skip);
+    } else {
+      story.explanation = passing(skip);
+      if (const std::span<const OpId> later = copies.takes.after(skip.take); !later.empty()) {
+        story.explanation += " " + with_capital(deed(later.front())) + " only later" + place(later.front()) + ".";
+        story.shown.push_back(later.front());
       }
     }
-    return std::nullopt;
+    prove(skip, story);
+    if (copies.puts.size() > 1 || (skip.source != kNoOp && whole_.copies(skip.source).puts.size() > 1)) {
+      story.remarks.push_back("Values repeat; no other pairing of " + take_noun() + "s with " + (queue() ? "enqueues" : "pushes") +
+                              " fits better.");
+    }
+    if (const std::size_t timed_out = whole_.timed_out_takes().not_after(skip.take); timed_out > 0) {
+      const bool too_few = !skip.taken_later && skip.missing > timed_out;
+      story.remarks.push_back(how_many(timed_out, "timed-out " + take_noun()) + " cannot account for " +
+                              (too_few ? how_many(skip.missing, "missing value") : "this") + ".");
+    }
+    return story;
   }
 
-  /// A stack gave a value that another one covered.
-  std::optional<Story> not_on_top() const {
-    for (const OpId low : ops_) {
-      if (!takes(low) || value(low) == kNull) continue;
-      const std::optional<OpId> put_low = only_put(low);
-      for (const OpId put_high : ops_) {
-        if (!put_low || !puts(put_high) || put_high == *put_low || !same_key(put_high, low) || !before(*put_low, put_high) || !before(put_high, low)) continue;
-        if (puts_of(low, value(put_high)).size() != 1 || anonymous_takers()) continue;
-        const std::vector<OpId> high = takes_of(low, value(put_high));
-        const bool taken_later = high.size() == 1 && before(low, high.front());
-        if (!high.empty() && !taken_later) continue;
-        const std::string above = text(value(put_high));
-        return crossed(Anomaly::order_violation, told(low) + " from below " + above, put_high, low, Relation::anti_dependency,
-                       words_.process(low) + " popped " + text(value(low)) + ", on which " + above + " had been pushed (" + reason(*put_low, put_high) + "), and " +
-                           (taken_later ? above + " was popped only later (" + reason(low, high.front()) + ")" : above + " had not been popped by then"));
-      }
+  [[nodiscard]] std::string passing(const Skip& skip) const {
+    const OpId put = skip.skipped;
+    const std::string what = text(value(put));
+    if (skip.source == kNoOp) {
+      return opening(skip.take) + " " + words_.after(put, skip.take) + " " + whose(put, skip.take) + " had " + put_word() + " " + what +
+             place(put) + ".";
     }
-    return std::nullopt;
+    if (!queue()) return opening(skip.take) + " from below " + what + ", which had been pushed on top of it" + place(put) + ".";
+    return opening(skip.take) + " ahead of " + what + ", though " + text(value(skip.take)) + " was enqueued" + place(skip.source) + " " +
+           words_.after(put, skip.source) + " " + what + place(put) + ".";
   }
 
-  /// Empty, while something was certainly inside.
-  std::optional<Story> wrongly_empty() const {
-    for (const OpId op : ops_) {
-      if (!takes(op) || value(op) != kNull || anonymous_takers()) continue;
-      for (const OpId put : ops_) {
-        if (!puts(put) || !same_key(put, op) || !before(put, op) || puts_of(op, value(put)).size() != 1) continue;
-        const std::vector<OpId> taken = takes_of(op, value(put));
-        const bool taken_later = taken.size() == 1 && before(op, taken.front());
-        if (!taken.empty() && !taken_later) continue;
-        return crossed(Anomaly::stale_read, told(op) + " while " + text(value(put)) + " was still inside", put, op, Relation::anti_dependency,
-                       deed(op) + ", and " + text(value(put)) + (taken_later ? " was " + taken_word() + " only later: " + reason(op, taken.front()) : " had not been " + taken_word() + " by then"));
-      }
+  [[nodiscard]] std::string loss(const Skip& skip) const {
+    const Copies& copies = whole_.copies(skip.skipped);
+    const std::string fate = copies.takes.size() == 0 ? ", but no " + take_noun() + " ever returned it. " : ", and it seems lost. ";
+    std::string sign = words_.process(skip.take);
+    if (skip.source == kNoOp) {
+      sign += " later found the " + container() + " empty" + at_node(skip.take) + place(skip.take);
+    } else {
+      sign = event(skip.take) + (queue() ? ", which was enqueued after it" : ", which lay below it") + place(skip.source);
     }
-    return std::nullopt;
+    if (copies.takes.size() > 0) {
+      sign += "; " + text(value(skip.skipped)) + " went in " + how_often(copies.puts.size()) + " and came out " +
+              how_often(copies.takes.size());
+    }
+    return opening(skip.skipped) + fate + with_capital(sign) + ".";
   }
 
-  /// Empty, while fewer can have been taken than had certainly been put in: of all values, or of one.
-  std::optional<Story> too_few_taken() const {
-    for (const OpId op : ops_) {
-      if (!takes(op) || value(op) != kNull) continue;
-      std::vector<std::optional<ValueId>> among{std::nullopt};
-      for (const OpId put : ops_) {
-        if (puts(put) && same_key(put, op) && ok(put) && before(put, op) && !anonymous_takers()) among.emplace_back(value(put));
-      }
-      for (const std::optional<ValueId>& wanted : among) {
-        const auto counts = [&](OpId other) { return same_key(other, op) && (!wanted || value(other) == *wanted); };
-        const std::vector<OpId> in = such([&](OpId other) { return puts(other) && counts(other) && ok(other) && before(other, op); });
-        const std::vector<OpId> out = such([&](OpId other) {
-          return other != op && ((takes(other) && value(other) != kNull) || takes_unknown(other)) && counts(other) && !before(op, other);
-        });
-        if (in.size() <= out.size()) continue;
-        const OpId last = in.back();
-        const std::string what = wanted ? text(*wanted) : "values";
-        const std::string times = in.size() == 1 ? "1 value" : std::to_string(in.size()) + (wanted ? " times " : " ") + what;
-        return crossed(Anomaly::stale_read, told(op) + ", though less had been taken out than put in", last, op, Relation::anti_dependency,
-                       deed(op) + ", although of " + times + " " + put_word() + " before that (" + names(in) + ") " +
-                           (out.empty() ? "none can have been " + taken_word() : "at most " + std::to_string(out.size()) + " can have been " + taken_word() + " (" + names(out) + ")") +
-                           " by then");
-      }
+  void prove(const Skip& skip, Story& story) const {
+    const OpId put = skip.skipped;
+    const std::string what = text(value(put));
+    const std::string inside = whole_.copies(put).puts.size() > 1 ? "too few " + take_noun() + "s had returned " + what + " by then"
+                                                                  : "no " + take_noun() + " had returned " + what + " by then";
+    const std::string answer = deed(skip.take) + place(skip.take) + ", and " + inside;
+    if (queue() && skip.source != kNoOp) {
+      story.proof = as_steps({in_order(put, skip.source), "So " + what + " had to come out first", "But " + answer});
+      if (before(put, skip.source)) story.cycle = against_order(put, skip.source, Relation::write_order, answer);
+      return;
     }
-    return std::nullopt;
+    std::vector<std::string> steps{in_order(put, skip.take), "So " + what + " had to come out first", "But " + answer};
+    if (skip.source != kNoOp) steps.insert(steps.begin(), in_order(skip.source, put));
+    story.proof = as_steps(steps);
+    if (before(put, skip.take)) story.cycle = against_order(put, skip.take, Relation::anti_dependency, answer);
   }
+
+  // ---- no single value is to blame
+
+  /// Several values keep the object from being empty for a while. No take can find it empty then, and a stack keeps one value at its
+  /// bottom.
+  [[nodiscard]] std::optional<Story> never_empty(const QueueLedger& ledger) const {
+    const std::vector<OpId> run = ledger.unbroken_run();
+    if (run.size() < 2) return std::nullopt;
+    const auto take_of = [&](OpId put) { return ledger.copies(put).takes.size() == 0 ? kNoOp : ledger.copies(put).takes.by_end().front(); };
+    const auto outlasted = [&](OpId take) {
+      return std::any_of(run.begin(), run.end(), [&](OpId put) { return take_of(put) == kNoOp || before(take, take_of(put)); });
+    };
+    std::vector<std::string> names, steps;
+    for (const OpId put : run) {
+      names.push_back(text(value(put)));
+      steps.push_back(event(put) + (take_of(put) == kNoOp ? ", and it stayed inside" : ", and " + event(take_of(put))));
+    }
+    steps.push_back("Each value was inside before the earlier ones can have left, so the " + container() + " was never empty in between");
+    const std::string values = run.size() > kValuesListedMax ? how_many(run.size(), "value") : listed(names);
+    const auto told = [&](Anomaly anomaly, OpId take, const std::string& rest) {
+      Story story{.anomaly = anomaly, .explanation = opening(take) + rest, .proof = as_steps(steps), .blamed = take};
+      if (ops_.size() > kShownOperationsMax) story.shown = {run.front(), run.back(), take};
+      return story;
+    };
+    for (const OpId take : ledger.takes().by_end()) {
+      if (value(take) != kNull || !before(run.front(), take) || !outlasted(take)) continue;
+      return told(Anomaly::stale_read, take, ", but at every moment of that call it held at least one of " + values + ".");
+    }
+    if (queue()) return std::nullopt;
+    OpId last = kNoOp;  // of the pops of the values that may have been pushed first
+    for (const OpId put : run) {
+      if (before(run.front(), put)) continue;
+      if (take_of(put) == kNoOp || !outlasted(take_of(put))) return std::nullopt;
+      if (last == kNoOp || earlier_in_program(history_, last, take_of(put))) last = take_of(put);
+    }
+    return told(
+        Anomaly::order_violation, last,
+        " out of turn. The stack held " + values + " without a break, but none of them can have been both pushed first and popped last.");
+  }
+
+  QueueLedger whole_;
 };
 
 }  // namespace
 
-std::optional<Story> story_of_queue(const ObjectTeller& about) { return QueueTeller(about).story(); }
+std::optional<Story> story_of_queue(const ObjectTeller& about) { return KeyTeller::story_of_any_key<QueueTeller>(about); }
 
 }  // namespace clio

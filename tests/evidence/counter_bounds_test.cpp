@@ -23,18 +23,16 @@ std::string said_of_counter(const Model& model, const std::string& lines) {
 
 TEST(CounterBounds, AReadHasToCountTheAddsOfItsSession) {
   EXPECT_EQ(said_of_counter(kReadYourWrites, "P1: A(c)1 A(c)5 R(c)3\nP2: A(c)3"),
-            "read-your-writes-violation: P1 read 3 (op 2) after it had itself added 5, by P1 A(c)5 (op 1). The counter started at 0, and "
-            "no add lowers it.");
+            "read-your-writes-violation: P1 read 3 after it had itself added 5. No addition lowers the counter.");
   EXPECT_EQ(said_of_counter(kReadYourWrites, "P1: A(c)-2 R(c)0"),
-            "read-your-writes-violation: P1 read 0 (op 1) after it had itself added -2, by P1 A(c)-2 (op 0). The counter started at 0, and "
-            "no add raises it.");
+            "read-your-writes-violation: P1 read 0 after it had itself added -2. No addition raises the counter.");
   EXPECT_EQ(said_of_counter(kReadYourWrites, "P1: A(c)2? R(c)0 R(c)2"), "satisfied");
   EXPECT_EQ(said_of_counter(kMonotonicReads, "P1: A(c)2 R(c)0"), "satisfied");
 }
 
 TEST(CounterBounds, TheReadsOfASessionDoNotGoBack) {
   EXPECT_EQ(said_of_counter(kMonotonicReads, "P1: A(c)1 A(c)2\nP2: R(c)3 R(c)1"),
-            "non-monotonic-read: P2 read 1 (op 3) after it had read 3 (op 2). The counter went back, though no add lowers it.");
+            "non-monotonic-read: P2 read 1 after it had read 3. No addition lowers the counter.");
   EXPECT_EQ(said_of_counter(kMonotonicReads, "P1: A(c)-1 A(c)-2\nP2: R(c)-1 R(c)-3"), "satisfied");
   EXPECT_EQ(said_of_counter(kReadYourWrites, "P1: A(c)1 A(c)2\nP2: R(c)3 R(c)1"), "satisfied");
 }
@@ -42,10 +40,9 @@ TEST(CounterBounds, TheReadsOfASessionDoNotGoBack) {
 TEST(CounterBounds, AReadStaysWithinWhatTheAddsCanGive) {
   for (const Model* model : {&kReadYourWrites, &kMonotonicReads}) {
     EXPECT_EQ(said_of_counter(*model, "P1: R(c)3 A(c)2\nP2: A(c)1"),
-              "thin-air-read: P1 read 3 (op 0), but the counter started at 0, and all that can have been added before the read is 1, by P2 "
-              "A(c)1 (op 2).");
+              "thin-air-read: P1 read 3, but the counter started at 0, and only 1 can have been added before the read.");
     EXPECT_EQ(said_of_counter(*model, "P1: R(c)-1\nP2: A(c)1"),
-              "thin-air-read: P1 read -1 (op 0), but the counter started at 0, and no add lowers it.");
+              "thin-air-read: P1 read -1 (line 2), but the counter started at 0, and no addition lowers it.");
   }
 }
 

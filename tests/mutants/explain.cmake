@@ -75,7 +75,7 @@ mutant(NAME lists_may_shrink TESTS clio_evidence_tests FILE checker/explain/list
   FIND "if (old.elements.size() <= cut.elements.size()) return std::nullopt;" REPLACE "return std::nullopt;"
   CAUGHT_BY "${transcript}")
 mutant(NAME locks_are_acquired_again_unnoticed TESTS clio_evidence_tests FILE checker/explain/mutex_story.cpp
-  FIND "if (!before(a, b) || released_between(a, b)) continue;" REPLACE "continue;"
+  FIND "if (earlier.size() > releases.not_after(op)) faults" REPLACE "if (false) faults"
   CAUGHT_BY "${names}")
 mutant(NAME causes_need_no_proof TESTS clio_evidence_tests FILE checker/explain/cause.cpp
   FIND "history_.version(op) > history_.version(newest)" REPLACE "history_.version(op) >= history_.version(newest)"
