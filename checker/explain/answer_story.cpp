@@ -145,15 +145,20 @@ class AnswerTeller {
   void tell_differences(const Value& wrong, const Value& nearest, const RightAnswers& right, Story& story) const {
     std::vector<Difference> found = differences(wrong, nearest);
     if (found.empty()) found.push_back({.got = describe(wrong), .expected = describe(nearest)});
-    if (found.size() > kDifferencesMax) {
+    const bool more = found.size() > kDifferencesMax;
+    if (more) {
       story.remarks.push_back("The two answers differ in " + how_many(found.size() - kDifferencesMax, "more place") + ".");
       found.resize(kDifferencesMax);
     }
-    const std::string expected = listed(found, "and", &Difference::expected);
-    const std::string other = only_one(right)         ? "expected "
-                              : right.fitting.empty() ? "a similar answer that might fit has "
-                                                      : "a similar answer that would fit has ";
-    story.explanation = subject() + " got " + listed(found, "and", &Difference::got) + "; " + other + expected + ".";
+    const std::string fit = right.fitting.empty() && !only_one(right) ? "might fit" : "would fit";
+    std::string ending;
+    if (std::none_of(found.begin(), found.end(), [](const Difference& difference) { return difference.expected.empty(); })) {
+      ending = (only_one(right) ? "; expected " : "; a similar answer that " + fit + " has ") + listed(found, "and", &Difference::expected);
+    } else {
+      for (Difference& difference : found) difference.got += difference.expected.empty() ? "" : " instead of " + difference.expected;
+      ending = more ? ", compared with an answer that " + fit : "; otherwise its answer " + fit;
+    }
+    story.explanation = subject() + " got " + listed(found, "and", &Difference::got) + ending + ".";
   }
 
   /// The total that the candidates and the earlier answers to the same request share, if they are not all the same and the wrong answer has

@@ -82,13 +82,13 @@ class ValueComparison {
     for (const Value& element : expected) {
       if (int& count = surplus[element]; count < 0) {
         ++count;
-        by_element.push_back({.got = "no " + describe(element) + place, .expected = describe(element)});
+        by_element.push_back({.got = "no " + describe(element) + place, .expected = {}});
       }
     }
     for (const Value& element : got) {
       if (int& count = surplus[element]; count > 0) {
         --count;
-        by_element.push_back({.got = "an extra " + describe(element) + place, .expected = "none"});
+        by_element.push_back({.got = "an extra " + describe(element) + place, .expected = {}});
       }
     }
     if (got.size() == expected.size()) {

@@ -12,7 +12,8 @@ namespace clio {
 
 /// One place where an answer differs from another, as words that follow "got" and "expected": "revision 3" and "4".
 struct Difference {
-  std::string got, expected;
+  std::string got;
+  std::string expected;  ///< empty if `got` says it all: "no 7", "an extra 7"
 };
 
 /// Where two values differ, however long or nested they are. As in scripts, an empty list equals an empty object, and a null member equals

@@ -194,6 +194,7 @@ RightAnswers right_answers(const AnswerPrefixes& prefixes, std::size_t count, Op
     }
     if (answer != Answer::violated) (answer == Answer::satisfied ? answers.fitting : answers.undecided).push_back(std::move(candidate));
   }
+  if (kind != Kind::call && !answers.complete) answers.undecided.clear();  // they are mere guesses
   return answers;
 }
 

@@ -245,6 +245,13 @@ TEST(FirstWrongAnswer, WithTheUsualTotalShowsWhereItDiffers) {
   EXPECT_EQ(verdict.counterexample->explanation, "Process 0's read() (line 9) got a 90 and b 10; expected 100 and 0.");
 }
 
+TEST(FirstWrongAnswer, NamesTheElementThatALongAnswerLacks) {
+  const auto numbers = object_of("function all() local all = {} for i = 1, 12 do all[i] = i end return all end");
+  const Verdict verdict = check(read_lines(numbers, R"({"process":0,"op":"all","result":[1,2,3,4,5,6,8,9,10,11,12]})").value(), kSequential);
+  ASSERT_TRUE(verdict.counterexample);
+  EXPECT_EQ(verdict.counterexample->explanation, "Process 0's all() (line 1) got no 7; otherwise its answer would fit.");
+}
+
 TEST(FirstWrongAnswer, IsNotClaimedIfTheEngineGivesUp) {
   const History history = bank_with_wrong_read(3, 1, R"({"a":1,"b":1})");
   const Decide never = [](const History&, const Model&, Budget&) { return Finding::unknown("none", "too hard"); };
