@@ -80,7 +80,7 @@ class AnswerTeller {
     const auto is_short = [](const Value& value) { return !value.is_object() && whole_text(value).size() <= kWholeAnswerMax; };
     if (const std::optional<WideSum> total = usual_total(wrong, *right)) {
       story.explanation = subject() + " got numbers that sum to " + sum_text(*total_of(wrong)) + ", not " + sum_text(*total) + ".";
-      story.remarks.push_back("The other possible answers, and all earlier ones, sum to " + sum_text(*total) + ".");
+      story.remarks.push_back("Every earlier answer, and every alternative that was found, sums to " + sum_text(*total) + ".");
     } else if (is_short(wrong) && is_short(offered.front())) {
       story.explanation = event() + "; " + alternatives(std::move(texts), *right) + ".";
     } else {

@@ -35,6 +35,7 @@ namespace clio {
 namespace {
 
 constexpr std::size_t kSmallHistoryMax = 192;   // operations
+constexpr std::size_t kFewOperations = 16;      // all their orders can be tried
 constexpr std::size_t kShrunkUpdatesMax = 192;  // of one key of a user's object
 constexpr std::uint64_t kValidatingStepsMax = 2'000'000;
 constexpr std::chrono::nanoseconds kTellingTime = std::chrono::seconds(1);
@@ -126,7 +127,7 @@ class Explainer {
       counterexample_.explanation = with_capital(std::move(counterexample_.explanation));
       confirm(history_, judged_, model_, counterexample_, budget_);
     } else if (judged_.object() == Object::user) {
-      explain_user_object(model_.scope == Scope::per_key ? first_wrong : kNoOp);
+      explain_user_object(first_wrong);
     } else {
       explain_built_in();
     }
@@ -139,20 +140,39 @@ class Explainer {
   void explain_user_object(OpId hint) {
     Budget telling(limits_, telling_time_);
     const AnswerPrefixes prefixes(history_, model_, around(history_, model_, counterexample_.operations));
-    const FirstWrong first = find_first_wrong(prefixes, hint, decide_, telling);
+    const std::optional<Story> in_real_time = story_in_real_time(prefixes.operations(), telling);
+    const FirstWrong first = find_first_wrong(prefixes, in_real_time ? in_real_time->blamed : hint, decide_, telling);
     Story story = story_of_first_wrong(prefixes, first, true, decide_, telling);
+    if (in_real_time && (!first.found() || (telling.spent_now() && story.blamed == in_real_time->blamed))) story = *in_real_time;
     counterexample_.operations = core_up_to(prefixes, first.violated);
     const std::vector<OpId> staying = core_up_to(prefixes, first.fitting + 1);
     const auto updates = std::count_if(staying.begin(), staying.end(), [&](OpId op) { return history_.key(op) == history_.key(story.blamed) && !only_looks(history_, op); });
-    if (static_cast<std::size_t>(updates) > kShrunkUpdatesMax) {
+    // If the search for the answer was too hard, so are the searches of shrinking.
+    if (static_cast<std::size_t>(updates) > (first.found() ? kShrunkUpdatesMax : kFewOperations)) {
       tell(history_, std::move(story), counterexample_);
       degrade(counterexample_, "not minimal: an answer may depend on all earlier updates");
       confirm(history_, judged_, model_, counterexample_, telling);
       return;
     }
     take(shrink(history_, model_, counterexample_.operations, decide_, budget_));
-    tell(history_, first.found() && in_core(story.blamed) ? std::move(story) : story_of_core(history_), counterexample_);
+    const bool stands = in_core(story.blamed) && (first.found() || counterexample_.operations.size() > kFewOperations);
+    tell(history_, stands ? std::move(story) : story_of_core(history_), counterexample_);
     confirm(history_, judged_, model_, counterexample_, budget_);
+  }
+
+  /// Without real time there are often too many orders to try. The first answer that is not linearizable is then a good place to begin, and
+  /// the best story if that search fails.
+  std::optional<Story> story_in_real_time(const std::vector<OpId>& operations, Budget& telling) const {
+    if (model_.needs_times || !history_.timed() || history_.transactional() || operations.size() <= kFewOperations) return std::nullopt;
+    const SubHistory part = sub_history(history_, operations);
+    const Finding finding = decide_within(part.history, kLinearizable, decide_, telling, 2);
+    if (finding.answer != Answer::violated) return std::nullopt;
+    const AnswerPrefixes prefixes(history_, kLinearizable, around(history_, kLinearizable, std::span(&part.origin[index(finding.core.front())], 1)));
+    const FirstWrong first = find_first_wrong(prefixes, finding.first_wrong == kNoOp ? kNoOp : part.origin[index(finding.first_wrong)], decide_, telling);
+    if (!first.found()) return std::nullopt;
+    Story story = story_of_first_wrong(prefixes, first, true, decide_, telling);
+    story.remarks.emplace_back("This goes by real time; without it there were too many orders to try.");
+    return story;
   }
 
   void explain_built_in() {
@@ -167,9 +187,11 @@ class Explainer {
     const History& told = weaker ? *weaker : history_;
     take(stale_rather_than_future(told, model_, shrink(weaker ? *weaker : judged_, model_, core, decide_, budget_), decide_, budget_));
 
-    std::optional<Story> story = story_of_teller(told);
-    // A script that was recognised as a built-in object is much faster to decide as that object.
-    if (!story) story = story_of_answer(weaker || history_.size() <= kSmallHistoryMax ? told : judged_);
+    // A long history of a script is told as that of the built-in object that it was recognised as, which is much faster to decide.
+    const History& told_as = weaker || history_.size() <= kSmallHistoryMax ? told : judged_;
+    std::optional<Story> story = story_of_teller(told_as);
+    if (!story) story = story_of_answer(told_as);
+    if (told_as.object() != told.object()) story->cycle.clear();
     if (!history_.transactional() && model_.unit != Unit::transaction) story->phenomenon.reset();
     if (weaker) add_remarks(*weaker, *story);
     tell(told, std::move(*story), counterexample_);

@@ -30,7 +30,6 @@ bool answered_earlier(const History& history, OpId a, OpId b) {
 void apply_hint(const AnswerPrefixes& prefixes, OpId hint, FirstWrong& range) {
   const History& history = prefixes.history();
   const std::vector<OpId>& answers = prefixes.answers();
-  if (!history.timed() || std::find(answers.begin(), answers.end(), hint) == answers.end()) return;
   const auto count_if = [&](const auto& holds) {
     return static_cast<std::size_t>(std::partition_point(answers.begin(), answers.end(), holds) - answers.begin());
   };
@@ -145,17 +144,29 @@ Finding decide_within(const History& history, const Model& model, const Decide& 
 }
 
 FirstWrong find_first_wrong(const AnswerPrefixes& prefixes, OpId hint, const Decide& decide, Budget& budget) {
-  FirstWrong range{.violated = prefixes.answers().size()};
-  if (hint != kNoOp) apply_hint(prefixes, hint, range);
-  // The hint is usually right, so the steps from there start small.
-  std::size_t step = hint == kNoOp ? range.violated : 1;
-  while (range.fitting + 1 < range.violated && !budget.spent_now()) {
-    const std::size_t count = range.fitting + std::min(step, (range.violated - range.fitting) / 2);
-    const SubHistory part = prefixes.prefix(count, prefixes.history().header());
-    const Answer answer = decide_within(part.history, prefixes.model(), decide, budget).answer;
-    if (answer == Answer::unknown) break;
-    (answer == Answer::violated ? range.violated : range.fitting) = count;
-    step = std::min(2 * step, range.violated);
+  const std::vector<OpId>& answers = prefixes.answers();
+  FirstWrong range{.violated = answers.size()};
+  bool undecided = false;
+  const auto probe = [&](std::size_t count) {
+    if (undecided || count <= range.fitting || count >= range.violated) return;
+    Answer answer = Answer::unknown;
+    if (!budget.spent_now()) {
+      answer = decide_within(prefixes.prefix(count, prefixes.history().header()).history, prefixes.model(), decide, budget).answer;
+    }
+    undecided = answer == Answer::unknown;
+    if (!undecided) (answer == Answer::violated ? range.violated : range.fitting) = count;
+  };
+  const auto before_hint = static_cast<std::size_t>(std::find(answers.begin(), answers.end(), hint) - answers.begin());
+  const bool hinted = before_hint < answers.size();
+  if (hinted && prefixes.model() == kLinearizable) apply_hint(prefixes, hint, range);
+  if (hinted) {
+    probe(before_hint);
+    probe(before_hint + 1);
+  }
+  // A hint is usually close, so the steps from there start small.
+  for (std::size_t step = hinted ? 1 : answers.size(); !undecided && range.fitting + 1 < range.violated;) {
+    probe(range.fitting + std::min(step, (range.violated - range.fitting) / 2));
+    step = std::min(2 * step, answers.size());
   }
   return range;
 }

@@ -53,7 +53,8 @@ struct FirstWrong {
   [[nodiscard]] bool found() const { return fitting + 1 == violated; }
 };
 
-/// Bisects until the answer is found, the budget is spent, or `decide` gives up. `hint` is Finding::first_wrong, or kNoOp.
+/// Bisects until the answer is found, the budget is spent, or `decide` gives up. `hint` is Finding::first_wrong, or kNoOp. Under
+/// linearizability it narrows the range; under other models it only says where to begin.
 [[nodiscard]] FirstWrong find_first_wrong(const AnswerPrefixes& prefixes, OpId hint, const Decide& decide, Budget& budget);
 
 /// Decides a history within the time that `budget` has left, divided by `share`.

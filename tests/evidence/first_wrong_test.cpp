@@ -247,9 +247,22 @@ TEST(FirstWrongAnswer, WithTheUsualTotalShowsWhereItDiffers) {
 
 TEST(FirstWrongAnswer, NamesTheElementThatALongAnswerLacks) {
   const auto numbers = object_of("function all() local all = {} for i = 1, 12 do all[i] = i end return all end");
-  const Verdict verdict = check(read_lines(numbers, R"({"process":0,"op":"all","result":[1,2,3,4,5,6,8,9,10,11,12]})").value(), kSequential);
+  const Verdict verdict =
+      check(read_lines(numbers, R"({"process":0,"op":"all","result":[1,2,3,4,5,6,8,9,10,11,12]})").value(), kSequential);
   ASSERT_TRUE(verdict.counterexample);
   EXPECT_EQ(verdict.counterexample->explanation, "Process 0's all() (line 1) got no 7; otherwise its answer would fit.");
+}
+
+TEST(FirstWrongAnswer, GoesByRealTimeAndSaysSoIfSessionOrderIsTooHard) {
+  const History history = bank_with_wrong_read(300, 280, R"({"a":100,"b":5})");
+  const Decide only_linearizable = [](const History& part, const Model& model, Budget& budget) {
+    return model == kLinearizable ? decide_by_schedule(part, model, budget) : Finding::unknown("none", "too hard");
+  };
+  const Counterexample found = explain(history, kSequential, participants_of(history), only_linearizable, {.explain_time = std::nullopt},
+                                       history, kNoOp, std::chrono::hours(1));
+  EXPECT_EQ(found.explanation, "Process 0's read() (line 561) got numbers that sum to 105, not 100.");
+  ASSERT_FALSE(found.remarks.empty());
+  EXPECT_TRUE(found.remarks.back().starts_with("This goes by real time"));
 }
 
 TEST(FirstWrongAnswer, IsNotClaimedIfTheEngineGivesUp) {
