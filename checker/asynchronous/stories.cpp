@@ -297,7 +297,9 @@ Story with_bound(const History& history, const LeastStaleness& needed, Story sto
   const auto missed = [&](OpId op) { return age_of(history, op, needed.read) == needed.at_least; };
   if (needed.outcome == LeastStaleness::Outcome::exact && story.blamed == needed.read && story.blamed != kNoOp &&
       story.explanation.find(". ") == std::string::npos && std::any_of(story.shown.begin(), story.shown.end(), missed)) {
-    story.explanation += " The read is at least " + duration_text(needed.at_least, unit) + " stale, and the bound is " + bound + ".";
+    const std::string age = duration_text(needed.at_least, unit);
+    const bool has_age = has_elements(history.object()) && unit.exponent && history.header().order_for_times.empty();
+    story.explanation += (has_age ? " The" : " The read is at least " + age + " stale, and the") + " bound is " + bound + ".";
     return story;
   }
   const bool none = needed.outcome == LeastStaleness::Outcome::none;

@@ -219,7 +219,7 @@ Story ElementTeller::missed(const Miss& miss) const {
   }
   const auto own = std::find(lacking.begin(), lacking.end(), miss.read);
   const bool for_good = own != lacking.end() && (lacking.size() > 1 || (seen == kNoOp && miss.later != kNoOp));
-  if (!eventual && (!for_good || judged_over_transactions(model_, history_))) return stale(miss);
+  if (!eventual && !for_good) return stale(miss);
   Miss first = miss;
   if (!eventual && before(miss.update, miss.read)) first.read = lacking.front();
   if (first.read != miss.read) first.later = kNoOp;

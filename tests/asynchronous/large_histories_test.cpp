@@ -75,8 +75,7 @@ TEST(LargeCounters, AreExplainedByTheAdditionsThatTimedOut) {
   EXPECT_EQ(fallen.counterexample->anomaly, Anomaly::divergence);
   EXPECT_EQ(fallen.counterexample->operations.size(), 2U);
   const History history = with_staleness(settled_after_adds(Object::counter, 30, 112, 108), 0);
-  EXPECT_TRUE(
-      check(history, kBoundedStaleness).counterexample->explanation.starts_with("Process 0 read 108 (op 31), though it had read 112"));
+  EXPECT_TRUE(check(history, kBoundedStaleness).counterexample->explanation.starts_with("Process 0 read 108, though it had read 112"));
 }
 
 TEST(LaggingReplicas, NeedExactlyTheirLeastBound) {
