@@ -14,7 +14,6 @@
 #include <vector>
 
 #include "checker/explain/describe.hpp"
-#include "checker/explain/phrases.hpp"
 #include "checker/explain/small.hpp"
 #include "checker/explain/story.hpp"
 
@@ -105,12 +104,14 @@ class CauseFinder {
       // The version of a successful compare-and-set is the one that it created, not the one that it found.
       if (newest == read || updates(read)) continue;
       const std::int64_t was = *history_.version(newest);
-      const WideSum gap = WideSum{was} - *had;
-      const std::string versions = gap == 1 ? "one version" : sum_text(gap) + " versions";
-      if (history_.node(newest) == history_.node(read)) {
-        return replica(read) + " had gone back " + versions + " (from " + std::to_string(was) + " to " + std::to_string(*had) + ").";
-      }
-      return replica(read) + " was " + versions + " behind (" + std::to_string(*had) + " of " + std::to_string(was) + ").";
+      const std::string has = std::to_string(*had), should = std::to_string(was);
+      if (history_.node(newest) == history_.node(read))
+        return replica(read).append(" had gone back from version ").append(should + " to ").append(has + ".");
+      // Some stores count bytes of their log, so a larger difference need not be a number of writes.
+      return replica(read)
+          .append(was - 1 == *had ? " was one version behind (" : " was behind (version ")
+          .append(has + " of ")
+          .append(should + ").");
     }
     return std::nullopt;
   }

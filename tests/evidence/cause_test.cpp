@@ -34,8 +34,8 @@ Counterexample stale_read(Where write, Where read) {
 }
 
 TEST(Causes, NameTheReplicaThatWasBehind) {
-  EXPECT_EQ(stale_read({"n1", 7}, {"n3", 3}).cause, "n3 was 4 versions behind (3 of 7).");
-  EXPECT_EQ(stale_read({"n1", 7}, {"n1", 3}).cause, "n1 had gone back 4 versions (from 7 to 3).");
+  EXPECT_EQ(stale_read({"n1", 7}, {"n3", 3}).cause, "n3 was behind (version 3 of 7).");
+  EXPECT_EQ(stale_read({"n1", 7}, {"n1", 3}).cause, "n1 had gone back from version 7 to 3.");
 }
 
 /// Explained by hand, so that the story is known: the last two operations are shown, and the last is blamed.
