@@ -205,16 +205,16 @@ TEST(JUnitReport, IsRedExactlyWhereTheGateIs) {
   EXPECT_TRUE(red());
 }
 
-TEST(JUnitReport, CarriesTheThreeThingsThatAFailureEndsWith) {
+TEST(JUnitReport, CarriesWhatWasViolatedThePictureTheLinesAndTheCommand) {
   const Element root = read(junit_report(test::made_result()));
   const Element& test = root.children.at(2).children.at(0);
   EXPECT_EQ(test.attributes.at("name"), "keeps linearizable");
   const Element& failure = test.children.at(0);
   EXPECT_EQ(failure.attributes.at("type"), "violated");
   EXPECT_EQ(failure.attributes.at("message"), "linearizable is violated in 3 of 100 runs, first under seed 17");
-  EXPECT_TRUE(failure.text.ends_with("linearizable is violated (stale-read): key k0 with operations 2 and 5 of clio-gate/runs/async/17/history.jsonl (lines 4 and 7)\n\n"
-                                     "  P1: W(k0)1\n  P2:           R(k0)-\n\n"
-                                     "replay: clio record --protocol async-primary-backup --seed 17 --ops 2 -o history.jsonl\n"))
+  EXPECT_TRUE(failure.text.starts_with("seed 17: linearizable is violated: stale read\n")) << failure.text;
+  EXPECT_NE(failure.text.find("  P1: W(k0)1\n  P2:           R(k0)-\n\nkey k0, lines 4 and 7 of clio-gate/runs/async/17/history.jsonl\n"), std::string::npos);
+  EXPECT_TRUE(failure.text.ends_with("replay: clio record --protocol async-primary-backup --seed 17 --ops 2 -o history.jsonl\n"))
       << failure.text;
 }
 

@@ -33,11 +33,13 @@ TEST(TextReport, TellsWhatABaseHasToSay) {
   EXPECT_TRUE(has(text, "✗ FAILED: 1 weakening against the base; 2 cases, 104 runs\n")) << text;
 }
 
-TEST(TextReport, EndsEachFailureWithWhatWasViolatedTheCoreAndTheCommand) {
+TEST(TextReport, TellsWhatWasViolatedThePictureTheLinesAndTheCommand) {
   const std::string text = text_report(test::made_result(), 200);
+  EXPECT_TRUE(has(text, "seed 17: violated\n    linearizable is violated: stale read\n")) << text;
   EXPECT_TRUE(has(text,
-                  "    linearizable is violated (stale-read): key k0 with operations 2 and 5 of clio-gate/runs/async/17/history.jsonl (lines 4 and 7)\n"
                   "\n      P1: W(k0)1\n      P2:           R(k0)-\n\n"
+                  "    key k0, lines 4 and 7 of clio-gate/runs/async/17/history.jsonl\n"
+                  "    shrunk from 200 operations and 5 faults to 2 and 1; report.html there shows each event\n"
                   "    replay: clio record --protocol async-primary-backup --seed 17 --ops 2 -o history.jsonl\n"))
       << text;
 }

@@ -93,7 +93,7 @@ TEST(NearbyAnnotations, AreFoundAmongAHundredThousand) {
 TEST(NearbyAnnotations, StandInTheTextInJUnitAndOnThePage) {
   const History history = stale_read_with(annotation_line("crash of n0", 1088) + annotation_line("backup", 5, 6));
   const Judgement judgement = judge("h", history, {.models = {&kLinearizable}});
-  for (const std::string& report : {judgement_text(judgement, {}), junit_suite(judgement)}) {
+  for (const std::string& report : {judgement_text(judgement, TextOptions()), junit_suite(judgement)}) {
     EXPECT_NE(report.find("    meanwhile: crash of n0, 12 ms before the read\n"), std::string::npos) << report;
   }
   const auto page = nlohmann::json::parse(page_document(judgement, {}));

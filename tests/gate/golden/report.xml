@@ -25,19 +25,21 @@ least staleness bound: 0
   </testsuite>
   <testsuite name="async-primary-backup / mixed / all" tests="9" failures="1" errors="0" skipped="0" time="0.000000">
     <testcase classname="async-primary-backup / mixed / all" name="keeps linearizable" time="0.000000">
-      <failure type="violated" message="linearizable is violated in 3 of 100 runs, first under seed 17">seed 17: linearizable is violated
-P1 W(k0)1 came before P2 R(k0)-, because it was answered first; but the read missed it: a contradiction
-cause: n1 acknowledged the write at t=120 before n3 applied it at t=310; the read asked n3 at t=200 [asynchronous replication is to blame: confirmed by replay]
-  1. t=100 n1 received W(k0)1
-  2. t=120 n1 acknowledged it
-  3. t=200 n3 answered the read
-  4. t=310 n3 applied the write
-shrunk from 200 operations and 5 faults to 2 and 1
-linearizable is violated (stale-read): key k0 with operations 2 and 5 of clio-gate/runs/async/17/history.jsonl (lines 4 and 7)
+      <failure type="violated" message="linearizable is violated in 3 of 100 runs, first under seed 17">seed 17: linearizable is violated: stale read
+P2 found no value in k0 at n3, 80 us after n1 had acknowledged the write of 1.
+cause: n3 was one version behind (0 of 1).
+meanwhile: clog of n3, during the read
+simulator: n3 applied the write of 1 only 110 us after it had answered. [asynchronous replication is to blame: confirmed by replay]
 
   P1: W(k0)1
   P2:           R(k0)-
 
+key k0, lines 4 and 7 of clio-gate/runs/async/17/history.jsonl
+shrunk from 200 operations and 5 faults to 2 and 1
+  1. t=100 n1 received W(k0)1
+  2. t=120 n1 acknowledged it
+  3. t=200 n3 answered the read
+  4. t=310 n3 applied the write
 replay: clio record --protocol async-primary-backup --seed 17 --ops 2 -o history.jsonl
 </failure>
     </testcase>
