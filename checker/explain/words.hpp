@@ -67,8 +67,6 @@ class Words {
   [[nodiscard]] std::string text(ValueId id) const { return text(history_->value_at(id)); }
   /// "P2 R(x)a".
   [[nodiscard]] std::string plain(OpId op) const;
-  /// "t=7".
-  [[nodiscard]] static std::string at(Time time) { return "t=" + std::to_string(time); }
 
  private:
   [[nodiscard]] std::string phrase(OpId op, bool past) const;

@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include <sstream>
 #include <algorithm>
 #include <cstdlib>
 #include <fstream>
@@ -19,6 +20,9 @@ const char* const kRule = "----";
 
 std::string told(const Counterexample& counterexample) {
   std::string text = name_of(counterexample) + " " + ids_text(counterexample.operations) + "\n  " + counterexample.explanation + "\n";
+  for (const std::string& remark : counterexample.remarks) text += "  " + remark + "\n";
+  std::istringstream proof(counterexample.proof);
+  for (std::string step; std::getline(proof, step);) text += "    - " + step + "\n";
   for (const Edge& edge : counterexample.cycle) {
     text += "    " + std::to_string(index(edge.from)) + " -> " + std::to_string(index(edge.to)) + " " + std::string(name_of(edge.relation)) + ": " + edge.because + "\n";
   }
