@@ -15,7 +15,7 @@ namespace {
 
 class CounterTeller : public KeyTeller {
  public:
-  CounterTeller(const ObjectTeller& about, std::vector<OpId> operations)
+  CounterTeller(const ViolatingCore& about, std::vector<OpId> operations)
       : KeyTeller(about, operations),
         ledger_(history_, model_, history_.key(operations.front()), of_key([&](OpId op) { return kind(op) == Kind::add && !failed(op); }),
                 of_key([&](OpId op) { return kind(op) == Kind::read && ok(op); })) {}
@@ -318,6 +318,6 @@ class CounterTeller : public KeyTeller {
 
 }  // namespace
 
-std::optional<Story> story_of_counter(const ObjectTeller& about) { return KeyTeller::story_of_any_key<CounterTeller>(about); }
+std::optional<Story> story_of_counter(const ViolatingCore& about) { return KeyTeller::story_of_any_key<CounterTeller>(about); }
 
 }  // namespace clio

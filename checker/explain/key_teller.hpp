@@ -8,21 +8,43 @@
 #include <utility>
 #include <vector>
 
-#include "checker/explain/object_teller.hpp"
 #include "checker/explain/phrases.hpp"
+#include "checker/explain/story.hpp"
 #include "checker/explain/timeline.hpp"
+#include "checker/explain/words.hpp"
+#include "checker/support/limit_reached.hpp"
 
 namespace clio {
 
-/// The base of the tellers that look at all operations of one key, also those outside the core: queues, stacks, counters and mutexes.
-/// So they can say "never" and "only once".
-class KeyTeller : public ObjectTeller {
+/// A violation to tell of.
+struct ViolatingCore {
+  const History& history;
+  const Model& model;
+  std::span<const OpId> operations;  ///< sorted
+  const Words& words;
+  Budget& budget;
+};
+
+// Nothing if the violation is none of the object's usual ones.
+[[nodiscard]] std::optional<Story> story_of_queue(const ViolatingCore& about);  ///< and of a stack
+[[nodiscard]] std::optional<Story> story_of_counter(const ViolatingCore& about);
+[[nodiscard]] std::optional<Story> story_of_mutex(const ViolatingCore& about);
+
+/// The base of the tellers of queues, stacks, counters and mutexes. They look at all operations of one key, also those outside the core,
+/// so they can say "never" and "only once". Borrows what the core refers to.
+class KeyTeller {
  public:
-  KeyTeller(const ObjectTeller& about, std::vector<OpId> of_key) : ObjectTeller(about), of_key_(std::move(of_key)) {}
+  KeyTeller(const ViolatingCore& about, std::vector<OpId> of_key)
+      : history_(about.history),
+        model_(about.model),
+        ops_(about.operations),
+        words_(about.words),
+        budget_(about.budget),
+        of_key_(std::move(of_key)) {}
 
   /// The story of the first key of the core that has one.
   template <class Teller>
-  [[nodiscard]] static std::optional<Story> story_of_any_key(const ObjectTeller& about) {
+  [[nodiscard]] static std::optional<Story> story_of_any_key(const ViolatingCore& about) {
     for (auto& [key, operations] : KeyTeller(about, {}).by_key()) {
       if (std::optional<Story> story = Teller(about, std::move(operations)).story()) return story;
     }
@@ -30,6 +52,10 @@ class KeyTeller : public ObjectTeller {
   }
 
  protected:
+  [[nodiscard]] Kind kind(OpId op) const { return history_.kind(op); }
+  [[nodiscard]] ValueId value(OpId op) const { return history_.value(op); }
+  [[nodiscard]] bool ok(OpId op) const { return history_.status(op) == Status::ok; }
+  [[nodiscard]] bool before(OpId a, OpId b) const { return certainly_before(history_, model_, a, b); }
   [[nodiscard]] bool in_core(OpId op) const { return std::binary_search(ops_.begin(), ops_.end(), op); }
   [[nodiscard]] bool failed(OpId op) const { return history_.status(op) == Status::fail; }
   [[nodiscard]] bool real_time() const { return model_.extends == Base::real_time; }
@@ -40,8 +66,16 @@ class KeyTeller : public ObjectTeller {
     return chosen;
   }
 
+  [[nodiscard]] std::string text(const Value& shown) const { return words_.text(shown); }
+  [[nodiscard]] std::string text(ValueId id) const { return words_.text(id); }
+  [[nodiscard]] std::string place(OpId op) const { return words_.place(op); }
+  [[nodiscard]] std::string at_node(OpId op) const { return words_.at_node(op); }
+  [[nodiscard]] std::string deed(OpId op) const { return words_.deed(op); }
+  [[nodiscard]] std::string whose(OpId op, OpId other) const { return words_.whose(op, other); }
+  /// "P1 enqueued 1 at n1 (line 7)".
+  [[nodiscard]] std::string event(OpId op) const { return deed(op) + at_node(op) + place(op); }
   /// "P2 dequeued 7 from q at n1 (line 9)". It names the key if the history has several.
-  [[nodiscard]] std::string opening(OpId op) const { return named_.deed(op) + at_node(op) + place(op); }
+  [[nodiscard]] std::string opening(OpId op) const { return words_.with_keys().deed(op) + at_node(op) + place(op); }
   /// "P1 enqueued 7 (line 3) before P2 dequeued 8 (line 9)".
   [[nodiscard]] std::string in_order(OpId a, OpId b) const {
     return deed(a) + place(a) + " before " + whose(b, a) + " " + words_.did(b) + place(b);
@@ -65,7 +99,16 @@ class KeyTeller : public ObjectTeller {
     return {forced(a, b, Relation::write_order, std::move(a_because)), forced(b, a, Relation::write_order, std::move(b_because))};
   }
 
+  const History& history_;
+  const Model& model_;
+  std::span<const OpId> ops_;  // of the core
+  const Words& words_;
+  Budget& budget_;
+
  private:
+  [[nodiscard]] Edge forced(OpId a, OpId b, Relation relation, std::string because) const {
+    return {.from = a, .to = b, .relation = relation, .key = history_.key(a), .because = std::move(because)};
+  }
   [[nodiscard]] std::map<KeyId, std::vector<OpId>> by_key() const {
     std::map<KeyId, std::vector<OpId>> keys;
     for (const OpId op : ops_) keys.try_emplace(history_.key(op));

@@ -136,6 +136,6 @@ class MutexTeller : public KeyTeller {
 
 }  // namespace
 
-std::optional<Story> story_of_mutex(const ObjectTeller& about) { return KeyTeller::story_of_any_key<MutexTeller>(about); }
+std::optional<Story> story_of_mutex(const ViolatingCore& about) { return KeyTeller::story_of_any_key<MutexTeller>(about); }
 
 }  // namespace clio

@@ -6,12 +6,12 @@
 #include "checker/explain/object_story.hpp"
 
 #include "checker/explain/element_story.hpp"
-#include "checker/explain/object_teller.hpp"
+#include "checker/explain/key_teller.hpp"
 
 namespace clio {
 
 std::optional<Story> story_of_object(const History& history, const Model& model, std::span<const OpId> operations, const Words& words, Budget& budget) {
-  const ObjectTeller about(history, model, operations, words, budget);
+  const ViolatingCore about{history, model, operations, words, budget};
   switch (history.object()) {
     case Object::counter: return story_of_counter(about);
     case Object::set:

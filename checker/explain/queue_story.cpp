@@ -6,18 +6,21 @@
 
 #include "checker/explain/key_teller.hpp"
 #include "checker/explain/queue_ledger.hpp"
+#include "checker/support/listed.hpp"
 
 namespace clio {
 namespace {
 
 class QueueTeller : public KeyTeller {
  public:
-  QueueTeller(const ObjectTeller& about, std::vector<OpId> operations)
+  QueueTeller(const ViolatingCore& about, std::vector<OpId> operations)
       : KeyTeller(about, std::move(operations)), whole_(history_, model_, of_key([](OpId) { return true; }), budget_) {}
 
   [[nodiscard]] std::optional<Story> story() const {
     const std::vector<OpId> core = of_key([&](OpId op) { return in_core(op); });
-    const bool repeats = std::any_of(core.begin(), core.end(), [&](OpId op) { return puts(op) && whole_.copies(op).puts.size() > 1; });
+    const bool repeats = std::any_of(core.begin(), core.end(), [&](OpId op) {
+      return (kind(op) == Kind::enqueue || kind(op) == Kind::push) && whole_.copies(op).puts.size() > 1;
+    });
     if (core.size() > kSmallCoreMax || repeats) return story_by(whole_);
     const QueueLedger small(history_, model_, core, budget_);
     std::optional<Story> story = story_by(small);
@@ -46,6 +49,8 @@ class QueueTeller : public KeyTeller {
 
   [[nodiscard]] bool queue() const { return history_.object() == Object::queue; }
   [[nodiscard]] std::string container() const { return queue() ? "queue" : "stack"; }
+  [[nodiscard]] std::string put_word() const { return queue() ? "enqueued" : "pushed"; }
+  [[nodiscard]] std::string taken_word() const { return queue() ? "dequeued" : "popped"; }
   [[nodiscard]] std::string put_noun() const { return queue() ? "enqueue" : "push"; }
   [[nodiscard]] std::string take_noun() const { return queue() ? "dequeue" : "pop"; }
 
@@ -272,6 +277,6 @@ class QueueTeller : public KeyTeller {
 
 }  // namespace
 
-std::optional<Story> story_of_queue(const ObjectTeller& about) { return KeyTeller::story_of_any_key<QueueTeller>(about); }
+std::optional<Story> story_of_queue(const ViolatingCore& about) { return KeyTeller::story_of_any_key<QueueTeller>(about); }
 
 }  // namespace clio

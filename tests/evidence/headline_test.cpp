@@ -9,7 +9,10 @@
 namespace clio::test {
 namespace {
 
-std::string first_sentence(const std::string& explanation) { return explanation.substr(0, explanation.find(". ") + 1); }
+std::string first_sentence(const std::string& explanation) {
+  const std::size_t stop = explanation.find(". ");
+  return stop == std::string::npos ? explanation : explanation.substr(0, stop + 1);
+}
 
 struct Told {
   const char* sentence;
@@ -18,11 +21,11 @@ struct Told {
 };
 
 const Told kTold[] = {
-    {"P2 acquired m while P1 still held it.", &kLinearizable, "# object: mutex\nP1: L(m)\nP2: L(m)"},
+    {"P2 acquired m (line 3) while P1 still held it (line 2).", &kLinearizable, "# object: mutex\nP1: L(m)\nP2: L(m)"},
     {"P2 dequeued 12 ahead of 11, though 12 was enqueued after 11.", &kLinearizable,
      "# object: queue\nP1: E(q)11 E(q)12\nP2:               Q(q)12 Q(q)11"},
     {"P2 popped 1 from below 2, which had been pushed on top of it.", &kLinearizable, "# object: stack\nP1: U(s)1 U(s)2\nP2:             O(s)1"},
-    {"P2 dequeued 1, and so did P3.", &kCache, "# object: queue\nP1: E(q)1\nP2: Q(q)1\nP3: Q(q)1"},
+    {"P2 dequeued 1 (line 3), and so did P3 (line 4).", &kCache, "# object: queue\nP1: E(q)1\nP2: Q(q)1\nP3: Q(q)1"},
 };
 
 TEST(Headlines, SayWhatWentWrong) {
