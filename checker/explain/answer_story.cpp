@@ -89,6 +89,11 @@ class AnswerTeller {
     return story;
   }
 
+  [[nodiscard]] std::string event() const {
+    if (history_.kind(op_) != Kind::call) return words_.deed(op_) + words_.at_node(op_) + words_.place(op_);
+    return subject() + (history_.success(op_) ? " got " + words_.text(history_.value(op_)) : " succeeded");
+  }
+
  private:
   [[nodiscard]] std::set<Value> keys_of(OpId op) const {
     std::set<Value> keys;
@@ -108,11 +113,6 @@ class AnswerTeller {
       request = describe(request) + (keys.size() == 1 ? " on " + describe(*keys.begin()) : "");
     }
     return words_.process(op_) + "'s " + request + words_.at_node(op_) + words_.place(op_);
-  }
-
-  [[nodiscard]] std::string event() const {
-    if (history_.kind(op_) != Kind::call) return words_.deed(op_) + words_.at_node(op_) + words_.place(op_);
-    return subject() + (history_.success(op_) ? " got " + words_.text(history_.value(op_)) : " succeeded");
   }
 
   [[nodiscard]] std::string impossible() const {
@@ -242,7 +242,7 @@ Story story_of_first_wrong(const AnswerPrefixes& prefixes, const FirstWrong& fir
     if (!other.fitting.empty()) return AnswerTeller(prefixes, count, op).story(&other);
   }
   Story story = teller.story(&right);
-  if (!alone) story.remarks.emplace_back("A later operation of the same transaction may be the wrong one.");
+  if (!alone) story.explanation = teller.event() + " in a transaction whose answers no order explains along with the earlier ones.";
   return story;
 }
 
