@@ -150,11 +150,26 @@ class SetTeller : ElementTeller {
     const auto other =
         std::find_if(reads.rbegin(), reads.rend(), [&](Presence one) { return one.present != present && before(one.op, read); });
     const OpId earlier = other == reads.rend() ? kNoOp : other->op;
-    if (std::optional<Story> told = !present && earlier != kNoOp ? dirty(earlier, id) : std::nullopt) {
-      if (wrong_without(earlier) == kNoOp) return told;
+    if (earlier != kNoOp && wrong_without(earlier) == kNoOp) {
+      if (std::optional<Story> told = present ? std::nullopt : dirty(earlier, id)) return told;
+      if (const OpId update = missed_but_for_old_timeouts(earlier, id); update != kNoOp) return behind(earlier, id, update, kNoOp);
     }
     if (certain != nullptr && std::find(certain->shown.begin(), certain->shown.end(), read) != certain->shown.end()) return std::nullopt;
     return behind(read, id, missed_updates.empty() ? kNoOp : missed_updates.back(), earlier);
+  }
+
+  /// An update that the read has missed, unless an opposite one that timed out before it took effect very late. Or kNoOp.
+  [[nodiscard]] OpId missed_but_for_old_timeouts(OpId read, ValueId id) const {
+    const bool present = shows(read, id, Kind::add);
+    const Element& it = element(id);
+    const std::span<const OpId> updates = order_.preceding((present ? it.removes : it.puts).acknowledged, read);
+    if (updates.empty()) return kNoOp;
+    const std::vector<OpId>& opposite = (present ? it.puts : it.removes).possible;
+    const auto out_of_the_way = [&](OpId op) {
+      const bool old_timeout = history_.status(op) == Status::unknown && history_.call(op) < history_.call(updates.back());
+      return old_timeout || before(op, updates.back()) || before(read, op);
+    };
+    return std::all_of(opposite.begin(), opposite.end(), out_of_the_way) ? updates.back() : kNoOp;
   }
 
   /// A read that shows the element right after a failed add of it: no acknowledged add of any element lies between the two.
@@ -180,7 +195,7 @@ class SetTeller : ElementTeller {
     if (order_.none_between(excuses, by_update ? update : earlier, read)) return told;
     told.proof.clear();
     told.cycle.clear();
-    told.remarks = {std::string("No order of its ") + (present ? "adds" : "removes") + " explains both this read and the earlier ones."};
+    told.remarks = {std::string("No order of its ") + (present ? "adds" : "removes") + " explains both this read and the others."};
     return told;
   }
 };

@@ -94,6 +94,11 @@ TEST(SetStory, UsesATimedOutAddOnlyOnce) {
             "stale-read of 3: P2's read shows 1, though P2 itself had removed it before.");
 }
 
+TEST(SetStory, BlamesTheReadThatOnlyAnOldTimeoutWouldExplain) {
+  EXPECT_EQ(element_story("set", "P1: A(s)1?\nP2:        A(s)1 X(s)1 R(s)[1] R(s)[]"),
+            "stale-read of 3: P2's read shows 1, though P2 itself had removed it before.");
+}
+
 TEST(SetStory, LooksAtTheWholeHistoryIfReadsWereCutDown) {
   std::string adds, all;
   for (int i = 0; i < 80; ++i) adds += " A(s)" + std::to_string(i), all += i == 7 ? "" : "," + std::to_string(i);
