@@ -148,7 +148,7 @@ class Explainer {
     const std::vector<OpId> staying = core_up_to(prefixes, first.fitting + 1);
     const auto updates = std::count_if(staying.begin(), staying.end(), [&](OpId op) { return history_.key(op) == history_.key(story.blamed) && !only_looks(history_, op); });
     // If the search for the answer was too hard, so are the searches of shrinking.
-    if (static_cast<std::size_t>(updates) > (first.found() ? kShrunkUpdatesMax : kFewOperations)) {
+    if (static_cast<std::size_t>(updates) > (first.found() && !telling.spent_now() ? kShrunkUpdatesMax : kFewOperations)) {
       tell(history_, std::move(story), counterexample_);
       degrade(counterexample_, "not minimal: an answer may depend on all earlier updates");
       confirm(history_, judged_, model_, counterexample_, telling);
