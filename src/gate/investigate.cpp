@@ -94,6 +94,15 @@ std::string repro_script(const Case& one, const Run& run, const Config& limits, 
   return script + "\"$clio\" " + check_arguments(one, line) + "\n";
 }
 
+std::vector<std::uint64_t> lines_of(const History& history, const std::vector<OpId>& operations) {
+  std::vector<std::uint64_t> lines;
+  for (const OpId op : operations) {
+    if (history.line(op) == 0) return {};
+    lines.push_back(history.line(op));
+  }
+  return lines;
+}
+
 class Investigation {
  public:
   Investigation(const Case& one, const Run& run, const Config& config, const std::string& program, Evidence& evidence, const std::string& folder, const std::atomic<int>* stop)
@@ -146,40 +155,13 @@ class Investigation {
   /// The history that the core is taken from.
   [[nodiscard]] const History& history() const { return small_history_ ? *small_history_ : *whole_history_; }
 
-  [[nodiscard]] std::vector<std::uint64_t> lines_of(const std::vector<OpId>& operations) const {
-    std::vector<std::uint64_t> lines;
-    for (const OpId op : operations) {
-      if (history().line(op) == 0) return {};
-      lines.push_back(history().line(op));
-    }
-    return lines;
-  }
-
   void find_core() {
     if (!small_history_) whole_history_ = as_kept(*run_.history);
     const Verdict verdict = check(history(), *about_, check_options(config_, true));
     if (!verdict.counterexample) return;
     const Counterexample& counterexample = *verdict.counterexample;
-    failure_.anomaly = name_of(counterexample.anomaly);
-    failure_.explanation = counterexample.explanation;
-    std::set<std::string> keys;
-    for (const OpId op : counterexample.operations) {
-      failure_.operations.push_back(index(history().id_in_file(op)));
-      const Value key = history().key_name(history().key(op));
-      keys.insert(key.as_string() != nullptr ? *key.as_string() : json_of(key).dump());
-    }
-    failure_.lines = lines_of(counterexample.operations);
-    failure_.shown_lines = lines_of(counterexample.shown);
-    failure_.shown_lines.erase(std::unique(failure_.shown_lines.begin(), failure_.shown_lines.end()), failure_.shown_lines.end());
-    failure_.title = violation_title(history(), *about_, counterexample);
-    const std::vector<OpId>& shown = counterexample.shown.empty() ? counterexample.operations : counterexample.shown;
-    if (shown.size() <= kDrawnOperationsMax) failure_.picture = draw::sketch_of(history(), counterexample, shown, {.width = 94, .lines_max = 8});
-    failure_.recorded_cause = counterexample.cause.value_or("");
-    failure_.meanwhile = meanwhile_text(history(), counterexample);
-    failure_.remarks = counterexample.remarks;
-    failure_.key = joined(keys, ", ");
+    explain_failure(history(), counterexample, failure_);
     core_ = counterexample.operations;
-    failure_.core = draw_lecture(sub_history(history(), core_).history);
     if (small_run_) {
       const Cause cause = cause_of(*small_, *small_run_, history(), *about_, counterexample, same_failure(case_, run_, about_, config_));
       if (config_.interrupted != nullptr && config_.interrupted->load()) return;  // an undecided replay would pass for one that does not fail
@@ -234,6 +216,28 @@ class Investigation {
 };
 
 }  // namespace
+
+void explain_failure(const History& history, const Counterexample& counterexample, Failure& failure) {
+  failure.anomaly = name_of(counterexample.anomaly);
+  failure.explanation = counterexample.explanation;
+  std::set<std::string> keys;
+  for (const OpId op : counterexample.operations) {
+    failure.operations.push_back(index(history.id_in_file(op)));
+    const Value key = history.key_name(history.key(op));
+    keys.insert(key.as_string() != nullptr ? *key.as_string() : json_of(key).dump());
+  }
+  failure.lines = lines_of(history, counterexample.operations);
+  failure.shown_lines = lines_of(history, counterexample.shown);
+  failure.shown_lines.erase(std::unique(failure.shown_lines.begin(), failure.shown_lines.end()), failure.shown_lines.end());
+  failure.title = violation_title(history, *failure.model, counterexample);
+  const std::vector<OpId>& shown = counterexample.shown.empty() ? counterexample.operations : counterexample.shown;
+  if (shown.size() <= kDrawnOperationsMax) failure.picture = draw::sketch_of(history, counterexample, shown, {.width = 94, .lines_max = 8});
+  failure.recorded_cause = counterexample.cause.value_or("");
+  failure.meanwhile = meanwhile_text(history, counterexample);
+  failure.remarks = counterexample.remarks;
+  failure.key = joined(keys, ", ");
+  failure.core = draw_lecture(sub_history(history, counterexample.operations).history);
+}
 
 void write_account(const Case& one, const Run& run, const Config& config, const std::string& program, Evidence& evidence, const std::string& run_folder, const Model* about, bool smallest) {
   std::vector<const Model*> models;

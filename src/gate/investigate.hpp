@@ -15,6 +15,9 @@ namespace clio::gate {
 [[nodiscard]] Failure investigate(const Case& one, const Run& run, const Config& config, const std::string& program, Evidence& evidence, const std::string& run_folder,
                                   const std::atomic<int>* stop = nullptr);
 
+/// Puts the counterexample into `failure`, in the words of `clio check`. Precondition: `failure.model` is the model that it violates.
+void explain_failure(const History& history, const Counterexample& counterexample, Failure& failure);
+
 /// Writes what every kept run has beside its history: result.json, the verdicts with their evidence (on `about`, else on what the case expects), and repro.sh;
 /// `smallest`: the folder has smallest.json. Called for runs that are not looked into; investigate() does so itself.
 void write_account(const Case& one, const Run& run, const Config& config, const std::string& program, Evidence& evidence, const std::string& run_folder,

@@ -18,6 +18,7 @@
 #include "src/gate/evidence.hpp"
 #include "src/gate/external.hpp"
 #include "src/gate/gate.hpp"
+#include "src/gate/investigate.hpp"
 #include "src/record/members.hpp"
 #include "src/report/commit.hpp"
 #include "src/text/secrets.hpp"
@@ -171,6 +172,11 @@ GateResult recheck(const fs::path& folder, unsigned jobs) {
         failure.seed = run.seed, failure.grade = run.grade, failure.what = run.what, failure.output = run.output, failure.folder = from.folder;
         for (const Model* model : run.violated) {
           if (contains(known.expect.keeps, model)) failure.model = model;
+        }
+        if (failure.model != nullptr && run.history) {
+          failure.history = fs::path(from.history).filename().string();
+          const Verdict verdict = check(*run.history, *failure.model, check_options(config, true));
+          if (verdict.counterexample) explain_failure(*run.history, *verdict.counterexample, failure);
         }
         const Case& one = config.cases[cases.at(from.name)];
         CheckLine line{.history = shell_quoted(from.history.empty() ? (folder / from.folder).string() : from.history), .object = one.object_name, .as_the_subject_wrote = as_the_subject_wrote(from)};

@@ -92,6 +92,8 @@ TEST_F(Gates, TellTheCauseAndTheFaultsAsCheckDoesForTheHistoryThatTheyKeep) {
   for (const std::string& report : {text_report(result, 1000), junit_report(result), markdown_report(result), sarif_report(result)}) {
     EXPECT_NE(report.find("ause: " + failure.recorded_cause), std::string::npos) << report;
   }
+  const GateResult again = recheck(folder_ / "latest", 1);
+  EXPECT_FALSE(again.cases.at(0).failures.at(0).recorded_cause.empty()) << "--recheck tells the cause too";
   const std::string text = text_report(result);
   const std::size_t begin = text.find(failure.title), end = text.find("replay: ", begin);
   EXPECT_LE(std::count(text.begin() + static_cast<std::ptrdiff_t>(begin), text.begin() + static_cast<std::ptrdiff_t>(end), '\n'), 20) << text;
