@@ -34,7 +34,10 @@ const Model* best_known(const TellingViolation& violation, bool gaps) {
   static constexpr std::array kKnown{&kCausal,       &kLinearizable,       &kSequential, &kReadCommitted,   &kSnapshotIsolation,
                                      &kSerializable, &kStrictSerializable, &kEventual,   &kBoundedStaleness};
   const Model* const own = violation.verdicts.front()->model;
-  if (std::any_of(kKnown.begin(), kKnown.end(), [&](const Model* known) { return *known == *own; })) return own;
+  // Our read-committed also forbids some fractured reads. What databases call so is Adya's level.
+  const bool below_adya = std::any_of(violation.verdicts.begin(), violation.verdicts.end(), [](const Verdict* v) { return *v->model == kAdyaReadCommitted; });
+  const auto misleads = [&](const Model& model) { return model == kReadCommitted && !below_adya; };
+  if (!misleads(*own) && std::any_of(kKnown.begin(), kKnown.end(), [&](const Model* known) { return *known == *own; })) return own;
   std::vector<const Model*> refuted;
   for (const Verdict* verdict : violation.verdicts) {
     if (verdict->counterexample->operations != violation.counterexample->operations) continue;
@@ -43,7 +46,7 @@ const Model* best_known(const TellingViolation& violation, bool gaps) {
                  [&](const Model* stronger) { return implies(*stronger, *verdict->model, gaps); });
   }
   for (const Model* known : kKnown) {
-    if (*known == kCausal && !is_about_causality(violation.counterexample->anomaly)) continue;
+    if (misleads(*known) || (*known == kCausal && !is_about_causality(violation.counterexample->anomaly))) continue;
     const auto found = std::find_if(refuted.begin(), refuted.end(), [&](const Model* model) { return *model == *known; });
     if (found != refuted.end()) return *found;
   }

@@ -55,28 +55,28 @@ constexpr std::array kKnownWarnings{
     KnownWarning{"*, where operation * read it*: were keys mixed up*", "$1, where it was read; were keys mixed up?", Explains::any},
     KnownWarning{"*, which nobody had written yet (*say so with --initial*, or in the header",
                  "$1; if keys start with that, add --initial$3", Explains::any},
-    KnownWarning{"* found what nobody in this history had *", "$1 found unknown data, perhaps of an earlier run; start with an empty store",
+    KnownWarning{"* found what nobody in this history had *", "$1 found data from outside this run; start with an empty store",
                  Explains::any},
     KnownWarning{"* that its key has held or may have held*", "$1, so violations can hide"},
     KnownWarning{"* succeeded while another process held the lock*",
-                 "$1 of a held lock; for a semaphore add --object semaphore --initial PERMITS", Explains::any},
+                 "$1 of a held lock; is it a semaphore? --object semaphore --initial PERMITS", Explains::any},
     KnownWarning{"* below a later one of its process*", "$1 below a later one of the same process; several clocks?", Explains::any},
-    KnownWarning{"* called no later than the response before it*", "$1 concurrent with the same process's previous one; a coarse clock?",
+    KnownWarning{"* called no later than the response before it*", "$1 concurrent with the process's previous one; a coarse clock?",
                  Explains::despite_real_time},
     KnownWarning{"* unknown operation* followed by others of the same process*",
                  "$1 unanswered operation$2 followed by others of the same process"},
     KnownWarning{"* returned before the value was written*", "$1 returned before the value was written; do the clocks differ?",
                  Explains::of_real_time},
-    KnownWarning{"* nodes answered, and no clock uncertainty*",
-                 "$1 nodes answered; if several clocks took the times, state the clock uncertainty", Explains::future_read},
+    KnownWarning{"* nodes answered, and no clock uncertainty*", "$1 nodes answered; if their clocks took the times, state the uncertainty",
+                 Explains::future_read},
     KnownWarning{"* marked final but called before*", "$1 marked final too early; stop the updates before the final reads"},
     KnownWarning{"*every read that is marked final failed*", "$1no final read was answered, so eventual does not apply"},
     KnownWarning{"* written but had no final read*", "$1 written without a final read, so eventual cannot be satisfied"},
     KnownWarning{"* failed or timed out (first*eventual says nothing*", "$1 failed or timed out, so eventual leaves out those replicas"},
     KnownWarning{"*the staleness bound is *, but the * lasts *: no*", "$1the staleness bound of $2 says little of a run that lasts $4"},
     // readers
-    KnownWarning{"* answered nil after a write*", "$1 found nil after a write; Knossos ignores that, as does --read-nil unknown",
-                 Explains::read_of_nil},
+    KnownWarning{"*the read in line * answered nil after a write*",
+                 "$1line $2 read nil after a write; to allow that as Knossos does, add --read-nil unknown", Explains::read_of_nil},
     KnownWarning{"*many events share a time, and keeping their order moved times by up to *, so*",
                  "$1a coarse clock moved times by up to $2; for a table add --columns ties=concurrent"},
     KnownWarning{"*a process acquired a lock that it held (line *,*",
@@ -86,10 +86,10 @@ constexpr std::array kKnownWarnings{
     KnownWarning{"*this is a history of bank accounts*",
                  "$1judged with --object bank and the first balances in the file; --initial sets others"},
     KnownWarning{"*no completion of * has an answer*", "$1no $2 has an answer, so any counts as right; write it in \"result\""},
-    KnownWarning{"* left out, as Clio does not need or know *, such as *", "$1 left out; name columns as in $3"},
-    KnownWarning{"* taken as unknown, as the column *, type: *", "$1 taken as unknown; if without effect, add $3"},
+    KnownWarning{"* left out, as Clio does not need or know *, such as *", "$1 left out; to confirm that, add $3"},
+    KnownWarning{"* taken as unknown, as the column *, type: *", "$1 taken as unknown; if it failed, add $3"},
     KnownWarning{"*nobody says whether the time in the column * either is enough: * (as logs have it), or *",
-                 "$1real time is left out; add $3, or $4"},
+                 "$1no real time; if the times are of returns, add $3 (else $4)"},
     KnownWarning{"*, so linearizable and all models of real time are left out: name them with *",
                  "no times of calls and returns, so no real time; add $2"},
     KnownWarning{"*the times have no seconds*", "$1the times have no seconds, which hides violations; save them as hh:mm:ss.000"},
@@ -101,7 +101,9 @@ constexpr std::array kKnownWarnings{
     KnownWarning{"*models that a short search did not decide*add *", "$1left out after a short search; add $3"},
     KnownWarning{"* is violated, but * (*) holds, and that is what Elle and its users call *:*", "$2 holds, which is what Elle calls $4"},
     KnownWarning{"the content and options of * could not be compared*",
-                 "$1 could not be compared with the others, except for the file's name and size"},
+                 "$1 could not be compared with the others, except by name and size"},
+    KnownWarning{"*--settled-after changes no verdict*has no final read*",
+                 "$1--settled-after changes no verdict, because no read is final"},
     KnownWarning{"*--settled-after marks no read*the longest duration that marks one is *",
                  "$1--settled-after marks no read; the longest duration that marks one is $3"},
 };
@@ -130,12 +132,20 @@ const KnownWarning* known_warning(std::string_view warning) {
   return found == kKnownWarnings.end() ? nullptr : found;
 }
 
+/// Of "clio check OPTIONS FILE" only the options; any other text stays as it is.
+std::string_view without_command(std::string_view text) {
+  constexpr std::string_view kCommand = "clio check ";
+  if (!text.starts_with(kCommand)) return text;
+  text.remove_prefix(kCommand.size());
+  return text.substr(0, text.rfind(text.ends_with('\'') ? " '" : " "));
+}
+
 std::string short_form(const KnownWarning& known, std::string_view warning) {
   const std::vector<std::string_view> stars = stars_of(known.pattern, warning).value_or(std::vector<std::string_view>());
   std::string line;
   for (std::size_t i = 0; i < known.line.size(); ++i) {
     if (known.line[i] == '$') {
-      line += stars.at(static_cast<std::size_t>(known.line[++i] - '1'));
+      line += without_command(stars.at(static_cast<std::size_t>(known.line[++i] - '1')));
     } else {
       line += known.line[i];
     }
@@ -144,16 +154,18 @@ std::string short_form(const KnownWarning& known, std::string_view warning) {
 }
 
 /// Where the text begins to name an option; npos if it names none.
-std::size_t first_option(const std::string& text) { return std::min(text.find(" --"), text.find(" -m ")); }
+std::size_t first_option(const std::string& text) { return std::min({text.find(" --"), text.find(" -m "), text.find(" clio ")}); }
 
 /// The text without "(first: ...)", and then without its last clauses, as far as that is needed. Options stay.
 std::string without_details(std::string text) {
+  constexpr std::array<std::string_view, 8> kClauseStarts{": ", "; ", ". ", ", so ", ", as ", ", which ", ", because ", ", but "};
   if (const std::size_t open = text.find(" (first"); open != std::string::npos && columns(text) > kWarningColumns) {
     if (const std::size_t close = text.find(')', open); close != std::string::npos) text.erase(open, close + 1 - open);
   }
   for (std::size_t end = text.size(); end > 0 && columns(text) > kWarningColumns; --end) {
     const std::string_view rest = std::string_view(text).substr(end - 1);
-    const bool clause = rest.starts_with(": ") || rest.starts_with("; ") || rest.starts_with(". ") || rest.starts_with(", ");
+    const bool clause =
+        std::any_of(kClauseStarts.begin(), kClauseStarts.end(), [&](std::string_view start) { return rest.starts_with(start); });
     if (!clause) continue;
     if (first_option(std::string(rest)) != std::string::npos) break;
     if (end > kWarningColumns / 3) text.erase(end - 1);  // a shorter beginning may be just a path or a line number

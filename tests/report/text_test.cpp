@@ -63,6 +63,7 @@ TEST(Headlines, NameAModelThatPeopleKnow) {
   EXPECT_EQ(headlines_of("# untimed\n# object: text\nP1: A(k)a R(k)-"), "sequential");
   EXPECT_EQ(headlines_of("P1: W(x)1 R(y)-\nP2: W(y)1 R(x)-"), "sequential");
   EXPECT_EQ(headlines_of("P1: [R(y)- W(x)1]\nP2: [R(x)- W(y)2]"), "serializable");
+  EXPECT_EQ(headlines_of("P1: [W(x)1 W(y)1]\nP2: [R(x)1 R(y)-]"), "snapshot-isolation");
 }
 
 TEST(Headlines, NameOnlyModelsThatWereAskedForAndTellAnAnomalyOnce) {

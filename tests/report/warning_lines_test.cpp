@@ -50,6 +50,12 @@ TEST(WarningLines, LoseTheirLastClausesButNotWhatToType) {
   EXPECT_LE(columns(line.substr(0, line.size() - 1)), 100U) << line;
 }
 
+TEST(WarningLines, KeepTheOptionsOfACommand) {
+  EXPECT_EQ(warning_line("the column 'colour' was left out, as Clio does not need or know it: --columns says what a column holds, such as "
+                         "clio check --columns ignore=colour 'my log.csv'"),
+            "  warning: the column 'colour' was left out; to confirm that, add --columns ignore=colour\n");
+}
+
 TEST(WarningLines, AreLikelyCausesOnlyOfViolationsThatTheyWouldExplain) {
   const History history = test::history_of("P1: W(x)0 W(x)0        W(x)1\nP2:             R(x)1");
   const WarningLines timed = warning_lines(judge("h", history, {.models = {&kLinearizable}}), Palette());
