@@ -105,9 +105,12 @@ class ViolationBlock {
   [[nodiscard]] std::string places(std::size_t width) const {
     std::vector<std::string> items;
     std::string noun;
+    std::string blamed;
+    const bool blames = counterexample_.blamed != kNoOp;
     if (is_joined()) {
       for (std::size_t i = 0; i < std::min(shown_.size(), kListedMax); ++i) {
         std::string place = place_in_files(shown_[i], std::max<std::size_t>(width / 2, 8));
+        if (shown_[i] == counterexample_.blamed) blamed = place;
         if (items.empty() || items.back() != place) items.push_back(std::move(place));
       }
     } else {
@@ -119,10 +122,14 @@ class ViolationBlock {
       }
       const bool by_line = !lines.contains(0);
       for (const std::size_t number : by_line ? lines : ids) items.push_back(std::to_string(number));
+      if (blames)
+        blamed = std::to_string(by_line ? history_.line(counterexample_.blamed) : index(history_.id_in_file(counterexample_.blamed)));
       noun = std::string(by_line ? "line" : "operation") + (items.size() == 1 ? " " : "s ");
     }
     const std::string all = noun + joined(items, ", ");
-    return columns(all) <= width ? all : noun + listed_within(items, width - std::min(width, noun.size()));
+    if (columns(all) <= width) return all;
+    std::stable_partition(items.begin(), items.end(), [&](const std::string& item) { return item == blamed; });  // so that it stays
+    return noun + listed_within(items, width - std::min(width, noun.size()));
   }
 
   [[nodiscard]] std::string where_to_look() const {
