@@ -35,7 +35,7 @@ OpId blamed_in(const Case& at, const Contradiction& contradiction, OpId preferre
       const Link& link = contradiction.links[i];
       if (!link.read) continue;
       const OpId reading = at.read(*link.read).op;
-      if (reading == preferred) return preferred;
+      if (reading == preferred && (link.concluded() || at.core().model().extends == Base::real_time)) return preferred;
       if (blamed == kNoOp || (link.concluded() != concluded ? link.concluded() : earlier_in_program(history, blamed, reading))) {
         blamed = reading, concluded = link.concluded();
       }
@@ -197,6 +197,7 @@ class RegisterTeller {
     for (const OpId op : suspect_.missed_by) {
       misses.push_back(words.process(op) + " " + words.met(op, sources_.source(op) == kInitialValue) + words.at_node(op) + words.place(op));
     }
+    if (misses.size() == 2 && misses[0] == misses[1]) misses = {misses[0] + " twice"};
     story.explanation = words.deed(suspect_.lost) + words.at_node(suspect_.lost) + words.place(suspect_.lost) +
                         ", which was acknowledged but seems lost. Afterwards " + listed(misses) + ".";
   }
