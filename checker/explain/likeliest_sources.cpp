@@ -29,6 +29,8 @@ std::optional<LikeliestViolation> violation_by(std::span<const OpId> readings, A
   for (const OpId reading : readings) {
     const OpId source = source_of[reading] = sources.source(reading, among);
     if (source == kNoOp || budget.spent_now()) return std::nullopt;
+    const bool too_late = source != kInitialValue && in_real_time_order(history, reading, source);
+    if (too_late && source != sources.source(reading)) return std::nullopt;  // an earlier write of the value timed out
     operations.insert(operations.end(), {reading, source, model.extends == Base::real_time ? sources.overwriter(source, reading) : kNoOp});
   }
   std::erase_if(operations, [](OpId op) { return op == kNoOp || op == kInitialValue; });
@@ -126,7 +128,8 @@ OpId LikeliestSources::failed_source(OpId reading) const {
   if (other != kInitialValue && earlier_in_program(h, latest, other)) return kNoOp;
   const std::span<const OpId> on_key = relations_.on_key(h.key(reading));
   const auto between = [&](OpId op) {
-    return relations_.writes(op) && h.response(latest) < h.call(op) && in_real_time_order(h, op, reading);
+    const bool other_value = !is_failed_cas(h, op) && h.value(op) != h.value(latest);
+    return other_value && h.response(latest) < h.call(op) && in_real_time_order(h, op, reading);
   };
   return std::any_of(on_key.begin(), on_key.end(), between) ? kNoOp : latest;
 }

@@ -34,7 +34,8 @@ class LikeliestSources {
   /// The first acknowledged write of another value that came after `source` and before the reading in real time, or kNoOp. A source that
   /// timed out is taken to have happened at once.
   [[nodiscard]] OpId overwriter(OpId source, OpId reading) const;
-  /// A failed write of the value that is later than source(), with no acknowledged write between it and the reading; or kNoOp.
+  /// A failed write of the value that is later than source(), if no other value was written or read between it and the reading. Otherwise
+  /// kNoOp.
   [[nodiscard]] OpId failed_source(OpId reading) const;
 
  private:

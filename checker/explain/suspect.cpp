@@ -1,64 +1,66 @@
-// In a minimal counterexample every operation is needed, so it cannot say which one is at fault. The operations around it can: if they are
-// linearizable once one answer is ignored, that answer is the suspect. If no answer will do, but dropping one acknowledged write does, the
+// In a minimal counterexample every operation is needed, so it cannot say which one is at fault. The operations around a reading can: if
+// they are linearizable once its answer is ignored, it is the suspect. If no answer will do, but dropping one acknowledged write does, the
 // store probably lost that write. Of equal suspects the one is taken that looks stale by itself, and then the latest.
 // Tested by tests/evidence/likeliest_story_test.cpp and tests/evidence/planted_faults_test.cpp.
 
 #include "checker/explain/suspect.hpp"
 
 #include <algorithm>
+#include <cstddef>
 #include <cstdint>
 #include <iterator>
-#include <map>
-#include <optional>
 #include <tuple>
 
-#include "checker/explain/removal.hpp"
 #include "checker/explain/small.hpp"
 #include "checker/support/sort_and_unique.hpp"
 
 namespace clio {
 namespace {
 
-/// The operations of the same key before and after some readings, with their possible sources.
+/// The operations of a key that were called shortly before and after a reading. Requests that timed out long before are left out: they
+/// could explain almost anything, but seldom take effect so late.
 class Surroundings {
  public:
-  Surroundings(const BaseRelations& relations, std::span<const OpId> readings, std::span<const OpId> core, const Decide& decide,
-               Budget& budget)
-      : history_(relations.history()), decide_(decide), budget_(budget), operations_(core.begin(), core.end()) {
+  Surroundings(const LikeliestSources& sources, OpId reading, const Decide& decide, Budget& budget)
+      : history_(sources.history()), decide_(decide), budget_(budget) {
     const auto earlier = [&](OpId a, OpId b) { return earlier_in_program(history_, a, b); };
-    std::map<KeyId, std::vector<OpId>> by_call;
-    for (const OpId reading : readings) {
-      std::vector<OpId>& on_key = by_call[history_.key(reading)];
-      if (on_key.empty()) {
-        on_key.assign(relations.on_key(history_.key(reading)).begin(), relations.on_key(history_.key(reading)).end());
-        if (!std::is_sorted(on_key.begin(), on_key.end(), earlier)) std::sort(on_key.begin(), on_key.end(), earlier);
-      }
-      const auto at = std::lower_bound(on_key.begin(), on_key.end(), reading, earlier);
-      operations_.insert(operations_.end(), at - std::min(at - on_key.begin(), kEachSide), at + std::min(on_key.end() - at, kEachSide + 1));
+    const std::span<const OpId> in_file = sources.relations().on_key(history_.key(reading));
+    std::vector<OpId> by_call(in_file.begin(), in_file.end());
+    if (!std::is_sorted(by_call.begin(), by_call.end(), earlier)) std::sort(by_call.begin(), by_call.end(), earlier);
+    const std::ptrdiff_t at = std::lower_bound(by_call.begin(), by_call.end(), reading, earlier) - by_call.begin();
+    for (std::ptrdiff_t i = std::max(-at, -kWritesAround); i <= kWritesAround && at + i < std::ssize(by_call); ++i) {
+      const OpId op = by_call[static_cast<std::size_t>(at + i)];
+      if (i < -kTimeoutsBefore && history_.status(op) == Status::unknown) continue;
+      operations_.push_back(op);
+      if (i < -kAnswersBefore || i > kAnswersAfter) continue;
+      answered_.push_back(op);
+      if (!sources.relations().reads(op)) continue;
+      const OpId source = sources.source(op, LikeliestSources::Among::acknowledged);
+      if (source != kNoOp) operations_.insert(operations_.end(), {source, sources.overwriter(source, op)});
     }
+    std::erase_if(operations_, [](OpId op) { return op == kNoOp || op == kInitialValue; });
     sort_and_unique(operations_);
-    operations_ = Removal(history_, kLinearizable, operations_).operations();
-    std::sort(operations_.begin(), operations_.end());
   }
 
   [[nodiscard]] std::span<const OpId> operations() const { return operations_; }
 
+  [[nodiscard]] bool fit() const { return fit(kNoOp, kNoOp); }
   /// Whether they are linearizable if the answer of this reading is ignored.
-  [[nodiscard]] bool fit_without_answer_of(OpId reading) const {
-    return sets_register(history_, reading) ? fit(kNoOp, reading) : fit(reading, kNoOp);
-  }
+  [[nodiscard]] bool fit_without_answer_of(OpId reading) const { return fit(kNoOp, reading); }
   [[nodiscard]] bool fit_without(OpId write) const { return fit(write, kNoOp); }
 
  private:
-  static constexpr std::ptrdiff_t kEachSide = 24;
+  // In operations of the key.
+  static constexpr std::ptrdiff_t kAnswersBefore = 8, kAnswersAfter = 16, kTimeoutsBefore = 20, kWritesAround = 32;
   static constexpr std::uint64_t kStepsMax = 50'000;
 
-  [[nodiscard]] bool fit(OpId left_out, OpId as_write) const {
+  [[nodiscard]] bool fit(OpId left_out, OpId ignored) const {
+    const auto counts = [&](OpId op) { return op != ignored && std::find(answered_.begin(), answered_.end(), op) != answered_.end(); };
     std::vector<OpId> rest = operations_;
-    std::erase(rest, left_out);
+    std::erase_if(rest, [&](OpId op) { return op == left_out || (!counts(op) && !sets_register(history_, op)); });
     std::size_t next = 0;
     const SubHistory part = retold(history_, rest, history_.header(), [&](Operation& row, HistoryBuilder& builder) {
-      if (rest[next++] == as_write) row.kind = Kind::write, row.expected = kNull;
+      if (!counts(rest[next++])) row.kind = Kind::write, row.expected = kNull;
       row.value = builder.value(history_.value_at(row.value));
       row.expected = builder.value(history_.value_at(row.expected));
     });
@@ -69,12 +71,13 @@ class Surroundings {
   const History& history_;
   const Decide& decide_;
   Budget& budget_;
-  std::vector<OpId> operations_;
+  std::vector<OpId> operations_;  // sorted
+  std::vector<OpId> answered_;    // those whose answers count; the others only write
 };
 
 /// The last few of the operations that have a property, the latest first.
 std::vector<OpId> latest_of(const History& history, std::span<const OpId> operations, const auto& property) {
-  constexpr std::size_t kSuspectsMax = 16;
+  constexpr std::size_t kSuspectsMax = 8;
   std::vector<OpId> found;
   std::copy_if(operations.begin(), operations.end(), std::back_inserter(found), property);
   std::sort(found.begin(), found.end(), [&](OpId a, OpId b) { return earlier_in_program(history, b, a); });
@@ -120,24 +123,25 @@ Suspect suspect_in(const LikeliestSources& sources, const Model& model, std::spa
   const bool in_real_time = model.extends == Base::real_time;
   if (!history.timed() || (readings.size() == 1 && !in_real_time)) return {.reading = readings.front()};
 
-  const Surroundings around(sources.relations(), readings, in_real_time ? core : std::span<const OpId>(readings), decide, budget);
-  Suspect suspect;
-  std::pair<bool, bool> best;  // whether it alone is at fault, and whether it looks wrong
+  OpId suspect = kNoOp;
+  std::tuple<bool, bool, bool> best;  // whether something is wrong around it, whether it alone is, and whether it looks wrong
   for (const OpId reading : readings) {
-    const std::pair rank{around.fit_without_answer_of(reading), looks_wrong(sources, reading)};
-    if (suspect.reading == kNoOp || rank > best) suspect.reading = reading, best = rank;
+    const Surroundings around(sources, reading, decide, budget);
+    const bool wrong = !around.fit();
+    const std::tuple rank{wrong, wrong && around.fit_without_answer_of(reading), looks_wrong(sources, reading)};
+    if (suspect == kNoOp || rank > best) suspect = reading, best = rank;
   }
-  if (!in_real_time || (best.first && !history.marked_final(suspect.reading))) return suspect;
+  const auto [wrong, alone, looks_so] = best;
+  if (!in_real_time || !wrong || (alone && !history.marked_final(suspect))) return {.reading = suspect};
+
   // The counterexample need not hold the lost write: it may show the same answer with an older source.
-  for (const OpId write : latest_of(history, around.operations(), [&](OpId op) {
-         return history.status(op) == Status::ok && sets_register(history, op) && in_real_time_order(history, op, readings.front());
-       })) {
-    suspect.missed_by = readings_that_missed(write, sources, around.operations());
-    if (suspect.missed_by.empty() || !around.fit_without(write)) continue;
-    suspect.lost = write;
-    return suspect;
+  const Surroundings around(sources, suspect, decide, budget);
+  const auto before = [&](OpId op) { return sets_register(history, op) && in_real_time_order(history, op, suspect); };
+  for (const OpId write : latest_of(history, around.operations(), before)) {
+    std::vector<OpId> missed = readings_that_missed(write, sources, around.operations());
+    if (!missed.empty() && around.fit_without(write)) return {.reading = suspect, .lost = write, .missed_by = std::move(missed)};
   }
-  return {.reading = suspect.reading};
+  return {.reading = suspect};
 }
 
 }  // namespace clio
