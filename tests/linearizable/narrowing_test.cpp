@@ -52,6 +52,20 @@ TEST(Narrowing, NobodyFindsAValueBeforeItsFirstWriteIsCalled) {
   EXPECT_EQ(narrowed(timed({{Kind::read, 1, 0, 3}, {Kind::write, 1, 4, 8}})).contradicting, (std::vector<std::uint32_t>{0}));
 }
 
+TEST(Narrowing, ACompareAndSetThatIsMovedDoesNotHideAnEarlierWriteOfItsValue) {
+  // The compare-and-set has to wait for the 0, so it is no longer the first write of 1.
+  const History history = timed({{Kind::cas, 1, 0, 100, 0},
+                                 {Kind::write, 1, 10, 20},
+                                 {Kind::read, 1, 15, 30},
+                                 {Kind::write, 0, 50, 60},
+                                 {Kind::write, 7, 22, 24},
+                                 {Kind::read, 7, 40, 45}});
+  ASSERT_TRUE(brute_linearizable(history));
+  const Narrowed result = narrowed(history);
+  EXPECT_TRUE(result.contradicting.empty());
+  EXPECT_EQ(result.problem.items[2].call, 15);
+}
+
 TEST(Narrowing, ATightSpotIsRefutedWithFewOperationsAmongMany) {
   // 60 writers of 60 values are open all the time; a read of a value that was written long ago contradicts two reads between.
   std::vector<Row> rows{{Kind::write, 1000, 0, 1}};

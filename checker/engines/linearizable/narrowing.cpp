@@ -38,6 +38,7 @@ class Narrowing {
     }
     std::partial_sum(setters_begin_.begin(), setters_begin_.end(), setters_begin_.begin());
     setters_.resize(setters_begin_.back());
+    calls_.resize(setters_.size());
     latest_settled_.resize(setters_.size());
     std::vector<std::uint32_t> place(setters_begin_);
     for (std::uint32_t i = 0; i < items_.size(); ++i) {
@@ -65,6 +66,7 @@ class Narrowing {
     for (std::uint32_t v = 0; v + 1 < setters_begin_.size(); ++v) {
       const auto begin = setters_.begin() + setters_begin_[v], end = setters_.begin() + setters_begin_[v + 1];
       if (!std::is_sorted(begin, end, called_before)) std::stable_sort(begin, end, called_before);
+      std::transform(begin, end, calls_.begin() + setters_begin_[v], [&](std::uint32_t setter) { return items_[setter].call; });
       Time latest = kBeforeAllTime;
       for (std::uint32_t s = setters_begin_[v]; s < setters_begin_[v + 1]; ++s) latest_settled_[s] = latest = std::max(latest, items_[setters_[s]].settled);
     }
@@ -72,15 +74,15 @@ class Narrowing {
       Item& item = items_[i];
       const bool finds = item.role == Role::read || (item.role == Role::cas && item.sets != item.finds);
       if (!finds || item.optional) continue;
-      const auto begin = setters_.begin() + setters_begin_[item.finds], end = setters_.begin() + setters_begin_[item.finds + 1];
+      const auto begin = calls_.begin() + setters_begin_[item.finds], end = calls_.begin() + setters_begin_[item.finds + 1];
       const bool initially = item.finds == narrowed_.problem.initial;
-      const auto after = std::upper_bound(begin, end, item.settled, [&](Time time, std::uint32_t setter) { return time < items_[setter].call; });
+      const auto after = std::upper_bound(begin, end, item.settled);
       if (after == begin && !initially) return contradict({i});
-      if (!initially && items_[*begin].call > item.call) {
-        item.call = items_[*begin].call;
+      if (!initially && *begin > item.call) {
+        item.call = *begin;
         changed_ = true;
       }
-      const Time settled = after == begin ? kBeforeAllTime : latest_settled_[static_cast<std::size_t>(after - setters_.begin()) - 1];
+      const Time settled = after == begin ? kBeforeAllTime : latest_settled_[static_cast<std::size_t>(after - calls_.begin()) - 1];
       if (settled < item.call) stretches_.push_back({settled, item.call, item.finds, i});
     }
     return true;
@@ -146,6 +148,7 @@ class Narrowing {
   Narrowed narrowed_;
   std::vector<Item>& items_;
   std::vector<std::uint32_t> setters_begin_, setters_;  // by value; of each value in order of call
+  std::vector<Time> calls_;                             // along setters_, as sorted: moving a cas within a round must not disturb their order
   std::vector<Time> latest_settled_;                    // along setters_: of the value's up to there
   std::vector<Stretch> stretches_;
   bool changed_ = false;
