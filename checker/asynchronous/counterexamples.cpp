@@ -12,9 +12,9 @@
 #include "checker/asynchronous/questions.hpp"
 #include "checker/asynchronous/stories.hpp"
 #include "checker/explain/cause.hpp"
-#include "checker/explain/element_story.hpp"
 #include "checker/explain/explain.hpp"
 #include "checker/explain/few_elements.hpp"
+#include "checker/explain/object_story.hpp"
 #include "checker/history/as_built_in.hpp"
 #include "checker/history/final_reads.hpp"
 #include "checker/history/parts.hpp"
@@ -77,7 +77,7 @@ class Explainer {
     if (has_elements(history_.object()) && (!final_reads_differ || history_.object() == Object::text)) {
       Budget telling(limits_, kRetellingTime);
       try {
-        if (std::optional<Story> story = story_of_elements(history_, model, operations, telling)) return story;
+        if (std::optional<Story> story = story_of_object(history_, model, operations, Words(history_, {}), telling)) return story;
       } catch (const LimitReached&) {
         if (model != kEventual) return std::nullopt;
       }

@@ -10,21 +10,15 @@
 #include "checker/asynchronous/subset_sum.hpp"
 #include "checker/engines/elements.hpp"
 #include "checker/explain/describe.hpp"
-#include "checker/explain/element_story.hpp"
-#include "checker/explain/phrases.hpp"
-#include "checker/explain/small.hpp"
-#include "checker/explain/words.hpp"
+#include "checker/explain/key_teller.hpp"
+#include "checker/explain/object_story.hpp"
 #include "checker/history/duration.hpp"
 #include "checker/history/final_reads.hpp"
+#include "checker/history/parts.hpp"
 #include "checker/measures/missed_writes.hpp"
 
 namespace clio::asynchronous {
 namespace {
-
-Story story_of(Anomaly anomaly, const std::string& text, OpId blamed, std::vector<OpId> shown) {
-  std::erase(shown, kNoOp);
-  return {.anomaly = anomaly, .explanation = text + ".", .blamed = blamed, .shown = std::move(shown)};
-}
 
 /// What a counter holds with the additions that `certain` picks, and how far those that `possible` picks can move it.
 struct SumRange {
@@ -48,25 +42,27 @@ SumRange range_of(const History& history, KeyId key, const auto& certain, const 
   return range;
 }
 
-class EventualTeller {
+/// The ok reads and dequeues among the operations.
+std::vector<OpId> answers_among(const History& history, std::span<const OpId> operations) {
+  std::vector<OpId> reads;
+  std::copy_if(operations.begin(), operations.end(), std::back_inserter(reads),
+               [&](OpId op) { return history.status(op) == Status::ok && (is_read(history, op) || history.kind(op) == Kind::dequeue); });
+  return reads;
+}
+
+class EventualTeller : KeyTeller {
  public:
-  EventualTeller(const History& history, std::span<const OpId> operations, std::span<const Value> elements)
-      : history_(history),
-        operations_(operations),
+  EventualTeller(const ViolatedKey& key, std::span<const Value> elements)
+      : KeyTeller(key),
         elements_(elements),
-        key_(history.key(operations.front())),
-        finals_(final_reads(history).reads),
-        reads_(reads_of(operations)),
-        words_(Words(history, std::span(reads_).first(std::min<std::size_t>(reads_.size(), 4))).with_keys()) {
-    for (std::size_t i = 0; i < history.size(); ++i) {
-      if (history.key(id_at<OpId>(i)) == key_) on_key_.push_back(id_at<OpId>(i));
-    }
-  }
+        key_(history_.key(core_.front())),
+        finals_(final_reads(history_).reads),
+        reads_(answers_among(history_, core_)) {}
 
   [[nodiscard]] Story tell() const {
     if (reads_.empty()) {
-      const OpId last = operations_.back();
-      return story_of(Anomaly::order_violation, "No order of the acknowledged updates allows that " + event(last), last, {});
+      const OpId last = core_.back();
+      return make_story(Anomaly::order_violation, "No order of the acknowledged updates allows that " + event(last), last, {});
     }
     const OpId read = reads_.front();
     if (history_.object() == Object::queue) return of_queue();
@@ -77,75 +73,47 @@ class EventualTeller {
       if (std::optional<Story> story = lost(read)) return *story;
     }
     if (is_final(read))
-      return story_of(Anomaly::order_violation, event(read) + ", which no order of the acknowledged updates gives", read, {read});
-    return story_of(Anomaly::thin_air_read, event(read) + ", which no choice and order of the updates before it gives", read, {read});
+      return make_story(Anomaly::order_violation, event(read) + ", which no order of the acknowledged updates gives", read, {read});
+    return make_story(Anomaly::thin_air_read, event(read) + ", which no choice and order of the updates before it gives", read, {read});
   }
 
  private:
-  [[nodiscard]] std::vector<OpId> reads_of(std::span<const OpId> operations) const {
-    std::vector<OpId> reads;
-    std::copy_if(operations.begin(), operations.end(), std::back_inserter(reads), [&](OpId op) { return observes(op); });
-    return reads;
-  }
-  [[nodiscard]] bool observes(OpId op) const {
-    return history_.status(op) == Status::ok && (is_read(history_, op) || history_.kind(op) == Kind::dequeue);
-  }
   [[nodiscard]] bool is_final(OpId read) const { return std::binary_search(finals_.begin(), finals_.end(), read); }
-  [[nodiscard]] Value value_of(OpId op) const { return history_.value_at(history_.value(op)); }
-  [[nodiscard]] bool puts(OpId op) const { return sets_register(history_, op) || history_.kind(op) == Kind::enqueue; }
+  [[nodiscard]] Value value_of(OpId op) const { return history_.value_at(value(op)); }
+  [[nodiscard]] bool puts(OpId op) const { return sets_register(history_, op) || kind(op) == Kind::enqueue; }
   [[nodiscard]] bool reads_all(OpId op) const {
-    return history_.kind(op) == Kind::read && (history_.object() == Object::set || history_.object() == Object::list);
+    return kind(op) == Kind::read && (history_.object() == Object::set || history_.object() == Object::list);
   }
 
-  /// " at n1 (line 7)".
-  [[nodiscard]] std::string where(OpId op) const { return words_.at_node(op) + words_.place(op); }
   [[nodiscard]] std::string event(OpId op) const {
-    const bool final = is_final(op) && history_.kind(op) != Kind::dequeue;
-    return words_.deed(op) + words_.at_node(op) + (final ? " in its final read" : "") + words_.place(op);
+    const bool final = is_final(op) && kind(op) != Kind::dequeue;
+    return words_.deed(op) + words_.at_node(op) + (final ? " in its final read" : "") + place(op);
   }
-  [[nodiscard]] std::string final_read(OpId read) const { return words_.process(read) + "'s final read" + where(read); }
+  [[nodiscard]] std::string final_read(OpId read) const { return process(read) + "'s final read" + where(read); }
 
   /// A read of a register, or a dequeue, of a value that no update can have put there.
   [[nodiscard]] std::optional<Story> from_nowhere(OpId read) const {
-    if (history_.value(read) == (history_.object() == Object::queue ? kNull : history_.initial(key_))) return std::nullopt;
-    OpId failed = kNoOp, later = kNoOp;
-    for (const OpId op : on_key_) {
-      if (!puts(op) || history_.value(op) != history_.value(read)) continue;
-      const bool too_late = in_real_time_order(history_, read, op);
-      if (history_.status(op) == Status::fail) {
-        failed = failed == kNoOp || !too_late ? op : failed;
-      } else if (too_late) {
-        later = later == kNoOp ? op : later;
-      } else {
-        return std::nullopt;
-      }
-    }
-    const std::string put(words_.put());
-    if (failed != kNoOp && (later == kNoOp || !in_real_time_order(history_, read, failed))) {
-      const std::string attempt = words_.process(failed) + "'s " + std::string(name_of(history_.kind(failed))) + " of it" + where(failed);
-      return story_of(Anomaly::aborted_read, event(read) + ", but " + attempt + " failed", read, {read, failed});
-    }
-    if (later == kNoOp) return story_of(Anomaly::thin_air_read, event(read) + ", but nobody had " + put + " it", read, {read});
-    return story_of(Anomaly::future_read, event(read) + ", but it was " + put + " only later" + words_.place(later), read, {read, later});
+    if (value(read) == (history_.object() == Object::queue ? kNull : history_.initial(key_))) return std::nullopt;
+    const Timeline sources(order_, on_key_, [&](OpId op) { return puts(op) && value(op) == value(read); });
+    if (sources.not_after(read) > 0) return std::nullopt;
+    return without_source(read, event(read), sources);
   }
 
   /// A final read of a register that lacks an acknowledged write of the counterexample.
   [[nodiscard]] std::optional<Story> lost(OpId read) const {
-    const auto write =
-        std::find_if(operations_.begin(), operations_.end(), [&](OpId op) { return puts(op) && history_.status(op) == Status::ok; });
-    if (!is_final(read) || write == operations_.end()) return std::nullopt;
-    Story story = story_of(Anomaly::lost_write,
-                           event(read) + ", though " + words_.whose(*write, read) + " had written " + words_.written(*write) +
-                               where(*write) + " and that was acknowledged",
-                           *write, {*write, read});
-    std::vector<OpId> reads = reads_of(on_key_);
+    const auto write = std::find_if(core_.begin(), core_.end(), [&](OpId op) { return puts(op) && ok(op); });
+    if (!is_final(read) || write == core_.end()) return std::nullopt;
+    Story story = make_story(Anomaly::lost_write,
+                             event(read) + ", though " + whose(*write, read) + " had written " + words_.written(*write) + where(*write) +
+                                 " and that was acknowledged",
+                             *write, {*write, read});
+    std::vector<OpId> reads = answers_among(history_, on_key_);
     if (history_.timed()) std::stable_sort(reads.begin(), reads.end(), [&](OpId a, OpId b) { return history_.call(a) < history_.call(b); });
-    const auto last =
-        std::find_if(reads.rbegin(), reads.rend(), [&](OpId other) { return history_.value(other) == history_.value(*write); });
+    const auto last = std::find_if(reads.rbegin(), reads.rend(), [&](OpId other) { return value(other) == value(*write); });
     if (last == reads.rend()) {
       story.remarks = {"No read ever showed it."};
     } else {
-      story.remarks = {remark_on_last_sight(history_, words_, *last, read)};
+      story.remarks = {last_sight(*last, read)};
       story.shown.push_back(*last);
     }
     return story;
@@ -156,7 +124,7 @@ class EventualTeller {
     if (!reads_all(read)) return words_.did(read);
     Value::Array shown;
     std::copy_if(shown_by(history_, read).begin(), shown_by(history_, read).end(), std::back_inserter(shown),
-                 [&](const Value& value) { return std::binary_search(elements_.begin(), elements_.end(), value); });
+                 [&](const Value& one) { return std::binary_search(elements_.begin(), elements_.end(), one); });
     if (history_.object() == Object::set) std::sort(shown.begin(), shown.end());
     if (shown.empty()) return elements_.size() == 1 ? "lacks it" : "has none of them";
     return "has " + some_of(shown) + (history_.object() == Object::list && shown.size() > 1 ? " in this order" : "");
@@ -168,37 +136,37 @@ class EventualTeller {
       return history_.expected(read) == history_.expected(first) && view_of(read) != view_of(first);
     });
     if (other == reads_.end()) {
-      return story_of(
+      return make_story(
           Anomaly::order_violation,
           "No single order of the updates gives what " + how_many(reads_.size(), "final read") + " returned. For one, " + event(first),
           first, {});
     }
     const std::string subject = elements_.empty() ? " differ" : words_.of_key(first, "of") + " differ in " + some_of(elements_);
-    const auto says = [&](OpId read) { return words_.process(read) + words_.at_node(read) + " " + view_of(read) + words_.place(read); };
-    Story story =
-        story_of(Anomaly::divergence, "The final reads" + subject + ": " + says(first) + ", but " + says(*other), *other, {first, *other});
+    const auto says = [&](OpId read) { return process(read) + words_.at_node(read) + " " + view_of(read) + place(read); };
+    Story story = make_story(Anomaly::divergence, "The final reads" + subject + ": " + says(first) + ", but " + says(*other), *other,
+                             {first, *other});
     const auto timed_out = [&](OpId op) { return history_.status(op) == Status::unknown && !is_read(history_, op); };
     if (std::any_of(on_key_.begin(), on_key_.end(), timed_out)) story.remarks = {"No update that timed out explains that by coming late."};
     return story;
   }
 
   [[nodiscard]] Story of_counter(OpId read) const {
-    const auto counts = [&](OpId add) { return !in_real_time_order(history_, read, add); };
+    const auto counts = [&](OpId add) { return !before(read, add); };
     const SumRange any = range_of(
         history_, key_, [](OpId) { return false; }, counts);
-    const std::int64_t value = *value_of(read).as_int();
-    if (value < any.least || value > any.most) {
-      const std::string limit = value > any.most ? "at most " + sum_text(any.most) : "no less than " + sum_text(any.least);
-      return story_of(Anomaly::thin_air_read, event(read) + ", but the additions before it can give " + limit, read, {read});
+    const std::int64_t answer = *value_of(read).as_int();
+    if (answer < any.least || answer > any.most) {
+      const std::string limit = answer > any.most ? "at most " + sum_text(any.most) : "no less than " + sum_text(any.least);
+      return make_story(Anomaly::thin_air_read, event(read) + ", but the additions before it can give " + limit, read, {read});
     }
     if (!is_final(read)) {
-      return story_of(Anomaly::thin_air_read, event(read) + ", but no choice of the additions before it gives that sum", read, {read});
+      return make_story(Anomaly::thin_air_read, event(read) + ", but no choice of the additions before it gives that sum", read, {read});
     }
     const SumRange range = range_of(
-        history_, key_, [&](OpId add) { return history_.status(add) == Status::ok; }, counts);
+        history_, key_, [&](OpId add) { return ok(add); }, counts);
     const std::string sum =
         ", but with the " + how_many(range.certain, "acknowledged addition") + " the counter holds " + sum_text(range.sum);
-    Story story = story_of(Anomaly::lost_write, event(read) + sum, read, {read});
+    Story story = make_story(Anomaly::lost_write, event(read) + sum, read, {read});
     if (range.possible > 0)
       story.remarks = {"The " + how_many(range.possible, "addition") + " that timed out cannot make up the difference."};
     const auto right = std::find_if(finals_.begin(), finals_.end(),
@@ -212,9 +180,8 @@ class EventualTeller {
 
   [[nodiscard]] Story of_queue() const {
     if (std::optional<Story> story = reads_.size() == 1 ? from_nowhere(reads_.front()) : std::nullopt) return *story;
-    const auto timed_out = static_cast<std::size_t>(std::count_if(on_key_.begin(), on_key_.end(), [&](OpId op) {
-      return history_.kind(op) == Kind::dequeue && history_.status(op) == Status::unknown;
-    }));
+    const auto timed_out = static_cast<std::size_t>(std::count_if(
+        on_key_.begin(), on_key_.end(), [&](OpId op) { return kind(op) == Kind::dequeue && history_.status(op) == Status::unknown; }));
     std::vector<Value> missing;
     OpId first = kNoOp;
     for (const OpId op : unmatched_enqueues(history_)) {
@@ -224,29 +191,32 @@ class EventualTeller {
     }
     const auto drain = std::find_if(reads_.rbegin(), reads_.rend(), [&](OpId op) { return is_final(op); });
     const OpId last = drain == reads_.rend() ? kNoOp : *drain;
-    Story story = story_of(Anomaly::lost_write,
-                           "The queue" + words_.of_key(first, "of") + " was drained" + (last == kNoOp ? "" : words_.place(last)) +
-                               ", but " + how_many(missing.size(), "acknowledged element") + " never came out: " + some_of(missing) + ". " +
-                               with_capital(words_.process(first)) + " had enqueued " + describe(missing.front()) + where(first),
-                           first, {first, last});
+    Story story = make_story(Anomaly::lost_write,
+                             "The queue" + words_.of_key(first, "of") + " was drained" + (last == kNoOp ? "" : place(last)) + ", but " +
+                                 how_many(missing.size(), "acknowledged element") + " never came out: " + some_of(missing) + ". " +
+                                 with_capital(process(first)) + " had enqueued " + describe(missing.front()) + where(first),
+                             first, {first, last});
     if (timed_out > 0) story.remarks = {"Only " + how_many(timed_out, "dequeue") + " timed out."};
     return story;
   }
 
-  const History& history_;
-  std::span<const OpId> operations_;
   std::span<const Value> elements_;
   KeyId key_;
   std::vector<OpId> finals_;
   std::vector<OpId> reads_;  // of the counterexample
-  Words words_;
-  std::vector<OpId> on_key_;
 };
 
 }  // namespace
 
 Story story_of_eventual(const History& history, std::span<const OpId> operations, std::span<const Value> elements) {
-  return EventualTeller(history, operations, elements).tell();
+  constexpr std::size_t kComparedMax = 4;  // long answers are cut to where they differ from so many others
+  const std::vector<OpId> reads = answers_among(history, operations);
+  const Words words = Words(history, std::span(reads).first(std::min(reads.size(), kComparedMax))).with_keys();
+  std::vector<OpId> on_key = all_operations(history);
+  std::erase_if(on_key, [&](OpId op) { return history.key(op) != history.key(operations.front()); });
+  const CertainOrder real_time(history, kLinearizable);
+  Budget unused{Limits{}};
+  return EventualTeller({history, kEventual, real_time, words, operations, on_key, unused}, elements).tell();
 }
 
 Story story_of_impossible_sum(const History& history, const History& view, OpId read) {
@@ -257,10 +227,10 @@ Story story_of_impossible_sum(const History& history, const History& view, OpId 
   const Words words = Words(history, std::span(&read, 1)).with_keys();
   const bool behind =
       range.sum - *history.value_at(history.initial(history.key(read))).as_int() >= 0 ? value < range.least : value > range.most;
-  Story story = story_of(behind ? Anomaly::stale_read : Anomaly::order_violation,
-                         words.deed(read) + words.at_node(read) + words.place(read) + ", but the counter held " + sum_text(range.sum) +
-                             " after the " + how_many(range.certain, "addition") + " that the read must see",
-                         read, {read});
+  Story story = make_story(behind ? Anomaly::stale_read : Anomaly::order_violation,
+                           words.event(read) + ", but the counter held " + sum_text(range.sum) + " after the " +
+                               how_many(range.certain, "addition") + " that the read must see",
+                           read, {read});
   if (range.possible > 0)
     story.remarks = {"The " + how_many(range.possible, "addition") + " that it may see cannot make up the difference."};
   return story;
@@ -278,10 +248,10 @@ std::optional<Story> story_of_late_read(const History& history, std::span<const 
       std::find_if(operations.begin(), operations.end(), [&](OpId op) { return age_of(history, op, read) == needed.at_least; });
   if (missed == operations.end()) return std::nullopt;
   const Words words = Words(history, std::vector{*missed, read}).with_keys();
-  Story story = story_of(Anomaly::stale_read,
-                         words.deed(read) + words.at_node(read) + words.place(read) + ", though " + words.whose(*missed, read) + " " +
-                             words.had_done(*missed) + words.at_node(*missed) + words.place(*missed),
-                         read, {*missed, read});
+  Story story =
+      make_story(Anomaly::stale_read,
+                 words.event(read) + ", though " + words.whose(*missed, read) + " " + words.had_done(*missed) + words.where(*missed), read,
+                 {*missed, read});
   const std::string times = words.returned_before(*missed, read), older = words.deed(read) + ", which does not reflect it";
   story.proof = times + ".\nBut " + older + ".";
   if (!is_read(history, *missed)) {  // two reads are no anti-dependency

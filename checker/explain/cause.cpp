@@ -16,6 +16,7 @@
 #include "checker/explain/describe.hpp"
 #include "checker/explain/small.hpp"
 #include "checker/explain/story.hpp"
+#include "checker/explain/words.hpp"
 
 namespace clio {
 namespace {
@@ -28,7 +29,8 @@ bool is_about_missed_updates(Anomaly anomaly) {
 
 class CauseFinder {
  public:
-  CauseFinder(const History& history, const Counterexample& counterexample) : history_(history), counterexample_(counterexample) {
+  CauseFinder(const History& history, const Counterexample& counterexample)
+      : history_(history), counterexample_(counterexample), words_(history, {}) {
     shown_ = answered(counterexample.shown);
     all_ = answered(counterexample.operations);
     find_reads(shown_);
@@ -88,11 +90,6 @@ class CauseFinder {
     return answer.as_string() == nullptr || put.as_string() == nullptr || answer.as_string()->find(*put.as_string()) == std::string::npos;
   }
 
-  [[nodiscard]] std::string replica(OpId op) const {
-    const Value& name = history_.node_name(history_.node(op));
-    return (name.as_string() != nullptr ? "" : "node ") + describe(name);
-  }
-
   [[nodiscard]] std::optional<std::string> behind(const std::vector<OpId>& operations) const {
     for (const OpId read : reads_) {
       const std::optional<std::int64_t> had = history_.version(read);
@@ -105,13 +102,10 @@ class CauseFinder {
       if (newest == read || updates(read)) continue;
       const std::int64_t was = *history_.version(newest);
       const std::string has = std::to_string(*had), should = std::to_string(was);
-      if (history_.node(newest) == history_.node(read))
-        return replica(read).append(" had gone back from version ").append(should + " to ").append(has + ".");
+      const std::string replica = words_.node(read);
+      if (history_.node(newest) == history_.node(read)) return replica + " had gone back from version " + should + " to " + has + ".";
       // Some stores count bytes of their log, so a larger difference need not be a number of writes.
-      return replica(read)
-          .append(was - 1 == *had ? " was one version behind (" : " was behind (version ")
-          .append(has + " of ")
-          .append(should + ").");
+      return replica + (was - 1 == *had ? " was one version behind (" : " was behind (version ") + has + " of " + should + ").";
     }
     return std::nullopt;
   }
@@ -158,10 +152,9 @@ class CauseFinder {
       if (!std::binary_search(operations.begin(), operations.end(), write)) continue;
       if (std::none_of(reads_.begin(), reads_.end(), [&](OpId read) { return misses(read, write); })) continue;
       const std::string version = std::to_string(*history_.version(lowest));
-      const std::uint32_t line = history_.line(lowest);
-      return "a failover lost " + named(write) + ": " + replica(lowest) + " took over from " + replica(write) +
+      return "a failover lost " + named(write) + ": " + words_.node(lowest) + " took over from " + words_.node(write) +
              (history_.version(lowest) == history_.version(write) ? " and reused version " : " and went back to version ") + version +
-             (line == 0 ? "" : " (line " + std::to_string(line) + ")") + ".";
+             words_.place(lowest) + ".";
     }
     return std::nullopt;
   }
@@ -181,7 +174,8 @@ class CauseFinder {
         if (history_.node(update) == history_.node(read) || (history_.version(update) && history_.version(read))) continue;
         if (!misses(read, update)) continue;
         if (said(update) && said(read)) return std::nullopt;
-        return named(update) + " went to " + replica(update) + ", and the " + noun_of(history_, read) + " to " + replica(read) + ".";
+        return named(update) + " went to " + words_.node(update) + ", and the " + noun_of(history_, read) + " to " + words_.node(read) +
+               ".";
       }
     }
     return std::nullopt;
@@ -189,6 +183,7 @@ class CauseFinder {
 
   const History& history_;
   const Counterexample& counterexample_;
+  Words words_;
   std::vector<OpId> shown_, all_;  // those that a replica answered, sorted
   std::vector<OpId> reads_;
 };

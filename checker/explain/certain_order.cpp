@@ -1,15 +1,20 @@
-// Tested by tests/evidence/element_story_test.cpp.
+// Tested by tests/evidence/element_story_test.cpp and tests/evidence/planted_objects_test.cpp.
 
 #include "checker/explain/certain_order.hpp"
-
-#include <algorithm>
-#include <tuple>
 
 #include "checker/explain/phrases.hpp"
 #include "checker/explain/small.hpp"
 #include "checker/history/final_reads.hpp"
 
 namespace clio {
+namespace {
+
+/// The length of the prefix that has the property.
+std::size_t leading_with(std::span<const OpId> operations, const auto& property) {
+  return static_cast<std::size_t>(std::partition_point(operations.begin(), operations.end(), property) - operations.begin());
+}
+
+}  // namespace
 
 CertainOrder::CertainOrder(const History& history, const Model& model) : history_(history), model_(model) {
   if (model.change == Change::settled) final_reads_ = final_reads(history).reads;
@@ -26,40 +31,45 @@ bool CertainOrder::before(OpId a, OpId b) const {
   return WideSum{history_.call(b)} - settled(history_, a) > history_.header().staleness.value_or(0);
 }
 
-void CertainOrder::add(OpId update, Updates& updates) const {
-  (history_.status(update) == Status::fail ? updates.failed : updates.possible).push_back(update);
-  if (history_.status(update) == Status::ok) updates.acknowledged.push_back(update);
+Moment CertainOrder::begin(OpId op) const { return {lane(op), history_.timed() ? history_.call(op) : 0, by_time() ? 0 : index(op)}; }
+
+Moment CertainOrder::end(OpId op) const {
+  if (history_.status(op) != Status::ok) return {lane(op), kNever, history_.size()};
+  return by_time() && history_.timed() ? Moment{.time = settled(history_, op)} : begin(op);
 }
 
-void CertainOrder::sort(Updates& updates) const {
-  const auto by_call = [&](OpId a, OpId b) { return chain(a) != chain(b) ? chain(a) < chain(b) : earlier_in_program(history_, a, b); };
-  std::sort(updates.possible.begin(), updates.possible.end(), by_call);
-  std::sort(updates.failed.begin(), updates.failed.end(), by_call);
-  sort_by_return(updates.acknowledged);
-}
-
-void CertainOrder::sort_by_return(std::vector<OpId>& operations) const {
-  const auto rank = [&](OpId op) {
-    return std::tuple(chain(op), !history_.timed() ? 0 : by_time() ? history_.response(op) : history_.call(op), op);
+void Timeline::sort() {
+  const auto sort_by = [&](std::vector<OpId>& operations, Moment (CertainOrder::*moment)(OpId) const) {
+    std::sort(operations.begin(), operations.end(), [&](OpId a, OpId b) {
+      const Moment left = (order_->*moment)(a), right = (order_->*moment)(b);
+      return left != right ? left < right : a < b;
+    });
   };
-  std::sort(operations.begin(), operations.end(), [&](OpId a, OpId b) { return rank(a) < rank(b); });
+  by_end_ = by_begin_;
+  sort_by(by_begin_, &CertainOrder::begin);
+  sort_by(by_end_, &CertainOrder::end);
+  sort_by(failed_, &CertainOrder::begin);
 }
 
-std::span<const OpId> CertainOrder::chain_of(std::span<const OpId> sorted, OpId op) const {
-  const auto [begin, end] = std::equal_range(sorted.begin(), sorted.end(), op, [&](OpId a, OpId b) { return chain(a) < chain(b); });
-  return sorted.subspan(static_cast<std::size_t>(begin - sorted.begin()), static_cast<std::size_t>(end - begin));
+std::span<const OpId> Timeline::part_in(std::span<const OpId> all, std::size_t lane) const {
+  if (order_->by_time()) return all;
+  const std::span<const OpId> rest = all.subspan(leading_with(all, [&](OpId op) { return order_->lane(op) < lane; }));
+  return rest.first(leading_with(rest, [&](OpId op) { return order_->lane(op) == lane; }));
 }
 
-std::span<const OpId> CertainOrder::preceding(std::span<const OpId> by_return, OpId op) const {
-  const std::span<const OpId> own = chain_of(by_return, op);
-  const auto end = std::partition_point(own.begin(), own.end(), [&](OpId other) { return before(other, op); });
-  return own.first(static_cast<std::size_t>(end - own.begin()));
+std::span<const OpId> Timeline::before(const Moment& moment) const {
+  const std::span<const OpId> lane = part_in(by_end_, moment.lane);
+  return lane.first(leading_with(lane, [&](OpId other) { return order_->end(other) < moment; }));
 }
 
-std::size_t CertainOrder::possible_before(const Updates& updates, OpId op) const {
-  const std::span<const OpId> own = chain_of(updates.possible, op);
-  const auto later = std::partition_point(own.begin(), own.end(), [&](OpId other) { return !before(op, other); });
-  return updates.possible.size() - static_cast<std::size_t>(own.end() - later);
+std::span<const OpId> Timeline::before(OpId op) const {
+  const std::span<const OpId> lane = in_lane_of(op);
+  return lane.first(leading_with(lane, [&](OpId other) { return order_->before(other, op); }));
+}
+
+std::span<const OpId> Timeline::after(OpId op) const {
+  const std::span<const OpId> lane = by_begin_in_lane_of(op);
+  return lane.subspan(leading_with(lane, [&](OpId other) { return !order_->before(op, other); }));
 }
 
 }  // namespace clio

@@ -4,7 +4,6 @@
 #include "checker/explain/counter_ledger.hpp"
 
 #include <algorithm>
-#include <utility>
 
 namespace clio {
 namespace {
@@ -20,13 +19,14 @@ WideSum integer_or_zero(const Value& value) { return value.as_int() == nullptr ?
 
 }  // namespace
 
-CounterLedger::CounterLedger(const History& history, const Model& model, KeyId key, std::vector<OpId> additions, std::vector<OpId> reads)
-    : history_(history),
-      additions_(history, model, std::move(additions)),
-      reads_(history, model, std::move(reads)),
-      start_(integer_or_zero(history.value_at(history.initial(key)))) {
-  const auto sum_up = [&](std::span<const OpId> order, std::vector<WideSum>& raised, std::vector<WideSum>& lowered) {
-    for (const OpId op : order) {
+CounterLedger::CounterLedger(const CertainOrder& order, std::span<const OpId> operations)
+    : history_(order.history()),
+      order_(order),
+      additions_(order, operations, [&](OpId op) { return history_.kind(op) == Kind::add; }),
+      reads_(order, operations, [&](OpId op) { return history_.kind(op) == Kind::read && history_.status(op) == Status::ok; }),
+      start_(integer_or_zero(history_.value_at(history_.initial(history_.key(operations.front()))))) {
+  const auto sum_up = [&](std::span<const OpId> sorted, std::vector<WideSum>& raised, std::vector<WideSum>& lowered) {
+    for (const OpId op : sorted) {
       raised.push_back(raised.back() + std::max<WideSum>(number(op), 0));
       lowered.push_back(lowered.back() + std::min<WideSum>(number(op), 0));
     }
@@ -34,15 +34,15 @@ CounterLedger::CounterLedger(const History& history, const Model& model, KeyId k
   sum_up(additions_.by_begin(), raised_, lowered_);
   sum_up(additions_.by_end(), raised_by_end_, lowered_by_end_);
   for (const OpId op : additions_.by_begin()) {
-    acknowledged_.push_back(acknowledged_.back() + (history.status(op) == Status::ok ? number(op) : 0));
+    acknowledged_.push_back(acknowledged_.back() + (history_.status(op) == Status::ok ? number(op) : 0));
   }
   WideSum most = 0;
   for (const OpId read : reads_.by_end()) {
-    const bool first = highest_.empty() || reads_.end(highest_.back()).lane != reads_.end(read).lane;
+    const bool first = highest_.empty() || order.lane(highest_.back()) != order.lane(read);
     const WideSum lead = direction() * (number(read) - acknowledged_until(read));
     highest_.push_back(first || direction() * (number(read) - number(highest_.back())) >= 0 ? read : highest_.back());
-    keenest_.push_back(first || lead >= most ? read : keenest_.back());
-    if (keenest_.back() == read) most = lead;
+    most_ahead_.push_back(first || lead >= most ? read : most_ahead_.back());
+    if (most_ahead_.back() == read) most = lead;
   }
 }
 
@@ -59,7 +59,7 @@ WideSum CounterLedger::sum_not_after(const std::vector<WideSum>& sums, OpId op) 
 
 /// The sum of the acknowledged additions in the operation's lane that did not come after it.
 WideSum CounterLedger::acknowledged_until(OpId op) const {
-  return sum_of_part(acknowledged_, additions_.by_begin(), additions_.by_begin_in_lane(additions_.begin(op).lane)) -
+  return sum_of_part(acknowledged_, additions_.by_begin(), additions_.by_begin_in_lane_of(op)) -
          sum_of_part(acknowledged_, additions_.by_begin(), additions_.after(op));
 }
 
@@ -74,15 +74,15 @@ OpId CounterLedger::read_ahead_of(OpId read) const {
   if (earlier.empty() || direction() == 0) return kNoOp;
   const auto last = static_cast<std::size_t>(&earlier.back() - reads_.by_end().data());
   if (direction() * (number(highest_[last]) - number(read)) > 0) return highest_[last];
-  const OpId keenest = keenest_[last];
-  const WideSum since = sum_before(read) - acknowledged_until(keenest);
-  return direction() * (number(keenest) + since - number(read)) > 0 ? keenest : kNoOp;
+  const OpId ahead = most_ahead_[last];
+  const WideSum since = sum_before(read) - acknowledged_until(ahead);
+  return direction() * (number(ahead) + since - number(read)) > 0 ? ahead : kNoOp;
 }
 
 std::vector<OpId> CounterLedger::between(OpId earlier, OpId later) const {
   std::vector<OpId> found;
   for (const OpId op : additions_.before(later)) {
-    if (additions_.end(earlier) < additions_.begin(op)) found.push_back(op);
+    if (order_.before(earlier, op)) found.push_back(op);
   }
   return found;
 }

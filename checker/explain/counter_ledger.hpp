@@ -3,12 +3,12 @@
 #include <span>
 #include <vector>
 
+#include "checker/explain/certain_order.hpp"
 #include "checker/explain/phrases.hpp"
-#include "checker/explain/timeline.hpp"
 
 namespace clio {
 
-/// The additions and reads of one counter, and the range that each read may show. Borrows the history.
+/// The additions and reads of one counter, and the range that each read may show. Borrows the order.
 class CounterLedger {
  public:
   struct Range {
@@ -17,8 +17,8 @@ class CounterLedger {
     [[nodiscard]] bool holds(WideSum sum) const { return low <= sum && sum <= high; }
   };
 
-  /// The additions were acknowledged or timed out; the reads were acknowledged. O(n log n).
-  CounterLedger(const History& history, const Model& model, KeyId key, std::vector<OpId> additions, std::vector<OpId> reads);
+  /// `operations`: all of one key, at least one. O(n log n).
+  CounterLedger(const CertainOrder& order, std::span<const OpId> operations);
 
   [[nodiscard]] const Timeline& additions() const { return additions_; }
   [[nodiscard]] const Timeline& reads() const { return reads_; }
@@ -30,7 +30,7 @@ class CounterLedger {
 
   /// All additions that came before the read count; those that may have come before it may count. O(log n).
   [[nodiscard]] Range range(OpId read) const;
-  /// An earlier read that has seen more than this one, if one adds what came between them; kNoOp if none is found. O(log n).
+  /// An earlier read that has seen more than this one, counting the additions between the two; kNoOp if none is found. O(log n).
   [[nodiscard]] OpId read_ahead_of(OpId read) const;
   /// The acknowledged additions that came after the one read and before the other. O(n).
   [[nodiscard]] std::vector<OpId> between(OpId earlier, OpId later) const;
@@ -41,12 +41,13 @@ class CounterLedger {
   [[nodiscard]] WideSum acknowledged_until(OpId op) const;
 
   const History& history_;
+  const CertainOrder& order_;
   Timeline additions_, reads_;
   WideSum start_ = 0;
   // Sums of the first i additions. The first three follow by_begin(), the others by_end(). `lowered` sums only negative ones.
   std::vector<WideSum> raised_{0}, lowered_{0}, acknowledged_{0}, raised_by_end_{0}, lowered_by_end_{0};
   // By position in reads_.by_end(), the best read of its lane so far: the highest, and the one that saw the most beyond what it had to.
-  std::vector<OpId> highest_, keenest_;
+  std::vector<OpId> highest_, most_ahead_;
 };
 
 }  // namespace clio

@@ -9,16 +9,14 @@
 
 #include "checker/explain/counter_ledger.hpp"
 #include "checker/explain/key_teller.hpp"
+#include "checker/support/listed.hpp"
 
 namespace clio {
 namespace {
 
 class CounterTeller : public KeyTeller {
  public:
-  CounterTeller(const ViolatingCore& about, std::vector<OpId> operations)
-      : KeyTeller(about, operations),
-        ledger_(history_, model_, history_.key(operations.front()), of_key([&](OpId op) { return kind(op) == Kind::add && !failed(op); }),
-                of_key([&](OpId op) { return kind(op) == Kind::read && ok(op); })) {}
+  explicit CounterTeller(const ViolatedKey& key) : KeyTeller(key), ledger_(order_, on_key_) {}
 
   [[nodiscard]] std::optional<Story> story() const {
     std::vector<OpId> reads = of_key([&](OpId op) { return kind(op) == Kind::read && in_core(op); });
@@ -49,7 +47,7 @@ class CounterTeller : public KeyTeller {
 
   [[nodiscard]] WideSum amount(OpId op) const { return ledger_.number(op); }
   /// "P1's addition of 3 (line 7)".
-  [[nodiscard]] std::string addition(OpId op) const { return words_.process(op) + "'s addition of " + text(value(op)) + place(op); }
+  [[nodiscard]] std::string addition(OpId op) const { return process(op) + "'s addition of " + text(value(op)) + place(op); }
   [[nodiscard]] static std::string range_text(const Range& range) {
     return range.low == range.high ? sum_text(range.low) : "between " + sum_text(range.low) + " and " + sum_text(range.high);
   }
@@ -209,7 +207,7 @@ class CounterTeller : public KeyTeller {
                 .blamed = read,
                 .shown = {read, earlier}};
     std::vector<std::string> steps{in_order(earlier, read), one_way, "So it " + bound};
-    const std::string seen = whose(earlier, read) + " had read " + text(value(earlier)) + at_node(earlier) + place(earlier);
+    const std::string seen = whose(earlier, read) + " had read " + text(value(earlier)) + where(earlier);
     if (went_back) {
       story.explanation = opening(read) + " " + words_.after(earlier, read) + " " + seen + ". " + one_way + ".";
     } else {
@@ -264,11 +262,7 @@ class CounterTeller : public KeyTeller {
           ", but no choice of additions gives that. The nearest sums are " + sum_text(*std::prev(above)) + " and " + sum_text(*above) + ".";
       return story;
     }
-    story.explanation += ", but the counter can only have been at ";
-    for (const WideSum sum : choices.sums) {
-      story.explanation += (sum == *choices.sums.begin() ? "" : sum == *choices.sums.rbegin() ? " or " : ", ") + sum_text(sum);
-    }
-    story.explanation += ".";
+    story.explanation += ", but the counter can only have been at " + listed(choices.sums, "or", sum_text) + ".";
     return story;
   }
 
@@ -297,9 +291,8 @@ class CounterTeller : public KeyTeller {
     if (const OpId only_b = counted_alone(b, a); only_b != kNoOp) {
       const std::string first = needs(a.read, only_a, only_b), second = needs(b.read, only_b, only_a);
       return Story{.anomaly = Anomaly::divergence,
-                   .explanation = opening(a.read) + " and " + whose(b.read, a.read) + " read " + text(value(b.read)) + at_node(b.read) +
-                                  place(b.read) + ". Each read misses what the other counts: " + addition(only_a) + " and " +
-                                  addition(only_b) + ".",
+                   .explanation = opening(a.read) + " and " + whose(b.read, a.read) + " read " + text(value(b.read)) + where(b.read) +
+                                  ". Each read misses what the other counts: " + addition(only_a) + " and " + addition(only_b) + ".",
                    .proof = as_steps({first, second, "So each of the two additions came before the other"}),
                    .cycle = each_first(only_a, only_b, first, second),
                    .blamed = b.read,
@@ -307,7 +300,7 @@ class CounterTeller : public KeyTeller {
     }
     if (!before(a.read, b.read)) return std::nullopt;
     return Story{.anomaly = Anomaly::non_monotonic_read,
-                 .explanation = opening(b.read) + ", which misses " + addition(only_a) + ". " + with_capital(words_.process(a.read)) +
+                 .explanation = opening(b.read) + ", which misses " + addition(only_a) + ". " + with_capital(process(a.read)) +
                                 " had already counted it when it read " + text(value(a.read)) + place(a.read) + ".",
                  .blamed = b.read,
                  .shown = {a.read, b.read, only_a}};
@@ -318,6 +311,6 @@ class CounterTeller : public KeyTeller {
 
 }  // namespace
 
-std::optional<Story> story_of_counter(const ViolatingCore& about) { return KeyTeller::story_of_any_key<CounterTeller>(about); }
+std::optional<Story> story_of_counter(const ViolatedKey& key) { return CounterTeller(key).story(); }
 
 }  // namespace clio

@@ -1,37 +1,23 @@
 #pragma once
 
 #include <map>
-#include <optional>
 #include <span>
 #include <string>
 #include <vector>
 
-#include "checker/explain/certain_order.hpp"
-#include "checker/explain/story.hpp"
-#include "checker/explain/words.hpp"
-#include "checker/limits.hpp"
+#include "checker/explain/key_teller.hpp"
 
 namespace clio {
 
-/// One key of a violated set, list or text. Borrows everything.
-struct ViolatedKey {
-  const History& history;
-  const Model& model;
-  const CertainOrder& order;
-  std::span<const OpId> core;        ///< the violating operations of all keys, sorted
-  std::span<const OpId> operations;  ///< all of this key in the whole history, sorted
-  Budget& budget;
-};
-
 /// What the tellers of sets, lists and texts share: the updates of one key by element, and the sentences. The tellers find the fault.
-class ElementTeller {
+class ElementTeller : protected KeyTeller {
  protected:
   explicit ElementTeller(const ViolatedKey& key);
 
   struct Element {
-    Updates puts;     ///< adds or appends
-    Updates removes;  ///< of a set
-    Updates writes;   ///< of a text
+    Timeline puts;     ///< adds or appends
+    Timeline removes;  ///< of a set
+    Timeline writes;   ///< of a text
   };
 
   /// A read that lacks an acknowledged update.
@@ -41,16 +27,14 @@ class ElementTeller {
     bool repeated = false;  ///< equal updates exist, so `update` is only the likeliest
   };
 
-  [[nodiscard]] bool before(OpId a, OpId b) const { return order_.before(a, b); }
-  [[nodiscard]] bool in_core(OpId op) const;
   [[nodiscard]] const Element& element(ValueId id) const;
   /// The only operation that can have put the element there, or kNoOp.
   [[nodiscard]] OpId only_put(ValueId id) const;
   /// The elements of an ok read of a whole set or list. If no update names one of them, the result ends before it.
   [[nodiscard]] std::vector<ValueId> elements_of(OpId read) const;
-  [[nodiscard]] bool asks_for(OpId read, ValueId id) const { return history_.kind(read) == Kind::read || history_.value(read) == id; }
+  [[nodiscard]] bool asks_for(OpId read, ValueId id) const { return kind(read) == Kind::read || value(read) == id; }
   /// Whether the read shows the value of an update of that kind. Precondition: it asks for it.
-  [[nodiscard]] bool shows(OpId read, ValueId id, Kind kind) const;
+  [[nodiscard]] bool shows(OpId read, ValueId id, Kind update) const;
   /// The put of one of the `shown` elements that came after `update`, or kNoOp.
   [[nodiscard]] OpId put_after(OpId update, std::span<const ValueId> shown) const;
 
@@ -59,7 +43,8 @@ class ElementTeller {
   [[nodiscard]] std::string name(OpId op) const;
   /// The same without the key, which the sentence has named.
   [[nodiscard]] std::string short_name(OpId op) const;
-  [[nodiscard]] std::string text(ValueId id) const;
+  /// An element, shortened without regard to the values of the core.
+  [[nodiscard]] std::string label(ValueId id) const;
   /// "process 2's read of k (line 7) shows 3", "process 2 found 3 in k (line 7)".
   [[nodiscard]] std::string finds(OpId read, const std::string& what) const;
   [[nodiscard]] std::string misses(OpId read, const std::string& what) const;
@@ -67,13 +52,12 @@ class ElementTeller {
   [[nodiscard]] std::string despite(OpId earlier, OpId read, const std::string& had_done) const;
 
   // Stories.
-  [[nodiscard]] static Story story(Anomaly anomaly, const std::string& sentence, OpId blamed, std::vector<OpId> shown);
-  /// Adds the proof that `a` is before `b`, though the answers put `b` first `because` of something, and that cycle if it is in the core.
+  /// Adds the proof: the history has `a` before `b`, and the answers have `b` first. Adds that cycle too, if both are in the core.
   void prove(Story& story, OpId a, OpId b, Relation relation, const std::string& because) const;
   /// A read shows a value that no update names.
-  [[nodiscard]] Story foreign(OpId read, const Value& value) const;
+  [[nodiscard]] Story foreign(OpId read, const Value& shown) const;
   /// A read shows an element, though none of its `sources` can have taken effect before.
-  [[nodiscard]] Story unfounded(OpId read, ValueId id, const Updates& sources) const;
+  [[nodiscard]] Story unfounded(OpId read, ValueId id, const Timeline& sources) const;
   /// A read shows an element `times` times, which is too often.
   [[nodiscard]] Story doubled(OpId read, ValueId id, std::size_t times) const;
   /// A stale read or a lost update. The other reads of the key decide which.
@@ -82,28 +66,23 @@ class ElementTeller {
   /// `later_misses`: the later reads that lack the update too, in their order.
   [[nodiscard]] Story lost(const Miss& miss, std::span<const OpId> later_misses) const;
   /// The name for a read that is behind an earlier one.
-  [[nodiscard]] Anomaly going_back() const { return order_.by_time() ? Anomaly::stale_read : Anomaly::non_monotonic_read; }
+  [[nodiscard]] Anomaly going_back() const { return real_time() ? Anomaly::stale_read : Anomaly::non_monotonic_read; }
   /// A read lacks an element that an earlier read showed.
   [[nodiscard]] Story went_back(OpId earlier, OpId read, ValueId id) const;
 
-  const History& history_;
-  const Model& model_;
-  const CertainOrder& order_;
-  Budget& budget_;
   std::map<ValueId, Element> elements_;
-  Updates puts_, writes_;         // of all elements
-  std::vector<OpId> reads_;       // all ok reads of the key, by the time of their return
-  std::vector<OpId> core_reads_;  // those in the core, as CertainOrder::sort_by_return() sorts them
-  Words words_;
+  Timeline puts_, writes_;   // of all elements
+  Timeline core_reads_;      // the ok reads in the core
+  std::vector<OpId> reads_;  // all ok reads of the key, by the time of their return
 
  private:
+  [[nodiscard]] bool is_put(OpId op) const;
+  [[nodiscard]] Element element_of(std::span<const OpId> updates) const;
   [[nodiscard]] std::string verb(OpId update) const;
+  [[nodiscard]] std::string noun(OpId op) const;
   [[nodiscard]] std::string others_missing(OpId read) const;
 
-  std::span<const OpId> core_;
+  Element unnamed_;  // stands for every element that no update names
 };
-
-[[nodiscard]] std::optional<Story> story_of_set(const ViolatedKey& key);
-[[nodiscard]] std::optional<Story> story_of_list(const ViolatedKey& key);  ///< or of a text
 
 }  // namespace clio

@@ -13,23 +13,23 @@
 
 namespace clio {
 
-std::optional<Misfit> first_misfit(const History& history, const CertainOrder& order, const Updates& appends, const ListRead& list,
-                                   const LeftOut& left_out) {
+std::optional<Misfit> first_misfit(const CertainOrder& order, const Timeline& appends, const ListRead& list, const LeftOut& left_out) {
+  const History& history = order.history();
   const auto after_base = [&](OpId append) { return list.base == kNoOp || order.before(list.base, append); };
   std::set<OpId> used{left_out.append};
   std::map<ValueId, std::set<std::pair<Time, OpId>>> usable;
   std::map<ValueId, OpId> last_used;
-  auto due = appends.acknowledged.begin();
-  auto called = appends.possible.begin();
+  auto due = appends.by_end().begin();
+  auto called = appends.by_begin().begin();
   for (std::size_t place = 0;; ++place) {
-    while (due != appends.acknowledged.end() && (used.contains(*due) || !after_base(*due))) ++due;
-    const OpId overdue = due == appends.acknowledged.end() ? kNoOp : *due;
+    while (due != appends.by_end().end() && (used.contains(*due) || !after_base(*due))) ++due;
+    const OpId overdue = due == appends.by_end().end() || history.status(*due) != Status::ok ? kNoOp : *due;
     if (place == list.elements.size()) {
       if (overdue == kNoOp || !order.before(overdue, list.read)) return std::nullopt;
       return Misfit{.place = place, .overdue = overdue};
     }
     if (place == left_out.place) continue;
-    for (; called != appends.possible.end() && !order.before(list.read, *called); ++called) {
+    for (; called != appends.by_begin().end() && !order.before(list.read, *called); ++called) {
       if (overdue != kNoOp && order.before(overdue, *called)) break;
       if (*called == left_out.append || (list.base != kNoOp && order.before(*called, list.base))) continue;
       usable[history.value(*called)].emplace(after_base(*called) ? settled(history, *called) : kNever, *called);

@@ -30,7 +30,7 @@ struct LeftOut {
 
 /// Matches the elements of a read with appends in an order that keeps real time. Returns nothing if that works. Values may repeat.
 /// Precondition: `order` is by time. Cost: O(n log n) for n appends.
-[[nodiscard]] std::optional<Misfit> first_misfit(const History& history, const CertainOrder& order, const Updates& appends,
-                                                 const ListRead& list, const LeftOut& left_out = {});
+[[nodiscard]] std::optional<Misfit> first_misfit(const CertainOrder& order, const Timeline& appends, const ListRead& list,
+                                                 const LeftOut& left_out = {});
 
 }  // namespace clio

@@ -79,8 +79,6 @@ class ImpossibleRead {
     others.push_back(read_);
     return {.anomaly = anomaly, .explanation = text + ".", .phenomenon = phenomenon, .blamed = read_, .shown = std::move(others)};
   }
-  /// For a fault whose element cannot be singled out.
-  [[nodiscard]] std::string whole_answer() const { return words_.deed(read_) + say_.where(read_); }
 
   /// The first element that no operation of the counterexample put there, or what a register held.
   [[nodiscard]] std::optional<Value> unwritten_value() const {
@@ -111,18 +109,18 @@ class ImpossibleRead {
   /// What nobody wrote, or only a failed operation; or a timed-out compare-and-set that cannot have succeeded.
   [[nodiscard]] Story unwritten() const {
     const std::optional<Value> value = unwritten_value();
-    if (!value) return told(Anomaly::thin_air_read, whole_answer() + ", which is not a " + std::string(name_of(history_.object())));
+    if (!value) return told(Anomaly::thin_air_read, words_.event(read_) + ", which is not a " + std::string(name_of(history_.object())));
     const std::string text = words_.text(*value), there = words_.of_key(read_, "").empty() ? "" : " there";
     const std::string found = is_register() ? say_.finding(read_, kNoOp)
-                                            : words_.process(read_) + " found " + text + words_.of_key(read_, "in") + say_.where(read_);
+                                            : words_.process(read_) + " found " + text + words_.of_key(read_, "in") + words_.where(read_);
     if (is_failed_cas(history_, read_)) return told(Anomaly::thin_air_read, found + ", but nothing else was ever written" + there);
     if (const std::vector<OpId> failed = failed_writes(*value); !failed.empty()) {
       const OpId write = failed.back();
       const std::string unit = history_.transactional() ? "transaction" : say_.noun(write);
-      const std::string but = failed.size() == 1 ? "only " + words_.process(write) + " " + put() + " " + text + there + say_.where(write) +
-                                                       ", and that " + unit + " failed"
+      const std::string but = failed.size() == 1 ? "only " + words_.process(write) + " " + put() + " " + text + there +
+                                                       words_.where(write) + ", and that " + unit + " failed"
                                                  : "every " + unit + (history_.transactional() ? " that " + put() : " of") + " " + text +
-                                                       there + " failed, such as " + words_.process(write) + "'s" + say_.where(write);
+                                                       there + " failed, such as " + words_.process(write) + "'s" + words_.where(write);
       return told(Anomaly::aborted_read, found + ", but " + but, {write},
                   core_.over_transactions() ? std::optional(Phenomenon::g1a) : std::nullopt);
     }
@@ -151,7 +149,7 @@ class ImpossibleRead {
                       say_.wrote(write, {.after = read_}) + " and then " + say_.wrote(last, {.after = read_}) + words_.place(write),
                   {write, last}, Phenomenon::g1b);
     }
-    return told(Anomaly::intermediate_read, whole_answer() + ", a value from the middle of another transaction", {}, Phenomenon::g1b);
+    return told(Anomaly::intermediate_read, words_.event(read_) + ", a value from the middle of another transaction", {}, Phenomenon::g1b);
   }
 
   [[nodiscard]] Story future() const {
@@ -160,7 +158,7 @@ class ImpossibleRead {
       return told(Anomaly::future_read, say_.finding(read_, write) + " before the same transaction " + say_.wrote(write, {.after = read_}),
                   {write});
     }
-    return told(Anomaly::future_read, whole_answer() + ", which the same transaction " + put() + " only later");
+    return told(Anomaly::future_read, words_.event(read_) + ", which the same transaction " + put() + " only later");
   }
 
   [[nodiscard]] Story own_write_missed() const {
@@ -177,7 +175,7 @@ class ImpossibleRead {
     const auto [append, element] = std::mismatch(own.rbegin(), own.rend(), elements_.rbegin(), elements_.rend(),
                                                  [&](OpId op, const Value& shown) { return value_of(op) == shown; });
     if (append == own.rend() || element == elements_.rend())
-      return told(Anomaly::own_write_missed, whole_answer() + ", which misses a change of the same transaction");
+      return told(Anomaly::own_write_missed, words_.event(read_) + ", which misses a change of the same transaction");
     return told(Anomaly::own_write_missed,
                 say_.the_read(read_) + " has " + words_.text(*element) + " where " + words_.written(*append) +
                     " belongs. The list should end with what the same transaction had appended, in that order",

@@ -3,7 +3,7 @@
 #include <optional>
 
 #include "checker/explain/core.hpp"
-#include "checker/explain/object_story.hpp"
+#include "checker/explain/story.hpp"
 #include "checker/explain/words.hpp"
 
 namespace clio {

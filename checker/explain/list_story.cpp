@@ -16,9 +16,7 @@
 #include "checker/engines/elements.hpp"
 #include "checker/explain/element_teller.hpp"
 #include "checker/explain/first_misfit.hpp"
-#include "checker/explain/small.hpp"
 #include "checker/explain/text_pieces.hpp"
-#include "checker/support/limit_reached.hpp"
 
 namespace clio {
 namespace {
@@ -29,14 +27,14 @@ class ListTeller : ElementTeller {
     if (!is_text()) return;
     heads_.add(string_of(initial_), initial_);
     for (const auto& [id, it] : elements_) {
-      if (!it.puts.possible.empty() || !it.puts.failed.empty()) pieces_.add(string_of(id), id);
-      if (!it.writes.possible.empty() || !it.writes.failed.empty()) heads_.add(string_of(id), id);
+      if (it.puts.size() > 0 || !it.puts.failed().empty()) pieces_.add(string_of(id), id);
+      if (it.writes.size() > 0 || !it.writes.failed().empty()) heads_.add(string_of(id), id);
     }
   }
 
   [[nodiscard]] std::optional<Story> tell() const {
     std::map<OpId, Cut> cuts;  // of the reads that have only one
-    for (const OpId read : core_reads_) {
+    for (const OpId read : core_reads_.by_end()) {
       Parsed parsed = parse(read);
       if (std::optional<Story> told = parsed.fault ? std::move(parsed.fault) : against_updates(parsed.cuts)) return at_first_read(*told);
       if (parsed.cuts.size() == 1) cuts.emplace(read, std::move(parsed.cuts.front()));
@@ -78,14 +76,14 @@ class ListTeller : ElementTeller {
 
   /// An acknowledged write between `base` and the read, or kNoOp.
   [[nodiscard]] OpId overwriter(OpId base, OpId read) const {
-    const std::span<const OpId> writes = last_few(order_.preceding(writes_.acknowledged, read));
+    const std::span<const OpId> writes = last_few(writes_.before(read));
     const auto found = std::find_if(writes.rbegin(), writes.rend(), [&](OpId write) { return after_base(base, write); });
     return found == writes.rend() ? kNoOp : *found;
   }
 
   [[nodiscard]] Parsed parse_text(OpId read) const {
     stop_if_spent_now(&budget_);
-    const std::string_view whole = string_of(history_.value(read));
+    const std::string_view whole = string_of(value(read));
     std::vector<Cut> cuts;
     std::optional<Cut> overwritten;
     std::optional<ValueId> unwritten;
@@ -94,7 +92,8 @@ class ListTeller : ElementTeller {
       const TextPieces::Split split = pieces_.split(whole.substr(length));
       reached = std::max(reached.value_or(0), length + split.reached);
       if (split.ways == 0) continue;
-      std::vector<OpId> bases = element(head).writes.possible;
+      const std::span<const OpId> writes = element(head).writes.by_begin();
+      std::vector<OpId> bases(writes.begin(), writes.end());
       std::erase_if(bases, [&](OpId write) { return before(read, write); });
       if (head == initial_) bases.insert(bases.begin(), kNoOp);
       if (bases.empty()) unwritten = head;
@@ -142,9 +141,9 @@ class ListTeller : ElementTeller {
     std::optional<Story> told = surplus(cut, counts);
     if (!told) told = misplaced(cut);
     const std::optional<Miss> miss = told ? std::nullopt : missing(cut, counts);
-    const auto repeats = [&](ValueId id) { return element(id).puts.possible.size() + element(id).puts.failed.size() > 1; };
+    const auto repeats = [&](ValueId id) { return element(id).puts.size() + element(id).puts.failed().size() > 1; };
     const bool repeated = (miss && miss->repeated) || std::any_of(cut.elements.begin(), cut.elements.end(), repeats);
-    if (repeated && order_.by_time() && model_.change != Change::settled && (told || miss || core_reads_.size() <= kMatchedMax)) {
+    if (repeated && real_time() && model_.change != Change::settled && (told || miss || core_reads_.size() <= kMatchedMax)) {
       if (std::optional<Story> likelier = one_mistake(cut, counts)) return likelier;
     }
     if (miss) return miss->repeated && model_.change != Change::settled ? stale(*miss) : missed(*miss);
@@ -154,7 +153,7 @@ class ListTeller : ElementTeller {
   /// An element that the read shows more often than it can have been appended.
   [[nodiscard]] std::optional<Story> surplus(const Cut& cut, const Counts& counts) const {
     for (const ValueId id : cut.elements) {
-      const std::size_t possible = order_.possible_before(element(id).puts, cut.read);
+      const std::size_t possible = element(id).puts.not_after(cut.read);
       if (possible == 0) return unfounded(cut.read, id, element(id).puts);
       if (counts.at(id) > possible) return doubled(cut.read, id, counts.at(id));
     }
@@ -163,17 +162,17 @@ class ListTeller : ElementTeller {
 
   /// Two updates that the read shows in the wrong order.
   [[nodiscard]] std::optional<Story> misplaced(const Cut& cut) const {
-    std::map<std::size_t, OpId> latest;  // by chain, of the updates so far
-    if (cut.base != kNoOp) latest[order_.chain(cut.base)] = cut.base;
+    std::map<std::size_t, OpId> latest;  // by lane, of the updates so far
+    if (cut.base != kNoOp) latest[order_.lane(cut.base)] = cut.base;
     for (const ValueId id : cut.elements) {
       const OpId put = only_put(id);
       if (put == kNoOp) continue;
-      OpId& late = latest.try_emplace(order_.chain(put), put).first->second;
+      OpId& late = latest.try_emplace(order_.lane(put), put).first->second;
       if (before(put, late)) {
-        const std::string both = text(history_.value(late)) + words_.place(late) + " before " + text(id);
-        Story told = story(model_ == kMonotonicWrites ? Anomaly::monotonic_writes_violation : Anomaly::order_violation,
-                           finds(cut.read, both) + ", which " + words_.process(put) + " had appended first" + words_.place(put), cut.read,
-                           {put, late, cut.read});
+        const std::string both = label(value(late)) + place(late) + " before " + label(id);
+        Story told = make_story(model_ == kMonotonicWrites ? Anomaly::monotonic_writes_violation : Anomaly::order_violation,
+                                finds(cut.read, both) + ", which " + process(put) + " had appended first" + place(put), cut.read,
+                                {put, late, cut.read});
         prove(told, put, late, Relation::write_order, name(cut.read) + " shows the second first");
         return told;
       }
@@ -186,22 +185,22 @@ class ListTeller : ElementTeller {
   [[nodiscard]] std::optional<Miss> missing(const Cut& cut, const Counts& counts) const {
     std::vector<OpId> limits;
     if (requires_that(Visibility::session)) limits.push_back(cut.read);
-    std::map<std::size_t, OpId> latest;  // by chain
+    std::map<std::size_t, OpId> latest;  // by lane
     for (const ValueId id : cut.elements) {
-      if (const OpId put = only_put(id); put != kNoOp) latest[order_.chain(put)] = put;
+      if (const OpId put = only_put(id); put != kNoOp) latest[order_.lane(put)] = put;
     }
-    for (const auto& [chain, put] : latest) {
+    for (const auto& [lane, put] : latest) {
       if (requires_that(Visibility::session_then_read) || core_reads_.size() == 1) limits.push_back(put);
     }
     for (const OpId limit : limits) {
       if (!after_base(cut.base, limit)) continue;
-      const std::span<const OpId> earlier = order_.preceding(puts_.acknowledged, limit);
-      const std::size_t overwritten = cut.base == kNoOp ? 0 : order_.preceding(earlier, cut.base).size();
+      const std::span<const OpId> earlier = puts_.before(limit);
+      const std::size_t overwritten = cut.base == kNoOp ? 0 : std::min(earlier.size(), puts_.before(cut.base).size());
       Counts left = counts;
       OpId found = kNoOp;  // the first; one in the core is preferred
       for (const OpId put : earlier.subspan(overwritten)) {
         if (!after_base(cut.base, put)) continue;
-        if (std::size_t& shown = left[history_.value(put)]; shown > 0) {
+        if (std::size_t& shown = left[value(put)]; shown > 0) {
           --shown;
         } else if (found == kNoOp || (in_core(put) && !in_core(found))) {
           found = put;
@@ -217,15 +216,15 @@ class ListTeller : ElementTeller {
 
   /// Whether the read has the value of the append anywhere, also as a part of other pieces.
   [[nodiscard]] bool has_value(const Cut& cut, OpId append) const {
-    if (is_text()) return string_of(history_.value(cut.read)).find(string_of(history_.value(append))) != std::string_view::npos;
-    return std::find(cut.elements.begin(), cut.elements.end(), history_.value(append)) != cut.elements.end();
+    if (is_text()) return string_of(value(cut.read)).find(string_of(value(append))) != std::string_view::npos;
+    return std::find(cut.elements.begin(), cut.elements.end(), value(append)) != cut.elements.end();
   }
 
   // ---- Repeated values
 
   [[nodiscard]] std::optional<Misfit> misfit_of(const Cut& cut, const LeftOut& left_out = {}) const {
     stop_if_spent_now(&budget_);
-    return first_misfit(history_, order_, puts_, cut.list(), left_out);
+    return first_misfit(order_, puts_, cut.list(), left_out);
   }
 
   /// The story if the read is right but for one surplus element, one missing append, or its end.
@@ -234,23 +233,24 @@ class ListTeller : ElementTeller {
     if (!misfit) return std::nullopt;
     if (misfit->place == cut.elements.size()) return missed_among_equals(cut, misfit->overdue);
     const ValueId id = cut.elements[misfit->place];
-    const bool too_many = counts.at(id) > order_.possible_before(element(id).puts, cut.read);
+    const bool too_many = counts.at(id) > element(id).puts.not_after(cut.read);
     const OpId overdue = misfit->overdue;
     const bool due = overdue != kNoOp && (before(overdue, cut.read) || put_after(overdue, cut.elements) != kNoOp);
     if (!too_many && due && !misfit_of(cut, {.append = overdue})) return missed_among_equals(cut, overdue);
     if (misfit_of(cut, {.place = misfit->place})) return std::nullopt;
-    const std::string seen = finds(cut.read, text(id)) + " at a place where no append of it fits; most likely ";
-    const std::vector<OpId>& failed = element(id).puts.failed;
-    const auto dirty = std::find_if(failed.rbegin(), failed.rend(), [&](OpId append) {
+    const std::string seen = finds(cut.read, label(id)) + " at a place where no append of it fits; most likely ";
+    const std::span<const OpId> refused = element(id).puts.failed();
+    const auto dirty = std::find_if(refused.rbegin(), refused.rend(), [&](OpId append) {
       return !before(cut.read, append) && (overdue == kNoOp || !before(overdue, append));
     });
-    if (dirty != failed.rend() && (misfit->twin == kNoOp || history_.response(*dirty) >= history_.call(misfit->twin))) {
-      if (order_.possible_before(element(id).puts, cut.read) == 0) return std::nullopt;
-      return story(Anomaly::aborted_read, seen + "it is that of " + short_name(*dirty) + ", which failed", cut.read, {*dirty, cut.read});
+    if (dirty != refused.rend() && (misfit->twin == kNoOp || history_.response(*dirty) >= history_.call(misfit->twin))) {
+      if (element(id).puts.not_after(cut.read) == 0) return std::nullopt;
+      return make_story(Anomaly::aborted_read, seen + "it is that of " + short_name(*dirty) + ", which failed", cut.read,
+                        {*dirty, cut.read});
     }
     if (misfit->twin == kNoOp || (too_many && only_put(id) != kNoOp)) return std::nullopt;
     Story told =
-        story(Anomaly::duplicate_elements, seen + short_name(misfit->twin) + " was applied twice", cut.read, {misfit->twin, cut.read});
+        make_story(Anomaly::duplicate_elements, seen + short_name(misfit->twin) + " was applied twice", cut.read, {misfit->twin, cut.read});
     if (too_many) {
       told.explanation = doubled(cut.read, id, counts.at(id)).explanation;
       told.remarks = {"Most likely " + short_name(misfit->twin) + " was applied twice."};
@@ -262,7 +262,7 @@ class ListTeller : ElementTeller {
   /// later element shows the same gap.
   [[nodiscard]] Story missed_among_equals(const Cut& cut, OpId append) const {
     const Miss miss{.read = cut.read, .update = append, .later = put_after(append, cut.elements), .repeated = has_value(cut, append)};
-    if (!miss.repeated && only_put(history_.value(append)) != kNoOp) return missed(miss);
+    if (!miss.repeated && only_put(value(append)) != kNoOp) return missed(miss);
     std::vector<OpId> others;
     std::copy_if(reads_.begin(), reads_.end(), std::back_inserter(others), [&](OpId read) {
       return read != cut.read && before(append, read) && (continues(read, cut.read) || continues(cut.read, read));
@@ -273,7 +273,7 @@ class ListTeller : ElementTeller {
       return std::any_of(cuts.begin(), cuts.end(), [&](const Cut& other) {
         if (other.base != cut.base) return false;
         const std::optional<Misfit> gap = misfit_of(other, left_out);
-        return gap ? gap->overdue != kNoOp && history_.value(gap->overdue) == history_.value(append) : left_out.append != kNoOp;
+        return gap ? gap->overdue != kNoOp && value(gap->overdue) == value(append) : left_out.append != kNoOp;
       });
     };
     if (same_gap(others.back(), {})) return lost(miss, std::span(others).last(1));
@@ -286,7 +286,7 @@ class ListTeller : ElementTeller {
   /// Whether the answer of `read` begins with that of `other`.
   [[nodiscard]] bool continues(OpId read, OpId other) const {
     stop_if_spent(&budget_);
-    if (is_text()) return string_of(history_.value(read)).starts_with(string_of(history_.value(other)));
+    if (is_text()) return string_of(value(read)).starts_with(string_of(value(other)));
     const Value::Array &longer = shown_by(history_, read), &shorter = shown_by(history_, other);
     return shorter.size() <= longer.size() && std::equal(shorter.begin(), shorter.end(), longer.begin());
   }
@@ -294,7 +294,7 @@ class ListTeller : ElementTeller {
   /// All reads after a surplus element show it. This tells the story of the first one, by bisection over those that the told one continues.
   [[nodiscard]] Story at_first_read(Story told) const {
     if (told.anomaly != Anomaly::duplicate_elements && told.anomaly != Anomaly::aborted_read) return told;
-    const auto length = [&](OpId read) { return is_text() ? string_of(history_.value(read)).size() : shown_by(history_, read).size(); };
+    const auto length = [&](OpId read) { return is_text() ? string_of(value(read)).size() : shown_by(history_, read).size(); };
     const auto story_of = [&](OpId read) {
       const Parsed parsed = parse(read);
       std::optional<Story> its = parsed.fault ? parsed.fault : against_updates(parsed.cuts);
@@ -322,7 +322,7 @@ class ListTeller : ElementTeller {
     }
     if (!requires_that(Visibility::read_then_session)) return std::nullopt;
     for (const auto& [read, cut] : cuts) {
-      for (const OpId earlier : last_few(order_.preceding(core_reads_, read))) {
+      for (const OpId earlier : last_few(core_reads_.before(read))) {
         const auto old = cuts.find(earlier);
         if (old == cuts.end()) continue;
         if (std::optional<Story> told = behind(old->second, cut)) return told;
@@ -335,33 +335,31 @@ class ListTeller : ElementTeller {
   [[nodiscard]] std::optional<Story> behind(const Cut& old, const Cut& cut) const {
     if (old.base != cut.base) {
       if (old.base == kNoOp || !after_base(cut.base, old.base)) return std::nullopt;
-      return story(going_back(),
-                   finds(cut.read, "an overwritten text") + despite(old.read, cut.read, "seen the newer " + text(history_.value(old.base))),
-                   cut.read, {cut.base, old.base, old.read, cut.read});
+      return make_story(going_back(),
+                        finds(cut.read, "an overwritten text") + despite(old.read, cut.read, "seen the newer " + label(value(old.base))),
+                        cut.read, {cut.base, old.base, old.read, cut.read});
     }
     if (old.elements.size() <= cut.elements.size()) return std::nullopt;
     const ValueId id = old.elements[cut.elements.size()];
     if (only_put(id) != kNoOp && !has_value(cut, only_put(id))) return went_back(old.read, cut.read, id);
-    return story(going_back(), name(cut.read) + " ends too early" + despite(old.read, cut.read, "seen a further " + text(id)), cut.read,
-                 {old.read, cut.read});
+    return make_story(going_back(), name(cut.read) + " ends too early" + despite(old.read, cut.read, "seen a further " + label(id)),
+                      cut.read, {old.read, cut.read});
   }
 
   /// Two reads that show different elements at one place.
-  [[nodiscard]] Story forked(const Cut& a, const Cut& b, std::size_t place) const {
-    const ValueId x = a.elements[place], y = b.elements[place];
-    const std::string where = place > 0         ? " after " + text(a.elements[place - 1])
-                              : a.base != kNoOp ? " after " + text(history_.value(a.base))
-                                                : " first";
+  [[nodiscard]] Story forked(const Cut& a, const Cut& b, std::size_t at) const {
+    const ValueId x = a.elements[at], y = b.elements[at];
+    const std::string position = at > 0            ? " after " + label(a.elements[at - 1])
+                                 : a.base != kNoOp ? " after " + label(value(a.base))
+                                                   : " first";
     const OpId later = earlier_in_program(history_, a.read, b.read) ? b.read : a.read, first = only_put(x), second = only_put(y);
-    Story told = story(Anomaly::divergence, finds(a.read, text(x)) + where + ", but " + short_name(b.read) + " shows " + text(y) + " there",
-                       later, {a.read, b.read, first, second});
-    if (first == kNoOp || second == kNoOp || !in_core(first) || !in_core(second)) return told;
-    const auto edge = [&](OpId from, OpId to, OpId read) {
-      const std::string because =
-          name(read) + " shows " + text(history_.value(from)) + ", and no " + text(history_.value(to)) + " before it";
-      return Edge{.from = from, .to = to, .relation = Relation::write_order, .key = history_.key(read), .because = because};
+    Story told = make_story(Anomaly::divergence,
+                            finds(a.read, label(x)) + position + ", but " + short_name(b.read) + " shows " + label(y) + " there", later,
+                            {a.read, b.read, first, second});
+    const auto only = [&](OpId read, ValueId one, ValueId other) {
+      return name(read) + " shows " + label(one) + ", and no " + label(other) + " before it";
     };
-    told.cycle = {edge(first, second, a.read), edge(second, first, b.read)};
+    told.cycle = each_first(first, second, only(a.read, x, y), only(b.read, y, x));
     return told;
   }
 

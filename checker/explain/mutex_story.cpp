@@ -4,6 +4,8 @@
 // was acknowledged or timed out. One sweep finds two such holds that overlap. O(n log n).
 // Tested by tests/evidence/planted_objects_test.cpp and transcript_test.cpp.
 
+#include <map>
+
 #include "checker/explain/key_teller.hpp"
 
 namespace clio {
@@ -18,7 +20,7 @@ class MutexTeller : public KeyTeller {
     for (const OpId op : of_key([&](OpId other) { return !failed(other); })) sessions[history_.process(op)].push_back(op);
     std::vector<Fault> faults;
     std::vector<Hold> holds;
-    for (const auto& [process, session] : sessions) follow(session, faults, holds);
+    for (const auto& [owner, session] : sessions) follow(session, faults, holds);
     find_overlaps(std::move(holds), faults);
     if (faults.empty()) return std::nullopt;
     const auto told_in_core = [&](const Fault& fault) {
@@ -45,13 +47,8 @@ class MutexTeller : public KeyTeller {
 
   /// Adds the holds of one process, and the faults that it shows by itself.
   void follow(const std::vector<OpId>& session, std::vector<Fault>& faults, std::vector<Hold>& holds) const {
-    const auto timeline = [&](auto property) {
-      std::vector<OpId> chosen;
-      std::copy_if(session.begin(), session.end(), std::back_inserter(chosen), property);
-      return Timeline(history_, model_, std::move(chosen));
-    };
-    const Timeline acquires = timeline([&](OpId op) { return kind(op) == Kind::acquire; });
-    const Timeline releases = timeline([&](OpId op) { return kind(op) == Kind::release; });
+    const Timeline acquires(order_, session, [&](OpId op) { return kind(op) == Kind::acquire; });
+    const Timeline releases(order_, session, [&](OpId op) { return kind(op) == Kind::release; });
     std::size_t held = 0;
     for (const OpId op : acquires.by_end()) {
       stop_if_spent(&budget_);
@@ -90,20 +87,19 @@ class MutexTeller : public KeyTeller {
   /// "m", or "the lock" if it has no name.
   [[nodiscard]] std::string lock(OpId op) const {
     const Value& name = history_.key_name(history_.key(op));
-    if (name.as_string() != nullptr) return text(name);
-    return name.as_int() != nullptr && history_.key_count() > 1 ? "lock " + text(name) : "the lock";
+    if (name.as_string() != nullptr) return words_.text(name);
+    return name.as_int() != nullptr && history_.key_count() > 1 ? "lock " + words_.text(name) : "the lock";
   }
   /// "P2 acquired m at n1 (line 7)".
   [[nodiscard]] std::string act(OpId op) const {
-    return words_.process(op) + (kind(op) == Kind::acquire ? " acquired " : " released ") + lock(op) + at_node(op) + place(op);
+    return process(op) + (kind(op) == Kind::acquire ? " acquired " : " released ") + lock(op) + where(op);
   }
 
   [[nodiscard]] Story held_twice(const Fault& fault) const {
-    const std::string holder = words_.process(fault.other), intruder = words_.process(fault.op);
+    const std::string holder = process(fault.other), intruder = process(fault.op);
     Story story{.anomaly = Anomaly::double_success, .blamed = fault.op, .shown = {fault.op, fault.other}};
-    story.explanation =
-        real_time() ? act(fault.op) + " while " + holder + " still held it" + place(fault.other) + "."
-                    : act(fault.other) + ", and so did " + intruder + at_node(fault.op) + place(fault.op) + ". Neither released it.";
+    story.explanation = real_time() ? act(fault.op) + " while " + holder + " still held it" + place(fault.other) + "."
+                                    : act(fault.other) + ", and so did " + intruder + where(fault.op) + ". Neither released it.";
     const std::string kept = fault.release == kNoOp
                                  ? holder + " never released it"
                                  : holder + " released it" + place(fault.release) + " only after " + intruder + " had acquired it";
@@ -116,26 +112,19 @@ class MutexTeller : public KeyTeller {
   }
 
   [[nodiscard]] Story acquired_again(const Fault& fault) const {
-    return {.anomaly = Anomaly::double_success,
-            .explanation = act(fault.op) + " a second time, while it still held it" + place(fault.other) + ".",
-            .blamed = fault.op,
-            .shown = {fault.op, fault.other}};
+    const std::string sentence = act(fault.op) + " a second time, while it still held it" + place(fault.other);
+    return make_story(Anomaly::double_success, sentence, fault.op, {fault.op, fault.other});
   }
 
   [[nodiscard]] Story released_unheld(const Fault& fault) const {
-    Story story{.anomaly = Anomaly::order_violation, .explanation = act(fault.op), .blamed = fault.op, .shown = {fault.op}};
-    if (fault.other == kNoOp) {
-      story.explanation += " without having acquired it.";
-    } else {
-      story.explanation += ", but no longer held it: it had already released it" + place(fault.other) + ".";
-      story.shown.push_back(fault.other);
-    }
-    return story;
+    const std::string why =
+        fault.other == kNoOp ? " without having acquired it" : ", but no longer held it: it had already released it" + place(fault.other);
+    return make_story(Anomaly::order_violation, act(fault.op) + why, fault.op, {fault.op, fault.other});
   }
 };
 
 }  // namespace
 
-std::optional<Story> story_of_mutex(const ViolatingCore& about) { return KeyTeller::story_of_any_key<MutexTeller>(about); }
+std::optional<Story> story_of_mutex(const ViolatedKey& key) { return MutexTeller(key).story(); }
 
 }  // namespace clio

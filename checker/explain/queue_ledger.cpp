@@ -12,10 +12,11 @@
 #include "checker/explain/queue_ledger.hpp"
 
 #include <algorithm>
-#include <iterator>
+#include <functional>
 #include <unordered_map>
 #include <utility>
 
+#include "checker/explain/small.hpp"
 #include "checker/support/limit_reached.hpp"
 
 namespace clio {
@@ -26,39 +27,25 @@ constexpr std::size_t kPopDepthMax = 32, kDeepPops = 32;
 
 bool is_put(const History& history, OpId op) { return history.kind(op) == Kind::enqueue || history.kind(op) == Kind::push; }
 
-std::vector<OpId> puts_or_takes(const History& history, std::span<const OpId> operations, Kind queue_kind, Status status) {
-  std::vector<OpId> chosen;
-  std::copy_if(operations.begin(), operations.end(), std::back_inserter(chosen),
-               [&](OpId op) { return is_put(history, op) == (queue_kind == Kind::enqueue) && history.status(op) == status; });
-  return chosen;
-}
-
 std::size_t excess_over(std::size_t count, std::size_t limit) { return count > limit ? count - limit : 0; }
 
 }  // namespace
 
-QueueLedger::QueueLedger(const History& history, const Model& model, std::span<const OpId> operations, Budget& budget)
-    : history_(history),
+QueueLedger::QueueLedger(const CertainOrder& order, std::span<const OpId> operations, Budget& budget)
+    : history_(order.history()),
+      order_(order),
       budget_(budget),
-      acknowledged_puts_(history, model, puts_or_takes(history, operations, Kind::enqueue, Status::ok)),
-      takes_(history, model, puts_or_takes(history, operations, Kind::dequeue, Status::ok)),
-      timed_out_(history, model, puts_or_takes(history, operations, Kind::dequeue, Status::unknown)) {
-  struct Lists {
-    std::vector<OpId> puts, takes, failed;
-  };
-  std::map<ValueId, Lists> lists;
+      acknowledged_puts_(order, operations, [&](OpId op) { return is_put(history_, op) && history_.status(op) == Status::ok; }),
+      takes_(order, operations, [&](OpId op) { return !is_put(history_, op) && history_.status(op) == Status::ok; }),
+      timed_out_(order, operations, [&](OpId op) { return !is_put(history_, op) && history_.status(op) == Status::unknown; }) {
+  const auto put = [&](OpId op) { return is_put(history_, op); };
+  std::map<ValueId, std::vector<OpId>> by_value;
   for (const OpId op : operations) {
     stop_if_spent(&budget);
-    if (is_put(history, op)) {
-      Lists& of = lists[history.value(op)];
-      (history.status(op) == Status::fail ? of.failed : of.puts).push_back(op);
-    } else if (history.status(op) == Status::ok && history.value(op) != kNull) {
-      lists[history.value(op)].takes.push_back(op);
-    }
+    if (put(op) || (history_.status(op) == Status::ok && history_.value(op) != kNull)) by_value[history_.value(op)].push_back(op);
   }
-  for (auto& [value, of] : lists) {
-    values_.emplace_hint(values_.end(), value,
-                         Copies{{history, model, std::move(of.puts)}, {history, model, std::move(of.takes)}, std::move(of.failed)});
+  for (const auto& [value, some] : by_value) {
+    values_.emplace_hint(values_.end(), value, Copies{{order, some, put}, {order, some, std::not_fn(put)}});
   }
 }
 
@@ -66,7 +53,7 @@ OpId QueueLedger::first_surplus(const Copies& copies) const {
   const std::span<const OpId> takes = copies.takes.by_end();
   std::size_t rank = 0;
   for (std::size_t i = 0; i < takes.size(); ++i) {
-    rank = i > 0 && takes_.end(takes[i]).lane == takes_.end(takes[i - 1]).lane ? rank + 1 : 1;
+    rank = i > 0 && order_.lane(takes[i]) == order_.lane(takes[i - 1]) ? rank + 1 : 1;
     if (rank > copies.puts.not_after(takes[i])) return takes[i];
   }
   if (takes.size() <= copies.puts.size()) return kNoOp;
@@ -82,11 +69,12 @@ OpId QueueLedger::first_surplus() const {
   return first;
 }
 
+/// The earliest enqueue that the dequeue can have got its value from; kNoOp if the order does not say.
 OpId QueueLedger::earliest_source(OpId take) const {
   const Copies& of = copies(take);
   const std::span<const OpId> puts = of.puts.by_begin();
-  if (puts.empty() || of.puts.begin(puts.front()).lane != of.puts.begin(puts.back()).lane) return kNoOp;
-  const std::size_t earlier = of.takes.before(of.takes.end(take)).size();
+  if (puts.empty() || order_.lane(puts.front()) != order_.lane(puts.back())) return kNoOp;
+  const std::size_t earlier = of.takes.before(order_.end(take)).size();
   return earlier < puts.size() ? puts[earlier] : kNoOp;
 }
 
@@ -112,7 +100,7 @@ std::optional<QueueLedger::Skip> QueueLedger::first_passed(std::span<const OpId>
     if (limit == kNoOp) continue;
     Skip skip{.take = take, .source = limit == take ? kNoOp : limit};
     const std::span<const OpId> puts = acknowledged_puts_.before(limit);
-    for (std::size_t& next = passed_in_lane[takes_.begin(limit).lane]; next < puts.size(); ++next) {
+    for (std::size_t& next = passed_in_lane[order_.lane(limit)]; next < puts.size(); ++next) {
       stop_if_spent(&budget_);
       const Copies& of = copies(puts[next]);
       const std::size_t rank = ++passed_of_value[history_.value(puts[next])];
@@ -138,7 +126,7 @@ OpId QueueLedger::latest_source(OpId pop, std::size_t depth_max) const {
   const std::span<const OpId> pushes = of.puts.before(pop);
   const std::size_t overlapping = of.puts.not_after(pop) - pushes.size();
   if (overlapping > 0) return kNoOp;
-  const std::size_t popped = of.takes.before(pop).size(), in_lane = of.takes.in_lane(takes_.begin(pop).lane).size();
+  const std::size_t popped = of.takes.before(pop).size(), in_lane = of.takes.in_lane_of(pop).size();
   for (std::size_t depth = 1; depth <= std::min(pushes.size(), depth_max); ++depth) {
     const OpId push = pushes[pushes.size() - depth];
     if (depth > excess_over(popped, in_lane - of.takes.after(push).size())) return push;
@@ -149,15 +137,15 @@ OpId QueueLedger::latest_source(OpId pop, std::size_t depth_max) const {
 std::optional<QueueLedger::Skip> QueueLedger::covered(OpId pop, std::size_t depth_max) const {
   const OpId source = latest_source(pop, depth_max);
   if (source == kNoOp) return std::nullopt;
-  const Moment since = takes_.end(source);
+  const Moment since = order_.end(source);
   const std::span<const OpId> pushes = acknowledged_puts_.before(pop);
   std::map<ValueId, std::size_t> above;
   std::vector<OpId> missing;
   for (std::size_t depth = 1; depth <= std::min(pushes.size(), depth_max); ++depth) {
     stop_if_spent(&budget_);
     const OpId push = pushes[pushes.size() - depth];
-    if (takes_.end(push) <= since) break;
-    if (takes_.begin(push) <= since || history_.value(push) == history_.value(pop)) continue;
+    if (order_.end(push) <= since) break;
+    if (order_.begin(push) <= since || history_.value(push) == history_.value(pop)) continue;
     const Copies& of = copies(push);
     const std::size_t behind = excess_over(++above[history_.value(push)], of.takes.not_after(pop) - of.takes.before(since).size());
     if (outstays(of, behind, pop)) return Skip{.take = pop, .skipped = push, .source = source, .taken_later = true};
@@ -173,7 +161,7 @@ OpId QueueLedger::uppermost(const Skip& skip) const {
   const std::span<const OpId> pushes = of.puts.before(skip.take);
   for (std::size_t depth = 1; depth <= pushes.size(); ++depth) {
     const OpId push = pushes[pushes.size() - depth];
-    if (skip.source != kNoOp && takes_.begin(push) <= takes_.end(skip.source)) break;
+    if (skip.source != kNoOp && order_.begin(push) <= order_.end(skip.source)) break;
     if (depth > of.takes.not_after(skip.take) - of.takes.before(push).size()) return push;
   }
   return skip.skipped;
@@ -182,7 +170,7 @@ OpId QueueLedger::uppermost(const Skip& skip) const {
 std::optional<QueueLedger::Skip> QueueLedger::first_skip() const {
   std::optional<Skip> first;
   for (std::span<const OpId> rest = takes_.by_end(); !rest.empty() && !first;) {
-    const std::span<const OpId> lane = takes_.in_lane(takes_.end(rest.front()).lane);
+    const std::span<const OpId> lane = takes_.in_lane_of(rest.front());
     rest = rest.subspan(lane.size());
     first = first_passed(lane);
     for (std::size_t i = 0; history_.object() == Object::stack && i < lane.size() && !(first && first->take == lane[i]); ++i) {
@@ -203,8 +191,8 @@ std::vector<OpId> QueueLedger::unbroken_run() const {
   Moment until;
   for (const OpId put : acknowledged_puts_.by_end()) {
     const Copies& of = copies(put);
-    if (of.puts.size() > 1 || of.takes.size() > 1 || (!run.empty() && until <= takes_.end(put))) return {};
-    const Moment out = of.takes.size() == 0 ? Moment{.time = kNever} : takes_.begin(of.takes.by_begin().front());
+    if (of.puts.size() > 1 || of.takes.size() > 1 || (!run.empty() && until <= order_.end(put))) return {};
+    const Moment out = of.takes.size() == 0 ? Moment{.time = kNever} : order_.begin(of.takes.by_begin().front());
     until = run.empty() ? out : std::max(until, out);
     run.push_back(put);
   }

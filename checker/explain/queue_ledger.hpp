@@ -6,7 +6,7 @@
 #include <span>
 #include <vector>
 
-#include "checker/explain/timeline.hpp"
+#include "checker/explain/certain_order.hpp"
 #include "checker/limits.hpp"
 
 namespace clio {
@@ -17,9 +17,8 @@ namespace clio {
 class QueueLedger {
  public:
   struct Copies {
-    Timeline puts;   ///< acknowledged or timed out
+    Timeline puts;
     Timeline takes;  ///< acknowledged
-    std::vector<OpId> failed_puts;
   };
   /// A take that passed over a value.
   struct Skip {
@@ -31,9 +30,9 @@ class QueueLedger {
   };
 
   /// The operations are of one key. O(n log n).
-  QueueLedger(const History& history, const Model& model, std::span<const OpId> operations, Budget& budget);
+  QueueLedger(const CertainOrder& order, std::span<const OpId> operations, Budget& budget);
 
-  /// Precondition: one of the operations has the value, or is this one.
+  /// The copies of the value of `op`. Precondition: a put or an acknowledged take of the ledger has that value.
   [[nodiscard]] const Copies& copies(OpId op) const { return values_.at(history_.value(op)); }
   [[nodiscard]] const Timeline& takes() const { return takes_; }
   [[nodiscard]] const Timeline& timed_out_takes() const { return timed_out_; }
@@ -48,18 +47,18 @@ class QueueLedger {
   [[nodiscard]] std::vector<OpId> unbroken_run() const;
   /// Whether a copy of the value never came out, although the takes went past it.
   [[nodiscard]] bool left_behind(OpId put) const;
-  /// Queues: the earliest put that the take can have got its value from; kNoOp if that is open.
-  [[nodiscard]] OpId earliest_source(OpId take) const;
 
  private:
   [[nodiscard]] std::optional<Skip> first_passed(std::span<const OpId> takes) const;
   [[nodiscard]] std::optional<Skip> covered(OpId pop, std::size_t depth_max) const;
+  [[nodiscard]] OpId earliest_source(OpId take) const;
   [[nodiscard]] OpId latest_source(OpId pop, std::size_t depth_max) const;
   [[nodiscard]] bool outstays(const Copies& copies, std::size_t missing, OpId take) const;
   [[nodiscard]] OpId uppermost(const Skip& skip) const;
   [[nodiscard]] OpId horizon(OpId take) const;
 
   const History& history_;
+  const CertainOrder& order_;
   Budget& budget_;
   Timeline acknowledged_puts_, takes_, timed_out_;
   std::map<ValueId, Copies> values_;

@@ -13,8 +13,7 @@ namespace {
 
 class QueueTeller : public KeyTeller {
  public:
-  QueueTeller(const ViolatingCore& about, std::vector<OpId> operations)
-      : KeyTeller(about, std::move(operations)), whole_(history_, model_, of_key([](OpId) { return true; }), budget_) {}
+  explicit QueueTeller(const ViolatedKey& key) : KeyTeller(key), whole_(order_, on_key_, budget_) {}
 
   [[nodiscard]] std::optional<Story> story() const {
     const std::vector<OpId> core = of_key([&](OpId op) { return in_core(op); });
@@ -22,7 +21,7 @@ class QueueTeller : public KeyTeller {
       return (kind(op) == Kind::enqueue || kind(op) == Kind::push) && whole_.copies(op).puts.size() > 1;
     });
     if (core.size() > kSmallCoreMax || repeats) return story_by(whole_);
-    const QueueLedger small(history_, model_, core, budget_);
+    const QueueLedger small(order_, core, budget_);
     std::optional<Story> story = story_by(small);
     if (!story) return real_time() ? never_empty(small) : std::nullopt;
     if (story->anomaly != Anomaly::lost_write || history_.size() <= kSmallCoreMax) return story;
@@ -49,7 +48,7 @@ class QueueTeller : public KeyTeller {
 
   [[nodiscard]] bool queue() const { return history_.object() == Object::queue; }
   [[nodiscard]] std::string container() const { return queue() ? "queue" : "stack"; }
-  [[nodiscard]] std::string put_word() const { return queue() ? "enqueued" : "pushed"; }
+  [[nodiscard]] std::string put_word() const { return std::string(words_.put()); }
   [[nodiscard]] std::string taken_word() const { return queue() ? "dequeued" : "popped"; }
   [[nodiscard]] std::string put_noun() const { return queue() ? "enqueue" : "push"; }
   [[nodiscard]] std::string take_noun() const { return queue() ? "dequeue" : "pop"; }
@@ -59,15 +58,13 @@ class QueueTeller : public KeyTeller {
   /// `take` most likely got the extra copy; at `proven` the counts show that there is one.
   [[nodiscard]] Story surplus(OpId take, OpId proven) const {
     const Copies& copies = whole_.copies(take);
-    if (const OpId refused = failed_source(take); refused != kNoOp) return from_failed(take, refused);
-    if (copies.puts.size() == 0) {
-      return {.anomaly = Anomaly::thin_air_read,
-              .explanation = opening(take) + ", which nobody had " + put_word() + ".",
-              .blamed = take,
-              .shown = {take}};
-    }
-    if (copies.puts.not_after(take) == 0) return from_later(take);
-    return doubled(take, proven);
+    if (copies.puts.not_after(take) == 0) return unfounded(take);
+    const OpId refused = failed_source(take);
+    if (refused == kNoOp) return doubled(take, proven);
+    const std::string attempt = process(refused) + "'s " + put_noun() + " of it had taken effect although it failed" + place(refused);
+    Story story = make_story(Anomaly::aborted_read, opening(take) + " once too often, as if " + attempt, take, {take, refused});
+    story.proof = as_steps({counts(take, whole_.first_surplus(copies))});
+    return story;
   }
 
   /// The latest failed put that may have supplied the value. Among many puts it counts only if it stands where the extra copy does.
@@ -76,39 +73,24 @@ class QueueTeller : public KeyTeller {
     const std::span<const OpId> puts = copies.puts.by_begin();
     const std::size_t own = std::min(queue() ? copies.takes.before(take).size() : copies.puts.before(take).size(), puts.size());
     OpId latest = kNoOp;
-    for (const OpId put : copies.failed_puts) {
+    for (const OpId put : copies.puts.failed()) {
       const bool too_old = puts.size() > 1 && own > 1 && earlier_in_program(history_, put, puts[own - 2]);
       const bool too_new = puts.size() > 1 && own + 1 < puts.size() && earlier_in_program(history_, puts[own + 1], put);
       if (before(take, put) || too_old || too_new) continue;
       if (latest == kNoOp || earlier_in_program(history_, latest, put)) latest = put;
     }
-    return latest == kNoOp && puts.empty() && !copies.failed_puts.empty() ? copies.failed_puts.front() : latest;
+    return latest;
   }
 
-  [[nodiscard]] Story from_failed(OpId take, OpId put) const {
-    const Copies& copies = whole_.copies(take);
-    const std::string attempt = words_.process(put) + "'s " + put_noun();
-    Story story{.anomaly = Anomaly::aborted_read, .blamed = take, .shown = {take, put}};
-    if (copies.puts.not_after(take) == 0) {
-      story.explanation = opening(take) + ", but " + attempt + " of " + text(value(put)) + " failed" + place(put) + ".";
-    } else {
-      story.explanation =
-          opening(take) + " once too often, as if " + attempt + " of it had taken effect although it failed" + place(put) + ".";
-      story.proof = as_steps({counts(take, whole_.first_surplus(copies))});
-    }
+  [[nodiscard]] Story unfounded(OpId take) const {
+    const Timeline& puts = whole_.copies(take).puts;
+    Story story = without_source(take, opening(take), puts);
+    if (story.anomaly != Anomaly::future_read) return story;
+    const OpId put = puts.by_begin().front();
+    const std::string source = process(take) + " got the " + text(value(put)) + " that " + whose(put, take) + " " + put_word();
+    story.proof = as_steps({in_order(take, put), "No other " + put_noun() + " of " + text(value(put)) + " can have come earlier"});
+    story.cycle = against_order(take, put, in_order(take, put), Relation::reads_from, source);
     return story;
-  }
-
-  [[nodiscard]] Story from_later(OpId take) const {
-    const Copies& copies = whole_.copies(take);
-    const OpId put = copies.puts.after(take).front();
-    const std::string source = words_.process(take) + " got the " + text(value(put)) + " that " + whose(put, take) + " " + put_word();
-    return {.anomaly = Anomaly::future_read,
-            .explanation = opening(take) + " before " + whose(put, take) + " " + put_word() + " it" + place(put) + ".",
-            .proof = as_steps({in_order(take, put), "No other " + put_noun() + " of " + text(value(put)) + " can have come earlier"}),
-            .cycle = against_order(take, put, Relation::reads_from, source),
-            .blamed = take,
-            .shown = {take, put}};
   }
 
   /// "7 was dequeued 3 times but enqueued only twice".
@@ -127,7 +109,7 @@ class QueueTeller : public KeyTeller {
     const Copies& copies = whole_.copies(take);
     OpId other = kNoOp;  // the take before it, or else any
     for (const OpId op : copies.takes.by_end()) {
-      if (op != take && (other == kNoOp || copies.takes.end(op) <= copies.takes.end(take))) other = op;
+      if (op != take && (other == kNoOp || order_.end(op) <= order_.end(take))) other = op;
     }
     Story story{.anomaly = Anomaly::double_success, .blamed = take, .shown = {take, other}};
     const std::string what = text(value(take));
@@ -138,12 +120,12 @@ class QueueTeller : public KeyTeller {
     }
     const OpId put = copies.puts.by_begin().front();
     const bool same = history_.process(take) == history_.process(other);
-    story.explanation = same ? opening(other) + " and then again" + at_node(take) + place(take)
-                             : opening(other) + ", and so did " + words_.process(take) + at_node(take) + place(take);
+    story.explanation =
+        same ? opening(other) + " and then again" + where(take) : opening(other) + ", and so did " + process(take) + where(take);
     story.explanation += ". It was " + put_word() + " only once" + place(put) + ".";
     story.shown.push_back(put);
-    const auto had = [&](OpId op) { return words_.process(op) + " got " + what + place(op) + ", so it was still there"; };
-    story.proof = as_steps({"Only " + words_.process(put) + " " + put_word() + " " + what + place(put), event(other) + ", which removed it",
+    const auto had = [&](OpId op) { return process(op) + " got " + what + place(op) + ", so it was still there"; };
+    story.proof = as_steps({"Only " + process(put) + " " + put_word() + " " + what + place(put), words_.event(other) + ", which removed it",
                             "But " + had(take)});
     story.cycle = each_first(other, take, had(other), had(take));
     return story;
@@ -203,11 +185,11 @@ class QueueTeller : public KeyTeller {
   [[nodiscard]] std::string loss(const Skip& skip) const {
     const Copies& copies = whole_.copies(skip.skipped);
     const std::string fate = copies.takes.size() == 0 ? ", but no " + take_noun() + " ever returned it. " : ", and it seems lost. ";
-    std::string sign = words_.process(skip.take);
+    std::string sign = process(skip.take);
     if (skip.source == kNoOp) {
-      sign += " later found the " + container() + " empty" + at_node(skip.take) + place(skip.take);
+      sign += " later found the " + container() + " empty" + where(skip.take);
     } else {
-      sign = event(skip.take) + (queue() ? ", which was enqueued after it" : ", which lay below it") + place(skip.source);
+      sign = words_.event(skip.take) + (queue() ? ", which was enqueued after it" : ", which lay below it") + place(skip.source);
     }
     if (copies.takes.size() > 0) {
       sign += "; " + text(value(skip.skipped)) + " went in " + how_often(copies.puts.size()) + " and came out " +
@@ -222,15 +204,13 @@ class QueueTeller : public KeyTeller {
     const std::string inside = whole_.copies(put).puts.size() > 1 ? "too few " + take_noun() + "s had returned " + what + " by then"
                                                                   : "no " + take_noun() + " had returned " + what + " by then";
     const std::string answer = deed(skip.take) + place(skip.take) + ", and " + inside;
-    if (queue() && skip.source != kNoOp) {
-      story.proof = as_steps({in_order(put, skip.source), "So " + what + " had to come out first", "But " + answer});
-      if (before(put, skip.source)) story.cycle = against_order(put, skip.source, Relation::write_order, answer);
-      return;
-    }
-    std::vector<std::string> steps{in_order(put, skip.take), "So " + what + " had to come out first", "But " + answer};
-    if (skip.source != kNoOp) steps.insert(steps.begin(), in_order(skip.source, put));
+    const bool overtaken = queue() && skip.source != kNoOp;
+    const OpId later = overtaken ? skip.source : skip.take;
+    std::vector<std::string> steps{in_order(put, later), "So " + what + " had to come out first", "But " + answer};
+    if (!queue() && skip.source != kNoOp) steps.insert(steps.begin(), in_order(skip.source, put));
     story.proof = as_steps(steps);
-    if (before(put, skip.take)) story.cycle = against_order(put, skip.take, Relation::anti_dependency, answer);
+    const Relation relation = overtaken ? Relation::write_order : Relation::anti_dependency;
+    if (before(put, later)) story.cycle = against_order(put, later, in_order(put, later), relation, answer);
   }
 
   // ---- no single value is to blame
@@ -247,13 +227,13 @@ class QueueTeller : public KeyTeller {
     std::vector<std::string> names, steps;
     for (const OpId put : run) {
       names.push_back(text(value(put)));
-      steps.push_back(event(put) + (take_of(put) == kNoOp ? ", and it stayed inside" : ", and " + event(take_of(put))));
+      steps.push_back(words_.event(put) + (take_of(put) == kNoOp ? ", and it stayed inside" : ", and " + words_.event(take_of(put))));
     }
     steps.push_back("Each value was inside before the earlier ones can have left, so the " + container() + " was never empty in between");
     const std::string values = run.size() > kValuesListedMax ? how_many(run.size(), "value") : listed(names);
     const auto told = [&](Anomaly anomaly, OpId take, const std::string& rest) {
       Story story{.anomaly = anomaly, .explanation = opening(take) + rest, .proof = as_steps(steps), .blamed = take};
-      if (ops_.size() > kShownOperationsMax) story.shown = {run.front(), run.back(), take};
+      if (core_.size() > kShownOperationsMax) story.shown = {run.front(), run.back(), take};
       return story;
     };
     for (const OpId take : ledger.takes().by_end()) {
@@ -277,6 +257,6 @@ class QueueTeller : public KeyTeller {
 
 }  // namespace
 
-std::optional<Story> story_of_queue(const ViolatingCore& about) { return KeyTeller::story_of_any_key<QueueTeller>(about); }
+std::optional<Story> story_of_queue(const ViolatedKey& key) { return QueueTeller(key).story(); }
 
 }  // namespace clio

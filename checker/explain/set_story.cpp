@@ -12,7 +12,6 @@
 #include "checker/engines/elements.hpp"
 #include "checker/explain/element_sweep.hpp"
 #include "checker/explain/element_teller.hpp"
-#include "checker/support/limit_reached.hpp"
 
 namespace clio {
 namespace {
@@ -27,7 +26,7 @@ class SetTeller : ElementTeller {
       return likelier ? likelier : fault->story;
     }
     for (const auto& [id, it] : elements_) {
-      const bool named = std::any_of(it.removes.possible.begin(), it.removes.possible.end(), [&](OpId op) { return in_core(op); });
+      const bool named = std::any_of(it.removes.by_begin().begin(), it.removes.by_begin().end(), [&](OpId op) { return in_core(op); });
       if (std::optional<Story> told = named ? by_sweep(id, nullptr) : std::nullopt) return told;
     }
     return std::nullopt;
@@ -40,11 +39,11 @@ class SetTeller : ElementTeller {
   };
 
   [[nodiscard]] std::optional<Fault> certain_fault() const {
-    for (const OpId read : core_reads_) {
+    for (const OpId read : core_reads_.by_end()) {
       if (std::optional<Fault> fault = against_updates(read)) return fault;
     }
-    for (const OpId read : core_reads_) {
-      for (const OpId earlier : last_few(order_.preceding(core_reads_, read))) {
+    for (const OpId read : core_reads_.by_end()) {
+      for (const OpId earlier : last_few(core_reads_.before(read))) {
         if (std::optional<Fault> fault = against_read(earlier, read)) return fault;
       }
     }
@@ -54,31 +53,31 @@ class SetTeller : ElementTeller {
   /// What the read found, sorted.
   [[nodiscard]] std::vector<ValueId> found_by(OpId read) const {
     stop_if_spent(&budget_);
-    if (history_.kind(read) == Kind::contains) return std::vector<ValueId>(history_.success(read) ? 1 : 0, history_.value(read));
+    if (kind(read) == Kind::contains) return std::vector<ValueId>(history_.success(read) ? 1 : 0, value(read));
     std::vector<ValueId> found = elements_of(read);
     std::sort(found.begin(), found.end());
     return found;
   }
 
   /// One of the `updates` before the read that none of the `opposite` ones can have undone, or kNoOp.
-  [[nodiscard]] OpId in_force(const Updates& updates, const Updates& opposite, OpId read) const {
+  [[nodiscard]] OpId in_force(const Timeline& updates, const Timeline& opposite, OpId read) const {
     OpId found = kNoOp;
-    for (const OpId update : last_few(order_.preceding(updates.acknowledged, read))) {
-      if (order_.none_between(opposite, update, read) && (found == kNoOp || !in_core(found))) found = update;
+    for (const OpId update : last_few(updates.before(read))) {
+      if (opposite.none_between(update, read) && (found == kNoOp || !in_core(found))) found = update;
     }
     return found;
   }
 
   [[nodiscard]] std::optional<Fault> against_updates(OpId read) const {
     const std::vector<ValueId> found = found_by(read);
-    const bool whole = history_.kind(read) == Kind::read;
+    const bool whole = kind(read) == Kind::read;
     if (whole && found.size() < shown_by(history_, read).size()) return Fault{foreign(read, shown_by(history_, read)[found.size()])};
     if (const auto twice = std::adjacent_find(found.begin(), found.end()); twice != found.end()) {
       return Fault{doubled(read, *twice, static_cast<std::size_t>(std::count(twice, found.end(), *twice)))};
     }
     for (const ValueId id : found) {
       const Element& it = element(id);
-      if (order_.possible_before(it.puts, read) == 0) return Fault{unfounded(read, id, it.puts)};
+      if (it.puts.not_after(read) == 0) return Fault{unfounded(read, id, it.puts)};
       if (const OpId remove = in_force(it.removes, it.puts, read); remove != kNoOp) return Fault{still_there(read, remove), id};
     }
     OpId add = kNoOp;  // the earliest that is missing; one in the core is preferred
@@ -89,21 +88,21 @@ class SetTeller : ElementTeller {
     if (whole) {
       for (const auto& [id, it] : elements_) look_for(id, it);
     } else {
-      look_for(history_.value(read), element(history_.value(read)));
+      look_for(value(read), element(value(read)));
     }
     if (add == kNoOp) return std::nullopt;
-    return Fault{missed({.read = read, .update = add, .later = put_after(add, found)}), history_.value(add)};
+    return Fault{missed({.read = read, .update = add, .later = put_after(add, found)}), value(add)};
   }
 
   [[nodiscard]] Story still_there(OpId read, OpId remove) const {
-    const std::string what = text(history_.value(remove));
-    Story told = story(Anomaly::stale_read, finds(read, what) + despite(remove, read, "removed it"), read, {remove, read});
+    const std::string what = label(value(remove));
+    Story told = make_story(Anomaly::stale_read, finds(read, what) + despite(remove, read, "removed it"), read, {remove, read});
     prove(told, remove, read, Relation::anti_dependency, "the read shows " + what + ", and nobody can have added it in between");
     return told;
   }
 
   [[nodiscard]] Story came_back(OpId earlier, OpId read, ValueId id) const {
-    return story(going_back(), finds(read, text(id)) + despite(earlier, read, "found it absent"), read, {earlier, read});
+    return make_story(going_back(), finds(read, label(id)) + despite(earlier, read, "found it absent"), read, {earlier, read});
   }
 
   [[nodiscard]] std::optional<Fault> against_read(OpId earlier, OpId read) const {
@@ -113,7 +112,7 @@ class SetTeller : ElementTeller {
     for (const ValueId id : changed) {
       if (!asks_for(earlier, id) || !asks_for(read, id)) continue;
       const bool vanished = std::binary_search(old.begin(), old.end(), id);
-      if (!order_.none_between(vanished ? element(id).removes : element(id).puts, earlier, read)) continue;
+      if (!(vanished ? element(id).removes : element(id).puts).none_between(earlier, read)) continue;
       Story told = vanished ? went_back(earlier, read, id) : came_back(earlier, read, id);
       if (!vanished) told.remarks = {"Nobody can have added it in between."};
       return Fault{std::move(told), id};
@@ -126,20 +125,20 @@ class SetTeller : ElementTeller {
   /// `certain`: what is known without the sweep, if anything.
   [[nodiscard]] std::optional<Story> by_sweep(ValueId id, const Story* certain) const {
     const Element& it = element(id);
-    const std::size_t updates = it.puts.possible.size() + it.puts.failed.size() + it.removes.possible.size();
+    const std::size_t updates = it.puts.size() + it.puts.failed().size() + it.removes.size();
     if (model_ != kLinearizable || updates < 2) return std::nullopt;
     std::vector<Presence> operations;
     for (const OpId read : reads_) {
       if (asks_for(read, id)) operations.push_back({read, shows(read, id, Kind::add)});
     }
     const std::vector<Presence> reads = operations;
-    for (const OpId add : it.puts.possible) operations.push_back({add, true});
-    for (const OpId remove : it.removes.possible) operations.push_back({remove, false});
+    for (const OpId add : it.puts.by_begin()) operations.push_back({add, true});
+    for (const OpId remove : it.removes.by_begin()) operations.push_back({remove, false});
     const auto wrong_without = [&](OpId op) { return first_wrong_read(history_, operations, op, budget_); };
     const OpId read = wrong_without(kNoOp);
     if (read == kNoOp) return std::nullopt;
     const bool present = shows(read, id, Kind::add);
-    const std::span<const OpId> missed_updates = last_few(order_.preceding((present ? it.removes : it.puts).acknowledged, read));
+    const std::span<const OpId> missed_updates = last_few((present ? it.removes : it.puts).before(read));
     if (const OpId second = wrong_without(read); second != kNoOp && shows(second, id, Kind::add) == present) {
       for (auto update = missed_updates.rbegin(); update != missed_updates.rend(); ++update) {
         const OpId next = wrong_without(*update);
@@ -162,9 +161,9 @@ class SetTeller : ElementTeller {
   [[nodiscard]] OpId missed_but_for_old_timeouts(OpId read, ValueId id) const {
     const bool present = shows(read, id, Kind::add);
     const Element& it = element(id);
-    const std::span<const OpId> updates = order_.preceding((present ? it.removes : it.puts).acknowledged, read);
+    const std::span<const OpId> updates = (present ? it.removes : it.puts).before(read);
     if (updates.empty()) return kNoOp;
-    const std::vector<OpId>& opposite = (present ? it.puts : it.removes).possible;
+    const std::span<const OpId> opposite = (present ? it.puts : it.removes).by_begin();
     const auto out_of_the_way = [&](OpId op) {
       const bool old_timeout = history_.status(op) == Status::unknown && history_.call(op) < history_.call(updates.back());
       return old_timeout || before(op, updates.back()) || before(read, op);
@@ -174,25 +173,25 @@ class SetTeller : ElementTeller {
 
   /// A read that shows the element right after a failed add of it: no acknowledged add of any element lies between the two.
   [[nodiscard]] std::optional<Story> dirty(OpId read, ValueId id) const {
-    const std::vector<OpId>& failed = element(id).puts.failed;
-    const auto add = std::find_if(failed.rbegin(), failed.rend(), [&](OpId op) { return !before(read, op); });
-    if (add == failed.rend()) return std::nullopt;
-    const std::span<const OpId> adds = last_few(order_.preceding(puts_.acknowledged, read));
+    const std::span<const OpId> refused = element(id).puts.failed();
+    const auto add = std::find_if(refused.rbegin(), refused.rend(), [&](OpId op) { return !before(read, op); });
+    if (add == refused.rend()) return std::nullopt;
+    const std::span<const OpId> adds = last_few(puts_.before(read));
     if (std::any_of(adds.begin(), adds.end(), [&](OpId op) { return history_.response(*add) < history_.call(op); })) return std::nullopt;
-    return story(Anomaly::aborted_read, finds(read, text(id)) + ", most likely from " + short_name(*add) + ", which failed", read,
-                 {*add, read});
+    return make_story(Anomaly::aborted_read, finds(read, label(id)) + ", most likely from " + short_name(*add) + ", which failed", read,
+                      {*add, read});
   }
 
   /// A wrong read, against the later of an update and a read that came before it and disagree with it. Either may be kNoOp.
   [[nodiscard]] std::optional<Story> behind(OpId read, ValueId id, OpId update, OpId earlier) const {
     if (update == kNoOp && earlier == kNoOp) return std::nullopt;
     const bool present = shows(read, id, Kind::add);
-    const Updates& excuses = present ? element(id).puts : element(id).removes;
-    const bool by_update = update != kNoOp && (earlier == kNoOp || order_.none_between(excuses, update, read) || before(earlier, update));
+    const Timeline& excuses = present ? element(id).puts : element(id).removes;
+    const bool by_update = update != kNoOp && (earlier == kNoOp || excuses.none_between(update, read) || before(earlier, update));
     Story told = !by_update ? (present ? came_back(earlier, read, id) : went_back(earlier, read, id))
                  : present  ? still_there(read, update)
                             : stale({.read = read, .update = update});
-    if (order_.none_between(excuses, by_update ? update : earlier, read)) return told;
+    if (excuses.none_between(by_update ? update : earlier, read)) return told;
     told.proof.clear();
     told.cycle.clear();
     told.remarks = {std::string("No order of its ") + (present ? "adds" : "removes") + " explains both this read and the others."};

@@ -9,6 +9,11 @@
 
 namespace clio {
 
+Story make_story(Anomaly anomaly, const std::string& sentence, OpId blamed, std::vector<OpId> shown) {
+  std::erase(shown, kNoOp);
+  return {.anomaly = anomaly, .explanation = sentence + ".", .blamed = blamed, .shown = std::move(shown)};
+}
+
 void tell(const History& history, Story story, Counterexample& counterexample) {
   std::vector<OpId>& shown = story.shown;
   if (shown.empty() && counterexample.operations.size() <= kShownOperationsMax) shown = counterexample.operations;

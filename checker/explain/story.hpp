@@ -25,6 +25,9 @@ struct Story {
   std::vector<std::string> remarks = {};
 };
 
+/// A story of one sentence, which gets its full stop here. kNoOp in `shown` is dropped.
+[[nodiscard]] Story make_story(Anomaly anomaly, const std::string& sentence, OpId blamed, std::vector<OpId> shown);
+
 /// Puts the story into a counterexample that has its operations, in place of any earlier story.
 void tell(const History& history, Story story, Counterexample& counterexample);
 

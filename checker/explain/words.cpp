@@ -22,12 +22,15 @@ bool has_crowded_lines(const History& history) {
 
 /// "1.7 ms " from the response of `earlier` to the call of `later`. Empty if that is not known.
 std::string gap_between(const History& history, OpId earlier, OpId later) {
-  const std::optional<int> exponent = history.header().time_unit.exponent;
-  if (!exponent || !history.header().order_for_times.empty() || !in_real_time_order(history, earlier, later)) return {};
-  return rounded_duration(history.response(earlier), history.call(later), *exponent) + " ";
+  return in_real_time_order(history, earlier, later) ? gap_text(history, history.response(earlier), history.call(later)) : "";
 }
 
 }  // namespace
+
+std::string gap_text(const History& history, Time begin, Time end) {
+  const std::optional<int> exponent = history.header().time_unit.exponent;
+  return exponent && history.header().order_for_times.empty() ? rounded_duration(begin, end, *exponent) + " " : "";
+}
 
 Words::Words(const History& history, std::span<const OpId> operations) : history_(&history), operations_(operations.begin(), operations.end()), shown_(history, operations) {
   crowded_lines_ = has_crowded_lines(history);
@@ -84,7 +87,8 @@ std::string_view Words::put() const {
     case Object::register_: return "written";
     case Object::queue: return "enqueued";
     case Object::stack: return "pushed";
-    case Object::list: return "appended";
+    case Object::list:
+    case Object::text: return "appended";
     default: return "added";
   }
 }

@@ -9,6 +9,9 @@
 
 namespace clio {
 
+/// "1.7 ms ", the time from `begin` to a later `end`. Empty if the history's times have no known unit.
+[[nodiscard]] std::string gap_text(const History& history, Time begin, Time end);
+
 /// How a counterexample's operations are spoken of. Keys are named only where there are several of them.
 class Words {
  public:
@@ -32,6 +35,8 @@ class Words {
   [[nodiscard]] std::string node(OpId op) const;
   /// " at n1", the replica that answered; empty if the history does not say.
   [[nodiscard]] std::string at_node(OpId op) const;
+  /// " at n1 (line 7)".
+  [[nodiscard]] std::string where(OpId op) const { return at_node(op) + place(op); }
   /// "1.7 ms after": how long after `earlier` had returned `later` was called. Just "after" if the unit of time is unknown, or if the two
   /// are not in this order in real time.
   [[nodiscard]] std::string after(OpId earlier, OpId later) const;
@@ -44,6 +49,8 @@ class Words {
   [[nodiscard]] std::string returned_before(OpId earlier, const std::string& earlier_name, OpId later, const std::string& later_name) const;
   /// "P2 read a from x".
   [[nodiscard]] std::string deed(OpId op) const { return process(op) + " " + did(op); }
+  /// "P2 read a from x at n1 (line 7)".
+  [[nodiscard]] std::string event(OpId op) const { return deed(op) + where(op); }
   /// What was done, after its process: "wrote a to x", "found no value".
   [[nodiscard]] std::string did(OpId op) const;
   /// Likewise as something that came before: "had written a".

@@ -46,7 +46,7 @@ Counterexample counterexample_of_count(const History& history, const Model& mode
   const std::string started = "counter started at " + std::to_string(start);
   const std::string one_way = wrong.falls ? " addition raises " : " addition lowers ";
   std::string& text = story.explanation;
-  text = words.with_keys().deed(wrong.read) + words.at_node(wrong.read) + words.place(wrong.read);
+  text = words.with_keys().event(wrong.read);
   switch (wrong.why) {
     case WrongCount::Why::before_initial: text += ", but the " + started + ", and no" + one_way + "it."; break;
     case WrongCount::Why::beyond_adds:
@@ -61,8 +61,8 @@ Counterexample counterexample_of_count(const History& history, const Model& mode
     case WrongCount::Why::went_back: {
       const OpId earlier = wrong.others.front();
       story.anomaly = Anomaly::non_monotonic_read;
-      text += " " + words.after(earlier, wrong.read) + " it had read " + words.text(history.value(earlier)) + words.at_node(earlier) +
-              words.place(earlier) + ". No" + one_way + "the counter.";
+      text += " " + words.after(earlier, wrong.read) + " it had read " + words.text(history.value(earlier)) + words.where(earlier) +
+              ". No" + one_way + "the counter.";
       break;
     }
   }

@@ -144,13 +144,11 @@ class NearbySearch {
     const OpId op = *std::min_element(operations_.begin(), operations_.end(),
                                       [&](OpId a, OpId b) { return distance(annotation, a) < distance(annotation, b); });
     if (distance(annotation, op) == 0) return "during " + named(op);
-    const auto gap = [&](Time from, Time to) {
-      const std::optional<int> exponent = history_.header().time_unit.exponent;
-      return exponent && history_.header().order_for_times.empty() ? rounded_duration(from, to, *exponent) + " " : std::string();
-    };
     const bool lasts = annotation.end != kNever && annotation.end != annotation.begin;
-    if (annotation.begin > end_of(op)) return (lasts ? "began " : "") + gap(end_of(op), annotation.begin) + "after " + named(op);
-    return (lasts ? "ended " : "") + gap(lasts ? annotation.end : annotation.begin, history_.call(op)) + "before " + named(op);
+    if (annotation.begin > end_of(op))
+      return (lasts ? "began " : "") + gap_text(history_, end_of(op), annotation.begin) + "after " + named(op);
+    return (lasts ? "ended " : "") + gap_text(history_, lasts ? annotation.end : annotation.begin, history_.call(op)) + "before " +
+           named(op);
   }
 
   const History& history_;

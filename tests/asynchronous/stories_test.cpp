@@ -54,7 +54,7 @@ TEST(Divergence, SaysInWhatTheReadsDiffer) {
 
 TEST(ReadFromNowhere, SaysWhatBecameOfTheWrite) {
   EXPECT_EQ(story(kEventual, "P1: R(x)7 W(x)1 R(x)1:final"), "thin-air-read: P1 read 7, but nobody had written it.");
-  EXPECT_EQ(story(kEventual, "P1: R(x)1 W(x)1 R(x)1:final"), "future-read: P1 read 1, but it was written only later.");
+  EXPECT_EQ(story(kEventual, "P1: R(x)1 W(x)1 R(x)1:final"), "future-read: P1 read 1, but P1 wrote it only later.");
   EXPECT_EQ(story(kEventual, "P1: W(x)1! R(x)1:final"), "aborted-read: P1 read 1 in its final read, but P1's write of it failed.");
   EXPECT_EQ(story(kEventual, "# object: set\nP1: A(s)1 R(s)[1,1]:final"),
             "duplicate-elements: P1's final read shows 1 twice, but a set holds it once.");

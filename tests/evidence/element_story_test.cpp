@@ -1,11 +1,10 @@
 // What explanations say about the elements of sets, lists and texts.
-#include "checker/explain/element_story.hpp"
-
 #include <gtest/gtest.h>
 
 #include <string>
 
 #include "checker/check.hpp"
+#include "checker/explain/object_story.hpp"
 #include "tests/evidence/random_evidence.hpp"
 #include "tests/support/histories.hpp"
 
@@ -17,7 +16,7 @@ std::string element_story(const std::string& object, const std::string& picture,
   const History history = history_of("# object: " + object + "\n" + picture);
   EXPECT_EQ(check(history, model, {.explain = false}).answer, Answer::violated) << picture;
   Budget budget{Limits{}};
-  const std::optional<Story> story = story_of_elements(history, model, participants_of(history), budget);
+  const std::optional<Story> story = story_of_object(history, model, participants_of(history), Words(history, {}), budget);
   if (!story) return "nothing";
   return std::string(name_of(story->anomaly)) + " of " + std::to_string(index(story->blamed)) + ": " + story->explanation;
 }
@@ -28,7 +27,7 @@ TEST(TextStory, NamesAnAppendThatWasAppliedTwice) {
 }
 
 TEST(TextStory, NamesAPieceWithoutASource) {
-  EXPECT_EQ(element_story("text", "P1: A(k)a A(k)b R(k)azzb"), "thin-air-read of 2: P1's read shows zz, which nobody appended.");
+  EXPECT_EQ(element_story("text", "P1: A(k)a A(k)b R(k)azzb"), "thin-air-read of 2: P1's read shows zz, but nobody had appended it.");
   EXPECT_EQ(element_story("text", "P1: A(k)a A(k)b! R(k)ab"), "aborted-read of 2: P1's read shows b, but P1's append of it failed.");
   EXPECT_EQ(element_story("text", "P1: W(k)a! R(k)a"), "aborted-read of 1: P1's read shows a, but P1's write of it failed.");
   EXPECT_EQ(element_story("text", "P1: R(k)a A(k)a"), "future-read of 0: P1's read shows a, but P1 appended it only later.");
@@ -122,7 +121,7 @@ TEST(ElementStory, IsNeverToldOfACorrectHistory) {
         const Answer answer = check(history, *model, {.explain = false}).answer;
         if (answer == Answer::unknown) continue;
         Budget budget{Limits{}};
-        const std::optional<Story> story = story_of_elements(history, *model, participants_of(history), budget);
+        const std::optional<Story> story = story_of_object(history, *model, participants_of(history), Words(history, {}), budget);
         correct += answer == Answer::satisfied ? 1 : 0;
         if (!story) continue;
         ++told;

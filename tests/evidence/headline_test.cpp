@@ -24,7 +24,8 @@ const Told kTold[] = {
     {"P2 acquired m (line 3) while P1 still held it (line 2).", &kLinearizable, "# object: mutex\nP1: L(m)\nP2: L(m)"},
     {"P2 dequeued 12 ahead of 11, though 12 was enqueued after 11.", &kLinearizable,
      "# object: queue\nP1: E(q)11 E(q)12\nP2:               Q(q)12 Q(q)11"},
-    {"P2 popped 1 from below 2, which had been pushed on top of it.", &kLinearizable, "# object: stack\nP1: U(s)1 U(s)2\nP2:             O(s)1"},
+    {"P2 popped 1 from below 2, which had been pushed on top of it.", &kLinearizable,
+     "# object: stack\nP1: U(s)1 U(s)2\nP2:             O(s)1"},
     {"P2 dequeued 1 (line 3), and so did P3 (line 4).", &kCache, "# object: queue\nP1: E(q)1\nP2: Q(q)1\nP3: Q(q)1"},
 };
 
@@ -35,7 +36,7 @@ TEST(Headlines, SayWhatWentWrong) {
 
 TEST(Headlines, AreTheWholeExplanationWhereThereIsNothingToAdd) {
   EXPECT_EQ(explained(history_of("# object: queue\nP1: Q(q)5"), kSequential).explanation,
-            "P1 dequeued 5 (line 2), which nobody had enqueued.");
+            "P1 dequeued 5 (line 2), but nobody had enqueued it.");
 }
 
 /// Conclusions belong into the chain of reasons, which follows.
