@@ -20,7 +20,7 @@
 namespace clio::asynchronous {
 namespace {
 
-/// What a counter holds with the additions that `certain` picks, and how far those that `possible` picks can move it.
+/// The sum of a counter's certain additions, and the range that its possible additions allow.
 struct SumRange {
   Sum sum = 0, least = 0, most = 0;
   std::size_t certain = 0, possible = 0;
@@ -103,9 +103,9 @@ class EventualTeller : KeyTeller {
   [[nodiscard]] std::optional<Story> lost(OpId read) const {
     const auto write = std::find_if(core_.begin(), core_.end(), [&](OpId op) { return puts(op) && ok(op); });
     if (!is_final(read) || write == core_.end()) return std::nullopt;
+    const std::string change = kind(*write) == Kind::erase ? " had deleted it" : " had written " + words_.written(*write);
     Story story = make_story(Anomaly::lost_write,
-                             event(read) + ", though " + whose(*write, read) + " had written " + words_.written(*write) + where(*write) +
-                                 " and that was acknowledged",
+                             event(read) + ", though " + whose(*write, read) + change + where(*write) + " and that was acknowledged",
                              *write, {*write, read});
     std::vector<OpId> reads = answers_among(history_, on_key_);
     if (history_.timed()) std::stable_sort(reads.begin(), reads.end(), [&](OpId a, OpId b) { return history_.call(a) < history_.call(b); });
@@ -119,7 +119,7 @@ class EventualTeller : KeyTeller {
     return story;
   }
 
-  /// What a read shows, of a set or list only among the blamed elements.
+  /// What a read shows. Of a set or list, only the blamed elements count.
   [[nodiscard]] std::string view_of(OpId read) const {
     if (!reads_all(read)) return words_.did(read);
     Value::Array shown;
@@ -209,7 +209,7 @@ class EventualTeller : KeyTeller {
 }  // namespace
 
 Story story_of_eventual(const History& history, std::span<const OpId> operations, std::span<const Value> elements) {
-  constexpr std::size_t kComparedMax = 4;  // long answers are cut to where they differ from so many others
+  constexpr std::size_t kComparedMax = 4;  // a long answer is cut to where it differs among this many reads
   const std::vector<OpId> reads = answers_among(history, operations);
   const Words words = Words(history, std::span(reads).first(std::min(reads.size(), kComparedMax))).with_keys();
   std::vector<OpId> on_key = all_operations(history);

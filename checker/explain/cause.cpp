@@ -45,7 +45,7 @@ class CauseFinder {
       std::optional<std::string> cause = lost ? failover(*earlier) : behind(*earlier);
       if (!cause) cause = lost ? behind(*earlier) : failover(*earlier);
       if (cause) return cause;
-      if (shown_.size() > 1) break;  // the story has its own pair, and other operations are not what it is about
+      if (shown_.size() > 1) break;  // the story names its own operations; the others do not matter
     }
     return different_replicas(shown_.empty() ? all_ : shown_);
   }

@@ -46,7 +46,8 @@ class CounterLedger {
   WideSum start_ = 0;
   // Sums of the first i additions. The first three follow by_begin(), the others by_end(). `lowered` sums only negative ones.
   std::vector<WideSum> raised_{0}, lowered_{0}, acknowledged_{0}, raised_by_end_{0}, lowered_by_end_{0};
-  // By position in reads_.by_end(), the best read of its lane so far: the highest, and the one that saw the most beyond what it had to.
+  // For each position in reads_.by_end(), two reads of its lane up to there: the one with the highest sum, and the one that was furthest
+  // ahead of the acknowledged additions.
   std::vector<OpId> highest_, most_ahead_;
 };
 

@@ -92,8 +92,8 @@ class CounterTeller : public KeyTeller {
     return error;
   }
 
-  /// The additions that would explain the error if `sign` times their amount was its size, the latest last. Leaves out those that had
-  /// returned before the last read that did not have the error.
+  /// The additions whose amount, times `sign`, is the size of the error. The latest comes last. An addition is no suspect if a read that
+  /// began after it was still right.
   [[nodiscard]] std::vector<OpId> suspects(const Error& error, int sign, auto eligible) const {
     const std::span<const OpId> earlier = ledger_.reads().before(error.read);
     const auto sound =
@@ -266,7 +266,7 @@ class CounterTeller : public KeyTeller {
     return story;
   }
 
-  /// An addition that `in` counts in every choice that fits, and `out` in none; kNoOp if there is none.
+  /// An addition that the read `in` must have counted and the read `out` cannot have; kNoOp if there is none.
   [[nodiscard]] OpId counted_alone(const Choices& in, const Choices& out) const {
     const auto always = [&](const Choices& choices, OpId op, bool counted) {
       const auto open = std::find(choices.open.begin(), choices.open.end(), op);

@@ -172,8 +172,8 @@ Story ElementTeller::missed(const Miss& miss) const {
   Miss first = miss;
   if (!eventual && before(miss.update, miss.read)) first.read = lacking.front();
   if (first.read != miss.read) first.later = kNoOp;
-  Story told = lost(first, std::span(lacking).subspan(
-                               static_cast<std::size_t>(std::find(lacking.begin(), lacking.end(), first.read) - lacking.begin()) + 1));
+  const auto position = std::find(lacking.begin(), lacking.end(), first.read) - lacking.begin();
+  Story told = lost(first, std::span(lacking).subspan(static_cast<std::size_t>(position) + 1));
   if (before(miss.update, miss.read))
     prove(told, miss.update, miss.read, Relation::anti_dependency, "the read lacks " + label(value(miss.update)));
   if (seen != kNoOp && !miss.repeated) {

@@ -33,7 +33,7 @@ class ElementTeller : protected KeyTeller {
   /// The elements of an ok read of a whole set or list. If no update names one of them, the result ends before it.
   [[nodiscard]] std::vector<ValueId> elements_of(OpId read) const;
   [[nodiscard]] bool asks_for(OpId read, ValueId id) const { return kind(read) == Kind::read || value(read) == id; }
-  /// Whether the read shows the value of an update of that kind. Precondition: it asks for it.
+  /// Whether the read shows the value that an update of that kind put there. Precondition: asks_for(read, id).
   [[nodiscard]] bool shows(OpId read, ValueId id, Kind update) const;
   /// The put of one of the `shown` elements that came after `update`, or kNoOp.
   [[nodiscard]] OpId put_after(OpId update, std::span<const ValueId> shown) const;

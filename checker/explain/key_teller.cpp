@@ -55,7 +55,7 @@ Story KeyTeller::without_source(OpId read, const std::string& finding, const Tim
   }
   if (source == kNoOp && sources.size() > 0) {
     const OpId later = sources.by_begin().front();
-    const std::string put(sets_register(history_, later) ? "wrote" : words_.put());
+    const std::string put(kind(later) == Kind::erase ? "deleted" : sets_register(history_, later) ? "wrote" : words_.put());
     return make_story(Anomaly::future_read, finding + ", but " + process(later) + " " + put + " it only later" + place(later), read,
                       {read, later});
   }

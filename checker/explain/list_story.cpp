@@ -43,9 +43,9 @@ class ListTeller : ElementTeller {
   }
 
  private:
-  static constexpr std::size_t kMatchedMax = 16;  // in a core of more reads, first_misfit() sees only those that counting has found wrong
+  static constexpr std::size_t kMatchedMax = 16;  // in a core with more reads, first_misfit() runs only on those known to be wrong
 
-  /// A read as the write that it begins with (kNoOp: the initial value) and the elements after that.
+  /// A read, cut into the write that it begins with (kNoOp: the initial value) and the elements after that.
   struct Cut {
     OpId read{}, base = kNoOp;
     std::vector<ValueId> elements;
@@ -53,15 +53,15 @@ class ListTeller : ElementTeller {
   };
   struct Parsed {
     std::vector<Cut> cuts = {};       ///< the likeliest last
-    std::optional<Story> fault = {};  ///< why there is none
+    std::optional<Story> fault = {};  ///< set if the read cannot be cut at all
   };
   using Counts = std::unordered_map<ValueId, std::size_t>;
 
   [[nodiscard]] bool is_text() const { return history_.object() == Object::text; }
   [[nodiscard]] std::string_view string_of(ValueId id) const { return *history_.values().entry(id).as_string(); }
   [[nodiscard]] bool after_base(OpId base, OpId op) const { return base == kNoOp || before(base, op); }
-  /// Whether a read has to see what `sees` stands for. A session guarantee asks for one thing only.
-  [[nodiscard]] bool requires_that(Visibility sees) const {
+  /// Whether the model demands this visibility. The strong models demand all kinds; a session guarantee demands only its own.
+  [[nodiscard]] bool demands(Visibility sees) const {
     return model_.sees == sees || model_.sees == Visibility::arbitrated_before || model_.sees == Visibility::causal;
   }
 
@@ -184,13 +184,13 @@ class ListTeller : ElementTeller {
   /// An acknowledged append that the read lacks, though it came before the read or before an append that the read shows.
   [[nodiscard]] std::optional<Miss> missing(const Cut& cut, const Counts& counts) const {
     std::vector<OpId> limits;
-    if (requires_that(Visibility::session)) limits.push_back(cut.read);
+    if (demands(Visibility::session)) limits.push_back(cut.read);
     std::map<std::size_t, OpId> latest;  // by lane
     for (const ValueId id : cut.elements) {
       if (const OpId put = only_put(id); put != kNoOp) latest[order_.lane(put)] = put;
     }
     for (const auto& [lane, put] : latest) {
-      if (requires_that(Visibility::session_then_read) || core_reads_.size() == 1) limits.push_back(put);
+      if (demands(Visibility::session_then_read) || core_reads_.size() == 1) limits.push_back(put);
     }
     for (const OpId limit : limits) {
       if (!after_base(cut.base, limit)) continue;
@@ -258,8 +258,8 @@ class ListTeller : ElementTeller {
     return told;
   }
 
-  /// Other reads may show the value of a lost append, too. So it counts as lost if the last read does without it, and a second read or a
-  /// later element shows the same gap.
+  /// Several appends have this value, so a later read may show it although this append was lost. It counts as lost if the last read
+  /// can be explained without it, and a second read or a later element shows the same gap.
   [[nodiscard]] Story missed_among_equals(const Cut& cut, OpId append) const {
     const Miss miss{.read = cut.read, .update = append, .later = put_after(append, cut.elements), .repeated = has_value(cut, append)};
     if (!miss.repeated && only_put(value(append)) != kNoOp) return missed(miss);
@@ -291,7 +291,7 @@ class ListTeller : ElementTeller {
     return shorter.size() <= longer.size() && std::equal(shorter.begin(), shorter.end(), longer.begin());
   }
 
-  /// All reads after a surplus element show it. This tells the story of the first one, by bisection over those that the told one continues.
+  /// Once a list has a surplus element, all later reads show it. Finds the first of them by bisection, and returns its story instead.
   [[nodiscard]] Story at_first_read(Story told) const {
     if (told.anomaly != Anomaly::duplicate_elements && told.anomaly != Anomaly::aborted_read) return told;
     const auto length = [&](OpId read) { return is_text() ? string_of(value(read)).size() : shown_by(history_, read).size(); };
@@ -320,7 +320,7 @@ class ListTeller : ElementTeller {
       }
       if (right != cut.elements.end()) other = &cut;
     }
-    if (!requires_that(Visibility::read_then_session)) return std::nullopt;
+    if (!demands(Visibility::read_then_session)) return std::nullopt;
     for (const auto& [read, cut] : cuts) {
       for (const OpId earlier : last_few(core_reads_.before(read))) {
         const auto old = cuts.find(earlier);

@@ -84,9 +84,9 @@ OpId QueueLedger::horizon(OpId take) const {
   return history_.object() == Object::queue ? earliest_source(take) : kNoOp;
 }
 
-/// Whether later takes return copies that are missing at this take. If the value repeats and a take timed out, that does not show where
+/// Whether later takes return copies that had to be out at this take. If the value repeats and a take timed out, that does not show where
 /// the fault is: the timed-out take may have removed this copy, and a later one may have come out twice.
-bool QueueLedger::outstays(const Copies& copies, std::size_t missing, OpId take) const {
+bool QueueLedger::taken_later(const Copies& copies, std::size_t missing, OpId take) const {
   return missing > excess_over(copies.puts.size(), copies.takes.size()) && (copies.puts.size() == 1 || timed_out_.not_after(take) == 0);
 }
 
@@ -105,7 +105,7 @@ std::optional<QueueLedger::Skip> QueueLedger::first_passed(std::span<const OpId>
       const Copies& of = copies(puts[next]);
       const std::size_t rank = ++passed_of_value[history_.value(puts[next])];
       const std::size_t behind = excess_over(rank, of.takes.not_after(take));
-      if (outstays(of, behind, take)) return Skip{.take = take, .skipped = puts[next], .source = skip.source, .taken_later = true};
+      if (taken_later(of, behind, take)) return Skip{.take = take, .skipped = puts[next], .source = skip.source, .taken_later = true};
       if (behind > 0) missing.emplace_back(puts[next], rank);
     }
     if (missing.size() <= timed_out_.not_after(take)) continue;
@@ -134,6 +134,7 @@ OpId QueueLedger::latest_source(OpId pop, std::size_t depth_max) const {
   return kNoOp;
 }
 
+/// Finds a value that was pushed on top of the popped one and was still inside.
 std::optional<QueueLedger::Skip> QueueLedger::covered(OpId pop, std::size_t depth_max) const {
   const OpId source = latest_source(pop, depth_max);
   if (source == kNoOp) return std::nullopt;
@@ -148,7 +149,7 @@ std::optional<QueueLedger::Skip> QueueLedger::covered(OpId pop, std::size_t dept
     if (order_.begin(push) <= since || history_.value(push) == history_.value(pop)) continue;
     const Copies& of = copies(push);
     const std::size_t behind = excess_over(++above[history_.value(push)], of.takes.not_after(pop) - of.takes.before(since).size());
-    if (outstays(of, behind, pop)) return Skip{.take = pop, .skipped = push, .source = source, .taken_later = true};
+    if (taken_later(of, behind, pop)) return Skip{.take = pop, .skipped = push, .source = source, .taken_later = true};
     if (behind > 0) missing.push_back(push);
   }
   if (missing.size() <= timed_out_.not_after(pop)) return std::nullopt;

@@ -53,7 +53,7 @@ class QueueLedger {
   [[nodiscard]] std::optional<Skip> covered(OpId pop, std::size_t depth_max) const;
   [[nodiscard]] OpId earliest_source(OpId take) const;
   [[nodiscard]] OpId latest_source(OpId pop, std::size_t depth_max) const;
-  [[nodiscard]] bool outstays(const Copies& copies, std::size_t missing, OpId take) const;
+  [[nodiscard]] bool taken_later(const Copies& copies, std::size_t missing, OpId take) const;
   [[nodiscard]] OpId uppermost(const Skip& skip) const;
   [[nodiscard]] OpId horizon(OpId take) const;
 

@@ -55,7 +55,7 @@ class QueueTeller : public KeyTeller {
 
   // ---- a value came out too often
 
-  /// `take` most likely got the extra copy; at `proven` the counts show that there is one.
+  /// `take` most likely got the extra copy. `proven` is the take at which the counts first show that there is one.
   [[nodiscard]] Story surplus(OpId take, OpId proven) const {
     const Copies& copies = whole_.copies(take);
     if (copies.puts.not_after(take) == 0) return unfounded(take);

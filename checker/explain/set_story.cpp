@@ -122,7 +122,7 @@ class SetTeller : ElementTeller {
 
   // ---- Elements with several updates, under real time
 
-  /// `certain`: what is known without the sweep, if anything.
+  /// `certain`: the story that was found without the sweep, or null. Returns nothing if the sweep has no better one.
   [[nodiscard]] std::optional<Story> by_sweep(ValueId id, const Story* certain) const {
     const Element& it = element(id);
     const std::size_t updates = it.puts.size() + it.puts.failed().size() + it.removes.size();
@@ -151,14 +151,14 @@ class SetTeller : ElementTeller {
     const OpId earlier = other == reads.rend() ? kNoOp : other->op;
     if (earlier != kNoOp && wrong_without(earlier) == kNoOp) {
       if (std::optional<Story> told = present ? std::nullopt : dirty(earlier, id)) return told;
-      if (const OpId update = missed_but_for_old_timeouts(earlier, id); update != kNoOp) return behind(earlier, id, update, kNoOp);
+      if (const OpId update = likely_missed(earlier, id); update != kNoOp) return behind(earlier, id, update, kNoOp);
     }
     if (certain != nullptr && std::find(certain->shown.begin(), certain->shown.end(), read) != certain->shown.end()) return std::nullopt;
     return behind(read, id, missed_updates.empty() ? kNoOp : missed_updates.back(), earlier);
   }
 
-  /// An update that the read has missed, unless an opposite one that timed out before it took effect very late. Or kNoOp.
-  [[nodiscard]] OpId missed_but_for_old_timeouts(OpId read, ValueId id) const {
+  /// The last update before the read, if only a very late effect of an older timed-out update can excuse missing it. Otherwise kNoOp.
+  [[nodiscard]] OpId likely_missed(OpId read, ValueId id) const {
     const bool present = shows(read, id, Kind::add);
     const Element& it = element(id);
     const std::span<const OpId> updates = (present ? it.removes : it.puts).before(read);
@@ -182,7 +182,7 @@ class SetTeller : ElementTeller {
                       {*add, read});
   }
 
-  /// A wrong read, against the later of an update and a read that came before it and disagree with it. Either may be kNoOp.
+  /// `update` and the read `earlier` came before the wrong read and disagree with it. Tells of the later one. Either may be kNoOp.
   [[nodiscard]] std::optional<Story> behind(OpId read, ValueId id, OpId update, OpId earlier) const {
     if (update == kNoOp && earlier == kNoOp) return std::nullopt;
     const bool present = shows(read, id, Kind::add);

@@ -62,6 +62,11 @@ TEST(ReadFromNowhere, SaysWhatBecameOfTheWrite) {
             "thin-air-read: P1 read 6 in its final read, but the additions before it can give at most 3.");
 }
 
+TEST(LostDelete, IsNotToldAsAWriteOfNull) {
+  const std::string text = story(kEventual, "# initial: 0\nP1: D(x) R(x)0:final");
+  EXPECT_TRUE(text.starts_with("lost-write: P1 read 0 in its final read, though it had deleted it and")) << text;
+}
+
 TEST(VanishedElement, IsToldWithoutTransactions) {
   const std::string text = story(kMonotonicReads, "# object: set\nP1: A(s)1\nP2:       R(s)[1] R(s)[]");
   EXPECT_TRUE(text.starts_with("non-monotonic-read: P2 did not find 1 after it had found")) << text;
