@@ -8,7 +8,7 @@ if(NOT Boost_FOUND OR NOT CLIO_CADICAL)
 endif()
 
 # What finds words for a violation that has been found.
-clio_cold_sources(clio_checker clio_checker_sources "explain/[a-z]+_(story|teller)" explain/anomaly explain/cause explain/contradiction explain/describe explain/headline
+clio_cold_sources(clio_checker clio_checker_sources "explain/(objects/)?[a-z]+_(story|teller)" explain/anomaly explain/cause explain/contradiction explain/describe explain/headline
   explain/impossible_read explain/sentence explain/short_values explain/words explain/version_words asynchronous/stories asynchronous/counterexamples "models/[a-z_]+")
 add_library(clio_checker STATIC ${clio_checker_sources})
 add_library(clio::checker ALIAS clio_checker)

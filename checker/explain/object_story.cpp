@@ -1,5 +1,5 @@
 // Violations of objects other than registers have no write order to argue with, but most are one of a few situations that people know by
-// sight: a value from nowhere, taken twice or out of turn, an update that was missed. Each object has a teller that looks for them.
+// sight: a value from nowhere, taken twice or out of turn, an update that was missed. Each object has a teller in objects/ that looks for them.
 // A sentence is true of the whole history, not only of the core.
 // Tested by tests/evidence/transcript_test.cpp and tests/evidence/explain_random_test.cpp.
 
@@ -7,7 +7,7 @@
 
 #include <map>
 
-#include "checker/explain/key_teller.hpp"
+#include "checker/explain/objects/key_teller.hpp"
 #include "checker/history/final_reads.hpp"
 
 namespace clio {

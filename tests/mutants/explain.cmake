@@ -71,10 +71,10 @@ mutant(NAME timeouts_are_not_mentioned TESTS clio_evidence_tests FILE checker/ex
 mutant(NAME other_cases_are_not_told TESTS clio_evidence_tests FILE checker/explain/sentence.cpp
   FIND "if (contradiction.cases == 1) return text;" REPLACE "return text;"
   CAUGHT_BY "${transcript}")
-mutant(NAME lists_may_shrink TESTS clio_evidence_tests FILE checker/explain/list_story.cpp
+mutant(NAME lists_may_shrink TESTS clio_evidence_tests FILE checker/explain/objects/list_story.cpp
   FIND "if (old.elements.size() <= cut.elements.size()) return std::nullopt;" REPLACE "return std::nullopt;"
   CAUGHT_BY "${transcript}")
-mutant(NAME locks_are_acquired_again_unnoticed TESTS clio_evidence_tests FILE checker/explain/mutex_story.cpp
+mutant(NAME locks_are_acquired_again_unnoticed TESTS clio_evidence_tests FILE checker/explain/objects/mutex_story.cpp
   FIND "if (earlier.size() > releases.not_after(op)) faults" REPLACE "if (false) faults"
   CAUGHT_BY "${names}")
 mutant(NAME causes_need_no_proof TESTS clio_evidence_tests FILE checker/explain/cause.cpp

@@ -1,6 +1,6 @@
 // Tested by tests/evidence/element_story_test.cpp.
 
-#include "checker/explain/text_pieces.hpp"
+#include "checker/explain/objects/text_pieces.hpp"
 
 #include <algorithm>
 

@@ -1,6 +1,6 @@
 // Tested by tests/evidence/element_story_test.cpp and tests/evidence/planted_objects_test.cpp.
 
-#include "checker/explain/certain_order.hpp"
+#include "checker/explain/objects/certain_order.hpp"
 
 #include "checker/explain/phrases.hpp"
 #include "checker/explain/small.hpp"

@@ -9,7 +9,7 @@
 // A timed-out take excuses one missing value, unless a later take returns the only copy of that value.
 // Tested by tests/evidence/planted_objects_test.cpp and transcript_test.cpp.
 
-#include "checker/explain/queue_ledger.hpp"
+#include "checker/explain/objects/queue_ledger.hpp"
 
 #include <algorithm>
 #include <functional>

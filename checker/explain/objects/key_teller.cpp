@@ -1,6 +1,6 @@
 // Tested by tests/evidence/element_story_test.cpp, tests/evidence/transcript_test.cpp and tests/asynchronous/stories_test.cpp.
 
-#include "checker/explain/key_teller.hpp"
+#include "checker/explain/objects/key_teller.hpp"
 
 #include "checker/explain/describe.hpp"
 #include "checker/support/listed.hpp"

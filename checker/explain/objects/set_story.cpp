@@ -10,8 +10,8 @@
 #include <iterator>
 
 #include "checker/engines/elements.hpp"
-#include "checker/explain/element_sweep.hpp"
-#include "checker/explain/element_teller.hpp"
+#include "checker/explain/objects/element_sweep.hpp"
+#include "checker/explain/objects/element_teller.hpp"
 
 namespace clio {
 namespace {

@@ -14,9 +14,9 @@
 #include <unordered_map>
 
 #include "checker/engines/elements.hpp"
-#include "checker/explain/element_teller.hpp"
-#include "checker/explain/first_misfit.hpp"
-#include "checker/explain/text_pieces.hpp"
+#include "checker/explain/objects/element_teller.hpp"
+#include "checker/explain/objects/first_misfit.hpp"
+#include "checker/explain/objects/text_pieces.hpp"
 
 namespace clio {
 namespace {

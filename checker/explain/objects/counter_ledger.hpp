@@ -3,7 +3,7 @@
 #include <span>
 #include <vector>
 
-#include "checker/explain/certain_order.hpp"
+#include "checker/explain/objects/certain_order.hpp"
 #include "checker/explain/phrases.hpp"
 
 namespace clio {

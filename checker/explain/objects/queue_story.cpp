@@ -4,8 +4,8 @@
 // repeat, the whole history also says where the fault is, because a core that keeps only a few values shows it too late.
 // Tested by tests/evidence/planted_objects_test.cpp and transcript_test.cpp.
 
-#include "checker/explain/key_teller.hpp"
-#include "checker/explain/queue_ledger.hpp"
+#include "checker/explain/objects/key_teller.hpp"
+#include "checker/explain/objects/queue_ledger.hpp"
 #include "checker/support/listed.hpp"
 
 namespace clio {

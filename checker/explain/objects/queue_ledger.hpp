@@ -6,7 +6,7 @@
 #include <span>
 #include <vector>
 
-#include "checker/explain/certain_order.hpp"
+#include "checker/explain/objects/certain_order.hpp"
 #include "checker/limits.hpp"
 
 namespace clio {

@@ -6,7 +6,7 @@
 
 #include <map>
 
-#include "checker/explain/key_teller.hpp"
+#include "checker/explain/objects/key_teller.hpp"
 
 namespace clio {
 namespace {

@@ -3,7 +3,7 @@
 //
 // Tested by tests/evidence/element_story_test.cpp and tests/evidence/planted_faults_test.cpp.
 
-#include "checker/explain/element_sweep.hpp"
+#include "checker/explain/objects/element_sweep.hpp"
 
 #include <algorithm>
 #include <array>

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "checker/explain/key_teller.hpp"
+#include "checker/explain/objects/key_teller.hpp"
 
 namespace clio {
 

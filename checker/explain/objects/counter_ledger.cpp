@@ -1,7 +1,7 @@
 // The ranges of a counter's reads, from prefix sums over its additions.
 // Tested by tests/evidence/planted_objects_test.cpp and transcript_test.cpp.
 
-#include "checker/explain/counter_ledger.hpp"
+#include "checker/explain/objects/counter_ledger.hpp"
 
 #include <algorithm>
 

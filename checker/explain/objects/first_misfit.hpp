@@ -4,7 +4,7 @@
 #include <optional>
 #include <span>
 
-#include "checker/explain/certain_order.hpp"
+#include "checker/explain/objects/certain_order.hpp"
 
 namespace clio {
 

@@ -3,7 +3,7 @@
 //
 // Tested by tests/evidence/element_story_test.cpp.
 
-#include "checker/explain/first_misfit.hpp"
+#include "checker/explain/objects/first_misfit.hpp"
 
 #include <map>
 #include <set>

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "checker/explain/certain_order.hpp"
+#include "checker/explain/objects/certain_order.hpp"
 #include "checker/explain/phrases.hpp"
 #include "checker/explain/small.hpp"
 #include "checker/explain/story.hpp"

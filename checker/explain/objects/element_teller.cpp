@@ -3,7 +3,7 @@
 //
 // Tested by tests/evidence/element_story_test.cpp.
 
-#include "checker/explain/element_teller.hpp"
+#include "checker/explain/objects/element_teller.hpp"
 
 #include <algorithm>
 #include <set>

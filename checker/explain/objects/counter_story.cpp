@@ -7,8 +7,8 @@
 
 #include <set>
 
-#include "checker/explain/counter_ledger.hpp"
-#include "checker/explain/key_teller.hpp"
+#include "checker/explain/objects/counter_ledger.hpp"
+#include "checker/explain/objects/key_teller.hpp"
 #include "checker/support/listed.hpp"
 
 namespace clio {
