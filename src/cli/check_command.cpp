@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <filesystem>
 #include <functional>
+#include <map>
 #include <mutex>
 #include <new>
 #include <ostream>
@@ -57,6 +58,38 @@ Exit status (for several histories, the first of 4, 2, 1, 3, 0 that applies):
   2  bad usage, unreadable input, or a model named with -m does not apply to the history
   3  a model is undecided, because a limit was reached or the check was interrupted
   4  internal error)";
+
+/// The answer for many histories without -m. It names only the model that is violated most often, so it fits into a line.
+class ViolationTally {
+ public:
+  void add(const Judgement& judgement) {
+    bool violates = false;
+    for (const Verdict& verdict : judgement.verdicts) {
+      if (verdict.answer != Answer::violated) continue;
+      violates = true;
+      if (const std::size_t count = ++by_model_[verdict.model->id]; count > most_) most_ = count, most_violated_ = verdict.model->id;
+    }
+    if (violates) ++violating_;
+    else if (exit_status_of(judgement) == ExitStatus::holds) ++satisfying_;
+  }
+
+  /// "41 violate linearizable and 10 satisfy every model".
+  [[nodiscard]] std::string text() const {
+    std::vector<std::string> parts;
+    const auto say = [&](std::size_t count, const char* one, const char* many, std::string_view what) {
+      if (count > 0) parts.push_back(std::to_string(count) + (count == 1 ? one : many) + std::string(what));
+    };
+    say(most_, " violates ", " violate ", most_violated_);
+    say(violating_ - most_, " violates ", " violate ", "other models");
+    say(satisfying_, " satisfies ", " satisfy ", "every model");
+    return listed(parts);
+  }
+
+ private:
+  std::map<std::string_view, std::size_t> by_model_;
+  std::string_view most_violated_;
+  std::size_t most_ = 0, violating_ = 0, satisfying_ = 0;
+};
 
 class CheckCommand final : public Command {
  public:
@@ -277,6 +310,7 @@ class CheckCommand final : public Command {
   void report(const Judgement& judgement, Console& console) {
     ++counts_[static_cast<std::size_t>(exit_status_of(judgement))];
     outcome_ = worse(outcome_, exit_status_of(judgement));
+    if (judgement.judged()) tally_.add(judgement);
     if (!dot_.empty()) dot_clusters_ += dot_cluster(judgement);
     if (!junit_.empty()) junit_suites_ += junit_suite(judgement, text_.longer_search, &places_);
     if (json_) {
@@ -333,17 +367,19 @@ class CheckCommand final : public Command {
     std::size_t histories = 0;
     for (const std::size_t count : counts_) histories += count;
     if (histories < 2) return;
-    static constexpr std::array<std::string_view, 5> kWhat{"", " violated", " unusable", " undecided", " internal error"};
-    std::vector<std::string> parts;
-    for (std::size_t i = 0; i < counts_.size(); ++i) {
-      if (counts_[i] == 0) continue;
-      parts.push_back(std::to_string(counts_[i]) + (i != 0 ? std::string(kWhat[i]) : models_.empty() ? " judged" : " satisfied"));
-    }
-    console.out << '\n' << counted(histories, "history") << ": " << listed(parts) << '\n';
+    console.out << '\n';
     if (warned_) console.out << kWarningsInFull << '\n';
-    if (!in_short_ || reported_ == 0) return;
-    console.out << "'clio check FILE' explains one of them, --picture explains and draws them all.\n";
-    for (const std::string& page : input_.pages()) console.out << "About these histories: " << printable(page) << '\n';
+    if (in_short_ && reported_ > 0) {
+      console.out << "'clio check FILE' explains one history, --picture explains and draws them all.\n";
+      for (const std::string& page : input_.pages()) console.out << "About these histories: " << printable(page) << '\n';
+    }
+    static constexpr std::array<std::string_view, 5> kWhat{" satisfied", " violated", " unusable", " undecided", " internal error"};
+    std::vector<std::string> parts;
+    for (std::size_t i = models_.empty() ? 1 : 0; i < counts_.size(); ++i) {
+      if (counts_[i] > 0) parts.push_back(std::to_string(counts_[i]) + std::string(kWhat[i]));
+    }
+    const std::string answer = models_.empty() ? tally_.text() : "";
+    console.out << counted(histories, "history") << ": " << answer << (answer.empty() || parts.empty() ? "" : "; ") << listed(parts) << '\n';
   }
 
   const CLI::App* command_ = nullptr;
@@ -364,6 +400,7 @@ class CheckCommand final : public Command {
   FilePlaces places_;  ///< with --join
   ExitStatus outcome_ = ExitStatus::holds;
   std::array<std::size_t, 5> counts_{};
+  ViolationTally tally_;
   std::size_t reported_ = 0;
   bool warned_ = false;
   bool in_short_ = false;  ///< many histories are classified: a few lines each
