@@ -198,6 +198,9 @@ class LectureTest(ReportTest):
         self.open(self.report(path))
         self.assertEqual(self.text(".violation.current .cause"), "Cause: n1 was one version behind (0 of 1).")
         self.assertEqual(self.text(".violation.current .meanwhile"), "Meanwhile: crash of <b>n1</b>, ended 12 ms before the read")
+        tops = [self.value(f"document.querySelector('{part}').getBoundingClientRect().top") for part in (".headline", ".explanation", ".lattice")]
+        self.assertEqual(tops, sorted(tops))
+        self.assertIn("from (ms)to (ms)", self.text("table.operations thead"))
         self.assertEqual(self.value("[timeline.blamed === page.violation.blamed, timeline.drawn.annotations]"), [True, 1])
         self.assertFalse(self.browser.run("return [...document.querySelectorAll('.proof')].some((proof) => proof.open)"))
         self.browser.click("[data-choice=scope] [data-value=whole]")
@@ -211,6 +214,13 @@ class LectureTest(ReportTest):
             self.browser.click(f"[data-choice=axis] [data-value={axis}]")
             wrong = self.value("(() => { const { history, layout } = page, wrong = []; for (let a = 0; a < history.size; a++) for (let b = 0; b < history.size; b++) if ((history.end[a] < history.call[b]) !== (layout.end[a] < layout.begin[b])) wrong.push([a, b]); return wrong; })()")
             self.assertEqual(wrong, [])
+
+    def test_an_error_keeps_its_lines(self):
+        with open(self.path("prose.txt"), "w", encoding="utf-8") as file:
+            file.write("hello\n")
+        clio("check", "--report", self.path("prose.html"), self.path("prose.txt"), status=(2,))
+        self.open("file://" + self.path("prose.html"))
+        self.assertIn('plain text\n  line 1: "hello"\n', self.value("document.querySelector('.problem').innerText"))
 
     def test_the_index_finds_histories_and_leads_to_them(self):
         self.open(self.report(LECTURE))

@@ -18,15 +18,10 @@ class PlayPage extends HistoryPage {
   arrange() {
     this.menu = h("div", { class: "menu", popover: "auto", role: "group", "aria-label": "Change the operation" });
     this.stage = h("div", { class: "stage" }, this.canvas, this.tip, this.spoken, this.menu);
-    this.summary = h("div", { class: "summary" });
     return [
       h("section", { class: "picture", "aria-label": "Verdict and timeline" }, this.summary, this.map, this.stage, h("div", { class: "row" }, this.under, this.toolbar), this.stepper),
-      h("div", { class: "findings" }, this.verdict, h("div", { class: "second" }, this.held, this.reasons, this.details)),
+      h("div", { class: "findings" }, this.verdict, h("div", { class: "second" }, this.held, this.reasons, this.measures, this.details)),
       h("details", { class: "rows" }, h("summary", {}, "Operations as a table"), this.table)];
-  }
-  fill() {
-    super.fill();
-    replace(this.summary, this.verdict.querySelector(".headline"));
   }
   address() {}  // it holds the text
 
@@ -37,7 +32,7 @@ class PlayPage extends HistoryPage {
     this.element.classList.toggle("typed", this.places !== null);
     this.element.classList.toggle("few", this.places !== null && this.history.size <= 20);
     this.element.classList.toggle("one-key", this.history.names.keys.length < 2);
-    if (this.places && !page.staleness?.stale) this.reasons.querySelector("[aria-label=Measures]")?.remove();
+    if (this.places && !page.staleness?.stale) replace(this.measures);
     this.axis = this.places ? "time" : null;
     if (this.places) {
       this.scope = "whole";

@@ -201,7 +201,7 @@ class Playground {
   /** What is wrong with the text, and where. */
   complain({ line, column = 1, message }, text) {
     const letters = line ? [...text.split("\n")[line - 1]].slice(column - 1).join("") : "";
-    replace(this.problem, h("p", {}, line ? [h("button", { type: "button", class: "link", onclick: () => this.editor.select(line, column, column) }, `Line ${line}, column ${column}`), ": "] : null, quoted(shown(message)), line && this.page ? h("span", { class: "sub" }, " The picture shows the last text that could be read.") : null));
+    replace(this.problem, h("p", {}, line ? [h("button", { type: "button", class: "link", onclick: () => this.editor.select(line, column, column) }, `Line ${line}, column ${column}`), ": "] : null, errorMessage(message), line && this.page ? h("span", { class: "sub" }, " The picture shows the last text that could be read.") : null));
     if (line && text === this.editor.text) this.editor.mark([{ line, begin: column, end: column + Math.max(1, [.../^\S*/.exec(letters)[0]].length), class: "wrong" }]);
   }
   refuse({ operations, command }) {

@@ -10,6 +10,7 @@
 
 #include "adapters/text/utf8.hpp"
 #include "checker/engines/merged_order.hpp"
+#include "checker/history/duration.hpp"
 #include "checker/history/user_object.hpp"
 #include "src/draw/measures.hpp"
 #include "src/judgement/annotations.hpp"
@@ -69,6 +70,7 @@ class Page {
               {"about", history_.header().about},
               {"object", object_name(history_.header())},
               {"timed", history_.timed()},
+              {"unit", history_.header().time_unit.exponent ? duration_text(1, history_.header().time_unit) : ""},
               {"transactional", history_.transactional()},
               {"uncertainty", history_.header().clock_uncertainty},
               {"pending", pending_count(history_)},

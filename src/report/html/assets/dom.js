@@ -50,6 +50,11 @@ function shown(text) {
   return text.replace(UNSHOWN, (c) => c.replace(/[^]/g, (unit) => "\\u" + unit.charCodeAt(0).toString(16).padStart(4, "0")));
 }
 
+/** An error's message. One of several lines keeps them, and the columns of its samples. */
+function errorMessage(text) {
+  return quoted(text.split("\n").map(shown).join("\n"), text.includes("\n") ? "lines" : null);
+}
+
 /** For where there are no elements, as in a canvas: right-to-left text in isolating marks. */
 function isolated(text) {
   return RIGHT_TO_LEFT.test(text) ? "\u2068" + text + "\u2069" : text;

@@ -21,6 +21,7 @@ class History {
     this.size = n;
     this.object = document.object;
     this.timed = document.timed;
+    this.timeUnit = document.unit.replace(/^1(?=\D)/, "");  // "1ms" is called "ms", but "100us" stays
     this.transactional = document.transactional;
     this.kind = columns.kind;
     this.outcome = columns.outcome;
@@ -111,6 +112,15 @@ class History {
   time(t) {
     if (!isFinite(t)) return "never";
     return this.base === 0n ? grouped(Math.round(t * 1000) / 1000) : (this.base + BigInt(Math.round(t))).toString();
+  }
+
+  /** The heading of times, with their unit if it is known: "from (ms)". */
+  timeHeading(name) {
+    return this.timeUnit ? `${name} (${this.timeUnit})` : name;
+  }
+  /** A length of time: "12 ms", "12 × 100us" or "12 units of time". */
+  duration(length) {
+    return `${grouped(length)} ${/^\d/.test(this.timeUnit) ? "× " : ""}${this.timeUnit || "units of time"}`;
   }
 
   valueText(code) {

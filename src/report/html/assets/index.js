@@ -14,7 +14,7 @@ function drawIndex(index) {
       h("tr", { "data-text": `${history.path} ${history.title || ""} ${(history.strongest || []).join(" ")} ${anomalies} ${history.error || ""}`.toLowerCase() },
         h("th", { scope: "row" }, history.error ? quoted(shown(history.path)) : h("a", { href: `#/h/${i + 1}` }, quoted(shown(history.path))), history.title ? h("div", { class: "sub" }, quoted(shown(history.title))) : null),
         history.error
-          ? h("td", { colspan: ids.length + 2, class: "problem" }, quoted(shown(history.error)))
+          ? h("td", { colspan: ids.length + 2, class: "problem" }, errorMessage(history.error))
           : [h("td", { class: "number" }, grouped(history.operations)),
              ids.map((id) => {
                const verdict = letters[history.verdicts[id]] || "not-asked";

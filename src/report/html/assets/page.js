@@ -51,8 +51,10 @@ class HistoryPage {
   /** What is there whatever the history. */
   build() {
     this.header = h("header");
-    this.verdict = h("section", { "aria-label": "Verdict" });
+    this.summary = h("div", { class: "summary" });
     this.reasons = h("div", { class: "reasons" });
+    this.verdict = h("section", { "aria-label": "Verdict" });
+    this.measures = h("div", { class: "measures" });
     this.canvas = h("canvas", { class: "timeline", tabindex: 0, role: "img", "aria-label": "Timeline. Keys: arrows pan, plus and minus zoom, n and p walk the cycle, question mark lists all. The same operations stand in the table below." });
     this.map = h("canvas", { class: "minimap", "aria-hidden": "true" });
     this.tip = h("div", { class: "tip", role: "tooltip", hidden: true });
@@ -82,7 +84,7 @@ class HistoryPage {
   /** Where everything stands. */
   arrange() {
     return [
-      h("aside", { class: "side", "aria-label": "Verdicts" }, this.header, this.verdict, this.reasons, h("footer", { class: "sub" }, h("p", {}, "clio ", PROGRAM))),
+      h("aside", { class: "side", "aria-label": "Verdicts" }, this.header, this.summary, this.reasons, this.verdict, this.measures, h("footer", { class: "sub" }, h("p", {}, "clio ", PROGRAM))),
       h("main", { class: "main" },
         this.toolbar,
         this.map,
@@ -104,18 +106,19 @@ class HistoryPage {
       h("h1", {}, quoted(shown(data.title || data.path))),
       h("p", { class: "sub" }, data.title ? [quoted(shown(data.path), "path"), h("br")] : null, sizes.join(", ")),
       data.about ? h("p", { class: "about" }, quoted(shown(data.about.replace(/\s*\n\s*/g, " ")))) : null);
-    replace(this.verdict, headline(data), drawLattice(data, (i) => this.pickModel(i)), modelTable(data));
+    replace(this.summary, headline(data));
+    replace(this.verdict, drawLattice(data, (i) => this.pickModel(i)), modelTable(data));
     replace(this.reasons,
+      this.cards.length ? h("section", { class: "violations", "aria-label": "Violations" }, h("h2", {}, this.cards.length > 1 ? `${this.cards.length} reasons` : "Why"), this.cards) : null,
       data.warnings.length || data.traceProblem || history.cut || this.trace?.cut
         ? h("section", { class: "warnings", "aria-label": "Warnings" }, data.warnings.map((warning) => h("p", {}, h("strong", {}, "! "), quoted(shown(warning)))),
             data.traceProblem ? h("p", {}, h("strong", {}, "! "), "the trace is not shown: ", quoted(shown(data.traceProblem))) : null,
             history.cut ? h("p", {}, h("strong", {}, "! "), `${count(history.cut, "long text")} cut short here; the history's file has the whole`) : null,
             this.trace?.cut ? h("p", {}, h("strong", {}, "! "), "the trace is longer than a report holds: its end is left out") : null)
         : null,
-      this.cards.length ? h("section", { class: "violations", "aria-label": "Violations" }, h("h2", {}, this.cards.length > 1 ? `${this.cards.length} reasons` : "Why"), this.cards) : null,
       adviceOf(data),
-      accountOf(data),
-      measuresOf(data));
+      accountOf(data));
+    replace(this.measures, measuresOf(history));
 
     replace(this.suggestions, ["is:unknown", "is:failed", "is:stale", ...(history.final.size ? ["is:final"] : [])].map((value) => h("option", { value })), history.names.keys.slice(0, 100).map((key) => h("option", { value: `key:${key}` })), history.names.processes.slice(0, 100).map((process) => h("option", { value: /\s/.test(process) ? `process:"${process}"` : `process:${process}` })));
     this.choices = {};

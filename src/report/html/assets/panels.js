@@ -93,13 +93,13 @@ function accountOf(document) {
   return h("section", { "aria-label": "What led to it" }, h("h2", {}, "What led to it"), h("ol", { class: "account" }, document.account.map((line) => h("li", {}, quoted(shown(line))))));
 }
 
-function measuresOf(document) {
-  const { staleness, numbers } = document, parts = [];
+function measuresOf(history) {
+  const { document } = history, { staleness, numbers } = document, parts = [];
   if (numbers) parts.push(h("dl", { class: "facts" }, numbers.map(({ label, lines }) => h("div", {}, h("dt", {}, label), h("dd", {}, lines.map((line, i) => h("div", { class: i ? "sub" : null }, quoted(shown(line)))))))));
   if (staleness) {
     const most = Math.max(1, ...staleness.versions.map(([, reads]) => reads));
     parts.push(
-      h("p", {}, staleness.stale ? `${count(staleness.stale, "read")} of ${grouped(staleness.reads)} certainly returned an overwritten value: at most ${count(staleness.versionsMax, "version")}${staleness.timeMax ? ` and ${grouped(staleness.timeMax)} units of time` : ""} behind.` : `None of ${count(staleness.reads, "read")} certainly returned an overwritten value.`, " These are lower bounds.", staleness.k ? ` The history is ${staleness.k === 3 ? "not 2-atomic" : staleness.k === 2 ? "2-atomic" : "atomic"}.` : null),
+      h("p", {}, staleness.stale ? `${count(staleness.stale, "read")} of ${grouped(staleness.reads)} certainly returned an overwritten value: at most ${count(staleness.versionsMax, "version")}${staleness.timeMax ? ` and ${history.duration(staleness.timeMax)}` : ""} behind.` : `None of ${count(staleness.reads, "read")} certainly returned an overwritten value.`, " These are lower bounds.", staleness.k ? ` The history is ${staleness.k === 3 ? "not 2-atomic" : staleness.k === 2 ? "2-atomic" : "atomic"}.` : null),
       staleness.stale
         ? h("table", { class: "plain bars" }, h("caption", {}, "Reads by how many versions they are behind"),
             h("tbody", {}, staleness.versions.map(([versions, reads]) =>
@@ -128,7 +128,7 @@ function operationDetails(page, op) {
   else if (!"DLF".includes(history.kind[op])) row(history.observes(op) && history.kind[op] !== "H" ? "returned" : "value", quoted(history.valueText(history.value[op])));
   row("outcome", history.outcomeText(op));
   if (history.final.has(op)) row("marked final", "made after the store had time to settle");
-  if (history.timed) row("from, to", `${history.time(history.call[op])}, ${isFinite(history.end[op]) ? `${history.time(history.end[op])} (${grouped(history.end[op] - history.call[op])})` : "never answered"}`);
+  if (history.timed) row(history.timeHeading("from, to"), `${history.time(history.call[op])}, ${isFinite(history.end[op]) ? `${history.time(history.end[op])} (${grouped(history.end[op] - history.call[op])})` : "never answered"}`);
   if (history.nodeText(op)) row("answered by", quoted(history.nodeText(op)), history.version && history.version[op] !== null ? `, which had applied version ${grouped(history.version[op])}` : null);
   if (history.transactional) {
     const unit = history.unit[op], ops = Array.from({ length: history.length[unit] }, (_, i) => history.first[unit] + i);
@@ -144,7 +144,7 @@ function operationDetails(page, op) {
   const readers = history.readers(op);
   if (readers.length) row("read by", readers.slice(0, 12).map((one, i) => [i ? ", " : "", opLink(page, one, history.full(one))]), readers.length > 12 ? ` and ${readers.length - 12} more` : null);
   const stale = history.stale.get(op);
-  if (stale) row("staleness", `at least ${count(stale.versions, "version")}, ${grouped(stale.time)} units of time`);
+  if (stale) row("staleness", `at least ${count(stale.versions, "version")}, ${history.duration(stale.time)}`);
   const edges = [];
   history.document.violations.forEach((violation, v) => violation.cycle.forEach((edge, e) => {
     if (edge.from === op || edge.to === op) edges.push(h("button", { type: "button", class: "link", onclick: () => page.goEdge(v, e) }, `${edge.from === op ? "before" : "after"} ${history.full(edge.from === op ? edge.to : edge.from)} (${edge.relation})`));
@@ -177,7 +177,7 @@ function messageDetails(page, i) {
   const { history, trace } = page, message = trace.messages[i], rows = [];
   const row = (name, ...value) => rows.push(h("div", {}, h("dt", {}, name), h("dd", {}, value)));
   row("from, to", `${trace.nodes[message.from]}, ${trace.nodes[message.to]}`);
-  row("sent", history.time(message.sent));
+  row(history.timeHeading("sent"), history.time(message.sent));
   if (message.lost) row("lost", `${history.time(message.arrived)}: ${message.because}`);
   else row("arrived", isFinite(message.arrived) ? `${history.time(message.arrived)} (${grouped(message.arrived - message.sent)})` : "not in this trace");
   if (message.late) row("late", message.overtaken ? "a later message of this link was there before it" : `half of the messages take at most ${grouped(trace.typical)}`);
@@ -204,7 +204,7 @@ function tooltipOf(page, thing) {
     h("strong", {}, quoted(history.full(op))),
     h("div", { class: "sub" }, `op ${history.id[op]}, ${history.outcomeWord(op)}`, history.timed ? `, ${history.time(history.call[op])} to ${isFinite(history.end[op]) ? history.time(history.end[op]) : "…"}` : null, history.nodeText(op) ? [", at ", quoted(history.nodeText(op))] : null),
     from >= 0 ? h("div", {}, "read from ", quoted(history.full(from)), ` (op ${history.id[from]})`) : from === INITIAL ? h("div", {}, "read the initial value") : from === SEVERAL ? h("div", {}, "read from one of several writes") : null,
-    stale ? h("div", { class: "violated" }, `stale by at least ${count(stale.versions, "version")}, ${grouped(stale.time)}`) : null,
+    stale ? h("div", { class: "violated" }, `stale by at least ${count(stale.versions, "version")}, ${history.duration(stale.time)}`) : null,
   ];
 }
 
@@ -214,7 +214,7 @@ function operationTable(page, ops, total, what) {
   const marked = new Set(page.violation ? page.violation.operations : []);
   return h("table", { class: "plain operations" },
     h("caption", {}, `${what}: ${ops.length < total ? `the first ${grouped(ops.length)} of ${count(total, "operation")}` : count(total, "operation")}`),
-    h("thead", {}, h("tr", {}, ["op", "process", "operation", history.timed ? "from" : null, history.timed ? "to" : null, "outcome", "read from", history.node ? "replica" : null].filter(Boolean).map((name) => h("th", { scope: "col" }, name)))),
+    h("thead", {}, h("tr", {}, ["op", "process", "operation", history.timed ? history.timeHeading("from") : null, history.timed ? history.timeHeading("to") : null, "outcome", "read from", history.node ? "replica" : null].filter(Boolean).map((name) => h("th", { scope: "col" }, name)))),
     h("tbody", {}, ops.map((op) =>
       h("tr", { class: marked.has(op) ? "marked" : null, "data-op": history.id[op] },
         h("td", {}, h("button", { type: "button", class: "link", onclick: () => page.goOp(op), "aria-label": `operation ${history.id[op]}${marked.has(op) ? ", of the counterexample" : ""}` }, history.id[op])),

@@ -341,7 +341,7 @@ class Timeline {
     c.fillRect(0, AXIS - 1, this.width, 1);
     c.fillStyle = this.colours.muted;
     c.textAlign = "left";
-    c.fillText(this.layout.history.timed ? "t" : "order", 8, AXIS / 2);
+    c.fillText(this.layout.history.timed ? this.layout.history.timeHeading("t") : "order", 8, AXIS / 2);
   }
   paintGutter() {
     const c = this.context;
