@@ -407,7 +407,7 @@ class RecordCommand final : public Command {
     out << "  " << counted(run.count.sent, "message") << " between nodes, " << run.count.lost << " lost";
     if (!real) out << "; " << counted(run.count.syncs, "sync");
     out << '\n';
-    for (const store::Fault& fault : run.schedule) out << "  " << text_of(fault) << '\n';
+    for (const store::Fault& fault : faults_begun(run, scenario.config)) out << "  " << fault_in_words(fault) << '\n';
     if (scenario.config.workload.final_reads && !store::has_final_reads(scenario.config)) {
       out << "  the closing reads are not marked final, because replicas may need longer to settle; give --settle " << store::settling_time(scenario.config) << " or more\n";
     }

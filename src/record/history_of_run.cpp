@@ -23,6 +23,8 @@ Status status_of(store::Completed::Status status) {
   return Status::unknown;
 }
 
+std::string in_milliseconds(store::Time time) { return std::to_string(time / store::kMillisecond) + " ms"; }
+
 /// "crash of n0", from its begin to its end.
 Annotation annotation_of(const store::Fault& fault) {
   const bool joins = fault.kind == store::Fault::Kind::join;
@@ -39,6 +41,23 @@ store::Time healed_at(const store::RunResult& run, const store::RunConfig& confi
 }
 
 }  // namespace
+
+std::string fault_in_words(const store::Fault& fault) {
+  std::string what = annotation_of(fault).text;
+  if (fault.kind == store::Fault::Kind::hold) what.insert(what.find(" what "), " us");
+  if (fault.kind == store::Fault::Kind::join) return what + " at " + in_milliseconds(fault.at);
+  return what + " from " + in_milliseconds(fault.at) + " to " + in_milliseconds(fault.until);
+}
+
+std::vector<store::Fault> faults_begun(const store::RunResult& run, const store::RunConfig& config) {
+  const store::Time healed = healed_at(run, config);
+  std::vector<store::Fault> begun;
+  for (store::Fault fault : run.schedule) {
+    fault.until = std::min(fault.until, healed);
+    if (fault.at <= healed) begun.push_back(fault);
+  }
+  return begun;
+}
 
 History with_faults(History history, std::span<const store::Fault> faults) {
   if (faults.empty() || !history.timed()) return history;
@@ -69,11 +88,7 @@ History history_of(const store::RunResult& run, const store::RunConfig& config, 
   HistoryBuilder builder(header);
   builder.set_timed(true);
   builder.reserve(run.operations.size());
-  const store::Time healed = healed_at(run, config);
-  for (store::Fault fault : run.schedule) {
-    fault.until = std::min(fault.until, healed);
-    if (fault.at <= healed) builder.header().annotations.push_back(annotation_of(fault));
-  }
+  for (const store::Fault& fault : faults_begun(run, config)) builder.header().annotations.push_back(annotation_of(fault));
   const bool settled = store::has_final_reads(config);
   std::vector<KeyId> keys;
   for (std::size_t i = 0; i < config.workload.keys; ++i) keys.push_back(builder.key(std::string_view("k" + std::to_string(i))));

@@ -23,4 +23,9 @@ namespace clio {
 [[nodiscard]] Recorder::Operation record_invocation(Recorder& recorder, const store::Recorded& recorded);
 void record_completion(Recorder& recorder, Recorder::Operation& operation, const store::Recorded& recorded);
 
+/// The faults of the schedule that began, each until it healed.
+[[nodiscard]] std::vector<store::Fault> faults_begun(const store::RunResult& run, const store::RunConfig& config);
+/// For people: "crash of n0 from 191 ms to 422 ms". Traces keep store::text_of().
+[[nodiscard]] std::string fault_in_words(const store::Fault& fault);
+
 }  // namespace clio

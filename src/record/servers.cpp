@@ -35,6 +35,7 @@
 #include "adapters/json/shallow_json.hpp"
 #include "adapters/text/shell_word.hpp"
 #include "src/record/client_process.hpp"
+#include "src/record/history_of_run.hpp"
 #include "src/record/process_tree.hpp"
 #include "src/record/stream_proxy.hpp"
 #include "src/text/joined.hpp"
@@ -337,7 +338,7 @@ class Servers::Thread {
   }
   void all_ready() {
     if (!answered_) return fail("");
-    if (began_ && !schedule_.empty()) tell("all servers take part again at " + std::to_string(now()));
+    if (began_ && !schedule_.empty()) tell("all servers take part again at " + std::to_string(now() / store::kMillisecond) + " ms");
     healed_ = true;
   }
 
@@ -388,7 +389,7 @@ class Servers::Thread {
     if (asked_to_heal_) return;
     const Fault& fault = schedule_[number];
     active_[number] = true;
-    tell(text_of(fault));
+    tell(fault_in_words(fault));
     began_at_[number] = now();
     if (fault.kind == Fault::Kind::crash)
       each_of(fault.node, [](Server& server) { server.wanted = false, server.process.end(); });

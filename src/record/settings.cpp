@@ -112,7 +112,7 @@ const Setting kSettings[] = {
        if (!faults) {
          std::string expected = "none, all";
          for (const std::string_view name : store::fault_names()) (expected += ", ") += name;
-         return "\"" + unknown + "\" to be one of " + expected + ", or MEMBER=VALUE";
+         return "one or more of " + expected + ", or MEMBER=VALUE" + (unknown == text ? "" : "; \"" + unknown + "\" is none of these");
        }
        c.faults = *faults;
        return std::nullopt;

@@ -118,7 +118,7 @@ TEST(GateConfiguration, SaysWhatIsWrongAndWhere) {
       {"\"ops\": 60", "\"ops\": \"many\"", "workloads.few keys.ops is \"many\"; expected a number of at least 0"},
       {"\"ops\": 60", "\"oops\": 60", "unknown member workloads.few keys.oops"},
       {"\"ops\": 60", "\"seed\": 60", "unknown member workloads.few keys.seed"},
-      {"loss=0.02", "flood", "faults.crashes is \"crash,flood\"; expected \"flood\" to be one of"},
+      {"loss=0.02", "flood", "faults.crashes is \"crash,flood\"; expected one or more of none, all"},
       {"\"protocol\": \"primary-backup\"", "\"protocol\": \"secondary\"", "subjects[0].protocol is \"secondary\"; expected one of read-only-replicas"},
       {"\"nodes\": 5", "\"nodes\": 500", "subjects[0].settings.nodes is 500; expected a number from 1 to 63"},
       {"\"reads\": \"primary\"", "\"reads\": \"lease\"", "subjects[0] with workload few keys: primary-backup has no reads \"lease\""},

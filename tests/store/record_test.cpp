@@ -58,7 +58,8 @@ TEST(Settings, SayWhatTheyExpect) {
   EXPECT_EQ(wrong("read-ratio", "1.5"), "a number from 0 to 1");
   EXPECT_EQ(wrong("ops", "-1"), "a number of at least 0");
   EXPECT_EQ(wrong("reads", "all"), "one of primary, sticky, any, quorum, lease");
-  EXPECT_NE(wrong("faults", "loss,fire").find("\"fire\" to be one of none, all, delay, loss"), std::string::npos);
+  EXPECT_TRUE(wrong("faults", "fire").starts_with("one or more of none, all, delay, loss"));
+  EXPECT_EQ(wrong("faults", "loss,fire"), wrong("faults", "fire") + "; \"fire\" is none of these");
   EXPECT_NE(wrong("protocol", "raft").find("one of "), std::string::npos);
 }
 
