@@ -69,11 +69,11 @@ std::string conclusion(const GateResult& result) {
   if (exit_status_of(result) == ExitStatus::holds) return "passed: " + all;
   std::vector<std::string> why;
   if (result.cases.empty()) why.emplace_back("there was nothing to judge");
-  if (violated > 0) why.push_back(counted(violated, "case") + " failed");
+  if (violated > 0) why.push_back(std::to_string(violated) + " of " + counted(result.cases.size(), "case") + " failed");
   if (open > 0) why.push_back(counted(open, "case") + " not judged");
   if (!result.weakenings.empty()) why.push_back(counted(result.weakenings.size(), "weakening") + " against the base");
   if (result.interrupted) why.push_back("interrupted" + (result.interruption.empty() ? "" : " by " + result.interruption));
-  return "FAILED: " + listed(why) + "; " + all;
+  return "FAILED: " + listed(why) + " (" + (violated > 0 ? counted(result.runs, "run") : all) + ")";
 }
 
 std::string seeds_text(const Seeds& seeds) {

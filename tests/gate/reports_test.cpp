@@ -30,7 +30,7 @@ TEST(TextReport, TellsWhatABaseHasToSay) {
   const std::string text = text_report(result);
   EXPECT_TRUE(has(text, "weaker than the base:\n  - quorum / mixed / all: linearizable before, sequential now (seeds 17, 203 and 4 more)\n")) << text;
   EXPECT_TRUE(has(text, "changed against the base:\n  - causal / mixed / all: is new")) << text;
-  EXPECT_TRUE(has(text, "✗ FAILED: 1 weakening against the base; 2 cases, 104 runs\n")) << text;
+  EXPECT_TRUE(has(text, "✗ FAILED: 1 weakening against the base (2 cases, 104 runs)\n")) << text;
 }
 
 TEST(TextReport, TellsWhatWasViolatedThePictureTheLinesAndTheCommand) {
@@ -87,12 +87,12 @@ TEST(TextReport, ColoursOnlyWhereItIsAskedTo) {
 
 TEST(Conclusion, NeverPassesWhereSomethingWasNotJudged) {
   EXPECT_EQ(conclusion(passing()), "passed: 2 cases, 104 runs");
-  EXPECT_EQ(conclusion(GateResult{}), "FAILED: there was nothing to judge; 0 cases, 0 runs");
+  EXPECT_EQ(conclusion(GateResult{}), "FAILED: there was nothing to judge (0 cases, 0 runs)");
   GateResult result = passing();
   result.interrupted = true;
   result.interruption = "SIGTERM";
-  EXPECT_EQ(conclusion(result), "FAILED: interrupted by SIGTERM; 2 cases, 104 runs");
-  EXPECT_EQ(conclusion(test::made_result()), "FAILED: 3 cases failed, 3 cases not judged and interrupted by SIGINT; 8 cases, 507 runs");
+  EXPECT_EQ(conclusion(result), "FAILED: interrupted by SIGTERM (2 cases, 104 runs)");
+  EXPECT_EQ(conclusion(test::made_result()), "FAILED: 3 of 8 cases failed, 3 cases not judged and interrupted by SIGINT (507 runs)");
 }
 
 TEST(Words, TellShrinkingAndWhyItMayNotBeTheSmallest) {
