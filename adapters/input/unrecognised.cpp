@@ -119,6 +119,7 @@ std::string sample_rows(const FormatSample& sample) {
   constexpr std::size_t kSampleColumn = 25;
   std::string rows = "    --format " + std::string(sample.format);
   rows.resize(kSampleColumn, ' ');
+  if (sample.text == kLogfmtSample.text) rows += "also reads logfmt, such as\n" + std::string(kSampleColumn, ' ');
   for (const char c : sample.text) rows += c == '\n' ? "\n" + std::string(kSampleColumn, ' ') : std::string(1, c);
   return "\n" + rows;
 }
@@ -156,8 +157,8 @@ std::string about_unrecognised(std::string_view text, const std::string& path) {
   message += "\n  The nearest formats are:";
   for (const FormatSample& sample : resemblance.nearest) message += sample_rows(sample);
   return message +
-         "\n  Write the file like a sample, or add that --format to see where the file differs."
-         "\n  'clio convert --help' lists all formats; convert itself takes --from, not --format.";
+         "\n  Write the file like a sample, or add its option to see where the file differs."
+         "\n  'clio convert --help' lists all formats.";
 }
 
 }  // namespace clio

@@ -67,7 +67,10 @@ class ConvertCommand final : public Command {
     progress.engine()->phase = "writing";
     progress.clear();
     if (!loaded) {
-      console.err << error_text(in_, loaded.error().front()) << '\n';
+      std::string message = error_text(in_, loaded.error().front());
+      constexpr std::string_view kSample = "\n    --format ";  // of the nearest formats; here that option is --from
+      for (std::size_t at = 0; (at = message.find(kSample, at)) != std::string::npos;) message.replace(at, kSample.size(), "\n      --from ");
+      console.err << message << '\n';
       return ExitStatus::unusable;
     }
     const std::vector<std::string> lost = to.write(loaded->history, out.stream(), {.lossy = lossy_});

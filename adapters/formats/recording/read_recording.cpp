@@ -166,6 +166,9 @@ class RecordingReader {
     if (json->find(kVersionField)) return header(*json);
     if (!begun_) {
       begun_ = true;
+      if (!json->find("invoke") && !json->find("complete") && (json->find("clio") || json->find("op"))) {
+        return error("found a finished history; expected a recording. 'clio check FILE' judges a history");
+      }
       error("found no header; expected one on the first line: {\"clio_recording\":1} (was the beginning cut off?)");
     }
     const Json* invoked = json->find("invoke");
