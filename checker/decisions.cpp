@@ -15,6 +15,7 @@
 #include <utility>
 
 #include "checker/asynchronous/asynchronous.hpp"
+#include "checker/explain/earliest_core.hpp"
 #include "checker/explain/explain.hpp"
 #include "checker/history/as_built_in.hpp"
 #include "checker/judged_as.hpp"
@@ -266,6 +267,9 @@ class Decisions {
     if (finding.answer == Answer::satisfied) {
       if (model.agreed_by == Agreement::everyone) validate(verdict, finding, limits);
     } else if (options_.explain) {
+      if (model == kLinearizable && history_.object() == Object::register_ && !history_.transactional()) {
+        finding.core = earliest_core(history_, std::move(finding.core), decide_by_schedule, limits);
+      }
       verdict.counterexample =
           explain(history_, model, finding.core, decide_by_schedule, limits, relations_.history(), finding.first_wrong, verdict.spent);
       finding.core = verdict.counterexample->operations;

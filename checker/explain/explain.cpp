@@ -185,7 +185,7 @@ class Explainer {
     }
     if (history_.object() == Object::set) weaker = with_few_elements(history_, model_, core, decide_, budget_);
     const History& told = weaker ? *weaker : history_;
-    take(stale_rather_than_future(told, model_, shrink(weaker ? *weaker : judged_, model_, core, decide_, budget_), decide_, budget_));
+    take(with_likeliest_writes(told, model_, shrink(weaker ? *weaker : judged_, model_, core, decide_, budget_), decide_, budget_));
 
     // A long history of a script is told as that of the built-in object that it was recognised as, which is much faster to decide.
     const History& told_as = weaker || history_.size() <= kSmallHistoryMax ? told : judged_;

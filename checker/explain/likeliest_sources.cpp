@@ -19,6 +19,10 @@ namespace {
 
 using Among = LikeliestSources::Among;
 
+bool follows(const History& history, OpId write, OpId reading) {
+  return in_real_time_order(history, reading, write) || in_session_order(history, reading, write);
+}
+
 /// The violation by these readings and the writes of the core, if there is one.
 std::optional<LikeliestViolation> violation_by(std::span<const OpId> readings, Among among, const LikeliestSources& sources,
                                                const Model& model, std::span<const OpId> core, const Decide& decide, Budget& budget) {
@@ -29,7 +33,7 @@ std::optional<LikeliestViolation> violation_by(std::span<const OpId> readings, A
   for (const OpId reading : readings) {
     const OpId source = source_of[reading] = sources.source(reading, among);
     if (source == kNoOp || budget.spent_now()) return std::nullopt;
-    const bool too_late = source != kInitialValue && in_real_time_order(history, reading, source);
+    const bool too_late = source != kInitialValue && follows(history, source, reading);
     if (too_late && source != sources.source(reading)) return std::nullopt;  // an earlier write of the value timed out
     operations.insert(operations.end(), {reading, source, model.extends == Base::real_time ? sources.overwriter(source, reading) : kNoOp});
   }
@@ -83,10 +87,15 @@ OpId LikeliestSources::source(OpId reading, Among among) const {
   const bool initial = may_observe(h, reading, h.initial(h.key(reading)));
   const std::span<const OpId> candidates =
       relations_.reads_other(reading) ? relations_.on_key(h.key(reading)) : relations_.writers(relations_.read_cell(reading));
-  return likelihood_.best(reading, candidates, initial, [&](OpId write) {
+  const auto changes_nothing = [&](OpId write) { return h.kind(write) == Kind::cas && h.expected(write) == h.value(write); };
+  const auto fits = [&](OpId write) {
     return h.transaction(write) != h.transaction(reading) && relations_.writes(write) && may_observe(h, reading, h.value(write)) &&
-           (among == Among::all || h.status(write) == Status::ok);
-  });
+           (h.status(write) == Status::ok || (among == Among::all && !changes_nothing(write)));
+  };
+  // Times may touch or be missing, so the order of the session counts too.
+  const OpId earlier =
+      likelihood_.best(reading, candidates, initial, [&](OpId write) { return fits(write) && !follows(h, write, reading); });
+  return earlier != kNoOp ? earlier : likelihood_.best(reading, candidates, initial, fits);
 }
 
 std::size_t LikeliestSources::count(OpId reading) const {
@@ -150,32 +159,30 @@ std::optional<LikeliestViolation> likeliest_violation(const LikeliestSources& so
   return std::nullopt;
 }
 
-Shrunk stale_rather_than_future(const History& history, const Model& model, Shrunk shrunk, const Decide& decide, Budget& budget) {
+Shrunk with_likeliest_writes(const History& history, const Model& model, Shrunk shrunk, const Decide& decide, Budget& budget) {
+  constexpr std::size_t kFew = 8;
   if (history.object() != Object::register_ || !model.needs_times || !shrunk.minimal) return shrunk;
   const std::vector<OpId>& operations = shrunk.operations;
-  const auto reading = std::find_if(operations.begin(), operations.end(), [&](OpId op) {
-    if (history.status(op) != Status::ok || !observes_register(history, model, op)) return false;
-    bool later = false;
-    for (const OpId write : operations) {
-      if (write == op || history.key(write) != history.key(op) || !sets_register(history, write)) continue;
-      if (!may_observe(history, op, history.value(write))) continue;
-      if (!in_real_time_order(history, op, write)) return false;
-      later = true;
-    }
-    return later;
-  });
-  if (reading == operations.end()) return shrunk;
+  OpId reading = kNoOp;  // the last to return
+  for (const OpId op : operations) {
+    const bool answered = history.status(op) == Status::ok && observes_register(history, model, op);
+    if (answered && (reading == kNoOp || history.response(reading) <= history.response(op))) reading = op;
+  }
+  if (reading == kNoOp) return shrunk;
   const LikeliestSources sources(history);
-  const OpId source = sources.source(*reading, Among::acknowledged);
-  const OpId overwriter = source == kNoOp ? kNoOp : sources.overwriter(source, *reading);
+  const OpId source = sources.source(reading, Among::acknowledged);
+  const OpId overwriter = source == kNoOp ? kNoOp : sources.overwriter(source, reading);
   if (overwriter == kNoOp) return shrunk;
-  std::vector<OpId> stale{*reading, overwriter};
+  std::vector<OpId> stale{reading, overwriter};
   if (source != kInitialValue) stale.push_back(source);
   sort_and_unique(stale);
+  if (std::includes(operations.begin(), operations.end(), stale.begin(), stale.end())) return shrunk;
   stale = Removal(history, model, stale).operations();
   if (decide(sub_history(history, stale).history, model, budget).answer != Answer::violated) return shrunk;
-  Shrunk smaller = shrink(history, model, stale, decide, budget);
-  return smaller.minimal ? smaller : shrunk;
+  Shrunk other = shrink(history, model, stale, decide, budget);
+  const bool shows_future =
+      std::any_of(operations.begin(), operations.end(), [&](OpId op) { return in_real_time_order(history, reading, op); });
+  return other.minimal && (shows_future || other.operations.size() <= std::max(kFew, operations.size())) ? other : shrunk;
 }
 
 }  // namespace clio

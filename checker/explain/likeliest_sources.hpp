@@ -55,9 +55,8 @@ struct LikeliestViolation {
                                                                     std::span<const OpId> core, OpId suspect, const Decide& decide,
                                                                     Budget& budget);
 
-/// A counterexample may show a read with a later write of its value, because two operations are fewer than three. If the value had also
-/// been written before, this returns a counterexample that shows the read as stale. Otherwise it returns `shrunk`.
-[[nodiscard]] Shrunk stale_rather_than_future(const History& history, const Model& model, Shrunk shrunk, const Decide& decide,
-                                              Budget& budget);
+/// Shrinking may show a stale read with any write that overwrote its value, or even with a later write of that value. This returns a
+/// counterexample with the likeliest source and its first overwriter, if there is a small one. Otherwise it returns `shrunk`.
+[[nodiscard]] Shrunk with_likeliest_writes(const History& history, const Model& model, Shrunk shrunk, const Decide& decide, Budget& budget);
 
 }  // namespace clio

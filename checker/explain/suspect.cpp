@@ -1,6 +1,7 @@
 // In a minimal counterexample every operation is needed, so it cannot say which one is at fault. The operations around a reading can: if
-// they are linearizable once its answer is ignored, it is the suspect. If no answer will do, but dropping one acknowledged write does, the
-// store probably lost that write. Of equal suspects the one is taken that looks stale by itself, and then the latest.
+// they are linearizable once its answer is ignored, it is the suspect. Of equal suspects the one is taken that looks stale by itself, and
+// then the latest. If no answer will do, but dropping one acknowledged write does, the store probably lost that write.
+//
 // Tested by tests/evidence/likeliest_story_test.cpp and tests/evidence/planted_faults_test.cpp.
 
 #include "checker/explain/suspect.hpp"
@@ -10,6 +11,7 @@
 #include <cstdint>
 #include <iterator>
 #include <tuple>
+#include <utility>
 
 #include "checker/explain/small.hpp"
 #include "checker/support/sort_and_unique.hpp"
@@ -32,7 +34,7 @@ class Surroundings {
       const OpId op = by_call[static_cast<std::size_t>(at + i)];
       if (i < -kTimeoutsBefore && history_.status(op) == Status::unknown) continue;
       operations_.push_back(op);
-      if (i < -kAnswersBefore || i > kAnswersAfter) continue;
+      if ((i < -kAnswersBefore || i > kAnswersAfter) && history_.status(op) == Status::ok) continue;
       answered_.push_back(op);
       if (!sources.relations().reads(op)) continue;
       const OpId source = sources.source(op, LikeliestSources::Among::acknowledged);
@@ -131,12 +133,16 @@ Suspect suspect_in(const LikeliestSources& sources, const Model& model, std::spa
     const std::tuple rank{wrong, wrong && around.fit_without_answer_of(reading), looks_wrong(sources, reading)};
     if (suspect == kNoOp || rank > best) suspect = reading, best = rank;
   }
-  const auto [wrong, alone, looks_so] = best;
-  if (!in_real_time || !wrong || (alone && !history.marked_final(suspect))) return {.reading = suspect};
+  // A final read, or a compare-and-set that succeeded, is less likely to be wrong than a write is to be lost.
+  const bool convicted = best == std::tuple(true, true, true) && !history.marked_final(suspect) && !sets_register(history, suspect);
+  if (!in_real_time || convicted) return {.reading = suspect};
 
   // The counterexample need not hold the lost write: it may show the same answer with an older source.
-  const Surroundings around(sources, suspect, decide, budget);
-  const auto before = [&](OpId op) { return sets_register(history, op) && in_real_time_order(history, op, suspect); };
+  const OpId last = *std::find_if(readings.begin(), readings.end(), [&](OpId op) { return op == suspect || !sets_register(history, op); });
+  const Surroundings around(sources, last, decide, budget);
+  const auto before = [&](OpId op) {
+    return sets_register(history, op) && history.status(op) == Status::ok && !in_real_time_order(history, last, op);
+  };
   for (const OpId write : latest_of(history, around.operations(), before)) {
     std::vector<OpId> missed = readings_that_missed(write, sources, around.operations());
     if (!missed.empty() && around.fit_without(write)) return {.reading = suspect, .lost = write, .missed_by = std::move(missed)};

@@ -93,6 +93,14 @@ TEST(LikeliestStory, IsALostWriteIfNoSingleWrongAnswerExplainsTheReads) {
   EXPECT_EQ(seen_later.anomaly, Anomaly::stale_read);
 }
 
+TEST(LikeliestStory, IsOfTheFirstViolationInTimeOnAnyKey) {
+  const Counterexample told = likeliest_story_of(
+      "P1: W(x)1 W(y)1 W(y)2             W(x)2\n"
+      "P2:                   R(y)1 R(y)2       R(x)1 R(y)1");
+  EXPECT_EQ(told.blamed, op(4));
+  EXPECT_EQ(told.operations, numbered({1, 2, 4}));
+}
+
 TEST(LikeliestStory, ShowsOneSourceOfEachReadWithoutRealTimeToo) {
   const Counterexample told = likeliest_story_of(
       "P1: W(x)1 W(x)1 W(x)1 W(x)1 W(x)2\n"
