@@ -189,5 +189,9 @@ TEST(Containers, RepeatedValuesAndUnknownDequeuesAreLeftToTheSearch) {
   EXPECT_EQ(linearizable(unknown).answer, Answer::satisfied);
 }
 
+TEST(Stack, KeepsAValueWhosePushMayHaveReturnedAtTheEndOfTime) {
+  EXPECT_TRUE(is_linearizable(timed({{Kind::pop, {}, kNever - 19, kNever - 17}, {Kind::push, 1, kNever - 8, kNever - 6}}, Object::stack, 100)));
+}
+
 }  // namespace
 }  // namespace clio::test

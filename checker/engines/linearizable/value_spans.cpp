@@ -20,13 +20,13 @@ std::optional<ValueSpans> ValueSpans::of(const BaseRelations& relations, KeyId k
   std::unordered_map<ValueId, std::uint32_t> place;
   std::vector<InOut> values;
   ValueSpans result;
-  // kNever stands for a value that never comes out. An acknowledged take stays before that, whatever the clock uncertainty.
-  const auto taken_by = [&](OpId take) { return std::min(relations.settled(take), kNever - 1); };
+  // kNever stands for a value that never comes out. What was acknowledged stays before that, whatever the clock uncertainty.
+  const auto done_by = [&](OpId op) { return relations.optional(op) ? kNever : std::min(relations.settled(op), kNever - 1); };
   for (const OpId op : relations.on_key(key)) {
     const bool goes_in = history.kind(op) == Kind::enqueue || history.kind(op) == Kind::push;
     if (!goes_in && relations.optional(op)) return std::nullopt;
     if (!goes_in && history.value(op) == kNull) {
-      result.empties.push_back({op, history.call(op), taken_by(op)});
+      result.empties.push_back({op, history.call(op), done_by(op)});
       continue;
     }
     const auto [entry, added] = place.try_emplace(history.value(op), static_cast<std::uint32_t>(values.size()));
@@ -42,9 +42,9 @@ std::optional<ValueSpans> ValueSpans::of(const BaseRelations& relations, KeyId k
       return result;
     }
     if (value.out == kNoOp && relations.optional(value.in)) continue;  // had it gone in, it could be taken out of any order
-    ValueSpan span{.in = value.in, .out = value.out, .in_from = history.call(value.in), .in_by = relations.settled(value.in)};
+    ValueSpan span{.in = value.in, .out = value.out, .in_from = history.call(value.in), .in_by = done_by(value.in)};
     if (value.out != kNoOp) {
-      span.out_by = std::max(taken_by(value.out), span.in_from);
+      span.out_by = std::max(done_by(value.out), span.in_from);
       span.in_by = std::min(span.in_by, span.out_by);
       span.out_from = std::max(history.call(value.out), span.in_from);
     }
