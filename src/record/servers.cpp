@@ -437,7 +437,7 @@ class Servers::Thread {
   std::vector<Fault> schedule_;
   std::vector<bool> active_;
   std::vector<store::Time> began_at_;  ///< by fault
-  bool answered_ = false;  ///< whether started_ has its value
+  bool answered_ = false;              ///< whether started_ has its value
 
   // Shared with the clients' thread.
   std::promise<std::string> started_;
