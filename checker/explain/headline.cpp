@@ -3,7 +3,7 @@
 // Most cycles hang on one read that missed a write. The path from that write to the read says why the read should have seen it, and that
 // is the sentence. Cycles with two such reads often have a well-known shape: lost update, write skew, long fork, two orders of two writes.
 // Cycles without one are reads from the future, or lists in an impossible order. Each group ends with a general sentence, and where the
-// argument needs many cases the sentence lists the answers that do not fit together.
+// argument needs many cases the sentence lists the answers that do not fit together. The blamed read is always one that it names.
 // Tested by tests/evidence/headline_test.cpp and tests/evidence/transcript_test.cpp.
 
 #include "checker/explain/headline.hpp"
@@ -17,6 +17,7 @@
 
 #include "checker/explain/phrases.hpp"
 #include "checker/explain/small.hpp"
+#include "checker/explain/story.hpp"
 #include "checker/explain/version_words.hpp"
 #include "checker/support/listed.hpp"
 
@@ -34,12 +35,12 @@ struct MissedWrite {
   Trail newer;  ///< from the read's source to the write
 };
 
-class Headline {
+class HeadlineWriter {
  public:
-  Headline(const Case& at, const Contradiction& contradiction, const Words& words)
-      : case_(at), history_(at.core().history()), it_(contradiction), words_(words), say_(history_, words) {}
+  HeadlineWriter(const Case& at, const Contradiction& contradiction, const Words& words, OpId suspect)
+      : case_(at), history_(at.core().history()), it_(contradiction), words_(words), say_(history_, words), suspect_(suspect) {}
 
-  [[nodiscard]] std::string text() const {
+  [[nodiscard]] Headline headline() const {
     if (it_.orders > 1) return answers_that_clash();
     return it_.other.empty() ? of_cycle(it_.cycle) : of_either_order();
   }
@@ -97,14 +98,58 @@ class Headline {
   /// False if the write left the value that was read: then only the choice of a source makes it a miss.
   [[nodiscard]] bool visible(const MissedWrite& miss) const { return !say_.agrees(miss.read, miss.write); }
 
-  [[nodiscard]] std::string of_cycle(const Trail& links) const {
+  /// The anti-dependency of another read, if that and facts make the missed write the newer one. Otherwise null.
+  [[nodiscard]] const Link* miss_that_orders(const MissedWrite& miss) const {
+    Trail concluded = miss.newer;
+    std::erase_if(concluded, [&](std::size_t i) { return !link(i).concluded(); });
+    if (concluded.size() != 1 || !is(concluded.front(), Relation::anti_dependency)) return nullptr;
+    const Link& other = link(concluded.front());
+    return say_.agrees(other.op_from, other.op_to) ? nullptr : &other;
+  }
+
+  /// Whether `a` is less to blame than `b`: the suspect comes last, and the others in their order.
+  [[nodiscard]] bool less_suspect(OpId a, OpId b) const { return a != suspect_ && (b == suspect_ || earlier_in_program(history_, a, b)); }
+  /// `reads` are those that the text names. `others` may hold kNoOp, and the least important come last.
+  [[nodiscard]] Headline about(std::string text, std::vector<OpId> reads, const std::vector<OpId>& others) const {
+    const auto blamed = std::max_element(reads.begin(), reads.end(), [&](OpId a, OpId b) { return less_suspect(a, b); });
+    Headline headline{.text = std::move(text), .blamed = blamed == reads.end() ? kNoOp : *blamed, .operations = std::move(reads)};
+    std::vector<OpId>& all = headline.operations;
+    for (const OpId op : others) {
+      if (op != kNoOp && all.size() < kShownOperationsMax && std::find(all.begin(), all.end(), op) == all.end()) all.push_back(op);
+    }
+    return headline;
+  }
+  [[nodiscard]] Headline about_misses(std::string text, const std::vector<MissedWrite>& misses) const {
+    std::vector<OpId> reads, others;
+    for (const MissedWrite& miss : misses) {
+      reads.push_back(miss.read);
+      others.push_back(miss.write);
+      const std::optional<std::size_t> seen = last_seen(miss);
+      if (!seen) continue;
+      others.insert(others.end(), {link(*seen).op_to, link(*seen).op_from});
+      // Under real time the read that saw the write can be the wrong one.
+      const bool named = misses.size() == 1 || direct(miss);
+      if (named && link(*seen).op_to == suspect_ && case_.core().model().extends == Base::real_time) reads.push_back(suspect_);
+    }
+    for (const MissedWrite& miss : misses) {
+      const int source = case_.read(*miss.link->read).source;
+      if (source >= 0) others.push_back(case_.write(source, miss.link->place).value_or(kNoOp));
+      if (const Link* other = miss_that_orders(miss)) others.insert(others.end(), {other->op_from, other->op_to});
+      for (const Trail* path : {&miss.known, &miss.newer}) {
+        if (!path->empty() && !by_time({path->front()})) others.push_back(link(path->front()).op_to);
+      }
+    }
+    return about(std::move(text), std::move(reads), others);
+  }
+
+  [[nodiscard]] Headline of_cycle(const Trail& links) const {
     const Trail cycle = expanded(links);
     const std::vector<MissedWrite> misses = misses_in(cycle);
     if (misses.empty()) return by_facts(cycle) ? nothing_missed(cycle) : answers_that_clash();
     if (!std::all_of(misses.begin(), misses.end(), [&](const MissedWrite& miss) { return visible(miss); })) return answers_that_clash();
     if (misses.size() == 1) return one_missed(misses.front());
     const std::optional<std::string> known_shape = misses.size() == 2 ? two_missed(cycle, misses.front(), misses.back()) : std::nullopt;
-    return known_shape ? *known_shape : several_missed(misses);
+    return known_shape ? about_misses(*known_shape, misses) : several_missed(misses);
   }
 
   // Phrases.
@@ -180,32 +225,38 @@ class Headline {
     const auto after = [&](OpId op) { return say_.finding(read, write) + set_off(timed ? words_.after(op, read) : "after"); };
     if (const std::optional<std::size_t> seen = last_seen(miss))
       return after(link(*seen).op_to) + say_.finding(link(*seen).op_to, link(*seen).op_from, how);
-    if (!timed)
-      return after(write) + (history_.kind(read) == Kind::cas ? words_.process(write) : "it") + " " + say_.wrote(write, how) +
-             say_.where(write);
-    if (const std::string node = words_.node(write); !node.empty()) {
+    if (const std::string node = words_.node(write); timed && !node.empty()) {
       const bool by_value = newer && history_.value(write) != kNull;
       return after(write) + node + " had acknowledged " +
              (by_value ? "the newer " + words_.written(write) + words_.place(write) : the_write_of(write, read));
     }
-    return after(write) + say_.the_write(write, how) + words_.place(write) +
-           (history_.transactional() ? " had committed" : " had been acknowledged");
+    if (timed && history_.transactional()) return after(write) + say_.the_write(write, how) + words_.place(write) + " had committed";
+    return after(write) + (history_.kind(read) == Kind::cas ? words_.process(write) : words_.whose(write, read)) + " " +
+           say_.wrote(write, how) + say_.where(write);
   }
 
-  [[nodiscard]] std::string one_missed(const MissedWrite& miss) const {
+  [[nodiscard]] Headline one_missed(const MissedWrite& miss) const {
+    const std::optional<std::size_t> seen = last_seen(miss);
+    const bool saw_it_itself = registers() && seen && link(*seen).op_to == miss.read;
+    return saw_it_itself ? answers_that_clash() : about_misses(why_missed(miss), {miss});
+  }
+  [[nodiscard]] std::string why_missed(const MissedWrite& miss) const {
     const OpId read = miss.read, write = miss.write;
     if (direct(miss)) {
       const int source = case_.read(*miss.link->read).source;
       const bool newer = has_old_value(read);
       // Without a clock, "newer" needs a reason.
-      const bool caused = newer && source >= 0 && !own(read, write) && by_facts(miss.newer) && !by_time(miss.newer) &&
-                          only(miss.known, Relation::real_time).empty();
+      const bool needs_reason = newer && source >= 0 && only(miss.known, Relation::real_time).empty();
+      if (const Link* other = needs_reason ? miss_that_orders(miss) : nullptr) {
+        return read_after(miss, newer) + ". If " + words_.written(write) + " were older, " + say_.who(other->op_from) +
+               " could not have missed " + write_for(other->op_from, other->op_to);
+      }
+      const bool caused = needs_reason && !own(read, write) && by_facts(miss.newer) && !by_time(miss.newer);
       return read_after(miss, newer) +
              (caused ? ". " + with_capital(ordered(*case_.write(source, miss.link->place), miss.newer, write)) : "");
     }
     if (const std::optional<std::size_t> seen = last_seen(miss)) {
       const OpId other = link(*seen).op_to, shown = link(*seen).op_from;
-      if (other == read && registers()) return answers_that_clash();
       if (shown == write) return read_twice(read, other, write);
       const Trail before(miss.known.begin(), std::find(miss.known.begin(), miss.known.end(), *seen));
       const std::string first = !together(other, read)
@@ -292,8 +343,8 @@ class Headline {
     return say_.who(a.read) + " saw " + write_for(a.read, b.write) + " but not " + write_for(a.read, a.write) + ". " +  // long fork
            with_capital(say_.who(b.read)) + " saw the second but not the first";
   }
-  /// Names the first two misses.
-  [[nodiscard]] std::string several_missed(const std::vector<MissedWrite>& misses) const {
+  /// Names the first miss and the one that is most to blame.
+  [[nodiscard]] Headline several_missed(const std::vector<MissedWrite>& misses) const {
     const auto needs_more_words = [&](const MissedWrite& miss) {
       return !direct(miss) && miss.link->relation != Relation::anti_dependency;
     };
@@ -307,12 +358,15 @@ class Headline {
     };
     const bool timed =
         std::any_of(misses.begin(), misses.end(), [&](const MissedWrite& miss) { return !only(miss.known, Relation::real_time).empty(); });
-    return clause(misses[0]) + ", and " + clause(misses[1]) + ". No single order " + (timed ? "that keeps real time " : "") + "allows " +
-           (misses.size() == 2 ? "both" : "these and " + how_many(misses.size() - 2, "more such read"));
+    const MissedWrite& second =
+        *std::max_element(misses.begin() + 1, misses.end(), [&](const auto& a, const auto& b) { return less_suspect(a.read, b.read); });
+    return about_misses(clause(misses.front()) + ", and " + clause(second) + ". No single order " + (timed ? "that keeps real time " : "") +
+                            "allows " + (misses.size() == 2 ? "both" : "these and " + how_many(misses.size() - 2, "more such read")),
+                        {misses.front(), second});
   }
 
   /// The order of two writes is open, and each order closes a cycle.
-  [[nodiscard]] std::string of_either_order() const {
+  [[nodiscard]] Headline of_either_order() const {
     const Trail one = expanded(it_.cycle), other = expanded(it_.other);
     const std::vector<MissedWrite> misses = misses_in(one), others = misses_in(other);
     if (others.empty()) return of_cycle(one);  // the history rules out the other order
@@ -320,10 +374,10 @@ class Headline {
     const bool swapped = earlier_in_program(history_, others.front().read, misses.front().read);
     const MissedWrite &a = (swapped ? others : misses).front(), &b = (swapped ? misses : others).front();
     if (misses.size() == 1 && others.size() == 1 && visible(a) && visible(b)) {
-      if (std::optional<std::string> lost = lost_update(a, b)) return *lost;
+      if (std::optional<std::string> lost = lost_update(a, b)) return about_misses(*lost, {a, b});
       if (a.read == b.read && a.write == b.write) return one_missed(a);
       const std::optional<std::string> opposite = by_facts(a.known) && by_facts(b.known) ? opposite_orders(a, b) : std::nullopt;
-      if (opposite) return *opposite;
+      if (opposite) return about_misses(*opposite, {a, b});
       if (one.size() == other.size()) return several_missed({a, b});
     }
     return of_cycle(one.size() >= other.size() ? one : other);  // the shorter cycle only settles the order of the writes
@@ -331,9 +385,16 @@ class Headline {
 
   // No read missed a write.
 
-  [[nodiscard]] std::string nothing_missed(const Trail& cycle) const {
-    const Trail reads = only(cycle, Relation::reads_from), orders = only(cycle, Relation::write_order);
-    if (!orders.empty()) return list_out_of_order(cycle, orders);
+  [[nodiscard]] Headline nothing_missed(const Trail& cycle) const {
+    if (const Trail orders = only(cycle, Relation::write_order); !orders.empty()) return list_out_of_order(cycle, orders);
+    Trail reads = only(cycle, Relation::reads_from);
+    std::sort(reads.begin(), reads.end(), [&](std::size_t a, std::size_t b) { return less_suspect(link(b).op_to, link(a).op_to); });
+    std::vector<OpId> others;
+    for (const std::size_t i : reads) others.insert(others.end(), {link(i).op_from, link(i).op_to});
+    return about(seen_too_early(cycle, reads), {link(reads.front()).op_to}, others);
+  }
+  /// About the first of the `reads` of the cycle.
+  [[nodiscard]] std::string seen_too_early(const Trail& cycle, const Trail& reads) const {
     const Link& first = link(reads.front());
     const OpId read = first.op_to, write = first.op_from;
     const std::string found = say_.finding(read, write);
@@ -350,43 +411,53 @@ class Headline {
     return found + ", but " + the_write_of(write, read) + " came after that " + (history_.transactional() ? "transaction" : "read") +
            by_way_of(rest_of(cycle, reads.front()));
   }
-  [[nodiscard]] std::string list_out_of_order(const Trail& cycle, const Trail& orders) const {
-    const auto shown = [&](const Link& order) -> std::optional<std::string> {
-      const OpId read = say_.read_that_orders(case_.core().operations(), order.op_from, order.op_to);
-      return read == kNoOp ? std::nullopt : std::optional(say_.order_in_list(read, order.op_from, order.op_to));
-    };
+  [[nodiscard]] Headline list_out_of_order(const Trail& cycle, const Trail& orders) const {
     const Link &order = link(orders.front()), &back = link(orders.back());
-    const std::optional<std::string> first = shown(order), second = shown(back);
-    if (!first || !second) return answers_that_clash();
+    const OpId first = say_.read_that_orders(case_.core().operations(), order.op_from, order.op_to);
+    const OpId second = say_.read_that_orders(case_.core().operations(), back.op_from, back.op_to);
+    if (first == kNoOp || second == kNoOp) return answers_that_clash();
+    const std::string found = say_.order_in_list(first, order.op_from, order.op_to) + ", but ";
     if (cycle.size() == 2 && orders.size() == 2) {
-      return "The appends of " + say_.who(order.op_from) + " and " + say_.who(order.op_to) + " took effect in opposite orders: " + *first +
-             ", but " + *second;
+      return about("The appends of " + say_.who(order.op_from) + " and " + say_.who(order.op_to) +
+                       " took effect in opposite orders: " + found + say_.order_in_list(second, back.op_from, back.op_to),
+                   {first, second}, {order.op_from, order.op_to, back.op_from, back.op_to});
     }
-    return *first + ", but " + ordered(order.op_to, rest_of(cycle, orders.front()), order.op_from);
+    return about(found + ordered(order.op_to, rest_of(cycle, orders.front()), order.op_from), {first}, {order.op_from, order.op_to});
   }
 
-  /// The last resort: the answers of the counterexample, the latest ones if there are many.
-  [[nodiscard]] std::string answers_that_clash() const {
+  /// The last resort: the answers of the counterexample, process by process. If there are many, the two that are most to blame.
+  [[nodiscard]] Headline answers_that_clash() const {
     std::vector<OpId> reads;
+    std::set<ProcessId> readers;
     for (const OpId op : case_.core().operations()) {
       const Kind kind = history_.kind(op);
-      if (history_.status(op) == Status::ok && (kind == Kind::read || kind == Kind::cas || kind == Kind::contains)) reads.push_back(op);
+      if (history_.status(op) != Status::ok || (kind != Kind::read && kind != Kind::cas && kind != Kind::contains)) continue;
+      reads.push_back(op);
+      readers.insert(history_.process(op));
     }
-    std::sort(reads.begin(), reads.end(), [&](OpId a, OpId b) { return earlier_in_program(history_, a, b); });
-    const std::size_t left_out = reads.size() > kNamedMax ? reads.size() - kNamedMax + 1 : 0;
-    reads.erase(reads.begin(), reads.begin() + static_cast<std::ptrdiff_t>(left_out));
-    const bool one_reader =
-        std::all_of(reads.begin(), reads.end(), [&](OpId op) { return own(op, reads.front()) && history_.kind(op) == Kind::read; });
-    std::vector<std::string> parts;
+    std::sort(reads.begin(), reads.end(), [&](OpId a, OpId b) { return less_suspect(b, a); });
+    const std::size_t left_out = reads.size() > kNamedMax + (readers.size() <= 2 ? 1 : 0) ? reads.size() - 2 : 0;
+    reads.resize(reads.size() - left_out);
+    std::sort(reads.begin(), reads.end(),
+              [&](OpId a, OpId b) { return own(a, b) ? earlier_in_program(history_, a, b) : history_.process(a) < history_.process(b); });
+    std::string text;
+    OpId previous = kNoOp;
     for (const OpId op : reads) {
-      if (!registers()) parts.push_back(say_.the_read(op));
-      if (registers())
-        parts.push_back(one_reader && op != reads.front() ? say_.answer(op, kNoOp) + say_.where(op) : say_.finding(op, kNoOp));
+      const bool goes_on = previous != kNoOp && own(previous, op) && history_.kind(previous) != Kind::cas && history_.kind(op) != Kind::cas;
+      text += goes_on ? ", then " : (text.empty() ? "" : "; ") + say_.subject(op) + " ";
+      text += (registers() ? say_.answer(op, kNoOp) : words_.did(op)) + say_.where(op);
+      previous = op;
     }
-    const std::string earlier = how_many(left_out, "earlier read");
-    if (!registers()) return "No single order of the changes explains " + listed(parts) + (left_out > 0 ? " together with " + earlier : "");
-    const std::array<std::string, kNamedMax + 1> all{"", "that", "both", "all three"};
-    return listed(parts) + ". No single order of the writes explains " + (left_out > 0 ? "these and " + earlier : all[reads.size()]);
+    const std::array<std::string, kNamedMax + 2> all{"", "that", "both", "all three", "all four"};
+    text += std::string(". No single order of the ") + (registers() ? "writes" : "changes") + " explains " +
+            (left_out > 0 ? "these and " + how_many(left_out, "other read") : all[reads.size()]);
+    std::vector<OpId> writes;
+    for (const OpId op : case_.core().operations()) {
+      const auto shows_it = [&](OpId read) { return history_.key(read) == history_.key(op) && say_.agrees(read, op); };
+      const bool updates = history_.kind(op) != Kind::read && history_.kind(op) != Kind::contains;
+      if (updates && std::any_of(reads.begin(), reads.end(), shows_it)) writes.push_back(op);
+    }
+    return about(std::move(text), std::move(reads), writes);
   }
 
   const Case& case_;
@@ -394,12 +465,13 @@ class Headline {
   const Contradiction& it_;
   const Words& words_;
   VersionWords say_;
+  OpId suspect_;
 };
 
 }  // namespace
 
-std::string headline_of(const Case& at, const Contradiction& contradiction, const Words& words) {
-  return Headline(at, contradiction, words).text();
+Headline headline_of(const Case& at, const Contradiction& contradiction, const Words& words, OpId suspect) {
+  return HeadlineWriter(at, contradiction, words, suspect).headline();
 }
 
 }  // namespace clio

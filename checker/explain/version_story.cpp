@@ -25,25 +25,6 @@ namespace {
 
 constexpr std::size_t kInCycleMax = 192;  // operations among which a cycle is looked for
 
-/// The latest reading that the contradiction hangs on, and `preferred` if that is one of them. kNoOp if there is none.
-OpId blamed_in(const Case& at, const Contradiction& contradiction, OpId preferred) {
-  const History& history = at.core().history();
-  OpId blamed = kNoOp;
-  bool concluded = false;  // a reading that missed something goes before one that only saw something
-  for (const std::vector<std::size_t>* cycle : {&contradiction.cycle, &contradiction.other}) {
-    for (const std::size_t i : with_reasons(contradiction.links, *cycle)) {
-      const Link& link = contradiction.links[i];
-      if (!link.read) continue;
-      const OpId reading = at.read(*link.read).op;
-      if (reading == preferred && (link.concluded() || at.core().model().extends == Base::real_time)) return preferred;
-      if (blamed == kNoOp || (link.concluded() != concluded ? link.concluded() : earlier_in_program(history, blamed, reading))) {
-        blamed = reading, concluded = link.concluded();
-      }
-    }
-  }
-  return blamed;
-}
-
 /// The operations that the contradiction speaks of.
 std::vector<OpId> operations_in(const Case& at, const Contradiction& contradiction) {
   std::vector<OpId> operations;
@@ -59,19 +40,25 @@ std::vector<OpId> operations_in(const Case& at, const Contradiction& contradicti
   return operations;
 }
 
-/// The story of the one case that the contradiction shows.
-Story story_of_case(const Core& core, Contradiction contradiction, OpId suspect) {
+/// The story of the one case that the contradiction shows. It shows the most that fits: `whole`, which may be empty; what the contradiction
+/// speaks of; or what the sentence is about.
+Story story_of_case(const Core& core, Contradiction contradiction, OpId suspect, std::span<const OpId> whole) {
   const Case at(core, contradiction.sources);
   const Words words(core.history(), core.operations());
   Story story{.anomaly = anomaly_of(at, contradiction),
               .proof = sentence_of(at, contradiction, words),
               .cycle = edges_of(at, contradiction, words),
               .phenomenon = contradiction.phenomenon,
-              .blamed = blamed_in(at, contradiction, suspect)};
-  if (contradiction.cases > 1 || core.operations().size() > kShownOperationsMax) story.shown = operations_in(at, contradiction);
+              .shown = {whole.begin(), whole.end()}};
+  if (whole.empty() || whole.size() > kShownOperationsMax) story.shown = operations_in(at, contradiction);
   contradiction.cases = 1;
   contradiction.others.clear();
-  story.explanation = headline_of(at, contradiction, words.with_keys()) + ".";
+  const Headline headline = headline_of(at, contradiction, words.with_keys(), suspect);
+  story.explanation = headline.text + ".";
+  story.blamed = headline.blamed;
+  story.shown.insert(story.shown.end(), headline.operations.begin(), headline.operations.end());
+  sort_and_unique(story.shown);
+  if (story.shown.size() > kShownOperationsMax) story.shown = headline.operations;
   return story;
 }
 
@@ -85,14 +72,13 @@ std::optional<Story> proven_story(const History& history, const Model& model, st
   if (!story) {
     const std::optional<Contradiction> contradiction = find_contradiction(core, budget);
     if (!contradiction) return std::nullopt;
-    story = story_of_case(core, *contradiction, suspect);
+    story = story_of_case(core, *contradiction, suspect, contradiction->cases > 1 ? std::span<const OpId>() : operations);
     // Over transactions the class of the cycle has to hold for every case.
     const std::optional<Contradiction> likeliest = contradiction->cases > 1 ? likeliest_contradiction(core, budget) : std::nullopt;
     if (likeliest && likeliest->phenomenon == contradiction->phenomenon) {
       std::string proof = std::move(story->proof);
-      story = story_of_case(core, *likeliest, suspect);
+      story = story_of_case(core, *likeliest, suspect, {});
       story->proof = std::move(proof);
-      story->shown = operations_in(Case(core, likeliest->sources), *likeliest);
     }
     if (contradiction->cases > 1) story->remarks.emplace_back("Other writes of the values that were read fit no better.");
     if (model.extends == Base::real_time) story->proof += excluded_sources(core, words);
@@ -172,8 +158,7 @@ class RegisterTeller {
     const Core core(plainer ? *plainer : history_, model_, few->operations);
     const std::optional<Contradiction> contradiction = likeliest_contradiction(core, budget_);
     if (!contradiction) return proven;
-    Story story = story_of_case(core, *contradiction, suspect_.reading);
-    story.shown = few->operations;
+    Story story = story_of_case(core, *contradiction, suspect_.reading, few->operations);
     // Other sources may satisfy the session guarantees, and only real time excludes these.
     const bool of_session = story.anomaly == Anomaly::read_your_writes_violation || story.anomaly == Anomaly::non_monotonic_read;
     if (of_session && model_.extends == Base::real_time) story.anomaly = Anomaly::stale_read;

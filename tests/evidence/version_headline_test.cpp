@@ -30,10 +30,9 @@ void expect_headlines(std::initializer_list<HeadlineExample> examples, const Dec
 
 TEST(VersionHeadlines, SayWhyAReadShouldHaveSeenAWrite) {
   expect_headlines(
-      {{&kLinearizable, "P1: W(x)6 W(x)7\nP2:             R(x)6", "P2 read 6 after P1's write of the newer 7 had been acknowledged."},
-       {&kLinearizable, "P1: W(x)1\nP2: W(y)2\nP3:       R(x)-",
-        "P3 found no value in x (line 3) after P1's write of 1 (line 1) had been acknowledged."},
-       {&kLinearizable, "P1: W(x)1 D(x)\nP2:            R(x)1", "P2 read 1 after P1's delete had been acknowledged."},
+      {{&kLinearizable, "P1: W(x)6 W(x)7\nP2:             R(x)6", "P2 read 6 after P1 had written the newer 7."},
+       {&kLinearizable, "P1: W(x)1\nP2: W(y)2\nP3:       R(x)-", "P3 found no value in x (line 3) after P1 had written 1 (line 1)."},
+       {&kLinearizable, "P1: W(x)1 D(x)\nP2:            R(x)1", "P2 read 1 after P1 had deleted x."},
        {&kReadYourWrites, "P1: W(x)1 R(x)-", "P1 found no value after it had written 1."},
        {&kSequential, "P1: W(x)1 W(x)2\nP2:             R(x)2 R(x)1", "P2 read 1 after it had read the newer 2."},
        {&kCausal, "P1: W(x)1\nP2: R(x)1 W(y)2\nP3: R(y)2 R(x)-",
@@ -53,7 +52,7 @@ TEST(VersionHeadlines, NameBothSidesOfACycle) {
         "P2 replaced 0 with 1 (line 2), and P3 replaced the same 0 with 2 (line 3)."},
        {&kSequential, "P1: W(x)1 R(x)2\nP2: W(x)2 R(x)1", "P1 read 2 after it had written 1, but P2 read 1 after it had written 2."},
        {&kSequential, "P1: W(x)1 R(y)-\nP2: W(y)2 R(z)-\nP3: W(z)3 R(x)-",
-        "P1 missed P2's write of 2 to y, and P2 missed P3's write of 3 to z. No single order allows these and 1 more such read."},
+        "P1 missed P2's write of 2 to y, and P3 missed P1's write of 1 to x. No single order allows these and 1 more such read."},
        {&kLinearizable, "P1: R(x)1\nP2:       W(x)1", "P1 read 1 (line 1) before P2's write of 1 (line 2) began."},
        {&kWeakCausal, "P1: R(x)1 W(y)2\nP2: R(y)2 W(x)1",
         "P2 read 2 from y, and P1 read 1 from x. Each saw the other's write before making its own."}},
@@ -93,6 +92,15 @@ TEST(VersionHeadlines, NameTheElementOfAnImpossibleRead) {
        {&kSerializable, "# object: list\nP1: [A(l)1 A(l)2 R(l)[2,1]]",
         "P1's read (line 2) has 1 where 2 belongs. The list should end with what the same transaction had appended, in that order."}},
       decide_transactions);
+}
+
+TEST(VersionHeadlines, BlameAndShowWhatTheyNameOfALongCycle) {
+  const Counterexample found =
+      explained(history_of("P1: W(a)1 R(b)-\nP2: W(b)2 R(c)-\nP3: W(c)3 R(d)-\nP4: W(d)4 R(e)-\nP5: W(e)5 R(a)-\n"), kSequential);
+  EXPECT_EQ(found.explanation,
+            "P1 missed P2's write of 2 to b, and P5 missed P1's write of 1 to a. No single order allows these and 3 more such reads.");
+  EXPECT_EQ(found.blamed, OpId{9});
+  EXPECT_EQ(found.shown, (std::vector{OpId{0}, OpId{1}, OpId{2}, OpId{9}}));
 }
 
 TEST(VersionHeadlines, BlameAnAbortedReadAndShowTheFailedWrite) {
@@ -150,7 +158,7 @@ bool expect_words_for_contradiction(const History& history, const Model& model, 
   if (!contradiction) return false;
   const Case at(core, contradiction->sources);
   const Words words = Words(history, operations).with_keys();
-  const std::string headline = headline_of(at, *contradiction, words);
+  const std::string headline = headline_of(at, *contradiction, words, kNoOp).text;
   SCOPED_TRACE(std::string(model.id) + ": " + headline + "\n" + show_transactions(history));
   EXPECT_TRUE(
       std::any_of(operations.begin(), operations.end(), [&](OpId op) { return headline.find(words.process(op)) != std::string::npos; }));
