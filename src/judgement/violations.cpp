@@ -13,15 +13,24 @@
 namespace clio {
 namespace {
 
+bool has(const std::vector<OpId>& sorted, OpId op) { return std::binary_search(sorted.begin(), sorted.end(), op); }
+
+/// True if `other` involves the operation that `told` blames, or blames one that `told` shows. Two reads of one doubled append have only
+/// the append and the anomaly in common.
+bool same_fault(const Counterexample& told, const Counterexample& other) {
+  if (has(other.operations, told.blamed) || has(other.shown, told.blamed) || has(told.shown, other.blamed)) return true;
+  return told.anomaly == other.anomaly && std::any_of(told.shown.begin(), told.shown.end(), [&](OpId op) { return has(other.shown, op); });
+}
+
 /// True if a reader of both would hear the same twice.
 bool same_reason(const Verdict& first, const Verdict& second, bool classified) {
   const Counterexample &a = *first.counterexample, &b = *second.counterexample;
-  // Whoever asked for a model wants its own operations. Otherwise one wrong answer needs no second proof.
-  const bool same_culprit = classified && a.blamed != kNoOp && a.blamed == b.blamed;
-  if (!same_culprit && a.operations != b.operations && (a.shown.empty() || a.shown != b.shown)) return false;
-  if (!a.explanation.empty() && a.explanation == b.explanation) return true;
+  const bool same_operations = a.operations == b.operations || (!a.shown.empty() && a.shown == b.shown);
+  if (same_operations && !a.explanation.empty() && a.explanation == b.explanation) return true;
   // Only the explanation of bounded-staleness says how stale the read was.
-  return a.anomaly == b.anomaly && *first.model != kBoundedStaleness && *second.model != kBoundedStaleness;
+  if (*first.model == kBoundedStaleness || *second.model == kBoundedStaleness) return false;
+  // Whoever asked for a model wants its own operations. Otherwise one fault needs no second proof.
+  return (same_operations && a.anomaly == b.anomaly) || (classified && same_fault(a, b));
 }
 
 bool is_about_causality(Anomaly anomaly) {
@@ -29,8 +38,19 @@ bool is_about_causality(Anomaly anomaly) {
          anomaly == Anomaly::writes_follow_reads_violation || anomaly == Anomaly::monotonic_writes_violation;
 }
 
+/// True if the story of linearizable should come before that of a weakest violated model. Real time finds the faulty operation and tells a
+/// lost write from a stale read. But "stale read" says less than a pattern that people know by name, such as a long fork.
+bool real_time_says_more(const Counterexample& linearizable, const Verdict& weakest, const Judgement& judgement) {
+  if (weakest.model->change != Change::none) return false;
+  const Anomaly anomaly = weakest.counterexample->anomaly;
+  const bool pattern = anomaly == Anomaly::divergence || anomaly == Anomaly::store_buffering || anomaly == Anomaly::long_fork ||
+                       anomaly == Anomaly::other_cycle || (is_about_causality(anomaly) && verdict_on(judgement, kCausal) != nullptr);
+  const bool other_fault = linearizable.anomaly == Anomaly::lost_write || linearizable.anomaly == Anomaly::aborted_read;
+  return !pattern || (other_fault && same_fault(linearizable, *weakest.counterexample));
+}
+
 const Model* best_known(const TellingViolation& violation, bool gaps) {
-  // Of the models over transactions the weakest says most. Of the others people know linearizable best.
+  // Of the models over transactions the weakest says most. Linearizable headlines only its own story.
   static constexpr std::array kKnown{&kCausal,       &kLinearizable,       &kSequential, &kReadCommitted,   &kSnapshotIsolation,
                                      &kSerializable, &kStrictSerializable, &kEventual,   &kBoundedStaleness};
   const Model* const own = violation.verdicts.front()->model;
@@ -43,7 +63,7 @@ const Model* best_known(const TellingViolation& violation, bool gaps) {
     if (verdict->counterexample->operations != violation.counterexample->operations) continue;
     refuted.push_back(verdict->model);
     std::copy_if(violation.implied.begin(), violation.implied.end(), std::back_inserter(refuted),
-                 [&](const Model* stronger) { return implies(*stronger, *verdict->model, gaps); });
+                 [&](const Model* stronger) { return *stronger != kLinearizable && implies(*stronger, *verdict->model, gaps); });
   }
   for (const Model* known : kKnown) {
     if (misleads(*known) || (*known == kCausal && !is_about_causality(violation.counterexample->anomaly))) continue;
@@ -67,13 +87,18 @@ std::vector<TellingViolation> telling_violations(const Judgement& judgement, con
   const auto stands_for = [&](const Verdict* weaker, const Verdict* stronger) {
     return weaker != stronger && !(*weaker->model == *stronger->model) && implies(*stronger->model, *weaker->model, gaps);
   };
+  const auto weakest = [&](const Verdict* verdict) {
+    return std::none_of(violated.begin(), violated.end(), [&](const Verdict* other) { return stands_for(other, verdict); });
+  };
+  const auto says_more = [&](const Verdict* verdict) {
+    return *verdict->model == kLinearizable && std::any_of(violated.begin(), violated.end(), [&](const Verdict* other) {
+             return weakest(other) && real_time_says_more(*verdict->counterexample, *other, judgement);
+           });
+  };
 
   std::vector<TellingViolation> telling;
   for (const Verdict* verdict : violated) {
-    const bool told_by_a_weaker_one =
-        judgement.classified && !asked_first(verdict) &&
-        std::any_of(violated.begin(), violated.end(), [&](const Verdict* other) { return stands_for(other, verdict); });
-    if (told_by_a_weaker_one) continue;
+    if (judgement.classified && !asked_first(verdict) && !weakest(verdict) && !says_more(verdict)) continue;
     const auto same =
         std::find_if(telling.begin(), telling.end(), [&](const TellingViolation& t) { return same_reason(*t.verdicts.front(), *verdict, judgement.classified); });
     if (same != telling.end()) {

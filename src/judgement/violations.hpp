@@ -8,22 +8,21 @@
 
 namespace clio {
 
-/// One reason worth telling, and the verdicts that it explains, the first of which it was found for.
+/// One fault worth telling, and the models that it violates.
 struct TellingViolation {
-  const Counterexample* counterexample;  ///< borrowed from the judgement
-  std::vector<const Verdict*> verdicts;  ///< violated for this very reason
+  const Counterexample* counterexample;  ///< that of the first verdict; borrowed from the judgement
+  std::vector<const Verdict*> verdicts;  ///< their counterexamples are about the same fault, but may need other operations
   std::vector<const Model*> implied;     ///< violated because they imply one of these
-  /// The model to name first: of those that the counterexample refutes, one that people know. A lost append refutes cache, but its
-  /// headline is linearizable. If models were asked for, it is one of them.
+  /// The model to name first: of those that the counterexample refutes, one that people know. If models were asked for, it is one of them.
   const Model* headline = nullptr;
 
   /// The models of `verdicts` other than `headline`.
   [[nodiscard]] std::vector<const Model*> besides_headline() const;
 };
 
-/// The violations of a judgement without repetition: verdicts that share a counterexample are told once; and where nobody asked for
-/// particular models, the reason against a weak model stands for the stronger ones too. In the order of the verdicts; but what violates
-/// `first` comes before everything else, in that model's own words.
+/// The violations of a judgement without repetition. If models were asked for, verdicts that share a counterexample are told once.
+/// Otherwise each fault that violates a weakest model is told once, in the words of linearizable where real time says more.
+/// In the order of the verdicts; but what violates `first` comes before everything else, in that model's own words.
 [[nodiscard]] std::vector<TellingViolation> telling_violations(const Judgement& judgement, const Model* first = nullptr);
 
 /// An anomaly's name for people: "stale read", "non-monotonic read", "own write missed".

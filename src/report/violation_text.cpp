@@ -55,12 +55,13 @@ class ViolationBlock {
     return text.empty() ? text : wrapped_within(printable(text), width_, kBodyIndent, lines) + "\n";
   }
 
-  /// What went wrong and why. The limits add up to 17 lines.
+  /// What went wrong and why. With two remarks the limits add up to 17 lines.
   [[nodiscard]] std::string story() const {
     std::string text = paragraph(counterexample_.explanation, 7);
     if (counterexample_.cause) text += paragraph("cause: " + *counterexample_.cause, 4);
     if (const std::string nearby = meanwhile_text(history_, counterexample_); !nearby.empty()) text += paragraph("meanwhile: " + nearby, 2);
-    return text + paragraph(joined(counterexample_.remarks, " "), 4);
+    for (const std::string& remark : counterexample_.remarks) text += paragraph(remark, 2);
+    return text;
   }
 
   /// Few readers care why a counterexample is not minimal. All must know if the validator disagrees.
@@ -193,7 +194,7 @@ std::string violation_headline(const History& history, const Model& model, const
   const std::size_t room = std::max(form.width, columns(line)) - columns(line);
   std::string rest;
   // The shorter words are for when the names would not fit otherwise.
-  for (const std::string_view lead : {", which also breaks ", "; also "}) {
+  for (const std::string_view lead : {"; also violated: ", "; also "}) {
     if (ids.empty()) break;
     rest = std::string(lead) + listed_within(ids, room - std::min(room, lead.size()));
     if (columns(rest) <= room && !rest.ends_with(" more")) break;

@@ -27,12 +27,12 @@ struct ViolationForm {
   const FilePlaces* places = nullptr;  ///< for a joined history; borrowed
 };
 
-/// "linearizable is violated: stale read, which also breaks cache", indented by two spaces. One line, with its newline.
+/// "linearizable is violated: stale read; also violated: cache", indented by two spaces. One line, with its newline.
 [[nodiscard]] std::string violation_headline(const History& history, const Model& model, const std::vector<const Model*>& also,
                                              const Counterexample& counterexample, const ViolationForm& form);
 
 /// One violation, each thing once: the headline, the explanation, the cause, the remarks, a picture, and the lines in the file.
-/// `also` are the other models that it breaks. Ends with a newline.
+/// `also` are the other models that the same fault violates; the story need not prove that. Ends with a newline.
 [[nodiscard]] std::string violation_text(const History& history, const Model& model, const std::vector<const Model*>& also,
                                          const Counterexample& counterexample, const ViolationForm& form);
 

@@ -20,6 +20,7 @@ struct WarningLines {
 };
 [[nodiscard]] WarningLines warning_lines(const Judgement& judgement, const Palette& palette);
 
-inline constexpr std::string_view kWarningsInFull = "'clio lint' explains warnings about the file, and --json has all in full.";
+inline constexpr std::string_view kWarningsInFull =
+    "Some warnings are shortened. Add --json to see them in full, or run 'clio lint' on the file.";
 
 }  // namespace clio

@@ -17,6 +17,7 @@
 
 #include "adapters/formats/native/native.hpp"
 #include "checker/check.hpp"
+#include "src/judgement/violations.hpp"
 #include "tests/evidence/random_evidence.hpp"
 
 namespace clio::test {
@@ -78,9 +79,10 @@ class PlantedFaults : public testing::TestWithParam<PlantedCase> {
     }
   }
 
-  /// Notes a wrong explanation of the latest history.
-  void note_mistake(const FaultyHistory& faulty, const Verdict& verdict) {
+  /// Notes an explanation of the latest history if its name or its blamed operation is wrong.
+  void note_if_wrong(const FaultyHistory& faulty, const Verdict& verdict) {
     const Counterexample& told = *verdict.counterexample;
+    if (has_the_name(GetParam().anomaly, told, faulty.history) && blames_the_culprit(told, faulty)) return;
     const auto place = [&](OpId op) { return op == kNoOp ? std::string("nothing") : "line " + std::to_string(faulty.history.line(op)); };
     ++mistakes_[std::string(name_of(told.anomaly)) + (blames_the_culprit(told, faulty) ? "" : " with another operation")];
     const bool first = details_.empty();
@@ -122,32 +124,40 @@ TEST_P(PlantedFaults, AreNamedAndBlamedUnderLinearizable) {
     const FaultyHistory faulty = next_history();
     const Verdict verdict = check(faulty.history, kLinearizable);
     ASSERT_TRUE(verdict.counterexample);
-    if (!has_the_name(GetParam().anomaly, *verdict.counterexample, faulty.history) || !blames_the_culprit(*verdict.counterexample, faulty))
-      note_mistake(faulty, verdict);
+    note_if_wrong(faulty, verdict);
   }
   expect_few_mistakes("linearizable", count);
 }
 
-/// A weaker model has its own name for the anomaly, such as a missed own write, so only the operation counts.
-/// Classifying a list can take seconds and the limits make the rate depend on the machine, so this runs only on request.
-TEST_P(PlantedFaults, AreBlamedByTheWeakestViolatedModel) {
-  if (std::getenv("CLIO_PLANTED_CLASSIFIED") == nullptr) GTEST_SKIP() << "set CLIO_PLANTED_CLASSIFIED to measure this";
+INSTANTIATE_TEST_SUITE_P(All, PlantedFaults, testing::ValuesIn(kPlantedCases), testing::PrintToStringParamName());
+
+/// Registers only: the weaker models of other objects take about a second for each history.
+class PlantedFaultsWithoutAModel : public PlantedFaults {};
+
+TEST_P(PlantedFaultsWithoutAModel, AreNamedAndBlamedInOneBlock) {
+  const std::size_t count = random_count(100);
+  // The limits cut off the few long searches of weaker models. Linearizable needs a small part of them.
   const Limits limits{.search_time = std::chrono::milliseconds(50), .explain_time = std::chrono::seconds(1)};
-  const std::size_t count = random_count(20);
+  std::size_t told_twice = 0;
   for (std::size_t i = 0; i < count; ++i) {
     const FaultyHistory faulty = next_history();
-    const std::vector<Verdict> verdicts = classify(faulty.history, {.limits = limits});
-    const std::vector<const Model*> weakest = weakest_violated(faulty.history, verdicts);
-    ASSERT_FALSE(weakest.empty());
-    const Verdict& verdict =
-        *std::find_if(verdicts.begin(), verdicts.end(), [&](const Verdict& it) { return it.model == weakest.front(); });
-    ASSERT_TRUE(verdict.counterexample);
-    if (!blames_the_culprit(*verdict.counterexample, faulty)) note_mistake(faulty, verdict);
+    const Judgement judgement = judge("planted", faulty.history, {.options = {.limits = limits}, .warn = false});
+    const std::vector<TellingViolation> told = telling_violations(judgement);
+    ASSERT_FALSE(told.empty());
+    if (told.size() > 1) ++told_twice;
+    note_if_wrong(faulty, *told.front().verdicts.front());
   }
-  expect_few_mistakes("classified", count);
+  expect_few_mistakes("without a model (" + std::to_string(told_twice) + " told twice)", count);
+  EXPECT_LE(100 * told_twice, 5 * count);
 }
 
-INSTANTIATE_TEST_SUITE_P(All, PlantedFaults, testing::ValuesIn(kPlantedCases), testing::PrintToStringParamName());
+std::vector<PlantedCase> cases_of_registers() {
+  std::vector<PlantedCase> cases(std::begin(kPlantedCases), std::end(kPlantedCases));
+  std::erase_if(cases, [](const PlantedCase& planted) { return planted.store.object != Object::register_; });
+  return cases;
+}
+
+INSTANTIATE_TEST_SUITE_P(Registers, PlantedFaultsWithoutAModel, testing::ValuesIn(cases_of_registers()), testing::PrintToStringParamName());
 
 }  // namespace
 }  // namespace clio::test

@@ -66,6 +66,20 @@ TEST(Headlines, NameAModelThatPeopleKnow) {
   EXPECT_EQ(headlines_of("P1: [W(x)1 W(y)1]\nP2: [R(x)1 R(y)-]"), "snapshot-isolation");
 }
 
+TEST(Headlines, TellALostWriteOnceAndByItsName) {
+  for (const char* picture : {"P1: W(x)1 R(x)- R(x)-", "# object: set\nP1: A(s)1 R(s)[] A(s)2\nP2:                     R(s)[2] R(s)[2]"}) {
+    const std::string text = report_on(picture);
+    EXPECT_EQ(headlines_of(picture), "linearizable") << text;
+    EXPECT_NE(text.find("linearizable is violated: lost write; also violated: "), std::string::npos) << text;
+  }
+}
+
+TEST(Headlines, TellAnotherFaultOnlyIfItViolatesAnotherModel) {
+  const std::string stale = "P1: W(x)1\nP2:       R(x)-\n";
+  EXPECT_EQ(headlines_of(stale + "P3:             W(y)1\nP4:                   R(y)-"), "linearizable");
+  EXPECT_EQ(headlines_of(stale + "P3:             W(y)1 R(y)-"), "linearizable sequential");
+}
+
 TEST(Headlines, NameOnlyModelsThatWereAskedForAndTellAnAnomalyOnce) {
   EXPECT_EQ(headlines_of("P1: W(x)1 R(x)-", {&kCache}), "cache");
   EXPECT_EQ(headlines_of("P1: W(x)1 R(x)-", {&kCache, &kSequential}), "sequential");

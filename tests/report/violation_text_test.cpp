@@ -38,13 +38,14 @@ TEST(ViolationText, TellsEachThingOnce) {
   const History history = test::history_of(kOverwrittenValueIsRead);
   Counterexample why = with_two_edges(history);
   why.cause = "n1 was behind.";
-  why.remarks = {"No other write fits."};
+  why.remarks = {"No other write fits.", "2 timeouts do not help."};
   why.proof = "First this.\nThen that.";
   EXPECT_EQ(violation_text(history, kLinearizable, {&kCache}, why, {}),
-            "  linearizable is violated: stale read, which also breaks cache\n"
+            "  linearizable is violated: stale read; also violated: cache\n"
             "    It was old.\n"
             "    cause: n1 was behind.\n"
             "    No other write fits.\n"
+            "    2 timeouts do not help.\n"
             "\n"
             "      P1: W(x)1  W(x)2\n"
             "      P2:               R(x)1\n"

@@ -49,7 +49,7 @@ function violationCard(page, violation, number) {
   const others = [...violation.models, ...violation.implied].filter((model) => model !== violation.headline);
   const card = h("article", { class: "violation", "data-violation": number + 1 },
     h("h3", {}, h("span", { class: "sign", "aria-hidden": "true" }, "✗ "), violation.title),
-    others.length ? h("p", { class: "sub" }, `It also breaks ${listOfModels(document, others)}.`) : null,
+    others.length ? h("p", { class: "sub" }, `Also violated: ${listOfModels(document, others)}.`) : null,
     h("p", { class: "explanation" }, quoted(shown(violation.explanation))),
     violation.cause ? h("p", { class: "cause" }, h("strong", {}, "Cause: "), quoted(shown(violation.cause))) : null,
     violation.meanwhile.length
