@@ -113,6 +113,7 @@ class RegisterReader {
       for (const OpId writer : relations_.writers(written)) {
         const bool own = index(writer) - begin < length;  // without a look at the writer's transaction, which is far off
         if (!own && tables_.final[index(writer)]) consider(writer);
+        if (found > 1) break;
       }
     };
     if (!other) {
