@@ -26,6 +26,7 @@
 #include "checker/engines/linearizable/attempt.hpp"
 #include "checker/explain/few_elements.hpp"
 #include "checker/explain/small.hpp"
+#include "checker/history/bare_part.hpp"
 #include "checker/history/final_reads.hpp"
 #include "checker/history/parts.hpp"
 #include "checker/support/assert.hpp"
@@ -145,7 +146,7 @@ class ViewQuestions {
       stop_if_spent_now(&budget_);
       std::vector<OpId> its_reads;
       std::copy_if(order.begin(), order.end(), std::back_inserter(its_reads), [&](OpId op) { return is_read(view_, op); });
-      const SubHistory part = sub_history(view_, with_updates(its_reads));
+      const SubHistory part = bare_part(view_, with_updates(its_reads));
       for (OpId& op : order)
         op = id_at<OpId>(static_cast<std::size_t>(std::lower_bound(part.origin.begin(), part.origin.end(), op) - part.origin.begin()));
       require_valid(proofs_.check(part, order));
@@ -158,11 +159,11 @@ class ViewQuestions {
   /// Looks for a linearization of the operations. Without an `effort` the search is complete.
   Finding search(std::span<const OpId> operations, std::optional<Effort> effort) {
     stop_if_spent_now(&budget_);
-    const SubHistory part = sub_history(unordered_reads_ ? *unordered_reads_ : view_, operations);
+    const SubHistory part = bare_part(unordered_reads_ ? *unordered_reads_ : view_, operations);
     Finding finding;
     for (const History* stricter : {&relations_.history(), old_reads_ ? &std::as_const(*old_reads_) : nullptr}) {
       if (stricter == nullptr || !wants_guesses() || finding.answer == Answer::satisfied) continue;
-      const SubHistory guess = sub_history(*stricter, operations);
+      const SubHistory guess = bare_part(*stricter, operations);
       finding = attempt_linearizable(BaseRelations(guess.history), budget_, Effort::brief);
     }
     if (finding.answer != Answer::satisfied) {

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "checker/history/bare_part.hpp"
 #include "checker/judged_as.hpp"
 #include "checker/support/assert.hpp"
 
@@ -16,7 +17,7 @@ Core::Core(const History& history, const Model& model, std::span<const OpId> ope
     : history_(&history),
       model_(&model),
       over_transactions_(judged_over_transactions(model, history)),
-      part_(sub_history(history, operations)),
+      part_(bare_part(history, operations)),
       relations_(part_.history),
       accesses_(relations_, over_transactions_ ? UnknownCas::wrote : model.unknown_cas) {}
 

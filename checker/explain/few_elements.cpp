@@ -14,6 +14,7 @@
 #include "checker/engines/elements.hpp"
 #include "checker/explain/shrink.hpp"
 #include "checker/explain/small.hpp"
+#include "checker/history/bare_part.hpp"
 #include "checker/history/final_reads.hpp"
 #include "checker/history/parts.hpp"
 #include "checker/validate/definition.hpp"
@@ -97,7 +98,7 @@ bool show_many_elements(const History& history, std::span<const OpId> operations
 }  // namespace
 
 SubHistory projected(const History& history, const Projection& projection) {
-  return retold(history, kept_operations(history, projection), history.header(), [&](Operation& row, HistoryBuilder& builder) {
+  return retold(history, kept_operations(history, projection), bare_header(history), [&](Operation& row, HistoryBuilder& builder) {
     row.value = builder.moved_value(projected_value(history, projection, row));
   });
 }

@@ -15,6 +15,7 @@
 #include <utility>
 
 #include "checker/explain/small.hpp"
+#include "checker/history/bare_part.hpp"
 #include "checker/history/user_object.hpp"
 
 namespace clio {
@@ -151,7 +152,7 @@ FirstWrong find_first_wrong(const AnswerPrefixes& prefixes, OpId hint, const Dec
     if (undecided || count <= range.fitting || count >= range.violated) return;
     Answer answer = Answer::unknown;
     if (!budget.spent_now()) {
-      answer = decide_within(prefixes.prefix(count, prefixes.history().header()).history, prefixes.model(), decide, budget).answer;
+      answer = decide_within(prefixes.prefix(count, bare_header(prefixes.history())).history, prefixes.model(), decide, budget).answer;
     }
     undecided = answer == Answer::unknown;
     if (!undecided) (answer == Answer::violated ? range.violated : range.fitting) = count;

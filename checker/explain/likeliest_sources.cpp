@@ -12,6 +12,7 @@
 
 #include "checker/explain/removal.hpp"
 #include "checker/explain/small.hpp"
+#include "checker/history/bare_part.hpp"
 #include "checker/support/sort_and_unique.hpp"
 
 namespace clio {
@@ -178,7 +179,7 @@ Shrunk with_likeliest_writes(const History& history, const Model& model, Shrunk 
   sort_and_unique(stale);
   if (std::includes(operations.begin(), operations.end(), stale.begin(), stale.end())) return shrunk;
   stale = Removal(history, model, stale).operations();
-  if (decide(sub_history(history, stale).history, model, budget).answer != Answer::violated) return shrunk;
+  if (decide(bare_part(history, stale).history, model, budget).answer != Answer::violated) return shrunk;
   Shrunk other = shrink(history, model, stale, decide, budget);
   const bool shows_future =
       std::any_of(operations.begin(), operations.end(), [&](OpId op) { return in_real_time_order(history, reading, op); });

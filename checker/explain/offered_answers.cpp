@@ -12,6 +12,7 @@
 #include <utility>
 
 #include "checker/explain/right_answers.hpp"
+#include "checker/history/bare_part.hpp"
 #include "checker/history/user_object.hpp"
 #include "checker/history/value_bytes.hpp"
 
@@ -91,7 +92,7 @@ class ListeningObject final : public UserObject {
 RightAnswers offered_answers(const AnswerPrefixes& prefixes, std::size_t count, OpId op, const Decide& decide, Budget& budget) {
   const History& history = prefixes.history();
   const auto object = std::make_shared<ListeningObject>(*history.header().user, history.value_at(history.expected(op)));
-  Header header = history.header();
+  Header header = bare_header(history);
   header.user = object;
   const SubHistory part = prefixes.prefix(count, std::move(header), [&](OpId edited, Operation& row, HistoryBuilder& builder) {
     if (edited == op) row.expected = builder.value(object->marked_request());

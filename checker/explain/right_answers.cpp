@@ -15,6 +15,7 @@
 
 #include "checker/explain/difference.hpp"
 #include "checker/explain/small.hpp"
+#include "checker/history/bare_part.hpp"
 
 namespace clio {
 namespace {
@@ -180,7 +181,7 @@ RightAnswers right_answers(const AnswerPrefixes& prefixes, std::size_t count, Op
     const bool enough = answers.fitting.size() > kRightAnswersMax || (tried > kRightAnswersMax && operations > kConfirmedOperationsMax);
     Answer answer = Answer::unknown;
     if (!enough && !budget.spent_now()) {
-      const SubHistory part = prefixes.prefix(count, history.header(), [&](OpId edited, Operation& row, HistoryBuilder& builder) {
+      const SubHistory part = prefixes.prefix(count, bare_header(history), [&](OpId edited, Operation& row, HistoryBuilder& builder) {
         if (edited != op) return;
         if (kind == Kind::cas || kind == Kind::contains) {
           row.success = !row.success;

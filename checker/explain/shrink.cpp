@@ -22,7 +22,7 @@
 
 #include "checker/explain/removal.hpp"
 #include "checker/explain/small.hpp"
-#include "checker/history/user_object.hpp"
+#include "checker/history/bare_part.hpp"
 
 namespace clio {
 namespace {
@@ -33,7 +33,6 @@ using Family = std::vector<std::uint32_t>;
 constexpr std::size_t kBisectFrom = 48;    // below, chunks find the same as quickly
 constexpr std::size_t kFamiliesFrom = 16;
 constexpr std::size_t kShort = 5;          // operations: nobody minds that many
-constexpr std::size_t kScriptUpdatesMax = 1000;  // of one key of a user's object; with more, shrinking stops after the prefix
 
 std::size_t count(const Kept& kept) { return static_cast<std::size_t>(std::count(kept.begin(), kept.end(), std::uint8_t{1})); }
 
@@ -48,7 +47,6 @@ class Shrinker {
     if (Kept without = removal_.without_spare_sources(kept_); without != kept_) attempt(std::move(without));
     if (count(kept_) >= kBisectFrom) find_prefix();
     if (budget_.spent_now()) return result(false);
-    if (has_too_many_updates()) return {.operations = members(kept_), .minimal = false, .degraded = "not minimal: too many updates, and each may depend on the others"};
     if (!removal_.needs_last() && (count(kept_) >= kFamiliesFrom || history_.object() != Object::register_)) {
       for (const std::vector<Family>& level : removal_.families()) leave_out(level);
     }
@@ -78,14 +76,6 @@ class Shrinker {
                         " while shrinking " + std::to_string(result.operations.size()) + " operations";
     }
     return result;
-  }
-
-  /// Leaving out an update of a user's object takes with it all that may have seen it. So long chains of updates stay, and trying each costs seconds.
-  [[nodiscard]] bool has_too_many_updates() const {
-    if (history_.object() != Object::user) return false;
-    std::map<KeyId, std::size_t> updates;
-    for (const OpId op : members(kept_)) updates[history_.key(op)] += only_reads_user_object(history_, op) ? 0U : 1U;
-    return !updates.empty() && std::all_of(updates.begin(), updates.end(), [](const auto& key) { return key.second > kScriptUpdatesMax; });
   }
 
   [[nodiscard]] std::vector<OpId> members(const Kept& kept) const {
@@ -172,7 +162,7 @@ class Shrinker {
     if (candidate == kept_) return true;
     if (count(candidate) == 0) return false;
     if (budget_.spent_now()) return undecided_ = true, false;
-    const SubHistory part = sub_history(history_, members(candidate));
+    const SubHistory part = bare_part(history_, members(candidate));
     Limits limits = budget_.limits();
     limits.progress = nullptr;
     std::optional<std::chrono::nanoseconds> time = budget_.time_left();

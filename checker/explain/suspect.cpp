@@ -14,6 +14,7 @@
 #include <utility>
 
 #include "checker/explain/small.hpp"
+#include "checker/history/bare_part.hpp"
 #include "checker/support/sort_and_unique.hpp"
 
 namespace clio {
@@ -30,7 +31,8 @@ class Surroundings {
     std::vector<OpId> by_call(in_file.begin(), in_file.end());
     if (!std::is_sorted(by_call.begin(), by_call.end(), earlier)) std::sort(by_call.begin(), by_call.end(), earlier);
     const std::ptrdiff_t at = std::lower_bound(by_call.begin(), by_call.end(), reading, earlier) - by_call.begin();
-    for (std::ptrdiff_t i = std::max(-at, -kWritesAround); i <= kWritesAround && at + i < std::ssize(by_call); ++i) {
+    const std::ptrdiff_t first = std::max(-at, -kWritesAround);
+    for (std::ptrdiff_t i = first; i <= kWritesAround && at + i < std::ssize(by_call); ++i) {
       const OpId op = by_call[static_cast<std::size_t>(at + i)];
       if (i < -kTimeoutsBefore && history_.status(op) == Status::unknown) continue;
       operations_.push_back(op);
@@ -38,7 +40,11 @@ class Surroundings {
       answered_.push_back(op);
       if (!sources.relations().reads(op)) continue;
       const OpId source = sources.source(op, LikeliestSources::Among::acknowledged);
-      if (source != kNoOp) operations_.insert(operations_.end(), {source, sources.overwriter(source, op)});
+      if (source == kNoOp) continue;
+      operations_.push_back(source);
+      // Finding the overwriter takes a pass over the key. That of a recent source is among these operations anyway.
+      if (source == kInitialValue || earlier(source, by_call[static_cast<std::size_t>(at + first)]))
+        operations_.push_back(sources.overwriter(source, op));
     }
     std::erase_if(operations_, [](OpId op) { return op == kNoOp || op == kInitialValue; });
     sort_and_unique(operations_);
@@ -61,7 +67,7 @@ class Surroundings {
     std::vector<OpId> rest = operations_;
     std::erase_if(rest, [&](OpId op) { return op == left_out || (!counts(op) && !sets_register(history_, op)); });
     std::size_t next = 0;
-    const SubHistory part = retold(history_, rest, history_.header(), [&](Operation& row, HistoryBuilder& builder) {
+    const SubHistory part = retold(history_, rest, bare_header(history_), [&](Operation& row, HistoryBuilder& builder) {
       if (!counts(rest[next++])) row.kind = Kind::write, row.expected = kNull;
       row.value = builder.value(history_.value_at(row.value));
       row.expected = builder.value(history_.value_at(row.expected));

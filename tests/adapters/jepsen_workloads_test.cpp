@@ -80,7 +80,7 @@ TEST(JepsenWorkloads, ALongChainOfTransfersIsNotShrunkOneByOne) {
   for (int i = 0; i < 1100; ++i) events += kTransferOfThree;
   const Verdict verdict = check(*read_workload(events + balances_of_two(0, 0)), kLinearizable);
   ASSERT_TRUE(verdict.counterexample);
-  EXPECT_TRUE(verdict.counterexample->degraded.starts_with("not minimal: too many updates")) << verdict.counterexample->degraded;
+  EXPECT_TRUE(verdict.counterexample->degraded.starts_with("not minimal: an answer may depend")) << verdict.counterexample->degraded;
 }
 
 TEST(JepsenWorkloads, AddsThatRepeatAnAmountAreACountersIfNobodyReads) {
