@@ -13,6 +13,7 @@
 #include "checker/asynchronous/stories.hpp"
 #include "checker/explain/cause.hpp"
 #include "checker/explain/explain.hpp"
+#include "checker/explain/explaining_time.hpp"
 #include "checker/explain/few_elements.hpp"
 #include "checker/explain/object_story.hpp"
 #include "checker/history/as_built_in.hpp"
@@ -43,7 +44,7 @@ History without_measures(const History& view) {
 class Explainer {
  public:
   Explainer(const History& history, const History& view, const Limits& limits)
-      : history_(history), view_(view), limits_(limits), budget_(limits, limits.explain_time) {}
+      : history_(history), view_(view), limits_(limits), time_(view, kLinearizable, limits), budget_(limits, time_.whole()) {}
 
   Counterexample of(const Model& model, const Finding& finding) {
     shrink(model, finding);
@@ -66,6 +67,13 @@ class Explainer {
   [[nodiscard]] Limits remaining() const {
     Limits limits = limits_;
     limits.time = limits.explain_time = budget_.time_left();
+    return limits;
+  }
+
+  /// The limits for explain(). It is brief only if its time for explaining equals the time limit.
+  [[nodiscard]] Limits for_explain() const {
+    Limits limits = remaining();
+    if (!time_.brief()) limits.time.reset();
     return limits;
   }
 
@@ -105,9 +113,10 @@ class Explainer {
     std::stable_sort(reads.begin(), reads.end(), [&](OpId a, OpId b) { return view_.call(a) < view_.call(b); });
     const bool many_additions = object == Object::counter && core.size() > 2 * kFewOperations;
     if ((object == Object::set || object == Object::list) && (model == kEventual || core.size() > kFewOperations)) {
-      blamed_ = blamed_elements(view_, kLinearizable, core, decide_briefly, budget_);
+      Budget shrinking(limits_, time_.shrinking());
+      blamed_ = blamed_elements(view_, kLinearizable, core, decide_briefly, shrinking);
       few_ = projected_in_place(view_, blamed_);
-      result_ = explain(*few_, kLinearizable, blamed_.operations, decide_by_schedule, remaining());
+      result_ = explain(*few_, kLinearizable, blamed_.operations, decide_by_schedule, for_explain());
     } else if (many_additions && reads.size() == 2 && validate::counter_went_back(view_, reads[0], reads[1])) {
       result_ = {.operations = {std::min(reads[0], reads[1]), std::max(reads[0], reads[1])}, .minimal = true, .validated = true};
       went_back_ =
@@ -118,7 +127,7 @@ class Explainer {
       result_.validated = validate::confirm_impossible_sum(view_, reads[0]) == Confirmation::confirmed;
       if (!result_.validated) result_.degraded += "; not validated: too many operations to try every case";
     } else if (object == Object::register_) {
-      result_ = explain(view_, kLinearizable, core, decide_by_schedule, remaining(), view_, finding.first_wrong);
+      result_ = explain(view_, kLinearizable, core, decide_by_schedule, for_explain(), view_, finding.first_wrong);
     } else {
       explain_without_other_reads(finding);
     }
@@ -131,7 +140,7 @@ class Explainer {
     const OpId first_wrong = std::binary_search(core.begin(), core.end(), finding.first_wrong) ? finding.first_wrong : kNoOp;
     const std::optional<History> built_in = as_built_in(alone);
     if (!built_in) {
-      result_ = explain(alone, kLinearizable, core, decide_by_schedule, remaining(), alone, first_wrong);
+      result_ = explain(alone, kLinearizable, core, decide_by_schedule, for_explain(), alone, first_wrong);
       return;
     }
     // The validator takes such a script for the built-in object, by whose rules the core may not be closed.
@@ -139,7 +148,7 @@ class Explainer {
     const std::span<const OpId> on_key = relations.on_key(alone.key(core.front()));
     std::vector<OpId> all(on_key.begin(), on_key.end());
     std::sort(all.begin(), all.end());
-    result_ = explain(alone, kLinearizable, all, decide_by_schedule, remaining(), *built_in);
+    result_ = explain(alone, kLinearizable, all, decide_by_schedule, for_explain(), *built_in);
   }
 
   /// What the counterexample needs; undecided if that is not known.
@@ -162,6 +171,7 @@ class Explainer {
 
   const History &history_, &view_;
   const Limits& limits_;
+  ExplainingTime time_;
   Budget budget_;
   Counterexample result_;
   Projection blamed_;                        // of a set or list that was cut down

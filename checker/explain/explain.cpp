@@ -5,7 +5,7 @@
 //
 // Every step is bounded and may fall short without losing what the earlier ones found: a core that could not be shrunk to the end is still a proof.
 // `degraded` collects what fell short. Nothing here decides whether the history violates the model: that was the engine, and the validator has the
-// last word on the evidence.
+// last word on the evidence. ExplainingTime says how long each step may take.
 // Tested by tests/evidence/explain_random_test.cpp and first_wrong_test.cpp, and within limits by tests/evidence/shrink_test.cpp.
 
 #include "checker/explain/explain.hpp"
@@ -16,6 +16,7 @@
 #include "checker/explain/ambiguous_cas.hpp"
 #include "checker/explain/answer_story.hpp"
 #include "checker/explain/cause.hpp"
+#include "checker/explain/explaining_time.hpp"
 #include "checker/explain/few_elements.hpp"
 #include "checker/explain/likeliest_sources.hpp"
 #include "checker/explain/object_story.hpp"
@@ -25,6 +26,7 @@
 #include "checker/explain/version_story.hpp"
 #include "checker/explain/words.hpp"
 #include "checker/explain/wrong_count.hpp"
+#include "checker/history/bare_part.hpp"
 #include "checker/history/user_object.hpp"
 #include "checker/judged_as.hpp"
 #include "checker/support/limit_reached.hpp"
@@ -38,8 +40,6 @@ constexpr std::size_t kSmallHistoryMax = 192;   // operations
 constexpr std::size_t kFewOperations = 16;      // all their orders can be tried
 constexpr std::size_t kShrunkUpdatesMax = 192;  // of one key of a user's object
 constexpr std::uint64_t kValidatingStepsMax = 2'000'000;
-constexpr std::chrono::nanoseconds kTellingTime = std::chrono::seconds(1);
-constexpr std::chrono::nanoseconds kStepTimeMin = std::chrono::milliseconds(100);  // for telling and validating, also where shrinking has used up the time
 
 void degrade(Counterexample& counterexample, const std::string& why) {
   if (!counterexample.degraded.empty()) counterexample.degraded += "; ";
@@ -53,7 +53,7 @@ std::string why_undecided(Budget& budget) {
 
 void confirm(const History& history, const History& judged, const Model& model, Counterexample& counterexample, const Budget& budget) {
   const std::optional<std::chrono::nanoseconds> left = budget.time_left();
-  Budget own(budget.limits(), left ? std::optional(std::max(*left, kStepTimeMin)) : std::nullopt);
+  Budget own(budget.limits(), left ? std::optional(std::max(*left, ExplainingTime::kStepMin)) : std::nullopt);
   switch (validate_counterexample(history, model, counterexample.operations, kValidatingStepsMax, &own)) {
     case Confirmation::confirmed: counterexample.validated = true; break;
     case Confirmation::confirmed_on_built_in:
@@ -116,10 +116,8 @@ class Explainer {
  public:
   Explainer(const History& history, const History& judged, const Model& model, const Decide& decide, const Limits& limits, std::chrono::nanoseconds verdict_time,
             Counterexample& counterexample)
-      : history_(history), judged_(judged), model_(model), decide_(decide), limits_(limits), budget_(limits, limits.explain_time),
-        telling_time_(std::max(kTellingTime, verdict_time)), counterexample_(counterexample) {
-    if (limits.explain_time) telling_time_ = std::min(telling_time_, std::max(*limits.explain_time, kStepTimeMin));
-  }
+      : history_(history), judged_(judged), model_(model), decide_(decide), limits_(limits), time_(history, model, limits, verdict_time),
+        budget_(limits, time_.whole()), shrinking_(limits, time_.shrinking()), counterexample_(counterexample) {}
 
   void run(OpId first_wrong) {
     if (judged_by_bounds(model_, history_)) {
@@ -138,7 +136,7 @@ class Explainer {
   /// Finds the wrong answer first, because that says whether shrinking can pay off. Any update of a user's object may matter to all later
   /// answers, so the core keeps every update that the wrong one depends on.
   void explain_user_object(OpId hint) {
-    Budget telling(limits_, telling_time_);
+    Budget telling(limits_, time_.telling());
     const AnswerPrefixes prefixes(history_, model_, around(history_, model_, counterexample_.operations));
     const std::optional<Story> in_real_time = story_in_real_time(prefixes.operations(), telling);
     const FirstWrong first = find_first_wrong(prefixes, in_real_time ? in_real_time->blamed : hint, decide_, telling);
@@ -154,7 +152,7 @@ class Explainer {
       confirm(history_, judged_, model_, counterexample_, telling);
       return;
     }
-    take(shrink(history_, model_, counterexample_.operations, decide_, budget_));
+    take(shrink(history_, model_, counterexample_.operations, decide_, shrinking_));
     const bool stands = in_core(story.blamed) && (first.found() || counterexample_.operations.size() > kFewOperations);
     tell(history_, stands ? std::move(story) : story_of_core(history_), counterexample_);
     confirm(history_, judged_, model_, counterexample_, budget_);
@@ -164,7 +162,7 @@ class Explainer {
   /// the best story if that search fails.
   std::optional<Story> story_in_real_time(const std::vector<OpId>& operations, Budget& telling) const {
     if (model_.needs_times || !history_.timed() || history_.transactional() || operations.size() <= kFewOperations) return std::nullopt;
-    const SubHistory part = sub_history(history_, operations);
+    const SubHistory part = bare_part(history_, operations);
     const Finding finding = decide_within(part.history, kLinearizable, decide_, telling, 2);
     if (finding.answer != Answer::violated) return std::nullopt;
     const AnswerPrefixes prefixes(history_, kLinearizable, around(history_, kLinearizable, std::span(&part.origin[index(finding.core.front())], 1)));
@@ -183,9 +181,9 @@ class Explainer {
       if (smaller) core = std::move(*smaller);
       else weaker = violated_with_cas_as_writes(history_, model_, core, decide_, budget_);
     }
-    if (history_.object() == Object::set) weaker = with_few_elements(history_, model_, core, decide_, budget_);
+    if (history_.object() == Object::set) weaker = with_few_elements(history_, model_, core, decide_, shrinking_);
     const History& told = weaker ? *weaker : history_;
-    take(with_likeliest_writes(told, model_, shrink(weaker ? *weaker : judged_, model_, core, decide_, budget_), decide_, budget_));
+    take(with_likeliest_writes(told, model_, shrink(weaker ? *weaker : judged_, model_, core, decide_, shrinking_), decide_, shrinking_));
 
     // A long history of a script is told as that of the built-in object that it was recognised as, which is much faster to decide.
     const History& told_as = weaker || history_.size() <= kSmallHistoryMax ? told : judged_;
@@ -224,7 +222,7 @@ class Explainer {
   /// These tellers get the recorded history, also where the reads of a set were cut down for shrinking.
   std::optional<Story> story_of_whole_object() {
     const std::vector<OpId>& operations = counterexample_.operations;
-    Budget telling(limits_, telling_time_);
+    Budget telling(limits_, time_.sweeping());
     try {
       return story_of_object(history_, model_, operations, Words(history_, operations), telling);
     } catch (const LimitReached&) {
@@ -235,7 +233,7 @@ class Explainer {
   /// Prefers the first wrong answer among all operations on the core's keys, since only these tell everything that it could have been. But
   /// that may be another violation than the core shows.
   Story story_of_answer(const History& told) {
-    Budget telling(limits_, telling_time_);
+    Budget telling(limits_, time_.brief() ? std::max(*budget_.time_left(), time_.telling() / 2) : time_.telling());
     const AnswerPrefixes prefixes(told, model_, around(told, model_, counterexample_.operations));
     const FirstWrong first = find_first_wrong(prefixes, kNoOp, decide_, telling);
     const bool same = prefixes.operations().size() == counterexample_.operations.size();
@@ -245,7 +243,7 @@ class Explainer {
 
   /// The first wrong answer of the shrunk core alone.
   Story story_of_core(const History& told) {
-    Budget telling(limits_, std::max(telling_time_ / 4, kStepTimeMin));
+    Budget telling(limits_, std::max(time_.telling() / 4, ExplainingTime::kStepMin));
     const AnswerPrefixes prefixes(told, model_, counterexample_.operations);
     const FirstWrong first = find_first_wrong(prefixes, kNoOp, decide_, telling);
     return story_of_first_wrong(prefixes, first, told.object() == Object::user, decide_, telling);
@@ -261,8 +259,8 @@ class Explainer {
   const Model& model_;
   const Decide& decide_;
   const Limits& limits_;
-  Budget budget_;
-  std::chrono::nanoseconds telling_time_;
+  ExplainingTime time_;
+  Budget budget_, shrinking_;
   Counterexample& counterexample_;
 };
 

@@ -1,0 +1,38 @@
+// Tested by tests/evidence/explaining_time_test.cpp.
+
+#include "checker/explain/explaining_time.hpp"
+
+#include <algorithm>
+
+#include "checker/judged_as.hpp"
+
+namespace clio {
+namespace {
+
+constexpr ExplainingTime::Duration kTellingTime = std::chrono::seconds(1);
+constexpr std::size_t kAlwaysShrunkMax = 64;  // operations; the counterexamples of such histories do not depend on the machine's load
+
+bool told_by_cycle(const History& history, const Model& model) {
+  if (history.object() != Object::list && history.object() != Object::set) return history.object() == Object::register_;
+  return history.transactional() || model.unit == Unit::transaction;
+}
+
+bool has_usual_explain_time(const Limits& limits) {
+  const std::optional<ExplainingTime::Duration> usual = Limits{}.explain_time;
+  return limits.explain_time == usual || (limits.time && limits.time < usual && limits.explain_time == limits.time);
+}
+
+}  // namespace
+
+ExplainingTime::ExplainingTime(const History& history, const Model& model, const Limits& limits, Duration verdict_time)
+    : brief_(history.size() > kAlwaysShrunkMax && !told_by_cycle(history, model) && has_usual_explain_time(limits)),
+      whole_(limits.explain_time),
+      telling_(std::max(kTellingTime, verdict_time)),
+      sweeping_(4 * telling_) {
+  if (!whole_) return;
+  sweeping_ = std::min(sweeping_, std::max(*whole_, kStepMin));
+  if (brief_) whole_ = std::min(*whole_, telling_);
+  telling_ = std::min(telling_, std::max(*whole_, kStepMin));
+}
+
+}  // namespace clio
