@@ -134,7 +134,7 @@ class HeadlineWriter {
     for (const MissedWrite& miss : misses) {
       const int source = case_.read(*miss.link->read).source;
       if (source >= 0) others.push_back(case_.write(source, miss.link->place).value_or(kNoOp));
-      if (const Link* other = miss_that_orders(miss)) others.insert(others.end(), {other->op_from, other->op_to});
+      if (const Link* other = direct(miss) ? miss_that_orders(miss) : nullptr) others.insert(others.end(), {other->op_from, other->op_to});
       for (const Trail* path : {&miss.known, &miss.newer}) {
         if (!path->empty() && !by_time({path->front()})) others.push_back(link(path->front()).op_to);
       }
