@@ -4,11 +4,13 @@
 #include "checker/explain/version_story.hpp"
 
 #include <algorithm>
+#include <cstdint>
 #include <set>
 #include <utility>
 
 #include "checker/explain/anomaly.hpp"
 #include "checker/explain/contradiction.hpp"
+#include "checker/explain/describe.hpp"
 #include "checker/explain/headline.hpp"
 #include "checker/explain/impossible_read.hpp"
 #include "checker/explain/likeliest_sources.hpp"
@@ -23,7 +25,8 @@
 namespace clio {
 namespace {
 
-constexpr std::size_t kInCycleMax = 192;  // operations among which a cycle is looked for
+constexpr std::size_t kInCycleMax = 192;       // operations among which a cycle is looked for
+constexpr std::size_t kValueInRemarkMax = 24;  // bytes
 
 /// The operations that the contradiction speaks of.
 std::vector<OpId> operations_in(const Case& at, const Contradiction& contradiction) {
@@ -99,8 +102,12 @@ void count_the_rest(const History& history, std::span<const OpId> operations, Op
     if (history.key(op) != history.key(reading) || history.value(op) != observed_value(history, reading)) continue;
     if (op != reading && takes_part(history, op) && sets_register(history, op) && left_out(op)) ++others;
   }
-  if (others == 1) story.remarks = {"The other write of that value fits no better."};
-  if (others > 1) story.remarks = {"The " + std::to_string(others) + " other writes of that value fit no better."};
+  if (others > 0) {
+    const std::string value = describe(history.value_at(observed_value(history, reading)));
+    const std::string of = value.size() > kValueInRemarkMax ? " of that value" : " of " + value;
+    story.remarks = {(others == 1 ? "The other write" + of + " fits" : "The " + std::to_string(others) + " other writes" + of + " fit") +
+                     " no better."};
+  }
   std::set<TxnId> timed_out;
   for (const OpId op : operations) {
     if (history.status(op) == Status::unknown) timed_out.insert(history.transaction(op));
@@ -108,7 +115,7 @@ void count_the_rest(const History& history, std::span<const OpId> operations, Op
   for (const OpId op : shown) timed_out.erase(history.transaction(op));
   if (timed_out.empty()) return;
   story.remarks.push_back(how_many(timed_out.size(), history.transactional() ? "timed-out transaction" : "timed-out operation") +
-                          (timed_out.size() == 1 ? " does" : " do") + " not help.");
+                          " cannot explain it either.");
 }
 
 History with_plain_writes(const History& history, std::span<const OpId> operations) {
@@ -150,6 +157,16 @@ class RegisterTeller {
                        [&](OpId op) { return sources_.relations().reads(op) && sources_.count(op) > 1; });
   }
 
+  /// False if the anomaly is named after a session guarantee that other sources may satisfy.
+  [[nodiscard]] bool breaks_its_guarantee(Anomaly anomaly) const {
+    constexpr std::uint64_t kStepsMax = 50'000;
+    if (anomaly != Anomaly::read_your_writes_violation && anomaly != Anomaly::non_monotonic_read) return true;
+    if (model_.extends == Base::real_time) return false;  // the counterexample lacks the sources that real time excludes
+    const Model& guarantee = anomaly == Anomaly::non_monotonic_read ? kMonotonicReads : kReadYourWrites;
+    Budget turn(budget_, kStepsMax);
+    return model_ == guarantee || decide_(sub_history(history_, operations_).history, guarantee, turn).answer != Answer::satisfied;
+  }
+
   std::optional<Story> likeliest(std::optional<Story> proven) {
     const std::optional<LikeliestViolation> few = likeliest_violation(sources_, model_, operations_, suspect_.reading, decide_, budget_);
     if (!few || few->operations.size() > kInCycleMax) return proven;
@@ -159,9 +176,7 @@ class RegisterTeller {
     const std::optional<Contradiction> contradiction = likeliest_contradiction(core, budget_);
     if (!contradiction) return proven;
     Story story = story_of_case(core, *contradiction, suspect_.reading, few->operations);
-    // Other sources may satisfy the session guarantees, and only real time excludes these.
-    const bool of_session = story.anomaly == Anomaly::read_your_writes_violation || story.anomaly == Anomaly::non_monotonic_read;
-    if (of_session && model_.extends == Base::real_time) story.anomaly = Anomaly::stale_read;
+    if (!breaks_its_guarantee(story.anomaly)) story.anomaly = Anomaly::stale_read;
     story.proof =
         proven ? std::move(proven->proof) : story.proof + "\nEvery other way to match reads with writes ends in a contradiction too.";
     const auto in_proof = [&](const Edge& edge) { return std::binary_search(operations_.begin(), operations_.end(), edge.from); };
@@ -172,7 +187,8 @@ class RegisterTeller {
 
   void tell_of_lost_write(Story& story) const {
     story.blamed = suspect_.lost;
-    if (story.anomaly == Anomaly::lost_update && history_.kind(suspect_.lost) == Kind::cas) return;
+    const bool told = std::binary_search(story.shown.begin(), story.shown.end(), suspect_.lost);
+    if (told && story.anomaly == Anomaly::lost_update && history_.kind(suspect_.lost) == Kind::cas) return;
     story.anomaly = Anomaly::lost_write;
     story.shown = suspect_.missed_by;
     story.shown.push_back(suspect_.lost);
@@ -180,11 +196,11 @@ class RegisterTeller {
     const Words words = Words(history_, story.shown).with_keys();
     std::vector<std::string> misses;
     for (const OpId op : suspect_.missed_by) {
-      misses.push_back(words.process(op) + " " + words.met(op, sources_.source(op) == kInitialValue) + words.at_node(op) + words.place(op));
+      misses.push_back(words.process(op) + " " + words.met(op, sources_.source(op) == kInitialValue) + words.where(op));
     }
     if (misses.size() == 2 && misses[0] == misses[1]) misses = {misses[0] + " twice"};
-    story.explanation = words.deed(suspect_.lost) + words.at_node(suspect_.lost) + words.place(suspect_.lost) +
-                        ", which was acknowledged but seems lost. Afterwards " + listed(misses) + ".";
+    story.explanation = words.deed(suspect_.lost) + words.where(suspect_.lost) + ", which was acknowledged but seems lost. Afterwards " +
+                        listed(misses) + ".";
   }
 
   void tell_of_failed_write(Story& story) const {
@@ -193,8 +209,8 @@ class RegisterTeller {
     story.anomaly = Anomaly::aborted_read;
     story.shown = {failed, reading};
     const Words words = Words(history_, story.shown).with_keys();
-    story.explanation = words.deed(reading) + words.at_node(reading) + words.place(reading) + ". That is the value of a write by " +
-                        words.process(failed) + " that failed" + words.place(failed) + ".";
+    story.explanation = words.deed(reading) + words.where(reading) + ". That is the value of a write by " + words.process(failed) +
+                        " that failed" + words.place(failed) + ".";
   }
 
   const History& history_;

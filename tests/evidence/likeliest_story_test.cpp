@@ -31,7 +31,7 @@ TEST(LikeliestStory, IsAStaleReadIfTheValueWasWrittenBeforeAndAgainLater) {
   EXPECT_EQ(told.anomaly, Anomaly::stale_read);
   EXPECT_EQ(told.blamed, op(5));
   EXPECT_EQ(told.shown, numbered({2, 3, 5}));
-  EXPECT_EQ(told.remarks, std::vector<std::string>{"The 2 other writes of that value fit no better."});
+  EXPECT_EQ(told.remarks, std::vector<std::string>{"The 2 other writes of 6 fit no better."});
 }
 
 TEST(LikeliestStory, HasACounterexampleThatShowsTheStaleReadThoughALaterWriteWouldBeShorter) {
@@ -61,7 +61,7 @@ TEST(LikeliestStory, CountsATimedOutWriteThatDoesNotHelpAndBlamesTheReadThatNeed
   EXPECT_EQ(told.blamed, op(2));
   EXPECT_EQ(told.shown, numbered({0, 1, 2}));
   ASSERT_FALSE(told.remarks.empty());
-  EXPECT_EQ(told.remarks.back(), "1 timed-out operation does not help.");
+  EXPECT_EQ(told.remarks.back(), "1 timed-out operation cannot explain it either.");
 }
 
 TEST(LikeliestStory, IsADirtyReadIfTheLatestWriteOfTheValueHasJustFailed) {
@@ -99,6 +99,13 @@ TEST(LikeliestStory, IsOfTheFirstViolationInTimeOnAnyKey) {
       "P2:                   R(y)1 R(y)2       R(x)1 R(y)1");
   EXPECT_EQ(told.blamed, op(4));
   EXPECT_EQ(told.operations, numbered({1, 2, 4}));
+}
+
+TEST(LikeliestStory, IsNamedAfterASessionGuaranteeOnlyIfThatIsViolated) {
+  const char* const later_delete = "P1: W(x)1 R(x)- D(x)";
+  ASSERT_EQ(check(history_of(later_delete), kReadYourWrites).answer, Answer::satisfied);
+  EXPECT_EQ(likeliest_story_of(later_delete, kSequential).anomaly, Anomaly::stale_read);
+  EXPECT_EQ(likeliest_story_of("P1: W(x)1 W(x)1 W(x)2 R(x)1", kSequential).anomaly, Anomaly::read_your_writes_violation);
 }
 
 TEST(LikeliestStory, ShowsOneSourceOfEachReadWithoutRealTimeToo) {
