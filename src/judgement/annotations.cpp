@@ -2,13 +2,15 @@
 //
 // Jepsen records a fault as two steps of its nemesis, and only their names say that they belong together. The pairs here are those of
 // jepsen.nemesis and jepsen.nemesis.combined. A name may end in what it is about, as in start-partition or kill-pd. A step is paired only
-// if the history has its counterpart, so a user's "pause of n1" keeps its own end.
+// if the history has its counterpart, and not with a step about other nodes. The end of a nemesis's step is only when the step returned.
+// The end of an annotation in plain words, such as "pause of n1", is that of the fault, and it stands.
 //
 // Tested by tests/report/annotations_test.cpp.
 
 #include "src/judgement/annotations.hpp"
 
 #include <algorithm>
+#include <cctype>
 #include <cmath>
 #include <limits>
 #include <map>
@@ -29,6 +31,32 @@ namespace {
 using StepNames = std::set<std::string_view, std::less<>>;
 
 std::string_view step_name(const Annotation& annotation) { return std::string_view(annotation.text).substr(0, annotation.text.find(' ')); }
+
+/// A nemesis writes a name, and perhaps data: "kill", "stop-partition healed", "start Cut off {:n1 #{:n2}}".
+bool looks_like_nemesis(const Annotation& annotation) {
+  const std::string_view name = step_name(annotation);
+  return name == annotation.text || name.find('-') != std::string_view::npos || annotation.text.find_first_of("[{") != std::string::npos;
+}
+
+/// Its `node`, or else the words of its text that look like nodes: "n1", "10.0.0.7". One empty name if there are none.
+std::set<std::string> nodes_named(const Annotation& annotation) {
+  if (!annotation.node.is_null())
+    return {annotation.node.as_string() != nullptr ? *annotation.node.as_string() : annotation.node.to_json()};
+  std::set<std::string> nodes;
+  std::string word;
+  for (const char c : annotation.text.substr(step_name(annotation).size()) + " ") {
+    if (std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '.' || c == '-') {
+      word += c;
+      continue;
+    }
+    const bool numbered = word.find_first_of("0123456789") != std::string::npos;
+    const bool address = std::count(word.begin(), word.end(), '.') > 1;
+    if (numbered && (address || std::isalpha(static_cast<unsigned char>(word.front())) != 0)) nodes.insert(word);
+    word.clear();
+  }
+  if (nodes.empty()) nodes.emplace();
+  return nodes;
+}
 
 /// The name of the step that undoes this one; empty if the history has none.
 std::string_view undoing_step(std::string_view name, const StepNames& names) {
@@ -51,7 +79,6 @@ class NearbySearch {
  public:
   NearbySearch(const History& history, const Counterexample& counterexample) : history_(history), operations_(counterexample.shown) {
     constexpr std::size_t kOperationsMax = 16;
-    if (operations_.empty()) operations_ = counterexample.operations;
     std::stable_sort(operations_.begin(), operations_.end(), [&](OpId a, OpId b) { return history.call(a) > history.call(b); });
     std::stable_partition(operations_.begin(), operations_.end(), [&](OpId op) { return op == counterexample.blamed; });
     operations_.resize(std::min(operations_.size(), kOperationsMax));
@@ -69,9 +96,7 @@ class NearbySearch {
     std::vector<std::tuple<int, WideSum, std::size_t>> ranked;
     for (std::size_t i = 0; i < all.size() && all[i].begin <= last_; ++i) {
       if (all[i].end < earliest) continue;
-      WideSum nearest = distance(all[i], operations_.front());
-      for (const OpId op : operations_) nearest = std::min(nearest, distance(all[i], op));
-      ranked.emplace_back(rank_by_replica(all[i]), nearest, all.size() - i);  // of equal ones, the later
+      ranked.emplace_back(rank_by_replica(all[i]), distance(all[i], operations_.front()), all.size() - i);  // of equal ones, the later
     }
     std::sort(ranked.begin(), ranked.end());
     std::vector<NearbyAnnotation> nearby;
@@ -122,8 +147,11 @@ class NearbySearch {
 
   [[nodiscard]] static std::string what(const Annotation& annotation) {
     constexpr std::size_t kTextColumns = 48, kNodeColumns = 20;
-    std::string text = annotation.text.empty() ? "an annotation" : clipped(printable(annotation.text), kTextColumns);
-    if (annotation.text == "start") text.insert(0, "nemesis ");  // the word alone would say nothing
+    std::string text = annotation.text.empty() ? "an annotation" : annotation.text;
+    if (step_name(annotation) == "start" && looks_like_nemesis(annotation)) {  // this word says nothing
+      text = text == "start" ? "nemesis start" : "nemesis:" + text.substr(text.find(' '));
+    }
+    text = clipped(printable(text), kTextColumns);
     if (annotation.node.is_null()) return text;
     const std::string node = clipped(printable(whole_text(annotation.node)), kNodeColumns);
     return mentions(text, node) ? text : text + " at " + node;
@@ -173,24 +201,30 @@ std::vector<Annotation> lasting_annotations(const History& history) {
   for (const Annotation* step : steps) {
     if (const auto waiting = open.find(step_name(*step)); waiting != open.end()) {
       auto& of_node = waiting->second;
-      const auto [begin, end] =
-          step->node.is_null() ? std::pair(of_node.begin(), of_node.end()) : of_node.equal_range(step->node.to_json());
-      for (auto fault = begin; fault != end; ++fault) faults[fault->second].end = step->end == kNever ? step->begin : step->end;
-      const bool undoes = begin != end;
-      of_node.erase(begin, end);
-      if (undoes || step->node.is_null()) continue;
+      const std::size_t were_open = of_node.size();
+      const auto close = [&](auto range) {
+        for (auto fault = range.first; fault != range.second; ++fault) {
+          faults[fault->second].end = step->end == kNever ? step->begin : step->end;
+        }
+        of_node.erase(range.first, range.second);
+      };
+      const std::set<std::string> nodes = nodes_named(*step);
+      close(nodes.contains("") ? std::pair(of_node.begin(), of_node.end()) : of_node.equal_range(""));
+      for (const std::string& node : nodes) close(of_node.equal_range(node));
+      if (of_node.size() < were_open || (step->node.is_null() && looks_like_nemesis(*step))) continue;
     }
     faults.push_back(*step);
+    if (step->end != kNever && step->end != step->begin && !looks_like_nemesis(*step)) continue;
     if (const std::string_view undoing = undoing_step(step_name(*step), names); !undoing.empty()) {
       faults.back().end = kNever;
-      open[undoing].emplace(step->node.to_json(), faults.size() - 1);
+      for (const std::string& node : nodes_named(*step)) open[undoing].emplace(node, faults.size() - 1);
     }
   }
   return faults;
 }
 
 std::vector<NearbyAnnotation> annotations_near(const History& history, const Counterexample& counterexample) {
-  if (!history.timed() || history.annotations().empty() || (counterexample.shown.empty() && counterexample.operations.empty())) return {};
+  if (!history.timed() || history.annotations().empty() || counterexample.shown.empty()) return {};
   return NearbySearch(history, counterexample).find();
 }
 

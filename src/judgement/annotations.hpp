@@ -19,7 +19,8 @@ struct NearbyAnnotation {
 };
 
 /// At most three annotations that were in force during the operations of the story, or shortly before them. Those that name a replica of
-/// the story come first, then the nearest. Together their phrases fit on two lines. Cost: O(n + a log a) for a annotations.
+/// the story come first, then the nearest to the blamed operation. Together their phrases fit on two lines.
+/// Cost: O(n + a log a) for a annotations.
 [[nodiscard]] std::vector<NearbyAnnotation> annotations_near(const History& history, const Counterexample& counterexample);
 
 /// Their phrases, separated by semicolons; reports print this after "meanwhile: ". Empty if there are none.

@@ -71,6 +71,23 @@ TEST(NearbyAnnotations, JoinAStepOfTheNemesisAndTheStepThatUndoesIt) {
             "pause at n1, during the read");
 }
 
+TEST(NearbyAnnotations, AreNotEndedByAStepAboutAnotherNode) {
+  EXPECT_EQ(meanwhile(annotation_line("kill n1", 0) + annotation_line("kill n2", 10) + annotation_line("restart n1", 20) +
+                      annotation_line("restart n2", 2000)),
+            "kill n2, during the read");
+}
+
+TEST(NearbyAnnotations, InPlainWordsKeepTheirOwnEnd) {
+  EXPECT_EQ(meanwhile(annotation_line("pause of n1", 900, 980, "n1") + annotation_line("resume compaction", 2000, 2001)),
+            "pause of n1, ended 20 ms before the write");
+}
+
+TEST(NearbyAnnotations, CallJepsensStartTheNemesis) {
+  EXPECT_EQ(meanwhile(annotation_line("start Cut off {:n1 #{:n2}}", 10, 20) + annotation_line("stop fully connected", 2000, 2010)),
+            "nemesis: Cut off {:n1 #{:n2}}, during the read");
+  EXPECT_EQ(meanwhile(annotation_line("start backup", 10, 2000)), "start backup, during the read");
+}
+
 TEST(NearbyAnnotations, AreShortAndPrintable) {
   std::string annotations;
   for (const char* letter : {"\x1b", "\n", "漢"}) {
@@ -94,7 +111,7 @@ TEST(NearbyAnnotations, StandInTheTextInJUnitAndOnThePage) {
   const History history = stale_read_with(annotation_line("crash of n0", 1088) + annotation_line("backup", 5, 6));
   const Judgement judgement = judge("h", history, {.models = {&kLinearizable}});
   for (const std::string& report : {judgement_text(judgement, TextOptions()), junit_suite(judgement)}) {
-    EXPECT_NE(report.find("    meanwhile: crash of n0, 12 ms before the read\n"), std::string::npos) << report;
+    EXPECT_NE(report.find("meanwhile: crash of n0, 12 ms before the read\n"), std::string::npos) << report;
   }
   const auto page = nlohmann::json::parse(page_document(judgement, {}));
   EXPECT_EQ(page.at("violations").at(0).at("meanwhile").at(0).at("phrase"), "crash of n0, 12 ms before the read");
