@@ -1,11 +1,12 @@
-// A cause is told only as far as the recording proves it. It starts from a read of the story and an earlier operation on the same key.
+// A cause is told only as far as the recording proves it. It starts from a read and an earlier operation on the same key, both
+// among those that the story shows.
 //
 // - A replica was behind if it answered the read with a lower version than that of the earlier operation.
 // - A failover shows in a store with one primary at a time: after a write was acknowledged, another node hands out its version again, or an
 //   older one.
 // - Without versions, all that is known is that two different replicas answered.
 //
-// Cost: at most kShownOperationsMax reads, each against every operation of the counterexample; one sort of the history's writes.
+// Cost: one sort of the history's writes, and a pass over the history for each write that is shown.
 // Tested by tests/evidence/cause_test.cpp.
 
 #include "checker/explain/cause.hpp"
@@ -32,22 +33,16 @@ class CauseFinder {
   CauseFinder(const History& history, const Counterexample& counterexample)
       : history_(history), counterexample_(counterexample), words_(history, {}) {
     shown_ = answered(counterexample.shown);
-    all_ = answered(counterexample.operations);
     find_reads(shown_);
-    if (reads_.empty()) find_reads(all_);
   }
 
   [[nodiscard]] std::optional<std::string> find() const {
     // A final read comes after the store has settled. If it misses a write, that write is lost and not just late.
     const bool settled = !reads_.empty() && history_.marked_final(reads_.front());
     const bool lost = settled || counterexample_.anomaly == Anomaly::lost_write;
-    for (const std::vector<OpId>* earlier : {&shown_, &all_}) {
-      std::optional<std::string> cause = lost ? failover(*earlier) : behind(*earlier);
-      if (!cause) cause = lost ? behind(*earlier) : failover(*earlier);
-      if (cause) return cause;
-      if (shown_.size() > 1) break;  // the story names its own operations; the others do not matter
-    }
-    return different_replicas(shown_.empty() ? all_ : shown_);
+    std::optional<std::string> cause = lost ? failover(shown_) : behind(shown_);
+    if (!cause) cause = lost ? behind(shown_) : failover(shown_);
+    return cause ? cause : different_replicas(shown_);
   }
 
  private:
@@ -90,6 +85,25 @@ class CauseFinder {
     return answer.as_string() == nullptr || put.as_string() == nullptr || answer.as_string()->find(*put.as_string()) == std::string::npos;
   }
 
+  /// The line of a read that could be taken for another one. Empty for the blamed read, and for the only one.
+  [[nodiscard]] std::string which(OpId read) const {
+    return read == counterexample_.blamed || (reads_.size() == 1 && !blames_read()) ? "" : words_.place(read);
+  }
+  [[nodiscard]] bool blames_read() const { return counterexample_.blamed != kNoOp && observes(counterexample_.blamed); }
+
+  /// Whether the write is still there after `takeover`: the new primary shows it, or the last read of its key does.
+  [[nodiscard]] bool survives(OpId write, OpId takeover) const {
+    OpId last = kNoOp;
+    for (std::size_t i = 0; i < history_.size(); ++i) {
+      const OpId op = id_at<OpId>(i);
+      if (!observes(op) || history_.status(op) != Status::ok || is_failed_cas(history_, op) || !precedes(write, op)) continue;
+      if (history_.kind(op) == Kind::contains && history_.value(op) != history_.value(write)) continue;
+      if (history_.node(op) == history_.node(takeover) && in_real_time_order(history_, takeover, op) && !misses(op, write)) return true;
+      if (last == kNoOp || earlier_in_program(history_, last, op)) last = op;
+    }
+    return last != kNoOp && !misses(last, write);
+  }
+
   [[nodiscard]] std::optional<std::string> behind(const std::vector<OpId>& operations) const {
     for (const OpId read : reads_) {
       const std::optional<std::int64_t> had = history_.version(read);
@@ -102,7 +116,7 @@ class CauseFinder {
       if (newest == read || updates(read)) continue;
       const std::int64_t was = *history_.version(newest);
       const std::string has = std::to_string(*had), should = std::to_string(was);
-      const std::string replica = words_.node(read);
+      const std::string replica = words_.node(read) + which(read);
       if (history_.node(newest) == history_.node(read)) return replica + " had gone back from version " + should + " to " + has + ".";
       // Some stores count bytes of their log, so a larger difference need not be a number of writes.
       return replica + (was - 1 == *had ? " was one version behind (" : " was behind (version ") + has + " of " + should + ").";
@@ -151,6 +165,7 @@ class CauseFinder {
       if (history_.node(lowest) == history_.node(write) || !in_real_time_order(history_, write, lowest)) continue;
       if (!std::binary_search(operations.begin(), operations.end(), write)) continue;
       if (std::none_of(reads_.begin(), reads_.end(), [&](OpId read) { return misses(read, write); })) continue;
+      if (survives(write, lowest)) continue;
       const std::string version = std::to_string(*history_.version(lowest));
       return "a failover lost " + named(write) + ": " + words_.node(lowest) + " took over from " + words_.node(write) +
              (history_.version(lowest) == history_.version(write) ? " and reused version " : " and went back to version ") + version +
@@ -170,12 +185,13 @@ class CauseFinder {
   [[nodiscard]] std::optional<std::string> different_replicas(const std::vector<OpId>& operations) const {
     const auto said = [&](OpId op) { return mentions(counterexample_.explanation, describe(history_.node_name(history_.node(op)))); };
     for (const OpId read : reads_) {
+      if (blames_read() && read != counterexample_.blamed) continue;
       for (const OpId update : operations) {
         if (history_.node(update) == history_.node(read) || (history_.version(update) && history_.version(read))) continue;
         if (!misses(read, update)) continue;
         if (said(update) && said(read)) return std::nullopt;
-        return named(update) + " went to " + words_.node(update) + ", and the " + noun_of(history_, read) + " to " + words_.node(read) +
-               ".";
+        return named(update) + " went to " + words_.node(update) + ", and the " + noun_of(history_, read) + which(read) + " to " +
+               words_.node(read) + ".";
       }
     }
     return std::nullopt;
@@ -184,7 +200,7 @@ class CauseFinder {
   const History& history_;
   const Counterexample& counterexample_;
   Words words_;
-  std::vector<OpId> shown_, all_;  // those that a replica answered, sorted
+  std::vector<OpId> shown_;  // those that a replica answered, sorted
   std::vector<OpId> reads_;
 };
 

@@ -100,6 +100,27 @@ TEST(Causes, NameNoFailoverWithoutProof) {
   EXPECT_EQ(cause_of_lost_write({"n1", "n1", "n1"}, {1, 5, 2}), std::nullopt) << "versions do not count the store's writes";
 }
 
+TEST(Causes, NameNoFailoverIfTheWriteIsStillThere) {
+  const History history = native(R"({"process":0,"op":"write","key":"x","value":1,"call":0,"return":1,"node":"n0","version":1}
+{"process":1,"op":"write","key":"y","value":7,"call":2,"return":3,"node":"n1","version":1}
+{"process":1,"op":"read","key":"x","value":null,"call":4,"return":5,"node":"n1","version":1}
+{"process":1,"op":"read","key":"x","value":1,"call":6,"return":7,"node":"n1","version":2})");
+  EXPECT_EQ(explained(history, kLinearizable).cause, std::nullopt);
+}
+
+TEST(Causes, AreOnlyAboutTheOperationsOfTheStory) {
+  const History history = native(R"({"process":0,"op":"write","value":1,"call":0,"return":1,"node":"n1"}
+{"process":0,"op":"write","value":2,"call":2,"return":9,"node":"n1"}
+{"process":1,"op":"read","value":2,"call":3,"return":4,"node":"n2"}
+{"process":2,"op":"read","value":1,"call":5,"return":6,"node":"n5"})");
+  const std::vector<OpId> all = all_operations(history);
+  EXPECT_EQ(cause_of(history, {.anomaly = Anomaly::stale_read, .operations = all, .blamed = all.back(), .shown = all}), std::nullopt)
+      << "the read at n2 is not the blamed one";
+  EXPECT_EQ(cause_in(R"({"process":0,"op":"write","key":"x","value":1,"call":0,"return":1,"node":"n1","version":5}
+{"process":0,"op":"write","key":"y","value":1,"call":2,"return":3}
+{"process":1,"op":"read","key":"x","value":null,"call":4,"return":5,"node":"n2","version":1})"), std::nullopt) << "the write of x is not shown";
+}
+
 TEST(Causes, TellOfAReadThatWentBack) {
   HistoryBuilder builder;
   const auto add = [&](Kind kind, int process, int value, const char* node, std::optional<std::int64_t> version) {
