@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <map>
 #include <optional>
 #include <vector>
 
@@ -107,14 +108,17 @@ class EventualTeller : KeyTeller {
     Story story = make_story(Anomaly::lost_write,
                              event(read) + ", though " + whose(*write, read) + change + where(*write) + " and that was acknowledged",
                              *write, {*write, read});
-    std::vector<OpId> reads = answers_among(history_, on_key_);
-    if (history_.timed()) std::stable_sort(reads.begin(), reads.end(), [&](OpId a, OpId b) { return history_.call(a) < history_.call(b); });
-    const auto last = std::find_if(reads.rbegin(), reads.rend(), [&](OpId other) { return value(other) == value(*write); });
-    if (last == reads.rend()) {
+    const std::vector<OpId> sights = of_key([&](OpId op) {
+      const bool finds = kind(op) == Kind::read || (kind(op) == Kind::cas && !is_failed_cas(history_, op));
+      return finds && ok(op) && observed_value(history_, op) == value(*write);
+    });
+    const auto last = std::max_element(sights.begin(), sights.end(), [&](OpId a, OpId b) { return earlier_in_program(history_, a, b); });
+    if (last == sights.end()) {
       story.remarks = {"No read ever showed it."};
-    } else {
+    } else if (*last != *write) {
       story.remarks = {last_sight(*last, read)};
       story.shown.push_back(*last);
+      if (in_real_time_order(history_, read, *last)) story.anomaly = Anomaly::stale_read, story.blamed = read;
     }
     return story;
   }
@@ -182,19 +186,27 @@ class EventualTeller : KeyTeller {
     if (std::optional<Story> story = reads_.size() == 1 ? from_nowhere(reads_.front()) : std::nullopt) return *story;
     const auto timed_out = static_cast<std::size_t>(std::count_if(
         on_key_.begin(), on_key_.end(), [&](OpId op) { return kind(op) == Kind::dequeue && history_.status(op) == Status::unknown; }));
+    std::map<ValueId, std::size_t> came_out;
+    for (const OpId op : answers_among(history_, on_key_)) ++came_out[value(op)];
     std::vector<Value> missing;
-    OpId first = kNoOp;
+    OpId first = kNoOp;  // one whose value also came out is preferred
     for (const OpId op : unmatched_enqueues(history_)) {
       if (history_.key(op) != key_) continue;
-      if (missing.empty()) first = op;
+      if (missing.empty() || (came_out.contains(value(op)) && !came_out.contains(value(first)))) first = op;
       missing.push_back(value_of(op));
     }
     const auto drain = std::find_if(reads_.rbegin(), reads_.rend(), [&](OpId op) { return is_final(op); });
     const OpId last = drain == reads_.rend() ? kNoOp : *drain;
+    const std::string enqueued = ". " + with_capital(process(first)) + " had enqueued " + text(value(first)) + where(first);
+    std::string fate = " never came out: " + some_of(missing) + enqueued;
+    if (const auto out = came_out.find(value(first)); out != came_out.end()) {
+      const std::size_t in = of_key([&](OpId op) { return puts(op) && ok(op) && value(op) == value(first); }).size();
+      fate = (missing.size() == 1 ? " is missing" : " are missing") + enqueued + ", which went in " + how_often(in) +
+             " but came out only " + how_often(out->second);
+    }
     Story story = make_story(Anomaly::lost_write,
                              "The queue" + words_.of_key(first, "of") + " was drained" + (last == kNoOp ? "" : place(last)) + ", but " +
-                                 how_many(missing.size(), "acknowledged element") + " never came out: " + some_of(missing) + ". " +
-                                 with_capital(process(first)) + " had enqueued " + describe(missing.front()) + where(first),
+                                 how_many(missing.size(), "acknowledged element") + fate,
                              first, {first, last});
     if (timed_out > 0) story.remarks = {"Only " + how_many(timed_out, "dequeue") + " timed out."};
     return story;
@@ -210,8 +222,10 @@ class EventualTeller : KeyTeller {
 
 Story story_of_eventual(const History& history, std::span<const OpId> operations, std::span<const Value> elements) {
   constexpr std::size_t kComparedMax = 4;  // a long answer is cut to where it differs among this many reads
-  const std::vector<OpId> reads = answers_among(history, operations);
-  const Words words = Words(history, std::span(reads).first(std::min(reads.size(), kComparedMax))).with_keys();
+  std::vector<OpId> compared = answers_among(history, operations);
+  compared.resize(std::min(compared.size(), kComparedMax));
+  std::copy_if(operations.begin(), operations.end(), std::back_inserter(compared), [&](OpId op) { return !is_read(history, op); });
+  const Words words = Words(history, compared).with_keys();
   std::vector<OpId> on_key = all_operations(history);
   std::erase_if(on_key, [&](OpId op) { return history.key(op) != history.key(operations.front()); });
   const CertainOrder real_time(history, kLinearizable);
@@ -248,10 +262,19 @@ std::optional<Story> story_of_late_read(const History& history, std::span<const 
       std::find_if(operations.begin(), operations.end(), [&](OpId op) { return age_of(history, op, read) == needed.at_least; });
   if (missed == operations.end()) return std::nullopt;
   const Words words = Words(history, std::vector{*missed, read}).with_keys();
-  Story story =
-      make_story(Anomaly::stale_read,
-                 words.event(read) + ", though " + words.whose(*missed, read) + " " + words.had_done(*missed) + words.where(*missed), read,
-                 {*missed, read});
+  std::string contrast = ", though ";
+  if (history.object() == Object::counter && !is_read(history, *missed)) {  // one addition alone contradicts no sum
+    const SumRange range = range_of(
+        history, history.key(read), [&](OpId add) { return age_of(history, add, read) > history.header().staleness.value_or(0); },
+        [&](OpId add) { return !in_real_time_order(history, read, add); });
+    const std::int64_t answer = *history.value_at(history.value(read)).as_int();
+    if (range.least <= answer && answer <= range.most) return std::nullopt;
+    const char* or_beyond = range.least == range.most ? "" : answer < range.least ? " or more" : " or less";
+    contrast = ", but the counter must have been at " + sum_text(answer < range.least ? range.least : range.most) + or_beyond + " after ";
+  }
+  Story story = make_story(Anomaly::stale_read,
+                           words.event(read) + contrast + words.whose(*missed, read) + " " + words.had_done(*missed) + words.where(*missed),
+                           read, {*missed, read});
   const std::string times = words.returned_before(*missed, read), older = words.deed(read) + ", which does not reflect it";
   story.proof = times + ".\nBut " + older + ".";
   if (!is_read(history, *missed)) {  // two reads are no anti-dependency

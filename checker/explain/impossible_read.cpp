@@ -106,6 +106,15 @@ class ImpossibleRead {
     std::stable_sort(failed.begin(), failed.end(), [&](OpId a, OpId b) { return rank(a) < rank(b); });
     return failed;
   }
+  /// Whether an operation that did not fail puts the same value there.
+  [[nodiscard]] bool has_unfailed_twin(OpId write) const {
+    for (std::size_t i = 0; i < history_.size(); ++i) {
+      const OpId op = id_at<OpId>(i);
+      if (history_.status(op) == Status::fail || history_.kind(op) == Kind::remove) continue;
+      if (history_.value(op) == history_.value(write) && changes(op)) return true;
+    }
+    return false;
+  }
   /// What nobody wrote, or only a failed operation; or a timed-out compare-and-set that cannot have succeeded.
   [[nodiscard]] Story unwritten() const {
     const std::optional<Value> value = unwritten_value();
@@ -117,10 +126,14 @@ class ImpossibleRead {
     if (const std::vector<OpId> failed = failed_writes(*value); !failed.empty()) {
       const OpId write = failed.back();
       const std::string unit = history_.transactional() ? "transaction" : say_.noun(write);
-      const std::string but = failed.size() == 1 ? "only " + words_.process(write) + " " + put() + " " + text + there +
-                                                       words_.where(write) + ", and that " + unit + " failed"
-                                                 : "every " + unit + (history_.transactional() ? " that " + put() : " of") + " " + text +
-                                                       there + " failed, such as " + words_.process(write) + "'s" + words_.where(write);
+      std::string but =
+          "only " + words_.process(write) + " " + put() + " " + text + there + words_.where(write) + ", and that " + unit + " failed";
+      const std::string attempt = unit + (history_.transactional() ? " that " + put() : " of") + " " + text + there;
+      if (has_unfailed_twin(write)) {
+        but = words_.process(write) + "'s " + attempt + words_.where(write) + " failed";
+      } else if (failed.size() > 1) {
+        but = "every " + attempt + " failed, such as " + words_.process(write) + "'s" + words_.where(write);
+      }
       return told(Anomaly::aborted_read, found + ", but " + but, {write},
                   core_.over_transactions() ? std::optional(Phenomenon::g1a) : std::nullopt);
     }

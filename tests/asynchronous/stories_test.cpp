@@ -44,6 +44,22 @@ TEST(LostWrite, OfAQueueCountsTheDequeuesThatTimedOut) {
             "timed out.");
 }
 
+TEST(LostWrite, OfAQueueCountsTheCopiesOfAValue) {
+  EXPECT_EQ(story(kEventual, "# object: queue\nP1: E(q)2 E(q)2 Q(q)2:final"),
+            "lost-write: The queue was drained, but 1 acknowledged element is missing. P1 had enqueued 2, which went in twice but came out "
+            "only once.");
+}
+
+TEST(LostWrite, MayHaveBeenSeenByACompareAndSet) {
+  const std::string text = story(kEventual, "# initial: 0\nP1: W(x)1 C(x)1>1 R(x)0:final");
+  EXPECT_EQ(text.find("No read ever"), std::string::npos) << text;
+}
+
+TEST(LostWrite, IsNotOneThatALaterReadShows) {
+  const std::string text = story(kEventual, "# object: set\nP1: A(s)1 R(s)[]:final R(s)[1]:final");
+  EXPECT_TRUE(text.starts_with("stale-read: P1's final read misses 1, though P1's add was acknowledged. | A later read shows it")) << text;
+}
+
 TEST(Divergence, SaysInWhatTheReadsDiffer) {
   EXPECT_EQ(story(kEventual, "P1: W(x)1 W(x)2 R(x)1:final R(x)2:final"), "divergence: The final reads differ: P1 read 1, but P1 read 2.");
   EXPECT_EQ(story(kEventual, "# object: list\nP1: A(l)1 A(l)2 A(l)3 R(l)[1,2,3]:final R(l)[1,3,2]:final"),
@@ -76,6 +92,11 @@ TEST(TooStale, GivesTheBoundThatTheReadNeeds) {
   EXPECT_EQ(story(kBoundedStaleness, "# staleness: 3\nP1: W(x)1 W(x)2           R(x)1"),
             "stale-read: P1 read 1, though it had written 2. The read is at least 12 stale, and the bound is 3.");
   EXPECT_TRUE(story(kBoundedStaleness, "# staleness: 3\nP1: W(x)1 R(x)2").ends_with(" | No bound on staleness would allow this."));
+}
+
+TEST(TooStale, GivesTheSumThatACounterMustHaveReached) {
+  const std::string text = story(kBoundedStaleness, "# object: counter\n# staleness: 3\nP1: A(c)2 A(c)2           R(c)2");
+  EXPECT_TRUE(text.starts_with("stale-read: P1 read 2, but the counter must have been at 4 after it had added 2.")) << text;
 }
 
 TEST(TooStale, NamesTheElementThatAReadMisses) {

@@ -5,6 +5,7 @@
 #include <gtest/gtest.h>
 
 #include "checker/explain/object_story.hpp"
+#include "tests/adapters/native_text.hpp"
 #include "tests/evidence/random_evidence.hpp"
 #include "tests/support/histories.hpp"
 
@@ -41,16 +42,22 @@ TEST(Descriptions, SpellOutProcessesThatAreNumbers) {
 
 TEST(ObjectStories, NumberOperationsAsTheirFileDoes) {
   const struct {
-    const char* picture;
+    const char* object;
+    std::vector<const char*> operations;  // one after the other, from line 2 on; the first is left out of the part
     const char* words;
   } cases[] = {
-      {"# object: list\nP1: A(k)9  A(l)1\nP2:                 A(l)2\nP3:                       R(l)[2,1]", "P3 read [2,1] (op 3), with 2 before 1"},
-      {"# object: queue\nP1: E(k)9  E(q)1 E(q)2\nP2:                        Q(q)2", "P2 dequeued 2 (op 3) while 1"},
-      {"# object: counter\nP1: A(k)9  A(c)1\nP2:        A(c)2\nP3:        R(c)1\nP4:        R(c)2", "P3 read 1 (op 3), which takes P1 A(c)1"},
-      {"# object: mutex\nP1: L(k)  L(m)       F(m)\nP2:           L(m)", "released it (op 2) only later"},
+      {"list", {R"("append","value":9)", R"("append","value":1)", R"("append","value":2)", R"("read","value":[2,1])"}, "read (line 5) shows 2 (line 4) before 1"},
+      {"queue", {R"("enqueue","value":9)", R"("enqueue","value":1)", R"("enqueue","value":2)", R"("dequeue","value":2)"}, "dequeued 2 (line 5)"},
+      {"counter", {R"("add","value":9)", R"("add","value":1)", R"("read","value":0)"}, "addition of 1 (line 3)"},
+      {"mutex", {R"("release")", R"("acquire")", R"("acquire")"}, "(line 4) a second time, while it still held it (line 3)"},
   };
-  for (const auto& [picture, words] : cases) {
-    const History history = history_of(picture);
+  for (const auto& [object, operations, words] : cases) {
+    std::string picture = R"({"clio":1,"object":")" + std::string(object) + "\"}\n";
+    for (std::size_t i = 0; i < operations.size(); ++i) {
+      const std::string time = std::to_string(i);
+      picture += R"({"process":1,"call":)" + time + R"(,"return":)" + time + R"(,"op":)" + operations[i] + "}\n";
+    }
+    const History history = native(picture);
     std::vector<OpId> later = participants_of(history);
     later.erase(later.begin());
     const SubHistory part = sub_history(history, later);

@@ -33,6 +33,23 @@ TEST(TextStory, NamesAPieceWithoutASource) {
   EXPECT_EQ(element_story("text", "P1: R(k)a A(k)a"), "future-read of 0: P1's read shows a, but P1 appended it only later.");
 }
 
+TEST(TextStory, NamesATornAppend) {
+  EXPECT_EQ(element_story("text", "P1: A(k)a A(k)bc R(k)ab"),
+            "thin-air-read of 2: P1's read shows b, which is only a part of P1's append of bc.");
+}
+
+TEST(TextStory, PrefersAnOldTextToAPieceFromTheFuture) {
+  EXPECT_EQ(element_story("text", "P1: W(k)ab W(k)a R(k)ab A(k)b"),
+            "stale-read of 2: P1's read shows an overwritten text, though P1 itself had written a before.");
+}
+
+TEST(ListStory, ShowsWhereLongElementsDiffer) {
+  const std::string side(60, 'p'), a = side + "1" + side, b = side + "2" + side;
+  const std::string told = element_story("list", "P1: A(l)" + a + " A(l)" + b + " R(l)[" + b + "," + a + "]");
+  EXPECT_NE(told.find("p1p"), std::string::npos) << told;
+  EXPECT_NE(told.find("p2p"), std::string::npos) << told;
+}
+
 TEST(TextStory, NamesPiecesInTheWrongOrder) {
   EXPECT_EQ(element_story("text", "P1: A(k)a A(k)b\nP2: R(k)ba", kSequential),
             "order-violation of 2: P2's read shows b before a, which P1 had appended first.");

@@ -3,6 +3,7 @@
 
 #include <gtest/gtest.h>
 
+#include "checker/check.hpp"
 #include "tests/evidence/brute.hpp"
 #include "tests/support/histories.hpp"
 
@@ -40,6 +41,12 @@ TEST(Headlines, AreTheWholeExplanationWhereThereIsNothingToAdd) {
 }
 
 /// Conclusions belong into the chain of reasons, which follows.
+TEST(Headlines, SayOnlyWhereNobodyElseTriedToWriteTheValue) {
+  const Verdict verdict = check(history_of("P1: W(x)5!\nP2:        C(x)9>5?\nP3:                 R(x)5"), kLinearizable);
+  ASSERT_TRUE(verdict.counterexample);
+  EXPECT_EQ(verdict.counterexample->explanation, "P3 read 5 (line 3), but P1's write of 5 (line 1) failed.");
+}
+
 TEST(Headlines, BeginEveryExplanationAndAreShort) {
   for (const Object object : kObjects) {
     oracle::Dice dice(random_seed(91 + static_cast<std::uint64_t>(object)));

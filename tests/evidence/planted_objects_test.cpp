@@ -8,6 +8,7 @@
 
 #include "checker/check.hpp"
 #include "checker/explain/object_story.hpp"
+#include "tests/adapters/native_text.hpp"
 #include "tests/evidence/brute.hpp"
 #include "tests/oracle/dice.hpp"
 #include "tests/oracle/reference_evaluator.hpp"
@@ -193,6 +194,43 @@ TEST(StoriesOfObjects, NameTheValuesThatKeptAQueueFromBeingEmpty) {
       "P3:       Q(q)null---------------");
   EXPECT_EQ(explained(history, kLinearizable).explanation,
             "P3 found the queue empty, but at every moment of that call it held at least one of 1 and 2.");
+}
+
+TEST(StoriesOfObjects, NameTheValueAtTheBottomOfAStack) {
+  const History history = native(R"({"clio":1,"object":"stack"}
+{"process":0,"op":"push","value":1,"call":0,"return":1}
+{"process":1,"op":"push","value":2,"call":2,"return":5}
+{"process":2,"op":"push","value":3,"call":4,"return":9}
+{"process":0,"op":"pop","value":1,"call":6,"return":11}
+{"process":1,"op":"pop","value":2,"call":10,"return":13}
+{"process":2,"op":"pop","value":3,"call":12,"return":15})");
+  const std::string told = explained(history, kLinearizable).explanation;
+  EXPECT_EQ(
+      told,
+      "Process 0 popped 1 (line 5) before 3 came out (line 7). But 1 had to come out last: it was pushed first, and the stack was never "
+      "empty in between.");
+}
+
+TEST(StoriesOfObjects, GuessOnlyWhatGivesTheSum) {
+  EXPECT_EQ(explained(history_of("# object: counter\nP1: A(c)3\nP2: R(c)4"), kLinearizable).explanation,
+            "P2 read 4 (line 3), but the counter must have been between 0 and 3.");
+  EXPECT_EQ(explained(history_of("# object: counter\nP1: A(c)3\nP2: R(c)6\nP3: A(c)2"), kLinearizable).anomaly,
+            Anomaly::duplicate_elements);
+}
+
+TEST(StoriesOfObjects, CallAnOldSumStaleAlsoIfTheCounterFalls) {
+  const History history = history_of("# object: counter\nP1: A(c)5 A(c)-1 A(c)2 A(c)2 R(c)4 R(c)8");
+  EXPECT_EQ(explained(history, kLinearizable).anomaly, Anomaly::stale_read);
+}
+
+TEST(StoriesOfObjects, CountWhereALockWasReleasedInBetween) {
+  const History history = native(R"({"clio":1,"object":"mutex"}
+{"process":0,"op":"acquire","call":0,"return":2}
+{"process":0,"op":"acquire","call":3,"return":11}
+{"process":0,"op":"release","call":11,"return":19}
+{"process":0,"op":"acquire","call":20,"return":27})");
+  EXPECT_EQ(explained(history, kLinearizable).explanation,
+            "Process 0 acquired the lock (line 5) once too often: it had acquired it twice before, and released it only once.");
 }
 
 TEST(StoriesOfObjects, AreFoundWhereTheClockUncertaintyReachesTheEndOfTime) {

@@ -5,6 +5,7 @@
 // if an addition was lost or applied twice, none of them is right again.
 // Tested by tests/evidence/planted_objects_test.cpp and transcript_test.cpp.
 
+#include <map>
 #include <set>
 
 #include "checker/explain/objects/counter_ledger.hpp"
@@ -43,7 +44,7 @@ class CounterTeller : public KeyTeller {
 
  private:
   using Range = CounterLedger::Range;
-  static constexpr std::size_t kReadsTriedMax = 8, kOpenAdditionsMax = 12, kSumsListedMax = 6;
+  static constexpr std::size_t kReadsTriedMax = 8, kOpenAdditionsMax = 12, kSumsListedMax = 6, kSumsTriedMax = 1024;
 
   [[nodiscard]] WideSum amount(OpId op) const { return ledger_.number(op); }
   /// "P1's addition of 3 (line 7)".
@@ -92,6 +93,26 @@ class CounterTeller : public KeyTeller {
     return error;
   }
 
+  /// The additions that may or may not have come before the read.
+  [[nodiscard]] std::vector<OpId> open_at(OpId read) const {
+    return of_key([&](OpId op) { return kind(op) == Kind::add && !failed(op) && !before(op, read) && !before(read, op); });
+  }
+
+  /// Whether one mistake with `suspect` gives exactly what was read. The mistake moves the end of the range by the suspect's amount, and
+  /// the other `open` additions have to make up the rest. False also if that takes too long to find out.
+  [[nodiscard]] bool adds_up(const Error& error, OpId suspect, std::span<const OpId> open) const {
+    const auto size = [&](OpId op) { return std::max(amount(op), -amount(op)); };
+    const WideSum rest = size(suspect) - error_of(error.read, error.side).low;
+    std::set<WideSum> sums{0};
+    for (const OpId op : open) {
+      stop_if_spent(&budget_);
+      if (sums.contains(rest) || sums.size() > kSumsTriedMax) break;
+      if (op == suspect) continue;
+      for (const WideSum sum : std::vector(sums.begin(), sums.upper_bound(rest - size(op)))) sums.insert(sum + size(op));
+    }
+    return sums.contains(rest);
+  }
+
   /// The additions whose amount, times `sign`, is the size of the error. The latest comes last. An addition is no suspect if a read that
   /// began after it was still right.
   [[nodiscard]] std::vector<OpId> suspects(const Error& error, int sign, auto eligible) const {
@@ -103,6 +124,13 @@ class CounterTeller : public KeyTeller {
       // A stale read may miss what others have seen.
       return sound == earlier.rend() || (sign != error.side && !error.lasting) || !history_.timed() ||
              history_.response(op) >= history_.call(*sound);
+    });
+    const std::vector<OpId> open = open_at(error.read);
+    std::map<std::pair<WideSum, bool>, bool> fits;  // by the amount, and by whether the addition is open
+    std::erase_if(found, [&](OpId op) {
+      const auto [known, fresh] = fits.try_emplace({amount(op), std::binary_search(open.begin(), open.end(), op)});
+      if (fresh) known->second = adds_up(error, op, open);
+      return !known->second;
     });
     std::stable_sort(found.begin(), found.end(), [&](OpId a, OpId b) { return earlier_in_program(history_, a, b); });
     return found;
@@ -123,6 +151,7 @@ class CounterTeller : public KeyTeller {
       tell_missed(error, missed, story);
     } else {
       tell_extra(error, story);
+      if (story.anomaly == Anomaly::thin_air_read && !error.lasting && passed_earlier(read)) tell_missed(error, missed, story);
     }
     story.explanation += ".";
     if (error.lasting && error.last_wrong != kNoOp) {
@@ -136,6 +165,17 @@ class CounterTeller : public KeyTeller {
       story.shown.push_back(error.last_wrong);
     }
     return story;
+  }
+
+  /// Whether a counter that goes up and down had been at the read's value, or had gone past it.
+  [[nodiscard]] bool passed_earlier(OpId read) const {
+    WideSum sum = ledger_.start();
+    Range past{sum, sum};
+    for (const OpId op : ledger_.additions().before(read)) {
+      sum += amount(op);
+      past = {std::min(past.low, sum), std::max(past.high, sum)};
+    }
+    return past.holds(amount(read));
   }
 
   /// Adds a guess to the sentence, and says if other additions fit as well.
@@ -170,7 +210,8 @@ class CounterTeller : public KeyTeller {
     } else if (!doubled.empty()) {
       story.anomaly = Anomaly::duplicate_elements;
       guess(doubled, addition(doubled.back()) + " counted twice", story);
-    } else if (!later.empty() && !error.lasting && error.size.holds(error.side * amount(later.front()))) {
+    } else if (!later.empty() && !error.lasting && error.size.holds(error.side * amount(later.front())) &&
+               adds_up(error, later.front(), open_at(read))) {
       story.anomaly = Anomaly::future_read;
       guess({later.front()}, "it counted " + addition(later.front()) + ", which came later", story);
     }

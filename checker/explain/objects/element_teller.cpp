@@ -21,6 +21,7 @@ ElementTeller::ElementTeller(const ViolatedKey& key)
       writes_(order_, on_key_, [&](OpId op) { return kind(op) == Kind::write; }),
       core_reads_(order_, on_key_, [&](OpId op) { return is_read(history_, op) && ok(op) && in_core(op); }),
       reads_(of_key([&](OpId op) { return is_read(history_, op) && ok(op); })),
+      labels_(history_, of_key([&](OpId op) { return kind(op) != Kind::read; })),
       unnamed_(element_of({})) {
   std::map<ValueId, std::vector<OpId>> updates;
   for (const OpId op : on_key_) {
@@ -82,7 +83,7 @@ bool ElementTeller::shows(OpId read, ValueId id, Kind update) const {
 
 // ---- Words
 
-std::string ElementTeller::label(ValueId id) const { return describe(history_.value_at(id)); }
+std::string ElementTeller::label(ValueId id) const { return whole_text(labels_(history_.value_at(id))); }
 
 std::string ElementTeller::verb(OpId update) const { return std::string(kind(update) == Kind::write ? "written" : words_.put()); }
 
@@ -169,6 +170,14 @@ Story ElementTeller::missed(const Miss& miss) const {
   const auto own = std::find(lacking.begin(), lacking.end(), miss.read);
   const bool for_good = own != lacking.end() && (lacking.size() > 1 || (seen == kNoOp && miss.later != kNoOp));
   if (!eventual && !for_good) return stale(miss);
+  if (eventual && seen != kNoOp && own != lacking.end() && !miss.repeated &&
+      (history_.marked_final(seen) || in_real_time_order(history_, lacking.back(), seen))) {
+    const std::string sentence =
+        name(miss.read) + " misses " + label(value(miss.update)) + ", though " + short_name(miss.update) + " was acknowledged";
+    Story told = make_story(Anomaly::stale_read, sentence, miss.read, {miss.update, miss.read, seen});
+    told.remarks = {last_sight(seen, miss.read)};
+    return told;
+  }
   Miss first = miss;
   if (!eventual && before(miss.update, miss.read)) first.read = lacking.front();
   if (first.read != miss.read) first.later = kNoOp;

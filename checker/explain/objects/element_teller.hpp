@@ -43,7 +43,7 @@ class ElementTeller : protected KeyTeller {
   [[nodiscard]] std::string name(OpId op) const;
   /// The same without the key, which the sentence has named.
   [[nodiscard]] std::string short_name(OpId op) const;
-  /// An element, shortened without regard to the values of the core.
+  /// An element, shortened so that it differs from the other elements of the key.
   [[nodiscard]] std::string label(ValueId id) const;
   /// "process 2's read of k (line 7) shows 3", "process 2 found 3 in k (line 7)".
   [[nodiscard]] std::string finds(OpId read, const std::string& what) const;
@@ -82,6 +82,7 @@ class ElementTeller : protected KeyTeller {
   [[nodiscard]] std::string noun(OpId op) const;
   [[nodiscard]] std::string others_missing(OpId read) const;
 
+  ShortValues labels_;
   Element unnamed_;  // stands for every element that no update names
 };
 

@@ -2,7 +2,6 @@
 
 #include "checker/explain/objects/key_teller.hpp"
 
-#include "checker/explain/describe.hpp"
 #include "checker/support/listed.hpp"
 
 namespace clio {
@@ -11,10 +10,10 @@ std::string KeyTeller::in_order(OpId a, OpId b) const {
   return deed(a) + place(a) + " before " + whose(b, a) + " " + words_.did(b) + place(b);
 }
 
-std::string KeyTeller::some_of(std::span<const Value> values) {
+std::string KeyTeller::some_of(std::span<const Value> values) const {
   constexpr std::size_t kNamedMax = 3;
   std::vector<std::string> names;
-  for (const Value& one : values.first(std::min(values.size(), kNamedMax))) names.push_back(describe(one));
+  for (const Value& one : values.first(std::min(values.size(), kNamedMax))) names.push_back(words_.text(one));
   if (values.size() > kNamedMax) names.push_back(std::to_string(values.size() - kNamedMax) + " more");
   return listed(names);
 }

@@ -74,7 +74,7 @@ class KeyTeller {
   /// "P1 enqueued 7 (line 3) before P2 dequeued 8 (line 9)".
   [[nodiscard]] std::string in_order(OpId a, OpId b) const;
   /// "1, 2, 3 and 17 more".
-  [[nodiscard]] static std::string some_of(std::span<const Value> values);
+  [[nodiscard]] std::string some_of(std::span<const Value> values) const;
   /// A remark on the last read that showed an update which the read `missing` lacks.
   [[nodiscard]] std::string last_sight(OpId seen, OpId missing) const;
 

@@ -86,6 +86,7 @@ class ListTeller : ElementTeller {
     const std::string_view whole = string_of(value(read));
     std::vector<Cut> cuts;
     std::optional<Cut> overwritten;
+    bool overwritten_has_sources = false;
     std::optional<ValueId> unwritten;
     std::optional<std::size_t> reached;
     for (const auto& [head, length] : heads_.prefixes_of(whole)) {
@@ -100,7 +101,9 @@ class ListTeller : ElementTeller {
       for (const OpId base : bases) {
         Cut cut{.read = read, .base = base, .elements = split.pieces};
         if (overwriter(base, read) != kNoOp) {
-          overwritten = std::move(cut);
+          const bool sources = split.ways == 1 && has_sources(cut);
+          if (sources || !overwritten_has_sources) overwritten = std::move(cut);
+          overwritten_has_sources = overwritten_has_sources || sources;
         } else if (split.ways > 1) {
           return {};
         } else {
@@ -108,6 +111,8 @@ class ListTeller : ElementTeller {
         }
       }
     }
+    // An old text is likelier than a piece from the future.
+    if (overwritten_has_sources && std::none_of(cuts.begin(), cuts.end(), [&](const Cut& cut) { return has_sources(cut); })) cuts.clear();
     if (!cuts.empty()) return {.cuts = std::move(cuts)};
     if (overwritten) {
       const OpId write = overwriter(overwritten->base, read);
@@ -117,7 +122,27 @@ class ListTeller : ElementTeller {
     }
     if (unwritten) return {.fault = unfounded(read, *unwritten, element(*unwritten).writes)};
     if (!reached) return {};
-    return {.fault = foreign(read, std::string(pieces_.up_to_next_piece(whole.substr(*reached))))};
+    return {.fault = no_piece(read, pieces_.up_to_next_piece(whole.substr(*reached)))};
+  }
+
+  /// Whether each piece has an append, perhaps a failed one, that did not come after the read.
+  [[nodiscard]] bool has_sources(const Cut& cut) const {
+    return std::all_of(cut.elements.begin(), cut.elements.end(), [&](ValueId id) {
+      const Timeline& puts = element(id).puts;
+      return puts.not_after(cut.read) > 0 || (!puts.failed().empty() && !before(cut.read, puts.failed().front()));
+    });
+  }
+
+  /// A part of a text that is no whole piece: a torn append, or something foreign.
+  [[nodiscard]] Story no_piece(OpId read, std::string_view part) const {
+    const std::span<const OpId> puts = puts_.by_begin();
+    const auto torn = std::find_if(puts.rbegin(), puts.rend(), [&](OpId put) {
+      return !before(read, put) && (string_of(value(put)).starts_with(part) || string_of(value(put)).ends_with(part));
+    });
+    const Value shown{std::string(part)};
+    if (torn == puts.rend()) return foreign(read, shown);
+    return make_story(Anomaly::thin_air_read, finds(read, words_.text(shown)) + ", which is only a part of " + name(*torn), read,
+                      {read, *torn});
   }
 
   // ---- One read and the updates

@@ -29,6 +29,7 @@ class MutexTeller : public KeyTeller {
     const Fault fault = *std::min_element(faults.begin(), faults.end(), [&](const Fault& a, const Fault& b) {
       return told_in_core(a) != told_in_core(b) ? told_in_core(a) : earlier_in_program(history_, a.op, b.op);
     });
+    if (!fault.counts.empty()) return once_too_often(fault);
     if (kind(fault.op) == Kind::release) return released_unheld(fault);
     return history_.process(fault.op) == history_.process(fault.other) ? acquired_again(fault) : held_twice(fault);
   }
@@ -42,19 +43,18 @@ class MutexTeller : public KeyTeller {
   struct Fault {
     OpId op{};
     OpId other = kNoOp;
-    OpId release = kNoOp;  // the end of the other hold
+    OpId release = kNoOp;     // the end of the other hold
+    std::string counts = {};  // set if the process did the opposite between `other` and `op`; then only the counts show the fault
   };
 
-  /// Adds the holds of one process, and the faults that it shows by itself.
-  void follow(const std::vector<OpId>& session, std::vector<Fault>& faults, std::vector<Hold>& holds) const {
+  /// Adds the first fault that one process shows by itself, and its holds until then. Afterwards nobody knows what the process holds.
+  void follow(const std::vector<OpId>& session, std::vector<Fault>& all_faults, std::vector<Hold>& holds) const {
     const Timeline acquires(order_, session, [&](OpId op) { return kind(op) == Kind::acquire; });
     const Timeline releases(order_, session, [&](OpId op) { return kind(op) == Kind::release; });
-    std::size_t held = 0;
+    std::vector<Fault> faults;
     for (const OpId op : acquires.by_end()) {
       stop_if_spent(&budget_);
       if (!ok(op)) break;
-      holds.push_back({op, held < releases.size() ? releases.by_begin()[held] : kNoOp});
-      ++held;
       const std::span<const OpId> earlier = acquires.before(op);
       if (earlier.size() > releases.not_after(op)) faults.push_back({op, earlier.back()});
     }
@@ -62,6 +62,24 @@ class MutexTeller : public KeyTeller {
       const std::span<const OpId> earlier = releases.before(op);
       if (ok(op) && earlier.size() >= acquires.not_after(op)) faults.push_back({op, earlier.empty() ? kNoOp : earlier.back()});
     }
+    const auto first = std::min_element(faults.begin(), faults.end(),
+                                        [&](const Fault& a, const Fault& b) { return earlier_in_program(history_, a.op, b.op); });
+    for (std::size_t i = 0; i < acquires.size(); ++i) {
+      const OpId op = acquires.by_end()[i];
+      if (!ok(op) || (first != faults.end() && !earlier_in_program(history_, op, first->op))) break;
+      holds.push_back({op, i < releases.size() ? releases.by_begin()[i] : kNoOp});
+    }
+    if (first == faults.end()) return;
+    const bool acquired = kind(first->op) == Kind::acquire;
+    const Timeline &same = acquired ? acquires : releases, &opposite = acquired ? releases : acquires;
+    const auto between = [&](OpId op) {
+      return earlier_in_program(history_, first->other, op) && earlier_in_program(history_, op, first->op);
+    };
+    if (first->other != kNoOp && std::any_of(opposite.by_begin().begin(), opposite.by_begin().end(), between)) {
+      first->counts = std::string("it had ") + (acquired ? "acquired" : "released") + " it " + how_often(same.before(first->op).size()) +
+                      " before, and " + (acquired ? "released" : "acquired") + " it only " + how_often(opposite.not_after(first->op));
+    }
+    all_faults.push_back(*first);
   }
 
   /// Under session order only two holds without an end exclude each other.
@@ -109,6 +127,11 @@ class MutexTeller : public KeyTeller {
                             intruder + " did not hold it earlier either: " + waited});
     story.cycle = each_first(fault.other, fault.op, waited, kept);
     return story;
+  }
+
+  [[nodiscard]] Story once_too_often(const Fault& fault) const {
+    const Anomaly anomaly = kind(fault.op) == Kind::acquire ? Anomaly::double_success : Anomaly::order_violation;
+    return make_story(anomaly, act(fault.op) + " once too often: " + fault.counts, fault.op, {fault.op});
   }
 
   [[nodiscard]] Story acquired_again(const Fault& fault) const {

@@ -242,14 +242,28 @@ class QueueTeller : public KeyTeller {
     }
     if (queue()) return std::nullopt;
     OpId last = kNoOp;  // of the pops of the values that may have been pushed first
+    std::vector<std::string> bottoms;
     for (const OpId put : run) {
       if (before(run.front(), put)) continue;
       if (take_of(put) == kNoOp || !outlasted(take_of(put))) return std::nullopt;
       if (last == kNoOp || earlier_in_program(history_, last, take_of(put))) last = take_of(put);
+      bottoms.push_back(text(value(put)));
     }
-    return told(
-        Anomaly::order_violation, last,
-        " out of turn. The stack held " + values + " without a break, but none of them can have been both pushed first and popped last.");
+    const auto leaves = [&](OpId put) { return take_of(put) == kNoOp ? kNever : history_.call(take_of(put)); };
+    const OpId top = *std::max_element(run.begin(), run.end(), [&](OpId a, OpId b) { return leaves(a) < leaves(b); });
+    const std::string stayed = text(value(top));
+    std::string rest =
+        take_of(top) == kNoOp ? ", but " + stayed + " never came out." : " before " + stayed + " came out" + place(take_of(top)) + ".";
+    if (bottoms.size() == 1) {
+      rest += " But " + bottoms.front() + " had to come out last: it was pushed first, and the stack was never empty in between.";
+    } else {
+      rest += " The stack was never empty in between, so its bottom value had to come out last. But " +
+              (bottoms.size() > kValuesListedMax ? "all " + how_many(bottoms.size(), "value") : listed(bottoms)) +
+              ", which may have been pushed first, left before " + stayed + ".";
+    }
+    Story story = told(Anomaly::order_violation, last, rest);
+    if (!story.shown.empty() && take_of(top) != kNoOp) story.shown.push_back(take_of(top));
+    return story;
   }
 
   QueueLedger whole_;
