@@ -80,7 +80,7 @@ class AnswerTeller {
     const auto is_short = [](const Value& value) { return !value.is_object() && whole_text(value).size() <= kWholeAnswerMax; };
     if (const std::optional<WideSum> total = usual_total(wrong, *right)) {
       story.explanation = subject() + " got numbers that sum to " + sum_text(*total_of(wrong)) + ", not " + sum_text(*total) + ".";
-      story.remarks.push_back("Every earlier answer, and every alternative that was found, sums to " + sum_text(*total) + ".");
+      story.proof += "\nEvery earlier answer, and every alternative that was found, sums to " + sum_text(*total) + ".";
     } else if (is_short(wrong) && is_short(offered.front())) {
       story.explanation = event() + "; " + alternatives(std::move(texts), *right) + ".";
     } else {
@@ -153,7 +153,8 @@ class AnswerTeller {
     const std::string fit = right.fitting.empty() && !only_one(right) ? "might fit" : "would fit";
     std::string ending;
     if (std::none_of(found.begin(), found.end(), [](const Difference& difference) { return difference.expected.empty(); })) {
-      ending = (only_one(right) ? "; expected " : "; a similar answer that " + fit + " has ") + listed(found, "and", &Difference::expected);
+      const std::string expected = listed(found, "and", &Difference::expected);
+      ending = only_one(right) ? "; expected " + expected : ", where " + expected + " " + fit + (more ? " along with other changes" : "");
     } else {
       for (Difference& difference : found) difference.got += difference.expected.empty() ? "" : " instead of " + difference.expected;
       ending = more ? ", compared with an answer that " + fit : "; otherwise its answer " + fit;

@@ -169,7 +169,7 @@ class Explainer {
     const FirstWrong first = find_first_wrong(prefixes, finding.first_wrong == kNoOp ? kNoOp : part.origin[index(finding.first_wrong)], decide_, telling);
     if (!first.found()) return std::nullopt;
     Story story = story_of_first_wrong(prefixes, first, true, decide_, telling);
-    story.remarks.emplace_back("This goes by real time; without it there were too many orders to try.");
+    story.proof += "\nThis goes by real time; without it there were too many orders to try.";
     return story;
   }
 

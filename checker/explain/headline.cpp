@@ -53,6 +53,10 @@ class HeadlineWriter {
   [[nodiscard]] bool registers() const { return history_.object() == Object::register_; }
   [[nodiscard]] bool own(OpId a, OpId b) const { return history_.process(a) == history_.process(b); }
   [[nodiscard]] bool together(OpId a, OpId b) const { return history_.transaction(a) == history_.transaction(b); }
+  /// Whether the file itself shows this order, by real time or within one process.
+  [[nodiscard]] bool precedes(OpId a, OpId b) const {
+    return own(a, b) ? earlier_in_program(history_, a, b) : history_.timed() && in_real_time_order(history_, a, b);
+  }
   [[nodiscard]] Trail only(Trail trail, Relation relation) const {
     std::erase_if(trail, [&](std::size_t i) { return !is(i, relation); });
     return trail;
@@ -160,14 +164,41 @@ class HeadlineWriter {
   }
   /// " after", ", 2 ms after".
   [[nodiscard]] static std::string set_off(const std::string& gap) { return (gap.find(' ') == std::string::npos ? " " : ", ") + gap + " "; }
-  /// ", by way of P2 (line 4) and P3 (line 6)": the processes on a path, apart from those at its ends.
+  /// An order that is only inferred may go against the one in the file.
+  [[nodiscard]] std::string came_after(OpId earlier, OpId later) const {
+    return precedes(earlier, later) ? " came after " : " must have taken effect after ";
+  }
+  /// A clause for each dependency on a short path. Empty if they alone do not tell it.
+  [[nodiscard]] std::string steps_of(Trail path) const {
+    std::erase_if(path, [&](std::size_t i) { return is(i, Relation::session_order); });
+    if (path.size() > 2) return {};
+    std::string text;
+    for (const std::size_t i : path) {
+      const OpId from = link(i).op_from, to = link(i).op_to;
+      if (!text.empty()) text += ", and ";
+      if (is(i, Relation::reads_from)) {
+        text += say_.finding(to, from);
+      } else if (is(i, Relation::write_order)) {
+        text += say_.the_write(to) + (link(i).concluded() ? " must have taken" : " took") + " effect after " + the_write_of(from, to);
+      } else {
+        return {};
+      }
+    }
+    return text;
+  }
+  /// ", by way of P2 (line 4) and P3 (line 6)": the processes on a path, apart from those at its ends. Of a single one, also what it read.
   [[nodiscard]] std::string by_way_of(const Trail& path) const {
     std::set<ProcessId> named{case_.process(link(path.front()).from), case_.process(link(path.back()).to)};
     std::vector<std::string> names;
+    const Link* entry = nullptr;
     for (const std::size_t i : path) {
-      if (named.insert(case_.process(link(i).to)).second) names.push_back(say_.who(case_.operations(link(i).to).front()));
+      if (!named.insert(case_.process(link(i).to)).second) continue;
+      entry = &link(i);
+      names.push_back(say_.who(case_.operations(entry->to).front()));
     }
-    if (names.empty()) return {};
+    if (entry == nullptr) return {};
+    if (const OpId read = entry->op_to; names.size() == 1 && entry->relation == Relation::reads_from)
+      return ", by way of " + words_.process(read) + ", which " + say_.answer(read, entry->op_from) + words_.place(read);
     return ", by way of " + (names.size() > kNamedMax ? std::to_string(names.size()) + " other processes" : listed(names));
   }
   /// A clause that says why the write `first` is before the write `second`, given the path between their transactions.
@@ -190,7 +221,10 @@ class HeadlineWriter {
       return words_.process(second) + " " + say_.answer(start.op_to, first, {.past = true}) +
              (path.size() == 1 ? " when it " : " before it ") + then;
     }
-    return say_.the_write(second) + words_.place(second) + " came after " + the_write_of(first, second) + by_way_of(path);
+    std::string reason = by_way_of(path);
+    const bool one_step = path.size() == only(path, Relation::session_order).size() + 1 && start.op_to != second;
+    if (reason.empty() && one_step && !steps_of(path).empty()) reason = ", as " + steps_of(path);
+    return say_.the_write(second) + words_.place(second) + came_after(first, second) + the_write_of(first, second) + reason;
   }
   /// "P1's write of 7 to x", or "its own write of 7 to x" if the reader made it.
   [[nodiscard]] std::string write_for(OpId read, OpId write) const {
@@ -271,7 +305,8 @@ class HeadlineWriter {
       return missed + ", though its own " + say_.change(last.op_to) + " took effect after " +
              (last.op_from == write ? "it" : "that transaction");
     }
-    return missed + ", though it came after that " + say_.noun(write) + by_way_of(miss.known);
+    if (const std::string steps = steps_of(miss.known); !steps.empty()) return missed + ". But " + steps;
+    return missed + ", though it" + came_after(write, read) + "that " + say_.noun(write) + by_way_of(miss.known);
   }
   [[nodiscard]] std::string read_twice(OpId one, OpId other, OpId write) const {
     const auto [first, second] = std::minmax(one, other);
@@ -314,6 +349,10 @@ class HeadlineWriter {
     if (direct(a) && direct(b)) return read_after(a, false) + ", but " + read_after(b, false);
     if (registers() && direct(a) != direct(b) && a.link->place == b.link->place) {
       const MissedWrite &plain = direct(a) ? a : b, &other = direct(a) ? b : a;
+      if (const std::optional<std::size_t> seen = last_seen(plain); seen && link(*seen).op_to == other.read) {
+        return read_after(plain, false) + ". That earlier read" + came_after(other.write, other.read) +
+               the_write_of(other.write, other.read) + ", so " + words_.written(plain.write) + " was written last";
+      }
       return read_after(plain, false) + ". But another read, by " + say_.who(other.read) + ", shows that " + words_.written(plain.write) +
              " was written last";
     }
@@ -389,6 +428,9 @@ class HeadlineWriter {
     if (const Trail orders = only(cycle, Relation::write_order); !orders.empty()) return list_out_of_order(cycle, orders);
     Trail reads = only(cycle, Relation::reads_from);
     std::sort(reads.begin(), reads.end(), [&](std::size_t a, std::size_t b) { return less_suspect(link(b).op_to, link(a).op_to); });
+    // A read that the file shows before its write is the plainest, and one that it shows after its write is no surprise.
+    std::stable_partition(reads.begin(), reads.end(), [&](std::size_t i) { return !precedes(link(i).op_from, link(i).op_to); });
+    std::stable_partition(reads.begin(), reads.end(), [&](std::size_t i) { return precedes(link(i).op_to, link(i).op_from); });
     std::vector<OpId> others;
     for (const std::size_t i : reads) others.insert(others.end(), {link(i).op_from, link(i).op_to});
     return about(seen_too_early(cycle, reads), {link(reads.front()).op_to}, others);
@@ -408,8 +450,8 @@ class HeadlineWriter {
       return found + ", and " + say_.finding(second.op_to, second.op_from) + ". Each saw the other's " + say_.noun(write) +
              (history_.transactional() ? ", so neither can have come first" : " before making its own");
     }
-    return found + ", but " + the_write_of(write, read) + " came after that " + (history_.transactional() ? "transaction" : "read") +
-           by_way_of(rest_of(cycle, reads.front()));
+    return found + ", but " + the_write_of(write, read) + came_after(read, write) + "that " +
+           (history_.transactional() ? "transaction" : "read") + by_way_of(rest_of(cycle, reads.front()));
   }
   [[nodiscard]] Headline list_out_of_order(const Trail& cycle, const Trail& orders) const {
     const Link &order = link(orders.front()), &back = link(orders.back());

@@ -324,7 +324,7 @@ class CheckCommand final : public Command {
       console.out << std::flush;
       console.err << judgement.path << ": internal error: " << judgement.internal_error << '\n';
     } else {
-      warned_ = warned_ || !judgement.warnings.empty();
+      warned_ = warned_ || (judgement.judged() && warning_lines(judgement, Palette()).shortened);
       if (reported_++ > 0) console.out << '\n';
       console.out << (in_short_ ? judgement_in_short(judgement, text_) : judgement_text(judgement, text_)) << std::flush;
     }

@@ -116,12 +116,8 @@ class DrawCommand final : public Command {
   /// The picture of a verdict's evidence, or why there is none.
   [[nodiscard]] Result<draw::Picture, std::string> evidence(const Judgement& judgement) const {
     const History& history = judgement.history();
-    if (what_ != "witness") {
-      const std::vector<TellingViolation> violations = telling_violations(judgement);
-      if (!violations.empty()) {
-        const TellingViolation& violation = violations.back();  // the reason against the weakest model
-        return draw::picture_of(history, *violation.verdicts.front()->model, *violation.counterexample, whole_);
-      }
+    if (const Verdict* weakest = weakest_violated(judgement); weakest != nullptr && what_ != "witness") {
+      return draw::picture_of(history, *weakest->model, *weakest->counterexample, whole_);
     }
     std::string undecided;
     for (const Verdict& verdict : judgement.verdicts) {

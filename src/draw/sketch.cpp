@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <array>
+#include <optional>
 #include <string_view>
 
 #include "adapters/formats/lecture/notation.hpp"
@@ -73,6 +74,21 @@ std::vector<std::string> all_abridged(const std::vector<std::string>& texts, std
   return result;
 }
 
+/// Nothing if an operation would be cut beyond recognition. A user's call is not cut here, as nobody knows which of its parts matter.
+std::optional<std::vector<std::string>> labels_of(const History& history, const std::vector<std::string>& texts, std::size_t width) {
+  std::vector<std::string> labels = all_abridged(texts, width, elements_of(history));
+  for (std::size_t i = 0; i < labels.size(); ++i) {
+    const OpId op = id_at<OpId>(i);
+    if (history.kind(op) == Kind::call) {
+      labels[i] = texts[i];
+      if (texts[i].find("…") != texts[i].rfind("…")) return std::nullopt;
+    } else if (is_keyless(history, op) && !labels[i].starts_with(name_of(history.kind(op)))) {
+      return std::nullopt;
+    }
+  }
+  return labels;
+}
+
 bool fits_room(std::string_view text, const SketchForm& form) {
   std::size_t lines = 0;
   for (std::size_t begin = 0, end = 0; begin < text.size(); begin = end + 1, ++lines) {
@@ -99,13 +115,14 @@ std::string sketch_of(const History& history, const Counterexample& counterexamp
   for (std::size_t i = 0; i < drawn.history.process_count(); ++i) {
     names.push_back(printable(lecture::text_of(drawn.history.process_name(id_at<ProcessId>(i)))));
   }
-  const std::vector<std::string> elements = elements_of(drawn.history);
   const std::string signs = signs_of(drawn.history);
 
   // Shorter values are easier to read than a folded picture, so folding comes last.
   for (const std::size_t fold_at : {std::size_t{0}, form.width}) {
     for (const std::size_t operation_columns : kOperationColumns) {
-      Result<Picture, std::string> picture = picture_with_texts(drawn, all_abridged(texts, operation_columns, elements), counterexample);
+      const std::optional<std::vector<std::string>> labels = labels_of(drawn.history, texts, operation_columns);
+      if (!labels) continue;
+      Result<Picture, std::string> picture = picture_with_texts(drawn, *labels, counterexample);
       if (!picture) return {};
       picture->lanes = all_abridged(names, kNameColumns, {});
       if (!form.arrows) picture->arrows.clear();

@@ -187,7 +187,7 @@ std::string headline_text(const Failure& failure) {
   if (failure.what.empty() || failure.what == violated) return title;
   for (const std::string_view others : {", and so is ", ", and so are "}) {
     const std::string begin = violated + std::string(others);
-    if (failure.what.starts_with(begin)) return title + ", which also breaks " + failure.what.substr(begin.size());
+    if (failure.what.starts_with(begin)) return title + "; also violated: " + failure.what.substr(begin.size());
   }
   return failure.what + "; " + title;
 }

@@ -73,7 +73,41 @@ const Model* best_known(const TellingViolation& violation, bool gaps) {
   return own;
 }
 
+bool has_gaps(const History& history) { return history.timed() && BaseRelations(history).gaps(); }
+
+/// True if `weaker` is violated, and `stronger` has to be violated too.
+bool follows_from(const Verdict& stronger, const Verdict& weaker, bool gaps) {
+  return weaker.counterexample && *weaker.model != *stronger.model && implies(*stronger.model, *weaker.model, gaps);
+}
+
+bool is_weakest(const Verdict& verdict, const Judgement& judgement, bool gaps) {
+  return std::none_of(judgement.verdicts.begin(), judgement.verdicts.end(), [&](const Verdict& other) { return follows_from(verdict, other, gaps); });
+}
+
+/// The anomaly in the words of the object.
+std::string fault_in_words(const History& history, const Counterexample& counterexample) {
+  if (counterexample.blamed != kNoOp) {
+    const Kind kind = history.kind(counterexample.blamed);
+    const bool twice = counterexample.anomaly == Anomaly::double_success;
+    if (twice && kind == Kind::acquire) return "two holders";
+    if (twice && (kind == Kind::dequeue || kind == Kind::pop)) return "delivered twice";
+    if (counterexample.anomaly == Anomaly::order_violation && kind == Kind::call) return "wrong answer";
+  }
+  return anomaly_in_words(std::string(name_of(counterexample.anomaly)));
+}
+
 }  // namespace
+
+const Verdict* weakest_violated(const Judgement& judgement) {
+  const bool gaps = has_gaps(judgement.history());
+  std::vector<const Verdict*> distinct;
+  for (const Verdict& verdict : judgement.verdicts) {
+    if (!verdict.counterexample || !is_weakest(verdict, judgement, gaps)) continue;
+    const auto same = [&](const Verdict* other) { return same_reason(*other, verdict, false); };
+    if (std::none_of(distinct.begin(), distinct.end(), same)) distinct.push_back(&verdict);
+  }
+  return distinct.empty() ? nullptr : distinct.back();
+}
 
 std::vector<TellingViolation> telling_violations(const Judgement& judgement, const Model* first) {
   std::vector<const Verdict*> violated;
@@ -83,13 +117,8 @@ std::vector<TellingViolation> telling_violations(const Judgement& judgement, con
   if (violated.empty()) return {};
   const auto asked_first = [&](const Verdict* verdict) { return first != nullptr && *verdict->model == *first; };
   std::stable_partition(violated.begin(), violated.end(), asked_first);
-  const bool gaps = judgement.history().timed() && BaseRelations(judgement.history()).gaps();
-  const auto stands_for = [&](const Verdict* weaker, const Verdict* stronger) {
-    return weaker != stronger && !(*weaker->model == *stronger->model) && implies(*stronger->model, *weaker->model, gaps);
-  };
-  const auto weakest = [&](const Verdict* verdict) {
-    return std::none_of(violated.begin(), violated.end(), [&](const Verdict* other) { return stands_for(other, verdict); });
-  };
+  const bool gaps = has_gaps(judgement.history());
+  const auto weakest = [&](const Verdict* verdict) { return is_weakest(*verdict, judgement, gaps); };
   const auto says_more = [&](const Verdict* verdict) {
     return *verdict->model == kLinearizable && std::any_of(violated.begin(), violated.end(), [&](const Verdict* other) {
              return weakest(other) && real_time_says_more(*verdict->counterexample, *other, judgement);
@@ -111,7 +140,7 @@ std::vector<TellingViolation> telling_violations(const Judgement& judgement, con
     for (const Verdict* other : violated) {
       const bool told_here = std::find(violation.verdicts.begin(), violation.verdicts.end(), other) != violation.verdicts.end();
       const bool follows =
-          std::any_of(violation.verdicts.begin(), violation.verdicts.end(), [&](const Verdict* v) { return stands_for(v, other); });
+          std::any_of(violation.verdicts.begin(), violation.verdicts.end(), [&](const Verdict* v) { return follows_from(*other, *v, gaps); });
       if (judgement.classified && !told_here && follows) violation.implied.push_back(other->model);
     }
     violation.headline = asked_first(violation.verdicts.front()) ? violation.verdicts.front()->model : best_known(violation, gaps);
@@ -137,7 +166,7 @@ std::string anomaly_in_words(std::string name) {
 
 std::string violation_title(const History& history, const Model& model, const Counterexample& counterexample) {
   const std::string bound = bound_text(history, model);
-  return std::string(model.id) + (bound.empty() ? "" : " (" + bound + ")") + " is violated: " + anomaly_in_words(std::string(name_of(counterexample.anomaly))) +
+  return std::string(model.id) + (bound.empty() ? "" : " (" + bound + ")") + " is violated: " + fault_in_words(history, counterexample) +
          (counterexample.phenomenon ? " (" + std::string(name_of(*counterexample.phenomenon)) + ")" : "");
 }
 

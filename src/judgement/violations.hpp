@@ -25,6 +25,9 @@ struct TellingViolation {
 /// In the order of the verdicts; but what violates `first` comes before everything else, in that model's own words.
 [[nodiscard]] std::vector<TellingViolation> telling_violations(const Judgement& judgement, const Model* first = nullptr);
 
+/// A violated verdict that implies no other violated one; of several, the last with a counterexample of its own. Null if none is violated.
+[[nodiscard]] const Verdict* weakest_violated(const Judgement& judgement);
+
 /// An anomaly's name for people: "stale read", "non-monotonic read", "own write missed".
 [[nodiscard]] std::string anomaly_in_words(std::string name);
 

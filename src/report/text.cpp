@@ -1,6 +1,7 @@
 #include "src/report/text.hpp"
 
 #include <algorithm>
+#include <filesystem>
 
 #include "adapters/text/shell_word.hpp"
 #include "adapters/input/unrecognised.hpp"
@@ -33,13 +34,17 @@ std::string sizes(const History& history) {
   return text;
 }
 
-std::string verdict_line(const History& history, const Verdict& verdict, std::size_t name_width, const Palette& palette) {
+std::string verdict_line(const History& history, const Verdict& verdict, std::size_t name_width, const TextOptions& options) {
+  const Palette& palette = options.palette;
   std::string line = "  " + palette.sign(verdict.answer) + " " + padded(verdict.model->id, name_width) + "  " +
                      palette.of(verdict.answer, padded(name_of(verdict.answer), 9)) + "  " + palette.faint(duration_text(verdict.spent));
-  if (const std::string bound = bound_text(history, *verdict.model); !bound.empty()) line += "  " + bound;
-  if (verdict.answer == Answer::unknown) line += "  " + verdict.reason;
-  if (!verdict.unchecked.empty()) line += "  not checked again: " + verdict.unchecked;
-  return line + "\n";
+  std::string note;
+  if (const std::string bound = bound_text(history, *verdict.model); !bound.empty()) note += "  " + bound;
+  if (verdict.answer == Answer::unknown) note += "  " + verdict.reason;
+  if (!verdict.unchecked.empty()) note += "  not validated: " + verdict.unchecked;
+  const std::size_t before_note = name_width + 24;  // with the longest duration
+  if (note.empty() || before_note + columns(note) <= options.width) return line + note + "\n";
+  return line + "\n" + wrapped(note.substr(2), options.width, "      ") + "\n";
 }
 
 /// All operations of a transaction: "P1 R(x)a W(y)b".
@@ -125,13 +130,15 @@ std::string table_text(const Judgement& judgement, const TextOptions& options, b
     const auto same = [&](const Told& one) { return one.model == verdict.model && one.answer == verdict.answer; };
     if (std::any_of(options.told.begin(), options.told.end(), same)) continue;
     if (notes_only && verdict.unchecked.empty() && bound_text(history, *verdict.model).empty()) continue;
-    text += options.told.empty() ? verdict_line(history, verdict, name_width, options.palette) : verdict_text(history, verdict, options);
+    text += options.told.empty() ? verdict_line(history, verdict, name_width, options) : verdict_text(history, verdict, options);
   }
   return text;
 }
 
-ViolationForm violation_form(const TextOptions& options) {
-  return {.palette = options.palette, .width = options.width, .arrows = options.arrows, .proof = options.proof, .places = options.places};
+ViolationForm violation_form(const Judgement& judgement, const TextOptions& options) {
+  std::error_code ignored;
+  return {.palette = options.palette, .width = options.width, .arrows = options.arrows, .proof = options.proof, .places = options.places,
+          .folder = std::filesystem::is_directory(judgement.path, ignored)};
 }
 
 /// The models beside a headline. If one violation breaks all models, the answer has said so.
@@ -169,13 +176,16 @@ std::string head_text(const Judgement& judgement, const TextOptions& options) {
 
 std::string verdict_text(const History& history, const Verdict& verdict, const TextOptions& options) {
   constexpr std::size_t kNameWidth = 22;  // of the longest
-  return verdict_line(history, verdict, kNameWidth, options.palette);
+  return verdict_line(history, verdict, kNameWidth, options);
 }
 
 std::string judgement_text(const Judgement& judgement, const TextOptions& options) {
   const History& history = judgement.history();
   const std::vector<TellingViolation> violations = explained_violations(judgement);
-  const WarningLines warnings = warning_lines(judgement, options.palette);
+  WarningLines warnings = warning_lines(judgement, options.palette);
+  if (warnings.shortened && options.alone) {
+    (warnings.others.empty() ? warnings.likely_causes : warnings.others) += options.palette.faint("  " + std::string(kWarningsInFull)) + "\n";
+  }
   const auto apart = [](const std::string& lines) { return lines.empty() ? lines : "\n" + lines; };
   std::string text;
   std::string table;  // if it follows the violations
@@ -190,11 +200,9 @@ std::string judgement_text(const Judgement& judgement, const TextOptions& option
   }
   text += read_as_text(judgement, options.palette) + warnings.likely_causes;
   for (const TellingViolation& violation : violations) {
-    text += "\n" + violation_text(history, *violation.headline, also_broken(judgement, violation), *violation.counterexample, violation_form(options));
+    text += "\n" + violation_text(history, *violation.headline, also_broken(judgement, violation), *violation.counterexample, violation_form(judgement, options));
   }
-  std::string later = warnings.others;
-  if (warnings.shortened && options.alone) later += options.palette.faint("  " + std::string(kWarningsInFull)) + "\n";
-  text += (violations.empty() ? later : apart(later)) + apart(table);
+  text += (violations.empty() ? warnings.others : apart(warnings.others)) + apart(table);
   if (options.witness) {
     for (const Verdict& verdict : judgement.verdicts) {
       if (verdict.answer == Answer::satisfied && !verdict.witness.empty()) text += witness_text(judgement, verdict);
@@ -214,7 +222,7 @@ std::string judgement_in_short(const Judgement& judgement, const TextOptions& op
   text += answer_lines(judgement, options, !advice) + read_as_text(judgement, options.palette) + warnings.likely_causes;
   if (const std::vector<TellingViolation> violations = explained_violations(judgement); !violations.empty()) {
     const TellingViolation& first = violations.front();
-    text += violation_headline(judgement.history(), *first.headline, also_broken(judgement, first), *first.counterexample, violation_form(options));
+    text += violation_headline(judgement.history(), *first.headline, also_broken(judgement, first), *first.counterexample, violation_form(judgement, options));
     text += wrapped(printable(first.counterexample->explanation), options.width, "    ") + "\n";
   }
   text += warnings.others;

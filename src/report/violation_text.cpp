@@ -108,6 +108,10 @@ class ViolationBlock {
     std::string noun;
     std::string blamed;
     const bool blames = counterexample_.blamed != kNoOp;
+    if (const OpId op = counterexample_.blamed; form_.folder && !is_joined() && blames && history_.line(op) != 0) {
+      return "line " + std::to_string(history_.line(op)) + " of the file that holds " +
+             clipped(printable(describe(history_, history_.process(op))), 20);
+    }
     if (is_joined()) {
       for (std::size_t i = 0; i < std::min(shown_.size(), kListedMax); ++i) {
         std::string place = place_in_files(shown_[i], std::max<std::size_t>(width / 2, 8));
@@ -121,7 +125,7 @@ class ViolationBlock {
         lines.insert(history_.line(op));
         ids.insert(index(history_.id_in_file(op)));
       }
-      const bool by_line = !lines.contains(0);
+      const bool by_line = !lines.contains(0) && !form_.folder;
       for (const std::size_t number : by_line ? lines : ids) items.push_back(std::to_string(number));
       if (blames)
         blamed = std::to_string(by_line ? history_.line(counterexample_.blamed) : index(history_.id_in_file(counterexample_.blamed)));
@@ -133,11 +137,19 @@ class ViolationBlock {
     return noun + listed_within(items, width - std::min(width, noun.size()));
   }
 
+  /// The gist of `degraded`.
+  [[nodiscard]] std::string why_not_validated() const {
+    const auto says = [&](std::string_view words) { return counterexample_.degraded.find(words) != std::string::npos; };
+    if (says("not validated: too many")) return "too large to validate";
+    if (says("not validated: the time")) return "no time to validate";
+    return says("not validated on the script") ? "validated without the script" : "not validated";
+  }
+
   [[nodiscard]] std::string where_to_look() const {
     const std::vector<OpId>& all = counterexample_.operations;
     std::string rest;
     if (!form_.proof) {
-      if (!counterexample_.validated && !counterexample_.degraded.empty()) rest += "; not checked again";
+      if (!counterexample_.validated && !counterexample_.degraded.empty()) rest += "; " + why_not_validated();
       if (!steps_.empty()) {
         rest += "; --proof shows each step";
       } else if (!std::includes(shown_.begin(), shown_.end(), all.begin(), all.end())) {

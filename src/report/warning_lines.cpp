@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "src/judgement/asynchrony.hpp"
+#include "src/judgement/violations.hpp"
 #include "src/text/fitting.hpp"
 #include "src/text/words.hpp"
 
@@ -28,14 +29,18 @@ enum class Explains : std::uint8_t {
   of_real_time,       ///< of a model that needs times
   despite_real_time,  ///< although linearizable holds
   future_read,
-  aborted_read,
+  slow_aborted_read,  ///< of a write that failed late
   read_of_nil,
 };
+
+/// When a warning adds nothing.
+enum class Needless : std::uint8_t { never, if_thin_air_is_told, if_nothing_holds };
 
 struct KnownWarning {
   std::string_view pattern;  ///< the whole warning; a star stands for any text
   std::string_view line;     ///< $1, $2, ... stand for what the stars matched
   Explains explains = Explains::none;
+  Needless needless = Needless::never;
 };
 
 constexpr std::array kKnownWarnings{
@@ -48,8 +53,9 @@ constexpr std::array kKnownWarnings{
     KnownWarning{"*: they are judged as two*", "$1: they are judged as two", Explains::any},
     KnownWarning{"* returned a value that only a failed write wrote*", "$1 saw a failed write; if that timed out, record it as \"unknown\"",
                  Explains::any},
-    KnownWarning{"* took more than ten times as long*", "$1 took very long; record a timeout as \"unknown\"", Explains::aborted_read},
-    KnownWarning{"* returned a value that nobody wrote (*", "$1 returned a value that nobody wrote"},
+    KnownWarning{"* took more than ten times as long*", "$1 took very long; record a timeout as \"unknown\"", Explains::slow_aborted_read},
+    KnownWarning{"* returned a value that nobody wrote (*", "$1 returned a value that nobody wrote", Explains::none,
+                 Needless::if_thin_air_is_told},
     KnownWarning{"* (operation *): a number is no string; did*", "$1; did the recorder confuse numbers and strings?", Explains::any},
     KnownWarning{"*, where operation * read it*: a number is no string", "$1, where it was read: a number is no string", Explains::any},
     KnownWarning{"*, where operation * read it*: were keys mixed up*", "$1, where it was read; were keys mixed up?", Explains::any},
@@ -57,10 +63,10 @@ constexpr std::array kKnownWarnings{
                  "$1; if keys start with that, add --initial$3", Explains::any},
     KnownWarning{"* found what nobody in this history had *", "$1 found data from outside this run; start with an empty store",
                  Explains::any},
-    KnownWarning{"* that its key has held or may have held*", "$1, so violations can hide"},
+    KnownWarning{"* that its key has held or may have held*", "$1, so violations can hide", Explains::none, Needless::if_nothing_holds},
     KnownWarning{"* succeeded while another process held the lock*",
                  "$1 of a held lock; is it a semaphore? --object semaphore --initial PERMITS", Explains::any},
-    KnownWarning{"* below a later one of its process*", "$1 below a later one of the same process; several clocks?", Explains::any},
+    KnownWarning{"* below a later one of its process*", "$1 below a later one of the same process; several clocks?"},
     KnownWarning{"* called no later than the response before it*", "$1 concurrent with the process's previous one; a coarse clock?",
                  Explains::despite_real_time},
     KnownWarning{"* unknown operation* followed by others of the same process*",
@@ -98,7 +104,7 @@ constexpr std::array kKnownWarnings{
     // the judgement
     KnownWarning{"*only a slice was judged (*): a*", "$1only a slice was judged ($2), which can hide or invent violations", Explains::any},
     KnownWarning{"this file and * look like parts of one run*", "this file and $1 look like parts of one run; add --join", Explains::any},
-    KnownWarning{"*models that a short search did not decide*add *", "$1left out after a short search; add $3"},
+    KnownWarning{"*models that a short search did not decide*add *", "$1some models are left out after a short search; add $3"},
     KnownWarning{"* is violated, but * (*) holds, and that is what Elle and its users call *:*", "$2 holds, which is what Elle calls $4"},
     KnownWarning{"the content and options of * could not be compared*",
                  "$1 could not be compared with the others, except by name and size"},
@@ -158,7 +164,7 @@ std::size_t first_option(const std::string& text) { return std::min({text.find("
 
 /// The text without "(first: ...)", and then without its last clauses, as far as that is needed. Options stay.
 std::string without_details(std::string text) {
-  constexpr std::array<std::string_view, 8> kClauseStarts{": ", "; ", ". ", ", so ", ", as ", ", which ", ", because ", ", but "};
+  constexpr std::array<std::string_view, 9> kClauseStarts{": ", "; ", ". ", ", so ", ", as ", ", which ", ", because ", ", but ", ", and "};
   if (const std::size_t open = text.find(" (first"); open != std::string::npos && columns(text) > kWarningColumns) {
     if (const std::size_t close = text.find(')', open); close != std::string::npos) text.erase(open, close + 1 - open);
   }
@@ -173,18 +179,36 @@ std::string without_details(std::string text) {
   return text;
 }
 
-std::string in_one_line(const std::string& warning) {
+std::string in_short(const std::string& warning) {
   std::string text = printable(warning);
   if (columns(text) <= kWarningColumns) return text;
   const KnownWarning* const known = known_warning(text);
-  text = known != nullptr ? short_form(*known, text) : without_details(std::move(text));
-  if (columns(text) <= kWarningColumns) return text;
-  // What to type stays whole. The middle of what stands before it is likely to be a long name or value.
-  constexpr std::size_t kLeastColumns = 30;
-  const std::size_t option = std::min(first_option(text), text.size());
-  const std::string typed = text.substr(option);
-  if (known == nullptr && typed.empty()) return clipped(text, kWarningColumns);
-  return abridged(text.substr(0, option), std::max(kLeastColumns + columns(typed), kWarningColumns) - columns(typed), {}) + typed;
+  return known != nullptr ? short_form(*known, text) : without_details(std::move(text));
+}
+
+/// Whether the operation failed, and took longer than 99 of 100 that succeeded.
+bool failed_late(const History& history, OpId op) {
+  if (history.status(op) != Status::fail) return false;
+  const auto duration = [&](OpId of) { return history.response(of) - history.call(of); };
+  std::size_t succeeded = 0, slower = 0;
+  for (std::size_t i = 0; i < history.size(); ++i) {
+    if (history.status(id_at<OpId>(i)) != Status::ok) continue;
+    ++succeeded;
+    if (duration(id_at<OpId>(i)) >= duration(op)) ++slower;
+  }
+  return slower <= succeeded / 100 + 1;
+}
+
+bool is_needless(Needless needless, const Judgement& judgement) {
+  if (needless == Needless::never) return false;
+  if (needless == Needless::if_nothing_holds) {
+    return std::none_of(judgement.verdicts.begin(), judgement.verdicts.end(),
+                        [](const Verdict& verdict) { return verdict.answer == Answer::satisfied; });
+  }
+  const std::vector<TellingViolation> told = telling_violations(judgement);
+  return std::any_of(told.begin(), told.end(), [](const TellingViolation& violation) {
+    return violation.counterexample->anomaly == Anomaly::thin_air_read && !violation.counterexample->explanation.empty();
+  });
 }
 
 bool would_explain(Explains explains, const Judgement& judgement, const Model& model, const Counterexample& counterexample) {
@@ -198,7 +222,9 @@ bool would_explain(Explains explains, const Judgement& judgement, const Model& m
       return linearizable != nullptr && linearizable->answer == Answer::satisfied;
     }
     case Explains::future_read: return model.needs_times && counterexample.anomaly == Anomaly::future_read;
-    case Explains::aborted_read: return counterexample.anomaly == Anomaly::aborted_read;
+    case Explains::slow_aborted_read:
+      return counterexample.anomaly == Anomaly::aborted_read &&
+             std::any_of(counterexample.shown.begin(), counterexample.shown.end(), [&](OpId op) { return failed_late(history, op); });
     case Explains::read_of_nil:
       return std::any_of(counterexample.operations.begin(), counterexample.operations.end(),
                          [&](OpId op) { return history.kind(op) == Kind::read && history.value(op) == kNull; });
@@ -209,19 +235,28 @@ bool would_explain(Explains explains, const Judgement& judgement, const Model& m
 }  // namespace
 
 std::string warning_line(const std::string& warning, const Palette& palette) {
-  return palette.doubtful(kWarningLabel) + " " + in_one_line(warning) + "\n";
+  constexpr std::size_t kLinesMax = 3;
+  std::string text = in_short(warning);
+  if (columns(text) > kWarningColumns) {
+    const std::string indent(kWarningLabel.size() + 1, ' ');
+    const std::size_t option = std::min(first_option(text), text.size());
+    const std::string typed = option < text.size() ? "\n   " + text.substr(option) : "";
+    text = wrapped_within(text.substr(0, option), indent.size() + kWarningColumns, indent, kLinesMax).erase(0, indent.size()) + typed;
+  }
+  return palette.doubtful(kWarningLabel) + " " + text + "\n";
 }
 
 WarningLines warning_lines(const Judgement& judgement, const Palette& palette) {
   WarningLines lines;
   for (const std::string& warning : judgement.warnings) {
     const KnownWarning* const known = known_warning(warning);
+    if (known != nullptr && is_needless(known->needless, judgement)) continue;
     const bool cause =
         known != nullptr && std::any_of(judgement.verdicts.begin(), judgement.verdicts.end(), [&](const Verdict& verdict) {
           return verdict.counterexample && would_explain(known->explains, judgement, *verdict.model, *verdict.counterexample);
         });
     (cause ? lines.likely_causes : lines.others) += warning_line(warning, palette);
-    lines.shortened = lines.shortened || in_one_line(warning) != printable(warning);
+    lines.shortened = lines.shortened || in_short(warning) != printable(warning);
   }
   return lines;
 }

@@ -8,11 +8,11 @@
 
 namespace clio {
 
-/// "  warning: ..." in at most 100 columns, with its newline. What the warning tells the user to type is never cut, so a long option can
-/// make the line longer.
+/// "  warning: ..." with its newline: one line of at most 100 columns if whole clauses fit, otherwise wrapped. What the warning tells the
+/// user to type is never cut, so a long option can make a line longer.
 [[nodiscard]] std::string warning_line(const std::string& warning, const Palette& palette = Palette());
 
-/// The warnings of a judgement, a line each.
+/// The warnings of a judgement, without those that its verdicts and explanations make needless.
 struct WarningLines {
   std::string likely_causes;  ///< those that may explain one of its violations, to be read before them
   std::string others;
@@ -20,7 +20,6 @@ struct WarningLines {
 };
 [[nodiscard]] WarningLines warning_lines(const Judgement& judgement, const Palette& palette);
 
-inline constexpr std::string_view kWarningsInFull =
-    "Some warnings are shortened. Add --json to see them in full, or run 'clio lint' on the file.";
+inline constexpr std::string_view kWarningsInFull = "For the warnings in full, add --json or run 'clio lint'.";
 
 }  // namespace clio

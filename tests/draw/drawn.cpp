@@ -18,9 +18,8 @@ draw::Picture drawn(const History& history, std::string_view what, std::string_v
   if (!model.empty()) question.models = {model_named(model)};
   question.options.witness = true;
   const Judgement judgement = judge("history", history, question);
-  if (what != "witness") {
-    const std::vector<TellingViolation> violations = telling_violations(judgement);
-    if (!violations.empty()) return or_fail(draw::picture_of(history, *violations.back().verdicts.front()->model, *violations.back().counterexample, what == "whole"));
+  if (const Verdict* weakest = weakest_violated(judgement); weakest != nullptr && what != "witness") {
+    return or_fail(draw::picture_of(history, *weakest->model, *weakest->counterexample, what == "whole"));
   }
   for (const Verdict& verdict : judgement.verdicts) {
     if (what == "witness" && verdict.answer == Answer::satisfied && !verdict.witness.empty()) return or_fail(draw::picture_of_witness(history, verdict));

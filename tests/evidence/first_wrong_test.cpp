@@ -262,7 +262,7 @@ TEST(FirstWrongAnswer, GoesByRealTimeAndSaysSoIfSessionOrderIsTooHard) {
                                        history, kNoOp, std::chrono::hours(1));
   EXPECT_EQ(found.explanation, "Process 0's read() (line 561) got numbers that sum to 105, not 100.");
   ASSERT_FALSE(found.remarks.empty());
-  EXPECT_TRUE(found.remarks.back().starts_with("This goes by real time"));
+  EXPECT_NE(found.proof.find("This goes by real time"), std::string::npos);
 }
 
 TEST(FirstWrongAnswer, IsNotClaimedIfTheEngineGivesUp) {

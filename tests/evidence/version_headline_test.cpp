@@ -38,7 +38,8 @@ TEST(VersionHeadlines, SayWhyAReadShouldHaveSeenAWrite) {
        {&kCausal, "P1: W(x)1\nP2: R(x)1 W(y)2\nP3: R(y)2 R(x)-",
         "P3 found no value in x after it had read 2 from y. P2 had read 1 from x before it wrote 2 to y."},
        {&kCausal, "P1: W(x)1\nP2: R(x)1 W(y)2\nP3: R(y)2 W(z)3\nP4: R(z)3 R(x)-",
-        "P4 found no value in x after it had read 3 from z. P3's write of 3 to z came after P1's write of 1 to x, by way of P2."}},
+        "P4 found no value in x after it had read 3 from z. P3's write of 3 to z came after P1's write of 1 to x, by way "
+        "of P2, which read 1 from x."}},
       decide_by_search);
 }
 

@@ -46,8 +46,9 @@ TEST(WarningLines, LoseTheirLastClausesButNotWhatToType) {
   const std::string detail = "; this is what follows from that for all the models";
   EXPECT_EQ(warning_line(fact + " (first: line 7)" + detail), "  warning: " + fact + "\n");
   const std::string line = warning_line(fact + detail + "; add --mend it" + detail);
-  EXPECT_TRUE(line.ends_with("; add --mend it\n")) << line;
-  EXPECT_LE(columns(line.substr(0, line.size() - 1)), 100U) << line;
+  EXPECT_TRUE(line.ends_with("; add\n    --mend it\n")) << line;
+  EXPECT_LE(columns(line.substr(0, line.find('\n'))), 100U) << line;
+  EXPECT_EQ(line.find("…"), std::string::npos) << line;
 }
 
 TEST(WarningLines, KeepTheOptionsOfACommand) {
@@ -60,9 +61,16 @@ TEST(WarningLines, AreLikelyCausesOnlyOfViolationsThatTheyWouldExplain) {
   const History history = test::history_of("P1: W(x)0 W(x)0        W(x)1\nP2:             R(x)1");
   const WarningLines timed = warning_lines(judge("h", history, {.models = {&kLinearizable}}), Palette());
   EXPECT_NE(timed.likely_causes.find("do the clocks differ?"), std::string::npos) << timed.likely_causes;
-  EXPECT_NE(timed.others.find("repeats a value"), std::string::npos) << timed.others;
   EXPECT_TRUE(timed.shortened);
   EXPECT_EQ(warning_lines(judge("h", history, {.models = {&kSequential}}), Palette()).likely_causes, "");
+}
+
+TEST(WarningLines, AreLeftOutWhereTheyAddNothing) {
+  const auto others = [](const char* picture) {
+    return warning_lines(judge("h", test::history_of(picture), {.models = {&kSequential}}), Palette()).others;
+  };
+  EXPECT_NE(others("P1: W(x)1 W(x)1 R(x)1").find("repeats a value"), std::string::npos);
+  EXPECT_EQ(others("P1: W(x)1 W(x)1 R(x)3"), "");
 }
 
 }  // namespace

@@ -28,7 +28,7 @@ function modelTable(document) {
       h("thead", {}, h("tr", {}, h("th", { scope: "col" }, "model"), h("th", { scope: "col" }, "verdict"), h("th", { scope: "col", class: "number" }, "time"))),
       h("tbody", {}, document.models.map((model) =>
         h("tr", {}, h("th", { scope: "row", title: model.meaning }, model.id),
-          h("td", { class: model.verdict }, `${SIGN[model.verdict]} ${SAID[model.verdict]}`, model.bound ? `, ${model.bound}` : null, model.reason ? h("div", { class: "sub" }, quoted(shown(model.reason))) : null, model.unchecked ? h("div", { class: "sub" }, `not checked again: ${model.unchecked}`) : null),
+          h("td", { class: model.verdict }, `${SIGN[model.verdict]} ${SAID[model.verdict]}`, model.bound ? `, ${model.bound}` : null, model.reason ? h("div", { class: "sub" }, quoted(shown(model.reason))) : null, model.unchecked ? h("div", { class: "sub" }, `not validated: ${model.unchecked}`) : null),
           h("td", { class: "number" }, model.seconds === undefined ? "" : model.seconds < 0.001 ? `${Math.round(model.seconds * 1e6)} µs` : model.seconds < 1 ? `${(model.seconds * 1e3).toPrecision(3)} ms` : `${model.seconds.toPrecision(3)} s`))))));
 }
 
