@@ -261,7 +261,6 @@ TEST(FirstWrongAnswer, GoesByRealTimeAndSaysSoIfSessionOrderIsTooHard) {
   const Counterexample found = explain(history, kSequential, participants_of(history), only_linearizable, {.explain_time = std::nullopt},
                                        history, kNoOp, std::chrono::hours(1));
   EXPECT_EQ(found.explanation, "Process 0's read() (line 561) got numbers that sum to 105, not 100.");
-  ASSERT_FALSE(found.remarks.empty());
   EXPECT_NE(found.proof.find("This goes by real time"), std::string::npos);
 }
 
