@@ -40,6 +40,8 @@ struct Limits {
   std::optional<std::chrono::nanoseconds> explain_time = std::chrono::seconds(10);  ///< for shrinking and explaining a violation
   Progress* progress = nullptr;                  ///< borrowed
   MemoryGauge gauge = nullptr;                   ///< null: that of set_memory_gauge(); its ceiling does not count where memory_bytes is higher
+  /// A violation without a cycle gets a second of `explain_time`, or as long as its verdict took. Its counterexample may then stay large.
+  bool explain_briefly = false;
 };
 
 /// The running account of one decision against its limits: asked often, cheap to ask, safe to share between threads.

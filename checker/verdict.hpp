@@ -48,8 +48,8 @@ enum class Anomaly : std::uint8_t {
   fractured_read,            ///< a transaction saw one write of another and missed another one
   read_skew,                 ///< a transaction saw the effects of another and missed a write of it
   write_skew,                ///< two transactions each missed the other's write
-  // Of eventual.
-  lost_write,                ///< a final read lacks an acknowledged update
+  // Of single operations.
+  lost_write,                ///< an acknowledged update that later reads keep missing, or that a final read lacks
 };
 
 /// Adya's class of a cycle (1999; Cerone and Gotsman's G-nonadjacent), or of a read whose value should not have been seen. "Process": session order is part of the cycle; "realtime": real time is.

@@ -70,13 +70,6 @@ class Explainer {
     return limits;
   }
 
-  /// The limits for explain(). It is brief only if its time for explaining equals the time limit.
-  [[nodiscard]] Limits for_explain() const {
-    Limits limits = remaining();
-    if (!time_.brief()) limits.time.reset();
-    return limits;
-  }
-
   /// The story in the recorded history, if this file has a teller for it.
   [[nodiscard]] std::optional<Story> story_of(const Model& model) const {
     const std::vector<OpId>& operations = result_.operations;
@@ -116,7 +109,7 @@ class Explainer {
       Budget shrinking(limits_, time_.shrinking());
       blamed_ = blamed_elements(view_, kLinearizable, core, decide_briefly, shrinking);
       few_ = projected_in_place(view_, blamed_);
-      result_ = explain(*few_, kLinearizable, blamed_.operations, decide_by_schedule, for_explain());
+      result_ = explain(*few_, kLinearizable, blamed_.operations, decide_by_schedule, remaining());
     } else if (many_additions && reads.size() == 2 && validate::counter_went_back(view_, reads[0], reads[1])) {
       result_ = {.operations = {std::min(reads[0], reads[1]), std::max(reads[0], reads[1])}, .minimal = true, .validated = true};
       went_back_ =
@@ -127,7 +120,7 @@ class Explainer {
       result_.validated = validate::confirm_impossible_sum(view_, reads[0]) == Confirmation::confirmed;
       if (!result_.validated) result_.degraded += "; not validated: too many operations to try every case";
     } else if (object == Object::register_) {
-      result_ = explain(view_, kLinearizable, core, decide_by_schedule, for_explain(), view_, finding.first_wrong);
+      result_ = explain(view_, kLinearizable, core, decide_by_schedule, remaining(), view_, finding.first_wrong);
     } else {
       explain_without_other_reads(finding);
     }
@@ -140,7 +133,7 @@ class Explainer {
     const OpId first_wrong = std::binary_search(core.begin(), core.end(), finding.first_wrong) ? finding.first_wrong : kNoOp;
     const std::optional<History> built_in = as_built_in(alone);
     if (!built_in) {
-      result_ = explain(alone, kLinearizable, core, decide_by_schedule, for_explain(), alone, first_wrong);
+      result_ = explain(alone, kLinearizable, core, decide_by_schedule, remaining(), alone, first_wrong);
       return;
     }
     // The validator takes such a script for the built-in object, by whose rules the core may not be closed.
@@ -148,7 +141,7 @@ class Explainer {
     const std::span<const OpId> on_key = relations.on_key(alone.key(core.front()));
     std::vector<OpId> all(on_key.begin(), on_key.end());
     std::sort(all.begin(), all.end());
-    result_ = explain(alone, kLinearizable, all, decide_by_schedule, for_explain(), *built_in);
+    result_ = explain(alone, kLinearizable, all, decide_by_schedule, remaining(), *built_in);
   }
 
   /// What the counterexample needs; undecided if that is not known.

@@ -17,15 +17,10 @@ bool told_by_cycle(const History& history, const Model& model) {
   return history.transactional() || model.unit == Unit::transaction;
 }
 
-bool has_usual_explain_time(const Limits& limits) {
-  const std::optional<ExplainingTime::Duration> usual = Limits{}.explain_time;
-  return limits.explain_time == usual || (limits.time && limits.time < usual && limits.explain_time == limits.time);
-}
-
 }  // namespace
 
 ExplainingTime::ExplainingTime(const History& history, const Model& model, const Limits& limits, Duration verdict_time)
-    : brief_(history.size() > kAlwaysShrunkMax && !told_by_cycle(history, model) && has_usual_explain_time(limits)),
+    : brief_(history.size() > kAlwaysShrunkMax && !told_by_cycle(history, model) && limits.explain_briefly && limits.explain_time),
       whole_(limits.explain_time),
       telling_(std::max(kTellingTime, verdict_time)),
       sweeping_(4 * telling_) {

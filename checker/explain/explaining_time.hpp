@@ -12,9 +12,8 @@ namespace clio {
 /// How long the steps of explaining one violation may take. Nothing means no limit.
 ///
 /// A cycle is found in the shrunk core, so there shrinking gets all of `Limits::explain_time`. Other stories come from the whole history,
-/// and a smaller core only improves their proof. These get a second in all, or as long as the verdict took. There are two exceptions:
-/// a history of at most 64 operations, and an `explain_time` that the caller chose. The default, or the time limit if that is less,
-/// does not count as chosen.
+/// and a smaller core only improves their proof. With `Limits::explain_briefly` these get a second in all, or as long as the verdict took,
+/// unless the history has at most 64 operations.
 class ExplainingTime {
  public:
   using Duration = std::chrono::nanoseconds;

@@ -69,6 +69,7 @@ std::vector<const clio::Model*> models_of(const char* list) {
 clio::Limits limits_of(const clio_options* options) {
   clio::Limits limits;
   limits.gauge = clio::process_memory;
+  limits.explain_briefly = true;
   if (options == nullptr) return limits;
   if (std::isnan(options->timeout_seconds) || options->timeout_seconds < 0) throw BadArgument("the timeout is negative");
   if (options->timeout_seconds > 0) {

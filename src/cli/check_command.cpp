@@ -235,6 +235,7 @@ class CheckCommand final : public Command {
     question.models = models_named(models_);
     if (question.models.empty() && !models_.empty()) throw UsageError("-m needs a model");
     question.options.limits = question.models.empty() ? limits_.limits_of_classifying() : limits_.limits();
+    question.options.limits.explain_briefly = !proof_ && certificate_.empty();  // these need a small counterexample
     question.options.explain = !no_explain_;
     question.slice = slice_.slice();
     question.measure_staleness = json_ || !report_.empty();

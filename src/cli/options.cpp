@@ -297,6 +297,7 @@ unsigned LimitOptions::jobs() const {
 Limits LimitOptions::limits() const {
   Limits limits;
   limits.jobs = jobs();
+  limits.explain_briefly = true;
   if (timeout_) {
     const double nanoseconds = std::min(*timeout_ * 1e9, 9e18);
     limits.time = std::chrono::nanoseconds(static_cast<std::int64_t>(nanoseconds));

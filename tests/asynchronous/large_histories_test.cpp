@@ -15,8 +15,6 @@
 namespace clio::test {
 namespace {
 
-const CheckOptions kShrunkToTheEnd{.limits = {.explain_time = std::nullopt}};
-
 /// One client adds 1 to `count`, and every tenth add times out. Then two final reads return these values.
 History settled_after_adds(Object object, int count, const Value& first, const Value& second) {
   HistoryBuilder builder({.object = object});
@@ -50,13 +48,12 @@ TEST(LargeSetsAndLists, BlameOneElement) {
   for (const Object object : {Object::set, Object::list}) {
     EXPECT_EQ(check(settled_after_adds(object, 10'000, all_but(10'000, 70), all_but(10'000, 70)), kEventual).answer, Answer::satisfied);
     for (const Model* model : {&kEventual, &kRegular}) {
-      const Verdict lost = check(settled_after_adds(object, 10'000, all_but(10'000, 0), all_but(10'000, 7001)), *model, kShrunkToTheEnd);
+      const Verdict lost = check(settled_after_adds(object, 10'000, all_but(10'000, 0), all_but(10'000, 7001)), *model);
       ASSERT_TRUE(lost.counterexample);
       EXPECT_EQ(lost.counterexample->operations, (std::vector{OpId{7000}, OpId{10'001}}));
       EXPECT_TRUE(lost.counterexample->validated);
     }
-    const Verdict vanished =
-        check(settled_after_adds(object, 10'000, all_but(10'000, 0), all_but(10'000, 10'000)), kEventual, kShrunkToTheEnd);
+    const Verdict vanished = check(settled_after_adds(object, 10'000, all_but(10'000, 0), all_but(10'000, 10'000)), kEventual);
     ASSERT_TRUE(vanished.counterexample);
     EXPECT_EQ(vanished.counterexample->anomaly, Anomaly::divergence);
     EXPECT_EQ(vanished.counterexample->operations.size(), 3U);
@@ -64,9 +61,7 @@ TEST(LargeSetsAndLists, BlameOneElement) {
 }
 
 TEST(LargeCounters, AreExplainedByTheAdditionsThatTimedOut) {
-  const auto eventual = [](int first, int second) {
-    return check(settled_after_adds(Object::counter, 30'000, first, second), kEventual, kShrunkToTheEnd);
-  };
+  const auto eventual = [](int first, int second) { return check(settled_after_adds(Object::counter, 30'000, first, second), kEventual); };
   constexpr int kAcknowledged = 108'000;
   EXPECT_EQ(eventual(kAcknowledged + 5000, kAcknowledged + 5000).answer, Answer::satisfied);
   EXPECT_EQ(eventual(kAcknowledged + 10, kAcknowledged + 5000).answer, Answer::satisfied);

@@ -15,6 +15,8 @@ namespace {
 using std::chrono::milliseconds;
 using std::chrono::seconds;
 
+const Limits kBriefly{.explain_briefly = true};
+
 /// One process updates the object with 1, again and again. Then it reads the initial value.
 History forgotten_updates(Object object, int updates) {
   HistoryBuilder builder(Header{.object = object, .clock_uncertainty = 1, .annotations = {{.text = "crash of n0"}}});
@@ -34,27 +36,25 @@ History forgotten_updates(Object object, int updates) {
 
 TEST(TimeForExplaining, IsASecondOrAsLongAsTheVerdictTook) {
   const History history = forgotten_updates(Object::counter, 100);
-  EXPECT_EQ(ExplainingTime(history, kLinearizable, {}).whole(), seconds(1));
-  EXPECT_EQ(ExplainingTime(history, kLinearizable, {}).shrinking(), milliseconds(500));
-  EXPECT_EQ(ExplainingTime(history, kLinearizable, {}).sweeping(), seconds(4));
-  EXPECT_EQ(ExplainingTime(history, kLinearizable, {}, seconds(3)).whole(), seconds(3));
-  EXPECT_EQ(ExplainingTime(history, kLinearizable, {}, seconds(30)).whole(), seconds(10));
-  EXPECT_EQ(ExplainingTime(history, kLinearizable, {.time = seconds(60)}).whole(), seconds(1));
-  EXPECT_EQ(ExplainingTime(history, kLinearizable, {.time = seconds(5), .explain_time = seconds(5)}).whole(), seconds(1));
+  EXPECT_EQ(ExplainingTime(history, kLinearizable, kBriefly).whole(), seconds(1));
+  EXPECT_EQ(ExplainingTime(history, kLinearizable, kBriefly).shrinking(), milliseconds(500));
+  EXPECT_EQ(ExplainingTime(history, kLinearizable, kBriefly).sweeping(), seconds(4));
+  EXPECT_EQ(ExplainingTime(history, kLinearizable, kBriefly, seconds(3)).whole(), seconds(3));
+  EXPECT_EQ(ExplainingTime(history, kLinearizable, kBriefly, seconds(30)).whole(), seconds(10));
 }
 
-TEST(TimeForExplaining, IsWhatTheCallerChose) {
+TEST(TimeForExplaining, IsTheWholeLimitUnlessAskedToBeBrief) {
   const History history = forgotten_updates(Object::counter, 100);
-  for (const seconds chosen : {seconds(0), seconds(5), seconds(60)}) {
+  for (const seconds chosen : {seconds(0), seconds(10), seconds(60)}) {
     EXPECT_EQ(ExplainingTime(history, kLinearizable, {.explain_time = chosen}).shrinking(), chosen);
   }
   EXPECT_EQ(ExplainingTime(history, kLinearizable, {.explain_time = std::nullopt}).shrinking(), std::nullopt);
 }
 
 TEST(TimeForExplaining, IsNotShortenedForCyclesOrSmallHistories) {
-  EXPECT_EQ(ExplainingTime(forgotten_updates(Object::register_, 100), kLinearizable, {}).shrinking(), seconds(10));
-  EXPECT_EQ(ExplainingTime(forgotten_updates(Object::list, 100), kSerializable, {}).shrinking(), seconds(10));
-  EXPECT_EQ(ExplainingTime(forgotten_updates(Object::counter, 63), kLinearizable, {}).shrinking(), seconds(10));
+  EXPECT_EQ(ExplainingTime(forgotten_updates(Object::register_, 100), kLinearizable, kBriefly).shrinking(), seconds(10));
+  EXPECT_EQ(ExplainingTime(forgotten_updates(Object::list, 100), kSerializable, kBriefly).shrinking(), seconds(10));
+  EXPECT_EQ(ExplainingTime(forgotten_updates(Object::counter, 63), kLinearizable, kBriefly).shrinking(), seconds(10));
 }
 
 TEST(TimeForExplaining, SufficesForTheStoryIfNoDecisionEnds) {
@@ -63,7 +63,7 @@ TEST(TimeForExplaining, SufficesForTheStoryIfNoDecisionEnds) {
     EXPECT_LE(budget.time_left().value(), seconds(1));
     return Finding::unknown("none", "too hard");
   };
-  const Counterexample found = explain(history, kLinearizable, all_operations(history), never, {});
+  const Counterexample found = explain(history, kLinearizable, all_operations(history), never, kBriefly);
   EXPECT_NE(found.blamed, kNoOp);
   EXPECT_FALSE(found.minimal);
   EXPECT_TRUE(found.degraded.starts_with("not minimal")) << found.degraded;

@@ -142,7 +142,7 @@ TEST_P(PlantedSlips, GetTheirNameAndTheBlame) {
     SlippingRun run(planted, seed, 120);
     const OpId culprit = run.culprit();
     const History history = std::move(run).history();
-    const Verdict verdict = check(history, kLinearizable, {.limits = {.explain_time = std::chrono::seconds(20)}});
+    const Verdict verdict = check(history, kLinearizable);
     if (!verdict.counterexample) continue;
     const Counterexample& found = *verdict.counterexample;
     ASSERT_LE(found.shown.size(), kShownOperationsMax);

@@ -325,7 +325,7 @@ Verdict verdict_after(int rounds, const std::string& script) {
     call({{"op", "put"}, {"value", value}}, {});
     if (value != rounds + 1) call({{"op", "take"}}, value);
   }
-  return check(std::move(builder).build().value(), kLinearizable, {.limits = {.explain_time = std::nullopt}});
+  return check(std::move(builder).build().value(), kLinearizable);
 }
 
 TEST(AsBuiltIn, IsValidatedOnTheScriptOrSaysThatItIsNot) {

@@ -128,7 +128,7 @@ TEST(GrowingSets, HaveCounterexamplesOfTheFewOperationsThatMatter) {
     if (!drops) lost.values.push_back(step.value);
   }
   plan.steps.push_back(lost);
-  const std::vector<Verdict> verdicts = classify(history_of(plan), {.limits = {.explain_time = std::nullopt}});
+  const std::vector<Verdict> verdicts = classify(history_of(plan));
   ASSERT_EQ(verdicts.size(), 7U);
   for (const Verdict& verdict : verdicts) {
     ASSERT_EQ(verdict.answer, Answer::violated) << verdict.model->id;

@@ -24,7 +24,7 @@ Counterexample counterexample_among_many(const std::string& object, const std::s
   std::string text = "# object: " + object + "\n# untimed\n" + lanes + "\n";
   for (int i = 10; i < 50; ++i) text += "P" + std::to_string(i) + ": " + noise + "\n";
   const History history = history_of(text);
-  const Verdict verdict = check(history, kCache, {.limits = {.memory_bytes = std::size_t{1} << 22, .explain_time = std::nullopt}});
+  const Verdict verdict = check(history, kCache, {.limits = {.memory_bytes = std::size_t{1} << 22}});
   EXPECT_EQ(verdict.engine, engine);
   return verdict.counterexample.value();
 }

@@ -31,7 +31,7 @@ TEST(TextReads, BlameAMissedAppendOnTwoOperationsAmongManyClients) {
   TextHistory text;
   for (int i = 0; i < 200; ++i) text.add(i % 10 == 0 ? Kind::write : Kind::append, i % 50, "<" + std::to_string(i) + ">");
   text.add(Kind::read, 7, "");
-  for (const Verdict& verdict : classify(text.build(), {.limits = {.memory_bytes = std::size_t{1} << 20, .explain_time = std::nullopt}})) {
+  for (const Verdict& verdict : classify(text.build(), {.limits = {.memory_bytes = std::size_t{1} << 20}})) {
     ASSERT_EQ(verdict.answer, Answer::violated) << verdict.model->id;
     EXPECT_EQ(verdict.counterexample->operations.size(), 2U);
     EXPECT_TRUE(verdict.counterexample->validated) << verdict.counterexample->degraded;
