@@ -25,6 +25,7 @@ ExplainingTime::ExplainingTime(const History& history, const Model& model, const
       telling_(std::max(kTellingTime, verdict_time)),
       sweeping_(4 * telling_) {
   if (!whole_) return;
+  if (!limits.explain_briefly) telling_ = sweeping_ = *whole_;
   sweeping_ = std::min(sweeping_, std::max(*whole_, kStepMin));
   if (brief_) whole_ = std::min(*whole_, telling_);
   telling_ = std::min(telling_, std::max(*whole_, kStepMin));

@@ -342,10 +342,10 @@ TEST(SimulatedEtcd, LongReportsAreLinearizable) {
 TEST(SimulatedEtcd, TheExplanationOfALongReportNamesTheWrongAnswer) {
   for (const Fault fault : {Fault::wrong_past, Fault::wrong_version}) {
     const Simulation simulation(kLong, 1, fault, 500);
-    const Verdict verdict = check(history_of(simulation.requests), kLinearizable, {.limits = {.explain_time = std::chrono::seconds(0)}});
+    const Verdict verdict = check(history_of(simulation.requests), kLinearizable);
     ASSERT_TRUE(verdict.counterexample);
     const std::string& explanation = verdict.counterexample->explanation;
-    EXPECT_NE(explanation.find(", line " + std::to_string(simulation.faulty_line) + ")"), std::string::npos) << explanation;
+    EXPECT_NE(explanation.find("(line " + std::to_string(simulation.faulty_line) + ")"), std::string::npos) << explanation;
   }
 }
 

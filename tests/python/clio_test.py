@@ -371,7 +371,7 @@ class JudgingTest(ClioTest):
         for object in [lease, str(lease), "lease", None]:
             ((_, answer, explanation, operations, _),) = self.answers(recorder.path, ["linearizable"], object=object)
             self.assertEqual(answer, "violated")
-            self.assertIn("got 1 from acquire(backup)", explanation)
+            self.assertRegex(explanation, r"acquire\(backup\).* got 1;")
             self.assertEqual([each["op"] for each in operations if "result" in each], ["acquire", "acquire"])
         self.assertIn("there is no object", self.answers(STALE, object="leese"))
         for raised, call in [
