@@ -25,10 +25,10 @@ ExplainingTime::ExplainingTime(const History& history, const Model& model, const
       telling_(std::max(kTellingTime, verdict_time)),
       sweeping_(4 * telling_) {
   if (!whole_) return;
-  if (!limits.explain_briefly) telling_ = sweeping_ = *whole_;
-  sweeping_ = std::min(sweeping_, std::max(*whole_, kStepMin));
+  const Duration most = std::max(*whole_, kStepMin);
   if (brief_) whole_ = std::min(*whole_, telling_);
-  telling_ = std::min(telling_, std::max(*whole_, kStepMin));
+  sweeping_ = limits.explain_briefly ? std::min(sweeping_, most) : most;
+  telling_ = limits.explain_briefly ? std::min(telling_, most) : most;
 }
 
 }  // namespace clio
