@@ -254,14 +254,14 @@ class QueueTeller : public KeyTeller {
     const std::string stayed = text(value(top));
     std::string rest =
         take_of(top) == kNoOp ? ", but " + stayed + " never came out." : " before " + stayed + " came out" + place(take_of(top)) + ".";
-    if (bottoms.size() == 1) {
-      rest += " But " + bottoms.front() + " had to come out last: it was pushed first, and the stack was never empty in between.";
-    } else {
-      rest += " The stack was never empty in between, so its bottom value had to come out last. But " +
-              (bottoms.size() > kValuesListedMax ? "all " + how_many(bottoms.size(), "value") : listed(bottoms)) +
-              ", which may have been pushed first, left before " + stayed + ".";
-    }
+    rest += bottoms.size() == 1
+                ? " But " + bottoms.front() + " had to come out last: it was pushed first, and the stack was never empty in between."
+                : " The stack was never empty in between, so the value that was pushed first had to come out last.";
     Story story = told(Anomaly::order_violation, last, rest);
+    if (bottoms.size() > 1) {
+      story.remarks.push_back("Any of " + (bottoms.size() > kValuesListedMax ? how_many(bottoms.size(), "value") : listed(bottoms)) +
+                              " may have been first, but all left before " + stayed + ".");
+    }
     if (!story.shown.empty() && take_of(top) != kNoOp) story.shown.push_back(take_of(top));
     return story;
   }
