@@ -81,6 +81,7 @@ class AnswerTeller {
     if (const std::optional<WideSum> total = usual_total(wrong, *right)) {
       story.explanation = subject() + " got numbers that sum to " + sum_text(*total_of(wrong)) + ", not " + sum_text(*total) + ".";
       story.proof += "\nEvery earlier answer, and every alternative that was found, sums to " + sum_text(*total) + ".";
+      story.shown = {op_};
     } else if (is_short(wrong) && is_short(offered.front())) {
       story.explanation = event() + "; " + alternatives(std::move(texts), *right) + ".";
     } else {

@@ -49,6 +49,18 @@ bool real_time_says_more(const Counterexample& linearizable, const Verdict& weak
   return !pattern || (other_fault && same_fault(linearizable, *weakest.counterexample));
 }
 
+/// A process can miss its own write although read-your-writes holds, because that model may order the writes differently.
+void rename_if_its_guarantee_holds(TellingViolation& violation, const Judgement& judgement) {
+  const Anomaly anomaly = violation.counterexample->anomaly;
+  if (anomaly != Anomaly::read_your_writes_violation && anomaly != Anomaly::non_monotonic_read) return;
+  const Verdict* const guarantee = verdict_on(judgement, anomaly == Anomaly::non_monotonic_read ? kMonotonicReads : kReadYourWrites);
+  if (guarantee == nullptr || guarantee->answer != Answer::satisfied) return;
+  auto copy = std::make_shared<Counterexample>(*violation.counterexample);
+  copy->anomaly = Anomaly::stale_read;
+  violation.counterexample = copy.get();
+  violation.renamed = std::move(copy);
+}
+
 const Model* best_known(const TellingViolation& violation, bool gaps) {
   // Of the models over transactions the weakest says most. Linearizable headlines only its own story.
   static constexpr std::array kKnown{&kCausal,       &kLinearizable,       &kSequential, &kReadCommitted,   &kSnapshotIsolation,
@@ -144,6 +156,7 @@ std::vector<TellingViolation> telling_violations(const Judgement& judgement, con
       if (judgement.classified && !told_here && follows) violation.implied.push_back(other->model);
     }
     violation.headline = asked_first(violation.verdicts.front()) ? violation.verdicts.front()->model : best_known(violation, gaps);
+    rename_if_its_guarantee_holds(violation, judgement);
   }
   return telling;
 }

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstddef>
+#include <memory>
 #include <string>
 #include <vector>
 
@@ -15,6 +16,8 @@ struct TellingViolation {
   std::vector<const Model*> implied;     ///< violated because they imply one of these
   /// The model to name first: of those that the counterexample refutes, one that people know. If models were asked for, it is one of them.
   const Model* headline = nullptr;
+  /// Owns `counterexample` if that is a copy with another name: an anomaly is not named after a session guarantee that holds.
+  std::shared_ptr<const Counterexample> renamed = nullptr;
 
   /// The models of `verdicts` other than `headline`.
   [[nodiscard]] std::vector<const Model*> besides_headline() const;

@@ -26,6 +26,13 @@ std::string headlines_of(const std::string& picture, const std::vector<const Mod
   return ids;
 }
 
+TEST(TextReport, NamesNoAnomalyAfterASessionGuaranteeThatHolds) {
+  const std::string text = report_on("P1: W(x)1\nP2:       R(x)1 W(x)2 R(x)1");
+  EXPECT_NE(text.find("✓ read-your-writes"), std::string::npos) << text;
+  EXPECT_NE(text.find("is violated: stale read"), std::string::npos) << text;
+  EXPECT_EQ(text.find("read-your-writes violation"), std::string::npos) << text;
+}
+
 TEST(VerdictsAlone, NameNoAnomalyAndNoOperations) {
   Judgement judgement = test::made_judgement();
   judgement.verdicts.resize(1);
