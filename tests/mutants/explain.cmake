@@ -100,3 +100,14 @@ mutant(NAME every_cas_is_told_as_a_write TESTS clio_evidence_tests FILE checker/
 mutant(NAME inference_takes_two_keys_for_one FILE checker/inference.cpp TESTS clio_evidence_tests
   FIND "return used == 1;" REPLACE "return used >= 1;"
   CAUGHT_BY "Stages.*")
+
+# The likeliest story.
+mutant(NAME a_later_violation_is_told TESTS clio_evidence_tests FILE checker/explain/earliest_core.cpp
+  FIND "if (found.empty()) return core;" REPLACE "if (!core.empty()) return core;"
+  CAUGHT_BY "LikeliestStory.IsOfTheFirstViolationInTimeOnAnyKey")
+mutant(NAME an_old_failed_write_is_blamed TESTS clio_evidence_tests FILE checker/explain/likeliest_sources.cpp
+  FIND "on_key.end(), between) ? kNoOp : latest;" REPLACE "on_key.begin(), between) ? kNoOp : latest;"
+  CAUGHT_BY "LikeliestStory.IsADirtyReadIfTheLatestWriteOfTheValueHasJustFailed")
+mutant(NAME a_write_that_is_seen_later_is_lost TESTS clio_evidence_tests FILE checker/explain/suspect.cpp
+  FIND "if (!missed.empty() && around.fit_without(write))" REPLACE "if (!missed.empty())"
+  CAUGHT_BY "LikeliestStory.IsALostWriteIfNoSingleWrongAnswerExplainsTheReads")

@@ -72,6 +72,10 @@ mutant(NAME narrowing_forgets_later_writes TESTS clio_linearizable_tests FILE ${
   FIND "latest = std::max(latest, items_[setters_[s]].settled);"
   REPLACE "items_[setters_[s]].settled;"
   CAUGHT_BY "Narrowing.*")
+mutant(NAME narrowing_waits_for_a_moved_write TESTS clio_linearizable_tests FILE ${folder}/narrowing.cpp
+  FIND "        item.call = *begin;"
+  REPLACE "        item.call = items_[setters_[setters_begin_[item.finds]]].call;"
+  CAUGHT_BY "Narrowing.*")
 mutant(NAME narrowing_takes_touching_for_within TESTS clio_linearizable_tests FILE ${folder}/narrowing.cpp
   FIND "(after - 1)->to <= time ?"
   REPLACE "(after - 1)->to < time ?"
