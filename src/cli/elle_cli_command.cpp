@@ -125,9 +125,7 @@ class ElleCliCommand final : public Command {
   explicit ElleCliCommand(CLI::App& program) {
     CLI::App& command = *program.add_subcommand("elle-cli", "Check Jepsen's histories with the options and output of elle-cli");
     command.add_option("FILE", files_, "Histories in EDN or JSON")->type_name("")->required();
-    command
-        .add_option("-m,--model", model_,
-                    "The checker")
+    command.add_option("-m,--model", model_, "The checker")
         ->type_name("list-append|rw-register|cas-register|mutex|set|set-full|counter|bank|long-fork")
         ->option_text("CHECKER")
         ->required()
@@ -148,9 +146,12 @@ class ElleCliCommand final : public Command {
     command.add_option("-d,--directory", directory_, "Write the evidence to report.html or report.json in this folder")
         ->type_name("DIRECTORY")
         ->take_last();
-    command.add_option("-g,--group-size", group_size_, "For long-fork, the number of keys in each read (required)")->type_name("N")->take_last();
+    command.add_option("-g,--group-size", group_size_, "For long-fork, the number of keys in each read (required)")
+        ->type_name("N")
+        ->take_last();
     command.add_flag("-n,--allow-negative-balances", negative_balances_, "For bank, allow balances below zero");
-    command.add_option("-o,--total-amount", total_amount_, "For bank, the sum of all balances")->default_str("the sum in the first read")
+    command.add_option("-o,--total-amount", total_amount_, "For bank, the sum of all balances")
+        ->default_str("the sum in the first read")
         ->type_name("N")
         ->take_last();
     limits_.add(command);

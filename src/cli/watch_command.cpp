@@ -67,33 +67,37 @@ class WatchCommand final : public Command {
     CLI::App& command = *program.add_subcommand("watch", "Check a recording while it is being written");
     command.add_option("RECORDING", path_, "A file that a recorder appends to, or - for standard input")->type_name("")->required();
     command
-        .add_option(
-            "-m,--model", models_,
-            "Check these models, separated by commas: linearizable, cache, causal-convergent or a session guarantee")->default_str(std::string(kLinearizable.id))
+        .add_option("-m,--model", models_,
+                    "Check these models, separated by commas: linearizable, cache, causal-convergent or a session guarantee")
+        ->default_str(std::string(kLinearizable.id))
         ->type_name("MODEL")
         ->allow_extra_args(false)
         ->multi_option_policy(CLI::MultiOptionPolicy::TakeAll);
-    command.add_option("--object", object_, "The type of object that the operations act on: a name from 'clio models', or a Lua script that describes it")->default_str("as the recording says")
+    command
+        .add_option("--object", object_,
+                    "The type of object that the operations act on: a name from 'clio models', or a Lua script that describes it")
+        ->default_str("as the recording says")
         ->type_name("FILE|NAME");
     command.add_flag("--keep-going", keep_going_, "Continue after a violation, and report all of them");
-    command.add_option("--idle", idle_, "Stop when the file has not grown for this long; 0 checks only what is there")->default_str("wait forever")
+    command.add_option("--idle", idle_, "Stop when the file has not grown for this long; 0 checks only what is there")
+        ->default_str("wait forever")
         ->type_name("SECONDS")
         ->check(number_from(0));
-    command
-        .add_option("--checkpoint", checkpoint_,
-                    "Save the progress in this file, and resume from it if it exists")
-        ->type_name("OUT");
-    command.add_option("--status", status_every_, "Print a status line on standard error this often")->default_str(short_decimals(kStatusSeconds, 3) + " on a terminal, else never")
+    command.add_option("--checkpoint", checkpoint_, "Save the progress in this file, and resume from it if it exists")->type_name("OUT");
+    command.add_option("--status", status_every_, "Print a status line on standard error this often")
+        ->default_str(short_decimals(kStatusSeconds, 3) + " on a terminal, else never")
         ->type_name("SECONDS")
         ->check(number_from(0.001));
     command.add_flag("--proof", proof_, "Also print each step of the reasoning behind a violation");
     command.add_flag("--json", json_, "Print one line of JSON for each event");
     colour_.add(command);
-    command.add_option("--memory", memory_mib_, "Use about this much memory. Dropping old operations to fit may leave a verdict unknown")->default_str(std::to_string(memory_mib_))
+    command.add_option("--memory", memory_mib_, "Use about this much memory. Dropping old operations to fit may leave a verdict unknown")
+        ->default_str(std::to_string(memory_mib_))
         ->type_name("MIB")
         ->group("Limits")
         ->check(number_from(64));
-    command.add_option("--timeout", timeout_, "Give up on a model if one check of the operations in memory takes longer than this")->default_str(short_decimals(timeout_, 3))
+    command.add_option("--timeout", timeout_, "Give up on a model if one check of the operations in memory takes longer than this")
+        ->default_str(short_decimals(timeout_, 3))
         ->type_name("SECONDS")
         ->group("Limits")
         ->check(number_from(0.001));

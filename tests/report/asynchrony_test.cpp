@@ -70,8 +70,7 @@ TEST(Asynchrony, ShowsOnlyTheReadOfACounterThatHasLostOneOfManyAdds) {
   const Judgement judgement = judge("h", history, {.models = {&kEventual}});
   const std::optional<Counterexample>& counterexample = judgement.verdicts.at(0).counterexample;
   if (!counterexample) FAIL() << judgement.verdicts.at(0).reason;
-  EXPECT_NE(judgement_text(judgement, {.palette = Palette(false)}).find("operation 1000; "),
-            std::string::npos);
+  EXPECT_NE(judgement_text(judgement, {.palette = Palette(false)}).find("operation 1000; "), std::string::npos);
   EXPECT_LT(dot_cluster(judgement).size(), 2000u);
   const Result<draw::Picture, std::string> picture = draw::picture_of(history, kEventual, *counterexample);
   ASSERT_TRUE(picture) << picture.error();
