@@ -9,7 +9,9 @@
 
 #include "checker/explain/first_wrong.hpp"
 #include "checker/explain/removal.hpp"
+#include "checker/explain/shrink.hpp"
 #include "checker/explain/small.hpp"
+#include "checker/history/bare_part.hpp"
 
 namespace clio {
 namespace {
@@ -44,23 +46,26 @@ std::vector<OpId> earliest_core(const History& history, std::vector<OpId> core, 
   const auto earlier = std::partition_point(answers.begin(), answers.end(), [&](OpId op) { return settled(history, op) < until.second; });
 
   constexpr std::chrono::nanoseconds kTimeMax = std::chrono::seconds(1);
-  Budget budget(limits, std::min(kTimeMax, limits.explain_time.value_or(kTimeMax * 4) / 4));
-  std::vector<OpId> found;
+  const std::chrono::nanoseconds time = std::min(kTimeMax, limits.explain_time.value_or(kTimeMax * 4) / 4);
+  Budget budget(limits, time);
+  SubHistory shortest;
+  std::vector<OpId> found;  // in `shortest`
   // First all earlier answers, since mostly they fit. If not, prefixes that double, and then bisection.
   std::size_t fitting = 0, violated = static_cast<std::size_t>(earlier - answers.begin()) + 1;
   for (std::size_t count = violated - 1; count > fitting; count = fitting + std::min(fitting + 64, (violated - fitting) / 2)) {
-    const SubHistory part = prefixes.prefix(count, history.header());
+    SubHistory part = prefixes.prefix(count, bare_header(history));
     Finding finding = decide_within(part.history, kLinearizable, decide, budget);
     if (finding.answer == Answer::unknown) break;
     (finding.answer == Answer::satisfied ? fitting : violated) = count;
-    if (finding.answer == Answer::satisfied) continue;
-    found = std::move(finding.core);
-    for (OpId& op : found) op = part.origin[index(op)];
+    if (finding.answer == Answer::violated) found = std::move(finding.core), shortest = std::move(part);
   }
   if (found.empty()) return core;
-  // In the prefix, open operations had no answers. With these they may need more sources.
+  // Its open operations may have later sources, and these may hold a later violation. Shrinking first leaves fewer of them.
+  found = shrink(shortest.history, kLinearizable, found, decide, budget).operations;
+  for (OpId& op : found) op = shortest.origin[index(op)];
   found = Removal(history, kLinearizable, found).operations();
-  return decide(sub_history(history, found).history, kLinearizable, budget).answer == Answer::violated ? found : core;
+  Budget own(limits, time);
+  return decide(bare_part(history, found).history, kLinearizable, own).answer == Answer::violated ? found : core;
 }
 
 }  // namespace clio

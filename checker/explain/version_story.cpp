@@ -18,6 +18,7 @@
 #include "checker/explain/sentence.hpp"
 #include "checker/explain/small.hpp"
 #include "checker/explain/suspect.hpp"
+#include "checker/history/bare_part.hpp"
 #include "checker/judged_as.hpp"
 #include "checker/support/listed.hpp"
 #include "checker/support/sort_and_unique.hpp"
@@ -147,7 +148,7 @@ class RegisterTeller {
     } else if (story->blamed != kNoOp && sources_.relations().reads(story->blamed)) {
       tell_of_failed_write(*story);
     }
-    count_the_rest(history_, operations_, suspect_.lost != kNoOp ? suspect_.missed_by.front() : story->blamed, *story);
+    count_the_rest(history_, operations_, story->anomaly == Anomaly::lost_write ? suspect_.missed_by.front() : story->blamed, *story);
     return story;
   }
 
@@ -164,7 +165,7 @@ class RegisterTeller {
     if (model_.extends == Base::real_time) return false;  // the counterexample lacks the sources that real time excludes
     const Model& guarantee = anomaly == Anomaly::non_monotonic_read ? kMonotonicReads : kReadYourWrites;
     Budget turn(budget_, kStepsMax);
-    return model_ == guarantee || decide_(sub_history(history_, operations_).history, guarantee, turn).answer != Answer::satisfied;
+    return model_ == guarantee || decide_(bare_part(history_, operations_).history, guarantee, turn).answer != Answer::satisfied;
   }
 
   std::optional<Story> likeliest(std::optional<Story> proven) {
