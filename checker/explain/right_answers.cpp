@@ -99,7 +99,7 @@ class BuiltInCandidates {
   }
 
   /// A set, list or text after an update. A set is a sorted list.
-  [[nodiscard]] Value applied(Value state, OpId update) const {
+  [[nodiscard]] Value applied(const Value& state, OpId update) const {
     Value given = history_.value_at(history_.value(update));
     const Kind kind = history_.kind(update);
     if (kind == Kind::write) return given;
@@ -128,7 +128,7 @@ class BuiltInCandidates {
     if (updates_.size() > kReplayedUpdatesMax) return;
     for (std::size_t i = 0; i < updates_.size(); ++i) {
       if (i + kReplayedStatesMax > updates_.size()) add(state);
-      state = applied(std::move(state), updates_[i]);
+      state = applied(state, updates_[i]);
     }
     add(state);
   }

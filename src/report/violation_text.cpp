@@ -131,7 +131,7 @@ class ViolationBlock {
         blamed = std::to_string(by_line ? history_.line(counterexample_.blamed) : index(history_.id_in_file(counterexample_.blamed)));
       noun = std::string(by_line ? "line" : "operation") + (items.size() == 1 ? " " : "s ");
     }
-    const std::string all = noun + joined(items, ", ");
+    std::string all = noun + joined(items, ", ");
     if (columns(all) <= width) return all;
     std::stable_partition(items.begin(), items.end(), [&](const std::string& item) { return item == blamed; });  // so that it stays
     return noun + listed_within(items, width - std::min(width, noun.size()));

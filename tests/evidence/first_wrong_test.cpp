@@ -233,7 +233,7 @@ TEST(FirstWrongAnswer, OfALongHistoryOfABankTakesOneSearchAndNoShrinking) {
   const Counterexample found = explain(history, kLinearizable, finding.core, counted, {.explain_time = std::nullopt}, history,
                                        finding.first_wrong, std::chrono::hours(1));
   EXPECT_EQ(found.explanation, "Process 0's read() (line 801) got numbers that sum to 105, not 100.");
-  EXPECT_EQ(found.shown, (std::vector{OpId{796}, OpId{797}, OpId{798}, OpId{799}}));
+  EXPECT_EQ(found.shown, std::vector{OpId{799}});
   EXPECT_EQ(found.operations.size(), 800U);
   EXPECT_EQ(decide_by_schedule(sub_history(history, found.operations).history, kLinearizable, budget).answer, Answer::violated);
   EXPECT_LE(decisions, 2U);

@@ -487,7 +487,7 @@ class ExampleTest(ClioTest):
         self.assertNotEqual(forgets, example)
         run = self.run_example(forgets)
         self.assertEqual(run.returncode, 1)
-        self.assertRegex(run.stderr, "AssertionError: .* (acknowledged|had read|had found)")
+        self.assertRegex(run.stderr, r"AssertionError: .*\(line \d+\)")
 
 
 if __name__ == "__main__":
