@@ -71,7 +71,9 @@ class ElementSweep {
     std::size_t present = 0;
     std::uint64_t done = 0;             // the open operations that have taken effect
     std::array<std::size_t, 2> used{};  // timed-out removes and adds
-    friend auto operator<=>(const State&, const State&) = default;
+    friend bool operator<(const State& a, const State& b) {
+      return std::tie(a.present, a.done, a.used) < std::tie(b.present, b.done, b.used);
+    }
   };
 
   void add_successors(const State& state, std::vector<State>& successors) const {
