@@ -45,7 +45,7 @@ struct FirstLine {
 FirstLine first_line_with_text(std::string_view text) {
   const std::size_t begin = std::min(text.find_first_not_of(" \t\r\n"), text.size());
   const std::string_view rest = text.substr(begin, kLookedAtBytes);
-  return {.number = static_cast<std::size_t>(std::ranges::count(text.substr(0, begin), '\n')) + 1,
+  return {.number = static_cast<std::size_t>(std::count(text.begin(), text.begin() + static_cast<std::ptrdiff_t>(begin), '\n')) + 1,
           .text = rest.substr(0, rest.find_first_of("\r\n"))};
 }
 
@@ -64,11 +64,11 @@ std::string outline_of(std::string_view line) {
 }
 
 bool has_any_of(std::string_view text, std::initializer_list<std::string_view> parts) {
-  return std::ranges::any_of(parts, [&](std::string_view part) { return text.find(part) != std::string_view::npos; });
+  return std::any_of(parts.begin(), parts.end(), [&](std::string_view part) { return text.find(part) != std::string_view::npos; });
 }
 
 bool begins_with_any_of(std::string_view text, std::initializer_list<std::string_view> parts) {
-  return std::ranges::any_of(parts, [&](std::string_view part) { return text.starts_with(part); });
+  return std::any_of(parts.begin(), parts.end(), [&](std::string_view part) { return text.starts_with(part); });
 }
 
 Resemblance resemblance_of(std::string_view text) {
@@ -86,7 +86,7 @@ Resemblance resemblance_of(std::string_view text) {
   if (begins_with_any_of(line, {"{", "[", "("})) return {"JSON, but is not", {kNativeSample, kJsonSample}};
   if (has_any_of(outline, {"a(a", "a(0", "a0(a", "a0[a"})) return {"lecture notation", {kLectureSample, kPlumeSample, kNativeSample}};
   if (outline == "a:" || begins_with_any_of(outline, {"---", "- a:", "- {", "a: "})) return {"YAML", {kNativeSample, kJsonSample}};
-  const auto cells = [&](char separator) { return std::ranges::count(line, separator) + 1; };
+  const auto cells = [&](char separator) { return std::count(line.begin(), line.end(), separator) + 1; };
   const bool columns = has_any_of(outline, {"0"}) && cells(' ') > 2 && !line.starts_with('#');
   if (columns || cells('\t') > 1 || cells('|') > 2 || (cells(' ') == 1 && cells(',') + cells(';') > 2)) {
     return {"a table", {kCsvSample, kNativeSample}};
@@ -129,7 +129,7 @@ std::string encoding_rows(std::string_view text, const std::string& path) {
   const std::optional<InputError> error = legacy_encoding(text, path);
   if (!error) return {};
   std::string rows = "line " + std::to_string(error->line) + ", " + error->message;
-  std::ranges::replace(rows, '\n', '?');  // in the path
+  std::replace(rows.begin(), rows.end(), '\n', '?');  // in the path
   for (const std::string_view clause : {" if it was", " iconv "}) {
     if (const std::size_t at = rows.find(clause); at != std::string::npos) rows.insert(at, "\n   ");
   }
