@@ -158,6 +158,14 @@ class RegisterTeller {
                        [&](OpId op) { return sources_.relations().reads(op) && sources_.count(op) > 1; });
   }
 
+  [[nodiscard]] bool has_earlier_source(OpId reading) const {
+    const std::span<const OpId> on_key = sources_.relations().on_key(history_.key(reading));
+    return std::any_of(on_key.begin(), on_key.end(), [&](OpId op) {
+      return sets_register(history_, op) && may_observe(history_, reading, history_.value(op)) &&
+             (history_.timed() ? history_.call(op) < history_.call(reading) : in_session_order(history_, op, reading));
+    });
+  }
+
   /// False if the anomaly is named after a session guarantee that other sources may satisfy.
   [[nodiscard]] bool breaks_its_guarantee(Anomaly anomaly) const {
     constexpr std::uint64_t kStepsMax = 50'000;
@@ -177,6 +185,10 @@ class RegisterTeller {
     const std::optional<Contradiction> contradiction = likeliest_contradiction(core, budget_);
     if (!contradiction) return proven;
     Story story = story_of_case(core, *contradiction, suspect_.reading, few->operations);
+    if (story.anomaly == Anomaly::future_read && has_earlier_source(story.blamed)) {  // the guesses alone make this cycle
+      if (proven && proven->anomaly != Anomaly::future_read) return proven;
+      story.anomaly = Anomaly::other_cycle;
+    }
     if (!breaks_its_guarantee(story.anomaly)) story.anomaly = Anomaly::stale_read;
     story.proof =
         proven ? std::move(proven->proof) : story.proof + "\nEvery other way to match reads with writes ends in a contradiction too.";

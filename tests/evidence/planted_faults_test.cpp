@@ -1,7 +1,7 @@
 // Explanations must find a known fault among repeated values, timeouts and failed updates: its name, and the operation at fault.
 //
-// CLIO_RANDOM sets the number of histories and CLIO_SEED picks other ones. If CLIO_PLANTED_FOLDER names a folder, every history with a
-// wrong explanation is written there, instead of being printed.
+// CLIO_RANDOM sets the number of histories, up to 1,000, and CLIO_SEED picks other ones. If CLIO_PLANTED_FOLDER names a folder, every
+// history with a wrong explanation is written there, instead of being printed.
 
 #include "tests/evidence/planted_faults.hpp"
 
@@ -22,6 +22,8 @@
 
 namespace clio::test {
 namespace {
+
+constexpr std::size_t kHistoriesMax = 1000;  // for each case; more would add hours to the nightly run
 
 struct PlantedCase {
   const char* name;
@@ -119,7 +121,7 @@ class PlantedFaults : public testing::TestWithParam<PlantedCase> {
 };
 
 TEST_P(PlantedFaults, AreNamedAndBlamedUnderLinearizable) {
-  const std::size_t count = random_count(100);
+  const std::size_t count = std::min(random_count(100), kHistoriesMax);
   for (std::size_t i = 0; i < count; ++i) {
     const FaultyHistory faulty = next_history();
     const Verdict verdict = check(faulty.history, kLinearizable);
@@ -135,7 +137,7 @@ INSTANTIATE_TEST_SUITE_P(All, PlantedFaults, testing::ValuesIn(kPlantedCases), t
 class PlantedFaultsWithoutAModel : public PlantedFaults {};
 
 TEST_P(PlantedFaultsWithoutAModel, AreNamedAndBlamedInOneBlock) {
-  const std::size_t count = random_count(100);
+  const std::size_t count = std::min(random_count(100), kHistoriesMax);
   // The limits cut off the few long searches of weaker models. Linearizable needs a small part of them.
   const Limits limits{.search_time = std::chrono::milliseconds(50), .explain_time = std::chrono::seconds(1)};
   std::size_t told_twice = 0;
