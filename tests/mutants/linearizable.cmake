@@ -73,8 +73,8 @@ mutant(NAME narrowing_forgets_later_writes TESTS clio_linearizable_tests FILE ${
   REPLACE "items_[setters_[s]].settled;"
   CAUGHT_BY "Narrowing.*")
 mutant(NAME narrowing_waits_for_a_moved_write TESTS clio_linearizable_tests FILE ${folder}/narrowing.cpp
-  FIND "        item.call = *begin;"
-  REPLACE "        item.call = items_[setters_[setters_begin_[item.finds]]].call;"
+  FIND "if (!initially && *begin > item.call) {"
+  REPLACE "if (!initially) *begin = items_[setters_[setters_begin_[item.finds]]].call; if (!initially && *begin > item.call) {"
   CAUGHT_BY "Narrowing.*")
 mutant(NAME narrowing_takes_touching_for_within TESTS clio_linearizable_tests FILE ${folder}/narrowing.cpp
   FIND "(after - 1)->to <= time ?"
