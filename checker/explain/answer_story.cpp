@@ -91,7 +91,7 @@ class AnswerTeller {
   }
 
   [[nodiscard]] std::string event() const {
-    if (history_.kind(op_) != Kind::call) return words_.deed(op_) + words_.at_node(op_) + words_.place(op_);
+    if (history_.kind(op_) != Kind::call) return words_.event(op_);
     return subject() + (history_.success(op_) ? " got " + words_.text(history_.value(op_)) : " succeeded");
   }
 
@@ -113,7 +113,7 @@ class AnswerTeller {
       const std::set<Value> keys = keys_of(op_);
       request = describe(request) + (keys.size() == 1 ? " on " + describe(*keys.begin()) : "");
     }
-    return words_.process(op_) + "'s " + request + words_.at_node(op_) + words_.place(op_);
+    return words_.process(op_) + "'s " + request + words_.where(op_);
   }
 
   [[nodiscard]] std::string impossible() const {

@@ -32,7 +32,7 @@ class VersionWords {
   /// "P2 (line 7)".
   [[nodiscard]] std::string who(OpId op) const { return words_.process(op) + words_.place(op); }
   /// " at n1 (line 7)".
-  [[nodiscard]] std::string where(OpId op) const { return words_.at_node(op) + words_.place(op); }
+  [[nodiscard]] std::string where(OpId op) const { return words_.where(op); }
   /// "P2", "it", or "P2's compare-and-set".
   [[nodiscard]] std::string subject(OpId op, Phrasing how = {}) const;
   /// What a read says about a write: "read 6 from x", "found no value in x", "did not find 7 in l". Registers need no `write`.

@@ -7,6 +7,7 @@
 
 #include "checker/explain/describe.hpp"
 #include "checker/relations/base_relations.hpp"
+#include "checker/support/sort_and_unique.hpp"
 #include "src/judgement/asynchrony.hpp"
 #include "src/text/words.hpp"
 
@@ -201,8 +202,7 @@ std::vector<std::string> proof_steps(const History& history, const Counterexampl
 
 std::vector<OpId> with_cycle(std::vector<OpId> operations, const Counterexample& counterexample) {
   for (const Edge& edge : counterexample.cycle) operations.insert(operations.end(), {edge.from, edge.to});
-  std::sort(operations.begin(), operations.end());
-  operations.erase(std::unique(operations.begin(), operations.end()), operations.end());
+  sort_and_unique(operations);
   return operations;
 }
 
