@@ -30,6 +30,7 @@ endif()
 
 find_package(CLI11 REQUIRED)
 add_subdirectory(store)
+add_subdirectory(tracer)
 
 # The verifier of certificates. It takes the history from clio_checker and nothing else; clio_certificate makes what it checks.
 file(GLOB clio_verify_sources CONFIGURE_DEPENDS verify/*.cpp)
@@ -42,7 +43,7 @@ target_link_libraries(clio_certificate PUBLIC clio_verify clio_checker PRIVATE $
 # From runs of the store to histories.
 file(GLOB clio_record_sources CONFIGURE_DEPENDS record/*.cpp)
 add_library(clio_record STATIC ${clio_record_sources})
-target_link_libraries(clio_record PUBLIC clio_store clio_store_net clio_adapters clio_checker PRIVATE nlohmann_json::nlohmann_json clio_build_options)
+target_link_libraries(clio_record PUBLIC clio_store clio_store_net clio_tracer clio_adapters clio_checker PRIVATE nlohmann_json::nlohmann_json clio_build_options)
 target_compile_options(clio_record PRIVATE ${clio_cold_code})
 
 # The gate for protocol changes: runs, judgements, evidence, reports.

@@ -36,6 +36,10 @@ struct ClientRunResult {
   std::vector<store::Fault> faults;  ///< those that the servers met, with the times at which they really began and ended
   store::Time ended = 0;
   std::string stopped;               ///< what ended the run early, in words; empty: it came to its end
+  std::vector<std::string> exits;    ///< for each server that ended by itself: how, and the end of its output on further lines
+  std::string unavailable;           ///< why the servers did not all take part again after the faults; empty: they did
+  std::vector<std::string> remarks;  ///< Runtime::remarks()
+  std::vector<store::TraceEvent> trace;  ///< if the configuration asks for it; times are those of the history
 
   static constexpr std::size_t kNotesMax = 20;
 };

@@ -6,6 +6,7 @@
 
 #include "checker/support/result.hpp"
 #include "src/record/client_run.hpp"
+#include "src/record/runtime.hpp"
 
 namespace clio {
 
@@ -15,6 +16,13 @@ struct SystemRun {
   std::string at;  ///< HOST:PORT,... of running servers; empty: they are started for the run, with config.options.nodes and config.faults
   std::string reads;   ///< who answers reads; empty: whom the system prefers
   std::string object;  ///< what keys hold, by the name that the system has for it; empty: registers
+  // Instead of a system: the user's own servers, and their client (docs/own-server.md).
+  std::string server = {};       ///< a command for each node, with placeholders
+  std::string server_file = {};  ///< or the path of a file that describes them
+  std::string client = {};
+  // Of servers that are started for the run.
+  RuntimeKind runtime = RuntimeKind::tcp;
+  std::string folder = {};  ///< for their data ("n0", ...) and logs ("logs"); empty: a temporary one
 };
 
 /// The settings that mean something to servers which are started for a run, beside kClientSettings.

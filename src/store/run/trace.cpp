@@ -47,6 +47,7 @@ std::string_view name_of(TraceEvent::What what) {
     case TraceEvent::What::healed: return "healed";
     case TraceEvent::What::started: return "started";
     case TraceEvent::What::stopped: return "stopped";
+    case TraceEvent::What::logged: return "logged";
   }
   return "";
 }

@@ -22,7 +22,8 @@ struct TraceEvent {
     fault,      ///< a fault begins (text)
     healed,     ///< it ends (text)
     started,    ///< node: runs, from what is durable
-    stopped     ///< node: crashed
+    stopped,    ///< node: crashed
+    logged      ///< node: a line of its output (text); only of other people's servers
   };
   Time at = 0;
   What what = What::noted;

@@ -164,6 +164,8 @@ std::string_view name_of(Fault::Kind kind) {
     case Fault::Kind::leave: return "leave";
     case Fault::Kind::join: return "join";
     case Fault::Kind::hold: return "hold";
+    case Fault::Kind::reset: return "reset";
+    case Fault::Kind::clock: return "clock";
   }
   return "";
 }

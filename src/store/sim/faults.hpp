@@ -47,6 +47,12 @@ struct Faults {
   // Disks.
   Time sync = 100;              ///< making a record durable takes about this long
   double torn = 0;              ///< of crashes during a sync: part of what was being written is there; else none of it
+  // Only for other people's servers (src/record/server_faults.hpp).
+  Time reset_every = 0;                        ///< a node's connections are reset
+  Time clock_every = 0, clock_for = 0;         ///< a node's wall clock jumps, and later jumps back
+  Time clock_jump = 0;                         ///< by up to this much, forward or back
+  std::uint32_t down_max = 0;                  ///< how many nodes may be down at a time; 0: a minority
+  std::uint32_t forgets = 0;                   ///< 1: a crash forgets what was written and not synced
 
   friend bool operator==(const Faults&, const Faults&) = default;
 };
@@ -65,7 +71,9 @@ struct Fault {
     partition, clog, crash, pause, slow, replace,
     leave,  ///< `node` asks to leave, and to join again at `until`
     join,   ///< `node` is a spare from the run's beginning and asks to join at `at` (never drawn)
-    hold  ///< what `node` sends to `side` takes `amount` longer (never drawn: scenarios and replays use it)
+    hold,  ///< what `node` sends to `side` takes `amount` longer (never drawn: scenarios and replays use it)
+    reset,  ///< the connections of `node` are reset at `at`
+    clock   ///< the wall clock of `node` is ahead by `amount`, which may be negative
   };
   Kind kind = Kind::crash;
   Time at = 0, until = 0;  ///< from, up to not including; `until` is when it heals (the restart of a crash)

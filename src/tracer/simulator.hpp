@@ -1,0 +1,121 @@
+#pragma once
+
+#include <chrono>
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <stdexcept>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace clio::tracer {
+
+// Runs unmodified programs in virtual time, one thread at a time (docs/simulator.md). This header is all that users of the library see.
+
+using Nanos = std::int64_t;
+inline constexpr Nanos kMicrosecond = 1'000, kMillisecond = 1'000'000, kSecond = 1'000'000'000;
+
+/// A simulated machine, numbered from 0. It exists once something names it. All hosts share the ports of one loopback address.
+using HostId = std::uint32_t;
+using ProgramId = std::uint32_t;
+
+/// Where programs see Options::data_folder. Each host has the folder "n<host>" in it.
+inline constexpr std::string_view kDataFolder = "/clio/data";
+
+/// What travels from one host to another.
+struct Packet {
+  enum class Kind : std::uint8_t { connect, accept, data, close, reset, datagram };
+  Kind kind = Kind::data;
+  HostId from = 0, to = 0;
+  std::uint16_t from_port = 0, to_port = 0;
+  std::string_view bytes;
+};
+
+/// What the network does with a packet. A connection sends a lost packet again, and delivers its packets once and in order.
+struct Fate {
+  bool lost = false;
+  Nanos delay = 100 * kMicrosecond;
+  Nanos second_delay = 0;    ///< of a datagram's duplicate; 0: none
+  std::uint64_t number = 0;  ///< the caller's name for the packet, for Options::arrived
+};
+
+struct Options {
+  std::uint64_t seed = 1;
+  std::string data_folder;  ///< an absolute path; it must exist
+  /// Asked whenever a packet leaves for another host, also when it is sent again. Neither callback may call the simulator, except now().
+  std::function<Fate(const Packet&)> fate;
+  std::function<void(const Packet&, const Fate&)> arrived;
+  bool tracks_syncs = false;  ///< needed by forget_unsynced()
+  Nanos sync_time = 100 * kMicrosecond;
+  /// Names that listings of the working folder leave out, so that the caller's own output does not change the next run.
+  std::function<bool(std::string_view name)> unlisted;
+  std::chrono::milliseconds spin_limit{10'000};  ///< the CPU time that a thread may use between two system calls
+  std::string call_log;                          ///< a file for every traced call and its answer; empty: none
+};
+
+/// A command for /bin/sh. Its standard streams are pipes to the caller. When its first process ends, all that it started are killed.
+struct Command {
+  HostId host = 0;
+  std::string name;  ///< for messages: "server of n1"
+  std::string line;
+  std::string folder;  ///< where it starts, as programs see it; empty: the caller's working folder
+  /// On top of the few variables that are passed on, such as PATH.
+  std::vector<std::pair<std::string, std::string>> environment;
+  std::function<void(std::string_view bytes)> output, errors;
+  std::function<void(int wait_status)> ended;  ///< after its last output; never after kill()
+};
+
+/// The run cannot begin or cannot go on. The message names the cause and says what to do.
+class Error : public std::runtime_error {
+ public:
+  using std::runtime_error::runtime_error;
+};
+
+/// The same seed, files and calls give the same run. Use it from the thread that made it. Callbacks run inside step(), between two system
+/// calls, and may call everything but step(). No process outlives this object or this process.
+class Simulator {
+ public:
+  /// Throws Error where this machine or this build cannot trace programs.
+  [[nodiscard]] static std::unique_ptr<Simulator> make(Options options);
+  virtual ~Simulator() = default;
+
+  [[nodiscard]] virtual Nanos now() const = 0;
+  /// Calls for the same time run in the order in which they were made.
+  virtual void at(Nanos when, std::function<void()> then) = 0;
+  /// Runs one callback, or one thread for a while. False if nothing will ever happen again. Throws Error if a thread spins or hangs.
+  virtual bool step() = 0;
+
+  [[nodiscard]] virtual ProgramId start(Command command) = 0;
+  /// Writes to its standard input, without limit. False if nobody can read it any more.
+  virtual bool send(ProgramId program, std::string_view bytes) = 0;
+  virtual void close_input(ProgramId program) = 0;
+  /// Sends a signal to all its processes.
+  virtual void signal(ProgramId program, int number) = 0;
+  /// Ends all its processes at once. What it has written is delivered first; no callback comes after this returns.
+  virtual void kill(ProgramId program) = 0;
+
+  /// The threads of a paused host stand still. Its clocks and its network go on.
+  virtual void set_paused(HostId host, bool paused) = 0;
+  /// Call it before the host's first program starts.
+  virtual void set_drift(HostId host, std::int64_t parts_per_million) = 0;
+  /// Sets how far the host's wall clock is ahead. Its monotonic clock never jumps.
+  virtual void set_clock_offset(HostId host, Nanos offset) = 0;
+  /// A power failure, after the host's programs were killed: its folder loses what was not synced, or only the end of that if `torn`.
+  virtual void forget_unsynced(HostId host, bool torn) = 0;
+  /// Resets the host's open connections to other hosts, at both ends.
+  virtual void reset_connections(HostId host) = 0;
+
+  /// Says whose port this is, also while nothing listens there.
+  virtual void assign_port(std::uint16_t port, HostId host) = 0;
+  /// Whether a socket listens on the port, or a datagram socket is bound to it.
+  [[nodiscard]] virtual bool listening(std::uint16_t port) const = 0;
+
+  /// What programs asked for that the simulator refused or cannot repeat: one sentence for each kind, in order of appearance.
+  [[nodiscard]] virtual std::vector<std::string> remarks() const = 0;
+  /// A program's text with real paths in place of those that programs see.
+  [[nodiscard]] virtual std::string with_real_paths(std::string_view text) const = 0;
+};
+
+}  // namespace clio::tracer

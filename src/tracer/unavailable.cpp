@@ -1,0 +1,10 @@
+// Stands in for the library where that cannot be built.
+#include "src/tracer/simulator.hpp"
+
+namespace clio::tracer {
+
+std::unique_ptr<Simulator> Simulator::make(Options /*options*/) {
+  throw Error("this build of Clio has no simulator: that needs Linux on x86-64, and libseccomp when Clio is built");
+}
+
+}  // namespace clio::tracer
