@@ -60,6 +60,7 @@ class Call {
   [[nodiscard]] Thread& thread() const { return thread_; }
   [[nodiscard]] Process& process() const;
   [[nodiscard]] Host& host() const;
+  [[nodiscard]] Agenda& agenda() const;
   [[nodiscard]] Nanos now() const;
 
   // The program's memory. A bad address throws Failure{EFAULT}.
