@@ -24,6 +24,7 @@
 #include "src/record/history_of_run.hpp"
 #include "src/record/journal.hpp"
 #include "src/record/scenario.hpp"
+#include "src/record/server_faults.hpp"
 #include "src/record/servers.hpp"
 #include "src/record/settings.hpp"
 #include "src/record/system_run.hpp"
@@ -245,7 +246,7 @@ class RecordCommand final : public Command {
       if (!of_clients(setting.name)) {
         throw UsageError(option + (of_servers(setting.name) && !system_.empty() ? " is about servers that are started for the run (--launch)" : " is about the included store, and means nothing with " + who));
       }
-      if (setting.name == "faults") config.faults = usable(faults_of_servers(value), "--faults: ");
+      if (setting.name == "faults") config.faults = usable(faults_of_servers(value, RuntimeKind::tcp), "--faults: ");
       else set_asked(config, setting, value);
     }
     return config;

@@ -20,6 +20,7 @@
 #include "src/compare/comparison.hpp"
 #include "src/compare/measure.hpp"
 #include "src/judgement/judgement.hpp"
+#include "src/record/server_faults.hpp"
 #include "src/record/servers.hpp"
 #include "src/record/system_run.hpp"
 #include "src/text/joined.hpp"
@@ -87,7 +88,7 @@ std::string why_unusable(const Judgement& judgement) {
 Run run_of(const SystemWay& way, std::uint64_t seed, const SystemRecorder& record) {
   store::RunConfig config = default_system_config();
   config.seed = seed;
-  config.faults = *faults_of_servers(kSystemFaults);
+  config.faults = *faults_of_servers(kSystemFaults, RuntimeKind::tcp);
   const std::string path = kept_recording(way, seed);
   Run run{.seed = seed, .recording = path + ".rec", .why_none = "", .judgement = {}, .staleness = {}};
   std::filesystem::remove(run.recording);

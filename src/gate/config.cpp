@@ -20,6 +20,7 @@
 #include "src/gate/staleness.hpp"
 #include "src/gate/without_effect.hpp"
 #include "src/record/client_run.hpp"
+#include "src/record/server_faults.hpp"
 #include "src/record/servers.hpp"
 #include "src/record/system_run.hpp"
 #include "src/record/members.hpp"
@@ -92,7 +93,7 @@ void set(const Json& json, const std::string& where, const std::set<std::string_
 void set_faults(const Json& json, const std::string& where, Case& one) {
   if (!json.is_string()) expected(where, json, "a list as --faults takes it");
   if (one.source == Source::system) {
-    const Result<store::Faults, std::string> faults = faults_of_servers(json.get<std::string>());
+    const Result<store::Faults, std::string> faults = faults_of_servers(json.get<std::string>(), RuntimeKind::tcp);
     if (!faults) throw WrongMember{where + ": " + faults.error()};
     one.config.faults = *faults;
   } else if (const auto wrong = setting_named("faults")->set(one.config, json.get<std::string>())) {

@@ -5,6 +5,7 @@
 #include "src/record/history_of_run.hpp"
 
 #include <algorithm>
+#include <cstdlib>
 
 #include "checker/history/parts.hpp"
 #include "checker/support/assert.hpp"
@@ -25,11 +26,15 @@ Status status_of(store::Completed::Status status) {
 
 std::string in_milliseconds(store::Time time) { return std::to_string(time / store::kMillisecond) + " ms"; }
 
+bool is_instant(const store::Fault& fault) { return fault.kind == store::Fault::Kind::join || fault.kind == store::Fault::Kind::reset; }
+
 /// "crash of n0", from its begin to its end.
 Annotation annotation_of(const store::Fault& fault) {
-  const bool joins = fault.kind == store::Fault::Kind::join;
+  const bool instant = is_instant(fault);
   const std::string text = text_of(fault);
-  Annotation annotation{.begin = fault.at, .end = joins ? fault.at : std::max(fault.at, fault.until), .text = text.substr(0, text.rfind(joins ? " at " : " from "))};
+  Annotation annotation{.begin = fault.at, .end = instant ? fault.at : std::max(fault.at, fault.until), .text = text.substr(0, text.rfind(instant ? " at " : " from "))};
+  if (fault.kind == store::Fault::Kind::clock)
+    annotation.text.replace(annotation.text.rfind(' ') + 1, std::string::npos, in_milliseconds(std::abs(fault.amount)));
   if (fault.kind != store::Fault::Kind::partition) annotation.node = Value("n" + std::to_string(store::index(fault.node)));
   return annotation;
 }
@@ -45,7 +50,7 @@ store::Time healed_at(const store::RunResult& run, const store::RunConfig& confi
 std::string fault_in_words(const store::Fault& fault) {
   std::string what = annotation_of(fault).text;
   if (fault.kind == store::Fault::Kind::hold) what.insert(what.find(" what "), " us");
-  if (fault.kind == store::Fault::Kind::join) return what + " at " + in_milliseconds(fault.at);
+  if (is_instant(fault)) return what + " at " + in_milliseconds(fault.at);
   return what + " from " + in_milliseconds(fault.at) + " to " + in_milliseconds(fault.until);
 }
 

@@ -114,43 +114,6 @@ Result<SystemProgram, std::string> SystemProgram::named(const std::string& syste
   return program;
 }
 
-Result<store::Faults, std::string> faults_of_servers(std::string_view list) {
-  using Member = store::Time store::Faults::*;
-  static constexpr std::string_view kKinds[] = {"crash", "pause", "partition", "clog", "delay"};
-  static constexpr std::pair<Member, Member> kNowAndThen[] = {{&store::Faults::crash_every, &store::Faults::crash_for},
-                                                              {&store::Faults::pause_every, &store::Faults::pause_for},
-                                                              {&store::Faults::partition_every, &store::Faults::partition_for},
-                                                              {&store::Faults::clog_every, &store::Faults::clog_for}};
-  if (list == "none") return store::Faults();
-  std::string members;  // with their values
-  const auto add = [&members](const std::string& text) { members += (members.empty() ? "" : ",") + text; };
-  for (std::size_t begin = 0; begin <= list.size();) {
-    const std::size_t end = std::min(list.find(',', begin), list.size());
-    const std::string_view item = list.substr(begin, end - begin);
-    begin = end + 1;
-    const bool member = item.find('=') != std::string_view::npos;
-    bool known = false;
-    for (const std::string_view kind : kKinds) {
-      if (member ? !item.starts_with(kind) : item != kind && item != "all") continue;
-      known = true;
-      if (member) {
-        add(std::string(item));
-        continue;
-      }
-      store::Faults faults = *store::faults_named(kind);
-      for (const auto& [every, lasts] : kNowAndThen) {
-        if (faults.*every != 0) faults.*every = 4 * store::kSecond, faults.*lasts = 3 * store::kSecond;
-      }
-      add(text_of(faults));
-    }
-    if (!known || (member && !store::faults_named(item))) {
-      return Unexpected("found \"" + std::string(item) + "\"; expected none, all, " + joined(kKinds, ", ") +
-                        ", or one of their members with a value, such as crash_for=2000000");
-    }
-  }
-  return *store::faults_named(members);
-}
-
 class Servers::Thread {
  public:
   Thread(const SystemProgram& program, const std::string& settings, const std::string& folder, const store::RunConfig& config)

@@ -23,10 +23,6 @@ struct SystemProgram {
   }
 };
 
-/// The kinds of faults that `--faults` names, for servers of a store that is not Clio's: a failover takes seconds there, so what comes and
-/// goes does so more slowly. Members with values stay as they are. The error says what was expected.
-[[nodiscard]] Result<store::Faults, std::string> faults_of_servers(std::string_view list);
-
 /// The servers of a store as processes of this machine, on its loopback interface: they are started as the system's program says, stand
 /// behind proxies that make the network of the run, and crash and pause as its schedule says. They work on a thread of their own. Whatever
 /// ends this process, none of them is left behind.

@@ -180,6 +180,9 @@ std::optional<std::string> contradiction_in(const RunConfig& config) {
     if (!known) return name + " has no mutant \"" + config.options.mutant + "\"; " + (hint.empty() ? "it has " + joined(names, ", ") : hint);
   }
   if (config.workload.cas > 0 && !protocol.cas) return name + " takes no compare-and-set";
+  const store::Faults& faults = config.faults;
+  if (faults.reset_every != 0 || faults.clock_every != 0 || faults.clock_for != 0 || faults.clock_jump != 0 || faults.forgets != 0)
+    return "the included store has no reset_every, clock_every, clock_for, clock_jump or forgets; these faults are for --server and --system";
   const std::size_t most = std::max({config.options.read_quorum, config.options.write_quorum, config.options.wait_for, config.options.members_min});
   if (most > config.options.nodes) return "a quorum of " + std::to_string(most) + " is more than the " + std::to_string(config.options.nodes) + " nodes";
   return std::nullopt;

@@ -1,4 +1,5 @@
 // etcd's serializable reads may be stale, its other ones may not.
+#include "src/record/server_faults.hpp"
 #include "tests/systems/recorded_system.hpp"
 
 namespace clio {
@@ -12,7 +13,7 @@ class Etcd : public test::RecordedSystem {
 TEST_F(Etcd, IsLinearizableUnderCrashesAndPartitions) {
   config_.workload.cas = 0.3;
   config_.workload.think = 20 * store::kMillisecond;
-  config_.faults = *faults_of_servers("crash,partition");
+  config_.faults = *faults_of_servers("crash,partition", RuntimeKind::tcp);
   config_.faults.crash_every = config_.faults.partition_every = store::kSecond;
   config_.duration = 3 * store::kSecond;
   run("", "quorum");

@@ -1,4 +1,5 @@
 // PostgreSQL's isolation levels and its standbys keep what its manual says, and no more.
+#include "src/record/server_faults.hpp"
 #include "tests/systems/recorded_system.hpp"
 
 namespace clio {
@@ -34,7 +35,7 @@ TEST_F(Postgres, HasWriteSkewAtRepeatableReadButNotAtSerializable) {
 TEST_F(Postgres, KeepsWhatASynchronousStandbyHasWhenThePrimaryFails) {
   config_.options.nodes = 3;
   config_.workload.think = 40 * store::kMillisecond;
-  config_.faults = *faults_of_servers("crash");
+  config_.faults = *faults_of_servers("crash", RuntimeKind::tcp);
   config_.faults.crash_every = store::kSecond;
   config_.duration = 5 * store::kSecond;
   run("--replication sync", "primary");

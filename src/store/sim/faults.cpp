@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <charconv>
+#include <cstdlib>
 #include <type_traits>
 #include <variant>
 
@@ -64,6 +65,12 @@ constexpr std::array kMembers{
     Member{"drift_ppm", &Faults::drift_ppm},
     Member{"sync", &Faults::sync},
     Member{"torn", &Faults::torn},
+    Member{"reset_every", &Faults::reset_every},
+    Member{"clock_every", &Faults::clock_every},
+    Member{"clock_for", &Faults::clock_for},
+    Member{"clock_jump", &Faults::clock_jump},
+    Member{"down_max", &Faults::down_max},
+    Member{"forgets", &Faults::forgets},
 };
 
 /// The shortest text that reads back as the same number.
@@ -197,7 +204,8 @@ std::string text_of(const Fault& fault) {
   } else {
     text += " of n" + std::to_string(index(fault.node));
   }
-  if (fault.kind == Fault::Kind::join) return text + " at " + std::to_string(fault.at);
+  if (fault.kind == Fault::Kind::clock) text += (fault.amount < 0 ? " behind by " : " ahead by ") + std::to_string(std::abs(fault.amount));
+  if (fault.kind == Fault::Kind::join || fault.kind == Fault::Kind::reset) return text + " at " + std::to_string(fault.at);
   return text + " from " + std::to_string(fault.at) + " to " + std::to_string(fault.until);
 }
 
@@ -208,7 +216,7 @@ std::vector<Fault> draw_schedule(const Faults& faults, std::size_t nodes, std::s
 
   // Each kind draws from a stream of its own: turning one kind on or off does not move the others.
   Random partitions = random.fork(1), clogs = random.fork(2), crashes = random.fork(3), pauses = random.fork(4), slows = random.fork(5),
-         replacements = random.fork(6), leaves = random.fork(7);
+         replacements = random.fork(6), leaves = random.fork(7), resets = random.fork(8), jumps = random.fork(9);
   now_and_then(faults.partition_every, duration, partitions, [&](Time at) {
     if (reachable < 2) return;
     Fault fault{.kind = Kind::partition, .at = at, .until = end_of(at, faults.partition_for, duration, partitions)};
@@ -227,6 +235,15 @@ std::vector<Fault> draw_schedule(const Faults& faults, std::size_t nodes, std::s
   now_and_then(faults.slow_every, duration, slows, [&](Time at) {
     schedule.push_back({.kind = Kind::slow, .at = at, .until = end_of(at, faults.slow_for, duration, slows), .node = some_node(slows), .amount = faults.slow_step});
   });
+  now_and_then(faults.reset_every, duration, resets, [&](Time at) {
+    schedule.push_back({.kind = Kind::reset, .at = at, .until = at + 1, .node = some_node(resets)});
+  });
+  now_and_then(faults.clock_every, duration, jumps, [&](Time at) {
+    Fault fault{.kind = Kind::clock, .at = at, .until = end_of(at, faults.clock_for, duration, jumps), .node = some_node(jumps)};
+    fault.amount = jumps.between(faults.clock_jump - faults.clock_jump / 10 * 9, faults.clock_jump);
+    if (jumps.chance(0.5)) fault.amount = -fault.amount;
+    schedule.push_back(fault);
+  });
 
   if (managed) {  // one at a time
     Time over = 0;
@@ -238,7 +255,8 @@ std::vector<Fault> draw_schedule(const Faults& faults, std::size_t nodes, std::s
     });
   }
 
-  // Who is down: at most a minority at a time, so that what a majority holds is never lost for good.
+  // Who is down: by default at most a minority at a time, so that what a majority holds is never lost for good.
+  const std::size_t down_max = faults.down_max != 0 ? faults.down_max : (nodes - 1) / 2;
   std::vector<Fault> down;
   now_and_then(faults.crash_every, duration, crashes, [&](Time at) {
     down.push_back({.kind = Kind::crash, .at = at, .until = end_of(at, faults.crash_for, duration, crashes), .node = some_node(crashes),
@@ -261,7 +279,7 @@ std::vector<Fault> draw_schedule(const Faults& faults, std::size_t nodes, std::s
       twice = twice || (!over && other.node == fault.node);
       at_once.insert(other.node);
     }
-    if (!twice && at_once.size() <= (nodes - 1) / 2) kept.push_back(fault);
+    if (!twice && at_once.size() <= down_max) kept.push_back(fault);
   }
   schedule.insert(schedule.end(), kept.begin(), kept.end());
   std::stable_sort(schedule.begin(), schedule.end(), [](const Fault& a, const Fault& b) { return a.at < b.at; });

@@ -1,0 +1,158 @@
+// Faults for other people's servers have the names and the schedule of the included store, at a slower pace.
+//
+// Tested by tests/store/server_faults_test.cpp.
+#include "src/record/server_faults.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "src/text/joined.hpp"
+
+namespace clio {
+namespace {
+
+enum class InRealTime : std::uint8_t { in_all, by_name, never };
+
+struct ServerFault {
+  std::string_view name;
+  std::string_view sets;     ///< what the name stands for
+  std::string_view members;  ///< the members of store::Faults that belong to it
+  InRealTime real_time;
+  bool in_all = true;
+};
+
+constexpr ServerFault kServerFaults[] = {
+    {"crash", "crash_every=4000000,crash_for=3000000", "crash_every,crash_for,down_max", InRealTime::in_all},
+    {"pause", "pause_every=4000000,pause_for=3000000", "pause_every,pause_for", InRealTime::in_all},
+    {"partition", "partition_every=4000000,partition_for=3000000", "partition_every,partition_for", InRealTime::in_all},
+    {"clog", "clog_every=4000000,clog_for=3000000", "clog_every,clog_for,clog_delay", InRealTime::in_all},
+    {"delay", "delay", "delay_min,delay_mean", InRealTime::in_all},
+    {"reset", "reset_every=4000000", "reset_every", InRealTime::by_name},
+    {"replace", "replace_every=8000000,replace_for=3000000", "replace_every,replace_for", InRealTime::by_name, false},
+    {"clock", "clock,clock_every=4000000,clock_for=3000000,clock_jump=10000000", "skew_max,drift_ppm,clock_every,clock_for,clock_jump",
+     InRealTime::never},
+    {"disk", "disk,forgets=1", "sync,torn,forgets", InRealTime::never},
+    {"loss", "loss", "loss", InRealTime::never},
+    {"duplication", "duplication", "duplication", InRealTime::never},
+    {"reordering", "reordering", "reordering,reordering_max", InRealTime::never},
+};
+
+std::vector<std::string_view> items_of_fault_list(std::string_view list) {
+  std::vector<std::string_view> items;
+  for (std::size_t begin = 0; begin <= list.size();) {
+    const std::size_t end = std::min(list.find(',', begin), list.size());
+    items.push_back(list.substr(begin, end - begin));
+    begin = end + 1;
+  }
+  return items;
+}
+
+/// The kind that an item names, or whose member it sets. Null if there is none.
+const ServerFault* server_fault_of(std::string_view item) {
+  const std::size_t equals = item.find('=');
+  for (const ServerFault& kind : kServerFaults) {
+    const std::vector<std::string_view> names = items_of_fault_list(equals == std::string_view::npos ? kind.name : kind.members);
+    if (std::find(names.begin(), names.end(), item.substr(0, equals)) != names.end()) return &kind;
+  }
+  return nullptr;
+}
+
+bool runtime_has(RuntimeKind runtime, const ServerFault& kind) {
+  return runtime == RuntimeKind::sim || kind.real_time != InRealTime::never;
+}
+
+std::string needs_simulator(std::string_view kind) { return "the fault " + std::string(kind) + " needs --runtime sim"; }
+
+std::string no_server_fault(std::string_view item, RuntimeKind runtime) {
+  std::vector<std::string_view> names;
+  for (const ServerFault& kind : kServerFaults) {
+    if (runtime_has(runtime, kind)) names.push_back(kind.name);
+  }
+  return "found \"" + std::string(item) + "\"; expected none, all, " + joined(names, ", ") +
+         ", or one of their members with a value, such as crash_for=2000000";
+}
+
+/// Adapts a partition that was drawn for the included store.
+void fit_partition(store::Fault& fault, const store::RunConfig& config) {
+  // TCP hides a cut of a few milliseconds, so the period of flapping grows with the length of partitions.
+  fault.amount *= std::max<store::Time>(1, config.faults.partition_for / store::Faults().partition_for);
+  if (config.options.nodes > 2) return;
+  // A bridge or a ring of two cuts nothing.
+  if (fault.cut == store::Cut::bridge || fault.cut == store::Cut::ring) fault.cut = store::Cut::symmetric;
+  fault.node = store::kNobody;
+  if (config.options.nodes == 1) fault.side = store::NodeSet::first(1);
+}
+
+/// The clients of a single node count as a second node of the network.
+std::size_t ends_of_network(const store::RunConfig& config) { return std::max<std::size_t>(2, config.options.nodes); }
+
+}  // namespace
+
+Result<store::Faults, std::string> faults_of_servers(std::string_view list, RuntimeKind runtime) {
+  if (list == "none") return store::Faults();
+  std::vector<std::string_view> items;  // as the included store reads them
+  for (const std::string_view item : items_of_fault_list(list)) {
+    if (item == "all") {
+      for (const ServerFault& kind : kServerFaults) {
+        if (runtime == RuntimeKind::sim ? kind.in_all : kind.real_time == InRealTime::in_all) items.push_back(kind.sets);
+      }
+      continue;
+    }
+    const ServerFault* kind = server_fault_of(item);
+    if (kind != nullptr) items.push_back(item.find('=') == std::string_view::npos ? kind->sets : item);
+    if (kind == nullptr || !store::faults_named(items.back())) return Unexpected(no_server_fault(item, runtime));
+    if (!runtime_has(runtime, *kind)) return Unexpected(needs_simulator(kind->name));
+  }
+  const store::Faults faults = store::faults_named(joined(items, ",")).value_or(store::Faults());
+  if (faults.clock_every > 0 && faults.clock_jump == 0)
+    return Unexpected("clock_every needs a clock_jump; write clock,clock_every=" + std::to_string(faults.clock_every));
+  return faults;
+}
+
+std::optional<std::string> beyond_runtime(const store::RunConfig& config, RuntimeKind runtime) {
+  if (const auto faults = faults_of_servers(text_of(config.faults), runtime); !faults) return faults.error();
+  if (!config.schedule) return std::nullopt;
+  using Kind = store::Fault::Kind;
+  for (const store::Fault& fault : *config.schedule) {
+    if (fault.kind == Kind::leave || fault.kind == Kind::join)
+      return "only the included store has the fault " + std::string(name_of(fault.kind));
+    if (runtime == RuntimeKind::sim) continue;
+    if (fault.kind == Kind::clock) return needs_simulator("clock");
+    if (fault.torn) return "a torn crash needs --runtime sim";
+  }
+  return std::nullopt;
+}
+
+std::vector<store::Fault> schedule_of_servers(const store::RunConfig& config) {
+  if (config.schedule) return *config.schedule;
+  store::Faults faults = config.faults;
+  if (faults.down_max == 0 && config.options.nodes <= 2) faults.down_max = 1;  // a minority would be nobody
+  std::vector<store::Fault> schedule = store::draw_schedule(faults, config.options.nodes, ends_of_network(config), /*managed=*/true,
+                                                            config.duration, store::Random(config.seed).fork(store::kSchedule));
+  for (store::Fault& fault : schedule) {
+    if (fault.kind == store::Fault::Kind::partition) fit_partition(fault, config);
+  }
+  return schedule;
+}
+
+store::Network network_of_servers(const store::RunConfig& config) {
+  const std::size_t ends = ends_of_network(config);
+  return {config.faults, ends, ends, 0, store::Random(config.seed).fork(store::kNetwork)};
+}
+
+Runtime::Links links_of(store::Network& network, const store::RunConfig& config, std::function<store::Time()> now) {
+  Runtime::Links links;
+  links.fate = [&network, now = std::move(now)](store::Endpoint from, store::Endpoint to) { return network.fate(from, to, now()); };
+  const std::size_t nodes = config.options.nodes;
+  auto fate = links.fate;
+  if (nodes > 1) {
+    store::Network faultless(store::Faults(), nodes, nodes, 1, store::Random(config.seed).fork(store::kNetwork));
+    fate = [faultless](store::Endpoint from, store::Endpoint to) mutable { return faultless.fate(from, to, 0); };
+  }
+  links.client_fate = [fate, clients = static_cast<store::Endpoint>(nodes)](store::Endpoint node, bool to_node) {
+    return to_node ? fate(clients, node) : fate(node, clients);
+  };
+  return links;
+}
+
+}  // namespace clio
