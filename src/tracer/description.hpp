@@ -1,6 +1,7 @@
 #pragma once
 
 #include <fcntl.h>
+#include <sys/stat.h>
 #include <sys/types.h>
 #include <sys/uio.h>
 
@@ -41,6 +42,7 @@ class Description : public std::enable_shared_from_this<Description> {
   [[nodiscard]] virtual std::size_t unread() const { return 0; }
 
   [[nodiscard]] bool blocks() const { return (flags & O_NONBLOCK) == 0; }
+  [[nodiscard]] bool is_real() const { return type() == S_IFREG || type() == S_IFDIR; }
 
   int flags = O_RDWR;  ///< of F_GETFL
   WaitList watchers;   ///< wake it whenever the kernel would wake the file's wait queue: edge-triggered epoll relies on that
@@ -52,5 +54,8 @@ struct Descriptor {
   bool close_on_exec = false;
 };
 using Descriptors = std::map<int, Descriptor>;
+
+/// Whether the program has this descriptor, be it the simulator's or the kernel's.
+[[nodiscard]] bool is_open(const Call& call, int descriptor);
 
 }  // namespace clio::tracer
