@@ -55,6 +55,22 @@ std::uint64_t connection_between(std::uint16_t from, std::uint16_t to) {
   return 0;
 }
 
+bool somebody_listens(std::uint16_t port) {
+  constexpr unsigned kListens = 0x0A;
+  for (const std::string table : {"tcp", "tcp6", "udp", "udp6"}) {
+    std::ifstream file("/proc/net/" + table);
+    std::string line;
+    std::getline(file, line);  // the heading
+    while (std::getline(file, line)) {
+      unsigned local = 0, state = 0;
+      if (std::sscanf(line.c_str(), "%*s %*[^:]:%x %*s %x", &local, &state) != 2) continue;
+      if (table.starts_with("tcp") && state != kListens) break;  // the kernel lists listening sockets first
+      if (local == port) return true;
+    }
+  }
+  return false;
+}
+
 bool descendant_holds(pid_t process, std::uint64_t connection) {
   const std::string wanted = "socket:[" + std::to_string(connection) + "]";
   for (const pid_t child : children_of(process)) {

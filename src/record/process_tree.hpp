@@ -17,6 +17,8 @@ void signal_descendants(pid_t process, int number);
 
 /// The connection between two ports of this machine, seen from the side of the first, as /proc calls it; 0 if there is none.
 [[nodiscard]] std::uint64_t connection_between(std::uint16_t from, std::uint16_t to);
+/// Whether a TCP socket listens on the port, or a UDP socket is bound to it.
+[[nodiscard]] bool somebody_listens(std::uint16_t port);
 /// Whether anything that a process has started holds that connection.
 [[nodiscard]] bool descendant_holds(pid_t process, std::uint64_t connection);
 

@@ -6,6 +6,9 @@
 #include <boost/asio/steady_timer.hpp>
 #include <boost/asio/write.hpp>
 #include <chrono>
+#include <utility>
+
+#include "src/record/traffic_text.hpp"
 
 namespace clio {
 
@@ -18,8 +21,10 @@ constexpr auto kLookAgainAfter = std::chrono::milliseconds(5);  // whether the n
 
 }  // namespace
 
-/// A connection through the proxy. Its handlers keep it alive, and it ends with the first side that ends.
+/// A connection through the proxy. Its handlers keep it alive, so it ends when both directions have.
 struct StreamProxy::Link : std::enable_shared_from_this<StreamProxy::Link> {
+  using What = store::TraceEvent::What;
+
   /// One of its two directions. A part of the stream is read only when the one before has arrived.
   struct Way {
     Way(boost::asio::io_context& io, tcp::socket& source, tcp::socket& sink) : in(source), out(sink), timer(io) {}
@@ -27,7 +32,8 @@ struct StreamProxy::Link : std::enable_shared_from_this<StreamProxy::Link> {
     boost::asio::steady_timer timer;
     store::Endpoint from = 0, to = 0;
     std::array<char, 65536> bytes{};
-    std::size_t size = 0;
+    std::size_t size = 0;    ///< 0: the end of the stream
+    bool held_back = false;  ///< whether a cut has stopped this part
   };
 
   Link(boost::asio::io_context& io, const Ways& its_ways, tcp::socket accepted)
@@ -41,7 +47,7 @@ struct StreamProxy::Link : std::enable_shared_from_this<StreamProxy::Link> {
     there.from = back.to = node.value_or(0);
     there.to = back.from = ways.node;
     server.async_connect({boost::asio::ip::address_v4::loopback(), ways.target}, [self = shared_from_this()](error_code error) {
-      if (error) return self->close();
+      if (error) return self->reset();
       error_code ignored;
       self->opener.set_option(tcp::no_delay(true), ignored);
       self->server.set_option(tcp::no_delay(true), ignored);
@@ -51,34 +57,59 @@ struct StreamProxy::Link : std::enable_shared_from_this<StreamProxy::Link> {
   }
   void read(Way& way) {
     way.in.async_read_some(boost::asio::buffer(way.bytes), [self = shared_from_this(), &way](error_code error, std::size_t size) {
-      if (error) return self->close();
+      if (error && error != boost::asio::error::eof) return self->reset();
       way.size = size;
+      way.held_back = false;
       self->pass(way);
     });
   }
   void pass(Way& way) {
-    if (!node) return write(way);
-    const store::Network::Fate fate = ways.fate(way.from, way.to);
-    const bool cut = fate.loss == store::Network::Loss::cut;
+    if (!opener.is_open()) return;
+    store::Network::Fate fate;
+    if (node) fate = ways.fate(way.from, way.to);
+    if (!node && ways.client_fate) fate = ways.client_fate(&way == &there);
+    const bool cut = fate.loss != store::Network::Loss::none;
+    if (!cut || !way.held_back) trace(What::sent, way, fate.number);
+    if (cut && !std::exchange(way.held_back, true)) trace(What::dropped, way, fate.number);
+    if (!cut && fate.delay == 0) return write(way, fate.number);
     way.timer.expires_after(cut ? std::chrono::steady_clock::duration(kLookAgainAfter) : std::chrono::microseconds(fate.delay));
-    way.timer.async_wait([self = shared_from_this(), &way, cut](error_code error) {
+    way.timer.async_wait([self = shared_from_this(), &way, cut, number = fate.number](error_code error) {
       if (error) return;
       if (cut)
         self->pass(way);
       else
-        self->write(way);
+        self->write(way, number);
     });
   }
-  void write(Way& way) {
+  void write(Way& way, std::uint64_t number) {
+    trace(What::delivered, way, number);
+    if (way.size == 0) {  // the other direction goes on
+      error_code ignored;
+      way.out.shutdown(tcp::socket::shutdown_send, ignored);
+      return;
+    }
     boost::asio::async_write(way.out, boost::asio::buffer(way.bytes.data(), way.size),
                              [self = shared_from_this(), &way](error_code error, std::size_t) {
-                               if (error) return self->close();
-                               self->read(way);
+                               if (!error) self->read(way);  // else the other direction delivers what it has, and then ends too
                              });
   }
-  void close() {
+  void trace(What what, const Way& way, std::uint64_t number) const {
+    if (!node || way.from == way.to || !ways.trace) return;
+    const bool arrives = what == What::delivered;
+    ways.trace({.what = what,
+                .node = store::node_at(arrives ? way.to : way.from),
+                .peer = store::node_at(arrives ? way.from : way.to),
+                .message = number,
+                .text = what == What::dropped ? "the network is cut"
+                        : way.size == 0       ? "close"
+                                              : traffic_text({way.bytes.data(), way.size})});
+  }
+  void reset() {
     error_code ignored;
-    opener.close(ignored), server.close(ignored);
+    for (tcp::socket* socket : {&opener, &server}) {
+      socket->set_option(tcp::socket::linger(true, 0), ignored);
+      socket->close(ignored);
+    }
     there.timer.cancel(), back.timer.cancel();
   }
 
@@ -88,18 +119,30 @@ struct StreamProxy::Link : std::enable_shared_from_this<StreamProxy::Link> {
   Way there, back;
 };
 
-StreamProxy::StreamProxy(boost::asio::io_context& io, Ways ways)
+StreamProxy::StreamProxy(boost::asio::io_context& io, Ways ways, std::uint16_t port)
     : io_(io),
       ways_(std::move(ways)),
-      acceptor_(io, tcp::endpoint(boost::asio::ip::address_v4::loopback(), 0)),
+      acceptor_(io, tcp::endpoint(boost::asio::ip::address_v4::loopback(), port)),
       port_(acceptor_.local_endpoint().port()) {
   accept();
+}
+
+void StreamProxy::reset_connections(store::Endpoint node) {
+  for (const std::weak_ptr<Link>& known : links_) {
+    const std::shared_ptr<Link> link = known.lock();
+    if (link && (link->node == node) != (ways_.node == node)) link->reset();
+  }
 }
 
 void StreamProxy::accept() {
   acceptor_.async_accept([this](error_code error, tcp::socket socket) {
     if (error == boost::asio::error::operation_aborted) return;
-    if (!error) std::make_shared<Link>(io_, ways_, std::move(socket))->open();
+    if (!error) {
+      const auto link = std::make_shared<Link>(io_, ways_, std::move(socket));
+      std::erase_if(links_, [](const std::weak_ptr<Link>& old) { return old.expired(); });
+      links_.push_back(link);
+      link->open();
+    }
     accept();
   });
 }

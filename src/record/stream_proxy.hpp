@@ -6,7 +6,9 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <vector>
 
+#include "src/store/run/trace.hpp"
 #include "src/store/sim/network.hpp"
 
 namespace clio {
@@ -18,12 +20,17 @@ class StreamProxy {
   struct Ways {
     std::uint16_t target = 0;  ///< the server's port
     store::Endpoint node = 0;  ///< the server's node
-    /// The node that connects from this port; nothing: a client, whom the network always serves at once.
+    /// The node that connects from this port; nothing: a client.
     std::function<std::optional<store::Endpoint>(std::uint16_t port)> who;
     std::function<store::Network::Fate(store::Endpoint from, store::Endpoint to)> fate;
+    std::function<store::Network::Fate(bool to_node)> client_fate = {};  ///< empty: clients are served at once
+    std::function<void(store::TraceEvent)> trace = {};                   ///< of what goes between nodes, without its time; may be empty
   };
-  StreamProxy(boost::asio::io_context& io, Ways ways);
+  /// Listens on `port`; 0: on any.
+  StreamProxy(boost::asio::io_context& io, Ways ways, std::uint16_t port = 0);
   [[nodiscard]] std::uint16_t port() const { return port_; }
+  /// Resets the connections between this node and others, at both ends.
+  void reset_connections(store::Endpoint node);
 
  private:
   struct Link;
@@ -33,6 +40,7 @@ class StreamProxy {
   Ways ways_;
   boost::asio::ip::tcp::acceptor acceptor_;
   std::uint16_t port_;
+  std::vector<std::weak_ptr<Link>> links_;
 };
 
 }  // namespace clio

@@ -1,0 +1,305 @@
+// Servers and clients as processes of this machine, in real time, on one event loop.
+//
+// Servers listen on ports of their own and reach each other through proxies. A proxy finds out which node connects by asking the system
+// whose process holds the connection: servers do not say so, and most tell all others the same address.
+//
+// Tested by tests/servers/, tests/systems/ and tests/store/client_run_test.cpp.
+#include <fcntl.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <boost/asio/io_context.hpp>
+#include <boost/asio/ip/udp.hpp>
+#include <boost/asio/posix/stream_descriptor.hpp>
+#include <boost/asio/signal_set.hpp>
+#include <boost/asio/steady_timer.hpp>
+#include <cerrno>
+#include <chrono>
+#include <csignal>
+#include <cstring>
+#include <map>
+#include <thread>
+
+#include "src/record/client_process.hpp"
+#include "src/record/process_tree.hpp"
+#include "src/record/reserved_ports.hpp"
+#include "src/record/runtime.hpp"
+#include "src/record/stream_proxy.hpp"
+
+namespace clio {
+namespace {
+
+/// A command that runs. Handlers keep it alive, so that its Program may go inside a callback.
+class RealProcess : public std::enable_shared_from_this<RealProcess> {
+ public:
+  RealProcess(boost::asio::io_context& io, Runtime::Command command, ClientProcess started)
+      : process(std::move(started)), command_(std::move(command)), output_(io), errors_(io), timer_(io) {}
+
+  /// False if there are no more file descriptors.
+  bool listen() { return listen(output_, process.output()) && (process.errors() < 0 || listen(errors_, process.errors())); }
+
+  /// Ends its processes and hands over what they had written.
+  void kill() {
+    process.end();
+    drain();
+    forget();
+  }
+
+  /// Ends its processes. No callback comes after this.
+  void forget() {
+    over_ = true;
+    process.end();
+    boost::system::error_code ignored;
+    output_.close(ignored);
+    errors_.close(ignored);
+    timer_.cancel();
+  }
+
+  [[nodiscard]] std::optional<std::size_t> node() const { return command_.node; }
+
+  ClientProcess process;
+
+ private:
+  using Pipe = boost::asio::posix::stream_descriptor;
+  static constexpr std::size_t kPipeBytes = 65'536;
+
+  bool listen(Pipe& pipe, int descriptor) {
+    const int copy = fcntl(descriptor, F_DUPFD_CLOEXEC, 0);
+    if (copy < 0) return false;
+    fcntl(copy, F_SETFL, O_NONBLOCK);
+    pipe.assign(copy);
+    await_bytes(pipe);
+    return true;
+  }
+
+  void await_bytes(Pipe& pipe) {
+    pipe.async_wait(Pipe::wait_read, [self = shared_from_this(), &pipe](boost::system::error_code error) {
+      if (error || self->over_) return;
+      const ssize_t size = self->take(pipe);
+      if (self->over_) return;
+      if (size != 0) return self->await_bytes(pipe);
+      if (&pipe == &self->output_) self->await_end(std::chrono::milliseconds(1));
+    });
+  }
+
+  /// Reads once and calls back. Returns what read() does.
+  ssize_t take(Pipe& pipe) {
+    std::array<char, kPipeBytes> bytes;
+    const ssize_t size = read(pipe.native_handle(), bytes.data(), bytes.size());
+    const auto& tell = &pipe == &output_ ? command_.output : command_.errors;
+    if (size > 0 && tell) tell({bytes.data(), static_cast<std::size_t>(size)});
+    return size;
+  }
+
+  void drain() {
+    for (Pipe* pipe : {&output_, &errors_}) {
+      while (!over_ && pipe->is_open() && take(*pipe) > 0) {
+      }
+    }
+  }
+
+  /// The end of its output almost always means that the command is about to end.
+  void await_end(std::chrono::milliseconds delay) {
+    timer_.expires_after(delay);
+    timer_.async_wait([self = shared_from_this(), delay](boost::system::error_code error) {
+      if (error || self->over_) return;
+      if (!self->process.ended()) return self->await_end(std::min(2 * delay, std::chrono::milliseconds(20)));
+      self->drain();
+      if (self->over_) return;
+      const std::string how = self->process.end();
+      self->forget();
+      if (self->command_.ended) self->command_.ended(how);
+    });
+  }
+
+  Runtime::Command command_;
+  Pipe output_, errors_;
+  boost::asio::steady_timer timer_;
+  bool over_ = false;
+};
+
+class RealRuntime final : public Runtime {
+ public:
+  explicit RealRuntime(std::string folder) : folder_(std::move(folder)), signals_(io_, SIGINT, SIGTERM) {
+    signals_.async_wait([this](boost::system::error_code error, int number) {
+      if (!error) stop("stopped by signal " + std::to_string(number));
+    });
+  }
+  ~RealRuntime() override { std::signal(SIGPIPE, sigpipe_before_); }
+  RealRuntime(const RealRuntime&) = delete;
+  RealRuntime& operator=(const RealRuntime&) = delete;
+
+  RuntimeKind kind() const override { return RuntimeKind::tcp; }
+  store::Time now() const override { return std::chrono::duration_cast<std::chrono::microseconds>(Clock::now() - made_).count(); }
+
+  void at(store::Time when, std::function<void()> then) override {
+    // Calls for the same time keep their order, which timers do not promise.
+    due_.emplace(when, std::move(then));
+    if (due_.begin()->first == when) await_due();
+  }
+
+  std::optional<std::string> run_until(const std::function<bool()>& done) override {
+    while (!stopped_ && !done()) io_.run_one();
+    return stopped_;
+  }
+
+  Result<std::unique_ptr<Program>, std::string> start(Command command) override {
+    using Errors = ClientProcess::Errors;
+    Result<ClientProcess, std::string> started = ClientProcess::start(
+        command.line, command.environment, command.errors_with_output ? Errors::with_output : Errors::piped, command.folder);
+    if (!started) return Unexpected(started.error());
+    const auto process = std::make_shared<RealProcess>(io_, std::move(command), std::move(started).value());
+    std::unique_ptr<Program> program = std::make_unique<RealProgram>(*this, process);
+    if (!process->listen()) return Unexpected(std::string("no pipe: ") + std::strerror(errno));
+    return program;
+  }
+
+  std::uint16_t own_port(const std::string& name, std::size_t node) override {
+    std::uint16_t& port = own_ports_[{name, node}];
+    if (port == 0) port = reserved_.another();
+    return port;
+  }
+
+  std::uint16_t reached_port(const std::string& name, std::size_t node) override {
+    std::unique_ptr<Front>& front = fronts_[{name, node}];
+    if (!front) front = make_front(own_port(name, node), static_cast<store::Endpoint>(node));
+    return front->proxy.port();
+  }
+
+  bool listening(std::uint16_t own_port) const override { return somebody_listens(own_port); }
+  std::string seen_folder() const override { return folder_; }
+  std::string with_real_paths(std::string_view text) const override { return std::string(text); }
+  void set_links(Links links) override { links_ = std::move(links); }
+
+  void set_paused(std::size_t node, bool paused) override {
+    for (const RealProcess* running : processes_) {
+      if (running->node() == node) running->process.signal(paused ? SIGSTOP : SIGCONT);
+    }
+  }
+
+  void reset_connections(std::size_t node) override {
+    for (const auto& [port, front] : fronts_) front->proxy.reset_connections(static_cast<store::Endpoint>(node));
+  }
+
+  void forget_unsynced(std::size_t, bool) override {}
+  void move_clock(std::size_t, store::Time) override {}
+
+  std::vector<std::string> remarks() const override {
+    if (!met_unknown_opener_) return {};
+    return {
+        "Some connections were closed before Clio could tell which node had opened them, so the network's faults missed them. "
+        "Keep connections open, or use --runtime sim."};
+  }
+
+ private:
+  using Clock = std::chrono::steady_clock;
+  using PortName = std::pair<std::string, std::size_t>;
+
+  class RealProgram final : public Program {
+   public:
+    RealProgram(RealRuntime& runtime, std::shared_ptr<RealProcess> running) : runtime_(runtime), running_(std::move(running)) {
+      runtime_.processes_.push_back(running_.get());
+    }
+    ~RealProgram() override {
+      // After Ctrl-C nobody can wait in run_until(), but a server that was asked to end should still clean up.
+      while (runtime_.stopped_ && Clock::now() < may_run_until_ && !running_->process.ended())
+        std::this_thread::sleep_for(std::chrono::milliseconds(1));
+      running_->forget();
+      std::erase(runtime_.processes_, running_.get());
+    }
+    RealProgram(const RealProgram&) = delete;
+    RealProgram& operator=(const RealProgram&) = delete;
+
+    bool send(std::string_view bytes) override { return running_->process.send(std::string(bytes)); }
+    void close_input() override { running_->process.close_input(); }
+    void ask_to_end() override {
+      running_->process.signal(SIGTERM);
+      may_run_until_ = Clock::now() + std::chrono::seconds(2);
+    }
+    void kill() override { std::shared_ptr(running_)->kill(); }
+
+   private:
+    RealRuntime& runtime_;
+    std::shared_ptr<RealProcess> running_;
+    Clock::time_point may_run_until_;
+  };
+
+  /// What stands in front of a server's port.
+  struct Front {
+    Front(boost::asio::io_context& io, StreamProxy::Ways ways, std::uint16_t port)
+        : proxy(io, std::move(ways), port), datagrams(io, {boost::asio::ip::address_v4::loopback(), port}) {}
+    StreamProxy proxy;
+    boost::asio::ip::udp::socket datagrams;  ///< only to notice them
+  };
+
+  std::unique_ptr<Front> make_front(std::uint16_t target, store::Endpoint node) {
+    using Fate = store::Network::Fate;
+    const std::uint16_t port = reserved_.another();
+    StreamProxy::Ways ways{
+        .target = target,
+        .node = node,
+        .who = [this, port](std::uint16_t from) { return who_connects(from, port); },
+        .fate = [this](store::Endpoint from, store::Endpoint to) { return links_.fate ? links_.fate(from, to) : Fate(); },
+        .client_fate = [this, node](bool to_node) { return links_.client_fate ? links_.client_fate(node, to_node) : Fate(); },
+        .trace =
+            [this](store::TraceEvent event) {
+              event.at = now();
+              if (links_.trace) links_.trace(std::move(event));
+            }};
+    auto front = std::make_unique<Front>(io_, std::move(ways), port);
+    front->datagrams.async_wait(boost::asio::ip::udp::socket::wait_read, [this, node](boost::system::error_code error) {
+      if (!error) stop("a UDP datagram was sent to n" + std::to_string(node) + ", but --runtime tcp carries only TCP; use --runtime sim");
+    });
+    return front;
+  }
+
+  std::optional<store::Endpoint> who_connects(std::uint16_t from, std::uint16_t to) {
+    const std::uint64_t connection = connection_between(from, to);
+    if (connection == 0) {
+      met_unknown_opener_ = met_unknown_opener_ || (links_.fate && !links_.client_fate);
+      return std::nullopt;
+    }
+    for (const RealProcess* running : processes_) {
+      const std::optional<std::size_t> node = running->node();
+      if (node && running->process.holds(connection)) return static_cast<store::Endpoint>(*node);
+    }
+    return std::nullopt;
+  }
+
+  void await_due() {
+    timer_.expires_at(made_ + std::chrono::microseconds(due_.begin()->first));
+    timer_.async_wait([this](boost::system::error_code error) {
+      if (error || due_.empty()) return;
+      if (due_.begin()->first > now()) return await_due();
+      const std::function<void()> then = std::move(due_.extract(due_.begin()).mapped());
+      if (!due_.empty()) await_due();
+      then();
+    });
+  }
+
+  void stop(std::string why) {
+    if (!stopped_) stopped_ = std::move(why);
+  }
+
+  const std::string folder_;
+  const Clock::time_point made_ = Clock::now();
+  void (*const sigpipe_before_)(int) = std::signal(SIGPIPE, SIG_IGN);  // a program that is gone shows as a failed write
+  ReservedPorts reserved_;
+  boost::asio::io_context io_{1};
+  boost::asio::signal_set signals_;
+  boost::asio::steady_timer timer_{io_};
+  std::multimap<store::Time, std::function<void()>> due_;
+  Links links_;
+  std::map<PortName, std::uint16_t> own_ports_;
+  std::map<PortName, std::unique_ptr<Front>> fronts_;
+  std::vector<RealProcess*> processes_;
+  std::optional<std::string> stopped_;
+  bool met_unknown_opener_ = false;
+};
+
+}  // namespace
+
+std::unique_ptr<Runtime> real_runtime(const std::string& folder) { return std::make_unique<RealRuntime>(folder); }
+
+}  // namespace clio

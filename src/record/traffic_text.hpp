@@ -1,0 +1,17 @@
+#pragma once
+
+#include <cstddef>
+#include <string>
+#include <string_view>
+
+namespace clio {
+
+/// Bytes between servers as the trace shows them: "14 bytes: *1..$4..PING..". A dot stands for what is not printable ASCII.
+[[nodiscard]] inline std::string traffic_text(std::string_view bytes) {
+  constexpr std::size_t kShownMax = 60;
+  std::string text = std::to_string(bytes.size()) + (bytes.size() == 1 ? " byte: " : " bytes: ");
+  for (const char byte : bytes.substr(0, kShownMax)) text += byte >= ' ' && byte <= '~' ? byte : '.';
+  return text;
+}
+
+}  // namespace clio
