@@ -9,7 +9,9 @@
 #include "checker/history/duration.hpp"
 #include "checker/models/catalogue.hpp"
 #include "src/record/members.hpp"
+#include "src/record/servers.hpp"
 #include "src/record/settings.hpp"
+#include "src/record/system_run.hpp"
 
 namespace clio {
 namespace {
@@ -30,6 +32,29 @@ void read_settings(const OrderedJson& json, store::RunConfig& config) {
   }
   members.nothing_else();
   if (const auto wrong = contradiction_in(config)) throw WrongMember{"settings: " + *wrong};
+}
+
+bool means_something_to_servers(std::string_view setting) {
+  const auto among = [&](const auto& names) { return std::find(names.begin(), names.end(), setting) != names.end(); };
+  return among(kClientSettings) || among(kServerSettings);
+}
+
+void read_settings_of_servers(const OrderedJson& json, store::RunConfig& config, RuntimeKind runtime) {
+  Members members(json, "settings");
+  for (const Setting& setting : settings()) {
+    const OrderedJson* value = members.find(std::string(setting.name));
+    const std::string where = members.path(std::string(setting.name));
+    if (value == nullptr) continue;
+    if (!means_something_to_servers(setting.name)) throw WrongMember{where + " is about the included store, and means nothing with --server or --system"};
+    if (setting.name == "faults") {
+      const Result<store::Faults, std::string> faults = faults_of_servers(setting_text(*value, where)); (void)runtime;
+      if (!faults) throw WrongMember{where + ": " + faults.error()};
+      config.faults = *faults;
+    } else if (const auto wrong = setting.set(config, setting_text(*value, where))) {
+      expected(where, *value, *wrong);
+    }
+  }
+  members.nothing_else();
 }
 
 void read_plan(const OrderedJson& json, store::RunConfig& config) {
@@ -63,9 +88,11 @@ store::NodeSet node_set(const OrderedJson& json, const std::string& where, std::
   return set;
 }
 
-void read_schedule(const OrderedJson& json, store::RunConfig& config) {
+/// `servers` is the runtime of other people's servers; nothing: the included store.
+void read_schedule(const OrderedJson& json, store::RunConfig& config, std::optional<RuntimeKind> servers) {
   if (!json.is_array()) expected("schedule", json, "an array of faults");
-  const std::size_t reachable = config.options.nodes + (config.protocol->managed ? 1 : 0);
+  // A single server is cut off from its clients, which count as node 1.
+  const std::size_t reachable = config.options.nodes + ((servers ? config.options.nodes == 1 : config.protocol->managed) ? 1 : 0);
   std::vector<store::Fault> schedule;
   for (std::size_t i = 0; i < json.size(); ++i) {
     using Kind = store::Fault::Kind;
@@ -73,10 +100,13 @@ void read_schedule(const OrderedJson& json, store::RunConfig& config) {
     const std::string where = "schedule[" + std::to_string(i) + "]";
     Members members(json[i], where);
     store::Fault fault;
-    fault.kind = members.choice("fault", std::array{Kind::partition, Kind::clog, Kind::crash, Kind::pause, Kind::slow, Kind::replace, Kind::leave,
-                                                    Kind::join, Kind::hold});
+    constexpr std::array kOfStore{Kind::partition, Kind::clog, Kind::crash, Kind::pause, Kind::slow, Kind::replace, Kind::leave, Kind::join, Kind::hold};
+    constexpr std::array kOfServers{Kind::partition, Kind::clog, Kind::crash, Kind::pause, Kind::replace, Kind::hold, Kind::reset, Kind::clock};
+    fault.kind = servers ? members.choice("fault", kOfServers) : members.choice("fault", kOfStore);
+    if (fault.kind == Kind::clock && servers != RuntimeKind::sim) throw WrongMember{where + ".fault is \"clock\", which needs --runtime sim"};
     fault.at = members.number("at", 0, kLongest);
-    fault.until = fault.kind == Kind::join ? fault.at + 1 : members.number("until", fault.at + 1, kLongest);
+    if (fault.kind == Kind::reset) fault.until = members.number("until", fault.at, kLongest + 1, fault.at + 1);
+    else fault.until = fault.kind == Kind::join ? fault.at + 1 : members.number("until", fault.at + 1, kLongest);
     if ((fault.kind == Kind::leave || fault.kind == Kind::join) && !config.protocol->managed) {
       throw WrongMember{where + ".fault is \"" + std::string(name_of(fault.kind)) + "\", but " + std::string(config.protocol->id) + " has no manager to ask"};
     }
@@ -93,6 +123,7 @@ void read_schedule(const OrderedJson& json, store::RunConfig& config) {
       fault.side = node_set(*side, where + ".side", reachable);
     }
     if (fault.kind == Kind::clog || fault.kind == Kind::slow || fault.kind == Kind::hold || fault.cut == Cut::flapping) fault.amount = members.number("amount", 1, kLongest);
+    if (fault.kind == Kind::clock) fault.amount = members.number("amount", -kLongest, kLongest);
     if (fault.kind == Kind::crash) fault.torn = members.truth("torn", false);
     members.nothing_else();
     schedule.push_back(fault);
@@ -142,20 +173,20 @@ std::string lines_of(const OrderedJson& json) {
   return text + "\n}\n";
 }
 
-}  // namespace
-
-Result<Scenario, std::string> read_scenario(std::string_view text) {
+Result<Scenario, std::string> scenario_in(std::string_view text, std::optional<RuntimeKind> servers) {
   Scenario scenario;
+  if (servers) scenario.config = default_system_config();
   try {
     const OrderedJson json = parsed(text);
     Members members(json, "", "the scenario");
     scenario.name = members.text("name");
     scenario.about = members.text("about");
     const OrderedJson* wanted = members.find("settings");
-    if (wanted == nullptr) throw WrongMember{"settings is missing"};
-    read_settings(*wanted, scenario.config);
+    if (wanted == nullptr && !servers) throw WrongMember{"settings is missing"};
+    if (!servers) read_settings(*wanted, scenario.config);
+    else if (wanted != nullptr) read_settings_of_servers(*wanted, scenario.config, *servers);
     if (const OrderedJson* plan = members.find("plan")) read_plan(*plan, scenario.config);
-    if (const OrderedJson* schedule = members.find("schedule")) read_schedule(*schedule, scenario.config);
+    if (const OrderedJson* schedule = members.find("schedule")) read_schedule(*schedule, scenario.config, servers);
     if (const OrderedJson* expect = members.find("expect")) read_expectations(*expect, scenario);
     read_staleness(members, scenario);
     members.nothing_else();
@@ -165,13 +196,20 @@ Result<Scenario, std::string> read_scenario(std::string_view text) {
   return scenario;
 }
 
+}  // namespace
+
+Result<Scenario, std::string> read_scenario(std::string_view text) { return scenario_in(text, std::nullopt); }
+
+Result<Scenario, std::string> read_scenario_of_servers(std::string_view text, RuntimeKind runtime) { return scenario_in(text, runtime); }
+
 std::string scenario_json(const Scenario& scenario) {
   const store::RunConfig& config = scenario.config;
   OrderedJson json;
   if (!scenario.name.empty()) json["name"] = scenario.name;
   if (!scenario.about.empty()) json["about"] = scenario.about;
-  const store::RunConfig usual = default_config(*config.protocol);
+  const store::RunConfig usual = config.protocol != nullptr ? default_config(*config.protocol) : default_system_config();
   for (const Setting& setting : settings()) {
+    if (config.protocol == nullptr && !means_something_to_servers(setting.name)) continue;
     const std::string value = setting.get(config);
     if (setting.name == "protocol" || setting.name == "seed" || value != setting.get(usual)) json["settings"][std::string(setting.name)] = value;
   }
@@ -198,7 +236,7 @@ std::string scenario_json(const Scenario& scenario) {
         one["side"] = OrderedJson::array();
         for (const store::Node node : fault.side) one["side"].push_back(store::index(node));
       }
-      if (fault.amount != 0 && (!partition || fault.cut == store::Cut::flapping)) one["amount"] = fault.amount;
+      if ((fault.amount != 0 || fault.kind == store::Fault::Kind::clock) && (!partition || fault.cut == store::Cut::flapping)) one["amount"] = fault.amount;
       if (fault.torn) one["torn"] = true;
       json["schedule"].push_back(std::move(one));
     }

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "checker/support/result.hpp"
+#include "src/record/runtime.hpp"
 #include "src/store/run/run.hpp"
 
 namespace clio {
@@ -24,8 +25,11 @@ struct Scenario {
 
 /// Reads a scenario. The error names the member and what was expected there (or the line, where the text is no JSON).
 [[nodiscard]] Result<Scenario, std::string> read_scenario(std::string_view json);
+/// The same for servers that Clio starts (--server, --system --launch). Such a scenario has no protocol and no commands. Its settings start
+/// from default_system_config(), and it may have only the faults that `runtime` has.
+[[nodiscard]] Result<Scenario, std::string> read_scenario_of_servers(std::string_view json, RuntimeKind runtime);
 
-/// The scenario as JSON that read_scenario() takes: reading it gives the same run.
+/// The scenario as JSON: reading it gives the same run. If `config.protocol` is null, it is one for read_scenario_of_servers().
 [[nodiscard]] std::string scenario_json(const Scenario& scenario);
 
 }  // namespace clio
