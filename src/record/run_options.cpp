@@ -1,0 +1,64 @@
+// Tested by tests/servers/command_test.cpp.
+
+#include "src/record/run_options.hpp"
+
+#include <algorithm>
+
+#include "adapters/text/shell_word.hpp"
+#include "src/record/settings.hpp"
+#include "src/text/secrets.hpp"
+
+namespace clio {
+
+bool starts_servers(const SystemRun& run) { return run.system.empty() ? !run.server.empty() || !run.server_file.empty() : run.at.empty(); }
+
+bool takes_setting(const SystemRun& run, std::string_view setting) {
+  const auto among = [&](const auto& names) { return std::find(names.begin(), names.end(), setting) != names.end(); };
+  if (setting == "reads") return !run.system.empty();
+  return among(kClientSettings) || (starts_servers(run) && among(kServerSettings));
+}
+
+store::RunConfig default_config(const SystemRun& run) { return starts_servers(run) ? default_system_config() : default_client_config(); }
+
+std::size_t operations_for_duration(const store::RunConfig& config) {
+  const store::Workload& workload = config.workload;
+  const double pause = std::max(static_cast<double>(workload.think) * (1 - workload.bursts), static_cast<double>(store::kMillisecond));
+  return workload.sessions * std::max<std::size_t>(1, static_cast<std::size_t>(static_cast<double>(config.duration) / pause));
+}
+
+std::string options_of(const RunOptions& options, const store::RunConfig& config, const store::RunConfig& usual) {
+  const SystemRun& run = options.run;
+  std::string text;
+  const auto add = [&text](std::string_view name, const std::string& value) {
+    text += (text.empty() ? "--" : " --") + std::string(name) + " " + shell_quoted(value);
+  };
+  if (!run.server.empty()) add("server", run.server);
+  if (!run.server_file.empty()) add("server-file", run.server_file);
+  if (!run.client.empty()) add("client", run.client);
+  if (!run.system.empty()) add("system", run.system);
+  if (!run.at.empty()) add("at", run.at);
+  if (!run.system.empty() && run.at.empty()) text += " --launch";
+  const bool simulated = run.runtime == RuntimeKind::sim;
+  if (starts_servers(run) && (simulated || run.system.empty())) add("runtime", simulated ? "sim" : "tcp");
+  if (!options.scenario.empty()) add("scenario", options.scenario);
+  if (options.key_prefix) add("key-prefix", *options.key_prefix);
+  if (!run.object.empty()) add("object", run.object);
+  if (options.transaction_max > 1) add("transactions", std::to_string(options.transaction_max));
+
+  for (const Setting& setting : settings()) {
+    if (!takes_setting(run, setting.name)) continue;
+    bool needed = setting.name == "seed" || setting.get(config) != setting.get(usual);
+    if (setting.name == "reads") needed = needed || !run.reads.empty();
+    // Without --ops, a --duration would choose the number of operations.
+    if (setting.name == "ops") needed = needed || (config.duration != usual.duration && !config.plan);
+    if (needed) add(setting.name, setting.name == "reads" && !run.reads.empty() ? run.reads : setting.get(config));
+  }
+  return text;
+}
+
+RunOptions without_passwords(RunOptions options) {
+  for (std::string* command : {&options.run.system, &options.run.server, &options.run.client}) *command = Secrets(*command).command();
+  return options;
+}
+
+}  // namespace clio
