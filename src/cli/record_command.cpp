@@ -209,11 +209,12 @@ class RecordCommand final : public Command {
   }
 
   /// A journal that does not hide that of a run that did not end.
-  [[nodiscard]] std::unique_ptr<Journal> journal(const std::string& name, const std::string& about, Journal::Initial initial = {}, const std::string& object = {}) const {
+  [[nodiscard]] std::unique_ptr<Journal> journal(const std::string& name, const std::string& about, Journal::Initial initial = {}, const std::string& object = {},
+                                                 Journal::Clock clock = {}) const {
     std::error_code unknown;
     const bool device = std::filesystem::exists(out_, unknown) && !std::filesystem::is_regular_file(out_, unknown);  // or a pipe: nothing can stand beside it
     try {
-      return std::make_unique<Journal>(device ? "-" : out_, name, about, std::move(initial), object);
+      return std::make_unique<Journal>(device ? "-" : out_, name, about, std::move(initial), object, std::move(clock));
     } catch (const std::system_error& error) {
       if (error.code() == std::errc::file_exists) refuse_journal();
       throw UsageError(std::string("the run cannot be recorded: ") + error.what());
@@ -335,8 +336,9 @@ class RecordCommand final : public Command {
     if (Journal::left_behind(out_)) refuse_journal();
     std::unique_ptr<Journal> recorded;
     const ClientRunHooks hooks{
-        .record = [&](Journal::Initial initial) -> Recorder& {
-          recorded = journal((system_.empty() ? "clients" : secrets.command()) + ", seed " + std::to_string(config.seed), "clio record " + options, std::move(initial), held.name);
+        .record = [&](Journal::Initial initial, Journal::Clock clock) -> Recorder& {
+          recorded = journal((system_.empty() ? "clients" : secrets.command()) + ", seed " + std::to_string(config.seed), "clio record " + options, std::move(initial), held.name,
+                             std::move(clock));
           return recorded->recorder();
         },
         .said = [&](const std::string& line) { console.err << printable(secrets.hidden_in(line)) << '\n'; },

@@ -353,7 +353,7 @@ class ClientRun {
     for (const auto& [key, value] : found_.initial()) initial.emplace_back(name_of_key(key), recorded(value));
     result_.found = initial.size();
     result_.values_after = found_.fresh_after(writes_);
-    recorder_ = &hooks_.record(std::move(initial));
+    recorder_ = &hooks_.record(std::move(initial), {});
     began_ = Clock::now();
     for (const auto& [key, value] : found_.under_way()) {
       const Recorder::Operation never_over = recorder_->invoke(static_cast<std::int64_t>(next_name_), "write", name_of_key(key), recorded(value));
@@ -615,6 +615,10 @@ store::RunConfig default_client_config() {
   config.policy.deadline = 2 * store::kSecond;
   config.liveness = 30 * store::kSecond;
   return config;
+}
+
+store::Plan plan_of_clients(const store::RunConfig& config) {
+  return config.plan ? *config.plan : draw_plan(config.workload, store::Random(config.seed).fork(2));
 }
 
 Result<ClientRunResult, std::string> run_clients(const store::RunConfig& config, const std::string& command, const ClientRunHooks& hooks) {

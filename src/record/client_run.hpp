@@ -17,6 +17,8 @@
 
 namespace clio {
 
+class Runtime;
+
 /// The settings (src/record/settings.hpp) that mean something to a run with clients of the user's; the others are about the included store.
 inline constexpr std::array<std::string_view, 13> kClientSettings{"clients", "ops",         "keys", "read-ratio", "cas-ratio", "skew",    "think",
                                                                   "bursts",  "final-reads", "seed", "deadline",   "settle",    "liveness"};
@@ -47,7 +49,8 @@ struct ClientRunResult {
 /// What a run with clients needs of its caller.
 struct ClientRunHooks {
   /// Called once every client is ready and every key has been read, before the first operation: makes the recording, whose header has what keys held.
-  std::function<Recorder&(Journal::Initial initial)> record;
+  /// The history begins at this moment. The recording must take its times from `clock`.
+  std::function<Recorder&(Journal::Initial initial, Journal::Clock clock)> record;
   /// A line that a client has written to standard error, as it is: for people, once it is made harmless.
   std::function<void(const std::string& line)> said;
   /// What clients ask of another object than a register; null: they read, write and compare-and-set.
@@ -57,7 +60,8 @@ struct ClientRunHooks {
   std::size_t transaction_max = 1;
   /// Ends the names of all keys: what an object held before a run cannot be read, so each run has keys of its own.
   std::string keys_end = {};
-  /// Asked again and again once all sessions have done what was planned: whether the final reads may begin.
+  /// Asked again and again once all sessions have done what was planned: whether the final reads may begin. With a given schedule it is
+  /// not asked before the last fault has ended or `duration` has come.
   std::function<bool()> healed = {};
   /// Begins the names of all keys.
   std::string key_prefix = {};
@@ -68,14 +72,22 @@ struct ClientRunHooks {
   std::function<bool()> recovered = {};
   /// How many servers answer reads at random. Final reads are repeated until each of them has answered one for every key.
   std::size_t random_replicas = 0;
+  /// If set, it replaces the run's command: gives the command of the client that runs as this session (CLIO_SESSION).
+  std::function<std::string(std::size_t session)> command_of = {};
 };
+
+/// The plan that run_clients() follows: the given one, or else the one that the seed draws.
+[[nodiscard]] store::Plan plan_of_clients(const store::RunConfig& config);
 
 /// Runs `command` once a session and has the sessions ask for `config`'s workload over the protocol of docs/clients.md; each operation is recorded
 /// before it is sent. Of `config` the kClientSettings count. Before the run each session reads each key that it will ask for; these reads are not recorded,
 /// and a client is ready once it has answered one. Of other objects nothing is read before; a client is then asked whether it is ready. A client that does not answer within the deadline, ends, or answers what cannot be
 /// understood leaves its operation unknown; it is killed and, once a new one is ready, that goes on as a session of its own. SIGINT and SIGTERM stop the run.
 /// However this ends, no process is left behind. The error says why there was no run: no client could be started, or a key could not be read. Then
-/// `record` has not been called.
+/// `record` has not been called. With `config.trace` the result's trace has the invoked and completed events.
+[[nodiscard]] Result<ClientRunResult, std::string> run_clients(Runtime& runtime, const store::RunConfig& config, const std::string& command,
+                                                               const ClientRunHooks& hooks);
+/// The same in real time, for clients of servers that Clio does not start.
 [[nodiscard]] Result<ClientRunResult, std::string> run_clients(const store::RunConfig& config, const std::string& command, const ClientRunHooks& hooks);
 
 }  // namespace clio

@@ -16,7 +16,8 @@ std::string beside(const std::string& out) { return out + ".rec"; }
 
 }  // namespace
 
-Journal::Journal(const std::string& out, const std::string& name, const std::string& about, Initial initial, const std::string& object) : path_(in_a_file(out) ? beside(out) : temporary_file(".rec")) {
+Journal::Journal(const std::string& out, const std::string& name, const std::string& about, Initial initial, const std::string& object, Clock clock)
+    : path_(in_a_file(out) ? beside(out) : temporary_file(".rec")) {
   Recorder::Options options;
   options.name = name;
   options.about = about;
@@ -26,6 +27,7 @@ Journal::Journal(const std::string& out, const std::string& name, const std::str
   options.clock = [began = std::chrono::steady_clock::now()] {
     return static_cast<std::int64_t>(std::chrono::duration_cast<std::chrono::microseconds>(std::chrono::steady_clock::now() - began).count());
   };
+  if (clock) options.clock = std::move(clock);
   recorder_ = std::make_unique<Recorder>(path_, std::move(options));
 }
 

@@ -1,5 +1,7 @@
 #pragma once
 
+#include <cstdint>
+#include <functional>
 #include <memory>
 #include <string>
 #include <utility>
@@ -14,10 +16,13 @@ namespace clio {
 class Journal {
  public:
   using Initial = std::vector<std::pair<Recorder::Name, Recorder::Value>>;
+  /// Microseconds since the history began.
+  using Clock = std::function<std::int64_t()>;
 
   /// `out` is where the history will go; "-" or empty: the journal is a temporary file. `initial` is what keys held before the run, `object` what they are, if Clio knows it. Times are
-  /// microseconds since now. Throws std::system_error, also where the journal of an earlier run is still there (std::errc::file_exists).
-  Journal(const std::string& out, const std::string& name, const std::string& about, Initial initial = {}, const std::string& object = {});
+  /// those of `clock`, or without one microseconds since now. Throws std::system_error, also where the journal of an earlier run is still there (std::errc::file_exists).
+  Journal(const std::string& out, const std::string& name, const std::string& about, Initial initial = {}, const std::string& object = {},
+          Clock clock = {});
 
   /// Whether the journal of an earlier run is still there: for who has something to do before its own.
   [[nodiscard]] static bool left_behind(const std::string& out);

@@ -46,8 +46,8 @@ Result<ClientRunResult, std::string> run_system(const store::RunConfig& config, 
   }
   const Result<std::unique_ptr<Servers>, std::string> servers = Servers::start(*program, settings, folder->path().string(), config);
   if (!servers) return Unexpected("the servers cannot be started: " + servers.error());
-  hooks.record = [&servers, record = std::move(hooks.record)](Journal::Initial initial) -> Recorder& {
-    Recorder& recorder = record(std::move(initial));
+  hooks.record = [&servers, record = std::move(hooks.record)](Journal::Initial initial, Journal::Clock clock) -> Recorder& {
+    Recorder& recorder = record(std::move(initial), std::move(clock));
     (*servers)->begin();
     return recorder;
   };
@@ -68,9 +68,9 @@ Result<RecordedRun, std::string> record_system(const store::RunConfig& config, c
   const std::unique_ptr<ObjectWorkload> workload = text ? std::make_unique<ObjectWorkload>(*text) : nullptr;
   std::unique_ptr<Journal> journal;
   std::string said;
-  const ClientRunHooks hooks{.record = [&](Journal::Initial initial) -> Recorder& {
+  const ClientRunHooks hooks{.record = [&](Journal::Initial initial, Journal::Clock clock) -> Recorder& {
                                journal = std::make_unique<Journal>(path, run.system + ", seed " + std::to_string(config.seed), "",
-                                                                   std::move(initial), run.object);
+                                                                   std::move(initial), run.object, std::move(clock));
                                return journal->recorder();
                              },
                              .said = [&](const std::string& line) { said += "\n" + line; },

@@ -52,8 +52,8 @@ class ClientRuns : public testing::Test {
   /// Runs it, and reads what was recorded.
   Result<ClientRunResult, std::string> run(const std::string& command) {
     std::unique_ptr<Journal> journal;
-    const auto record = [&](Journal::Initial initial) -> Recorder& {
-      journal = std::make_unique<Journal>(file("run.jsonl"), "", "", std::move(initial), object_);
+    const auto record = [&](Journal::Initial initial, Journal::Clock clock) -> Recorder& {
+      journal = std::make_unique<Journal>(file("run.jsonl"), "", "", std::move(initial), object_, std::move(clock));
       return journal->recorder();
     };
     said_.clear();
