@@ -9,7 +9,7 @@
 #include "checker/history/duration.hpp"
 #include "checker/models/catalogue.hpp"
 #include "src/record/members.hpp"
-#include "src/record/servers.hpp"
+#include "src/record/server_faults.hpp"
 #include "src/record/settings.hpp"
 #include "src/record/system_run.hpp"
 
@@ -47,7 +47,7 @@ void read_settings_of_servers(const OrderedJson& json, store::RunConfig& config,
     if (value == nullptr) continue;
     if (!means_something_to_servers(setting.name)) throw WrongMember{where + " is about the included store, and means nothing with --server or --system"};
     if (setting.name == "faults") {
-      const Result<store::Faults, std::string> faults = faults_of_servers(setting_text(*value, where)); (void)runtime;
+      const Result<store::Faults, std::string> faults = faults_of_servers(setting_text(*value, where), runtime);
       if (!faults) throw WrongMember{where + ": " + faults.error()};
       config.faults = *faults;
     } else if (const auto wrong = setting.set(config, setting_text(*value, where))) {
@@ -88,8 +88,8 @@ store::NodeSet node_set(const OrderedJson& json, const std::string& where, std::
   return set;
 }
 
-/// `servers` is the runtime of other people's servers; nothing: the included store.
-void read_schedule(const OrderedJson& json, store::RunConfig& config, std::optional<RuntimeKind> servers) {
+void read_schedule(const OrderedJson& json, store::RunConfig& config) {
+  const bool servers = config.protocol == nullptr;
   if (!json.is_array()) expected("schedule", json, "an array of faults");
   // A single server is cut off from its clients, which count as node 1.
   const std::size_t reachable = config.options.nodes + ((servers ? config.options.nodes == 1 : config.protocol->managed) ? 1 : 0);
@@ -103,7 +103,6 @@ void read_schedule(const OrderedJson& json, store::RunConfig& config, std::optio
     constexpr std::array kOfStore{Kind::partition, Kind::clog, Kind::crash, Kind::pause, Kind::slow, Kind::replace, Kind::leave, Kind::join, Kind::hold};
     constexpr std::array kOfServers{Kind::partition, Kind::clog, Kind::crash, Kind::pause, Kind::replace, Kind::hold, Kind::reset, Kind::clock};
     fault.kind = servers ? members.choice("fault", kOfServers) : members.choice("fault", kOfStore);
-    if (fault.kind == Kind::clock && servers != RuntimeKind::sim) throw WrongMember{where + ".fault is \"clock\", which needs --runtime sim"};
     fault.at = members.number("at", 0, kLongest);
     if (fault.kind == Kind::reset) fault.until = members.number("until", fault.at, kLongest + 1, fault.at + 1);
     else fault.until = fault.kind == Kind::join ? fault.at + 1 : members.number("until", fault.at + 1, kLongest);
@@ -186,7 +185,8 @@ Result<Scenario, std::string> scenario_in(std::string_view text, std::optional<R
     if (!servers) read_settings(*wanted, scenario.config);
     else if (wanted != nullptr) read_settings_of_servers(*wanted, scenario.config, *servers);
     if (const OrderedJson* plan = members.find("plan")) read_plan(*plan, scenario.config);
-    if (const OrderedJson* schedule = members.find("schedule")) read_schedule(*schedule, scenario.config, servers);
+    if (const OrderedJson* schedule = members.find("schedule")) read_schedule(*schedule, scenario.config);
+    if (const auto wrong = servers ? beyond_runtime(scenario.config, *servers) : std::nullopt) throw WrongMember{"schedule: " + *wrong};
     if (const OrderedJson* expect = members.find("expect")) read_expectations(*expect, scenario);
     read_staleness(members, scenario);
     members.nothing_else();

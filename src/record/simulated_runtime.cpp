@@ -15,6 +15,7 @@
 #include "checker/history/duration.hpp"
 #include "src/record/own_output.hpp"
 #include "src/record/runtime.hpp"
+#include "src/record/traffic_text.hpp"
 #include "src/tracer/simulator.hpp"
 
 namespace clio {
@@ -56,7 +57,6 @@ std::string ending_of(int wait_status) {
 
 /// "connect", "5 bytes: PING.", "datagram of 2 bytes: hi".
 std::string packet_text(const Packet& packet) {
-  constexpr std::size_t kShownBytes = 48;
   switch (packet.kind) {
     case Packet::Kind::connect: return "connect";
     case Packet::Kind::accept: return "accept";
@@ -65,10 +65,7 @@ std::string packet_text(const Packet& packet) {
     case Packet::Kind::data:
     case Packet::Kind::datagram: break;
   }
-  std::string text = packet.kind == Packet::Kind::datagram ? "datagram of " : "";
-  text += std::to_string(packet.bytes.size()) + (packet.bytes.size() == 1 ? " byte: " : " bytes: ");
-  for (const char byte : packet.bytes.substr(0, kShownBytes)) text += byte >= ' ' && byte <= '~' ? byte : '.';
-  return text;
+  return (packet.kind == Packet::Kind::datagram ? "datagram of " : "") + traffic_text(packet.bytes);
 }
 
 /// Throws tracer::Error if CLIO_SPIN_LIMIT is no duration.
