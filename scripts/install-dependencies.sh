@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Installs the Debian (or Ubuntu) packages that Clio needs, where they are missing. With --lint also the linters, with --fuzz the compiler of the fuzz targets, with --valgrind what counts instructions, with
 # --browser the browser that the tests of reports drive (as Debian packages it; where there is none, those tests are skipped), with --systems the real stores that `clio record --system` starts,
-# and their client libraries, with --playground the compiler for browsers.
+# their client libraries, and Go and Node for the small stores of the tests, with --playground the compiler for browsers.
 # Needs root or sudo only if something is missing.
 set -euo pipefail
 
@@ -9,10 +9,10 @@ packages=(g++ cmake ninja-build ccache libboost-dev libcadical-dev libcli11-dev 
 browser=()
 for wanted in "$@"; do
   case $wanted in
-    --lint) packages+=(clang clang-format clang-tidy flake8 mypy eslint shellcheck) ;;
+    --lint) packages+=(clang clang-format clang-tidy flake8 mypy eslint shellcheck golang-go) ;;
     --fuzz) packages+=(clang llvm libclang-rt-14-dev) ;;
     --valgrind) packages+=(valgrind) ;;
-    --systems) packages+=(redis-server libhiredis-dev postgresql libpq-dev etcd-server zookeeper libzookeeper-mt-dev) ;;
+    --systems) packages+=(redis-server libhiredis-dev postgresql libpq-dev etcd-server zookeeper libzookeeper-mt-dev golang-go nodejs) ;;
     --playground) packages+=(emscripten) ;;
     --browser) browser=(chromium chromium-driver) ;;
     *) echo "clio: $0 knows --lint, --fuzz, --valgrind, --browser, --systems and --playground, not $wanted" >&2; exit 2 ;;

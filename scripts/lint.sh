@@ -6,7 +6,7 @@ cd "$(dirname "$0")/.."
 [[ $* == "" || $* == --tidy ]] || { echo "usage: $0 [--tidy]" >&2; exit 2; }
 scripts/install-dependencies.sh --lint
 
-cpp=() tidy=() python=() typed=() javascript=() shell=()
+cpp=() tidy=() python=() typed=() javascript=() go=() shell=()
 files=$(git -c core.quotePath=false ls-files --cached --others --exclude-standard | grep -vxFf scripts/older-sources.txt)
 while read -r file; do
   [[ -f $file ]] || continue
@@ -17,6 +17,7 @@ while read -r file; do
     tests/*.py) python+=("$file") ;;
     *.py) python+=("$file") typed+=("$file") ;;
     *.js | *.mjs) javascript+=("$file") ;;
+    *.go) go+=("$file") ;;
     *.sh) shell+=("$file") ;;
     *) if [[ -x $file ]] && head -n 1 "$file" | grep -qE '^#!.*[/ ](ba)?sh\b'; then shell+=("$file"); fi ;;
   esac
@@ -36,11 +37,21 @@ check() {
   fi
 }
 
+# gofmt exits with 0 even if it would change a file.
+# shellcheck disable=SC2317  # it is called by name
+gofmt_check() {
+  local changes
+  changes=$(gofmt -d "$@") && [[ -z $changes ]] && return
+  echo "$changes"
+  return 1
+}
+
 export NODE_PATH=${NODE_PATH:-/usr/share/nodejs}  # Debian's eslint needs it if node came from elsewhere
 check "clang-format --dry-run -Werror" "${cpp[@]}"
 check flake8 "${python[@]}"
 check "mypy --strict --no-error-summary --cache-dir=/dev/null" "${typed[@]}"
 check "eslint --no-ignore --format=unix" "${javascript[@]}"
+check gofmt_check "${go[@]}"
 check shellcheck "${shell[@]}"
 if [[ $* == --tidy ]]; then
   scripts/install-dependencies.sh --systems  # for the headers of their client libraries
