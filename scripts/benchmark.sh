@@ -9,6 +9,7 @@
 #        scripts/benchmark.sh --asynchronous [--scale X] [--only TEXT]       eventual, regular and bounded-staleness, beside linearizable and beside reading the file
 #        scripts/benchmark.sh --clean                                        how long a new user waits: both README commands in clones without a build or a compiler cache
 #        scripts/benchmark.sh --store [BENCHMARK OPTION...]                  simulated messages and judged runs a second, for each protocol
+#        scripts/benchmark.sh --servers [--only TEXT] [--faults LIST]        real servers in the simulator: simulated seconds for each CPU second
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
@@ -44,6 +45,13 @@ if [[ "${1:-}" == --store ]]; then
   shift
   cmake --build build-bench --target clio-store-benchmarks >&2
   exec build-bench/bin/clio-store-benchmarks "$@"
+fi
+if [[ "${1:-}" == --servers ]]; then
+  shift
+  scripts/install-dependencies.sh --systems
+  cmake --preset bench >/dev/null  # finds the client libraries that were just installed
+  cmake --build build-bench --target clio-redis clio-etcd >&2
+  exec python3 tests/benchmarks/servers.py --clio build-bench/bin/clio "$@"
 fi
 if [[ "${1:-}" == --instructions ]]; then
   shift
