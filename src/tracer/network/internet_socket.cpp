@@ -1,0 +1,71 @@
+#include "src/tracer/network/internet_socket.hpp"
+
+#include <netinet/in.h>
+
+namespace clio::tracer {
+namespace {
+
+std::string outside_the_run(const Endpoint& address) {
+  return address.text() + ", but the simulator has only loopback addresses: use 127.0.0.1, ::1 or localhost";
+}
+
+}  // namespace
+
+InternetSocket::InternetSocket(Wire& wire, HostId host, int domain, int style)
+    : Socket(wire, domain, style),
+      ports_(style == SOCK_STREAM ? wire.tcp_ports : wire.udp_ports),
+      binding_{.host = host, .at = Endpoint::wildcard(domain)} {}
+
+InternetSocket::~InternetSocket() { ports_.remove(binding_); }
+
+int InternetSocket::bind(Call& call, std::string_view name) {
+  const Endpoint at = Endpoint::parse(name);
+  if (family_of(name) != domain_) return domain_ == AF_INET6 ? -EINVAL : -EAFNOSUPPORT;
+  if (binding_.at.port != 0 || connected() || (binding_.v6_only && at.is_v4())) return -EINVAL;
+  if (!at.is_local()) {
+    call.remark("binds to " + outside_the_run(at));
+    return -EADDRNOTAVAIL;
+  }
+  Binding wanted = binding_;
+  wanted.at = at;
+  if (at.port == 0) wanted.at.port = ports_.ephemeral(binding_.host);
+  if (wanted.at.port == 0 || ports_.in_use(wanted)) return -EADDRINUSE;
+  binding_.at = wanted.at;
+  ports_.add(binding_);
+  return 0;
+}
+
+bool InternetSocket::set_option(int level, int name, std::string_view value) {
+  if (domain_ == AF_INET6 && level == IPPROTO_IPV6 && name == IPV6_V6ONLY && binding_.at.port != 0) throw Failure{EINVAL};
+  if (!Socket::set_option(level, name, value)) return false;
+  binding_.v6_only = options_.number(IPPROTO_IPV6, IPV6_V6ONLY) != 0;
+  binding_.reuses_address = options_.number(SOL_SOCKET, SO_REUSEADDR) != 0;
+  binding_.reuses_port = options_.number(SOL_SOCKET, SO_REUSEPORT) != 0;
+  return true;
+}
+
+Endpoint InternetSocket::destination(Call& call, std::string_view name) const {
+  const Endpoint to = Endpoint::parse(name);
+  // An IPv6 datagram socket also takes a sockaddr_in.
+  if (family_of(name) != domain_ && (domain_ == AF_INET || is_stream())) throw Failure{domain_ == AF_INET ? EAFNOSUPPORT : EINVAL};
+  if (!to.is_local()) {
+    call.remark("tries to reach " + outside_the_run(to));
+    throw Failure{ENETUNREACH};
+  }
+  const bool is_dual = binding_.at.is_wildcard() && !binding_.at.is_v4() && !binding_.v6_only;
+  if (!is_dual && to.is_v4() != binding_.at.is_v4()) throw Failure{to.is_v4() ? ENETUNREACH : EAFNOSUPPORT};
+  return to.is_wildcard() ? to.loopback(to.port) : to;
+}
+
+Endpoint InternetSocket::source(const Endpoint& to) const {
+  return binding_.at.is_wildcard() ? to.loopback(binding_.at.port) : binding_.at;
+}
+
+void InternetSocket::ensure_port(int error) {
+  if (binding_.at.port != 0) return;
+  binding_.at.port = ports_.ephemeral(binding_.host);
+  if (binding_.at.port == 0) throw Failure{error};
+  ports_.add(binding_);
+}
+
+}  // namespace clio::tracer

@@ -1,0 +1,46 @@
+#include "src/tracer/network/network.hpp"
+
+#include "src/tracer/network/connection.hpp"
+#include "src/tracer/network/socket_calls.hpp"
+
+namespace clio::tracer {
+namespace {
+
+class SimulatedNetwork final : public Network {
+ public:
+  SimulatedNetwork(Agenda& agenda, const Options& options) : wire_{agenda, options.fate, options.arrived} {
+    if (!wire_.fate) wire_.fate = [](const Packet&) { return Fate{}; };
+    if (!wire_.arrived) wire_.arrived = [](const Packet&, const Fate&) {};
+  }
+
+  void add_calls(CallTable& table) override {
+    add_socket_calls(table, wire_);
+    add_message_calls(table);
+  }
+
+  void assign_port(std::uint16_t port, HostId host) override {
+    wire_.tcp_ports.assign(port, host);
+    wire_.udp_ports.assign(port, host);
+  }
+
+  [[nodiscard]] bool listening(std::uint16_t port) const override {
+    return wire_.tcp_ports.listening(port) || wire_.udp_ports.listening(port);
+  }
+
+  void reset_connections(HostId host) override {
+    for (const std::weak_ptr<Connection>& one : wire_.connections) {
+      if (const std::shared_ptr<Connection> connection = one.lock()) connection->reset_if_of(host);
+    }
+  }
+
+ private:
+  Wire wire_;
+};
+
+}  // namespace
+
+std::unique_ptr<Network> Network::make(Agenda& agenda, const Options& options) {
+  return std::make_unique<SimulatedNetwork>(agenda, options);
+}
+
+}  // namespace clio::tracer

@@ -1,0 +1,24 @@
+#pragma once
+
+#include <algorithm>
+#include <cstring>
+#include <string>
+#include <string_view>
+
+namespace clio::tracer {
+
+/// The bytes of one of the kernel's structures.
+template <class T>
+[[nodiscard]] std::string raw_bytes(const T& value) {
+  return {reinterpret_cast<const char*>(&value), sizeof value};
+}
+
+/// The reverse. Missing bytes are 0.
+template <class T>
+[[nodiscard]] T from_raw_bytes(std::string_view bytes) {
+  T value{};
+  if (!bytes.empty()) std::memcpy(&value, bytes.data(), std::min(sizeof value, bytes.size()));
+  return value;
+}
+
+}  // namespace clio::tracer
