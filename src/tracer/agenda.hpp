@@ -21,7 +21,10 @@ class Agenda {
   [[nodiscard]] Nanos now() const { return now_; }
   void advance(Nanos by) { now_ += by; }
   Key at(Nanos when, std::function<void()> then) { return due_.emplace(Key{std::max(when, now_), ++made_}, std::move(then)).first->first; }
-  void cancel(const Key& key) { due_.erase(key); }
+  void cancel(const Key& key) { const auto entry = due_.extract(key); }  // its destructor may use the agenda
+  void clear() {
+    while (!due_.empty()) cancel(due_.begin()->first);
+  }
 
   [[nodiscard]] Nanos next() const { return due_.empty() ? kNever : due_.begin()->first.first; }
   /// Precondition: something is due at some time.

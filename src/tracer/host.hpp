@@ -31,7 +31,7 @@ struct Host {
   int ids_given = 0;  ///< to processes and threads
 };
 
-/// kNever for Host::kLongest and more; negative where the kernel would say EINVAL.
+/// kNever for what lies decades ahead; negative where the kernel would say EINVAL.
 [[nodiscard]] Nanos nanos_of(const timespec& time);
 [[nodiscard]] Nanos nanos_of(const timeval& time);
 [[nodiscard]] timespec timespec_of(Nanos time);

@@ -1,0 +1,96 @@
+// futex(2), without priority inheritance.
+#include "src/tracer/calls/futex.hpp"
+
+#include <linux/futex.h>
+#include <sys/syscall.h>
+
+#include <cerrno>
+#include <climits>
+
+#include "src/tracer/calls/families.hpp"
+#include "src/tracer/kernel.hpp"
+
+namespace clio::tracer {
+namespace {
+
+constexpr Address kOffsetInPage = 0xfff;
+
+void wake_waiter(Kernel& kernel, Thread& thread) {
+  thread.futex->woken = true;
+  kernel.scheduler().wake(thread);
+}
+
+/// Another process may map the word at another address, but at the same place in its page. To wake too many threads is allowed.
+int wake_other_processes(Call& call, Address address) {
+  int woken = 0;
+  for (const Process* process : call.kernel().processes().of(call.host())) {
+    if (process == &call.process()) continue;
+    for (const std::unique_ptr<Thread>& thread : process->threads) {
+      const std::optional<FutexWait>& wait = thread->futex;
+      if (wait && wait->shared && !wait->woken && ((wait->address ^ address) & kOffsetInPage) == 0)
+        wake_waiter(call.kernel(), *thread), ++woken;
+    }
+  }
+  return woken;
+}
+
+int wake_everywhere(Call& call, const FutexWait& like, int count) {
+  const int here = wake_futex(call.kernel(), call.process(), like, count);
+  return like.shared && here < count ? std::min(count, here + wake_other_processes(call, like.address)) : here;
+}
+
+Outcome wait_on_futex(Call& call, const FutexWait& wait, bool absolute) {
+  std::optional<FutexWait>& mine = call.thread().futex;
+  const bool timed = call.argument(3) != 0;
+  Nanos timeout = kNever;
+  if (!mine) {
+    if (timed) timeout = nanos_of(call.get<timespec>(call.argument(3)));
+    if (timeout < 0 || wait.bits == 0) return fail(EINVAL);
+    const clockid_t clock = (call.integer(1) & FUTEX_CLOCK_REALTIME) != 0 ? CLOCK_REALTIME : CLOCK_MONOTONIC;
+    if (absolute && timeout != kNever) timeout -= call.host().reading(clock, call.now());
+    if (call.get<int>(wait.address) != call.integer(2)) return fail(EAGAIN);
+    mine = wait;
+  }
+  if (mine->woken) return answer(0);
+  if (call.times_out_after(timeout)) return fail(ETIMEDOUT);
+  return call.wait(timed ? Call::Signals::interrupt : Call::Signals::restart);
+}
+
+Outcome futex_call(Call& call) {
+  const int operation = call.integer(1) & FUTEX_CMD_MASK;
+  FutexWait wait{.address = call.argument(0), .shared = (call.integer(1) & FUTEX_PRIVATE_FLAG) == 0, .since = call.now()};
+  if (operation == FUTEX_WAIT_BITSET || operation == FUTEX_WAKE_BITSET) wait.bits = static_cast<std::uint32_t>(call.argument(5));
+  switch (operation) {
+    case FUTEX_WAIT:
+    case FUTEX_WAIT_BITSET: return wait_on_futex(call, wait, operation == FUTEX_WAIT_BITSET);
+    case FUTEX_WAKE:
+    case FUTEX_WAKE_BITSET: return answer(wake_everywhere(call, wait, std::max(call.integer(2), 1)));
+    case FUTEX_CMP_REQUEUE:
+      if (call.get<int>(wait.address) != call.integer(5)) return fail(EAGAIN);
+      [[fallthrough]];
+    case FUTEX_REQUEUE: return answer(wake_everywhere(call, wait, INT_MAX));  // those that would be moved wake early, and wait again
+    default: return call.refuse(ENOSYS, "uses futex operation " + std::to_string(operation) + ", which the simulator does not have");
+  }
+}
+
+}  // namespace
+
+int wake_futex(Kernel& kernel, Process& process, const FutexWait& like, int count) {
+  for (int woken = 0;; ++woken) {
+    Thread* first = nullptr;
+    for (const std::unique_ptr<Thread>& thread : process.threads) {
+      const std::optional<FutexWait>& wait = thread->futex;
+      if (!wait || wait->woken || wait->address != like.address || (wait->bits & like.bits) == 0) continue;
+      if (first == nullptr || wait->since < first->futex->since) first = thread.get();
+    }
+    if (first == nullptr || woken == count) return woken;
+    wake_waiter(kernel, *first);
+  }
+}
+
+void add_futex_calls(CallTable& table) {
+  table.handle({SYS_futex}, futex_call);
+  table.leave_untraced({SYS_set_robust_list, SYS_membarrier});
+}
+
+}  // namespace clio::tracer

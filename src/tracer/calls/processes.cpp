@@ -1,0 +1,80 @@
+// A process about itself: its ids, its group, execve, exit and prctl.
+#include <sys/prctl.h>
+#include <sys/syscall.h>
+
+#include <cerrno>
+
+#include "src/tracer/calls/families.hpp"
+#include "src/tracer/kernel.hpp"
+
+namespace clio::tracer {
+namespace {
+
+constexpr int kInitId = 1;
+
+/// The process that the first argument names; 0 is the caller.
+Process& process_named(const Call& call) {
+  if (call.integer(0) == 0) return call.process();
+  for (Process* process : call.kernel().processes().of(call.host())) {
+    if (process->id == call.integer(0)) return *process;
+  }
+  throw Failure{ESRCH};
+}
+
+Outcome execute_program(Call& call) {
+  const std::size_t path = call.number() == SYS_execve ? 0 : 1;
+  std::array<std::uint64_t, 6> arguments = call.arguments();
+  arguments[path] = call.scratch(call.kernel().files().path_to_execute(call, call.text(arguments[path])));
+  const long result = call.execute(call.number(), arguments);
+  if (result == 0) call.kernel().processes().executed(call.thread());
+  return answer(result);
+}
+
+Outcome control_process(Call& call) {
+  switch (call.integer(0)) {
+    case PR_SET_PDEATHSIG:
+      if (call.argument(1) > Process::kSignalMax) return fail(EINVAL);
+      return call.process().parent_death_signal = call.integer(1), answer(0);
+    case PR_GET_PDEATHSIG: return call.put(call.argument(1), call.process().parent_death_signal), answer(0);
+    case PR_SET_DUMPABLE:  // the tracer could no longer read its memory
+    case PR_SET_PTRACER:
+    case PR_SET_CHILD_SUBREAPER: return answer(0);
+    case PR_SET_TSC:
+    case PR_SET_SECCOMP:
+    case PR_SET_SYSCALL_USER_DISPATCH:
+      return call.refuse(EINVAL, "filters or traps its own instructions, which the simulator does not allow");
+    default: return pass();
+  }
+}
+
+}  // namespace
+
+void add_process_calls(CallTable& table) {
+  table.handle({SYS_getpid}, [](Call& call) { return answer(call.process().id); });
+  table.handle({SYS_gettid}, [](Call& call) { return answer(call.thread().id); });
+  table.handle({SYS_getppid}, [](Call& call) { return answer(call.process().parent != nullptr ? call.process().parent->id : kInitId); });
+  table.handle({SYS_set_tid_address},
+               [](Call& call) { return call.thread().cleared_at_exit = call.argument(0), answer(call.thread().id); });
+
+  table.handle({SYS_getpgrp}, [](Call& call) { return answer(call.process().group); });
+  table.handle({SYS_getpgid}, [](Call& call) { return answer(process_named(call).group); });
+  table.handle({SYS_getsid}, [](Call& call) { return answer(process_named(call).session); });
+  table.handle({SYS_setpgid}, [](Call& call) {
+    Process& process = process_named(call);
+    process.group = call.integer(1) == 0 ? process.id : call.integer(1);
+    return answer(0);
+  });
+  table.handle({SYS_setsid}, [](Call& call) {
+    Process& process = call.process();
+    if (process.group == process.id) return fail(EPERM);
+    return answer(process.group = process.session = process.id);
+  });
+
+  table.handle({SYS_execve, SYS_execveat}, execute_program);
+  table.handle({SYS_exit}, [](Call& call) { return call.kernel().processes().exit(call.thread(), call.integer(0)), answer(0); });
+  table.handle({SYS_exit_group}, [](Call&) { return pass(); });
+  table.handle({SYS_prctl}, control_process);
+  table.handle({SYS_arch_prctl}, [](Call&) { return pass(); });  // traced, so that a new program gets its clock before it can read it
+}
+
+}  // namespace clio::tracer

@@ -1,0 +1,37 @@
+#pragma once
+
+#include "src/tracer/call.hpp"
+#include "src/tracer/tracee.hpp"
+
+namespace clio::tracer {
+
+/// The pages that the simulator adds to each program: code that stands in for the vDSO, the clocks that it reads, and scratch memory.
+/// Most system calls of a server would otherwise be reads of the clock.
+class ClockPage {
+ public:
+  static constexpr Address kCode = 0x70000000, kClocks = kCode + 0x1000, kScratch = kClocks + 0x1000;
+  static constexpr std::size_t kScratchBytes = 0x4000;
+
+  ClockPage();
+  ~ClockPage();
+  ClockPage(const ClockPage&) = delete;
+  ClockPage& operator=(const ClockPage&) = delete;
+
+  /// Right after execve(2): leads the vDSO here, and replaces the kernel's random bytes on the stack.
+  static void prepare(Tracee& tracee, Host& host);
+  /// At a new program's first system call. Throws Error.
+  void map(Tracee& tracee) const;
+
+  /// Before a thread of the host runs.
+  void show(const Host& host, Nanos now);
+  /// Afterwards: how far its reads have moved the host's clocks.
+  [[nodiscard]] Nanos passed() const;
+
+ private:
+  struct Clocks;
+
+  int segment_ = -1;
+  Clocks* clocks_ = nullptr;
+};
+
+}  // namespace clio::tracer

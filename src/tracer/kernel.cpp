@@ -1,0 +1,178 @@
+// Tested by tests/tracer/.
+#include "src/tracer/kernel.hpp"
+
+#include <unistd.h>
+
+#include <algorithm>
+#include <cstdlib>
+
+#include "src/tracer/calls/families.hpp"
+
+namespace clio::tracer {
+namespace {
+
+constexpr std::size_t kRemarksMax = 20;
+
+/// What programs need to find their runtimes and libraries. Other variables differ between shells and jobs, and would move a program's
+/// memory, and with it the order of its hash tables.
+constexpr const char* kInheritedVariables[] = {"PATH",        "HOME",       "USER",        "LANG",          "LC_ALL",     "LD_LIBRARY_PATH",
+                                               "PYTHONPATH",  "PYTHONHOME", "VIRTUAL_ENV", "NODE_PATH",     "JAVA_HOME",  "CLASSPATH",
+                                               "DOTNET_ROOT", "GEM_HOME",   "GEM_PATH",    "PYENV_VERSION", "PYENV_ROOT", "CONDA_PREFIX"};
+
+}  // namespace
+
+std::unique_ptr<Simulator> Simulator::make(Options options) {
+  auto kernel = std::make_unique<Kernel>(std::move(options));
+  kernel->try_tracing();
+  return kernel;
+}
+
+Kernel::Kernel(Options options)
+    : options_(std::move(options)),
+      network_(Network::make(agenda_, options_)),
+      files_(Files::make(agenda_, options_)),
+      calls_(all_calls()),
+      watchdog_(options_.spin_limit),
+      spawner_(calls_, watchdog_),
+      scheduler_(*this, options_) {
+  if (!Spawner::fixes_addresses()) {
+    remarks_.emplace_back(
+        "address randomization cannot be turned off here, so runs may differ; a container needs --security-opt seccomp=unconfined");
+  }
+}
+
+Kernel::~Kernel() {
+  options_.fate = nullptr, options_.arrived = nullptr;
+  for (const auto& [id, program] : programs_) processes_.kill_all(*program);
+  programs_.clear();
+  processes_.sweep();
+  agenda_.clear();
+}
+
+void Kernel::try_tracing() {
+  const pid_t shell = spawner_.spawn(":", "", {}).id();
+  ::kill(shell, SIGKILL);
+  reap(shell);
+}
+
+CallTable Kernel::all_calls() const {
+  CallTable table;
+  for (const auto add : {add_time_calls, add_futex_calls, add_process_calls, add_child_calls, add_signal_calls, add_machine_calls,
+                         add_descriptor_calls, add_transfer_calls, add_pipe_calls, add_event_calls, add_poll_calls, add_epoll_calls})
+    add(table);
+  network_->add_calls(table);
+  files_->add_calls(table);
+  return table;
+}
+
+bool Kernel::step() {
+  processes_.sweep();
+  if (scheduler_.has_work() && agenda_.next() > agenda_.now()) {
+    scheduler_.run_turn();
+    return true;
+  }
+  if (agenda_.next() == kNever) return false;
+  agenda_.run_next();
+  return true;
+}
+
+std::vector<std::string> Kernel::environment_of(const Command& command) const {
+  std::map<std::string, std::string> variables{
+      {"TZ", "UTC"},
+      {"PYTHONDONTWRITEBYTECODE", "1"},                     // a second run would load what the first one compiled
+      {"OPENSSL_ia32cap", "~0x4000000000000000:~0x40000"},  // without RDRAND and RDSEED
+  };
+  for (const char* name : kInheritedVariables) {
+    if (const char* value = std::getenv(name)) variables[name] = files_->with_seen_paths(value);
+  }
+  for (const auto& [name, value] : command.environment) variables[name] = value;
+  std::vector<std::string> lines;
+  for (const auto& [name, value] : variables) lines.push_back(name + "=" + value);
+  return lines;
+}
+
+ProgramId Kernel::start(Command command) {
+  const Tracee shell = spawner_.spawn(command.line, files_->real_path(command.folder), environment_of(command));
+  InputEnds input = input_pipe();
+  const auto program = std::make_shared<Program>(Program{++started_, std::move(command), shell.id(), std::move(input.writer), {}});
+  programs_.emplace(program->id, program);
+  *processes_.add_first(program, shell).descriptors = {
+      {STDIN_FILENO, {input.reader}}, {STDOUT_FILENO, {output_of(*program, false)}}, {STDERR_FILENO, {output_of(*program, true)}}};
+  return program->id;
+}
+
+std::shared_ptr<Program> Kernel::program_with(ProgramId id) const {
+  const auto found = programs_.find(id);
+  return found == programs_.end() ? nullptr : found->second;
+}
+
+std::shared_ptr<Description> Kernel::output_of(Program& program, bool errors) {
+  return output_pipe([this, errors, id = program.id](std::string_view bytes) {
+    const std::shared_ptr<Program> writer = program_with(id);
+    if (!writer) return;
+    if (writer->undelivered.empty()) agenda_.at(now(), [this, id] { deliver_output(id); });
+    writer->undelivered.push_back({errors, std::string(bytes)});
+  });
+}
+
+void Kernel::deliver_output(ProgramId id) {
+  const std::shared_ptr<Program> program = program_with(id);
+  while (program && !program->undelivered.empty()) {  // a callback may kill it
+    const Program::Output output = std::move(program->undelivered.front());
+    program->undelivered.pop_front();
+    const auto& take = output.errors ? program->command.errors : program->command.output;
+    if (take) take(output.bytes);
+  }
+}
+
+bool Kernel::send(ProgramId id, std::string_view bytes) {
+  const std::shared_ptr<Program> program = program_with(id);
+  return program && program->input && program->input->send(bytes);
+}
+
+void Kernel::close_input(ProgramId id) {
+  if (const std::shared_ptr<Program> program = program_with(id)) program->input.reset();
+}
+
+void Kernel::signal(ProgramId id, int number) {
+  const std::shared_ptr<Program> program = program_with(id);
+  if (!program) return;
+  for (Process* process : processes_.of(host(program->command.host))) {
+    if (process->program == program) signals_.send(*process, signal_from(0, number, SI_USER));
+  }
+}
+
+void Kernel::kill(ProgramId id) {
+  const std::shared_ptr<Program> program = program_with(id);
+  if (!program) return;
+  processes_.kill_all(*program);
+  processes_.sweep();  // waiting calls hold descriptions
+  deliver_output(id);
+  programs_.erase(id);
+}
+
+void Kernel::program_ended(const Program& program, int status) {
+  processes_.kill_all(program);
+  agenda_.at(now(), [this, status, id = program.id] {
+    deliver_output(id);
+    const std::shared_ptr<Program> ended = program_with(id);
+    programs_.erase(id);
+    if (ended && ended->command.ended) ended->command.ended(status);
+  });
+}
+
+void Kernel::set_paused(HostId id, bool paused) {
+  host(id).paused = paused;
+  for (const Process* process : processes_.of(host(id))) {
+    for (const std::unique_ptr<Thread>& thread : process->threads) scheduler_.reconsider(*thread);
+  }
+}
+
+void Kernel::remark(const Program& program, const std::string& what) {
+  const auto same = [&](const std::string& remark) { return remark.ends_with(what); };
+  if (remarks_.size() > kRemarksMax || std::any_of(remarks_.begin(), remarks_.end(), same)) return;
+  remarks_.push_back(remarks_.size() == kRemarksMax ? "further remarks of the simulator are left out"
+                                                    : "the " + program.command.name + " " + what);
+}
+
+}  // namespace clio::tracer

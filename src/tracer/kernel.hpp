@@ -1,0 +1,89 @@
+#pragma once
+
+#include <map>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "src/tracer/clock_page.hpp"
+#include "src/tracer/files/files.hpp"
+#include "src/tracer/network/network.hpp"
+#include "src/tracer/process_table.hpp"
+#include "src/tracer/scheduler.hpp"
+#include "src/tracer/signals.hpp"
+#include "src/tracer/spawner.hpp"
+
+namespace clio::tracer {
+
+/// The simulator: it owns the parts, and keeps the programs of its caller.
+class Kernel final : public Simulator {
+ public:
+  explicit Kernel(Options options);
+  ~Kernel() override;
+  Kernel(const Kernel&) = delete;
+  Kernel& operator=(const Kernel&) = delete;
+
+  [[nodiscard]] Nanos now() const override { return agenda_.now(); }
+  void at(Nanos when, std::function<void()> then) override { agenda_.at(when, std::move(then)); }
+  bool step() override;
+
+  [[nodiscard]] ProgramId start(Command command) override;
+  bool send(ProgramId program, std::string_view bytes) override;
+  void close_input(ProgramId program) override;
+  void signal(ProgramId program, int number) override;
+  void kill(ProgramId program) override;
+
+  void set_paused(HostId id, bool paused) override;
+  void set_drift(HostId id, std::int64_t parts_per_million) override { host(id).drift_ppm = parts_per_million; }
+  void set_clock_offset(HostId id, Nanos offset) override { host(id).wall_offset = offset; }
+  void forget_unsynced(HostId id, bool torn) override { files_->forget_unsynced(host(id), torn); }
+  void reset_connections(HostId id) override { network_->reset_connections(id); }
+  void assign_port(std::uint16_t port, HostId id) override { network_->assign_port(port, id); }
+  [[nodiscard]] bool listening(std::uint16_t port) const override { return network_->listening(port); }
+  [[nodiscard]] std::vector<std::string> remarks() const override { return remarks_; }
+  [[nodiscard]] std::string with_real_paths(std::string_view text) const override { return files_->with_real_paths(text); }
+
+  /// Throws Error if programs cannot be traced here.
+  void try_tracing();
+
+  // For the parts.
+  [[nodiscard]] const Options& options() const { return options_; }
+  [[nodiscard]] Agenda& agenda() { return agenda_; }
+  [[nodiscard]] Host& host(HostId id) { return hosts_.try_emplace(id, id, options_.seed).first->second; }
+  [[nodiscard]] Files& files() { return *files_; }
+  [[nodiscard]] const CallTable& calls() const { return calls_; }
+  [[nodiscard]] Watchdog& watchdog() { return watchdog_; }
+  [[nodiscard]] ClockPage& clock_page() { return clock_page_; }
+  [[nodiscard]] Scheduler& scheduler() { return scheduler_; }
+  [[nodiscard]] SignalSender& signals() { return signals_; }
+  [[nodiscard]] ProcessTable& processes() { return processes_; }
+  /// `what` is told once, of the first program that does it.
+  void remark(const Program& program, const std::string& what);
+  /// Its first process has ended.
+  void program_ended(const Program& program, int status);
+
+ private:
+  [[nodiscard]] CallTable all_calls() const;
+  [[nodiscard]] std::vector<std::string> environment_of(const Command& command) const;
+  [[nodiscard]] std::shared_ptr<Program> program_with(ProgramId id) const;
+  [[nodiscard]] std::shared_ptr<Description> output_of(Program& program, bool errors);
+  void deliver_output(ProgramId id);
+
+  Options options_;
+  Agenda agenda_;
+  std::map<HostId, Host> hosts_;
+  std::unique_ptr<Network> network_;
+  std::unique_ptr<Files> files_;
+  CallTable calls_;
+  Watchdog watchdog_;
+  ClockPage clock_page_;
+  Spawner spawner_;
+  Scheduler scheduler_;
+  SignalSender signals_{*this};
+  ProcessTable processes_{*this};
+  std::map<ProgramId, std::shared_ptr<Program>> programs_;
+  ProgramId started_ = 0;
+  std::vector<std::string> remarks_;
+};
+
+}  // namespace clio::tracer

@@ -1,0 +1,113 @@
+#pragma once
+
+#include <array>
+#include <csignal>
+#include <deque>
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "src/tracer/call.hpp"
+#include "src/tracer/calls/pipes.hpp"
+#include "src/tracer/tracee.hpp"
+
+namespace clio::tracer {
+
+// Programs, processes and threads as the simulator keeps them. An `id` is what programs see; real ones never reach them.
+
+/// A Command that runs.
+struct Program {
+  struct Output {
+    bool errors = false;
+    std::string bytes;
+  };
+
+  ProgramId id = 0;
+  Command command;
+  pid_t group = 0;  ///< the real id of its first process, and of the real process group of all
+  std::unique_ptr<InputPipe> input;
+  std::deque<Output> undelivered;
+};
+
+struct FutexWait {
+  Address address = 0;
+  std::uint32_t bits = ~0U;
+  bool shared = false;  ///< the word may lie in memory that other processes map
+  Nanos since = 0;
+  bool woken = false;
+};
+
+struct Thread {
+  enum class State : std::uint8_t {
+    ready,    ///< also while it runs
+    waiting,  ///< for what its call watches, or for its timer
+    parked,   ///< a first thread that has ended before the others: it really ends with the last of them
+    ended
+  };
+
+  Thread(Process& owner, const Tracee& real, int number, Agenda& agenda) : process(owner), tracee(real), id(number), timer(agenda) {}
+
+  Process& process;
+  Tracee tracee;
+  int id;
+  State state = State::waiting;
+  std::optional<Call> call;  ///< the one at which it stands
+  Timer timer;
+  std::optional<FutexWait> futex;
+  Address cleared_at_exit = 0;          ///< set_tid_address(2)
+  std::optional<siginfo_t> delivering;  ///< really sent, and about to stop the thread
+  long last_call = -1;
+  int idleness = 0;  ///< grows with each call since it last waited
+};
+
+struct PendingSignal {
+  siginfo_t info;
+  int thread = 0;           ///< who is to take it; 0: whoever unblocks it first
+  bool for_thread = false;  ///< no other thread may take it
+};
+
+/// A timer that sends a signal.
+struct SignalTimer {
+  explicit SignalTimer(Agenda& agenda) : timer(agenda) {}
+  Timer timer;
+  clockid_t clock = CLOCK_MONOTONIC;
+  siginfo_t signal{};  ///< number 0: none is sent
+  int thread = 0;
+  Nanos due = kNever, interval = 0;
+};
+
+struct Process : std::enable_shared_from_this<Process> {
+  /// The first members of the kernel's struct sigaction.
+  struct Action {
+    static constexpr Address kDefault = 0, kIgnore = 1;
+    Address handler = kDefault;
+    std::uint64_t flags = 0;
+  };
+  static constexpr int kSignalMax = 64;
+  static constexpr int kAlarm = -1;  ///< in `timers`: that of alarm(2) and setitimer(2)
+
+  Process(std::shared_ptr<Program> of, Host& on) : program(std::move(of)), host(on) {}
+
+  std::shared_ptr<Program> program;
+  Host& host;
+  pid_t real_id = 0;
+  int id = 0, group = 0, session = 0;
+  Process* parent = nullptr;  ///< null for a program's first process, and for an orphan
+  std::vector<std::unique_ptr<Thread>> threads;
+  std::shared_ptr<Descriptors> descriptors = std::make_shared<Descriptors>();
+
+  std::array<Action, kSignalMax + 1> actions{};
+  std::vector<PendingSignal> pending;
+  std::map<int, SignalTimer> timers;
+  int exit_signal = SIGCHLD, parent_death_signal = 0;
+  WaitList signals, children;  ///< woken when a signal comes; when a child ends, or gives its memory back
+
+  bool fresh = false;           ///< it has made no call since execve(2)
+  bool borrows_memory = false;  ///< after vfork(2)
+  bool stopped = false;
+  std::optional<int> status;  ///< of a process that has ended and that nobody has waited for
+};
+
+}  // namespace clio::tracer

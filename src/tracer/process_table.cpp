@@ -1,0 +1,195 @@
+#include "src/tracer/process_table.hpp"
+
+#include <sched.h>
+#include <sys/syscall.h>
+#include <sys/wait.h>
+
+#include <algorithm>
+
+#include "src/tracer/calls/futex.hpp"
+#include "src/tracer/kernel.hpp"
+
+namespace clio::tracer {
+namespace {
+
+/// Above the largest real id, so that one that reaches the real kernel names nobody. Each host counts for itself.
+int new_id(Host& host) {
+  constexpr int kFirst = 5'000'000, kOfHost = 100'000;
+  constexpr HostId kHostsApart = 10'000;  // ids must fit the 30 bits that a futex has for its owner
+  return kFirst + static_cast<int>(host.id % kHostsApart) * kOfHost + ++host.ids_given;
+}
+
+/// Kills the real process, unless its leader has been reaped, and waits for its threads. Returns the leader's status.
+int end_really(const Process& process, const Thread* reaped) {
+  const bool leader_reaped = reaped != nullptr && reaped->tracee.id() == process.real_id;
+  if (leader_reaped) return 0;
+  if (reaped == nullptr) ::kill(process.real_id, SIGKILL);
+  for (const std::unique_ptr<Thread>& thread : process.threads) {
+    if (thread.get() != reaped && thread->tracee.id() != process.real_id) reap(thread->tracee.id());
+  }
+  return reap(process.real_id);
+}
+
+}  // namespace
+
+Process& ProcessTable::add_process(const std::shared_ptr<Program>& program, const Tracee& tracee) {
+  Process& process = *processes_.emplace_back(std::make_shared<Process>(program, kernel_.host(program->command.host)));
+  process.real_id = tracee.id();
+  process.id = process.group = process.session = new_id(process.host);
+  add_thread(process, tracee, process.id);
+  return process;
+}
+
+Thread& ProcessTable::add_thread(Process& process, const Tracee& tracee, int id) {
+  Thread& thread = *process.threads.emplace_back(std::make_unique<Thread>(process, tracee, id, kernel_.agenda()));
+  kernel_.scheduler().wake(thread);
+  return thread;
+}
+
+Process& ProcessTable::add_first(const std::shared_ptr<Program>& program, const Tracee& tracee) {
+  Process& process = add_process(program, tracee);
+  executed(*process.threads.front());
+  return process;
+}
+
+Thread& ProcessTable::add_clone(Thread& parent, pid_t real_id, std::uint64_t flags) {
+  Process& old = parent.process;
+  const bool is_thread = (flags & CLONE_THREAD) != 0;
+  Tracee tracee(kernel_.watchdog(), real_id, is_thread ? old.real_id : real_id, old.program->group);
+  tracee.await_birth();
+  tracee.set_arguments(parent.tracee.arguments());  // the tracer has changed the call
+  if (is_thread) {
+    parent.tracee.has_siblings = true;
+    return add_thread(old, tracee, new_id(old.host));
+  }
+  Process& process = add_process(old.program, tracee);
+  process.parent = &old, process.group = old.group, process.session = old.session, process.actions = old.actions;
+  process.descriptors = (flags & CLONE_FILES) != 0 ? old.descriptors : std::make_shared<Descriptors>(*old.descriptors);
+  process.exit_signal = static_cast<int>(flags & CSIGNAL);
+  process.borrows_memory = (flags & CLONE_VFORK) != 0;
+  return *process.threads.front();
+}
+
+void ProcessTable::executed(Thread& thread) {
+  Process& process = thread.process;
+  while (process.threads.size() > 1) retire(*process.threads[process.threads.front().get() == &thread ? 1 : 0]);
+  thread.id = process.id, thread.cleared_at_exit = 0, thread.tracee.has_siblings = false;
+  thread.tracee.load_registers();
+  ClockPage::prepare(thread.tracee, process.host);
+  process.fresh = true;
+  process.descriptors = std::make_shared<Descriptors>(*process.descriptors);
+  std::erase_if(*process.descriptors, [](const auto& entry) { return entry.second.close_on_exec; });
+  std::erase_if(process.timers, [](const auto& entry) { return entry.first != Process::kAlarm; });
+  for (Process::Action& action : process.actions) {
+    if (action.handler != Process::Action::kIgnore) action = {};
+  }
+  if (std::exchange(process.borrows_memory, false) && process.parent != nullptr) process.parent->children.wake();
+}
+
+void ProcessTable::retire(Thread& thread) {
+  Process& process = thread.process;
+  thread.state = Thread::State::ended;
+  kernel_.scheduler().reconsider(thread);
+  thread.timer.cancel();
+  std::erase_if(process.pending, [&](const PendingSignal& signal) { return signal.for_thread && signal.thread == thread.id; });
+  for (PendingSignal& signal : process.pending) signal.thread = signal.thread == thread.id ? 0 : signal.thread;
+  const auto place = std::find_if(process.threads.begin(), process.threads.end(), [&](const auto& one) { return one.get() == &thread; });
+  retired_.push_back(std::move(*place));
+  process.threads.erase(place);
+}
+
+void ProcessTable::exit(Thread& thread, int code) {
+  Process& process = thread.process;
+  const auto runs = [&](const std::unique_ptr<Thread>& other) { return other.get() != &thread && other->state != Thread::State::parked; };
+  if (std::none_of(process.threads.begin(), process.threads.end(), runs))
+    thread.tracee.execute(SYS_exit_group, {static_cast<std::uint64_t>(code)});
+  if (const std::uint32_t zero = 0; thread.cleared_at_exit != 0 && thread.tracee.write(thread.cleared_at_exit, &zero, sizeof zero))
+    wake_futex(kernel_, process, {.address = thread.cleared_at_exit}, 1);
+  if (thread.tracee.id() == process.real_id) {  // the kernel would report its end only with the last thread's
+    thread.state = Thread::State::parked;
+    return kernel_.scheduler().reconsider(thread);
+  }
+  try {
+    thread.tracee.execute(SYS_exit, {0});
+  } catch (const Tracee::Died&) {
+    retire(thread);
+  }
+}
+
+void ProcessTable::died(Thread& thread, int status) {
+  Process& process = thread.process;
+  const int of_leader = end_really(process, &thread);
+  bury(process, thread.tracee.id() == process.real_id ? status : of_leader);
+  tell_relatives(process);
+}
+
+void ProcessTable::kill(Process& process) {
+  bury(process, end_really(process, nullptr));
+  tell_relatives(process);
+}
+
+void ProcessTable::kill_all(const Program& program) {
+  for (Process* process : of(kernel_.host(program.command.host))) {
+    if (process->program.get() != &program) continue;
+    if (!process->status) bury(*process, end_really(*process, nullptr));
+    remove(*process);
+  }
+  while (waitpid(-program.group, nullptr, __WALL | WNOHANG) > 0) {  // those that their parents had not waited for
+  }
+}
+
+void ProcessTable::bury(Process& process, int status) {
+  while (!process.threads.empty()) retire(*process.threads.back());
+  process.status = status;
+  process.borrows_memory = false;
+  process.timers.clear();
+  process.descriptors = std::make_shared<Descriptors>();
+}
+
+void ProcessTable::tell_relatives(Process& process) {
+  if (process.real_id == process.program->group) return kernel_.program_ended(*process.program, *process.status);
+  for (Process* child : of(process.host)) {
+    if (child->parent != &process) continue;
+    child->parent = nullptr;
+    if (child->status)
+      remove(*child);
+    else
+      kernel_.signals().send(*child, signal_from(process.id, child->parent_death_signal, SI_USER));
+  }
+  Process* const parent = process.parent;
+  if (parent == nullptr) return remove(process);
+  const Process::Action& action = parent->actions[SIGCHLD];
+  if (action.handler == Process::Action::kIgnore || (action.flags & SA_NOCLDWAIT) != 0) remove(process);
+  parent->children.wake();
+  siginfo_t signal = end_of_child(process);
+  signal.si_signo = process.exit_signal;
+  kernel_.signals().send(*parent, signal);
+}
+
+void ProcessTable::remove(Process& process) {
+  process.parent = nullptr;
+  removed_.push_back(process.shared_from_this());
+  std::erase(processes_, removed_.back());
+}
+
+void ProcessTable::sweep() {
+  retired_.clear();
+  removed_.clear();
+}
+
+std::vector<Process*> ProcessTable::of(const Host& host) const {
+  std::vector<Process*> found;
+  for (const std::shared_ptr<Process>& process : processes_) {
+    if (&process->host == &host) found.push_back(process.get());
+  }
+  return found;
+}
+
+siginfo_t end_of_child(const Process& child) {
+  const int status = *child.status;
+  siginfo_t signal = signal_from(child.id, SIGCHLD, WIFEXITED(status) ? CLD_EXITED : CLD_KILLED);
+  signal.si_status = WIFEXITED(status) ? WEXITSTATUS(status) : WTERMSIG(status);
+  return signal;
+}
+
+}  // namespace clio::tracer

@@ -1,0 +1,40 @@
+#pragma once
+
+#include <csignal>
+#include <cstdint>
+#include <optional>
+
+#include "src/tracer/process.hpp"
+
+namespace clio::tracer {
+
+[[nodiscard]] inline std::uint64_t bit_of_signal(int number) { return std::uint64_t{1} << (number - 1); }
+/// `sender` is the id of a simulated process, or 0.
+[[nodiscard]] siginfo_t signal_from(int sender, int number, int code);
+
+/// Signals wait here, not in the real kernel. One is really sent only at the moment when a thread is about to take it.
+class SignalSender {
+ public:
+  explicit SignalSender(Kernel& kernel) : kernel_(kernel) {}
+
+  /// To the process, or to the one of its threads that has this id. SIGKILL ends it at once.
+  void send(Process& process, const siginfo_t& signal, int thread = 0);
+  /// Before a thread runs: has it take a signal that it does not block.
+  void deliver(Thread& thread);
+  /// Ends a waiting call if a signal is to be handled now, and sets its result.
+  [[nodiscard]] bool interrupt(Call& call);
+
+  /// Removes the first waiting signal of the set that the thread may take.
+  [[nodiscard]] static std::optional<siginfo_t> take(Thread& thread, std::uint64_t set);
+  /// The set of waiting signals; without those for other threads, if `thread` is given.
+  [[nodiscard]] static std::uint64_t waiting(const Process& process, int thread = 0);
+
+ private:
+  std::optional<siginfo_t> next_handled(Thread& thread, std::uint64_t blocked);
+  void choose_thread(Process& process, PendingSignal& signal);
+  void set_stopped(Process& process, bool stopped);
+
+  Kernel& kernel_;
+};
+
+}  // namespace clio::tracer

@@ -1,0 +1,155 @@
+// The stops of a thread are those of ptrace(2). The filter stops it before a system call (PTRACE_EVENT_SECCOMP). There the tracer may
+// skip the call, by setting its number to -1, or change it. To make a second call, it moves the thread back to the `syscall` instruction.
+#include "src/tracer/tracee.hpp"
+
+#include <sys/ptrace.h>
+#include <sys/syscall.h>
+#include <sys/uio.h>
+#include <sys/wait.h>
+
+#include <cerrno>
+
+namespace clio::tracer {
+namespace {
+
+constexpr int kCallStop = SIGTRAP | 0x80;  // with PTRACE_O_TRACESYSGOOD
+constexpr int kSyscallBytes = 2;
+constexpr auto kNoCall = ~0ULL;
+constexpr long kRestartFirst = -516, kRestartLast = -512;  // the kernel's own ERESTART* codes
+
+void put_arguments(user_regs_struct& registers, const Tracee::Arguments& arguments) {
+  registers.rdi = arguments[0], registers.rsi = arguments[1], registers.rdx = arguments[2];
+  registers.r10 = arguments[3], registers.r8 = arguments[4], registers.r9 = arguments[5];
+}
+
+iovec remote_piece(std::uint64_t address, std::size_t count) {
+  return {reinterpret_cast<void*>(address), count};  // NOLINT(performance-no-int-to-ptr): another process's address
+}
+
+}  // namespace
+
+Tracee::Arguments Tracee::arguments() const {
+  return {registers_.rdi, registers_.rsi, registers_.rdx, registers_.r10, registers_.r8, registers_.r9};
+}
+
+void Tracee::set_arguments(const Arguments& arguments) { put_arguments(changed_registers(), arguments); }
+
+std::uint64_t Tracee::signal_mask() const {
+  std::uint64_t mask = 0;
+  ptrace(PTRACE_GETSIGMASK, id_, sizeof mask, &mask);
+  return mask;
+}
+
+bool Tracee::read(std::uint64_t address, void* into, std::size_t count) const {
+  const iovec here{into, count}, there = remote_piece(address, count);
+  return count == 0 || process_vm_readv(id_, &here, 1, &there, 1, 0) == static_cast<ssize_t>(count);
+}
+
+bool Tracee::write(std::uint64_t address, const void* from, std::size_t count) const {
+  const iovec here{const_cast<void*>(from), count}, there = remote_piece(address, count);
+  return count == 0 || process_vm_writev(id_, &here, 1, &there, 1, 0) == static_cast<ssize_t>(count);
+}
+
+bool Tracee::write_word(std::uint64_t address, std::uint64_t word) const { return ptrace(PTRACE_POKETEXT, id_, address, word) == 0; }
+
+void Tracee::load_registers() {
+  ptrace(PTRACE_GETREGS, id_, nullptr, &registers_);
+  changed_ = false;
+}
+
+void Tracee::await_birth() {
+  int status = 0;
+  while (waitpid(id_, &status, __WALL) < 0 && errno == EINTR) {
+  }
+  load_registers();
+}
+
+int Tracee::resume(int request, int signal) {
+  ptrace(static_cast<__ptrace_request>(request), id_, nullptr, static_cast<long>(signal));
+  // The end of a leader, or an execve, is reported only after the other threads were reaped. Waiting for a group is slower.
+  const pid_t awaited = has_siblings && (id_ == process_ || executes_) ? -group_ : id_;
+  watchdog_.expect(id_);
+  int status = 0;
+  for (pid_t who = 0; who != id_;) {
+    who = waitpid(awaited, &status, __WALL);
+    if (who < 0 && errno != EINTR) who = id_, status = SIGKILL;
+    if (who == process_ && status >> 16 == PTRACE_EVENT_EXEC) id_ = process_;  // it takes the leader's place
+  }
+  watchdog_.expect(0);
+  if (watchdog_.finding() != Watchdog::Finding::none) throw Stuck{};
+  return status;
+}
+
+int Tracee::run(int signal) {
+  if (changed_) ptrace(PTRACE_SETREGS, id_, nullptr, &registers_);
+  const int status = resume(PTRACE_CONT, signal);
+  before_call_ = status >> 16 == PTRACE_EVENT_SECCOMP;
+  if (WIFSTOPPED(status)) load_registers();
+  return status;
+}
+
+siginfo_t Tracee::stopping_signal() const {
+  siginfo_t signal{};
+  ptrace(PTRACE_GETSIGINFO, id_, nullptr, &signal);
+  return signal;
+}
+
+void Tracee::set_stopping_signal(const siginfo_t& signal) const { ptrace(PTRACE_SETSIGINFO, id_, nullptr, &signal); }
+
+void Tracee::set_result(long result) {
+  changed_registers().orig_rax = kNoCall;
+  registers_.rax = static_cast<std::uint64_t>(result);
+}
+
+void Tracee::repeat_call(long number) {
+  set_result(number);
+  registers_.rip -= kSyscallBytes;
+}
+
+/// Real signals that come in between are dropped: programs get only those that the simulator sends.
+void Tracee::await_call_stops(int count) {
+  while (count > 0) {
+    const int status = resume(PTRACE_SYSCALL, 0);
+    if (!WIFSTOPPED(status)) throw Died{status};
+    if (WSTOPSIG(status) == kCallStop) --count;
+  }
+  before_call_ = false;
+}
+
+long Tracee::execute_once(long number, const Arguments& arguments) {
+  user_regs_struct call = registers_;
+  put_arguments(call, arguments);
+  if (before_call_) {
+    call.orig_rax = static_cast<std::uint64_t>(number);
+  } else {
+    call.orig_rax = kNoCall, call.rax = static_cast<std::uint64_t>(number), call.rip -= kSyscallBytes;
+  }
+  if (!before_call_ || call.orig_rax != registers_.orig_rax || arguments != this->arguments()) ptrace(PTRACE_SETREGS, id_, nullptr, &call);
+  executes_ = number == SYS_execve || number == SYS_execveat;
+  await_call_stops(before_call_ ? 1 : 2);
+  executes_ = false;
+  changed_ = true;
+  return ptrace(PTRACE_PEEKUSER, id_, offsetof(user_regs_struct, rax), nullptr);
+}
+
+long Tracee::execute(long number, const Arguments& arguments) {
+  for (;;) {
+    const long result = execute_once(number, arguments);
+    if (result < kRestartFirst || result > kRestartLast) return result;
+  }
+}
+
+void Tracee::finish_call() {
+  await_call_stops(1);
+  load_registers();
+}
+
+int reap(pid_t thread) {
+  for (int status = 0;;) {
+    const pid_t who = waitpid(thread, &status, __WALL);
+    if (who < 0 && errno != EINTR) return SIGKILL;
+    if (who == thread && !WIFSTOPPED(status)) return status;
+  }
+}
+
+}  // namespace clio::tracer

@@ -1,0 +1,78 @@
+#pragma once
+
+#include <sys/types.h>
+#include <sys/user.h>
+
+#include <array>
+#include <csignal>
+#include <cstdint>
+
+#include "src/tracer/watchdog.hpp"
+
+namespace clio::tracer {
+
+/// A real thread under ptrace(2). It stands still, except inside run() and execute().
+class Tracee {
+ public:
+  using Arguments = std::array<std::uint64_t, 6>;
+  /// Thrown where the watchdog has stopped the thread.
+  struct Stuck {};
+  /// Thrown where the thread has died in a call that the tracer made in it.
+  struct Died {
+    int status;
+  };
+
+  /// `group` is the real process group, which no simulated program can leave.
+  Tracee(Watchdog& watchdog, pid_t thread, pid_t process, pid_t group)
+      : watchdog_(watchdog), id_(thread), process_(process), group_(group) {}
+
+  [[nodiscard]] pid_t id() const { return id_; }
+  [[nodiscard]] const user_regs_struct& registers() const { return registers_; }
+  /// For changes, which take effect when the thread runs again.
+  [[nodiscard]] user_regs_struct& changed_registers() { return changed_ = true, registers_; }
+  [[nodiscard]] Arguments arguments() const;
+  void set_arguments(const Arguments& arguments);
+  /// The signals that it blocks: bit 0 is signal 1.
+  [[nodiscard]] std::uint64_t signal_mask() const;
+
+  [[nodiscard]] bool read(std::uint64_t address, void* into, std::size_t count) const;
+  [[nodiscard]] bool write(std::uint64_t address, const void* from, std::size_t count) const;
+  /// Also writes to code.
+  [[nodiscard]] bool write_word(std::uint64_t address, std::uint64_t word) const;
+
+  /// Waits for the first stop of a thread that was just made.
+  void await_birth();
+  /// Lets it run, with a signal if it stands at one, until it stops or ends. Returns the status of waitpid(2).
+  int run(int signal);
+  [[nodiscard]] siginfo_t stopping_signal() const;
+  void set_stopping_signal(const siginfo_t& signal) const;
+
+  // At a system call.
+  void set_result(long result);
+  void repeat_call(long number);
+  /// Makes a call in the thread, and keeps its registers. The call is made again if a real signal interrupts it.
+  long execute(long number, const Arguments& arguments);
+  long execute_once(long number, const Arguments& arguments);
+  /// Lets the kernel make the call at which the thread stands, and takes the registers that this leaves.
+  void finish_call();
+  /// Takes the kernel's registers, after execve(2).
+  void load_registers();
+
+  bool has_siblings = false;  ///< whether its process has other threads
+
+ private:
+  int resume(int request, int signal);
+  void await_call_stops(int count);
+
+  Watchdog& watchdog_;
+  pid_t id_, process_, group_;
+  user_regs_struct registers_{};
+  bool changed_ = false;
+  bool before_call_ = false;  ///< the kernel has not yet made or skipped the call
+  bool executes_ = false;     ///< it is in execve(2)
+};
+
+/// Waits until a killed thread is gone, and returns its status.
+int reap(pid_t thread);
+
+}  // namespace clio::tracer
