@@ -1,0 +1,69 @@
+#include "src/tracer/files/files.hpp"
+
+#include <filesystem>
+
+#include "src/tracer/files/file_system.hpp"
+
+namespace clio::tracer {
+namespace {
+
+class SimulatedFiles final : public Files {
+ public:
+  explicit SimulatedFiles(const Options& options) : files_(options) {}
+
+  void add_calls(CallTable& table) override {
+    add_open_calls(table, files_);
+    add_status_calls(table, files_);
+    add_name_calls(table, files_);
+    add_listing_calls(table, files_);
+    add_disk_calls(table, files_);
+  }
+
+  [[nodiscard]] std::string working_folder() const override { return std::string(kWorkingFolder); }
+  [[nodiscard]] std::string real_path(std::string_view seen) const override { return files_.paths.real(seen); }
+
+  [[nodiscard]] std::string path_to_execute(Call& call, std::string_view seen) const override {
+    std::string real = files_.paths.real(seen);
+    if (real == seen) return real;
+    // A relative path shows nothing real if it is the same between the seen paths as between the real ones.
+    const std::string folder = link_target(call.path_of(AT_FDCWD));
+    const auto from = [](const std::string& start, std::string_view to) {
+      return std::filesystem::path(to).lexically_normal().lexically_relative(start).string();
+    };
+    if (const std::string relative = from(folder, real); relative == from(files_.paths.seen(folder), seen)) return "./" + relative;
+    // Otherwise only its length can be hidden, which decides where the new stack begins.
+    constexpr std::size_t kPaddedLength = 512;
+    return real.insert(0, kPaddedLength - std::min(real.size(), kPaddedLength), '/');
+  }
+
+  [[nodiscard]] std::string with_seen_paths(std::string_view list) const override {
+    std::string result;
+    for (std::size_t end = list.find(':'); end != std::string_view::npos; end = list.find(':')) {
+      result += files_.paths.seen_if_inside(list.substr(0, end)) + ':';
+      list.remove_prefix(end + 1);
+    }
+    return result + files_.paths.seen_if_inside(list);
+  }
+
+  [[nodiscard]] std::string with_real_paths(std::string_view text) const override { return files_.paths.with_real_paths(text); }
+
+  void forget_unsynced(Host& host, bool torn) override {
+    files_.disk.forget_unsynced(files_.paths.data() + "/n" + std::to_string(host.id), host, torn);
+  }
+
+ private:
+  FileSystem files_;
+};
+
+}  // namespace
+
+void FileSystem::created(const Call& call, const FileStatus& status) {
+  inodes.created(status, wall_time(call));
+  disk.drop(key_of(status));
+}
+
+bool FileSystem::tracks(const std::string& path) const { return options.tracks_syncs && is_within(resolved_path(path), paths.data()); }
+
+std::unique_ptr<Files> Files::make(Agenda& /*agenda*/, const Options& options) { return std::make_unique<SimulatedFiles>(options); }
+
+}  // namespace clio::tracer

@@ -1,0 +1,147 @@
+// Calls that ask about files, and calls that change their times, modes and owners.
+
+#include <linux/magic.h>
+#include <sys/statfs.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+#include <utime.h>
+
+#include <cerrno>
+
+#include "src/tracer/files/file_system.hpp"
+
+namespace clio::tracer {
+namespace {
+
+constexpr long kFchmodat2 = 452;  // Linux 6.6; older headers lack it
+
+Links links_for(int flags) { return (flags & AT_SYMLINK_NOFOLLOW) != 0 ? Links::keep : Links::follow; }
+
+Outcome tell_status(FileSystem& files, Call& call, const Place& place, Address to) {
+  if (place.error != 0) return fail(place.error);
+  if (to == 0) return fail(EFAULT);
+  FileStatus status = place.status;
+  if (place.kind == Place::Kind::real) status = files.inodes.seen(place.status, place.outside, wall_time(call));
+  if (place.kind == Place::Kind::level) status = Inodes::invented(S_IFDIR | 0755);
+  if (place.kind == Place::Kind::process) status = Inodes::invented(place.status.st_mode);
+  call.put(to, status);
+  return answer(0);
+}
+
+/// An ext4 of 256 GiB that stays half empty.
+Outcome tell_file_system(Call& call, const Place& place) {
+  if (place.error != 0) return fail(place.error);
+  struct statfs status {};
+  status.f_type = EXT4_SUPER_MAGIC;
+  status.f_bsize = status.f_frsize = 4096;
+  status.f_blocks = status.f_files = std::uint64_t{1} << 26;
+  status.f_bfree = status.f_bavail = status.f_ffree = status.f_blocks / 2;
+  status.f_namelen = 255;
+  status.f_flags = 0x20;  // ST_VALID; without it glibc reads /proc/mounts
+  call.put(call.argument(1), status);
+  return answer(0);
+}
+
+Outcome check_access(const FileSystem& files, Call& call, PathArgument argument, int mode, int flags) {
+  const Place place = find_place(files, call, argument, links_for(flags), flags);
+  if (place.error != 0) return fail(place.error);
+  const bool readable_only = place.kind == Place::Kind::invented && (mode & W_OK) == 0;
+  if (mode == F_OK || readable_only || place.kind == Place::Kind::simulated) return answer(0);
+  return forward_to(call, argument, place);
+}
+
+Outcome read_link(const FileSystem& files, Call& call, PathArgument argument) {
+  const auto first = static_cast<std::size_t>(argument.path);
+  const int room = call.integer(first + 2);
+  if (room <= 0) return fail(EINVAL);
+  const Place place = find_place(files, call, argument, Links::keep);
+  if (place.error != 0) return fail(place.error);
+  std::string target;
+  if (place.kind == Place::Kind::simulated) {
+    const mode_t type = place.description->type();
+    target = type == S_IFSOCK ? "socket:[1]" : type == S_IFIFO ? "pipe:[1]" : type == S_IFCHR ? "/dev/urandom" : "anon_inode:[simulated]";
+  } else if (!S_ISLNK(place.status.st_mode)) {
+    return fail(EINVAL);
+  } else if (place.kind == Place::Kind::process) {
+    target = link_target(place.outside);
+    target = is_within(target, "/proc") ? "/proc/self/fd" : target.starts_with("/memfd:") ? target : files.paths.seen(target);
+  } else {
+    target = files.paths.seen_if_inside(link_target(place.outside));
+  }
+  target.resize(std::min(target.size(), static_cast<std::size_t>(room)));
+  call.put_bytes(call.argument(first + 1), target);
+  return answer(static_cast<long>(target.size()));
+}
+
+Outcome tell_working_folder(const FileSystem& files, Call& call) {
+  const Place place = place_of_descriptor(call, AT_FDCWD);
+  if (place.error != 0 || place.status.st_nlink == 0) return fail(ENOENT);
+  const std::string path = files.paths.seen(link_target(place.outside)) + '\0';
+  if (path.size() > call.argument(1)) return fail(ERANGE);
+  call.put_bytes(call.argument(0), path);
+  return answer(static_cast<long>(path.size()));
+}
+
+/// The time of change that a call of the utime family asks for; kNever if it stays.
+Nanos asked_time_of_change(const Call& call, Address times) {
+  if (times == 0) return wall_time(call);
+  if (call.number() == SYS_utime) return nanos_of(timespec{call.get<utimbuf>(times).modtime, 0});
+  if (call.number() != SYS_utimensat) return nanos_of(call.get<timeval>(times + sizeof(timeval)));
+  const auto time = call.get<timespec>(times + sizeof(timespec));
+  return time.tv_nsec == UTIME_NOW ? wall_time(call) : time.tv_nsec == UTIME_OMIT ? kNever : nanos_of(time);
+}
+
+/// Only the time that programs see changes.
+Outcome set_file_times(FileSystem& files, Call& call, PathArgument argument, int flags) {
+  const auto path = static_cast<std::size_t>(argument.path);
+  const bool by_descriptor = argument.folder != PathArgument::kNone && call.argument(path) == 0;
+  const Place place = find_place(files, call, argument, links_for(flags), by_descriptor ? AT_EMPTY_PATH : flags);
+  if (place.error != 0) return fail(place.error);
+  const Nanos time = asked_time_of_change(call, call.argument(path + 1));
+  if (time < 0) return fail(EINVAL);
+  if (time != kNever && place.kind == Place::Kind::real) files.inodes.set_modified(place.status, time);
+  return answer(0);
+}
+
+/// A simulated descriptor's placeholder must not be changed.
+Outcome change_attribute(const FileSystem& files, Call& call, PathArgument argument, int flags) {
+  const Place place = find_place(files, call, argument, links_for(flags), flags);
+  return place.kind == Place::Kind::simulated ? answer(0) : forward_to(call, argument, place);
+}
+
+}  // namespace
+
+void add_status_calls(CallTable& table, FileSystem& files) {
+  table.handle({SYS_stat, SYS_lstat}, [&files](Call& call) {
+    return tell_status(files, call, find_place(files, call, {}, call.number() == SYS_stat ? Links::follow : Links::keep), call.argument(1));
+  });
+  table.handle({SYS_fstat},
+               [&files](Call& call) { return tell_status(files, call, place_of_descriptor(call, call.integer(0)), call.argument(1)); });
+  table.handle({SYS_newfstatat}, [&files](Call& call) {
+    return tell_status(files, call, find_place(files, call, {0, 1}, links_for(call.integer(3)), call.integer(3)), call.argument(2));
+  });
+  table.handle({SYS_statfs}, [&files](Call& call) { return tell_file_system(call, find_place(files, call, {}, Links::follow)); });
+  table.handle({SYS_fstatfs}, [](Call& call) { return tell_file_system(call, place_of_descriptor(call, call.integer(0))); });
+  table.handle({SYS_access}, [&files](Call& call) { return check_access(files, call, {}, call.integer(1), 0); });
+  table.handle({SYS_faccessat}, [&files](Call& call) { return check_access(files, call, {0, 1}, call.integer(2), 0); });
+  table.handle({SYS_faccessat2}, [&files](Call& call) { return check_access(files, call, {0, 1}, call.integer(2), call.integer(3)); });
+  table.handle({SYS_readlink}, [&files](Call& call) { return read_link(files, call, {}); });
+  table.handle({SYS_readlinkat}, [&files](Call& call) { return read_link(files, call, {0, 1}); });
+  table.handle({SYS_getcwd}, [&files](Call& call) { return tell_working_folder(files, call); });
+
+  table.handle({SYS_utime, SYS_utimes}, [&files](Call& call) { return set_file_times(files, call, {}, 0); });
+  table.handle({SYS_futimesat}, [&files](Call& call) { return set_file_times(files, call, {0, 1}, 0); });
+  table.handle({SYS_utimensat}, [&files](Call& call) { return set_file_times(files, call, {0, 1}, call.integer(3)); });
+  table.handle({SYS_chmod, SYS_chown}, [&files](Call& call) { return change_attribute(files, call, {}, 0); });
+  table.handle({SYS_lchown}, [&files](Call& call) { return change_attribute(files, call, {}, AT_SYMLINK_NOFOLLOW); });
+  table.handle({SYS_fchmodat}, [&files](Call& call) { return change_attribute(files, call, {0, 1}, 0); });
+  table.handle({SYS_fchownat}, [&files](Call& call) { return change_attribute(files, call, {0, 1}, call.integer(4)); });
+  table.handle({SYS_fchmod, SYS_fchown}, [](Call& call) { return simulated_description(call, call.integer(0)) ? answer(0) : pass(); });
+  table.handle({SYS_getxattr, SYS_lgetxattr, SYS_fgetxattr, SYS_setxattr, SYS_lsetxattr, SYS_fsetxattr, SYS_listxattr, SYS_llistxattr,
+                SYS_flistxattr, SYS_removexattr, SYS_lremovexattr, SYS_fremovexattr},
+               [](Call& /*call*/) { return fail(ENOTSUP); });
+  table.leave_untraced({SYS_umask});
+  table.leave_out({SYS_statx, kFchmodat2});
+}
+
+}  // namespace clio::tracer

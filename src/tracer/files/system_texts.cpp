@@ -1,0 +1,84 @@
+// What programs read about their machine: one processor, 8 GiB of memory, and no name but localhost. The formats are those of proc(5).
+
+#include <algorithm>
+#include <sstream>
+
+#include "src/tracer/files/file_system.hpp"
+
+namespace clio::tracer {
+namespace {
+
+const std::map<std::string_view, std::string_view>& fixed_system_texts() {
+  static const std::map<std::string_view, std::string_view> texts{
+      {"/etc/host.conf", "multi on\n"},
+      {"/etc/hostname", "localhost\n"},
+      {"/etc/hosts", "127.0.0.1 localhost\n::1 localhost\n"},
+      {"/etc/nsswitch.conf", "passwd: files\ngroup: files\nhosts: files\nnetworks: files\nprotocols: files\nservices: files\n"},
+      {"/etc/resolv.conf", "nameserver 127.0.0.1\noptions timeout:1 attempts:1\n"},
+      {"/proc/cpuinfo",
+       "processor\t: 0\nmodel name\t: Simulated processor\ncpu MHz\t\t: 1000.000\nphysical id\t: 0\nsiblings\t: 1\ncore id\t\t: 0\n"
+       "cpu cores\t: 1\nflags\t\t: fpu tsc cx8 cmov mmx fxsr sse sse2\n\n"},
+      {"/proc/loadavg", "0.00 0.00 0.00 1/1 1\n"},
+      {"/proc/meminfo",
+       "MemTotal:        8388608 kB\nMemFree:         6291456 kB\nMemAvailable:    6291456 kB\nBuffers:               0 kB\n"
+       "Cached:                0 kB\nSwapTotal:             0 kB\nSwapFree:              0 kB\n"},
+      {"/proc/net/if_inet6", "00000000000000000000000000000001 01 80 10 80       lo\n"},
+      {"/proc/self/statm", "65536 8192 2048 256 0 16384 0\n"},
+      {"/proc/stat",
+       "cpu  0 0 0 0 0 0 0 0 0 0\ncpu0 0 0 0 0 0 0 0 0 0 0\nintr 0\nctxt 0\nbtime 1699999000\nprocesses 1\nprocs_running 1\n"
+       "procs_blocked 0\n"},
+      {"/proc/sys/kernel/hostname", "localhost\n"},
+      {"/proc/sys/net/core/somaxconn", "4096\n"},
+      {"/proc/sys/vm/max_map_count", "65530\n"},
+      {"/proc/sys/vm/overcommit_memory", "1\n"},
+      {"/sys/devices/system/cpu/online", "0\n"},
+      {"/sys/devices/system/cpu/possible", "0\n"},
+      {"/sys/devices/system/cpu/present", "0\n"},
+  };
+  return texts;
+}
+
+std::string uuid_text(std::mt19937_64& random) {
+  std::string text = "xxxxxxxx-xxxx-4xxx-8xxx-xxxxxxxxxxxx\n";
+  for (char& digit : text) {
+    if (digit == 'x') digit = "0123456789abcdef"[random() % 16];
+  }
+  return text;
+}
+
+/// The real mappings, without devices, inode numbers and real paths. glibc and the JVM find their stack in it.
+std::string mappings_text(const FileSystem& files, const Call& call) {
+  std::istringstream lines(content_of(process_entry(call, "maps")));
+  std::string text;
+  for (std::string line; std::getline(lines, line);) {
+    std::istringstream fields(line);
+    std::string range, permissions, offset, device, inode, name;
+    std::getline(fields >> range >> permissions >> offset >> device >> inode >> std::ws, name);
+    text += range + " " + permissions + " " + offset + " 00:00 0 " + (name.ends_with(" (deleted)") ? "" : files.paths.seen(name)) + "\n";
+  }
+  return text;
+}
+
+std::string process_status_line() {
+  std::string text = "5000000 (program) R 1 1 1 0 -1 0 0 0 0 0 0 0 0 0 20 0 1 0 100000 268435456 8192 18446744073709551615";
+  for (int field = 26; field <= 52; ++field) text += " 0";
+  return text + "\n";
+}
+
+}  // namespace
+
+std::optional<std::string> system_text(const FileSystem& files, const Call& call, std::string_view path) {
+  if (const auto fixed = fixed_system_texts().find(path); fixed != fixed_system_texts().end()) return std::string(fixed->second);
+  if (path == "/proc/self/maps") return mappings_text(files, call);
+  if (path == "/proc/self/cmdline") return content_of(process_entry(call, "cmdline"));
+  if (path == "/proc/self/stat") return process_status_line();
+  if (path == "/proc/uptime") return std::to_string(call.host().reading(CLOCK_MONOTONIC, call.now()) / kSecond) + ".00 0.00\n";
+  if (path == "/proc/sys/kernel/random/uuid") return uuid_text(call.host().random);
+  if (path == "/proc/sys/kernel/random/boot_id") {
+    std::mt19937_64 of_host(call.host().id);
+    return uuid_text(of_host);
+  }
+  return std::nullopt;
+}
+
+}  // namespace clio::tracer
