@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "checker/history/duration.hpp"
 #include "checker/support/nearest.hpp"
 #include "src/cli/command.hpp"
 #include "src/store/catalogue/catalogue.hpp"
@@ -10,6 +11,12 @@
 
 namespace clio {
 namespace {
+
+/// "60s" as "60000000". Any text that is no duration with a unit stays as it is.
+std::string in_microseconds(const std::string& text) {
+  const Result<Duration, std::string> duration = duration_of(text);
+  return duration && duration->in_seconds ? std::to_string(time_of(*duration, {.exponent = -6}).value()) : text;
+}
 
 /// Of a list such as "loss,crsh=0.5": what is wrong in it.
 std::string hint_for_faults(std::string_view list) {
@@ -51,7 +58,7 @@ std::vector<std::string_view> words_of_type(std::string_view type) {
 }
 
 void set_asked(store::RunConfig& config, const Setting& setting, const std::string& value) {
-  const std::optional<std::string> expected = setting.set(config, value);
+  const std::optional<std::string> expected = setting.set(config, setting.type == "US" ? in_microseconds(value) : value);
   if (!expected) return;
   std::vector<std::string_view> known = words_of_type(setting.type);
   if (setting.name == "protocol") {

@@ -111,8 +111,12 @@ std::string json_of(const TraceEvent& event) {
     }
     case Event::fault:
     case Event::healed: members.string("fault", event.text); break;
-    case Event::started:
-    case Event::stopped: members.node("node", event.node); break;
+    case Event::started: members.node("node", event.node); break;
+    case Event::stopped:
+    case Event::logged:
+      members.node("node", event.node);
+      if (event.what == Event::logged || !event.text.empty()) members.string("text", event.text);
+      break;
   }
   members.end();
   return out;

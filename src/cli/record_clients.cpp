@@ -1,0 +1,332 @@
+// clio record with client programs: the user's own (--client, perhaps with --server), or that of a known system (--system).
+//
+// Tested by tests/servers/command_test.cpp and tests/cli/transcripts/record_clients.txt.
+
+#include <algorithm>
+#include <chrono>
+#include <filesystem>
+#include <ostream>
+#include <system_error>
+
+#include "adapters/formats/native/native.hpp"
+#include "adapters/input/temporary.hpp"
+#include "adapters/json/configuration_text.hpp"
+#include "adapters/objects/shipped.hpp"
+#include "adapters/text/utf8.hpp"
+#include "checker/history/parts.hpp"
+#include "src/cli/asked_run.hpp"
+#include "src/cli/output_file.hpp"
+#include "src/cli/record_output.hpp"
+#include "src/record/history_of_run.hpp"
+#include "src/text/secrets.hpp"
+#include "src/text/words.hpp"
+
+namespace clio {
+namespace {
+
+constexpr std::chrono::seconds kTimeToInterrupt{5};
+
+/// What the keys hold, if that is not a plain register.
+struct KeyObject {
+  std::shared_ptr<const UserObject> script;
+  std::unique_ptr<ObjectWorkload> workload;
+  bool built_in = false;
+  std::string name;  ///< for the history's header; empty if Clio does not know the object by name
+};
+
+KeyObject key_object_of(const RecordRequest& request) {
+  const std::string& name = request.object;
+  KeyObject object;
+  if (request.transaction_max > 1 && name.empty())
+    throw UsageError("--transactions needs --object: transactions of what? (list, register, ...)");
+  if (name.empty() || (name == name_of(Object::register_) && request.transaction_max == 1)) return object;
+  object.built_in = object_named(name).has_value();
+  object.script = object.built_in ? object_named_or_built_in(name) : nullptr;
+  if (!object.script) {
+    Result<std::shared_ptr<const UserObject>, InputError> script = object_at(name);
+    if (!script) throw UsageError("--object: " + script.error().message);
+    object.script = std::move(script).value();
+  }
+  if (object.built_in || shipped_object(name) == object.script) object.name = name;
+  try {
+    object.workload = std::make_unique<ObjectWorkload>(*object.script);
+  } catch (const UserObjectError& error) {
+    throw UsageError(error.what());
+  }
+  return object;
+}
+
+/// An ending for keys that no earlier run has had.
+std::string fresh_key_ending() {
+  using std::chrono::system_clock;
+  std::string digits;
+  auto rest = std::chrono::duration_cast<std::chrono::milliseconds>(system_clock::now().time_since_epoch()).count();
+  for (; rest > 0; rest /= 36) digits += "0123456789abcdefghijklmnopqrstuvwxyz"[rest % 36];
+  return "-" + std::string(digits.rbegin(), digits.rend());
+}
+
+/// The words of a shell command that may be files, with {id} filled in for each of `nodes`.
+void add_words_of(const std::string& command, std::size_t nodes, std::vector<std::string>& words) {
+  static constexpr std::string_view kBetween = " \t\n'\"`=;&|()<>", kId = "{id}";
+  for (std::size_t begin = 0, end = 0; (begin = command.find_first_not_of(kBetween, end)) != std::string::npos;) {
+    end = std::min(command.find_first_of(kBetween, begin), command.size());
+    const std::string word = command.substr(begin, end - begin);
+    words.push_back(word);
+    const std::size_t id = word.find(kId);
+    for (std::size_t node = 0; id != std::string::npos && node < nodes; ++node)
+      words.push_back(std::string(word).replace(id, kId.size(), std::to_string(node)));
+  }
+}
+
+/// The user's commands, and the text of the server file, which holds more of them.
+std::vector<std::string> commands_in(const RecordRequest& request) {
+  std::vector<std::string> commands{request.client, request.server, request.system};
+  std::error_code unknown;
+  if (std::filesystem::is_regular_file(request.server_file, unknown)) commands.push_back(usable(configuration_text(request.server_file)));
+  return commands;
+}
+
+/// The passwords of all commands.
+class RunSecrets {
+ public:
+  explicit RunSecrets(const std::vector<std::string>& commands) : secrets_(commands.begin(), commands.end()) {}
+
+  [[nodiscard]] std::string hidden_in(std::string text) const {
+    for (const Secrets& secrets : secrets_) text = secrets.hidden_in(std::move(text));
+    return text;
+  }
+
+ private:
+  std::vector<Secrets> secrets_;
+};
+
+class ClientRecording {
+ public:
+  ClientRecording(const RecordRequest& request, const std::vector<std::string>& commands, const RunSecrets& secrets, Console& console)
+      : request_(request),
+        secrets_(secrets),
+        console_(console),
+        asked_(asked_run(request)),
+        config_(asked_.scenario.config),
+        object_(key_object_of(request)),
+        outputs_(console, named_files(commands)) {}
+
+  ExitStatus run() {
+    OutputFile* const out = request_.out.empty() ? nullptr : &outputs_.open({"-o", request_.out});
+    OutputFile* const trace = config_.trace ? &outputs_.open({"--trace", request_.trace}) : nullptr;
+    refuse_old_journal(request_.out);
+    const ClientRunResult run = run_programs();
+    if (trace != nullptr && journal_) write_trace(run, *trace);
+    if (!journal_ || !run.stopped.empty()) report_stop(run);
+
+    const History history = recorded_history(run);
+    if (out != nullptr) {
+      CLIO_ASSERT(write_native(history, out->stream()).empty());
+      out->commit();
+    }
+    journal_->remove();
+
+    std::ostream& told = request_.out == "-" || request_.trace == "-" ? console_.err : console_.out;
+    summarise(run, history, told);
+    const RunOutcome outcome{.intact = run.exits.empty(), .available = run.unavailable.empty()};
+    const bool servers_failed = asked_.judges_servers() && !(outcome.intact && outcome.available);
+    if (run.ok == 0 && !history.empty() && !servers_failed) {
+      console_.err << "clio: no operation succeeded, so there is nothing to judge; was the store reached?\n";
+      return ExitStatus::unusable;
+    }
+    if (!request_.scenario.empty()) return compare_with(asked_.scenario, outcome, history, told);
+    return servers_failed ? ExitStatus::violated : ExitStatus::holds;
+  }
+
+ private:
+  /// What no output may replace.
+  [[nodiscard]] std::vector<std::string> named_files(const std::vector<std::string>& commands) const {
+    std::vector<std::string> files{request_.scenario, request_.server_file, object_.name.empty() ? request_.object : ""};
+    for (const std::string& command : commands) {
+      if (command != request_.system) add_words_of(command, config_.options.nodes, files);
+    }
+    // `java -cp . Node` must not keep a second run from replacing the history of the first.
+    const auto is_folder = [](const std::string& word) {
+      std::error_code unknown;
+      return std::filesystem::is_directory(word, unknown);
+    };
+    if (request_.has_own_servers()) std::erase_if(files, is_folder);
+    return files;
+  }
+
+  [[nodiscard]] std::string options_text(const std::string& scenario) const {
+    RunOptions options = without_passwords(asked_.options);
+    options.scenario = scenario;
+    return options_of(options, config_, asked_.usual);
+  }
+
+  Recorder& begin_journal(Journal::Initial initial, Journal::Clock clock) {
+    const std::string source = request_.has_own_servers() ? "servers"
+                               : request_.system.empty()  ? "clients"
+                                                          : Secrets(request_.system).command();
+    // Only the scenario's name counts, so that a copy of its folder gives the same bytes.
+    const std::string about = "clio record " + options_text(std::filesystem::path(request_.scenario).filename().string());
+    journal_ = journal_for(request_.out, source + ", seed " + std::to_string(config_.seed), about, std::move(initial), object_.name,
+                           std::move(clock));
+    return journal_->recorder();
+  }
+
+  /// Prints what the run is about to overwrite. A user at a terminal gets time to interrupt it.
+  [[nodiscard]] std::chrono::seconds warn_of(const Overwritten& overwritten) const {
+    for (const std::string& line : overwritten.messages()) console_.err << "clio: " << secrets_.hidden_in(line) << '\n';
+    const bool waits = console_.err_is_terminal && overwritten.is_alarming() && !asked_.simulated();
+    if (waits) console_.err << "clio: the run begins in " << kTimeToInterrupt.count() << " seconds; Ctrl-C stops it\n";
+    console_.err << std::flush;
+    return waits ? kTimeToInterrupt : std::chrono::seconds(0);
+  }
+
+  void name_keys(const ClientRunHooks& hooks) const {
+    const auto key = [&](std::size_t number) { return hooks.key_prefix + "k" + std::to_string(number) + hooks.keys_end; };
+    const std::size_t keys = config_.workload.keys;
+    console_.err << "clio: this run uses the " << printable(keys == 1 ? "key " + key(0) : "keys " + key(0) + " to " + key(keys - 1))
+                 << " and no others\n"
+                 << std::flush;
+  }
+
+  ClientRunResult run_programs() {
+    SystemRun system = asked_.options.run;
+    const ClientRunHooks hooks{
+        .record = [this](Journal::Initial initial, Journal::Clock clock) -> Recorder& {
+          return begin_journal(std::move(initial), std::move(clock));
+        },
+        .said = [this](const std::string& line) { console_.err << printable(secrets_.hidden_in(line)) << '\n'; },
+        .workload = object_.workload.get(),
+        .built_in = object_.built_in,
+        .transaction_max = request_.transaction_max,
+        .keys_end = object_.workload && !starts_servers(system) ? fresh_key_ending() : "",
+        .key_prefix = asked_.options.key_prefix.value_or(""),
+        .overwrites = [this](const Overwritten& overwritten) { return warn_of(overwritten); },
+    };
+    if (!system.at.empty()) name_keys(hooks);
+    if (system.system.empty() && !starts_servers(system)) return usable(run_clients(config_, system.client, hooks));
+    if (!asked_.judges_servers() || !system.folder.empty()) return usable(run_system(config_, system, hooks));
+
+    std::optional<TemporaryFolder> folder;
+    try {
+      system.folder = folder.emplace().path().string();
+    } catch (const std::system_error& error) {
+      throw UsageError(std::string("no temporary folder: ") + error.what());
+    }
+    ClientRunResult run = usable(run_system(config_, system, hooks));
+    if (!run.exits.empty() || !run.unavailable.empty() || !run.stopped.empty()) keep_logs(system.folder);
+    return run;
+  }
+
+  /// Copies the logs of a failed run to OUT.logs, beside its history.
+  void keep_logs(const std::filesystem::path& folder) {
+    namespace fs = std::filesystem;
+    std::error_code error;
+    if (request_.out.empty() || request_.out == "-" || (fs::exists(request_.out, error) && !fs::is_regular_file(request_.out, error)))
+      return;
+    const std::string kept = request_.out + ".logs";
+    fs::copy(folder / "logs", kept, fs::copy_options::recursive | fs::copy_options::overwrite_existing, error);
+    if (error) {
+      console_.err << "clio: the logs cannot be kept in " << kept << ": " << error.message() << '\n';
+    } else {
+      logs_ = kept;
+    }
+  }
+
+  void write_trace(const ClientRunResult& run, OutputFile& file) const {
+    for (store::TraceEvent event : run.trace) {
+      event.text = secrets_.hidden_in(std::move(event.text));
+      if (first_invalid_utf8(event.text)) event.text = printable(event.text);
+      file.stream() << json_of(event) << '\n';
+    }
+    file.commit();
+  }
+
+  [[noreturn]] void report_stop(const ClientRunResult& run) const {
+    print_troubles(run, console_.err);
+    if (!logs_.empty()) console_.err << "  the servers' logs are in " << logs_ << '\n';
+    if (!journal_) throw UsageError(run.stopped + " before anything was recorded");
+    throw UsageError(run.stopped + "; " + journal_->path() + " holds what was recorded until then");
+  }
+
+  [[nodiscard]] History recorded_history(const ClientRunResult& run) const {
+    Result<Loaded, std::vector<InputError>> loaded =
+        load(journal_->path(), format_named("recording"), {.object = object_.built_in ? nullptr : object_.script});
+    if (!loaded) throw std::runtime_error(journal_->path() + ": " + loaded.error().front().message);
+    History history = with_faults(std::move(loaded->history), run.faults);
+    if (request_.scenario.empty()) return history;
+    Header header = history.header();
+    add_expectations(header, asked_.scenario);
+    return copy_with_header(history, all_operations(history), std::move(header));
+  }
+
+  /// Prints a program's words as text. Lines after the first are indented further.
+  void print_lines(const std::string& text, std::ostream& out) const {
+    const std::string hidden = secrets_.hidden_in(text);
+    for (std::size_t begin = 0, end = 0; begin < hidden.size(); begin = end + 1) {
+      end = std::min(hidden.find('\n', begin), hidden.size());
+      out << (begin == 0 ? "  " : "    ") << printable(std::string_view(hidden).substr(begin, end - begin)) << '\n';
+    }
+  }
+
+  void print_troubles(const ClientRunResult& run, std::ostream& out) const {
+    for (const std::string& exit : run.exits) print_lines(exit, out);
+    if (!run.unavailable.empty()) print_lines("not available again: " + run.unavailable, out);
+    for (const std::string& remark : run.remarks) print_lines("note: " + remark, out);
+  }
+
+  void summarise(const ClientRunResult& run, const History& history, std::ostream& out) const {
+    if (!asked_.scenario.name.empty()) out << asked_.scenario.name << '\n';
+    out << options_text(request_.scenario) << '\n';
+    out << "  " << counted(history.size(), "operation") << ": " << statuses_text(run.ok, run.failed, run.unknown) << "; "
+        << milliseconds_text(run.ended) << (asked_.simulated() ? " of virtual time\n" : " of real time\n");
+    if (run.found > 0) {
+      out << "  " << counted(run.found, "key") << " held something before the run, which is in the history's header";
+      if (run.values_after > 0) out << "; it wrote " << run.values_after + 1 << " and on";
+      out << '\n';
+    }
+    for (const std::string& event : run.events) print_lines(event, out);
+    for (const std::string& note : run.notes) print_lines(note, out);
+    if (run.notes_left_out > 0) out << "  and " << counted(run.notes_left_out, "more such note") << '\n';
+    print_troubles(run, out);
+    if (starts_servers(asked_.options.run)) advise(run, out);
+  }
+
+  void advise(const ClientRunResult& run, std::ostream& out) const {
+    const bool long_run_asked = config_.duration != asked_.usual.duration && !config_.plan;
+    if (long_run_asked && run.ended < config_.duration) {
+      out << "  the operations ran out before --duration was over; --ops " << operations_for_duration(config_) << " would last that long\n";
+    }
+    if (!logs_.empty()) {
+      out << "  the servers' logs are in " << logs_ << '\n';
+    } else if (asked_.judges_servers()) {
+      out << "  --folder DIR keeps the servers' logs and data\n";
+    }
+    if (!asked_.judges_servers()) return;
+    out << (asked_.simulated() ? "  clio record with the options above repeats this run\n"
+                               : "  a run in real time cannot be repeated exactly; one with --runtime sim can\n");
+  }
+
+  const RecordRequest& request_;
+  const RunSecrets& secrets_;
+  Console& console_;
+  const AskedRun asked_;
+  const store::RunConfig& config_;
+  const KeyObject object_;
+  Outputs outputs_;
+  std::unique_ptr<Journal> journal_;  ///< null until the first operation
+  std::string logs_ = request_.folder.empty() ? "" : (std::filesystem::path(request_.folder) / "logs").string();  ///< empty: not kept
+};
+
+}  // namespace
+
+ExitStatus record_clients(const RecordRequest& request, Console& console) {
+  const std::vector<std::string> commands = commands_in(request);
+  const RunSecrets secrets(commands);
+  try {
+    return ClientRecording(request, commands, secrets, console).run();
+  } catch (const UsageError& error) {
+    throw UsageError(secrets.hidden_in(error.what()));
+  }
+}
+
+}  // namespace clio

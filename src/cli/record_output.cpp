@@ -1,0 +1,85 @@
+// Tested by tests/cli/transcripts/record.txt and record_clients.txt.
+
+#include "src/cli/record_output.hpp"
+
+#include <filesystem>
+#include <ostream>
+#include <system_error>
+
+#include "checker/check.hpp"
+#include "checker/history/duration.hpp"
+#include "checker/models/catalogue.hpp"
+#include "src/text/words.hpp"
+
+namespace clio {
+namespace {
+
+UsageError old_journal_error(const std::string& out) {
+  return UsageError{out + ".rec is the recording of a run that did not end; judge it, or move it away"};
+}
+
+}  // namespace
+
+std::string statuses_text(std::size_t ok, std::size_t failed, std::size_t unknown) {
+  std::string text = std::to_string(ok) + " ok";
+  if (failed > 0) text += ", " + std::to_string(failed) + " failed";
+  if (unknown > 0) text += ", " + std::to_string(unknown) + " unknown";
+  return text;
+}
+
+std::string milliseconds_text(store::Time time) { return std::to_string(time / store::kMillisecond) + " ms"; }
+
+void refuse_old_journal(const std::string& out) {
+  if (Journal::left_behind(out)) throw old_journal_error(out);
+}
+
+std::unique_ptr<Journal> journal_for(const std::string& out, const std::string& name, const std::string& about, Journal::Initial initial,
+                                     const std::string& object, Journal::Clock clock) {
+  std::error_code unknown;
+  // Nothing can stand beside a device or a pipe.
+  const bool device = std::filesystem::exists(out, unknown) && !std::filesystem::is_regular_file(out, unknown);
+  try {
+    return std::make_unique<Journal>(device ? "-" : out, name, about, std::move(initial), object, std::move(clock));
+  } catch (const std::system_error& error) {
+    if (error.code() == std::errc::file_exists) throw old_journal_error(out);
+    throw UsageError(std::string("the run cannot be recorded: ") + error.what());
+  }
+}
+
+void refuse_change_of_scenario(std::string_view setting) {
+  if (setting != "protocol" && setting != "nodes" && setting != "clients" && setting != "keys") return;
+  throw UsageError("--" + std::string(setting) + " cannot be changed in a scenario, whose plan and faults are made for it");
+}
+
+void add_expectations(Header& header, const Scenario& scenario) {
+  if (!scenario.name.empty()) header.name = scenario.name;
+  header.expect = scenario.expect;
+  if (!scenario.staleness.empty()) header.staleness = time_of(duration_of(scenario.staleness).value(), header.time_unit).value();
+}
+
+ExitStatus compare_with(const Scenario& scenario, RunOutcome outcome, const History& history, std::ostream& out) {
+  ExitStatus status = ExitStatus::holds;
+  const auto line = [&](const std::string& what, const std::string& found, bool as_expected) {
+    out << "  " << padded(what, 22) << padded(found, 11) << (as_expected ? "as expected" : "NOT as expected") << '\n';
+    if (!as_expected) status = worse(status, ExitStatus::violated);
+  };
+  if (scenario.config.protocol != nullptr) {
+    line("invariants", outcome.intact ? "held" : "broken", outcome.intact == scenario.invariants);
+  } else {
+    line("servers kept running", outcome.intact ? "yes" : "no", outcome.intact == scenario.invariants);
+  }
+  line("available again", outcome.available ? "yes" : "no", outcome.available == scenario.available);
+
+  std::vector<const Model*> models;
+  models.reserve(scenario.expect.size());
+  for (const auto& [id, holds] : scenario.expect) models.push_back(model_named(id));
+  const std::vector<Verdict> verdicts = check(history, models, {.explain = false});
+  for (std::size_t i = 0; i < verdicts.size(); ++i) {
+    if (verdicts[i].answer == Answer::unknown) status = worse(status, ExitStatus::undecided);
+    line(std::string(models[i]->id), std::string(name_of(verdicts[i].answer)),
+         verdicts[i].answer == (scenario.expect[i].second ? Answer::satisfied : Answer::violated));
+  }
+  return status;
+}
+
+}  // namespace clio

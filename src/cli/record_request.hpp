@@ -1,0 +1,34 @@
+#pragma once
+
+#include <cstddef>
+#include <functional>
+#include <map>
+#include <optional>
+#include <string>
+
+#include "src/cli/command.hpp"
+
+namespace clio {
+
+/// The command line of `clio record`, as it was typed. An empty text is an option that was not given.
+struct RecordRequest {
+  std::string server, server_file, client, system, at, scenario, runtime, object;
+  std::string out, trace, folder;
+  std::optional<std::string> key_prefix;
+  std::size_t transaction_max = 1;
+  bool launch = false;
+  std::map<std::string, std::string, std::less<>> settings;  ///< by name; all of src/record/settings.hpp are there
+
+  [[nodiscard]] bool has_own_servers() const { return !server.empty() || !server_file.empty(); }
+  [[nodiscard]] bool has_clients() const { return has_own_servers() || !client.empty() || !system.empty(); }
+  [[nodiscard]] const std::string& setting(std::string_view name) const { return settings.find(name)->second; }
+};
+
+/// The start of every key in a store that Clio did not start.
+inline constexpr const char* kOwnKeyPrefix = "clio-";
+
+/// Records a run with client programs. Passwords in the commands reach the programs, and no message or file of Clio's.
+/// Precondition: request.has_clients().
+[[nodiscard]] ExitStatus record_clients(const RecordRequest& request, Console& console);
+
+}  // namespace clio
