@@ -62,11 +62,6 @@ class WrittenFile final : public Description {
   bool synchronous_;
 };
 
-bool is_tracked_descriptor(const Call& call, int descriptor) {
-  const auto* const file = dynamic_cast<const WrittenFile*>(call.description(descriptor).get());
-  return file != nullptr && file->tracked;
-}
-
 Outcome write_at_offset(Call& call) {
   auto* const file = dynamic_cast<WrittenFile*>(call.file().get());
   if (file == nullptr) return pass();
@@ -104,15 +99,6 @@ Outcome allocate_range(FileSystem& files, Call& call) {
   return pass();
 }
 
-Outcome map_shared(FileSystem& files, Call& call) {
-  const int descriptor = call.integer(4);
-  if ((call.integer(2) & PROT_WRITE) != 0 && (call.integer(3) & MAP_ANONYMOUS) == 0 && is_tracked_descriptor(call, descriptor)) {
-    files.disk.exempt(key_of(place_of_descriptor(call, descriptor).status));
-    call.remark("writes to a file through shared memory (mmap), so the fault disk takes nothing from that file");
-  }
-  return pass();
-}
-
 Outcome sync_descriptor(FileSystem& files, Call& call) {
   const Place file = place_of_descriptor(call, call.integer(0));
   if (file.error != 0) return fail(file.error);
@@ -135,6 +121,11 @@ std::shared_ptr<Description> written_file_description(FileSystem& files, bool tr
   return std::make_shared<WrittenFile>(files, tracked, synchronous);
 }
 
+bool is_tracked_descriptor(const Call& call, int descriptor) {
+  const auto* const file = dynamic_cast<const WrittenFile*>(call.description(descriptor).get());
+  return file != nullptr && file->tracked;
+}
+
 void add_disk_calls(CallTable& table, FileSystem& files) {
   table.handle({SYS_fsync, SYS_fdatasync, SYS_sync_file_range}, [&files](Call& call) { return sync_descriptor(files, call); });
   table.handle({SYS_sync, SYS_syncfs}, [&files](Call& call) { return sync_host(files, call); });
@@ -143,14 +134,14 @@ void add_disk_calls(CallTable& table, FileSystem& files) {
   });
   table.handle({SYS_truncate}, [&files](Call& call) { return truncate_path(files, call); });
   table.leave_untraced({SYS_pread64, SYS_preadv, SYS_fadvise64, SYS_readahead});
+  table.leave_out({SYS_preadv2, SYS_pwritev2});
   if (!files.options.tracks_syncs) {
-    table.leave_untraced({SYS_pwrite64, SYS_pwritev, SYS_ftruncate, SYS_fallocate, SYS_mmap});
+    table.leave_untraced({SYS_pwrite64, SYS_pwritev, SYS_ftruncate, SYS_fallocate});
     return;
   }
   table.handle({SYS_pwrite64, SYS_pwritev}, write_at_offset);
   table.handle({SYS_ftruncate}, [&files](Call& call) { return truncate_descriptor(files, call); });
   table.handle({SYS_fallocate}, [&files](Call& call) { return allocate_range(files, call); });
-  table.handle_if(SYS_mmap, 3, MAP_SHARED, [&files](Call& call) { return map_shared(files, call); });
 }
 
 }  // namespace clio::tracer

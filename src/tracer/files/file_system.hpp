@@ -79,11 +79,13 @@ enum class Links : std::uint8_t { follow, keep };
 [[nodiscard]] std::shared_ptr<Description> folder_description();
 /// For a file that is open for writing, if it is tracked or its writes are synchronous (disk_calls.cpp).
 [[nodiscard]] std::shared_ptr<Description> written_file_description(FileSystem& files, bool tracked, bool synchronous);
+[[nodiscard]] bool is_tracked_descriptor(const Call& call, int descriptor);
 
 void add_open_calls(CallTable& table, FileSystem& files);
 void add_status_calls(CallTable& table, FileSystem& files);
 void add_name_calls(CallTable& table, FileSystem& files);
 void add_listing_calls(CallTable& table, FileSystem& files);
 void add_disk_calls(CallTable& table, FileSystem& files);
+void add_mapping_calls(CallTable& table, FileSystem& files);
 
 }  // namespace clio::tracer

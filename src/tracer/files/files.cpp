@@ -17,6 +17,7 @@ class SimulatedFiles final : public Files {
     add_name_calls(table, files_);
     add_listing_calls(table, files_);
     add_disk_calls(table, files_);
+    add_mapping_calls(table, files_);
   }
 
   [[nodiscard]] std::string working_folder() const override { return std::string(kWorkingFolder); }

@@ -7,6 +7,7 @@
 #include <filesystem>
 
 #include "src/tracer/files/file_system.hpp"
+#include "src/tracer/process.hpp"
 
 namespace clio::tracer {
 namespace {
@@ -32,9 +33,11 @@ void look_at(Place& place, Links links) {
 }
 
 /// One spelling for each of the program's own entries.
-std::string usual_system_path(const std::string& given) {
+std::string usual_system_path(const Call& call, const std::string& given) {
   std::string path = std::filesystem::path(given).lexically_normal().string();
   if (path.size() > 1 && path.ends_with('/')) path.pop_back();
+  if (const std::string by_id = "/proc/" + std::to_string(call.process().id); is_within(path, by_id))
+    path.replace(0, by_id.size(), kOwnProcess);
   static constexpr std::array<std::pair<std::string_view, std::string_view>, 6> kAliases{{{"/dev/stdin", "/proc/self/fd/0"},
                                                                                           {"/dev/stdout", "/proc/self/fd/1"},
                                                                                           {"/dev/stderr", "/proc/self/fd/2"},
@@ -64,7 +67,7 @@ Place process_place(const Call& call, const std::string& path, Links links) {
 }
 
 std::optional<Place> system_place(const FileSystem& files, const Call& call, const std::string& given, Links links) {
-  const std::string path = usual_system_path(given);
+  const std::string path = usual_system_path(call, given);
   if (std::optional<std::string> text = system_text(files, call, path)) {
     const off_t size = is_kernel_path(path) ? 0 : static_cast<off_t>(text->size());
     return Place{.kind = Place::Kind::invented, .status = Inodes::invented(S_IFREG | 0444, size), .text = std::move(*text)};
@@ -150,7 +153,7 @@ Outcome forward_to(Call& call, PathArgument argument, const Place& place) {
 
 std::shared_ptr<Description> simulated_description(const Call& call, int descriptor) {
   std::shared_ptr<Description> description = call.description(descriptor);
-  return description && description->type() != S_IFREG && description->type() != S_IFDIR ? description : nullptr;
+  return description && !description->is_real() ? description : nullptr;
 }
 
 std::string process_entry(const Call& call, std::string_view name) {

@@ -4,6 +4,7 @@
 #include <sstream>
 
 #include "src/tracer/files/file_system.hpp"
+#include "src/tracer/process.hpp"
 
 namespace clio::tracer {
 namespace {
@@ -59,8 +60,9 @@ std::string mappings_text(const FileSystem& files, const Call& call) {
   return text;
 }
 
-std::string process_status_line() {
-  std::string text = "5000000 (program) R 1 1 1 0 -1 0 0 0 0 0 0 0 0 0 20 0 1 0 100000 268435456 8192 18446744073709551615";
+std::string process_status_line(const Process& process) {
+  std::string text =
+      std::to_string(process.id) + " (program) R 1 1 1 0 -1 0 0 0 0 0 0 0 0 0 20 0 1 0 100000 268435456 8192 18446744073709551615";
   for (int field = 26; field <= 52; ++field) text += " 0";
   return text + "\n";
 }
@@ -71,7 +73,7 @@ std::optional<std::string> system_text(const FileSystem& files, const Call& call
   if (const auto fixed = fixed_system_texts().find(path); fixed != fixed_system_texts().end()) return std::string(fixed->second);
   if (path == "/proc/self/maps") return mappings_text(files, call);
   if (path == "/proc/self/cmdline") return content_of(process_entry(call, "cmdline"));
-  if (path == "/proc/self/stat") return process_status_line();
+  if (path == "/proc/self/stat") return process_status_line(call.process());
   if (path == "/proc/uptime") return std::to_string(call.host().reading(CLOCK_MONOTONIC, call.now()) / kSecond) + ".00 0.00\n";
   if (path == "/proc/sys/kernel/random/uuid") return uuid_text(call.host().random);
   if (path == "/proc/sys/kernel/random/boot_id") {
