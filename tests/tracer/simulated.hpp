@@ -1,0 +1,65 @@
+#pragma once
+
+#include <gtest/gtest.h>
+
+#include <deque>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "src/tracer/simulator.hpp"
+#include "tests/support/temporary_folder.hpp"
+
+namespace clio::test {
+
+/// Why this machine or this build has no simulator; empty if it has one.
+[[nodiscard]] const std::string& why_no_simulator();
+
+/// A fixture whose tests are skipped where there is no simulator.
+class SimulatorTest : public testing::Test {
+ protected:
+  void SetUp() override {
+    if (!why_no_simulator().empty()) GTEST_SKIP() << why_no_simulator();
+  }
+};
+
+/// What a simulated command has done so far.
+struct SimulatedProgram {
+  tracer::ProgramId id = 0;
+  std::string output, errors;
+  std::optional<int> status;  ///< once it has ended: its exit status, or 128 and the signal
+};
+
+/// A simulator for shell commands.
+///
+///     Simulated simulated({.seed = 7});
+///     EXPECT_EQ(simulated.run("sleep 60; echo done").output, "done\n");
+class Simulated {
+ public:
+  static constexpr tracer::Nanos kLimit = 600 * tracer::kSecond;
+
+  /// Without a data folder in the options, it makes a temporary one.
+  explicit Simulated(tracer::Options options = {});
+
+  /// Starts a command in the host's data folder. The result grows as the simulator runs, and lives as long as this object.
+  const SimulatedProgram& start(const std::string& line, tracer::HostId host = 0);
+  /// Runs until the program has ended, or so much virtual time has passed.
+  const SimulatedProgram& finish(const SimulatedProgram& program, tracer::Nanos limit = kLimit);
+  const SimulatedProgram& run(const std::string& line, tracer::HostId host = 0) { return finish(start(line, host)); }
+  void run_for(tracer::Nanos duration);
+
+  [[nodiscard]] tracer::Simulator& simulator() { return *simulator_; }
+  [[nodiscard]] std::vector<std::string> remarks() const { return simulator_->remarks(); }
+  /// The real path of a host's data folder, which this makes if it is missing.
+  [[nodiscard]] std::string folder(tracer::HostId host = 0) const;
+
+ private:
+  void run_until(const std::function<bool()>& done, tracer::Nanos limit);
+
+  TemporaryFolder temporary_;
+  std::string data_folder_;
+  std::deque<SimulatedProgram> programs_;
+  std::unique_ptr<tracer::Simulator> simulator_;
+};
+
+}  // namespace clio::test
