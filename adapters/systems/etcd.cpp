@@ -176,23 +176,17 @@ class Etcd final : public System {
 
   Launch servers(const Settings& settings) const override {
     Launch launch;
-    std::string at, all;
+    std::string all;
     for (std::size_t node = 0; node < settings.nodes; ++node) {
-      const std::string number = std::to_string(node), comma = node == 0 ? "" : ",";
-      at += comma + "127.0.0.1:@listen:client:" + number + "@";
-      all += comma + "n" + number + "=http://127.0.0.1:@reach:peer:" + number + "@";
+      const std::string number = std::to_string(node);
+      all += (node == 0 ? "n" : ",n") + number + "=http://{advertised_peer_addresses[" + number + "]}";
     }
-    for (std::size_t node = 0; node < settings.nodes; ++node) {
-      const std::string number = std::to_string(node), clients = "http://127.0.0.1:@listen:client:" + number + "@";
-      launch.processes.push_back(
-          {.node = node,
-           .name = "etcd",
-           .command = "exec etcd --name n" + number + " --data-dir data --listen-client-urls " + clients + " --advertise-client-urls " +
-                      clients + " --listen-peer-urls http://127.0.0.1:@listen:peer:" + number +
-                      "@ --initial-advertise-peer-urls http://127.0.0.1:@reach:peer:" + number + "@ --initial-cluster " + all +
-                      " --initial-cluster-state new --heartbeat-interval 50 --election-timeout 500"});
-    }
-    launch.arguments = "--at " + at;
+    const std::string command =
+        "exec etcd --name n{id} --data-dir {folder}/data --listen-client-urls http://{address} --advertise-client-urls http://{address} "
+        "--listen-peer-urls http://{peer_address} --initial-advertise-peer-urls http://{advertised_peer_address} --initial-cluster " +
+        all + " --initial-cluster-state new --heartbeat-interval 50 --election-timeout 500";
+    for (std::size_t node = 0; node < settings.nodes; ++node)
+      launch.processes.push_back({.node = node, .name = "etcd", .command = command});
     return launch;
   }
 

@@ -284,37 +284,38 @@ class PostgresClient final : public Client {
   std::int64_t position_ = 0;
 };
 
-// A started store. Its processes stand in FOLDER/nN/postgres; FOLDER/primary names the node that is the primary, and is empty while nobody
-// is.
+// A started store. Each process works in its node's folder, and the watcher in one beside them. Its file "primary" names the node that is
+// the primary, and is empty while nobody is.
 
-constexpr const char* kPrimaryFile = "../../primary";
+constexpr const char* kPrimaryFile = "primary";
 
 /// Starts a server as the primary, or as a standby with a copy of whoever is the primary now.
 constexpr const char* kStart = R"sh(
+cd {folder} || exit 1
 server=$(command -v postgres || ls /usr/lib/postgresql/*/bin/postgres 2>/dev/null | sort -V | tail -n 1)
 PATH=$(dirname "$(readlink -f "$server")"):$PATH  # before wrappers that look for clusters first
 if [ "$(id -u)" = 0 ]; then  # PostgreSQL refuses to run as root
-  chmod 711 ../..
+  chmod a+x ..
   chown postgres .
   as='setpriv --reuid=postgres --regid=postgres --clear-groups'
 fi
-until [ -s ../../primary ]; do sleep 0.1; done
-primary=$(cat ../../primary)
-if [ "$primary" = "$self" ]; then
+until [ -s ../n{nodes}/primary ]; do sleep 0.1; done
+primary=$(cat ../n{nodes}/primary)
+if [ "$primary" = {id} ]; then
   [ -d data ] || $as initdb -D data -U clio -A trust -E UTF8 --locale=C --no-sync --no-instructions || exit 1
 elif [ "$(cat data/follows 2>/dev/null)" != "$primary" ]; then
-  eval "port=\$reach$primary"
+  port=$(echo {ports} | cut -d, -f$((primary + 1)))
   rm -rf data
   until $as pg_basebackup -h 127.0.0.1 -p "$port" -U clio -D data -R -c fast --no-sync; do rm -rf data; sleep 0.1; done
   echo "$primary" > data/follows
 fi
-exec $as postgres -D data -p "$listen" -c listen_addresses=127.0.0.1 -c unix_socket_directories= -c fsync=off -c shared_buffers=16MB \
+exec $as postgres -D data -p {port} -c listen_addresses=127.0.0.1 -c unix_socket_directories= -c fsync=off -c shared_buffers=16MB \
   -c wal_keep_size=256MB -c deadlock_timeout=50ms -c wal_retrieve_retry_interval=200ms )sh";
 
 /// Ends all processes of a server, stopped ones included: they all work in its folder.
 void end_server(std::size_t node) {
   std::error_code unknown;
-  const std::filesystem::path folder = std::filesystem::canonical("../../n" + std::to_string(node) + "/postgres/data", unknown);
+  const std::filesystem::path folder = std::filesystem::canonical("../n" + std::to_string(node) + "/data", unknown);
   if (unknown) return;
   for (const std::filesystem::directory_entry& process : std::filesystem::directory_iterator("/proc")) {
     const std::string name = process.path().filename();
@@ -343,28 +344,18 @@ class Postgres final : public System {
 
   Launch servers(const Settings& settings) const override {
     Launch launch;
-    std::string at, ports;
-    for (std::size_t node = 0; node < settings.nodes; ++node) {
-      const std::string number = std::to_string(node);
-      at += (node == 0 ? "" : ",") + std::string("127.0.0.1:@listen:postgres:") + number + "@";
-      ports += "reach" + number + "=@reach:postgres:" + number + "@ ";
-    }
     std::string synchronous;
     if (options_.replication != "async" && settings.nodes > 1)
       synchronous = "-c synchronous_standby_names='ANY 1 (*)' -c synchronous_commit=" +
                     std::string(options_.replication == "sync" ? "on" : "remote_apply");
-    for (std::size_t node = 0; node < settings.nodes; ++node) {
-      const std::string number = std::to_string(node);
-      launch.processes.push_back(
-          {.node = node,
-           .name = "postgres",
-           .command = "self=" + number + " listen=@listen:postgres:" + number + "@ " + ports + kStart + synchronous});
-    }
-    launch.arguments = "--connection 'user=clio dbname=postgres' --at " + at;
+    for (std::size_t node = 0; node < settings.nodes; ++node)
+      launch.processes.push_back({.node = node, .name = "postgres", .command = kStart + synchronous});
+    launch.arguments = "--connection 'user=clio dbname=postgres' --at {addresses}";
     const std::string program = std::filesystem::read_symlink("/proc/self/exe").string();
-    launch.processes.push_back({.node = settings.nodes,
-                                .name = "watch",
-                                .command = "exec '" + program + "' watch --replication " + options_.replication + " " + launch.arguments});
+    launch.processes.push_back(
+        {.node = settings.nodes,
+         .name = "watch",
+         .command = "cd {folder} && exec '" + program + "' watch --replication " + options_.replication + " " + launch.arguments});
     return launch;
   }
 
@@ -394,7 +385,7 @@ class Postgres final : public System {
     while (!answers(settings, primary)) std::this_thread::sleep_for(kLookAfter);  // it is made
     for (int silences = 0;; std::this_thread::sleep_for(kLookAfter)) {
       silences = answers(settings, primary) ? 0 : silences + 1;
-      if (silences < kSilencesMax) continue;
+      if (silences < kSilencesMax || settings.at.size() == 1) continue;
       name_primary("");  // whoever starts now waits
       end_server(primary);
       std::optional<std::size_t> next = most_advanced(settings, primary);

@@ -218,20 +218,17 @@ class Redis final : public System {
   }
 
   Launch servers(const Settings& settings) const override {
-    Launch launch;
-    std::string at, sentinels;
+    Launch launch{.arguments = "--at {addresses} --sentinels {sentinel_addresses}", .ports = {"sentinel"}};
     for (std::size_t node = 0; node < settings.nodes; ++node) {
-      const std::string number = std::to_string(node), comma = node == 0 ? "" : ",";
-      at += comma + "127.0.0.1:@reach:redis:" + number + "@";
-      sentinels += comma + "127.0.0.1:@listen:sentinel:" + number + "@";
-      launch.processes.push_back(
-          {.node = node, .name = "redis", .command = "exec redis-server redis.conf", .files = {{"redis.conf", server_file(number)}}});
+      launch.processes.push_back({.node = node,
+                                  .name = "redis",
+                                  .command = "cd {folder} && exec redis-server redis.conf",
+                                  .files = {{"redis.conf", server_file(node)}}});
       launch.processes.push_back({.node = node,
                                   .name = "sentinel",
-                                  .command = "exec redis-server sentinel.conf --sentinel",
+                                  .command = "cd {folder} && exec redis-server sentinel.conf --sentinel",
                                   .files = {{"sentinel.conf", sentinel_file(settings.nodes, node)}}});
     }
-    launch.arguments = "--at " + at + " --sentinels " + sentinels;
     return launch;
   }
 
@@ -262,28 +259,25 @@ class Redis final : public System {
 
  private:
   /// Everything is on disk before a command is answered, as far as a process that is killed can lose it.
-  static std::string server_file(const std::string& node) {
-    std::ostringstream file;
-    file << "bind 127.0.0.1\nport @listen:redis:" << node << "@\nreplica-announce-ip 127.0.0.1\nreplica-announce-port @reach:redis:" << node
-         << "@\n"
-         << "appendonly yes\nappendfsync everysec\nsave \"\"\nrepl-diskless-sync-delay 0\nrepl-ping-replica-period 1\n";
-    if (node != "0") file << "replicaof 127.0.0.1 @reach:redis:0@\n";
-    return file.str();
+  static std::string server_file(std::size_t node) {
+    const std::string file =
+        "bind 127.0.0.1\nport {port}\nreplica-announce-ip 127.0.0.1\nreplica-announce-port {advertised_port}\n"
+        "appendonly yes\nappendfsync everysec\nsave \"\"\nrepl-diskless-sync-delay 0\nrepl-ping-replica-period 1\n";
+    return node == 0 ? file : file + "replicaof 127.0.0.1 {advertised_ports[0]}\n";
   }
   /// Sentinel finds replicas and others of its kind by itself, but takes ten seconds; so it is told of them in the words in which it
   /// remembers them.
   static std::string sentinel_file(std::size_t nodes, std::size_t node) {
     const auto id = [](std::size_t of) { return std::string(39, '0') + static_cast<char>('1' + of); };
     std::ostringstream file;
-    file << "bind 127.0.0.1\nport @listen:sentinel:" << node
-         << "@\nsentinel announce-ip 127.0.0.1\nsentinel announce-port @reach:sentinel:" << node << "@\n"
-         << "sentinel monitor " << kPrimary << " 127.0.0.1 @reach:redis:0@ " << nodes / 2 + 1 << "\nsentinel down-after-milliseconds "
+    file << "bind 127.0.0.1\nport {sentinel_port}\nsentinel announce-ip 127.0.0.1\nsentinel announce-port {advertised_sentinel_port}\n"
+         << "sentinel monitor " << kPrimary << " 127.0.0.1 {advertised_ports[0]} " << nodes / 2 + 1 << "\nsentinel down-after-milliseconds "
          << kPrimary << " 500\n"
          << "sentinel failover-timeout " << kPrimary << " 2000\nsentinel myid " << id(node) << '\n';
     for (std::size_t other = 0; other < nodes; ++other) {
-      if (other > 0) file << "sentinel known-replica " << kPrimary << " 127.0.0.1 @reach:redis:" << other << "@\n";
+      if (other > 0) file << "sentinel known-replica " << kPrimary << " 127.0.0.1 {advertised_ports[" << other << "]}\n";
       if (other != node)
-        file << "sentinel known-sentinel " << kPrimary << " 127.0.0.1 @reach:sentinel:" << other << "@ " << id(other) << '\n';
+        file << "sentinel known-sentinel " << kPrimary << " 127.0.0.1 {sentinel_ports[" << other << "]} " << id(other) << '\n';
     }
     return file.str();
   }

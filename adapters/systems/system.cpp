@@ -16,14 +16,17 @@ namespace {
 
 constexpr auto kLookAgainAfter = std::chrono::milliseconds(100);
 
-Json json_of(const Launch& launch) {
+Json json_of(const Launch& launch, std::size_t nodes) {
   Json processes = Json::array();
   for (const Process& process : launch.processes) {
     Json files = Json::object();
     for (const auto& [name, text] : process.files) files[name] = text;
-    processes.push_back({{"node", process.node}, {"name", process.name}, {"command", process.command}, {"files", files}});
+    processes.push_back({{"node", process.node < nodes ? Json(process.node) : Json("none")},
+                         {"name", process.name},
+                         {"command", process.command},
+                         {"files", files}});
   }
-  return {{"processes", processes}, {"arguments", launch.arguments}};
+  return {{"processes", processes}, {"ports", launch.ports}, {"arguments", launch.arguments}};
 }
 
 /// Answers requests until there are no more. A line that is no request ends the client, which Clio tells.
@@ -96,7 +99,7 @@ int run(System& system, int argc, char** argv) {
   }
   try {
     for (const std::string& address : settings.at) (void)host_and_port(address);
-    if (servers.parsed()) std::cout << json_of(system.servers(settings)).dump(2) << '\n';
+    if (servers.parsed()) std::cout << json_of(system.servers(settings), settings.nodes).dump(2) << '\n';
     if (ready.parsed()) wait_until_ready(system, settings);
     if (watch.parsed()) system.watch(settings);
     if (client.parsed()) serve(*system.client(settings), settings);

@@ -13,7 +13,7 @@ namespace clio::systems {
 // What the programs clio-redis, clio-etcd, ... have in common. `clio record --system NAME` runs clio-NAME three times, each time with the
 // same settings:
 //
-//     clio-redis servers --nodes 3 --reads any        which processes make such a store? Answers a Launch as JSON and ends
+//     clio-redis servers --nodes 3 --reads any        which processes make such a store? Prints a Launch as a server file and ends
 //     clio-redis ready   --nodes 3 --reads any --at ...   ends with status 0 once they all take part
 //     clio-redis client  --nodes 3 --reads any --at ...   a client of docs/clients.md, one for each session
 //
@@ -34,20 +34,19 @@ struct Settings {
   [[nodiscard]] std::string node_at(std::string_view address) const;
 };
 
-/// A process of a store. Clio gives it a folder, which stays when it is started again, and runs `command` there by /bin/sh. Arguments and
-/// files may name ports: @listen:redis:1@ is one of its own for "redis" of node 1, and @reach:redis:1@ leads there as the network allows at
-/// the moment: it is what servers must tell each other.
+/// A process of a store, as in a server file (docs/formats/server-file.md). Its command and its files may hold placeholders.
 struct Process {
-  std::size_t node = 0;  ///< crashes, pauses and is cut off with it
+  std::size_t node = 0;  ///< crashes, pauses and is cut off with it; Settings::nodes: with none
   std::string name;
   std::string command;
-  std::vector<std::pair<std::string, std::string>> files;  ///< by name; written before the first start
+  std::vector<std::pair<std::string, std::string>> files;  ///< by name; written into {folder} while that is new
 };
 
 /// A store of its own: its processes, and what `ready` and `client` are told about them beside the settings.
 struct Launch {
   std::vector<Process> processes;
-  std::string arguments;
+  std::string arguments = "--at {addresses}";
+  std::vector<std::string> ports = {};  ///< the names of further ports
 };
 
 /// What a client was asked: {"op":"write","key":"k0","value":5}.

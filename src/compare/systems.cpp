@@ -21,7 +21,6 @@
 #include "src/compare/measure.hpp"
 #include "src/judgement/judgement.hpp"
 #include "src/record/server_faults.hpp"
-#include "src/record/servers.hpp"
 #include "src/record/system_run.hpp"
 #include "src/text/joined.hpp"
 #include "src/text/words.hpp"

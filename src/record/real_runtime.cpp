@@ -9,6 +9,7 @@
 
 #include <algorithm>
 #include <array>
+#include <boost/algorithm/string/replace.hpp>
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/udp.hpp>
 #include <boost/asio/posix/stream_descriptor.hpp>
@@ -21,6 +22,7 @@
 #include <map>
 #include <thread>
 
+#include "adapters/text/shell_word.hpp"
 #include "src/record/client_process.hpp"
 #include "src/record/process_tree.hpp"
 #include "src/record/reserved_ports.hpp"
@@ -122,11 +124,16 @@ class RealProcess : public std::enable_shared_from_this<RealProcess> {
 class RealRuntime final : public Runtime {
  public:
   explicit RealRuntime(std::string folder) : folder_(std::move(folder)), signals_(io_, SIGINT, SIGTERM) {
+    // A path with spaces or quotes would break commands and configuration files, so programs get another path to the same folder.
+    if (!folder_.empty() && shell_quoted(folder_) != folder_) folder_descriptor_ = open(folder_.c_str(), O_PATH | O_CLOEXEC);
     signals_.async_wait([this](boost::system::error_code error, int number) {
       if (!error) stop("stopped by signal " + std::to_string(number));
     });
   }
-  ~RealRuntime() override { std::signal(SIGPIPE, sigpipe_before_); }
+  ~RealRuntime() override {
+    if (folder_descriptor_ >= 0) close(folder_descriptor_);
+    std::signal(SIGPIPE, sigpipe_before_);
+  }
   RealRuntime(const RealRuntime&) = delete;
   RealRuntime& operator=(const RealRuntime&) = delete;
 
@@ -168,14 +175,26 @@ class RealRuntime final : public Runtime {
   }
 
   bool listening(std::uint16_t own_port) const override { return somebody_listens(own_port); }
-  std::string seen_folder() const override { return folder_; }
-  std::string with_real_paths(std::string_view text) const override { return std::string(text); }
+
+  std::string seen_folder() const override {
+    return folder_descriptor_ < 0 ? folder_ : "/proc/" + std::to_string(getpid()) + "/fd/" + std::to_string(folder_descriptor_);
+  }
+
+  std::string with_real_paths(std::string_view text) const override {
+    std::string real(text);
+    if (folder_descriptor_ >= 0) boost::algorithm::replace_all(real, seen_folder() + "/", folder_ + "/");
+    return real;
+  }
+
   void set_links(Links links) override { links_ = std::move(links); }
 
   void set_paused(std::size_t node, bool paused) override {
-    for (const RealProcess* running : processes_) {
-      if (running->node() == node) running->process.signal(paused ? SIGSTOP : SIGCONT);
-    }
+    signal_node(node, paused ? SIGSTOP : SIGCONT);
+    paused_[node] = paused;
+    // A process that was just being started has missed the signal.
+    at(now() + 20 * store::kMillisecond, [this, node] {
+      if (paused_[node]) signal_node(node, SIGSTOP);
+    });
   }
 
   void reset_connections(std::size_t node) override {
@@ -200,6 +219,7 @@ class RealRuntime final : public Runtime {
    public:
     RealProgram(RealRuntime& runtime, std::shared_ptr<RealProcess> running) : runtime_(runtime), running_(std::move(running)) {
       runtime_.processes_.push_back(running_.get());
+      runtime_.open_fronts(running_->node());
     }
     ~RealProgram() override {
       // After Ctrl-C nobody can wait in run_until(), but a server that was asked to end should still clean up.
@@ -207,6 +227,7 @@ class RealRuntime final : public Runtime {
         std::this_thread::sleep_for(std::chrono::milliseconds(1));
       running_->forget();
       std::erase(runtime_.processes_, running_.get());
+      runtime_.open_fronts(running_->node());
     }
     RealProgram(const RealProgram&) = delete;
     RealProgram& operator=(const RealProgram&) = delete;
@@ -257,7 +278,7 @@ class RealRuntime final : public Runtime {
   std::optional<store::Endpoint> who_connects(std::uint16_t from, std::uint16_t to) {
     const std::uint64_t connection = connection_between(from, to);
     if (connection == 0) {
-      met_unknown_opener_ = met_unknown_opener_ || (links_.fate && !links_.client_fate);
+      met_unknown_opener_ = met_unknown_opener_ || own_ports_.contains({"", 1});  // a single node has only clients
       return std::nullopt;
     }
     for (const RealProcess* running : processes_) {
@@ -265,6 +286,24 @@ class RealRuntime final : public Runtime {
       if (node && running->process.holds(connection)) return static_cast<store::Endpoint>(*node);
     }
     return std::nullopt;
+  }
+
+  void signal_node(std::size_t node, int number) {
+    for (const RealProcess* running : processes_) {
+      if (running->node() == node) running->process.signal(number);
+    }
+  }
+
+  /// A node without processes refuses connections, so that clients know that their request has not arrived.
+  void open_fronts(std::optional<std::size_t> node) {
+    const bool runs = std::any_of(processes_.begin(), processes_.end(), [&](const RealProcess* one) { return one->node() == node; });
+    try {
+      for (const auto& [port, front] : fronts_) {
+        if (port.second == node) front->proxy.set_open(runs);
+      }
+    } catch (const boost::system::system_error& error) {
+      stop("a proxy cannot listen again: " + error.code().message());
+    }
   }
 
   void await_due() {
@@ -283,6 +322,7 @@ class RealRuntime final : public Runtime {
   }
 
   const std::string folder_;
+  int folder_descriptor_ = -1;
   const Clock::time_point made_ = Clock::now();
   void (*const sigpipe_before_)(int) = std::signal(SIGPIPE, SIG_IGN);  // a program that is gone shows as a failed write
   ReservedPorts reserved_;
@@ -294,6 +334,7 @@ class RealRuntime final : public Runtime {
   std::map<PortName, std::uint16_t> own_ports_;
   std::map<PortName, std::unique_ptr<Front>> fronts_;
   std::vector<RealProcess*> processes_;
+  std::map<std::size_t, bool> paused_;
   std::optional<std::string> stopped_;
   bool met_unknown_opener_ = false;
 };

@@ -1,432 +1,394 @@
-// A store's program says which processes make it (adapters/systems/system.hpp); here they are started, broken and ended, the same for all
-// stores. One thread with one event loop does it all, beside the one that drives the clients; they share no more than the few members at
-// the end of Thread.
+// Starts, breaks and ends other people's servers, in real or in virtual time.
 //
-// Servers listen on ports of their own and tell each other the ports of proxies. A proxy knows which server connects by asking the system
-// whose process holds the connection: servers do not say so, and most tell all others the same address. Clients are no server's process,
-// so the network serves them at once.
+// Faults only count how often a node is down and how often it is paused. run_node() starts whatever is missing once both counts are 0, so
+// faults may overlap in any way. Nothing here reads a real clock, and programs never learn a real path from it.
 //
-// Tested by tests/systems/.
+// Tested by tests/servers/ and tests/systems/.
 #include "src/record/servers.hpp"
 
-#include <fcntl.h>
-#include <unistd.h>
-
 #include <algorithm>
-#include <atomic>
-#include <boost/asio/io_context.hpp>
-#include <boost/asio/post.hpp>
-#include <boost/asio/signal_set.hpp>
-#include <boost/asio/steady_timer.hpp>
-#include <chrono>
-#include <csignal>
 #include <deque>
-#include <filesystem>
 #include <fstream>
-#include <functional>
-#include <future>
-#include <map>
-#include <mutex>
-#include <nlohmann/json.hpp>
-#include <optional>
-#include <sstream>
-#include <thread>
+#include <iterator>
+#include <stdexcept>
+#include <utility>
 
-#include "adapters/json/shallow_json.hpp"
-#include "adapters/text/shell_word.hpp"
-#include "src/record/client_process.hpp"
+#include "src/record/client_run.hpp"
 #include "src/record/history_of_run.hpp"
-#include "src/record/process_tree.hpp"
-#include "src/record/stream_proxy.hpp"
-#include "src/text/joined.hpp"
+#include "src/record/placeholders.hpp"
+#include "src/record/readiness.hpp"
+#include "src/record/runtime.hpp"
+#include "src/record/server_faults.hpp"
+#include "src/record/server_log.hpp"
+#include "src/store/sim/fault_runner.hpp"
 
 namespace clio {
-
 namespace {
 
-namespace asio = boost::asio;
-using asio::ip::tcp;
-using Clock = std::chrono::steady_clock;
-using store::Fault;
-
-constexpr auto kLookAfter = std::chrono::milliseconds(20);      // whether processes still run
-constexpr auto kRestartAfter = std::chrono::milliseconds(200);  // of a server that ended by itself
-constexpr auto kServersEndingMax = std::chrono::seconds(2);     // servers that are asked to end get so long
-constexpr std::size_t kLogLines = 5;                            // in messages
-constexpr std::uint16_t kPortMin = 20'000, kPortMax = 32'000;   // below the ports that connections are given
-
-std::string last_lines(std::istream& text) {
-  std::deque<std::string> lines;
-  for (std::string line; std::getline(text, line);) {
-    if (line.find_first_not_of(" \t\r") == std::string::npos) continue;
-    lines.push_back(line);
-    if (lines.size() > kLogLines) lines.pop_front();
-  }
-  return joined(lines, "\n  ", [](const std::string& line) { return line; });
+/// What to try when a process has ended before the servers were ready.
+std::string advice_on_early_end(const std::string& how) {
+  if (how == kEndedWell) return "\nA server must stay in the foreground: leave out & and options such as --daemonize.";
+  if (how == "exited with status 127") return "\nThe shell did not find the command. It starts in your working folder, with your PATH.";
+  if (how == "exited with status 126") return "\nThe shell cannot execute the command. Name its interpreter, or use chmod +x.";
+  return "";
 }
 
-std::string rest_of(int pipe) {
-  std::string text;
-  char bytes[4096];
-  for (ssize_t size = 0; (size = read(pipe, bytes, sizeof bytes)) > 0;) text.append(bytes, static_cast<std::size_t>(size));
-  return text;
-}
-
-/// Runs a command that ends by itself, and returns what it wrote.
-Result<std::string, std::string> output_of(const std::string& command) {
-  Result<ClientProcess, std::string> process = ClientProcess::start(command, {}, ClientProcess::Errors::piped);
-  if (!process) return Unexpected(process.error());
-  const std::string output = rest_of(process->output());  // until it ends
-  while (!process->ended()) std::this_thread::sleep_for(std::chrono::milliseconds(1));
-  const std::string how = process->end();
-  if (how == "exited with status 0") return output;
-  std::istringstream errors(rest_of(process->errors()));
-  const std::string words = last_lines(errors);
-  return Unexpected(words.empty() ? "it " + how : words);
-}
-
-std::uint16_t free_port() {
-  static std::atomic<unsigned> next = static_cast<unsigned>(getpid()) * 97;
-  asio::io_context io;
-  for (int attempts = 0; attempts < 1000; ++attempts) {
-    const auto port = static_cast<std::uint16_t>(kPortMin + next++ % (kPortMax - kPortMin));
-    tcp::acceptor acceptor(io);
-    boost::system::error_code taken;
-    acceptor.open(tcp::v4());
-    acceptor.bind({asio::ip::address_v4::loopback(), port}, taken);
-    if (!taken) return port;
-  }
-  throw std::runtime_error("no port is free from " + std::to_string(kPortMin) + " to " + std::to_string(kPortMax));
-}
-
-}  // namespace
-
-Result<SystemProgram, std::string> SystemProgram::named(const std::string& system) {
-  const std::string name = system.substr(0, system.find(' '));
-  if (name.empty() || name.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-") != std::string::npos)
-    return Unexpected("found \"" + system + "\"; expected a system and its settings, such as redis or \"redis --wait 1\"");
-  std::error_code unknown;
-  const std::filesystem::path beside = std::filesystem::read_symlink("/proc/self/exe", unknown).parent_path() / ("clio-" + name);
-  const bool here = !unknown && access(beside.c_str(), X_OK) == 0;
-  SystemProgram program{.command = here ? shell_quoted(beside.string()) : "clio-" + name, .arguments = system.substr(name.size())};
-  if (!here && !output_of("command -v " + program.command))
-    return Unexpected("there is no program clio-" + name + ", neither beside clio nor on the PATH; docs/real-stores.md says what it needs");
-  return program;
-}
-
-class Servers::Thread {
+class StartedServers final : public Servers, private store::FaultRunner::Nodes {
  public:
-  Thread(const SystemProgram& program, const std::string& settings, const std::string& folder, const store::RunConfig& config)
-      : program_(program),
-        settings_(settings),
-        folder_(folder),
+  StartedServers(Runtime& runtime, const Launch& launch, const std::filesystem::path& folder, const store::RunConfig& config)
+      : runtime_(runtime),
+        launch_(launch),
         config_(config),
-        network_(config.faults, config.options.nodes, config.options.nodes, 0, store::Random(config.seed).fork(store::kNetwork)),
-        look_(io_),
-        signals_(io_, SIGINT, SIGTERM) {
-    signals_.async_wait([this](boost::system::error_code error, int number) {
-      if (!error) fail("stopped by signal " + std::to_string(number));  // means nothing later on, when it is for the clients' thread
-    });
-    thread_ = std::thread([this] { work(); });
+        schedule_(schedule_of_servers(config)),
+        network_(network_of_servers(config)),
+        faults_(schedule_, network_, *this),
+        readiness_(runtime, launch.nodes, filled_in(launch.ready, launch, runtime, {}), config.liveness) {
+    for (const Launch::Process& process : launch.processes) add(process, folder);
+    (void)client_command(0);  // refuses a wrong placeholder before anything starts
+    Runtime::Links links = links_of(network_, config, [this] { return now(); });
+    if (config.trace) links.trace = [this](store::TraceEvent event) { trace(std::move(event)); };
+    runtime.set_links(std::move(links));
   }
-  ~Thread() {
-    asio::post(io_, [this] { io_.stop(); });
-    thread_.join();
+  ~StartedServers() override {
+    nodes_.clear();
+    runtime_.set_links({});
   }
+  StartedServers(const StartedServers&) = delete;
+  StartedServers& operator=(const StartedServers&) = delete;
 
-  /// Waits for the first time that all are ready; the error says why that will not be.
-  std::string wait() { return started_.get_future().get(); }
-  [[nodiscard]] const std::string& arguments() const { return arguments_; }
-  void begin() {
-    asio::post(io_, [this] { begin_schedule(); });
-  }
-  bool healed() {
-    if (!asked_to_heal_) asio::post(io_, [this] { heal(); });
-    asked_to_heal_ = true;
-    return healed_;
-  }
-  [[nodiscard]] bool recovered() const { return recovered_; }
-  std::vector<std::string> events() {
-    const std::lock_guard lock(mutex_);
-    return events_;
-  }
-  std::vector<Fault> faults() {
-    const std::lock_guard lock(mutex_);
-    return ended_faults_;
-  }
-
- private:
-  struct Server {
-    std::size_t node = 0;
-    std::string name, command, folder;
-    ClientProcess process;
-    bool wanted = true;  ///< false while a fault keeps it down
-    std::optional<Clock::time_point> ended;
-
-    [[nodiscard]] std::string log() const { return folder + "/" + name + ".log"; }
-    [[nodiscard]] std::string title() const { return name + " of n" + std::to_string(node); }
-  };
-
-  void work() {
-    try {
-      make();
-      for (Server& server : servers_) start(server);
-      await_all();
-      look();
-      io_.run();
-    } catch (const std::exception& error) {
-      fail(error.what());
-    }
-    end_all();
-  }
-
-  void fail(const std::string& why) {
-    if (!std::exchange(answered_, true)) started_.set_value(why);
-  }
-  void tell(std::string event) {
-    const std::lock_guard lock(mutex_);
-    events_.push_back(std::move(event));
-  }
-
-  // Processes.
-
-  void make() {
-    Result<std::string, std::string> text = output_of(program_.line("servers", settings_));
-    if (!text) throw std::runtime_error(text.error());
-    const auto launch = parse_shallow<nlohmann::ordered_json>(*text);
-    for (const auto& process : launch.at("processes")) {
-      Server server{.node = process.at("node"), .name = process.at("name")};
-      server.folder = folder_ + "/n" + std::to_string(server.node) + "/" + server.name;
-      std::filesystem::create_directories(server.folder);
-      server.command = placed(process.at("command"));
-      for (const auto& [name, content] : process.at("files").items()) std::ofstream(server.folder + "/" + name) << placed(content);
-      servers_.push_back(std::move(server));
-    }
-    arguments_ = placed(launch.at("arguments"));
-  }
-
-  /// The text with ports in place of their names: @listen:redis:1@, @reach:redis:1@.
-  std::string placed(const std::string& text) {
-    std::string result;
-    for (std::size_t begin = 0;;) {
-      const std::size_t at = std::min(text.find("@listen:", begin), text.find("@reach:", begin));
-      result += text.substr(begin, at == std::string::npos ? at : at - begin);
-      if (at == std::string::npos) return result;
-      const std::size_t name = text.find(':', at) + 1, end = text.find('@', name);
-      const std::string port = text.substr(name, end - name);
-      result += std::to_string(text[at + 1] == 'l' ? listens(port) : reaches(port));
-      begin = end + 1;
-    }
-  }
-  std::uint16_t listens(const std::string& port) {
-    std::uint16_t& number = ports_[port];
-    if (number == 0) number = free_port();
-    return number;
-  }
-  std::uint16_t reaches(const std::string& port) {
-    std::unique_ptr<StreamProxy>& proxy = proxies_[port];
-    const auto node = static_cast<store::Endpoint>(std::stoul(port.substr(port.rfind(':') + 1)));
-    if (!proxy) {
-      proxy = std::make_unique<StreamProxy>(
-          io_, StreamProxy::Ways{.target = listens(port),
-                                 .node = node,
-                                 .who = [this, port](std::uint16_t from) { return who_connects(from, proxies_.at(port)->port()); },
-                                 .fate = [this](store::Endpoint from, store::Endpoint to) { return network_.fate(from, to, now()); }});
-    }
-    return proxy->port();
-  }
-  std::optional<store::Endpoint> who_connects(std::uint16_t from, std::uint16_t to) {
-    const std::uint64_t connection = connection_between(from, to);
-    for (const Server& server : servers_) {
-      if (connection != 0 && server.process.holds(connection)) return static_cast<store::Endpoint>(server.node);
-    }
+  std::optional<std::string> start() override {
+    for (Node& node : nodes_) run_node(node);
+    readiness_.await([this] { return all_run(); });
+    const std::optional<std::string> stopped = runtime_.run_until([this] { return failure_ || readiness_.decided(); });
+    if (stopped || failure_) return stopped ? stopped : failure_;
+    if (!readiness_.ready()) return why_not_ready() + readiness_.advice();
+    started_ = true;
     return std::nullopt;
   }
 
-  void start(Server& server) {
-    server.ended.reset();
-    server.wanted = true;
-    const std::string log = shell_quoted(server.log());
-    Result<ClientProcess, std::string> process =
-        ClientProcess::start("cd " + shell_quoted(server.folder) + " && exec </dev/null >>" + log + " 2>&1\n" + server.command, {});
-    if (!process) throw std::runtime_error(server.title() + ": " + process.error());
-    server.process = std::move(process).value();
+  std::string client_command(std::size_t session) override {
+    return filled_in(launch_.client, launch_, runtime_, {.id = session, .node = session % launch_.nodes});
   }
 
-  /// Looks after processes that end by themselves, and after the one that says when all are ready.
-  void look() {
-    for (Server& server : servers_) {
-      if (!server.wanted || !server.process.ended()) continue;
-      if (!server.ended) {
-        server.ended = Clock::now();
-        const std::string how = server.title() + " " + server.process.end();
-        std::ifstream log(server.log());
-        if (!answered_) return fail(how + "\n  " + last_lines(log));
-        tell(how + "; it is started again");
+  void begin() override {
+    began_ = runtime_.now();
+    for (std::size_t node = 0; node < launch_.nodes; ++node) trace({.what = What::started, .node = store::node_at(node)});
+    for (std::size_t i = 0; i < schedule_.size(); ++i) {
+      at(*began_ + schedule_[i].at, [this, i] { faults_.begin(i); });
+      at(*began_ + std::max(schedule_[i].at, schedule_[i].until), [this, i] { faults_.end(i); });
+    }
+  }
+
+  bool healed() override {
+    if (!faults_.healed()) {
+      faults_.heal();
+      readiness_.await([this] { return all_run(); });
+    }
+    if (!readiness_.decided()) return false;
+    if (std::exchange(told_recovery_, true)) return true;
+    if (!readiness_.ready()) unavailable_ = why_not_ready();
+    if (readiness_.ready() && !met_.empty()) events_.push_back("all servers take part again" + at_time());
+    return true;
+  }
+
+  bool recovered() const override { return readiness_.ready(); }
+
+  void finish(ClientRunResult& result) override {
+    for (const Met& met : met_) {
+      result.faults.push_back(met.fault);
+      if (!met.over) result.faults.back().until = now();
+    }
+    result.events = events_;
+    result.unavailable = unavailable_;
+    for (const Node& node : nodes_) {
+      for (const Process& process : node.processes) {
+        if (process.exits == 0) continue;
+        const std::string more = process.exits == 1 ? "" : " (the first of " + std::to_string(process.exits) + " times)";
+        result.exits.push_back(process.first_exit + more + process.first_last_lines);
       }
-      if (Clock::now() - *server.ended >= kRestartAfter) start(server);
     }
-    if (ready_ && ready_->ended()) {
-      const std::string how = ready_->end();
-      ready_.reset();
-      if (how == "exited with status 0")
-        all_ready();
-      else if (!answered_)
-        return fail("the servers do not get ready: " + program_.command + " ready " + how);
-      else
-        await_all();
-    } else if (ready_ && Clock::now() >= patience_ends_) {
-      std::istringstream said(rest_of(ready_->errors()));
-      const std::string missing = last_lines(said);
-      const std::string why = "the servers are not ready after " + std::to_string(config_.liveness / store::kMillisecond) + " ms" +
-                              (missing.empty() ? "" : ": " + missing);
-      ready_.reset();
-      if (!answered_) return fail(why);
-      tell(why + "; the closing reads are not marked final");
-      recovered_ = false;
-      healed_ = true;
+    std::vector<store::TraceEvent> merged;
+    std::merge(std::move_iterator(trace_.begin()), std::move_iterator(trace_.end()), std::move_iterator(result.trace.begin()),
+               std::move_iterator(result.trace.end()), std::back_inserter(merged),
+               [](const auto& one, const auto& other) { return one.at < other.at; });
+    result.trace = std::move(merged);
+    end_all();
+  }
+
+ private:
+  using What = store::TraceEvent::What;
+  static constexpr store::Time kRestartAfter = 200 * store::kMillisecond;  // of a process that has ended by itself
+  static constexpr std::size_t kQuickRestarts = 5;                         // later ones come once a second
+  static constexpr store::Time kEndingMax = 2 * store::kSecond;
+
+  struct Process {
+    std::string name, title, command;
+    ServerLog log;
+    bool is_setup = false;
+    std::unique_ptr<Runtime::Program> program = {};  ///< null while it does not run
+    std::size_t exits = 0;
+    std::string first_exit = {}, first_last_lines = {};
+  };
+  struct Node {
+    std::size_t number = 0;
+    std::filesystem::path folder;
+    Launch::Texts environment, files;
+    std::deque<Process> processes;  ///< the set-up command comes first, if there is one
+    int down = 0, paused = 0;       ///< how many faults say so
+    bool set_up = false;            ///< false while its folder is new
+    bool traced_as_running = true;
+  };
+  /// A fault that has begun, with the times at which it really began and ended.
+  struct Met {
+    const store::Fault* planned;
+    store::Fault fault;
+    bool over = false;
+  };
+
+  // Processes.
+
+  void add(const Launch::Process& process, const std::filesystem::path& folder) {
+    const std::string name = "n" + std::to_string(process.node);
+    const bool beside = process.node == launch_.nodes;
+    const auto fill = [&](const std::string& text) {
+      return filled_in(text, launch_, runtime_, {.id = process.node, .node = process.node, .at_home = process.node});
+    };
+    if (nodes_.size() <= process.node) nodes_.resize(process.node + 1);
+    Node& node = nodes_[process.node];
+    const auto add_process = [&](const std::string& its_name, const std::string& command) {
+      const auto logged = [this, &node, its_name](const std::string& line) {
+        const std::string prefix = node.processes.size() > 1 ? its_name + ": " : "";
+        if (node.number < launch_.nodes) trace({.what = What::logged, .node = store::node_at(node.number), .text = prefix + line});
+      };
+      node.processes.push_back({.name = its_name,
+                                .title = beside ? its_name : its_name + " of " + name,
+                                .command = fill(command),
+                                .log = ServerLog(folder / "logs" / (name + "-" + its_name + ".log"), logged),
+                                .is_setup = its_name == kSetupName});
+    };
+    if (node.processes.empty()) {
+      node.number = process.node;
+      node.folder = folder / name;
+      for (const auto& [variable, value] : launch_.environment) node.environment.emplace_back(variable, fill(value));
+      const auto is_buffering = [](const auto& variable) { return variable.first == "PYTHONUNBUFFERED"; };
+      if (std::none_of(node.environment.begin(), node.environment.end(), is_buffering))
+        node.environment.emplace_back("PYTHONUNBUFFERED", "1");  // or what a server prints is lost in a crash
+      // What the set-up leaves must survive the first power failure.
+      if (!launch_.setup.empty() && !beside)
+        add_process(kSetupName, config_.faults.forgets != 0 ? "(" + launch_.setup + "\n) && sync" : launch_.setup);
     }
-    look_.expires_after(kLookAfter);
-    look_.async_wait([this](boost::system::error_code error) {
-      if (!error) look();
+    add_process(process.name, process.command);
+    for (const auto& [file, text] : process.files) node.files.emplace_back(file, fill(text));
+  }
+
+  /// Starts what should run and does not.
+  void run_node(Node& node) {
+    if (node.down > 0 || node.paused > 0 || ending_) return;
+    Process& first = node.processes.front();
+    if (!node.set_up && !first.program) {
+      if (const std::optional<std::string> why = renew_folder(node)) return ended(node, first, "has no folder: " + *why);
+      node.set_up = !first.is_setup;
+    }
+    if (node.set_up && !std::exchange(node.traced_as_running, true)) trace({.what = What::started, .node = store::node_at(node.number)});
+    for (Process& process : node.processes) {
+      if (!process.program && process.is_setup != node.set_up) run_process(node, process);
+    }
+  }
+
+  static std::optional<std::string> renew_folder(const Node& node) {
+    try {
+      const std::vector<std::filesystem::path> old(std::filesystem::directory_iterator(node.folder), {});
+      for (const std::filesystem::path& entry : old) std::filesystem::remove_all(entry);
+      for (const auto& [name, text] : node.files) {
+        std::filesystem::create_directories((node.folder / name).parent_path());
+        if (!(std::ofstream(node.folder / name, std::ios::binary) << text << std::flush)) return name + " cannot be written";
+      }
+      return std::nullopt;
+    } catch (const std::filesystem::filesystem_error& error) {
+      return error.code().message();
+    }
+  }
+
+  void run_process(Node& node, Process& process) {
+    process.log.mark("started" + at_time());
+    process.log.begin_life();
+    auto program = runtime_.start({.name = process.title,
+                                   .line = process.command,
+                                   .environment = node.environment,
+                                   .node = node.number < launch_.nodes ? std::optional(node.number) : std::nullopt,
+                                   .output = [&process](std::string_view bytes) { process.log.take(bytes); },
+                                   .errors_with_output = true,
+                                   .ended = [this, &node, &process](const std::string& how) { ended(node, process, how); }});
+    if (!program) return ended(node, process, "could not be started (" + program.error() + ")");
+    process.program = std::move(program).value();
+    process.program->close_input();
+  }
+
+  /// A process has ended by itself.
+  void ended(Node& node, Process& process, const std::string& how) {
+    process.program.reset();
+    if (ending_) return process.log.mark("the run is over");
+    process.log.mark(how + at_time());
+    if (process.is_setup && how == kEndedWell) {
+      node.set_up = true;
+      return run_node(node);
+    }
+    const std::string last_lines = runtime_.with_real_paths(process.log.last_lines());
+    if (!started_) {
+      if (!failure_) failure_ = process.title + " " + how + last_lines + advice_on_early_end(how);
+      return;
+    }
+    if (process.exits++ == 0) {
+      process.first_exit = process.title + " " + how + (began_ ? at_time() : " before the first operation") + "; it is started again";
+      process.first_last_lines = last_lines;
+    }
+    if (node.number < launch_.nodes) trace_stop(node, node.processes.size() > 1 ? process.name + " " + how : how);
+    at(runtime_.now() + (process.exits <= kQuickRestarts ? kRestartAfter : store::kSecond), [this, &node] { run_node(node); });
+  }
+
+  [[nodiscard]] bool all_run() const {
+    return std::all_of(nodes_.begin(), nodes_.end(), [](const Node& node) {
+      return std::all_of(node.processes.begin(), node.processes.end(), [](const Process& one) { return one.is_setup || one.program; });
     });
   }
 
-  void await_all() {
-    Result<ClientProcess, std::string> process =
-        ClientProcess::start("exec " + program_.line("ready", settings_ + " " + arguments_), {}, ClientProcess::Errors::piped);
-    if (!process) throw std::runtime_error(process.error());
-    ready_ = std::move(process).value();
-    patience_ends_ = Clock::now() + std::chrono::microseconds(config_.liveness);
-  }
-  void all_ready() {
-    if (!answered_) return fail("");
-    if (began_ && !schedule_.empty()) tell("all servers take part again at " + std::to_string(now() / store::kMillisecond) + " ms");
-    healed_ = true;
+  /// With the last lines of the node that is in question.
+  [[nodiscard]] std::string why_not_ready() const {
+    std::string why = "the servers are not ready after " + std::to_string(config_.liveness / store::kMillisecond) + " ms";
+    for (const Node& node : nodes_) {
+      for (const Process& process : node.processes) {
+        if (process.is_setup ? node.set_up : process.program != nullptr) continue;
+        why += ": " + process.title + (process.is_setup ? " has not succeeded" : " keeps ending");
+        return why + runtime_.with_real_paths(process.log.last_lines());
+      }
+    }
+    why += ": " + readiness_.missing();
+    for (const Process& process : nodes_[readiness_.silent_node().value_or(0)].processes) {
+      const std::string last_lines = process.log.last_lines();
+      if (!last_lines.empty() && !process.is_setup) why += "\n" + process.title + " wrote:" + last_lines;
+    }
+    return runtime_.with_real_paths(why);
   }
 
-  /// Asks all to end at once, so that they can clear up, and then makes them.
+  /// Real servers are asked first, so that they can clean up.
   void end_all() {
-    ready_.reset();
-    for (const Server& server : servers_) server.process.signal(SIGCONT), server.process.signal(SIGTERM);
-    const auto end = Clock::now() + kServersEndingMax;
-    for (Server& server : servers_) {
-      while (!server.process.ended() && Clock::now() < end) std::this_thread::sleep_for(std::chrono::milliseconds(1));
-      server.process.end();
+    ending_ = true;
+    readiness_.cancel();
+    if (runtime_.kind() == RuntimeKind::tcp) {
+      for (Node& node : nodes_) {
+        if (node.paused > 0) runtime_.set_paused(node.number, false);
+        for (Process& process : node.processes) {
+          if (process.program) process.program->ask_to_end();
+        }
+      }
+      const store::Time deadline = runtime_.now() + kEndingMax;
+      runtime_.at(deadline, [] {});
+      const auto runs = [](const Node& node) {
+        return std::any_of(node.processes.begin(), node.processes.end(), [](const Process& one) { return one.program != nullptr; });
+      };
+      const auto over = [&] { return runtime_.now() >= deadline || std::none_of(nodes_.begin(), nodes_.end(), runs); };
+      if (runtime_.run_until(over)) return nodes_.clear();  // after Ctrl-C the runtime waits for them
+    }
+    for (Node& node : nodes_) kill(node, "the run is over");
+  }
+
+  static void kill(Node& node, const std::string& why) {
+    for (Process& process : node.processes) {
+      if (!process.program) continue;
+      process.program->kill();
+      process.program.reset();
+      process.log.mark(why);
     }
   }
 
   // Faults.
 
-  [[nodiscard]] store::Time now() const {
-    return began_ ? std::chrono::duration_cast<std::chrono::microseconds>(Clock::now() - *began_).count() : 0;
+  void announce(const store::Fault& fault, bool begins) override {
+    trace({.what = begins ? What::fault : What::healed, .text = text_of(fault)});
+    if (begins) {
+      events_.push_back(fault_in_words(fault));
+      met_.push_back({&fault, fault});
+      met_.back().fault.at = now();
+      return;
+    }
+    Met& met = *std::find_if(met_.begin(), met_.end(), [&](const Met& one) { return one.planned == &fault; });
+    met.fault.until = fault.until > fault.at ? now() : met.fault.at;
+    met.over = true;
   }
 
+  void crash(const store::Fault& fault, std::size_t) override {
+    Node& node = nodes_.at(index(fault.node));
+    const bool replaced = fault.kind == store::Fault::Kind::replace;
+    if (node.down++ == 0) {
+      kill(node, (replaced ? "replaced" : "crashed") + at_time());
+      runtime_.forget_unsynced(node.number, fault.torn);
+      trace_stop(node, "");
+    }
+    if (replaced) node.set_up = false;
+  }
+
+  void restart(store::Node which) override {
+    Node& node = nodes_.at(index(which));
+    --node.down;
+    run_node(node);
+  }
+
+  void set_paused(store::Node which, bool paused) override {
+    Node& node = nodes_.at(index(which));
+    node.paused += paused ? 1 : -1;
+    if (node.paused == (paused ? 1 : 0)) runtime_.set_paused(node.number, paused);
+    run_node(node);
+  }
+
+  void reset_connections(store::Node node) override { runtime_.reset_connections(index(node)); }
+  void move_clock(store::Node node, store::Time by) override { runtime_.move_clock(index(node), by); }
+
+  // Time and trace.
+
+  /// On the history's clock.
+  [[nodiscard]] store::Time now() const { return began_ ? runtime_.now() - *began_ : 0; }
+  [[nodiscard]] std::string at_time() const { return began_ ? " at " + std::to_string(now() / store::kMillisecond) + " ms" : ""; }
+
   void at(store::Time when, std::function<void()> then) {
-    auto timer = std::make_shared<asio::steady_timer>(io_, *began_ + std::chrono::microseconds(when));
-    timer->async_wait([timer, then = std::move(then)](boost::system::error_code error) {
-      if (!error) then();
+    runtime_.at(when, [this, alive = std::weak_ptr(alive_), then = std::move(then)] {
+      if (!alive.expired() && !ending_) then();
     });
   }
 
-  void begin_schedule() {
-    began_ = Clock::now();
-    schedule_ = store::draw_schedule(config_.faults, config_.options.nodes, config_.options.nodes, false, config_.duration,
-                                     store::Random(config_.seed).fork(store::kSchedule));
-    active_.resize(schedule_.size());
-    began_at_.resize(schedule_.size());
-    for (std::size_t i = 0; i < schedule_.size(); ++i) {
-      at(schedule_[i].at, [this, i] { begin_fault(i); });
-      at(schedule_[i].until, [this, i] { end_fault(i); });
-    }
+  void trace(store::TraceEvent event) {
+    if (!config_.trace || !began_ || ending_) return;
+    event.at = now();
+    trace_.push_back(std::move(event));
   }
 
-  template <class Do>
-  void each_of(store::Node node, Do what) {
-    for (Server& server : servers_) {
-      if (server.node == index(node)) what(server);
-    }
+  void trace_stop(Node& node, std::string how) {
+    node.traced_as_running = false;
+    trace({.what = What::stopped, .node = store::node_at(node.number), .text = std::move(how)});
   }
 
-  void begin_fault(std::size_t number) {
-    if (asked_to_heal_) return;
-    const Fault& fault = schedule_[number];
-    active_[number] = true;
-    tell(fault_in_words(fault));
-    began_at_[number] = now();
-    if (fault.kind == Fault::Kind::crash)
-      each_of(fault.node, [](Server& server) { server.wanted = false, server.process.end(); });
-    else if (fault.kind == Fault::Kind::pause || fault.kind == Fault::Kind::slow)
-      each_of(fault.node, [](Server& server) { server.process.signal(SIGSTOP); });
-    else
-      network_.begin(fault);
-  }
-
-  void end_fault(std::size_t number) {
-    if (!active_[number]) return;
-    active_[number] = false;
-    const Fault& fault = schedule_[number];
-    if (fault.kind == Fault::Kind::crash)
-      each_of(fault.node, [this](Server& server) { start(server); });
-    else if (fault.kind == Fault::Kind::pause || fault.kind == Fault::Kind::slow)
-      each_of(fault.node, [](Server& server) { server.process.signal(SIGCONT); });
-    else
-      network_.end(fault);
-    const std::lock_guard lock(mutex_);
-    ended_faults_.push_back(fault);
-    ended_faults_.back().at = began_at_[number];
-    ended_faults_.back().until = now();
-  }
-
-  void heal() {
-    for (std::size_t i = 0; i < active_.size(); ++i) end_fault(i);
-    network_.heal();
-    await_all();
-  }
-
-  const SystemProgram program_;
-  const std::string settings_, folder_;
-  const store::RunConfig config_;
-  asio::io_context io_{1};
+  Runtime& runtime_;
+  const Launch& launch_;
+  const store::RunConfig& config_;
+  const std::vector<store::Fault> schedule_;
   store::Network network_;
-  asio::steady_timer look_;
-  asio::signal_set signals_;
-  std::map<std::string, std::uint16_t> ports_;
-  std::map<std::string, std::unique_ptr<StreamProxy>> proxies_;
-  std::vector<Server> servers_;
-  std::optional<ClientProcess> ready_;  ///< says when all servers take part, while that is asked
-  Clock::time_point patience_ends_;
-  std::optional<Clock::time_point> began_;
-  std::vector<Fault> schedule_;
-  std::vector<bool> active_;
-  std::vector<store::Time> began_at_;  ///< by fault
-  bool answered_ = false;              ///< whether started_ has its value
-
-  // Shared with the clients' thread.
-  std::promise<std::string> started_;
-  std::string arguments_;  ///< set before started_
-  std::atomic<bool> asked_to_heal_ = false, healed_ = false, recovered_ = true;
-  std::mutex mutex_;
+  store::FaultRunner faults_;
+  Readiness readiness_;
+  std::deque<Node> nodes_;
+  const std::shared_ptr<bool> alive_ = std::make_shared<bool>();
+  std::optional<store::Time> began_;    ///< on the runtime's clock
+  std::optional<std::string> failure_;  ///< why they did not start
+  bool started_ = false, told_recovery_ = false, ending_ = false;
+  std::vector<Met> met_;
   std::vector<std::string> events_;
-  std::vector<Fault> ended_faults_;
-  std::thread thread_;
+  std::string unavailable_;
+  std::vector<store::TraceEvent> trace_;
 };
 
-Servers::Servers(std::unique_ptr<Thread> thread) : thread_(std::move(thread)) {}
-Servers::~Servers() = default;
+}  // namespace
 
-Result<std::unique_ptr<Servers>, std::string> Servers::start(const SystemProgram& program, const std::string& settings,
-                                                             const std::string& folder, const store::RunConfig& config) {
-  auto thread = std::make_unique<Thread>(program, settings, folder, config);
-  if (std::string why = thread->wait(); !why.empty()) return Unexpected(std::move(why));
-  return std::unique_ptr<Servers>(new Servers(std::move(thread)));
+std::unique_ptr<Servers> Servers::make(Runtime& runtime, const Launch& launch, const std::filesystem::path& folder,
+                                       const store::RunConfig& config) {
+  return std::make_unique<StartedServers>(runtime, launch, folder, config);
 }
-
-const std::string& Servers::arguments() const { return thread_->arguments(); }
-void Servers::begin() { thread_->begin(); }
-bool Servers::healed() { return thread_->healed(); }
-bool Servers::recovered() const { return thread_->recovered(); }
-std::vector<std::string> Servers::events() { return thread_->events(); }
-std::vector<Fault> Servers::faults() { return thread_->faults(); }
 
 }  // namespace clio

@@ -1,58 +1,40 @@
 #pragma once
 
-#include <cstdint>
+#include <cstddef>
+#include <filesystem>
 #include <memory>
+#include <optional>
 #include <string>
-#include <vector>
 
-#include "checker/support/result.hpp"
+#include "src/record/launch.hpp"
 #include "src/store/run/run.hpp"
 
 namespace clio {
 
-/// The program of a system as a shell calls it: "redis --wait 1" is clio-redis beside this program or on the PATH. What follows the name is
-/// left to `arguments`. The error says what was expected.
-struct SystemProgram {
-  std::string command;    ///< quoted for a shell
-  std::string arguments;  ///< the system's own settings
+class Runtime;
+struct ClientRunResult;
 
-  [[nodiscard]] static Result<SystemProgram, std::string> named(const std::string& system);
-  /// `action` is one of adapters/systems/system.hpp: servers, ready, client.
-  [[nodiscard]] std::string line(const std::string& action, const std::string& more) const {
-    return command + " " + action + " " + arguments + " " + more;
-  }
-};
-
-/// The servers of a store as processes of this machine, on its loopback interface: they are started as the system's program says, stand
-/// behind proxies that make the network of the run, and crash and pause as its schedule says. They work on a thread of their own. Whatever
-/// ends this process, none of them is left behind.
+/// The servers of a run: it starts them as the launch says, breaks them as the schedule says, and keeps their logs. Everything happens
+/// while somebody runs the runtime. No process outlives this object.
 class Servers {
  public:
-  /// Starts them and waits until they are ready. `settings` is what both `servers` and `ready` are told; `folder` is for their files. Of
-  /// `config` count nodes, faults, seed, duration and liveness. The error says why there are none, with the last words of their logs.
-  [[nodiscard]] static Result<std::unique_ptr<Servers>, std::string> start(const SystemProgram& program, const std::string& settings,
-                                                                           const std::string& folder, const store::RunConfig& config);
-  ~Servers();
-  Servers(const Servers&) = delete;
-  Servers& operator=(const Servers&) = delete;
+  /// Borrows its arguments. `folder` is the real path of the runtime's folder, made by RunFolder. Of `config` the nodes, faults,
+  /// schedule, seed, duration, liveness and trace count. Throws std::runtime_error for a wrong placeholder.
+  [[nodiscard]] static std::unique_ptr<Servers> make(Runtime& runtime, const Launch& launch, const std::filesystem::path& folder,
+                                                     const store::RunConfig& config);
+  virtual ~Servers() = default;
 
-  /// What clients are told beside the settings.
-  [[nodiscard]] const std::string& arguments() const;
-  /// The first operation comes now: from here on things go wrong.
-  void begin();
+  /// Starts them and runs the runtime until they are ready. Otherwise it says why not, with the end of their output and advice.
+  [[nodiscard]] virtual std::optional<std::string> start() = 0;
+  [[nodiscard]] virtual std::string client_command(std::size_t session) = 0;
+  /// The history begins now, and with it the schedule.
+  virtual void begin() = 0;
   /// Ends all faults when it is first asked. True once all servers take part again, or do not within `liveness`.
-  [[nodiscard]] bool healed();
+  [[nodiscard]] virtual bool healed() = 0;
   /// Whether all servers take part again. Call it once healed() is true.
-  [[nodiscard]] bool recovered() const;
-  /// What went wrong by itself or as planned, in words and in order. Call it after the run.
-  [[nodiscard]] std::vector<std::string> events();
-  /// The faults that have begun and ended, with their real times since begin(). Call it after the run.
-  [[nodiscard]] std::vector<store::Fault> faults();
-
- private:
-  class Thread;
-  explicit Servers(std::unique_ptr<Thread> thread);
-  std::unique_ptr<Thread> thread_;
+  [[nodiscard]] virtual bool recovered() const = 0;
+  /// Ends the servers. Adds their events, faults, exits and trace to the result, and whether they recovered.
+  virtual void finish(ClientRunResult& result) = 0;
 };
 
 }  // namespace clio

@@ -127,6 +127,13 @@ StreamProxy::StreamProxy(boost::asio::io_context& io, Ways ways, std::uint16_t p
   accept();
 }
 
+void StreamProxy::set_open(bool open) {
+  if (open == acceptor_.is_open()) return;
+  if (!open) return acceptor_.close();
+  acceptor_ = tcp::acceptor(io_, tcp::endpoint(boost::asio::ip::address_v4::loopback(), port_));
+  accept();
+}
+
 void StreamProxy::reset_connections(store::Endpoint node) {
   for (const std::weak_ptr<Link>& known : links_) {
     const std::shared_ptr<Link> link = known.lock();
@@ -143,7 +150,7 @@ void StreamProxy::accept() {
       links_.push_back(link);
       link->open();
     }
-    accept();
+    if (acceptor_.is_open()) accept();
   });
 }
 

@@ -29,6 +29,8 @@ class StreamProxy {
   /// Listens on `port`; 0: on any.
   StreamProxy(boost::asio::io_context& io, Ways ways, std::uint16_t port = 0);
   [[nodiscard]] std::uint16_t port() const { return port_; }
+  /// While it is closed, connecting is refused, as by a server that is down. Open connections stay.
+  void set_open(bool open);
   /// Resets the connections between this node and others, at both ends.
   void reset_connections(store::Endpoint node);
 

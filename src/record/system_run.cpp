@@ -1,19 +1,84 @@
-// Tested by tests/systems/.
+// Tested by tests/servers/ and tests/systems/.
 #include "src/record/system_run.hpp"
 
 #include <algorithm>
 #include <memory>
-#include <system_error>
+#include <stdexcept>
 #include <utility>
 
 #include "adapters/format.hpp"
-#include "adapters/input/temporary.hpp"
 #include "adapters/objects/shipped.hpp"
 #include "adapters/text/shell_word.hpp"
 #include "src/record/history_of_run.hpp"
+#include "src/record/run_folder.hpp"
+#include "src/record/server_faults.hpp"
 #include "src/record/servers.hpp"
 
 namespace clio {
+namespace {
+
+constexpr const char* kNotStarted = "the servers cannot be started: ";
+
+std::string settings_of_system(const SystemRun& run) {
+  return (run.reads.empty() ? "" : " --reads " + run.reads) + (run.object.empty() ? "" : " --object " + shell_quoted(run.object));
+}
+
+Result<Launch, std::string> launch_of_run(const SystemRun& run, std::size_t nodes) {
+  if (run.server.empty() && run.server_file.empty()) {
+    const Result<SystemProgram, std::string> program = SystemProgram::named(run.system);
+    if (!program) return Unexpected(program.error());
+    Result<Launch, std::string> launch = launch_of_system(*program, settings_of_system(run), nodes);
+    if (!launch) return Unexpected(kNotStarted + launch.error());
+    return launch;
+  }
+  Result<Launch, std::string> launch = run.server.empty() ? launch_of_file(run.server_file, nodes) : launch_of_command(run.server, nodes);
+  if (launch && !run.client.empty()) launch->client = run.client;
+  if (launch && launch->client.empty())
+    return Unexpected(std::string("the servers need a client: give --client COMMAND") +
+                      (run.server.empty() ? ", or \"client\" in the server file" : ""));
+  return launch;
+}
+
+/// Throws std::runtime_error if there is no folder or no port, or a placeholder is wrong.
+Result<ClientRunResult, std::string> run_with_servers(const store::RunConfig& config, const SystemRun& run, const Launch& launch,
+                                                      ClientRunHooks hooks) {
+  std::size_t data_folders = 0;
+  for (const Launch::Process& process : launch.processes) data_folders = std::max(data_folders, process.node + 1);
+  RunFolder folder(run.folder, data_folders);
+  const Result<std::unique_ptr<Runtime>, std::string> made =
+      run.runtime == RuntimeKind::sim ? simulated_runtime(folder.path(), config) : real_runtime(folder.path());
+  if (!made) return Unexpected(made.error());
+  Runtime& runtime = **made;
+  const std::unique_ptr<Servers> servers = Servers::make(runtime, launch, folder.path(), config);
+
+  hooks.record = [&servers, record = std::move(hooks.record)](Journal::Initial initial, Journal::Clock clock) -> Recorder& {
+    servers->begin();
+    return record(std::move(initial), std::move(clock));
+  };
+  hooks.healed = [&servers] { return servers->healed(); };
+  hooks.recovered = [&servers] { return servers->recovered(); };
+  hooks.command_of = [&servers](std::size_t session) { return servers->client_command(session); };
+  const std::optional<std::string> failure = servers->start();
+  Result<ClientRunResult, std::string> ran =
+      failure ? Unexpected(kNotStarted + *failure) : run_clients(runtime, config, launch.client, hooks);
+
+  ClientRunResult result = ran ? std::move(*ran) : ClientRunResult();
+  servers->finish(result);
+  result.remarks = runtime.remarks();
+  if (ran && result.exits.empty() && result.unavailable.empty() && result.stopped.empty()) return result;
+  const std::string logs = "the servers' logs are in " + folder.keep_logs();
+  if (ran) {
+    if (run.folder.empty()) result.events.push_back(logs);
+    return result;
+  }
+  std::string message = ran.error();
+  for (const std::vector<std::string>& lines : {result.exits, result.remarks, {logs}}) {
+    for (const std::string& line : lines) message += "\n" + line;
+  }
+  return Unexpected(message);
+}
+
+}  // namespace
 
 store::RunConfig default_system_config() {
   store::RunConfig config = default_client_config();
@@ -26,40 +91,23 @@ store::RunConfig default_system_config() {
 }
 
 Result<ClientRunResult, std::string> run_system(const store::RunConfig& config, const SystemRun& run, ClientRunHooks hooks) {
-  const Result<SystemProgram, std::string> program = SystemProgram::named(run.system);
-  if (!program) return Unexpected(program.error());
-  std::string settings;
-  if (!run.reads.empty()) settings += " --reads " + run.reads;
-  if (!run.object.empty()) settings += " --object " + shell_quoted(run.object);
   if (run.reads == "any") {
     hooks.random_replicas =
         run.at.empty() ? config.options.nodes : 1 + static_cast<std::size_t>(std::count(run.at.begin(), run.at.end(), ','));
   }
-  if (!run.at.empty()) return run_clients(config, "exec " + program->line("client", settings + " --at " + shell_quoted(run.at)), hooks);
-
-  settings += " --nodes " + std::to_string(config.options.nodes);
-  std::unique_ptr<TemporaryFolder> folder;
+  if (!run.at.empty()) {
+    const Result<SystemProgram, std::string> program = SystemProgram::named(run.system);
+    if (!program) return Unexpected(program.error());
+    return run_clients(config, "exec " + program->line("client", settings_of_system(run) + " --at " + shell_quoted(run.at)), hooks);
+  }
+  if (const std::optional<std::string> why = beyond_runtime(config, run.runtime)) return Unexpected(*why);
+  const Result<Launch, std::string> launch = launch_of_run(run, config.options.nodes);
+  if (!launch) return Unexpected(launch.error());
   try {
-    folder = std::make_unique<TemporaryFolder>();
-  } catch (const std::system_error& error) {
-    return Unexpected(std::string("no temporary folder: ") + error.what());
+    return run_with_servers(config, run, *launch, std::move(hooks));
+  } catch (const std::runtime_error& error) {
+    return Unexpected(std::string(error.what()));
   }
-  const Result<std::unique_ptr<Servers>, std::string> servers = Servers::start(*program, settings, folder->path().string(), config);
-  if (!servers) return Unexpected("the servers cannot be started: " + servers.error());
-  hooks.record = [&servers, record = std::move(hooks.record)](Journal::Initial initial, Journal::Clock clock) -> Recorder& {
-    Recorder& recorder = record(std::move(initial), std::move(clock));
-    (*servers)->begin();
-    return recorder;
-  };
-  hooks.healed = [&servers] { return (*servers)->healed(); };
-  hooks.recovered = [&servers] { return (*servers)->recovered(); };
-  Result<ClientRunResult, std::string> result =
-      run_clients(config, "exec " + program->line("client", settings + " " + (*servers)->arguments()), hooks);
-  if (result) {
-    result->events = (*servers)->events();
-    result->faults = (*servers)->faults();
-  }
-  return result;
 }
 
 Result<RecordedRun, std::string> record_system(const store::RunConfig& config, const SystemRun& run, const std::string& path,

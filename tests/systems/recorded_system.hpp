@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "checker/check.hpp"
-#include "src/record/servers.hpp"
+#include "src/record/launch.hpp"
 #include "src/record/system_run.hpp"
 #include "tests/support/temporary_folder.hpp"
 

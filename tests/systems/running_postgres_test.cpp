@@ -7,6 +7,8 @@
 #include <string>
 
 #include "adapters/text/shell_word.hpp"
+#include "src/record/run_folder.hpp"
+#include "src/record/servers.hpp"
 #include "tests/support/paths.hpp"
 #include "tests/systems/recorded_system.hpp"
 
@@ -21,11 +23,10 @@ class RunningPostgres : public test::RecordedSystem {
     RecordedSystem::SetUp();
     if (IsSkipped()) return;
     config_.options.nodes = 1;
-    Result<std::unique_ptr<Servers>, std::string> started =
-        Servers::start(*SystemProgram::named("postgres"), "--nodes 1", files_ / "", config_);
-    ASSERT_TRUE(started.has_value()) << started.error();
-    servers_ = std::move(started).value();
-    port_ = servers_->arguments().substr(servers_->arguments().rfind(':') + 1);
+    launch_ = *launch_of_system(*SystemProgram::named("postgres"), "", 1);
+    servers_ = Servers::make(*runtime_, launch_, files_.path(), config_);
+    ASSERT_EQ(servers_->start(), std::nullopt);
+    port_ = std::to_string(runtime_->own_port("", 0));
   }
   void TearDown() override {
     servers_.reset();
@@ -46,7 +47,9 @@ class RunningPostgres : public test::RecordedSystem {
   /// The command that has the client write k0, after a read that shows that the server is reached.
   [[nodiscard]] std::string write() const {
     return R"(printf '%s\n' '{"id":1,"op":"read","key":"k0"}' '{"id":2,"op":"write","key":"k0","value":1}' | )" +
-           SystemProgram::named("postgres")->line("client", "--timeout 60000 " + servers_->arguments()) + " | tail -n 1";
+           SystemProgram::named("postgres")
+               ->line("client", "--timeout 60000 --connection 'user=clio dbname=postgres' --at 127.0.0.1:" + port_) +
+           " | tail -n 1";
   }
   [[nodiscard]] std::string record(const std::string& connection) const {
     return printed_by(shell_quoted(std::string(test::clio_program())) + " record --system " +
@@ -54,7 +57,9 @@ class RunningPostgres : public test::RecordedSystem {
                       " --clients 1 --ops 20 --settle 0 -o -");
   }
 
-  test::TemporaryFolder files_;
+  RunFolder files_{"", 2};
+  std::unique_ptr<Runtime> runtime_ = real_runtime(files_.path());
+  Launch launch_;
   std::unique_ptr<Servers> servers_;
   std::string port_;
 };

@@ -1,0 +1,84 @@
+// Tested by tests/servers/real_time_test.cpp.
+#include "src/record/readiness.hpp"
+
+#include <utility>
+
+#include "src/record/launch.hpp"
+
+namespace clio {
+namespace {
+
+constexpr store::Time kProbePortsEvery = 10 * store::kMillisecond, kRunReadyEvery = 200 * store::kMillisecond;
+
+}  // namespace
+
+Readiness::Readiness(Runtime& runtime, std::size_t nodes, std::string command, store::Time timeout)
+    : runtime_(runtime), command_(std::move(command)), timeout_(timeout) {
+  for (std::size_t node = 0; node < nodes; ++node) ports_.push_back(runtime.own_port("", node));
+}
+
+void Readiness::await(std::function<bool()> all_run) {
+  all_run_ = std::move(all_run);
+  probing_ = std::make_shared<bool>();
+  ready_ = false;
+  ending_.clear();
+  output_ = ServerLog();
+  after(0, [this] { probe(); });
+  after(timeout_, [this] { cancel(); });
+}
+
+void Readiness::cancel() {
+  probing_.reset();
+  program_.reset();
+}
+
+void Readiness::succeed() {
+  ready_ = true;
+  cancel();
+}
+
+void Readiness::probe() {
+  if (!all_run_() || (command_.empty() && silent_node())) return after(kProbePortsEvery, [this] { probe(); });
+  if (command_.empty()) return succeed();
+  const auto take = [this, first = true](std::string_view bytes) mutable {
+    if (std::exchange(first, false)) output_ = ServerLog();  // until then the last run's output is all that is known
+    output_.take(bytes);
+  };
+  const auto ended = [this](const std::string& how) {
+    if (how == kEndedWell && all_run_()) return succeed();
+    ending_ = how;
+    program_.reset();
+    after(kRunReadyEvery, [this] { probe(); });
+  };
+  auto program = runtime_.start({.name = "ready command", .line = command_, .output = take, .errors_with_output = true, .ended = ended});
+  if (!program) return ended("could not be started (" + program.error() + ")");
+  program_ = std::move(program).value();
+  program_->close_input();
+}
+
+void Readiness::after(store::Time delay, std::function<void()> then) {
+  runtime_.at(runtime_.now() + delay, [probing = std::weak_ptr(probing_), then = std::move(then)] {
+    if (!probing.expired()) then();
+  });
+}
+
+std::optional<std::size_t> Readiness::silent_node() const {
+  for (std::size_t node = 0; node < ports_.size(); ++node) {
+    if (!runtime_.listening(ports_[node])) return node;
+  }
+  return std::nullopt;
+}
+
+std::string Readiness::missing() const {
+  if (!command_.empty()) return "the ready command " + (ending_.empty() ? "has not ended" : ending_) + output_.last_lines();
+  const std::optional<std::size_t> node = silent_node();
+  return node ? "n" + std::to_string(*node) + " does not listen on its port " + std::to_string(ports_[*node]) : "not all nodes listened";
+}
+
+std::string Readiness::advice() const {
+  const std::string slow = "If they need more time, raise --liveness.";
+  return command_.empty() ? "\nEach server must listen on 127.0.0.1 at {port}, which is also its own entry of {ports}. " + slow
+                          : "\n" + slow;
+}
+
+}  // namespace clio

@@ -1,0 +1,35 @@
+#pragma once
+
+#include <cstddef>
+#include <filesystem>
+#include <optional>
+#include <string>
+
+#include "adapters/input/temporary.hpp"
+
+namespace clio {
+
+/// Where the servers of a run keep their data ("n0", "n1", ...) and Clio keeps their logs ("logs").
+class RunFolder {
+ public:
+  /// Makes these folders, empty. What an earlier run of Clio made in `given` is deleted; nothing else is. Without `given` the folder is
+  /// temporary. Throws std::runtime_error if something is in the way, or if another run uses the folder.
+  RunFolder(const std::string& given, std::size_t data_folders);
+  ~RunFolder();
+  RunFolder(const RunFolder&) = delete;
+  RunFolder& operator=(const RunFolder&) = delete;
+
+  /// Absolute.
+  [[nodiscard]] const std::filesystem::path& path() const { return path_; }
+  /// Moves the logs out of a temporary folder. Returns where they stay.
+  [[nodiscard]] std::string keep_logs();
+
+ private:
+  void claim(std::size_t data_folders);
+
+  std::optional<TemporaryFolder> temporary_;
+  std::filesystem::path path_;
+  int lock_ = -1;
+};
+
+}  // namespace clio

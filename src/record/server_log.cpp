@@ -1,0 +1,70 @@
+// Tested by tests/servers/server_log_test.cpp.
+#include "src/record/server_log.hpp"
+
+#include <algorithm>
+#include <optional>
+#include <stdexcept>
+#include <utility>
+
+#include "adapters/text/utf8.hpp"
+
+namespace clio {
+namespace {
+
+std::string as_valid_utf8(std::string text) {
+  for (std::size_t from = 0; const std::optional<std::size_t> bad = first_invalid_utf8(std::string_view(text).substr(from));) {
+    from += *bad;
+    text[from] = '?';
+  }
+  return text;
+}
+
+}  // namespace
+
+ServerLog::ServerLog(const std::filesystem::path& file, std::function<void(const std::string& line)> logged) : logged_(std::move(logged)) {
+  if (file.empty()) return;
+  file_.open(file, std::ios::binary);
+  if (!file_) throw std::runtime_error(file.string() + " cannot be written");
+}
+
+void ServerLog::take(std::string_view bytes) {
+  for (const char byte : bytes) {
+    if (byte == '\n' || line_.size() == kLineBytesMax) end_line();
+    if (byte != '\n') line_ += byte;
+  }
+  file_.flush();
+}
+
+void ServerLog::end_line() {
+  const std::string line = std::exchange(line_, {}), text = as_valid_utf8(line.ends_with('\r') ? line.substr(0, line.size() - 1) : line);
+  const bool empty = text.find_first_not_of(" \t") == std::string::npos;
+  if (!empty) last_.push_back(text);
+  if (last_.size() > kLastLines) last_.pop_front();
+  if (written_ >= kBytesMax) {
+    left_out_ += empty ? 0 : 1;
+    return;
+  }
+  file_ << line << '\n';
+  written_ += line.size() + 1;
+  if (!logged_ || empty) return;
+  logged_(text);
+  if (written_ >= kBytesMax) logged_("clio: the log is full");
+}
+
+void ServerLog::mark(const std::string& text) {
+  if (!line_.empty()) end_line();
+  const std::size_t kept = std::min(left_out_, last_.size());
+  if (left_out_ > kept) file_ << "clio: the log is full; " << left_out_ - kept << " lines are left out\n";
+  for (std::size_t i = last_.size() - kept; i < last_.size(); ++i) file_ << last_[i] << '\n';
+  left_out_ = 0;
+  file_ << "clio: " << text << std::endl;
+}
+
+std::string ServerLog::last_lines() const {
+  constexpr std::size_t kShownMax = 500;
+  std::string text;
+  for (const std::string& line : last_) text += "\n  " + shortened(line, kShownMax);
+  return line_.empty() ? text : text + "\n  " + shortened(as_valid_utf8(line_), kShownMax);
+}
+
+}  // namespace clio
