@@ -1,32 +1,19 @@
 // Tested by tests/store/client_errors_test.cpp.
 #include "src/record/client_errors.hpp"
 
-#include <unistd.h>
-
-#include <array>
-#include <cerrno>
 #include <utility>
 
 namespace clio {
 
-bool ClientErrors::take(int pipe) {
-  constexpr int kReadsMax = 32;  // more than a pipe holds; but who writes without end must not keep others waiting
-  std::array<char, 4096> bytes;
-  for (int i = 0; i < kReadsMax; ++i) {
-    const ssize_t size = read(pipe, bytes.data(), bytes.size());
-    if (size < 0 && errno == EINTR) continue;
-    if (size < 0) return errno == EAGAIN;
-    if (size == 0) {
-      if (!line_.empty()) line_over();
-      return false;
-    }
-    for (ssize_t at = 0; at < size; ++at) {
-      const char c = bytes[static_cast<std::size_t>(at)];
-      if (c != '\n') line_ += c;
-      if (c == '\n' || line_.size() == kLineMax) line_over();
-    }
+void ClientErrors::take(std::string_view bytes) {
+  for (const char c : bytes) {
+    if (c != '\n') line_ += c;
+    if (c == '\n' || line_.size() == kLineMax) line_over();
   }
-  return true;
+}
+
+void ClientErrors::finish() {
+  if (!line_.empty()) line_over();
 }
 
 void ClientErrors::line_over() {

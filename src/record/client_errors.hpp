@@ -4,6 +4,7 @@
 #include <deque>
 #include <functional>
 #include <string>
+#include <string_view>
 
 namespace clio {
 
@@ -17,8 +18,9 @@ class ClientErrors {
   /// `tell` gets each line as the client wrote it, control characters included.
   explicit ClientErrors(std::function<void(const std::string& line)> tell) : tell_(std::move(tell)) {}
 
-  /// Takes what is in the pipe by now. False at its end.
-  bool take(int pipe);
+  void take(std::string_view bytes);
+  /// The client has ended. Its last line needs no line end.
+  void finish();
   /// Tells what was held back, and from now on everything as it comes.
   void pass_on();
 

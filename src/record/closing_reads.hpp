@@ -1,48 +1,37 @@
 #pragma once
 
-#include <algorithm>
-#include <chrono>
 #include <cstddef>
 #include <optional>
 #include <vector>
 
-#include "checker/history/value.hpp"
+#include "src/record/client_requests.hpp"
 
 namespace clio {
 
-/// Tracks which keys of a run with clients still need a final read. A key needs one once an update of it was acknowledged.
+/// Decides which reads end a run with clients. Each session reads each key once. It reads again while a key that was updated lacks a
+/// final read. A queue is drained first.
 class ClosingReads {
  public:
-  using TimePoint = std::chrono::steady_clock::time_point;
+  struct Read {
+    ClientRequestLine request;
+    bool final = false;  ///< whether it is marked so in the history
+  };
 
-  /// `replicas` is how many different nodes shall answer for each key; 0: one answer is enough.
-  ClosingReads(std::size_t keys, std::size_t replicas) : keys_(keys), replicas_(replicas) {}
+  /// `replicas` is how many different nodes shall answer for each key; 0: one answer is enough. The run has at most `updates` updates.
+  ClosingReads(ClientRequests& requests, const store::RunConfig& config, std::size_t replicas, std::size_t updates);
 
+  /// An update of the key was acknowledged.
   void updated(std::size_t key) { keys_[key].updated = true; }
-  void begin(TimePoint when) { last_answer_ = when; }
+  /// The first reads are due `when`. Unless they may be marked final, none is repeated.
+  void begin(store::Time when, bool marks_final) { last_answer_ = when, marks_final_ = marks_final; }
 
+  /// The next read of a session that has read the key `tries` times. Nothing if it is done with the key.
+  [[nodiscard]] std::optional<Read> next(store::Time now, std::size_t place, std::size_t key, int tries);
   /// A final read was answered.
-  void read(std::size_t key, const std::optional<Value>& node, TimePoint when) {
-    Key& one = keys_[key];
-    one.answered = true;
-    if (node && std::find(one.nodes.begin(), one.nodes.end(), *node) == one.nodes.end()) one.nodes.push_back(*node);
-    last_answer_ = when;
-  }
-
-  /// A dequeue of the drain was answered; null means that the queue was empty.
-  void dequeued(std::size_t key, const Value& value, TimePoint when) {
-    keys_[key].drained = keys_[key].drained || value.is_null();
-    last_answer_ = when;
-  }
-
-  [[nodiscard]] bool is_drained(std::size_t key) const { return keys_[key].drained; }
+  void read(store::Time now, std::size_t key, const std::optional<Value>& node);
+  /// A dequeue of the drain was answered; null means that the queue was empty. True if the session's tries start anew.
+  [[nodiscard]] bool dequeued(store::Time now, std::size_t key, const Value& value);
   [[nodiscard]] bool lacks_answer(std::size_t key) const { return keys_[key].updated && !keys_[key].answered; }
-  /// Whether another final read of the key would add evidence.
-  [[nodiscard]] bool is_incomplete(std::size_t key) const {
-    return lacks_answer(key) || (keys_[key].updated && keys_[key].nodes.size() < replicas_);
-  }
-  /// When a closing read was last answered, or else when the first one was due.
-  [[nodiscard]] TimePoint last_answer() const { return last_answer_; }
 
  private:
   struct Key {
@@ -50,9 +39,17 @@ class ClosingReads {
     std::vector<Value> nodes;  ///< those that have answered a final read
   };
 
+  /// Whether another final read of the key would add evidence.
+  [[nodiscard]] bool is_incomplete(std::size_t key) const;
+
+  ClientRequests& requests_;
   std::vector<Key> keys_;
   std::size_t replicas_;
-  TimePoint last_answer_;
+  std::size_t dequeues_max_;  ///< a broken queue may never get empty
+  std::size_t dequeues_ = 0;
+  store::Time silence_max_;      ///< reads are not repeated once none was answered for so long
+  store::Time last_answer_ = 0;  ///< or else when the first read was due
+  bool marks_final_ = false;
 };
 
 }  // namespace clio

@@ -27,6 +27,7 @@
 #include "src/store/client/driver.hpp"
 #include "src/store/net/node_process.hpp"
 #include "src/store/run/settling.hpp"
+#include "src/store/sim/fault_runner.hpp"
 
 namespace clio {
 namespace {
@@ -37,13 +38,12 @@ using namespace store;
 
 constexpr auto kStartingMax = std::chrono::seconds(20);
 
-class TcpRun final : private Driver::World {
+class TcpRun final : private Driver::World, private FaultRunner::Nodes {
  public:
   TcpRun(const RunConfig& config, const TcpOptions& options)
       : config_(config), options_(options), nodes_(node_count(config)), run_(prepared(config)),
         network_(config.faults, nodes_, config.options.nodes, config.workload.sessions, Random(config.seed).fork(kNetwork)), replicas_(nodes_),
         sessions_(Driver::sessions_max(config)) {
-    fault_active_.resize(run_.schedule.size());
     for (const Fault& fault : run_.schedule) {
       if (fault.kind == Fault::Kind::join) replicas_[index(fault.node)].member = false;
     }
@@ -64,8 +64,8 @@ class TcpRun final : private Driver::World {
     began_ = monotonic_now();
     driver_.emplace(config_, run_, static_cast<Driver::World&>(*this));
     for (std::size_t i = 0; i < run_.schedule.size(); ++i) {
-      at(run_.schedule[i].at, [this, i] { begin_fault(i); });
-      at(run_.schedule[i].until, [this, i] { end_fault(i); });
+      at(run_.schedule[i].at, [this, i] { faults_.begin(i); });
+      at(run_.schedule[i].until, [this, i] { faults_.end(i); });
     }
     at(config_.duration, [this] { heal(); });
     driver_->start(now());
@@ -202,53 +202,24 @@ class TcpRun final : private Driver::World {
 
   // Faults.
 
-  void begin_fault(std::size_t number) {
-    const Fault& fault = run_.schedule[number];
-    if (healed_) return;
-    fault_active_[number] = true;
-    trace({.at = now(), .what = TraceEvent::What::fault, .text = text_of(fault)});
-    switch (fault.kind) {
-      case Fault::Kind::partition:
-      case Fault::Kind::clog:
-      case Fault::Kind::hold: return network_.begin(fault);
-      case Fault::Kind::crash: return kill(index(fault.node));
-      case Fault::Kind::replace:
-        kill(index(fault.node));
-        for (const char* extension : {".sqlite", ".sqlite-wal", ".sqlite-shm"}) std::filesystem::remove(file(index(fault.node), extension));
-        return;
-      case Fault::Kind::pause:
-      case Fault::Kind::slow: return replicas_[index(fault.node)].process.signal(SIGSTOP);  // the slowest that a process can be
-      case Fault::Kind::leave: return wish(index(fault.node), false);
-      case Fault::Kind::join: return wish(index(fault.node), true);
-    }
+  void announce(const Fault& fault, bool begins) override {
+    trace({.at = now(), .what = begins ? TraceEvent::What::fault : TraceEvent::What::healed, .text = text_of(fault)});
   }
-
-  void end_fault(std::size_t number) {
-    if (!fault_active_[number]) return;
-    fault_active_[number] = false;
-    const Fault& fault = run_.schedule[number];
-    trace({.at = now(), .what = TraceEvent::What::healed, .text = text_of(fault)});
-    switch (fault.kind) {
-      case Fault::Kind::partition:
-      case Fault::Kind::clog:
-      case Fault::Kind::hold: return network_.end(fault);
-      case Fault::Kind::crash:
-      case Fault::Kind::replace: return start(index(fault.node));
-      case Fault::Kind::pause:
-      case Fault::Kind::slow: return replicas_[index(fault.node)].process.signal(SIGCONT);
-      case Fault::Kind::leave: return wish(index(fault.node), true);
-      case Fault::Kind::join: return;
-    }
+  void crash(const Fault& fault, std::size_t) override {
+    kill(index(fault.node));
+    if (fault.kind != Fault::Kind::replace) return;
+    for (const char* extension : {".sqlite", ".sqlite-wal", ".sqlite-shm"}) std::filesystem::remove(file(index(fault.node), extension));
   }
+  void restart(Node node) override { start(index(node)); }
+  void set_paused(Node node, bool paused) override { replicas_[index(node)].process.signal(paused ? SIGSTOP : SIGCONT); }
+  void set_member(Node node, bool member) override { wish(index(node), member); }
 
   void heal() {
-    if (healed_) return;
-    for (std::size_t i = 0; i < fault_active_.size(); ++i) end_fault(i);
+    if (faults_.healed()) return;
+    faults_.heal();
     for (std::size_t i = 0; i < nodes_; ++i) {
       if (!replicas_[i].member) wish(i, true);  // a spare whose time had not come
     }
-    network_.heal();
-    healed_ = true;
     driver_->healed(now());
   }
 
@@ -311,10 +282,9 @@ class TcpRun final : private Driver::World {
   std::size_t nodes_;
   RunResult run_;
   Network network_;
+  FaultRunner faults_{run_.schedule, network_, *this};
   std::string wrong_;
   Time began_ = 0;
-  bool healed_ = false;
-  std::vector<bool> fault_active_;
   std::unique_ptr<Protocol> describer_;
   asio::io_context io_{1};
   std::vector<std::unique_ptr<Proxy>> proxies_;  ///< from node times nodes plus to node

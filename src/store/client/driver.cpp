@@ -53,46 +53,37 @@ std::string_view name_of(Completed::Status status) {
   return "";
 }
 
-Driver::Driver(const RunConfig& config, RunResult& run, World& world) : config_(config), run_(run), world_(world), read_finally_at_(config.workload.keys) {
+Driver::Driver(const RunConfig& config, RunResult& run, World& world)
+    : config_(config), run_(run), world_(world), read_finally_at_(config.workload.keys), plans_(config, run.plan, *this) {
   CLIO_ASSERT(run.plan.size() == config.workload.sessions);
   for (std::size_t i = 0; i < config.workload.sessions; ++i)
     clients_.push_back({.session = ClientSession(session_at(i), policy_of(config)), .seen = std::vector<Value>(config.workload.keys)});
 }
 
-void Driver::start(Time now) {
-  for (std::size_t i = 0; i < clients_.size(); ++i) world_.begin_at(session_at(i), next_at(clients_[i], session_at(i), now));
-}
-
-/// When a client that has nothing running begins the next operation of its plan.
-Time Driver::next_at(const Client& client, Session session, Time now) const {
-  // Never in the moment of the answer: intervals are closed, and operations that touch would be concurrent.
-  if (is_extra(session) || client.planned >= run_.plan[index(session)].size()) return now + 1;
-  const std::vector<Planned>& plan = run_.plan[index(session)];
-  return std::max(plan[client.planned].at, now + std::max<Time>(1, plan[client.planned].think));
-}
-
-void Driver::next_operation(Time now, Session session) {
+void Driver::begin_planned(Time now, Session session, const Planned& planned) {
   Client& client = clients_[index(session)];
-  if (client.over) return;
-  if (!is_extra(session) && client.planned < run_.plan[index(session)].size()) {
-    const Planned& planned = run_.plan[index(session)][client.planned++];
-    Command command{.operation = planned.operation, .key = planned.key};
-    if (planned.operation != Operation::read) command.value = planned.value;
-    if (planned.operation == Operation::cas) command.expected = client.seen[planned.key];
-    return begin(client, session, command, now);
-  }
-  if (!reading_finally_) return plan_over(now);  // and waits for the others
-  const std::size_t final_reads = config_.workload.final_reads ? config_.workload.keys : 0;
-  const Node home = node_at(index(session) % config_.options.nodes);
-  while (is_extra(session) && client.final_reads < final_reads && read_finally_at_[client.final_reads].contains(home)) ++client.final_reads;
-  if (client.final_reads < final_reads) return begin(client, session, {.operation = Operation::read, .key = static_cast<Key>(client.final_reads)}, now);
-  end(client, now);
+  Command command{.operation = planned.operation, .key = planned.key};
+  if (planned.operation != Operation::read) command.value = planned.value;
+  if (planned.operation == Operation::cas) command.expected = client.seen[planned.key];
+  begin(client, session, command, now);
 }
 
-/// Starts the extra sessions once the workload's last session has ended. That invalidates `client`.
-void Driver::end(Client& client, Time now) {
-  client.over = true;
-  if (++clients_over_ != config_.workload.sessions || !run_.unavailable.empty()) return;
+void Driver::heal(Time now) {
+  world_.plan_is_over();
+  plans_.healed(now);
+}
+
+bool Driver::begin_final_read(Time now, Session session, Key key, int tries) {
+  Client& client = clients_[index(session)];
+  if (tries > 0 && run_.operations[client.operation].status != Completed::Status::unknown) return false;
+  if (is_extra(session) && read_finally_at_[key].contains(node_at(index(session) % config_.options.nodes))) return false;
+  begin(client, session, {.operation = Operation::read, .key = key}, now);
+  return true;
+}
+
+/// Starts the extra sessions. That invalidates references to clients.
+void Driver::all_ended(Time now) {
+  if (!run_.unavailable.empty()) return;
   if (!reads_are_local(config_.reads) || !has_final_reads(config_)) return;
   const auto read_everywhere = [&](NodeSet replicas) { return replicas.size() == config_.options.nodes; };
   if (std::all_of(read_finally_at_.begin(), read_finally_at_.end(), read_everywhere)) return;
@@ -102,20 +93,13 @@ void Driver::end(Client& client, Time now) {
   policy.returns_home = true;
   for (std::size_t i = clients_.size(); i < sessions_max(config_); ++i) {
     clients_.push_back({.session = ClientSession(session_at(i), policy), .seen = std::vector<Value>(config_.workload.keys), .answered_at = now});
-    world_.begin_at(session_at(i), now + 1);
+    plans_.add_session(now);
   }
-}
-
-void Driver::plan_over(Time now) {
-  if (++plans_over_ < clients_.size()) return;
-  world_.plan_is_over();
-  reading_finally_ = true;
-  for (std::size_t i = 0; i < clients_.size(); ++i) world_.begin_at(session_at(i), now + config_.settle);
 }
 
 void Driver::begin(Client& client, Session session, const Command& command, Time now) {
   client.operation = run_.operations.size();
-  run_.operations.push_back({.session = session, .command = command, .call = now, .final_read = reading_finally_});
+  run_.operations.push_back({.session = session, .command = command, .call = now, .final_read = plans_.reading_finally()});
   const bool elsewhere = std::find(config_.replay.at_primary.begin(), config_.replay.at_primary.end(), client.operation) != config_.replay.at_primary.end();
   const ClientSession::Step step = elsewhere ? client.session.start(now, command, Reads::primary) : client.session.start(now, command);
   world_.invoked(client.operation, client.session.token());
@@ -142,8 +126,7 @@ void Driver::follow(Client& client, Session session, const ClientSession::Step& 
   const bool answered = operation.status != Completed::Status::unknown;
   if (answered || !healed_) client.answered_at = now;
   if (healed_ && !answered && now - std::max(client.answered_at, healed_at_) > config_.liveness) return give_up(client, session, now);
-  if (operation.final_read && answered) ++client.final_reads;
-  world_.begin_at(session, next_at(client, session, now));
+  plans_.completed(now, session);
 }
 
 void Driver::record(Client& client, const Completed& completed, Time now) {
@@ -170,8 +153,7 @@ void Driver::give_up(Client& client, Session session, Time now) {
                        " us after everything had healed at " + std::to_string(healed_at_) + "; last asked: " +
                        text_of(run_.operations[client.operation].command);
   }
-  end(client, now);
-  if (!reading_finally_) plan_over(now);
+  plans_.abandon(now, session);
 }
 
 }  // namespace clio::store

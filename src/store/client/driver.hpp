@@ -3,6 +3,7 @@
 #include <string>
 #include <vector>
 
+#include "src/store/client/plan_runner.hpp"
 #include "src/store/run/run.hpp"
 
 namespace clio::store {
@@ -11,7 +12,7 @@ namespace clio::store {
 /// invocation first. The same for both runtimes, which bring time and messages.
 ///
 /// Where reads are local, extra sessions then read each key at each replica that has not answered a final read of it.
-class Driver {
+class Driver final : private PlanRunner::Sessions {
  public:
   /// What a runtime does for clients.
   class World {
@@ -35,32 +36,32 @@ class Driver {
   /// How many sessions may ask: those of the workload, then one extra session for each replica.
   [[nodiscard]] static std::size_t sessions_max(const RunConfig& config) { return config.workload.sessions + config.options.nodes; }
 
-  void start(Time now);
-  void next_operation(Time now, Session session);
+  void start(Time now) { plans_.start(now); }
+  void next_operation(Time now, Session session) { plans_.next(now, session); }
   void woken(Time now, Session session, std::uint64_t number);
   void answered(Time now, Node from, const Token& token, const Answer& answer);
   void healed(Time now) { healed_ = true, healed_at_ = now; }
-  [[nodiscard]] bool finished() const { return clients_over_ == clients_.size(); }
+  [[nodiscard]] bool finished() const { return plans_.finished(); }
 
  private:
   struct Client {
     ClientSession session;
-    std::size_t planned = 0;      ///< operations of the plan begun
-    std::size_t final_reads = 0;  ///< keys that it is done with
     std::size_t operation = 0;    ///< the running one's place in the record
     std::uint64_t wake = 0;       ///< number of the newest wake-up
     std::vector<Value> seen;      ///< by key: what it read or wrote last
     Time answered_at = 0;         ///< when it last got a certain answer, or the run was not healed
-    bool over = false;
   };
 
-  [[nodiscard]] Time next_at(const Client& client, Session session, Time now) const;
+  void call_next_at(Session session, Time at) override { world_.begin_at(session, at); }
+  void begin_planned(Time now, Session session, const Planned& planned) override;
+  void heal(Time now) override;
+  [[nodiscard]] bool begin_final_read(Time now, Session session, Key key, int tries) override;
+  void all_ended(Time now) override;
+
   void begin(Client& client, Session session, const Command& command, Time now);
   void follow(Client& client, Session session, const ClientSession::Step& step, Time now);
   void record(Client& client, const Completed& completed, Time now);
-  void plan_over(Time now);
   void give_up(Client& client, Session session, Time now);
-  void end(Client& client, Time now);
   [[nodiscard]] bool is_extra(Session session) const { return index(session) >= config_.workload.sessions; }
 
   const RunConfig& config_;
@@ -68,8 +69,8 @@ class Driver {
   World& world_;
   std::vector<Client> clients_;
   std::vector<NodeSet> read_finally_at_;  ///< by key: the replicas that have answered a final read
-  std::size_t clients_over_ = 0, plans_over_ = 0;
-  bool healed_ = false, reading_finally_ = false;
+  PlanRunner plans_;
+  bool healed_ = false;
   Time healed_at_ = 0;
 };
 

@@ -24,7 +24,6 @@ Simulation::Simulation(const RunConfig& config)
       machines_(node_count(config)), protocols_(config.options.nodes, nullptr), invariants_(config.protocol->invariants(config.options)),
       driver_(config, run_, *this) {
   CLIO_ASSERT(config.options.nodes >= 1 && machines_.size() <= kNodesMax && config.workload.sessions >= 1 && config.workload.keys >= 1);
-  fault_active_.resize(run_.schedule.size());
   for (const Fault& fault : run_.schedule) {
     if (fault.kind == Fault::Kind::join) machines_[index(fault.node)].member = false;
   }
@@ -86,8 +85,8 @@ void Simulation::handle(const Event& event) {
       if (machine.protocol == nullptr || machine.life != event.life || held_back(machine, event)) return;
       return step(node_at(event.who), MembershipAsked{event.what != 0});
     }
-    case Event::Kind::fault_begins: return begin_fault(event.who);
-    case Event::Kind::fault_ends: return end_fault(event.who);
+    case Event::Kind::fault_begins: return faults_.begin(event.who);
+    case Event::Kind::fault_ends: return faults_.end(event.who);
     case Event::Kind::heal: return heal();
     case Event::Kind::wake_session: return driver_.woken(now_, session_at(event.who), event.life);
     case Event::Kind::next_operation: return driver_.next_operation(now_, session_at(event.who));
@@ -121,12 +120,14 @@ void Simulation::start(Node node) {
   step(node, Started{&machine.durable, machine.life, machine.member});
 }
 
-void Simulation::crash(Node node, bool torn, bool wipe, std::size_t fault) {
+void Simulation::crash(const Fault& fault, std::size_t number) {
+  const Node node = fault.node;
+  const bool wipe = fault.kind == Fault::Kind::replace;
   Machine& machine = machines_[index(node)];
   if (machine.protocol == nullptr) return;
   if (config_.trace) trace({.at = now_, .what = TraceEvent::What::stopped, .node = node});
-  if (torn && !machine.unsynced.empty()) {  // a first part of what was being written is whole on the disk; the record behind it is torn, and so absent
-    Random disk = random_.fork(kDisks).fork(fault);
+  if (fault.torn && !machine.unsynced.empty()) {  // a first part of what was being written is whole on the disk; the record behind it is torn, and so absent
+    Random disk = random_.fork(kDisks).fork(number);
     machine.unsynced.resize(disk.below(machine.unsynced.size() + 1));
     make_durable(machine);
   }
@@ -381,63 +382,33 @@ void Simulation::completed(std::size_t operation, const Token& token) {
 
 // Faults.
 
-void Simulation::begin_fault(std::size_t number) {
-  const Fault& fault = run_.schedule[number];
-  if (healed_) return;
-  fault_active_[number] = true;
-  if (config_.trace) trace({.at = now_, .what = TraceEvent::What::fault, .text = text_of(fault)});
-  switch (fault.kind) {
-    case Fault::Kind::partition:
-    case Fault::Kind::clog:
-    case Fault::Kind::hold: return network_.begin(fault);
-    case Fault::Kind::crash: return crash(fault.node, fault.torn, false, number);
-    case Fault::Kind::replace: return crash(fault.node, false, true, number);
-    case Fault::Kind::pause:
-      if (machines_[index(fault.node)].protocol) machines_[index(fault.node)].paused = true;
-      return;
-    case Fault::Kind::slow: machines_[index(fault.node)].step_time = fault.amount; return;
-    case Fault::Kind::leave: return wish(fault.node, false);
-    case Fault::Kind::join: return wish(fault.node, true);
-  }
+void Simulation::announce(const Fault& fault, bool begins) {
+  if (config_.trace) trace({.at = now_, .what = begins ? TraceEvent::What::fault : TraceEvent::What::healed, .text = text_of(fault)});
 }
 
-void Simulation::end_fault(std::size_t number) {
-  if (!fault_active_[number]) return;
-  fault_active_[number] = false;
-  const Fault& fault = run_.schedule[number];
-  if (config_.trace) trace({.at = now_, .what = TraceEvent::What::healed, .text = text_of(fault)});
-  switch (fault.kind) {
-    case Fault::Kind::partition:
-    case Fault::Kind::clog:
-    case Fault::Kind::hold: return network_.end(fault);
-    case Fault::Kind::crash:
-    case Fault::Kind::replace:
-      if (!machines_[index(fault.node)].protocol) start(fault.node);
-      return;
-    case Fault::Kind::pause:
-      machines_[index(fault.node)].paused = false;
-      return work_off(fault.node);
-    case Fault::Kind::slow: machines_[index(fault.node)].step_time = 0; return;
-    case Fault::Kind::leave: return wish(fault.node, true);
-    case Fault::Kind::join: return;
-  }
+void Simulation::restart(Node node) {
+  if (!machines_[index(node)].protocol) start(node);
+}
+
+void Simulation::set_paused(Node node, bool paused) {
+  Machine& machine = machines_[index(node)];
+  machine.paused = paused && machine.protocol != nullptr;
+  if (!paused) work_off(node);
 }
 
 /// The operator wants the node to be a member, or not; it is told now, or when it runs again.
-void Simulation::wish(Node node, bool member) {
+void Simulation::set_member(Node node, bool member) {
   Machine& machine = machines_[index(node)];
   machine.member = member;
   events_.add({.at = now_, .kind = Event::Kind::membership, .who = static_cast<std::uint32_t>(index(node)), .what = member ? 1U : 0U, .life = machine.life});
 }
 
 void Simulation::heal() {
-  if (healed_) return;
-  for (std::size_t i = 0; i < fault_active_.size(); ++i) end_fault(i);
+  if (faults_.healed()) return;
+  faults_.heal();
   for (std::size_t i = 0; i < machines_.size(); ++i) {
-    if (!machines_[i].member) wish(node_at(i), true);  // a spare whose time had not come
+    if (!machines_[i].member) set_member(node_at(i), true);  // a spare whose time had not come
   }
-  network_.heal();
-  healed_ = true;
   driver_.healed(now_);
 }
 

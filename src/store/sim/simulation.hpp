@@ -10,6 +10,7 @@
 #include "src/store/client/driver.hpp"
 #include "src/store/run/run.hpp"
 #include "src/store/sim/event_queue.hpp"
+#include "src/store/sim/fault_runner.hpp"
 #include "src/store/sim/network.hpp"
 
 namespace clio::store {
@@ -51,7 +52,7 @@ struct MessageUnderWay {
 };
 
 /// A run in the making (see simulate()).
-class Simulation final : private Driver::World {
+class Simulation final : private Driver::World, private FaultRunner::Nodes {
  public:
   explicit Simulation(const RunConfig& config);
   [[nodiscard]] RunResult run();
@@ -60,10 +61,15 @@ class Simulation final : private Driver::World {
   // What happens.
   void handle(const Event& event);
   void arrive(const Event& event);
-  void begin_fault(std::size_t fault);
-  void end_fault(std::size_t fault);
+
+  // Faults.
+  void announce(const Fault& fault, bool begins) override;
+  void crash(const Fault& fault, std::size_t number) override;
+  void restart(Node node) override;
+  void set_paused(Node node, bool paused) override;
+  void set_slow(Node node, Time step) override { machines_[index(node)].step_time = step; }
+  void set_member(Node node, bool member) override;
   void heal();
-  void wish(Node node, bool member);
 
   // Clients.
   void ask(Session session, Node node, const ClientRequest& request) override;
@@ -76,7 +82,6 @@ class Simulation final : private Driver::World {
   // Machines.
   [[nodiscard]] bool held_back(Machine& machine, const Event& event);
   void start(Node node);
-  void crash(Node node, bool torn, bool wipe, std::size_t fault);
   void step(Node node, const Input& input);
   void perform(Node node, std::vector<Effect>& effects, std::size_t from);
   void make_durable(Machine& machine);
@@ -98,14 +103,13 @@ class Simulation final : private Driver::World {
   Time now_ = 0;
   EventQueue events_;
   Network network_;
+  FaultRunner faults_{run_.schedule, network_, *this};
   std::vector<Machine> machines_;
   std::vector<const Protocol*> protocols_;  ///< of the replicas, for the invariants
   std::unique_ptr<Invariants> invariants_;
-  bool healed_ = false;
   std::vector<MessageUnderWay> pool_;
   std::vector<std::uint64_t> free_;
   Effects effects_;
-  std::vector<bool> fault_active_;
   // hold_answers: who has applied a write, and up to which version of each key every node has got (or dropped what it had).
   struct Held {
     NodeSet by;

@@ -1,0 +1,49 @@
+// Tested by tests/store/client_run_test.cpp.
+#include "src/record/closing_reads.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace clio {
+namespace {
+
+constexpr int kClosingTriesMax = 10;  // of one session for one key
+constexpr int kSilenceShare = 6;      // of `liveness`
+
+}  // namespace
+
+ClosingReads::ClosingReads(ClientRequests& requests, const store::RunConfig& config, std::size_t replicas, std::size_t updates)
+    : requests_(requests),
+      keys_(config.workload.keys),
+      replicas_(replicas),
+      dequeues_max_(updates + config.workload.sessions * config.workload.keys),
+      silence_max_(config.liveness / kSilenceShare) {}
+
+bool ClosingReads::is_incomplete(std::size_t key) const {
+  return lacks_answer(key) || (keys_[key].updated && keys_[key].nodes.size() < replicas_);
+}
+
+std::optional<ClosingReads::Read> ClosingReads::next(store::Time now, std::size_t place, std::size_t key, int tries) {
+  const bool needed = marks_final_ && now - last_answer_ < silence_max_ && tries < kClosingTriesMax && is_incomplete(key);
+  if (tries > 0 && !needed) return std::nullopt;
+  std::optional<ClientRequestLine> request = requests_.read(place, key);
+  if (!request) return std::nullopt;
+  const bool drains = request->kind == Kind::dequeue && needed;
+  if (!drains && !requests_.only_reads(*request)) return std::nullopt;
+  return Read{.request = std::move(*request), .final = marks_final_ && (!drains || keys_[key].drained)};
+}
+
+void ClosingReads::read(store::Time now, std::size_t key, const std::optional<Value>& node) {
+  Key& one = keys_[key];
+  one.answered = true;
+  if (node && std::find(one.nodes.begin(), one.nodes.end(), *node) == one.nodes.end()) one.nodes.push_back(*node);
+  last_answer_ = now;
+}
+
+bool ClosingReads::dequeued(store::Time now, std::size_t key, const Value& value) {
+  keys_[key].drained = keys_[key].drained || value.is_null();
+  last_answer_ = now;
+  return ++dequeues_ <= dequeues_max_;
+}
+
+}  // namespace clio

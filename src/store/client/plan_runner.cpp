@@ -1,0 +1,64 @@
+// The sessions of the included store (driver.cpp) and the user's clients (src/record/client_run.cpp) both follow this.
+//
+// Tested by tests/store/plan_runner_test.cpp.
+#include "src/store/client/plan_runner.hpp"
+
+#include <algorithm>
+
+namespace clio::store {
+
+void PlanRunner::start(Time now) {
+  for (std::size_t i = 0; i < positions_.size(); ++i) completed(now, session_at(i));
+}
+
+const Planned* PlanRunner::upcoming(Session session) const {
+  const std::size_t i = index(session);
+  return i < plan_.size() && positions_[i].planned < plan_[i].size() ? &plan_[i][positions_[i].planned] : nullptr;
+}
+
+void PlanRunner::completed(Time now, Session session, Time pause) {
+  // Intervals are closed, so an operation that began right now would be concurrent with the one before it.
+  Time at = now + std::max<Time>(1, pause);
+  if (const Planned* planned = upcoming(session)) at = std::max({at, now + planned->think, planned->at});
+  sessions_.call_next_at(session, at);
+}
+
+void PlanRunner::next(Time now, Session session) {
+  Position& position = positions_[index(session)];
+  if (position.ended) return;
+  if (const Planned* planned = upcoming(session)) {
+    ++position.planned;
+    return sessions_.begin_planned(now, session, *planned);
+  }
+  if (!reading_finally_) return end_plan(now);
+  for (; config_.workload.final_reads && position.key < config_.workload.keys; ++position.key, position.tries = 0) {
+    if (sessions_.begin_final_read(now, session, position.key, position.tries++)) return;
+  }
+  end(now, session);
+}
+
+void PlanRunner::abandon(Time now, Session session) {
+  end(now, session);
+  if (!reading_finally_) end_plan(now);
+}
+
+void PlanRunner::end_plan(Time now) {
+  if (++plans_over_ == plan_.size()) sessions_.heal(now);
+}
+
+void PlanRunner::healed(Time now) {
+  reading_finally_ = true;
+  for (std::size_t i = 0; i < positions_.size(); ++i) sessions_.call_next_at(session_at(i), now + config_.settle);
+}
+
+void PlanRunner::end(Time now, Session session) {
+  positions_[index(session)].ended = true;
+  if (++ended_ == plan_.size()) sessions_.all_ended(now);
+}
+
+void PlanRunner::add_session(Time now) {
+  positions_.emplace_back();
+  completed(now, session_at(positions_.size() - 1));
+}
+
+}  // namespace clio::store
