@@ -17,7 +17,7 @@ std::string check_arguments(const Case& one, const CheckLine& line) {
   if (line.as_the_subject_wrote && !one.columns.empty()) text += " --columns " + shell_quoted(nlohmann::json(one.columns).dump());
   if (line.as_the_subject_wrote && !one.settled_after.empty()) text += " --settled-after " + shell_quoted(one.settled_after);
   const bool bounded = !one.expect.staleness.empty() && (line.models.empty() || contains(line.models, &kBoundedStaleness));
-  const bool in_header = one.source != Source::simulated && !line.as_the_subject_wrote;
+  const bool in_header = !one.repeatable() && !line.as_the_subject_wrote;
   if (bounded && !in_header) text += " --staleness " + shell_quoted(one.expect.staleness);
   if (line.limits != nullptr) {
     text += " --timeout " + short_decimals(std::chrono::duration<double>(line.limits->timeout).count(), 3) + " --memory " +

@@ -32,18 +32,21 @@ class Checks {
     if (one_.canary) {  // whatever else its bug does to its runs, it has to be caught
       of_finding("runs the same under the same seed", Grade::not_the_same, CheckStanding::failed, "the same seed gave another run");
       complete();
+      if (one_.simulated_servers) can_be_run();
       complaints();
       return std::move(checks_);
     }
     if (!one_.expect.breaks_invariant && (runs(Grade::invariant_broken) > 0 || (one_.expect.invariants && simulated)))
       of_finding("keeps its invariants", Grade::invariant_broken, CheckStanding::failed, "an invariant of the protocol is broken");
+    if (one_.source == Source::server || one_.simulated_servers)
+      of_finding("keeps its servers running", Grade::server_exited, CheckStanding::failed, "a server ended by itself");
     if (one_.expect.available || runs(Grade::not_available) > 0)
       of_finding("answers everything once healed", Grade::not_available, CheckStanding::failed,
                  "not everything was answered once the faults had healed");
-    if (simulated || runs(Grade::not_the_same) > 0)
+    if (one_.repeatable() || runs(Grade::not_the_same) > 0)
       of_finding("runs the same under the same seed", Grade::not_the_same, CheckStanding::failed, "the same seed gave another run");
     complete();
-    of_finding("can be run", Grade::not_run, CheckStanding::not_judged, "the run failed or left nothing that can be read");
+    can_be_run();
     of_finding("ends within its limit", Grade::cut_short, CheckStanding::not_judged, "the limit cut the run short");
     of_finding("does something", Grade::nothing_done, CheckStanding::not_judged, "no operation completed");
     decided();
@@ -137,6 +140,10 @@ class Checks {
     check.message = what + of_runs(runs(grade)) + example(check);
   }
 
+  void can_be_run() {
+    of_finding("can be run", Grade::not_run, CheckStanding::not_judged, "the run failed or left nothing that can be read");
+  }
+
   /// Undecided models have spoken for themselves; where none of them is counted, the runs are.
   void decided() {
     const auto spoken = [](const Check& check) { return check.grade == Grade::undecided; };
@@ -200,6 +207,7 @@ ExitStatus exit_status_of(Grade grade) {
     case Grade::passed: return ExitStatus::holds;
     case Grade::violated:
     case Grade::invariant_broken:
+    case Grade::server_exited:
     case Grade::not_available:
     case Grade::not_the_same: return ExitStatus::violated;
     case Grade::undecided:
@@ -243,6 +251,7 @@ std::string_view meaning_of(Grade grade) {
     case Grade::passed: return "nothing is wrong";
     case Grade::violated: return "a model that the subject has to keep is violated";
     case Grade::invariant_broken: return "an invariant of the protocol is broken";
+    case Grade::server_exited: return "a server ended by itself";
     case Grade::not_available: return "not everything was answered once the faults had healed";
     case Grade::undecided: return "a model could not be decided";
     case Grade::nothing_done: return "no operation completed: there is nothing to judge";

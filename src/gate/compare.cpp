@@ -322,7 +322,7 @@ class Comparison {
       for (const auto& [name, share] : {std::pair("p50", 0.50), std::pair("p95", 0.95), std::pair("p99", 0.99)}) {
         relative(now, std::string("latency ") + name, static_cast<double>(before.latency.percentile(share)),
                  static_cast<double>(now.latency.percentile(share)), tolerances_.latency, latency_text(before.latency, share),
-                 latency_text(now.latency, share), now.source == Source::simulated);
+                 latency_text(now.latency, share), now.repeatable() && before.simulated_servers == now.simulated_servers);
       }
     }
     relative(now, "messages an operation", static_cast<double>(before.messages) / static_cast<double>(before.operations),
@@ -336,7 +336,7 @@ class Comparison {
     std::optional<double> ratio = bound_ratio(was.bound, is.bound);
     if (was.kind == Kind::none) ratio = is.kind == Kind::none ? 1 : 0;
     else if (is.kind == Kind::none) ratio = std::numeric_limits<double>::infinity();
-    const bool simulated = now.source == Source::simulated;
+    const bool simulated = now.repeatable();
     if (ratio && std::abs(*ratio - 1) <= (simulated ? 0 : tolerances_.staleness)) return;
     const bool grown = ratio.value_or(1) > 1 && was.kind != Kind::at_least, shrunk = ratio.value_or(1) < 1 && is.kind != Kind::at_least;
     const std::string text = now.name + ": the least staleness bound " + (grown ? "has grown" : shrunk ? "has shrunk" : "may have changed") + ": " +

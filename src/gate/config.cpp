@@ -24,6 +24,7 @@
 #include "src/record/servers.hpp"
 #include "src/record/system_run.hpp"
 #include "src/record/members.hpp"
+#include "src/record/run_options.hpp"
 #include "src/record/settings.hpp"
 #include "src/store/catalogue/catalogue.hpp"
 #include "src/store/run/settling.hpp"
@@ -90,10 +91,32 @@ void set(const Json& json, const std::string& where, const std::set<std::string_
   members.nothing_else();
 }
 
+/// Nothing if the subject names no runtime.
+std::optional<bool> asks_for_simulator(Members& subject) {
+  const std::string runtime = subject.text("runtime");
+  if (runtime.empty()) return std::nullopt;
+  if (runtime != "sim" && runtime != "tcp") expected(subject.path("runtime"), runtime, "sim or tcp");
+  return runtime == "sim";
+}
+
+/// Sets the number of nodes, and the number of operations if only a duration is given. Call it after the settings.
+void set_servers(Members& subject, const Json* workload, Case& one) {
+  const auto sets = [](const Json* settings, const char* name) { return settings != nullptr && Members(*settings, "").find(name) != nullptr; };
+  const Json* own = subject.find("settings");
+  if (const Json* nodes = subject.find("nodes")) {
+    const std::string where = subject.path("nodes");
+    if (sets(own, "nodes")) throw WrongMember{where + " and " + subject.path("settings") + ".nodes say the same; expected one of them"};
+    if (const auto wrong = setting_named("nodes")->set(one.config, setting_text(*nodes, where))) expected(where, *nodes, *wrong);
+  }
+  if (one.source == Source::system && !one.simulated_servers) return;  // released configurations keep their runs
+  const auto given = [&](const char* name) { return sets(own, name) || sets(workload, name); };
+  if (given("duration") && !given("ops")) one.config.workload.operations = operations_for_duration(one.config);
+}
+
 void set_faults(const Json& json, const std::string& where, Case& one) {
   if (!json.is_string()) expected(where, json, "a list as --faults takes it");
-  if (one.source == Source::system) {
-    const Result<store::Faults, std::string> faults = faults_of_servers(json.get<std::string>(), RuntimeKind::tcp);
+  if (one.has_servers()) {
+    const Result<store::Faults, std::string> faults = faults_of_servers(json.get<std::string>(), one.simulated_servers ? RuntimeKind::sim : RuntimeKind::tcp);
     if (!faults) throw WrongMember{where + ": " + faults.error()};
     one.config.faults = *faults;
   } else if (const auto wrong = setting_named("faults")->set(one.config, json.get<std::string>())) {
@@ -166,9 +189,10 @@ Expectation expectation(Members& subject, const Case& one) {
     expect.invariants = one.config.options.mutant.empty();
   }
   const Json* available = subject.find("available");
-  if (available != nullptr && !included) expected(subject.path("available"), *available, "an included protocol: of others nobody knows when faults have healed");
+  const bool watched = included || one.source == Source::server || one.simulated_servers;
+  if (available != nullptr && !watched) expected(subject.path("available"), *available, "an included protocol: of others nobody knows when faults have healed");
   if (invariants != nullptr && one.source == Source::processes) expected(subject.path("invariants"), *invariants, "runtime sim: of processes nobody sees all states at once");
-  expect.available = subject.truth("available", included);
+  expect.available = subject.truth("available", watched);
   if (one.source != Source::simulated) expect.invariants = false;
   for (const Model* model : expect.keeps) {
     for (const Model* other : expect.caught) {
@@ -244,6 +268,7 @@ class Reader {
     config_.memory_mib = static_cast<std::size_t>(members.number("memory", 1, 1 << 24, static_cast<std::int64_t>(config_.memory_mib)));
     seconds("run", config_.run_limit);
     seconds("shrink", config_.shrink_limit);
+    seconds("shrink", config_.server_shrink_limit);
     members.nothing_else();
   }
 
@@ -255,18 +280,22 @@ class Reader {
     if (!names_.insert(base.subject).second) expected(subject.path("name"), base.subject, "a name that no other subject has");
     base.line = line_of(text_, base.subject);
     const std::string protocol = subject.text("protocol"), command = subject.text("command"), client = subject.text("client"), system = subject.text("system");
-    if (!protocol.empty() + !command.empty() + !client.empty() + !system.empty() != 1) throw WrongMember{where + " must have exactly one of protocol, command, client and system"};
-    base.command = command + client + system;
+    const std::string server = subject.text("server"), server_file = subject.text("server_file");
+    const bool served = !server.empty() || !server_file.empty();
+    if (!protocol.empty() + !command.empty() + (!client.empty() && !served) + !system.empty() + !server.empty() + !server_file.empty() != 1)
+      throw WrongMember{where + " must have exactly one of protocol, command, client, system, server and server_file"};
+    if (served && client.empty()) throw WrongMember{subject.path("client") + " is missing; expected the command of the server's client"};
+    base.command = served ? server + server_file : command + client + system;
+    if (served) base.client = client, base.server_file = server.empty();
     base.canary = subject.truth("canary", false);
     if (!protocol.empty()) {
       if (const auto wrong = setting_named("protocol")->set(base.config, protocol)) expected(subject.path("protocol"), protocol, *wrong);
-      const std::string runtime = subject.text("runtime");
-      if (!runtime.empty() && runtime != "sim" && runtime != "tcp") expected(subject.path("runtime"), runtime, "sim or tcp");
-      base.source = runtime == "tcp" ? Source::processes : Source::simulated;
+      base.source = asks_for_simulator(subject).value_or(true) ? Source::simulated : Source::processes;
     } else {
-      base.config = system.empty() ? default_client_config() : default_system_config();
+      base.config = system.empty() && !served ? default_client_config() : default_system_config();
       base.config.protocol = store::protocols().front();  // nobody runs it: settings are checked against some protocol
-      base.source = !system.empty() ? Source::system : command.empty() ? Source::client : Source::command;
+      base.source = served ? Source::server : !system.empty() ? Source::system : command.empty() ? Source::client : Source::command;
+      if (base.has_servers()) base.simulated_servers = asks_for_simulator(subject).value_or(served);
       if (!command.empty() && command.find("{out}") == std::string::npos) expected(subject.path("command"), Secrets(command).command(), "a command that says where the history goes: {out}");
       base.object_name = subject.text("object");
       const bool built_in = base.source != Source::command && object_named(base.object_name);  // then histories say so
@@ -301,11 +330,12 @@ class Reader {
           set(workloads[w].second, "workloads." + one.workload, {"protocol", "seed", "faults", "mutant"}, one.config);
         }
         if (own != nullptr) set(*own, subject.path("settings"), {"protocol", "seed", "faults"}, one.config);
+        if (one.has_servers()) set_servers(subject, workloads.empty() ? nullptr : &workloads[w].second, one);
         if (!faults.empty()) {
           one.faults = faults[f].first;
           set_faults(faults[f].second, "faults." + one.faults, one);
         }
-        if (const auto wrong = contradiction_in(one.config); wrong && workload_applies && one.source != Source::system) throw WrongMember{where + (one.workload.empty() ? "" : " with workload " + one.workload) + ": " + *wrong};
+        if (const auto wrong = contradiction_in(one.config); wrong && workload_applies && !one.has_servers()) throw WrongMember{where + (one.workload.empty() ? "" : " with workload " + one.workload) + ": " + *wrong};
         one.expect = expectation(subject, one);
         if (!cases_.insert(one.name()).second) throw WrongMember{where + " makes the case \"" + one.name() + "\", which another subject has made"};
         if (one.canary && one.expect.caught.empty() && !one.expect.breaks_invariant) throw WrongMember{where + " is a canary; expected what it is caught at: caught, or invariants \"broken\""};
@@ -352,6 +382,7 @@ std::string_view name_of(Source source) {
     case Source::command: return "command";
     case Source::client: return "client";
     case Source::system: return "system";
+    case Source::server: return "server";
   }
   return {};
 }

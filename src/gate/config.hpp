@@ -26,7 +26,8 @@ enum class Source : std::uint8_t {
   processes,  ///< an included protocol as processes over TCP
   command,    ///< any command that writes a history: {seed} and {out} are filled in
   client,     ///< a client command, as `clio record --client` takes it
-  system      ///< a real store whose servers are started for each run, as `clio record --system` takes it
+  system,     ///< a real store whose servers are started for each run, as `clio record --system` takes it
+  server      ///< the user's own servers with their client, as `clio record --server` takes them
 };
 [[nodiscard]] std::string_view name_of(Source source);
 
@@ -56,7 +57,7 @@ struct Case {
   std::string workload, faults;     ///< theirs; empty where the subject has none
   Source source = Source::simulated;
   store::RunConfig config;          ///< simulated and processes; of a client: workload and policy; of a system also faults, nodes and reads
-  std::string command;              ///< command, client and system
+  std::string command;              ///< command, client, system and server
   std::string format;               ///< of the history that a command writes; empty: recognised
   std::map<std::string, std::string> columns = {};  ///< what the words of that history mean (ReadOptions::columns)
   std::string object_name;                            ///< the file or the name of the object that users wrote for it; empty: what the history says
@@ -66,7 +67,14 @@ struct Case {
   std::size_t line = 0;             ///< where the subject begins in the configuration, 1-based
   std::string key_prefix = {};      ///< of a client: what the names of its keys begin with
   std::string settled_after = {};   ///< of a command: ReadOptions::settled_after, as duration_of() reads it; empty: none
+  std::string client = {};          ///< of a server: the command of its client
+  bool server_file = false;         ///< of a server: `command` is the path of the file that describes it
+  bool simulated_servers = false;   ///< of a system or a server: they run in virtual time
 
+  /// Whether Clio starts somebody else's servers for each run.
+  [[nodiscard]] bool has_servers() const { return source == Source::system || source == Source::server; }
+  /// Whether a run depends on its seed alone.
+  [[nodiscard]] bool repeatable() const { return source == Source::simulated || simulated_servers; }
   /// "SUBJECT / WORKLOAD / FAULTS", without what is empty.
   [[nodiscard]] std::string name() const;
 };
@@ -92,6 +100,7 @@ struct Config {
   std::size_t memory_mib = 2048;               ///< likewise
   std::chrono::milliseconds run_limit{120'000};///< of one run of a command, a client or processes
   std::chrono::milliseconds shrink_limit{30'000}; ///< making one failing run small
+  std::chrono::milliseconds server_shrink_limit{300'000};  ///< the same for simulated servers, where a try takes a second
   const std::atomic<bool>* interrupted = nullptr; ///< borrowed; as in Limits, for every decision
   std::vector<std::string> warnings = {};      ///< a sentence for each part of the configuration that has no effect
 };

@@ -53,6 +53,8 @@ Json what_is_run(const Case& one, std::uint64_t seed) {
     json["options"] = options_of(config);
   }
   if (!one.command.empty()) json["command"] = Secrets(one.command).command();
+  if (!one.client.empty()) json["client"] = Secrets(one.client).command();
+  if (one.simulated_servers) json["simulated_servers"] = true;
   return json;
 }
 
@@ -86,6 +88,10 @@ History as_kept(const History& history) {
   Result<Loaded, std::vector<InputError>> loaded = load_bytes("history.jsonl", kept_text(history), options);
   if (loaded && loaded->history.size() == history.size()) return std::move(loaded->history);
   return sub_history(history, all_operations(history)).history;
+}
+
+std::vector<std::pair<std::string, std::string>> environment_of_run(const Case& one, std::uint64_t seed) {
+  return {{"CLIO_SEED", std::to_string(seed)}, {"CLIO_RUN", folder_name(one.name()) + "-" + std::to_string(seed)}};
 }
 
 std::string folder_name(std::string_view name) {
@@ -161,7 +167,8 @@ void Evidence::keep_beginning(const std::string& run_folder, const Case& one, st
 }
 
 void Evidence::keep(const std::string& run_folder, const Case& one, const Run& run) {
-  if (run.history) write(run_folder + "/history.jsonl", kept_text(*run.history));
+  // The history of simulated servers stays as `clio record` wrote it, because replays are compared with it.
+  if (run.history && !one.simulated_servers) write(run_folder + "/history.jsonl", kept_text(*run.history));
   if (run.store_run && !run.store_run->trace.empty()) write(run_folder + "/trace.jsonl", store::json_lines(run.store_run->trace));
   Json meta{{"schema", kJsonSchema}, {"program", version_and_commit()}};
   meta.update(what_is_run(one, run.seed));

@@ -64,6 +64,9 @@ class UnwritableEvidence : public std::runtime_error {
 /// The history as `clio check` reads it from the file that the gate keeps, so that explanations point to the lines of that file.
 [[nodiscard]] History as_kept(const History& history);
 
+/// The variables that a real run gets: CLIO_SEED, and CLIO_RUN, a name that no other run of the gate has.
+[[nodiscard]] std::vector<std::pair<std::string, std::string>> environment_of_run(const Case& one, std::uint64_t seed);
+
 /// A name as a folder's: letters, digits, '.', '-', '_'; other characters become '-', long ones are cut and told apart by a hash.
 [[nodiscard]] std::string folder_name(std::string_view name);
 

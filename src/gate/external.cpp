@@ -3,16 +3,10 @@
 // The command runs below a guard (src/record/client_process.hpp) that ends it and all it has started, when its time is over or when this
 // process ends. Its standard output and error go to output.txt in the run's folder; its history is read from the file that it was told to write.
 //
-// Tested by tests/gate/gate_test.cpp.
+// Tested by tests/gate/gate_test.cpp and tests/gate/servers_test.cpp.
 
 #include "src/gate/external.hpp"
 
-#include <poll.h>
-#include <unistd.h>
-
-#include <algorithm>
-#include <cctype>
-#include <chrono>
 #include <filesystem>
 #include <mutex>
 #include <sstream>
@@ -22,33 +16,16 @@
 #include "adapters/text/shell_word.hpp"
 #include "src/gate/kept_secret.hpp"
 #include "src/gate/output_end.hpp"
-#include "src/record/client_process.hpp"
-#include "src/record/client_run.hpp"
+#include "src/gate/server_run.hpp"
+#include "src/gate/shell_run.hpp"
 #include "src/record/settings.hpp"
-#include "src/record/system_run.hpp"
 #include "src/text/words.hpp"
 
 namespace clio::gate {
 namespace {
 
-using Clock = std::chrono::steady_clock;
-
 void replace_all(std::string& text, std::string_view what, const std::string& with) {
   for (std::size_t at = text.find(what); at != std::string::npos; at = text.find(what, at + with.size())) text.replace(at, what.size(), with);
-}
-
-/// Waits until the command has ended, at most until then. False: it has not.
-bool wait_for_end(ClientProcess& process, Clock::time_point until) {
-  char bytes[4096];
-  bool closed = false;  // its output: then it is about to end
-  while (!process.ended()) {
-    const auto left = std::chrono::duration_cast<std::chrono::milliseconds>(until - Clock::now()).count();
-    if (left <= 0) return false;
-    pollfd watched{.fd = process.output(), .events = POLLIN, .revents = 0};
-    const int ready = poll(&watched, closed ? 0 : 1, closed ? 1 : static_cast<int>(std::min<std::int64_t>(left, 100)));
-    if (ready > 0 && read(process.output(), bytes, sizeof bytes) <= 0) closed = true;
-  }
-  return true;
 }
 
 /// Real runs share the machine, and often a store: side by side they would change what the others see.
@@ -58,19 +35,6 @@ Run failed(std::uint64_t seed, Grade grade, std::string what) {
   Run run;
   run.seed = seed, run.grade = grade, run.what = std::move(what);
   return run;
-}
-
-/// The settings that a client's run takes, as options; with those about servers where they are started for it.
-std::string client_options(const Case& one, const store::RunConfig& config) {
-  const bool system = one.source == Source::system;
-  const store::RunConfig usual = system ? default_system_config() : default_client_config();
-  std::string text;
-  for (const Setting& setting : settings()) {
-    const auto has = [&](const auto& names) { return std::find(names.begin(), names.end(), setting.name) != names.end(); };
-    if (!has(kClientSettings) && !(system && has(kServerSettings))) continue;
-    if (setting.name == "seed" || setting.get(config) != setting.get(usual)) text += " --" + std::string(setting.name) + " " + shell_quoted(setting.get(config));
-  }
-  return text;
 }
 
 }  // namespace
@@ -90,32 +54,34 @@ std::string command_of(const Case& one, std::uint64_t seed, const std::string& p
     }
     case Source::client:
     case Source::system:
-      return shell_quoted(program) + " record " + (one.source == Source::client ? "--client " : "--launch --system ") + shell_quoted(one.command) +
-             (!one.key_prefix.empty() ? " --key-prefix " + shell_quoted(one.key_prefix) : "") +
-             (!one.object_name.empty() ? " --object " + shell_quoted(one.object_name) : "") + client_options(one, config) + " -o " + out;
+    case Source::server: return shell_quoted(program) + " " + record_arguments(one, seed) + " -o " + out;
     case Source::processes: return shell_quoted(program) + " record " + options_of(config) + " --runtime tcp -o " + out + " --trace " + trace;
     case Source::simulated: return shell_quoted(program) + " record " + options_of(config) + " -o " + out;
   }
   return {};
 }
 
-Run judged_file(const Case& one, std::uint64_t seed, const std::string& path, const Config& config) try {
+Result<History, std::string> history_in_file(const Case& one, const std::string& path) {
   std::error_code unknown;
-  if (!std::filesystem::exists(path, unknown)) return failed(seed, Grade::not_run, "it has left no history");
-  if (!std::filesystem::is_regular_file(path, unknown)) return failed(seed, Grade::not_run, "its history is no file");  // a device or pipe might never end
+  if (!std::filesystem::exists(path, unknown)) return Unexpected(std::string("it has left no history"));
+  if (!std::filesystem::is_regular_file(path, unknown)) return Unexpected(std::string("its history is no file"));  // a device or pipe might never end
   ReadOptions reading;
   reading.columns = one.columns;
   reading.object = one.object;
   if (one.source != Source::simulated && !one.expect.staleness.empty()) reading.staleness = duration_of(one.expect.staleness).value();
   if (!one.settled_after.empty()) reading.settled_after = duration_of(one.settled_after).value();
   Result<Loaded, std::vector<InputError>> loaded = load(path, one.format.empty() ? nullptr : format_named(one.format), reading);
-  if (!loaded) {
-    const InputError& error = loaded.error().front();
-    return failed(seed, Grade::not_run, "its history cannot be read: " + (error.line > 0 ? "line " + std::to_string(error.line) + ": " : "") + error.message.substr(0, error.message.find('\n')));
-  }
+  if (loaded) return std::move(loaded->history);
+  const InputError& error = loaded.error().front();
+  return Unexpected("its history cannot be read: " + (error.line > 0 ? "line " + std::to_string(error.line) + ": " : "") + error.message.substr(0, error.message.find('\n')));
+}
+
+Run judged_file(const Case& one, std::uint64_t seed, const std::string& path, const Config& config) try {
+  Result<History, std::string> read = history_in_file(one, path);
+  if (!read) return failed(seed, Grade::not_run, read.error());
   Run run;
   run.seed = seed;
-  run.history = std::make_shared<const History>(std::move(loaded->history));
+  run.history = std::make_shared<const History>(std::move(read).value());
   std::ostringstream text;
   WriteOptions lossy;
   lossy.lossy = true;
@@ -136,20 +102,49 @@ Run judged_file(const Case& one, std::uint64_t seed, const std::string& path, co
 
 namespace {
 
+Run not_made(std::uint64_t seed, const ShellEnd& end, const std::string& run_folder) {
+  if (end.grade != Grade::passed) return failed(seed, end.grade, end.how);
+  return failed(seed, Grade::not_run, "the command " + end.how + "; " + run_folder + "/output.txt has what it said");
+}
+
 Run guarded_run(const Case& one, std::uint64_t seed, const Config& config, const std::string& program, const std::string& run_folder, const std::string& folder) {
-  const std::string command = "( " + command_of(one, seed, program, shell_quoted(folder)) + "\n) </dev/null >" + shell_quoted(folder + "/output.txt") + " 2>&1";
-  const std::lock_guard alone(one_at_a_time);
-  Result<ClientProcess, std::string> process = ClientProcess::start(command, {{"CLIO_SEED", std::to_string(seed)}, {"CLIO_RUN", folder_name(one.name()) + "-" + std::to_string(seed)}});
-  if (!process) return failed(seed, Grade::not_run, "it cannot be started: " + process.error());
-  if (!wait_for_end(*process, Clock::now() + config.run_limit)) {
-    (void)process->end();
-    return failed(seed, Grade::cut_short, "it was not over after " + duration_text(config.run_limit));
-  }
-  const std::string how = process->end();
-  const bool fine = how == "exited with status 0", unavailable = one.source == Source::processes && how == "exited with status 1";
-  if (!fine && !unavailable) return failed(seed, Grade::not_run, "the command " + how + "; " + run_folder + "/output.txt has what it said");
+  const ShellEnd end = run_shell({.command = command_of(one, seed, program, shell_quoted(folder)), .output = folder + "/output.txt", .limit = config.run_limit, .environment = environment_of_run(one, seed)});
+  hide_secrets_in_output(folder + "/output.txt", one.command);
+  const bool unavailable = one.source == Source::processes && end.has_status(1);
+  if (!end.has_status(0) && !unavailable) return not_made(seed, end, run_folder);
   Run run = judged_file(one, seed, folder + "/" + history_name(one), config);
   if (unavailable && run.grade == Grade::passed && one.expect.available) run.grade = Grade::not_available, run.what = "not everything was answered once faults had healed";
+  return run;
+}
+
+/// Adds why `clio record` has exited with status 1. A violation stays the finding.
+void blame_servers(Run& run, const Case& one, const std::string& folder) {
+  const bool traced = std::filesystem::exists(folder + "/trace.jsonl");  // if not, a second run was different
+  if (const std::optional<ServerExit> exit = first_exit(folder + "/trace.jsonl")) {
+    const std::string what = "the server of " + exit->node + " " + exit->how + " at " + duration_text(std::chrono::microseconds(exit->at));
+    if (run.grade == Grade::violated) run.what += "; " + what;
+    else run.grade = Grade::server_exited, run.what = what;
+    run.output = exit->output;
+  } else if ((one.expect.available || !traced) && (run.grade == Grade::passed || run.grade == Grade::undecided)) {
+    run.grade = Grade::not_available;
+    run.what = traced ? "the servers did not recover once faults had healed" : "a server ended by itself, or the servers did not recover";
+    run.output = output_end(folder + "/output.txt");
+  }
+}
+
+Run run_of_servers(const ServerRuns& servers, Runs runs, const std::string& run_folder, const std::string& folder) {
+  const Case& one = servers.one;
+  const bool traced = !one.simulated_servers || runs == Runs::twice;
+  const ShellEnd end = servers.record(folder, traced ? ServerRuns::Traced::yes : ServerRuns::Traced::no);
+  const bool recorded = end.has_status(0) || end.has_status(1);
+  if (!recorded && !(one.simulated_servers && end.has_status(2))) return not_made(servers.seed, end, run_folder);
+  Run run = judged_file(one, servers.seed, folder + "/history.jsonl", servers.config);
+  // The status is also 2 if no operation succeeded, which other seeds need not share.
+  if (!recorded) return run.grade == Grade::nothing_done ? run : not_made(servers.seed, end, run_folder);
+  if (run.grade == Grade::not_run) return run;
+  const bool differs = one.simulated_servers && (runs == Runs::twice || end.has_status(1)) && !servers.repeat(folder).empty();
+  if (end.has_status(1)) blame_servers(run, one, folder);
+  if (differs) mark_not_the_same(run);
   return run;
 }
 
@@ -159,11 +154,12 @@ bool told_by_the_command(Grade grade) { return grade == Grade::not_run || grade 
 }  // namespace
 
 Run external_run(const Case& one, std::uint64_t seed, const Config& config, const std::string& program, Evidence& evidence,
-                 const std::string& run_folder) {
+                 const std::string& run_folder, Runs runs) {
   evidence.keep_beginning(run_folder, one, seed);
   const std::string folder = std::filesystem::absolute(evidence.folder() / run_folder).string();
-  Run run = guarded_run(one, seed, config, program, run_folder, folder);
-  hide_secrets_in_output(folder + "/output.txt", one.command);
+  std::unique_lock alone(one_at_a_time, std::defer_lock);
+  if (!one.simulated_servers) alone.lock();
+  Run run = one.has_servers() ? run_of_servers({one, seed, config, program}, runs, run_folder, folder) : guarded_run(one, seed, config, program, run_folder, folder);
   if (told_by_the_command(run.grade)) run.output = output_end(folder + "/output.txt");
   return run;
 }

@@ -54,7 +54,7 @@ std::string options_without_seed(store::RunConfig config) {
 class Gate {
  public:
   Gate(const Config& config, std::string_view configuration, const std::string& path, const GateOptions& options)
-      : config_(config), options_(options), evidence_(options.folder, configuration), caught_(config.cases.size()) {
+      : config_(config), options_(options), evidence_(options.folder, configuration), caught_(config.cases.size()), unusable_(config.cases.size()) {
     result_.name = config.name;
     result_.configuration = path;
     result_.program = version_and_commit();
@@ -64,7 +64,7 @@ class Gate {
     for (const Case& one : config.cases) {
       CaseResult& known = result_.cases.emplace_back();
       known.name = one.name(), known.subject = one.subject, known.workload = one.workload, known.faults = one.faults;
-      known.source = one.source, known.canary = one.canary, known.line = one.line, known.expect = one.expect;
+      known.source = one.source, known.canary = one.canary, known.line = one.line, known.expect = one.expect, known.simulated_servers = one.simulated_servers;
       known.options = one.command.empty() ? options_without_seed(one.config) : Secrets(one.command).command();
     }
   }
@@ -90,7 +90,7 @@ class Gate {
   GateResult merge(const std::vector<ShardFile>& shards) {
     for (const ShardFile& shard : shards) {
       shard.each_run(config_, [&](Made made) {
-        if (!config_.cases[made.which].canary || !caught_[made.which].load()) evidence_.begins(config_.cases[made.which], made.run.seed);
+        if (!over(made.which)) evidence_.begins(config_.cases[made.which], made.run.seed);
         take(std::move(made));
       });
       elapsed_elsewhere_ = std::max(elapsed_elsewhere_, shard.elapsed_ms());
@@ -108,7 +108,8 @@ class Gate {
   GateResult conclude() {
     for (std::size_t i = 0; i < config_.cases.size(); ++i) {
       name_weaker_seeds(i);
-      if (result_.interrupted && !caught_[i].load()) result_.cases[i].complete = false;
+      const bool given_up = unusable_[i].load() && (config_.seeds.budget || result_.cases[i].runs < config_.seeds.count);
+      if (given_up || (result_.interrupted && !caught_[i].load())) result_.cases[i].complete = false;
     }
     finish();
     evidence_.write("result.json", result_json(result_));  // making runs small can take a while, and may be cut short
@@ -135,15 +136,16 @@ class Gate {
     const bool timed = config_.seeds.budget.has_value();
     if (!timed && i >= runs_max()) return false;
     if (timed && i > 0 && Clock::now() - start_ >= *config_.seeds.budget) return false;
-    if (timed && all_caught()) return false;
+    if (timed && all_over()) return false;
     if (const int number = signal(); number != 0) return interrupt(number == SIGINT ? "SIGINT" : number == SIGTERM ? "SIGTERM" : "a signal");
     if (enough_.load()) return interrupt("the first failure");
     return true;
   }
-  /// Nothing is left to run but canaries that have been caught.
-  [[nodiscard]] bool all_caught() const {
+  /// Whether the case needs no more runs: it is a canary that has been caught, or it cannot be simulated.
+  [[nodiscard]] bool over(std::size_t which) const { return caught_[which].load() || unusable_[which].load(); }
+  [[nodiscard]] bool all_over() const {
     for (std::size_t i = 0; i < config_.cases.size(); ++i) {
-      if (!config_.cases[i].canary || !caught_[i].load()) return false;
+      if (!over(i)) return false;
     }
     return true;
   }
@@ -157,27 +159,25 @@ class Gate {
     Made made{.which = i % config_.cases.size()};
     const Case& one = config_.cases[made.which];
     const std::uint64_t seed = config_.seeds.from + i / config_.cases.size();
-    if (one.canary && caught_[made.which].load()) {
+    if (over(made.which)) {
       made.skipped = true;
       return made;
     }
     evidence_.begins(one, seed);
+    made.twice = one.repeatable() && chosen(config_.run_twice, seed, one.name());
     if (one.source != Source::simulated) {
       made.folder = evidence_.run_folder("runs", one, seed);
-      made.run = external_run(one, seed, config_, options_.program.string(), evidence_, made.folder);
+      made.run = external_run(one, seed, config_, options_.program.string(), evidence_, made.folder, made.twice ? Runs::twice : Runs::once);
       if (one.source == Source::command && made.run.history) made.warnings = made.run.history->header().notes;
+      if (one.simulated_servers) made.warnings = remarks_of_record(evidence_.folder() / made.folder / "output.txt");
       if (one.source == Source::client) made.warnings = warnings_of_record(evidence_.folder() / made.folder / "output.txt");
       return counted(std::move(made));
     }
-    made.twice = chosen(config_.run_twice, seed, one.name());
     made.run = simulated_run(one, seed, made.twice);
     judge_run(made.run, one, config_);
     if (made.twice) {
       const Run again = simulated_run(one, seed, true);
-      if (again.hash != made.run.hash || store::json_lines(again.store_run->trace) != store::json_lines(made.run.store_run->trace)) {
-        if (made.run.grade == Grade::passed || made.run.grade > Grade::not_the_same) made.run.grade = Grade::not_the_same, made.run.what.clear();
-        made.run.what += (made.run.what.empty() ? "" : "; ") + std::string("the same seed gave another run");
-      }
+      if (again.hash != made.run.hash || store::json_lines(again.store_run->trace) != store::json_lines(made.run.store_run->trace)) mark_not_the_same(made.run);
     }
     return counted(std::move(made));
   }
@@ -190,7 +190,7 @@ class Gate {
   void take(Made made) {
     CaseResult& known = result_.cases[made.which];
     const Case& one = config_.cases[made.which];
-    const bool late = one.canary && caught_[made.which].load();  // a thread was ahead of the catch
+    const bool late = over(made.which);                          // a thread was ahead of the case's end
     if (made.skipped || late || enough_.load()) {                // or of the first failure
       if (!made.folder.empty()) evidence_.remove(made.folder);
       return;
@@ -200,7 +200,8 @@ class Gate {
     ++result_.runs, ++known.runs, ++known.grades[run.grade];
     if (made.twice) ++known.run_twice;
     count_verdicts(known, run);
-    if (known.warnings.empty()) known.warnings = made.warnings;
+    if (one.simulated_servers) note_simulation(made);
+    else if (known.warnings.empty()) known.warnings = made.warnings;
     if (made.broken && known.broken++ == 0) known.first_broken = run.seed;
     note_strength(made.which, run);
     known.latency.add(made.latency);
@@ -223,6 +224,19 @@ class Gate {
       evidence_.remove(made.folder);
     }
     if (options_.watch) options_.watch({.runs = result_.runs, .runs_max = runs_max(), .failing = failing_});
+  }
+
+  /// Collects the simulator's remarks. A run that cannot be simulated ends its case, and its message is shown once.
+  void note_simulation(Made& made) {
+    CaseResult& known = result_.cases[made.which];
+    for (const std::string& remark : made.warnings) {
+      if (known.remarks.size() < kOutputLinesMax && std::find(known.remarks.begin(), known.remarks.end(), remark) == known.remarks.end()) known.remarks.push_back(remark);
+    }
+    if (!ends_its_case(config_.cases[made.which], made.run)) return;
+    unusable_[made.which].store(true);
+    if (shard_ != nullptr || made.run.output.empty()) return;
+    const auto [first, is_new] = refusals_.emplace(made.run.output, known.name);
+    if (!is_new) made.run.what = "it cannot be run, for the same reason as \"" + first->second + "\"", made.run.output.clear();
   }
 
   static bool everything_caught(const CaseResult& known) {
@@ -319,7 +333,8 @@ class Gate {
   const GateOptions& options_;
   Evidence evidence_;
   GateResult result_;
-  std::vector<std::atomic<bool>> caught_;
+  std::vector<std::atomic<bool>> caught_, unusable_;
+  std::map<std::string, std::string> refusals_;  ///< the first case that could not be simulated, by the message
   std::atomic<bool> enough_{false};
   std::vector<std::map<Grade, std::size_t>> kept_ = decltype(kept_)(config_.cases.size());
   std::vector<std::size_t> sampled_ = std::vector<std::size_t>(config_.cases.size());

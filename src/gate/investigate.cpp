@@ -24,18 +24,17 @@
 #include "src/draw/sketch.hpp"
 #include "src/gate/cause.hpp"
 #include "src/gate/check_line.hpp"
-#include "src/gate/external.hpp"
+#include "src/gate/repro_script.hpp"
 #include "src/gate/run_page.hpp"
 #include "src/gate/shrink.hpp"
+#include "src/gate/smallest_servers.hpp"
 #include "src/judgement/annotations.hpp"
 #include "src/judgement/judgement.hpp"
 #include "src/judgement/violations.hpp"
 #include "src/record/history_of_run.hpp"
 #include "src/record/scenario.hpp"
-#include "src/record/settings.hpp"
 #include "src/report/json.hpp"
 #include "src/text/joined.hpp"
-#include "src/text/secrets.hpp"
 #include "src/text/words.hpp"
 
 namespace clio::gate {
@@ -64,36 +63,6 @@ StillFails same_failure(const Case& one, const Run& run, const Model* about, con
   };
 }
 
-/// Where a run's folder has the text of its object.
-std::string object_file(const Case& one) { return one.object ? folder_name(one.object->name()) + ".lua" : ""; }
-
-/// A script that makes the run again, as far as that can be done, and judges the new run.
-std::string repro_script(const Case& one, const Run& run, const Config& limits, const std::string& program, const std::vector<const Model*>& models, bool smallest) {
-  std::string script = "#!/bin/sh\n# " + printable(one.name() + ", seed " + std::to_string(run.seed) + (run.what.empty() ? "" : ": " + run.what)) +
-                       ".\nset -e\ncd \"$(dirname \"$0\")\"\nclio=${CLIO:-" + shell_quoted(program) + "}\nagain=$(mktemp -d)\n";
-  CheckLine line{.models = models, .history = "history.jsonl", .object = "./" + object_file(one), .limits = &limits};
-  if (one.source == Source::simulated) {
-    store::RunConfig config = one.config;
-    config.seed = run.seed;
-    script += "trap 'rm -r \"$again\"' EXIT\n# The run as it was found, byte for byte; exit status 2 where it comes out otherwise:\n\"$clio\" record " + options_of(config) +
-              " -o \"$again/history.jsonl\" --trace \"$again/trace.jsonl\" || [ $? -eq 1 ]\ncmp history.jsonl \"$again/history.jsonl\" || exit 2\ncmp trace.jsonl \"$again/trace.jsonl\" || exit 2\n";
-    if (smallest) script += "# The smallest that fails like it:\n\"$clio\" record --scenario smallest.json\n";
-  } else {
-    Case shown = one;
-    shown.command = Secrets(one.command).command();
-    if (shown.command != one.command) script += "echo 'This script holds no password: put it in place of *** and remove this line.' >&2; exit 2\n";
-    if (run.history) script += "# To judge the kept run instead: clio " + printable(check_arguments(one, line)) + "\n";
-    line.history = "\"$again\"/" + history_name(one);
-    line.as_the_subject_wrote = true;
-    for (const Model* model : one.expect.keeps) {
-      if (!contains(line.models, model)) line.models.push_back(model);
-    }
-    script += "# A real run cannot be had again: this makes another one, beside the kept one.\necho \"the new run is in $again\"\nexport CLIO_SEED=" + std::to_string(run.seed) +
-              " CLIO_RUN=\"again-${again##*.}\"\n( cd " + shell_quoted(std::filesystem::current_path().string()) + "\n" + command_of(shown, run.seed, program, "\"$again\"") + "\n)\n";
-  }
-  return script + "\"$clio\" " + check_arguments(one, line) + "\n";
-}
-
 std::vector<std::uint64_t> lines_of(const History& history, const std::vector<OpId>& operations) {
   std::vector<std::uint64_t> lines;
   for (const OpId op : operations) {
@@ -115,6 +84,7 @@ class Investigation {
     const bool broken = run_.store_run && !run_.store_run->broken.empty();
     const bool testable = about_ != nullptr || (broken && run_.grade != Grade::not_available) || run_.grade == Grade::not_available;
     if (case_.source == Source::simulated && run_.grade != Grade::not_the_same && testable) make_small();
+    if (case_.simulated_servers && run_.history) make_servers_small();
     if (about_ != nullptr) find_core();
     write();
     return std::move(failure_);
@@ -127,9 +97,7 @@ class Investigation {
     config.stop_when_broken = false;
     const StillFails fails = same_failure(case_, run_, about_, config_);
     Shrunk shrunk = shrink_run(config, fails, config_.shrink_limit, stop_);
-    failure_.operations_before = shrunk.operations_before, failure_.operations_after = shrunk.operations_after;
-    failure_.faults_before = shrunk.faults_before, failure_.faults_after = shrunk.faults_after;
-    failure_.shrinking = shrunk.unfinished;
+    note_sizes(shrunk, failure_);
     small_ = std::move(shrunk.config);
     small_->trace = true;
     small_run_ = store::simulate(*small_);
@@ -142,11 +110,16 @@ class Investigation {
     scenario.available = small_run_->unavailable.empty();
     scenario.invariants = small_run_->broken.empty();
     evidence_.write(folder_ + "/smallest.json", scenario_json(scenario));
-    evidence_.write(folder_ + "/smallest-trace.jsonl", store::json_lines(small_run_->trace));
+    small_trace_ = store::json_lines(small_run_->trace);
+    evidence_.write(folder_ + "/smallest-trace.jsonl", small_trace_);
     std::ostringstream history;
     CLIO_ASSERT(write_native(*small_history_, history).empty());
     evidence_.write(folder_ + "/smallest.jsonl", history.view());
-    failure_.history = "smallest.jsonl";
+  }
+
+  void make_servers_small() {
+    std::optional<SmallestRun> smallest = shrink_servers({case_, run_.seed, config_, program_, stop_}, evidence_, failure_);
+    if (smallest) small_history_ = std::move(smallest->history), small_trace_ = std::move(smallest->trace);
   }
 
   /// What the small run was kept small for; what else the whole run violates need not show in it.
@@ -173,7 +146,7 @@ class Investigation {
     const std::string folder = (evidence_.folder() / folder_).string();
     if (small_) {
       failure_.command = shell_quoted(program_) + " record --scenario " + shell_quoted(folder + "/smallest.json");
-    } else if (case_.source != Source::simulated && run_.history && about_ != nullptr) {  // a real run cannot be had again: its history is judged again
+    } else if (case_.source != Source::simulated && !(case_.simulated_servers && failure_.difference.empty()) && run_.history && about_ != nullptr) {  // a real run cannot be had again: its history is judged again
       failure_.command = shell_quoted(program_) + " " + check_arguments(case_, {.models = {about_}, .history = shell_quoted(folder + "/history.jsonl"), .object = folder + "/" + object_file(case_)});
     } else {
       failure_.command = shell_quoted(folder + "/repro.sh");
@@ -190,9 +163,9 @@ class Investigation {
       const std::string header = "# name: the core of " + printable(case_.name()) + ", seed " + std::to_string(run_.seed) + "\n# expect: " + std::string(about_->id) + "=no\n";
       evidence_.write(folder_ + "/core.history", header + failure_.core);
     }
-    write_account(case_, run_, config_, program_, evidence_, folder_, about_, small_.has_value());
-    if (small_) {
-      SmallRun small{.history = *small_history_, .run = *small_run_, .account = failure_.chain};
+    write_account(case_, run_, config_, program_, evidence_, folder_, about_);
+    if (small_history_) {
+      SmallRun small{.history = *small_history_, .trace = small_trace_, .account = failure_.chain};
       if (!failure_.cause.empty()) small.account.insert(small.account.begin(), failure_.cause);
       write_page(case_, run_, config_, evidence_, folder_, &failure_, &small);
     } else {
@@ -212,6 +185,7 @@ class Investigation {
   std::vector<OpId> core_;
   std::optional<store::RunConfig> small_;
   std::optional<store::RunResult> small_run_;
+  std::string small_trace_;
   std::optional<History> small_history_, whole_history_;  // as their files have them
 };
 
@@ -239,7 +213,7 @@ void explain_failure(const History& history, const Counterexample& counterexampl
   failure.core = draw_lecture(sub_history(history, counterexample.operations).history);
 }
 
-void write_account(const Case& one, const Run& run, const Config& config, const std::string& program, Evidence& evidence, const std::string& run_folder, const Model* about, bool smallest) {
+void write_account(const Case& one, const Run& run, const Config& config, const std::string& program, Evidence& evidence, const std::string& run_folder, const Model* about) {
   std::vector<const Model*> models;
   if (about != nullptr) {
     models = {about};
@@ -250,7 +224,7 @@ void write_account(const Case& one, const Run& run, const Config& config, const 
     }
   }
   if (one.object) evidence.write(run_folder + "/" + object_file(one), one.object->source());
-  evidence.write(run_folder + "/repro.sh", repro_script(one, run, config, program, models, smallest), true);
+  evidence.write(run_folder + "/repro.sh", repro_script(one, run, config, program, models, evidence.folder() / run_folder), true);
   if (!run.history) return;
   Question question;
   question.models = models;

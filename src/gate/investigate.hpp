@@ -18,9 +18,9 @@ namespace clio::gate {
 /// Puts the counterexample into `failure`, in the words of `clio check`. Precondition: `failure.model` is the model that it violates.
 void explain_failure(const History& history, const Counterexample& counterexample, Failure& failure);
 
-/// Writes what every kept run has beside its history: result.json, the verdicts with their evidence (on `about`, else on what the case expects), and repro.sh;
-/// `smallest`: the folder has smallest.json. Called for runs that are not looked into; investigate() does so itself.
+/// Writes what every kept run has beside its history: result.json, the verdicts with their evidence (on `about`, else on what the case expects), and repro.sh.
+/// Called for runs that are not looked into; investigate() does so itself.
 void write_account(const Case& one, const Run& run, const Config& config, const std::string& program, Evidence& evidence, const std::string& run_folder,
-                   const Model* about = nullptr, bool smallest = false);
+                   const Model* about = nullptr);
 
 }  // namespace clio::gate

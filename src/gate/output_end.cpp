@@ -38,19 +38,23 @@ std::string_view shown_last(std::string_view line) {
   return line.substr(line.rfind('\r') + 1);
 }
 
+/// What follows the label in the first lines that begin with it.
+std::vector<std::string> labelled_lines(const std::filesystem::path& file, std::string_view label) {
+  std::vector<std::string> found;
+  std::error_code error;
+  if (!std::filesystem::is_regular_file(file, error)) return found;
+  std::ifstream in(file);
+  for (std::string line; found.size() < kOutputLinesMax && std::getline(in, line);) {
+    if (line.starts_with(label)) found.push_back(line.substr(label.size()));
+  }
+  return found;
+}
+
 }  // namespace
 
-std::vector<std::string> warnings_of_record(const std::filesystem::path& file) {
-  constexpr std::string_view kWarning = "clio: warning: ";
-  std::vector<std::string> warnings;
-  std::error_code error;
-  if (!std::filesystem::is_regular_file(file, error)) return warnings;
-  std::ifstream in(file);
-  for (std::string line; warnings.size() < kOutputLinesMax && std::getline(in, line);) {
-    if (line.starts_with(kWarning)) warnings.push_back(line.substr(kWarning.size()));
-  }
-  return warnings;
-}
+std::vector<std::string> warnings_of_record(const std::filesystem::path& file) { return labelled_lines(file, "clio: warning: "); }
+
+std::vector<std::string> remarks_of_record(const std::filesystem::path& file) { return labelled_lines(file, "  note: "); }
 
 std::string output_end(const std::filesystem::path& file) {
   const std::string text = tail_of(file);

@@ -14,6 +14,9 @@ namespace clio::gate {
 /// The warnings of `clio record` in its output, such as that it overwrites values that Clio did not write.
 [[nodiscard]] std::vector<std::string> warnings_of_record(const std::filesystem::path& file);
 
+/// The simulator's remarks in that output: what it has refused, or cannot repeat.
+[[nodiscard]] std::vector<std::string> remarks_of_record(const std::filesystem::path& file);
+
 inline constexpr std::size_t kOutputLinesMax = 20;
 inline constexpr std::size_t kOutputBytesMax = 4096;
 

@@ -78,7 +78,7 @@ std::vector<Kept> kept_below(const fs::path& folder) {
 
 /// What a history cannot show: it was found when the run was made, and stays.
 bool only_seen_live(Grade grade) {
-  return grade == Grade::invariant_broken || grade == Grade::not_available || grade == Grade::not_the_same || grade == Grade::cut_short || grade == Grade::not_run;
+  return grade == Grade::invariant_broken || grade == Grade::server_exited || grade == Grade::not_available || grade == Grade::not_the_same || grade == Grade::cut_short || grade == Grade::not_run;
 }
 
 /// Whether the history is the subject's own file. The gate replaces a history.jsonl that it could read by its native form.
@@ -96,7 +96,7 @@ Run judged_again(const Kept& kept, const Case& one, const Config& config) {
     Case reading = one;
     if (!as_the_subject_wrote(kept)) {  // the native form has the final marks, and the bound of a real run
       reading.columns.clear(), reading.settled_after.clear();
-      if (one.source != Source::simulated) reading.expect.staleness.clear();
+      if (!one.repeatable()) reading.expect.staleness.clear();
     }
     run = judged_file(reading, kept.seed, kept.history, config);
     if (run.history && !kept.hash.empty() && hex_text(run.hash) != kept.hash) run.grade = Grade::not_run, run.what = "its history is not the one that was judged when it was run";
@@ -143,6 +143,7 @@ GateResult recheck(const fs::path& folder, unsigned jobs) {
     CaseResult& known = result.cases.emplace_back();
     known.name = one.name(), known.subject = one.subject, known.workload = one.workload, known.faults = one.faults;
     known.source = one.source, known.canary = one.canary, known.line = one.line, known.expect = one.expect, known.options = Secrets(one.command).command();
+    known.simulated_servers = one.simulated_servers;
   }
   std::vector<Kept> kept = kept_below(folder);
   if (kept.empty()) throw UnwritableEvidence(folder.string() + " has no kept runs");
@@ -198,7 +199,7 @@ GateResult recheck(const fs::path& folder, unsigned jobs) {
       const auto found = cases.find(before.name);
       if (found == cases.end()) continue;
       CaseResult& known = result.cases[found->second];
-      known.complete = before.complete;
+      known.complete = before.complete, known.remarks = before.remarks;
       for (const Failure& failure : before.failures) {
         if (!failure.folder.empty() && !there.contains(failure.folder)) not_judged(known, result, failure.folder, failure.seed, "the kept run " + failure.folder + " is gone, or its meta.json is");
       }

@@ -50,6 +50,7 @@ std::vector<std::string> stalest_reads(const GateResult& result) {
 std::vector<std::string> warnings_of(const GateResult& result) {
   std::vector<std::string> all = result.warnings;
   for (const CaseResult& one : result.cases) {
+    for (const std::string& remark : one.remarks) all.push_back(one.name + ": " + remark);
     if (one.losing == 0) continue;
     all.push_back(one.name + ": " + std::to_string(one.losing) + " of " + counted(one.runs, "run") +
                   " lost acknowledged writes against older ones (first: seed " + std::to_string(one.first_losing) +
@@ -197,6 +198,7 @@ std::vector<std::string> cause_paragraphs(const Failure& failure) {
   if (!failure.recorded_cause.empty()) all.push_back("cause: " + failure.recorded_cause);
   if (!failure.meanwhile.empty()) all.push_back("meanwhile: " + failure.meanwhile);
   if (!failure.remarks.empty()) all.push_back("note: " + joined(failure.remarks, " "));
+  if (!failure.difference.empty()) all.push_back("not repeatable: " + failure.difference);
   if (failure.cause.empty()) return all;
   const bool unsaid = failure.asynchronous && !failure.cause.starts_with("Asynchronous replication");
   all.push_back("simulator: " + failure.cause + (unsaid ? " [asynchronous replication is to blame: confirmed by replay]" : ""));

@@ -31,7 +31,8 @@ namespace clio::gate {
 [[nodiscard]] std::string latency_text(const Distribution& latency, double share);
 /// "CASE: 12.5ms (seed 7, P2 R(k0)5, op 31)" for each case that needs a bound above 0, then one line for those that need none. Not for canaries.
 [[nodiscard]] std::vector<std::string> stalest_reads(const GateResult& result);
-/// The warnings about the configuration, then one for each case whose runs lost acknowledged writes although eventual holds.
+/// The warnings about the configuration, then for each case the simulator's remarks, and whether runs lost acknowledged writes although
+/// eventual holds.
 [[nodiscard]] std::vector<std::string> warnings_of(const GateResult& result);
 
 /// Every line of the text as a terminal may have it, tabs too as escapes, with a newline behind the last.

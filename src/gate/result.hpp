@@ -63,6 +63,8 @@ struct Failure {
   std::size_t operations_before = 0, operations_after = 0;  ///< of the run, before and after shrinking it
   std::size_t faults_before = 0, faults_after = 0;
   std::string shrinking;                    ///< why it may not be the smallest; empty: it is, or there was nothing to shrink
+  std::vector<std::string> needed_faults = {};  ///< of simulated servers: the smallest run passes if any one of them is left out
+  std::string difference = {};              ///< where a second run of the same seed first differs; empty: nowhere, or there was none
   bool operator==(const Failure&) const = default;
 };
 
@@ -96,6 +98,9 @@ struct CaseResult {
   std::vector<Failure> failures;                                     ///< the kept ones, in order of seeds; those that passed show what was caught
   std::vector<std::string> warnings;                                 ///< what was left out or assumed when the history of a real run was read: of the first run where something was
   std::vector<std::string> complaints;                               ///< why the case fails, in words; empty: it passes (see checks.hpp)
+  bool simulated_servers = false;                                    ///< as in Case
+  std::vector<std::string> remarks = {};                             ///< what the simulator of servers refused or cannot repeat, each once
+  [[nodiscard]] bool repeatable() const { return source == Source::simulated || simulated_servers; }
   [[nodiscard]] bool passed() const { return complaints.empty(); }
   bool operator==(const CaseResult&) const = default;
 };

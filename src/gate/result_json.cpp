@@ -66,6 +66,8 @@ Json failure_json(const Failure& failure) {
   if (!failure.recorded_cause.empty()) json["recorded_cause"] = failure.recorded_cause;
   if (!failure.meanwhile.empty()) json["meanwhile"] = failure.meanwhile;
   if (!failure.remarks.empty()) json["remarks"] = failure.remarks;
+  if (!failure.needed_faults.empty()) json["needed_faults"] = failure.needed_faults;
+  if (!failure.difference.empty()) json["difference"] = failure.difference;
   return json;
 }
 
@@ -119,6 +121,8 @@ Json case_json(const CaseResult& one) {
   if (one.staleness) json["staleness"] = least_bound_json(*one.staleness);
   if (one.losing > 0) json["lost_writes"] = {{"runs", one.losing}, {"first_seed", one.first_losing}};
   if (!one.warnings.empty()) json["warnings"] = one.warnings;
+  if (one.simulated_servers) json["simulated_servers"] = true;
+  if (!one.remarks.empty()) json["remarks"] = one.remarks;
   for (const auto& [grade, count] : one.grades) json["findings"][std::string(name_of(grade))] = count;
   for (const auto& [seed, model] : one.weaker) json["weaker"].push_back(Json::array({seed, model}));
   for (const Failure& failure : one.failures) json["failures"].push_back(failure_json(failure));
@@ -229,6 +233,8 @@ Failure read_failure(const Json& json, const std::string& where) {
   failure.faults_before = members.count("faults_before");
   failure.faults_after = members.count("faults_after");
   failure.shrinking = members.words("shrinking");
+  failure.needed_faults = members.texts("needed_faults");
+  failure.difference = members.text("difference");
   return failure;
 }
 
@@ -265,7 +271,9 @@ CaseResult read_case(const Json& json, const std::string& where) {
   one.subject = members.words("subject");
   one.workload = members.words("workload");
   one.faults = members.words("faults");
-  one.source = members.choice<Source>("source", std::array{Source::simulated, Source::processes, Source::command, Source::client, Source::system});
+  one.source = members.choice<Source>("source", std::array{Source::simulated, Source::processes, Source::command, Source::client, Source::system, Source::server});
+  one.simulated_servers = members.truth("simulated_servers", false);
+  one.remarks = members.texts("remarks");
   one.canary = members.yes("canary");
   one.line = members.count("line");
   one.options = members.words("options");

@@ -173,6 +173,11 @@ void judge_run(Run& run, const Case& one, const Config& config) {
   run.staleness = staleness_of_run(run, config);
 }
 
+void mark_not_the_same(Run& run) {
+  if (run.grade == Grade::passed || run.grade > Grade::not_the_same) run.grade = Grade::not_the_same, run.what.clear();
+  run.what += (run.what.empty() ? "" : "; ") + std::string("the same seed gave another run");
+}
+
 Run simulated_run(const Case& one, std::uint64_t seed, bool trace) {
   store::RunConfig run_config = one.config;
   run_config.seed = seed;

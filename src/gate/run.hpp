@@ -19,6 +19,7 @@ enum class Grade : std::uint8_t {
   passed,
   violated,          ///< a model that the subject keeps is violated
   invariant_broken,  ///< the protocol's own assertion failed
+  server_exited,     ///< a server that was started for the run ended by itself
   not_available,     ///< not everything was answered once faults had healed
   undecided,         ///< a model could not be decided within the limits
   nothing_done,      ///< no operation completed: there is nothing to judge
@@ -66,6 +67,9 @@ void set_bound(Run& run, const Case& one);
 /// Decides on the run's history all models by which histories like it are classified, so that a run that becomes weaker is seen whatever the case expects, and those that the case speaks of;
 /// measures its staleness, and says what that means for the case. Precondition: run.history is set.
 void judge_run(Run& run, const Case& one, const Config& config);
+
+/// Notes that the same seed gave another run. A worse finding stays.
+void mark_not_the_same(Run& run);
 
 /// How strong a model counts as where runs are compared: smaller is stronger; of both tables, and larger than all for what is no model's id.
 [[nodiscard]] std::size_t weakness(std::string_view id);

@@ -54,11 +54,12 @@ void write_page(const Case& one, const Run& run, const Config& config, Evidence&
     PageExtras extras = extras_of_failure();
     extras.title = name + ": the smallest run that fails like it";
     extras.account = small->account;
-    add_trace(extras, small->run, small->history);
+    if (!small->trace.empty()) add_trace(extras, read_trace(small->trace, small->history));
     report.add(classified("smallest.jsonl", small->history, one, config), extras);
   }
   PageExtras extras = extras_of_failure();
   extras.title = name;
+  if (failure != nullptr && !failure->difference.empty()) extras.account = {failure->difference};
   if (run.store_run) {
     add_trace(extras, *run.store_run, *run.history);
   } else if (const std::string beside = trace_beside((evidence.folder() / run_folder / "history.jsonl").string()); !beside.empty()) {

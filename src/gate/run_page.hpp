@@ -13,7 +13,7 @@ namespace clio::gate {
 /// A run that was made small, with what is known of how it came to fail.
 struct SmallRun {
   const History& history;
-  const store::RunResult& run;
+  std::string_view trace;
   std::vector<std::string> account;  ///< the cause and the events that led to it
 };
 

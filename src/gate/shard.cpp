@@ -62,10 +62,11 @@ std::string hash_of_objects(const Config& config) {
   return hex_text(hash_of(scripts));
 }
 
-/// The runs that a complete shard has, in its order: every case under every seed, but a canary only until the shard has caught it.
+/// The runs that a complete shard has, in its order: every case under every seed, but a canary only until the shard has caught it,
+/// and no case after ends_its_case().
 class DueRuns {
  public:
-  DueRuns(const Config& config, const Seeds& seeds) : config_(config), seeds_(seeds) {
+  DueRuns(const Config& config, const Seeds& seeds) : config_(config), seeds_(seeds), over_(config.cases.size()) {
     for (const Case& one : config.cases) uncaught_.push_back(one.expect);
   }
 
@@ -79,8 +80,10 @@ class DueRuns {
     Expectation& left = uncaught_[made.which];
     std::erase_if(left.caught, [&](const Model* model) { return contains(made.run.violated, model); });
     left.breaks_invariant = left.breaks_invariant && !made.broken;
+    const Case& one = config_.cases[made.which];
+    over_[made.which] = (one.canary && left.caught.empty() && !left.breaks_invariant) || ends_its_case(one, made.run);
     ++next_;
-    while (!none() && config_.cases[which()].canary && uncaught_[which()].caught.empty() && !uncaught_[which()].breaks_invariant) ++next_;
+    while (!none() && over_[which()]) ++next_;
     return true;
   }
 
@@ -91,6 +94,7 @@ class DueRuns {
   const Config& config_;
   Seeds seeds_;
   std::vector<Expectation> uncaught_;  ///< by case
+  std::vector<bool> over_;             ///< by case
   std::uint64_t next_ = 0;
 };
 

@@ -31,7 +31,8 @@ bool takes_setting(const Case& one, std::string_view setting) {
   const auto is_it = [&](std::string_view name) { return names::plain_word(name) == names::plain_word(setting); };
   const auto among = [&](const auto& settings) { return std::any_of(settings.begin(), settings.end(), is_it); };
   if (one.source == Source::client) return among(kClientSettings);
-  if (one.source == Source::system) return among(kClientSettings) || among(kServerSettings);
+  if (one.source == Source::server && is_it("reads")) return false;
+  if (one.has_servers()) return among(kClientSettings) || among(kServerSettings);
   return std::all_of(kSettingsOfOneProtocol.begin(), kSettingsOfOneProtocol.end(),
                      [&](const auto& entry) { return !is_it(entry.first) || entry.second == one.config.protocol->id; });
 }
@@ -83,8 +84,9 @@ std::vector<std::string> parts_without_effect(const nlohmann::ordered_json& conf
 
   const auto simulated = [](const Case& one) { return one.source == Source::simulated; };
   const auto& limits = object_in(configuration, "limits");
-  if (no_case(simulated) && Members(configuration, "").ratio("run_twice", 0) > 0) report("run_twice", "only simulated runs are repeated");
-  if (no_case(simulated) && member_in(limits, "shrink")) report("limits.shrink", "only simulated runs are shrunk");
+  const bool none_repeats = no_case([](const Case& one) { return one.repeatable(); });
+  if (none_repeats && Members(configuration, "").ratio("run_twice", 0) > 0) report("run_twice", "only simulated runs are repeated");
+  if (none_repeats && member_in(limits, "shrink")) report("limits.shrink", "only simulated runs are shrunk");
   if (std::all_of(cases.begin(), cases.end(), simulated) && member_in(limits, "run"))
     report("limits.run", "it does not limit simulated runs");
   return found;
