@@ -42,7 +42,7 @@ class Reader {
     if (line.find_first_not_of(" \t\r") == std::string_view::npos) return {};
     if (++events_ > Trace::kEventsMax) {
       trace_.cut = true;
-      return {};
+      if (!kept_after_cut(line)) return {};
     }
     const TraceJson event = parse_shallow<TraceJson>(line, nullptr, false);
     if (event.is_discarded() || !event.is_object()) return "expected one event of a trace, a JSON object";
@@ -68,6 +68,13 @@ class Reader {
  private:
   static constexpr std::uint64_t kNodesMax = 1000;
   static constexpr Time kTimeMax = Time{1} << 61;  // so that moving them cannot overflow
+
+  /// Traffic fills most of a long trace. Faults, crashes and log lines explain the most, so they have room of their own beyond the cut.
+  bool kept_after_cut(std::string_view line) {
+    const auto is = [&](const char* event) { return line.find(std::string(R"("event":")") + event + '"') != std::string_view::npos; };
+    if (is("logged")) return ++late_logs_ <= Trace::kEventsMax / 2;
+    return (is("fault") || is("healed") || is("started") || is("stopped")) && ++late_faults_ <= Trace::kEventsMax / 20;
+  }
 
   static std::string text(const TraceJson& event, const char* name) {
     const auto member = event.find(name);
@@ -214,7 +221,7 @@ class Reader {
   const History& history_;
   Trace trace_;
   std::uint32_t nodes_ = 0;
-  std::size_t events_ = 0;
+  std::size_t events_ = 0, late_logs_ = 0, late_faults_ = 0;
   std::optional<Time> moved_;
   std::unordered_map<std::size_t, OpId> by_id_;
   std::unordered_map<std::string, std::uint32_t> text_ids_;

@@ -63,13 +63,15 @@ Timeline.prototype.listen = function () {
   canvas.addEventListener("dblclick", (event) => this.zoom(0.4, place(event).x));
 };
 
-/** What is drawn at a point: an edge, an operation, a message, a note, a fault; null: nothing. */
+/** What is drawn at a point: an edge, an operation, a log line, a message, a note, a fault; null: nothing. */
 Timeline.prototype.thingAt = function (x, y) {
   if (!this.layout || x < this.gutter || y < AXIS) return null;
   const edge = this.edgeAt(x, y);
   if (edge >= 0) return { kind: "edge", edge };
   const op = this.opAt(x, y);
   if (op >= 0) return { kind: "op", op };
+  const log = this.logAt(x, y);
+  if (log >= 0) return { kind: "log", log };
   const message = this.messageAt(x, y);
   if (message >= 0) return { kind: "message", message };
   const note = this.noteAt(x, y);
@@ -99,7 +101,7 @@ Timeline.prototype.opAt = function (x, y) {
 
 Timeline.prototype.point = function (x, y) {
   const thing = x < 0 ? null : this.thingAt(x, y), before = this.hover;
-  const same = thing && before && thing.kind === before.kind && thing.op === before.op && thing.edge === before.edge && thing.message === before.message && thing.fault === before.fault && thing.note === before.note;
+  const same = thing && before && thing.kind === before.kind && thing.op === before.op && thing.edge === before.edge && thing.message === before.message && thing.fault === before.fault && thing.note === before.note && thing.log === before.log;
   this.hover = thing;
   this.canvas.classList.toggle("pointing", thing !== null && thing.kind !== "fault" && thing.kind !== "note");
   this.hooks.pointed(thing, x, y);

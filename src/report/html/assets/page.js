@@ -5,6 +5,7 @@
 //     #/h/2/edge/3       the third edge of the first counterexample;  #/h/2/violation/2/edge/3 of the second
 //     #/h/2/step/2       the witness after two steps
 //     #/h/2/message/7    a message of the trace
+//     #/h/2/log/7        a line of the servers' logs
 
 const TABLE_ROWS = 60;
 const HELP = [
@@ -62,6 +63,7 @@ class HistoryPage {
     this.spoken = h("p", { class: "spoken", role: "status", "aria-live": "polite" });
     this.counted = h("output", { class: "sub counted" });
     this.details = h("div", { class: "details" });
+    this.logPanel = h("div", { class: "logs", tabindex: 0, role: "region", "aria-label": "Log lines of the servers", hidden: true });
     this.table = h("div", { class: "table", tabindex: 0, role: "region", "aria-label": "Operations as a table" });
     this.search = h("input", { type: "search", placeholder: "find: key:x process:P1 value:3", "aria-label": "Find operations", list: "suggestions", oninput: whenQuiet(() => this.filter(this.search.value), 120) });
     this.suggestions = h("datalist", { id: "suggestions" });
@@ -91,7 +93,7 @@ class HistoryPage {
         h("div", { class: "stage" }, this.canvas, this.tip, this.spoken),
         this.under,
         this.stepper,
-        h("div", { class: "below" }, this.details, this.held, this.table))];
+        h("div", { class: "below" }, this.details, this.held, this.logPanel, this.table))];
   }
 
   /** What the history has to say. */
@@ -114,19 +116,21 @@ class HistoryPage {
         ? h("section", { class: "warnings", "aria-label": "Warnings" }, data.warnings.map((warning) => h("p", {}, h("strong", {}, "! "), quoted(shown(warning)))),
             data.traceProblem ? h("p", {}, h("strong", {}, "! "), "the trace is not shown: ", quoted(shown(data.traceProblem))) : null,
             history.cut ? h("p", {}, h("strong", {}, "! "), `${count(history.cut, "long text")} cut short here; the history's file has the whole`) : null,
-            this.trace?.cut ? h("p", {}, h("strong", {}, "! "), "the trace is longer than a report holds: its end is left out") : null)
+            this.trace?.cut ? h("p", {}, h("strong", {}, "! "), "the trace is longer than a report holds: its end is left out, except for faults and the first log lines") : null)
         : null,
       adviceOf(data),
       accountOf(data));
     replace(this.measures, measuresOf(history));
 
     replace(this.suggestions, ["is:unknown", "is:failed", "is:stale", ...(history.final.size ? ["is:final"] : [])].map((value) => h("option", { value })), history.names.keys.slice(0, 100).map((key) => h("option", { value: `key:${key}` })), history.names.processes.slice(0, 100).map((process) => h("option", { value: /\s/.test(process) ? `process:"${process}"` : `process:${process}` })));
+    this.logPanel.hidden = !(history.timed && this.trace?.logs.length);
+    this.element.classList.toggle("with-logs", !this.logPanel.hidden);
     this.choices = {};
     replace(this.toolbar,
       this.violations.length ? this.choice("scope", "What is shown", [["core", `counterexample`], ["whole", `whole history`]], (value) => this.setScope(value)) : null,
       this.choice("lanes", "Lanes", [["process", "by process"], ["key", "by key"], ...(history.node ? [["node", "by replica"]] : [])], (value) => this.setLanes(value)),
       history.timed ? this.choice("axis", "Axis", [["time", "real time"], ["order", "order"]], (value) => this.setAxis(value)) : null,
-      this.trace ? this.choice("trace", "Messages", [["on", "messages"], ["all", "+ heartbeats"], ["off", "none"]], (value) => this.setTrace(value)) : null,
+      this.trace ? this.choice("trace", "Messages", [["on", "messages"], ...(this.trace.ofServers ? [] : [["all", "+ heartbeats"]]), ["off", "none"]], (value) => this.setTrace(value)) : null,
       h("label", { class: "find" }, this.search, this.counted),
       this.suggestions);
     replace(this.under, legend(this), this.controls);
@@ -291,6 +295,18 @@ class HistoryPage {
     this.describe(this.timeline.chosen);
     if (!quietly) this.address(`message/${message}`);
   }
+  goLog(log, quietly) {
+    if (this.logPanel.hidden || !this.trace.logs[log]) return;
+    if (!this.withTrace) this.setTrace("on");
+    const { timeline } = this, { at } = this.trace.logs[log], whole = timeline.extent();
+    if (at < this.layout.scale.from(whole.low) || at > this.layout.scale.from(whole.high)) this.setScope("whole");
+    timeline.chosen = { kind: "log", log };
+    const place = this.layout.scale.to(at), half = (timeline.view.high - timeline.view.low) / 2;
+    if (place < timeline.view.low || place > timeline.view.high) timeline.setView({ low: place - half, high: place + half });
+    timeline.scrollBy(timeline.content);
+    this.describe(timeline.chosen);
+    if (!quietly) this.address(`log/${log}`);
+  }
   goEdge(which, edge, quietly) {
     const violation = this.violations[which];
     if (!violation) return;
@@ -419,11 +435,15 @@ class HistoryPage {
       this.address("");
     } else if (thing.kind === "edge") this.goEdge(this.which, thing.edge);
     else if (thing.kind === "message") this.goMessage(thing.message);
+    else if (thing.kind === "log") this.goLog(thing.log);
     else this.goOp(thing.op);
   }
   describe(thing) {
+    this.described = thing;
+    showLogs(this, thing);
     if (thing?.kind === "op") replace(this.details, operationDetails(this, thing.op));
     else if (thing?.kind === "message") replace(this.details, messageDetails(this, thing.message));
+    else if (thing?.kind === "log") replace(this.details, logDetails(this, thing.log));
     else if (thing?.kind === "edge" && this.violation.cycle[thing.edge]) {
       const edge = this.violation.cycle[thing.edge], causes = (this.trace?.missed || []).filter((missed) => [edge.from, edge.to].includes(missed.read) || [edge.from, edge.to].includes(missed.write));
       replace(this.details, h("h3", {}, `Edge ${thing.edge + 1}: `, relationText(this.history, edge)), h("p", {}, opLink(this, edge.from, this.history.full(edge.from)), " before ", opLink(this, edge.to, this.history.full(edge.to))), edge.because ? h("p", {}, "because ", quoted(shown(edge.because))) : null,
@@ -454,6 +474,7 @@ class HistoryPage {
     firsts.sort((a, b) => layout.begin[a] - layout.begin[b] || layout.first[a] - layout.first[b]);
     const ops = firsts.slice(0, TABLE_ROWS).flatMap((bar) => layout.shownOps(bar)).slice(0, TABLE_ROWS);
     replace(this.table, operationTable(this, ops, total, all ? "Counterexample" : "In view"));
+    if (!this.described) showLogs(this, null);
   }
 
   address(rest) {
@@ -477,6 +498,7 @@ class HistoryPage {
     else if (parts[0] === "edge" && this.violations[which]) this.goEdge(which, number - 1, true);
     else if (parts[0] === "step") this.goStep(number, true);
     else if (parts[0] === "message") this.goMessage(number, true);
+    else if (parts[0] === "log") this.goLog(number, true);
   }
 
   help() {
@@ -517,7 +539,7 @@ function legend(page) {
     history.outcome.includes("u") ? swatch("open", "unknown: without end") : null, history.outcome.includes("f") ? swatch("failed", "failed") : null,
     page.violations.length ? swatch("marked", "of the counterexample") : null, page.violations.some((violation) => violation.blamed !== undefined) ? swatch("blamed", "most likely at fault") : null, history.stale.size ? swatch("stale", "certainly stale") : null, history.final.size ? swatch("final", "marked final") : null,
     [...used].map((relation) => h("span", {}, relationMark(relation), relation)),
-    page.trace ? [swatch("lost", "message lost"), swatch("late", "late"), swatch("fault", "fault"), swatch("leads", "leads")] : page.document.annotations?.length === 0 ? null : swatch("fault", "annotation"));
+    page.trace ? [swatch("lost", "message lost"), swatch("late", "late"), swatch("fault", "fault"), page.trace.ofServers ? swatch("logged", "log line") : swatch("leads", "leads")] : page.document.annotations?.length === 0 ? null : swatch("fault", "annotation"));
 }
 
 /** Keys, colours and paper, for the page that is open at the time. */

@@ -197,6 +197,7 @@ function tooltipOf(page, thing) {
     const message = trace.messages[thing.message];
     return [h("strong", {}, `${trace.nodes[message.from]} to ${trace.nodes[message.to]}, message ${message.number}${message.lost ? ", lost" : message.late ? ", late" : ""}`), h("div", { class: "sub" }, `${history.time(message.sent)} to ${isFinite(message.arrived) ? history.time(message.arrived) : "?"}${message.because ? ": " + message.because : ""}`), h("div", {}, quoted(message.text))];
   }
+  if (thing.kind === "log") return logTooltip(page, thing.log);
   if (thing.kind === "note") return [h("strong", {}, `${trace.nodes[thing.note.node]} ${thing.note.what}`), h("div", { class: "sub" }, `t=${history.time(thing.note.at)}`), h("div", {}, quoted(thing.note.text))];
   if (thing.kind === "fault") return [h("strong", {}, quoted(trace.faults[thing.fault].text))];
   const { op } = thing, from = history.source[op], stale = history.stale.get(op);

@@ -4,6 +4,7 @@
 
 const LATE = 4;
 const QUIET = new Set(["heartbeat", "word"]);  // what nodes and their manager say all the time
+const TRAFFIC = /^((?:datagram of )?\d+ bytes?):|^(connect|accept|close|reset)$/;  // how a trace words what goes between other people's servers
 
 class SpaceTime {
   constructor(history, trace) {
@@ -13,15 +14,29 @@ class SpaceTime {
     this.cut = trace.cut;
     this.texts = trace.texts.map(shown);
     this.nodes = trace.nodes.map(shown);
-    this.messages = trace.messages.map(([from, to, number, sent, arrived, lost, text, because], i) => ({ i, from, to, number, sent: at(sent), arrived: at(arrived), lost: lost === 1, text: this.texts[text], because: this.texts[because], name: this.texts[text].split(/[ {]/, 1)[0], late: false, quiet: false }));
+    this.messages = trace.messages.map(([from, to, number, sent, arrived, lost, text, because], i) => ({ i, from, to, number, sent: at(sent), arrived: at(arrived), lost: lost === 1, text: this.texts[text], because: this.texts[because], name: messageName(this.texts[text]), late: false, quiet: false }));
     this.exchanges = trace.exchanges.map(([operation, node, time, answer, text]) => ({ op: operation < 0 ? -1 : history.at(operation), node, at: at(time), answer: answer === 1, text: this.texts[text] }));
     this.notes = trace.notes.map(([node, time, what, operation, text]) => ({ node, at: at(time), what: this.texts[what], op: operation < 0 ? -1 : history.at(operation), text: this.texts[text] }));
     this.faults = trace.faults.map(([from, until, text]) => ({ from: at(from), until: at(until), text: this.texts[text] }));
     this.missed = trace.missed.map((m) => ({ read: history.at(m.read), write: history.at(m.write), message: m.message, acknowledged: at(m.acknowledged), answered: at(m.answered), applied: at(m.applied) }));
     this.sent = Float64Array.from(this.messages, (message) => message.sent);
+    this.takeLogs();
+    this.ofServers = this.exchanges.length === 0 && (this.logs.length > 0 || this.messages.some((message) => TRAFFIC.test(message.text)));
     this.lookForLate();
     this.join();
     this.intervals();
+  }
+
+  /** Moves the log lines out of the notes. A server that ended by itself gets a line too. */
+  takeLogs() {
+    const isLog = (note) => note.what === "logged" || (note.what === "stopped" && note.text !== "");
+    this.logs = this.notes.filter(isLog).map(({ node, at, text, what }, i) => ({ i, node, at, text, exit: what === "stopped" }));
+    this.notes = this.notes.filter((note) => note.what !== "logged");
+    this.exits = this.logs.filter((log) => log.exit);
+    const times = (logs) => Float64Array.from(logs, (log) => log.at), byNode = this.nodes.map(() => []);
+    for (const log of this.logs) byNode[log.node].push(log);
+    this.logTimes = times(this.logs);
+    this.logsOfNode = byNode.map((logs) => ({ logs, times: times(logs) }));
   }
 
   lookForLate() {
@@ -92,12 +107,18 @@ class SpaceTime {
       times.push(this.messages[i].sent);
       if (isFinite(this.messages[i].arrived)) times.push(this.messages[i].arrived);
     }
+    if (this.ofServers) for (const op of ops) times.push(...[this.history.call[op], this.history.end[op]].filter(isFinite));
     const low = Math.min(...times), high = Math.max(...times);
     for (const fault of this.faults) for (const at of [fault.from, fault.until]) if (at > low && at < high) times.push(at);
     for (const down of this.down) for (const at of [down.from, down.until]) if (at > low && at < high) times.push(at);
     for (const lead of this.leading) if (lead.from > low && lead.from < high) times.push(lead.from);
     return times.slice(0, 4000);
   }
+}
+
+function messageName(text) {
+  const traffic = TRAFFIC.exec(text);
+  return traffic ? traffic[1] ?? traffic[2] : text.split(/[ {]/, 1)[0];
 }
 
 function push(map, key, value) {

@@ -58,7 +58,7 @@ class Timeline {
     this.view = { low: 0, high: 1 };
     this.scroll = 0;
     this.tall = 1;
-    this.hover = null;       // { kind: "op" | "edge" | "message" | "fault" | "note", ... }
+    this.hover = null;       // { kind: "op" | "edge" | "message" | "fault" | "note" | "log", ... }
     this.chosen = null;
     this.edges = [];         // of the cycle: { from, to, relation, because, number }
     this.edge = -1;
@@ -67,7 +67,7 @@ class Timeline {
     this.annotations = [];   // { from, until, text, row }
     this.annotationRows = 0;
     this.points = null;      // of the witness: { replay, times }
-    this.drawn = { bars: 0, runs: 0, messages: 0 };
+    this.drawn = { bars: 0, runs: 0, messages: 0, logs: 0 };
     this.draw = eachFrame(() => this.paint());
     this.readColours();
   }

@@ -1,7 +1,14 @@
 // The space-time diagram below the lanes: a line a node, messages as slanted lines, lost ones ending in a cross, late ones thick; faults as bands over everything that they last.
 
+const MESSAGES_MAX = 2000, MESSAGE_SPACING = 4;  // beyond so many in view, those of one link and kind are drawn so many pixels apart
+
+/** Whether only the messages that explain the counterexample are drawn. Nothing tells which those are in the traffic of other people's servers. */
+Timeline.prototype.explainsMessages = function () {
+  return Boolean(this.traceFocus) && !this.trace.ofServers;
+};
+
 Timeline.prototype.messageShown = function (message) {
-  if (this.traceFocus) return this.traceFocus.messages.has(message.i) || (this.chosen?.kind === "message" && this.chosen.message === message.i);
+  if (this.explainsMessages()) return this.traceFocus.messages.has(message.i) || (this.chosen?.kind === "message" && this.chosen.message === message.i);
   return !message.quiet || this.hooks.quietMessages();
 };
 
@@ -99,17 +106,28 @@ Timeline.prototype.paintTrace = function () {
   }
   this.paintMessages();
   this.paintExchanges();
+  this.paintLogs();
 };
 
 Timeline.prototype.visibleMessages = function () {
   const { trace } = this, from = this.layout.scale.from.bind(this.layout.scale);
   const low = from(this.view.low), high = from(this.view.high), result = [];
-  if (this.traceFocus) return [...this.traceFocus.messages, ...(this.chosen?.kind === "message" && !this.traceFocus.messages.has(this.chosen.message) ? [this.chosen.message] : [])].map((i) => trace.messages[i]);
+  if (this.explainsMessages()) return [...this.traceFocus.messages, ...(this.chosen?.kind === "message" && !this.traceFocus.messages.has(this.chosen.message) ? [this.chosen.message] : [])].map((i) => trace.messages[i]);
   for (let i = lowerBound(trace.sent, low - trace.longest); i < trace.messages.length && trace.sent[i] <= high; i++) {
     const message = trace.messages[i];
     if (this.messageShown(message) && !(message.arrived < low)) result.push(message);
   }
-  return result;
+  return result.length > MESSAGES_MAX ? this.thinned(result) : result;
+};
+
+Timeline.prototype.thinned = function (messages) {
+  const next = new Map(), chosen = this.chosen?.kind === "message" ? this.chosen.message : -1;
+  return messages.filter((message) => {
+    const key = (message.from * 4096 + message.to) * 3 + (message.lost ? 2 : message.late ? 1 : 0);
+    if (message.sent < next.get(key)) return message.i === chosen;
+    next.set(key, this.timeAt(this.x(this.layout.scale.to(message.sent)) + MESSAGE_SPACING));
+    return true;
+  });
 };
 
 Timeline.prototype.paintMessages = function () {
@@ -163,9 +181,9 @@ Timeline.prototype.paintMessages = function () {
       c.stroke();
       c.globalAlpha = 1;
     }
-    if (this.traceFocus || chosen) {
+    if (this.explainsMessages() || chosen) {
       c.font = this.small;
-      const text = `${message.name} ${message.number}${message.lost ? ", lost" : !isFinite(message.arrived) ? ", never arrived" : message.late ? ", late" : ""}`, w = c.measureText(text).width;
+      const text = `${message.name}${this.trace.ofServers ? "" : " " + message.number}${message.lost ? ", lost" : !isFinite(message.arrived) ? ", never arrived" : message.late ? ", late" : ""}`, w = c.measureText(text).width;
       const x = clamp((x0 + x1) / 2 + 6, this.gutter + 4, this.width - w - 4), y = (y0 + y1) / 2;
       c.fillStyle = this.colours.panel;
       c.globalAlpha = 0.85;
