@@ -41,7 +41,7 @@ void check_own_servers(const RecordRequest& request) {
   if (!request.system.empty()) throw UsageError(source + " and --system exclude each other: a system has its own servers");
   if (request.launch || !request.at.empty())
     throw UsageError("--launch and --at go with --system; Clio always starts the servers of " + source);
-  if (request.client.empty())
+  if (request.client.empty() && !request.server.empty())
     throw UsageError(source + " needs --client COMMAND, a program that sends the operations to the servers (docs/own-server.md)");
 }
 

@@ -9,7 +9,6 @@
 #include <system_error>
 
 #include "adapters/formats/native/native.hpp"
-#include "adapters/input/temporary.hpp"
 #include "adapters/json/configuration_text.hpp"
 #include "adapters/objects/shipped.hpp"
 #include "adapters/text/utf8.hpp"
@@ -189,7 +188,7 @@ class ClientRecording {
   }
 
   ClientRunResult run_programs() {
-    SystemRun system = asked_.options.run;
+    const SystemRun& system = asked_.options.run;
     const ClientRunHooks hooks{
         .record = [this](Journal::Initial initial, Journal::Clock clock) -> Recorder& {
           return begin_journal(std::move(initial), std::move(clock));
@@ -204,32 +203,7 @@ class ClientRecording {
     };
     if (!system.at.empty()) name_keys(hooks);
     if (system.system.empty() && !starts_servers(system)) return usable(run_clients(config_, system.client, hooks));
-    if (!asked_.judges_servers() || !system.folder.empty()) return usable(run_system(config_, system, hooks));
-
-    std::optional<TemporaryFolder> folder;
-    try {
-      system.folder = folder.emplace().path().string();
-    } catch (const std::system_error& error) {
-      throw UsageError(std::string("no temporary folder: ") + error.what());
-    }
-    ClientRunResult run = usable(run_system(config_, system, hooks));
-    if (!run.exits.empty() || !run.unavailable.empty() || !run.stopped.empty()) keep_logs(system.folder);
-    return run;
-  }
-
-  /// Copies the logs of a failed run to OUT.logs, beside its history.
-  void keep_logs(const std::filesystem::path& folder) {
-    namespace fs = std::filesystem;
-    std::error_code error;
-    if (request_.out.empty() || request_.out == "-" || (fs::exists(request_.out, error) && !fs::is_regular_file(request_.out, error)))
-      return;
-    const std::string kept = request_.out + ".logs";
-    fs::copy(folder / "logs", kept, fs::copy_options::recursive | fs::copy_options::overwrite_existing, error);
-    if (error) {
-      console_.err << "clio: the logs cannot be kept in " << kept << ": " << error.message() << '\n';
-    } else {
-      logs_ = kept;
-    }
+    return usable(run_system(config_, system, hooks));
   }
 
   void write_trace(const ClientRunResult& run, OutputFile& file) const {
@@ -242,8 +216,8 @@ class ClientRecording {
   }
 
   [[noreturn]] void report_stop(const ClientRunResult& run) const {
+    for (const std::string& event : run.events) print_lines(event, console_.err);
     print_troubles(run, console_.err);
-    if (!logs_.empty()) console_.err << "  the servers' logs are in " << logs_ << '\n';
     if (!journal_) throw UsageError(run.stopped + " before anything was recorded");
     throw UsageError(run.stopped + "; " + journal_->path() + " holds what was recorded until then");
   }
@@ -296,9 +270,9 @@ class ClientRecording {
     if (long_run_asked && run.ended < config_.duration) {
       out << "  the operations ran out before --duration was over; --ops " << operations_for_duration(config_) << " would last that long\n";
     }
-    if (!logs_.empty()) {
-      out << "  the servers' logs are in " << logs_ << '\n';
-    } else if (asked_.judges_servers()) {
+    if (!request_.folder.empty()) {
+      print_lines("the servers' logs are in " + (std::filesystem::path(request_.folder) / "logs").string(), out);
+    } else if (asked_.judges_servers() && run.exits.empty() && run.unavailable.empty()) {  // else run_system() has kept them
       out << "  --folder DIR keeps the servers' logs and data\n";
     }
     if (!asked_.judges_servers()) return;
@@ -314,7 +288,6 @@ class ClientRecording {
   const KeyObject object_;
   Outputs outputs_;
   std::unique_ptr<Journal> journal_;  ///< null until the first operation
-  std::string logs_ = request_.folder.empty() ? "" : (std::filesystem::path(request_.folder) / "logs").string();  ///< empty: not kept
 };
 
 }  // namespace

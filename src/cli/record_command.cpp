@@ -68,7 +68,7 @@ class RecordCommand final : public Command {
     CLI::App& command = *program.add_subcommand("record", "Record a history of your server, a real store such as Redis, or the included store");
     const std::string source(setting_named("protocol")->group), workload(setting_named("keys")->group);
     command.add_option("--server", request_.server, "Your own server, started and broken by Clio; needs --client. A shell runs the command once for each node (docs/own-server.md)")->type_name("COMMAND")->group(source);
-    command.add_option("--server-file", request_.server_file, "The same for servers that need more than one command")->type_name("FILE")->group(source);
+    command.add_option("--server-file", request_.server_file, "The same for servers that need more than one command (docs/formats/server-file.md)")->type_name("FILE")->group(source);
     command.add_option("--client", request_.client, "The client of your server. A shell runs the command once for each client. Without --server, the server must run already (docs/clients.md)")->type_name("COMMAND")->group(source);
     command.add_option("--system", request_.system, "A real store: redis, postgres, etcd or zookeeper. Its own settings may follow, as in 'redis --wait 1' (docs/real-stores.md)")->type_name("SYSTEM")->group(source);
     command.add_option("-o,--out", request_.out, "Write the history to this file; - is standard output. Required, except with --scenario")->type_name("OUT");
