@@ -38,12 +38,11 @@ std::string usual_system_path(const Call& call, const std::string& given) {
   if (path.size() > 1 && path.ends_with('/')) path.pop_back();
   if (const std::string by_id = "/proc/" + std::to_string(call.process().id); is_within(path, by_id))
     path.replace(0, by_id.size(), kOwnProcess);
-  static constexpr std::array<std::pair<std::string_view, std::string_view>, 6> kAliases{{{"/dev/stdin", "/proc/self/fd/0"},
-                                                                                          {"/dev/stdout", "/proc/self/fd/1"},
-                                                                                          {"/dev/stderr", "/proc/self/fd/2"},
-                                                                                          {"/dev/fd", kOwnDescriptors},
-                                                                                          {"/proc/thread-self", kOwnProcess},
-                                                                                          {"/proc/self/net", "/proc/net"}}};
+  using Alias = std::pair<std::string_view, std::string_view>;
+  static constexpr Alias kAliases[] = {{"/dev/stdin", "/proc/self/fd/0"},     {"/dev/stdout", "/proc/self/fd/1"},
+                                       {"/dev/stderr", "/proc/self/fd/2"},    {"/dev/fd", kOwnDescriptors},
+                                       {"/proc/thread-self", kOwnProcess},    {"/proc/self/net", "/proc/net"},
+                                       {"/proc/self/mounts", "/proc/mounts"}, {"/etc/mtab", "/proc/mounts"}};
   for (const auto& [alias, usual] : kAliases) {
     if (is_within(path, alias)) return path.replace(0, alias.size(), usual);
   }

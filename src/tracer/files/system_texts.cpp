@@ -23,6 +23,7 @@ const std::map<std::string_view, std::string_view>& fixed_system_texts() {
       {"/proc/meminfo",
        "MemTotal:        8388608 kB\nMemFree:         6291456 kB\nMemAvailable:    6291456 kB\nBuffers:               0 kB\n"
        "Cached:                0 kB\nSwapTotal:             0 kB\nSwapFree:              0 kB\n"},
+      {"/proc/mounts", "/dev/root / ext4 rw 0 0\n"},
       {"/proc/net/if_inet6", "00000000000000000000000000000001 01 80 10 80       lo\n"},
       {"/proc/self/statm", "65536 8192 2048 256 0 16384 0\n"},
       {"/proc/stat",
