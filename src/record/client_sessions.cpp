@@ -1,4 +1,4 @@
-// Tested by tests/store/client_run_test.cpp.
+// Tested by tests/store/client_run_test.cpp and client_plan_test.cpp.
 #include "src/record/client_sessions.hpp"
 
 #include <algorithm>

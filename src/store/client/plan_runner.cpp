@@ -1,6 +1,6 @@
 // The sessions of the included store (driver.cpp) and the user's clients (src/record/client_run.cpp) both follow this.
 //
-// Tested by tests/store/plan_runner_test.cpp.
+// Tested by tests/store/simulation_test.cpp and client_plan_test.cpp.
 #include "src/store/client/plan_runner.hpp"
 
 #include <algorithm>

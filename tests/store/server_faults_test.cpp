@@ -1,0 +1,161 @@
+// The names, the schedules and the network of faults for other people's servers.
+#include "src/record/server_faults.hpp"
+
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <set>
+
+#include "src/record/history_of_run.hpp"
+#include "src/record/settings.hpp"
+#include "src/store/catalogue/catalogue.hpp"
+
+namespace clio {
+namespace {
+
+std::string server_faults(std::string_view list, RuntimeKind runtime = RuntimeKind::tcp) {
+  const Result<store::Faults, std::string> read = faults_of_servers(list, runtime);
+  return read ? text_of(*read) : read.error();
+}
+
+store::RunConfig servers_with(std::size_t nodes, std::string_view faults) {
+  store::RunConfig config;
+  config.options.nodes = nodes;
+  config.faults = *faults_of_servers(faults, RuntimeKind::sim);
+  config.duration = 200 * store::kSecond;
+  return config;
+}
+
+std::size_t most_faults_at_once(const std::vector<store::Fault>& schedule) {
+  std::ptrdiff_t most = 0;
+  for (const store::Fault& fault : schedule) {
+    const auto under_way = [&](const store::Fault& other) { return other.at <= fault.at && fault.at < other.until; };
+    most = std::max(most, std::count_if(schedule.begin(), schedule.end(), under_way));
+  }
+  return static_cast<std::size_t>(most);
+}
+
+TEST(ServerFaults, ComeMoreSlowlyThanInTheIncludedStore) {
+  EXPECT_EQ(server_faults("none"), "none");
+  EXPECT_EQ(server_faults("crash,delay"), "delay_mean=3000,crash_every=4000000,crash_for=3000000");
+  EXPECT_EQ(server_faults("pause,pause_for=5"), "pause_every=4000000,pause_for=5");
+}
+
+TEST(ServerFaults, AllIsWhatTheRuntimeHasButReplace) {
+  EXPECT_EQ(server_faults("all"), server_faults("crash,pause,partition,clog,delay"));
+  EXPECT_EQ(server_faults("all", RuntimeKind::sim),
+            server_faults("crash,pause,partition,clog,delay,reset,clock,disk,loss,duplication,reordering", RuntimeKind::sim));
+}
+
+TEST(ServerFaults, ReadBackFromTheirText) {
+  for (const std::string_view list : {"all", "all,replace,down_max=3", "clock", "disk", "reset", "none"}) {
+    const std::string text = server_faults(list, RuntimeKind::sim);
+    EXPECT_EQ(*faults_of_servers(text, RuntimeKind::sim), *faults_of_servers(list, RuntimeKind::sim)) << list;
+  }
+  EXPECT_EQ(server_faults(server_faults("all,reset,replace")), server_faults("all,reset,replace"));
+}
+
+TEST(ServerFaults, AreRefusedWithWhatToType) {
+  const std::string expected =
+      "; expected none, all, crash, pause, partition, clog, delay, reset, replace, or one of their members with a value, such as "
+      "crash_for=2000000";
+  for (const std::string wrong : {"slow", "leave_every=5", "crash_for=soon", "crash_for", ""})
+    EXPECT_EQ(server_faults(wrong), "found \"" + wrong + "\"" + expected);
+  for (const std::string kind : {"clock", "disk", "loss", "duplication", "reordering"})
+    EXPECT_EQ(server_faults("crash," + kind), "the fault " + kind + " needs --runtime sim");
+  EXPECT_EQ(server_faults("torn=0.5"), "the fault disk needs --runtime sim");
+  EXPECT_EQ(server_faults("clock_every=7", RuntimeKind::sim), "clock_every needs a clock_jump; write clock,clock_every=7");
+}
+
+TEST(ServerFaults, AreHeldAgainstTheRuntime) {
+  EXPECT_EQ(beyond_runtime(servers_with(3, "all"), RuntimeKind::sim), std::nullopt);
+  EXPECT_EQ(beyond_runtime(servers_with(3, "crash,disk"), RuntimeKind::tcp), "the fault disk needs --runtime sim");
+  store::RunConfig config = servers_with(3, "crash");
+  EXPECT_EQ(beyond_runtime(config, RuntimeKind::tcp), std::nullopt);
+  config.schedule = {{.kind = store::Fault::Kind::clock}};
+  EXPECT_EQ(beyond_runtime(config, RuntimeKind::sim), std::nullopt);
+  EXPECT_EQ(beyond_runtime(config, RuntimeKind::tcp), "the fault clock needs --runtime sim");
+  config.schedule = {{.kind = store::Fault::Kind::leave}};
+  EXPECT_EQ(beyond_runtime(config, RuntimeKind::sim), "only the included store has the fault leave");
+}
+
+TEST(ServerFaults, AreRefusedByTheIncludedStore) {
+  store::RunConfig config = default_config(*store::protocol_named("quorum"));
+  config.faults = *store::faults_named("all");
+  EXPECT_EQ(contradiction_in(config), std::nullopt);
+  for (const std::string_view member : {"reset_every=5", "clock_every=5", "forgets=1"}) {
+    config.faults = *store::faults_named(member);
+    EXPECT_NE(contradiction_in(config).value_or("").find("these faults are for --server"), std::string::npos) << member;
+  }
+}
+
+TEST(ServerSchedules, CrashAMinorityOrASingleNodeUnlessToldOtherwise) {
+  for (const std::size_t nodes : {1U, 2U, 3U}) EXPECT_EQ(most_faults_at_once(schedule_of_servers(servers_with(nodes, "crash"))), 1U);
+  EXPECT_EQ(most_faults_at_once(schedule_of_servers(servers_with(5, "crash,crash_every=500000"))), 2U);
+  EXPECT_EQ(most_faults_at_once(schedule_of_servers(servers_with(3, "crash,crash_every=500000,down_max=3"))), 3U);
+}
+
+TEST(ServerSchedules, AreTheIncludedStoresWithSlowerFlapping) {
+  const store::RunConfig config = servers_with(3, "crash,pause,partition,clog");
+  std::vector<store::Fault> expected =
+      store::draw_schedule(config.faults, 3, 3, false, config.duration, store::Random(config.seed).fork(store::kSchedule));
+  for (store::Fault& fault : expected) {
+    if (fault.kind == store::Fault::Kind::partition) fault.amount *= 20;
+  }
+  EXPECT_EQ(schedule_of_servers(config), expected);
+
+  std::vector<store::Fault> with_more = schedule_of_servers(servers_with(3, "crash,pause,partition,clog,reset,clock"));
+  const auto is_new = [](const store::Fault& one) {
+    return one.kind == store::Fault::Kind::reset || one.kind == store::Fault::Kind::clock;
+  };
+  EXPECT_GT(std::erase_if(with_more, is_new), 0U);
+  EXPECT_EQ(with_more, expected) << "further kinds move no other fault";
+}
+
+TEST(ServerSchedules, MoveClocksBySecondsBothWays) {
+  std::set<bool> ahead;
+  for (const store::Fault& fault : schedule_of_servers(servers_with(3, "clock"))) {
+    EXPECT_GE(std::max(fault.amount, -fault.amount), store::kSecond);
+    ahead.insert(fault.amount > 0);
+  }
+  EXPECT_EQ(ahead.size(), 2U);
+}
+
+TEST(ServerSchedules, AreToldInWords) {
+  store::Fault fault{.kind = store::Fault::Kind::clock, .at = 1000, .until = 5000, .node = store::node_at(1), .amount = -2'500'000};
+  EXPECT_EQ(fault_in_words(fault), "clock of n1 behind by 2500 ms from 1 ms to 5 ms");
+  fault.kind = store::Fault::Kind::reset;
+  EXPECT_EQ(fault_in_words(fault), "reset of n1 at 1 ms");
+}
+
+TEST(ServerLinks, AreCutByEveryPartitionOfOneOrTwoNodes) {
+  for (const std::size_t nodes : {1U, 2U}) {
+    const store::RunConfig config = servers_with(nodes, "partition");
+    const std::vector<store::Fault> schedule = schedule_of_servers(config);
+    ASSERT_GT(schedule.size(), 20U);
+    for (const store::Fault& fault : schedule) {
+      store::Network network = network_of_servers(config);
+      const Runtime::Links links = links_of(network, config, [&] { return fault.at; });
+      network.begin(fault);
+      const auto cut = [](const store::Network::Fate& fate) { return fate.loss == store::Network::Loss::cut; };
+      EXPECT_EQ(cut(links.client_fate(0, false)), nodes == 1) << text_of(fault);
+      EXPECT_TRUE(nodes == 1 || cut(links.fate(0, 1)) || cut(links.fate(1, 0))) << text_of(fault);
+    }
+  }
+}
+
+TEST(ServerLinks, LoseNothingOfClientsUnlessThereIsOneNode) {
+  for (const std::size_t nodes : {1U, 3U}) {
+    const store::RunConfig config = servers_with(nodes, "loss=1");
+    store::Network network = network_of_servers(config);
+    const Runtime::Links links = links_of(network, config, [] { return 0; });
+    for (const bool to_node : {false, true}) {
+      const store::Network::Fate fate = links.client_fate(static_cast<store::Endpoint>(nodes - 1), to_node);
+      EXPECT_EQ(fate.loss, nodes == 1 ? store::Network::Loss::chance : store::Network::Loss::none);
+      EXPECT_GE(fate.delay, store::Faults().delay_min);
+    }
+  }
+}
+
+}  // namespace
+}  // namespace clio
