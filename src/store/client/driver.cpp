@@ -60,6 +60,10 @@ Driver::Driver(const RunConfig& config, RunResult& run, World& world)
     clients_.push_back({.session = ClientSession(session_at(i), policy_of(config)), .seen = std::vector<Value>(config.workload.keys)});
 }
 
+void Driver::start(Time now) { plans_.start(now); }
+
+void Driver::next_operation(Time now, Session session) { plans_.next(now, session); }
+
 void Driver::begin_planned(Time now, Session session, const Planned& planned) {
   Client& client = clients_[index(session)];
   Command command{.operation = planned.operation, .key = planned.key};

@@ -36,8 +36,8 @@ class Driver final : private PlanRunner::Sessions {
   /// How many sessions may ask: those of the workload, then one extra session for each replica.
   [[nodiscard]] static std::size_t sessions_max(const RunConfig& config) { return config.workload.sessions + config.options.nodes; }
 
-  void start(Time now) { plans_.start(now); }
-  void next_operation(Time now, Session session) { plans_.next(now, session); }
+  void start(Time now);
+  void next_operation(Time now, Session session);
   void woken(Time now, Session session, std::uint64_t number);
   void answered(Time now, Node from, const Token& token, const Answer& answer);
   void healed(Time now) { healed_ = true, healed_at_ = now; }
