@@ -58,8 +58,9 @@ void Tracee::load_registers() {
 }
 
 void Tracee::await_birth() {
-  int status = 0;
-  while (waitpid(id_, &status, __WALL) < 0 && errno == EINTR) {
+  // The wait for its parent may have been one for the whole group, which can take the report of its first stop.
+  const bool has_stopped = ptrace(PTRACE_GETREGS, id_, nullptr, &registers_) == 0;
+  while (waitpid(id_, nullptr, __WALL | (has_stopped ? WNOHANG : 0)) < 0 && errno == EINTR) {
   }
   load_registers();
 }
