@@ -203,19 +203,19 @@ struct PowerFailure {
 };
 std::ostream& operator<<(std::ostream& out, const PowerFailure& failure) { return out << failure.name; }
 
-std::string left_after_power_failure(const std::string& statements, bool torn, std::uint64_t seed = 1) {
+std::string left_after_power_failure(const std::string& statements) {
   const TemporaryFolder data;
   (void)data.write("n0/f", "old");
-  Simulated simulated({.seed = seed, .data_folder = data.path(), .tracks_syncs = true, .sync_time = tracer::kSecond});
+  Simulated simulated({.data_folder = data.path(), .tracks_syncs = true, .sync_time = tracer::kSecond});
   const SimulatedProgram& program = simulated.run(python_with_os("f = open('f', O_RDWR)\n" + statements));
   EXPECT_EQ(program.status, 0) << program.errors;
-  simulated.simulator().forget_unsynced(0, torn);
+  simulated.simulator().forget_unsynced(0, false);
   return simulated.run("tr '\\0' . <f").output;
 }
 
 class SimulatedDisk : public FilesInSimulator, public testing::WithParamInterface<PowerFailure> {};
 
-TEST_P(SimulatedDisk, KeepsOnlyWhatWasSynced) { EXPECT_EQ(left_after_power_failure(GetParam().statements, false), GetParam().left); }
+TEST_P(SimulatedDisk, KeepsOnlyWhatWasSynced) { EXPECT_EQ(left_after_power_failure(GetParam().statements), GetParam().left); }
 
 const PowerFailure kPowerFailures[] = {
     {"Overwrite", "write(f, b'N'); write(f, b'EWER'); pwrite(f, b'x', 1); close(f)", "old"},
@@ -244,7 +244,16 @@ TEST_F(FilesInSimulator, ATornDiskKeepsABeginningOfTheWrites) {
   const std::string each = "for f in $(seq " + std::to_string(kFiles) + "); do ";
   ASSERT_EQ(simulated.run(each + "printf old >$f; done; sync; " + each + "printf AB 1<>$f; printf CD >>$f; done").status, 0);
   simulated.simulator().forget_unsynced(0, true);
-  EXPECT_EQ(simulated.run(each + "read -r text <$f; echo $text; done | LC_ALL=C sort -u").output, "ABd\nABdC\nABdCD\nAld\nold\n");
+  EXPECT_EQ(simulated.run(each + "read -r text <$f; echo $text; done | LC_ALL=C sort -u").output, "ABd\nABdC\nABdCD\nold\n");
+}
+
+TEST_F(FilesInSimulator, ATornDiskOverwritesWholeSectors) {
+  Simulated simulated({.tracks_syncs = true});
+  const std::string each = "for f in [open(str(name), O_RDWR | O_CREAT) for name in range(30)]: ";
+  ASSERT_EQ(simulated.run(python_with_os(each + "ftruncate(f, 2000); fsync(f); pwrite(f, b'x' * 1400, 100)")).status, 0);
+  simulated.simulator().forget_unsynced(0, true);
+  EXPECT_EQ(simulated.run(python_with_os("ends = set()\n" + each + "ends.add(read(f, 2000).rfind(b'x') + 1)\nprint(sorted(ends))")).output,
+            "[0, 512, 1024]\n");
 }
 
 TEST_F(FilesInSimulator, APowerFailureStrikesOneHostOnce) {

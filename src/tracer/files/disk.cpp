@@ -64,6 +64,14 @@ class BorrowedFile {
 
 }  // namespace
 
+off_t Disk::Change::bytes_before_tear(Host& host) const {
+  constexpr off_t kSector = 512;
+  const auto kept = static_cast<off_t>(host.random() % (static_cast<std::uint64_t>(length) + 1));
+  if (kept == length || offset + kept >= old_size) return kept;
+  // A disk overwrites a sector entirely or not at all. etcd and PostgreSQL rely on that.
+  return std::max<off_t>((offset + kept) / kSector * kSector - offset, 0);
+}
+
 void Disk::Log::drop_oldest() {
   memory -= sizeof(Change) + changes.front().old_bytes.size();
   changes.pop_front();
@@ -128,7 +136,7 @@ void Disk::forget_unsynced(const std::string& folder, Host& host, bool torn) {
 
 void Disk::undo(const std::string& path, const Log& log, Host& host, bool torn) {
   const std::size_t first_lost = torn ? host.random() % log.changes.size() : 0;
-  const auto bytes_kept = static_cast<off_t>(torn ? host.random() % (static_cast<std::uint64_t>(log.changes[first_lost].length) + 1) : 0);
+  const off_t bytes_kept = torn ? log.changes[first_lost].bytes_before_tear(host) : 0;
   const BorrowedFile file(path);
   for (std::size_t index = log.changes.size(); index-- > first_lost;) {
     const Change& change = log.changes[index];

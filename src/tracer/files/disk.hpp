@@ -42,6 +42,8 @@ class Disk {
     off_t offset = 0, length = 0;  ///< of the write; a change of size has no length
     off_t old_size = 0;
     std::string old_bytes;  ///< from `offset` on
+
+    [[nodiscard]] off_t bytes_before_tear(Host& host) const;
   };
   struct Log {
     HostId host = 0;

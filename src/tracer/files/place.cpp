@@ -85,6 +85,9 @@ bool is_users_bytecode(const Place& place) {
          (place.rewritten || !place.path.starts_with('/'));
 }
 
+/// The JVM keeps counters in a file that is named after its process id, which all runs share. Without that folder it uses memory.
+bool is_jvm_counters(std::string_view path) { return path.starts_with("/tmp/hsperfdata_"); }
+
 Place place_of_path(const FileSystem& files, const Call& call, int folder, const std::string& seen, Links links) {
   if (is_system_path(seen)) {
     if (std::optional<Place> place = system_place(files, call, seen, links)) return std::move(*place);
@@ -95,7 +98,7 @@ Place place_of_path(const FileSystem& files, const Call& call, int folder, const
   }
   place.rewritten = place.path != seen;
   place.outside = place.path.starts_with('/') ? place.path : call.path_of(folder) + "/" + place.path;
-  if (is_users_bytecode(place)) return hidden_place();
+  if (is_users_bytecode(place) || is_jvm_counters(seen)) return hidden_place();
 
   look_at(place, Links::keep);
   if (place.error == 0 && S_ISLNK(place.status.st_mode) && links == Links::follow) {
