@@ -386,6 +386,8 @@ class StartedServers final : public Servers, private store::FaultRunner::Nodes {
 
 }  // namespace
 
+Servers::~Servers() = default;
+
 std::unique_ptr<Servers> Servers::make(Runtime& runtime, const Launch& launch, const std::filesystem::path& folder,
                                        const store::RunConfig& config) {
   return std::make_unique<StartedServers>(runtime, launch, folder, config);

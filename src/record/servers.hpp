@@ -22,7 +22,7 @@ class Servers {
   /// schedule, seed, duration, liveness and trace count. Throws std::runtime_error for a wrong placeholder.
   [[nodiscard]] static std::unique_ptr<Servers> make(Runtime& runtime, const Launch& launch, const std::filesystem::path& folder,
                                                      const store::RunConfig& config);
-  virtual ~Servers() = default;
+  virtual ~Servers();
 
   /// Starts them and runs the runtime until they are ready. Otherwise it says why not, with the end of their output and advice.
   [[nodiscard]] virtual std::optional<std::string> start() = 0;
