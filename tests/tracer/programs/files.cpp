@@ -1,0 +1,187 @@
+#include <dirent.h>
+#include <sys/file.h>
+#include <sys/mman.h>
+#include <sys/random.h>
+#include <sys/stat.h>
+
+#include <climits>
+#include <set>
+
+#include "tests/tracer/programs/conformance.hpp"
+
+namespace conformance {
+namespace {
+
+int file_with(const char* path, const std::string& bytes) {
+  const int file = must(open(path, O_RDWR | O_CREAT | O_TRUNC, 0666));
+  must(put(file, bytes));
+  return file;
+}
+
+std::string contents(const char* path) {
+  const int file = open(path, O_RDONLY);
+  return file < 0 ? shown(file) : get(file);
+}
+
+struct stat status_of(const char* path) {
+  struct stat status {};
+  must(lstat(path, &status));
+  return status;
+}
+
+std::string listing(const char* path) {
+  DIR* folder = opendir(path);
+  if (folder == nullptr) return shown(-1);
+  std::set<std::string> names;
+  while (const dirent* entry = readdir(folder)) names.insert(entry->d_name);
+  closedir(folder);
+  std::string text;
+  for (const std::string& name : names) text += name + " ";
+  return text;
+}
+
+void reading_and_writing_files() {
+  const int file = file_with("data", "0123456789");
+  SHOW(open("data", O_WRONLY | O_CREAT | O_EXCL, 0600));
+  SHOW(lseek(file, 2, SEEK_SET));
+  SHOW(get(must(dup(file)), 3));
+  SHOW(put(file, "ab"));
+  SHOW(pwrite(file, "XYZ", 3, 9));
+  char bytes[4];
+  SHOW(quoted(bytes, pread(file, bytes, sizeof bytes, 4)));
+  SHOW(lseek(file, 0, SEEK_CUR));
+  SHOW(fsync(file));
+  SHOW(fdatasync(file));
+  SHOW(contents("data"));
+  SHOW(ftruncate(file, 4));
+  SHOW(fcntl(file, F_SETFL, O_APPEND));
+  SHOW(put(file, "end"));
+  SHOW(contents("data"));
+  SHOW(posix_fallocate(file, 0, 5000));
+  SHOW(status_of("data").st_size);
+  SHOW(status_of("data").st_mode);
+  SHOW(put(must(open("data", O_RDONLY)), "x"));
+  SHOW(fsync(Pipe().out));
+}
+
+void names_of_files() {
+  SHOW(mkdir("folder", 0777));
+  SHOW(mkdir("folder", 0777));
+  const int folder = must(open("folder", O_RDONLY | O_DIRECTORY)), old = file_with("folder/state", "old");
+  file_with("folder/state.new", "new");
+  SHOW(renameat(folder, "state.new", folder, "state"));
+  SHOW(fsync(folder));
+  SHOW(contents("folder/state"));
+  SHOW(lseek(old, 0, SEEK_SET));
+  SHOW(get(old));
+  SHOW(link("folder/state", "folder/twin"));
+  SHOW(symlink("state", "folder/pointer"));
+  SHOW(status_of("folder/twin").st_nlink);
+  SHOW(status_of("folder/twin").st_ino == status_of("folder/state").st_ino);
+  SHOW(status_of("folder/pointer").st_ino == status_of("folder/state").st_ino);
+  char target[PATH_MAX];
+  SHOW(quoted(target, readlink("folder/pointer", target, sizeof target)));
+  SHOW(listing("folder"));
+  SHOW(rmdir("folder"));
+  SHOW(unlink("folder/state"));
+  SHOW(contents("folder/pointer"));
+  SHOW(access("folder/twin", R_OK));
+  SHOW(get(folder));
+  SHOW(listing("folder/twin"));
+}
+
+void working_folder() {
+  char before[PATH_MAX] = "", after[PATH_MAX] = "";
+  SHOW(getcwd(before, sizeof before) != nullptr);
+  const std::string inner = std::string(before) + "/inner";
+  SHOW(mkdir(inner.c_str(), 0700));
+  SHOW(chdir(inner.c_str()));
+  SHOW(getcwd(after, sizeof after) != nullptr && after == inner);
+  file_with("here", "found");
+  SHOW(contents((inner + "/../inner/here").c_str()));
+  SHOW(realpath("here", after) != nullptr && after == inner + "/here");
+}
+
+void times_of_files() {
+  const int file = file_with("timed", "x");
+  const auto changed = [] { return status_of("timed").st_mtim.tv_sec * 1000 * kMillisecond + status_of("timed").st_mtim.tv_nsec; };
+  const long first = changed();
+  SHOW(std::abs(now(CLOCK_REALTIME) - first) < 60'000 * kMillisecond);
+  sleep_ms(25);
+  SHOW(changed() == first);
+  put(file, "y");
+  SHOW(changed() > first);
+  const timespec times[] = {{1000, 0}, {2000, 0}};
+  SHOW(futimens(file, times));
+  SHOW(status_of("timed").st_mtim.tv_sec);
+}
+
+void mapped_files() {
+  const int file = file_with("mapped", "before");
+  auto* bytes = static_cast<char*>(mmap(nullptr, 6, PROT_READ | PROT_WRITE, MAP_SHARED, file, 0));
+  SHOW(pwrite(file, "B", 1, 0));
+  bytes[5] = 'E';
+  SHOW(quoted(bytes, 6));
+  SHOW(msync(bytes, 6, MS_SYNC));
+  SHOW(contents("mapped"));
+}
+
+void locks_on_whole_files() {
+  const int holder = file_with("locked", ""), rival = must(open("locked", O_RDWR));
+  SHOW(flock(holder, LOCK_EX));
+  SHOW(flock(rival, LOCK_SH | LOCK_NB));
+  count_signal(SIGALRM);
+  SHOW(under_alarms([&] { return flock(rival, LOCK_EX); }));
+  const pid_t waiter = spawn([&] { SHOW(flock(rival, LOCK_EX)); });
+  sleep_ms(10);
+  say("unlocking");
+  flock(holder, LOCK_UN);
+  SHOW(end_of(waiter));
+}
+
+void locks_on_ranges() {
+  const int file = file_with("ranges", "");
+  struct flock range {};
+  range.l_type = F_WRLCK;
+  range.l_len = 10;
+  const Pipe tried;
+  SHOW(fcntl(file, F_SETLKW, &range));
+  const pid_t waiter = spawn([&] {
+    struct flock found = range;
+    SHOW(fcntl(file, F_SETLK, &range));
+    SHOW(fcntl(file, F_GETLK, &found) == 0 && found.l_type == F_WRLCK);
+    put(tried.out, "x");
+    SHOW(fcntl(file, F_SETLKW, &range));
+  });
+  get(tried.in);
+  sleep_ms(10);
+  say("closing");
+  close(file);
+  SHOW(end_of(waiter));
+}
+
+void devices() {
+  SHOW(put(must(open("/dev/null", O_WRONLY)), "gone"));
+  SHOW(contents("/dev/null"));
+  SHOW(contents("/dev/zero") == "'" + std::string(100, '\0') + "'");
+  SHOW(contents("/dev/urandom").size());
+  SHOW(contents("/dev/urandom") != contents("/dev/urandom"));
+  char bytes[32];
+  SHOW(getrandom(bytes, sizeof bytes, 0));
+  SHOW(put(must(open("/dev/stdout", O_WRONLY)), "by the name of standard output\n"));
+}
+
+}  // namespace
+
+Cases file_cases() {
+  return {{"bytes", reading_and_writing_files},
+          {"names", names_of_files},
+          {"working folder", working_folder},
+          {"times", times_of_files},
+          {"mmap", mapped_files},
+          {"flock", locks_on_whole_files},
+          {"ranges", locks_on_ranges},
+          {"devices", devices}};
+}
+
+}  // namespace conformance
