@@ -75,6 +75,7 @@ struct SignalTimer {
   clockid_t clock = CLOCK_MONOTONIC;
   siginfo_t signal{};  ///< number 0: none is sent
   int thread = 0;
+  int overrun = 0;  ///< of its last signal that was taken
   Nanos due = kNever, interval = 0;
 };
 
@@ -107,6 +108,7 @@ struct Process : std::enable_shared_from_this<Process> {
   bool fresh = false;           ///< it has made no call since execve(2)
   bool borrows_memory = false;  ///< after vfork(2)
   bool stopped = false;
+  std::optional<int> change;  ///< the wait status of a stop or a continuation that nobody has waited for
   std::optional<int> status;  ///< of a process that has ended and that nobody has waited for
 };
 

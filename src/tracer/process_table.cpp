@@ -161,7 +161,7 @@ void ProcessTable::tell_relatives(Process& process) {
   const Process::Action& action = parent->actions[SIGCHLD];
   if (action.handler == Process::Action::kIgnore || (action.flags & SA_NOCLDWAIT) != 0) remove(process);
   parent->children.wake();
-  siginfo_t signal = end_of_child(process);
+  siginfo_t signal = news_of_child(process, *process.status);
   signal.si_signo = process.exit_signal;
   kernel_.signals().send(*parent, signal);
 }
@@ -185,11 +185,15 @@ std::vector<Process*> ProcessTable::of(const Host& host) const {
   return found;
 }
 
-siginfo_t end_of_child(const Process& child) {
-  const int status = *child.status;
-  siginfo_t signal = signal_from(child.id, SIGCHLD, WIFEXITED(status) ? CLD_EXITED : CLD_KILLED);
-  signal.si_status = WIFEXITED(status) ? WEXITSTATUS(status) : WTERMSIG(status);
-  return signal;
+siginfo_t news_of_child(const Process& child, int status) {
+  const auto news = [&](int code, int detail) {
+    siginfo_t signal = signal_from(child.id, SIGCHLD, code);
+    signal.si_status = detail;
+    return signal;
+  };
+  if (WIFCONTINUED(status)) return news(CLD_CONTINUED, SIGCONT);
+  if (WIFSTOPPED(status)) return news(CLD_STOPPED, WSTOPSIG(status));
+  return WIFEXITED(status) ? news(CLD_EXITED, WEXITSTATUS(status)) : news(CLD_KILLED, WTERMSIG(status));
 }
 
 }  // namespace clio::tracer

@@ -47,7 +47,7 @@ class ProcessTable {
   std::vector<std::unique_ptr<Thread>> retired_;
 };
 
-/// What SIGCHLD and waitid(2) tell of a process that has ended.
-[[nodiscard]] siginfo_t end_of_child(const Process& child);
+/// What SIGCHLD and waitid(2) tell of a process with this wait status.
+[[nodiscard]] siginfo_t news_of_child(const Process& child, int status);
 
 }  // namespace clio::tracer

@@ -2,6 +2,7 @@
 #include "src/tracer/signals.hpp"
 
 #include <sys/syscall.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -24,7 +25,13 @@ bool stops(const Process& process, int number) {
   return (number == SIGTSTP || number == SIGTTIN || number == SIGTTOU) && process.actions[number].handler == Process::Action::kDefault;
 }
 
+void note_overrun(Process& process, const siginfo_t& taken) {
+  const auto timer = taken.si_code == SI_TIMER ? process.timers.find(taken.si_timerid) : process.timers.end();
+  if (timer != process.timers.end()) timer->second.overrun = taken.si_overrun;
+}
+
 void really_send(Thread& thread, const siginfo_t& signal) {
+  note_overrun(thread.process, signal);
   Process::Action& action = thread.process.actions[signal.si_signo];
   if ((action.flags & SA_RESETHAND) != 0) action = {};
   thread.delivering = signal;
@@ -44,13 +51,16 @@ void SignalSender::send(Process& process, const siginfo_t& signal, int thread) {
   const int number = signal.si_signo;
   if (process.status || number == 0) return;
   if (number == SIGKILL) return kernel_.processes().kill(process);
-  if (number == SIGSTOP) return set_stopped(process, true);
-  if (number == SIGCONT) set_stopped(process, false);
+  if (number == SIGSTOP) return stop_or_continue(process, number);
+  if (number == SIGCONT) stop_or_continue(process, number);
   const auto same = [&](const PendingSignal& other) {
-    return other.info.si_signo == number && (other.for_thread ? other.thread : 0) == thread;
+    if (signal.si_code == SI_TIMER) return other.info.si_code == SI_TIMER && other.info.si_timerid == signal.si_timerid;
+    return number < kFirstQueuedSignal && other.info.si_signo == number && (other.for_thread ? other.thread : 0) == thread;
   };
-  const bool merges = number < kFirstQueuedSignal || signal.si_code == SI_TIMER;
-  if (merges && std::any_of(process.pending.begin(), process.pending.end(), same)) return;
+  if (const auto earlier = std::find_if(process.pending.begin(), process.pending.end(), same); earlier != process.pending.end()) {
+    if (signal.si_code == SI_TIMER) ++earlier->info.si_overrun;
+    return;
+  }
   const auto place = std::find_if(process.pending.begin(), process.pending.end(),
                                   [&](const PendingSignal& other) { return other.info.si_signo > number; });
   choose_thread(process, *process.pending.insert(place, {signal, thread, thread != 0}));
@@ -69,8 +79,15 @@ void SignalSender::choose_thread(Process& process, PendingSignal& signal) {
   }
 }
 
-void SignalSender::set_stopped(Process& process, bool stopped) {
-  process.stopped = stopped;
+void SignalSender::stop_or_continue(Process& process, int number) {
+  constexpr int kContinued = 0xffff;
+  if (process.stopped == (number != SIGCONT)) return;
+  process.stopped = number != SIGCONT;
+  process.change = process.stopped ? W_STOPCODE(number) : kContinued;
+  if (Process* const parent = process.parent) {
+    parent->children.wake();
+    if ((parent->actions[SIGCHLD].flags & SA_NOCLDSTOP) == 0) send(*parent, news_of_child(process, *process.change));
+  }
   for (const std::unique_ptr<Thread>& thread : process.threads) kernel_.scheduler().reconsider(*thread);
 }
 
@@ -86,7 +103,7 @@ std::optional<siginfo_t> SignalSender::next_handled(Thread& thread, std::uint64_
     }
     signal = process.pending.erase(signal);
     if (stops(process, info.si_signo))
-      set_stopped(process, true);
+      stop_or_continue(process, info.si_signo);
     else if (!is_ignored(process, info.si_signo))
       return info;
   }
@@ -133,6 +150,7 @@ std::optional<siginfo_t> SignalSender::take(Thread& thread, std::uint64_t set) {
   if (found == pending.end()) return std::nullopt;
   const siginfo_t signal = found->info;
   pending.erase(found);
+  note_overrun(thread.process, signal);
   return signal;
 }
 

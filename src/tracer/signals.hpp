@@ -32,7 +32,8 @@ class SignalSender {
  private:
   std::optional<siginfo_t> next_handled(Thread& thread, std::uint64_t blocked);
   void choose_thread(Process& process, PendingSignal& signal);
-  void set_stopped(Process& process, bool stopped);
+  /// SIGCONT continues it; any other signal stops it.
+  void stop_or_continue(Process& process, int number);
 
   Kernel& kernel_;
 };

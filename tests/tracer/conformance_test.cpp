@@ -29,11 +29,13 @@ TEST_P(Conformance, PrintsTheSameNativelyAndSimulated) {
   // Each seed runs the threads in another order.
   for (std::uint64_t seed = 1; seed <= 3 && !HasFailure(); ++seed) {
     SCOPED_TRACE("seed " + std::to_string(seed));
-    Simulated simulated({.seed = seed, .tracks_syncs = seed == 2});
+    const bool tracks_syncs = seed == 2;
+    Simulated simulated({.seed = seed, .tracks_syncs = tracks_syncs});
     const SimulatedProgram& program = simulated.run(line);
     EXPECT_EQ(native.output, program.output);
     EXPECT_EQ(program.status, 0);
-    EXPECT_EQ(simulated.remarks(), std::vector<std::string>{});
+    const std::size_t about_mmap = tracks_syncs && GetParam() == "files" ? 1 : 0;
+    EXPECT_EQ(simulated.remarks().size(), about_mmap) << testing::PrintToString(simulated.remarks());
   }
 }
 

@@ -44,7 +44,7 @@ Outcome clone_call(Call& call, std::array<std::uint64_t, 6> arguments) {
   return (flags & CLONE_VFORK) != 0 ? await_memory(call) : answer(child.id);
 }
 
-/// `which` is as for waitpid(2). `tell` gets the child that has ended, or null if none has and the call does not wait.
+/// `which` is as for waitpid(2). `tell` gets a child and its wait status, or null if there is no news and the call does not wait.
 template <class Tell>
 Outcome wait_for_child(Call& call, int which, int options, Address usage, Tell tell) {
   const int group = which == 0 ? call.process().group : -which;
@@ -52,23 +52,28 @@ Outcome wait_for_child(Call& call, int which, int options, Address usage, Tell t
   for (Process* child : call.kernel().processes().of(call.host())) {
     if (child->parent != &call.process() || (which > 0 ? child->id != which : which != -1 && child->group != group)) continue;
     any = true;
+    if (!child->status && child->change && (options & (child->stopped ? WSTOPPED : WCONTINUED)) != 0) {
+      const int change = *child->change;
+      if ((options & WNOWAIT) == 0) child->change.reset();
+      return tell(child, change);
+    }
     if (!child->status || (options & WEXITED) == 0) continue;
     if ((options & WNOWAIT) == 0) {
       call.execute(SYS_wait4, {static_cast<std::uint64_t>(child->real_id), 0, WNOHANG | __WALL});
       call.kernel().processes().remove(*child);
     }
     call.put(usage, rusage{});
-    return tell(child);
+    return tell(child, *child->status);
   }
   if (!any) return fail(ECHILD);
-  if ((options & WNOHANG) != 0) return tell(nullptr);
+  if ((options & WNOHANG) != 0) return tell(nullptr, 0);
   call.watch(call.process().children);
   return call.wait(Call::Signals::restart);
 }
 
 Outcome wait4_call(Call& call) {
-  return wait_for_child(call, call.integer(0), call.integer(2) | WEXITED, call.argument(3), [&](const Process* child) {
-    if (child != nullptr) call.put(call.argument(1), *child->status);
+  return wait_for_child(call, call.integer(0), call.integer(2) | WEXITED, call.argument(3), [&](const Process* child, int status) {
+    if (child != nullptr) call.put(call.argument(1), status);
     return answer(child != nullptr ? child->id : 0);
   });
 }
@@ -77,8 +82,8 @@ Outcome waitid_call(Call& call) {
   const int kind = call.integer(0);
   if (kind != P_ALL && kind != P_PID && kind != P_PGID) return fail(EINVAL);
   const int which = kind == P_ALL ? -1 : kind == P_PID ? call.integer(1) : -call.integer(1);
-  return wait_for_child(call, which, call.integer(3), call.argument(4), [&](const Process* child) {
-    call.put(call.argument(2), child != nullptr ? end_of_child(*child) : signal_from(0, 0, 0));
+  return wait_for_child(call, which, call.integer(3), call.argument(4), [&](const Process* child, int status) {
+    call.put(call.argument(2), child != nullptr ? news_of_child(*child, status) : signal_from(0, 0, 0));
     return answer(0);
   });
 }

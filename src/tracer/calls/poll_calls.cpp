@@ -8,11 +8,20 @@
 
 #include "src/tracer/calls/families.hpp"
 #include "src/tracer/calls/timeouts.hpp"
+#include "src/tracer/signals.hpp"
 
 namespace clio::tracer {
 namespace {
 
 constexpr std::size_t kMostPolled = std::size_t{1} << 20;  // Linux's limit on a process's descriptors
+
+/// Says whether the timeout has come. Even one of 0 comes after a signal that the call's mask lets through.
+bool poll_times_out(Call& call, Nanos timeout, Address mask) {
+  call.wait_with_mask(mask);
+  if (!call.times_out_after(timeout)) return false;
+  const std::uint64_t signals = mask == 0 || call.has_waited() ? 0 : SignalSender::waiting(call.process(), call.thread().id);
+  return signals == 0 || (signals & ~call.get<std::uint64_t>(mask)) == 0;
+}
 
 /// One look at some descriptors.
 class PollScan {
@@ -36,7 +45,7 @@ class PollScan {
   std::vector<std::shared_ptr<Description>> seen_;
 };
 
-Outcome poll_descriptors(Call& call, Nanos timeout) {
+Outcome poll_descriptors(Call& call, Nanos timeout, Address mask) {
   const auto count = static_cast<unsigned>(call.argument(1));
   if (count > kMostPolled) return fail(EINVAL);
   const std::string before = count == 0 ? std::string() : call.bytes(call.argument(0), count * sizeof(pollfd));
@@ -52,10 +61,10 @@ Outcome poll_descriptors(Call& call, Nanos timeout) {
     std::memcpy(&after[at], &entry, sizeof entry);
   }
   if (after != before) call.put_bytes(call.argument(0), after);
-  return ready > 0 || call.times_out_after(timeout) ? answer(ready) : scan.wait();
+  return ready > 0 || poll_times_out(call, timeout, mask) ? answer(ready) : scan.wait();
 }
 
-Outcome select_descriptors(Call& call, Nanos timeout) {
+Outcome select_descriptors(Call& call, Nanos timeout, Address mask) {
   // What counts as readable, writable and exceptional.
   constexpr std::array<unsigned, 3> kConditions{POLLIN | POLLHUP | POLLERR, POLLOUT | POLLERR, POLLPRI};
   if (call.integer(0) < 0) return fail(EINVAL);
@@ -80,7 +89,7 @@ Outcome select_descriptors(Call& call, Nanos timeout) {
       ++ready;
     }
   }
-  if (ready == 0 && !call.times_out_after(timeout)) return scan.wait();
+  if (ready == 0 && !poll_times_out(call, timeout, mask)) return scan.wait();
   for (std::size_t set = 0; set < asked.size(); ++set) {
     if (found[set] != asked[set]) call.put_bytes(call.argument(set + 1), found[set]);
   }
@@ -89,7 +98,7 @@ Outcome select_descriptors(Call& call, Nanos timeout) {
 
 /// Runs a call whose timeout is in memory, where Linux replaces it by the time that is left.
 template <class Time>
-Outcome with_time_left(Call& call, Address timeout, Outcome (*handler)(Call&, Nanos)) {
+Outcome with_time_left(Call& call, Address timeout, Address mask, Outcome (*handler)(Call&, Nanos, Address)) {
   const auto write_back = [&call, timeout] {
     if (timeout == 0) return;
     const Nanos left = std::clamp<Nanos>(call.time_left(), 0, Host::kLongest);
@@ -99,7 +108,7 @@ Outcome with_time_left(Call& call, Address timeout, Outcome (*handler)(Call&, Na
       call.put(timeout, timespec_of(left));
     }
   };
-  const Outcome outcome = handler(call, timeout_stored_at<Time>(call, timeout));
+  const Outcome outcome = handler(call, timeout_stored_at<Time>(call, timeout), mask);
   if (outcome.kind == Outcome::Kind::waits) {
     call.interrupted = write_back;
   } else if (call.has_waited()) {
@@ -111,15 +120,13 @@ Outcome with_time_left(Call& call, Address timeout, Outcome (*handler)(Call&, Na
 }  // namespace
 
 void add_poll_calls(CallTable& table) {
-  table.handle({SYS_poll}, [](Call& call) { return poll_descriptors(call, timeout_of_milliseconds(call.integer(2))); });
-  table.handle({SYS_ppoll}, [](Call& call) {
-    call.wait_with_mask(call.argument(3));
-    return with_time_left<timespec>(call, call.argument(2), poll_descriptors);
-  });
-  table.handle({SYS_select}, [](Call& call) { return with_time_left<timeval>(call, call.argument(4), select_descriptors); });
+  table.handle({SYS_poll}, [](Call& call) { return poll_descriptors(call, timeout_of_milliseconds(call.integer(2)), 0); });
+  table.handle({SYS_ppoll},
+               [](Call& call) { return with_time_left<timespec>(call, call.argument(2), call.argument(3), poll_descriptors); });
+  table.handle({SYS_select}, [](Call& call) { return with_time_left<timeval>(call, call.argument(4), 0, select_descriptors); });
   table.handle({SYS_pselect6}, [](Call& call) {
-    if (call.argument(5) != 0) call.wait_with_mask(call.get<Address>(call.argument(5)));
-    return with_time_left<timespec>(call, call.argument(4), select_descriptors);
+    const Address mask = call.argument(5) == 0 ? 0 : call.get<Address>(call.argument(5));
+    return with_time_left<timespec>(call, call.argument(4), mask, select_descriptors);
   });
 }
 

@@ -49,6 +49,8 @@ Outcome set_action(Call& call) {
   const int number = valid_signal(call.integer(0));
   if (call.argument(1) != 0 && number != SIGKILL && number != SIGSTOP)
     call.process().actions[number] = call.get<Process::Action>(call.argument(1));
+  if (call.argument(1) != 0 && call.process().actions[number].handler == Process::Action::kIgnore)
+    std::erase_if(call.process().pending, [number](const PendingSignal& signal) { return signal.info.si_signo == number; });
   return pass();
 }
 

@@ -146,7 +146,7 @@ void add_time_calls(CallTable& table) {
   table.handle({SYS_timer_create}, create_timer);
   table.handle({SYS_timer_settime}, [](Call& call) { return posix_timer_call(call, call.argument(2), call.argument(3)); });
   table.handle({SYS_timer_gettime}, [](Call& call) { return posix_timer_call(call, 0, call.argument(1)); });
-  table.handle({SYS_timer_getoverrun}, [](Call& call) { return answer(timer_of(call).signal.si_overrun); });
+  table.handle({SYS_timer_getoverrun}, [](Call& call) { return answer(timer_of(call).overrun); });
   table.handle({SYS_timer_delete}, [](Call& call) { return call.process().timers.erase(timer_of(call).signal.si_timerid), answer(0); });
 }
 

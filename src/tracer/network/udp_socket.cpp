@@ -71,13 +71,13 @@ class UdpSocket final : public InternetSocket {
 
   long try_send(Call& call, SocketMessage& message, std::size_t /*done*/) override {
     const std::optional<Endpoint> to = message.name.empty() ? binding_.peer : destination(call, message.name);
+    ensure_port(EAGAIN);
     if (!to) return -EDESTADDRREQ;
     if (to->port == 0) return -EINVAL;
     const std::size_t size = size_of(message.buffers);
     if (size > (to->is_v4() ? kLargestDatagramV4 : kLargestDatagramV6)) return -EMSGSIZE;
     if (error_ != 0) return -take_error();
     if (shut_for_writing_) return -EPIPE;
-    ensure_port(EAGAIN);
     send_datagram(source(*to), *to, call.gather(message.buffers, 0, size));
     return static_cast<long>(size);
   }

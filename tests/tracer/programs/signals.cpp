@@ -181,14 +181,19 @@ void faults_of_memory() {
 }
 
 void stopping_and_continuing() {
-  const Pipe pipe;
-  const pid_t child = spawn([&] { SHOW(get(pipe.in)); });
+  const Pipe first, pipe;
+  const pid_t child = spawn([&] {
+    get(first.in);
+    SHOW(get(pipe.in));
+  });
   SHOW(kill(child, SIGSTOP));
   SHOW(end_of(child, WUNTRACED));
-  put(pipe.out, "after the stop");
+  put(first.out, "x");
   sleep_ms(10);
-  SHOW(state(pipe.in));
+  SHOW(state(first.in));
   kill(child, SIGCONT);
+  SHOW(end_of(child, WCONTINUED));
+  put(pipe.out, "after the stop");
   SHOW(end_of(child));
 }
 

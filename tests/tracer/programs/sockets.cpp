@@ -17,9 +17,10 @@ void datagrams_keep_their_bounds(int family) {
   const int receiver = bound_socket(family, SOCK_DGRAM), sender = must(socket(family, SOCK_DGRAM, 0));
   SHOW(state(receiver));
   SHOW(receive(receiver, MSG_DONTWAIT));
-  SHOW(put(sender, "to nobody"));
-  SHOW(listen(receiver, 1));
   SHOW(bind_to(sender, name_of(receiver)));
+  SHOW(put(sender, "to nobody"));
+  SHOW(name_of(sender).port() > 0);
+  SHOW(listen(receiver, 1));
   SHOW(send_to(sender, "first", name_of(receiver)));
   SHOW(await(receiver, POLLIN));
   SHOW(send_to(sender, "second", name_of(receiver)));
