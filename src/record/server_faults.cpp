@@ -112,12 +112,11 @@ Result<store::Faults, std::string> faults_of_servers(std::string_view list, Runt
 std::optional<std::string> beyond_runtime(const store::RunConfig& config, RuntimeKind runtime) {
   if (const auto faults = faults_of_servers(text_of(config.faults), runtime); !faults) return faults.error();
   if (!config.schedule) return std::nullopt;
-  using Kind = store::Fault::Kind;
   for (const store::Fault& fault : *config.schedule) {
-    if (fault.kind == Kind::leave || fault.kind == Kind::join)
+    if (fault.kind == store::Fault::Kind::leave || fault.kind == store::Fault::Kind::join)
       return "only the included store has the fault " + std::string(name_of(fault.kind));
     if (runtime == RuntimeKind::sim) continue;
-    if (fault.kind == Kind::clock) return needs_simulator("clock");
+    if (fault.kind == store::Fault::Kind::clock) return needs_simulator("clock");
     if (fault.torn) return "a torn crash needs --runtime sim";
   }
   return std::nullopt;
