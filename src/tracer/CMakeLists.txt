@@ -9,7 +9,7 @@ if(CMAKE_SYSTEM_NAME STREQUAL "Linux" AND CMAKE_SYSTEM_PROCESSOR MATCHES "^(x86_
   target_link_libraries(clio_tracer PRIVATE ${CLIO_SECCOMP} ${CMAKE_DL_LIBS} Threads::Threads)
 else()
   message(STATUS "Clio: --runtime sim for your own servers is left out; it needs Linux on x86-64 and libseccomp")
-  add_library(clio_tracer STATIC unavailable.cpp)
+  add_library(clio_tracer STATIC unavailable.cpp network/endpoint.cpp)  # the tests call the latter directly
 endif()
 target_include_directories(clio_tracer PUBLIC ${PROJECT_SOURCE_DIR})
 target_link_libraries(clio_tracer PRIVATE clio_build_options)

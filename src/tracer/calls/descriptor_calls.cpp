@@ -11,6 +11,7 @@
 
 #include "src/tracer/calls/families.hpp"
 #include "src/tracer/calls/pipes.hpp"
+#include "src/tracer/network/interfaces.hpp"
 
 namespace clio::tracer {
 namespace {
@@ -140,7 +141,7 @@ Outcome control_device(Call& call) {
   if (!is_open(call, call.integer(0))) return fail(EBADF);
   // Nothing is a terminal, and no file system has extras such as clones. Programs expect both answers.
   if (_IOC_TYPE(request) == _IOC_TYPE(TCGETS) || !is_simulated_file(call.file())) return fail(ENOTTY);
-  if (call.file()->type() == S_IFSOCK && request >= SIOCGIFNAME && request <= SIOCGIFTXQLEN) return fail(ENODEV);
+  if (call.file()->type() == S_IFSOCK && request >= SIOCGIFNAME && request <= SIOCGIFTXQLEN) return control_interface(call);
   return call.refuse(ENOTTY, "uses request " + std::to_string(request) + " of ioctl, which the simulator does not have");
 }
 

@@ -46,6 +46,8 @@ class SimulatedFiles final : public Files {
     return result + files_.paths.seen_if_inside(list);
   }
 
+  void created(const Call& call, const FileStatus& status) override { files_.created(call, status); }
+
   [[nodiscard]] std::string with_real_paths(std::string_view text) const override { return files_.paths.with_real_paths(text); }
 
   void forget_unsynced(Host& host, bool torn) override {

@@ -1,5 +1,7 @@
 #pragma once
 
+#include <sys/stat.h>
+
 #include <memory>
 #include <string>
 #include <string_view>
@@ -24,6 +26,8 @@ class Files {
   [[nodiscard]] virtual std::string path_to_execute(Call& call, std::string_view seen) const = 0;
   /// The value of a variable such as PATH, with the paths that programs see in place of real ones.
   [[nodiscard]] virtual std::string with_seen_paths(std::string_view list) const = 0;
+  /// Call it with the real status of a file that another part has created for a program.
+  virtual void created(const Call& call, const struct stat& status) = 0;
   // As in Simulator.
   [[nodiscard]] virtual std::string with_real_paths(std::string_view text) const = 0;
   virtual void forget_unsynced(Host& host, bool torn) = 0;

@@ -11,6 +11,7 @@ namespace {
 
 const std::map<std::string_view, std::string_view>& fixed_system_texts() {
   static const std::map<std::string_view, std::string_view> texts{
+      {"/etc/gai.conf", "precedence ::ffff:0:0/96 100\n"},  // localhost is 127.0.0.1 first, like the addresses of nodes
       {"/etc/host.conf", "multi on\n"},
       {"/etc/hostname", "localhost\n"},
       {"/etc/hosts", "127.0.0.1 localhost\n::1 localhost\n"},

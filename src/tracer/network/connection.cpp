@@ -48,13 +48,17 @@ std::size_t Connection::room(const End& end) {
   return end.send_buffer - std::min(used, end.send_buffer);
 }
 
-bool Connection::writable(const End& end) { return 3 * room(end) >= end.send_buffer; }
+bool Connection::writable(End& end) {
+  const bool has_room = 3 * room(end) >= end.send_buffer;
+  if (!has_room) end.needs_room = true;
+  return has_room;
+}
 
 void Connection::write(End& end, std::string_view bytes) {
   for (std::size_t done = 0; done < bytes.size() && end.state == State::open; done += kLargestSegment) {
     send(end, Packet::Kind::data, bytes.substr(done, kLargestSegment));
   }
-  if (!writable(end)) end.needs_room = true;
+  static_cast<void>(writable(end));
 }
 
 void Connection::consume(End& end, std::size_t count) {
@@ -118,9 +122,9 @@ void Connection::transmit(End& from) {
     const bool is_syn = segment.kind == Packet::Kind::connect;
     if (is_syn) to.host = wire_.tcp_ports.host_of(from.address, to.address, from.host);
     if (from.host == to.host) {
-      Segment prompt = std::move(segment);
+      const Segment prompt = std::move(segment);
       from.unsent.pop_front();
-      deliver(from, std::move(prompt));
+      deliver(from, prompt);
       continue;
     }
     segment.fate = wire_.fate(packet(from, segment));
@@ -161,13 +165,13 @@ void Connection::retry_later(End& from) {
 }
 
 void Connection::arrive(End& from) {
-  Segment segment = std::move(from.under_way.front());
+  const Segment segment = std::move(from.under_way.front());
   from.under_way.pop_front();
   wire_.arrived(packet(from, segment), segment.fate);
-  deliver(from, std::move(segment));
+  deliver(from, segment);
 }
 
-void Connection::deliver(End& from, Segment segment) {
+void Connection::deliver(End& from, const Segment& segment) {
   End& to = peer_of(from);
   from.undelivered -= segment.bytes.size();
   if (segment.kind == Packet::Kind::connect) return deliver_syn();

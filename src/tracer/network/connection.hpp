@@ -65,7 +65,8 @@ class Connection : public std::enable_shared_from_this<Connection> {
 
   /// How many bytes write() takes now.
   [[nodiscard]] std::size_t room(const End& end);
-  [[nodiscard]] bool writable(const End& end);
+  /// If not, its watchers are woken once it is.
+  [[nodiscard]] bool writable(End& end);
   void write(End& end, std::string_view bytes);
   /// Drops the beginning of unread().
   void consume(End& end, std::size_t count);
@@ -85,7 +86,7 @@ class Connection : public std::enable_shared_from_this<Connection> {
   void transmit_at(End& from, Nanos when);
   void retry_later(End& from);
   void arrive(End& from);
-  void deliver(End& from, Segment segment);
+  void deliver(End& from, const Segment& segment);
   void deliver_syn();
   void take_reset(End& end);
   void kill(End& end, int error);

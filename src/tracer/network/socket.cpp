@@ -46,7 +46,7 @@ Outcome Socket::receive(Call& call, SocketMessage& message) {
 }
 
 Outcome Socket::wait_or(Call& call, int message_flags, int timeout, long otherwise) {
-  if (!blocks() || (message_flags & MSG_DONTWAIT) != 0) return answer(otherwise);
+  if (!may_wait(message_flags)) return answer(otherwise);
   const Nanos limit = options_.timeout(timeout);
   if (call.times_out_after(limit)) return answer(otherwise);
   call.watch(watchers);

@@ -3,6 +3,7 @@
 #include <sys/socket.h>
 #include <sys/stat.h>
 
+#include <array>
 #include <cerrno>
 #include <cstddef>
 #include <memory>
@@ -57,7 +58,7 @@ class Socket : public Description {
   [[nodiscard]] virtual long try_send(Call& call, SocketMessage& message, std::size_t done) = 0;
   [[nodiscard]] virtual long try_receive(Call& call, SocketMessage& message, std::size_t done) = 0;
 
-  /// Both take an option that the simulator does not know as false or nothing.
+  /// They return false, or nothing, for an option that the simulator does not have.
   [[nodiscard]] virtual bool set_option(int level, int name, std::string_view value);
   [[nodiscard]] virtual std::optional<std::string> option(int level, int name);
 
@@ -67,6 +68,7 @@ class Socket : public Description {
  protected:
   static constexpr int kLongestBacklog = 4'096;
 
+  [[nodiscard]] bool may_wait(int message_flags) const { return blocks() && (message_flags & MSG_DONTWAIT) == 0; }
   [[nodiscard]] virtual bool listens() const { return false; }
   /// Returns SO_ERROR and clears it.
   [[nodiscard]] virtual int take_error() = 0;
@@ -85,7 +87,7 @@ class Socket : public Description {
 
 [[nodiscard]] std::shared_ptr<Socket> tcp_socket(Wire& wire, HostId host, int domain);
 [[nodiscard]] std::shared_ptr<Socket> udp_socket(Wire& wire, HostId host, int domain);
-[[nodiscard]] std::shared_ptr<Socket> unix_socket(Wire& wire, int style);
-[[nodiscard]] std::array<std::shared_ptr<Socket>, 2> unix_socket_pair(Wire& wire, int style);
+[[nodiscard]] std::shared_ptr<Socket> unix_socket(Wire& wire, int style, int process);
+[[nodiscard]] std::array<std::shared_ptr<Socket>, 2> unix_socket_pair(Wire& wire, int style, int process);
 
 }  // namespace clio::tracer

@@ -5,6 +5,8 @@
 
 #include <algorithm>
 
+#include "src/tracer/process.hpp"
+
 namespace clio::tracer {
 namespace {
 
@@ -26,7 +28,7 @@ int unix_style(const Call& call) {
 
 Outcome make_socket(Call& call, Wire& wire) {
   const int domain = call.integer(0), flags = call.integer(1), style = flags & ~kSocketFlags, protocol = call.integer(2);
-  if (domain == AF_UNIX) return answer(install_socket(call, unix_socket(wire, unix_style(call)), flags));
+  if (domain == AF_UNIX) return answer(install_socket(call, unix_socket(wire, unix_style(call), call.process().id), flags));
   // Libraries ask netlink for the interfaces and Go tries multipath TCP. They go on without them.
   if (domain == AF_NETLINK) return fail(EAFNOSUPPORT);
   if (protocol == kMultipathTcp) return fail(EPROTONOSUPPORT);
@@ -46,7 +48,7 @@ Outcome make_socket(Call& call, Wire& wire) {
 
 Outcome make_socket_pair(Call& call, Wire& wire) {
   if (call.integer(0) != AF_UNIX) return fail(EOPNOTSUPP);
-  const auto sockets = unix_socket_pair(wire, unix_style(call));
+  const auto sockets = unix_socket_pair(wire, unix_style(call), call.process().id);
   std::array<int, 2> numbers = call.get<std::array<int, 2>>(call.argument(3));  // a bad pointer must fail before descriptors exist
   for (std::size_t index = 0; index < numbers.size(); ++index) numbers[index] = install_socket(call, sockets[index], call.integer(1));
   call.put(call.argument(3), numbers);
@@ -120,8 +122,7 @@ Outcome get_socket_option(Call& call) {
 
 Socket& socket_of(Call& call) {
   if (auto* socket = dynamic_cast<Socket*>(call.file().get())) return *socket;
-  const bool is_open = call.file() || call.execute(SYS_fcntl, {call.argument(0), F_GETFD}) >= 0;
-  throw Failure{is_open ? ENOTSOCK : EBADF};
+  throw Failure{is_open(call, call.integer(0)) ? ENOTSOCK : EBADF};
 }
 
 std::string get_socket_name(const Call& call, Address from, int size) {

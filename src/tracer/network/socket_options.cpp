@@ -19,7 +19,7 @@ constexpr int kUsualSocketBuffer = 212'992;  // also the most that a program may
 constexpr int kLeastSendBuffer = 4'608, kLeastReceiveBuffer = 2'304;
 
 struct KnownOption {
-  enum Type : std::uint8_t { flag, number, buffer, lingering, time };
+  enum Type : std::uint8_t { flag, number, fixed, buffer, lingering, time };
   int level, name;
   Type type;
   int initial = 0;
@@ -38,6 +38,11 @@ constexpr KnownOption kKnownOptions[] = {
     {SOL_SOCKET, SO_SNDTIMEO, KnownOption::time},
     {IPPROTO_IPV6, IPV6_V6ONLY, KnownOption::flag},
     {IPPROTO_TCP, TCP_USER_TIMEOUT, KnownOption::number},
+    // These may only be set to what they are. The JVM does that.
+    {SOL_SOCKET, SO_RCVLOWAT, KnownOption::fixed, 1},
+    {SOL_SOCKET, SO_PASSCRED, KnownOption::fixed},
+    {IPPROTO_IP, IP_PKTINFO, KnownOption::fixed},
+    {IPPROTO_IPV6, IPV6_RECVPKTINFO, KnownOption::fixed},
     // These only read back.
     {SOL_SOCKET, SO_KEEPALIVE, KnownOption::flag},
     {SOL_SOCKET, SO_BROADCAST, KnownOption::flag},
@@ -46,7 +51,6 @@ constexpr KnownOption kKnownOptions[] = {
     {SOL_SOCKET, SO_DEBUG, KnownOption::flag},
     {SOL_SOCKET, SO_PRIORITY, KnownOption::number},
     {SOL_SOCKET, SO_MARK, KnownOption::number},
-    {SOL_SOCKET, SO_RCVLOWAT, KnownOption::number, 1},
     {SOL_SOCKET, SO_BUSY_POLL, KnownOption::number},
     {SOL_SOCKET, SO_INCOMING_CPU, KnownOption::number},
     {SOL_SOCKET, SO_INCOMING_NAPI_ID, KnownOption::number},
@@ -92,6 +96,7 @@ std::string stored_option(const KnownOption& option, std::string_view value) {
   const int number = from_raw_bytes<int>(value);
   switch (option.type) {
     case KnownOption::flag: return raw_bytes(number != 0 ? 1 : 0);
+    case KnownOption::fixed:
     case KnownOption::number: return raw_bytes(number);
     case KnownOption::buffer: {
       const int doubled = 2 * (number < 0 ? kUsualSocketBuffer : std::min(number, kUsualSocketBuffer));  // socket(7)
@@ -111,7 +116,7 @@ bool SocketOptions::set(int level, int name, std::string_view value) {
   const KnownOption* option = known_option(level, name);
   if (option == nullptr) return false;
   if (value.size() < (level == IPPROTO_IP ? 1 : option->size())) throw Failure{EINVAL};
-  if (level == SOL_SOCKET && name == SO_RCVLOWAT && from_raw_bytes<int>(value) > 1) return false;
+  if (option->type == KnownOption::fixed && from_raw_bytes<int>(value) != option->initial) return false;
   values_[{level, name}] = stored_option(*option, value);
   return true;
 }

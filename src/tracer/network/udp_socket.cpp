@@ -84,7 +84,7 @@ class UdpSocket final : public InternetSocket {
 
   long try_receive(Call& call, SocketMessage& message, std::size_t /*done*/) override {
     if (error_ != 0) return -take_error();
-    if (queue_.empty()) return shut_for_reading_ && blocks() ? 0 : -EAGAIN;
+    if (queue_.empty()) return shut_for_reading_ && may_wait(message.flags) ? 0 : -EAGAIN;
     message.name = queue_.front().from.name(domain_);
     const long result = hand_over(call, message, queue_.front().bytes);
     if ((message.flags & MSG_PEEK) == 0) {

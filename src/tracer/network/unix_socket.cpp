@@ -11,12 +11,12 @@
 #include "src/tracer/network/socket.hpp"
 
 namespace clio::tracer {
+namespace {
 
 class UnixSocket final : public Socket {
  public:
-  UnixSocket(Wire& wire, int style) : Socket(wire, AF_UNIX, style) {}
+  UnixSocket(Wire& wire, int style, int process) : Socket(wire, AF_UNIX, style), process_(process) {}
   ~UnixSocket() override {
-    if (is_abstract(path_)) wire_.unix_names.erase(key_);
     senders_.wake();
     for (const std::shared_ptr<UnixSocket>& unaccepted : waiting_) unaccepted->resets_peer_ = true;
     const std::shared_ptr<UnixSocket> peer = peer_.lock();
@@ -48,17 +48,8 @@ class UnixSocket final : public Socket {
   }
 
   int bind(Call& call, std::string_view name) override {
-    std::string path = path_in(name);
     if (!path_.empty()) return -EINVAL;
-    for (int number = 10'000; path.empty(); ++number) {  // unix(7), "Autobind feature"
-      const std::string candidate = '\0' + std::to_string(number);
-      if (!wire_.unix_names.contains({call.host().id, candidate})) path = candidate;
-    }
-    const Key key{call.host().id, path};
-    if (!wire_.unix_names[key].expired()) return -EADDRINUSE;
-    wire_.unix_names[key] = self();
-    key_ = key;
-    path_ = path;
+    path_ = wire_.unix_names.bind(call, path_in(name), self());
     return 0;
   }
 
@@ -76,7 +67,7 @@ class UnixSocket final : public Socket {
     if (!target->listens() || target->shut_for_reading_) return -ECONNREFUSED;
     if (connected() || listens()) return listens() ? -EINVAL : -EISCONN;
     if (target->waiting_.size() >= target->places_) return wait_for(call, *target);
-    const auto accepted = std::make_shared<UnixSocket>(wire_, style_);
+    const auto accepted = std::make_shared<UnixSocket>(wire_, style_, target->process_);
     accepted->path_ = target->path_;
     pair(self(), accepted);
     target->waiting_.push_back(accepted);
@@ -108,7 +99,7 @@ class UnixSocket final : public Socket {
   }
 
   [[nodiscard]] std::string own_name() const override {
-    return raw_bytes<sa_family_t>(AF_UNIX) + path_ + std::string(path_.empty() || is_abstract(path_) ? 0 : 1, '\0');
+    return raw_bytes<sa_family_t>(AF_UNIX) + path_ + std::string(path_.empty() || UnixNames::is_abstract(path_) ? 0 : 1, '\0');
   }
   [[nodiscard]] std::string peer_name() const override { return peer_name_; }
   [[nodiscard]] bool connected() const override { return !peer_name_.empty(); }
@@ -143,7 +134,7 @@ class UnixSocket final : public Socket {
     const bool peeks = (message.flags & MSG_PEEK) != 0;
     if (unread() <= (peeks ? done : 0) && (is_stream() || queue_.empty())) {
       if (error_ != 0 && done == 0) return -take_error();
-      return shut_for_reading_ ? 0 : -EAGAIN;
+      return shut_for_reading_ && (style_ != SOCK_DGRAM || may_wait(message.flags)) ? 0 : -EAGAIN;
     }
     message.name = queue_.front().sender;
     if (is_stream()) return receive_stream(call, message, done);
@@ -154,34 +145,27 @@ class UnixSocket final : public Socket {
   }
 
   std::optional<std::string> option(int level, int name) override {
-    // A program's peer is a program of the same user. Its process id is not kept.
-    if (level == SOL_SOCKET && name == SO_PEERCRED) return raw_bytes(ucred{0, geteuid(), getegid()});
+    if (level == SOL_SOCKET && name == SO_PEERCRED) return raw_bytes(ucred{peer_process_, geteuid(), getegid()});
     return Socket::option(level, name);
   }
 
  private:
-  using Key = std::pair<HostId, std::string>;
   struct Piece {
     std::string bytes, sender;
     std::vector<std::shared_ptr<Description>> rights;
   };
   static constexpr std::size_t kOverhead = 768;  // Linux counts its own bookkeeping against the send buffer
 
-  static bool is_abstract(std::string_view path) { return path.starts_with('\0'); }
-
   static std::string path_in(std::string_view name) {
     if (family_of(name) != AF_UNIX || name.size() > sizeof(sockaddr_un)) throw Failure{EINVAL};
     const std::string_view path = name.substr(sizeof(sa_family_t));
-    return std::string(is_abstract(path) ? path : path.substr(0, path.find('\0')));
+    return std::string(UnixNames::is_abstract(path) ? path : path.substr(0, path.find('\0')));
   }
 
   [[nodiscard]] std::shared_ptr<UnixSocket> find(Call& call, std::string_view name) const {
     const std::string path = path_in(name);
     if (path.empty()) throw Failure{EINVAL};
-    const auto found = wire_.unix_names.find({call.host().id, path});
-    if (found == wire_.unix_names.end()) throw Failure{is_abstract(path) ? ECONNREFUSED : ENOENT};
-    std::shared_ptr<UnixSocket> target = found->second.lock();
-    if (!target) throw Failure{ECONNREFUSED};
+    auto target = std::static_pointer_cast<UnixSocket>(wire_.unix_names.find(call, path));
     if (target->style_ != style_) throw Failure{EPROTOTYPE};
     return target;
   }
@@ -199,6 +183,7 @@ class UnixSocket final : public Socket {
 
   void set_peer(const std::shared_ptr<UnixSocket>& peer) {
     peer_ = peer;
+    peer_process_ = peer->process_;
     peer_name_ = peer->own_name();
     peer->senders_.add(relay_);
   }
@@ -249,7 +234,7 @@ class UnixSocket final : public Socket {
   };
 
   std::string path_;
-  Key key_;  ///< in Wire::unix_names; empty for an accepted socket
+  int process_, peer_process_ = 0;  ///< who made the socket, for SO_PEERCRED
   std::weak_ptr<UnixSocket> peer_;
   std::string peer_name_;
   std::shared_ptr<Watcher> relay_ = std::make_shared<Relay>(*this);
@@ -262,10 +247,12 @@ class UnixSocket final : public Socket {
   bool shut_for_reading_ = false, shut_for_writing_ = false, resets_peer_ = false;
 };
 
-std::shared_ptr<Socket> unix_socket(Wire& wire, int style) { return std::make_shared<UnixSocket>(wire, style); }
+}  // namespace
 
-std::array<std::shared_ptr<Socket>, 2> unix_socket_pair(Wire& wire, int style) {
-  const auto one = std::make_shared<UnixSocket>(wire, style), other = std::make_shared<UnixSocket>(wire, style);
+std::shared_ptr<Socket> unix_socket(Wire& wire, int style, int process) { return std::make_shared<UnixSocket>(wire, style, process); }
+
+std::array<std::shared_ptr<Socket>, 2> unix_socket_pair(Wire& wire, int style, int process) {
+  const auto one = std::make_shared<UnixSocket>(wire, style, process), other = std::make_shared<UnixSocket>(wire, style, process);
   UnixSocket::pair(one, other);
   return {one, other};
 }
