@@ -176,6 +176,14 @@ TEST_F(FilesInSimulator, TheMachineIsTheSameEverywhere) {
   EXPECT_EQ(simulated.remarks(), std::vector<std::string>{});
 }
 
+TEST_F(FilesInSimulator, OnlyLocalhostHasAddressesAndIpv4IsFirst) {
+  const std::string line = python_with_os(R"(import socket
+for name in (socket.gethostname(), 'nothing.invalid'):
+    try: print([found[4][0] for found in socket.getaddrinfo(name, 80, type=socket.SOCK_STREAM)])
+    except socket.gaierror: print('unknown'))");
+  EXPECT_EQ(Simulated().run(line).output, "['127.0.0.1', '::1']\nunknown\n");
+}
+
 TEST_F(FilesInSimulator, ANamedPipeIsRefusedByName) {
   Simulated simulated;
   ASSERT_EQ(::mkfifo((simulated.folder() + "/old").c_str(), 0600), 0);

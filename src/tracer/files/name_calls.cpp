@@ -9,7 +9,7 @@
 namespace clio::tracer {
 namespace {
 
-Outcome create_name(FileSystem& files, Call& call, PathArgument argument, std::optional<std::string> link_text = std::nullopt) {
+Outcome create_name(FileSystem& files, Call& call, PathArgument argument, const std::optional<std::string>& link_text = std::nullopt) {
   const Place place = find_place(files, call, argument, Links::keep);
   if (place.kind == Place::Kind::hidden) return fail(EACCES);
   if (place.error == 0) return fail(EEXIST);
