@@ -19,8 +19,6 @@ void say(const std::string& line) {
 
 std::string error_name(int error) { return error == 0 ? "no error" : std::strerror(error); }
 
-std::string shown(long result) { return result < 0 ? error_name(errno) : std::to_string(result); }
-
 std::string event_names(unsigned events) {
   const std::pair<unsigned, const char*> names[] = {{POLLIN, "IN"},   {POLLPRI, "PRI"},   {POLLOUT, "OUT"},    {POLLERR, "ERR"},
                                                     {POLLHUP, "HUP"}, {POLLNVAL, "NVAL"}, {POLLRDHUP, "RDHUP"}};

@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include <cerrno>
+#include <concepts>
 #include <csignal>
 #include <cstdint>
 #include <cstring>
@@ -44,11 +45,14 @@ Cases file_cases();
 
 // Printing.
 void say(const std::string& line);
+std::string error_name(int error);
 /// A negative result is shown as errno's name.
-std::string shown(long result);
+template <std::integral Number>
+std::string shown(Number result) {
+  return static_cast<long>(result) < 0 ? error_name(errno) : std::to_string(result);
+}
 inline std::string shown(const std::string& text) { return text; }
 #define SHOW(expression) ::conformance::say(#expression ": " + ::conformance::shown(expression))
-std::string error_name(int error);
 std::string event_names(unsigned events);
 /// Ends the case if a step of its preparation has failed.
 int must(long result);
