@@ -257,15 +257,17 @@ void death_of_the_peer(int family) {
 
 void sending_a_file(int family) {
   const Connection link(family);
+  must(set_option(link.client, SOL_SOCKET, SO_SNDBUF, 20'000));
   const std::string bytes = pattern(300'000);
   const int file = must(open("sent", O_RDWR | O_CREAT | O_TRUNC, 0600));
   must(put(file, bytes));
   const pid_t sender = spawn([&] {
-    for (off_t offset = 10; must(sendfile(link.client, file, &offset, bytes.size())) > 0;) {
-    }
+    off_t offset = 10;
+    SHOW(sendfile(link.client, file, &offset, bytes.size()));
+    SHOW(offset);
     lseek(file, 299'990, SEEK_SET);
-    while (must(sendfile(link.client, file, nullptr, 100)) > 0) {
-    }
+    SHOW(sendfile(link.client, file, nullptr, 4));
+    SHOW(sendfile(link.client, file, nullptr, 100));
   });
   close(link.client);
   SHOW(read_to_end(link.server) == bytes.substr(10) + bytes.substr(299'990));
