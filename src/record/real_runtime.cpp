@@ -202,6 +202,7 @@ class RealRuntime final : public Runtime {
   }
 
   void forget_unsynced(std::size_t, bool) override {}
+  void adopt_files(std::size_t) override {}
   void move_clock(std::size_t, store::Time) override {}
 
   std::vector<std::string> remarks() const override {

@@ -83,13 +83,15 @@ class Runtime {
   /// A program's text with real paths in place of those that programs see.
   [[nodiscard]] virtual std::string with_real_paths(std::string_view text) const = 0;
 
-  // Faults. The last two are the simulator's alone.
+  // Faults. The last three are the simulator's alone.
   /// Call it before the first server starts, and with empty functions before what they use goes.
   virtual void set_links(Links links) = 0;
   virtual void set_paused(std::size_t node, bool paused) = 0;
   virtual void reset_connections(std::size_t node) = 0;
   /// After the node's programs were killed. It does nothing unless the run has the fault `disk`.
   virtual void forget_unsynced(std::size_t node, bool torn) = 0;
+  /// After Clio has written files into the node's folder.
+  virtual void adopt_files(std::size_t node) = 0;
   /// Moves the node's wall clock, forward or back.
   virtual void move_clock(std::size_t node, store::Time by) = 0;
 

@@ -187,6 +187,7 @@ class StartedServers final : public Servers, private store::FaultRunner::Nodes {
     Process& first = node.processes.front();
     if (!node.set_up && !first.program) {
       if (const std::optional<std::string> why = renew_folder(node)) return ended(node, first, "has no folder: " + *why);
+      runtime_.adopt_files(node.number);
       node.set_up = !first.is_setup;
     }
     if (node.set_up && !std::exchange(node.traced_as_running, true)) trace({.what = What::started, .node = store::node_at(node.number)});

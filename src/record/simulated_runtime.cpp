@@ -145,6 +145,7 @@ class SimulatedRuntime final : public Runtime {
   void forget_unsynced(std::size_t node, bool torn) override {
     if (tracks_syncs_) guarded([&] { simulator_->forget_unsynced(static_cast<HostId>(node), torn); });
   }
+  void adopt_files(std::size_t node) override { simulator_->adopt_files(static_cast<HostId>(node)); }
   void move_clock(std::size_t node, store::Time by) override {
     clock_offsets_[node] += by;
     simulator_->set_clock_offset(static_cast<HostId>(node), clock_offsets_[node] * tracer::kMicrosecond);

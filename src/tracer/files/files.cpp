@@ -54,6 +54,18 @@ class SimulatedFiles final : public Files {
     files_.disk.forget_unsynced(files_.paths.data() + "/n" + std::to_string(host.id), host, torn);
   }
 
+  /// The kernel may have given these files the inode numbers of deleted ones, so what is known under those numbers must go.
+  void adopt_files(HostId host) override {
+    std::error_code error;
+    for (std::filesystem::recursive_directory_iterator entry(files_.paths.data() + "/n" + std::to_string(host), error), end; entry != end;
+         entry.increment(error)) {
+      FileStatus status{};
+      if (::lstat(entry->path().c_str(), &status) != 0) continue;
+      files_.inodes.created(status, kNever);
+      files_.disk.drop(key_of(status));
+    }
+  }
+
  private:
   FileSystem files_;
 };

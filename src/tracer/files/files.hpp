@@ -31,6 +31,7 @@ class Files {
   // As in Simulator.
   [[nodiscard]] virtual std::string with_real_paths(std::string_view text) const = 0;
   virtual void forget_unsynced(Host& host, bool torn) = 0;
+  virtual void adopt_files(HostId host) = 0;
 };
 
 }  // namespace clio::tracer

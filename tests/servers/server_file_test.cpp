@@ -1,0 +1,77 @@
+// Server files are read as docs/formats/server-file.md says, and wrong ones are refused by member.
+#include <gtest/gtest.h>
+
+#include <fstream>
+#include <nlohmann/json.hpp>
+
+#include "adapters/json/configuration_text.hpp"
+#include "src/record/launch.hpp"
+#include "tests/report/json_schema.hpp"
+#include "tests/support/paths.hpp"
+#include "tests/support/temporary_folder.hpp"
+
+namespace clio {
+namespace {
+
+class ServerFiles : public testing::Test {
+ protected:
+  Result<Launch, std::string> read(const std::string& text) { return launch_of_file(folder_.write("servers.json", text), 2); }
+  std::string refusal(const std::string& text) {
+    const Result<Launch, std::string> launch = read(text);
+    return launch ? "accepted" : launch.error().substr((folder_ / "servers.json: ").size());
+  }
+  static std::string against_schema(const std::string& text) {
+    const auto schema = nlohmann::json::parse(std::ifstream(test::source_dir() + "/docs/schema/server-file.schema.json"));
+    return test::schema_violation(schema, schema, nlohmann::json::parse(text));
+  }
+
+  test::TemporaryFolder folder_;
+};
+
+TEST_F(ServerFiles, GiveEachNodeItsProcesses) {
+  const std::string text = R"({"$schema": "s", "setup": "init", "ready": "ping", "client": "ask", "ports": ["admin"],
+    "environment": {"A": "1"}, "lists": {"all": {"each": "{id}", "separator": " "}},
+    "processes": [{"command": "follow", "first_command": "lead", "files": {"a/b": ["x", "y"], "c": "z"}},
+                  {"name": "extra", "node": 1, "command": "help"}, {"name": "watch", "node": "none", "command": "look"}]})";
+  EXPECT_EQ(against_schema(text), "");
+  const Result<Launch, std::string> launch = read(text);
+  ASSERT_TRUE(launch.has_value()) << launch.error();
+  std::string processes;
+  for (const Launch::Process& one : launch->processes) processes += std::to_string(one.node) + " " + one.name + " " + one.command + "; ";
+  EXPECT_EQ(processes, "0 server lead; 1 server follow; 1 extra help; 2 watch look; ");
+  EXPECT_EQ(launch->processes[1].files, (Launch::Texts{{"a/b", "x\ny\n"}, {"c", "z"}}));
+  EXPECT_EQ(launch->setup + launch->ready + launch->client + launch->lists[0].separator, "initpingask ");
+}
+
+TEST_F(ServerFiles, InTheDocumentAreValid) {
+  const std::string page = *configuration_text(test::source_dir() + "/docs/formats/server-file.md"), fence = "```json\n";
+  int examples = 0;
+  for (std::size_t at = page.find(fence); at != std::string::npos; at = page.find(fence, at), ++examples) {
+    at += fence.size();
+    const std::string text = page.substr(at, page.find("```", at) - at);
+    EXPECT_EQ(refusal(text), "accepted");
+    EXPECT_EQ(against_schema(text), "");
+  }
+  EXPECT_EQ(examples, 2);
+}
+
+TEST_F(ServerFiles, AreRefusedByMember) {
+  const std::pair<const char*, const char*> cases[] = {
+      {R"({})", "processes is missing"},
+      {R"({"proceses": []})", "unknown member proceses"},
+      {R"({"processes": [{"command": "a", "cwd": "b"}]})", "unknown member processes[0].cwd"},
+      {R"({"processes": [{"name": "a"}]})", "processes[0].command is missing"},
+      {R"({"processes": [{"command": "a", "node": 0}]})", "no process runs on node 1; add one, or give fewer --nodes"},
+      {R"({"processes": [{"command": "a", "node": 2}]})", R"(processes[0].node is 2; expected "none" or a node from 0 to 1)"},
+      {R"({"processes": [{"command": "a"}, {"command": "b"}]})", R"(processes[1].name is "server"; expected a name that no other)"},
+      {R"({"processes": [{"command": "a", "name": "x/y"}]})", R"(processes[0].name is "x/y"; expected a name of small letters)"},
+      {R"({"processes": [{"command": "a", "files": {"a/../../b": ""}}]})", R"(a name in processes[0].files is "a/../../b"; expected)"},
+      {R"({"processes": [{"command": "a", "files": {"b": [1]}}]})", "processes[0].files.b is [1]; expected a string or an array of lines"},
+      {R"({"lists": {"ports": {"each": "a"}}})", R"(a name in lists is "ports"; expected one that no placeholder has)"},
+      {R"({"environment": {"A": 1}})", "environment.A is 1; expected a string"},
+  };
+  for (const auto& [text, message] : cases) EXPECT_TRUE(refusal(text).starts_with(message)) << refusal(text);
+}
+
+}  // namespace
+}  // namespace clio

@@ -1,0 +1,41 @@
+// A server's output becomes lines, and its log stays within its bound.
+#include "src/record/server_log.hpp"
+
+#include <gtest/gtest.h>
+
+#include <vector>
+
+#include "adapters/json/configuration_text.hpp"
+#include "tests/support/temporary_folder.hpp"
+
+namespace clio {
+namespace {
+
+TEST(ServerLogs, JoinPiecesAndHandOverValidText) {
+  const test::TemporaryFolder folder;
+  std::vector<std::string> lines;
+  ServerLog log(folder / "log", [&](const std::string& line) { lines.push_back(line); });
+  log.take("o");
+  log.take("ne\r\n\nbad \xff\nunfinished");
+  EXPECT_EQ(log.last_lines(), "\n  one\n  bad ?\n  unfinished");
+  log.mark("crashed");
+  EXPECT_EQ(lines, (std::vector<std::string>{"one", "bad ?", "unfinished"}));
+  log.begin_life();
+  EXPECT_EQ(log.last_lines(), "");
+}
+
+TEST(ServerLogs, KeepTheBeginningAndTheEndOfAFlood) {
+  const test::TemporaryFolder folder;
+  ServerLog log(folder / "log");
+  const std::string line = std::string(1023, 'x') + "\n";
+  for (std::size_t i = 0; i < ServerLog::kBytesMax / line.size() + 100; ++i) log.take(line);
+  log.take("last words\n");
+  log.mark("crashed");
+  const std::string text = *configuration_text(folder / "log");
+  EXPECT_LT(text.size(), ServerLog::kBytesMax + 20 * line.size());
+  EXPECT_NE(text.find("clio: the log is full; 91 lines are left out\n", ServerLog::kBytesMax), std::string::npos);
+  EXPECT_TRUE(text.ends_with("last words\nclio: crashed\n"));
+}
+
+}  // namespace
+}  // namespace clio
