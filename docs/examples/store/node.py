@@ -118,7 +118,7 @@ class Node:
             epoch = self.replica.state["epoch"] + 1
             if time.monotonic() < self.replica.granted_until or not (votes := self.ask({"op": "elect", "epoch": epoch})):
                 return
-            newest = max(votes, key=lambda vote: vote["version"])
+            newest = max(votes, key=lambda vote: list(vote["version"]))
             self.state = {"epoch": epoch, "version": [epoch, 0], "registers": newest["registers"]}
             print(f"elected for epoch {epoch}, with version {newest['version']}", flush=True)
         asked = time.monotonic()
