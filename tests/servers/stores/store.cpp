@@ -2,7 +2,6 @@
 //     store ID FOLDER PORT,PORT,...
 
 #include <netdb.h>
-#include <sys/random.h>
 #include <unistd.h>
 
 #include <chrono>
@@ -12,6 +11,7 @@
 #include <iostream>
 #include <map>
 #include <mutex>
+#include <random>
 #include <sstream>
 #include <string>
 #include <thread>
@@ -57,10 +57,10 @@ void serve(Store& store, int client) {
 }
 
 void replicate(Store& store, const std::string& port) {
-  for (unsigned char random = 0; getrandom(&random, 1, 0) == 1;) {
+  for (std::random_device random;;) {
     std::ostringstream copies;
     std::unique_lock lock(store.mutex);
-    store.changed.wait_for(lock, std::chrono::milliseconds(100 + random));
+    store.changed.wait_for(lock, std::chrono::milliseconds(100 + random() % 200));
     for (const auto& [key, value] : store.registers) copies << "copy " << key << ' ' << value << '\n';
     lock.unlock();
     if (const int backup = attached(port, connect); backup >= 0) {
