@@ -1,33 +1,31 @@
-# The client of node.py (docs/own-server.md). After any answer but "ok", it moves on to the next node.
+# The client of node.py (docs/own-server.md). It asks the nodes in random order until it finds the leader.
 #     python3 client.py PORT,PORT,...
 import json
+import random
 import socket
 import sys
-import time
 from typing import Any
 
 ports = [int(port) for port in sys.argv[1].split(",")]
-connection = None
+connections: dict[int, socket.socket] = {}
 
 
-def ask(line: str) -> Any:
-    global connection
+def ask(port: int, request: str) -> Any:
     try:
-        connection = connection or socket.create_connection(("127.0.0.1", ports[0]), timeout=0.5).makefile("rw")
+        connection = connections.pop(port, None) or socket.create_connection(("127.0.0.1", port), timeout=0.3)
     except OSError as error:
         return {"status": "fail", "why": str(error)}  # nothing was sent: it certainly did not happen
     try:
-        print(line, end="", file=connection, flush=True)
-        return json.loads(connection.readline())
-    except (OSError, ValueError) as error:
-        return {"status": "unknown", "why": str(error)}  # no answer: it may have happened, or may yet happen
+        connection.sendall(request.encode())
+        answer = json.loads(connection.makefile().readline())
+    except (OSError, ValueError):
+        return {"status": "unknown", "why": "no answer"}  # it may have happened, or may yet happen
+    connections[port] = connection  # only now: a late answer must not be taken for the next one
+    return answer
 
 
 for line in sys.stdin:
-    until = time.monotonic() + 0.8
-    while (answer := ask(line))["status"] != "ok":
-        connection, ports = None, ports[1:] + ports[:1]
-        if answer["status"] == "unknown" or time.monotonic() > until:
+    for port in random.sample(ports, len(ports)):
+        if (answer := ask(port, line))["status"] != "fail":
             break
-        time.sleep(0.1)
     print(json.dumps({"id": json.loads(line)["id"], **answer}), flush=True)

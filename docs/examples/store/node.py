@@ -53,7 +53,7 @@ class Replica:
         if message["state"]["version"] > self.state["version"]:
             self.save(message["state"])
         left = message["sent"] + LEASE - time.time() if BUG == "wall-clock" else LEASE
-        self.granted_until = max(self.granted_until, time.monotonic() + left + MARGIN)
+        self.granted_until = time.monotonic() + left + MARGIN
         return self.state
 
 
@@ -97,7 +97,7 @@ class Node:
                 del self.unread[connection]
                 connection.close()
 
-    def ask(self, message: Message, others: int = len(PORTS) // 2) -> list[Message]:
+    def ask(self, message: Message) -> list[Message]:
         """Returns the votes of a majority, or none. This node votes last, so it does not raise its epoch while it is cut off."""
         self.round, self.votes, until = self.round + 1, [], time.monotonic() + TIMEOUT
         message = {**message, "round": self.round, "sent": time.time()}
@@ -107,13 +107,13 @@ class Node:
                 peer.connect_ex(("127.0.0.1", port))
                 self.unread[peer] = b""
             self.send(self.peers[port], message)
-        while len(self.votes) < others and time.monotonic() < until:
+        while len(self.votes) < len(PORTS) // 2 and time.monotonic() < until:
             self.receive(until)
-        own = self.replica.vote(message) if len(self.votes) >= others else None
+        own = self.replica.vote(message) if len(self.votes) >= len(PORTS) // 2 else None
         return [*self.votes, own] if own else []
 
     def lead(self) -> None:
-        """Renews the lease, after an election if it has run out."""
+        """Sends the registers to renew the lease. If it has run out, an election comes first."""
         if time.monotonic() >= self.lease_until:
             epoch = self.replica.state["epoch"] + 1
             if time.monotonic() < self.replica.granted_until or not (votes := self.ask({"op": "elect", "epoch": epoch})):
@@ -134,7 +134,7 @@ class Node:
             return {"status": "fail", "why": "this store only reads and writes"}
         registers = {**self.state["registers"], request["key"]: request["value"]}
         state = {**self.state, "version": [self.state["epoch"], self.round], "registers": registers}
-        if not self.ask({"op": "store", "state": state}, 0 if BUG == "early-ack" else len(PORTS) // 2):
+        if BUG != "early-ack" and not self.ask({"op": "store", "state": state}):
             return {"status": "unknown", "why": "no majority"}
         self.state = state
         return {"status": "ok", "node": ID}
