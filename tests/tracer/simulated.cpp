@@ -6,18 +6,6 @@
 
 namespace clio::test {
 
-const std::string& why_no_simulator() {
-  static const std::string reason = []() -> std::string {
-    try {
-      const Simulated trial;
-      return "";
-    } catch (const tracer::Error& error) {
-      return error.what();
-    }
-  }();
-  return reason;
-}
-
 Simulated::Simulated(tracer::Options options) {
   if (options.data_folder.empty()) options.data_folder = temporary_.path();
   data_folder_ = options.data_folder;

@@ -8,12 +8,10 @@
 #include <vector>
 
 #include "src/tracer/simulator.hpp"
+#include "tests/support/simulation.hpp"
 #include "tests/support/temporary_folder.hpp"
 
 namespace clio::test {
-
-/// Why this machine or this build has no simulator; empty if it has one.
-[[nodiscard]] const std::string& why_no_simulator();
 
 /// A fixture whose tests are skipped where there is no simulator.
 class SimulatorTest : public testing::Test {

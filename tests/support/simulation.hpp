@@ -1,0 +1,24 @@
+#pragma once
+
+#include <string>
+
+#include "src/tracer/simulator.hpp"
+#include "tests/support/temporary_folder.hpp"
+
+namespace clio::test {
+
+/// Why this machine or this build has no simulator; empty if it has one. It is inline, because this folder does not link the tracer.
+[[nodiscard]] inline const std::string& why_no_simulator() {
+  static const std::string reason = []() -> std::string {
+    try {
+      const TemporaryFolder folder;
+      (void)tracer::Simulator::make({.data_folder = folder.path()});
+      return "";
+    } catch (const tracer::Error& error) {
+      return error.what();
+    }
+  }();
+  return reason;
+}
+
+}  // namespace clio::test
