@@ -284,7 +284,7 @@ class Reader {
     const bool served = !server.empty() || !server_file.empty();
     if (!protocol.empty() + !command.empty() + (!client.empty() && !served) + !system.empty() + !server.empty() + !server_file.empty() != 1)
       throw WrongMember{where + " must have exactly one of protocol, command, client, system, server and server_file"};
-    if (served && client.empty()) throw WrongMember{subject.path("client") + " is missing; expected the command of the server's client"};
+    if (!server.empty() && client.empty()) throw WrongMember{subject.path("client") + " is missing; expected the command of the server's client"};
     base.command = served ? server + server_file : command + client + system;
     if (served) base.client = client, base.server_file = server.empty();
     base.canary = subject.truth("canary", false);

@@ -14,6 +14,7 @@
 #include "adapters/format.hpp"
 #include "adapters/formats/native/native.hpp"
 #include "adapters/text/shell_word.hpp"
+#include "src/gate/file_text.hpp"
 #include "src/gate/kept_secret.hpp"
 #include "src/gate/output_end.hpp"
 #include "src/gate/server_run.hpp"
@@ -23,10 +24,6 @@
 
 namespace clio::gate {
 namespace {
-
-void replace_all(std::string& text, std::string_view what, const std::string& with) {
-  for (std::size_t at = text.find(what); at != std::string::npos; at = text.find(what, at + with.size())) text.replace(at, what.size(), with);
-}
 
 /// Real runs share the machine, and often a store: side by side they would change what the others see.
 std::mutex one_at_a_time;

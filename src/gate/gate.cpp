@@ -169,6 +169,7 @@ class Gate {
       made.folder = evidence_.run_folder("runs", one, seed);
       made.run = external_run(one, seed, config_, options_.program.string(), evidence_, made.folder, made.twice ? Runs::twice : Runs::once);
       if (one.source == Source::command && made.run.history) made.warnings = made.run.history->header().notes;
+      made.twice = made.twice && made.run.history;
       if (one.simulated_servers) made.warnings = remarks_of_record(evidence_.folder() / made.folder / "output.txt");
       if (one.source == Source::client) made.warnings = warnings_of_record(evidence_.folder() / made.folder / "output.txt");
       return counted(std::move(made));

@@ -2,10 +2,10 @@
 #include "src/gate/kept_secret.hpp"
 
 #include <fstream>
-#include <iterator>
 #include <nlohmann/json.hpp>
 
 #include "adapters/names/names.hpp"
+#include "src/gate/file_text.hpp"
 #include "src/text/secrets.hpp"
 
 namespace clio::gate {
@@ -33,8 +33,7 @@ void hide_secrets_in_output(const std::filesystem::path& output, std::string_vie
   const Secrets secrets(command);
   std::error_code unknown;
   if (secrets.empty() || !std::filesystem::is_regular_file(output, unknown)) return;
-  std::ifstream in(output, std::ios::binary);
-  const std::string text = secrets.hidden_in({std::istreambuf_iterator<char>(in), {}});
+  const std::string text = secrets.hidden_in(file_text(output));
   std::ofstream(output, std::ios::binary | std::ios::trunc) << text;
 }
 

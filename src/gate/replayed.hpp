@@ -50,7 +50,7 @@ enum class Focus : std::uint8_t {
 /// did.
 [[nodiscard]] store::RunConfig focused(store::RunConfig config, const Replayed& run, Focus focus);
 
-/// The schedule as it was carried out: faults end with the last planned operation.
+/// The faults that began before the failure, each until it really ended: a drawn schedule ends with the last planned operation.
 [[nodiscard]] std::vector<store::Fault> faults_as_they_were(std::vector<store::Fault> schedule, const Replayed& run);
 
 }  // namespace clio::gate

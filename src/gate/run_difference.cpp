@@ -104,7 +104,7 @@ std::string first_difference(const fs::path& first, const fs::path& second) {
   if (!fs::exists(second / "history.jsonl", ignored)) {
     std::string said = output_end(second / "output.txt");
     std::replace(said.begin(), said.end(), '\n', ' ');
-    return "The second run left no history: " + said.substr(0, said.find_last_not_of(' ') + 1);
+    return "The second run left no history (" + said.substr(0, said.find_last_not_of(' ') + 1) + ").";
   }
   std::set<std::string> logs;
   for (const fs::path& folder : {first, second}) {

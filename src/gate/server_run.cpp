@@ -16,6 +16,7 @@
 #include "adapters/json/configuration_text.hpp"
 #include "adapters/text/shell_word.hpp"
 #include "src/gate/evidence.hpp"
+#include "src/gate/file_text.hpp"
 #include "src/gate/kept_secret.hpp"
 #include "src/gate/output_end.hpp"
 #include "src/gate/run_difference.hpp"
@@ -53,6 +54,12 @@ ShellEnd ServerRuns::record(const fs::path& folder, Traced traced, const fs::pat
   if (traced == Traced::yes) run.command += " --trace " + shell_quoted((folder / "trace.jsonl").string());
   if (!one.simulated_servers) run.environment = environment_of_run(one, seed);
   ShellEnd end = run_shell(run);
+
+  // Reports quote the output, and must not depend on where a run was made.
+  std::string output = file_text(run.output);
+  replace_all(output, data / "logs", "logs/ in the run's folder");
+  for (const fs::path& place : {data.path(), folder}) replace_all(output, place.string() + "/", "");
+  std::ofstream(run.output, std::ios::binary) << output;
 
   if (!fs::is_directory(data.path() / "logs")) return end;
   fs::copy(data.path() / "logs", folder / "logs", fs::copy_options::recursive | fs::copy_options::overwrite_existing);

@@ -299,6 +299,7 @@ class Shrinker {
     for (const Invoked& one : failing_.operations) before[one.session] += !one.final_read && one.planned.at <= failing_.failed_at ? 1U : 0U;
     try_change([&](RunConfig& config) {
       for (std::size_t session = 0; session < before.size(); ++session) (*config.plan)[session].resize(before[session]);
+      config.schedule = faults_as_they_were(*config.schedule, failing_);
     });
   }
 

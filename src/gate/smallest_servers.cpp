@@ -4,11 +4,11 @@
 #include "src/gate/smallest_servers.hpp"
 
 #include <fstream>
-#include <iterator>
 
 #include "adapters/input/temporary.hpp"
 #include "checker/check.hpp"
 #include "src/gate/external.hpp"
+#include "src/gate/file_text.hpp"
 #include "src/gate/run_difference.hpp"
 #include "src/gate/shrink.hpp"
 #include "src/record/client_run.hpp"
@@ -20,11 +20,6 @@ namespace clio::gate {
 namespace {
 
 namespace fs = std::filesystem;
-
-std::string whole_file(const fs::path& path) {
-  std::ifstream file(path, std::ios::binary);
-  return {std::istreambuf_iterator<char>(file), {}};
-}
 
 /// Says which faults the smallest run needs, as far as replays have shown it.
 std::string needed_faults_text(const Shrunk& shrunk) {
@@ -76,8 +71,7 @@ class ServerShrinking {
       not_shrunk("");
       return false;
     }
-    failure_.difference = difference;
-    if (!difference.empty() && failure_.grade != Grade::not_the_same) failure_.shrinking = "a run that cannot be repeated is not shrunk";
+    if (!difference.empty()) failure_.difference = difference + " The run is not shrunk.";
     return difference.empty();
   }
 
@@ -111,9 +105,9 @@ class ServerShrinking {
     if (tried(shrunk.config, made, ServerRuns::Traced::yes).outcome != Replayed::Outcome::fails)
       return not_shrunk("the shrunk run did not fail again");
     const std::string smallest = failure_.folder + "/smallest";
-    SmallestRun run{history_in_file(runs_.one, made / "history.jsonl").value(), whole_file(made / "trace.jsonl")};
-    evidence_.write(smallest + ".json", whole_file(made / "smallest.json"));
-    evidence_.write(smallest + ".jsonl", whole_file(made / "history.jsonl"));
+    SmallestRun run{history_in_file(runs_.one, made / "history.jsonl").value(), file_text(made / "trace.jsonl")};
+    evidence_.write(smallest + ".json", file_text(made / "smallest.json"));
+    evidence_.write(smallest + ".jsonl", file_text(made / "history.jsonl"));
     evidence_.write(smallest + "-trace.jsonl", run.trace);
     fs::copy(made / "logs", folder_ / "smallest-logs", fs::copy_options::recursive);
     note_sizes(shrunk, failure_);
