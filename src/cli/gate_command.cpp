@@ -14,7 +14,7 @@
 #include "src/cli/command.hpp"
 #include "src/cli/grace_after_signal.hpp"
 #include "src/cli/options.hpp"
-#include "src/cli/stop_on_signal.hpp"
+#include "src/record/stop_on_signal.hpp"
 #include "src/gate/evidence.hpp"
 #include "src/gate/gate.hpp"
 

@@ -7,7 +7,7 @@
 #include <stop_token>
 #include <thread>
 
-#include "src/cli/stop_on_signal.hpp"
+#include "src/record/stop_on_signal.hpp"
 
 namespace clio {
 

@@ -6,6 +6,7 @@
 #include <chrono>
 #include <filesystem>
 #include <ostream>
+#include <set>
 #include <system_error>
 
 #include "adapters/formats/native/native.hpp"
@@ -248,6 +249,21 @@ class ClientRecording {
     for (const std::string& remark : run.remarks) print_lines("note: " + remark, out);
   }
 
+  /// Faults make many operations fail for one reason, which follows "session 2: read k0: ". Each reason is then printed once.
+  void print_notes(const ClientRunResult& run, std::ostream& out) const {
+    std::set<std::string> reasons;
+    std::size_t left_out = run.notes_left_out;
+    for (const std::string& note : run.notes) {
+      const std::size_t reason = note.find(": ", note.find(": ") + 1);
+      if (asked_.judges_servers() && reason != std::string::npos && !reasons.insert(note.substr(reason)).second) {
+        ++left_out;
+      } else {
+        print_lines(note, out);
+      }
+    }
+    if (left_out > 0) out << "  and " << counted(left_out, "more such note") << '\n';
+  }
+
   void summarise(const ClientRunResult& run, const History& history, std::ostream& out) const {
     if (!asked_.scenario.name.empty()) out << asked_.scenario.name << '\n';
     out << options_text(request_.scenario) << '\n';
@@ -259,8 +275,7 @@ class ClientRecording {
       out << '\n';
     }
     for (const std::string& event : run.events) print_lines(event, out);
-    for (const std::string& note : run.notes) print_lines(note, out);
-    if (run.notes_left_out > 0) out << "  and " << counted(run.notes_left_out, "more such note") << '\n';
+    print_notes(run, out);
     print_troubles(run, out);
     if (starts_servers(asked_.options.run)) advise(run, out);
   }

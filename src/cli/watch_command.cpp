@@ -16,7 +16,7 @@
 #include "src/cli/grace_after_signal.hpp"
 #include "src/cli/options.hpp"
 #include "src/cli/output_file.hpp"
-#include "src/cli/stop_on_signal.hpp"
+#include "src/record/stop_on_signal.hpp"
 #include "src/report/json.hpp"
 #include "src/report/text.hpp"
 #include "src/report/violation_text.hpp"

@@ -3,12 +3,46 @@
 #include "src/record/run_options.hpp"
 
 #include <algorithm>
+#include <sstream>
+#include <vector>
 
 #include "adapters/text/shell_word.hpp"
+#include "src/record/server_faults.hpp"
 #include "src/record/settings.hpp"
+#include "src/text/joined.hpp"
 #include "src/text/secrets.hpp"
 
 namespace clio {
+namespace {
+
+/// Each as "loss=0.5".
+std::vector<std::string> members_set_in(const store::Faults& faults) {
+  std::istringstream list(text_of(faults));
+  std::vector<std::string> members;
+  for (std::string member; std::getline(list, member, ',');) members.push_back(member);
+  return members;
+}
+
+/// "partition,crash,loss=0.5": the names of kinds in place of the members that they set.
+std::string short_fault_list(const store::Faults& faults, RuntimeKind runtime) {
+  std::vector<std::string_view> kinds = store::fault_names();
+  kinds.insert(kinds.begin(), "all");
+  kinds.emplace_back("reset");
+  std::vector<std::string> names, members = members_set_in(faults);
+  for (const std::string_view kind : kinds) {
+    const Result<store::Faults, std::string> of_kind = faults_of_servers(kind, runtime);
+    if (!of_kind) continue;
+    const std::vector<std::string> set = members_set_in(*of_kind);
+    const auto is_left = [&](const std::string& member) { return std::find(members.begin(), members.end(), member) != members.end(); };
+    if (!std::all_of(set.begin(), set.end(), is_left)) continue;
+    names.emplace_back(kind);
+    for (const std::string& member : set) std::erase(members, member);
+  }
+  names.insert(names.end(), members.begin(), members.end());
+  return joined(names, ",");
+}
+
+}  // namespace
 
 bool starts_servers(const SystemRun& run) { return run.system.empty() ? !run.server.empty() || !run.server_file.empty() : run.at.empty(); }
 
@@ -39,7 +73,8 @@ std::string options_of(const RunOptions& options, const store::RunConfig& config
   if (!run.at.empty()) add("at", run.at);
   if (!run.system.empty() && run.at.empty()) text += " --launch";
   const bool simulated = run.runtime == RuntimeKind::sim;
-  if (starts_servers(run) && (simulated || run.system.empty())) add("runtime", simulated ? "sim" : "tcp");
+  const bool names_runtime = starts_servers(run) && (simulated || run.system.empty());
+  if (names_runtime) add("runtime", simulated ? "sim" : "tcp");
   if (!options.scenario.empty()) add("scenario", options.scenario);
   if (options.key_prefix) add("key-prefix", *options.key_prefix);
   if (!run.object.empty()) add("object", run.object);
@@ -51,7 +86,11 @@ std::string options_of(const RunOptions& options, const store::RunConfig& config
     if (setting.name == "reads") needed = needed || !run.reads.empty();
     // Without --ops, a --duration would choose the number of operations.
     if (setting.name == "ops") needed = needed || (config.duration != usual.duration && !config.plan);
-    if (needed) add(setting.name, setting.name == "reads" && !run.reads.empty() ? run.reads : setting.get(config));
+    if (!needed) continue;
+    std::string value = setting.get(config);
+    if (setting.name == "reads" && !run.reads.empty()) value = run.reads;
+    if (setting.name == "faults" && names_runtime) value = short_fault_list(config.faults, run.runtime);
+    add(setting.name, value);
   }
   return text;
 }

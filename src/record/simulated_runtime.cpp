@@ -6,7 +6,6 @@
 #include <sys/wait.h>
 
 #include <algorithm>
-#include <array>
 #include <csignal>
 #include <cstdlib>
 #include <filesystem>
@@ -15,6 +14,7 @@
 #include "checker/history/duration.hpp"
 #include "src/record/own_output.hpp"
 #include "src/record/runtime.hpp"
+#include "src/record/stop_on_signal.hpp"
 #include "src/record/traffic_text.hpp"
 #include "src/tracer/simulator.hpp"
 
@@ -23,29 +23,6 @@ namespace {
 
 using tracer::HostId;
 using tracer::Packet;
-
-volatile std::sig_atomic_t simulation_signal = 0;
-
-/// While it lives, SIGINT and SIGTERM only set `simulation_signal`.
-class SimulationSignals {
- public:
-  SimulationSignals() {
-    simulation_signal = 0;
-    struct sigaction remember {};
-    remember.sa_handler = [](int number) { simulation_signal = number; };
-    remember.sa_flags = SA_RESTART;
-    for (std::size_t i = 0; i < kSignals.size(); ++i) ::sigaction(kSignals[i], &remember, &before_[i]);
-  }
-  ~SimulationSignals() {
-    for (std::size_t i = 0; i < kSignals.size(); ++i) ::sigaction(kSignals[i], &before_[i], nullptr);
-  }
-  SimulationSignals(const SimulationSignals&) = delete;
-  SimulationSignals& operator=(const SimulationSignals&) = delete;
-
- private:
-  static constexpr std::array kSignals{SIGINT, SIGTERM};
-  std::array<struct sigaction, kSignals.size()> before_{};
-};
 
 /// A shell reports the signal that killed its command as 128 and the signal's number.
 std::string ending_of(int wait_status) {
@@ -108,12 +85,12 @@ class SimulatedRuntime final : public Runtime {
   }
 
   std::optional<std::string> run_until(const std::function<bool()>& done) override {
-    while (!stopped_ && simulation_signal == 0 && !done()) {
+    while (!stopped_ && !StopOnSignal::asked() && !done()) {
       guarded([this] {
         if (!simulator_->step()) throw tracer::Error("every simulated program waits, and nothing will wake one");
       });
     }
-    if (!stopped_ && simulation_signal != 0) stopped_ = "stopped by signal " + std::to_string(simulation_signal);
+    if (!stopped_ && StopOnSignal::asked()) stopped_ = "stopped by signal " + std::to_string(StopOnSignal::number().load());
     return stopped_;
   }
 
@@ -220,7 +197,7 @@ class SimulatedRuntime final : public Runtime {
     try {
       action();
     } catch (const tracer::Error& error) {
-      if (!stopped_ && simulation_signal == 0) stopped_ = error.what();
+      if (!stopped_ && !StopOnSignal::asked()) stopped_ = error.what();
     }
   }
 
@@ -271,7 +248,7 @@ class SimulatedRuntime final : public Runtime {
                   .text = packet_text(packet)});
   }
 
-  const SimulationSignals signals_;
+  const StopOnSignal signals_;
   std::size_t nodes_;
   bool tracks_syncs_ = false;
   Links links_;

@@ -1,5 +1,5 @@
 // Ctrl-C ends what is being decided; what is known stays.
-#include "src/cli/stop_on_signal.hpp"
+#include "src/record/stop_on_signal.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
 // Tested by tests/cli/stop_on_signal_test.cpp and tests/gate/gate_test.cpp.
-#include "src/cli/stop_on_signal.hpp"
+#include "src/record/stop_on_signal.hpp"
 
 #include <csignal>
 #include <cstdint>
