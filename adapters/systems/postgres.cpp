@@ -291,7 +291,6 @@ constexpr const char* kPrimaryFile = "primary";
 
 /// Starts a server as the primary, or as a standby with a copy of whoever is the primary now.
 constexpr const char* kStart = R"sh(
-cd {folder} || exit 1
 server=$(command -v postgres || ls /usr/lib/postgresql/*/bin/postgres 2>/dev/null | sort -V | tail -n 1)
 PATH=$(dirname "$(readlink -f "$server")"):$PATH  # before wrappers that look for clusters first
 if [ "$(id -u)" = 0 ]; then  # PostgreSQL refuses to run as root
@@ -311,6 +310,11 @@ elif [ "$(cat data/follows 2>/dev/null)" != "$primary" ]; then
 fi
 exec $as postgres -D data -p {port} -c listen_addresses=127.0.0.1 -c unix_socket_directories= -c fsync=off -c shared_buffers=16MB \
   -c wal_keep_size=256MB -c deadlock_timeout=50ms -c wal_retrieve_retry_interval=200ms )sh";
+
+/// The watcher kills servers on purpose. Clio must not report that as a server that ends by itself.
+std::string again_when_killed(const std::string& command) {
+  return "cd {folder} || exit 1\ntrap : TERM\nwhile (" + command + "); status=$?; [ $status = 137 ]; do sleep 0.2; done\nexit $status";
+}
 
 /// Ends all processes of a server, stopped ones included: they all work in its folder.
 void end_server(std::size_t node) {
@@ -349,7 +353,7 @@ class Postgres final : public System {
       synchronous = "-c synchronous_standby_names='ANY 1 (*)' -c synchronous_commit=" +
                     std::string(options_.replication == "sync" ? "on" : "remote_apply");
     for (std::size_t node = 0; node < settings.nodes; ++node)
-      launch.processes.push_back({.node = node, .name = "postgres", .command = kStart + synchronous});
+      launch.processes.push_back({.node = node, .name = "postgres", .command = again_when_killed(kStart + synchronous)});
     launch.arguments = "--connection 'user=clio dbname=postgres' --at {addresses}";
     const std::string program = std::filesystem::read_symlink("/proc/self/exe").string();
     launch.processes.push_back(

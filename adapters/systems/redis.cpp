@@ -234,6 +234,7 @@ class Redis final : public System {
 
   std::string missing(const Settings& settings) const override {
     try {
+      for (const std::string& sentinel : options_.sentinels) end_tilt(Connection(sentinel, settings.timeout_ms));
       const std::unique_ptr<Connection> primary = connect_to_primary(settings, options_);
       const std::size_t replicas = Role(*primary->ask({"ROLE"})).replicas;
       if (replicas + 1 < settings.at.size())
@@ -258,6 +259,12 @@ class Redis final : public System {
   std::unique_ptr<Client> client(const Settings& settings) const override { return std::make_unique<RedisClient>(settings, options_); }
 
  private:
+  /// After a pause or a jump of its clock, Sentinel does nothing for 30 seconds (TILT). Once the faults are over, that only delays the
+  /// final reads. Redis before 7.0 refuses the command, and takes its time.
+  static void end_tilt(Connection sentinel) {
+    if (text_of(*sentinel.ask({"INFO"})).find("sentinel_tilt:1") != std::string::npos)
+      sentinel.ask({"SENTINEL", "DEBUG", "tilt-period", "1000"});
+  }
   /// Everything is on disk before a command is answered, as far as a process that is killed can lose it.
   static std::string server_file(std::size_t node) {
     const std::string file =

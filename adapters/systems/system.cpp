@@ -26,7 +26,8 @@ Json json_of(const Launch& launch, std::size_t nodes) {
                          {"command", process.command},
                          {"files", files}});
   }
-  return {{"processes", processes}, {"ports", launch.ports}, {"arguments", launch.arguments}};
+  return {
+      {"processes", processes}, {"ports", launch.ports}, {"translated_ports", launch.translated_ports}, {"arguments", launch.arguments}};
 }
 
 /// Answers requests until there are no more. A line that is no request ends the client, which Clio tells.

@@ -47,6 +47,7 @@ struct Launch {
   std::vector<Process> processes;
   std::string arguments = "--at {addresses}";
   std::vector<std::string> ports = {};  ///< the names of further ports
+  std::vector<std::string> translated_ports = {};
 };
 
 /// What a client was asked: {"op":"write","key":"k0","value":5}.

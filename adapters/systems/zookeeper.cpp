@@ -155,13 +155,14 @@ class Zookeeper final : public System {
   std::vector<std::string> objects() const override { return {"register"}; }
 
   Launch servers(const Settings& settings) const override {
-    Launch launch{.ports = {"election"}};
+    // In an election a server sends its own address to the others, and they call back there.
+    Launch launch{.ports = {"election"}, .translated_ports = {"election"}};
     for (std::size_t node = 0; node < settings.nodes; ++node) {
       launch.processes.push_back({.node = node,
                                   .name = "zookeeper",
                                   .command = kStart,
-                                  .files = {{"zoo.cfg", configuration(settings, node)},
-                                            {"hosts", hosts(settings, node)},
+                                  .files = {{"zoo.cfg", configuration(settings)},
+
                                             {"data/myid", std::to_string(node + 1) + "\n"}}});
     }
     return launch;
@@ -183,28 +184,20 @@ class Zookeeper final : public System {
  private:
   /// ZooKeeper logs through SLF4J, which says nothing without a binding. Debian's zookeeper.jar names none.
   static constexpr const char* kStart =
-      "cd {folder} && exec java -Xmx256m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -Djdk.net.hosts.file=hosts "
+      "cd {folder} && exec java -Xmx256m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData "
       "-Dorg.slf4j.simpleLogger.showDateTime=true -Dorg.slf4j.simpleLogger.showShortLogName=true "
       "-cp \"${ZOOKEEPER_CLASSPATH:-/usr/share/java/zookeeper.jar:/usr/share/java/slf4j-simple.jar}\" "
-      "org.apache.zookeeper.server.quorum.QuorumPeerMain zoo.cfg";
+      "org.apache.zookeeper.server.quorum.QuorumPeerMain ./zoo.cfg";
 
   /// A server listens where its own line says, so only the others' lines lead through the network of the run.
-  static std::string configuration(const Settings& settings, std::size_t own) {
+  static std::string configuration(const Settings& settings) {
     std::string text =
-        "tickTime=200\ninitLimit=50\nsyncLimit=5\ndataDir=data\nadmin.enableServer=false\nclientPortAddress=127.0.0.1\nclientPort={port}\n";
+        "tickTime=200\ninitLimit=50\nsyncLimit=5\ndataDir=./"
+        "data\nadmin.enableServer=false\nclientPortAddress=127.0.0.1\nclientPort={port}\n";
     for (std::size_t node = 0; settings.nodes > 1 && node < settings.nodes; ++node) {
-      const std::string number = std::to_string(node), host = node == own ? "n" + number : "127.0.0.1";
-      text += "server." + std::to_string(node + 1) + "=" + host + ":{peer_ports[" + number + "]}:{election_ports[" + number + "]}\n";
+      const std::string number = std::to_string(node);
+      text += "server." + std::to_string(node + 1) + "={peer_addresses[" + number + "]}:{election_ports[" + number + "]}\n";
     }
-    return text;
-  }
-
-  /// In an election a server sends its own line to the others, and they call back there, past the proxy. They use their own
-  /// configuration instead if that address is a wildcard. So a server's name is 127.0.0.1 for itself, and a wildcard for the others.
-  static std::string hosts(const Settings& settings, std::size_t own) {
-    std::string text = "127.0.0.1 localhost\n";
-    for (std::size_t node = 0; node < settings.nodes; ++node)
-      text += (node == own ? "127.0.0.1 n" : "0.0.0.0 n") + std::to_string(node) + "\n";
     return text;
   }
 };

@@ -99,11 +99,16 @@ void add_processes(Launch& launch, Members members) {
 Launch launch_in(Members& file, std::size_t nodes) {
   Launch launch{.nodes = nodes,
                 .ports = file.texts("ports"),
+                .translated_ports = file.texts("translated_ports"),
                 .setup = file.text("setup"),
                 .ready = file.text("ready"),
                 .client = file.text("client")};
   (void)file.text("$schema");
   for (const std::string& port : launch.ports) expect_plain_name(port, "an entry of ports");
+  for (const std::string& port : launch.translated_ports) {
+    if (port != "peer" && std::find(launch.ports.begin(), launch.ports.end(), port) == launch.ports.end())
+      expected("an entry of translated_ports", port, "peer or an entry of ports");
+  }
 
   const LaunchJson variables = named_entries(file, "environment");
   for (const auto& [name, value] : variables.items()) {

@@ -30,7 +30,8 @@ struct Launch {
 
   std::size_t nodes = 0;
   std::vector<Process> processes = {};
-  std::vector<std::string> ports = {};  ///< the names of further ports
+  std::vector<std::string> ports = {};             ///< the names of further ports
+  std::vector<std::string> translated_ports = {};  ///< Runtime::Links::translated
   std::vector<List> lists = {};
   Texts environment = {};
   std::string setup = {};  ///< runs for a node whose folder is new, before its processes

@@ -170,7 +170,7 @@ class RealRuntime final : public Runtime {
 
   std::uint16_t reached_port(const std::string& name, std::size_t node) override {
     std::unique_ptr<Front>& front = fronts_[{name, node}];
-    if (!front) front = make_front(own_port(name, node), static_cast<store::Endpoint>(node));
+    if (!front) front = make_front(name, static_cast<store::Endpoint>(node));
     return front->proxy.port();
   }
 
@@ -205,12 +205,7 @@ class RealRuntime final : public Runtime {
   void adopt_files(std::size_t) override {}
   void move_clock(std::size_t, store::Time) override {}
 
-  std::vector<std::string> remarks() const override {
-    if (!met_unknown_opener_) return {};
-    return {
-        "Some connections were closed before Clio could tell which node had opened them, so the network's faults missed them. "
-        "Keep connections open, or use --runtime sim."};
-  }
+  std::vector<std::string> remarks() const override { return {}; }
 
  private:
   using Clock = std::chrono::steady_clock;
@@ -255,20 +250,21 @@ class RealRuntime final : public Runtime {
     boost::asio::ip::udp::socket datagrams;  ///< only to notice them
   };
 
-  std::unique_ptr<Front> make_front(std::uint16_t target, store::Endpoint node) {
+  std::unique_ptr<Front> make_front(const std::string& name, store::Endpoint node) {
     using Fate = store::Network::Fate;
     const std::uint16_t port = reserved_.another();
     StreamProxy::Ways ways{
-        .target = target,
+        .target = own_port(name, node),
         .node = node,
         .who = [this, port](std::uint16_t from) { return who_connects(from, port); },
-        .fate = [this](store::Endpoint from, store::Endpoint to) { return links_.fate ? links_.fate(from, to) : Fate(); },
+        .fate = [this](store::Endpoint from, store::Endpoint to) { return fate_between(from, to); },
         .client_fate = [this, node](bool to_node) { return links_.client_fate ? links_.client_fate(node, to_node) : Fate(); },
         .trace =
             [this](store::TraceEvent event) {
               event.at = now();
               if (links_.trace) links_.trace(std::move(event));
-            }};
+            },
+        .translate = [this, name](std::span<char> bytes) { translate(name, bytes); }};
     auto front = std::make_unique<Front>(io_, std::move(ways), port);
     front->datagrams.async_wait(boost::asio::ip::udp::socket::wait_read, [this, node](boost::system::error_code error) {
       if (!error) stop("a UDP datagram was sent to n" + std::to_string(node) + ", but --runtime tcp carries only TCP; use --runtime sim");
@@ -276,12 +272,39 @@ class RealRuntime final : public Runtime {
     return front;
   }
 
+  [[nodiscard]] store::Endpoint node_count() const {
+    store::Endpoint count = 0;
+    while (own_ports_.contains({"", count})) ++count;
+    return count;
+  }
+
+  /// An unknown node may be any, so it is cut off while any is. To hold a stream back for longer is always allowed.
+  store::Network::Fate fate_between(store::Endpoint from, store::Endpoint to) {
+    constexpr store::Endpoint kUnknown = StreamProxy::kUnknown;
+    if (!links_.fate) return {};
+    if (from != kUnknown && to != kUnknown) return links_.fate(from, to);
+    store::Network::Fate worst;
+    for (store::Endpoint node = 0; node < node_count() && worst.loss == store::Network::Loss::none; ++node) {
+      const store::Network::Fate fate = links_.fate(from == kUnknown ? node : from, to == kUnknown ? node : to);
+      if (fate.loss != store::Network::Loss::none || fate.delay > worst.delay) worst = fate;
+    }
+    return worst;
+  }
+
+  /// All reserved ports have five digits, so the length of a message stays.
+  void translate(const std::string& name, std::span<char> bytes) const {
+    if (std::find(links_.translated.begin(), links_.translated.end(), name) == links_.translated.end()) return;
+    std::string text(bytes.data(), bytes.size());
+    const auto address = [](std::uint16_t port) { return "127.0.0.1:" + std::to_string(port); };
+    for (const auto& [port, front] : fronts_) {
+      if (port.first == name) boost::algorithm::replace_all(text, address(own_ports_.at(port)), address(front->proxy.port()));
+    }
+    text.copy(bytes.data(), bytes.size());
+  }
+
   std::optional<store::Endpoint> who_connects(std::uint16_t from, std::uint16_t to) {
     const std::uint64_t connection = connection_between(from, to);
-    if (connection == 0) {
-      met_unknown_opener_ = met_unknown_opener_ || own_ports_.contains({"", 1});  // a single node has only clients
-      return std::nullopt;
-    }
+    if (connection == 0 && node_count() > 1) return StreamProxy::kUnknown;
     for (const RealProcess* running : processes_) {
       const std::optional<std::size_t> node = running->node();
       if (node && running->process.holds(connection)) return static_cast<store::Endpoint>(*node);
@@ -337,7 +360,6 @@ class RealRuntime final : public Runtime {
   std::vector<RealProcess*> processes_;
   std::map<std::size_t, bool> paused_;
   std::optional<std::string> stopped_;
-  bool met_unknown_opener_ = false;
 };
 
 }  // namespace

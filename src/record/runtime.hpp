@@ -57,6 +57,8 @@ class Runtime {
     std::function<store::Network::Fate(store::Endpoint node, bool to_node)> client_fate;
     /// Gets sent, delivered and dropped for what goes between nodes, with `at` on the runtime's clock; may be empty.
     std::function<void(store::TraceEvent)> trace;
+    /// Names of ports. In what is sent to such a port, a node's own address of that name becomes the one that leads there.
+    std::vector<std::string> translated;
   };
 
   virtual ~Runtime() = default;

@@ -64,7 +64,9 @@ std::string ServerLog::last_lines() const {
   constexpr std::size_t kShownMax = 500;
   std::string text;
   for (const std::string& line : last_) text += "\n  " + shortened(line, kShownMax);
-  return line_.empty() ? text : text + "\n  " + shortened(as_valid_utf8(line_), kShownMax);
+  if (!line_.empty()) text += "\n  " + shortened(as_valid_utf8(line_), kShownMax);
+  std::replace(text.begin(), text.end(), '\t', ' ');
+  return text;
 }
 
 }  // namespace clio

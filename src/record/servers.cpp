@@ -46,6 +46,7 @@ class StartedServers final : public Servers, private store::FaultRunner::Nodes {
     for (const Launch::Process& process : launch.processes) add(process, folder);
     (void)client_command(0);  // refuses a wrong placeholder before anything starts
     Runtime::Links links = links_of(network_, config, [this] { return now(); });
+    links.translated = launch.translated_ports;
     if (config.trace) links.trace = [this](store::TraceEvent event) { trace(std::move(event)); };
     runtime.set_links(std::move(links));
   }

@@ -60,6 +60,7 @@ struct StreamProxy::Link : std::enable_shared_from_this<StreamProxy::Link> {
       if (error && error != boost::asio::error::eof) return self->reset();
       way.size = size;
       way.held_back = false;
+      if (&way == &self->there && self->ways.translate) self->ways.translate({way.bytes.data(), size});
       self->pass(way);
     });
   }
@@ -94,7 +95,7 @@ struct StreamProxy::Link : std::enable_shared_from_this<StreamProxy::Link> {
                              });
   }
   void trace(What what, const Way& way, std::uint64_t number) const {
-    if (!node || way.from == way.to || !ways.trace) return;
+    if (!node || node == kUnknown || way.from == way.to || !ways.trace) return;
     const bool arrives = what == What::delivered;
     ways.trace({.what = what,
                 .node = store::node_at(arrives ? way.to : way.from),

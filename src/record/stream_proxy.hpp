@@ -6,6 +6,7 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <span>
 #include <vector>
 
 #include "src/store/run/trace.hpp"
@@ -17,6 +18,9 @@ namespace clio {
 /// bytes are a stream in whatever protocol: none is lost or overtakes another. What a cut network holds back arrives once it has healed.
 class StreamProxy {
  public:
+  /// Stands for an opener that has closed its connection before anybody could tell who it is.
+  static constexpr store::Endpoint kUnknown = ~store::Endpoint{0};
+
   struct Ways {
     std::uint16_t target = 0;  ///< the server's port
     store::Endpoint node = 0;  ///< the server's node
@@ -25,6 +29,7 @@ class StreamProxy {
     std::function<store::Network::Fate(store::Endpoint from, store::Endpoint to)> fate;
     std::function<store::Network::Fate(bool to_node)> client_fate = {};  ///< empty: clients are served at once
     std::function<void(store::TraceEvent)> trace = {};                   ///< of what goes between nodes, without its time; may be empty
+    std::function<void(std::span<char> bytes)> translate = {};           ///< may change what is sent to the server; may be empty
   };
   /// Listens on `port`; 0: on any.
   StreamProxy(boost::asio::io_context& io, Ways ways, std::uint16_t port = 0);

@@ -195,6 +195,18 @@ TEST_F(RealTime, AServerThatKeepsEndingIsReportedOnceAndStartedAgain) {
   EXPECT_EQ(result_.unavailable, "");
 }
 
+TEST_F(RealTime, ATranslatedPortGetsTheAddressThatLeadsThroughTheProxy) {
+  const std::string tell = files_.write("tell.py", R"(import socket, sys
+own, advertised = sys.argv[1:]
+listener = socket.create_server(("127.0.0.1", int(own)))
+socket.create_connection(("127.0.0.1", int(advertised))).sendall(f"call 127.0.0.1:{own}".encode())
+sys.exit(listener.accept()[0].recv(100).decode().replace(advertised, "advertised"))
+)");
+  use_file(R"({"translated_ports": ["peer"], "processes": [{"command": ")" + python_ + " " + tell +
+           R"( {peer_port} {advertised_peer_port}"}]})");
+  EXPECT_TRUE(has(record(), "\n  call 127.0.0.1:advertised\n"));
+}
+
 TEST_F(RealTime, DatagramsAskForTheSimulator) {
   config_.options.nodes = 2;
   run_.server = python_ + R"( -c 'import socket; socket.socket(type=socket.SOCK_DGRAM).sendto(b"x", ("127.0.0.1", {ports[1]}))'; sleep 60)";
