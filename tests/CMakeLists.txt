@@ -24,7 +24,8 @@ target_compile_options(clio_oracle PRIVATE $<$<CONFIG:Debug>:-O1>)
 
 # `scripts/test.sh --quick` runs each program as one test, because a process for each of thousands of tests costs more than most tests do. It leaves out these slow ones.
 string(JOIN ":" clio_slow_tests
-  "All/Documents.ShowWhatTheProgramDoes/store" "Comparisons.*" "Formats/Hostile.*" "PlantedChange.FailsInTheLayoutThatTheDocumentsShow"
+  "All/Documents.ShowWhatTheProgramDoes/store" "All/Documents.ShowWhatTheProgramDoes/own_server" "ExampleStore.*"
+  "Comparisons.*" "Formats/Hostile.*" "PlantedChange.FailsInTheLayoutThatTheDocumentsShow"
   "Registers/AllHistories.AreJudgedAsDefined/4Operations*")
 
 file(GLOB clio_test_folders CONFIGURE_DEPENDS LIST_DIRECTORIES true RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} *)

@@ -10,11 +10,13 @@
 
 #include <filesystem>
 #include <fstream>
+#include <nlohmann/json.hpp>
 #include <string>
 #include <vector>
 
 #include "tests/cli/shell.hpp"
 #include "tests/support/paths.hpp"
+#include "tests/support/simulation.hpp"
 
 namespace clio::test {
 namespace {
@@ -60,6 +62,13 @@ bool shows(const std::string& shown, const std::string& text) {
   return fnmatch(pattern.c_str(), ("\n" + text).c_str(), 0) == 0;
 }
 
+/// Shrinking a run of servers takes half a minute, and the gate's own tests cover it.
+void limit_shrinking(const fs::path& configuration) {
+  nlohmann::json config = nlohmann::json::parse(std::ifstream(configuration));
+  config["limits"]["shrink"] = 1;
+  std::ofstream(configuration) << config;
+}
+
 class Documents : public testing::TestWithParam<const char*> {};
 
 TEST_P(Documents, ShowWhatTheProgramDoes) {
@@ -70,6 +79,8 @@ TEST_P(Documents, ShowWhatTheProgramDoes) {
   const std::vector<Example> all = examples(root / GetParam());
   EXPECT_FALSE(all.empty());
   for (const Example& example : all) {
+    if (example.command.find(" --server ") != std::string::npos && !why_no_simulator().empty()) GTEST_SKIP() << why_no_simulator();
+    if (example.command.starts_with("clio gate gate.json")) limit_shrinking(folder / "gate.json");
     const std::size_t told = example.command.find("# exit ");
     const Printed printed = run_in_shell(example.command, folder);
     EXPECT_EQ(printed.status, told == std::string::npos ? 0 : std::stoi(example.command.substr(told + 7)))
@@ -81,8 +92,9 @@ TEST_P(Documents, ShowWhatTheProgramDoes) {
   }
 }
 
-INSTANTIATE_TEST_SUITE_P(All, Documents, testing::Values("README.md", "docs/usage.md", "docs/models.md", "docs/store.md"),
-                         [](const auto& param) { return fs::path(param.param).stem().string(); });
+INSTANTIATE_TEST_SUITE_P(All, Documents,
+                         testing::Values("README.md", "docs/usage.md", "docs/models.md", "docs/store.md", "docs/own-server.md"),
+                         [](const auto& param) { return replaced(fs::path(param.param).stem().string(), "-", "_"); });
 
 }  // namespace
 }  // namespace clio::test
