@@ -138,6 +138,12 @@ bool Call::times_out_after(Nanos duration) {
   return *deadline_ <= now();
 }
 
+bool Call::times_out_at(clockid_t clock, Nanos reading) {
+  const Nanos left = reading == kNever ? kNever : reading - host().reading(clock, now());
+  deadline_ = host().after(left, now());
+  return left <= 0;
+}
+
 Nanos Call::time_left() const {
   if (deadline_.value_or(kNever) == kNever) return kNever;
   return std::max<Nanos>(host().reading(CLOCK_MONOTONIC, *deadline_) - host().reading(CLOCK_MONOTONIC, now()), 0);

@@ -110,6 +110,8 @@ class Call {
   /// Sets the deadline, on the host's clocks, unless an earlier run of the handler has set it. Says whether it has come.
   /// kNever waits for ever.
   [[nodiscard]] bool times_out_after(Nanos duration);
+  /// The same for a reading of a clock. It follows the wall clock when that jumps.
+  [[nodiscard]] bool times_out_at(clockid_t clock, Nanos reading);
   /// What remains until the deadline.
   [[nodiscard]] Nanos time_left() const;
   void watch(WaitList& list);

@@ -168,6 +168,13 @@ void Kernel::set_paused(HostId id, bool paused) {
   }
 }
 
+void Kernel::set_clock_offset(HostId id, Nanos offset) {
+  host(id).wall_offset = offset;
+  for (const Process* process : processes_.of(host(id))) {
+    for (const std::unique_ptr<Thread>& thread : process->threads) scheduler_.wake(*thread);  // its deadline may have moved
+  }
+}
+
 void Kernel::remark(const Program& program, const std::string& what) {
   const auto same = [&](const std::string& remark) { return remark.ends_with(what); };
   if (remarks_.size() > kRemarksMax || std::any_of(remarks_.begin(), remarks_.end(), same)) return;

@@ -35,7 +35,7 @@ struct FutexWait {
   Address address = 0;
   std::uint32_t bits = ~0U;
   bool shared = false;  ///< the word may lie in memory that other processes map
-  Nanos since = 0;
+  Nanos since = 0, timeout = kNever;
   bool woken = false;
 };
 

@@ -61,6 +61,21 @@ TEST_F(Scheduler, EachHostHasItsOwnClocks) {
   EXPECT_EQ(simulated.finish(usual).output, "1700000105\n");
 }
 
+TEST_F(Scheduler, OnlyWaitsForTheWallClockFollowItsJumps) {
+  const std::string libc = "import ctypes, time\nend = (ctypes.c_long * 2)(1700000100, 0)\n";
+  for (const tracer::Nanos jump : {-50 * kSecond, 50 * kSecond}) {
+    Simulated simulated;
+    const SimulatedProgram& absolute = simulated.start(in_python(libc + "ctypes.CDLL(None).clock_nanosleep(0, 1, end, None)"));
+    const SimulatedProgram& relative = simulated.start("sleep 200");
+    simulated.run_for(10 * kSecond);
+    simulated.simulator().set_clock_offset(0, jump);
+    EXPECT_EQ(simulated.finish(absolute).status, 0);
+    EXPECT_EQ(simulated.simulator().now() / kSecond, 100 - jump / kSecond);
+    simulated.finish(relative);
+    EXPECT_EQ(simulated.simulator().now() / kSecond, 200);
+  }
+}
+
 TEST_F(Scheduler, APausedHostStandsStillWhileItsClockGoesOn) {
   Simulated simulated;
   const SimulatedProgram& program = simulated.start("sleep 2; date +%s");

@@ -42,17 +42,16 @@ int wake_everywhere(Call& call, const FutexWait& like, int count) {
 Outcome wait_on_futex(Call& call, const FutexWait& wait, bool absolute) {
   std::optional<FutexWait>& mine = call.thread().futex;
   const bool timed = call.argument(3) != 0;
-  Nanos timeout = kNever;
   if (!mine) {
-    if (timed) timeout = nanos_of(call.get<timespec>(call.argument(3)));
+    const Nanos timeout = timed ? nanos_of(call.get<timespec>(call.argument(3))) : kNever;
     if (timeout < 0 || wait.bits == 0) return fail(EINVAL);
-    const clockid_t clock = (call.integer(1) & FUTEX_CLOCK_REALTIME) != 0 ? CLOCK_REALTIME : CLOCK_MONOTONIC;
-    if (absolute && timeout != kNever) timeout -= call.host().reading(clock, call.now());
     if (call.get<int>(wait.address) != call.integer(2)) return fail(EAGAIN);
     mine = wait;
+    mine->timeout = timeout;
   }
   if (mine->woken) return answer(0);
-  if (call.times_out_after(timeout)) return fail(ETIMEDOUT);
+  const clockid_t clock = (call.integer(1) & FUTEX_CLOCK_REALTIME) != 0 ? CLOCK_REALTIME : CLOCK_MONOTONIC;
+  if (absolute ? call.times_out_at(clock, mine->timeout) : call.times_out_after(mine->timeout)) return fail(ETIMEDOUT);
   return call.wait(timed ? Call::Signals::interrupt : Call::Signals::restart);
 }
 

@@ -29,9 +29,9 @@ Nanos valid_nanos(const Time& time) {
 Nanos until(const Call& call, clockid_t clock, Nanos time) { return time == kNever ? kNever : time - clock_of(call, clock); }
 
 Outcome sleep_call(Call& call, clockid_t clock, bool absolute, Address request, Address remaining) {
-  Nanos duration = call.has_waited() ? 0 : valid_nanos(call.get<timespec>(request));
-  if (absolute) duration = until(call, clock, duration);
-  if (call.times_out_after(std::max(duration, kShortestSleep))) return answer(0);
+  if (clock > CLOCK_TAI) return fail(EINVAL);
+  const Nanos time = call.has_waited() && !absolute ? 0 : valid_nanos(call.get<timespec>(request));
+  if (absolute ? call.times_out_at(clock, time) : call.times_out_after(std::max(time, kShortestSleep))) return answer(0);
   if (!absolute) call.interrupted = [&call, remaining] { call.put(remaining, timespec_of(call.time_left())); };
   return call.wait(Call::Signals::interrupt);
 }
