@@ -6,6 +6,7 @@ if(CMAKE_SYSTEM_NAME STREQUAL "Linux" AND CMAKE_SYSTEM_PROCESSOR MATCHES "^(x86_
   list(FILTER clio_tracer_sources EXCLUDE REGEX "/unavailable\\.cpp$")
   add_library(clio_tracer STATIC ${clio_tracer_sources})
   target_include_directories(clio_tracer SYSTEM PRIVATE ${CLIO_SECCOMP_HEADERS})
+  target_compile_definitions(clio_tracer PRIVATE $<$<BOOL:${CLIO_SANITIZE}>:CLIO_SANITIZED>)
   target_link_libraries(clio_tracer PRIVATE ${CLIO_SECCOMP} ${CMAKE_DL_LIBS} Threads::Threads)
 else()
   message(STATUS "Clio: --runtime sim for your own servers is left out; it needs Linux on x86-64 and libseccomp")

@@ -1,6 +1,7 @@
 // Tested by tests/tracer/.
 #include "src/tracer/kernel.hpp"
 
+#include <sys/prctl.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -12,6 +13,24 @@ namespace clio::tracer {
 namespace {
 
 constexpr std::size_t kRemarksMax = 20;
+constexpr int kRoundsOfStep = 256;
+
+/// Programs may not read the time stamp counter. While this lives, the tracer may not either, nor any real clock. In a virtual machine a
+/// stop then costs a third less, because no switch between them has to change a control register. Sanitizers read the clock.
+class CounterTrap {
+ public:
+  CounterTrap() { set(PR_TSC_SIGSEGV); }
+  ~CounterTrap() { set(PR_TSC_ENABLE); }
+  CounterTrap(const CounterTrap&) = delete;
+  CounterTrap& operator=(const CounterTrap&) = delete;
+
+ private:
+  static void set([[maybe_unused]] int mode) {
+#ifndef CLIO_SANITIZED
+    prctl(PR_SET_TSC, mode);
+#endif
+  }
+};
 
 /// What programs need to find their runtimes and libraries. Other variables differ between shells and jobs, and would move a program's
 /// memory, and with it the order of its hash tables.
@@ -65,14 +84,26 @@ CallTable Kernel::all_calls() const {
   return table;
 }
 
+void Kernel::at(Nanos when, std::function<void()> then) {
+  agenda_.at(when, [this, then = std::move(then)] { due_callback_ = then; });
+}
+
 bool Kernel::step() {
-  processes_.sweep();
-  if (scheduler_.has_work() && agenda_.next() > agenda_.now()) {
-    scheduler_.run_turn();
-    return true;
+  {
+    std::optional<CounterTrap> trap;
+    for (int rounds = 0; rounds < kRoundsOfStep && !due_callback_; ++rounds) {
+      processes_.sweep();
+      if (scheduler_.has_work() && agenda_.next() > agenda_.now()) {
+        if (!trap) trap.emplace();
+        scheduler_.run_turn();
+      } else if (agenda_.next() == kNever) {
+        return rounds > 0;
+      } else {
+        agenda_.run_next();
+      }
+    }
   }
-  if (agenda_.next() == kNever) return false;
-  agenda_.run_next();
+  if (due_callback_) std::exchange(due_callback_, nullptr)();
   return true;
 }
 
@@ -110,7 +141,7 @@ std::shared_ptr<Description> Kernel::output_of(Program& program, bool errors) {
   return output_pipe([this, errors, id = program.id](std::string_view bytes) {
     const std::shared_ptr<Program> writer = program_with(id);
     if (!writer) return;
-    if (writer->undelivered.empty()) agenda_.at(now(), [this, id] { deliver_output(id); });
+    if (writer->undelivered.empty()) at(now(), [this, id] { deliver_output(id); });
     writer->undelivered.push_back({errors, std::string(bytes)});
   });
 }
@@ -153,7 +184,7 @@ void Kernel::kill(ProgramId id) {
 
 void Kernel::program_ended(const Program& program, int status) {
   processes_.kill_all(program);
-  agenda_.at(now(), [this, status, id = program.id] {
+  at(now(), [this, status, id = program.id] {
     deliver_output(id);
     const std::shared_ptr<Program> ended = program_with(id);
     programs_.erase(id);

@@ -24,7 +24,7 @@ class Kernel final : public Simulator {
   Kernel& operator=(const Kernel&) = delete;
 
   [[nodiscard]] Nanos now() const override { return agenda_.now(); }
-  void at(Nanos when, std::function<void()> then) override { agenda_.at(when, std::move(then)); }
+  void at(Nanos when, std::function<void()> then) override;
   bool step() override;
 
   [[nodiscard]] ProgramId start(Command command) override;
@@ -84,6 +84,7 @@ class Kernel final : public Simulator {
   ProcessTable processes_{*this};
   std::map<ProgramId, std::shared_ptr<Program>> programs_;
   ProgramId started_ = 0;
+  std::function<void()> due_callback_;  ///< the caller's, with which step() ends
   std::vector<std::string> remarks_;
 };
 

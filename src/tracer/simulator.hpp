@@ -44,7 +44,8 @@ struct Fate {
 struct Options {
   std::uint64_t seed = 1;
   std::string data_folder;  ///< an absolute path; it must exist
-  /// Asked whenever a packet leaves for another host, also when it is sent again. Neither callback may call the simulator, except now().
+  /// Asked whenever a packet leaves for another host, also when it is sent again. Neither callback may read a real clock, start a
+  /// thread or process, or call the simulator, except now().
   std::function<Fate(const Packet&)> fate;
   std::function<void(const Packet&, const Fate&)> arrived;
   bool tracks_syncs = false;  ///< needed by forget_unsynced()
@@ -84,7 +85,8 @@ class Simulator {
   [[nodiscard]] virtual Nanos now() const = 0;
   /// Calls for the same time run in the order in which they were made.
   virtual void at(Nanos when, std::function<void()> then) = 0;
-  /// Runs one callback, or one thread for a while. False if nothing will ever happen again. Throws Error if a thread spins or hangs.
+  /// Runs threads for a while, and at most one callback that is due. False if nothing will ever happen again. Throws Error if a thread
+  /// spins or hangs.
   virtual bool step() = 0;
 
   [[nodiscard]] virtual ProgramId start(Command command) = 0;
