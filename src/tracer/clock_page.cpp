@@ -1,5 +1,5 @@
-// The clocks are a System V segment, because a program attaches that without a path or a descriptor. Where it cannot, as after a change
-// of user, its page stays zero: no reads are left, and each becomes a system call.
+// The clocks are a System V segment, because a program attaches that without a path or a descriptor. Where the kernel gives none,
+// the page stays zero: no reads are left, and each becomes a system call.
 #include "src/tracer/clock_page.hpp"
 
 #include <dlfcn.h>
@@ -122,16 +122,7 @@ struct ClockPage::Clocks {
   std::int64_t reads_left;
 };
 
-ClockPage::ClockPage() : segment_(shmget(IPC_PRIVATE, sizeof(Clocks), 0600)) {
-  if (segment_ < 0) return;
-  void* const attached = shmat(segment_, nullptr, 0);
-  shmctl(segment_, IPC_RMID, nullptr);  // it goes with its last user; Linux lets others attach it until then
-  if (reinterpret_cast<std::intptr_t>(attached) != -1) clocks_ = static_cast<Clocks*>(attached);
-}
-
-ClockPage::~ClockPage() {
-  if (clocks_ != nullptr) shmdt(clocks_);
-}
+ClockPage::ClockPage() : segment_(sizeof(Clocks)), clocks_(static_cast<Clocks*>(segment_.memory())) {}
 
 void ClockPage::prepare(Tracee& tracee, Host& host) {
   // The stack has argc, the arguments and the environment, each ended by null, and then the auxiliary vector.
@@ -149,7 +140,7 @@ void ClockPage::map(Tracee& tracee) const {
                                                 MAP_PRIVATE | MAP_ANONYMOUS | MAP_FIXED_NOREPLACE, ~0ULL, 0});
   if (mapped != static_cast<long>(kCode) || !tracee.write(kCode, clio_vdso, offset_in_code(clio_vdso_end)))
     throw Error("the simulator cannot put its clock into a program's memory");
-  if (clocks_ != nullptr) tracee.execute(SYS_shmat, {static_cast<std::uint64_t>(segment_), kClocks, SHM_REMAP});
+  if (clocks_ != nullptr) segment_.attach(tracee, kClocks, SHM_REMAP);
 }
 
 void ClockPage::show(const Host& host, Nanos now) {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "src/tracer/call.hpp"
+#include "src/tracer/calls/shared_memory.hpp"
 #include "src/tracer/tracee.hpp"
 
 namespace clio::tracer {
@@ -13,9 +14,6 @@ class ClockPage {
   static constexpr std::size_t kScratchBytes = 0x4000;
 
   ClockPage();
-  ~ClockPage();
-  ClockPage(const ClockPage&) = delete;
-  ClockPage& operator=(const ClockPage&) = delete;
 
   /// Right after execve(2): leads the vDSO here, and replaces the kernel's random bytes on the stack.
   static void prepare(Tracee& tracee, Host& host);
@@ -30,8 +28,8 @@ class ClockPage {
  private:
   struct Clocks;
 
-  int segment_ = -1;
-  Clocks* clocks_ = nullptr;
+  RealSegment segment_;
+  Clocks* clocks_;
 };
 
 }  // namespace clio::tracer

@@ -76,8 +76,9 @@ void Kernel::try_tracing() {
 
 CallTable Kernel::all_calls() const {
   CallTable table;
-  for (const auto add : {add_time_calls, add_futex_calls, add_process_calls, add_child_calls, add_signal_calls, add_machine_calls,
-                         add_descriptor_calls, add_transfer_calls, add_pipe_calls, add_event_calls, add_poll_calls, add_epoll_calls})
+  for (const auto add :
+       {add_time_calls, add_futex_calls, add_process_calls, add_child_calls, add_signal_calls, add_machine_calls, add_descriptor_calls,
+        add_transfer_calls, add_pipe_calls, add_event_calls, add_poll_calls, add_epoll_calls, add_shared_memory_calls})
     add(table);
   network_->add_calls(table);
   files_->add_calls(table);

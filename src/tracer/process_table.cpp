@@ -185,6 +185,11 @@ std::vector<Process*> ProcessTable::of(const Host& host) const {
   return found;
 }
 
+Process* ProcessTable::with_id(int id) const {
+  const auto found = std::find_if(processes_.begin(), processes_.end(), [id](const auto& process) { return process->id == id; });
+  return found == processes_.end() ? nullptr : found->get();
+}
+
 siginfo_t news_of_child(const Process& child, int status) {
   const auto news = [&](int code, int detail) {
     siginfo_t signal = signal_from(child.id, SIGCHLD, code);

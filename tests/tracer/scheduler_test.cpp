@@ -120,6 +120,15 @@ TEST_F(Scheduler, SignalsStayWithinAHost) {
   EXPECT_TRUE(simulated.finish(other).output.ends_with("alive\n"));
 }
 
+TEST_F(Scheduler, SigkillReachesAProcessOfAnotherHostEvenIfThatIsPaused) {
+  Simulated simulated;
+  const SimulatedProgram& other = simulated.start("echo $$; sleep 5", 1);
+  simulated.run_for(kSecond);
+  simulated.simulator().set_paused(1, true);
+  EXPECT_EQ(simulated.run("kill -KILL " + other.output).status, 0);
+  EXPECT_EQ(simulated.finish(other).status, 128 + SIGKILL);
+}
+
 TEST_F(Scheduler, WhatAProgramStartedEndsWithIt) {
   Simulated simulated;
   EXPECT_EQ(simulated.run("setsid sh -c 'sleep 2; echo > late' & sleep 1; exit 3").status, 3);

@@ -12,6 +12,7 @@ void add_process_calls(CallTable& table);
 void add_child_calls(CallTable& table);
 void add_signal_calls(CallTable& table);
 void add_machine_calls(CallTable& table);
+void add_shared_memory_calls(CallTable& table);
 void add_descriptor_calls(CallTable& table);
 void add_transfer_calls(CallTable& table);
 void add_pipe_calls(CallTable& table);

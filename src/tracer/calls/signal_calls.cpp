@@ -1,4 +1,5 @@
-// Sending signals and waiting for them. A program reaches only the processes of its own host.
+// Sending signals and waiting for them. A program reaches only the processes of its own host. The exception is SIGKILL for
+// one process, with which a supervisor fences a server.
 #include <poll.h>
 #include <sys/signalfd.h>
 #include <sys/syscall.h>
@@ -26,6 +27,8 @@ siginfo_t queued_by(const Call& call, int number, Address info) {
 
 /// `which` is as for kill(2).
 Outcome signal_processes(Call& call, int which, const siginfo_t& signal) {
+  if (Process* const fenced = signal.si_signo == SIGKILL ? call.kernel().processes().with_id(which) : nullptr)
+    return call.kernel().signals().send(*fenced, signal), answer(0);
   const int group = which == 0 ? call.process().group : -which;
   bool any = false;
   for (Process* process : call.kernel().processes().of(call.host())) {

@@ -12,14 +12,21 @@
 
 namespace clio::tracer {
 
+inline constexpr std::string_view kSharedMemoryFolder = "/dev/shm";
+
 /// What the handlers of this folder share.
 struct FileSystem {
-  explicit FileSystem(Options given) : options(std::move(given)), paths(options.data_folder), inodes(paths) {}
+  explicit FileSystem(Options given);
+  ~FileSystem();
+  FileSystem(const FileSystem&) = delete;
+  FileSystem& operator=(const FileSystem&) = delete;
 
   /// Call it for every file that a program creates: the kernel may have given it the key of a deleted one.
   void created(const Call& call, const FileStatus& status);
   /// Whether a power failure can undo changes of the file that the tracer finds at this path.
   [[nodiscard]] bool tracks(const std::string& path) const;
+  /// The real path for one in /dev/shm. Each host has its own such folder, which this makes if it is missing.
+  [[nodiscard]] std::string in_shared_memory(HostId host, std::string_view seen) const;
 
   const Options options;
   Paths paths;

@@ -70,14 +70,39 @@ class SimulatedFiles final : public Files {
   FileSystem files_;
 };
 
+/// It holds the /dev/shm of each host.
+std::string shared_memory_root(const Paths& paths) { return paths.data() + "/.clio-shm"; }
+
+void remove_shared_memory(const Paths& paths) {
+  std::error_code ignored;
+  std::filesystem::remove_all(shared_memory_root(paths), ignored);
+}
+
 }  // namespace
+
+FileSystem::FileSystem(Options given) : options(std::move(given)), paths(options.data_folder), inodes(paths) {
+  remove_shared_memory(paths);  // of a run that was killed
+}
+
+FileSystem::~FileSystem() { remove_shared_memory(paths); }
+
+std::string FileSystem::in_shared_memory(HostId host, std::string_view seen) const {
+  const std::string root = shared_memory_root(paths), folder = root + "/" + std::to_string(host);
+  if (::mkdir(root.c_str(), 0) == 0) ::chmod(root.c_str(), 0711);
+  if (::mkdir(folder.c_str(), 0) == 0) ::chmod(folder.c_str(), 01777);
+  return folder + std::string(seen.substr(kSharedMemoryFolder.size()));
+}
 
 void FileSystem::created(const Call& call, const FileStatus& status) {
   inodes.created(status, wall_time(call));
   disk.drop(key_of(status));
 }
 
-bool FileSystem::tracks(const std::string& path) const { return options.tracks_syncs && is_within(resolved_path(path), paths.data()); }
+bool FileSystem::tracks(const std::string& path) const {
+  if (!options.tracks_syncs) return false;
+  const std::string resolved = resolved_path(path);
+  return is_within(resolved, paths.data()) && !is_within(resolved, shared_memory_root(paths));
+}
 
 std::unique_ptr<Files> Files::make(Agenda& /*agenda*/, const Options& options) { return std::make_unique<SimulatedFiles>(options); }
 

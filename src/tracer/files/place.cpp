@@ -88,6 +88,14 @@ bool is_users_bytecode(const Place& place) {
 /// The JVM keeps counters in a file that is named after its process id, which all runs share. Without that folder it uses memory.
 bool is_jvm_counters(std::string_view path) { return path.starts_with("/tmp/hsperfdata_"); }
 
+/// A folder that really lies in /dev/shm is left alone, since it may hold the user's programs or data.
+bool names_shared_memory(const std::string& path) {
+  if (!is_within(path, kSharedMemoryFolder)) return false;
+  const std::size_t name = kSharedMemoryFolder.size() + 1;
+  std::error_code missing;
+  return path.size() <= name || !std::filesystem::is_directory(path.substr(0, path.find('/', name)), missing);
+}
+
 Place place_of_path(const FileSystem& files, const Call& call, int folder, const std::string& seen, Links links) {
   if (is_system_path(seen)) {
     if (std::optional<Place> place = system_place(files, call, seen, links)) return std::move(*place);
@@ -96,6 +104,7 @@ Place place_of_path(const FileSystem& files, const Call& call, int folder, const
   if (!seen.starts_with('/') && Paths::may_descend(seen)) {
     place.path = files.paths.descend(link_target(call.path_of(folder)), seen).value_or(seen);
   }
+  if (names_shared_memory(seen)) place.path = files.in_shared_memory(call.host().id, seen);
   place.rewritten = place.path != seen;
   place.outside = place.path.starts_with('/') ? place.path : call.path_of(folder) + "/" + place.path;
   if (is_users_bytecode(place) || is_jvm_counters(seen)) return hidden_place();
