@@ -25,6 +25,7 @@ Json json_of(const Launch& launch, std::size_t nodes) {
                          {"name", process.name},
                          {"command", process.command},
                          {"files", files}});
+    if (process.fenced) processes.back()["fenced"] = true;
   }
   return {
       {"processes", processes}, {"ports", launch.ports}, {"translated_ports", launch.translated_ports}, {"arguments", launch.arguments}};

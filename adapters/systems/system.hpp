@@ -40,6 +40,7 @@ struct Process {
   std::string name;
   std::string command;
   std::vector<std::pair<std::string, std::string>> files;  ///< by name; written into {folder} while that is new
+  bool fenced = false;                                     ///< `watch` may end it with SIGKILL
 };
 
 /// A store of its own: its processes, and what `ready` and `client` are told about them beside the settings.

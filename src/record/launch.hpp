@@ -21,7 +21,8 @@ struct Launch {
   struct Process {
     std::size_t node = 0;  ///< `nodes` stands for a process beside the nodes, which no fault hits
     std::string name, command;
-    Texts files = {};  ///< written into the node's folder while that is new
+    Texts files = {};     ///< written into the node's folder while that is new
+    bool fenced = false;  ///< a supervisor may end it with SIGKILL, which is then no failure
   };
   /// A placeholder that stands for one entry for each node.
   struct List {

@@ -125,7 +125,7 @@ class StartedServers final : public Servers, private store::FaultRunner::Nodes {
   struct Process {
     std::string name, title, command;
     ServerLog log;
-    bool is_setup = false;
+    bool is_setup = false, fenced = false;
     std::unique_ptr<Runtime::Program> program = {};  ///< null while it does not run
     std::size_t exits = 0;
     std::string first_exit = {}, first_last_lines = {};
@@ -179,6 +179,7 @@ class StartedServers final : public Servers, private store::FaultRunner::Nodes {
         add_process(kSetupName, config_.faults.forgets != 0 ? "(" + launch_.setup + "\n) && sync" : launch_.setup);
     }
     add_process(process.name, process.command);
+    node.processes.back().fenced = process.fenced;
     for (const auto& [file, text] : process.files) node.files.emplace_back(file, fill(text));
   }
 
@@ -239,6 +240,11 @@ class StartedServers final : public Servers, private store::FaultRunner::Nodes {
     if (!started_) {
       if (!failure_) failure_ = process.title + " " + how + last_lines + advice_on_early_end(how);
       return;
+    }
+    if (process.fenced && how == "was killed by signal 9") {
+      events_.push_back(process.title + " was fenced" + at_time());
+      if (node.number < launch_.nodes) trace_stop(node, "");
+      return at(runtime_.now() + kRestartAfter, [this, &node] { run_node(node); });
     }
     if (process.exits++ == 0) {
       process.first_exit = process.title + " " + how + (began_ ? at_time() : " before the first operation") + "; it is started again";

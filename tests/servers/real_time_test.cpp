@@ -207,6 +207,18 @@ sys.exit(listener.accept()[0].recv(100).decode().replace(advertised, "advertised
   EXPECT_TRUE(has(record(), "\n  call 127.0.0.1:advertised\n"));
 }
 
+TEST_F(RealTime, OnlySigkillOfAFencedServerIsNoFailure) {
+  const std::string lives = "touch {folder}/life$(ls {folder} | wc -l); case $(ls {folder} | wc -l) in 2) kill -9 $$;; 3) exit 7;; esac; ";
+  use_file(R"({"processes": [{"fenced": true, "command": ")" + lives + server_ + R"("}]})");
+  plan_writes({});
+  schedule(FaultKind::crash, 0, 0, 10 * kMs);
+  ASSERT_EQ(record(), "");
+  ASSERT_EQ(result_.exits.size(), 1u);
+  EXPECT_TRUE(has(result_.exits[0], "server of n0 exited with status 7 at "));
+  EXPECT_TRUE(has(testing::PrintToString(result_.events), "server of n0 was fenced at "));
+  EXPECT_EQ(traced(What::stopped, "signal"), 0);
+}
+
 TEST_F(RealTime, DatagramsAskForTheSimulator) {
   config_.options.nodes = 2;
   run_.server = python_ + R"( -c 'import socket; socket.socket(type=socket.SOCK_DGRAM).sendto(b"x", ("127.0.0.1", {ports[1]}))'; sleep 60)";
