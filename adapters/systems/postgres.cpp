@@ -7,6 +7,7 @@
 //
 // PostgreSQL leaves failover to others, so a started store has a small supervisor (`clio-postgres watch`) on a machine that never breaks.
 // It ends a primary that is silent, promotes the standby that has received most, and ends the others, which then copy the new primary.
+// While it cannot choose a standby, it waits for the old primary.
 //
 // Each answer names the server and how far its log was: a position (LSN) as a number.
 //
@@ -285,12 +286,15 @@ class PostgresClient final : public Client {
 };
 
 // A started store. Each process works in its node's folder, and the watcher in one beside them. Its file "primary" names the node that is
-// the primary, and is empty while nobody is.
+// the primary and counts the failovers. It is empty while nobody is the primary.
 
 constexpr const char* kPrimaryFile = "primary";
 
-/// Starts a server as the primary, or as a standby with a copy of whoever is the primary now.
+/// Starts a server as the primary, or as a standby with a copy of whoever is the primary now. The folder /clio/data exists only in the
+/// simulator. There a crash can lose what was not synced; in real time it cannot, and syncs would only cost time.
 constexpr const char* kStart = R"sh(
+cd {folder} || exit 1
+echo $$ > pid
 server=$(command -v postgres || ls /usr/lib/postgresql/*/bin/postgres 2>/dev/null | sort -V | tail -n 1)
 PATH=$(dirname "$(readlink -f "$server")"):$PATH  # before wrappers that look for clusters first
 if [ "$(id -u)" = 0 ]; then  # PostgreSQL refuses to run as root
@@ -298,33 +302,32 @@ if [ "$(id -u)" = 0 ]; then  # PostgreSQL refuses to run as root
   chown postgres .
   as='setpriv --reuid=postgres --regid=postgres --clear-groups'
 fi
-until [ -s ../n{nodes}/primary ]; do sleep 0.1; done
-primary=$(cat ../n{nodes}/primary)
-if [ "$primary" = {id} ]; then
-  [ -d data ] || $as initdb -D data -U clio -A trust -E UTF8 --locale=C --no-sync --no-instructions || exit 1
-elif [ "$(cat data/follows 2>/dev/null)" != "$primary" ]; then
+if [ -d /clio/data ]; then fsync=on sync=sync; else fsync=off sync=:; fi
+while :; do
+  if ! { [ -s ../n{nodes}/primary ] && read -r primary failovers < ../n{nodes}/primary; }; then sleep 0.1; continue; fi
+  [ "$primary" = {id} ] || [ "$(cat follows 2>/dev/null)" = "$failovers" ] && break
   port=$(echo {ports} | cut -d, -f$((primary + 1)))
-  rm -rf data
-  until $as pg_basebackup -h 127.0.0.1 -p "$port" -U clio -D data -R -c fast --no-sync; do rm -rf data; sleep 0.1; done
-  echo "$primary" > data/follows
-fi
-exec $as postgres -D data -p {port} -c listen_addresses=127.0.0.1 -c unix_socket_directories= -c fsync=off -c shared_buffers=16MB \
-  -c wal_keep_size=256MB -c deadlock_timeout=50ms -c wal_retrieve_retry_interval=200ms )sh";
-
-/// The watcher kills servers on purpose. Clio must not report that as a server that ends by itself.
-std::string again_when_killed(const std::string& command) {
-  return "cd {folder} || exit 1\ntrap : TERM\nwhile (" + command + "); status=$?; [ $status = 137 ]; do sleep 0.2; done\nexit $status";
-}
+  rm -rf follows data
+  $as pg_basebackup -h 127.0.0.1 -p "$port" -U clio -D data -R -c fast --no-sync && $sync && echo "$failovers" > follows || sleep 0.5
+done
+[ -d data ] || $as initdb -D data -U clio -A trust -E UTF8 --locale=C --wal-segsize=1 --no-sync --no-instructions || exit 1
+$sync
+exec $as postgres -D data -p {port} -c listen_addresses=127.0.0.1 -c unix_socket_directories= -c fsync=$fsync -c shared_buffers=16MB \
+  -c recovery_init_sync_method=syncfs -c wal_keep_size=256MB -c deadlock_timeout=50ms -c wal_retrieve_retry_interval=200ms )sh";
 
 /// Ends all processes of a server, stopped ones included: they all work in its folder.
 void end_server(std::size_t node) {
   std::error_code unknown;
-  const std::filesystem::path folder = std::filesystem::canonical("../n" + std::to_string(node) + "/data", unknown);
+  const std::string folder = std::filesystem::canonical("../n" + std::to_string(node), unknown).string();
   if (unknown) return;
+  if (folder.starts_with("/clio/data/")) {  // the simulator lists no processes, never reuses an id, and ends the others with the first
+    if (pid_t first = 0; std::ifstream(folder + "/pid") >> first && first > 0) kill(first, SIGKILL);
+    return;
+  }
   for (const std::filesystem::directory_entry& process : std::filesystem::directory_iterator("/proc")) {
     const std::string name = process.path().filename();
     if (name.find_first_not_of("0123456789") != std::string::npos ||
-        std::filesystem::read_symlink(process.path() / "cwd", unknown) != folder)
+        std::filesystem::read_symlink(process.path() / "cwd", unknown) != folder + "/data")
       continue;
     kill(static_cast<pid_t>(std::stol(name)), SIGKILL);
   }
@@ -353,7 +356,7 @@ class Postgres final : public System {
       synchronous = "-c synchronous_standby_names='ANY 1 (*)' -c synchronous_commit=" +
                     std::string(options_.replication == "sync" ? "on" : "remote_apply");
     for (std::size_t node = 0; node < settings.nodes; ++node)
-      launch.processes.push_back({.node = node, .name = "postgres", .command = again_when_killed(kStart + synchronous)});
+      launch.processes.push_back({.node = node, .name = "postgres", .command = kStart + synchronous, .fenced = true});
     launch.arguments = "--connection 'user=clio dbname=postgres' --at {addresses}";
     const std::string program = std::filesystem::read_symlink("/proc/self/exe").string();
     launch.processes.push_back(
@@ -384,29 +387,30 @@ class Postgres final : public System {
   std::unique_ptr<Client> client(const Settings& settings) const override { return std::make_unique<PostgresClient>(settings, options_); }
 
   void watch(const Settings& settings) const override {
-    std::size_t primary = 0;
-    name_primary("0");
+    std::size_t primary = 0, failovers = 0;
+    name_primary("0 0\n");
     while (!answers(settings, primary)) std::this_thread::sleep_for(kLookAfter);  // it is made
     for (int silences = 0;; std::this_thread::sleep_for(kLookAfter)) {
       silences = answers(settings, primary) ? 0 : silences + 1;
-      if (silences < kSilencesMax || settings.at.size() == 1) continue;
+      if (silences < kSilencesMax || !most_advanced(settings, primary)) continue;
       name_primary("");  // whoever starts now waits
       end_server(primary);
-      std::optional<std::size_t> next = most_advanced(settings, primary);
-      for (; !next; next = most_advanced(settings, primary)) std::this_thread::sleep_for(kLookAfter);
-      std::cerr << "n" << primary << " was silent; n" << *next << " is promoted" << std::endl;
-      promote(settings, *next);
-      for (std::size_t node = 0; node < settings.at.size(); ++node) {
-        if (node != *next) end_server(node);
+      const std::optional<std::size_t> next = most_advanced(settings, primary);  // only now can they receive no more
+      if (next) {
+        std::cerr << "n" << primary << " was silent; n" << *next << " is promoted" << std::endl;
+        primary = *next, ++failovers;
+        for (std::size_t node = 0; node < settings.at.size(); ++node) {
+          if (node != primary) end_server(node);
+        }
       }
-      primary = *next;
-      name_primary(std::to_string(primary));
+      name_primary(std::to_string(primary) + " " + std::to_string(failovers) + "\n");  // before the promotion, which a crash may interrupt
+      if (next) promote(settings, primary);
       silences = 0;
     }
   }
 
  private:
-  static void name_primary(const std::string& node) { std::ofstream(kPrimaryFile) << node; }
+  static void name_primary(const std::string& line) { std::ofstream(kPrimaryFile) << line; }
 
   bool answers(const Settings& settings, std::size_t node) const {
     try {

@@ -13,6 +13,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <cstdlib>
 #include <future>
 #include <memory>
 #include <string>
@@ -164,6 +165,10 @@ class Zookeeper final : public System {
                                   .files = {{"zoo.cfg", configuration(settings)},
 
                                             {"data/myid", std::to_string(node + 1) + "\n"}}});
+      if (const char* const classes = std::getenv("ZOOKEEPER_CLASSPATH")) {  // the simulator does not pass the variable on
+        launch.processes.back().files.emplace_back("classpath", classes);
+        launch.processes.back().command.insert(0, "ZOOKEEPER_CLASSPATH=$(cat {folder}/classpath); ");
+      }
     }
     return launch;
   }

@@ -9,7 +9,7 @@
 
 namespace clio::test {
 
-RecordedSystem::RecordedSystem(std::string system, const std::string& installed)
+RecordedSystem::RecordedSystem(std::string system, const std::string& installed, When when)
     : config_(default_system_config()), system_(std::move(system)) {
   config_.workload.operations = 600;
   config_.workload.think = 2 * store::kMillisecond;
@@ -17,7 +17,9 @@ RecordedSystem::RecordedSystem(std::string system, const std::string& installed)
   if (const auto program = SystemProgram::named(system_); !program)
     missing_ = program.error();
   else if (std::system(("{ " + installed + "; } >/dev/null 2>&1").c_str()) != 0)
-    missing_ = system_ + " is not installed, or runs at night only (CLIO_SOAK)";
+    missing_ = system_ + " is not installed";
+  else if (when == When::at_night && std::getenv("CLIO_SOAK") == nullptr)
+    missing_ = "this test is slow and runs at night; set CLIO_SOAK=1 to run it";
 }
 
 void RecordedSystem::SetUp() {
@@ -28,8 +30,9 @@ void RecordedSystem::TearDown() { EXPECT_TRUE(children_of(getpid()).empty()) << 
 
 void RecordedSystem::run(const std::string& settings, const std::string& reads, const std::string& object) {
   static int runs = 0;
-  Result<RecordedRun, std::string> run = record_system(config_, {.system = system_ + " " + settings, .reads = reads, .object = object},
-                                                       folder_ / std::to_string(++runs), transaction_max_);
+  SystemRun asked{.system = system_ + " " + settings, .reads = reads, .object = object};
+  asked.runtime = runtime_;
+  Result<RecordedRun, std::string> run = record_system(config_, asked, folder_ / std::to_string(++runs), transaction_max_);
   ASSERT_TRUE(run.has_value()) << run.error();
   result_ = std::move(run->result);
   history_ = std::move(run->history);

@@ -16,8 +16,10 @@ namespace clio::test {
 /// Runs of a store whose servers are started for the test. Skipped where its program or its servers are not installed.
 class RecordedSystem : public testing::Test {
  protected:
+  enum class When : std::uint8_t { always, at_night };
+
   /// What must be on the machine: clio-NAME, and the store: `installed` is a shell's command that says whether.
-  RecordedSystem(std::string system, const std::string& installed);
+  RecordedSystem(std::string system, const std::string& installed, When when = When::always);
 
   void SetUp() override;
   /// Everything that was started has ended.
@@ -34,6 +36,7 @@ class RecordedSystem : public testing::Test {
   static constexpr store::Time kLag = 5 * store::kMillisecond;
 
   store::RunConfig config_;
+  RuntimeKind runtime_ = RuntimeKind::tcp;
   std::size_t transaction_max_ = 1;
   ClientRunResult result_;
   History history_;

@@ -7,7 +7,7 @@ namespace {
 
 class Zookeeper : public test::RecordedSystem {
  protected:
-  Zookeeper() : RecordedSystem("zookeeper", "test -n \"$CLIO_SOAK\" && command -v java && ls /usr/share/java/zookeeper.jar") {
+  Zookeeper() : RecordedSystem("zookeeper", "command -v java && ls /usr/share/java/zookeeper.jar", When::at_night) {
     config_.workload.keys = 1;
   }
 };
