@@ -107,6 +107,7 @@ struct Process : std::enable_shared_from_this<Process> {
 
   bool fresh = false;           ///< it has made no call since execve(2)
   bool borrows_memory = false;  ///< after vfork(2)
+  bool blocks_in_io = false;    ///< a thread has waited in a call such as read(2)
   bool stopped = false;
   std::optional<int> change;  ///< the wait status of a stop or a continuation that nobody has waited for
   std::optional<int> status;  ///< of a process that has ended and that nobody has waited for

@@ -76,7 +76,7 @@ void ProcessTable::executed(Thread& thread) {
   thread.id = process.id, thread.cleared_at_exit = 0, thread.tracee.has_siblings = false;
   thread.tracee.load_registers();
   ClockPage::prepare(thread.tracee, process.host);
-  process.fresh = true;
+  process.fresh = true, process.blocks_in_io = false;
   process.descriptors = std::make_shared<Descriptors>(*process.descriptors);
   std::erase_if(*process.descriptors, [](const auto& entry) { return entry.second.close_on_exec; });
   std::erase_if(process.timers, [](const auto& entry) { return entry.first != Process::kAlarm; });

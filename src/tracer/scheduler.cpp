@@ -120,6 +120,7 @@ bool Scheduler::finish_call(Thread& thread) {
   if (thread.state != Thread::State::ready) return false;  // it has ended
   if (outcome.kind == Outcome::Kind::waits && !kernel_.signals().interrupt(call)) {
     if (call.number() != SYS_sched_yield) thread.idleness = 0;
+    if (call.signals_ == Call::Signals::restart && call.number() != SYS_futex) thread.process.blocks_in_io = true;
     call.has_waited_ = true;
     suspend(thread, call.deadline_.value_or(kNever));
     return false;

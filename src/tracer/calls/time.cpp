@@ -10,8 +10,7 @@
 namespace clio::tracer {
 namespace {
 
-/// Sleeps may last longer than asked. Go's monitor thread asks for 20 microseconds whenever its program is busy.
-constexpr Nanos kShortestSleep = 500 * kMicrosecond;
+constexpr Nanos kShortestSleep = 100 * kMicrosecond, kSchedulerTick = 4 * kMillisecond;
 constexpr Nanos kYieldTakes = 5 * kMicrosecond;
 
 Nanos clock_of(const Call& call, clockid_t clock) {
@@ -28,10 +27,17 @@ Nanos valid_nanos(const Time& time) {
 
 Nanos until(const Call& call, clockid_t clock, Nanos time) { return time == kNever ? kNever : time - clock_of(call, clock); }
 
+/// Sleeps may last longer than asked. Whoever asks for mere microseconds polls: Go's monitor thread would make two fifths of all calls. It
+/// gets a tick, unless threads of its process block in I/O, because then goroutines wait for it.
+Nanos length_of_sleep(const Process& process, Nanos asked) {
+  if (asked >= kShortestSleep) return asked;
+  return process.blocks_in_io ? kShortestSleep : kSchedulerTick;
+}
+
 Outcome sleep_call(Call& call, clockid_t clock, bool absolute, Address request, Address remaining) {
   if (clock > CLOCK_TAI) return fail(EINVAL);
   const Nanos time = call.has_waited() && !absolute ? 0 : valid_nanos(call.get<timespec>(request));
-  if (absolute ? call.times_out_at(clock, time) : call.times_out_after(std::max(time, kShortestSleep))) return answer(0);
+  if (absolute ? call.times_out_at(clock, time) : call.times_out_after(length_of_sleep(call.process(), time))) return answer(0);
   if (!absolute) call.interrupted = [&call, remaining] { call.put(remaining, timespec_of(call.time_left())); };
   return call.wait(Call::Signals::interrupt);
 }
