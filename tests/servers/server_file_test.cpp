@@ -3,9 +3,12 @@
 
 #include <fstream>
 #include <nlohmann/json.hpp>
+#include <random>
 
 #include "adapters/json/configuration_text.hpp"
 #include "src/record/launch.hpp"
+#include "src/record/placeholders.hpp"
+#include "src/record/runtime.hpp"
 #include "tests/report/json_schema.hpp"
 #include "tests/support/paths.hpp"
 #include "tests/support/temporary_folder.hpp"
@@ -53,6 +56,34 @@ TEST_F(ServerFiles, InTheDocumentAreValid) {
     EXPECT_EQ(against_schema(text), "");
   }
   EXPECT_EQ(examples, 2);
+}
+
+TEST_F(ServerFiles, AreReadOrRefusedWhateverIsDoneToThem) {
+  const std::string whole = R"({"setup": "init {folder}", "ports": ["admin"], "translated_ports": ["peer"], "environment": {"A": "{id}"},
+    "lists": {"all": {"each": "{id}={admin_port}", "separator": " "}}, "client": "ask {ports[1]} {all}",
+    "processes": [{"command": "run {peer_addresses} {all[0]}", "files": {"a/b": ["{port}"]}}, {"name": "b", "node": 1, "command": "c"}]})";
+  const std::vector<std::string> pieces{"",  "{",  "}",    "[",  "]",     "\"",  ",", "-1", "1e99", "99999999999999999999",
+                                        "$", "{}", "null", "..", "{all}", "\xff"};
+  const std::unique_ptr<Runtime> runtime = real_runtime("/data");
+  std::mt19937 random(1);
+  int filled = 0;
+  for (int i = 0; i < 3000; ++i) {
+    std::string text = whole;
+    const std::size_t at = random() % text.size(), length = random() % 6;
+    text.replace(at, length, pieces[random() % pieces.size()]);
+    const Result<Launch, std::string> launch = read(text);
+    if (!launch) {
+      EXPECT_NE(launch.error().find("servers.json"), std::string::npos) << text;
+      continue;
+    }
+    try {
+      (void)filled_in(launch->client + launch->processes.front().command, *launch, *runtime, {.id = 0, .node = 0, .at_home = 0});
+      ++filled;
+    } catch (const std::runtime_error& error) {
+      EXPECT_NE(std::string(error.what()).find('{'), std::string::npos) << text;
+    }
+  }
+  EXPECT_GT(filled, 100);
 }
 
 TEST_F(ServerFiles, AreRefusedByMember) {
