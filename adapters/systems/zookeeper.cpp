@@ -162,9 +162,7 @@ class Zookeeper final : public System {
       launch.processes.push_back({.node = node,
                                   .name = "zookeeper",
                                   .command = kStart,
-                                  .files = {{"zoo.cfg", configuration(settings)},
-
-                                            {"data/myid", std::to_string(node + 1) + "\n"}}});
+                                  .files = {{"zoo.cfg", configuration(settings)}, {"data/myid", std::to_string(node + 1) + "\n"}}});
       if (const char* const classes = std::getenv("ZOOKEEPER_CLASSPATH")) {  // the simulator does not pass the variable on
         launch.processes.back().files.emplace_back("classpath", classes);
         launch.processes.back().command.insert(0, "ZOOKEEPER_CLASSPATH=$(cat {folder}/classpath); ");
@@ -188,8 +186,9 @@ class Zookeeper final : public System {
 
  private:
   /// ZooKeeper logs through SLF4J, which says nothing without a binding. Debian's zookeeper.jar names none.
+  /// It does not sync its first snapshot, and after a power failure it would refuse to start from its log alone. That log is complete.
   static constexpr const char* kStart =
-      "cd {folder} && exec java -Xmx256m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData "
+      "cd {folder} && exec java -Xmx256m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -Dzookeeper.snapshot.trust.empty=true "
       "-Dorg.slf4j.simpleLogger.showDateTime=true -Dorg.slf4j.simpleLogger.showShortLogName=true "
       "-cp \"${ZOOKEEPER_CLASSPATH:-/usr/share/java/zookeeper.jar:/usr/share/java/slf4j-simple.jar}\" "
       "org.apache.zookeeper.server.quorum.QuorumPeerMain ./zoo.cfg";
@@ -197,8 +196,8 @@ class Zookeeper final : public System {
   /// A server listens where its own line says, so only the others' lines lead through the network of the run.
   static std::string configuration(const Settings& settings) {
     std::string text =
-        "tickTime=200\ninitLimit=50\nsyncLimit=5\ndataDir=./"
-        "data\nadmin.enableServer=false\nclientPortAddress=127.0.0.1\nclientPort={port}\n";
+        "tickTime=200\ninitLimit=50\nsyncLimit=5\ndataDir=./data\n"
+        "admin.enableServer=false\nclientPortAddress=127.0.0.1\nclientPort={port}\n";
     for (std::size_t node = 0; settings.nodes > 1 && node < settings.nodes; ++node) {
       const std::string number = std::to_string(node);
       text += "server." + std::to_string(node + 1) + "={peer_addresses[" + number + "]}:{election_ports[" + number + "]}\n";
