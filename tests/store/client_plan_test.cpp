@@ -55,6 +55,7 @@ class ScriptedRuntime final : public Runtime {
   void set_paused(std::size_t, bool) override {}
   void reset_connections(std::size_t) override {}
   void forget_unsynced(std::size_t, bool) override {}
+  void adopt_files(std::size_t) override {}
   void move_clock(std::size_t, store::Time) override {}
   std::vector<std::string> remarks() const override { return {}; }
 
