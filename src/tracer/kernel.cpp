@@ -38,6 +38,19 @@ constexpr const char* kInheritedVariables[] = {"PATH",        "HOME",       "USE
                                                "PYTHONPATH",  "PYTHONHOME", "VIRTUAL_ENV", "NODE_PATH",     "JAVA_HOME",  "CLASSPATH",
                                                "DOTNET_ROOT", "GEM_HOME",   "GEM_PATH",    "PYENV_VERSION", "PYENV_ROOT", "CONDA_PREFIX"};
 
+/// The names after $ and ${ in a shell command, except those that would show the real working folder.
+std::vector<std::string> variables_named_in(std::string_view line) {
+  constexpr std::string_view kOfName = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_";
+  std::vector<std::string> names;
+  for (std::size_t dollar = line.find('$'); dollar != std::string_view::npos; dollar = line.find('$')) {
+    line.remove_prefix(dollar + 1);
+    if (line.starts_with('{')) line.remove_prefix(1);
+    const std::string_view name = line.substr(0, line.find_first_not_of(kOfName));
+    if (!name.empty() && name != "PWD" && name != "OLDPWD" && name != "_") names.emplace_back(name);
+  }
+  return names;
+}
+
 }  // namespace
 
 std::unique_ptr<Simulator> Simulator::make(Options options) {
@@ -116,6 +129,9 @@ std::vector<std::string> Kernel::environment_of(const Command& command) const {
   };
   for (const char* name : kInheritedVariables) {
     if (const char* value = std::getenv(name)) variables[name] = files_->with_seen_paths(value);
+  }
+  for (const std::string& name : variables_named_in(command.line)) {
+    if (const char* value = std::getenv(name.c_str())) variables.emplace(name, files_->with_seen_paths(value));
   }
   for (const auto& [name, value] : command.environment) variables[name] = value;
   std::vector<std::string> lines;
