@@ -114,14 +114,23 @@ Run guarded_run(const Case& one, std::uint64_t seed, const Config& config, const
   return run;
 }
 
+/// What `clio record` says of a process that ended by itself. The trace lacks those that end before the first operation or run on no node.
+std::string exit_in_output(const std::string& output) {
+  const std::size_t end = output.find("; it is started again");
+  if (end == std::string::npos) return "";
+  const std::size_t begin = output.find_first_not_of(' ', output.rfind('\n', end) + 1);
+  return printable_text(output.substr(begin, end - begin));
+}
+
 /// Adds why `clio record` has exited with status 1. A violation stays the finding.
 void blame_servers(Run& run, const Case& one, const std::string& folder) {
   const bool traced = std::filesystem::exists(folder + "/trace.jsonl");  // if not, a second run was different
-  if (const std::optional<ServerExit> exit = first_exit(folder + "/trace.jsonl")) {
-    const std::string what = "the server of " + exit->node + " " + exit->how + " at " + duration_text(std::chrono::microseconds(exit->at));
+  const std::optional<ServerExit> exit = first_exit(folder + "/trace.jsonl");
+  if (const std::string told = exit_in_output(file_text(folder + "/output.txt")); exit || !told.empty()) {
+    const std::string what = "the " + (exit ? "server of " + exit->node + " " + exit->how + " at " + duration_text(std::chrono::microseconds(exit->at)) : told);
     if (run.grade == Grade::violated) run.what += "; " + what;
     else run.grade = Grade::server_exited, run.what = what;
-    run.output = exit->output;
+    run.output = exit ? exit->output : output_end(folder + "/output.txt");
   } else if ((one.expect.available || !traced) && (run.grade == Grade::passed || run.grade == Grade::undecided)) {
     run.grade = Grade::not_available;
     run.what = traced ? "the servers did not recover once faults had healed" : "a server ended by itself, or the servers did not recover";

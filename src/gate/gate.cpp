@@ -170,7 +170,7 @@ class Gate {
       made.run = external_run(one, seed, config_, options_.program.string(), evidence_, made.folder, made.twice ? Runs::twice : Runs::once);
       if (one.source == Source::command && made.run.history) made.warnings = made.run.history->header().notes;
       made.twice = made.twice && made.run.history;
-      if (one.simulated_servers) made.warnings = remarks_of_record(evidence_.folder() / made.folder / "output.txt");
+      if (one.has_servers()) made.warnings = remarks_of_record(evidence_.folder() / made.folder / "output.txt");
       if (one.source == Source::client) made.warnings = warnings_of_record(evidence_.folder() / made.folder / "output.txt");
       return counted(std::move(made));
     }
@@ -201,7 +201,7 @@ class Gate {
     ++result_.runs, ++known.runs, ++known.grades[run.grade];
     if (made.twice) ++known.run_twice;
     count_verdicts(known, run);
-    if (one.simulated_servers) note_simulation(made);
+    if (one.has_servers()) note_servers(made);
     else if (known.warnings.empty()) known.warnings = made.warnings;
     if (made.broken && known.broken++ == 0) known.first_broken = run.seed;
     note_strength(made.which, run);
@@ -227,8 +227,8 @@ class Gate {
     if (options_.watch) options_.watch({.runs = result_.runs, .runs_max = runs_max(), .failing = failing_});
   }
 
-  /// Collects the simulator's remarks. A run that cannot be simulated ends its case, and its message is shown once.
-  void note_simulation(Made& made) {
+  /// Collects the remarks of `clio record`. A run that cannot be simulated ends its case, and its message is shown once.
+  void note_servers(Made& made) {
     CaseResult& known = result_.cases[made.which];
     for (const std::string& remark : made.warnings) {
       if (known.remarks.size() < kOutputLinesMax && std::find(known.remarks.begin(), known.remarks.end(), remark) == known.remarks.end()) known.remarks.push_back(remark);

@@ -67,6 +67,13 @@ class RecordedClients final : private store::PlanRunner::Sessions {
   }
 
   [[nodiscard]] bool finished() const { return runner_.finished(); }
+  /// Servers may listen and yet serve nobody. Empty if they have answered.
+  [[nodiscard]] std::string unavailable() const {
+    const std::optional<std::size_t> key = finished() ? closing_.silent_key() : std::nullopt;
+    if (!key) return "";
+    return "no read of " + sessions_.name_of_key(*key) + " was answered for " + std::to_string(config_.liveness / store::kMillisecond) +
+           " ms after the faults had healed; if the servers need more time, raise --liveness";
+  }
   /// Ends the history, and returns its length.
   store::Time close() {
     log_.close();
@@ -110,7 +117,9 @@ class RecordedClients final : private store::PlanRunner::Sessions {
     }
     if (now < faults_end) return healing_.at(began_ + faults_end, [this] { heal(now_()); });
     if (hooks_.healed && !hooks_.healed()) return healing_.after(ClientSessions::kRetryAfter, [this] { heal(now_()); });
-    closing_.begin(now + config_.settle, hooks_.transaction_max == 1 && (!hooks_.recovered || hooks_.recovered()));
+    const bool marks_final = hooks_.transaction_max == 1 && (!hooks_.recovered || hooks_.recovered());
+    closing_.begin(now + config_.settle, marks_final);
+    if (marks_final && hooks_.recovered && has_answered_) closing_.await_answers(now + config_.settle + config_.liveness);
     runner_.healed(now);
   }
 
@@ -138,6 +147,7 @@ class RecordedClients final : private store::PlanRunner::Sessions {
   }
 
   void take_answer(store::Session session, store::Key key, bool final, const ClientRequestLine& request, const ClientAnswerLine& answer) {
+    has_answered_ = true;
     requests_.answered(index(session), key, request, answer);
     if (!runner_.reading_finally()) {
       if (!requests_.only_reads(request)) closing_.updated(key);
@@ -159,6 +169,7 @@ class RecordedClients final : private store::PlanRunner::Sessions {
   ClosingReads closing_;
   store::PlanRunner runner_;
   Alarm healing_;
+  bool has_answered_ = false;  ///< whether any operation was ok
 };
 
 /// Warns of keys that may hold somebody's data. Returns how long the user gets to interrupt the run.
@@ -202,6 +213,7 @@ Result<ClientRunResult, std::string> probe_and_record(Runtime& runtime, const st
   {
     RecordedClients clients(sessions, runtime, config, hooks, plan, opening.found(), result);
     if (!reaches([&] { return clients.finished(); })) result.stopped = sessions.failure().value_or(result.stopped);
+    result.unavailable = clients.unavailable();
     result.ended = clients.close();
   }
   sessions.end(kClientEndingMax);

@@ -24,24 +24,40 @@ bool ClosingReads::is_incomplete(std::size_t key) const {
 }
 
 std::optional<ClosingReads::Read> ClosingReads::next(store::Time now, std::size_t place, std::size_t key, int tries) {
-  const bool needed = marks_final_ && now - last_answer_ < silence_max_ && tries < kClosingTriesMax && is_incomplete(key);
+  Key& one = keys_[key];
+  const bool awaited = awaited_until_ && now < *awaited_until_ && one.updated && !one.heard;
+  const bool needed = awaited || (marks_final_ && now - last_answer_ < silence_max_ && tries < kClosingTriesMax && is_incomplete(key));
   if (tries > 0 && !needed) return std::nullopt;
   std::optional<ClientRequestLine> request = requests_.read(place, key);
   if (!request) return std::nullopt;
   const bool drains = request->kind == Kind::dequeue && needed;
   if (!drains && !requests_.only_reads(*request)) return std::nullopt;
-  return Read{.request = std::move(*request), .final = marks_final_ && (!drains || keys_[key].drained)};
+  one.asked = true;
+  return Read{.request = std::move(*request), .final = marks_final_ && (!drains || one.drained)};
+}
+
+void ClosingReads::await_answers(store::Time until) {
+  awaited_until_ = until;
+  if (std::none_of(keys_.begin(), keys_.end(), [](const Key& key) { return key.updated; })) updated(0);
+}
+
+std::optional<std::size_t> ClosingReads::silent_key() const {
+  for (std::size_t key = 0; awaited_until_ && key < keys_.size(); ++key) {
+    if (keys_[key].updated && keys_[key].asked && !keys_[key].heard) return key;
+  }
+  return std::nullopt;
 }
 
 void ClosingReads::read(store::Time now, std::size_t key, const std::optional<Value>& node) {
   Key& one = keys_[key];
-  one.answered = true;
+  one.answered = one.heard = true;
   if (node && std::find(one.nodes.begin(), one.nodes.end(), *node) == one.nodes.end()) one.nodes.push_back(*node);
   last_answer_ = now;
 }
 
 bool ClosingReads::dequeued(store::Time now, std::size_t key, const Value& value) {
   keys_[key].drained = keys_[key].drained || value.is_null();
+  keys_[key].heard = true;
   last_answer_ = now;
   return ++dequeues_ <= dequeues_max_;
 }

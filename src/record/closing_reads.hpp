@@ -9,7 +9,7 @@
 namespace clio {
 
 /// Decides which reads end a run with clients. Each session reads each key once. It reads again while a key that was updated lacks a
-/// final read. A queue is drained first.
+/// final read. A queue is drained first. A store that has recovered gets `liveness` to answer for each such key.
 class ClosingReads {
  public:
   struct Read {
@@ -24,6 +24,10 @@ class ClosingReads {
   void updated(std::size_t key) { keys_[key].updated = true; }
   /// The first reads are due `when`. Unless they may be marked final, none is repeated.
   void begin(store::Time when, bool marks_final) { last_answer_ = when, marks_final_ = marks_final; }
+  /// Until then, the reads of an updated key are repeated as long as none is answered. If no key was updated, the first stands in.
+  void await_answers(store::Time until);
+  /// A key for which answers were awaited in vain.
+  [[nodiscard]] std::optional<std::size_t> silent_key() const;
 
   /// The next read of a session that has read the key `tries` times. Nothing if it is done with the key.
   [[nodiscard]] std::optional<Read> next(store::Time now, std::size_t place, std::size_t key, int tries);
@@ -36,7 +40,8 @@ class ClosingReads {
  private:
   struct Key {
     bool updated = false, answered = false, drained = false;
-    std::vector<Value> nodes;  ///< those that have answered a final read
+    bool asked = false, heard = false;  ///< by any closing read or dequeue
+    std::vector<Value> nodes;           ///< those that have answered a final read
   };
 
   /// Whether another final read of the key would add evidence.
@@ -49,6 +54,7 @@ class ClosingReads {
   std::size_t dequeues_ = 0;
   store::Time silence_max_;      ///< reads are not repeated once none was answered for so long
   store::Time last_answer_ = 0;  ///< or else when the first read was due
+  std::optional<store::Time> awaited_until_;
   bool marks_final_ = false;
 };
 

@@ -14,6 +14,7 @@
 #include <utility>
 
 #include "src/record/client_run.hpp"
+#include "src/record/faults_without_effect.hpp"
 #include "src/record/history_of_run.hpp"
 #include "src/record/placeholders.hpp"
 #include "src/record/readiness.hpp"
@@ -46,6 +47,10 @@ class StartedServers final : public Servers, private store::FaultRunner::Nodes {
     for (const Launch::Process& process : launch.processes) add(process, folder);
     (void)client_command(0);  // refuses a wrong placeholder before anything starts
     Runtime::Links links = links_of(network_, config, [this] { return now(); });
+    links.fate = [this, fate = std::move(links.fate)](store::Endpoint from, store::Endpoint to) {
+      nodes_talked_ = true;
+      return fate(from, to);
+    };
     links.translated = launch.translated_ports;
     if (config.trace) links.trace = [this](store::TraceEvent event) { trace(std::move(event)); };
     runtime.set_links(std::move(links));
@@ -82,6 +87,7 @@ class StartedServers final : public Servers, private store::FaultRunner::Nodes {
 
   bool healed() override {
     if (!faults_.healed()) {
+      healed_at_ = now();
       faults_.heal();
       readiness_.await([this] { return all_run(); });
     }
@@ -100,7 +106,8 @@ class StartedServers final : public Servers, private store::FaultRunner::Nodes {
       if (!met.over) result.faults.back().until = now();
     }
     result.events = events_;
-    result.unavailable = unavailable_;
+    if (!unavailable_.empty()) result.unavailable = unavailable_;
+    if (healed_at_) result.remarks = faults_without_effect(config_, exposure());
     for (const Node& node : nodes_) {
       for (const Process& process : node.processes) {
         if (process.exits == 0) continue;
@@ -311,6 +318,17 @@ class StartedServers final : public Servers, private store::FaultRunner::Nodes {
 
   // Faults.
 
+  [[nodiscard]] Exposure exposure() const {
+    const auto has_data = [](const Node& node) {
+      std::error_code unknown;
+      return !std::filesystem::is_empty(node.folder, unknown);
+    };
+    return {.length = healed_at_.value_or(0),
+            .faults_met = met_.size(),
+            .nodes_talked = nodes_talked_,
+            .has_data = std::any_of(nodes_.begin(), nodes_.end(), has_data)};
+  }
+
   void announce(const store::Fault& fault, bool begins) override {
     trace({.what = begins ? What::fault : What::healed, .text = text_of(fault)});
     if (begins) {
@@ -385,6 +403,8 @@ class StartedServers final : public Servers, private store::FaultRunner::Nodes {
   const std::shared_ptr<bool> alive_ = std::make_shared<bool>();
   std::optional<store::Time> began_;    ///< on the runtime's clock
   std::optional<std::string> failure_;  ///< why they did not start
+  std::optional<store::Time> healed_at_;
+  bool nodes_talked_ = false;
   bool started_ = false, told_recovery_ = false, ending_ = false;
   std::vector<Met> met_;
   std::vector<std::string> events_;

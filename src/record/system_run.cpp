@@ -64,7 +64,7 @@ Result<ClientRunResult, std::string> run_with_servers(const store::RunConfig& co
 
   ClientRunResult result = ran ? std::move(*ran) : ClientRunResult();
   servers->finish(result);
-  result.remarks = runtime.remarks();
+  for (std::string& remark : runtime.remarks()) result.remarks.push_back(std::move(remark));
   if (ran && result.exits.empty() && result.unavailable.empty() && result.stopped.empty()) return result;
   const std::string logs = "the servers' logs are in " + folder.keep_logs();
   if (ran) {

@@ -165,6 +165,38 @@ TEST_F(GateOfServers, ShrinksTheRunOfAServerThatExits) {
   EXPECT_EQ(shell(found.command), 1) << said();
 }
 
+TEST_F(GateOfServers, FailsAServerThatListensButNeverAnswersAgain) {
+  config_.update({{"faults", {{"f", kCrashes}}}, {"limits", {{"shrink", 1}}}});
+  set_flaws("hangs");
+  ASSERT_EQ(gate(), 1) << said();
+  EXPECT_EQ(result().cases[0].grades.at(Grade::not_available), 1U);
+  set_flaws("slow");
+  EXPECT_EQ(gate(), 0) << said();
+}
+
+TEST_F(GateOfServers, FailsAnExitThatIsInNoTraceEvenIfAvailabilityIsNotAsked) {
+  root_.write("a project/servers.json", R"({"processes": [{"command": "/usr/bin/python3 -S tiny_store.py server {port} {folder}"},
+                                                          {"name": "manager", "node": "none", "command": "sleep 3; exit 3"}]})");
+  subject().update({{"server_file", "servers.json"}, {"available", false}});
+  ASSERT_EQ(gate(), 1) << said();
+  EXPECT_EQ(failure().grade, Grade::server_exited);
+  EXPECT_TRUE(failure().what.starts_with("the manager exited with status 3 at ")) << failure().what;
+}
+
+TEST_F(GateOfServers, WarnsOfFaultsThatTestedNothing) {
+  set_flaws("no-fsync");
+  config_["faults"]["f"] = "disk";
+  ASSERT_EQ(gate(), 0) << said();
+  EXPECT_TRUE(says(text_of(latest() / "summary.md"), "the fault disk loses nothing without a crash")) << said();
+}
+
+TEST_F(GateOfServers, PassesOnTheVariablesThatACommandNames) {
+  subject()["server"] = R"(echo "[$NAMED ${BRACED} $PWD]"; env | grep OTHER; exit 3)";
+  root_.write("a project/gate.json", config_.dump());
+  ASSERT_EQ(shell("NAMED=1 BRACED=2 OTHER=3 \"$clio\" gate gate.json"), 2) << said();
+  EXPECT_TRUE(says(failure().output, "[1 2 ") && !says(failure().output, "OTHER=")) << said();
+}
+
 TEST_F(GateOfServers, KeepsLogsAndTraceInRealTimeWithoutPasswords) {
   set_flaws("exits --password hunter2");
   subject().update({{"runtime", "tcp"}, {"settings", {{"think", 1000}, {"settle", 1000}, {"liveness", 2000000}}}});

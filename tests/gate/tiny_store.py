@@ -4,12 +4,14 @@
     python3 -S tiny_store.py client PORT
 
 Flaws: `forgets` keeps nothing on disk, `no-fsync` does not sync it, `counts` logs a counter that it keeps outside its folder,
-`exits` ends when it is asked to write k1, `sigio` asks for a signal that the simulator never sends.
+`exits` ends when it is asked to write k1, `sigio` asks for a signal that the simulator never sends,
+`hangs` listens after a restart but serves nobody, `slow` does so for 20 s.
 """
 import _socket
 import fcntl
 import os
 import sys
+import time
 
 role, port, flaws = sys.argv[1], int(sys.argv[2]), sys.argv[4:]
 
@@ -32,6 +34,8 @@ def serve():
     listener.bind(("127.0.0.1", port))
     listener.listen()
     print("listening", *flaws, flush=True)
+    if registers and ("hangs" in flaws or "slow" in flaws):
+        time.sleep(20 if "slow" in flaws else 1e6)
     while True:
         connection = _socket.socket(fileno=listener._accept()[0])
         try:
