@@ -76,11 +76,13 @@ std::string no_server_fault(std::string_view item, RuntimeKind runtime) {
 void fit_partition(store::Fault& fault, const store::RunConfig& config) {
   // TCP hides a cut of a few milliseconds, so the period of flapping grows with the length of partitions.
   fault.amount *= std::max<store::Time>(1, config.faults.partition_for / store::Faults().partition_for);
-  if (config.options.nodes > 2) return;
-  // A bridge or a ring of two cuts nothing.
-  if (fault.cut == store::Cut::bridge || fault.cut == store::Cut::ring) fault.cut = store::Cut::symmetric;
+  // A ring of three cuts nothing, and neither does a bridge that is alone on its side.
+  const std::size_t nodes = config.options.nodes;
+  const bool alone = nodes <= 2 || (fault.side.contains(fault.node) ? fault.side.size() : nodes - fault.side.size()) == 1;
+  if ((fault.cut == store::Cut::ring && nodes <= 3) || (fault.cut == store::Cut::bridge && alone)) fault.cut = store::Cut::symmetric;
+  if (nodes > 2) return;
   fault.node = store::kNobody;
-  if (config.options.nodes == 1) fault.side = store::NodeSet::first(1);
+  if (nodes == 1) fault.side = store::NodeSet::first(1);
 }
 
 /// The clients of a single node count as a second node of the network.

@@ -37,5 +37,22 @@ TEST(FaultsWithoutEffect, AreNamedWithWhatToChange) {
   EXPECT_TRUE(remarks_on("partition", {.faults_met = 1}).starts_with("no traffic between nodes"));
 }
 
+TEST(PartitionsOfServers, AlwaysCutSomething) {
+  for (std::size_t nodes = 2; nodes <= 5; ++nodes) {
+    store::RunConfig config = config_with_faults("partition");
+    config.options.nodes = nodes;
+    config.duration = 400 * store::kSecond;
+    for (const store::Fault& fault : schedule_of_servers(config)) {
+      store::Network network = network_of_servers(config);
+      network.begin(fault);
+      bool cuts = false;
+      for (store::Endpoint from = 0; from < nodes; ++from) {
+        for (store::Endpoint to = 0; to < nodes; ++to) cuts = cuts || network.fate(from, to, fault.at).loss == store::Network::Loss::cut;
+      }
+      EXPECT_TRUE(cuts) << text_of(fault) << " of " << nodes;
+    }
+  }
+}
+
 }  // namespace
 }  // namespace clio::test

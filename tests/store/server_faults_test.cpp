@@ -95,12 +95,15 @@ TEST(ServerSchedules, CrashAMinorityOrASingleNodeUnlessToldOtherwise) {
   EXPECT_EQ(most_faults_at_once(schedule_of_servers(servers_with(3, "crash,crash_every=500000,down_max=3"))), 3U);
 }
 
-TEST(ServerSchedules, AreTheIncludedStoresWithSlowerFlapping) {
+TEST(ServerSchedules, AreTheIncludedStoresWithPartitionsThatMatter) {
   const store::RunConfig config = servers_with(3, "crash,pause,partition,clog");
   std::vector<store::Fault> expected =
       store::draw_schedule(config.faults, 3, 3, false, config.duration, store::Random(config.seed).fork(store::kSchedule));
   for (store::Fault& fault : expected) {
-    if (fault.kind == store::Fault::Kind::partition) fault.amount *= 20;
+    if (fault.kind != store::Fault::Kind::partition) continue;
+    fault.amount *= 20;
+    const bool bridge_alone = fault.side.size() == (fault.side.contains(fault.node) ? 1U : 2U);
+    if (fault.cut == store::Cut::ring || (fault.cut == store::Cut::bridge && bridge_alone)) fault.cut = store::Cut::symmetric;
   }
   EXPECT_EQ(schedule_of_servers(config), expected);
 
