@@ -3,7 +3,6 @@
 
 #include <algorithm>
 
-#include "checker/history/duration.hpp"
 #include "checker/support/nearest.hpp"
 #include "src/cli/command.hpp"
 #include "src/store/catalogue/catalogue.hpp"
@@ -12,12 +11,6 @@
 namespace clio {
 namespace {
 
-/// "60s" as "60000000". Any text that is no duration with a unit stays as it is.
-std::string in_microseconds(const std::string& text) {
-  const Result<Duration, std::string> duration = duration_of(text);
-  return duration && duration->in_seconds ? std::to_string(time_of(*duration, {.exponent = -6}).value()) : text;
-}
-
 /// Of a list such as "loss,crsh=0.5": what is wrong in it.
 std::string hint_for_faults(std::string_view list) {
   std::vector<std::string_view> known{"none", "all"};
@@ -25,7 +18,8 @@ std::string hint_for_faults(std::string_view list) {
   while (!list.empty()) {
     const std::size_t end = std::min(list.find(','), list.size());
     const std::string_view name = list.substr(0, std::min(list.find('='), end));
-    if (std::find(known.begin(), known.end(), name) == known.end()) return did_you_mean(name, known);
+    const bool is_member = name.size() < end && store::faults_named(std::string(name) + "=0");  // then only its value can be wrong
+    if (!is_member && std::find(known.begin(), known.end(), name) == known.end()) return did_you_mean(name, known);
     list.remove_prefix(std::min(end + 1, list.size()));
   }
   return {};
@@ -58,7 +52,7 @@ std::vector<std::string_view> words_of_type(std::string_view type) {
 }
 
 void set_asked(store::RunConfig& config, const Setting& setting, const std::string& value) {
-  const std::optional<std::string> expected = setting.set(config, setting.type == "US" ? in_microseconds(value) : value);
+  const std::optional<std::string> expected = setting.set(config, value);
   if (!expected) return;
   std::vector<std::string_view> known = words_of_type(setting.type);
   if (setting.name == "protocol") {

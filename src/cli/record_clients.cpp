@@ -132,6 +132,8 @@ class ClientRecording {
     const bool servers_failed = asked_.judges_servers() && !(outcome.intact && outcome.available);
     if (run.ok == 0 && !history.empty() && !servers_failed) {
       console_.err << "clio: no operation succeeded, so there is nothing to judge; was the store reached?\n";
+      if (request_.has_own_servers())
+        console_.err << "The client must connect to {ports} or {addresses}. If its answers have a \"why\", the summary shows it.\n";
       return ExitStatus::unusable;
     }
     if (!request_.scenario.empty()) return compare_with(asked_.scenario, outcome, history, told);
@@ -172,7 +174,8 @@ class ClientRecording {
   }
 
   /// Prints what the run is about to overwrite. A user at a terminal gets time to interrupt it.
-  [[nodiscard]] std::chrono::seconds warn_of(const Overwritten& overwritten) const {
+  [[nodiscard]] std::chrono::seconds warn_of(Overwritten overwritten) const {
+    if (asked_.simulated()) overwritten.unread.clear();  // the servers are new, and clients reach no others
     for (const std::string& line : overwritten.messages()) console_.err << "clio: " << secrets_.hidden_in(line) << '\n';
     const bool waits = console_.err_is_terminal && overwritten.is_alarming() && !asked_.simulated();
     if (waits) console_.err << "clio: the run begins in " << kTimeToInterrupt.count() << " seconds; Ctrl-C stops it\n";

@@ -27,9 +27,11 @@ namespace {
 constexpr const char* kRecordFooter = R"(Placeholders in --server and its --client:
   {id}, {nodes}         this node's number from 0 (in a client: its session); the number of nodes
   {folder}              this node's data, which is kept over restarts
-  {port}                where this node listens
+  {port}, {address}     where this node listens: its port, or 127.0.0.1:PORT
   {ports}, {addresses}  the ports, or HOST:PORT, of all nodes, separated by commas
   {peer_port}, {peer_ports}, {peer_addresses}  a second set, for traffic between the nodes
+
+Times are microseconds, or have a unit: --think 200ms, --faults crash,crash_for=2s.
 
 Examples:
   clio record --server 'python3 node.py {id} {folder} {ports}' --nodes 3 \

@@ -50,8 +50,10 @@ void ClientSessions::probe(std::size_t place, std::size_t key, store::Time since
       return session.alarm.after(kRetryAfter, [this, place, key, since, then] { probe(place, key, since, then); });
     if (!failure_) session.client.show_errors();
     const std::string waited = std::to_string(config_.liveness / store::kMillisecond) + " ms";
+    const bool never_spoke = !some_client_answered_ && reply.error().why.starts_with("did not answer");
     give_up((worth_another ? "no new client could be used for " + waited + "; the last one " : "the client cannot be used: it ") +
-            reply.error().why + " (asked: " + described(session.client.request()) + ")");
+            reply.error().why + " (asked: " + described(session.client.request()) + ")" +
+            (never_spoke ? "; does it end each answer with a line break and flush it?" : ""));
   };
   session.client.ask(std::move(request), config_.liveness, probes_, replied);
 }

@@ -42,7 +42,8 @@ std::vector<std::string> faults_without_effect(const store::RunConfig& config, c
   if (exposure.faults_met == 0 && std::min(exposure.length, config.duration) < shortest_wait / 2) {
     found.push_back("a run was over before its first fault, which comes after about " +
                     std::to_string(shortest_wait / store::kMillisecond) + " ms: raise " +
-                    (config.duration <= exposure.length ? "--duration" : "--ops or --think"));
+                    (config.duration <= exposure.length ? "--duration" : "--ops or --think") +
+                    (config.duration < store::kMillisecond ? ", which is in microseconds unless it has a unit, as in 10s" : ""));
   }
   if (faults.forgets != 0 && faults.crash_every == 0)
     found.emplace_back("the fault disk loses nothing without a crash: add the fault crash");

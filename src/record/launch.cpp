@@ -98,6 +98,8 @@ void add_processes(Launch& launch, Members members) {
 }
 
 Launch launch_in(Members& file, std::size_t nodes) {
+  if (const LaunchJson* const version = file.find("clio_servers"); version != nullptr && *version != 1)
+    expected("clio_servers", *version, "1, the only version that this Clio reads");
   Launch launch{.nodes = nodes,
                 .ports = file.texts("ports"),
                 .translated_ports = file.texts("translated_ports"),

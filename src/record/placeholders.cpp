@@ -17,6 +17,8 @@ namespace {
 
 constexpr std::string_view kAdvertised = "advertised_";
 constexpr std::string_view kPortForms[] = {"port", "ports", "address", "addresses"};
+/// What newcomers guess. A server would accept these as they are: all nodes would share a folder named {data}, for example.
+constexpr std::string_view kGuessedPlaceholders[] = {"data", "dir", "datadir", "directory", "peers", "seed"};
 
 /// What placeholders of a port begin with: "", "peer_", ...
 std::vector<std::string> port_prefixes(const Launch& launch) {
@@ -37,6 +39,7 @@ bool one_typo_apart(std::string_view one, std::string_view other) {
 
 bool looks_like_placeholder(std::string_view word, const std::vector<std::string>& known) {
   const std::string plain = names::plain_word(word);
+  if (std::count(std::begin(kGuessedPlaceholders), std::end(kGuessedPlaceholders), plain) > 0) return true;
   const auto is_near = [&](const std::string& name) {
     return name == "id" ? plain == name : one_typo_apart(plain, names::plain_word(name));  // {i} and {pid} are somebody's variables
   };

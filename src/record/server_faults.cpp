@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "src/record/time_units.hpp"
 #include "src/text/joined.hpp"
 
 namespace clio {
@@ -69,7 +70,7 @@ std::string no_server_fault(std::string_view item, RuntimeKind runtime) {
     if (runtime_has(runtime, kind)) names.push_back(kind.name);
   }
   return "found \"" + std::string(item) + "\"; expected none, all, " + joined(names, ", ") +
-         ", or one of their members with a value, such as crash_for=2000000";
+         ", or one of their members with a value, such as crash_for=2s";
 }
 
 /// Adapts a partition that was drawn for the included store.
@@ -92,8 +93,9 @@ std::size_t ends_of_network(const store::RunConfig& config) { return std::max<st
 
 Result<store::Faults, std::string> faults_of_servers(std::string_view list, RuntimeKind runtime) {
   if (list == "none") return store::Faults();
+  const std::string plain_list = faults_in_microseconds(list);
   std::vector<std::string_view> items;  // as the included store reads them
-  for (const std::string_view item : items_of_fault_list(list)) {
+  for (const std::string_view item : items_of_fault_list(plain_list)) {
     if (item == "all") {
       for (const ServerFault& kind : kServerFaults) {
         if (runtime == RuntimeKind::sim ? kind.in_all : kind.real_time == InRealTime::in_all) items.push_back(kind.sets);

@@ -2,11 +2,14 @@
 #include "src/record/server_log.hpp"
 
 #include <algorithm>
+#include <cctype>
 #include <optional>
 #include <stdexcept>
 #include <utility>
 
+#include "adapters/text/shell_word.hpp"
 #include "adapters/text/utf8.hpp"
+#include "src/text/secrets.hpp"
 
 namespace clio {
 namespace {
@@ -17,6 +20,17 @@ std::string as_valid_utf8(std::string text) {
     text[from] = '?';
   }
   return text;
+}
+
+/// Only lines that speak of a password or the like are searched. A log's "token: 17" is a fencing token, which the reader needs.
+std::string log_line_without_passwords(const std::string& line) {
+  static constexpr std::string_view kSigns[] = {"passw",  "passphrase", "requirepass", "masterauth",   "secret",
+                                                "apikey", "api_key",    "api-key",     "authorization"};
+  std::string lower = line;
+  for (char& letter : lower) letter = static_cast<char>(std::tolower(static_cast<unsigned char>(letter)));
+  const auto has = [&](std::string_view sign) { return lower.find(sign) != std::string::npos; };
+  const bool suspect = std::any_of(std::begin(kSigns), std::end(kSigns), has) || (has("://") && has("@"));
+  return suspect ? Secrets(shell_quoted(line)).hidden_in(line) : line;
 }
 
 }  // namespace
@@ -36,7 +50,8 @@ void ServerLog::take(std::string_view bytes) {
 }
 
 void ServerLog::end_line() {
-  const std::string line = std::exchange(line_, {}), text = as_valid_utf8(line.ends_with('\r') ? line.substr(0, line.size() - 1) : line);
+  const std::string line = log_line_without_passwords(std::exchange(line_, {}));
+  const std::string text = as_valid_utf8(line.ends_with('\r') ? line.substr(0, line.size() - 1) : line);
   const bool empty = text.find_first_not_of(" \t") == std::string::npos;
   if (!empty) last_.push_back(text);
   if (last_.size() > kLastLines) last_.pop_front();

@@ -27,10 +27,11 @@ namespace clio {
 namespace {
 
 /// What to try when a process has ended before the servers were ready.
-std::string advice_on_early_end(const std::string& how) {
+std::string advice_on_early_end(const std::string& how, const std::string& last_lines) {
   if (how == kEndedWell) return "\nA server must stay in the foreground: leave out & and options such as --daemonize.";
   if (how == "exited with status 127") return "\nThe shell did not find the command. It starts in your working folder, with your PATH.";
   if (how == "exited with status 126") return "\nThe shell cannot execute the command. Name its interpreter, or use chmod +x.";
+  if (last_lines.find("already in use") != std::string::npos) return "\nEach node needs its own ports: use {port} and {peer_port}.";
   return "";
 }
 
@@ -79,10 +80,13 @@ class StartedServers final : public Servers, private store::FaultRunner::Nodes {
   void begin() override {
     began_ = runtime_.now();
     for (std::size_t node = 0; node < launch_.nodes; ++node) trace({.what = What::started, .node = store::node_at(node)});
+    store::Time faults_end = config_.duration;  // a scenario's faults may last longer
     for (std::size_t i = 0; i < schedule_.size(); ++i) {
+      faults_end = std::max({faults_end, schedule_[i].at, schedule_[i].until});
       at(*began_ + schedule_[i].at, [this, i] { faults_.begin(i); });
       at(*began_ + std::max(schedule_[i].at, schedule_[i].until), [this, i] { faults_.end(i); });
     }
+    at(*began_ + faults_end, [this] { network_.heal(); });  // ends loss, duplication and reordering
   }
 
   bool healed() override {
@@ -104,6 +108,7 @@ class StartedServers final : public Servers, private store::FaultRunner::Nodes {
     for (const Met& met : met_) {
       result.faults.push_back(met.fault);
       if (!met.over) result.faults.back().until = now();
+      events_[met.event] = fault_in_words(result.faults.back());
     }
     result.events = events_;
     if (!unavailable_.empty()) result.unavailable = unavailable_;
@@ -150,6 +155,7 @@ class StartedServers final : public Servers, private store::FaultRunner::Nodes {
   struct Met {
     const store::Fault* planned;
     store::Fault fault;
+    std::size_t event;  ///< its place in `events_`, which finish() fills in
     bool over = false;
   };
 
@@ -245,7 +251,7 @@ class StartedServers final : public Servers, private store::FaultRunner::Nodes {
     }
     const std::string last_lines = runtime_.with_real_paths(process.log.last_lines());
     if (!started_) {
-      if (!failure_) failure_ = process.title + " " + how + last_lines + advice_on_early_end(how);
+      if (!failure_) failure_ = process.title + " " + how + last_lines + advice_on_early_end(how, last_lines);
       return;
     }
     if (process.fenced && how == "was killed by signal 9") {
@@ -332,8 +338,8 @@ class StartedServers final : public Servers, private store::FaultRunner::Nodes {
   void announce(const store::Fault& fault, bool begins) override {
     trace({.what = begins ? What::fault : What::healed, .text = text_of(fault)});
     if (begins) {
-      events_.push_back(fault_in_words(fault));
-      met_.push_back({&fault, fault});
+      met_.push_back({&fault, fault, events_.size()});
+      events_.emplace_back();
       met_.back().fault.at = now();
       return;
     }

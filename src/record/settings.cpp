@@ -10,6 +10,7 @@
 #include <limits>
 
 #include "checker/support/nearest.hpp"
+#include "src/record/time_units.hpp"
 #include "src/store/catalogue/catalogue.hpp"
 #include "src/text/joined.hpp"
 
@@ -74,7 +75,7 @@ constexpr store::Time kForever = 3600 * store::kSecond;
       }
 #define CLIO_MICROSECONDS(PATH, LEAST)                    \
   [](const RunConfig& c) { return number_text(c.PATH); }, \
-      [](RunConfig& c, std::string_view text) { return read_number<store::Time>(text, c.PATH, LEAST, kForever, " (microseconds)"); }
+      [](RunConfig& c, std::string_view text) { return read_number<store::Time>(in_microseconds(text), c.PATH, LEAST, kForever, " (microseconds), or a time such as 200ms"); }
 #define CLIO_CHOICE(PATH, CHOICES)                            \
   [](const RunConfig& c) { return choice_text(c.PATH, CHOICES); }, \
       [](RunConfig& c, std::string_view text) { return read_choice(text, c.PATH, CHOICES); }
@@ -108,7 +109,7 @@ const Setting kSettings[] = {
      [](const RunConfig& c) { return store::text_of(c.faults); },
      [](RunConfig& c, std::string_view text) -> std::optional<std::string> {
        std::string unknown;
-       const std::optional<store::Faults> faults = store::faults_named(text, &unknown);
+       const std::optional<store::Faults> faults = store::faults_named(faults_in_microseconds(text), &unknown);
        if (!faults) {
          std::string expected = "none, all";
          for (const std::string_view name : store::fault_names()) (expected += ", ") += name;

@@ -195,7 +195,7 @@ TEST(AsynchronousConfig, NamesWhatIsMissing) {
       {R"("command": "x {out}", "keeps": ["eventual"], "settled_after": "soon")", R"(settled_after: found "soon"; expected a duration)"},
       {R"("client": "x", "keeps": ["eventual"], "settled_after": "1s")", "Clio makes the final reads itself"},
       {R"("client": "x", "keeps": ["eventual"], "settings": {"final-reads": false})", R"(no final reads; set "final-reads" to true)"},
-      {R"("protocol": "read-only-replicas", "settings": {"poll": "60ms"})", "to 3600000000 (microseconds)"},
+      {R"("protocol": "read-only-replicas", "settings": {"poll": "2h"})", "to 3600000000 (microseconds), or a time such as 200ms"},
       {R"("protocol": "causal", "keeps": ["eventual"], "settings": {"settle": 1})", R"(no final reads; set "settle" to at least)"},
   };
   for (const auto& [members, message] : kWrong) {

@@ -147,6 +147,22 @@ TEST_F(RecordServers, SaysWhenTheOperationsEndALongRunEarly) {
   EXPECT_TRUE(printed("the operations ran out before --duration was over; --ops 600 would last that long")) << printed_;
 }
 
+TEST_F(RecordServers, SaysThatADurationWithoutUnitIsInMicroseconds) {
+  ASSERT_EQ(record(kStore, std::string(kShort) + " --ops 3 --faults crash --duration 10 -o run.jsonl"), 0) << printed_;
+  EXPECT_TRUE(printed("raise --duration, which is in microseconds")) << printed_;
+}
+
+TEST_F(RecordServers, PrintsWhenAFaultReallyEnded) {
+  ASSERT_EQ(record(kStore, std::string(kShort) + " --ops 5 --faults clog,clog_every=100ms,clog_for=1h -o run.jsonl"), 0) << printed_;
+  EXPECT_TRUE(printed("clog") && printed(" ms to ") && !printed("to 10000 ms")) << printed_;
+}
+
+TEST_F(RecordServers, LossEndsWithTheDuration) {
+  const std::string options = " --nodes 1 --clients 1 --keys 1 --think 500ms --ops 20 --faults loss=1 --duration 1s";
+  ASSERT_EQ(record(kStore, options + " -o run.jsonl"), 0) << printed_;
+  EXPECT_TRUE(printed(" ok") && !printed(": 1 ok") && !printed(": 0 ok")) << printed_;
+}
+
 TEST_F(RecordServers, AServerThatEndsByItselfFailsTheRunWithoutShowingItsPassword) {
   const std::string server = std::string("PASSWORD=opensesame; ") + kStore + " & sleep 2; echo giving up on $PASSWORD; exit 3";
   ASSERT_EQ(record(server, std::string(kShort) + " --ops 30 -o run.jsonl --trace run.trace"), 1) << printed_;

@@ -48,7 +48,8 @@ TEST_F(Placeholders, LeaveOtherBracesAlone) {
 }
 
 TEST_F(Placeholders, RefuseNearMisses) {
-  for (const std::string text : {"{prot}", "{PORT}", "{ID}", "{node}", "{peer-port}", "{adresses}", "{raft_port}", "{clustr}"})
+  for (const std::string text :
+       {"{prot}", "{PORT}", "{ID}", "{node}", "{peer-port}", "{adresses}", "{raft_port}", "{clustr}", "{data_dir}"})
     EXPECT_TRUE(refusal(text).starts_with(text + " is no placeholder; expected {id}, {nodes}, {folder}, {port}, ")) << refusal(text);
   EXPECT_EQ(refusal("{ports[2]}"), "{ports[2]} names no node; expected an index from 0 to 1");
   EXPECT_EQ(refusal("{ports[}"), "{ports[} names no node; expected an index from 0 to 1");

@@ -89,6 +89,7 @@ TEST_F(ServerFiles, AreReadOrRefusedWhateverIsDoneToThem) {
 TEST_F(ServerFiles, AreRefusedByMember) {
   const std::pair<const char*, const char*> cases[] = {
       {R"({})", "processes is missing"},
+      {R"({"clio_servers": 2, "nodes": []})", "clio_servers is 2; expected 1"},
       {R"({"proceses": []})", "unknown member proceses"},
       {R"({"processes": [{"command": "a", "cwd": "b"}]})", "unknown member processes[0].cwd"},
       {R"({"processes": [{"name": "a"}]})", "processes[0].command is missing"},

@@ -24,6 +24,14 @@ TEST(ServerLogs, JoinPiecesAndHandOverValidText) {
   EXPECT_EQ(log.last_lines(), "");
 }
 
+TEST(ServerLogs, HidePasswordsButNoFencingTokens) {
+  const test::TemporaryFolder folder;
+  ServerLog log(folder / "log");
+  log.take("can't use Password=hunter2 now\n{\"secret\":\"sesame\",\"n\":1}\nto db://me:swordfish@localhost\ntoken: 1234\n");
+  EXPECT_EQ(*configuration_text(folder / "log"),
+            "can't use Password=*** now\n{\"secret\":\"***\",\"n\":1}\nto db://me:***@localhost\ntoken: 1234\n");
+}
+
 TEST(ServerLogs, KeepTheBeginningAndTheEndOfAFlood) {
   const test::TemporaryFolder folder;
   ServerLog log(folder / "log");

@@ -194,7 +194,7 @@ TEST_F(ClientRuns, SayWhyNoClientCouldBeStarted) {
   config_.liveness = 20 * store::kMillisecond;
   const auto silent = run("sleep 1000");
   ASSERT_FALSE(silent.has_value());
-  EXPECT_EQ(silent.error(), "the client cannot be used: it did not answer within 20 ms (asked: read k0)");
+  EXPECT_EQ(silent.error(), "the client cannot be used: it did not answer within 20 ms (asked: read k0); does it end each answer with a line break and flush it?");
 }
 
 TEST_F(ClientRuns, TakeNoTimeOfAnOperationForStartingAClient) {

@@ -55,11 +55,16 @@ TEST(ServerFaults, ReadBackFromTheirText) {
   EXPECT_EQ(server_faults(server_faults("all,reset,replace")), server_faults("all,reset,replace"));
 }
 
+TEST(ServerFaults, TakeTimesWithUnits) {
+  EXPECT_EQ(server_faults("crash,crash_every=1.5s,crash_for=200ms,down_max=2"),
+            server_faults("crash_every=1500000,crash_for=200000,down_max=2"));
+}
+
 TEST(ServerFaults, AreRefusedWithWhatToType) {
   const std::string expected =
       "; expected none, all, crash, pause, partition, clog, delay, reset, replace, or one of their members with a value, such as "
-      "crash_for=2000000";
-  for (const std::string wrong : {"slow", "leave_every=5", "crash_for=soon", "crash_for", ""})
+      "crash_for=2s";
+  for (const std::string wrong : {"slow", "leave_every=5", "crash_for=soon", "down_max=2s", "crash_for", ""})
     EXPECT_EQ(server_faults(wrong), "found \"" + wrong + "\"" + expected);
   for (const std::string kind : {"clock", "disk", "loss", "duplication", "reordering"})
     EXPECT_EQ(server_faults("crash," + kind), "the fault " + kind + " needs --runtime sim");
