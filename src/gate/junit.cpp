@@ -45,7 +45,7 @@ std::string output(const CaseResult& one) {
   if (const std::string caught = caught_text(one); !caught.empty()) text += "caught at " + caught + "\n";
   if (one.operations > 0) {
     text += "available " + percent(one.availability()) + ", latency p50 " + latency_text(one.latency, 0.50) + ", p99 " +
-            latency_text(one.latency, 0.99) + ", " + messages_text(one) + " messages an operation\n";
+            latency_text(one.latency, 0.99) + (messages_text(one) == "-" ? "" : ", " + messages_text(one) + " messages an operation") + "\n";
   }
   if (one.staleness) text += "least staleness bound: " + bound_and_read_text(*one.staleness) + "\n";
   return text;

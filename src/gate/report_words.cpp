@@ -28,7 +28,8 @@ std::string numbered(const std::string& noun, const std::vector<std::uint64_t>& 
 std::string percent(double share) { return decimals(100 * share, 1) + "%"; }
 
 std::string messages_text(const CaseResult& one) {
-  return one.operations == 0 ? "-" : decimals(static_cast<double>(one.messages) / static_cast<double>(one.operations), 1);
+  const bool counted_them = one.messages > 0 || one.source == Source::simulated;
+  return one.operations == 0 || !counted_them ? "-" : decimals(static_cast<double>(one.messages) / static_cast<double>(one.operations), 1);
 }
 
 std::string latency_text(const Distribution& latency, double share) {
@@ -73,8 +74,9 @@ std::string conclusion(const GateResult& result) {
   if (violated > 0) why.push_back(std::to_string(violated) + " of " + counted(result.cases.size(), "case") + " failed");
   if (open > 0) why.push_back(counted(open, "case") + " not judged");
   if (!result.weakenings.empty()) why.push_back(counted(result.weakenings.size(), "weakening") + " against the base");
-  if (result.interrupted) why.push_back("interrupted" + (result.interruption.empty() ? "" : " by " + result.interruption));
-  return "FAILED: " + listed(why) + " (" + (violated > 0 ? counted(result.runs, "run") : all) + ")";
+  const bool stopped_as_asked = result.interruption == "the first failure" && !why.empty();
+  if (result.interrupted && !stopped_as_asked) why.push_back("interrupted" + (result.interruption.empty() ? "" : " by " + result.interruption));
+  return "FAILED: " + listed(why) + " (" + (violated > 0 ? counted(result.runs, "run") : all) + ")" + (stopped_as_asked ? "; stopped at the first failure" : "");
 }
 
 std::string seeds_text(const Seeds& seeds) {

@@ -68,7 +68,12 @@ std::string cases_table(const GateResult& result, std::size_t width, const Palet
          .last = last});
   }
   if (rows.empty()) return {};
-  return "\n" + table({.cells = {"case", "runs", "passed", "available", "p50", "p99", "msgs/op"}}, rows, width, palette);
+  Row head{.cells = {"case", "runs", "passed", "available", "p50", "p99", "msgs/op"}};
+  if (std::all_of(rows.begin(), rows.end(), [](const Row& row) { return row.cells.back() == "-"; })) {
+    head.cells.pop_back();
+    for (Row& row : rows) row.cells.pop_back();
+  }
+  return "\n" + table(head, rows, width, palette);
 }
 
 std::string canaries_table(const GateResult& result, std::size_t width, const Palette& palette) {
