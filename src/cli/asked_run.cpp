@@ -48,8 +48,6 @@ void check_own_servers(const RecordRequest& request) {
 void check_client_alone(const RecordRequest& request) {
   if (request.launch || !request.at.empty())
     throw UsageError("--launch and --at go with --system; a client of yours finds its servers itself");
-  if (const std::optional<std::string> placeholder = server_placeholder_in(request.client))
-    throw UsageError("--client has the placeholder " + *placeholder + ", which needs servers that Clio starts; add --server COMMAND");
 }
 
 void check_known_system(const RecordRequest& request) {
@@ -76,10 +74,19 @@ void check_combination(const RecordRequest& request) {
   }
   if (request.key_prefix && first_invalid_utf8(*request.key_prefix)) throw UsageError("--key-prefix is not UTF-8");
   if (request.has_own_servers() || request.launch) return;
-  if (!request.runtime.empty()) throw needs_started_servers(request, "--runtime");
+  if (request.runtime == "tcp") throw needs_started_servers(request, "--runtime");
   if (!request.scenario.empty()) throw needs_started_servers(request, "--scenario with " + source_option(request));
   if (!request.folder.empty()) throw needs_started_servers(request, "--folder");
   if (!request.trace.empty()) throw needs_started_servers(request, "--trace");
+}
+
+/// These command lines have always been accepted, so they are not refused.
+std::vector<std::string> warnings_without_servers(const RecordRequest& request) {
+  std::vector<std::string> warnings;
+  if (request.runtime == "sim") warnings.emplace_back("--runtime sim needs --server or --launch; this run is in real time");
+  if (const std::optional<std::string> placeholder = server_placeholder_in(request.client))
+    warnings.push_back(*placeholder + " in --client is filled in only with --server");
+  return warnings;
 }
 
 [[noreturn]] void refuse_setting(const RecordRequest& request, std::string_view name) {
@@ -92,7 +99,8 @@ void check_combination(const RecordRequest& request) {
 }
 
 RunOptions run_options_of(const RecordRequest& request) {
-  const bool simulated = request.runtime.empty() ? request.has_own_servers() : request.runtime == "sim";
+  const bool simulated =
+      request.runtime.empty() ? request.has_own_servers() : request.runtime == "sim" && (request.has_own_servers() || request.launch);
   RunOptions options{.run = {.system = request.system,
                              .at = request.at,
                              .reads = request.setting("reads"),
@@ -124,6 +132,7 @@ AskedRun asked_run(const RecordRequest& request) {
   check_combination(request);
   AskedRun asked{.options = run_options_of(request), .scenario = {}, .usual = {}};
   const SystemRun& run = asked.options.run;
+  if (!starts_servers(run)) asked.warnings = warnings_without_servers(request);
   store::RunConfig& config = asked.scenario.config;
   config = default_config(run);
   if (!request.scenario.empty()) read_asked_scenario(request, asked);

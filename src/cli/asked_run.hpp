@@ -9,8 +9,9 @@ namespace clio {
 /// The run with clients that a command line of `clio record` asks for.
 struct AskedRun {
   RunOptions options;
-  Scenario scenario;       ///< its `config` has all settings, also without --scenario
-  store::RunConfig usual;  ///< the settings before the command line changed them
+  Scenario scenario;                       ///< its `config` has all settings, also without --scenario
+  store::RunConfig usual;                  ///< the settings before the command line changed them
+  std::vector<std::string> warnings = {};  ///< about options that have no effect
 
   [[nodiscard]] bool simulated() const { return options.run.runtime == RuntimeKind::sim; }
   /// A server that ends by itself or does not recover fails the run, except with a known system in real time.

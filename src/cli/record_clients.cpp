@@ -115,6 +115,7 @@ class ClientRecording {
     OutputFile* const out = request_.out.empty() ? nullptr : &outputs_.open({"-o", request_.out});
     OutputFile* const trace = config_.trace ? &outputs_.open({"--trace", request_.trace}) : nullptr;
     refuse_old_journal(request_.out);
+    for (const std::string& warning : asked_.warnings) console_.err << "clio: warning: " << warning << '\n';
     const ClientRunResult run = run_programs();
     if (trace != nullptr && journal_) write_trace(run, *trace);
     if (!journal_ || !run.stopped.empty()) report_stop(run);

@@ -58,7 +58,10 @@ class PlaceholderFiller {
       const bool opens = text[at] == '{' && (at == 0 || text[at - 1] != '$');
       const std::size_t end = opens ? text.find_first_not_of(kInName, at + 1) : std::string_view::npos;
       const bool closes = end != std::string_view::npos && text[end] == '}';
-      if (const std::optional<std::string> value = closes ? value_of(text.substr(at + 1, end - at - 1)) : std::nullopt) {
+      if (closes && at > 0 && text[at - 1] == '{' && text.substr(end, 2) == "}}") {  // {{port}} is the text {port}
+        result += text.substr(at + 1, end - at);
+        at = end + 1;
+      } else if (const std::optional<std::string> value = closes ? value_of(text.substr(at + 1, end - at - 1)) : std::nullopt) {
         result += *value;
         at = end;
       } else {

@@ -45,6 +45,7 @@ TEST_F(Placeholders, LeaveOtherBracesAlone) {
   for (const char* text : {"${id} ${PORT}", "awk '{print}'", R"({"port": {"a": 1}})", "{ port; }", "{} {a,b} {0} {i} {pid}", "{port"})
     EXPECT_EQ(of_n1(text), text);
   EXPECT_EQ(of_n1(R"({"id":{id}})"), R"({"id":1})");
+  EXPECT_EQ(of_n1("{{port}} {{prot}} {{.Name}}"), "{port} {prot} {{.Name}}");
 }
 
 TEST_F(Placeholders, RefuseNearMisses) {
