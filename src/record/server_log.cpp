@@ -79,7 +79,7 @@ std::string ServerLog::last_lines() const {
   constexpr std::size_t kShownMax = 500;
   std::string text;
   for (const std::string& line : last_) text += "\n  " + shortened(line, kShownMax);
-  if (!line_.empty()) text += "\n  " + shortened(as_valid_utf8(line_), kShownMax);
+  if (!line_.empty()) text += "\n  " + shortened(as_valid_utf8(log_line_without_passwords(line_)), kShownMax);
   std::replace(text.begin(), text.end(), '\t', ' ');
   return text;
 }

@@ -30,6 +30,9 @@ TEST(ServerLogs, HidePasswordsButNoFencingTokens) {
   log.take("can't use Password=hunter2 now\n{\"secret\":\"sesame\",\"n\":1}\nto db://me:swordfish@localhost\ntoken: 1234\n");
   EXPECT_EQ(*configuration_text(folder / "log"),
             "can't use Password=*** now\n{\"secret\":\"***\",\"n\":1}\nto db://me:***@localhost\ntoken: 1234\n");
+  log.begin_life();
+  log.take("no line end after password=hunter2");
+  EXPECT_EQ(log.last_lines(), "\n  no line end after password=***");
 }
 
 TEST(ServerLogs, KeepTheBeginningAndTheEndOfAFlood) {
