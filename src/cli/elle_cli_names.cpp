@@ -12,6 +12,7 @@
 #include "checker/support/nearest.hpp"
 #include "src/cli/command.hpp"
 #include "src/cli/known_words.hpp"
+#include "src/text/commas.hpp"
 #include "src/text/words.hpp"
 
 namespace clio {

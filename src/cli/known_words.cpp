@@ -32,15 +32,6 @@ std::string expected_word(std::string_view word, const std::vector<std::string_v
   return hint.empty() ? "expected " + listed(known, "or") : hint;
 }
 
-std::vector<std::string> split_at_commas(const std::string& list) {
-  std::vector<std::string> names;
-  for (std::size_t begin = 0, end = 0; end != std::string::npos; begin = end + 1) {
-    end = list.find(',', begin);
-    names.push_back(list.substr(begin, end - begin));
-  }
-  return names;
-}
-
 std::vector<std::string_view> words_of_type(std::string_view type) {
   std::vector<std::string_view> words;
   for (std::size_t begin = 0; type.find('|') != std::string_view::npos && begin <= type.size();) {

@@ -13,8 +13,6 @@ namespace clio {
 
 [[nodiscard]] std::string expected_word(std::string_view word, const std::vector<std::string_view>& known);
 
-/// One name more than there are commas.
-[[nodiscard]] std::vector<std::string> split_at_commas(const std::string& list);
 /// The words of a type name such as "push|pull|poll"; none of another one.
 [[nodiscard]] std::vector<std::string_view> words_of_type(std::string_view type);
 

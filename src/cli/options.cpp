@@ -21,6 +21,7 @@
 #include "src/report/json.hpp"
 #include "src/report/text.hpp"
 #include "src/store/catalogue/catalogue.hpp"
+#include "src/text/commas.hpp"
 #include "src/text/joined.hpp"
 #include "src/text/words.hpp"
 

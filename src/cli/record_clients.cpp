@@ -18,6 +18,7 @@
 #include "src/cli/output_file.hpp"
 #include "src/cli/record_output.hpp"
 #include "src/record/history_of_run.hpp"
+#include "src/record/time_units.hpp"
 #include "src/text/secrets.hpp"
 #include "src/text/words.hpp"
 

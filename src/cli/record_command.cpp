@@ -18,6 +18,7 @@
 #include "src/record/settings.hpp"
 #include "src/record/system_run.hpp"
 #include "src/record/tcp_run.hpp"
+#include "src/record/time_units.hpp"
 #include "src/store/run/settling.hpp"
 #include "src/text/words.hpp"
 

@@ -27,8 +27,6 @@ std::string statuses_text(std::size_t ok, std::size_t failed, std::size_t unknow
   return text;
 }
 
-std::string milliseconds_text(store::Time time) { return std::to_string(time / store::kMillisecond) + " ms"; }
-
 void refuse_old_journal(const std::string& out) {
   if (Journal::left_behind(out)) throw old_journal_error(out);
 }

@@ -104,13 +104,14 @@ void kill_descendants() {
   _exit(WIFEXITED(status) ? WEXITSTATUS(status) : kSignalBase + WTERMSIG(status));
 }
 
-std::string told(int status) {
-  if (!WIFEXITED(status)) return "was lost";  // somebody killed the guard
-  const int code = WEXITSTATUS(status);
-  return code > kSignalBase ? "was killed by signal " + std::to_string(code - kSignalBase) : "exited with status " + std::to_string(code);
-}
+std::string told(int status) { return WIFEXITED(status) ? ending_of(status) : "was lost"; }  // lost: somebody killed the guard
 
 }  // namespace
+
+std::string ending_of(int wait_status) {
+  const int code = WIFEXITED(wait_status) ? WEXITSTATUS(wait_status) : kSignalBase + WTERMSIG(wait_status);
+  return code > kSignalBase ? "was killed by signal " + std::to_string(code - kSignalBase) : "exited with status " + std::to_string(code);
+}
 
 ClientProcess& ClientProcess::operator=(ClientProcess&& other) noexcept {
   if (this == &other) return *this;

@@ -10,6 +10,9 @@
 
 namespace clio {
 
+/// How the command of a shell ended: "exited with status 1", "was killed by signal 9".
+[[nodiscard]] std::string ending_of(int wait_status);
+
 /// A command of the user's, run by /bin/sh, with pipes to its standard input and output, and from its standard error where that is wanted. It and all that it starts end with this object, and with this
 /// process, however that ends.
 class ClientProcess {

@@ -21,6 +21,7 @@
 #include "src/record/closing_reads.hpp"
 #include "src/record/opening_reads.hpp"
 #include "src/record/operation_log.hpp"
+#include "src/record/time_units.hpp"
 #include "src/store/client/plan_runner.hpp"
 
 namespace clio {
@@ -71,8 +72,8 @@ class RecordedClients final : private store::PlanRunner::Sessions {
   [[nodiscard]] std::string unavailable() const {
     const std::optional<std::size_t> key = finished() ? closing_.silent_key() : std::nullopt;
     if (!key) return "";
-    return "no read of " + sessions_.name_of_key(*key) + " was answered for " + std::to_string(config_.liveness / store::kMillisecond) +
-           " ms after the faults had healed; if the servers need more time, raise --liveness";
+    return "no read of " + sessions_.name_of_key(*key) + " was answered for " + milliseconds_text(config_.liveness) +
+           " after the faults had healed; if the servers need more time, raise --liveness";
   }
   /// Ends the history, and returns its length.
   store::Time close() {

@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "src/record/time_units.hpp"
+
 namespace clio {
 
 ClientSessions::ClientSessions(Runtime& runtime, const store::RunConfig& config, const std::string& command, const ClientRunHooks& hooks,
@@ -49,7 +51,7 @@ void ClientSessions::probe(std::size_t place, std::size_t key, store::Time since
     if (worth_another && now() - since < config_.liveness)
       return session.alarm.after(kRetryAfter, [this, place, key, since, then] { probe(place, key, since, then); });
     if (!failure_) session.client.show_errors();
-    const std::string waited = std::to_string(config_.liveness / store::kMillisecond) + " ms";
+    const std::string waited = milliseconds_text(config_.liveness);
     const bool never_spoke = !some_client_answered_ && reply.error().why.starts_with("did not answer");
     give_up((worth_another ? "no new client could be used for " + waited + "; the last one " : "the client cannot be used: it ") +
             reply.error().why + " (asked: " + described(session.client.request()) + ")" +

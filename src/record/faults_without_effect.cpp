@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "src/record/time_units.hpp"
+
 namespace clio {
 namespace {
 
@@ -40,8 +42,7 @@ std::vector<std::string> faults_without_effect(const store::RunConfig& config, c
   }
   // A longer run meets no fault only by chance.
   if (exposure.faults_met == 0 && std::min(exposure.length, config.duration) < shortest_wait / 2) {
-    found.push_back("a run was over before its first fault, which comes after about " +
-                    std::to_string(shortest_wait / store::kMillisecond) + " ms: raise " +
+    found.push_back("a run was over before its first fault, which comes after about " + milliseconds_text(shortest_wait) + ": raise " +
                     (config.duration <= exposure.length ? "--duration" : "--ops or --think") +
                     (config.duration < store::kMillisecond ? ", which is in microseconds unless it has a unit, as in 10s" : ""));
   }

@@ -10,6 +10,7 @@
 #include "checker/history/parts.hpp"
 #include "checker/support/assert.hpp"
 #include "src/record/settings.hpp"
+#include "src/record/time_units.hpp"
 #include "src/store/run/settling.hpp"
 
 namespace clio {
@@ -24,8 +25,6 @@ Status status_of(store::Completed::Status status) {
   return Status::unknown;
 }
 
-std::string in_milliseconds(store::Time time) { return std::to_string(time / store::kMillisecond) + " ms"; }
-
 bool is_instant(const store::Fault& fault) { return fault.kind == store::Fault::Kind::join || fault.kind == store::Fault::Kind::reset; }
 
 /// "crash of n0", from its begin to its end.
@@ -34,7 +33,7 @@ Annotation annotation_of(const store::Fault& fault) {
   const std::string text = text_of(fault);
   Annotation annotation{.begin = fault.at, .end = instant ? fault.at : std::max(fault.at, fault.until), .text = text.substr(0, text.rfind(instant ? " at " : " from "))};
   if (fault.kind == store::Fault::Kind::clock)
-    annotation.text.replace(annotation.text.rfind(' ') + 1, std::string::npos, in_milliseconds(std::abs(fault.amount)));
+    annotation.text.replace(annotation.text.rfind(' ') + 1, std::string::npos, milliseconds_text(std::abs(fault.amount)));
   if (fault.kind != store::Fault::Kind::partition) annotation.node = Value("n" + std::to_string(store::index(fault.node)));
   return annotation;
 }
@@ -50,8 +49,8 @@ store::Time healed_at(const store::RunResult& run, const store::RunConfig& confi
 std::string fault_in_words(const store::Fault& fault) {
   std::string what = annotation_of(fault).text;
   if (fault.kind == store::Fault::Kind::hold) what.insert(what.find(" what "), " us");
-  if (is_instant(fault)) return what + " at " + in_milliseconds(fault.at);
-  return what + " from " + in_milliseconds(fault.at) + " to " + in_milliseconds(fault.until);
+  if (is_instant(fault)) return what + " at " + milliseconds_text(fault.at);
+  return what + " from " + milliseconds_text(fault.at) + " to " + milliseconds_text(fault.until);
 }
 
 std::vector<store::Fault> faults_begun(const store::RunResult& run, const store::RunConfig& config) {

@@ -5,6 +5,7 @@
 #include <string>
 
 #include "adapters/text/utf8.hpp"
+#include "src/record/time_units.hpp"
 
 namespace clio {
 namespace {
@@ -61,9 +62,8 @@ void OpeningReads::answered(std::size_t place, store::Time since, const ClientAn
     return sessions_.alarm(place).after(ClientSessions::kRetryAfter, [this, place, since] { read(place, since); });
   } else if (need_values_) {
     return sessions_.give_up("what " + sessions_.name_of_key(key) + " holds could not be read before the run, for " +
-                             std::to_string(config_.liveness / store::kMillisecond) + " ms; the last answer was " +
-                             std::string(name_of(answer.status)) + (why.empty() ? "" : ", " + Value(why).to_json()) +
-                             " (where there is nothing, it is ok and null)");
+                             milliseconds_text(config_.liveness) + "; the last answer was " + std::string(name_of(answer.status)) +
+                             (why.empty() ? "" : ", " + Value(why).to_json()) + " (where there is nothing, it is ok and null)");
   }
   ++reader.done;
   read_next(place);

@@ -3,12 +3,12 @@
 #include "src/record/run_options.hpp"
 
 #include <algorithm>
-#include <sstream>
 #include <vector>
 
 #include "adapters/text/shell_word.hpp"
 #include "src/record/server_faults.hpp"
 #include "src/record/settings.hpp"
+#include "src/text/commas.hpp"
 #include "src/text/joined.hpp"
 #include "src/text/secrets.hpp"
 
@@ -16,12 +16,7 @@ namespace clio {
 namespace {
 
 /// Each as "loss=0.5".
-std::vector<std::string> members_set_in(const store::Faults& faults) {
-  std::istringstream list(text_of(faults));
-  std::vector<std::string> members;
-  for (std::string member; std::getline(list, member, ',');) members.push_back(member);
-  return members;
-}
+std::vector<std::string> members_set_in(const store::Faults& faults) { return split_at_commas(text_of(faults)); }
 
 /// "partition,crash,loss=0.5": the names of kinds in place of the members that they set.
 std::string short_fault_list(const store::Faults& faults, RuntimeKind runtime) {

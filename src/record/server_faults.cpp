@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "src/record/time_units.hpp"
+#include "src/text/commas.hpp"
 #include "src/text/joined.hpp"
 
 namespace clio {
@@ -38,21 +39,11 @@ constexpr ServerFault kServerFaults[] = {
     {"reordering", "reordering", "reordering,reordering_max", InRealTime::never},
 };
 
-std::vector<std::string_view> items_of_fault_list(std::string_view list) {
-  std::vector<std::string_view> items;
-  for (std::size_t begin = 0; begin <= list.size();) {
-    const std::size_t end = std::min(list.find(',', begin), list.size());
-    items.push_back(list.substr(begin, end - begin));
-    begin = end + 1;
-  }
-  return items;
-}
-
 /// The kind that an item names, or whose member it sets. Null if there is none.
 const ServerFault* server_fault_of(std::string_view item) {
   const std::size_t equals = item.find('=');
   for (const ServerFault& kind : kServerFaults) {
-    const std::vector<std::string_view> names = items_of_fault_list(equals == std::string_view::npos ? kind.name : kind.members);
+    const std::vector<std::string> names = split_at_commas(equals == std::string_view::npos ? kind.name : kind.members);
     if (std::find(names.begin(), names.end(), item.substr(0, equals)) != names.end()) return &kind;
   }
   return nullptr;
@@ -93,17 +84,16 @@ std::size_t ends_of_network(const store::RunConfig& config) { return std::max<st
 
 Result<store::Faults, std::string> faults_of_servers(std::string_view list, RuntimeKind runtime) {
   if (list == "none") return store::Faults();
-  const std::string plain_list = faults_in_microseconds(list);
-  std::vector<std::string_view> items;  // as the included store reads them
-  for (const std::string_view item : items_of_fault_list(plain_list)) {
+  std::vector<std::string> items;  // as the included store reads them
+  for (const std::string& item : split_at_commas(faults_in_microseconds(list))) {
     if (item == "all") {
       for (const ServerFault& kind : kServerFaults) {
-        if (runtime == RuntimeKind::sim ? kind.in_all : kind.real_time == InRealTime::in_all) items.push_back(kind.sets);
+        if (runtime == RuntimeKind::sim ? kind.in_all : kind.real_time == InRealTime::in_all) items.emplace_back(kind.sets);
       }
       continue;
     }
     const ServerFault* kind = server_fault_of(item);
-    if (kind != nullptr) items.push_back(item.find('=') == std::string_view::npos ? kind->sets : item);
+    if (kind != nullptr) items.push_back(item.find('=') == std::string::npos ? std::string(kind->sets) : item);
     if (kind == nullptr || !store::faults_named(items.back())) return Unexpected(no_server_fault(item, runtime));
     if (!runtime_has(runtime, *kind)) return Unexpected(needs_simulator(kind->name));
   }

@@ -21,6 +21,7 @@
 #include "src/record/runtime.hpp"
 #include "src/record/server_faults.hpp"
 #include "src/record/server_log.hpp"
+#include "src/record/time_units.hpp"
 #include "src/store/sim/fault_runner.hpp"
 
 namespace clio {
@@ -275,7 +276,7 @@ class StartedServers final : public Servers, private store::FaultRunner::Nodes {
 
   /// With the last lines of the node that is in question.
   [[nodiscard]] std::string why_not_ready() const {
-    std::string why = "the servers are not ready after " + std::to_string(config_.liveness / store::kMillisecond) + " ms";
+    std::string why = "the servers are not ready after " + milliseconds_text(config_.liveness);
     for (const Node& node : nodes_) {
       for (const Process& process : node.processes) {
         if (process.is_setup ? node.set_up : process.program != nullptr) continue;
@@ -379,7 +380,7 @@ class StartedServers final : public Servers, private store::FaultRunner::Nodes {
 
   /// On the history's clock.
   [[nodiscard]] store::Time now() const { return began_ ? runtime_.now() - *began_ : 0; }
-  [[nodiscard]] std::string at_time() const { return began_ ? " at " + std::to_string(now() / store::kMillisecond) + " ms" : ""; }
+  [[nodiscard]] std::string at_time() const { return began_ ? " at " + milliseconds_text(now()) : ""; }
 
   void at(store::Time when, std::function<void()> then) {
     runtime_.at(when, [this, alive = std::weak_ptr(alive_), then = std::move(then)] {

@@ -3,6 +3,8 @@
 
 #include <utility>
 
+#include "src/record/time_units.hpp"
+
 namespace clio {
 namespace {
 
@@ -32,8 +34,7 @@ void SessionClient::ask(ClientRequestLine request, store::Time timeout, Accepts 
   request_ = std::move(request);
   accepts_ = accepts;
   then_ = std::move(then);
-  deadline_.after(timeout,
-                  [this, timeout] { lose({.why = "did not answer within " + std::to_string(timeout / store::kMillisecond) + " ms"}); });
+  deadline_.after(timeout, [this, timeout] { lose({.why = "did not answer within " + milliseconds_text(timeout)}); });
   // If the pipe refuses the request, the client has ended or will miss its deadline.
   (void)program_->send(text_of(request_));
 }

@@ -3,8 +3,6 @@
 //
 // Tested by tests/servers/.
 
-#include <sys/wait.h>
-
 #include <algorithm>
 #include <csignal>
 #include <cstdlib>
@@ -12,6 +10,7 @@
 #include <utility>
 
 #include "checker/history/duration.hpp"
+#include "src/record/client_process.hpp"
 #include "src/record/own_output.hpp"
 #include "src/record/runtime.hpp"
 #include "src/record/stop_on_signal.hpp"
@@ -23,14 +22,6 @@ namespace {
 
 using tracer::HostId;
 using tracer::Packet;
-
-/// A shell reports the signal that killed its command as 128 and the signal's number.
-std::string ending_of(int wait_status) {
-  constexpr int kShellSignalBase = 128;
-  const int code = WIFSIGNALED(wait_status) ? kShellSignalBase + WTERMSIG(wait_status) : WEXITSTATUS(wait_status);
-  if (code > kShellSignalBase) return "was killed by signal " + std::to_string(code - kShellSignalBase);
-  return "exited with status " + std::to_string(code);
-}
 
 /// "connect", "5 bytes: PING.", "datagram of 2 bytes: hi".
 std::string packet_text(const Packet& packet) {

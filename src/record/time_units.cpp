@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "checker/history/duration.hpp"
+#include "src/text/commas.hpp"
 
 namespace clio {
 namespace {
@@ -20,13 +21,12 @@ std::string in_microseconds(std::string_view text) {
 
 std::string faults_in_microseconds(std::string_view list) {
   std::string result;
-  for (std::size_t begin = 0; begin <= list.size();) {
-    const std::string_view item = list.substr(begin, list.find(',', begin) - begin), name = item.substr(0, item.find('='));
+  for (const std::string& item : split_at_commas(list)) {
+    const std::string name = item.substr(0, item.find('='));
     const bool is_time = name != item && std::count(std::begin(kCountsAndRatios), std::end(kCountsAndRatios), name) == 0;
-    if (begin > 0) result += ',';
-    result += is_time ? std::string(name) + "=" + in_microseconds(item.substr(name.size() + 1)) : std::string(item);
-    begin += item.size() + 1;
+    result += (is_time ? name + "=" + in_microseconds(item.substr(name.size() + 1)) : item) + ",";
   }
+  result.pop_back();
   return result;
 }
 

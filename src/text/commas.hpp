@@ -1,0 +1,19 @@
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace clio {
+
+/// The items of a list such as "crash,loss=0.5". Empty items count, so there is at least one.
+[[nodiscard]] inline std::vector<std::string> split_at_commas(std::string_view list) {
+  std::vector<std::string> items;
+  for (std::size_t begin = 0, end = 0; end != std::string_view::npos; begin = end + 1) {
+    end = list.find(',', begin);
+    items.emplace_back(list.substr(begin, end - begin));
+  }
+  return items;
+}
+
+}  // namespace clio
