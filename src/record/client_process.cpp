@@ -54,7 +54,7 @@ void kill_descendants() {
 }
 
 /// Runs the command and watches over it; does not return.
-[[noreturn]] void guard(pid_t parent, int input, int output, int errors, const char* folder, char* const* words, char* const* environment) {
+[[noreturn]] void guard(pid_t parent, int input, int output, int errors, char* const* words, char* const* environment) {
   setpgid(0, 0);  // a signal of the terminal is for this process's parent, which passes it on by dying
   for (const int number : {SIGINT, SIGQUIT, SIGHUP}) std::signal(number, SIG_IGN);
   std::signal(SIGCHLD, SIG_DFL);
@@ -82,7 +82,7 @@ void kill_descendants() {
     dup2(output, STDOUT_FILENO);
     if (errors >= 0) dup2(errors, STDERR_FILENO);
     close_range(3, ~0U, 0);
-    if (*folder == '\0' || chdir(folder) == 0) execve(words[0], words, environment);
+    execve(words[0], words, environment);
     _exit(kSignalBase - 1);
   }
   setpgid(client, client);  // whichever of the two is first
@@ -124,7 +124,7 @@ ClientProcess& ClientProcess::operator=(ClientProcess&& other) noexcept {
   return *this;
 }
 
-Result<ClientProcess, std::string> ClientProcess::start(const std::string& command, const Environment& environment, Errors errors, const std::string& folder) {
+Result<ClientProcess, std::string> ClientProcess::start(const std::string& command, const Environment& environment, Errors errors) {
   std::string shell = "/bin/sh", option = "-c", line = command;
   char* const words[] = {shell.data(), option.data(), line.data(), nullptr};
   std::vector<std::string> variables;
@@ -157,7 +157,7 @@ Result<ClientProcess, std::string> ClientProcess::start(const std::string& comma
   if (ends[2][0] >= 0) fcntl(ends[2][0], F_SETFL, O_NONBLOCK);
   const pid_t parent = getpid();
   const pid_t pid = fork();
-  if (pid == 0) guard(parent, ends[0][0], ends[1][1], errors == Errors::with_output ? ends[1][1] : ends[2][1], folder.c_str(), words, all.data());
+  if (pid == 0) guard(parent, ends[0][0], ends[1][1], errors == Errors::with_output ? ends[1][1] : ends[2][1], words, all.data());
   const std::string why = pid < 0 ? std::strerror(errno) : "";
   ClientProcess process;
   process.input_ = std::exchange(ends[0][1], -1);

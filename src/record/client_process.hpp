@@ -26,9 +26,8 @@ class ClientProcess {
 
   /// Where its standard error goes: to this process's, into a pipe, or into the pipe of its output.
   enum class Errors : std::uint8_t { passed_on, piped, with_output };
-  /// Starts it, with variables on top of this process's, in `folder` if one is given. The error says why the system refuses another process.
-  [[nodiscard]] static Result<ClientProcess, std::string> start(const std::string& command, const Environment& environment, Errors errors = Errors::passed_on,
-                                                                const std::string& folder = {});
+  /// Starts it, with variables on top of this process's. The error says why the system refuses another process.
+  [[nodiscard]] static Result<ClientProcess, std::string> start(const std::string& command, const Environment& environment, Errors errors = Errors::passed_on);
 
   [[nodiscard]] int output() const { return output_; }
   /// The pipe of its standard error, which never blocks; -1: there is none. What the command wrote can be read from it after end(), too.

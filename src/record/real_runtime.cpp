@@ -153,8 +153,8 @@ class RealRuntime final : public Runtime {
 
   Result<std::unique_ptr<Program>, std::string> start(Command command) override {
     using Errors = ClientProcess::Errors;
-    Result<ClientProcess, std::string> started = ClientProcess::start(
-        command.line, command.environment, command.errors_with_output ? Errors::with_output : Errors::piped, command.folder);
+    Result<ClientProcess, std::string> started =
+        ClientProcess::start(command.line, command.environment, command.errors_with_output ? Errors::with_output : Errors::piped);
     if (!started) return Unexpected(started.error());
     const auto process = std::make_shared<RealProcess>(io_, std::move(command), std::move(started).value());
     std::unique_ptr<Program> program = std::make_unique<RealProgram>(*this, process);

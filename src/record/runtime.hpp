@@ -28,7 +28,6 @@ class Runtime {
   struct Command {
     std::string name;  ///< for messages: "server of n1"
     std::string line;
-    std::string folder;  ///< where it starts, as programs see it; empty: the user's working folder
     std::vector<std::pair<std::string, std::string>> environment;
     std::optional<std::size_t> node;  ///< it pauses and is cut off with this node; nothing: a client
     std::function<void(std::string_view bytes)> output, errors;

@@ -129,7 +129,6 @@ class SimulatedRuntime final : public Runtime {
       tracer::Command simulated{.host = host_,
                                 .name = std::move(command.name),
                                 .line = (command.errors_with_output ? "exec 2>&1; " : "") + command.line,
-                                .folder = std::move(command.folder),
                                 .environment = std::move(command.environment)};
       state_->output = std::move(command.output);
       state_->errors = command.errors_with_output ? state_->output : std::move(command.errors);

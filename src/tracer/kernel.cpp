@@ -62,7 +62,7 @@ std::unique_ptr<Simulator> Simulator::make(Options options) {
 Kernel::Kernel(Options options)
     : options_(std::move(options)),
       network_(Network::make(agenda_, options_)),
-      files_(Files::make(agenda_, options_)),
+      files_(Files::make(options_)),
       calls_(all_calls()),
       watchdog_(options_.spin_limit),
       spawner_(calls_, watchdog_),
@@ -74,7 +74,6 @@ Kernel::Kernel(Options options)
 }
 
 Kernel::~Kernel() {
-  options_.fate = nullptr, options_.arrived = nullptr;
   for (const auto& [id, program] : programs_) processes_.kill_all(*program);
   programs_.clear();
   processes_.sweep();

@@ -20,7 +20,6 @@ class SimulatedFiles final : public Files {
     add_mapping_calls(table, files_);
   }
 
-  [[nodiscard]] std::string working_folder() const override { return std::string(kWorkingFolder); }
   [[nodiscard]] std::string real_path(std::string_view seen) const override { return files_.paths.real(seen); }
 
   [[nodiscard]] std::string path_to_execute(Call& call, std::string_view seen) const override {
@@ -104,6 +103,6 @@ bool FileSystem::tracks(const std::string& path) const {
   return is_within(resolved, paths.data()) && !is_within(resolved, shared_memory_root(paths));
 }
 
-std::unique_ptr<Files> Files::make(Agenda& /*agenda*/, const Options& options) { return std::make_unique<SimulatedFiles>(options); }
+std::unique_ptr<Files> Files::make(const Options& options) { return std::make_unique<SimulatedFiles>(options); }
 
 }  // namespace clio::tracer

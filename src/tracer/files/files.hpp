@@ -11,15 +11,13 @@
 namespace clio::tracer {
 
 /// The file system as programs see it. Files are real, but their paths, times and numbers are the same in every run and from every
-/// working folder. It outlives every Description, but not the agenda.
+/// working folder. It outlives every Description.
 class Files {
  public:
-  [[nodiscard]] static std::unique_ptr<Files> make(Agenda& agenda, const Options& options);
+  [[nodiscard]] static std::unique_ptr<Files> make(const Options& options);
   virtual ~Files() = default;
 
   virtual void add_calls(CallTable& table) = 0;
-  /// The caller's working folder as programs see it.
-  [[nodiscard]] virtual std::string working_folder() const = 0;
   /// The real path for one that a program names. A relative path stays as it is.
   [[nodiscard]] virtual std::string real_path(std::string_view seen) const = 0;
   /// What to give the kernel for a program that is executed. The new program sees this path, on its stack and as a script's name.

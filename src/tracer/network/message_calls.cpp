@@ -55,7 +55,7 @@ std::vector<std::shared_ptr<Description>> rights_to_send(const Call& call, const
     }
     for (std::size_t at = sizeof part; at + sizeof(int) <= part.cmsg_len; at += sizeof(int)) {
       const std::shared_ptr<Description> passed = call.description(from_raw_bytes<int>(rest.substr(at)));
-      if (!passed || passed->type() == S_IFREG || passed->type() == S_IFDIR) refuse_in_message(call, "an open file over a socket");
+      if (!passed || passed->is_real()) refuse_in_message(call, "an open file over a socket");
       rights.push_back(passed);
     }
     rest.remove_prefix(std::min<std::size_t>(rest.size(), CMSG_ALIGN(part.cmsg_len)));
