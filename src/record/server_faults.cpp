@@ -4,6 +4,7 @@
 #include "src/record/server_faults.hpp"
 
 #include <algorithm>
+#include <cstdlib>
 #include <utility>
 
 #include "src/record/time_units.hpp"
@@ -64,6 +65,15 @@ std::string no_server_fault(std::string_view item, RuntimeKind runtime) {
          ", or one of their members with a value, such as crash_for=2s";
 }
 
+/// The simulator counts nanoseconds in 64 bits, and its clocks must go forward. Precondition: a value in `item` is a number.
+std::optional<std::string> too_large_to_simulate(const std::string& item) {
+  constexpr double kDriftMax = 500'000, kYear = 365.0 * 24 * 3600 * store::kSecond;
+  const std::size_t equals = item.find('=');
+  const bool drift = item.starts_with("drift_ppm=");
+  if (equals == std::string::npos || std::strtod(item.c_str() + equals + 1, nullptr) <= (drift ? kDriftMax : kYear)) return std::nullopt;
+  return "found \"" + item + "\"; the simulator takes at most " + (drift ? "500000" : "a year");
+}
+
 /// Adapts a partition that was drawn for the included store.
 void fit_partition(store::Fault& fault, const store::RunConfig& config) {
   // TCP hides a cut of a few milliseconds, so the period of flapping grows with the length of partitions.
@@ -96,6 +106,7 @@ Result<store::Faults, std::string> faults_of_servers(std::string_view list, Runt
     if (kind != nullptr) items.push_back(item.find('=') == std::string::npos ? std::string(kind->sets) : item);
     if (kind == nullptr || !store::faults_named(items.back())) return Unexpected(no_server_fault(item, runtime));
     if (!runtime_has(runtime, *kind)) return Unexpected(needs_simulator(kind->name));
+    if (const auto wrong = runtime == RuntimeKind::sim ? too_large_to_simulate(item) : std::nullopt) return Unexpected(*wrong);
   }
   const store::Faults faults = store::faults_named(joined(items, ",")).value_or(store::Faults());
   if (faults.clock_every > 0 && faults.clock_jump == 0)
