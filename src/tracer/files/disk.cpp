@@ -17,6 +17,8 @@ namespace {
 
 /// Beyond this, a file's oldest changes become durable, as they do when a real kernel writes dirty pages back.
 constexpr std::size_t kUndoMemoryOfFile = std::size_t{64} << 20;
+/// A sparse file can be far larger than the memory.
+constexpr off_t kUndoMemoryOfChange = off_t{2} << 30;
 
 /// The tracer's own descriptor for a program's file, whatever its permissions are.
 class BorrowedFile {
@@ -36,6 +38,7 @@ class BorrowedFile {
   [[nodiscard]] off_t size() const { return ::lseek(descriptor_, 0, SEEK_END); }
   void resize(off_t size) const { require(::ftruncate(descriptor_, size) == 0); }
   [[nodiscard]] std::string read(off_t offset, off_t length) const {
+    if (length > kUndoMemoryOfChange) give_up("a call overwrites or cuts off more than 2 GiB of it");
     std::string bytes(static_cast<std::size_t>(length), '\0');
     for (off_t done = 0; done < length;) {
       const ssize_t count = ::pread(descriptor_, bytes.data() + done, static_cast<std::size_t>(length - done), offset + done);
@@ -55,7 +58,11 @@ class BorrowedFile {
 
  private:
   void require(bool done) const {
-    if (!done) throw Error("cannot simulate the disk for " + path_ + ": " + std::strerror(errno) + "; run without the fault disk");
+    if (!done) give_up(std::strerror(errno));
+  }
+
+  [[noreturn]] void give_up(const std::string& why) const {
+    throw Error("cannot simulate the disk for " + path_ + ": " + why + "; run without the fault disk");
   }
 
   std::string path_;
