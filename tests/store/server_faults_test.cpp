@@ -55,6 +55,13 @@ TEST(ServerFaults, ReadBackFromTheirText) {
   EXPECT_EQ(server_faults(server_faults("all,reset,replace")), server_faults("all,reset,replace"));
 }
 
+TEST(ServerFaults, AreRefusedWhereTheSimulatorCannotCountThem) {
+  EXPECT_EQ(server_faults("skew_max=31536000s,drift_ppm=500000", RuntimeKind::sim), "skew_max=31536000000000,drift_ppm=500000");
+  EXPECT_EQ(server_faults("drift_ppm=1000000", RuntimeKind::sim), "found \"drift_ppm=1000000\"; the simulator takes at most 500000");
+  EXPECT_EQ(server_faults("delay_min=9300000000s", RuntimeKind::sim),
+            "found \"delay_min=9300000000000000\"; the simulator takes at most a year");
+}
+
 TEST(ServerFaults, TakeTimesWithUnits) {
   EXPECT_EQ(server_faults("crash,crash_every=1.5s,crash_for=200ms,down_max=2"),
             server_faults("crash_every=1500000,crash_for=200000,down_max=2"));

@@ -264,6 +264,11 @@ TEST_F(FilesInSimulator, ATornDiskOverwritesWholeSectors) {
             "[0, 512, 1024]\n");
 }
 
+TEST_F(FilesInSimulator, TheDiskRefusesAChangeThatItCannotRemember) {
+  Simulated simulated({.tracks_syncs = true});
+  EXPECT_THROW(simulated.run("truncate -s 3G sparse; : >sparse"), tracer::Error);
+}
+
 TEST_F(FilesInSimulator, APowerFailureStrikesOneHostOnce) {
   Simulated simulated({.tracks_syncs = true});
   for (const tracer::HostId host : {0U, 1U}) ASSERT_EQ(simulated.run("mkdir d; printf a >d/f; chmod 400 d/f", host).status, 0);
