@@ -13,7 +13,6 @@
 
 #include <algorithm>
 #include <chrono>
-#include <cstdlib>
 #include <future>
 #include <memory>
 #include <string>
@@ -163,10 +162,6 @@ class Zookeeper final : public System {
                                   .name = "zookeeper",
                                   .command = kStart,
                                   .files = {{"zoo.cfg", configuration(settings)}, {"data/myid", std::to_string(node + 1) + "\n"}}});
-      if (const char* const classes = std::getenv("ZOOKEEPER_CLASSPATH")) {  // the simulator does not pass the variable on
-        launch.processes.back().files.emplace_back("classpath", classes);
-        launch.processes.back().command.insert(0, "ZOOKEEPER_CLASSPATH=$(cat {folder}/classpath); ");
-      }
     }
     return launch;
   }
