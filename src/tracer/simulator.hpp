@@ -86,7 +86,7 @@ class Simulator {
   /// Calls for the same time run in the order in which they were made.
   virtual void at(Nanos when, std::function<void()> then) = 0;
   /// Runs threads for a while, and at most one callback that is due. False if nothing will ever happen again. Throws Error if a thread
-  /// spins or hangs.
+  /// spins or hangs. Much virtual time may pass in one step, so use at() to look at the state at a certain time.
   virtual bool step() = 0;
 
   [[nodiscard]] virtual ProgramId start(Command command) = 0;

@@ -75,8 +75,7 @@ class SimulatedNetworkTest : public SimulatorTest {
   }
   const SimulatedProgram& server(const std::string& script) {
     const SimulatedProgram& program = python(0, script);
-    while (!simulator().listening(7000) && simulator().step()) {
-    }
+    while (!simulator().listening(7000) && !program.status && simulator().now() < 10 * kSecond) run->run_for(kMillisecond);
     return program;
   }
   const SimulatedProgram& client(const std::string& script) { return python(1, script); }
