@@ -22,7 +22,7 @@ store::Time in_microseconds(const History& history, Time time) {
 
 /// The 3 of "k3". Nothing if the object has no such keys.
 std::optional<store::Key> planned_key(const History& history, OpId op) {
-  const Value name = history.key_name(history.key(op));
+  const Value& name = history.key_name(history.key(op));
   const std::string* const text = name.as_string();
   store::Key key = 0;
   if (text == nullptr || !text->starts_with('k')) return std::nullopt;
@@ -54,7 +54,7 @@ std::vector<std::vector<OpId>> operations_by_session(const store::Plan& plan, co
   std::map<std::int64_t, std::vector<OpId>> processes;
   for (std::size_t i = 0; i < history.size(); ++i) {
     const auto op = static_cast<OpId>(i);
-    const Value name = history.process_name(history.process(op));
+    const Value& name = history.process_name(history.process(op));
     if (name.as_int()) processes[*name.as_int()].push_back(op);
   }
   std::vector<std::vector<OpId>> sessions(plan.size());

@@ -76,7 +76,7 @@ class PlaceholderFiller {
   std::optional<std::string> value_of(std::string_view inside) {
     const std::string_view name = inside.substr(0, inside.find('[')), index = inside.substr(name.size());
     const std::string shown = "{" + std::string(inside) + "}";
-    if (const std::optional<std::string> value = single(name, view_.node)) {
+    if (std::optional<std::string> value = single(name, view_.node)) {
       if (!index.empty()) throw std::runtime_error(shown + " has an index, but {" + std::string(name) + "} is no list");
       return value;
     }

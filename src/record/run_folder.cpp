@@ -67,7 +67,7 @@ void RunFolder::claim(std::size_t data_folders) {
 }
 
 std::string RunFolder::keep_logs() {
-  const std::string logs = (path_ / "logs").string(), kept = path_.string() + "-logs";
+  std::string logs = (path_ / "logs").string(), kept = path_.string() + "-logs";
   if (!temporary_) return logs;
   std::error_code failed;
   std::filesystem::permissions(logs, std::filesystem::perms::owner_all, failed);  // as private as the temporary folder was

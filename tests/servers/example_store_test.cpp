@@ -19,7 +19,7 @@ namespace {
 class ExampleStore : public testing::Test {
  protected:
   void SetUp() override {
-    if (const std::string why = why_no_simulator(); !why.empty()) GTEST_SKIP() << why;
+    if (const std::string& why = why_no_simulator(); !why.empty()) GTEST_SKIP() << why;
   }
 
   nlohmann::json configuration(const std::string& name) const { return nlohmann::json::parse(std::ifstream(example_ + name)); }

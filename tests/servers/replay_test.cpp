@@ -30,7 +30,7 @@ class Replay : public testing::TestWithParam<SmallStore> {
   using Files = std::map<std::string, std::string>;
 
   void SetUp() override {
-    if (const std::string why = why_no_simulator(); !why.empty()) GTEST_SKIP() << why;
+    if (const std::string& why = why_no_simulator(); !why.empty()) GTEST_SKIP() << why;
     if (shell("command -v " + GetParam().program) != 0) GTEST_SKIP() << GetParam().language << " is not installed";
   }
 
