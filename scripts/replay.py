@@ -36,6 +36,7 @@ def main() -> int:
         parser.error("expected a command, at least two runs and at least one job")
 
     root = Path(tempfile.mkdtemp(prefix="clio-replay-"))
+    root.chmod(0o711)  # a server may change its user, as PostgreSQL does under root
     first = record(options.command, root / "1")
     if "history.jsonl" not in first or first["exit status"] not in (b"0", b"1"):
         print((root / "1/output.txt").read_text(errors="replace"), f"the first run could not be made; see {root / '1'}", sep="")
