@@ -19,16 +19,18 @@ Readiness::Readiness(Runtime& runtime, std::size_t nodes, std::string command, s
 
 void Readiness::await(std::function<bool()> all_run) {
   all_run_ = std::move(all_run);
-  probing_ = std::make_shared<bool>();
+  probing_ = true;
   ready_ = false;
   ending_.clear();
   output_ = ServerLog();
-  after(0, [this] { probe(); });
-  after(timeout_, [this] { cancel(); });
+  probe_after(0);
+  deadline_.after(timeout_, [this] { cancel(); });
 }
 
 void Readiness::cancel() {
-  probing_.reset();
+  probing_ = false;
+  next_probe_.cancel();
+  deadline_.cancel();
   program_.reset();
 }
 
@@ -38,7 +40,7 @@ void Readiness::succeed() {
 }
 
 void Readiness::probe() {
-  if (!all_run_() || (command_.empty() && silent_node())) return after(kProbePortsEvery, [this] { probe(); });
+  if (!all_run_() || (command_.empty() && silent_node())) return probe_after(kProbePortsEvery);
   if (command_.empty()) return succeed();
   const auto take = [this, first = true](std::string_view bytes) mutable {
     if (std::exchange(first, false)) output_ = ServerLog();  // until then the last run's output is all that is known
@@ -48,7 +50,7 @@ void Readiness::probe() {
     if (how == kEndedWell && all_run_()) return succeed();
     ending_ = how;
     program_.reset();
-    after(kRunReadyEvery, [this] { probe(); });
+    probe_after(kRunReadyEvery);
   };
   auto program = runtime_.start({.name = "ready command", .line = command_, .output = take, .errors_with_output = true, .ended = ended});
   if (!program) return ended("could not be started (" + program.error() + ")");
@@ -56,10 +58,8 @@ void Readiness::probe() {
   program_->close_input();
 }
 
-void Readiness::after(store::Time delay, std::function<void()> then) {
-  runtime_.at(runtime_.now() + delay, [probing = std::weak_ptr(probing_), then = std::move(then)] {
-    if (!probing.expired()) then();
-  });
+void Readiness::probe_after(store::Time delay) {
+  next_probe_.after(delay, [this] { probe(); });
 }
 
 std::optional<std::size_t> Readiness::silent_node() const {

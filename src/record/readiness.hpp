@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "src/record/alarm.hpp"
 #include "src/record/runtime.hpp"
 #include "src/record/server_log.hpp"
 
@@ -23,7 +24,7 @@ class Readiness {
   void cancel();
 
   /// False while it probes.
-  [[nodiscard]] bool decided() const { return probing_ == nullptr; }
+  [[nodiscard]] bool decided() const { return !probing_; }
   [[nodiscard]] bool ready() const { return ready_; }
   /// What the last probe missed. The command's last lines follow on further lines.
   [[nodiscard]] std::string missing() const;
@@ -34,7 +35,7 @@ class Readiness {
 
  private:
   void probe();
-  void after(store::Time delay, std::function<void()> then);
+  void probe_after(store::Time delay);
   void succeed();
 
   Runtime& runtime_;
@@ -42,11 +43,11 @@ class Readiness {
   const std::string command_;
   const store::Time timeout_;
   std::function<bool()> all_run_;
-  std::shared_ptr<bool> probing_;  ///< calls that are due hold it weakly
+  Alarm next_probe_{runtime_}, deadline_{runtime_};
   std::unique_ptr<Runtime::Program> program_;
   ServerLog output_;
   std::string ending_;  ///< of the command's last run; empty: it has never ended
-  bool ready_ = false;
+  bool probing_ = false, ready_ = false;
 };
 
 }  // namespace clio
