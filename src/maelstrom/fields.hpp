@@ -1,0 +1,35 @@
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "checker/support/result.hpp"
+
+namespace clio::maelstrom {
+
+/// The members of a JSON object. Values stay the text that was written, so numbers of any size pass unchanged. It borrows the text.
+class Fields {
+ public:
+  struct Field {
+    std::string name;
+    std::string_view value;
+  };
+
+  /// The error says what stands where the object goes wrong. Precondition: `text` is UTF-8.
+  [[nodiscard]] static Result<Fields, std::string> of(std::string_view text);
+
+  [[nodiscard]] const std::vector<Field>& all() const { return all_; }
+  /// Of a name that stands twice the last counts.
+  [[nodiscard]] std::optional<std::string_view> text(std::string_view name) const;
+  /// Nothing if the member is missing or of another type.
+  [[nodiscard]] std::optional<std::string> string(std::string_view name) const;
+  [[nodiscard]] std::optional<std::int64_t> integer(std::string_view name) const;
+
+ private:
+  std::vector<Field> all_;
+};
+
+}  // namespace clio::maelstrom

@@ -1,0 +1,22 @@
+#pragma once
+
+#include <filesystem>
+#include <iosfwd>
+#include <vector>
+
+#include "src/maelstrom/analysis.hpp"
+
+namespace clio::maelstrom {
+
+/// A run as the report shows it. It borrows.
+struct ShownRun {
+  std::string title;  ///< "The smallest run that fails", "The whole run"
+  const Run& run;
+  const Analysis& analysis;      ///< of Depth::everything
+  std::filesystem::path folder;  ///< has its trace.jsonl, unless Maelstrom made the run
+};
+
+/// Writes report.html. It opens with the first of `runs`.
+void write_page(std::ostream& out, const Test& test, const std::vector<ShownRun>& runs);
+
+}  // namespace clio::maelstrom

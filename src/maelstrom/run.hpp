@@ -1,0 +1,46 @@
+#pragma once
+
+#include <filesystem>
+#include <iosfwd>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "checker/support/result.hpp"
+#include "src/maelstrom/mistakes.hpp"
+#include "src/maelstrom/network.hpp"
+#include "src/maelstrom/test.hpp"
+
+namespace clio::maelstrom {
+
+/// What a run came to. A stored run of Maelstrom's has only its history.
+struct Run {
+  std::string history;  ///< history.edn
+  std::optional<Traffic> traffic = {};
+  std::vector<Mistake> mistakes = {};     ///< by time
+  Scenario scenario = {};                 ///< the main phase as it happened; with the same seed it gives the same run
+  Micros began = 0;                       ///< when the main phase began, on the clock of the history
+  std::vector<std::string> hints = {};    ///< Services::hints()
+  std::vector<std::string> remarks = {};  ///< Runtime::remarks()
+  /// Why the run ended early: a node did not answer `init`, a signal came, a thread spins. Such a run is never valid.
+  std::string abandoned = {};
+};
+
+/// What is kept of a run, and what is printed while it runs.
+struct Outputs {
+  /// Gets node-logs/NODE.log, trace.jsonl, and node-data/NODE if the node wrote files. It must exist. Empty: nothing is kept.
+  std::filesystem::path folder = {};
+  std::ostream *log_stderr = nullptr, *log_net_send = nullptr, *log_net_recv = nullptr;
+};
+
+/// Why this machine cannot simulate; nothing if it can.
+[[nodiscard]] std::optional<std::string> why_no_simulator();
+
+/// Starts the nodes, runs the workload under its faults, and ends them. One process makes one run at a time. The error says why there is no
+/// run. Precondition: !Workers::refusal(test).
+[[nodiscard]] Result<Run, std::string> run_test(const Test& test, const Outputs& outputs = {});
+
+/// "partition: n0 | n1 n2", "kill n1", "loss of 30 % of the messages".
+[[nodiscard]] std::string text_of(const Fault& fault, const Test& test);
+
+}  // namespace clio::maelstrom
