@@ -56,6 +56,7 @@ class Journal {
   bool wanted_;
   std::ofstream file_;
   std::string line_;
+  std::uint64_t body_bytes_ = 0;
 };
 
 }  // namespace clio::maelstrom

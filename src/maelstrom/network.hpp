@@ -26,6 +26,8 @@ struct Message {
   std::string body;      ///< a JSON object in UTF-8
   std::size_t line = 0;  ///< of the sender's output, if that is a node
   std::uint64_t id = 0;  ///< the network sets it
+  /// The node that wrote it, if that is not `from`: a node may pass on a client's request unchanged.
+  std::optional<Address> forwarder = {};
 };
 
 /// As Maelstrom counts: a dropped message was sent and not received. `servers` are all messages without a client.
@@ -83,7 +85,8 @@ class Network {
   [[nodiscard]] Micros latency(store::Random& random) const;
   [[nodiscard]] bool happens(Nemesis kind, store::Random random) const;
   [[nodiscard]] bool blocked(const Message& message) const;
-  void arrive(const Message& message, std::uint64_t number);
+  void carry(Message message, bool duplicate);
+  void arrive(const Message& message, const std::optional<Journal::Link>& traced);
 
   Runtime& runtime_;
   const Test& test_;

@@ -169,10 +169,6 @@ Result<ClientProcess, std::string> ClientProcess::start(const std::string& comma
   return process;
 }
 
-bool ClientProcess::send(const std::string& line) const {
-  return input_ >= 0 && write(input_, line.data(), line.size()) == static_cast<ssize_t>(line.size());
-}
-
 void ClientProcess::signal(int number) const {
   if (guard_ > 0) signal_descendants(guard_, number);
 }

@@ -32,8 +32,8 @@ class ClientProcess {
   [[nodiscard]] int output() const { return output_; }
   /// The pipe of its standard error, which never blocks; -1: there is none. What the command wrote can be read from it after end(), too.
   [[nodiscard]] int errors() const { return errors_; }
-  /// Writes without waiting; false where it is not taken whole. SIGPIPE must be ignored.
-  [[nodiscard]] bool send(const std::string& line) const;
+  /// The pipe to its standard input, which never blocks; -1 after close_input(). SIGPIPE must be ignored.
+  [[nodiscard]] int input() const { return input_; }
   void close_input();
   /// Sends a signal to all that the command has started, and itself.
   void signal(int number) const;

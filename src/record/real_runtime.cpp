@@ -15,6 +15,7 @@
 #include <boost/asio/posix/stream_descriptor.hpp>
 #include <boost/asio/signal_set.hpp>
 #include <boost/asio/steady_timer.hpp>
+#include <boost/asio/write.hpp>
 #include <cerrno>
 #include <chrono>
 #include <csignal>
@@ -36,10 +37,26 @@ namespace {
 class RealProcess : public std::enable_shared_from_this<RealProcess> {
  public:
   RealProcess(boost::asio::io_context& io, Runtime::Command command, ClientProcess started)
-      : process(std::move(started)), command_(std::move(command)), output_(io), errors_(io), timer_(io) {}
+      : process(std::move(started)), command_(std::move(command)), input_(io), output_(io), errors_(io), timer_(io) {}
 
   /// False if there are no more file descriptors.
-  bool listen() { return listen(output_, process.output()) && (process.errors() < 0 || listen(errors_, process.errors())); }
+  bool listen() {
+    if (!assign(input_, process.input())) return false;
+    process.close_input();
+    return listen(output_, process.output()) && (process.errors() < 0 || listen(errors_, process.errors()));
+  }
+
+  bool send(std::string_view bytes) {
+    if (closing_ || !input_.is_open()) return false;
+    waiting_ += bytes;
+    if (writing_.empty()) write_input();
+    return true;
+  }
+  /// After what was sent.
+  void close_input() {
+    closing_ = true;
+    if (writing_.empty()) write_input();
+  }
 
   /// Ends its processes and hands over what they had written.
   void kill() {
@@ -53,6 +70,7 @@ class RealProcess : public std::enable_shared_from_this<RealProcess> {
     over_ = true;
     process.end();
     boost::system::error_code ignored;
+    input_.close(ignored);
     output_.close(ignored);
     errors_.close(ignored);
     timer_.cancel();
@@ -66,13 +84,32 @@ class RealProcess : public std::enable_shared_from_this<RealProcess> {
   using Pipe = boost::asio::posix::stream_descriptor;
   static constexpr std::size_t kPipeBytes = 65'536;
 
-  bool listen(Pipe& pipe, int descriptor) {
+  static bool assign(Pipe& pipe, int descriptor) {
     const int copy = fcntl(descriptor, F_DUPFD_CLOEXEC, 0);
     if (copy < 0) return false;
     fcntl(copy, F_SETFL, O_NONBLOCK);
     pipe.assign(copy);
+    return true;
+  }
+
+  bool listen(Pipe& pipe, int descriptor) {
+    if (!assign(pipe, descriptor)) return false;
     await_bytes(pipe);
     return true;
+  }
+
+  void write_input() {
+    writing_ = std::exchange(waiting_, {});
+    if (writing_.empty()) {
+      boost::system::error_code ignored;
+      if (closing_) input_.close(ignored);
+      return;
+    }
+    boost::asio::async_write(input_, boost::asio::buffer(writing_),
+                             [self = shared_from_this()](boost::system::error_code error, std::size_t) {
+                               if (error) self->closing_ = true, self->waiting_.clear();
+                               self->write_input();
+                             });
   }
 
   void await_bytes(Pipe& pipe) {
@@ -116,7 +153,9 @@ class RealProcess : public std::enable_shared_from_this<RealProcess> {
   }
 
   Runtime::Command command_;
-  Pipe output_, errors_;
+  Pipe input_, output_, errors_;
+  std::string writing_, waiting_;  ///< for its input
+  bool closing_ = false;
   boost::asio::steady_timer timer_;
   bool over_ = false;
 };
@@ -228,8 +267,8 @@ class RealRuntime final : public Runtime {
     RealProgram(const RealProgram&) = delete;
     RealProgram& operator=(const RealProgram&) = delete;
 
-    bool send(std::string_view bytes) override { return running_->process.send(std::string(bytes)); }
-    void close_input() override { running_->process.close_input(); }
+    bool send(std::string_view bytes) override { return running_->send(bytes); }
+    void close_input() override { running_->close_input(); }
     void ask_to_end() override {
       running_->process.signal(SIGTERM);
       may_run_until_ = Clock::now() + std::chrono::seconds(2);

@@ -29,6 +29,7 @@ class Runtime {
     std::string name;  ///< for messages: "server of n1"
     std::string line;
     std::vector<std::pair<std::string, std::string>> environment;
+    bool inherits_all = false;        ///< as in tracer::Command; real programs always do
     std::optional<std::size_t> node;  ///< it pauses and is cut off with this node; nothing: a client
     std::function<void(std::string_view bytes)> output, errors;
     bool errors_with_output = false;                    ///< both streams go to `output`, in the order in which they were written
@@ -40,7 +41,7 @@ class Runtime {
    public:
     /// Kills all its processes. No callback comes any more.
     virtual ~Program() = default;
-    /// Writes to its standard input without waiting. False if that is not taken whole.
+    /// Writes to its standard input without waiting, and without limit. False if it is known that nobody reads it.
     virtual bool send(std::string_view bytes) = 0;
     virtual void close_input() = 0;
     /// SIGTERM to all its processes.

@@ -67,12 +67,16 @@ void ServerLog::end_line() {
 }
 
 void ServerLog::mark(const std::string& text) {
+  end();
+  file_ << "clio: " << text << std::endl;
+}
+
+void ServerLog::end() {
   if (!line_.empty()) end_line();
   const std::size_t kept = std::min(left_out_, last_.size());
   if (left_out_ > kept) file_ << "clio: the log is full; " << left_out_ - kept << " lines are left out\n";
   for (std::size_t i = last_.size() - kept; i < last_.size(); ++i) file_ << last_[i] << '\n';
   left_out_ = 0;
-  file_ << "clio: " << text << std::endl;
 }
 
 std::string ServerLog::last_lines() const {

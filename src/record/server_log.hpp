@@ -23,6 +23,8 @@ class ServerLog {
   void take(std::string_view bytes);
   /// Writes a line of Clio's own, after whatever the process has left unfinished.
   void mark(const std::string& text);
+  /// Writes what is still held back: an unfinished line, and the last lines of a full log.
+  void end();
   /// Forgets the last lines: the process starts again.
   void begin_life() { last_.clear(); }
   /// The last lines of this life that are not empty, each after a line break and two spaces.

@@ -129,7 +129,8 @@ class SimulatedRuntime final : public Runtime {
       tracer::Command simulated{.host = host_,
                                 .name = std::move(command.name),
                                 .line = (command.errors_with_output ? "exec 2>&1; " : "") + command.line,
-                                .environment = std::move(command.environment)};
+                                .environment = std::move(command.environment),
+                                .inherits_all = command.inherits_all};
       state_->output = std::move(command.output);
       state_->errors = command.errors_with_output ? state_->output : std::move(command.errors);
       state_->ended = std::move(command.ended);

@@ -38,6 +38,15 @@ constexpr const char* kInheritedVariables[] = {"PATH",        "HOME",       "USE
                                                "PYTHONPATH",  "PYTHONHOME", "VIRTUAL_ENV", "NODE_PATH",     "JAVA_HOME",  "CLASSPATH",
                                                "DOTNET_ROOT", "GEM_HOME",   "GEM_PATH",    "PYENV_VERSION", "PYENV_ROOT", "CONDA_PREFIX"};
 
+/// Whether a variable describes a terminal, a login or a CI job. Two runs of one command often differ in these.
+bool is_of_session(std::string_view name) {
+  constexpr std::string_view kNames[] = {"_",       "PWD",      "OLDPWD", "SHLVL", "COLUMNS",  "LINES",
+                                         "DISPLAY", "WINDOWID", "STY",    "TMUX",  "TMUX_PANE"};
+  constexpr std::string_view kPrefixes[] = {"TERM", "SSH_", "XDG_", "DBUS_", "VSCODE_", "GITHUB_", "RUNNER_", "ACTIONS_", "CI_", "CLIO_"};
+  return std::find(std::begin(kNames), std::end(kNames), name) != std::end(kNames) ||
+         std::any_of(std::begin(kPrefixes), std::end(kPrefixes), [&](std::string_view prefix) { return name.starts_with(prefix); });
+}
+
 /// The names after $ and ${ in a shell command, except those that would show the real working folder.
 std::vector<std::string> variables_named_in(std::string_view line) {
   constexpr std::string_view kOfName = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_";
@@ -131,6 +140,10 @@ std::vector<std::string> Kernel::environment_of(const Command& command) const {
   }
   for (const std::string& name : variables_named_in(command.line)) {
     if (const char* value = std::getenv(name.c_str())) variables.emplace(name, files_->with_seen_paths(value));
+  }
+  for (char** variable = environ; command.inherits_all && *variable != nullptr; ++variable) {
+    const std::string_view line = *variable, name = line.substr(0, line.find('='));
+    if (name != line && !is_of_session(name)) variables.emplace(name, files_->with_seen_paths(*variable + name.size() + 1));
   }
   for (const auto& [name, value] : command.environment) variables[name] = value;
   std::vector<std::string> lines;

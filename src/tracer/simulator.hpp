@@ -64,6 +64,7 @@ struct Command {
   std::string folder;  ///< where it starts, as programs see it; empty: the caller's working folder
   /// On top of the few variables that are passed on, such as PATH.
   std::vector<std::pair<std::string, std::string>> environment;
+  bool inherits_all = false;  ///< also the caller's other variables are passed on, unless they describe its terminal or session
   std::function<void(std::string_view bytes)> output, errors;
   std::function<void(int wait_status)> ended;  ///< after its last output; never after kill()
 };

@@ -37,7 +37,7 @@ constexpr const char* kWithDescendants = "sleep 1000 & echo $!; setsid sh -c 'sl
 
 TEST(ClientProcess, SpeaksThroughPipesAndKnowsItsVariables) {
   ClientProcess process = started("read word; echo \"$word $CLIO_SESSION\"", {{"CLIO_SESSION", "7"}});
-  EXPECT_TRUE(process.send("session\n"));
+  EXPECT_EQ(write(process.input(), "session\n", 8), 8);
   EXPECT_EQ(line_from(process.output()), "session 7");
   EXPECT_EQ(awaited_end(std::move(process)), "exited with status 0");
 }

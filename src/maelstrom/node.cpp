@@ -1,0 +1,257 @@
+// Tested by tests/maelstrom/run_test.cpp.
+
+#include "src/maelstrom/node.hpp"
+
+#include <filesystem>
+#include <ostream>
+#include <utility>
+
+#include "adapters/text/shell_word.hpp"
+#include "src/maelstrom/fields.hpp"
+#include "src/maelstrom/output_line.hpp"
+#include "src/store/run/trace.hpp"
+#include "src/text/joined.hpp"
+
+namespace clio::maelstrom {
+namespace {
+
+constexpr Micros kInitLimit = 10 * kSecond;
+constexpr std::size_t kOutputLineBytesMax = std::size_t{64} << 20;
+
+std::filesystem::path log_file_of(const Outputs& outputs, const std::string& node) {
+  return outputs.folder.empty() ? std::filesystem::path() : outputs.folder / "node-logs" / (node + ".log");
+}
+
+}  // namespace
+
+Node::Node(const Surroundings& surroundings, Address address)
+    : around_(surroundings),
+      address_(address),
+      log_(log_file_of(surroundings.outputs, name()),
+           [this](const std::string& line) {
+             around_.journal.logged(address_, line);
+             if (around_.outputs.log_stderr != nullptr) *around_.outputs.log_stderr << name() << " stderr: " << line << '\n';
+           }),
+      init_alarm_(surroundings.runtime) {
+  around_.network.listen(address_, [this](const Message& message) { return receive(message); });
+}
+
+/// A program below the working folder is named from there, because the simulator hides where that folder is.
+std::string Node::command_line() const {
+  namespace fs = std::filesystem;
+  const fs::path program = fs::weakly_canonical(fs::absolute(around_.test.bin));
+  const fs::path below = program.lexically_relative(fs::current_path());
+  const bool inside = !below.empty() && *below.begin() != "..";
+  std::string line = "set -- " + (inside ? "\"$PWD\"/" + shell_quoted(below.string()) : shell_quoted(program.string()));
+  for (const std::string& argument : around_.test.arguments) line += " " + shell_quoted(argument);
+  const std::string folder = around_.runtime.seen_folder() + "/n" + std::to_string(address_);
+  return line + " && export TMPDIR=" + shell_quoted(folder) + R"( && cd "$TMPDIR" && exec "$@")";
+}
+
+std::optional<std::string> Node::start(std::function<void()> initialized) {
+  if (++lives_ > 1) log_.mark("started again");
+  log_.begin_life();
+  Result<std::unique_ptr<Runtime::Program>, std::string> started =
+      around_.runtime.start({.name = "node " + name(),
+                             .line = command_line(),
+                             .inherits_all = true,
+                             .node = address_,
+                             .output = [this](std::string_view bytes) { take_output(bytes); },
+                             .errors = [this](std::string_view bytes) { log_.take(bytes); },
+                             .ended = [this](const std::string& how) { ended(how); }});
+  if (!started) return started.error();
+  program_ = std::move(started).value();
+  if (paused_) around_.runtime.set_paused(address_, true);
+  holding_ = true;
+  around_.journal.started(address_);
+  ask_init(std::move(initialized));
+  return std::nullopt;
+}
+
+void Node::ask_init(std::function<void()> initialized) {
+  init_ = Init::asked;
+  const Address client = around_.network.open_client([this, life = lives_, initialized = std::move(initialized)](const Message& reply) {
+    if (life == lives_ && initializing()) take_init_reply(reply, initialized);
+    return true;
+  });
+  const std::string all = joined(around_.test.nodes, ",", [](const std::string& node) { return store::json_string(node); });
+  around_.network.send(
+      {.from = client,
+       .to = address_,
+       .type = "init",
+       .body = R"({"type":"init","node_id":)" + store::json_string(name()) + R"(,"node_ids":[)" + all + R"(],"msg_id":1})"});
+  await_init();
+}
+
+void Node::await_init() {
+  init_alarm_.after(kInitLimit, [this] {
+    // A restarted node may wait for a peer that is down or cut off.
+    const bool waits_for_peer = lives_ > 1 && !written_to_.empty() && around_.network.is_node(*written_to_.begin());
+    if (paused_ || waits_for_peer) return await_init();
+    init_ = Init::overdue;
+  });
+}
+
+void Node::take_init_reply(const Message& reply, const std::function<void()>& initialized) {
+  const Fields body = Fields::of(reply.body).value();
+  const std::string quote = "\n  " + excerpt(reply.body);
+  if (body.integer("in_reply_to") != 1) {
+    const std::optional<std::string_view> found = body.text("in_reply_to");
+    wrong_init_reply_ = {.kind = "wrong-in-reply-to",
+                         .weight = Mistake::Weight::crash,
+                         .line = reply.line,
+                         .text = "answered init " + (found ? "with in_reply_to " + excerpt(*found) : "without in_reply_to") +
+                                 "; expected \"in_reply_to\": 1 in the body, the msg_id of the request." + quote};
+    return;
+  }
+  init_alarm_.cancel();
+  init_ = reply.type == "init_ok" ? Init::answered : Init::refused;
+  if (init_ == Init::answered) return initialized();
+  note({.kind = "init-failed",
+        .weight = Mistake::Weight::crash,
+        .line = reply.line,
+        .text = "answered init " + (reply.type.empty() ? "without a type" : "with the type " + store::json_string(excerpt(reply.type))) +
+                "; expected \"type\": \"init_ok\"." + quote});
+}
+
+bool Node::receive(const Message& message) {
+  if (!running() || probing_) return false;
+  const bool of_client = around_.network.is_client(message.from) && !message.forwarder;
+  const bool greets = of_client && (message.type == "init" || (message.type == "topology" && initialized()));
+  if (holding_ && !greets && !written_to_.contains(message.from)) {
+    held_.push_back(message);
+    return true;
+  }
+  if (of_client && !silent_since_) silent_since_ = around_.runtime.now();
+  return program_->send(around_.network.envelope(message) + '\n');
+}
+
+void Node::release() {
+  holding_ = false;
+  for (const Message& message : std::exchange(held_, {})) receive(message);
+}
+
+void Node::take_output(std::string_view bytes) {
+  for (std::size_t end = bytes.find('\n'); end != std::string_view::npos; end = bytes.find('\n')) {
+    take_line(unfinished_.empty() ? bytes.substr(0, end) : std::string_view(unfinished_.append(bytes.substr(0, end))));
+    unfinished_.clear();
+    bytes.remove_prefix(end + 1);
+  }
+  unfinished_ += bytes;
+  if (unfinished_.size() <= kOutputLineBytesMax) return;
+  note({.kind = "line-too-long",
+        .weight = Mistake::Weight::invalid,
+        .line = lines_ + 1,
+        .text = "wrote more than 64 MiB without a newline; expected a newline after each message.\n  " + excerpt(unfinished_)});
+  unfinished_.clear();
+}
+
+void Node::take_line(std::string_view line) {
+  ++lines_;
+  silent_since_.reset();
+  Result<Message, Mistake> read = message_in(line, address_, around_.network);
+  if (probing_) {
+    if (unflushed_ || !read || !around_.network.is_client(read.value().to) || read.value().type == "error") return;
+    unflushed_ = true;
+    return note(
+        {.kind = "unflushed",
+         .weight = init_ == Init::answered ? Mistake::Weight::warning : Mistake::Weight::crash,
+         .line = lines_,
+         .text = "wrote a reply that came out only when its input was closed; expected it at once. Flush standard output after each "
+                 "message, and read the input line by line.\n  " +
+                 excerpt(line)});
+  }
+  if (!read) {
+    Mistake mistake = read.error();
+    mistake.line = lines_;
+    return note(std::move(mistake));
+  }
+  Message message = std::move(read).value();
+  message.line = lines_;
+  if (holding_ && written_to_.insert(message.to).second) {
+    for (const Message& waiting : std::exchange(held_, {})) receive(waiting);
+  }
+  around_.network.send(std::move(message));
+}
+
+void Node::ended(const std::string& how) {
+  if (probing_) return program_.reset();
+  const bool clean = how == "exited with status 0";
+  const std::string errors = around_.runtime.with_real_paths(log_.last_lines());
+  note({.kind = "exited",
+        .weight = Mistake::Weight::crash,
+        .text = how + (lines_ == 0 ? " before it wrote a line" : " after line " + std::to_string(lines_) + " of its output") +
+                "; expected it to run until the test ends." + (clean ? " A node reads its input in a loop." : "") +
+                (errors.empty() ? " It wrote nothing to standard error." : " Its standard error ends with:" + errors)});
+  around_.journal.stopped(address_, how);
+  log_.mark(how);
+  forget_life();
+}
+
+void Node::kill(const std::string& why) {
+  if (!running()) return;
+  program_->kill();
+  if (init_ == Init::overdue) note_unanswered_init();
+  around_.journal.stopped(address_, "");
+  log_.mark(why);
+  forget_life();
+}
+
+void Node::forget_life() {
+  program_.reset();
+  init_alarm_.cancel();
+  init_ = Init::asked;
+  wrong_init_reply_.reset();
+  held_.clear();
+  written_to_.clear();
+  unfinished_.clear();
+  silent_since_.reset();
+}
+
+void Node::set_paused(bool paused) {
+  paused_ = paused;
+  around_.runtime.set_paused(address_, paused);
+  silent_since_.reset();
+  if (initializing()) await_init();
+}
+
+bool Node::probe() {
+  if (!running() || paused_ || !silent_since_ || around_.runtime.now() - *silent_since_ < kSecond) return false;
+  probing_ = true;
+  program_->close_input();
+  return true;
+}
+
+void Node::finish() {
+  if (program_) program_->kill();
+  const bool overdue = init_ == Init::overdue;
+  if (!unflushed_ && !unfinished_.empty() && silent_since_ && around_.runtime.now() - *silent_since_ >= kSecond) {
+    note({.kind = "no-newline",
+          .weight = overdue ? Mistake::Weight::crash : Mistake::Weight::warning,
+          .line = lines_ + 1,
+          .text = "did not end its line; expected a newline after each message, and then a flush.\n  " + excerpt(unfinished_)});
+  } else if (overdue && !unflushed_) {
+    note_unanswered_init();
+  }
+  log_.end();
+  forget_life();
+}
+
+void Node::note_unanswered_init() {
+  if (wrong_init_reply_) return note(*wrong_init_reply_);
+  const std::string errors = around_.runtime.with_real_paths(log_.last_lines());
+  note({.kind = "init-failed",
+        .weight = Mistake::Weight::crash,
+        .text = std::string("did not answer init within 10 s") + (lives_ > 1 ? " of a restart" : "") +
+                R"(; expected a line with the body {"type": "init_ok", "in_reply_to": 1}.)" +
+                (lines_ == 0 ? " Nothing came from its standard output: flush it after each message." : "") +
+                (errors.empty() ? "" : " Its standard error ends with:" + errors)});
+}
+
+void Node::note(Mistake mistake) {
+  mistake.node = name();
+  mistake.at = around_.runtime.now();
+  around_.mistakes.add(std::move(mistake));
+}
+
+}  // namespace clio::maelstrom

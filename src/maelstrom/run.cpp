@@ -1,0 +1,220 @@
+// The course of a run: start, main phase under faults, final phase, end.
+//
+// Tested by tests/maelstrom/run_test.cpp.
+
+#include "src/maelstrom/run.hpp"
+
+#include <algorithm>
+#include <deque>
+#include <stdexcept>
+#include <system_error>
+#include <utility>
+
+#include "adapters/input/temporary.hpp"
+#include "src/maelstrom/nemesis.hpp"
+#include "src/maelstrom/node.hpp"
+#include "src/maelstrom/services.hpp"
+#include "src/maelstrom/workers.hpp"
+#include "src/tracer/simulator.hpp"
+
+namespace clio::maelstrom {
+namespace {
+
+namespace fs = std::filesystem;
+
+constexpr Micros kRecovery = 10 * kSecond;
+/// Real time ends a storm of messages at the time limit. Virtual time hardly moves in one.
+constexpr std::uint64_t kServerMessagesMax = 5'000'000;
+
+class Conductor {
+ public:
+  Conductor(Runtime& runtime, const Test& test, const Outputs& outputs)
+      : runtime_(runtime),
+        test_(test),
+        journal_(runtime, outputs.folder.empty() ? fs::path() : outputs.folder / "trace.jsonl"),
+        network_(runtime, test, journal_, {.sent = outputs.log_net_send, .received = outputs.log_net_recv}),
+        services_(Services::start(runtime, test, network_, mistakes_)),
+        workers_(Workers::make(runtime, test, network_, journal_, mistakes_)),
+        faults_(faults_of(test)),
+        active_(faults_.size()) {
+    for (Address node = 0; node < test.nodes.size(); ++node)
+      nodes_.emplace_back(Node::Surroundings{runtime, test, outputs, network_, journal_, mistakes_}, node);
+  }
+
+  /// Throws std::runtime_error if the trace cannot be written.
+  Run run() {
+    if (start_nodes() && set_up() && main_phase()) final_phase();
+    end_nodes();
+    if (!journal_.finish()) throw std::runtime_error("trace.jsonl cannot be written; is the disk full?");
+    run_.history = workers_->history();
+    run_.traffic = network_.traffic();
+    run_.mistakes = mistakes_.all();
+    run_.scenario = {.duration = test_.duration(), .operations = workers_->invoked(), .faults = faults_};
+    run_.hints = services_->hints();
+    run_.remarks = runtime_.remarks();
+    return std::move(run_);
+  }
+
+ private:
+  /// False if the run cannot go on.
+  bool run_until(const std::function<bool()>& done) {
+    const auto storm = [this] { return runtime_.kind() == RuntimeKind::sim && network_.traffic().servers.sent > kServerMessagesMax; };
+    if (std::optional<std::string> stopped = runtime_.run_until([&] { return done() || storm() || !run_.abandoned.empty(); }))
+      abandon(*stopped);
+    if (storm()) {
+      abandon(
+          "the nodes sent more than 5,000,000 messages, the limit of a simulated run. Look for a message that is passed on or answered "
+          "for ever, or lower --time-limit or --rate");
+    }
+    return run_.abandoned.empty();
+  }
+  bool abandon(const std::string& why) {
+    if (run_.abandoned.empty()) run_.abandoned = why;
+    return false;
+  }
+  /// Starts a step, and runs until it calls what it was given.
+  bool await(const std::function<void(std::function<void()>)>& step) {
+    const auto over = std::make_shared<bool>(false);
+    step([over] { *over = true; });
+    return run_until([&] { return *over; });
+  }
+
+  bool start_nodes() {
+    for (Node& node : nodes_) {
+      if (const std::optional<std::string> refused = node.start([&node] { node.release(); })) return abandon(*refused);
+    }
+    if (!run_until([this] { return std::none_of(nodes_.begin(), nodes_.end(), std::mem_fn(&Node::initializing)); })) return false;
+    return std::all_of(nodes_.begin(), nodes_.end(), std::mem_fn(&Node::initialized)) || abandon("not every node answered init");
+  }
+
+  bool set_up() {
+    return await([this](const std::function<void()>& done) {
+      workers_->set_up([this, done](bool answered) { answered ? done() : void(abandon("not every node answered topology")); });
+    });
+  }
+
+  /// A fault that lasts until the time limit goes on until the last operation has completed, as in Maelstrom.
+  bool main_phase() {
+    run_.began = runtime_.now();
+    for (std::size_t i = 0; i < faults_.size(); ++i) {
+      if (faults_[i].at >= test_.duration()) continue;
+      runtime_.at(run_.began + faults_[i].at, [this, i] { set_fault(i, true); });
+      if (faults_[i].until < test_.duration()) runtime_.at(run_.began + faults_[i].until, [this, i] { set_fault(i, false); });
+    }
+    return await([this](std::function<void()> done) { workers_->run_main_phase(std::move(done)); });
+  }
+
+  void final_phase() {
+    if (!workers_->has_final_phase()) return;
+    for (std::size_t i = 0; i < faults_.size(); ++i) set_fault(i, false);
+    if (await([this](std::function<void()> done) { runtime_.at(runtime_.now() + kRecovery, std::move(done)); }))
+      await([this](std::function<void()> done) { workers_->run_final_phase(std::move(done)); });
+  }
+
+  void end_nodes() {
+    std::vector<const Node*> probed;
+    for (Node& node : nodes_) {
+      if (node.probe()) probed.push_back(&node);
+    }
+    const auto over = std::make_shared<bool>(false);
+    runtime_.at(runtime_.now() + kSecond, [over] { *over = true; });
+    (void)runtime_.run_until([&] { return *over || std::none_of(probed.begin(), probed.end(), std::mem_fn(&Node::running)); });
+    for (Node& node : nodes_) node.finish();
+  }
+
+  void set_fault(std::size_t number, bool begins) {
+    if (active_[number] == begins || (begins && !run_.abandoned.empty())) return;
+    active_[number] = begins;
+    const Fault& fault = faults_[number];
+    const NemesisEvent event = event_of(fault, begins, test_);
+    workers_->note_nemesis(event.f, event.asked, event.done);
+    journal_.fault(text_of(fault, test_), begins);
+    begins ? network_.begin(fault) : network_.end(fault);
+    for (const std::size_t node : fault.nodes) {
+      if (fault.kind == Nemesis::clock) runtime_.move_clock(node, begins ? fault.jump : -fault.jump);
+      if (fault.kind == Nemesis::pause) nodes_[node].set_paused(hit(Nemesis::pause, node));
+      if (fault.kind == Nemesis::kill && begins) nodes_[node].kill("killed by the nemesis");
+      if (fault.kind == Nemesis::kill && !hit(Nemesis::kill, node)) restart(node);
+    }
+  }
+
+  /// Faults of one kind may overlap in a scenario.
+  [[nodiscard]] bool hit(Nemesis kind, std::size_t node) const {
+    for (std::size_t i = 0; i < faults_.size(); ++i) {
+      const std::vector<std::size_t>& nodes = faults_[i].nodes;
+      if (active_[i] && faults_[i].kind == kind && std::find(nodes.begin(), nodes.end(), node) != nodes.end()) return true;
+    }
+    return false;
+  }
+
+  void restart(std::size_t node) {
+    const auto release = [this, node] {
+      if (nodes_[node].initialized()) nodes_[node].release();
+    };
+    if (const std::optional<std::string> refused = nodes_[node].start([this, node, release] { workers_->set_up_again(node, release); }))
+      abandon(*refused);
+  }
+
+  Runtime& runtime_;
+  const Test& test_;
+  Mistakes mistakes_;
+  Journal journal_;
+  Network network_;
+  std::unique_ptr<Services> services_;
+  std::unique_ptr<Workers> workers_;
+  const std::vector<Fault> faults_;
+  std::vector<bool> active_;
+  std::deque<Node> nodes_;
+  Run run_;
+};
+
+Result<std::unique_ptr<Runtime>, std::string> runtime_for(const Test& test, const std::string& folder) {
+  if (test.runtime != RuntimeKind::sim) return real_runtime(folder);
+  store::RunConfig config;
+  config.seed = test.seed;
+  config.options.nodes = test.nodes.size();
+  return simulated_runtime(folder, config);
+}
+
+/// Copies the files that nodes wrote. Sockets and the like stay behind.
+void keep_node_data(const Test& test, const fs::path& data, const fs::path& kept) {
+  for (std::size_t node = 0; node < test.nodes.size(); ++node) {
+    const fs::path folder = data / ("n" + std::to_string(node));
+    std::error_code unreadable;
+    for (fs::recursive_directory_iterator entry(folder, unreadable); entry != fs::end(entry); entry.increment(unreadable)) {
+      if (!fs::is_regular_file(entry->symlink_status())) continue;
+      const fs::path copy = kept / test.nodes[node] / entry->path().lexically_relative(folder);
+      fs::create_directories(copy.parent_path());
+      fs::copy_file(entry->path(), copy, fs::copy_options::overwrite_existing);
+    }
+  }
+}
+
+}  // namespace
+
+std::optional<std::string> why_no_simulator() {
+  try {
+    const TemporaryFolder folder;
+    (void)tracer::Simulator::make({.data_folder = folder.path().string()});
+    return std::nullopt;
+  } catch (const std::runtime_error& error) {
+    return error.what();
+  }
+}
+
+Result<Run, std::string> run_test(const Test& test, const Outputs& outputs) {
+  try {
+    const TemporaryFolder data;
+    for (std::size_t node = 0; node < test.nodes.size(); ++node) fs::create_directory(data / ("n" + std::to_string(node)));
+    if (!outputs.folder.empty()) fs::create_directories(outputs.folder / "node-logs");
+    const Result<std::unique_ptr<Runtime>, std::string> runtime = runtime_for(test, data.path().string());
+    if (!runtime) return Unexpected(runtime.error());
+    Run run = Conductor(*runtime.value(), test, outputs).run();
+    if (!outputs.folder.empty()) keep_node_data(test, data.path(), outputs.folder / "node-data");
+    return run;
+  } catch (const std::runtime_error& error) {
+    return Unexpected(std::string(error.what()));
+  }
+}
+
+}  // namespace clio::maelstrom
