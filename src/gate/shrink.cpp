@@ -4,8 +4,7 @@
 // moment at which it was asked, so that leaving one out does not move those behind it. Chance comes from streams that are named by what they
 // decide (src/store/sim/random.hpp), so a run with something less differs from the whole only by what follows from that.
 //
-// Then parts are taken away for as long as the run still fails: delta debugging (Zeller and Hildebrandt, "Simplifying and isolating
-// failure-inducing input", 2002: chunks of half, a quarter, ... down to single elements, again from single elements until nothing changes)
+// Then parts are taken away for as long as the run still fails: delta debugging (src/record/leave_out.hpp)
 // over faults, sessions and operations; and single simplifications: no loss, no duplication; no final reads; keys that nobody
 // asks for; faults of half their length; the end right behind the last operation. A whole pass without a change is the end.
 //
@@ -25,6 +24,7 @@
 
 #include "src/gate/result.hpp"
 #include "src/record/history_of_run.hpp"
+#include "src/record/leave_out.hpp"
 
 namespace clio::gate {
 namespace {
@@ -173,22 +173,8 @@ class Shrinker {
   /// Delta debugging over `parts` parts: `without(config, gone)` takes away those that are marked. What is left is 1-minimal unless time ran out.
   template <class Without>
   bool fewer(std::size_t parts, const Without& without) {
-    std::vector<bool> gone(parts);
     const RunConfig whole = shrunk_.config;
-    bool changed = false;
-    for (std::size_t chunk = std::max<std::size_t>(1, parts / 2);; chunk = std::max<std::size_t>(1, chunk / 2)) {
-      bool progress = false;
-      for (std::size_t begin = 0; begin < parts && !late(); begin += chunk) {
-        std::vector<bool> more = gone;
-        std::fill(more.begin() + static_cast<std::ptrdiff_t>(begin), more.begin() + static_cast<std::ptrdiff_t>(std::min(parts, begin + chunk)), true);
-        if (more == gone) continue;
-        if (try_out(without(whole, more))) {
-          gone = more;
-          progress = changed = true;
-        }
-      }
-      if (late() || (chunk == 1 && !progress)) return changed;
-    }
+    return leave_out(parts, [&](const std::vector<bool>& gone) { return try_out(without(whole, gone)); }, [&] { return late(); });
   }
 
   bool fewer_faults() {
