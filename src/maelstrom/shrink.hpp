@@ -2,8 +2,10 @@
 
 #include <chrono>
 #include <cstddef>
+#include <functional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "checker/support/result.hpp"
 #include "src/maelstrom/analysis.hpp"
@@ -20,6 +22,15 @@ struct Shrunk {
 /// Leaves out operations and faults for as long as the run fails like `finding`. SIGINT and SIGTERM end it where it is. Precondition: the
 /// test is simulated, and `finding` is one of its run's.
 [[nodiscard]] Shrunk shrink(const Test& test, const Run& run, const Finding& finding, std::chrono::milliseconds limit);
+
+/// A run and why it is not valid.
+struct Attempt {
+  Run run;
+  std::vector<Finding> findings;
+};
+/// The same with another way to make a run.
+[[nodiscard]] Shrunk shrink(const Test& test, const Run& run, const Finding& finding, std::chrono::milliseconds limit,
+                            const std::function<Attempt(const Scenario&)>& attempt);
 
 /// The file for --scenario (docs/formats/maelstrom-scenario.md). It names nodes, so it needs the test.
 [[nodiscard]] std::string scenario_text(const Scenario& scenario, const Test& test);

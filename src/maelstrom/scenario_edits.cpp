@@ -1,0 +1,108 @@
+// Tested by tests/maelstrom/shrink_test.cpp.
+
+#include "src/maelstrom/scenario_edits.hpp"
+
+#include <algorithm>
+#include <set>
+#include <string>
+#include <utility>
+
+#include "checker/support/sort_and_unique.hpp"
+
+namespace clio::maelstrom {
+namespace {
+
+/// As JSON. lin-kv's values are [key, value]; those of transactions and kafka are lists of [function, key, value].
+std::vector<std::string> planned_keys(const Planned& planned, Workload workload) {
+  const Value::Array* const items = planned.value.as_array();
+  if (items == nullptr || items->empty()) return {};
+  if (workload == Workload::lin_kv) return {items->front().to_json()};
+  std::vector<std::string> keys;
+  for (const Value& item : *items) {
+    if (const Value::Array* const step = item.as_array(); step != nullptr && step->size() == 3) keys.push_back((*step)[1].to_json());
+  }
+  return keys;
+}
+
+bool planned_only_reads(const Planned& planned) {
+  if (planned.f != "txn" || planned.value.as_array() == nullptr) return planned.f == "read" || planned.f == "poll";
+  return std::all_of(planned.value.as_array()->begin(), planned.value.as_array()->end(), [](const Value& item) {
+    return item.as_array() != nullptr && !item.as_array()->empty() && item.as_array()->front() == Value("r");
+  });
+}
+
+}  // namespace
+
+Scenario cut_at(Scenario scenario, Micros end) {
+  scenario.duration = std::min(scenario.duration, std::max<Micros>(end, 0) / kMillisecond * kMillisecond + kMillisecond);
+  std::erase_if(scenario.operations, [&](const Planned& planned) { return planned.at > end; });
+  std::erase_if(scenario.faults, [&](const Fault& fault) { return fault.at > end; });
+  for (Fault& fault : scenario.faults) fault.until = std::min(fault.until, scenario.duration);
+  return scenario;
+}
+
+Scenario around(Scenario scenario, const std::vector<std::size_t>& core, Around kept, Workload workload) {
+  std::set<std::string> keys;
+  std::set<std::size_t> workers;
+  std::set<Micros> times;
+  for (const std::size_t place : core) {
+    const Planned& planned = scenario.operations[place];
+    for (std::string& key : planned_keys(planned, workload)) keys.insert(std::move(key));
+    workers.insert(planned.worker);
+    times.insert(planned.at);
+  }
+  const auto on_keys = [&](const Planned& planned) {
+    const std::vector<std::string> own = planned_keys(planned, workload);
+    return own.empty() || std::any_of(own.begin(), own.end(), [&](const std::string& key) { return keys.contains(key); });
+  };
+  const auto stays = [&](const Planned& planned) {
+    switch (kept) {
+      case Around::nothing: break;
+      case Around::nearby: return on_keys(planned) && times.lower_bound(planned.at) != times.upper_bound(planned.at + kSecond);
+      case Around::changes: return on_keys(planned) && !planned_only_reads(planned);
+      case Around::keys: return on_keys(planned);
+      case Around::workers: return workers.contains(planned.worker);
+    }
+    return false;
+  };
+  std::vector<Planned> all = std::exchange(scenario.operations, {});
+  for (std::size_t i = 0; i < all.size(); ++i) {
+    if (std::binary_search(core.begin(), core.end(), i) || stays(all[i])) scenario.operations.push_back(std::move(all[i]));
+  }
+  return scenario;
+}
+
+std::vector<Micros> moments_of(const Scenario& scenario) {
+  std::vector<Micros> moments{0, scenario.duration};
+  for (const Planned& planned : scenario.operations) moments.push_back(planned.at);
+  for (const Fault& fault : scenario.faults) moments.insert(moments.end(), {fault.at, fault.until});
+  sort_and_unique(moments);
+  return moments;
+}
+
+Scenario with_shorter_gaps(Scenario scenario, Micros gap_max, Micros from, Micros to) {
+  const std::vector<Micros> before = moments_of(scenario);
+  std::vector<Micros> after{0};
+  for (std::size_t i = 0; i + 1 < before.size(); ++i) {
+    const Micros gap = before[i + 1] - before[i];
+    after.push_back(after.back() + (before[i] >= from && before[i] <= to ? std::min(gap, gap_max) : gap));
+  }
+  const auto move = [&](Micros& time) {
+    time = after[static_cast<std::size_t>(std::lower_bound(before.begin(), before.end(), time) - before.begin())];
+  };
+  move(scenario.duration);
+  for (Planned& planned : scenario.operations) move(planned.at);
+  for (Fault& fault : scenario.faults) move(fault.at), move(fault.until);
+  return scenario;
+}
+
+std::vector<std::pair<std::size_t, std::size_t>> links_of_node(std::size_t node, std::size_t nodes) {
+  std::vector<std::pair<std::size_t, std::size_t>> links;
+  for (std::size_t other = 0; other < nodes; ++other) {
+    if (other != node) links.insert(links.end(), {{node, other}, {other, node}});
+  }
+  std::sort(links.begin(), links.end());
+  return links;
+}
+
+}  // namespace clio::maelstrom

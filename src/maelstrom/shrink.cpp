@@ -1,0 +1,276 @@
+// Making a failing run small.
+//
+// A try is a whole run of the user's programs. It costs more the longer it lasts and the more operations it has, and there is time for few.
+// So the steps that may remove most come first: the run is cut after the failure, the counterexample is tried alone or with a little around
+// it, and idle time is removed. Delta debugging (src/record/leave_out.hpp) then goes over faults, workers and operations. A whole pass
+// without a change is the end. The clock only ends the search, so a search that finishes always has the same result.
+//
+// Some findings are easy to get for a trivial reason. A lone cas never succeeds, and neither does a write before the first election. So a
+// finding about the share of operations that succeed keeps all operations.
+//
+// Tested by tests/maelstrom/shrink_test.cpp.
+
+#include "src/maelstrom/shrink.hpp"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+#include "checker/support/sort_and_unique.hpp"
+#include "src/maelstrom/scenario_edits.hpp"
+#include "src/record/leave_out.hpp"
+#include "src/record/stop_on_signal.hpp"
+
+namespace clio::maelstrom {
+namespace {
+
+class ScenarioShrinker {
+ public:
+  ScenarioShrinker(const Test& test, const Run& run, const Finding& finding, std::chrono::milliseconds limit,
+                   const std::function<Attempt(const Scenario&)>& attempt)
+      : test_(test), wanted_(finding), attempt_(attempt), deadline_(std::chrono::steady_clock::now() + limit) {
+    shrunk_.scenario = run.scenario;
+    follow(run, finding);
+  }
+
+  Shrunk shrink() {
+    const bool about_all = wanted_.part == "stats" || wanted_.part == "availability" || wanted_.validity == Validity::unknown;
+    if (!(about_all ? fewer_faults() : cut()) && !fails_again()) return std::move(shrunk_);
+    if (about_all) {
+      shrunk_.unfinished = "the finding is about all operations of the run, so only faults were left out";
+    } else {
+      while (!late() && (fewer_parts() || simpler_parts())) {
+      }
+    }
+    if (cut_short_) shrunk_.unfinished = StopOnSignal::asked() ? "it was interrupted" : "the limit for shrinking was reached";
+    return std::move(shrunk_);
+  }
+
+ private:
+  bool fewer_parts() {
+    bool changed = focus();
+    changed |= fewer_faults();
+    changed |= focus();
+    changed |= less_idle_time();
+    changed |= fewer_workers();
+    changed |= fewer_operations(Core::kept);
+    changed |= cut();
+    return changed || fewer_operations(Core::tried);
+  }
+
+  bool simpler_parts() {
+    bool changed = shorter_gaps();
+    changed |= fewer_nodes();
+    changed |= shorter_faults();
+    return changed;
+  }
+
+  [[nodiscard]] const Scenario& best() const { return shrunk_.scenario; }
+  bool late() { return cut_short_ = cut_short_ || StopOnSignal::asked() || std::chrono::steady_clock::now() >= deadline_; }
+
+  /// Notes where the failure of best() lies.
+  void follow(const Run& run, const Finding& finding) {
+    failed_at_ = finding.at ? std::optional(*finding.at - run.began) : std::nullopt;
+    core_.clear();
+    // A worker invokes its operations in the planned order, perhaps late, and perhaps not all of them.
+    std::vector<std::vector<std::size_t>> planned(test_.concurrency);
+    for (std::size_t i = best().operations.size(); i-- > 0;) planned[best().operations[i].worker].push_back(i);
+    const std::set<std::size_t> named(finding.operations.begin(), finding.operations.end());
+    for (std::size_t i = 0; i < run.scenario.operations.size(); ++i) {
+      std::vector<std::size_t>& next = planned[run.scenario.operations[i].worker];
+      if (next.empty()) continue;
+      if (named.contains(i)) core_.push_back(next.back());
+      next.pop_back();
+    }
+    std::sort(core_.begin(), core_.end());
+  }
+
+  bool fails(const Scenario& candidate) {
+    ++shrunk_.tried;
+    const Attempt attempt = attempt_(candidate);
+    const auto same = std::find_if(attempt.findings.begin(), attempt.findings.end(), [&](const Finding& finding) {
+      return finding.part == wanted_.part && finding.kind == wanted_.kind && finding.validity == wanted_.validity;
+    });
+    if (StopOnSignal::asked()) cut_short_ = true;
+    if (StopOnSignal::asked() || same == attempt.findings.end()) return false;
+    shrunk_.scenario = candidate;
+    follow(attempt.run, *same);
+    return true;
+  }
+
+  /// Takes the candidate over if it fails. No scenario is tried twice.
+  bool try_out(const Scenario& candidate) {
+    if (candidate == best() || late()) return false;
+    return known_.insert(std::hash<std::string>()(scenario_text(candidate, test_))).second && fails(candidate);
+  }
+
+  bool fails_again() {
+    if (late() || fails(Scenario(best())) || cut_short_) return true;
+    shrunk_.repeatable = false;
+    shrunk_.unfinished = "the run does not fail again";
+    return false;
+  }
+
+  /// Ends the main phase after the failure. If that showed only in the final phase, a short beginning of the run may be enough.
+  bool cut() {
+    const bool in_main_phase = failed_at_ && *failed_at_ < best().duration;
+    std::vector<Micros> ends;
+    if (!in_main_phase) ends = {best().duration / 16, best().duration / 4, best().duration / 2};
+    if (!core_.empty()) ends.push_back(best().operations[core_.back()].at);
+    if (in_main_phase) ends.push_back(*failed_at_);
+    sort_and_unique(ends);
+    return std::any_of(ends.begin(), ends.end(), [&](Micros end) { return try_out(cut_at(best(), end)); });
+  }
+
+  /// The counterexample alone, or with a little around it; the smallest candidate first.
+  bool focus() {
+    if (core_.empty()) return false;
+    std::vector<Scenario> candidates;
+    for (const Around kept : {Around::nothing, Around::nearby, Around::changes, Around::keys, Around::workers}) {
+      candidates.push_back(around(best(), core_, kept, test_.workload));
+    }
+    std::stable_sort(candidates.begin(), candidates.end(),
+                     [](const Scenario& a, const Scenario& b) { return a.operations.size() < b.operations.size(); });
+    if (std::none_of(candidates.begin(), candidates.end(), [&](const Scenario& one) { return try_out(one); })) return false;
+    focus();
+    return true;
+  }
+
+  /// `without(scenario, gone)` removes the parts that are marked.
+  template <class Without>
+  bool fewer(std::size_t parts, const Without& without) {
+    if (parts == 0) return false;
+    const auto fails_without = [&, whole = best()](const std::vector<bool>& gone) {
+      Scenario candidate = whole;
+      without(candidate, gone);
+      return try_out(candidate);
+    };
+    return leave_out(parts, fails_without, [&] { return late(); });
+  }
+  template <class Item>
+  static void erase_marked(std::vector<Item>& items, const std::vector<bool>& gone) {
+    std::vector<Item> all = std::exchange(items, {});
+    for (std::size_t i = 0; i < all.size(); ++i) {
+      if (!gone[i]) items.push_back(std::move(all[i]));
+    }
+  }
+
+  bool fewer_faults() {
+    Scenario calm = best();
+    calm.faults.clear();
+    return try_out(calm) ||
+           fewer(best().faults.size(), [](Scenario& scenario, const std::vector<bool>& gone) { erase_marked(scenario.faults, gone); });
+  }
+
+  /// Only workers without a part in the counterexample, and only while that is quicker than going over their operations.
+  bool fewer_workers() {
+    std::vector<std::size_t> workers;
+    for (const Planned& planned : best().operations) workers.push_back(planned.worker);
+    sort_and_unique(workers);
+    for (const std::size_t place : core_) std::erase(workers, best().operations[place].worker);
+    if (best().operations.size() - core_.size() <= 2 * workers.size()) return false;
+    return fewer(workers.size(), [&](Scenario& scenario, const std::vector<bool>& gone) {
+      std::vector<bool> idle(test_.concurrency);
+      for (std::size_t i = 0; i < workers.size(); ++i) idle[workers[i]] = gone[i];
+      std::erase_if(scenario.operations, [&](const Planned& planned) { return idle[planned.worker]; });
+    });
+  }
+
+  enum class Core : std::uint8_t { kept, tried };
+  bool fewer_operations(Core core) {
+    std::vector<std::size_t> places;
+    for (std::size_t i = 0; i < best().operations.size(); ++i) {
+      if (core == Core::tried || !std::binary_search(core_.begin(), core_.end(), i)) places.push_back(i);
+    }
+    return fewer(places.size(), [&](Scenario& scenario, const std::vector<bool>& gone) {
+      std::vector<bool> marked(scenario.operations.size());
+      for (std::size_t i = 0; i < places.size(); ++i) marked[places[i]] = gone[i];
+      erase_marked(scenario.operations, marked);
+    });
+  }
+
+  static constexpr Micros kGaps[] = {10 * kMillisecond, 100 * kMillisecond, kSecond, 3 * kSecond, 6 * kSecond};
+
+  /// All gaps at once, where that saves a quarter of the time. These tries are cheap, and make all later ones cheaper.
+  bool less_idle_time() {
+    return std::any_of(std::begin(kGaps), std::end(kGaps), [&](Micros gap) {
+      const Scenario candidate = with_shorter_gaps(best(), gap, 0, best().duration);
+      return candidate.duration <= best().duration / 4 * 3 && try_out(candidate);
+    });
+  }
+
+  /// Each gap by itself, where that halves it.
+  bool shorter_gaps() {
+    bool changed = false;
+    for (std::size_t i = moments_of(best()).size() - 1; i-- > 0;) {
+      const std::vector<Micros> moments = moments_of(best());
+      changed |= std::any_of(std::begin(kGaps), std::end(kGaps), [&](Micros gap) {
+        return 2 * gap <= moments[i + 1] - moments[i] && try_out(with_shorter_gaps(best(), gap, moments[i], moments[i]));
+      });
+    }
+    return changed;
+  }
+
+  template <class Change>
+  bool try_fault(std::size_t number, const Change& change) {
+    Scenario candidate = best();
+    change(candidate.faults[number]);
+    std::stable_sort(candidate.faults.begin(), candidate.faults.end(), [](const Fault& a, const Fault& b) { return a.at < b.at; });
+    return try_out(candidate);
+  }
+
+  /// A partition becomes one that cuts a single node off.
+  bool fewer_nodes() {
+    bool changed = false;
+    for (std::size_t i = 0; i < best().faults.size(); ++i) {
+      for (std::size_t node = 0; node < test_.nodes.size(); ++node) {
+        const auto alone = links_of_node(node, test_.nodes.size());
+        if (alone.size() < best().faults[i].blocked.size()) changed |= try_fault(i, [&](Fault& fault) { fault.blocked = alone; });
+        if (best().faults[i].nodes.size() > 1) changed |= try_fault(i, [&](Fault& fault) { std::erase(fault.nodes, node); });
+      }
+    }
+    return changed;
+  }
+
+  /// Faults that end earlier and begin later.
+  bool shorter_faults() {
+    bool changed = false;
+    for (std::size_t i = 0; i < best().faults.size(); ++i) {
+      for (const auto end : {&Fault::until, &Fault::at}) {
+        const auto halve = [&](Fault& fault) { fault.*end = (fault.at + fault.until) / 2 / kMillisecond * kMillisecond; };
+        while (best().faults[i].until - best().faults[i].at >= 400 * kMillisecond && try_fault(i, halve)) changed = true;
+      }
+    }
+    return changed;
+  }
+
+  const Test& test_;
+  const Finding& wanted_;
+  const std::function<Attempt(const Scenario&)>& attempt_;
+  const std::chrono::steady_clock::time_point deadline_;
+  bool cut_short_ = false;
+  Shrunk shrunk_;
+  std::vector<std::size_t> core_;    ///< the counterexample's places in best().operations, in ascending order
+  std::optional<Micros> failed_at_;  ///< from the beginning of the main phase
+  std::set<std::size_t> known_;      ///< hashes of the scenarios that were tried
+};
+
+}  // namespace
+
+Shrunk shrink(const Test& test, const Run& run, const Finding& finding, std::chrono::milliseconds limit,
+              const std::function<Attempt(const Scenario&)>& attempt) {
+  return ScenarioShrinker(test, run, finding, limit, attempt).shrink();
+}
+
+Shrunk shrink(const Test& test, const Run& run, const Finding& finding, std::chrono::milliseconds limit) {
+  Test smaller = test;
+  return shrink(test, run, finding, limit, [&](const Scenario& scenario) {
+    smaller.scenario = scenario;
+    Result<Run, std::string> made = run_test(smaller);
+    if (!made || StopOnSignal::asked()) return Attempt();
+    std::vector<Finding> findings = analyze(smaller, *made, Depth::findings).findings;
+    return Attempt{.run = std::move(made.value()), .findings = std::move(findings)};
+  });
+}
+
+}  // namespace clio::maelstrom
