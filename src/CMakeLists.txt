@@ -46,10 +46,15 @@ add_library(clio_record STATIC ${clio_record_sources})
 target_link_libraries(clio_record PUBLIC clio_store clio_store_net clio_tracer clio_adapters clio_checker PRIVATE nlohmann_json::nlohmann_json clio_build_options)
 target_compile_options(clio_record PRIVATE ${clio_cold_code})
 
+# Jepsen's checkers, and Elle's names and view of histories.
+file(GLOB clio_jepsen_sources CONFIGURE_DEPENDS jepsen/*.cpp)
+add_library(clio_jepsen STATIC ${clio_jepsen_sources})
+target_link_libraries(clio_jepsen PUBLIC clio_report PRIVATE clio_build_options)
+
 # Tests of programs that speak Maelstrom's protocol.
 file(GLOB_RECURSE clio_maelstrom_sources CONFIGURE_DEPENDS maelstrom/*.cpp)
 add_library(clio_maelstrom STATIC ${clio_maelstrom_sources})
-target_link_libraries(clio_maelstrom PUBLIC clio_record clio_report PRIVATE nlohmann_json::nlohmann_json clio_build_options)
+target_link_libraries(clio_maelstrom PUBLIC clio_jepsen clio_record clio_report PRIVATE nlohmann_json::nlohmann_json clio_build_options)
 target_compile_options(clio_maelstrom PRIVATE ${clio_cold_code})
 
 # The gate for protocol changes: runs, judgements, evidence, reports.
@@ -73,7 +78,7 @@ file(GLOB clio_program_sources CONFIGURE_DEPENDS cli/*.cpp)
 list(FILTER clio_program_sources EXCLUDE REGEX "/cli/(main|large_allocations)\\.cpp$")
 add_library(clio_program STATIC ${clio_program_sources})
 
-target_link_libraries(clio_program PUBLIC clio_report clio_record clio_compare clio_gate clio_maelstrom clio_watch clio_certificate CLI11::CLI11 PRIVATE clio_build_options)
+target_link_libraries(clio_program PUBLIC clio_report clio_record clio_compare clio_gate clio_jepsen clio_maelstrom clio_watch clio_certificate CLI11::CLI11 PRIVATE clio_build_options)
 target_compile_options(clio_program PRIVATE ${clio_cold_code})
 
 add_executable(clio cli/main.cpp)

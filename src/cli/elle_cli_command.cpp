@@ -2,9 +2,9 @@
 // changing one word.
 //
 // What elle-cli asks of a history becomes a question to the engines: a file is loaded, seen as elle-cli's checker sees it
-// (elle_cli_history.hpp), and judged for the rows that its model's name stands for (elle_cli_names.hpp). Jepsen's checkers of single
-// workloads are in elle_cli_checkers.hpp. The exit status is Clio's: `unknown` is never 0. Tested by: tests/cli/elle_cli_test.cpp and
-// tests/cli/transcripts/elle_cli.txt. What users need to know: docs/elle-cli.md.
+// (src/jepsen/elle_history.hpp), and judged for the rows that its model's name stands for (src/jepsen/elle_models.hpp). Jepsen's checkers
+// of single workloads are in src/jepsen/checkers.hpp. The exit status is Clio's: `unknown` is never 0. Tested by:
+// tests/cli/elle_cli_test.cpp and tests/cli/transcripts/elle_cli.txt. What users need to know: docs/elle-cli.md.
 
 #include <algorithm>
 #include <array>
@@ -16,12 +16,12 @@
 #include "adapters/formats/jepsen/read_maps.hpp"
 #include "adapters/input/input_text.hpp"
 #include "src/cli/command.hpp"
-#include "src/cli/elle_cli_checkers.hpp"
-#include "src/cli/elle_cli_history.hpp"
 #include "src/cli/elle_cli_names.hpp"
 #include "src/cli/known_words.hpp"
 #include "src/cli/options.hpp"
 #include "src/cli/output_file.hpp"
+#include "src/jepsen/checkers.hpp"
+#include "src/jepsen/elle_history.hpp"
 #include "src/report/html/page.hpp"
 #include "src/report/json.hpp"
 #include "src/report/text.hpp"
@@ -310,14 +310,12 @@ class ElleCliCommand final : public Command {
     question.options.explain = question.options.keep_witnesses = verbose_ || !directory_.empty();
     question.warn = verbose_ || !directory_.empty();
     const std::optional<ElleDependencies> dependencies = checker.of_elle ? std::optional(ElleDependencies(history)) : std::nullopt;
-    const bool below_snapshots = std::none_of(question.models.begin(), question.models.end(),
-                                              [](const Model* row) { return implies_for_elle(*row, kAdyaSnapshotIsolation); });
     if (checker.object == Object::mutex) history = mutex_as_register(history);
     if (question.models.front() == &kReadUncommitted)
       history = write_orders_alone(history);
     else if (checker.of_elle && checker.object == Object::register_)
       history = with_unseen_writes(std::move(history));
-    else if (checker.object == Object::list && below_snapshots)
+    else if (checker.object == Object::list && below_snapshots(question.models))
       history = with_own_appends_read(std::move(history));
     judged.judgement = judge(file, Loaded{.history = std::move(history), .format = nullptr}, question);
     if (judged.judgement.judged())
@@ -347,23 +345,9 @@ class ElleCliCommand final : public Command {
     return models;
   }
 
-  static std::vector<const Model*> rows_of(std::span<const ElleModel> models) {
-    std::vector<const Model*> rows;
-    for (const ElleModel& model : models) {
-      for (const Model* row : {model.holds_with, model.violated_with}) {
-        if (row != nullptr && std::find(rows.begin(), rows.end(), row) == rows.end()) rows.push_back(row);
-      }
-    }
-    return rows;
-  }
-
   static Answer answer_for(const ElleModel& model, const Judgement& judgement, const ElleDependencies& dependencies) {
-    const auto answers = [&](const Model* row, Answer answer) {
-      return row != nullptr && std::any_of(judgement.verdicts.begin(), judgement.verdicts.end(),
-                                           [&](const Verdict& verdict) { return *verdict.model == *row && verdict.answer == answer; });
-    };
-    if (answers(model.violated_with, Answer::violated)) return Answer::violated;
-    return answers(model.holds_with, Answer::satisfied) && dependencies.exist_in(*model.holds_with) ? Answer::satisfied : Answer::unknown;
+    const Answer answer = answer_by_rows(model, judgement.verdicts);
+    return answer == Answer::satisfied && !dependencies.exist_in(*model.holds_with) ? Answer::unknown : answer;
   }
 
   /// Violated where one model is; satisfied where all are.

@@ -1,14 +1,9 @@
-// The names of Elle's models and anomalies, and the rows of Clio's table that mean the same.
-//
-// Elle's names are Adya's levels: without "strong session" or "strong" in its name, a model does not keep the order of sessions. So Elle's
-// `serializable` is the row adya-serializable, not serializable. Elle (elle.consistency-model) also says which model implies which; for
-// names without a row, the nearest rows follow from that.
 #include "src/cli/elle_cli_names.hpp"
 
 #include <algorithm>
 #include <array>
+#include <utility>
 
-#include "checker/models/aliases.hpp"
 #include "checker/support/nearest.hpp"
 #include "src/cli/command.hpp"
 #include "src/cli/known_words.hpp"
@@ -17,57 +12,7 @@
 
 namespace clio {
 
-const Model kStrongSnapshotIsolation{
-    .id = "strong-snapshot-isolation",
-    .title = "Strong snapshot isolation",
-    .abbreviation = "Strong SI",
-    .cite = "Daudjee and Salem 2006",
-    .meaning = "Snapshot isolation in which a snapshot holds every transaction that returned before its own was called.",
-    .sees = Visibility::snapshot,
-    .extends = Base::causal_and_real_time,
-    .agreed_by = Agreement::everyone,
-    .scope = Scope::all_keys,
-    .unit = Unit::transaction,
-    .needs_times = true,
-    .judged = Judged::versioned};
-const Model kReadUncommitted{.id = "read-uncommitted",
-                             .title = "Adya's PL-1",
-                             .abbreviation = "PL-1",
-                             .cite = "Adya 1999",
-                             .meaning = "The orders in which transactions wrote the keys form no cycle.",
-                             .sees = Visibility::nothing,
-                             .extends = Base::reads_from,
-                             .agreed_by = Agreement::everyone,
-                             .scope = Scope::all_keys,
-                             .unit = Unit::transaction,
-                             .needs_times = false,
-                             .judged = Judged::versioned};
-
 namespace {
-
-/// What Elle means by names that are rows or lie elsewhere in checker/models/aliases, which has all others.
-constexpr ElleModel kMeantByElle[] = {
-    {"strict-serializable", &kStrictSerializable, &kStrictSerializable},
-    {"PL-SS", &kStrictSerializable, &kStrictSerializable},
-    {"serializable", &kAdyaSerializable, &kAdyaSerializable},
-    {"conflict-serializable", &kAdyaSerializable, &kAdyaSerializable},
-    {"repeatable-read", &kAdyaSerializable, &kAdyaSerializable},
-    {"snapshot-isolation", &kAdyaSnapshotIsolation, &kAdyaSnapshotIsolation},
-    {"read-committed", &kAdyaReadCommitted, &kAdyaReadCommitted},
-    {"strong-snapshot-isolation", &kStrongSnapshotIsolation, &kStrongSnapshotIsolation},
-    {"read-uncommitted", &kReadUncommitted, &kReadUncommitted},
-    {"PL-1", &kReadUncommitted, &kReadUncommitted},
-    {"forward-consistent-view", &kAdyaSnapshotIsolation, &kAdyaReadCommitted},
-    {"PL-FCV", &kAdyaSnapshotIsolation, &kAdyaReadCommitted},
-};
-
-/// All of them; of two meanings of a name the first is Elle's.
-std::vector<ElleModel> elle_models() {
-  std::vector<ElleModel> all(std::begin(kMeantByElle), std::end(kMeantByElle));
-  for (const Alias& alias : aliases()) all.push_back({alias.name, alias.model, alias.model});
-  for (const NoRow& row : models_without_row()) all.push_back({row.name, row.stronger, row.weaker});
-  return all;
-}
 
 /// An anomaly and the weakest row without it; nullptr: every model of the table above rules it out.
 struct ElleAnomaly {
@@ -124,19 +69,11 @@ typename Table::value_type entry_named(const Table& table, const std::string& na
 
 }  // namespace
 
-bool implies_for_elle(const Model& stronger, const Model& weaker) {
-  if (stronger == weaker) return true;
-  return implies(stronger == kStrongSnapshotIsolation ? kSnapshotIsolation : stronger,
-                 weaker == kStrongSnapshotIsolation ? kStrictSerializable : weaker);
-}
-
 std::vector<ElleModel> elle_models_named(const std::string& list) {
   if (list.empty()) throw UsageError("--consistency-models needs a model");
   std::vector<ElleModel> models;
   for (const std::string& name : split_at_commas(list)) models.push_back(entry_named(elle_models(), name, "--consistency-models"));
-  const auto is_weakest = [](const ElleModel& model) { return model.holds_with == &kReadUncommitted; };
-  if (!std::all_of(models.begin(), models.end(), is_weakest)) std::erase_if(models, is_weakest);
-  return models;
+  return without_implied_weakest(std::move(models));
 }
 
 void require_ruled_out(const std::string& anomalies, std::span<const ElleModel> models) {

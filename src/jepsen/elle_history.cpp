@@ -1,4 +1,4 @@
-#include "src/cli/elle_cli_history.hpp"
+#include "src/jepsen/elle_history.hpp"
 
 #include <algorithm>
 #include <optional>

@@ -9,7 +9,7 @@
 #include <utility>
 
 #include "adapters/formats/jepsen/values.hpp"
-#include "src/cli/elle_cli_checkers.hpp"
+#include "src/jepsen/checkers.hpp"
 #include "src/text/words.hpp"
 
 namespace clio::jepsen {
@@ -93,39 +93,46 @@ std::string ranges_text(const Value::Array& unsorted) {
 
 Value element_count(const Value::Array& elements) { return std::uint64_t{elements.size()}; }
 
-/// An event's place in the file.
-struct SetEvent {
-  std::uint32_t position = 0;  ///< 0: there is no such event
-  std::uint32_t line = 0;
-  Time time = 0;
-};
-
-/// What set-full knows of an element. Only events after the last invocation of its add count.
-struct ElementTimeline {
-  std::uint32_t added_at = 0;              ///< the position of that invocation; 0: nobody added it
-  SetEvent known;                          ///< the first ok completion that added or showed it
-  const Recorded* last_present = nullptr;  ///< of the reads that show it, the one that was called last
-  const Recorded* last_absent = nullptr;   ///< likewise, of those that miss it
-  const Recorded* marked = nullptr;        ///< the read that was most recently found to show it
+/// What set-full knows of an element so far. Only events after the last invocation of its add count.
+struct ElementTimeline : SetElement {
+  std::uint32_t added_at = 0;        ///< the position of that invocation; 0: nobody added it
+  const Recorded* marked = nullptr;  ///< the read that was most recently found to show it
+  std::size_t shown = 0;             ///< how often that read shows it
 
   void learn(const Recorded& operation) {
-    if (operation.returned_at > added_at && (known.position == 0 || operation.returned_at < known.position))
-      known = {operation.returned_at, operation.line_completed, operation.response};
+    if (operation.returned_at > added_at && (known == nullptr || operation.returned_at < known->returned_at)) known = &operation;
+  }
+  void mark(const Recorded* read) {
+    shown = marked == read ? shown + 1 : 1;
+    marked = read;
+    if (shown > 1 && shown >= most_shown) repeated_in = read;
+    most_shown = std::max(most_shown, shown);
   }
   /// Whole milliseconds from `known` until just after the call of a read.
   [[nodiscard]] std::int64_t milliseconds_until(const Recorded* read) const {
     constexpr std::uint64_t kNanoseconds = 1'000'000;
-    if (read == nullptr || read->call < known.time) return 0;
-    return static_cast<std::int64_t>((static_cast<std::uint64_t>(read->call) - static_cast<std::uint64_t>(known.time) + 1) / kNanoseconds);
+    if (read == nullptr || read->call < known->response) return 0;
+    return static_cast<std::int64_t>((static_cast<std::uint64_t>(read->call) - static_cast<std::uint64_t>(known->response) + 1) /
+                                     kNanoseconds);
+  }
+  void settle() {
+    const std::uint32_t present = last_present != nullptr ? last_present->called_at : 0;
+    const std::uint32_t absent = last_absent != nullptr ? last_absent->called_at : 0;
+    if (add == nullptr) return;
+    fate = present > absent ? Fate::stable : known != nullptr && known->returned_at < absent ? Fate::lost : Fate::never_read;
+    if (fate != Fate::never_read) latency_ms = milliseconds_until(fate == Fate::stable ? last_absent : last_present);
   }
 };
 
 void follow_adds(const CheckerInput& input, SetElements<ElementTimeline>& elements) {
   for (const Recorded& add : input.log.operations) {
-    if (input.is(add, "add")) elements[elements.added(add.asked)].added_at = add.called_at;
+    if (!input.is(add, input.add)) continue;
+    ElementTimeline& element = elements[elements.added(add.asked)];
+    element.add = &add;
+    element.added_at = add.called_at;
   }
   for (const Recorded& add : input.log.operations) {
-    if (!input.is(add, "add") || add.outcome == Outcome::open) continue;
+    if (!input.is(add, input.add) || add.outcome == Outcome::open) continue;
     ElementTimeline& element = elements[elements.added(add.answered)];
     if (element.added_at == 0)
       throw Unjudgeable("an add completes with an element that no add was called with" + in_line(add.line_completed));
@@ -143,7 +150,7 @@ void follow_reads(const CheckerInput& input, SetElements<ElementTimeline>& eleme
   for (const Recorded* read : reads) {
     elements.each_shown(*read, [&](std::size_t i) {
       ElementTimeline& element = elements[i];
-      element.marked = read;
+      element.mark(read);
       element.learn(*read);
       if (element.last_present == nullptr && element.added_at < read->returned_at) element.last_present = read;
     });
@@ -158,17 +165,16 @@ void follow_reads(const CheckerInput& input, SetElements<ElementTimeline>& eleme
   }
 }
 
-void add_quantiles(const char* name, std::vector<std::int64_t> latencies, Value::Members& fields) {
+}  // namespace
+
+Value::Members latency_quantiles(std::vector<std::int64_t> latencies) {
   constexpr std::array<std::pair<const char*, std::size_t>, 5> kPercents{{{"0", 0}, {"0.5", 50}, {"0.95", 95}, {"0.99", 99}, {"1", 100}}};
-  if (latencies.empty()) return;
   std::sort(latencies.begin(), latencies.end());
   Value::Members quantiles;
   for (const auto& [point, percent] : kPercents)
     quantiles.emplace_back(point, latencies[std::min(latencies.size() - 1, latencies.size() * percent / 100)]);
-  fields.emplace_back(name, Value::object(std::move(quantiles)));
+  return quantiles;
 }
-
-}  // namespace
 
 CheckerResult check_set(const CheckerInput& input) {
   struct State {
@@ -211,34 +217,41 @@ CheckerResult check_set(const CheckerInput& input) {
   return result;
 }
 
-CheckerResult check_set_full(const CheckerInput& input) {
+std::vector<SetElement> follow_set(const CheckerInput& input) {
   input.require_invocations();
   SetElements<ElementTimeline> elements(input);
   follow_adds(input, elements);
-  const std::size_t attempts = elements.size();  // later elements were only read, and Jepsen ignores them
   follow_reads(input, elements);
   elements.require_one_spelling();
+  std::vector<SetElement> all;
+  for (std::size_t i = 0; i < elements.size(); ++i) {
+    elements[i].value = elements.value(i);
+    elements[i].settle();
+    all.push_back(static_cast<const SetElement&>(elements[i]));
+  }
+  return all;
+}
+
+CheckerResult check_set_full(const CheckerInput& input) {
   CheckerResult result;
   Value::Array lost, stale, never_read;
   std::vector<std::int64_t> stable_latencies, lost_latencies;
-  for (std::size_t i = 0; i < attempts; ++i) {
-    const ElementTimeline& element = elements[i];
-    const std::uint32_t present = element.last_present != nullptr ? element.last_present->called_at : 0;
-    const std::uint32_t absent = element.last_absent != nullptr ? element.last_absent->called_at : 0;
-    if (present > absent) {
-      stable_latencies.push_back(element.milliseconds_until(element.last_absent));
-      if (stable_latencies.back() > 0) stale.push_back(elements.value(i));
-    } else if (element.last_absent != nullptr && element.known.position != 0 && element.known.position < absent) {
+  for (const SetElement& element : follow_set(input)) {
+    if (element.fate == SetElement::Fate::stable) {
+      stable_latencies.push_back(element.latency_ms);
+      if (element.latency_ms > 0) stale.push_back(element.value);
+    } else if (element.fate == SetElement::Fate::lost) {
       if (lost.empty()) {
-        result.explanation = elements.value(i).to_json() + " was acknowledged or read" + in_line(element.known.line) +
+        result.explanation = element.value.to_json() + " was acknowledged or read" + in_line(element.known->line_completed) +
                              ", but the last read" + in_line(element.last_absent->line_completed) + " misses it";
       }
-      lost.push_back(elements.value(i));
-      lost_latencies.push_back(element.milliseconds_until(element.last_present));
-    } else {
-      never_read.push_back(elements.value(i));
+      lost.push_back(element.value);
+      lost_latencies.push_back(element.latency_ms);
+    } else if (element.fate == SetElement::Fate::never_read) {  // Jepsen ignores elements that nobody added
+      never_read.push_back(element.value);
     }
   }
+  const std::size_t attempts = stable_latencies.size() + lost.size() + never_read.size();
   result.answer = !lost.empty() ? Answer::violated : stable_latencies.empty() ? Answer::unknown : Answer::satisfied;
   if (result.answer == Answer::unknown) result.explanation = "no element is lost, but none was read for good either";
   result.fields = {{"attempt-count", std::uint64_t{attempts}}, {"stable-count", std::uint64_t{stable_latencies.size()}}};
@@ -246,8 +259,8 @@ CheckerResult check_set_full(const CheckerInput& input) {
     result.fields.emplace_back(std::string(name) + "-count", element_count(*group));
     result.fields.emplace_back(name, sorted_elements(*group));
   }
-  add_quantiles("stable-latencies", std::move(stable_latencies), result.fields);
-  add_quantiles("lost-latencies", std::move(lost_latencies), result.fields);
+  if (!stable_latencies.empty()) result.fields.emplace_back("stable-latencies", Value::object(latency_quantiles(stable_latencies)));
+  if (!lost_latencies.empty()) result.fields.emplace_back("lost-latencies", Value::object(latency_quantiles(lost_latencies)));
   return result;
 }
 

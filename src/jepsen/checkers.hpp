@@ -24,6 +24,7 @@ struct CheckerInput {
   std::size_t group_size = 0;                ///< long-fork: the number of keys in each read
   bool negative_balances = false;            ///< bank: they are allowed
   std::optional<std::int64_t> total_amount;  ///< bank: without it, the sum of the first read
+  std::string_view add = "add";              ///< set-full: the :f of an add
 
   /// Whether the operation's :f is exactly this word. Jepsen knows no synonyms.
   [[nodiscard]] bool is(const Recorded& operation, std::string_view function) const;
@@ -46,6 +47,24 @@ class Unjudgeable : public std::runtime_error {
  public:
   using std::runtime_error::runtime_error;
 };
+
+/// What set-full finds out about an element. It points into the log.
+struct SetElement {
+  enum class Fate : std::uint8_t { stable, lost, never_read, never_added };
+  Value value;
+  Fate fate = Fate::never_added;
+  std::int64_t latency_ms = 0;             ///< from `known` until it was stable or lost
+  const Recorded* add = nullptr;           ///< the last one
+  const Recorded* known = nullptr;         ///< the first ok operation to complete that added or showed it
+  const Recorded* last_present = nullptr;  ///< of the reads that show it, the one that was called last
+  const Recorded* last_absent = nullptr;   ///< likewise, of those that miss it
+  const Recorded* repeated_in = nullptr;   ///< a read that shows it `most_shown` times, if that is more than once
+  std::size_t most_shown = 0;
+};
+/// The elements that were added, in the order of their adds, and then those that were only read.
+[[nodiscard]] std::vector<SetElement> follow_set(const CheckerInput& input);
+/// The quantiles that set-full reports, by their names and in order. Precondition: there are latencies.
+[[nodiscard]] Value::Members latency_quantiles(std::vector<std::int64_t> latencies);
 
 /// The last read holds every acknowledged element, and only elements that somebody tried to add.
 [[nodiscard]] CheckerResult check_set(const CheckerInput& input);
