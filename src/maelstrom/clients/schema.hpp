@@ -1,0 +1,47 @@
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "src/maelstrom/fields.hpp"
+
+namespace clio::maelstrom::clients {
+
+/// What the field of a reply may hold. As in Maelstrom, null passes for a list, but not for an object.
+enum class Shape : std::uint8_t {
+  any,
+  integer,
+  list,
+  append_steps,    ///< [["r", 1, [2]], ["append", 1, 3]]
+  register_steps,  ///< [["r", 1, 2], ["w", 1, 3]]
+  offsets,         ///< {"k": 1}
+  messages         ///< {"k": [[1, "message"]]}
+};
+
+/// A request and the schema of its reply. No reply of any workload has more than one field of its own.
+struct Request {
+  std::string_view type;              ///< a literal
+  std::string members = {};           ///< as JSON: "key":1,"value":2
+  std::string_view reply_field = {};  ///< a literal; empty: none
+  Shape reply_shape = Shape::any;
+};
+
+struct Mismatch {
+  std::string kind;  ///< of the mistake
+  std::string text;  ///< follows the node's name: "answered read without the field ..."
+};
+
+/// How a reply that is no error breaks the closed schema of its request.
+[[nodiscard]] std::optional<Mismatch> mismatch_of(const Request& request, const Fields& reply);
+
+/// Whether a JSON value is an integer of any size. 1.0 is none.
+[[nodiscard]] bool is_integer(std::string_view json);
+/// Nothing unless the JSON value is an integer of 64 bits with a sign.
+[[nodiscard]] std::optional<std::int64_t> integer_of(std::string_view json);
+/// The members of a JSON object. Any other value has none.
+[[nodiscard]] std::map<std::string, std::string_view> members_of(std::string_view json);
+
+}  // namespace clio::maelstrom::clients
