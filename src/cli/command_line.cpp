@@ -50,10 +50,17 @@ OptionView option_view(const CLI::Option& option) {
   return view;
 }
 
+/// "check", "maelstrom test"; empty for the program itself.
+std::string full_name_of(const CLI::App& command) {
+  if (command.get_parent() == nullptr) return "";
+  const std::string above = full_name_of(*command.get_parent());
+  return above.empty() ? command.get_name() : above + " " + command.get_name();
+}
+
 }  // namespace
 
 CommandView view_of_command(const CLI::App& command) {
-  CommandView view{.name = command.get_parent() == nullptr ? "" : command.get_name(), .description = command.get_description(), .footer = command.get_footer(), .options = {}};
+  CommandView view{.name = full_name_of(command), .description = command.get_description(), .footer = command.get_footer(), .options = {}};
   const auto add = [&](OptionView option) {  // behind the last option of its group
     const auto last = std::find_if(view.options.rbegin(), view.options.rend(), [&](const OptionView& one) { return one.group == option.group; });
     view.options.insert(last == view.options.rend() ? view.options.end() : last.base(), std::move(option));

@@ -13,6 +13,7 @@
 #include "checker/support/nearest.hpp"
 #include "src/cli/help.hpp"
 #include "src/cli/known_words.hpp"
+#include "src/cli/maelstrom_command.hpp"
 #include "src/cli/printable_output.hpp"
 #include "src/report/version.hpp"
 #include "src/text/joined.hpp"
@@ -47,7 +48,7 @@ constexpr const char* kToCheckOtherwise = "Check in other ways";
 constexpr Named kCommands[] = {
     {"check", add_check, kToCheck}, {"watch", add_watch, kToCheck}, {"models", add_models, kToCheck},
     {"lint", add_lint, kToInspect}, {"stats", add_stats, kToInspect}, {"draw", add_draw, kToInspect}, {"convert", add_convert, kToInspect},
-    {"record", add_record, kToRun}, {"gate", add_gate, kToRun}, {"compare", add_compare, kToRun}, {"node", add_node, kToRun},
+    {"record", add_record, kToRun}, {"gate", add_gate, kToRun}, {"maelstrom", add_maelstrom, kToRun}, {"compare", add_compare, kToRun}, {"node", add_node, kToRun},
     {"verify", add_verify, kToCheckOtherwise}, {"litmus", add_litmus, kToCheckOtherwise}, {"elle-cli", add_elle_cli, kToCheckOtherwise},
     {"completion", add_completion, ""}, {"man", add_man, ""}};
 
@@ -143,6 +144,7 @@ int run_program(std::span<const std::string> arguments, Console& behind) {
   std::ostream out(&printable_out), err(&printable_err);
   Console console{.out = out, .err = err, .out_is_terminal = behind.out_is_terminal, .err_is_terminal = behind.err_is_terminal, .raw = &raw};
   set_memory_gauge(process_memory);
+  if (!arguments.empty() && arguments.front() == "maelstrom") return run_maelstrom(arguments.subspan(1), console);
   ExitStatus outcome = ExitStatus::internal;
   try {
     outcome = Program(arguments.empty() ? std::string_view() : arguments.front()).run(arguments, console);

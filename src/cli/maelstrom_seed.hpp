@@ -1,0 +1,71 @@
+#pragma once
+
+#include <cstdint>
+#include <filesystem>
+#include <fstream>
+#include <optional>
+#include <stdexcept>
+#include <string>
+
+#include "src/cli/maelstrom_request.hpp"
+#include "src/maelstrom/analysis.hpp"
+
+namespace clio::maelstrom::cli {
+
+// Maelstrom's exit statuses. After a signal the status is kSignalled plus its number, as in a shell.
+inline constexpr int kValid = 0, kInvalid = 1, kUnknown = 2, kSignalled = 128, kBadArguments = 254, kBroken = 255;
+
+/// The run could not be made. The exit status is kBroken.
+class NoRun : public std::runtime_error {
+ public:
+  using std::runtime_error::runtime_error;
+};
+
+[[nodiscard]] int status_of(const Run& run, const Analysis& analysis);
+/// The map of results, then the line that scripts search for.
+[[nodiscard]] std::string last_lines(const Analysis& analysis);
+/// What is tested, with which seeds and in which kind of time.
+[[nodiscard]] std::string first_lines(const Request& request, std::uint64_t seed, std::size_t count);
+
+struct Screen {
+  std::ostream& out;
+  bool coloured = false;
+};
+
+/// The run of one seed and its folder. What it prints also goes to jepsen.log there. Its members throw NoRun and UnwritableStore.
+class SeedRun {
+ public:
+  /// Runs and judges. It prints only what the --log options ask for. It borrows `request`.
+  SeedRun(const Request& request, std::uint64_t seed, std::filesystem::path folder, Screen screen);
+
+  [[nodiscard]] int status() const;
+  /// "Seed 7 is valid", or the first reason why it is not.
+  [[nodiscard]] std::string summary() const;
+  /// Completes the folder without printing. Precondition: status() == kValid.
+  void finish_quietly();
+  /// Prints the findings, shrinks a failure, completes the folder, and prints the last lines.
+  void finish();
+
+ private:
+  struct Smallest {
+    Run run;
+    Analysis analysis;
+  };
+
+  void say(const std::string& text);
+  void say_findings(const Analysis& analysis, const Run& run);
+  [[nodiscard]] std::optional<Smallest> find_smallest();
+  void write_report(const std::optional<Smallest>& smallest) const;
+  void close_log();
+
+  const Request& request_;
+  Test test_;
+  std::filesystem::path folder_;
+  Screen screen_;
+  std::ofstream log_;
+  Run run_;
+  Analysis analysis_;
+  int signal_ = 0;  ///< that stopped the run; then it is not judged
+};
+
+}  // namespace clio::maelstrom::cli

@@ -1,0 +1,133 @@
+// Tested by tests/cli/transcripts/maelstrom.txt and tests/maelstrom/command_test.cpp.
+#include "src/cli/maelstrom_words.hpp"
+
+#include <algorithm>
+
+#include "checker/support/nearest.hpp"
+#include "src/cli/command.hpp"
+#include "src/maelstrom/test.hpp"
+#include "src/text/joined.hpp"
+
+namespace clio::maelstrom::cli {
+namespace {
+
+OptionRow workload_row(const std::string& group, const std::string& usual) {
+  return {"--workload", "-w", joined(kWorkloadNames, "|"), group, usual, "What the clients ask for", "NAME"};
+}
+OptionRow availability_row(const std::string& group, const std::string& usual) {
+  return {"--availability", "", "FRACTION", group, usual, "The share of operations that must succeed: 0 to 1, or total"};
+}
+OptionRow models_row(const std::string& group, const std::string& usual) {
+  return {"--consistency-models", "", "LIST", group, usual, "What transactions must keep, by Elle's names, separated by commas"};
+}
+OptionRow colour_row(const std::string& group) {
+  return {"--color", "", "auto|always|never", group, "auto", "When to use colours; auto means on a terminal, unless NO_COLOR is set"};
+}
+
+std::vector<OptionRow> rows_of_test() {
+  const std::string nodes = "Nodes", load = "Workload", network = "Network and faults", verdict = "Verdict", runs = "Seeds and replay";
+  const std::string output = "Output";
+  return {
+      {"--bin", "", "FILE", nodes, "", "The node's program"},
+      {"--node-count", "", "N", nodes, "", "Run the nodes n0, n1, ... instead of --nodes"},
+      {"--nodes", "", "LIST", nodes, "n1,n2,n3,n4,n5", "Names of nodes, separated by commas"},
+      {"--node", "-n", "NAME", nodes, "", "The name of a node; may be repeated"},
+      {"--nodes-file", "", "FILE", nodes, "", "Names of nodes, one in each line"},
+      workload_row(load, "lin-kv"),
+      {"--concurrency", "", "N", load, "1n", "Number of clients; 2n means two for each node"},
+      {"--time-limit", "", "SECONDS", load, "60", "Length of the main phase"},
+      {"--rate", "", "N", load, "5", "Operations a second, of all clients together"},
+      {"--key-count", "", "N", load, "10", "Keys in use at a time, for transactions and kafka"},
+      {"--max-txn-length", "", "N", load, "4", "Most steps in a transaction"},
+      {"--max-writes-per-key", "", "N", load, "16", "Writes before a key is retired"},
+      {"--topology", "", joined(kTopologyNames, "|"), load, "grid", "The neighbours that broadcast suggests", "NAME"},
+      {"--latency", "", "MILLISECONDS", network, "0", "Mean delay of messages between nodes and services"},
+      {"--latency-dist", "", joined(kLatencyDistributionNames, "|"), network, "constant", "Distribution of that delay", "NAME"},
+      {"--nemesis", "", joined(kNemesisNames, "|"), network, "none", "Faults, separated by commas", "LIST"},
+      {"--nemesis-interval", "", "SECONDS", network, "10", "Mean time until a fault begins or ends"},
+      availability_row(verdict, "0"),
+      models_row(verdict, "strict-serializable"),
+      {"--seed", "", "N", runs, "random", "The seed of the first run; it repeats a simulated run byte for byte"},
+      {"--test-count", "", "N", runs, "1", "Run this many seeds, up to the first that is not valid"},
+      {"--jobs", "-j", "N", runs, "one per processor; 1 in real time", "Seeds that run at once"},
+      {"--runtime", "", "sim|real", runs, "sim where the simulator runs", "Simulated or real time"},
+      {"--scenario", "", "FILE", runs, "", "Replay these operations and faults"},
+      {"--shrink-limit", "", "DURATION", runs, "30s; 0 with --scenario", "Time to shrink a failing simulated run; 0 turns it off"},
+      {"--store", "", "DIR", output, "store", "Keep each run in a new folder below this one"},
+      {"--log-stderr", "", "", output, "", "Print what the nodes write to standard error"},
+      {"--log-net-send", "", "", output, "", "Print each message when it is sent"},
+      {"--log-net-recv", "", "", output, "", "Print each message when it is received"},
+      colour_row(output),
+      // Jepsen's options for SSH. Maelstrom overrides them too.
+      {"--username", "", "USER", "", "", ""},
+      {"--password", "", "PASSWORD", "", "", ""},
+      {"--ssh-private-key", "", "FILE", "", "", ""},
+      {"--strict-host-key-checking", "", "", "", "", ""},
+      {"--no-ssh", "", "", "", "", ""},
+      {"--help", "-h", "", "", "", ""},
+  };
+}
+
+std::vector<OptionRow> rows_of_analyze() {
+  const std::string group = "Options", as_run = "as in the run";
+  return {
+      {"--test", "-t", "FOLDER", group, "", "Maelstrom's way to name the folder; -1 is store/latest"},
+      workload_row(group, as_run),
+      availability_row(group, as_run),
+      models_row(group, as_run),
+      {"--report", "", "OUT", group, "", "Write an HTML report"},
+      colour_row(group),
+      {"--help", "-h", "", "", "", ""},
+  };
+}
+
+std::string option_refusal(const std::string& name, Subcommand subcommand, const std::vector<OptionRow>& rows) {
+  if (name == "--leave-db-running") return name + " is not supported: Clio always ends the nodes; their files stay in the run's node-data";
+  if (name == "--logging-json") return name + " is not supported; programs can read results.json and trace.jsonl in the run's folder";
+  std::vector<std::string_view> known;
+  known.reserve(rows.size());
+  for (const OptionRow& row : rows) known.push_back(row.name);
+  std::string hint = name.starts_with("--") ? did_you_mean(name, known) : "";
+  if (hint.empty() && subcommand == Subcommand::test) hint = "options for the nodes go after --";
+  return "unknown option " + name + (hint.empty() ? "" : "; " + hint);
+}
+
+}  // namespace
+
+std::vector<OptionRow> option_rows(Subcommand subcommand) { return subcommand == Subcommand::test ? rows_of_test() : rows_of_analyze(); }
+
+Words::Words(Subcommand subcommand, std::span<const std::string> words) {
+  const std::vector<OptionRow> rows = option_rows(subcommand);
+  for (auto word = words.begin(); word != words.end(); ++word) {
+    if (*word == "--") {
+      arguments_.insert(arguments_.end(), word + 1, words.end());
+      return;
+    }
+    if (word->size() < 2 || !word->starts_with('-')) {
+      arguments_.push_back(*word);
+      continue;
+    }
+    const bool is_long = word->starts_with("--");
+    const std::string name = word->substr(0, is_long ? word->find('=') : 2);
+    const auto row = std::find_if(rows.begin(), rows.end(), [&](const OptionRow& one) { return one.name == name || one.letter == name; });
+    if (row == rows.end()) throw UsageError(option_refusal(name, subcommand, rows));
+    const bool has_value = word->size() > name.size();
+    if (row->type.empty()) {
+      if (has_value) throw UsageError(name + " takes no value");
+      set(row->name, "");
+    } else if (has_value) {
+      set(row->name, word->substr(name.size() + (is_long ? 1 : 0)));
+    } else {
+      if (++word == words.end()) throw UsageError(name + " needs a value");
+      set(row->name, *word);
+    }
+  }
+}
+
+std::optional<std::string> Words::value(const std::string& name) const {
+  return has(name) ? std::optional(given_.at(name).back()) : std::nullopt;
+}
+
+std::vector<std::string> Words::values(const std::string& name) const { return has(name) ? given_.at(name) : std::vector<std::string>{}; }
+
+}  // namespace clio::maelstrom::cli
