@@ -35,6 +35,15 @@ bool belongs_to_run(const std::string& file) {
   return std::any_of(kEventsOfRun.begin(), kEventsOfRun.end(), called) || std::any_of(kRestOfRun.begin(), kRestOfRun.end(), called);
 }
 
+/// Maelstrom's history.edn of a kafka run lacks what the final polls returned. Its history.txt has it.
+std::optional<std::string> printed_kafka_history(const std::vector<std::string>& files, std::string_view beginning) {
+  if (beginning.find(":f :poll, :value [[:poll") == std::string_view::npos) return std::nullopt;
+  const auto found = std::find_if(files.begin(), files.end(), [](const std::string& file) { return name_of(file) == "history.txt"; });
+  if (found == files.end()) return std::nullopt;
+  const Result<InputText, InputError> text = InputText::beginning(*found, kBeginningBytes);
+  return text && !text->text().empty() ? std::optional(*found) : std::nullopt;
+}
+
 /// The file that tells the events of Jepsen's run, if a folder with these files is one: it has such a file, and another that Jepsen puts
 /// beside it.
 std::optional<std::string> history_of_run(const std::vector<std::string>& files) {
@@ -43,7 +52,9 @@ std::optional<std::string> history_of_run(const std::vector<std::string>& files)
     const auto found = std::find_if(files.begin(), files.end(), [&](const std::string& file) { return name_of(file) == name; });
     if (found == files.end()) continue;
     const Result<InputText, InputError> text = InputText::beginning(*found, kBeginningBytes);
-    if (!text || !text->text().empty()) return *found;  // a run that was stopped may leave an empty one
+    if (text && text->text().empty()) continue;  // a run that was stopped may leave an empty one
+    const std::optional<std::string> printed = text ? printed_kafka_history(files, text->text()) : std::nullopt;
+    return printed ? printed : *found;
   }
   return std::nullopt;
 }

@@ -12,6 +12,7 @@
 #include "checker/decisions.hpp"
 #include "checker/engines/counter_bounds.hpp"
 #include "checker/judged_as.hpp"
+#include "checker/kafka/kafka.hpp"
 
 namespace clio {
 namespace {
@@ -31,6 +32,7 @@ bool judged_for(const Model& model, const History& history) {
 }  // namespace
 
 std::string not_applicable(const History& history, const Model& model) {
+  if (model == kKafka || kafka::is_kafka(history.header())) return kafka::not_applicable(history, model);
   if (model.change != Change::none) return asynchronous::not_applicable(history, model);
   if (model.needs_times && !history.timed() && !history.empty()) return "the history has no times";
   const Object object = history.object();
@@ -74,6 +76,7 @@ std::vector<Verdict> classify(const BaseRelations& relations, const CheckOptions
   for (const Model* model : {&kBoundedStaleness, &kEventual}) {
     if (not_applicable(relations.history(), *model).empty()) models.push_back(model);
   }
+  if (kafka::is_kafka(relations.history().header())) models.push_back(&kKafka);
   // Eventual may turn out not to apply: nothing is violated, but a key has no final read.
   const auto left_out = [&](const Verdict& verdict) {
     return !verdict.applies || (verdict.answer == Answer::unknown && optional_in_classification(*verdict.model, relations.history()));

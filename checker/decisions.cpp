@@ -19,6 +19,7 @@
 #include "checker/explain/explain.hpp"
 #include "checker/history/as_built_in.hpp"
 #include "checker/judged_as.hpp"
+#include "checker/kafka/kafka.hpp"
 #include "checker/schedule.hpp"
 #include "checker/speculation.hpp"
 #include "checker/support/assert.hpp"
@@ -327,14 +328,20 @@ std::vector<Verdict> decide_models(const BaseRelations& relations, std::span<con
   std::vector<Verdict> verdicts(models.size());
   std::vector<Verdict*> staged;
   Verdict* linearizable = nullptr;
+  const auto by_offsets = [&](const Model& model) { return model == kKafka || kafka::is_kafka(relations.history().header()); };
   for (std::size_t i = 0; i < models.size(); ++i) {
     verdicts[i].model = models[i];
-    if (models[i]->change == Change::none) staged.push_back(&verdicts[i]);
+    if (by_offsets(*models[i])) {
+      verdicts[i] = kafka::decide(relations, *models[i]);
+      if (options.decided) options.decided(verdicts[i]);
+    } else if (models[i]->change == Change::none) {
+      staged.push_back(&verdicts[i]);
+    }
     if (*models[i] == kLinearizable) linearizable = &verdicts[i];
   }
   if (!staged.empty()) decide_by_stages(relations, std::move(staged), options, at_once_max, chosen);
   for (Verdict& verdict : verdicts) {
-    if (verdict.model->change == Change::none) continue;
+    if (verdict.model->change == Change::none || by_offsets(*verdict.model)) continue;
     verdict = asynchronous::decide(relations, *verdict.model, options, Path::automatic, linearizable);
     if (options.decided) options.decided(verdict);
     if (linearizable != nullptr) asynchronous::refute_linearizable(relations.history(), verdict, *linearizable);

@@ -64,11 +64,11 @@ struct Report {
 /// Cost: O(n log n) in the operations and the messages that polls returned. Precondition: is_kafka(), or the history is empty.
 [[nodiscard]] Report examine(const BaseRelations& relations);
 
-/// The verdict of kKafka on any history. Its counterexample is the example of the first fault.
-[[nodiscard]] Verdict decide(const BaseRelations& relations);
-
-/// Why the model cannot be judged for the history. Precondition: the model is kKafka, or is_kafka().
+/// Why the model cannot be judged for the history; empty if it can. Precondition: the model is kKafka, or is_kafka().
 [[nodiscard]] std::string not_applicable(const History& history, const Model& model);
+
+/// The verdict, whose counterexample is the example of the first fault. It has the same precondition, and throws as examine() does.
+[[nodiscard]] Verdict decide(const BaseRelations& relations, const Model& model);
 
 }  // namespace kafka
 }  // namespace clio

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <array>
 
+#include "checker/kafka/kafka.hpp"
+
 namespace clio {
 
 const Model kLinearizable{
@@ -121,16 +123,23 @@ const Model kEventual{
     .meaning = "The final reads agree and reflect all acknowledged updates in some order (a register's older write may win), and no read returns what no updates would give.",
     .sees = Visibility::arbitrated_before, .extends = Base::real_time, .agreed_by = Agreement::each_read, .scope = Scope::per_key,
     .unit = Unit::operation, .needs_times = false, .judged = Judged::any_object, .change = Change::settled};
+// The columns do not define this row: checker/kafka does.
+const Model kKafka{
+    .id = "kafka", .title = "Kafka-style logs", .abbreviation = "KAFKA", .cite = "Maelstrom's kafka workload",
+    .meaning = "Each message has one offset, clients send and poll in the order of offsets and skip nothing, and every acknowledged message is polled in the end.",
+    .sees = Visibility::nothing, .extends = Base::session_order, .agreed_by = Agreement::each_process, .scope = Scope::all_keys,
+    .unit = Unit::operation, .needs_times = false, .judged = Judged::registers};
 
 namespace {
 
 constexpr std::array kCatalogue{&kLinearizable, &kSequential,     &kCache,          &kCausalConvergent, &kCausal,           &kWeakCausal,
                                 &kPram,         &kReadYourWrites, &kMonotonicReads, &kMonotonicWrites,  &kWritesFollowReads,
                                 &kStrictSerializable, &kSerializable, &kSnapshotIsolation, &kPrefix, &kReadAtomic, &kReadCommitted,
-                                &kAdyaSerializable, &kAdyaSnapshotIsolation, &kAdyaReadCommitted, &kRegular, &kBoundedStaleness, &kEventual};
+                                &kAdyaSerializable, &kAdyaSnapshotIsolation, &kAdyaReadCommitted, &kRegular, &kBoundedStaleness, &kEventual,
+                                &kKafka};
 
 constexpr std::size_t kOperationModels = 11;    // the first of them
-constexpr std::size_t kAsynchronousModels = 3;  // the last
+constexpr std::size_t kAsynchronousModels = 3;  // the last before kafka
 
 constexpr std::array kTransactionModels{&kStrictSerializable, &kSerializable,   &kSnapshotIsolation, &kPrefix,         &kCausalConvergent,
                                         &kReadAtomic,         &kReadCommitted,  &kReadYourWrites,    &kMonotonicReads, &kMonotonicWrites,
@@ -163,7 +172,7 @@ constexpr std::array kImplications{
 std::span<const Model* const> catalogue() { return kCatalogue; }
 std::span<const Model* const> operation_models() { return std::span(kCatalogue).first(kOperationModels); }
 std::span<const Model* const> transaction_models() { return kTransactionModels; }
-std::span<const Model* const> asynchronous_models() { return std::span(kCatalogue).last(kAsynchronousModels); }
+std::span<const Model* const> asynchronous_models() { return std::span(kCatalogue).last(kAsynchronousModels + 1).first(kAsynchronousModels); }
 
 const Model* model_named(std::string_view id) {
   const auto found = std::find_if(kCatalogue.begin(), kCatalogue.end(), [&](const Model* m) { return m->id == id; });

@@ -13,6 +13,7 @@
 #include "checker/explain/ambiguous_cas.hpp"
 #include "checker/explain/small.hpp"
 #include "checker/history/user_object.hpp"
+#include "checker/kafka/kafka.hpp"
 #include "checker/relations/base_relations.hpp"
 #include "src/text/words.hpp"
 
@@ -166,6 +167,7 @@ OpenModels open_models(std::span<const Verdict> verdicts) {
   OpenModels open;
   for (const Verdict& verdict : verdicts) {
     if (verdict.answer != Answer::unknown || !verdict.applies) continue;
+    if (*verdict.model == kKafka) continue;  // it lacks polls, not time
     const std::string& reason = verdict.reason;
     if (reason == "interrupted") return {};
     open.models.push_back(verdict.model);

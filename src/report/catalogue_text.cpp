@@ -9,6 +9,7 @@
 
 #include "adapters/objects/shipped.hpp"
 #include "checker/judged_as.hpp"
+#include "checker/kafka/kafka.hpp"
 #include "checker/models/aliases.hpp"
 #include "checker/models/anomalies.hpp"
 #include "checker/models/catalogue.hpp"
@@ -68,6 +69,7 @@ std::string_view text_of(Agreement agreement) {
 
 /// What a row asks, by its columns.
 std::string definition_text(const Model& model) {
+  if (model == kKafka) return "by the offsets that sends and polls returned; needs final polls; the object kafka";
   switch (model.change) {
     case Change::none: break;
     case Change::each_read_alone: return "linearizable with each read alone; per key; needs times; any object with reads";
@@ -174,6 +176,7 @@ std::string catalogue_text(const Palette& palette) {
     if (model == operation_models().front()) text += palette.strong("Over operations") + "\n";
     if (*model == kStrictSerializable) text += "\n" + palette.strong("Over transactions (with those above that are over either)") + "\n";
     if (model == asynchronous_models().front()) text += "\n" + palette.strong("What asynchronous stores promise (over operations)") + "\n";
+    if (*model == kKafka) text += "\n" + palette.strong("What a log with offsets promises") + "\n";
     text += palette.strong(model->id) + palette.faint("  " + std::string(model->title) + " (" + std::string(model->cite) + ")") + "\n  " +
             std::string(model->meaning) + "\n";
     text += palette.faint("  " + definition_text(*model) + (is_counter_guarantee(*model) ? ", counters whose adds have one sign" : "")) + "\n";

@@ -23,11 +23,14 @@
 #include "adapters/formats/jepsen/times.hpp"
 #include "adapters/formats/jepsen/values.hpp"
 #include "adapters/formats/jepsen/workloads.hpp"
+#include "adapters/formats/maelstrom/kafka_events.hpp"
 #include "adapters/formats/native/native_header.hpp"
 #include "adapters/formats/native/short_names.hpp"
 #include "adapters/names/names.hpp"
+#include "adapters/objects/shipped.hpp"
 #include "adapters/table/table.hpp"
 #include "adapters/text/refused.hpp"
+#include "checker/kafka/kafka.hpp"
 
 namespace clio {
 namespace {
@@ -437,10 +440,20 @@ void HistoryReader::add_transaction(const Recorded& recorded) {
 HistoryOrErrors jepsen::read_history(std::string_view text, Syntax syntax, Dialect dialect, const ReadOptions& options) {
   Result<Log, std::vector<InputError>> log = read_maps(text, syntax, options);
   if (!log) return Unexpected(std::move(log).error());
+  if (!options.object && is_kafka_log(*log, text, syntax)) {  // only its object says which further members count
+    ReadOptions with_object = options;
+    with_object.object = shipped_object("kafka");
+    if (options.read_as != nullptr) options.read_as->clear();
+    return read_history(text, syntax, dialect, with_object);
+  }
   return history_of(*std::move(log), text, syntax, dialect, options);
 }
 
 HistoryOrErrors jepsen::history_of(Log log, std::string_view text, Syntax syntax, Dialect dialect, const ReadOptions& options) {
+  if (options.object ? kafka::is_kafka({.user = options.object}) : is_kafka_log(log, text, syntax)) {
+    if (!options.object && options.read_as != nullptr) options.read_as->clear();  // a poll was taken for a dequeue
+    return kafka_history(std::move(log), text, syntax, dialect, options);
+  }
   if (options.object) return calls_of(std::move(log), text, syntax, dialect, options);
   const Result<std::optional<Workload>, InputError> workload = find_workload(log, text, syntax, dialect, options);
   if (!workload) return Unexpected(std::vector{workload.error()});

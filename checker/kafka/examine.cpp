@@ -1,0 +1,426 @@
+// Finds the faults of a kafka history (docs/models.md). The definitions are those of Maelstrom's documentation of the workload.
+//
+// Offsets say where each message stands, so there is no order to search for. The first pass collects each key's log from acknowledged
+// sends and from polls. The second follows every client's positions and holds its polls against the logs. What remains are committed
+// offsets and the messages that nobody polled.
+//
+// A poll is *blind* if the history does not show its answer. It may have returned and committed any messages of the client's keys, also if
+// it failed, because the commit that follows the poll is part of the operation. So a position is *exact* only until the next blind poll.
+//
+// Cost: O(n log n) in the operations and polled messages. Tested by tests/kafka/model_test.cpp and reference_test.cpp.
+#include <algorithm>
+#include <iterator>
+#include <limits>
+#include <map>
+#include <optional>
+#include <utility>
+
+#include "checker/explain/describe.hpp"
+#include "checker/history/user_object.hpp"
+#include "checker/kafka/calls.hpp"
+#include "checker/kafka/kafka.hpp"
+#include "checker/support/sort_and_unique.hpp"
+
+namespace clio::kafka {
+namespace {
+
+constexpr Offset kOffsetMax = std::numeric_limits<Offset>::max();
+
+constexpr std::string_view kCheckerCrashes = "Maelstrom's checker crashes on a message that nobody sent, and says unknown";
+constexpr std::string_view kFirstPoll = "Maelstrom does not compare a poll with the offsets that it asked for";
+constexpr std::string_view kEmptyPoll = "Maelstrom forgets a client's position when a poll returns an empty list";
+constexpr std::string_view kAssignBetween = "Maelstrom forgets a client's sends at an assign of other keys";
+constexpr std::string_view kCommitsUnchecked = "Maelstrom does not check committed offsets";
+
+/// A message at an offset, and the first operation that showed it there.
+struct Sighting {
+  Offset offset = 0;
+  const Value* message = nullptr;
+  OpId op = kNoOp;
+};
+
+struct Message {
+  OpId send = kNoOp;  ///< a failed one only if there is no other
+  std::optional<Sighting> first;
+  bool polled = false, displaces = false, duplicated = false;
+};
+
+struct Log {
+  std::map<Offset, Sighting> known;
+  std::map<Value, Message> messages;
+  std::multimap<Offset, Sighting> unpolled;  ///< acknowledged messages; a lost one leaves when it is reported
+  std::optional<Sighting> highest_polled;
+  /// The polls that raised the highest offset that may be committed, with that offset. A blind poll raises it to kOffsetMax.
+  std::vector<std::pair<OpId, Offset>> commits;
+  bool blind = false;
+
+  /// A final poll that was its client's last and returned nothing of the key.
+  struct Stall {
+    OpId assign, poll;
+    Offset asked;
+  };
+  std::optional<Stall> stall;  ///< the one that was called last
+};
+
+/// Where a client stands in one key.
+struct Position {
+  std::optional<Offset> next = {};  ///< what it asks for; exact only while the client has `blind_polls`
+  std::size_t blind_polls = 0;
+  OpId since = kNoOp;                    ///< the assign or poll that shows `next`
+  std::optional<Sighting> highest = {};  ///< of what it polled since it got the key
+  bool emptied = false;                  ///< a poll returned an empty list after `highest`
+};
+
+struct Client {
+  std::map<std::string, Position> positions;
+  std::vector<std::string> new_keys;  ///< keys that it got since its last blind poll
+  std::size_t blind_polls = 0;
+  OpId rewind = kNoOp;  ///< the assign that made its polls final
+  OpId last_poll = kNoOp;
+  std::size_t blind_before_last_poll = 0;
+
+  struct Sent {
+    Sighting sighting;
+    std::size_t assigns;  ///< the client's count then, plus the later assigns that had the key
+  };
+  std::map<std::string, Sent> sent;  ///< the last acknowledged send by key
+  std::size_t assigns = 0;
+};
+
+class Examiner {
+ public:
+  explicit Examiner(const BaseRelations& relations) : relations_(relations), history_(relations.history()), calls_(calls_of(history_)) {}
+
+  Report run() && {
+    for (const Call& call : calls_) {
+      if (call.function == Call::Function::send) collect_send(call);
+    }
+    for (const Call& call : calls_) {
+      if (call.batches) collect_poll(call.op, *call.batches);
+    }
+    for (const Call& call : calls_) {
+      if (!call.offset) continue;
+      Log& log = logs_[call.key];
+      if (!log.messages[call.message].polled) log.unpolled.emplace(*call.offset, Sighting{*call.offset, &call.message, call.op});
+    }
+    std::vector<Client> clients(history_.process_count());
+    for (const Call& call : calls_) follow(call, clients[index(history_.process(call.op))]);
+    for (const Client& client : clients) note_stalls(client);
+    for (const Call& call : calls_) {
+      for (const auto& [key, offset] : call.committed) check_committed(call.op, key, offset);
+    }
+    Report report{.faults = {}, .doubt = check_unpolled()};
+    for (auto& [fault, cases] : found_) report.faults.push_back(std::move(cases));
+    return report;
+  }
+
+ private:
+  // Words.
+
+  [[nodiscard]] std::string who(OpId op) const { return describe(history_, history_.process(op)); }
+  static std::string at(const Sighting& sighting) { return describe(*sighting.message) + " at offset " + std::to_string(sighting.offset); }
+  static std::string of(const std::string& key) { return " of key " + describe(Value(key)); }
+  /// "process 1 polled 5 at offset 4"
+  [[nodiscard]] std::string told(const Sighting& sighting) const {
+    return who(sighting.op) + (operation_name(history_, sighting.op) == "send" ? " sent " : " polled ") + at(sighting);
+  }
+
+  /// Counts a case. `operations` begins with the one to blame, and `sentence` is called only for an example.
+  template <class Sentence>
+  void report(Fault fault, const std::string& key, std::vector<OpId> operations, std::string_view stricter, const Sentence& sentence) {
+    Cases& cases = found_[fault];
+    cases.fault = fault;
+    if (cases.count++ != 0 && (cases.example.stricter.empty() || !stricter.empty())) return;
+    std::string text = sentence() + " (" + std::string(name_of(fault)) + ").";
+    if (text.starts_with("process ")) text.front() = 'P';
+    const OpId blamed = operations.front();
+    std::erase(operations, kNoOp);
+    sort_and_unique(operations);
+    cases.example = {.key = key, .sentence = std::move(text), .blamed = blamed, .operations = std::move(operations), .stricter = stricter};
+  }
+
+  [[nodiscard]] bool precedes(OpId a, OpId b) const { return history_.timed() && relations_.before_in_real_time(a, b); }
+
+  // The logs.
+
+  void collect_send(const Call& call) {
+    Message& message = logs_[call.key].messages[call.message];
+    const auto failed = [&](OpId op) { return history_.status(op) == Status::fail; };
+    if (message.send != kNoOp && failed(call.op)) return;
+    if (message.send != kNoOp && !failed(message.send)) {
+      throw UserObjectError("operations " + std::to_string(index(history_.id_in_file(message.send))) + " and " +
+                            std::to_string(index(history_.id_in_file(call.op))) + " both send the message " + describe(call.message) +
+                            of(call.key) + "; expected each message once for a key");
+    }
+    message.send = call.op;
+    if (call.offset) collect(call.key, logs_[call.key], message, {*call.offset, &call.message, call.op});
+  }
+
+  void collect_poll(OpId poll, const std::vector<Batch>& batches) {
+    for (const Batch& batch : batches) {
+      Log& log = logs_[batch.key];
+      for (const auto& [offset, value] : batch.messages) {
+        const Sighting sighting{offset, &value, poll};
+        Message& message = log.messages[value];
+        collect(batch.key, log, message, sighting);
+        if (!log.highest_polled || log.highest_polled->offset < offset) log.highest_polled = sighting;
+        if (!std::exchange(message.polled, true) || (message.send != kNoOp && precedes(poll, message.send))) {
+          check_source(batch.key, message.send, sighting);
+        }
+      }
+    }
+  }
+
+  void collect(const std::string& key, Log& log, Message& message, const Sighting& sighting) {
+    const Sighting& there = log.known.try_emplace(sighting.offset, sighting).first->second;
+    if (*there.message != *sighting.message && !std::exchange(message.displaces, true)) {
+      report(Fault::inconsistent_offsets, key, {sighting.op, there.op}, {},
+             [&] { return "Two messages share an offset" + of(key) + ": " + told(there) + ", and " + told(sighting); });
+    }
+    const Sighting first = message.first.value_or(sighting);
+    message.first = first;
+    if (first.offset != sighting.offset && !std::exchange(message.duplicated, true)) {
+      report(Fault::duplicate, key, {sighting.op, first.op, message.send}, {},
+             [&] { return "One message has two offsets" + of(key) + ": " + told(first) + ", and " + told(sighting); });
+    }
+  }
+
+  void check_source(const std::string& key, OpId send, const Sighting& polled) {
+    const auto but = [&] { return told(polled) + of(key) + ", but "; };
+    if (send == kNoOp) {
+      report(Fault::unsent_message, key, {polled.op}, kCheckerCrashes, [&] { return but() + "nobody sent it to that key"; });
+    } else if (history_.status(send) == Status::fail) {
+      report(Fault::failed_send_polled, key, {polled.op, send}, {}, [&] { return but() + who(send) + "'s send of it failed"; });
+    } else if (precedes(polled.op, send)) {
+      report(Fault::polled_before_sent, key, {polled.op, send}, {}, [&] { return but() + who(send) + " sent it only later"; });
+    }
+  }
+
+  // The clients.
+
+  void follow(const Call& call, Client& client) {
+    switch (call.function) {
+      case Call::Function::send: return follow_send(call, client);
+      case Call::Function::poll: return follow_poll(call, client);
+      case Call::Function::assign: return follow_assign(call, client);
+      case Call::Function::crash:
+        if (history_.status(call.op) == Status::fail) return;
+        note_stalls(client);
+        client = Client();
+    }
+  }
+
+  void follow_send(const Call& call, Client& client) {
+    const Message& message = logs_[call.key].messages[call.message];
+    if (history_.status(call.op) == Status::fail || !message.first) return;
+    const Sighting now = *message.first;  // of a send without an answer, a poll shows the offset
+    if (const auto found = client.sent.find(call.key); found != client.sent.end() && now.offset <= found->second.sighting.offset) {
+      const Sighting& before = found->second.sighting;
+      report(Fault::nonmonotonic_send, call.key, {call.op, before.op, now.op},
+             found->second.assigns == client.assigns ? std::string_view() : kAssignBetween,
+             [&] { return told(before) + of(call.key) + ", and then " + at(now) + "; expected a higher offset"; });
+    }
+    if (call.offset) client.sent.insert_or_assign(call.key, Client::Sent{now, client.assigns});
+  }
+
+  /// A key that the client has already keeps its position, unless the assign rewinds. A new one starts at 0 or at its committed offset.
+  void follow_assign(const Call& call, Client& client) {
+    const Status status = history_.status(call.op);
+    if (status == Status::fail) return;
+    note_stalls(client);
+    std::map<std::string, Position> before = std::exchange(client.positions, {});
+    if (status == Status::unknown) {  // it has the old keys or the new ones, at positions that nobody knows
+      client.positions = std::move(before);
+      ++client.blind_polls;
+      for (auto& [key, position] : client.positions) position = Position();
+      before.clear();
+    }
+    client.rewind = call.rewinds && status == Status::ok ? call.op : kNoOp;
+    client.last_poll = kNoOp;
+    for (const std::string& key : call.keys) {
+      const auto [position, added] = client.positions.try_emplace(key);
+      if (client.rewind != kNoOp) {
+        position->second = {.next = 0, .blind_polls = client.blind_polls, .since = call.op};
+      } else if (const auto kept = before.find(key); kept != before.end()) {
+        position->second = kept->second;
+      }
+      if (const auto sent = client.sent.find(key); added && sent != client.sent.end()) ++sent->second.assigns;
+    }
+    ++client.assigns;
+    client.new_keys.clear();
+    for (const auto& [key, position] : client.positions) client.new_keys.push_back(key);
+  }
+
+  void follow_poll(const Call& call, Client& client) {
+    if (call.asked) take_request(call.op, *call.asked, client);
+    if (!call.batches) {
+      ++client.blind_polls;
+      for (const std::string& key : std::exchange(client.new_keys, {})) {
+        logs_[key].blind = true;
+        may_commit(logs_[key], call.op, kOffsetMax);
+      }
+      return;
+    }
+    client.last_poll = call.op;
+    client.blind_before_last_poll = client.blind_polls;
+    for (const Batch& batch : *call.batches) {
+      const auto [found, added] = client.positions.try_emplace(batch.key);
+      if (added) client.new_keys.push_back(batch.key);
+      if (batch.messages.empty()) {
+        found->second.emptied = true;
+      } else {
+        follow_batch(call.op, batch, client, found->second);
+      }
+    }
+  }
+
+  /// The request says exactly which keys the client has, and where it stands.
+  static void take_request(OpId poll, const Call::Offsets& asked, Client& client) {
+    const std::map<std::string, Position> before = std::exchange(client.positions, {});
+    client.new_keys.clear();
+    for (const auto& [key, offset] : asked) {
+      Position& position = client.positions[key];
+      const auto kept = before.find(key);
+      if (kept != before.end() && kept->second.highest && kept->second.highest->offset < offset) position = kept->second;
+      position.next = offset;
+      position.blind_polls = client.blind_polls;
+      position.since = poll;
+      client.new_keys.push_back(key);
+    }
+  }
+
+  void follow_batch(OpId poll, const Batch& batch, const Client& client, Position& position) {
+    const std::string& key = batch.key;
+    Log& log = logs_[key];
+    const auto sighting = [&](std::size_t i) { return Sighting{batch.messages[i].first, &batch.messages[i].second, poll}; };
+    const Sighting first = sighting(0);
+    const std::optional<Sighting> highest = position.highest;
+    const std::string_view stricter = !highest ? kFirstPoll : position.emptied ? kEmptyPoll : std::string_view();
+    if (highest && first.offset <= highest->offset) {
+      report(Fault::nonmonotonic_poll, key, {poll, highest->op}, stricter, [&] {
+        return who(poll) + " had polled up to offset " + std::to_string(highest->offset) + of(key) + ", but a later poll began at offset " +
+               std::to_string(first.offset);
+      });
+    } else if (position.next && position.blind_polls == client.blind_polls) {
+      const Offset asked = *position.next;
+      if (const Sighting* const skipped = skip(key, log, asked, first, position.since)) {
+        report(Fault::poll_skip, key, {poll, position.since, skipped->op}, stricter, [&] {
+          return who(poll) + " asked for offset " + std::to_string(asked) + of(key) + ", but its poll began at offset " +
+                 std::to_string(first.offset) + "; " + told(*skipped);
+        });
+      }
+    }
+    Sighting top = first;
+    for (std::size_t i = 1; i < batch.messages.size(); ++i) {
+      const Sighting previous = sighting(i - 1), current = sighting(i);
+      const auto step = [&] {
+        return "One poll of " + who(poll) + " went from offset " + std::to_string(previous.offset) + " to offset " +
+               std::to_string(current.offset) + of(key);
+      };
+      if (current.offset <= previous.offset) {
+        report(Fault::int_nonmonotonic_poll, key, {poll}, {}, step);
+      } else if (const Sighting* const skipped = skip(key, log, previous.offset + 1, current, kNoOp)) {
+        report(Fault::int_poll_skip, key, {poll, skipped->op}, {}, [&] { return step() + ", but " + told(*skipped); });
+      }
+      if (top.offset < current.offset) top = current;
+    }
+    may_commit(log, poll, top.offset);
+    position.emptied = false;
+    if (highest && top.offset <= highest->offset) return;  // a client never goes back
+    position = {
+        .next = top.offset == kOffsetMax ? kOffsetMax : top.offset + 1, .blind_polls = client.blind_polls, .since = poll, .highest = top};
+  }
+
+  /// The first known message that a poll left out when it owed the offset `from` and returned `to`, or null. Those that nobody polled are
+  /// lost. `since` shows that the poll owed `from`.
+  const Sighting* skip(const std::string& key, Log& log, Offset from, const Sighting& to, OpId since) {
+    const auto skipped = log.known.lower_bound(from);
+    if (skipped == log.known.end() || skipped->first >= to.offset) return nullptr;
+    for (auto lost = log.unpolled.lower_bound(from); lost != log.unpolled.end() && lost->first < to.offset;) {
+      report_lost(key, lost->second, to, since);
+      lost = log.unpolled.erase(lost);
+    }
+    return &skipped->second;
+  }
+
+  static void may_commit(Log& log, OpId poll, Offset offset) {
+    if (log.commits.empty() || log.commits.back().second < offset) log.commits.emplace_back(poll, offset);
+  }
+
+  /// Called when a client has made its last poll of its keys.
+  void note_stalls(const Client& client) {
+    if (client.rewind == kNoOp || client.last_poll == kNoOp) return;
+    for (const auto& [key, position] : client.positions) {
+      const bool exact = position.next && position.blind_polls == client.blind_before_last_poll;
+      if (!exact || (position.highest && position.highest->op == client.last_poll)) continue;
+      std::optional<Log::Stall>& stall = logs_[key].stall;
+      const auto called = [&](OpId op) { return std::pair(history_.timed() ? history_.call(op) : 0, op); };
+      if (!stall || called(stall->poll) < called(client.last_poll)) stall = {client.rewind, client.last_poll, *position.next};
+    }
+  }
+
+  // What remains.
+
+  /// A committed offset may be old, 0 for a new key, or the one after the last processed. It must not pass a message that nobody has had.
+  void check_committed(OpId assign, const std::string& key, Offset committed) {
+    const Log& log = logs_[key];
+    const auto later =
+        std::partition_point(log.commits.begin(), log.commits.end(), [&](const auto& commit) { return !precedes(assign, commit.first); });
+    const bool none = later == log.commits.begin();
+    const Offset highest = none ? -1 : std::prev(later)->second;
+    const auto passed = log.known.upper_bound(highest);
+    if (passed == log.known.end() || passed->first >= committed) return;
+    report(Fault::uncommitted_offset, key, {assign, passed->second.op, none ? kNoOp : std::prev(later)->first}, kCommitsUnchecked, [&] {
+      return who(assign) + " was told that offset " + std::to_string(committed) + of(key) + " is committed, but nobody had committed " +
+             (none ? "any" : "more than " + std::to_string(highest)) + ". A client that starts there misses the message " +
+             at(passed->second);
+    });
+  }
+
+  void report_lost(const std::string& key, const Sighting& sent, const Sighting& polled, OpId since) {
+    report(Fault::lost_write, key, {sent.op, polled.op, since}, {},
+           [&] { return told(sent) + of(key) + ". No poll returned it, although " + told(polled); });
+  }
+
+  /// Reports the acknowledged messages that polls should have returned, and says why the others are in doubt.
+  std::string check_unpolled() {
+    std::size_t doubtful = 0;
+    std::string example;
+    for (const auto& entry : logs_) {
+      const std::string& key = entry.first;
+      const Log& log = entry.second;
+      for (const auto& unpolled : log.unpolled) {
+        const Sighting& sent = unpolled.second;
+        if (log.highest_polled && sent.offset <= log.highest_polled->offset && !log.blind) {
+          report_lost(key, sent, *log.highest_polled, kNoOp);
+        } else if (const auto& stall = log.stall;
+                   stall && stall->asked <= std::max<Offset>(sent.offset, 0) && (!history_.timed() || precedes(sent.op, stall->poll))) {
+          report(Fault::unseen, key, {sent.op, stall->assign, stall->poll}, {}, [&] {
+            return told(sent) + of(key) + ". No poll returned it: the last final poll of " + who(stall->poll) + " asked for offset " +
+                   std::to_string(stall->asked) + " and got nothing";
+          });
+        } else if (doubtful++ == 0) {
+          example = told(sent) + of(key);
+        }
+      }
+    }
+    if (doubtful == 0) return {};
+    const bool unrecorded = std::any_of(calls_.begin(), calls_.end(), [&](const Call& call) {
+      return call.function == Call::Function::poll && !call.batches && history_.status(call.op) == Status::ok;
+    });
+    return "no poll shows " + std::to_string(doubtful) + " acknowledged " + (doubtful == 1 ? "message (" : "messages (first: ") + example +
+           "), and " + (unrecorded ? "the history lacks the answers of some polls" : "no final poll got that far");
+  }
+
+  const BaseRelations& relations_;
+  const History& history_;
+  const std::vector<Call> calls_;
+  std::map<std::string, Log> logs_;
+  std::map<Fault, Cases> found_;
+};
+
+}  // namespace
+
+Report examine(const BaseRelations& relations) { return Examiner(relations).run(); }
+
+}  // namespace clio::kafka
