@@ -202,7 +202,7 @@ class ScenarioShrinker {
   /// Each gap by itself, where that halves it.
   bool shorter_gaps() {
     bool changed = false;
-    for (std::size_t i = moments_of(best()).size() - 1; i-- > 0;) {
+    for (std::size_t i = moments_of(best()).size() - 1; i-- > 0 && !late();) {
       const std::vector<Micros> moments = moments_of(best());
       changed |= std::any_of(std::begin(kGaps), std::end(kGaps), [&](Micros gap) {
         return 2 * gap <= moments[i + 1] - moments[i] && try_out(with_shorter_gaps(best(), gap, moments[i], moments[i]));

@@ -30,6 +30,11 @@ file(GLOB clio_fuzzed_verify_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/src
 add_library(clio_fuzzed_verify STATIC ${clio_fuzzed_verify_sources} certificate_property.cpp)
 target_link_libraries(clio_fuzzed_verify PUBLIC clio_fuzzed)
 
+find_package(nlohmann_json REQUIRED)
+add_library(clio_fuzzed_scenario STATIC ${PROJECT_SOURCE_DIR}/src/maelstrom/scenario_file.cpp ${PROJECT_SOURCE_DIR}/src/record/members.cpp
+            maelstrom_scenario_property.cpp)
+target_link_libraries(clio_fuzzed_scenario PUBLIC clio_fuzzed PRIVATE nlohmann_json::nlohmann_json)
+
 add_custom_target(clio_fuzzers)
 function(clio_add_fuzzer name library)
   add_executable(clio_fuzz_${name} target/fuzz_target.cpp)
@@ -45,3 +50,4 @@ foreach(part frames store_messages)
   clio_add_fuzzer(${part} clio_fuzzed_store)
 endforeach()
 clio_add_fuzzer(certificate clio_fuzzed_verify)
+clio_add_fuzzer(maelstrom_scenario clio_fuzzed_scenario)

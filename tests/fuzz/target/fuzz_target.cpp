@@ -3,6 +3,7 @@
 #include <cstdint>
 
 #include "tests/fuzz/certificate_property.hpp"
+#include "tests/fuzz/maelstrom_scenario_property.hpp"
 #include "tests/fuzz/properties.hpp"
 #include "tests/fuzz/store_properties.hpp"
 
