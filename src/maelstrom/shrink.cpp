@@ -6,13 +6,15 @@
 // without a change is the end. The clock only ends the search, so a search that finishes always has the same result.
 //
 // Some findings are easy to get for a trivial reason. A lone cas never succeeds, and neither does a write before the first election. So a
-// finding about the share of operations that succeed keeps all operations.
+// finding about the share of operations that succeed keeps all operations. The exception is total availability, which one operation
+// refutes. That operation must keep its time and end with the same error.
 //
 // Tested by tests/maelstrom/shrink_test.cpp.
 
 #include "src/maelstrom/shrink.hpp"
 
 #include <algorithm>
+#include <map>
 #include <set>
 #include <utility>
 
@@ -24,17 +26,64 @@
 namespace clio::maelstrom {
 namespace {
 
+/// For each invocation of a history that Workers wrote, the name of its error. It is empty if the operation succeeded.
+std::vector<std::string_view> errors_of_invocations(std::string_view history) {
+  std::vector<std::string_view> errors;
+  std::map<std::string_view, std::size_t> pending;
+  while (!history.empty()) {
+    const std::string_view line = history.substr(0, history.find('\n'));
+    history.remove_prefix(std::min(line.size() + 1, history.size()));
+    const auto word_after = [&](std::string_view name) {
+      const std::string_view rest = line.substr(std::min(line.find(name), line.size() - name.size()) + name.size());
+      return rest.substr(0, rest.find_first_of(" ,}"));
+    };
+    const std::string_view type = word_after(":type "), process = word_after(":process ");
+    if (type == ":invoke") {
+      pending[process] = errors.size();
+      errors.emplace_back();
+    } else if (const auto invoked = pending.find(process); invoked != pending.end() && type != ":ok") {
+      errors[invoked->second] = word_after(", :error ");
+    }
+  }
+  return errors;
+}
+
+/// An operation that refutes total availability.
+struct Unserved {
+  Planned operation;
+  std::string error;
+
+  /// The first that got no answer, or else the first with an error.
+  static std::optional<Unserved> of(const Run& run) {
+    std::vector<std::string_view> errors = errors_of_invocations(run.history);
+    errors.resize(run.scenario.operations.size());
+    auto found = std::find(errors.begin(), errors.end(), ":net-timeout");
+    if (found == errors.end()) found = std::find_if(errors.begin(), errors.end(), [](std::string_view error) { return !error.empty(); });
+    if (found == errors.end()) return std::nullopt;
+    return Unserved{run.scenario.operations[static_cast<std::size_t>(found - errors.begin())], std::string(*found)};
+  }
+
+  [[nodiscard]] std::optional<std::size_t> place_in(const Run& run) const {
+    const std::vector<std::string_view> errors = errors_of_invocations(run.history);
+    for (std::size_t i = 0; i < std::min(errors.size(), run.scenario.operations.size()); ++i) {
+      if (errors[i] == error && run.scenario.operations[i] == operation) return i;
+    }
+    return std::nullopt;
+  }
+};
+
 class ScenarioShrinker {
  public:
   ScenarioShrinker(const Test& test, const Run& run, const Finding& finding, std::chrono::milliseconds limit,
                    const std::function<Attempt(const Scenario&)>& attempt)
       : test_(test), wanted_(finding), attempt_(attempt), deadline_(std::chrono::steady_clock::now() + limit) {
-    shrunk_.scenario = run.scenario;
-    follow(run, finding);
+    if (finding.part == "availability" && test.availability == 1.0) unserved_ = Unserved::of(run);
+    adopt(run.scenario, run, finding);
   }
 
   Shrunk shrink() {
-    const bool about_all = wanted_.part == "stats" || wanted_.part == "availability" || wanted_.validity == Validity::unknown;
+    const bool about_all =
+        wanted_.part == "stats" || (wanted_.part == "availability" && !unserved_) || wanted_.validity == Validity::unknown;
     if (!(about_all ? fewer_faults() : cut()) && !fails_again()) return std::move(shrunk_);
     if (about_all) {
       shrunk_.unfinished = "the finding is about all operations of the run, so only faults were left out";
@@ -68,14 +117,20 @@ class ScenarioShrinker {
   [[nodiscard]] const Scenario& best() const { return shrunk_.scenario; }
   bool late() { return cut_short_ = cut_short_ || StopOnSignal::asked() || std::chrono::steady_clock::now() >= deadline_; }
 
-  /// Notes where the failure of best() lies.
-  void follow(const Run& run, const Finding& finding) {
+  /// Makes `scenario` the best, and notes where its failure lies. False if the failure is another.
+  bool adopt(const Scenario& scenario, const Run& run, const Finding& finding) {
+    std::set<std::size_t> named(finding.operations.begin(), finding.operations.end());
+    if (unserved_) {
+      const std::optional<std::size_t> place = unserved_->place_in(run);
+      if (!place) return false;
+      named = {*place};
+    }
+    shrunk_.scenario = scenario;
     failed_at_ = finding.at ? std::optional(*finding.at - run.began) : std::nullopt;
     core_.clear();
-    // A worker invokes its operations in the planned order, perhaps late, and perhaps not all of them.
+    // A worker invokes its operations in the planned order, but a busy one falls behind the others.
     std::vector<std::vector<std::size_t>> planned(test_.concurrency);
     for (std::size_t i = best().operations.size(); i-- > 0;) planned[best().operations[i].worker].push_back(i);
-    const std::set<std::size_t> named(finding.operations.begin(), finding.operations.end());
     for (std::size_t i = 0; i < run.scenario.operations.size(); ++i) {
       std::vector<std::size_t>& next = planned[run.scenario.operations[i].worker];
       if (next.empty()) continue;
@@ -83,6 +138,7 @@ class ScenarioShrinker {
       next.pop_back();
     }
     std::sort(core_.begin(), core_.end());
+    return true;
   }
 
   bool fails(const Scenario& candidate) {
@@ -92,20 +148,19 @@ class ScenarioShrinker {
       return finding.part == wanted_.part && finding.kind == wanted_.kind && finding.validity == wanted_.validity;
     });
     if (StopOnSignal::asked()) cut_short_ = true;
-    if (StopOnSignal::asked() || same == attempt.findings.end()) return false;
-    shrunk_.scenario = candidate;
-    follow(attempt.run, *same);
-    return true;
+    return !cut_short_ && same != attempt.findings.end() && adopt(candidate, attempt.run, *same);
   }
 
   /// Takes the candidate over if it fails. No scenario is tried twice.
   bool try_out(const Scenario& candidate) {
+    const std::vector<Planned>& operations = candidate.operations;
+    if (unserved_ && std::find(operations.begin(), operations.end(), unserved_->operation) == operations.end()) return false;
     if (candidate == best() || late()) return false;
     return known_.insert(std::hash<std::string>()(scenario_text(candidate, test_))).second && fails(candidate);
   }
 
   bool fails_again() {
-    if (late() || fails(Scenario(best())) || cut_short_) return true;
+    if (late() || fails(best()) || cut_short_) return true;
     shrunk_.repeatable = false;
     shrunk_.unfinished = "the run does not fail again";
     return false;
@@ -248,6 +303,7 @@ class ScenarioShrinker {
   const Finding& wanted_;
   const std::function<Attempt(const Scenario&)>& attempt_;
   const std::chrono::steady_clock::time_point deadline_;
+  std::optional<Unserved> unserved_;
   bool cut_short_ = false;
   Shrunk shrunk_;
   std::vector<std::size_t> core_;    ///< the counterexample's places in best().operations, in ascending order

@@ -13,7 +13,9 @@ namespace {
 
 class ScenarioFile : public testing::Test {
  protected:
-  static std::string source(const std::string& path) { return *configuration_text((std::filesystem::path(test::source_dir()) / path).string()); }
+  static std::string source(const std::string& path) {
+    return *configuration_text((std::filesystem::path(test::source_dir()) / path).string());
+  }
   static std::string changed(std::string text, const std::string& old, const std::string& fresh) {
     return text.replace(text.find(old), old.size(), fresh);
   }

@@ -26,7 +26,8 @@ class ServiceUsers {
   /// The body of the answer; empty if there is none.
   std::string send(Address node, std::string_view service, const std::string& body) {
     answer_.clear();
-    network_.send({.from = node, .to = *network_.find(service), .type = Fields::of(body)->string("type").value_or(""), .body = body, .line = 3});
+    network_.send(
+        {.from = node, .to = *network_.find(service), .type = Fields::of(body)->string("type").value_or(""), .body = body, .line = 3});
     runtime_.run_for(kMillisecond);
     return answer_;
   }
@@ -63,8 +64,25 @@ TEST(MaelstromServices, CompareJsonAsClojureDoes) {
   EXPECT_TRUE(equal_json("1.50", "15e-1"));
   EXPECT_TRUE(equal_json("[-0, -0.0]", "[0,0.0]"));
   std::set<std::string> different;
-  const std::vector<std::string_view> values = {"1", "1.0", R"("1")", "[1]", "[[1]]", "[1,2]", "[2,1]", "[12]", "null", "false", "true", "[]", "{}",
-      R"({"a":null})", R"(["a",null])", "1e999", "-1e999", "123456789012345678901234567890", "123456789012345678901234567891"};
+  const std::vector<std::string_view> values = {"1",
+                                                "1.0",
+                                                R"("1")",
+                                                "[1]",
+                                                "[[1]]",
+                                                "[1,2]",
+                                                "[2,1]",
+                                                "[12]",
+                                                "null",
+                                                "false",
+                                                "true",
+                                                "[]",
+                                                "{}",
+                                                R"({"a":null})",
+                                                R"(["a",null])",
+                                                "1e999",
+                                                "-1e999",
+                                                "123456789012345678901234567890",
+                                                "123456789012345678901234567891"};
   for (const std::string_view value : values) different.insert(canonical_json(value));
   EXPECT_EQ(different.size(), values.size());
 }
