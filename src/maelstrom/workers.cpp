@@ -3,6 +3,8 @@
 // A scenario made of invoked() must repeat the run that it came from, so both must set the same timers in the same order. One rule serves
 // both: while some worker is free, the next operation is dispatched if it is due, and otherwise one timer waits for it. In a drawn run
 // every such timer leads to an invocation, and the scenario has its time.
+//
+// Tested by tests/maelstrom/workers_test.cpp and replies_test.cpp.
 #include "src/maelstrom/workers.hpp"
 
 #include <algorithm>
@@ -175,7 +177,7 @@ class WorkerPool final : public Workers {
   }
 
   void invoke_planned(Planned planned) {
-    // An overdue operation gets the time at which it was invoked, so that invoked() stays sorted.
+    // Others may have overtaken an overdue operation, and invoked() must stay sorted.
     if (!invoked_.empty()) planned.at = std::max(planned.at, invoked_.back().at);
     invoked_.push_back(planned);
     invoke({planned.worker, std::move(planned.f), std::move(planned.value)});

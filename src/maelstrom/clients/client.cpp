@@ -35,6 +35,9 @@ KnownError error_with(std::optional<std::int64_t> code) {
   return {0, "unknown", false};
 }
 
+/// A node or a service. It need not be the node that was asked.
+Address writer_of(const Message& message) { return message.forwarder.value_or(message.from); }
+
 }  // namespace
 
 void Attendance::report(const Test& test, Mistakes& mistakes) const {
@@ -113,8 +116,7 @@ void Client::receive(const Message& message) {
   }
   const Asked& asked = asked_[static_cast<std::size_t>(*id - 1)];
   asked.count->answered = true;
-  const std::size_t sender = around_.network.is_client(message.from) ? node_ : message.from;
-  if (asked.operation) around_.journal.answered(*asked.operation, sender, message.type, message.body);
+  if (asked.operation) around_.journal.answered(*asked.operation, writer_of(message), message.type, message.body);
   if (then_ && *id == std::ssize(asked_)) finish(reply_of(message, *body));
 }
 
@@ -150,7 +152,7 @@ Reply Client::reply_of(const Message& message, const Fields& body) {
   } else if (std::optional<Mismatch> mismatch = mismatch_of(request_, body)) {
     complain(message, std::move(mismatch->kind), mismatch->text);
     reply.kind = Reply::Kind::malformed;
-    reply.why = around_.network.name(message.from) + " " + mismatch->text;
+    reply.why = around_.network.name(writer_of(message)) + " " + mismatch->text;
   } else {
     reply.value = body.text(request_.reply_field).value_or("null");
   }
@@ -158,9 +160,8 @@ Reply Client::reply_of(const Message& message, const Fields& body) {
 }
 
 void Client::complain(const Message& message, std::string kind, const std::string& text) {
-  const Network& network = around_.network;
   around_.mistakes.add({.kind = std::move(kind),
-                        .node = network.name(network.is_node(message.from) ? message.from : node_),
+                        .node = around_.network.name(writer_of(message)),
                         .at = around_.runtime.now(),
                         .line = message.line,
                         .text = text + "\n" + excerpt(message.body)});
