@@ -315,6 +315,7 @@ class ScenarioShrinker {
 
 Shrunk shrink(const Test& test, const Run& run, const Finding& finding, std::chrono::milliseconds limit,
               const std::function<Attempt(const Scenario&)>& attempt) {
+  const StopOnSignal signals;
   return ScenarioShrinker(test, run, finding, limit, attempt).shrink();
 }
 

@@ -1,6 +1,8 @@
 // Tested by tests/cli/stop_on_signal_test.cpp and tests/gate/gate_test.cpp.
 #include "src/record/stop_on_signal.hpp"
 
+#include <unistd.h>
+
 #include <csignal>
 #include <cstdint>
 #include <ctime>
@@ -11,6 +13,8 @@ namespace {
 std::atomic<int> signal_number{0};
 std::atomic<bool> stop_asked{false};
 std::atomic<std::int64_t> asked_at{0};  ///< seconds on the monotonic clock
+const StopOnSignal* outermost_stop = nullptr;
+pid_t outermost_stop_pid = 0;  ///< a forked child begins anew
 
 std::int64_t seconds_now() {
   timespec now{};
@@ -32,11 +36,16 @@ void on_signal(int caught) {
 }  // namespace
 
 StopOnSignal::StopOnSignal() {
+  if (outermost_stop != nullptr && outermost_stop_pid == getpid()) return;
+  outermost_stop = this;
+  outermost_stop_pid = getpid();
   signal_number.store(0);
   stop_asked.store(false);
   for (const int number : {SIGINT, SIGTERM}) (void)std::signal(number, on_signal);
 }
 StopOnSignal::~StopOnSignal() {
+  if (outermost_stop != this) return;
+  outermost_stop = nullptr;
   for (const int number : {SIGINT, SIGTERM}) (void)std::signal(number, SIG_DFL);
 }
 

@@ -5,7 +5,8 @@
 namespace clio {
 
 /// While it lives, SIGINT and SIGTERM only ask to stop; another one, a second or more later, ends the program at once. (Signals often come
-/// twice at once: `timeout` sends them to the program and then to its group.) At most one lives.
+/// twice at once: `timeout` sends them to the program and then to its group.) One that is made while another lives in
+/// the same process changes nothing, so no signal is forgotten between the runs of a series.
 class StopOnSignal {
  public:
   StopOnSignal();

@@ -25,5 +25,17 @@ TEST(StopOnSignal, EndsDecisionsOnceItIsAsked) {
   EXPECT_FALSE(StopOnSignal::asked().load());
 }
 
+TEST(StopOnSignal, WithinAnotherNeitherForgetsASignalNorStopsCatchingThem) {
+  {
+    const StopOnSignal outer;
+    { const StopOnSignal inner; }
+    (void)std::raise(SIGTERM);
+    const StopOnSignal inner;
+    EXPECT_EQ(StopOnSignal::number().load(), SIGTERM);
+  }
+  const StopOnSignal again;
+  EXPECT_FALSE(StopOnSignal::asked().load());
+}
+
 }  // namespace
 }  // namespace clio

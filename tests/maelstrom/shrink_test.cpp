@@ -176,14 +176,10 @@ TEST_F(ScenarioShrinking, EndsAtTheLimit) {
 }
 
 TEST_F(ScenarioShrinking, EndsAtASignalAndDistrustsTheRunThatItHit) {
-  Shrunk result;
-  {
-    const StopOnSignal stop;
-    result = shrunk([&](const Scenario& scenario, Attempt& made) {
-      if (scenario != whole_) (void)std::raise(SIGINT);
-      loses_a_write(scenario, made);
-    });
-  }
+  const Shrunk result = shrunk([&](const Scenario& scenario, Attempt& made) {
+    if (scenario != whole_) (void)std::raise(SIGINT);
+    loses_a_write(scenario, made);
+  });
   const StopOnSignal forget_the_signal;
   EXPECT_EQ(result.tried, 1U);
   EXPECT_EQ(result.unfinished, "it was interrupted");
