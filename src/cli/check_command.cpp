@@ -341,7 +341,7 @@ class CheckCommand final : public Command {
       extras.figures = figures_of(judgement);
       return extras;
     }
-    Result<Trace, InputError> trace = trace_file(path, judgement.history());
+    Result<Trace, InputError> trace = trace_file(path, judgement.history(), moments_of_violations(judgement));
     if (trace) extras.trace = std::move(trace).value();
     else if (!trace_.empty()) throw UsageError(error_text(path, trace.error()));
     else extras.trace_problem = error_text(path, trace.error());

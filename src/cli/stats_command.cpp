@@ -114,7 +114,6 @@ class StatsCommand final : public Command {
       Result<Trace, InputError> read = trace_file(trace_, history);
       if (!read) throw UsageError(error_text(trace_, read.error()));
       trace = std::move(read).value();
-      if (trace->cut) console.err << printable(trace_) << ": longer than " << Trace::kEventsMax << " events; faults that begin or end after these may not be shaded as they were\n";
     }
     const draw::MeasureOptions options{.unit = unit_, .faults = shades_of(trace, history)};
     const std::vector<draw::Chart> charts = draw::charts_of(history, staleness, options);

@@ -34,10 +34,6 @@ void add_trace(PageExtras& extras, Result<Trace, InputError> trace) {
   else extras.trace_problem = "line " + std::to_string(trace.error().line) + ": " + trace.error().message;
 }
 
-void add_trace(PageExtras& extras, const store::RunResult& run, const History& history) {
-  if (!run.trace.empty()) add_trace(extras, read_trace(store::json_lines(run.trace), history));
-}
-
 }  // namespace
 
 void write_page(const Case& one, const Run& run, const Config& config, Evidence& evidence, const std::string& run_folder, const Failure* failure, const SmallRun* small) {
@@ -54,19 +50,21 @@ void write_page(const Case& one, const Run& run, const Config& config, Evidence&
     PageExtras extras = extras_of_failure();
     extras.title = name + ": the smallest run that fails like it";
     extras.account = small->account;
-    if (!small->trace.empty()) add_trace(extras, read_trace(small->trace, small->history));
-    report.add(classified("smallest.jsonl", small->history, one, config), extras);
+    const Judgement judgement = classified("smallest.jsonl", small->history, one, config);
+    if (!small->trace.empty()) add_trace(extras, read_trace(small->trace, small->history, moments_of_violations(judgement, extras.promise)));
+    report.add(judgement, extras);
   }
   PageExtras extras = extras_of_failure();
   extras.title = name;
   if (failure != nullptr && !failure->difference.empty()) extras.account = {failure->difference};
-  if (run.store_run) {
-    add_trace(extras, *run.store_run, *run.history);
-  } else if (const std::string beside = trace_beside((evidence.folder() / run_folder / "history.jsonl").string()); !beside.empty()) {
-    add_trace(extras, trace_file(beside, *run.history));
-  }
   const History kept = as_kept(*run.history);
   const Judgement judgement = classified("history.jsonl", kept, one, config);
+  const std::vector<Time> moments = moments_of_violations(judgement, extras.promise);
+  if (run.store_run) {
+    if (!run.store_run->trace.empty()) add_trace(extras, read_trace(store::json_lines(run.store_run->trace), *run.history, moments));
+  } else if (const std::string beside = trace_beside((evidence.folder() / run_folder / "history.jsonl").string()); !beside.empty()) {
+    add_trace(extras, trace_file(beside, *run.history, moments));
+  }
   extras.figures = figures_of(judgement, extras.trace);
   report.add(judgement, extras);
   report.finish();

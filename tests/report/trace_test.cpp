@@ -170,9 +170,9 @@ TEST(Trace, OutlivesWhateverIsDoneToItsText) {
 
 TEST(Trace, IsCutWhereItIsLongerThanAReportHolds) {
   std::string text;
-  for (std::size_t i = 0; i < Trace::kEventsMax + 5; ++i) text += R"({"at":1,"event":"coffee"})" "\n";
-  EXPECT_TRUE(read(text, write_then_read()).cut);
-  EXPECT_FALSE(read(kAsked, write_then_read()).cut);
+  for (std::size_t i = 0; i < TraceBudget().events + 5; ++i) text += R"({"at":1,"event":"coffee"})" "\n";
+  EXPECT_EQ(read(text, write_then_read()).gaps.size(), 1u);
+  EXPECT_TRUE(read(kAsked, write_then_read()).gaps.empty());
 }
 
 TEST(Missed, NamesTheMessageThatCameTooLate) {

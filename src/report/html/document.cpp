@@ -18,6 +18,7 @@
 #include "src/report/asynchrony_report.hpp"
 #include "src/report/html/columns.hpp"
 #include "src/report/html/shades.hpp"
+#include "src/report/html/trace_json.hpp"
 #include "src/report/json.hpp"
 
 namespace clio {
@@ -86,16 +87,16 @@ class Page {
               {"figures", OrderedJson::array()}};
     for (const Figure& figure : extras_.figures) json["figures"].push_back({{"title", figure.title}, {"svg", figure.svg}});
     if (judgement_.staleness) json["staleness"] = staleness();
-    for (const NumberText& number : asynchrony_text(history_, measure_asynchrony(judgement_, extras_.limits))) {
-      json["numbers"].push_back({{"label", number.label}, {"lines", number.lines}});
-    }
+    if (extras_.outcome) json["outcome"] = outcome(*extras_.outcome);
+    else if (const auto measured = asynchrony_text(history_, measure_asynchrony(judgement_, extras_.limits)); !measured.empty()) json["numbers"] = numbers(measured);
     if (const auto advice = advice_on(history_, judgement_.verdicts, extras_.longer_search)) json["advice"] = json_of(*advice);
     if (!extras_.trace_problem.empty()) json["traceProblem"] = extras_.trace_problem;
     std::string text = json_line(json);
     text.pop_back();
     text += ",\"operations\":" + operation_columns(history_);
-    if (extras_.trace) text += ",\"trace\":" + trace_with_missed();
-    return text + "}";
+    if (extras_.trace) text.append(",\"trace\":").append(trace_with_missed());
+    text += '}';
+    return text;
   }
 
  private:
@@ -179,6 +180,23 @@ class Page {
     return list;
   }
 
+  [[nodiscard]] static OrderedJson numbers(const std::vector<NumberText>& texts) {
+    OrderedJson list = OrderedJson::array();
+    for (const NumberText& number : texts) list.push_back({{"label", number.label}, {"lines", number.lines}});
+    return list;
+  }
+
+  [[nodiscard]] static OrderedJson outcome(const TestOutcome& outcome) {
+    OrderedJson json{{"verdict", outcome.verdict}, {"about", outcome.about}, {"numbers", numbers(outcome.numbers)}, {"findings", OrderedJson::array()}};
+    for (const TestOutcome::Finding& finding : outcome.findings) {
+      OrderedJson operations = OrderedJson::array();
+      for (const OpId op : finding.operations) operations.push_back(index(op));
+      json["findings"].push_back({{"weight", finding.weight}, {"label", finding.label}, {"text", finding.text}, {"remark", finding.remark}, {"model", finding.model},
+                                  {"focus", operations}, {"requests", finding.requests}, {"at", finding.at ? OrderedJson(*finding.at) : OrderedJson(nullptr)}});
+    }
+    return json;
+  }
+
   /// Null if there are too many.
   [[nodiscard]] OrderedJson annotations() const {
     const std::vector<Annotation> all = lasting_annotations(history_);
@@ -230,18 +248,10 @@ class Page {
   }
 
   [[nodiscard]] std::string trace_with_missed() const {
+    if (!history_.timed() || extras_.trace->named || !extras_.trace->missed.empty()) return trace_json(*extras_.trace);
     Trace trace = *extras_.trace;
-    if (history_.timed() && trace.missed.empty()) find_missed(trace, history_, asked_about());
-    const auto time = [](Time at) { return at == kNever ? OrderedJson(nullptr) : OrderedJson(at); };
-    OrderedJson json{{"nodes", trace.nodes}, {"cut", trace.cut}, {"texts", trace.texts}, {"messages", OrderedJson::array()}, {"exchanges", OrderedJson::array()}, {"notes", OrderedJson::array()}, {"faults", OrderedJson::array()}, {"missed", OrderedJson::array()}};
-    for (const Trace::Message& m : trace.messages) json["messages"].push_back({m.from, m.to, m.number, m.sent, time(m.arrived), m.lost ? 1 : 0, m.text, m.because});
-    for (const Trace::Exchange& e : trace.exchanges) json["exchanges"].push_back({e.operation, e.node, e.at, e.answer ? 1 : 0, e.text});
-    for (const Trace::Note& n : trace.notes) json["notes"].push_back({n.node, n.at, n.what, n.operation, n.text});
-    for (const Trace::Fault& f : trace.faults) json["faults"].push_back({f.from, time(f.until), f.text});
-    for (const Trace::Missed& m : trace.missed) {
-      json["missed"].push_back({{"read", m.read}, {"write", m.write}, {"message", m.message}, {"acknowledged", time(m.acknowledged)}, {"answered", time(m.answered)}, {"applied", time(m.applied)}});
-    }
-    return json_line(json);
+    find_missed(trace, history_, asked_about());
+    return trace_json(trace);
   }
 
   const Judgement& judgement_;
@@ -271,6 +281,23 @@ std::vector<Figure> figures_of(const Judgement& judgement, const std::optional<T
   return figures;
 }
 
+std::vector<Time> moments_of_violations(const Judgement& judgement, const Model* promise) {
+  const History& history = judgement.history();
+  std::vector<Time> moments;
+  if (!history.timed()) return moments;
+  const auto add = [&](OpId op) {
+    if (history.response(op) != kNever) moments.push_back(history.response(op));
+    moments.push_back(history.call(op));
+  };
+  for (const TellingViolation& violation : telling_violations(judgement, promise)) {
+    const Counterexample& counterexample = *violation.counterexample;
+    if (counterexample.blamed != kNoOp) add(counterexample.blamed);
+    for (const OpId op : counterexample.shown) add(op);
+    for (const std::size_t op : focus_of(history, *violation.verdicts.front()->model, counterexample)) add(id_at<OpId>(op));
+  }
+  return moments;
+}
+
 std::string page_document(const Judgement& judgement, const PageExtras& extras) { return Page(judgement, extras).document(); }
 
 std::string index_entry(const Judgement& judgement, const PageExtras& extras) {
@@ -282,6 +309,7 @@ std::string index_entry(const Judgement& judgement, const PageExtras& extras) {
   const History& history = judgement.history();
   json["title"] = extras.title.empty() ? history.header().name : extras.title;
   json["operations"] = history.size();
+  if (extras.outcome) json["outcome"] = extras.outcome->verdict;
   json["verdicts"] = OrderedJson::object();
   for (const Verdict& verdict : judgement.verdicts) json["verdicts"][std::string(verdict.model->id)] = std::string(1, letter_of(verdict.answer));
   json["strongest"] = OrderedJson::array(), json["anomalies"] = OrderedJson::array();
@@ -293,17 +321,17 @@ std::string index_entry(const Judgement& judgement, const PageExtras& extras) {
 std::string embeddable(std::string_view json) {
   std::string text;
   text.reserve(json.size());
-  for (std::size_t i = 0; i < json.size(); ++i) {
-    const char c = json[i];
-    if (c == '<') {
-      text += "\\u003c";
-    } else if (c == '\xE2' && i + 2 < json.size() && json[i + 1] == '\x80' && (json[i + 2] == '\xA8' || json[i + 2] == '\xA9')) {
-      text += json[i + 2] == '\xA8' ? "\\u2028" : "\\u2029";
-      i += 2;
-    } else {
-      text += c;
-    }
+  std::size_t copied = 0;
+  const auto escape = [&](std::size_t at, std::size_t bytes, const char* with) {
+    text.append(json.substr(copied, at - copied)).append(with);
+    copied = at + bytes;
+  };
+  const char* const c = json.data();
+  for (std::size_t i = 0, size = json.size(); i < size; ++i) {
+    if (c[i] == '<') escape(i, 1, "\\u003c");
+    else if (c[i] == '\xE2' && i + 2 < size && c[i + 1] == '\x80' && (c[i + 2] == '\xA8' || c[i + 2] == '\xA9')) escape(i, 3, c[i + 2] == '\xA8' ? "\\u2028" : "\\u2029");
   }
+  text.append(json.substr(copied));
   return text;
 }
 

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "src/judgement/judgement.hpp"
+#include "src/report/asynchrony_report.hpp"
 #include "src/report/html/trace.hpp"
 
 namespace clio {
@@ -19,6 +20,24 @@ struct Figure {
   std::string svg;  ///< a whole <svg> element; shown as an image, so that nothing in it can run or be fetched
 };
 
+/// The outcome of a test that judges more than models. The page begins with it.
+struct TestOutcome {
+  /// A reason why the run is not valid, or a warning.
+  struct Finding {
+    std::string weight;  ///< "invalid", "unknown" or "warning"
+    std::string label, text;
+    std::string remark = {};
+    std::string model = {};                    ///< the id of the violated model, if that is what was found
+    std::vector<OpId> operations = {};
+    std::vector<std::size_t> requests = {};    ///< the same, as the trace numbers them
+    std::optional<Time> at = {};               ///< on the clock of the history
+  };
+  std::string verdict;  ///< "valid", "invalid" or "unknown"
+  std::string about;    ///< what was run
+  std::vector<Finding> findings = {};
+  std::vector<NumberText> numbers = {};  ///< instead of the measures of asynchrony, which are then not searched for
+};
+
 /// What a page shows of one history beyond its judgement.
 struct PageExtras {
   std::string title;             ///< instead of the name that the history has itself
@@ -30,7 +49,11 @@ struct PageExtras {
   std::vector<std::string> account;  ///< what led to the violation, event by event, where somebody has found that out
   std::string longer_search = {};    ///< the command that goes on with the models that stayed unknown; may be empty
   Limits limits = {};                ///< the search for the least staleness bound stays within these, and within 2 s
+  std::optional<TestOutcome> outcome = {};
 };
+
+/// The times around which a long trace is kept: when the operations of the violations began and ended, the most telling first.
+[[nodiscard]] std::vector<Time> moments_of_violations(const Judgement& judgement, const Model* promise = nullptr);
 
 /// Plots of what can be measured of the history: staleness, latency, throughput, availability, with the faults of its trace and the spans of its annotations shaded. Of few operations (fewer than kFiguresFrom) there
 /// are none: a timeline says more.

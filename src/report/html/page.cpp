@@ -19,7 +19,7 @@ HtmlReport::HtmlReport(std::ostream& out) : out_(out) {
 
 void HtmlReport::add(const Judgement& judgement, const PageExtras& extras) {
   ++added_;
-  if (opens_ == 0 && judgement.judged() && !extras.failed.empty()) opens_ = added_;
+  if (opens_ == 0 && judgement.judged() && (!extras.failed.empty() || extras.outcome)) opens_ = added_;
   index_ += (index_.empty() ? "" : ",") + index_entry(judgement, extras);
   begun_ = begun_ || judgement.judged();
   write("<script type=\"application/json\" class=\"history\">");

@@ -28,7 +28,7 @@ std::vector<draw::Shade> shades_of(const Trace& trace, const History& history) {
   };
   for (const Trace::Fault& fault : trace.faults) add(fault.from, fault.until, printable(trace.texts[fault.text]));
   std::map<std::uint32_t, Time> down;  // since when a node is
-  const auto node_is_down = [&](std::uint32_t node, Time from, Time until) { add(from, until, "node " + std::to_string(node) + " down"); };
+  const auto node_is_down = [&](std::uint32_t node, Time from, Time until) { add(from, until, (trace.named ? printable(trace.nodes[node]) : "node " + std::to_string(node)) + " down"); };
   for (const Trace::Note& note : trace.notes) {
     const std::string& what = trace.texts[note.what];
     if (what == "stopped") down.try_emplace(note.node, note.at);
@@ -46,6 +46,7 @@ std::vector<draw::Shade> shades_of(const Trace& trace, const History& history) {
 std::vector<draw::Shade> shades_of(const std::optional<Trace>& trace, const History& history) {
   std::vector<draw::Shade> shades = draw::faults_of_annotations(history);
   if (!trace || !history.timed()) return shades;
+  if (trace->named) return shades_of(*trace, history);  // the annotations say the same in other words
   std::set<std::string> annotated;
   for (const draw::Shade& shade : shades) annotated.insert(shade.name);
   for (draw::Shade& shade : shades_of(*trace, history)) {  // `clio record` writes its faults into both files

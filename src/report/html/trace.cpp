@@ -3,6 +3,8 @@
 // The trace says `operation` only where a client begins one; from then on it names the client's session and the number of its request, so those are kept as tokens. A message is one row however many
 // events speak of it: sent, delivered or dropped, found again by its link and number. A message that is delivered twice is two rows.
 //
+// The text is read twice. The first pass learns the names, the invocations and the size of everything else; trace_selection.cpp then chooses what the second pass keeps.
+//
 // What a read missed follows the gate's argument (src/gate/cause.cpp): a write was acknowledged, a later read of its key was answered by a node that had not applied it. The message that matters is the one
 // that had reached the node last when it did apply the write; or, where it never did, the last one from the node that acknowledged the write that was lost on the way.
 //
@@ -11,153 +13,209 @@
 #include "src/report/html/trace.hpp"
 
 #include <algorithm>
+#include <charconv>
 #include <filesystem>
+#include <fstream>
+#include <functional>
 #include <map>
-#include <nlohmann/json.hpp>
 #include <optional>
 #include <unordered_map>
 
 #include "adapters/input/input_text.hpp"
-#include "adapters/json/shallow_json.hpp"
+#include "src/report/html/trace_event.hpp"
+#include "src/report/html/trace_invocations.hpp"
+#include "src/report/html/trace_selection.hpp"
 
 namespace clio {
 namespace {
 
-using TraceJson = nlohmann::json;
 using Token = std::pair<std::uint64_t, std::uint64_t>;  // session, request
-using Link = std::tuple<std::uint32_t, std::uint32_t, std::uint64_t>;
 
-constexpr std::size_t kMessageTextMax = 240;  // bytes of what a message says: its beginning is what one looks for
+std::string cut_to(std::string_view text, std::size_t bytes) {
+  if (text.size() <= bytes) return std::string(text);
+  while (bytes > 0 && (static_cast<unsigned char>(text[bytes]) & 0xC0) == 0x80) --bytes;
+  return std::string(text.substr(0, bytes)) + "…";
+}
 
 class Reader {
  public:
   explicit Reader(const History& history) : history_(history) {
     trace_.texts.emplace_back();
     text_ids_.emplace("", 0);
-    for (std::size_t i = 0; i < history.size(); ++i) by_id_.emplace(index(history.id_in_file(id_at<OpId>(i))), id_at<OpId>(i));
   }
 
-  /// Empty, or what is wrong with the line.
-  std::string line(std::string_view line) {
-    if (line.find_first_not_of(" \t\r") == std::string_view::npos) return {};
-    if (++events_ > Trace::kEventsMax) {
-      trace_.cut = true;
-      if (!kept_after_cut(line)) return {};
+  /// The first pass. Empty, or what is wrong with the line.
+  std::string_view survey(std::size_t number, std::string_view line) {
+    const std::optional<TraceEventHead> head = trace_event_head(line);
+    if (head && head->what != "named" && head->what != "invoked") return selection_.count(number, *head, line), "";
+    TraceEvent event;
+    if (const std::string_view wrong = parse_trace_event(line, event); !wrong.empty()) return wrong;
+    if (event.what == "named") {
+      if (event.node) names_[*event.node] = cut_to(event.text, Trace::kTextMax);
+      return {};
     }
-    const TraceJson event = parse_shallow<TraceJson>(line, nullptr, false);
-    if (event.is_discarded() || !event.is_object()) return "expected one event of a trace, a JSON object";
-    const auto at = event.find("at");
-    const bool fits = at != event.end() && at->is_number_integer() && (at->is_number_unsigned() ? at->get<std::uint64_t>() <= std::uint64_t{kTimeMax} : at->get<Time>() >= -kTimeMax);
-    if (!fits) return "expected \"at\", an integer within 2^61";
-    const std::string what = text(event, "event");
-    if (what.empty()) return "expected \"event\", a string";
-    take(event, what, at->get<Time>());
+    selection_.count(number, {event.at, event.what}, line);
+    if (event.what == "invoked" && event.operation && event.session && event.request) invoked_.push_back({event.at, *event.operation, {*event.session, *event.request}});
+    return {};
+  }
+
+  /// Between the passes.
+  void choose(std::vector<Time> moments, const TraceBudget& budget) {
+    trace_.named = !names_.empty();
+    if (trace_.named) join_by_order();
+    else join_by_ids();
+    for (Time& moment : moments) moment = (std::clamp(moment, -kTimeMax, kTimeMax) - moved_) / trace_.microsecond;
+    selection_.choose(moments, budget);
+  }
+
+  /// The second pass.
+  std::string_view read(std::size_t number, std::string_view line) {
+    const std::optional<TraceEventHead> head = trace_event_head(line);
+    if (head && !wanted(number, head->what)) return {};
+    TraceEvent event;
+    if (const std::string_view wrong = parse_trace_event(line, event); !wrong.empty()) return wrong;
+    line_ = number;
+    if (head || wanted(number, event.what)) take(event, in_history(event.at));
     return {};
   }
 
   Trace finish() {
-    move_times();
-    const auto by_time = [](const auto& a, const auto& b) { return a.at < b.at; };
-    std::stable_sort(trace_.messages.begin(), trace_.messages.end(), [](const auto& a, const auto& b) { return a.sent < b.sent; });
-    std::stable_sort(trace_.exchanges.begin(), trace_.exchanges.end(), by_time);
-    std::stable_sort(trace_.notes.begin(), trace_.notes.end(), by_time);
-    for (std::uint32_t i = 0; i < nodes_; ++i) trace_.nodes.push_back("n" + std::to_string(i));
+    trace_.gaps = selection_.gaps();
+    for (Trace::Gap& gap : trace_.gaps) gap.from = in_history(gap.from), gap.until = in_history(gap.until);
+    sort_by(trace_.messages, &Trace::Message::sent);
+    sort_by(trace_.exchanges, &Trace::Exchange::at);
+    sort_by(trace_.notes, &Trace::Note::at);
+    name_nodes();
     return std::move(trace_);
   }
 
  private:
   static constexpr std::uint64_t kNodesMax = 1000;
-  static constexpr Time kTimeMax = Time{1} << 61;  // so that moving them cannot overflow
+  static constexpr Time kTimeMax = TraceEvent::kTimeMax;
 
-  /// Traffic fills most of a long trace. Faults, crashes and log lines explain the most, so they have room of their own beyond the cut.
-  bool kept_after_cut(std::string_view line) {
-    const auto is = [&](const char* event) { return line.find(std::string(R"("event":")") + event + '"') != std::string_view::npos; };
-    if (is("logged")) return ++late_logs_ <= Trace::kEventsMax / 2;
-    return (is("fault") || is("healed") || is("started") || is("stopped")) && ++late_faults_ <= Trace::kEventsMax / 20;
+  struct Invoked {
+    Time at;
+    std::uint64_t operation;
+    Token token;
+  };
+
+  template <class Row>
+  static void sort_by(std::vector<Row>& rows, Time Row::*time) {
+    const auto earlier = [time](const Row& a, const Row& b) { return a.*time < b.*time; };
+    if (!std::is_sorted(rows.begin(), rows.end(), earlier)) std::stable_sort(rows.begin(), rows.end(), earlier);
   }
 
-  static std::string text(const TraceJson& event, const char* name) {
-    const auto member = event.find(name);
-    return member != event.end() && member->is_string() ? member->get<std::string>() : std::string();
+  /// A message that is kept keeps its fate, however much later that is.
+  [[nodiscard]] bool wanted(std::size_t number, std::string_view what) const {
+    if (what == "delivered" || what == "dropped") return under_way_ > 0 || selection_.keeps(number, Trace::Part::events);
+    if (what == "named" || what == "invoked") return false;
+    return selection_.keeps(number, what == "logged" ? Trace::Part::logs : Trace::Part::events) || TraceSelection::always_kept(what);
   }
-  static std::optional<std::uint64_t> number(const TraceJson& event, const char* name) {
-    const auto member = event.find(name);
-    if (member == event.end() || !member->is_number_integer() || (!member->is_number_unsigned() && member->get<std::int64_t>() < 0)) return std::nullopt;
-    return member->get<std::uint64_t>();
+
+  [[nodiscard]] Time in_history(Time at) const {
+    const Time most = kTimeMax / trace_.microsecond;
+    return std::clamp(at, -most, most) * trace_.microsecond + moved_;
   }
-  std::optional<std::uint32_t> node(const TraceJson& event, const char* name) {
-    const std::optional<std::uint64_t> found = number(event, name);
-    if (!found || *found >= kNodesMax) return std::nullopt;
-    nodes_ = std::max(nodes_, static_cast<std::uint32_t>(*found) + 1);
-    return static_cast<std::uint32_t>(*found);
+
+  /// The trace has the ids of the history, and its clock may have another origin.
+  void join_by_ids() {
+    std::unordered_map<std::size_t, OpId> by_id;
+    for (std::size_t i = 0; i < history_.size(); ++i) by_id.emplace(index(history_.id_in_file(id_at<OpId>(i))), id_at<OpId>(i));
+    bool aligned = !history_.timed();
+    for (const Invoked& invoked : invoked_) {
+      if (invoked.token.second == 0) continue;  // request 0 stands for none
+      operations_[invoked.token] = invoked.operation;
+      const auto found = aligned ? by_id.end() : by_id.find(invoked.operation);
+      if (found == by_id.end()) continue;
+      if (const Time call = history_.call(found->second); call < kTimeMax && call > -kTimeMax) moved_ = call - invoked.at, aligned = true;
+    }
   }
-  static std::optional<Token> token(const TraceJson& event) {
-    const auto session = number(event, "session"), request = number(event, "request");
-    if (!session || !request || *request == 0) return std::nullopt;
-    return Token(*session, *request);
+
+  /// A Maelstrom run's trace counts invocations. Its history counts nanoseconds from the same origin, unless it names another unit.
+  void join_by_order() {
+    for (int exponent = std::max(-9, history_.header().time_unit.exponent.value_or(-9)); exponent < -6; ++exponent) trace_.microsecond *= 10;
+    if (!history_.timed()) return;
+    sort_by(invoked_, &Invoked::at);
+    std::vector<TracedInvocation> invocations;
+    invocations.reserve(invoked_.size());
+    for (const Invoked& invoked : invoked_) invocations.push_back({in_history(invoked.at), invoked.token.first});
+    const std::vector<OpId> operations = operations_of_invocations(invocations, history_, trace_.microsecond);
+    for (std::size_t i = 0; i < operations.size(); ++i) {
+      if (operations[i] != kNoOp) operations_[invoked_[i].token] = index(history_.id_in_file(operations[i]));
+    }
   }
-  std::int64_t operation(const TraceJson& event) const {
-    const std::optional<Token> known = token(event);
-    const auto found = known ? operations_.find(*known) : operations_.end();
+
+  /// Of named nodes, only those remain that an event speaks of: most runs use no service.
+  void name_nodes() {
+    std::vector<std::uint32_t> places(used_.size());
+    for (std::size_t i = 0; i < used_.size(); ++i) {
+      if (trace_.named && !used_[i]) continue;
+      places[i] = static_cast<std::uint32_t>(trace_.nodes.size());
+      trace_.nodes.push_back(names_.try_emplace(i, "n" + std::to_string(i)).first->second);
+    }
+    for (Trace::Message& message : trace_.messages) message.from = places[message.from], message.to = places[message.to];
+    for (Trace::Exchange& exchange : trace_.exchanges) exchange.node = places[exchange.node];
+    for (Trace::Note& note : trace_.notes) note.node = places[note.node];
+  }
+
+  std::optional<std::uint32_t> node(const std::optional<std::uint64_t>& number) {
+    if (!number || *number >= kNodesMax) return std::nullopt;
+    const auto place = static_cast<std::uint32_t>(*number);
+    if (place >= used_.size()) used_.resize(place + std::size_t{1});
+    used_[place] = true;
+    return place;
+  }
+  std::int64_t operation(const TraceEvent& event) const {
+    const auto found = event.session && event.request ? operations_.find({*event.session, *event.request}) : operations_.end();
     return found == operations_.end() ? Trace::kNone : static_cast<std::int64_t>(found->second);
   }
-  std::uint32_t intern(std::string text) {
-    if (text.size() > kMessageTextMax) {
-      std::size_t end = kMessageTextMax;
-      while (end > 0 && (static_cast<unsigned char>(text[end]) & 0xC0) == 0x80) --end;
-      text = text.substr(0, end) + "…";
-    }
-    const auto [found, fresh] = text_ids_.try_emplace(text, static_cast<std::uint32_t>(trace_.texts.size()));
-    if (fresh) trace_.texts.push_back(std::move(text));
+  std::uint32_t intern(std::string_view whole) {
+    const auto [found, fresh] = text_ids_.try_emplace(cut_to(whole, Trace::kTextMax), static_cast<std::uint32_t>(trace_.texts.size()));
+    if (fresh) trace_.texts.push_back(found->first);
     return found->second;
   }
+  std::uint32_t body(const TraceEvent& event) {
+    if (event.body.empty() || !selection_.keeps(line_, Trace::Part::bodies)) return 0;
+    trace_.bodies.push_back(cut_to(event.body, Trace::kBodyMax));
+    return static_cast<std::uint32_t>(trace_.bodies.size() - 1);
+  }
 
-  void take(const TraceJson& event, const std::string& what, Time at) {
-    if (what == "invoked") return begin(event, at);
-    if (what == "sent" || what == "delivered" || what == "dropped") return message(event, what, at);
-    if (what == "asked" || what == "answered") {
-      const auto where = node(event, "node");
-      const bool answer = what == "answered";
-      if (where) trace_.exchanges.push_back({.operation = operation(event), .node = *where, .at = at, .answer = answer, .text = intern(text(event, answer ? "answer" : "command"))});
-      return;
-    }
+  void take(const TraceEvent& event, Time at) {
+    const std::string_view what = event.what;
+    if (what == "sent" || what == "delivered" || what == "dropped") return message(event, at);
     if (what == "fault") {
       open_faults_.push_back(trace_.faults.size());
-      trace_.faults.push_back({.from = at, .until = kNever, .text = intern(text(event, "fault"))});
+      trace_.faults.push_back({.from = at, .until = kNever, .text = intern(event.text)});
       return;
     }
-    if (what == "healed") return heal(intern(text(event, "fault")), at);
-    if (const auto where = node(event, "node")) {
-      trace_.notes.push_back({.node = *where, .at = at, .what = intern(what), .operation = about(event), .text = intern(detail(event, what))});
+    if (what == "healed") return heal(intern(event.text), at);
+    const auto where = node(event.node);
+    if (!where) return;
+    if (what == "asked" || what == "answered") {
+      trace_.exchanges.push_back({.operation = operation(event), .node = *where, .at = at, .answer = what == "answered", .text = intern(event.text),
+                                  .body = body(event), .line = line_, .session = event.session.value_or(0), .request = event.request.value_or(0)});
+      return;
     }
+    trace_.notes.push_back({.node = *where, .at = at, .what = intern(what), .operation = about(event), .text = intern(detail(event))});
   }
 
-  void begin(const TraceJson& event, Time at) {
-    const std::optional<std::uint64_t> id = number(event, "operation");
-    const std::optional<Token> known = token(event);
-    if (!id || !known) return;
-    operations_[*known] = *id;
-    const auto found = by_id_.find(*id);
-    if (found == by_id_.end() || !history_.timed() || moved_) return;
-    if (const Time call = history_.call(found->second); call < kTimeMax && call > -kTimeMax) moved_ = call - at;
-  }
-
-  void message(const TraceJson& event, const std::string& what, Time at) {
-    const auto from = node(event, "from"), to = node(event, "to");
-    const auto count = number(event, "number");
-    if (!from || !to || !count) return;
-    const Link link(*from, *to, *count);
-    const auto known = links_.find(link);
-    if (what == "sent") {
+  void message(const TraceEvent& event, Time at) {
+    if (!event.from || !event.to || !event.number || *event.from >= kNodesMax || *event.to >= kNodesMax) return;
+    const std::uint64_t link = (*event.number * kNodesMax + *event.from) * kNodesMax + *event.to;
+    if (event.what == "sent") {
       links_[link] = trace_.messages.size();
-      trace_.messages.push_back({.from = *from, .to = *to, .number = *count, .sent = at, .text = intern(text(event, "message"))});
+      trace_.messages.push_back({.from = node(event.from).value_or(0), .to = node(event.to).value_or(0), .number = *event.number, .sent = at,
+                                 .text = intern(event.text), .body = body(event), .line = line_});
+      ++under_way_;
       return;
     }
-    if (known == links_.end()) return;  // sent before the trace begins
+    const auto known = links_.find(link);
+    if (known == links_.end()) return;  // sent before the trace begins, or in a gap
     Trace::Message* row = &trace_.messages[known->second];
-    if (what == "dropped") {
+    if (row->arrived == kNever) --under_way_;
+    if (event.what == "dropped") {
       if (row->arrived != kNever) return;  // a copy of one that arrived
-      row->lost = true, row->arrived = at, row->because = intern(text(event, "because"));
+      row->lost = true, row->arrived = at, row->because = intern(event.because);
       return;
     }
     if (row->arrived != kNever && !row->lost) {  // a second copy
@@ -177,13 +235,14 @@ class Reader {
   }
 
   /// The operation whose write a note is about. A replica that is sent values is not told who wrote them: then the write of that value, where only one wrote it.
-  std::int64_t about(const TraceJson& event) {
+  std::int64_t about(const TraceEvent& event) {
     if (const std::int64_t known = operation(event); known != Trace::kNone) return known;
-    const auto key = number(event, "key");
-    const auto value = event.find("value");
-    if (!key || value == event.end() || !value->is_number_integer()) return Trace::kNone;
+    if (!event.key) return Trace::kNone;
+    std::int64_t value = 0;
+    const auto [end, error] = std::from_chars(event.value.data(), event.value.data() + event.value.size(), value);
+    if (error != std::errc() || end != event.value.data() + event.value.size()) return Trace::kNone;
     if (!written_) index_writes();
-    const auto found = written_->find({"k" + std::to_string(*key), value->get<std::int64_t>()});
+    const auto found = written_->find({"k" + std::to_string(*event.key), value});
     return found == written_->end() ? Trace::kNone : found->second;
   }
   void index_writes() {
@@ -198,35 +257,28 @@ class Reader {
     }
   }
 
-  static std::string detail(const TraceJson& event, const std::string& what) {
-    std::string words = text(event, "text");
+  static std::string detail(const TraceEvent& event) {
+    const std::string& what = event.what;
+    std::string words = event.text;
     const auto add = [&](const std::string& more) { words += (words.empty() ? "" : ", ") + more; };
-    if (const auto key = number(event, "key")) add("k" + std::to_string(*key) + (event.contains("value") ? "=" + event["value"].dump(-1, ' ', false, TraceJson::error_handler_t::replace) : ""));
-    if (const auto version = number(event, "version")) add((what == "view" ? "view " : what == "leads" || what == "steps-down" ? "" : "version ") + std::to_string(*version));
-    if (const auto primary = number(event, "of")) add("primary n" + std::to_string(*primary));
-    if (const auto to = number(event, "to")) add("to n" + std::to_string(*to));
+    if (event.key) add("k" + std::to_string(*event.key) + (event.value.empty() ? "" : "=" + std::string(event.value)));
+    if (event.version) add((what == "view" ? "view " : what == "leads" || what == "steps-down" ? "" : "version ") + std::to_string(*event.version));
+    if (event.of) add("primary n" + std::to_string(*event.of));
+    if (event.to) add("to n" + std::to_string(*event.to));
     return words;
-  }
-
-  void move_times() {
-    const Time by = moved_.value_or(0);
-    if (by == 0) return;
-    const auto move = [by](Time& time) { time = time == kNever ? time : time + by; };
-    for (Trace::Message& message : trace_.messages) move(message.sent), move(message.arrived);
-    for (Trace::Exchange& exchange : trace_.exchanges) move(exchange.at);
-    for (Trace::Note& note : trace_.notes) move(note.at);
-    for (Trace::Fault& fault : trace_.faults) move(fault.from), move(fault.until);
   }
 
   const History& history_;
   Trace trace_;
-  std::uint32_t nodes_ = 0;
-  std::size_t events_ = 0, late_logs_ = 0, late_faults_ = 0;
-  std::optional<Time> moved_;
-  std::unordered_map<std::size_t, OpId> by_id_;
+  TraceSelection selection_;
+  std::map<std::uint64_t, std::string> names_;
+  std::vector<Invoked> invoked_;
+  std::vector<bool> used_;  // by node
+  std::size_t line_ = 0, under_way_ = 0;
+  Time moved_ = 0;
   std::unordered_map<std::string, std::uint32_t> text_ids_;
   std::map<Token, std::uint64_t> operations_;
-  std::map<Link, std::size_t> links_;
+  std::unordered_map<std::uint64_t, std::size_t> links_;
   std::vector<std::size_t> open_faults_;
   std::optional<std::map<std::pair<std::string, std::int64_t>, std::int64_t>> written_;
 };
@@ -289,28 +341,63 @@ std::int64_t carrier(const Trace& trace, std::uint32_t acknowledging, std::uint3
   return direct != Trace::kNone ? direct : any;
 }
 
-}  // namespace
+/// Hands out the lines of a trace from its beginning, until `take` returns false.
+using TraceLines = std::function<void(const std::function<bool(std::string_view)>& take)>;
 
-Result<Trace, InputError> read_trace(std::string_view text, const History& history) {
+Result<Trace, InputError> read_trace_lines(const TraceLines& lines, const History& history, const std::vector<Time>& moments, const TraceBudget& budget) {
   Reader reader(history);
-  std::size_t number = 0;
-  for (std::size_t begin = 0; begin < text.size();) {
-    const std::size_t end = std::min(text.find('\n', begin), text.size());
-    ++number;
-    if (std::string wrong = reader.line(text.substr(begin, end - begin)); !wrong.empty()) return Unexpected(InputError{.line = number, .message = std::move(wrong)});
-    begin = end + 1;
+  for (const auto pass : {&Reader::survey, &Reader::read}) {
+    std::size_t number = 0;
+    std::string_view wrong;
+    lines([&](std::string_view line) {
+      ++number;
+      if (line.starts_with('{') || line.find_first_not_of(" \t\r") != std::string_view::npos) wrong = (reader.*pass)(number, line);
+      return wrong.empty();
+    });
+    if (!wrong.empty()) return Unexpected(InputError{.line = number, .message = std::string(wrong)});
+    if (pass == &Reader::survey) reader.choose(moments, budget);
   }
   return reader.finish();
 }
 
-Result<Trace, InputError> trace_file(const std::string& path, const History& history) {
-  const Result<InputText, InputError> input = InputText::file(path);
-  return input ? read_trace(input->text(), history) : Unexpected(input.error());
+}  // namespace
+
+Result<Trace, InputError> read_trace(std::string_view text, const History& history, const std::vector<Time>& moments, const TraceBudget& budget) {
+  const TraceLines lines = [text](const auto& take) {
+    for (std::size_t begin = 0; begin < text.size();) {
+      const std::size_t end = std::min(text.find('\n', begin), text.size());
+      if (!take(text.substr(begin, end - begin))) return;
+      begin = end + 1;
+    }
+  };
+  return read_trace_lines(lines, history, moments, budget);
+}
+
+Result<Trace, InputError> trace_file(const std::string& path, const History& history, const std::vector<Time>& moments) {
+  std::vector<char> buffer(std::size_t{1} << 18);
+  std::ifstream file;
+  file.rdbuf()->pubsetbuf(buffer.data(), static_cast<std::streamsize>(buffer.size()));
+  if (std::error_code ignored; std::filesystem::is_regular_file(path, ignored)) file.open(path, std::ios::binary);
+  if (file.get() != '{' || file.get() != '"') {  // a pipe, a compressed file, another encoding
+    const Result<InputText, InputError> input = InputText::file(path);
+    return input ? read_trace(input->text(), history, moments) : Unexpected(input.error());
+  }
+  bool broken = false;
+  const TraceLines lines = [&](const auto& take) {
+    file.clear();
+    file.seekg(0);
+    std::string line;
+    while (std::getline(file, line) && take(line)) {}
+    broken = broken || file.bad();
+  };
+  Result<Trace, InputError> trace = read_trace_lines(lines, history, moments, {});
+  if (broken) return Unexpected(InputError{.line = 0, .message = "the file cannot be read to its end"});
+  return trace;
 }
 
 std::string trace_beside(const std::string& history_path) {
   const std::filesystem::path path = history_path;
-  if (path.extension() != ".jsonl") return {};
+  if (path.extension() != ".jsonl" && path.filename() != "history.edn") return {};
   const std::string stem = path.stem().string();
   const std::filesystem::path trace = path.parent_path() / (stem == "history" ? "trace.jsonl" : stem + "-trace.jsonl");
   std::error_code ignored;
@@ -338,6 +425,8 @@ void find_missed(Trace& trace, const History& history, const std::vector<OpId>& 
     }
     if (!latest) continue;
     const std::int64_t write_id = static_cast<std::int64_t>(index(history.id_in_file(*latest)));
+    const auto hides_events = [&](const Trace::Gap& gap) { return gap.part == Trace::Part::events && gap.until >= history.call(*latest) && gap.from <= answer->second.at; };
+    if (std::any_of(trace.gaps.begin(), trace.gaps.end(), hides_events)) continue;  // the node may have applied it there
     const Joined::Answer& acknowledged = joined.answered.at(write_id);
     const auto applied = joined.applied.find({write_id, answer->second.node});
     const Time when = applied == joined.applied.end() || applied->second <= answer->second.at ? kNever : applied->second;

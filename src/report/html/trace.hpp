@@ -24,6 +24,8 @@ struct Trace {
     bool lost = false;
     std::uint32_t text = 0;          ///< what it says, in `texts`
     std::uint32_t because = 0;       ///< of a lost one
+    std::uint32_t body = 0;          ///< in `bodies`
+    std::size_t line = 0;            ///< of the trace, where it is sent
   };
   /// An attempt that reached a node, and what the node answered.
   struct Exchange {
@@ -32,6 +34,9 @@ struct Trace {
     Time at = 0;
     bool answer = false;
     std::uint32_t text = 0;
+    std::uint32_t body = 0;
+    std::size_t line = 0;
+    std::uint64_t session = 0, request = 0;
   };
   struct Note {
     std::uint32_t node = 0;
@@ -52,6 +57,16 @@ struct Trace {
     Time applied = kNever;                       ///< at the node that answered; kNever: not in this trace
   };
 
+  /// Each part has its own budget.
+  enum class Part : std::uint8_t { events, bodies, logs };
+  /// A stretch of the trace from which a part is left out.
+  struct Gap {
+    Part part = Part::events;
+    Time from = 0, until = 0;
+    std::size_t first_line = 0, last_line = 0;
+    std::size_t count = 0;  ///< of messages, bodies or log lines
+  };
+
   std::vector<std::string> nodes;
   std::vector<Message> messages;    ///< by time sent
   std::vector<Exchange> exchanges;  ///< by time
@@ -59,20 +74,28 @@ struct Trace {
   std::vector<Fault> faults;
   std::vector<std::string> texts;   ///< the first is empty
   std::vector<Missed> missed;       ///< by read
-  bool cut = false;                 ///< the trace is longer than what is kept: its end is left out
+  std::vector<std::string> bodies = {""};
+  std::vector<Gap> gaps;
+  bool named = false;               ///< it names its nodes, as the trace of a Maelstrom run does
+  Time microsecond = 1;             ///< in steps of the history's time
 
-  /// Events that a report keeps at most: beyond, a page would be slow to load, and nobody looks at them all.
-  static constexpr std::size_t kEventsMax = 200'000;
+  static constexpr std::size_t kTextMax = 240, kBodyMax = 32'000;  ///< bytes; longer ones are cut
 };
 
-/// Reads a trace and joins it with the history of the same run by the ids of operations. The error names the line. Unknown events are skipped: a trace may hold more than is drawn.
-/// Cost: linear.
-[[nodiscard]] Result<Trace, InputError> read_trace(std::string_view text, const History& history);
+/// What a report keeps of a trace at most. With more, a page would be slow to load.
+struct TraceBudget {
+  std::size_t events = 200'000, body_bytes = 8'000'000, log_bytes = 5'000'000;
+};
 
-/// The same, from a file; line 0 where it cannot be read at all.
-[[nodiscard]] Result<Trace, InputError> trace_file(const std::string& path, const History& history);
+/// Reads a trace and joins it with the history of the same run. The error names the line. Unknown events are skipped: a trace may hold more than is drawn.
+/// Of a long trace it keeps all faults, and what is nearest to `moments`: times of the history, the most important first. Without any it keeps the beginning.
+/// Cost: two passes over the text, which parse only what is kept.
+[[nodiscard]] Result<Trace, InputError> read_trace(std::string_view text, const History& history, const std::vector<Time>& moments = {}, const TraceBudget& budget = {});
 
-/// The trace that belongs to a history by its name: trace.jsonl beside history.jsonl, NAME-trace.jsonl beside NAME.jsonl. Empty: there is none.
+/// The same, from a file; line 0 where it cannot be read at all. A plain file is streamed.
+[[nodiscard]] Result<Trace, InputError> trace_file(const std::string& path, const History& history, const std::vector<Time>& moments = {});
+
+/// The trace that belongs to a history by its name: trace.jsonl beside history.jsonl or history.edn, NAME-trace.jsonl beside NAME.jsonl. Empty: there is none.
 [[nodiscard]] std::string trace_beside(const std::string& history_path);
 
 /// Fills `missed`: for each of the reads, the latest write of its key that was over before it began and that the node which answered it had not applied. Precondition: the history is timed.

@@ -1,0 +1,35 @@
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "checker/history/history.hpp"
+
+namespace clio {
+
+/// One line of a trace (docs/formats/trace.md). A member that is missing or has another type is empty. It borrows the line.
+struct TraceEvent {
+  static constexpr Time kTimeMax = Time{1} << 61;  ///< so that moving a time cannot overflow
+
+  Time at = 0;
+  std::string what;
+  std::optional<std::uint64_t> node, from, to, of, number, operation, session, request, key, version;
+  std::string text;  ///< whichever it has of `message`, `command`, `answer`, `fault` and `text`
+  std::string because;
+  std::string_view value, body;  ///< JSON
+};
+
+/// Returns what is wrong with the line, or nothing.
+[[nodiscard]] std::string_view parse_trace_event(std::string_view line, TraceEvent& event);
+
+/// The time and the kind of an event, read from the beginning of its line.
+struct TraceEventHead {
+  Time at = 0;
+  std::string_view what;
+};
+/// Much faster than parsing. Nothing if the line does not begin as Clio writes it.
+[[nodiscard]] std::optional<TraceEventHead> trace_event_head(std::string_view line);
+
+}  // namespace clio
