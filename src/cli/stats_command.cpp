@@ -104,11 +104,11 @@ class StatsCommand final : public Command {
     Limits bounded = limits;
     bounded.time = limits.time.value_or(for_least_bound);
     measured.asynchrony = measure_asynchrony(history, bounded);
-    if (plots) plot(input.path, history, measured.staleness, *plots, console);
+    if (plots) plot(input.path, history, measured.staleness, *plots);
     return json_ ? statistics_json(input.path, history, measured) + "\n" : statistics_text(input.path, history, measured, palette);
   }
 
-  void plot(const std::string& path, const History& history, const std::optional<Staleness>& staleness, OutputFile& file, Console& console) const {
+  void plot(const std::string& path, const History& history, const std::optional<Staleness>& staleness, OutputFile& file) const {
     std::optional<Trace> trace;
     if (!trace_.empty()) {
       Result<Trace, InputError> read = trace_file(trace_, history);

@@ -66,6 +66,8 @@ Timeline.prototype.listen = function () {
 /** What is drawn at a point: an edge, an operation, a log line, a message, a note, a fault; null: nothing. */
 Timeline.prototype.thingAt = function (x, y) {
   if (!this.layout || x < this.gutter || y < AXIS) return null;
+  const tag = this.tagAt(x, y);
+  if (tag) return tag;
   const edge = this.edgeAt(x, y);
   if (edge >= 0) return { kind: "edge", edge };
   const op = this.opAt(x, y);

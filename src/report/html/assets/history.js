@@ -22,6 +22,9 @@ class History {
     this.object = document.object;
     this.timed = document.timed;
     this.timeUnit = document.unit.replace(/^1(?=\D)/, "");  // "1ms" is called "ms", but "100us" stays
+    // A Maelstrom run counts nanoseconds, which nobody can read: the page shows milliseconds.
+    this.millisecond = document.trace?.named ? document.trace.microsecond * 1000 : document.outcome ? 1e6 : 0;
+    if (this.millisecond) this.timeUnit = "ms";
     this.transactional = document.transactional;
     this.kind = columns.kind;
     this.outcome = columns.outcome;
@@ -111,6 +114,7 @@ class History {
   /** A time as the file has it. */
   time(t) {
     if (!isFinite(t)) return "never";
+    if (this.millisecond) return this.steps(t + Number(this.base));
     return this.base === 0n ? grouped(Math.round(t * 1000) / 1000) : (this.base + BigInt(Math.round(t))).toString();
   }
 
@@ -118,9 +122,13 @@ class History {
   timeHeading(name) {
     return this.timeUnit ? `${name} (${this.timeUnit})` : name;
   }
+  /** A length of time without its unit. */
+  steps(length) {
+    return grouped(this.millisecond ? (length / this.millisecond).toFixed(3).replace(/\.000$/, "") : length);
+  }
   /** A length of time: "12 ms", "12 × 100us" or "12 units of time". */
   duration(length) {
-    return `${grouped(length)} ${/^\d/.test(this.timeUnit) ? "× " : ""}${this.timeUnit || "units of time"}`;
+    return `${this.steps(length)} ${/^\d/.test(this.timeUnit) ? "× " : ""}${this.timeUnit || "units of time"}`;
   }
 
   valueText(code) {

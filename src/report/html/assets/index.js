@@ -7,7 +7,7 @@ function drawIndex(index) {
   const body = h("tbody");
   const counts = { violated: 0, unread: 0 };
   index.histories.forEach((history, i) => {
-    const anomalies = (history.anomalies || []).join(", ");
+    const anomalies = (history.anomalies || []).join(", ") || (history.outcome === "invalid" ? "see its findings" : "");
     if (anomalies) counts.violated++;
     if (history.error) counts.unread++;
     body.append(
@@ -20,7 +20,7 @@ function drawIndex(index) {
                const verdict = letters[history.verdicts[id]] || "not-asked";
                return h("td", { class: `cell ${verdict}`, title: `${id}: ${SAID[verdict]}`, "aria-label": `${id}: ${SAID[verdict]}` }, SIGN[verdict]);
              }),
-             h("td", {}, h("div", {}, history.strongest.length ? history.strongest.join(", ") : "none"), anomalies ? h("div", { class: "sub" }, anomalies) : null)]));
+             h("td", {}, h("div", {}, history.outcome ?? (history.strongest.length ? history.strongest.join(", ") : "none")), anomalies ? h("div", { class: "sub" }, anomalies) : null)]));
   });
   const left = h("output", { class: "sub" });
   const search = h("input", { type: "search", placeholder: "Find a history, a model, an anomaly", "aria-label": "Find histories", oninput: () => {

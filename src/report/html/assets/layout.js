@@ -27,7 +27,7 @@ class OrderScale {
       if (isFinite(end)) times.push(end);
     }
     for (const time of others) times.push(time);
-    this.times = Float64Array.from(new Set(times)).sort();
+    this.times = Float64Array.from(times).sort().filter((time, i, sorted) => i === 0 || time !== sorted[i - 1]);
     this.places = new Float64Array(this.times.length);
     const ending = new Map();
     for (const bar of bars) {
@@ -71,8 +71,9 @@ function interpolated(value, from, to) {
 }
 
 class Layout {
-  /** lanes: "process", "key" or "node"; axis: "time" or "order"; keep: a mark for each operation that is drawn, or null; events: other times that the order scale should know. */
-  constructor(history, { lanes, axis, keep, events }) {
+  /** lanes: "process", "key" or "node"; axis: "time" or "order"; keep: a mark for each operation that is drawn, or null; events: other times that the order scale should know; labelMax: the most pixels that it gives a label. */
+  constructor(history, { lanes, axis, keep, events, labelMax = Infinity }) {
+    this.labelMax = labelMax;
     this.history = history;
     this.lanes = lanes;
     this.axis = axis;
@@ -137,7 +138,7 @@ class Layout {
     const labelled = this.count <= 3000, bars = [];
     for (let bar = 0; bar < this.count; bar++) {
       const [begin, end] = this.times(bar);
-      bars.push([begin, end, labelled ? this.label(bar).length * LETTER + LABEL_SPACE : 0]);
+      bars.push([begin, end, labelled ? Math.min(this.labelMax, this.label(bar).length * LETTER + LABEL_SPACE) : 0]);
     }
     return new OrderScale(bars, events);
   }

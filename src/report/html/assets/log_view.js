@@ -22,7 +22,7 @@ Timeline.prototype.paintLogs = function () {
   this.drawn.logs = 0;
   for (const { logs, times } of trace.logsOfNode) {
     for (let i = lowerBound(times, first); i < logs.length && times[i] <= last; this.drawn.logs++) {
-      mark(logs[i], this.colours.ink, 2, 6);
+      mark(logs[i], trace.named ? this.colours.muted : this.colours.ink, 2, Math.min(6, this.nodeSpace / 4));
       i = Math.max(i + 1, lowerBound(times, this.timeAt(this.logX(logs[i]) + LOG_MARK_SPACING)));
     }
   }
@@ -32,7 +32,7 @@ Timeline.prototype.paintLogs = function () {
 
 /** The log line whose mark is within a few pixels of a point, or -1. */
 Timeline.prototype.logAt = function (x, y) {
-  const lane = this.trace?.logsOfNode.find((_, node) => Math.abs(this.nodeY(node) - y) <= 8);
+  const lane = this.trace?.logsOfNode.find((_, node) => Math.abs(this.nodeY(node) - y) <= Math.min(8, this.nodeSpace / 4));
   if (!lane) return -1;
   const next = lowerBound(lane.times, this.timeAt(x)), away = (log) => Math.abs(this.logX(log) - x);
   const near = lane.logs.slice(Math.max(0, next - 1), next + 1).filter((log) => away(log) < 5);
@@ -80,7 +80,7 @@ function logRange(page, thing) {
 /** Fills the page's list of log lines, and scrolls it to those of the chosen thing. */
 function showLogs(page, thing) {
   const { history, trace, logPanel } = page;
-  if (logPanel.hidden) return;
+  if (logPanel.hidden || (page.list && page.list.element.dataset.list !== "logs")) return;
   const { first, end, inner, innerEnd, title } = logRange(page, thing), logs = trace.logs.slice(first, Math.min(end, first + LOG_ROWS_MAX));
   const rows = logs.map((log) =>
     h("tr", { "data-log": log.i, class: log.exit ? "exit" : null, "aria-selected": log.i >= inner && log.i < innerEnd ? "true" : null },

@@ -37,6 +37,10 @@ class Minimap {
       counts[clamp(Math.floor((layout.begin[bar] - this.extent.low) * scale), 0, columns)]++;
       counts[clamp(Math.floor((layout.end[bar] - this.extent.low) * scale) + 1, 0, columns)]--;
     }
+    for (const message of timeline.diagram && layout.axis === "time" ? timeline.trace.messages : []) {
+      const column = clamp(Math.floor((message.sent - this.extent.low) * scale), 0, columns - 1);
+      if (!message.hidden) counts[column]++, counts[column + 1]--;
+    }
     for (let i = 1; i <= columns; i++) counts[i] += counts[i - 1];
     this.counts = counts;
     this.most = counts.reduce((a, b) => Math.max(a, b), 1);
@@ -72,8 +76,14 @@ class Minimap {
         c.fillRect(x0, 0, Math.max(1, x1 - x0), 3);
       }
     }
+    c.fillStyle = colours.line;
+    for (const gap of timeline.trace?.eventGaps ?? []) {
+      const [x0, x1] = [gap.from, gap.until].map((time) => (timeline.layout.scale.to(time) - extent.low) * scale);
+      c.fillRect(x0, height - 4, Math.max(2, x1 - x0), 4);
+    }
     c.fillStyle = colours.violated;
-    for (const op of timeline.marked) {
+    if (timeline.diagram && timeline.traceFocus.at !== null) c.fillRect((timeline.layout.scale.to(timeline.traceFocus.at) - extent.low) * scale - 1, 4, 2.5, height - 4);
+    for (const op of timeline.diagram ? timeline.traceFocus.ops : timeline.marked) {
       const bar = timeline.layout.bar(op);
       if (bar >= 0) c.fillRect((timeline.layout.begin[bar] - extent.low) * scale - 1, 4, 2.5, height - 4);
     }

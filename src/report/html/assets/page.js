@@ -6,11 +6,12 @@
 //     #/h/2/step/2       the witness after two steps
 //     #/h/2/message/7    a message of the trace
 //     #/h/2/log/7        a line of the servers' logs
+//     #/h/2/finding/1    the first finding of a test
 
 const TABLE_ROWS = 60;
 const HELP = [
   ["← →", "pan (with shift: further)"], ["↑ ↓", "scroll the lanes"], ["+ −", "zoom"], ["0", "everything into view"], ["Home End", "to the beginning, the end"],
-  ["n p", "next and previous edge of the cycle, or step of the witness"], [". ,", "next and previous operation of the lane"], ["f", "to the first violation"], ["w", "counterexample or whole history"],
+  ["n p", "next and previous edge of the cycle, or step of the witness"], [". ,", "next and previous operation of the lane"], ["m M", "next and previous message of a Maelstrom run"], ["f", "to the first violation"], ["w", "counterexample or whole history"],
   ["l", "lanes: process, key, replica"], ["o", "real time or order of events"], ["t", "taller rows, and back"], ["/", "find"], ["Esc", "let go"], ["?", "this list"],
 ];
 
@@ -32,7 +33,11 @@ class HistoryPage {
     return this.history.document.violations;
   }
   get violation() {
-    return this.violations[this.which] || null;
+    return (!this.finding && this.violations[this.which]) || null;
+  }
+  /** What the scope "core" shows: the operations in its `focus`, and perhaps a moment. Messages with types are worth showing without either. */
+  get subject() {
+    return this.finding || this.violation || (this.list ? { focus: [] } : null);
   }
 
   /** Takes a history's data; its canvas and its panels stay the same elements. */
@@ -42,7 +47,12 @@ class HistoryPage {
     this.withTrace = this.trace !== null;
     this.which = 0;  // of the violations
     this.edge = undefined;
-    this.scope = this.violations.length ? "core" : "whole";
+    this.findings = findingsOf(this.history);
+    const first = this.findings.find((finding) => finding.violation >= 0 || hasPlace(this, finding));
+    this.finding = first?.violation < 0 && (first.weight !== "warning" || !this.violations.length) ? first : null;
+    this.choices = {};
+    this.list = this.trace?.named && this.history.timed ? new MessageList(this) : null;
+    this.scope = this.subject ? "core" : "whole";
     this.mode = this.violations.length ? "cycle" : "witness";
     this.replay = document.orders.length ? new Replay(this.history, document.orders[0]) : null;
     this.times = undefined;
@@ -106,17 +116,19 @@ class HistoryPage {
     replace(this.header,
       this.several ? h("p", { class: "sub" }, h("a", { href: "#/" }, "← all histories")) : null,
       h("h1", {}, quoted(shown(data.title || data.path))),
-      h("p", { class: "sub" }, data.title ? [quoted(shown(data.path), "path"), h("br")] : null, sizes.join(", ")),
+      h("p", { class: "sub" }, data.outcome ? quoted(shown(data.outcome.about)) : [data.title ? [quoted(shown(data.path), "path"), h("br")] : null, sizes.join(", ")]),
       data.about ? h("p", { class: "about" }, quoted(shown(data.about.replace(/\s*\n\s*/g, " ")))) : null);
-    replace(this.summary, headline(data));
-    replace(this.verdict, drawLattice(data, (i) => this.pickModel(i)), modelTable(data));
+    replace(this.summary, data.outcome ? outcomeOf(this) : headline(data));
+    if (!data.outcome) replace(this.verdict, drawLattice(data, (i) => this.pickModel(i)), modelTable(data));
+    else if (data.models.some((model) => model.verdict !== "not-asked")) replace(this.verdict, headline(data), modelTable(data));
     replace(this.reasons,
       this.cards.length ? h("section", { class: "violations", "aria-label": "Violations" }, h("h2", {}, this.cards.length > 1 ? `${this.cards.length} reasons` : "Why"), this.cards) : null,
-      data.warnings.length || data.traceProblem || history.cut || this.trace?.cut
+      findingCards(this, true),
+      data.warnings.length || data.traceProblem || history.cut || this.trace?.gaps.length
         ? h("section", { class: "warnings", "aria-label": "Warnings" }, data.warnings.map((warning) => h("p", {}, h("strong", {}, "! "), quoted(shown(warning)))),
             data.traceProblem ? h("p", {}, h("strong", {}, "! "), "the trace is not shown: ", quoted(shown(data.traceProblem))) : null,
             history.cut ? h("p", {}, h("strong", {}, "! "), `${count(history.cut, "long text")} cut short here; the history's file has the whole`) : null,
-            this.trace?.cut ? h("p", {}, h("strong", {}, "! "), "the trace is longer than a report holds: its end is left out, except for faults and the first log lines") : null)
+            gapsOf(this))
         : null,
       adviceOf(data),
       accountOf(data));
@@ -125,12 +137,13 @@ class HistoryPage {
     replace(this.suggestions, ["is:unknown", "is:failed", "is:stale", ...(history.final.size ? ["is:final"] : [])].map((value) => h("option", { value })), history.names.keys.slice(0, 100).map((key) => h("option", { value: `key:${key}` })), history.names.processes.slice(0, 100).map((process) => h("option", { value: /\s/.test(process) ? `process:"${process}"` : `process:${process}` })));
     this.logPanel.hidden = !(history.timed && this.trace?.logs.length);
     this.element.classList.toggle("with-logs", !this.logPanel.hidden);
-    this.choices = {};
+    this.element.classList.toggle("with-messages", this.list !== null);
+    if (this.list) this.held.after(this.list.element);
     replace(this.toolbar,
-      this.violations.length ? this.choice("scope", "What is shown", [["core", `counterexample`], ["whole", `whole history`]], (value) => this.setScope(value)) : null,
+      this.subject ? this.choice("scope", "What is shown", [["core", this.list ? "messages" : "counterexample"], ["whole", "whole history"]], (value) => this.setScope(value)) : null,
       this.choice("lanes", "Lanes", [["process", "by process"], ["key", "by key"], ...(history.node ? [["node", "by replica"]] : [])], (value) => this.setLanes(value)),
       history.timed ? this.choice("axis", "Axis", [["time", "real time"], ["order", "order"]], (value) => this.setAxis(value)) : null,
-      this.trace ? this.choice("trace", "Messages", [["on", "messages"], ...(this.trace.ofServers ? [] : [["all", "+ heartbeats"]]), ["off", "none"]], (value) => this.setTrace(value)) : null,
+      this.trace && !this.list ? this.choice("trace", "Messages", [["on", "messages"], ...(this.trace.ofServers ? [] : [["all", "+ heartbeats"]]), ["off", "none"]], (value) => this.setTrace(value)) : null,
       h("label", { class: "find" }, this.search, this.counted),
       this.suggestions);
     replace(this.under, legend(this), this.controls);
@@ -164,10 +177,12 @@ class HistoryPage {
     this.timeline.listen();
     this.resized = new ResizeObserver(eachFrame(() => this.resize()));
     this.resized.observe(this.canvas);
+    this.prepareDiagram();
     this.relayout();
     this.showMode();
     this.describe(null);
     this.resize();  // the panels below have their sizes now
+    this.openDiagram();
     this.timeline.paint();
     this.minimap.paint();
   }
@@ -189,26 +204,28 @@ class HistoryPage {
 
   // What is shown
 
-  relayout() {
-    const { history } = this, core = this.scope === "core" && this.violation;
+  /** A diagram of messages then shows the time `around`, or else its subject. */
+  relayout(around) {
+    const { history } = this, core = this.scope === "core" && this.subject;
     let keep = null;
     if (core) {
       keep = new Uint8Array(history.size);
-      for (const op of this.violation.focus) keep[op] = 1;
+      for (const op of core.focus) keep[op] = 1;
     }
     const found = matching(history, this.query);
     if (found && keep) for (let op = 0; op < keep.length; op++) keep[op] &= found[op];
     else if (found) keep = found;
     this.found = found;
-    const axis = history.timed ? this.axis || (core ? "order" : "time") : "time";
+    const axis = history.timed ? this.axis || (core && !this.overlapping ? "order" : "time") : "time";
     const trace = this.withTrace && history.timed ? this.trace : null;
-    const focus = trace && core ? trace.about(this.violation.focus) : null;
+    const focus = trace && core ? trace.about(core) : null;
     const annotations = this.annotations(core, trace), marks = core ? annotations.flatMap(({ from, until }) => [from, until]).filter(isFinite) : [];
-    const layout = new Layout(history, { lanes: this.lanes, axis, keep, events: [...(focus ? trace.times(focus) : []), ...marks] });
+    const layout = new Layout(history, { lanes: this.lanes, axis, keep, events: (focus ? trace.times(focus) : []).concat(marks), labelMax: this.list ? 180 : Infinity });
     this.timeline.annotate(annotations, Boolean(core));
     this.layout = layout;
     this.mark();
     this.timeline.show(layout, trace, focus);
+    if (this.timeline.diagram) this.timeline.lookAt(around === undefined ? this.moments() : [around]);
     this.minimap.show();
     this.fillTable();
     const kept = keep ? keep.reduce((sum, one) => sum + one, 0) : history.size;
@@ -219,10 +236,49 @@ class HistoryPage {
     this.choices.trace?.(!this.withTrace ? "off" : this.quiet ? "all" : "on");
     this.element.dataset.scope = this.scope;
     this.element.dataset.shown = String(kept);
+    this.stepper.hidden = Boolean(this.list && core && !this.violation?.cycle.length && this.violations.length < 2);
+  }
+  /** The times that the diagram should show, the most important first. */
+  moments() {
+    const { at, focus, blamed } = this.subject, { history, trace } = this;
+    const latest = [...focus].sort((a, b) => history.call[b] - history.call[a]), asked = trace.clientMessages(this.subject).map((message) => message.sent);
+    const times = [].concat(at ?? [], timesOf(history, focus.includes(blamed) ? [blamed, ...latest] : latest), asked);
+    return times.length ? times : [trace.sent[0] ?? trace.span[0] ?? 0];
+  }
+  /** Chooses the axis for the subject. In a crowd of messages it sets the filter to the nodes that served its operations. */
+  prepareDiagram() {
+    if (!this.list) return;
+    const { trace } = this, [moment] = this.moments();
+    const nearest = trace.clientMessages(this.subject).sort((a, b) => Math.abs(a.sent - moment) - Math.abs(b.sent - moment));
+    const nodes = [...new Set(nearest.map((message) => trace.nodes[message.from + message.to]))].slice(0, 2);  // clients are node 0
+    this.overlapping = trace.overlapsAt(moment);
+    this.list.search.value = nodes.length && trace.crowdedAt(moment) ? `node:${nodes.join(",")}` : "";
+    this.list.apply();
+  }
+  /** Opens the request or reply of the subject that is nearest to its moment. */
+  openDiagram() {
+    if (!this.timeline.diagram) return;
+    const moments = this.moments(), away = (message) => Math.abs(message.sent - moments[0]);
+    const [nearest] = this.trace.clientMessages(this.subject).reverse().sort((a, b) => away(a) - away(b));
+    this.timeline.chosen = nearest ? { kind: "message", message: nearest.i } : null;
+    this.timeline.lookAt(moments);
+    this.describe(this.timeline.chosen);
+  }
+  /** The time in the middle of the view, or that of the chosen thing if it is in view. */
+  centre() {
+    const { timeline } = this, [chosen] = spanOf(this, timeline.chosen) ?? [];
+    return chosen >= timeline.timeAt(timeline.gutter) && chosen <= timeline.timeAt(timeline.width) ? chosen : timeline.timeAt(timeline.gutter + timeline.plotWidth / 2);
+  }
+  filterMessages() {
+    const { view } = this.timeline, around = this.centre();
+    this.list.apply();
+    this.relayout(around);
+    if (!this.timeline.diagram) this.timeline.setView(view);
   }
   /** Those near the violation, or all. The trace draws its own faults, so they are left out beside it. */
   annotations(nearby, trace) {
-    const near = (violation) => violation.meanwhile.map((one) => one.annotation), base = Number(this.history.base);
+    if (trace?.named) return [];
+    const near = (violation) => (violation?.meanwhile ?? []).map((one) => one.annotation), base = Number(this.history.base);
     const traced = new Set(trace ? trace.faults.map((fault) => faultName(fault)) : []);
     return (nearby ? near(this.violation) : this.document.annotations ?? this.violations.flatMap(near))
       .map(([from, until, text]) => ({ from: from - base, until: until === null ? Infinity : until - base, text: shown(text) }))
@@ -236,15 +292,16 @@ class HistoryPage {
     timeline.edge = this.mode === "cycle" && this.edge !== undefined ? this.edge : -1;
     timeline.points = this.mode === "witness" && this.replay ? { replay: this.replay, times: (this.times ??= this.replay.points()) } : null;
     if (this.scope === "core") timeline.marked = new Set();
+    for (const card of this.element.querySelectorAll("[data-finding]")) card.classList.toggle("current", Number(card.dataset.finding) === this.finding?.i + 1);
     this.cards.forEach((card, i) => {
-      card.classList.toggle("current", i === this.which);
+      card.classList.toggle("current", i === this.which && !this.finding);
       card.querySelectorAll(".edge").forEach((button, e) => (i === this.which && e === this.edge && this.mode === "cycle" ? button.setAttribute("aria-current", "step") : button.removeAttribute("aria-current")));
     });
   }
   setScope(scope) {
     if (this.scope === scope) return;
     this.scope = scope;
-    if (scope === "core") this.setMode("cycle");
+    if (scope === "core" && (this.violations.length || !this.list)) this.setMode("cycle");
     this.relayout();
     if (scope === "whole" && this.violation) this.timeline.fit();
   }
@@ -254,7 +311,7 @@ class HistoryPage {
   }
   setAxis(axis) {
     this.axis = axis;
-    this.relayout();
+    this.relayout(this.centre());
   }
   setTrace(value) {
     this.withTrace = value !== "off";
@@ -271,7 +328,7 @@ class HistoryPage {
   goOp(op, quietly) {
     if (this.layout.bar(op) < 0) {
       if (this.found && !this.found[op]) this.search.value = this.query = "";
-      if (this.scope === "core" && !this.violation.focus.includes(op)) this.scope = "whole";
+      if (this.scope === "core" && !this.subject.focus.includes(op)) this.scope = "whole";
       this.relayout();
     }
     this.timeline.chosen = { kind: "op", op };
@@ -290,7 +347,9 @@ class HistoryPage {
       const wide = Math.max(view.high - view.low, (high - low) * 1.5);
       this.timeline.setView({ low: (low + high - wide) / 2, high: (low + high + wide) / 2 });
     }
-    if (this.timeline.content > this.timeline.height) this.timeline.scrollBy(1e6);
+    const { from, to: receiver } = this.trace.messages[message], ys = [from, receiver].map((node) => this.timeline.nodeY(node));
+    if (this.timeline.content > this.timeline.height) this.timeline.scrollBy(this.list ? Math.max(0, Math.max(...ys) + 12 - this.timeline.height) + Math.min(0, Math.min(...ys) - 12 - AXIS) : 1e6);
+    this.list?.show("messages");
     this.timeline.draw();
     this.describe(this.timeline.chosen);
     if (!quietly) this.address(`message/${message}`);
@@ -301,17 +360,33 @@ class HistoryPage {
     const { timeline } = this, { at } = this.trace.logs[log], whole = timeline.extent();
     if (at < this.layout.scale.from(whole.low) || at > this.layout.scale.from(whole.high)) this.setScope("whole");
     timeline.chosen = { kind: "log", log };
+    this.list?.show("logs");
     const place = this.layout.scale.to(at), half = (timeline.view.high - timeline.view.low) / 2;
     if (place < timeline.view.low || place > timeline.view.high) timeline.setView({ low: place - half, high: place + half });
     timeline.scrollBy(timeline.content);
     this.describe(timeline.chosen);
     if (!quietly) this.address(`log/${log}`);
   }
+  goFinding(i, quietly) {
+    const finding = this.findings[i];
+    if (finding?.violation >= 0) return this.goEdge(finding.violation, 0, quietly);
+    if (!finding || !hasPlace(this, finding)) return;
+    this.finding = finding;
+    this.scope = "core";
+    this.search.value = this.query = "";
+    this.prepareDiagram();
+    this.relayout();
+    this.showMode();
+    this.openDiagram();
+    if (!quietly) this.address(`finding/${i + 1}`);
+  }
   goEdge(which, edge, quietly) {
     const violation = this.violations[which];
     if (!violation) return;
-    const other = which !== this.which;
+    const other = which !== this.which || this.finding !== null;
+    this.finding = null;
     this.which = which;
+    if (other) this.prepareDiagram();
     this.edge = clamp(edge, 0, Math.max(0, violation.cycle.length - 1));
     if (this.mode !== "cycle") this.setMode("cycle");
     if (other || this.query) {
@@ -330,7 +405,7 @@ class HistoryPage {
   }
   goStep(step, quietly) {
     if (!this.replay) return;
-    if (this.mode !== "witness") this.setMode("witness");
+    if (this.mode !== "witness" || this.scope === "core") this.setMode("witness");
     this.replay.go(step);
     const [op] = this.replay.ops(this.replay.at);
     this.mark();
@@ -361,7 +436,8 @@ class HistoryPage {
     const earliest = (violation) => violation.focus.reduce((low, op) => Math.min(low, this.history.call[op]), Infinity);
     this.violations.forEach((violation, i) => earliest(violation) < earliest(this.violations[first]) && (first = i));
     this.goEdge(first, 0);
-    this.timeline.revealAll(this.violations[first].focus);
+    if (this.timeline.diagram) this.openDiagram();
+    else this.timeline.revealAll(this.violations[first].focus);
   }
   pickModel(i) {
     const model = this.document.models[i];
@@ -407,6 +483,7 @@ class HistoryPage {
       replace(this.slot, h("span", { class: "position" }, this.edge === undefined || !length ? count(length, "edge") : `edge ${this.edge + 1} of ${length}`, this.violations.length > 1 ? `, reason ${this.which + 1} of ${this.violations.length}` : null));
       const edge = this.edge === undefined ? null : violation?.cycle[this.edge];
       if (edge) replace(this.said, quoted(history.full(edge.from), "op"), " comes before ", quoted(history.full(edge.to), "op"), edge.because ? [", because ", quoted(shown(edge.because))] : null, this.edge === length - 1 ? " — and so round again: a contradiction." : ".");
+      else if (this.finding) replace(this.slot), replace(this.said, quoted(shown(this.finding.text)));
       else if (violation) replace(this.said, length ? "Step through the contradiction: each edge says why one operation comes before the next." : quoted(shown(violation.explanation)));
       else replace(this.slot), replace(this.said, this.document.models.some((model) => model.verdict === "satisfied") ? "Nothing is violated." : "Nothing is decided.");
     }
@@ -441,6 +518,7 @@ class HistoryPage {
   describe(thing) {
     this.described = thing;
     showLogs(this, thing);
+    this.list?.fill();
     if (thing?.kind === "op") replace(this.details, operationDetails(this, thing.op));
     else if (thing?.kind === "message") replace(this.details, messageDetails(this, thing.message));
     else if (thing?.kind === "log") replace(this.details, logDetails(this, thing.log));
@@ -448,7 +526,7 @@ class HistoryPage {
       const edge = this.violation.cycle[thing.edge], causes = (this.trace?.missed || []).filter((missed) => [edge.from, edge.to].includes(missed.read) || [edge.from, edge.to].includes(missed.write));
       replace(this.details, h("h3", {}, `Edge ${thing.edge + 1}: `, relationText(this.history, edge)), h("p", {}, opLink(this, edge.from, this.history.full(edge.from)), " before ", opLink(this, edge.to, this.history.full(edge.to))), edge.because ? h("p", {}, "because ", quoted(shown(edge.because))) : null,
         causes.filter((missed) => this.violation.operations.includes(missed.read)).slice(0, 3).map((missed) => missedText(this, missed)));
-    } else replace(this.details, h("p", { class: "sub" }, "Point at an operation to see what it read from; choose one for everything that is known of it."));
+    } else replace(this.details, h("p", { class: "sub" }, this.list ? "Click a message, or press m, to see its body." : "Point at an operation to see what it read from; choose one for everything that is known of it."));
     for (const row of this.table.querySelectorAll("tr[aria-selected]")) row.removeAttribute("aria-selected");
     if (thing?.kind === "op") this.table.querySelector(`tr[data-op="${this.history.id[thing.op]}"]`)?.setAttribute("aria-selected", "true");
   }
@@ -475,6 +553,7 @@ class HistoryPage {
     const ops = firsts.slice(0, TABLE_ROWS).flatMap((bar) => layout.shownOps(bar)).slice(0, TABLE_ROWS);
     replace(this.table, operationTable(this, ops, total, all ? "Counterexample" : "In view"));
     if (!this.described) showLogs(this, null);
+    this.list?.fill();
   }
 
   address(rest) {
@@ -499,13 +578,14 @@ class HistoryPage {
     else if (parts[0] === "step") this.goStep(number, true);
     else if (parts[0] === "message") this.goMessage(number, true);
     else if (parts[0] === "log") this.goLog(number, true);
+    else if (parts[0] === "finding") this.goFinding(number - 1, true);
   }
 
   help() {
     this.dialog.showModal();
   }
   key(event) {
-    const typing = event.target.matches?.("input:not([type=range]), textarea") === true;
+    const typing = event.target.matches?.("input:not([type=range]), textarea, select") === true;
     if (event.key === "Escape" && !this.dialog.open) {
       if (typing) event.target.blur();
       else this.chose(null);
@@ -514,7 +594,8 @@ class HistoryPage {
     if (typing || this.dialog.open || event.ctrlKey || event.metaKey || event.altKey) return;
     const moving = /^(Arrow|Page|Home|End)/.test(event.key);
     if (moving && event.target !== this.canvas && event.target !== document.body) return;  // scrolling, sliders
-    const act = { n: () => this.step(1), p: () => this.step(-1), f: () => this.violations.length && this.firstViolation(), w: () => this.violations.length && this.setScope(this.scope === "core" ? "whole" : "core"), "/": () => this.search.focus(), "?": () => this.help(),
+    const act = { n: () => this.step(1), p: () => this.step(-1), f: () => this.violations.length && this.firstViolation(), w: () => this.subject && this.setScope(this.scope === "core" ? "whole" : "core"), "/": () => (this.timeline.diagram ? this.list : this).search.focus(), "?": () => this.help(),
+      m: () => this.list && this.goMessage(this.list.neighbour(1)), M: () => this.list && this.goMessage(this.list.neighbour(-1)),
       ".": () => this.near(1), ",": () => this.near(-1),
       l: () => this.setLanes({ process: "key", key: this.history.node ? "node" : "process", node: "process" }[this.lanes]),
       o: () => this.history.timed && this.setAxis(this.layout.axis === "order" ? "time" : "order"),
@@ -533,6 +614,7 @@ class HistoryPage {
 function legend(page) {
   const { history } = page, used = new Set(page.violations.flatMap((violation) => violation.cycle.map((edge) => edge.relation)));
   const swatch = (className, text) => h("span", {}, h("i", { class: `swatch ${className}`, "aria-hidden": "true" }), text);
+  if (page.list) return h("div", { class: "legend" }, swatch("message", "message"), swatch("client", "request, reply"), swatch("leads", "of the operations shown"), swatch("lost", "lost"), swatch("late", "late"), swatch("fault", "fault"), swatch("logged", "log line"), [...used].map((relation) => h("span", {}, relationMark(relation), relation)));
   const kinds = ["queue", "stack"].includes(history.object) ? ["puts in", "takes out"] : history.object === "mutex" ? ["acquires, releases", null] : ["changes", "observes"];
   return h("div", { class: "legend" },
     swatch("write", kinds[0]), kinds[1] ? swatch("read", kinds[1]) : null,

@@ -56,6 +56,7 @@ function violationCard(page, violation, number) {
       ? h("p", { class: "meanwhile" }, h("strong", {}, "Meanwhile: "),
           violation.meanwhile.map(({ phrase, annotation }, i) => [i ? "; " : "", h("bdi", { title: shown(annotation[2]) }, shown(phrase))]))
       : null,
+    page.findings.filter((finding) => finding.violation === number).map(stricterNote),
     violation.remarks.map((remark) => h("p", { class: "sub remark" }, quoted(shown(remark)))),
     violation.blamed === undefined ? null : h("p", { class: "blamed" }, "Most likely at fault: ", opLink(page, violation.blamed, quoted(history.full(violation.blamed))),
       history.line[violation.blamed] ? ` (line ${history.line[violation.blamed]})` : null),
@@ -128,7 +129,7 @@ function operationDetails(page, op) {
   else if (!"DLF".includes(history.kind[op])) row(history.observes(op) && history.kind[op] !== "H" ? "returned" : "value", quoted(history.valueText(history.value[op])));
   row("outcome", history.outcomeText(op));
   if (history.final.has(op)) row("marked final", "made after the store had time to settle");
-  if (history.timed) row(history.timeHeading("from, to"), `${history.time(history.call[op])}, ${isFinite(history.end[op]) ? `${history.time(history.end[op])} (${grouped(history.end[op] - history.call[op])})` : "never answered"}`);
+  if (history.timed) row(history.timeHeading("from, to"), `${history.time(history.call[op])}, ${isFinite(history.end[op]) ? `${history.time(history.end[op])} (${history.steps(history.end[op] - history.call[op])})` : "never answered"}`);
   if (history.nodeText(op)) row("answered by", quoted(history.nodeText(op)), history.version && history.version[op] !== null ? `, which had applied version ${grouped(history.version[op])}` : null);
   if (history.transactional) {
     const unit = history.unit[op], ops = Array.from({ length: history.length[unit] }, (_, i) => history.first[unit] + i);
@@ -136,6 +137,8 @@ function operationDetails(page, op) {
   }
   if (history.line[op]) row("in the file", `operation ${history.id[op]}, line ${history.line[op]}`);
   else row("in the file", `operation ${history.id[op]}`);
+  const asked = trace?.named ? trace.clientMessages({ focus: [op] }) : [];
+  if (asked.length) row("messages", asked.map((message, i) => [i ? ", " : "", h("button", { type: "button", class: "link", onclick: () => page.goMessage(message.i) }, quoted(message.name))]));
   const from = history.source[op];
   if (from >= 0) row("read from", opLink(page, from, history.full(from)), ` (op ${history.id[from]})`);
   else if (from === INITIAL) row("read from", "nobody: the initial value");
@@ -175,6 +178,7 @@ function missedText(page, missed) {
 
 function messageDetails(page, i) {
   const { history, trace } = page, message = trace.messages[i], rows = [];
+  if (trace.named) return bodyDetails(page, message);
   const row = (name, ...value) => rows.push(h("div", {}, h("dt", {}, name), h("dd", {}, value)));
   row("from, to", `${trace.nodes[message.from]}, ${trace.nodes[message.to]}`);
   row(history.timeHeading("sent"), history.time(message.sent));
@@ -195,6 +199,7 @@ function tooltipOf(page, thing) {
   }
   if (thing.kind === "message") {
     const message = trace.messages[thing.message];
+    if (trace.named) return bodyTooltip(page, message);
     return [h("strong", {}, `${trace.nodes[message.from]} to ${trace.nodes[message.to]}, message ${message.number}${message.lost ? ", lost" : message.late ? ", late" : ""}`), h("div", { class: "sub" }, `${history.time(message.sent)} to ${isFinite(message.arrived) ? history.time(message.arrived) : "?"}${message.because ? ": " + message.because : ""}`), h("div", {}, quoted(message.text))];
   }
   if (thing.kind === "log") return logTooltip(page, thing.log);

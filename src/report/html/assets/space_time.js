@@ -11,20 +11,36 @@ class SpaceTime {
     const base = Number(history.base);
     const at = (time) => (time === null ? Infinity : time - base);
     this.history = history;
-    this.cut = trace.cut;
+    this.named = trace.named;
+    const clients = trace.named && trace.exchanges.length > 0 ? 1 : 0;  // they share a line above the nodes
     this.texts = trace.texts.map(shown);
-    this.nodes = trace.nodes.map(shown);
-    this.messages = trace.messages.map(([from, to, number, sent, arrived, lost, text, because], i) => ({ i, from, to, number, sent: at(sent), arrived: at(arrived), lost: lost === 1, text: this.texts[text], because: this.texts[because], name: messageName(this.texts[text]), late: false, quiet: false }));
-    this.exchanges = trace.exchanges.map(([operation, node, time, answer, text]) => ({ op: operation < 0 ? -1 : history.at(operation), node, at: at(time), answer: answer === 1, text: this.texts[text] }));
-    this.notes = trace.notes.map(([node, time, what, operation, text]) => ({ node, at: at(time), what: this.texts[what], op: operation < 0 ? -1 : history.at(operation), text: this.texts[text] }));
+    this.bodies = trace.bodies;
+    this.nodes = [...(clients ? ["clients"] : []), ...trace.nodes.map(shown)];
+    const names = this.named ? this.texts : this.texts.map(messageName);
+    this.messages = trace.messages.map(([from, to, number, sent, arrived, lost, text, because, body, line], i) => ({ i, from: from + clients, to: to + clients, number, sent: at(sent), arrived: at(arrived), lost: lost === 1, text: this.texts[text], because: this.texts[because], name: names[text], body, line, late: false, quiet: false, hidden: false }));
+    this.exchanges = trace.exchanges.map(([operation, node, time, answer, text, body, line, session, request]) => ({ op: operation < 0 ? -1 : history.at(operation), node: node + clients, at: at(time), answer: answer === 1, text: this.texts[text], body, line, session, request }));
+    this.notes = trace.notes.map(([node, time, what, operation, text]) => ({ node: node + clients, at: at(time), what: this.texts[what], op: operation < 0 ? -1 : history.at(operation), text: this.texts[text] }));
     this.faults = trace.faults.map(([from, until, text]) => ({ from: at(from), until: at(until), text: this.texts[text] }));
+    this.gaps = trace.gaps.map(([part, from, until, firstLine, lastLine, count]) => ({ part: ["events", "bodies", "logs"][part], from: at(from), until: at(until), firstLine, lastLine, count }));
+    this.eventGaps = this.gaps.filter((gap) => gap.part === "events");
     this.missed = trace.missed.map((m) => ({ read: history.at(m.read), write: history.at(m.write), message: m.message, acknowledged: at(m.acknowledged), answered: at(m.answered), applied: at(m.applied) }));
-    this.sent = Float64Array.from(this.messages, (message) => message.sent);
     this.takeLogs();
-    this.ofServers = this.exchanges.length === 0 && (this.logs.length > 0 || this.messages.some((message) => TRAFFIC.test(message.text)));
+    this.ofServers = !this.named && this.exchanges.length === 0 && (this.logs.length > 0 || this.messages.some((message) => TRAFFIC.test(message.text)));
     this.lookForLate();
+    if (clients) this.addClients();
+    this.sent = Float64Array.from(this.messages.map((message) => message.sent));
     this.join();
     this.intervals();
+    const ends = [this.sent[0], this.sent.at(-1), this.messages.at(-1)?.arrived, this.logTimes[0], this.logTimes.at(-1), ...this.eventGaps.flatMap((gap) => [gap.from, gap.until])].filter(Number.isFinite);
+    this.span = ends.length ? [Math.min(...ends), Math.max(...ends)] : [];
+  }
+
+  /** Requests and replies become messages too. */
+  addClients() {
+    for (const { op, node, at, answer, text, body, line, session, request } of this.exchanges) {
+      this.messages.push({ from: answer ? node : 0, to: answer ? 0 : node, sent: at, arrived: at, lost: false, name: text, body, line, client: true, op, session, request });
+    }
+    this.messages.sort((a, b) => a.sent - b.sent || a.line - b.line).forEach((message, i) => (message.i = i));
   }
 
   /** Moves the log lines out of the notes. A server that ended by itself gets a line too. */
@@ -40,17 +56,17 @@ class SpaceTime {
   }
 
   lookForLate() {
-    const took = this.messages.filter((m) => !m.lost && isFinite(m.arrived)).map((m) => m.arrived - m.sent).sort((a, b) => a - b);
+    const took = Float64Array.from(this.messages.filter((m) => !m.lost && isFinite(m.arrived)).map((m) => m.arrived - m.sent)).sort();
     this.typical = took[took.length >> 1] || 0;
     this.longest = took[took.length - 1] || 0;
     const ahead = new Map();
     for (let i = this.messages.length - 1; i >= 0; i--) {
       const message = this.messages[i], link = message.from * 4096 + message.to;
-      message.quiet = QUIET.has(message.name);
+      message.quiet = !this.named && QUIET.has(message.name);
       if (message.lost || !isFinite(message.arrived)) continue;
       const earliest = ahead.get(link);
       message.overtaken = earliest !== undefined && earliest < message.arrived;
-      message.late = message.overtaken || message.arrived - message.sent > LATE * this.typical;
+      message.late = (message.overtaken && !this.named) || message.arrived - message.sent > LATE * this.typical;
       if (earliest === undefined || message.arrived < earliest) ahead.set(link, message.arrived);
     }
   }
@@ -58,6 +74,8 @@ class SpaceTime {
   join() {
     this.exchangesOf = new Map();
     for (const exchange of this.exchanges) if (exchange.op >= 0) push(this.exchangesOf, exchange.op, exchange);
+    const { line, size } = this.history;  // one request may be several operations
+    for (let op = 1; this.named && op < size; op++) if (line[op] && line[op] === line[op - 1] && this.exchangesOf.has(op - 1)) this.exchangesOf.set(op, this.exchangesOf.get(op - 1));
     this.notesOf = new Map();
     for (const note of this.notes) if (note.op >= 0) push(this.notesOf, note.op, note);
     this.missedBy = new Map();
@@ -92,14 +110,16 @@ class SpaceTime {
   }
 
   /** What of the trace concerns some operations: their exchanges, what their writes became, the messages that explain what they missed. */
-  about(ops) {
-    const wanted = new Set(ops), messages = new Set();
+  about(subject) {
+    const wanted = new Set(subject.focus), messages = new Set();
+    if (this.named) return { ops: wanted, messages: new Set(this.clientMessages(subject).map((message) => message.i)), at: subject.at ?? null };
     for (const missed of this.missed) if (wanted.has(missed.read) && wanted.has(missed.write) && missed.message >= 0) messages.add(missed.message);
     for (const missed of this.missed) if (messages.size === 0 && wanted.has(missed.read) && missed.message >= 0) messages.add(missed.message);
     return { ops: wanted, messages };
   }
   /** The times that an order scale should keep apart for them. */
-  times({ ops, messages }) {
+  times({ ops, messages, at }) {
+    if (this.named) return this.diagramTimes().concat(at ?? [], this.span);
     const times = [];
     for (const op of ops) for (const exchange of this.exchangesOf.get(op) || []) times.push(exchange.at);
     for (const op of ops) for (const note of this.notesOf.get(op) || []) if (note.what === "applied") times.push(note.at);

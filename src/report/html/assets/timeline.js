@@ -66,6 +66,7 @@ class Timeline {
     this.blamed = -1;        // the one that is most likely at fault
     this.annotations = [];   // { from, until, text, row }
     this.annotationRows = 0;
+    this.tags = [];          // labels that can be chosen: { x, y, w, thing }
     this.points = null;      // of the witness: { replay, times }
     this.drawn = { bars: 0, runs: 0, messages: 0, logs: 0 };
     this.draw = eachFrame(() => this.paint());
@@ -104,6 +105,11 @@ class Timeline {
     this.annotationRows = ends.length;
   }
 
+  /** Whether this is the diagram of messages around some operations or a moment (message_diagram.js). */
+  get diagram() {
+    return Boolean(this.trace?.named && this.traceFocus);
+  }
+
   // Geometry
 
   arrange() {
@@ -117,7 +123,7 @@ class Timeline {
     const { laneList, rows } = this.layout;
     this.context.font = this.small;
     let gutter = GUTTER_LEAST;
-    for (const lane of laneList.slice(0, 400)) gutter = Math.max(gutter, Math.min(GUTTER_MOST, this.context.measureText(lane.name).width + 20));
+    for (const name of [...laneList.slice(0, 400).map((lane) => lane.name), ...(this.trace?.nodes ?? [])]) gutter = Math.max(gutter, Math.min(GUTTER_MOST, this.context.measureText(name).width + 20));
     // Lanes share the height with the nodes' lines, and grow as far as they have room; an arrow within a row needs room above the first.
     const bow = (this.edges.length && rows.length <= 12 ? 32 : 0) + this.annotationRows * 14;
     this.faultRows = this.trace ? this.stackFaults() : 0;
@@ -125,7 +131,9 @@ class Timeline {
     this.gap = laneList.length > 16 ? 2 : 6;
     const free = this.height - AXIS - strip - laneList.length * this.gap - 14 - bow, parts = rows.length + (this.trace ? this.trace.nodes.length * 0.8 : 0);
     this.rowHeight = clamp(Math.floor(free / Math.max(1, parts)), 8, 84) * this.tall;
-    this.nodeSpace = this.trace ? clamp((free - this.rowHeight * rows.length) / this.trace.nodes.length, 26, 64) : 0;
+    if (this.diagram) this.rowHeight = clamp(Math.floor(free / Math.max(1, parts)), 16, 32) * this.tall;
+    const [spaceLeast, spaceMost] = this.trace?.named ? [13, 110] : [26, 64];
+    this.nodeSpace = this.trace ? clamp((free - this.rowHeight * rows.length) / Math.max(1, this.trace.nodes.length), spaceLeast, spaceMost) : 0;
     const traceHeight = this.trace ? this.trace.nodes.length * this.nodeSpace + strip : 0;
     this.gutter = gutter;
     this.tops = new Float64Array(rows.length);
@@ -162,7 +170,11 @@ class Timeline {
 
   extent() {
     let { low, high } = this.layout;
-    if (this.trace && this.traceFocus) {
+    const times = this.trace?.named ? this.trace.span.concat(this.traceFocus?.at ?? []) : [];
+    if (times.length) {
+      const places = times.map((time) => this.layout.scale.to(time)).concat(this.layout.count ? [low, high] : []);
+      low = Math.min(...places), high = Math.max(...places, low + 1);
+    } else if (this.trace && this.traceFocus) {
       for (const i of this.traceFocus.messages) {
         const message = this.trace.messages[i];
         low = Math.min(low, this.layout.scale.to(message.sent));
@@ -170,7 +182,7 @@ class Timeline {
       }
     }
     for (const { from, until, nearby } of this.annotations) if (nearby) low = Math.min(low, this.layout.scale.to(isFinite(until) ? until : from));
-    const margin = (high - low) * 0.025;
+    const margin = this.diagram && this.layout.axis === "order" ? 50 : (high - low) * 0.025;
     return { low: low - margin, high: high + margin };
   }
   fit() {
@@ -205,6 +217,7 @@ class Timeline {
   reveal(op, least = 24) {
     const bar = this.layout.bar(op);
     if (bar < 0) return;
+    if (this.diagram) return this.revealAll([op]);
     const begin = this.layout.begin[bar], end = this.layout.end[bar], span = this.view.high - this.view.low, own = Math.max(end - begin, 1e-9);
     if ((own / span) * this.plotWidth < least && this.layout.count > 60) {
       const wide = (own * this.plotWidth) / 90;
@@ -219,6 +232,7 @@ class Timeline {
   }
   /** Brings several operations into view together. */
   revealAll(ops) {
+    if (this.diagram) return (this.scroll = 0), this.lookAt(timesOf(this.layout.history, ops));
     let low = Infinity, high = -Infinity, top = Infinity, bottom = -Infinity;
     for (const op of ops) {
       const bar = this.layout.bar(op);
@@ -262,6 +276,7 @@ class Timeline {
     c.setTransform(this.ratio, 0, 0, this.ratio, 0, 0);
     c.textBaseline = "middle";
     this.drawn.bars = this.drawn.runs = this.drawn.messages = 0;
+    this.tags = [];
     c.fillStyle = this.colours.panel;
     c.fillRect(0, 0, this.width, this.height);
     this.paintBands();
@@ -280,6 +295,7 @@ class Timeline {
     this.paintCycle();
     this.paintBlamed();
     this.paintChosen();
+    if (this.diagram) this.paintPointers();
     c.restore();
     this.paintAxis(ticks);
     this.paintGutter();
@@ -299,6 +315,7 @@ class Timeline {
 
   ticks() {
     const { layout, view } = this, ticks = [];
+    if (layout.axis === "order" && this.trace?.named) return this.sparseTicks();
     if (layout.axis === "order") {
       const { places, times } = layout.scale;
       let last = -Infinity;

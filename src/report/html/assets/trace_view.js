@@ -4,11 +4,12 @@ const MESSAGES_MAX = 2000, MESSAGE_SPACING = 4;  // beyond so many in view, thos
 
 /** Whether only the messages that explain the counterexample are drawn. Nothing tells which those are in the traffic of other people's servers. */
 Timeline.prototype.explainsMessages = function () {
-  return Boolean(this.traceFocus) && !this.trace.ofServers;
+  return Boolean(this.traceFocus) && !this.trace.ofServers && !this.trace.named;
 };
 
 Timeline.prototype.messageShown = function (message) {
   if (this.explainsMessages()) return this.traceFocus.messages.has(message.i) || (this.chosen?.kind === "message" && this.chosen.message === message.i);
+  if (message.hidden) return this.chosen?.message === message.i;
   return !message.quiet || this.hooks.quietMessages();
 };
 
@@ -65,6 +66,7 @@ Timeline.prototype.paintFaults = function () {
 
 Timeline.prototype.paintTrace = function () {
   const c = this.context, { trace } = this, to = this.layout.scale.to.bind(this.layout.scale);
+  this.paintGaps();
   c.lineWidth = 1;
   trace.nodes.forEach((_, node) => {
     const y = Math.round(this.nodeY(node)) + 0.5;
@@ -97,19 +99,21 @@ Timeline.prototype.paintTrace = function () {
     c.setLineDash([3, 4]);
     c.beginPath(), c.moveTo(x0, y), c.lineTo(x1, y), c.stroke();
     c.setLineDash([]);
-    if (x1 - x0 > 40) {
+    if (x1 - x0 > 40 && this.nodeSpace >= 20) {
       c.fillStyle = this.colours.fault;
       c.font = this.small.replace("11px", "10px");
       c.textAlign = "left";
       c.fillText("down", x0 + 3, y - 8);
     }
   }
-  this.paintMessages();
+  const messages = this.visibleMessages();
+  this.paintMessages(messages);
   this.paintExchanges();
   this.paintLogs();
+  if (trace.named) this.paintTypes(messages);
 };
 
-Timeline.prototype.visibleMessages = function () {
+Timeline.prototype.messagesInView = function () {
   const { trace } = this, from = this.layout.scale.from.bind(this.layout.scale);
   const low = from(this.view.low), high = from(this.view.high), result = [];
   if (this.explainsMessages()) return [...this.traceFocus.messages, ...(this.chosen?.kind === "message" && !this.traceFocus.messages.has(this.chosen.message) ? [this.chosen.message] : [])].map((i) => trace.messages[i]);
@@ -117,7 +121,15 @@ Timeline.prototype.visibleMessages = function () {
     const message = trace.messages[i];
     if (this.messageShown(message) && !(message.arrived < low)) result.push(message);
   }
-  return result.length > MESSAGES_MAX ? this.thinned(result) : result;
+  return result;
+};
+
+/** Those that are drawn. */
+Timeline.prototype.visibleMessages = function () {
+  const all = this.messagesInView();
+  if (all.length <= MESSAGES_MAX) return all;
+  const spaced = this.thinned(all), stride = Math.ceil(spaced.length / (2 * MESSAGES_MAX));  // 25 nodes have 600 links
+  return spaced.filter((message, i) => i % stride === 0 || message.i === this.chosen?.message);
 };
 
 Timeline.prototype.thinned = function (messages) {
@@ -130,10 +142,11 @@ Timeline.prototype.thinned = function (messages) {
   });
 };
 
-Timeline.prototype.paintMessages = function () {
-  const c = this.context, shownMessages = this.visibleMessages(), plain = [], late = [], lost = [];
+Timeline.prototype.paintMessages = function (shownMessages) {
+  const c = this.context, plain = [], late = [], lost = [], clients = [], stressed = [];
+  const isStressed = (message) => this.diagram && this.traceFocus.messages.has(message.i);
   this.drawn.messages = shownMessages.length;
-  for (const message of shownMessages) (message.lost ? lost : message.late || !isFinite(message.arrived) ? late : plain).push(message);
+  for (const message of shownMessages) (isStressed(message) ? stressed : message.client ? clients : message.lost ? lost : message.late || !isFinite(message.arrived) ? late : plain).push(message);
   const stroke = (messages, colour, width, dash, alpha) => {
     c.strokeStyle = colour;
     c.lineWidth = width;
@@ -150,11 +163,12 @@ Timeline.prototype.paintMessages = function () {
     c.globalAlpha = 1;
   };
   const many = shownMessages.length > 600;
+  stroke(clients, this.colours.satisfied, 1, [], many ? 0.15 : 0.4);
   stroke(plain, this.colours.message, 1, [], many ? 0.35 : 0.7);
   stroke(late, this.colours.late, many ? 1.2 : 2, [], 0.95);
   stroke(lost, this.colours.violated, many ? 1 : 1.5, [3, 3], 0.9);
-  if (many) return;
-  for (const message of shownMessages) {
+  stroke(stressed, this.colours.accent, 2, [], 1);
+  for (const message of many ? shownMessages.filter((one) => one.i === this.chosen?.message) : shownMessages) {
     const { x0, y0, x1, y1 } = this.messageLine(message);
     if (message.lost || !isFinite(message.arrived)) {
       c.strokeStyle = message.lost ? this.colours.violated : this.colours.late;
@@ -164,7 +178,7 @@ Timeline.prototype.paintMessages = function () {
       c.stroke();
     } else {
       const angle = Math.atan2(y1 - y0, x1 - x0);
-      c.fillStyle = message.late ? this.colours.late : this.colours.message;
+      c.fillStyle = this.colours[isStressed(message) ? "accent" : message.client ? "satisfied" : message.late ? "late" : "message"];
       c.beginPath();
       c.moveTo(x1, y1);
       c.lineTo(x1 - 7 * Math.cos(angle - 0.4), y1 - 7 * Math.sin(angle - 0.4));
@@ -181,7 +195,7 @@ Timeline.prototype.paintMessages = function () {
       c.stroke();
       c.globalAlpha = 1;
     }
-    if (this.explainsMessages() || chosen) {
+    if (this.explainsMessages() || (chosen && !this.trace.named)) {
       c.font = this.small;
       const text = `${message.name}${this.trace.ofServers ? "" : " " + message.number}${message.lost ? ", lost" : !isFinite(message.arrived) ? ", never arrived" : message.late ? ", late" : ""}`, w = c.measureText(text).width;
       const x = clamp((x0 + x1) / 2 + 6, this.gutter + 4, this.width - w - 4), y = (y0 + y1) / 2;
@@ -208,7 +222,7 @@ Timeline.prototype.paintExchanges = function () {
     c.lineWidth = 1.2;
     c.setLineDash([1.5, 3]);
     for (const exchange of trace.exchangesOf.get(op) || []) {
-      const x = this.x(to(exchange.at)), y = this.nodeY(exchange.node);
+      const x = this.x(to(exchange.at)), y = this.nodeY(trace.named ? 0 : exchange.node);
       c.beginPath();
       c.moveTo(clamp(x + (exchange.answer ? 16 : -16), box.x + 1, box.x + box.w - 1), box.y + box.h);
       c.lineTo(x, y);

@@ -1,0 +1,156 @@
+// The diagram of a trace that names its nodes and the types of its messages: all messages around one moment, with labels.
+//
+// Most messages take a fraction of a millisecond and come in bursts, so the axis shows the order of events. Where many messages are under
+// way at once, that would make their lines nearly level, so the axis shows real time.
+
+const UNDER_WAY_MAX = 12, EVENT_PIXELS = 1.3, WINDOW_MESSAGES = 40, CROWD_MESSAGES = 150, LABELS_MAX = 300;
+
+/** Whether many messages are sent while one is under way, near this time. */
+SpaceTime.prototype.overlapsAt = function (time) {
+  const middle = lowerBound(this.sent, time);
+  const near = this.messages.slice(Math.max(0, middle - 200), middle + 200).filter((message) => !message.client && isFinite(message.arrived));
+  const meanwhile = near.map((message) => lowerBound(this.sent, message.arrived) - message.i).sort((a, b) => a - b);
+  return meanwhile[meanwhile.length >> 1] > UNDER_WAY_MAX;
+};
+
+/** Whether the narrowest useful view of this time has too many messages to tell them apart. */
+SpaceTime.prototype.crowdedAt = function (time) {
+  return this.overlapsAt(time) && lowerBound(this.sent, time + 2 * this.typical) - lowerBound(this.sent, time - 2 * this.typical) > CROWD_MESSAGES;
+};
+
+/** The requests and replies of some operations, which are given by their positions or by their numbers in the trace. */
+SpaceTime.prototype.clientMessages = function ({ focus, requests = [] }) {
+  const numbers = new Set([...requests, ...focus.flatMap((op) => (this.exchangesOf.get(op) || []).map((exchange) => exchange.request))]);
+  return numbers.size ? this.messages.filter((message) => message.client && numbers.has(message.request)) : [];
+};
+
+/** The times that the order scale keeps apart. */
+SpaceTime.prototype.diagramTimes = function () {
+  const times = [];
+  for (const message of this.messages) if (!message.hidden) times.push(message.sent, message.arrived);
+  for (const log of times.length < 100 ? this.logs.slice(0, 100) : []) times.push(log.at);
+  for (const { from, until } of [...this.faults, ...this.down]) times.push(from, until);
+  for (const { from, until } of this.eventGaps) for (let i = 0; i <= 16; i++) times.push(from + ((until - from) * i) / 16);
+  return times.filter(isFinite);
+};
+
+/** How much of the axis a readable view around this time takes. */
+Timeline.prototype.readableSpan = function (time) {
+  if (this.layout.axis === "order") return this.plotWidth / EVENT_PIXELS;
+  const { messages, sent, typical } = this.trace, middle = lowerBound(sent, time), distances = [];
+  for (const by of [-1, 1]) {
+    for (let i = by < 0 ? middle - 1 : middle, found = 0; messages[i] && found < WINDOW_MESSAGES; i += by) {
+      if (!messages[i].hidden) found++, distances.push(Math.abs(sent[i] - time));
+    }
+  }
+  distances.sort((a, b) => a - b);
+  return Math.max(4 * typical, 2.2 * (distances[Math.min(WINDOW_MESSAGES, distances.length) - 1] ?? 0)) || 1e6;
+};
+
+/** Shows the first of the times, and as many of the next ones as fit into a readable view. */
+Timeline.prototype.lookAt = function (times) {
+  const readable = this.readableSpan(times[0]), whole = this.extent();
+  let low = Infinity, high = -Infinity;
+  for (const place of times.map((time) => this.layout.scale.to(time))) {
+    if (Math.max(high, place) - Math.min(low, place) <= 1.5 * readable) (low = Math.min(low, place)), (high = Math.max(high, place));
+  }
+  const span = Math.max(readable, (high - low) * 1.15);
+  if (span >= whole.high - whole.low) return this.fit();
+  const from = clamp((low + high - span) / 2, whole.low, whole.high - span);
+  this.setView({ low: from, high: from + span });
+};
+
+/** The ends and beginnings of operations, in this order. */
+function timesOf(history, ops) {
+  return ops.flatMap((op) => [history.end[op], history.call[op]]).filter(isFinite);
+}
+
+/** Hatches the stretches whose messages the page lacks. */
+Timeline.prototype.paintGaps = function () {
+  const c = this.context, top = this.traceTop - this.scroll, height = this.trace.nodes.length * this.nodeSpace;
+  for (const gap of this.trace.eventGaps) {
+    const x0 = Math.max(this.gutter, this.x(this.layout.scale.to(gap.from))), x1 = Math.min(this.width, this.x(this.layout.scale.to(gap.until)));
+    if (x1 <= x0) continue;
+    c.save();
+    c.beginPath();
+    c.rect(x0, top, x1 - x0, height);
+    c.clip();
+    c.beginPath();
+    for (let x = x0 - height; x < x1; x += 10) c.moveTo(x, top + height), c.lineTo(x + height, top);
+    c.strokeStyle = this.colours.line;
+    c.lineWidth = 2;
+    c.stroke();
+    c.restore();
+    c.font = this.small;
+    const text = `${count(gap.count, "message")} left out`, w = c.measureText(text).width;
+    if (w + 8 < x1 - x0) this.paintTag(text, { x: (x0 + x1 - w) / 2, y: top + height / 2, w }, this.colours.ink);
+  }
+};
+
+/** Text on a backdrop. `y` is its middle. */
+Timeline.prototype.paintTag = function (text, { x, y, w }, colour) {
+  const c = this.context;
+  c.fillStyle = this.colours.panel;
+  c.globalAlpha = 0.88;
+  c.fillRect(x - 2, y - 6, w + 4, 12);
+  c.globalAlpha = 1;
+  c.fillStyle = colour;
+  c.textAlign = "left";
+  c.fillText(text, x, y);
+};
+
+/** Writes the type on each arrow that has room for it. The chosen message and those of the counterexample get the room first. */
+Timeline.prototype.paintTypes = function (messages) {
+  const c = this.context, stressed = (message) => (this.chosen?.message === message.i ? 2 : this.traceFocus?.messages.has(message.i) ? 1 : 0);
+  const labelled = messages.filter((message) => messages.length <= LABELS_MAX || stressed(message)).slice(0, LABELS_MAX);
+  const free = ({ x, y, w }) =>
+    x > this.gutter && x + w < this.width && this.tags.every((tag) => Math.abs(tag.y - y) >= 13 || tag.x > x + w + 8 || x > tag.x + tag.w + 8);
+  c.font = this.small;
+  for (const message of labelled.sort((a, b) => stressed(b) - stressed(a))) {
+    const text = isolated(ellipsis(c, message.name, 150)), w = c.measureText(text).width, { x0, y0, x1, y1 } = this.messageLine(message);
+    const clear = (box) => this.nodeSpace < 30 || Math.abs(((box.y - this.nodeY(0)) / this.nodeSpace + 0.5) % 1 - 0.5) * this.nodeSpace > 9;
+    const box = [0.5, 0.3, 0.7, 0.4, 0.6, 0.2, 0.8]
+      .map((t) => ({ x: x0 + (x1 - x0) * t - w / 2, y: y0 + (y1 - y0) * t - (y0 === y1 ? 10 : 0), w }))
+      .find((one) => clear(one) && free(one));
+    if (!box) continue;
+    this.tags.push({ ...box, thing: { kind: "message", message: message.i } });
+    this.paintTag(text, box, this.colours[message.lost ? "violated" : stressed(message) ? "accent" : "ink"]);
+  }
+};
+
+/** Points to the nearest operation of each row on either side of the view, and marks the moment of a finding. */
+Timeline.prototype.paintPointers = function () {
+  const c = this.context, { layout } = this, { history } = layout;
+  c.font = this.small;
+  layout.rows.forEach(({ bars, begins, ends }, row) => {
+    const before = lowerBound(ends, this.view.low) - 1, after = lowerBound(begins, this.view.high), y = this.rowTop(row) + this.rowHeight / 2;
+    for (const bar of [bars[before], bars[after]]) {
+      if (bar === undefined) continue;
+      const op = layout.first[bar], left = bar === bars[before], name = ellipsis(c, layout.label(bar), 160), when = history.time(history.call[op]);
+      const text = left ? `◀ ${name} at ${when}` : `${name} at ${when} ▶`, w = c.measureText(text).width;
+      const box = { x: left ? this.gutter + 6 : this.width - w - 10, y, w };
+      this.tags.push({ ...box, thing: { kind: "op", op } });
+      this.paintTag(text, box, this.colours.accent);
+    }
+  });
+  if (this.traceFocus.at === null) return;
+  c.fillStyle = this.colours.violated;
+  c.globalAlpha = 0.25;
+  c.fillRect(this.x(layout.scale.to(this.traceFocus.at)) - 4, AXIS, 8, this.height);
+  c.globalAlpha = 1;
+};
+
+/** What the label at a point stands for; null if there is none. */
+Timeline.prototype.tagAt = function (x, y) {
+  return this.tags.find((tag) => x >= tag.x - 2 && x <= tag.x + tag.w + 2 && Math.abs(tag.y - y) <= 7)?.thing ?? null;
+};
+
+/** Ticks of the order axis: one event in every so many pixels. */
+Timeline.prototype.sparseTicks = function () {
+  const { places, times } = this.layout.scale, ticks = [];
+  for (let i = lowerBound(places, this.view.low); places[i] <= this.view.high; ) {
+    ticks.push({ x: this.x(places[i]), text: this.layout.history.time(times[i]) });
+    i = Math.max(i + 1, lowerBound(places, this.placeAt(this.x(places[i]) + 96)));
+  }
+  return ticks;
+};

@@ -1,0 +1,133 @@
+// Messages with types and bodies: the list of those in view, the filter, and one message opened. A body is a node's text and stays text.
+
+const MESSAGE_ROWS = 80, BODY_PREVIEW = 100;
+
+/** JSON with a member on each line. It is never parsed, so large numbers keep their digits and a body that was cut still shows. */
+function indentedJson(json) {
+  const tokens = json.match(/"(?:[^"\\]|\\.)*"?|[{}[\],:]|[^\s"{}[\],:]+/g) || [], open = [];
+  const newline = () => "\n" + "  ".repeat(Math.min(open.length, 20));
+  // An array of numbers and strings stays on one line, and so does an empty object.
+  const flat = (i) => {
+    if (tokens[i] === "{") return tokens[i + 1] === "}";
+    while (++i < tokens.length && tokens[i] !== "]") if (tokens[i] === "[" || tokens[i] === "{") return false;
+    return true;
+  };
+  return tokens.map((token, i) => {
+    if (token === "{" || token === "[") return open.push(flat(i)), token + (open.at(-1) ? "" : newline());
+    if (token === "}" || token === "]") return (open.pop() ? "" : newline()) + token;
+    if (token === ",") return open.at(-1) ? ", " : "," + newline();
+    return token === ":" ? ": " : shown(token);
+  }).join("");
+}
+
+/** A test of messages. All words of the query have to fit, and a word after a minus must not. */
+function messageTest(trace, query) {
+  const at = (end, names) => (message) => names.includes(trace.nodes[message[end]].toLowerCase());
+  const fields = {
+    type: (names) => (message) => names.includes(message.name.toLowerCase()),
+    from: (names) => at("from", names),
+    to: (names) => at("to", names),
+    node: (names) => (message) => at("from", names)(message) || at("to", names)(message),
+    is: (names) => (message) => names.some((name) => (name === "lost" || name === "late") && message[name]),
+  };
+  const tests = (query.toLowerCase().match(/\S+/g) || []).map((word) => {
+    const [, minus, field, rest] = /^(-(?=\D))?(?:(type|from|to|node|is):)?(.*)$/s.exec(word);
+    const escaped = rest.replace(/[^\w]/g, "\\$&"), pattern = new RegExp(/^\d+$/.test(rest) ? `(?<!\\w)${rest}(?!\\d)` : escaped, "i");
+    const test = field ? fields[field](rest.split(",")) : (message) => pattern.test(message.name) || pattern.test(trace.bodies[message.body]);
+    return minus ? (message) => !test(message) : test;
+  });
+  return (message) => tests.every((test) => test(message));
+}
+
+function messageRoute(trace, message) {
+  const name = (node) => (message.client && node === 0 ? `worker ${message.session}` : trace.nodes[node]);
+  return `${isolated(name(message.from))} → ${isolated(name(message.to))}`;
+}
+
+function messageFate(history, message) {
+  if (message.lost) return `lost: ${message.because}`;
+  return message.client ? "" : isFinite(message.arrived) ? `took ${history.duration(message.arrived - message.sent)}` : "never arrived";
+}
+
+function bodyDetails(page, message) {
+  const { history, trace } = page, body = trace.bodies[message.body];
+  const facts = [`at ${history.time(message.sent)} ${history.timeUnit}`, messageFate(history, message), `line ${message.line} of the trace`];
+  return [
+    h("h3", {}, quoted(message.name, "op"), " ", h("span", { class: "sub" }, messageRoute(trace, message))),
+    h("p", { class: "sub" }, facts.filter(Boolean).join(", "), message.op >= 0 ? [", ", opLink(page, message.op)] : null),
+    body ? h("pre", { class: "body" }, indentedJson(body)) : h("p", { class: "sub" }, "This page does not have its body."),
+    body.endsWith("…") ? h("p", { class: "sub" }, "The body is cut here; the trace has all of it.") : null];
+}
+
+function bodyTooltip(page, message) {
+  const { history, trace } = page, body = trace.bodies[message.body];
+  return [
+    h("strong", {}, quoted(message.name)),
+    h("div", { class: "sub" }, [messageRoute(trace, message), messageFate(history, message)].filter(Boolean).join(", ")),
+    h("div", {}, quoted(shown(body.slice(0, 300)) + (body.length > 300 ? "…" : ""), "says"))];
+}
+
+/** The panel beside the details: the messages, the log lines or the operations, and the filter of messages. */
+class MessageList {
+  constructor(page) {
+    this.page = page;
+    const counts = new Map();
+    for (const { name } of page.trace.messages) counts.set(name, (counts.get(name) || 0) + 1);
+    const types = [...counts].sort((a, b) => b[1] - a[1]).slice(0, 100);
+    const options = (sign, word) => types.map(([name, n]) => h("option", { value: sign + name }, `${word} ${name} (${grouped(n)})`));
+    this.types = h("select", { "aria-label": "Types of messages", onchange: () => page.filterMessages() },
+      h("option", { value: "" }, "all types"), options("+", "only"), options("-", "all but"));
+    this.search = h("input", { type: "search", placeholder: "filter: node:n1 -type:read 42", "aria-label": "Filter messages", oninput: whenQuiet(() => page.filterMessages(), 200) });
+    this.rows = h("div", { class: "messages", tabindex: 0, role: "region", "aria-label": "Messages as a table" });
+    const panels = [["messages", "messages"], ...(page.trace.logs.length ? [["logs", "log lines"]] : []), ...(page.history.size ? [["table", "operations"]] : [])];
+    this.element = h("div", { class: "lists" },
+      h("div", { class: "toolbar" }, page.choice("list", "List", panels, (name) => this.show(name)), this.types, this.search),
+      this.rows, page.logPanel, page.table);
+    this.show("messages");
+  }
+
+  show(name) {
+    this.element.dataset.list = name;
+    this.page.choices.list(name);
+    if (this.page.timeline) showLogs(this.page, this.page.described);
+  }
+
+  /** Hides the messages that do not fit. */
+  apply() {
+    const { trace } = this.page, type = this.types.value, test = messageTest(trace, this.search.value);
+    this.hidden = 0;
+    for (const message of trace.messages) {
+      message.hidden = (type !== "" && (message.name === type.slice(1)) !== (type[0] === "+")) || !test(message);
+      if (message.hidden) this.hidden++;
+    }
+    this.element.classList.toggle("filtered", this.hidden > 0);
+  }
+
+  /** Lists the messages in view; of many, those around the chosen one. */
+  fill() {
+    const { page } = this, { history, trace, timeline } = page, chosen = timeline.chosen?.message;
+    const all = timeline.trace ? timeline.messagesInView() : [], place = all.findIndex((message) => message.i === chosen);
+    const first = clamp((place < 0 ? all.length >> 1 : place) - MESSAGE_ROWS / 2, 0, Math.max(0, all.length - MESSAGE_ROWS));
+    const focused = this.rows.contains(document.activeElement) ? document.activeElement.closest("tr")?.dataset.message : null;
+    const rows = all.slice(first, first + MESSAGE_ROWS).map((message) =>
+      h("tr", { "data-message": message.i, class: message.lost ? "lost" : null, "aria-selected": message.i === chosen ? "true" : null, onclick: () => page.goMessage(message.i) },
+        h("td", { class: "number" }, history.time(message.sent)),
+        h("td", {}, messageRoute(trace, message)),
+        h("td", {}, h("button", { type: "button", class: "link" }, quoted(message.name)), message.lost ? " lost" : null),
+        h("td", {}, quoted(shown(trace.bodies[message.body].slice(0, BODY_PREVIEW)), "says"))));
+    const amount = rows.length < all.length ? `${rows.length} of ${grouped(all.length)}` : grouped(rows.length);
+    const hidden = this.hidden ? `; the filter hides ${grouped(this.hidden)} of the page's ${grouped(trace.messages.length)}` : "";
+    replace(this.rows, h("table", { class: "plain" }, h("caption", {}, `Messages in view: ${amount}${hidden}`), h("tbody", {}, rows)));
+    rows.find((row) => row.dataset.message === focused)?.querySelector("button").focus({ preventScroll: true });
+    const row = rows[place - first], { scrollTop, clientHeight } = this.rows;
+    if (row && (row.offsetTop < scrollTop + 20 || row.offsetTop > scrollTop + clientHeight - 24)) this.rows.scrollTop = row.offsetTop - clientHeight / 2;
+  }
+
+  /** The message after or before the chosen one that the filter leaves, or the first in view; -1 if there is none. */
+  neighbour(by) {
+    const { trace, timeline } = this.page;
+    let i = timeline.chosen?.kind === "message" ? timeline.chosen.message + by : lowerBound(trace.sent, timeline.timeAt(timeline.gutter));
+    while (trace.messages[i]?.hidden) i += by;
+    return trace.messages[i] ? i : -1;
+  }
+}
