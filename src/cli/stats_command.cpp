@@ -67,7 +67,7 @@ class StatsCommand final : public Command {
     bool first = true;
     for (const Input& input : inputs) {
       progress.engine()->phase = "reading";
-      const Result<std::string, InputError> text = text_of(input, format, reading, limits, plots, console, palette);
+      const Result<std::string, InputError> text = text_of(input, format, reading, limits, plots, palette);
       progress.history_done();
       progress.clear();
       if (text) {
@@ -90,7 +90,7 @@ class StatsCommand final : public Command {
 
   static Derived kind_of(const std::string& path) { return path.ends_with(".html") ? Derived::page : path.ends_with(".svg") ? Derived::svg : Derived::charts; }
 
-  Result<std::string, InputError> text_of(const Input& input, const Format* format, const ReadOptions& reading, const Limits& limits, OutputFile* plots, Console& console, const Palette& palette) const {
+  Result<std::string, InputError> text_of(const Input& input, const Format* format, const ReadOptions& reading, const Limits& limits, OutputFile* plots, const Palette& palette) const {
     if (input.error) return Unexpected(*input.error);
     const Budget::Clock::time_point start = Budget::Clock::now();
     const Result<Loaded, std::vector<InputError>> loaded = load(input.path, format, reading);

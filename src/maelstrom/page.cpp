@@ -15,7 +15,14 @@ namespace clio::maelstrom {
 namespace {
 
 constexpr Time kHistoryStepsPerMicro = 1000;
-constexpr std::size_t kShownOperationsMax = 200;  // of one finding
+
+/// Of the many operations of a finding, the last are where it showed.
+template <class Operation>
+std::vector<Operation> last_shown(std::vector<Operation> operations) {
+  constexpr std::ptrdiff_t kShownMax = 200;
+  if (std::ssize(operations) > kShownMax) operations.erase(operations.begin(), operations.end() - kShownMax);
+  return operations;
+}
 
 std::string page_word(Validity validity) {
   return validity == Validity::valid ? "valid" : validity == Validity::invalid ? "invalid" : "unknown";
@@ -41,35 +48,51 @@ std::vector<OpId> operations_in_lines(const History& history, const std::set<std
   return operations;
 }
 
+/// The id of the violated model that a finding tells of; empty if there is none. The finding may have Elle's name for it.
+std::string model_of_finding(const Finding& finding, const std::set<std::size_t>& lines, const Judgement& judgement) {
+  for (const Verdict& verdict : judgement.verdicts) {
+    if (!verdict.counterexample) continue;
+    std::set<std::size_t> own;
+    for (const OpId op : verdict.counterexample->operations) own.insert(judgement.history().line(op));
+    if (verdict.model->id == finding.kind || (!own.empty() && own == lines)) return std::string(verdict.model->id);
+  }
+  return {};
+}
+
+TestOutcome::Finding page_finding(const Finding& finding, const std::vector<std::size_t>& invocations, const Judgement& judgement) {
+  TestOutcome::Finding shown{.weight = page_word(finding.validity), .label = finding.part, .text = finding.text};
+  if (!finding.stricter.empty()) shown.remark = "Clio is stricter than Maelstrom here. " + finding.stricter;
+  if (finding.at) shown.at = *finding.at * kHistoryStepsPerMicro;
+  std::set<std::size_t> lines;
+  for (const std::size_t place : finding.operations) {
+    if (place < invocations.size()) lines.insert(invocations[place]);
+  }
+  shown.model = model_of_finding(finding, lines, judgement);
+  shown.operations = last_shown(operations_in_lines(judgement.history(), lines));
+  shown.requests = last_shown(finding.operations);
+  return shown;
+}
+
 /// Those of the analysis, then the mistakes that change no verdict, then hints and remarks.
 std::vector<TestOutcome::Finding> page_findings(const ShownRun& shown, const Judgement& judgement) {
   std::vector<TestOutcome::Finding> findings;
   const std::vector<std::size_t> invocations = lines_of_invocations(shown.run.history);
-  for (const Finding& finding : shown.analysis.findings) {
-    TestOutcome::Finding one{.weight = page_word(finding.validity), .label = finding.part, .text = finding.text};
-    if (!finding.stricter.empty()) one.remark = "Clio is stricter than Maelstrom here: " + finding.stricter;
-    for (const Verdict& verdict : judgement.verdicts) {
-      if (verdict.answer == Answer::violated && verdict.model->id == finding.kind) one.model = finding.kind;
-    }
-    std::set<std::size_t> lines;
-    for (const std::size_t place : finding.operations) {
-      if (one.requests.size() == kShownOperationsMax) break;
-      one.requests.push_back(place);
-      if (place < invocations.size()) lines.insert(invocations[place]);
-    }
-    one.operations = operations_in_lines(judgement.history(), lines);
-    if (finding.at) one.at = *finding.at * kHistoryStepsPerMicro;
-    findings.push_back(std::move(one));
-  }
-  const auto warn = [&](const char* label, const std::string& text, std::optional<Time> at = {}) {
-    const auto tells_it = [&](const TestOutcome::Finding& one) { return one.text.find(text) != std::string::npos; };
-    if (std::none_of(findings.begin(), findings.end(), tells_it))
-      findings.push_back({.weight = "warning", .label = label, .text = text, .at = at});
+  for (const Finding& finding : shown.analysis.findings) findings.push_back(page_finding(finding, invocations, judgement));
+  // A finding has only the first line of a mistake. The other lines quote the node.
+  const auto add = [&](const char* label, const std::string& text, std::optional<Time> at = {}) -> TestOutcome::Finding& {
+    const auto begins_it = [&](const TestOutcome::Finding& one) { return one.text == text.substr(0, text.find('\n')); };
+    auto known = std::find_if(findings.begin(), findings.end(), begins_it);
+    if (known == findings.end()) known = findings.insert(known, {.weight = "warning", .label = label, .text = {}, .at = at});
+    known->text = text;
+    return *known;
   };
-  for (const Mistake& mistake : shown.run.mistakes) warn("nodes", mistake.sentence(), mistake.at * kHistoryStepsPerMicro);
-  if (!shown.run.abandoned.empty()) warn("run", shown.run.abandoned);
-  for (const std::string& hint : shown.run.hints) warn("hint", hint);
-  for (const std::string& remark : shown.run.remarks) warn("remark", remark);
+  for (const Mistake& mistake : shown.run.mistakes) {
+    TestOutcome::Finding& added = add("nodes", mistake.sentence(), mistake.at * kHistoryStepsPerMicro);
+    if (mistake.count > 1) added.remark = mistake.node + " did this " + std::to_string(mistake.count) + " times.";
+  }
+  if (!shown.run.abandoned.empty()) add("run", "The run ended early: " + shown.run.abandoned);
+  for (const std::string& hint : shown.run.hints) add("hint", hint);
+  for (const std::string& remark : shown.run.remarks) add("remark", remark);
   return findings;
 }
 

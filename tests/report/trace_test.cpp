@@ -207,6 +207,14 @@ TEST(Missed, IsEmptyWhereTheReplicaHeldTheWrite) {
   EXPECT_TRUE(trace.missed.empty());
 }
 
+TEST(Missed, IsEmptyWhereTheReplicaMayHaveAppliedTheWriteInAGap) {
+  const History history = write_then_read();
+  Trace trace = read(kAsked, history);
+  trace.gaps.push_back({.part = Trace::Part::events, .from = 140, .until = 160});
+  find_missed(trace, history, {OpId{1}});
+  EXPECT_TRUE(trace.missed.empty());
+}
+
 TEST(Missed, CountsWhatAReplicaLostByACrash) {
   const History history = write_then_read();
   Trace trace = read(std::string(kAsked) +
@@ -226,6 +234,7 @@ TEST(TraceFile, IsFoundBesideItsHistory) {
   std::ofstream(folder / "trace.jsonl") << "\n";
   std::ofstream(folder / "run-trace.jsonl") << "\n";
   EXPECT_EQ(trace_beside((folder / "history.jsonl").string()), (folder / "trace.jsonl").string());
+  EXPECT_EQ(trace_beside((folder / "history.edn").string()), (folder / "trace.jsonl").string());
   EXPECT_EQ(trace_beside((folder / "run.jsonl").string()), (folder / "run-trace.jsonl").string());
   EXPECT_EQ(trace_beside((folder / "other.jsonl").string()), "");
   EXPECT_EQ(trace_beside((folder / "run.history").string()), "");

@@ -24,17 +24,13 @@ function findingCard(page, finding) {
   return h("article", { class: warning ? "finding" : "finding violation", "data-finding": finding.i + 1 },
     h("p", {}, h("strong", { class: finding.weight }, `${warning ? "!" : SIGN[OUTCOME_CLASS[finding.weight]]} ${finding.label}: `), quoted(first)),
     quotes.length ? h("pre", { class: "body" }, quotes.join("\n")) : null,
-    stricterNote(finding),
+    finding.remark ? h("p", { class: "sub remark" }, quoted(shown(finding.remark))) : null,
     hasPlace(page, finding) ? h("button", { type: "button", class: "link", onclick: () => page.goFinding(finding.i) }, when) : null);
 }
 
-function stricterNote(finding) {
-  return finding.remark ? h("p", { class: "sub remark" }, quoted(shown(finding.remark))) : null;
-}
-
-/** The findings that no violation tells of: either the warnings or the others. */
+/** Either the warnings or the other findings. */
 function findingCards(page, warnings) {
-  const own = page.findings.filter((finding) => finding.violation < 0 && (finding.weight === "warning") === warnings);
+  const own = page.findings.filter((finding) => (finding.weight === "warning") === warnings);
   const cards = own.map((finding) => findingCard(page, finding)), more = cards.splice(FINDINGS_SHOWN);
   if (!cards.length) return null;
   return h("section", { class: warnings ? "warnings" : "test-findings", "aria-label": warnings ? "Warnings of the test" : "Findings" },

@@ -369,9 +369,11 @@ class HistoryPage {
   }
   goFinding(i, quietly) {
     const finding = this.findings[i];
-    if (finding?.violation >= 0) return this.goEdge(finding.violation, 0, quietly);
     if (!finding || !hasPlace(this, finding)) return;
-    this.finding = finding;
+    this.finding = finding.violation < 0 ? finding : null;
+    this.which = Math.max(0, finding.violation);
+    this.edge = undefined;
+    if (this.violations.length) this.mode = "cycle";
     this.scope = "core";
     this.search.value = this.query = "";
     this.prepareDiagram();

@@ -56,7 +56,6 @@ function violationCard(page, violation, number) {
       ? h("p", { class: "meanwhile" }, h("strong", {}, "Meanwhile: "),
           violation.meanwhile.map(({ phrase, annotation }, i) => [i ? "; " : "", h("bdi", { title: shown(annotation[2]) }, shown(phrase))]))
       : null,
-    page.findings.filter((finding) => finding.violation === number).map(stricterNote),
     violation.remarks.map((remark) => h("p", { class: "sub remark" }, quoted(shown(remark)))),
     violation.blamed === undefined ? null : h("p", { class: "blamed" }, "Most likely at fault: ", opLink(page, violation.blamed, quoted(history.full(violation.blamed))),
       history.line[violation.blamed] ? ` (line ${history.line[violation.blamed]})` : null),
