@@ -41,34 +41,25 @@ Scenario cut_at(Scenario scenario, Micros end) {
   return scenario;
 }
 
-Scenario around(Scenario scenario, const std::vector<std::size_t>& core, Around kept, Workload workload) {
-  std::set<std::string> keys;
-  std::set<std::size_t> workers;
-  std::set<Micros> times;
-  for (const std::size_t place : core) {
-    const Planned& planned = scenario.operations[place];
-    for (std::string& key : planned_keys(planned, workload)) keys.insert(std::move(key));
-    workers.insert(planned.worker);
-    times.insert(planned.at);
-  }
-  const auto on_keys = [&](const Planned& planned) {
-    const std::vector<std::string> own = planned_keys(planned, workload);
-    return own.empty() || std::any_of(own.begin(), own.end(), [&](const std::string& key) { return keys.contains(key); });
-  };
-  const auto stays = [&](const Planned& planned) {
-    switch (kept) {
-      case Around::nothing: break;
-      case Around::nearby: return on_keys(planned) && times.lower_bound(planned.at) != times.upper_bound(planned.at + kSecond);
-      case Around::changes: return on_keys(planned) && !planned_only_reads(planned);
-      case Around::keys: return on_keys(planned);
-      case Around::workers: return workers.contains(planned.worker);
-    }
-    return false;
-  };
+Scenario around(Scenario scenario, const std::vector<std::size_t>& core, Around kept, std::size_t count, Workload workload) {
   std::vector<Planned> all = std::exchange(scenario.operations, {});
-  for (std::size_t i = 0; i < all.size(); ++i) {
-    if (std::binary_search(core.begin(), core.end(), i) || stays(all[i])) scenario.operations.push_back(std::move(all[i]));
+  std::set<std::string> keys;
+  for (const std::size_t place : core) {
+    for (std::string& key : planned_keys(all[place], workload)) keys.insert(std::move(key));
   }
+  const auto matters = [&](const Planned& planned) {
+    if (kept == Around::changes && planned_only_reads(planned)) return false;
+    const std::vector<std::string> own = planned_keys(planned, workload);
+    return keys.empty() || own.empty() || std::any_of(own.begin(), own.end(), [&](const std::string& key) { return keys.contains(key); });
+  };
+  std::size_t others = 0;
+  for (std::size_t i = all.size(); i-- > 0;) {
+    const bool in_core = std::binary_search(core.begin(), core.end(), i);
+    if (!in_core && (others == count || !matters(all[i]))) continue;
+    if (!in_core && i < core.back()) ++others;
+    scenario.operations.push_back(std::move(all[i]));
+  }
+  std::reverse(scenario.operations.begin(), scenario.operations.end());
   return scenario;
 }
 

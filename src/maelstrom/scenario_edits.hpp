@@ -12,16 +12,14 @@ namespace clio::maelstrom {
 /// Without what begins after `end`. A fault that is going on then lasts until the last operation has completed.
 [[nodiscard]] Scenario cut_at(Scenario scenario, Micros end);
 
-/// How much is kept besides the operations of a counterexample.
+/// What is kept besides the operations of a counterexample. An operation that names no key counts as being on every key.
 enum class Around : std::uint8_t {
-  nothing,
-  nearby,   ///< the operations on its keys from a second before one of its own
   changes,  ///< the operations on its keys that may change something
-  keys,     ///< all operations on its keys
-  workers   ///< all operations of its workers
+  keys      ///< all operations on its keys
 };
-/// `core` are places in `scenario.operations`, in ascending order. An operation that names no key counts as being on every key.
-[[nodiscard]] Scenario around(Scenario scenario, const std::vector<std::size_t>& core, Around kept, Workload workload);
+/// Keeps `core`, and the others back to the `count`-th before the end of `core`. `core` are places in `scenario.operations`, in ascending
+/// order. Precondition: it is not empty.
+[[nodiscard]] Scenario around(Scenario scenario, const std::vector<std::size_t>& core, Around kept, std::size_t count, Workload workload);
 
 /// 0, the duration and every time at which something begins or ends, in ascending order.
 [[nodiscard]] std::vector<Micros> moments_of(const Scenario& scenario);

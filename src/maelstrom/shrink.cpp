@@ -14,63 +14,17 @@
 #include "src/maelstrom/shrink.hpp"
 
 #include <algorithm>
-#include <map>
 #include <set>
 #include <utility>
 
 #include "checker/support/sort_and_unique.hpp"
+#include "src/maelstrom/failure_place.hpp"
 #include "src/maelstrom/scenario_edits.hpp"
 #include "src/record/leave_out.hpp"
 #include "src/record/stop_on_signal.hpp"
 
 namespace clio::maelstrom {
 namespace {
-
-/// For each invocation of a history that Workers wrote, the name of its error. It is empty if the operation succeeded.
-std::vector<std::string_view> errors_of_invocations(std::string_view history) {
-  std::vector<std::string_view> errors;
-  std::map<std::string_view, std::size_t> pending;
-  while (!history.empty()) {
-    const std::string_view line = history.substr(0, history.find('\n'));
-    history.remove_prefix(std::min(line.size() + 1, history.size()));
-    const auto word_after = [&](std::string_view name) {
-      const std::string_view rest = line.substr(std::min(line.find(name), line.size() - name.size()) + name.size());
-      return rest.substr(0, rest.find_first_of(" ,}"));
-    };
-    const std::string_view type = word_after(":type "), process = word_after(":process ");
-    if (type == ":invoke") {
-      pending[process] = errors.size();
-      errors.emplace_back();
-    } else if (const auto invoked = pending.find(process); invoked != pending.end() && type != ":ok") {
-      errors[invoked->second] = word_after(", :error ");
-    }
-  }
-  return errors;
-}
-
-/// An operation that refutes total availability.
-struct Unserved {
-  Planned operation;
-  std::string error;
-
-  /// The first that got no answer, or else the first with an error.
-  static std::optional<Unserved> of(const Run& run) {
-    std::vector<std::string_view> errors = errors_of_invocations(run.history);
-    errors.resize(run.scenario.operations.size());
-    auto found = std::find(errors.begin(), errors.end(), ":net-timeout");
-    if (found == errors.end()) found = std::find_if(errors.begin(), errors.end(), [](std::string_view error) { return !error.empty(); });
-    if (found == errors.end()) return std::nullopt;
-    return Unserved{run.scenario.operations[static_cast<std::size_t>(found - errors.begin())], std::string(*found)};
-  }
-
-  [[nodiscard]] std::optional<std::size_t> place_in(const Run& run) const {
-    const std::vector<std::string_view> errors = errors_of_invocations(run.history);
-    for (std::size_t i = 0; i < std::min(errors.size(), run.scenario.operations.size()); ++i) {
-      if (errors[i] == error && run.scenario.operations[i] == operation) return i;
-    }
-    return std::nullopt;
-  }
-};
 
 class ScenarioShrinker {
  public:
@@ -144,11 +98,9 @@ class ScenarioShrinker {
   bool fails(const Scenario& candidate) {
     ++shrunk_.tried;
     const Attempt attempt = attempt_(candidate);
-    const auto same = std::find_if(attempt.findings.begin(), attempt.findings.end(), [&](const Finding& finding) {
-      return finding.part == wanted_.part && finding.kind == wanted_.kind && finding.validity == wanted_.validity;
-    });
+    const Finding* const same = same_failure(attempt.findings, wanted_);
     if (StopOnSignal::asked()) cut_short_ = true;
-    return !cut_short_ && same != attempt.findings.end() && adopt(candidate, attempt.run, *same);
+    return !cut_short_ && same != nullptr && adopt(candidate, attempt.run, *same);
   }
 
   /// Takes the candidate over if it fails. No scenario is tried twice.
@@ -168,7 +120,8 @@ class ScenarioShrinker {
 
   /// Ends the main phase after the failure. If that showed only in the final phase, a short beginning of the run may be enough.
   bool cut() {
-    const bool in_main_phase = failed_at_ && *failed_at_ < best().duration;
+    // An operation may complete after the duration, but the final phase begins later than that.
+    const bool in_main_phase = failed_at_ && *failed_at_ < best().duration + 10 * kSecond;
     std::vector<Micros> ends;
     if (!in_main_phase) ends = {best().duration / 16, best().duration / 4, best().duration / 2};
     if (!core_.empty()) ends.push_back(best().operations[core_.back()].at);
@@ -181,9 +134,10 @@ class ScenarioShrinker {
   bool focus() {
     if (core_.empty()) return false;
     std::vector<Scenario> candidates;
-    for (const Around kept : {Around::nothing, Around::nearby, Around::changes, Around::keys, Around::workers}) {
-      candidates.push_back(around(best(), core_, kept, test_.workload));
-    }
+    constexpr std::size_t kAll = SIZE_MAX;
+    constexpr std::pair<Around, std::size_t> kChoices[] = {
+        {Around::changes, 0}, {Around::changes, 4}, {Around::keys, 32}, {Around::changes, kAll}, {Around::keys, kAll}};
+    for (const auto& [kept, count] : kChoices) candidates.push_back(around(best(), core_, kept, count, test_.workload));
     std::stable_sort(candidates.begin(), candidates.end(),
                      [](const Scenario& a, const Scenario& b) { return a.operations.size() < b.operations.size(); });
     if (std::none_of(candidates.begin(), candidates.end(), [&](const Scenario& one) { return try_out(one); })) return false;
@@ -321,13 +275,18 @@ Shrunk shrink(const Test& test, const Run& run, const Finding& finding, std::chr
 
 Shrunk shrink(const Test& test, const Run& run, const Finding& finding, std::chrono::milliseconds limit) {
   Test smaller = test;
-  return shrink(test, run, finding, limit, [&](const Scenario& scenario) {
+  const auto attempt = [&](const Scenario& scenario) {
     smaller.scenario = scenario;
     Result<Run, std::string> made = run_test(smaller);
     if (!made || StopOnSignal::asked()) return Attempt();
-    std::vector<Finding> findings = analyze(smaller, *made, Depth::findings).findings;
-    return Attempt{.run = std::move(made.value()), .findings = std::move(findings)};
-  });
+    const Analysis analysis = analyze(smaller, *made, Depth::findings);
+    const Finding* const same = same_failure(analysis.findings, finding);
+    if (same == nullptr) return Attempt();
+    Finding earliest = earliest_like(smaller, *made, *same);
+    return Attempt{.run = std::move(made.value()), .findings = {std::move(earliest)}};
+  };
+  const StopOnSignal signals;
+  return shrink(test, run, earliest_like(test, run, finding), limit, attempt);
 }
 
 }  // namespace clio::maelstrom
