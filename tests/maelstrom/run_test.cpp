@@ -84,6 +84,15 @@ TEST_F(ShellNodes, GetTheirArgumentsAndTheCallersVariables) {
   EXPECT_EQ(kept("node-logs/n0.log"), "two words|$HOME|7||/clio/data/n0|/clio/data/n0\n");
 }
 
+TEST_F(ShellNodes, BelowTheWorkingFolderDoNotLearnWhereThatIs) {
+  const std::filesystem::path before = std::filesystem::current_path();
+  std::filesystem::current_path(folder_.path());
+  test_.arguments = {"first"};
+  run(R"(echo "$0 $1" >&2; take; reply init_ok; echoes)");
+  std::filesystem::current_path(before);
+  EXPECT_EQ(kept("node-logs/n0.log"), "/clio/up/up/up/up/cwd/the node's script first\n");
+}
+
 TEST_F(ShellNodes, GiveTheSameBytesForASeedAndForItsScenario) {
   test_.nodes = {"a", "b"};
   test_.concurrency = 2;

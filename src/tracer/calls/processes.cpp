@@ -1,8 +1,11 @@
 // A process about itself: its ids, its group, execve, exit and prctl.
 #include <sys/prctl.h>
 #include <sys/syscall.h>
+#include <unistd.h>
 
 #include <cerrno>
+#include <filesystem>
+#include <fstream>
 
 #include "src/tracer/calls/families.hpp"
 #include "src/tracer/kernel.hpp"
@@ -21,10 +24,44 @@ Process& process_named(const Call& call) {
   throw Failure{ESRCH};
 }
 
+/// The interpreter and its one optional argument, as execve(2) reads them from a first line with "#!". Empty for any other file.
+std::vector<std::string> interpreter_of(const std::string& file) {
+  constexpr std::size_t kFirstLineMax = 256;
+  if (std::error_code error; !std::filesystem::is_regular_file(file, error) || access(file.c_str(), X_OK) != 0) return {};
+  std::string line(kFirstLineMax, '\0');
+  std::ifstream(file, std::ios::binary).read(line.data(), kFirstLineMax);
+  if (!line.starts_with("#!") || line.find('\n') == std::string::npos) return {};
+  line.erase(line.find_last_not_of(" \t\n", line.find('\n')) + 1);
+  line.erase(0, line.find_first_not_of(" \t", 2));
+  const std::size_t end = line.find_first_of(" \t");
+  if (line.empty()) return {};
+  if (end == std::string::npos) return {line};
+  return {line.substr(0, end), line.substr(line.find_first_not_of(" \t", end))};
+}
+
+/// The kernel would name a script by its real path. Starting the interpreter here lets it keep the name by which it was called.
+void start_interpreter_instead(Call& call, const std::string& script, std::array<std::uint64_t, 6>& arguments) {
+  constexpr std::size_t kArgumentsMax = 512;  // more would not fit into the scratch space
+  const Files& files = call.kernel().files();
+  const std::vector<std::string> interpreter = interpreter_of(files.real_path(script));
+  if (interpreter.empty() || arguments[1] == 0 || call.get<Address>(arguments[1]) == 0) return;
+  std::vector<Address> words;
+  for (const std::string& word : interpreter) words.push_back(call.scratch(word));
+  words.push_back(call.argument(0));
+  for (Address next = arguments[1] + sizeof(Address); words.back() != 0; next += sizeof(Address)) {
+    if (words.size() == kArgumentsMax) return;
+    words.push_back(call.get<Address>(next));
+  }
+  arguments[0] = call.scratch(files.path_to_execute(call, interpreter.front()));
+  arguments[1] = call.scratch({reinterpret_cast<const char*>(words.data()), words.size() * sizeof(Address)});
+}
+
 Outcome execute_program(Call& call) {
   const std::size_t path = call.number() == SYS_execve ? 0 : 1;
   std::array<std::uint64_t, 6> arguments = call.arguments();
-  arguments[path] = call.scratch(call.kernel().files().path_to_execute(call, call.text(arguments[path])));
+  const std::string seen = call.text(arguments[path]), executed = call.kernel().files().path_to_execute(call, seen);
+  arguments[path] = call.scratch(executed);
+  if (call.number() == SYS_execve && executed != seen && executed.starts_with('/')) start_interpreter_instead(call, seen, arguments);
   const long result = call.execute(call.number(), arguments);
   if (result == 0) call.kernel().processes().executed(call.thread());
   return answer(result);
