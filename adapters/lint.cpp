@@ -20,6 +20,7 @@
 #include "checker/explain/short_values.hpp"
 #include "checker/history/duration.hpp"
 #include "checker/history/final_reads.hpp"
+#include "checker/kafka/kafka.hpp"
 
 namespace clio {
 namespace {
@@ -208,7 +209,8 @@ void Linter::look_at_slow_failures() {
   const Time suspicious = std::max(slow, median > kNever / 10 ? kNever : median * 10);
   Tally tally;
   for_each_operation([&](OpId op) {
-    if (history_.status(op) == Status::fail && history_.kind(op) != Kind::read && duration(op) > suspicious) tally.add(op);
+    if (history_.status(op) != Status::fail || history_.kind(op) == Kind::read || duration(op) <= suspicious) return;
+    if (!kafka::is_kafka(history_.header()) || operation_name(history_, op) == "send") tally.add(op);
   });
   if (tally.count == 0) return;
   report("slow-failures", tally,

@@ -333,6 +333,9 @@ std::vector<Verdict> decide_models(const BaseRelations& relations, std::span<con
     verdicts[i].model = models[i];
     if (by_offsets(*models[i])) {
       verdicts[i] = kafka::decide(relations, *models[i]);
+      if (std::optional<Counterexample>& found = verdicts[i].counterexample; found && !options.explain) {
+        found = Counterexample{.operations = found->operations, .degraded = "not explained and not validated, as was asked"};
+      }
       if (options.decided) options.decided(verdicts[i]);
     } else if (models[i]->change == Change::none) {
       staged.push_back(&verdicts[i]);

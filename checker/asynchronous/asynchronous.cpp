@@ -14,6 +14,7 @@
 #include "checker/explain/describe.hpp"
 #include "checker/history/final_reads.hpp"
 #include "checker/history/user_object.hpp"
+#include "checker/kafka/kafka.hpp"
 #include "checker/support/give_back_memory.hpp"
 
 namespace clio::asynchronous {
@@ -130,6 +131,7 @@ std::string without_final_read(const History& history, std::span<const KeyId> ke
 }  // namespace
 
 std::string why_no_staleness(const History& history) {
+  if (kafka::is_kafka(history.header())) return kafka::not_applicable(history, kBoundedStaleness);
   return history.timed() || history.empty() ? why_no_reads(history) : "the history has no times";
 }
 

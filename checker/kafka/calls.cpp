@@ -22,7 +22,8 @@ class CallParser {
     Call call{.op = op_, .function = Call::Function::crash};
     if (name == "send") {
       call.function = Call::Function::send;
-      call.key = key(history_.key_name(history_.key(op_)));
+      const Value* const named = raw.request.member("key");
+      call.key = key(named != nullptr ? *named : Value());
       if (value != nullptr) call.message = *value;
       if (history_.status(op_) == Status::ok) call.offset = offset(raw.answer != nullptr ? *raw.answer : Value());
     } else if (name == "poll") {

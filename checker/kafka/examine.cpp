@@ -54,12 +54,12 @@ struct Log {
   std::vector<std::pair<OpId, Offset>> commits;
   bool blind = false;
 
-  /// A final poll that was its client's last and returned nothing of the key.
+  /// A client's last final poll, which returned no message of any key.
   struct Stall {
-    OpId assign, poll;
-    Offset asked;
+    OpId assign = kNoOp, poll = kNoOp;
+    Offset asked = 0;
   };
-  std::optional<Stall> stall;  ///< the one that was called last
+  std::multimap<Offset, Stall> stalls;  ///< by the offset that it asked for
 };
 
 /// Where a client stands in one key.
@@ -75,9 +75,9 @@ struct Client {
   std::map<std::string, Position> positions;
   std::vector<std::string> new_keys;  ///< keys that it got since its last blind poll
   std::size_t blind_polls = 0;
-  OpId rewind = kNoOp;  ///< the assign that made its polls final
-  OpId last_poll = kNoOp;
-  std::size_t blind_before_last_poll = 0;
+  OpId rewind = kNoOp;      ///< the assign that made its polls final
+  OpId empty_poll = kNoOp;  ///< its last poll with an answer, if that has no message
+  std::size_t blind_before_empty_poll = 0;
 
   struct Sent {
     Sighting sighting;
@@ -109,7 +109,8 @@ class Examiner {
     for (const Call& call : calls_) {
       for (const auto& [key, offset] : call.committed) check_committed(call.op, key, offset);
     }
-    Report report{.faults = {}, .doubt = check_unpolled()};
+    for (const auto& [key, log] : logs_) check_unpolled(key, log);
+    Report report{.faults = {}, .doubt = doubt()};
     for (auto& [fault, cases] : found_) report.faults.push_back(std::move(cases));
     return report;
   }
@@ -236,7 +237,7 @@ class Examiner {
       before.clear();
     }
     client.rewind = call.rewinds && status == Status::ok ? call.op : kNoOp;
-    client.last_poll = kNoOp;
+    client.empty_poll = kNoOp;
     for (const std::string& key : call.keys) {
       const auto [position, added] = client.positions.try_emplace(key);
       if (client.rewind != kNoOp) {
@@ -252,7 +253,11 @@ class Examiner {
   }
 
   void follow_poll(const Call& call, Client& client) {
-    if (call.asked) take_request(call.op, *call.asked, client);
+    // A blind poll's request must not replace the positions of the last poll with an answer.
+    if (call.asked && !call.batches) {
+      for (const auto& [key, offset] : *call.asked) client.new_keys.push_back(key);
+    }
+    if (call.asked && call.batches) take_request(call.op, *call.asked, client);
     if (!call.batches) {
       ++client.blind_polls;
       for (const std::string& key : std::exchange(client.new_keys, {})) {
@@ -261,14 +266,15 @@ class Examiner {
       }
       return;
     }
-    client.last_poll = call.op;
-    client.blind_before_last_poll = client.blind_polls;
+    client.empty_poll = call.op;
+    client.blind_before_empty_poll = client.blind_polls;
     for (const Batch& batch : *call.batches) {
       const auto [found, added] = client.positions.try_emplace(batch.key);
       if (added) client.new_keys.push_back(batch.key);
       if (batch.messages.empty()) {
         found->second.emptied = true;
       } else {
+        client.empty_poll = kNoOp;
         follow_batch(call.op, batch, client, found->second);
       }
     }
@@ -327,8 +333,8 @@ class Examiner {
     may_commit(log, poll, top.offset);
     position.emptied = false;
     if (highest && top.offset <= highest->offset) return;  // a client never goes back
-    position = {
-        .next = top.offset == kOffsetMax ? kOffsetMax : top.offset + 1, .blind_polls = client.blind_polls, .since = poll, .highest = top};
+    const Offset next = top.offset == kOffsetMax ? kOffsetMax : top.offset + 1;
+    position = {.next = std::max(next, position.next.value_or(next)), .blind_polls = client.blind_polls, .since = poll, .highest = top};
   }
 
   /// The first known message that a poll left out when it owed the offset `from` and returned `to`, or null. Those that nobody polled are
@@ -349,13 +355,10 @@ class Examiner {
 
   /// Called when a client has made its last poll of its keys.
   void note_stalls(const Client& client) {
-    if (client.rewind == kNoOp || client.last_poll == kNoOp) return;
+    if (client.rewind == kNoOp || client.empty_poll == kNoOp) return;
     for (const auto& [key, position] : client.positions) {
-      const bool exact = position.next && position.blind_polls == client.blind_before_last_poll;
-      if (!exact || (position.highest && position.highest->op == client.last_poll)) continue;
-      std::optional<Log::Stall>& stall = logs_[key].stall;
-      const auto called = [&](OpId op) { return std::pair(history_.timed() ? history_.call(op) : 0, op); };
-      if (!stall || called(stall->poll) < called(client.last_poll)) stall = {client.rewind, client.last_poll, *position.next};
+      if (!position.next || position.blind_polls != client.blind_before_empty_poll) continue;
+      logs_[key].stalls.emplace(*position.next, Log::Stall{client.rewind, client.empty_poll, *position.next});
     }
   }
 
@@ -382,34 +385,41 @@ class Examiner {
            [&] { return told(sent) + of(key) + ". No poll returned it, although " + told(polled); });
   }
 
-  /// Reports the acknowledged messages that polls should have returned, and says why the others are in doubt.
-  std::string check_unpolled() {
-    std::size_t doubtful = 0;
-    std::string example;
-    for (const auto& entry : logs_) {
-      const std::string& key = entry.first;
-      const Log& log = entry.second;
-      for (const auto& unpolled : log.unpolled) {
-        const Sighting& sent = unpolled.second;
-        if (log.highest_polled && sent.offset <= log.highest_polled->offset && !log.blind) {
-          report_lost(key, sent, *log.highest_polled, kNoOp);
-        } else if (const auto& stall = log.stall;
-                   stall && stall->asked <= std::max<Offset>(sent.offset, 0) && (!history_.timed() || precedes(sent.op, stall->poll))) {
-          report(Fault::unseen, key, {sent.op, stall->assign, stall->poll}, {}, [&] {
-            return told(sent) + of(key) + ". No poll returned it: the last final poll of " + who(stall->poll) + " asked for offset " +
-                   std::to_string(stall->asked) + " and got nothing";
-          });
-        } else if (doubtful++ == 0) {
-          example = told(sent) + of(key);
+  /// Reports the acknowledged messages that polls should have returned. The others are in doubt.
+  void check_unpolled(const std::string& key, const Log& log) {
+    const Log::Stall* latest = nullptr;  // of those that asked for the message
+    auto stall = log.stalls.begin();
+    for (const auto& unpolled : log.unpolled) {
+      const Sighting& sent = unpolled.second;
+      for (; stall != log.stalls.end() && stall->first <= std::max<Offset>(sent.offset, 0); ++stall) {
+        if (latest == nullptr || (history_.timed() && history_.call(latest->poll) < history_.call(stall->second.poll))) {
+          latest = &stall->second;
         }
       }
+      if (log.highest_polled && sent.offset <= log.highest_polled->offset && !log.blind) {
+        report_lost(key, sent, *log.highest_polled, kNoOp);
+      } else if (latest != nullptr && (!history_.timed() || precedes(sent.op, latest->poll))) {
+        report(Fault::unseen, key, {sent.op, latest->assign, latest->poll}, {}, [&] {
+          return told(sent) + of(key) + ". No poll returned it, and the last final poll of " + who(latest->poll) + " asked for offset " +
+                 std::to_string(latest->asked) + " and got nothing";
+        });
+      } else if (doubtful_++ == 0) {
+        first_doubtful_ = told(sent) + of(key);
+      }
     }
-    if (doubtful == 0) return {};
-    const bool unrecorded = std::any_of(calls_.begin(), calls_.end(), [&](const Call& call) {
+  }
+
+  [[nodiscard]] std::string doubt() const {
+    const auto unrecorded = [&](const Call& call) {
       return call.function == Call::Function::poll && !call.batches && history_.status(call.op) == Status::ok;
-    });
-    return "no poll shows " + std::to_string(doubtful) + " acknowledged " + (doubtful == 1 ? "message (" : "messages (first: ") + example +
-           "), and " + (unrecorded ? "the history lacks the answers of some polls" : "no final poll got that far");
+    };
+    if (std::any_of(calls_.begin(), calls_.end(), unrecorded)) {
+      return "the history lacks what some ok polls returned. Maelstrom writes the final polls only to history.txt: check that file, or "
+             "the run's folder";
+    }
+    if (doubtful_ == 0) return {};
+    return "no poll shows " + std::to_string(doubtful_) + " acknowledged " + (doubtful_ == 1 ? "message (" : "messages (first: ") +
+           first_doubtful_ + "), and no final poll got that far";
   }
 
   const BaseRelations& relations_;
@@ -417,6 +427,8 @@ class Examiner {
   const std::vector<Call> calls_;
   std::map<std::string, Log> logs_;
   std::map<Fault, Cases> found_;
+  std::size_t doubtful_ = 0;
+  std::string first_doubtful_;
 };
 
 }  // namespace

@@ -54,7 +54,7 @@ struct Cases {
 
 struct Report {
   std::vector<Cases> faults;  ///< in the order of Fault
-  std::string doubt;          ///< why it is unknown whether some acknowledged messages can be polled; empty: there are none
+  std::string doubt;          ///< why the history may hide a fault; empty: it cannot
 };
 
 /// True if the header names the shipped object `kafka`.

@@ -21,6 +21,7 @@
 #include <chrono>
 #include <utility>
 
+#include "checker/kafka/kafka.hpp"
 #include "checker/support/give_back_memory.hpp"
 #include "src/watch/closed_part.hpp"
 #include "src/watch/earlier_view.hpp"
@@ -97,6 +98,8 @@ void Watch::make_unknown(Standing& standing, std::uint64_t line, std::string why
 }
 
 std::optional<InputError> Watch::refusal(const History& history) const {
+  if (kafka::is_kafka(history.header()))
+    return InputError{.line = 0, .message = "found the object kafka, which 'clio check' judges once the recording has ended"};
   if (history.transactional())
     return InputError{
         .line = 0,

@@ -1,6 +1,6 @@
 // Jepsen wraps a send or a poll in a transaction of one step: [[:send KEY MESSAGE]] completes as [[:send KEY [OFFSET MESSAGE]]], and
-// [[:poll]] as [[:poll MESSAGES]]. This file unwraps them; checker/kafka/calls.cpp checks what is inside.
-// Tested by tests/kafka/reader_test.cpp and tests/fuzz/.
+// [[:poll]] as [[:poll MESSAGES]], or without its answer as [[:poll]]. This file unwraps them; checker/kafka/calls.cpp checks what is
+// inside. Tested by tests/kafka/reader_test.cpp and tests/fuzz/.
 #include "adapters/formats/maelstrom/kafka_events.hpp"
 
 #include <algorithm>
@@ -44,10 +44,6 @@ class KafkaReader {
       if (errors_max != 0 && errors_.size() >= errors_max) break;
     }
     if (!errors_.empty()) return refused(std::move(errors_), errors_max);
-    if (unrecorded_line_ != 0) {
-      header.notes.push_back("some ok polls lack their messages (first in line " + std::to_string(unrecorded_line_) +
-                             "). Maelstrom writes those of final polls to history.txt only: check that file, or the run's folder");
-    }
     return std::move(builder_).build(errors_max);
   }
 
@@ -121,7 +117,6 @@ class KafkaReader {
     const Value::Array* const step = only_kafka_step(answered, "poll");
     if (step == nullptr || step->size() > 2) return wrong(recorded.line_completed, recorded.answered, "[[:poll MESSAGES]]");
     if (step->size() == 2) asked.answer = step->back().is_null() ? Value::object({}) : step->back();
-    if (step->size() == 1 && unrecorded_line_ == 0) unrecorded_line_ = recorded.line_completed;
     return asked;
   }
 
@@ -169,7 +164,6 @@ class KafkaReader {
   CallRows rows_{shipped_object("kafka")};
   std::set<const Recorded*> final_assigns_;
   std::vector<InputError> errors_;
-  std::size_t unrecorded_line_ = 0;
 };
 
 }  // namespace

@@ -6,13 +6,16 @@
 --                     With op["seek-to-beginning?"], all keys start at 0 and the polls that follow are final
 --   crash             replaces the client
 --
--- In Jepsen's files, an assign's answer is op.committed. Clio ignores op.unseen and op["poll-ms"].
+-- In Jepsen's files, an assign's answer is op.committed. Clio ignores op.commit, op.unseen and op["poll-ms"].
 --
 -- A server may leave gaps, delay messages and answer any number of them, so no single order describes it.
 -- Clio knows this script by its first line and judges it with the model kafka, which never calls these functions.
 
 reads = { "poll" }
 initial = {}
+
+-- A poll spans several keys, so all of them are one object.
+function key() end
 
 local function refuse()
   error("only clio check -m kafka judges this object")
