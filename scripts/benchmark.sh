@@ -10,6 +10,7 @@
 #        scripts/benchmark.sh --clean                                        how long a new user waits: both README commands in clones without a build or a compiler cache
 #        scripts/benchmark.sh --store [BENCHMARK OPTION...]                  simulated messages and judged runs a second, for each protocol
 #        scripts/benchmark.sh --servers [--only TEXT] [--faults LIST]        real servers in the simulator: simulated seconds for each CPU second
+#        scripts/benchmark.sh --maelstrom [--runs N] [--only TEXT]           Gossip Glomers 3c and 3d with a Go node on one core: seconds and peak memory
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
@@ -52,6 +53,11 @@ if [[ "${1:-}" == --servers ]]; then
   cmake --preset bench >/dev/null  # finds the client libraries that were just installed
   cmake --build build-bench --target clio-redis clio-etcd >&2
   exec python3 tests/benchmarks/servers.py --clio build-bench/bin/clio "$@"
+fi
+if [[ "${1:-}" == --maelstrom ]]; then
+  shift
+  command -v go >/dev/null || scripts/install-dependencies.sh --systems
+  exec python3 tests/benchmarks/maelstrom_speed.py --clio build-bench/bin/clio "$@"
 fi
 if [[ "${1:-}" == --instructions ]]; then
   shift

@@ -247,9 +247,10 @@ class LinKv:
             return self.cache[key]
         body = {name: request[name] for name in ("type", "key", "value", "from", "to") if name in request}
         reply = await call("seq-kv" if BUG == "seq-kv" else "lin-kv", body)
-        self.cache.pop(key, None)
         if BUG == "lease" and reply["type"] == "read_ok":
             self.cache[key] = reply
+        elif reply["type"] != "error":
+            self.cache.pop(key, None)
         return reply
 
     read = write = cas = forward
@@ -264,7 +265,7 @@ class Transactions:
                 await sleep(0.01)
         else:
             await self.transact(steps, request["unique"])
-        return {"txn": [step for step in steps if step[0] == "r" or BUG != "drop-steps"]}
+        return {"txn": [step for step in steps if step[2] is not None or BUG != "drop-steps"]}
 
 
 class ListAppend(Transactions):

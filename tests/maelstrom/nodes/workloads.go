@@ -177,9 +177,10 @@ func withLease(forward func(Received) Body) func(Received) Body {
 			return reply
 		}
 		reply := forward(request)
-		delete(cache, request.Key)
 		if reply["value"] != nil {
 			cache[request.Key] = reply
+		} else if reply["type"] != "error" {
+			delete(cache, request.Key)
 		}
 		return reply
 	}
@@ -200,7 +201,7 @@ func transactions(transact func(steps [][3]any, unique string) bool) func(Receiv
 		}
 		steps := [][3]any{}
 		for _, step := range request.Txn {
-			if step[0] == "r" || bug != "drop-steps" {
+			if step[2] != nil || bug != "drop-steps" {
 				steps = append(steps, step)
 			}
 		}
@@ -227,10 +228,10 @@ func listAppend() Handlers {
 				if _, loaded := lists[key]; !loaded {
 					lists[key] = load(root[key])
 				}
-				if step[0] == "r" {
-					steps[place][2] = lists[key]
-				} else {
+				if step[0] == "append" {
 					lists[key], written[key] = append(lists[key], step[2]), fmt.Sprint(unique, "-", attempt, "-", key)
+				} else if lists[key] != nil { // a list never goes away, so no earlier attempt has filled in a read of nothing
+					steps[place][2] = lists[key]
 				}
 			}
 			for key, name := range written {
