@@ -69,6 +69,7 @@ CommandView view_of_command(const CLI::App& command) {
     if (!option->get_group().empty() && option != command.get_help_ptr()) add(option_view(*option));
   }
   add(option_view(*command.get_help_ptr()));
+  view.has_commands = !command.get_subcommands([](const CLI::App*) { return true; }).empty();
   return view;
 }
 
@@ -79,7 +80,9 @@ std::string described_with_default(const OptionView& option) {
 std::vector<CommandView> view_of(const CLI::App& program) {
   std::vector<CommandView> commands{view_of_command(program)};
   for (const CLI::App* command : program.get_subcommands([](const CLI::App*) { return true; })) {
-    if (!command->get_group().empty()) commands.push_back(view_of_command(*command));
+    if (command->get_group().empty()) continue;
+    const std::vector<CommandView> below = view_of(*command);
+    commands.insert(commands.end(), below.begin(), below.end());
   }
   return commands;
 }

@@ -26,17 +26,22 @@ struct OptionView {
 };
 
 struct CommandView {
-  std::string name;  ///< empty: the program itself
+  std::string name;  ///< "check", "maelstrom test"; empty: the program itself
   std::string description;
   std::string footer;
   std::vector<OptionView> options;  ///< group by group, in the order of the groups' first definition
+  bool has_commands = false;
+
+  /// The last word of the name, and the name of the command above.
+  [[nodiscard]] std::string word() const { return name.substr(name.rfind(' ') + 1); }
+  [[nodiscard]] std::string parent() const { return word() == name ? "" : name.substr(0, name.rfind(' ')); }
 };
 
 [[nodiscard]] CommandView view_of_command(const CLI::App& command);
 /// "Threads to use (default: one per processor)".
 [[nodiscard]] std::string described_with_default(const OptionView& option);
 
-/// The program first, then its commands in the order of their definition; hidden ones are left out.
+/// The program first, then its commands in the order of their definition, each followed by its own; hidden ones are left out.
 [[nodiscard]] std::vector<CommandView> view_of(const CLI::App& program);
 
 }  // namespace clio

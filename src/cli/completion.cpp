@@ -7,12 +7,20 @@
 namespace clio {
 namespace {
 
-std::vector<std::string> command_names(const std::vector<CommandView>& commands) {
-  std::vector<std::string> names;
+/// The commands that may follow `parent`.
+std::vector<CommandView> commands_below(const std::vector<CommandView>& commands, const CommandView& parent) {
+  std::vector<CommandView> below;
   for (const CommandView& command : commands) {
-    if (!command.name.empty()) names.push_back(command.name);
+    if (!command.name.empty() && command.parent() == parent.name) below.push_back(command);
   }
-  return names;
+  return below;
+}
+
+/// The name as one word of a script: "check", "maelstrom/test".
+std::string key_of(const CommandView& command) {
+  std::string key = command.name;
+  std::replace(key.begin(), key.end(), ' ', '/');
+  return key;
 }
 
 /// In single quotes, for every shell.
@@ -42,24 +50,52 @@ std::string zsh_escaped(const std::string& text) {
   return result;
 }
 
+/// Offers the commands below `parent` if the cursor is on the next word. Otherwise it takes that word from `words`.
+std::string zsh_commands(const std::vector<CommandView>& commands, const CommandView& parent) {
+  std::string described;
+  for (const CommandView& command : commands_below(commands, parent)) {
+    described += "        " + quoted(zsh_escaped(command.word()) + ":" + command.description) + " \\\n";
+  }
+  return "  if [[ $command == " + quoted(key_of(parent)) + " ]]; then\n"
+         "    if (( CURRENT == 2 )); then\n"
+         "      commands=( \\\n" +
+         described +
+         "      )\n"
+         "      _describe command commands\n"
+         "      return\n"
+         "    fi\n"
+         "    command=${command:+$command/}${words[2]}\n"
+         "    shift words\n"
+         "    (( CURRENT-- ))\n"
+         "  fi\n";
+}
+
+/// Holds once the command has been typed.
+std::string fish_seen(const CommandView& command) {
+  const std::string seen = "__fish_seen_subcommand_from ";
+  return (command.parent().empty() ? "" : seen + command.parent() + "; and ") + seen + command.word();
+}
+
 }  // namespace
 
 std::string bash_completion(const std::vector<CommandView>& commands) {
-  std::string values, options;
+  std::string values, options, subcommands;
   for (const CommandView& command : commands) {
+    const std::string label = "    " + (command.name.empty() ? "''" : key_of(command)) + ") ";
+    if (command.has_commands) subcommands += label + "_clio_words " + quoted(joined(commands_below(commands, command), " ", &CommandView::word)) + " ;;\n";
     std::vector<std::string> names;
     for (const OptionView& option : command.options) {
       if (option.positional) continue;
       names.insert(names.end(), option.names.begin(), option.names.end());
       if (option.type.empty()) continue;
       std::vector<std::string> patterns;
-      for (const std::string& name : option.names) patterns.push_back(command.name + ":" + name);
+      for (const std::string& name : option.names) patterns.push_back(key_of(command) + ":" + name);
       values += "    " + joined(patterns, "|") + ") ";
       if (option.completion.files) values += "_clio_files; ";
       if (!option.completion.words.empty()) values += "_clio_words " + quoted(joined(option.completion.words, " ")) + "; ";
       values += "return ;;\n";
     }
-    options += "    " + (command.name.empty() ? "''" : command.name) + ") options=" + quoted(joined(names, " ")) + " ;;\n";
+    options += label + "options=" + quoted(joined(names, " ")) + " ;;\n";
   }
   return "# Bash completion of clio; written by 'clio completion bash' from the program's own commands.\n"
          "_clio_words() {\n"
@@ -76,9 +112,10 @@ std::string bash_completion(const std::vector<CommandView>& commands) {
          "  local cur=${COMP_WORDS[COMP_CWORD]} previous=${COMP_WORDS[COMP_CWORD-1]} command= options= word\n"
          "  COMPREPLY=()\n"
          "  for word in \"${COMP_WORDS[@]:1:COMP_CWORD-1}\"; do\n"
+         "    word=${command:+$command/}$word\n"
          "    case $word in " +
-         joined(command_names(commands), "|") +
-         ") command=$word; break ;; esac\n"
+         joined(commands, "|", key_of) +
+         ") command=$word ;; esac\n"
          "  done\n"
          "  case $command:$previous in\n" +
          values +
@@ -87,13 +124,10 @@ std::string bash_completion(const std::vector<CommandView>& commands) {
          options +
          "  esac\n"
          "  case $cur in -*) COMPREPLY=($(compgen -W \"$options\" -- \"$cur\")); return ;; esac\n"
-         "  if [ -z \"$command\" ]; then\n"
-         "    COMPREPLY=($(compgen -W " +
-         quoted(joined(command_names(commands), " ")) +
-         " -- \"$cur\"))\n"
-         "  else\n"
-         "    _clio_files\n"
-         "  fi\n"
+         "  case $command in\n" +
+         subcommands +
+         "    *) _clio_files ;;\n"
+         "  esac\n"
          "}\n"
          "complete -F _clio clio\n";
 }
@@ -101,9 +135,11 @@ std::string bash_completion(const std::vector<CommandView>& commands) {
 std::string zsh_completion(const std::vector<CommandView>& commands) {
   std::string described, cases;
   for (const CommandView& command : commands) {
-    if (command.name.empty()) continue;
-    described += "      " + quoted(zsh_escaped(command.name) + ":" + command.description) + " \\\n";
-    cases += "    " + command.name + ")\n      _arguments -s";
+    if (command.has_commands) {
+      described += zsh_commands(commands, command);
+      continue;
+    }
+    cases += "    " + key_of(command) + ")\n      _arguments -s";
     for (const OptionView& option : command.options) {
       if (option.positional) continue;
       for (const std::string& name : option.names) {
@@ -127,16 +163,8 @@ std::string zsh_completion(const std::vector<CommandView>& commands) {
          "# Zsh completion of clio; written by 'clio completion zsh' from the program's own commands.\n"
          "_clio() {\n"
          "  local -a commands\n"
-         "  if (( CURRENT == 2 )); then\n"
-         "    commands=( \\\n" +
+         "  local command=\n" +
          described +
-         "    )\n"
-         "    _describe command commands\n"
-         "    return\n"
-         "  fi\n"
-         "  local command=${words[2]}\n"
-         "  shift words\n"
-         "  (( CURRENT-- ))\n"
          "  case $command in\n" +
          cases +
          "  esac\n"
@@ -147,9 +175,10 @@ std::string zsh_completion(const std::vector<CommandView>& commands) {
 std::string fish_completion(const std::vector<CommandView>& commands) {
   std::string text = "# Fish completion of clio; written by 'clio completion fish' from the program's own commands.\n";
   for (const CommandView& command : commands) {
-    const std::string condition = command.name.empty() ? "__fish_use_subcommand" : "__fish_seen_subcommand_from " + command.name;
-    if (!command.name.empty())
-      text += "complete -c clio -n __fish_use_subcommand -f -a " + command.name + " -d " + fish_quoted(command.description) + "\n";
+    const std::string condition = command.name.empty() ? "__fish_use_subcommand" : fish_seen(command);
+    const std::vector<CommandView> below = commands_below(commands, command);
+    const std::string undecided = command.name.empty() ? condition : fish_quoted(condition + "; and not __fish_seen_subcommand_from " + joined(below, " ", &CommandView::word));
+    for (const CommandView& one : below) text += "complete -c clio -n " + undecided + " -f -a " + one.word() + " -d " + fish_quoted(one.description) + "\n";
     for (const OptionView& option : command.options) {
       if (option.positional) continue;
       text += "complete -c clio -n " + fish_quoted(condition);

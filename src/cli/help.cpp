@@ -70,7 +70,7 @@ std::string as_typed(const OptionView& option) {
 }
 
 std::string usage_line(const CommandView& command) {
-  if (command.name.empty()) return "Usage: clio COMMAND [OPTIONS]";
+  if (command.has_commands) return "Usage: clio " + command.name + (command.name.empty() ? "" : " ") + "COMMAND [OPTIONS]";
   std::string required;
   std::string arguments;
   for (const OptionView& option : command.options) {

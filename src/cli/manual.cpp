@@ -57,7 +57,7 @@ std::string manual_page(const std::vector<CommandView>& commands, std::string_vi
                      "\" \"User Commands\"\n";
   text += ".SH NAME\nclio \\- check recorded histories against consistency models\n.SH SYNOPSIS\n";
   for (const CommandView& command : commands) {
-    if (!command.name.empty()) text += synopsis(command) + "\n.br\n";
+    if (!command.has_commands) text += synopsis(command) + "\n.br\n";
   }
   text += ".SH DESCRIPTION\n" + roff(program.description) +
           "\n.PP\nA history is a file of operations: JSON Lines, lecture notation, or a format that Clio imports. A PATH is a file, a "

@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include <iterator>
 #include <sstream>
 #include <string>
 #include <vector>
@@ -24,8 +25,14 @@ std::vector<std::string> commands_with_help() {
   return commands;
 }
 
+/// A command's name may be several words, or none.
+test::Said said_with_option(const std::string& command, const std::string& option) {
+  std::istringstream words(command + " " + option);
+  return test::run_clio({std::istream_iterator<std::string>(words), {}});
+}
+
 std::string help_of(const std::string& command) {
-  const test::Said said = command.empty() ? test::run_clio({"--help"}) : test::run_clio({command, "--help"});
+  const test::Said said = said_with_option(command, "--help");
   EXPECT_EQ(said.status, 0) << command;
   return said.text;
 }
@@ -56,8 +63,11 @@ TEST(Help, HasExamplesAndTheExitStatusesOfEachCommand) {
     const std::size_t examples = help.find("\nExamples:\n");
     const std::size_t statuses = help.find("\nExit status");
     EXPECT_LT(help.find("clio " + command, examples), statuses) << command;
-    for (const char* status : {"\n  0  ", "\n  2  ", "\n  4  "}) EXPECT_NE(help.find(status, statuses), std::string::npos) << command;
-    EXPECT_EQ(test::run_clio({command, "--no-such-option"}).status, 2) << command;
+    const int bad_usage = command.starts_with("maelstrom") ? 254 : 2, internal = command.starts_with("maelstrom") ? 255 : 4;
+    for (const int status : {0, bad_usage, internal}) {
+      EXPECT_NE(help.find("\n  " + std::to_string(status) + "  ", statuses), std::string::npos) << command;
+    }
+    EXPECT_EQ(said_with_option(command, "--no-such-option").status, bad_usage) << command;
   }
 }
 
