@@ -46,7 +46,7 @@ Exit status (Maelstrom's):
   1    invalid
   2    unknown
   254  bad usage
-  255  a node crashed or did not answer init, a file could not be written, or an internal error)";
+  255  a node crashed, the run ended early, a file could not be written, or an internal error)";
 
 void describe_options(CLI::App& command, Subcommand subcommand) {
   for (const OptionRow& row : option_rows(subcommand)) {
@@ -98,7 +98,8 @@ Screen maelstrom_screen(const Words& words, Console& console) {
     throw UsageError(error.what());
   }
   (void)colour.palette(console);
-  return {.out = console.out, .coloured = console.raw->coloured};
+  const bool watched = console.out_is_terminal && console.err_is_terminal;
+  return {.out = console.out, .coloured = console.raw->coloured, .terminal = watched ? &console.err : nullptr};
 }
 
 std::filesystem::path folder_to_analyze(const Words& words) {

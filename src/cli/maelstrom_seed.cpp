@@ -58,7 +58,7 @@ Run stored_new_run(const Test& test, const Outputs& outputs) {
 }
 
 Analysis stored_analysis(const Test& test, const Run& run, const std::filesystem::path& folder) {
-  Analysis analysis = analyze(test, run, Depth::everything);
+  Analysis analysis = analyze(test, run, Depth::everything, (folder / "history.edn").string());
   store_results(folder, analysis);
   return analysis;
 }
@@ -162,7 +162,7 @@ std::optional<SeedRun::Smallest> SeedRun::find_smallest() {
     std::filesystem::remove_all(folder);
     return std::nullopt;
   }
-  say("\nThe smallest of " + counted(shrunk.tried, "run") + " has " + scenario_size(shrunk.scenario) + ":\n" +
+  say("\nAfter " + counted(shrunk.tried, "attempt") + ", the smallest run that fails has " + scenario_size(shrunk.scenario) + ":\n" +
       scenario_lines(shrunk.scenario, test));
   say(shrunk.unfinished.empty() ? "\n" : "There may be a smaller one: " + shrunk.unfinished + ".\n\n");
   say_findings(smallest.analysis, smallest.run);
@@ -203,9 +203,12 @@ void SeedRun::finish() {
         replay_command(request_, test_, test_.scenario ? folder_ / "scenario.json" : "") + "\n");
     if (smallest) say("To replay the smallest run:\n  " + replay_command(request_, test_, folder_ / "smallest" / "scenario.json") + "\n");
   }
-  say("Report: " + (folder_ / "report.html").string() + "\n");
+  const std::string report = (folder_ / "report.html").string();
+  say("Report: " + report + "\n");
   close_log();  // first, so that a full disk does not end with a green line
   screen_.out << "\n" << last_lines(analysis_) << std::flush;
+  if (status() == kValid || screen_.terminal == nullptr) return;
+  *screen_.terminal << "\n" << summary() << "\nThe explanation and the replay command are above the map. Report: " << report << std::endl;
 }
 
 }  // namespace clio::maelstrom::cli

@@ -30,6 +30,7 @@ class NoRun : public std::runtime_error {
 struct Screen {
   std::ostream& out;
   bool coloured = false;
+  std::ostream* terminal = nullptr;  ///< standard error, if a person reads both streams; the map scrolls the findings out of sight
 };
 
 /// The run of one seed and its folder. What it prints also goes to jepsen.log there. Its members throw NoRun and UnwritableStore.
