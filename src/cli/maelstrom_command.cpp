@@ -129,7 +129,7 @@ Test test_to_analyze(const Words& given, const StoredRun& stored, const std::fil
   } catch (const UsageError& error) {
     unknown = error.what();
   }
-  for (const char* name : {"--workload", "--availability", "--consistency-models"}) {
+  for (const char* name : {"--workload", "--node-count", "--concurrency", "--availability", "--consistency-models"}) {
     if (const std::optional<std::string> value = given.value(name)) words.set(name, *value);
   }
   if (!unknown.empty() && !words.has("--workload")) {
@@ -145,7 +145,8 @@ Test test_to_analyze(const Words& given, const StoredRun& stored, const std::fil
   if (stored.by_maelstrom) test.runtime = RuntimeKind::tcp;
   out << "Judging " << folder.string() << " as a run of " << name_of(test.workload) << ".\n";
   if (!unknown.empty()) {
-    out << "The run's options are not known (" << unknown << ").\nIf it had --consistency-models or --availability, give them again.\n";
+    out << "The run's options are not known (" << unknown << ").\n"
+        << "If it had --node-count, --concurrency, --consistency-models or --availability, give them again.\n";
   }
   return test;
 }

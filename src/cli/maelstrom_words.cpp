@@ -73,6 +73,8 @@ std::vector<OptionRow> rows_of_analyze() {
   return {
       {"--test", "-t", "FOLDER", group, "", "Maelstrom's way to name the folder; -1 is store/latest"},
       workload_row(group, as_run),
+      {"--node-count", "", "N", group, as_run, "Number of nodes"},
+      {"--concurrency", "", "N", group, as_run, "Number of clients"},
       availability_row(group, as_run),
       models_row(group, as_run),
       {"--report", "", "OUT", group, "", "Write an HTML report"},
