@@ -42,24 +42,36 @@ void mark_reads_after_recovery(jepsen::Log& log) {
 }
 
 WorkloadResults judge_kafka_run(const Evidence& evidence) {
-  WorkloadResults results;
   HistoryOrErrors history = evidence.read();
-  if (history) {
-    KafkaResults kafka = kafka_results(*history);
-    results.findings = std::move(kafka.findings);
-    for (const KafkaResults::Member& one : kafka.members) results.after_valid += member(one.name, one.edn);
-    if (!evidence.in_full()) return results;
-  }
-  const bool readable = static_cast<bool>(history);
-  Judgement judgement = evidence.judged(std::move(history), {&kKafka});
-  std::optional<Finding> refusal = readable ? std::nullopt : evidence.finding_of(judgement, kKafka);
-  results.take(std::move(judgement), std::move(refusal));
+  if (!history) return {.findings = {Evidence::refusal(history.error().front())}};
+  KafkaResults kafka = kafka_results(*history);
+  WorkloadResults results{.findings = std::move(kafka.findings)};
+  for (const KafkaResults::Member& one : kafka.members) results.after_valid += member(one.name, one.edn);
+  if (evidence.in_full()) results.take(evidence.judged(std::move(history), {&kKafka}), std::nullopt);
   return results;
+}
+
+/// The first operation whose :f the workload does not have, as in a stored run that is judged under the wrong name.
+const Recorded* first_foreign_operation(const Evidence& evidence) {
+  // In the order of Workload.
+  constexpr std::string_view kFunctions[] = {
+      " echo ", " generate ", " broadcast read ",        " add read ", " add read ", " add read ", " read write cas ",
+      " txn ",  " txn ",      " send poll assign crash "};
+  const std::string_view known = kFunctions[static_cast<std::size_t>(evidence.test().workload)];
+  for (const Recorded& operation : evidence.operations()) {
+    if (known.find(" " + evidence.function(operation) + " ") == std::string_view::npos) return &operation;
+  }
+  return nullptr;
 }
 
 WorkloadResults judge_workload(const Evidence& evidence) {
   if (evidence.operations().empty())
     return {.findings = {Evidence::doubt("nothing-tested", "The history has no operations, so the run shows nothing.")}};
+  if (const Recorded* const foreign = first_foreign_operation(evidence)) {
+    const std::string message =
+        "the workload " + std::string(name_of(evidence.test().workload)) + " has no operation " + evidence.shown(foreign->name);
+    return {.findings = {Evidence::refusal({.line = foreign->line, .message = message})}};
+  }
   try {
     switch (evidence.test().workload) {
       case Workload::echo: return judge_echo(evidence);
@@ -75,7 +87,7 @@ WorkloadResults judge_workload(const Evidence& evidence) {
     }
     return judge_kafka_run(evidence);
   } catch (const jepsen::Unjudgeable& reason) {
-    return {.findings = {Evidence::doubt("unreadable", "Clio cannot judge the history: " + std::string(reason.what()) + ".")}};
+    return {.findings = {Evidence::refusal({.line = 0, .message = reason.what()})}};
   }
 }
 
@@ -214,7 +226,7 @@ Analysis analyze(const Test& test, const Run& run, Depth depth, const std::strin
   if (paired)
     workload = judging::judge_workload(evidence);
   else
-    workload.findings.push_back(*evidence.finding_of(evidence.judged(Unexpected(paired.error()), {}), kLinearizable));
+    workload.findings.push_back(judging::Evidence::refusal(paired.error().front()));
   const bool complete = run.abandoned.empty();
   if (!complete) std::erase_if(workload.findings, [](const Finding& finding) { return finding.validity == Validity::unknown; });
   const Validity of_workload = !complete && workload.findings.empty() ? Validity::unknown : validity_of_part(workload.findings);
@@ -253,7 +265,6 @@ void print_findings(std::ostream& out, const Analysis& analysis, const Run& run,
   };
   for (const Mistake& mistake : run.mistakes) {
     paragraph(mistake.weight == Mistake::Weight::warning ? palette.doubtful("!") : palette.sign(Answer::violated), mistake.sentence());
-    if (mistake.count > 1) out << "  " << printable(mistake.node) << " did this " << mistake.count << " times.\n";
   }
   if (!run.abandoned.empty()) paragraph(palette.sign(Answer::unknown), "The run ended early: " + run.abandoned);
   for (const Finding& finding : analysis.findings) {
@@ -264,7 +275,11 @@ void print_findings(std::ostream& out, const Analysis& analysis, const Run& run,
   const auto is_violated = [](const Verdict& verdict) { return verdict.answer == Answer::violated; };
   if (analysis.judgement && judging::validity_of_part(analysis.findings, "workload") != Validity::valid &&
       std::any_of(analysis.judgement->verdicts.begin(), analysis.judgement->verdicts.end(), is_violated)) {
-    out << '\n' << printable_text(judgement_text(*analysis.judgement, {.palette = palette, .width = kWidth}), coloured);
+    std::string text = judgement_text(*analysis.judgement, {.palette = palette, .width = kWidth});
+    // Only `clio check` has that option.
+    for (std::size_t at = 0; (at = text.find("; --proof ", at)) != std::string::npos;)
+      text.erase(at, text.find_first_of("\033\n", at) - at);
+    out << '\n' << printable_text(text, coloured);
   }
   for (const std::string& hint : run.hints) paragraph(palette.faint("i"), hint);
   for (const std::string& remark : run.remarks) paragraph(palette.faint("i"), remark);

@@ -8,6 +8,7 @@
 #include "adapters/formats/jepsen/values.hpp"
 #include "src/judgement/violations.hpp"
 #include "src/maelstrom/analysis/results_text.hpp"
+#include "src/text/words.hpp"
 
 namespace clio::maelstrom::judging {
 
@@ -69,6 +70,10 @@ Finding Evidence::doubt(std::string kind, std::string text, std::string stricter
       .part = "workload", .kind = std::move(kind), .validity = Validity::unknown, .text = std::move(text), .stricter = std::move(stricter)};
 }
 
+Finding Evidence::refusal(const InputError& error) {
+  return doubt("unreadable", "Clio cannot judge the history" + in_line(error.line) + ": " + error.message + ".");
+}
+
 HistoryOrErrors Evidence::read(const ReadOptions& options) const {
   return jepsen::history_of(events_.log, events_.text, edn::Syntax::edn, jepsen::Dialect::maelstrom, options);
 }
@@ -98,10 +103,7 @@ Operations Evidence::recorded(const History& history, std::span<const OpId> oper
 }
 
 std::optional<Finding> Evidence::finding_of(const Judgement& judgement, const Model& model, std::string_view name) const {
-  if (judgement.error) {
-    const std::string where = judgement.error->line == 0 ? "" : " in line " + std::to_string(judgement.error->line);
-    return doubt("unreadable", "Clio cannot judge the history" + where + ": " + judgement.error->message + ".");
-  }
+  if (judgement.error) return refusal(*judgement.error);
   if (!judgement.judged()) return doubt("internal-error", "Clio's checker has failed, which is a bug in Clio: " + judgement.internal_error);
   const Verdict* const verdict = verdict_of(judgement, model);
   if (verdict != nullptr && verdict->answer == Answer::satisfied) return std::nullopt;

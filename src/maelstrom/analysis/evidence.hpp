@@ -47,6 +47,7 @@ class Evidence {
   /// A finding of the part "workload".
   [[nodiscard]] Finding finding(std::string kind, std::string text, const Operations& operations, std::string stricter = {}) const;
   [[nodiscard]] static Finding doubt(std::string kind, std::string text, std::string stricter = {});
+  [[nodiscard]] static Finding refusal(const InputError& error);
 
   /// The history as `clio check` reads it.
   [[nodiscard]] HistoryOrErrors read(const ReadOptions& options = {}) const;

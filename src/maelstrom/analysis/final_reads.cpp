@@ -137,7 +137,8 @@ void find_surplus_elements(const Evidence& evidence, const std::vector<SetElemen
   if (const SetElementList twice = elements_where(elements, [](const SetElement& element) { return element.most_shown > 1; });
       !twice.empty()) {
     const SetElement& first = *twice.front();
-    const std::string text = read_text(*first.repeated_in) + " lists " + elements_text({&first}) + " " + counted(first.most_shown, "time") +
+    const std::string text = read_text(*first.repeated_in) + " lists " + elements_text({&first}) +
+                             (first.most_shown == 2 ? " twice" : " as many as " + counted(first.most_shown, "time")) +
                              "; a set holds each element once.";
     Operations operations{first.repeated_in};
     if (first.add != nullptr) operations.push_back(first.add);

@@ -11,7 +11,7 @@
 namespace clio::maelstrom::judging {
 namespace {
 
-/// " So it was with 3 more requests."
+/// " The same happened to 3 other requests."; empty if there is only one.
 std::string others_alike(std::size_t all, std::string_view noun) {
   return all > 1 ? " The same happened to " + counted(all - 1, "other " + std::string(noun)) + "." : "";
 }
@@ -153,7 +153,9 @@ WorkloadResults judge_unique_ids(const Evidence& evidence) {
 }
 
 WorkloadResults judge_lin_kv(const Evidence& evidence) {
-  Judgement judgement = evidence.judged(evidence.read(), {&kLinearizable});
+  ReadOptions options;
+  options.columns = {{"write", "write"}};  // these are registers, even if a node answers lists
+  Judgement judgement = evidence.judged(evidence.read(options), {&kLinearizable});
   std::optional<Finding> finding = evidence.finding_of(judgement, kLinearizable);
   if (std::optional<History> exact = finding ? std::nullopt : with_missing_keys_read(evidence, judgement.history())) {
     Judgement second = evidence.judged(*std::move(exact), {&kLinearizable});
@@ -166,7 +168,7 @@ WorkloadResults judge_lin_kv(const Evidence& evidence) {
   WorkloadResults results;
   if (evidence.in_full() && judgement.judged()) results.after_valid = verdicts_by_key(evidence, judgement);
   if (evidence.in_full() && finding && finding->validity == Validity::invalid) {
-    ReadOptions as_knossos;
+    ReadOptions as_knossos = options;
     as_knossos.read_nil = ReadOptions::ReadNil::unknown;
     as_knossos.fail_cas = ReadOptions::FailCas::none;
     if (all_hold(evidence.judged(evidence.read(as_knossos), {&kLinearizable}, Depth::findings)))

@@ -90,7 +90,7 @@ Finding foreign_value_finding(const Evidence& evidence, const History& history, 
   return evidence.finding("foreign-value", text, reader, "Maelstrom does not check that somebody wrote the value of a read.");
 }
 
-/// The verdicts on the rows of `models`, and a cycle of writes that only write_cycles.hpp finds.
+/// Judges a history for the models that the test asks for.
 class IsolationLevels {
  public:
   explicit IsolationLevels(const Evidence& evidence)
@@ -190,7 +190,8 @@ std::optional<Counterexample> register_write_cycle(const Evidence& evidence, con
   return mixed_writes(history, node_of, evidence.test().nodes.size() == 1 && !evidence.suffered(Nemesis::kill));
 }
 
-/// Every model forbids G0. A serial order or a snapshot that explains the history leaves no doubt, though.
+/// Overrules read uncommitted or read committed if registers show G0, which the engines do not infer. A serial order or snapshots that
+/// explain the history rule it out. Returns whether it did.
 bool add_write_cycle(const Evidence& evidence, Judgement& judgement) {
   if (!judgement.judged() || judgement.history().object() != Object::register_) return false;
   const auto is_weak = [](const Verdict& verdict) { return *verdict.model == kReadUncommitted || *verdict.model == kAdyaReadCommitted; };
@@ -248,8 +249,7 @@ WorkloadResults judge_transactions(const Evidence& evidence) {
   if (std::optional<Finding> changed = changed_reply(evidence)) results.findings.push_back(*std::move(changed));
   HistoryOrErrors history = evidence.read();
   if (!history) {
-    results.take({}, evidence.finding_of(evidence.judged(std::move(history), {}), kReadUncommitted));
-    results.judgement.reset();
+    if (results.findings.empty()) results.findings.push_back(Evidence::refusal(history.error().front()));
     results.claim_nothing_of_maelstrom();
     return results;
   }

@@ -1,0 +1,128 @@
+// The verdicts on the workloads without transactions.
+#include "tests/maelstrom/written_run.hpp"
+
+namespace clio::maelstrom {
+namespace {
+
+WrittenRun two_broadcasts() { return WrittenRun(Workload::broadcast).ok(0, "broadcast", "0").ok(1, "broadcast", "1"); }
+WrittenRun two_counter_adds() { return WrittenRun(Workload::pn_counter).ok(0, "add", "4").ok(1, "add", "-1"); }
+WrittenRun swapped_register() {
+  return WrittenRun(Workload::lin_kv).ok(0, "write", "[0 1]").ok(1, "cas", "[0 [1 2]]").ok(2, "read", "[0 nil]", "[0 2]");
+}
+
+TEST(EchoVerdict, EveryRequestMustComeBackWithItsPayload) {
+  const WrittenRun good = WrittenRun(Workload::echo).ok(0, "echo", R"("a")", R"({:type "echo_ok", :echo "a"})");
+  EXPECT_EQ(good.verdict(), "valid");
+  WrittenRun wrong = good;
+  EXPECT_EQ(wrong.ok(1, "echo", R"("b")", R"({:echo "a"})").verdict(), "wrong-echo");
+  EXPECT_TRUE(has_part(wrong.results(), R"(:errors (["Expected a message with :echo" "b" "But received" {:echo "a"}]))"));
+  WrittenRun silent = good;
+  EXPECT_EQ(silent.time_out(1, "echo", R"("b")").verdict(), "no-echo");
+  silent.test.nemeses = {Nemesis::kill};
+  EXPECT_EQ(silent.verdict(), "valid");
+}
+
+TEST(UniqueIdsVerdict, NoIdOfAnyTypeMayBeGivenTwice) {
+  const auto given = [](const std::string& a, const std::string& b) {
+    return WrittenRun(Workload::unique_ids).ok(0, "generate", "nil", a).ok(1, "generate", "nil", b);
+  };
+  for (const char* id : {"7", R"("x")", "nil", "true", "[1 2]", "1.5", "123456789012345678901234567890N"})
+    EXPECT_EQ(given(id, id).verdict(), "duplicate-id") << id;
+  EXPECT_EQ(given("{:a 1, :b 2}", "{:b 2, :a 1}").verdict(), "duplicate-id");
+  EXPECT_EQ(given("1", R"("1")").verdict(), "valid");
+  EXPECT_EQ(given("[0 1]", "[1 1]").verdict(), "valid");
+  EXPECT_EQ(given("123456789012345678901234567890N", "123456789012345678901234567891N").verdict(), "valid");
+  EXPECT_TRUE(has_part(given("7", "7").ok(0, "generate", "nil", "9").time_out(2, "generate", "nil").results(),
+                       ":attempted-count 4, :acknowledged-count 3, :duplicated-count 1, :duplicated {7 2}, :range [7 9]"));
+}
+
+TEST(SetVerdict, EarlierReadsMayBeStale) {
+  EXPECT_EQ(two_broadcasts().ok(0, "read", "nil", "[0 1]").ok(0, "read", "nil", "[]").final_reads("[1 0]", "[0 1]").verdict(), "valid");
+}
+
+TEST(SetVerdict, EveryNodeMustGetEveryBroadcast) {
+  const WrittenRun missed = two_broadcasts().final_reads("[0]", "[0 1]");
+  EXPECT_EQ(missed.verdict(), "lost-element!");
+  EXPECT_TRUE(
+      has_part(missed.printed(), "The final read of n0 (line 7) lacks 1, although n1 had acknowledged 1 (line 4). Clio is stricter"));
+  EXPECT_TRUE(has_part(missed.printed(), "eventual is violated"));
+  EXPECT_FALSE(has_part(missed.printed(), "--proof"));
+  EXPECT_EQ(missed.analysis().findings.front().operations, (std::vector<std::size_t>{1, 2}));
+  EXPECT_EQ(missed.analysis().findings.front().at, 10'007 * kMillisecond);
+  EXPECT_EQ(two_broadcasts().final_reads("[0 1]", "[0]").verdict(), "lost-element");  // Maelstrom looks at this read
+}
+
+TEST(SetVerdict, AnElementThatTimedOutIsEverywhereOrNowhere) {
+  const auto timed_out = [] { return two_broadcasts().time_out(2, "broadcast", "2"); };
+  EXPECT_EQ(timed_out().final_reads("[0 1]", "[0 1]").verdict(), "valid");
+  EXPECT_EQ(timed_out().final_reads("[0 1 2]", "[0 1 2]").verdict(), "valid");
+  EXPECT_EQ(timed_out().final_reads("[0 1]", "[0 1 2]").verdict(), "final-reads-disagree!");
+  EXPECT_EQ(timed_out().ok(0, "read", "nil", "[2]").final_reads("[0 1]", "[0 1]").verdict(), "lost-element");
+}
+
+TEST(SetVerdict, AReadHoldsOnlyWhatWasAddedAndEachOnce) {
+  const auto after = [](const std::string& answer) {
+    return two_broadcasts()
+        .fail(2, "broadcast", "2")
+        .ok(0, "read", "nil", answer)
+        .ok(0, "broadcast", "3")
+        .final_reads("[0 1 3]", "[0 1 3]");
+  };
+  EXPECT_EQ(after("[0 9]").verdict(), "foreign-element!");
+  EXPECT_EQ(after("[{:a 1} nil]").verdict(), "foreign-element!");
+  EXPECT_EQ(after("[0 1 0]").verdict(), "duplicate-element!");
+  EXPECT_EQ(after("[2]").verdict(), "refused-element");  // to Maelstrom it is lost
+  EXPECT_EQ(after("[3]").verdict(), "eventual!");        // before it was broadcast
+}
+
+TEST(SetVerdict, IsUnknownWithoutEvidence) {
+  EXPECT_EQ(two_broadcasts().final_reads("", "[0 1]").verdict(), "no-final-read?!");
+  EXPECT_EQ(two_broadcasts().ok(0, "read", "nil", "[0]").final_reads("", "").verdict(), "no-final-read?");
+  EXPECT_EQ(WrittenRun(Workload::broadcast).final_reads("[]", "[]").verdict(), "nothing-tested?");
+}
+
+TEST(SetVerdict, TheUnmarkedReadsOfGSetAreFinalAfterTheLastPause) {
+  const auto slow = [] { return WrittenRun(Workload::g_set).ok(0, "add", "0").wait(20'000).ok(1, "read", "nil", "[]"); };
+  EXPECT_EQ(slow().final_reads("[0]", "[0]").verdict(), "valid");
+  EXPECT_EQ(slow().final_reads("[]", "[0]").verdict(), "lost-element!");
+}
+
+TEST(CounterVerdict, FinalReadsMustBeAPossibleSumAndAgree) {
+  EXPECT_EQ(two_counter_adds().ok(0, "read", "nil", "-1").final_reads("3", "3").verdict(), "valid");
+  EXPECT_EQ(two_counter_adds().final_reads("3", "4").verdict(), "wrong-sum");
+  EXPECT_EQ(two_counter_adds().time_out(2, "add", "2").final_reads("5", "5").verdict(), "valid");
+  EXPECT_EQ(two_counter_adds().time_out(2, "add", "2").final_reads("4", "4").verdict(), "wrong-sum");
+  EXPECT_EQ(two_counter_adds().time_out(2, "add", "2").final_reads("3", "5").verdict(), "final-reads-disagree!");
+  EXPECT_EQ(two_counter_adds().fail(2, "add", "2").final_reads("5", "5").verdict(), "wrong-sum");
+  EXPECT_EQ(two_counter_adds().ok(0, "read", "nil", "99").final_reads("3", "3").verdict(), "eventual!");
+  EXPECT_EQ(two_counter_adds().final_reads("3", "").verdict(), "no-final-read?!");
+  EXPECT_EQ(WrittenRun(Workload::g_counter).final_reads("0", "0").verdict(), "valid");
+}
+
+TEST(LinKvVerdict, AStaleReadFailsItsKey) {
+  EXPECT_EQ(swapped_register().time_out(3, "write", "[0 4]").ok(0, "read", "[0 nil]", "[0 4]").verdict(), "valid");
+  const WrittenRun stale = swapped_register().ok(0, "write", "[1 1]").ok(3, "read", "[0 nil]", "[0 1]");
+  EXPECT_EQ(stale.verdict(), "linearizable");
+  EXPECT_TRUE(has_part(stale.printed(), "linearizable is violated: stale read"));
+  EXPECT_TRUE(has_part(stale.results(), "1 {:linearizable {:valid? true}, :timeline {:valid? true}, :valid? true}}, :failures [0]"));
+}
+
+TEST(LinKvVerdict, TheErrors20And22AreObservations) {
+  EXPECT_EQ(swapped_register().fail(0, "cas", "[0 [1 3]]", "precondition-failed").verdict(), "valid");
+  EXPECT_EQ(swapped_register().fail(0, "cas", "[1 [1 3]]", "key-does-not-exist").fail(0, "read", "[1 nil]", "key-does-not-exist").verdict(),
+            "valid");
+  EXPECT_EQ(swapped_register().fail(0, "cas", "[0 [2 3]]", "temporarily-unavailable").verdict(), "valid");
+  EXPECT_EQ(swapped_register().fail(0, "cas", "[0 [2 3]]", "precondition-failed").verdict(), "linearizable!");
+  EXPECT_EQ(swapped_register().fail(0, "read", "[0 nil]", "key-does-not-exist").verdict(), "linearizable!");
+  EXPECT_EQ(swapped_register().fail(0, "cas", "[0 [1 3]]", "key-does-not-exist").verdict(), "linearizable!");
+}
+
+TEST(LinKvVerdict, AnAnswerOfAnotherTypeIsAWrongAnswer) {
+  for (const char* answer : {R"([0 "1"])", "[0 [1]]", "[0 {:value 1}]"}) {
+    const WrittenRun odd = WrittenRun(Workload::lin_kv).ok(0, "write", "[0 1]").ok(1, "read", "[0 nil]", answer);
+    EXPECT_EQ(odd.verdict(), "linearizable") << odd.printed();
+  }
+}
+
+}  // namespace
+}  // namespace clio::maelstrom
