@@ -105,6 +105,7 @@ std::vector<NumberText> graded_numbers(const std::string& results_json) {
     return results.contains(place) && results[place].is_number() ? short_decimals(results[place].get<double>() * factor, 2) : "";
   };
   std::vector<NumberText> numbers;
+  if (figure("/stats/count") == "0") return numbers;
   if (const std::string all = figure("/stats/count"); !all.empty()) {
     numbers.push_back({"operations",
                        {all + ": " + figure("/stats/ok-count") + " ok, " + figure("/stats/fail-count") + " failed, " +

@@ -24,7 +24,7 @@ function open() {
   }
   document.title = `${shown(entry.title || entry.path)}: Clio report`;
   APP.className = "filled";
-  current = new HistoryPage(which, JSON.parse(DATA[which - 1].textContent), INDEX.histories.length > 1);
+  current = new HistoryPage(which, JSON.parse(DATA[which - 1].textContent), INDEX.histories.length > 1 && INDEX.histories);
   replace(APP, current.element);
   current.mounted();
   current.follow(rest);

@@ -3,19 +3,13 @@
 // Most messages take a fraction of a millisecond and come in bursts, so the axis shows the order of events. Where many messages are under
 // way at once, that would make their lines nearly level, so the axis shows real time.
 
-const UNDER_WAY_MAX = 12, EVENT_PIXELS = 1.3, WINDOW_MESSAGES = 40, CROWD_MESSAGES = 150, LABELS_MAX = 300;
+const ORDERED_MESSAGES_MAX = 50, UNFILTERED_MESSAGES_MAX = 150;  // of those that sentNear() finds
+const EVENT_PIXELS = 1.3, WINDOW_MESSAGES = 40, LABELS_MAX = 300;
 
-/** Whether many messages are sent while one is under way, near this time. */
-SpaceTime.prototype.overlapsAt = function (time) {
-  const middle = lowerBound(this.sent, time);
-  const near = this.messages.slice(Math.max(0, middle - 200), middle + 200).filter((message) => !message.client && isFinite(message.arrived));
-  const meanwhile = near.map((message) => lowerBound(this.sent, message.arrived) - message.i).sort((a, b) => a - b);
-  return meanwhile[meanwhile.length >> 1] > UNDER_WAY_MAX;
-};
-
-/** Whether the narrowest useful view of this time has too many messages to tell them apart. */
-SpaceTime.prototype.crowdedAt = function (time) {
-  return this.overlapsAt(time) && lowerBound(this.sent, time + 2 * this.typical) - lowerBound(this.sent, time - 2 * this.typical) > CROWD_MESSAGES;
+/** The messages between nodes that are sent within two typical latencies of a time. */
+SpaceTime.prototype.sentNear = function (time) {
+  const [first, end] = [-2, 2].map((latencies) => lowerBound(this.sent, time + latencies * this.typical));
+  return this.messages.slice(first, end).filter((message) => !message.client);
 };
 
 /** The requests and replies of some operations, which are given by their positions or by their numbers in the trace. */
@@ -58,6 +52,11 @@ Timeline.prototype.lookAt = function (times) {
   if (span >= whole.high - whole.low) return this.fit();
   const from = clamp((low + high - span) / 2, whole.low, whole.high - span);
   this.setView({ low: from, high: from + span });
+};
+
+Timeline.prototype.inView = function (op) {
+  const box = this.box(op);
+  return box !== null && box.x + box.w > this.gutter && box.x < this.width;
 };
 
 /** The ends and beginnings of operations, in this order. */
@@ -103,15 +102,16 @@ Timeline.prototype.paintTag = function (text, { x, y, w }, colour) {
 Timeline.prototype.paintTypes = function (messages) {
   const c = this.context, stressed = (message) => (this.chosen?.message === message.i ? 2 : this.traceFocus?.messages.has(message.i) ? 1 : 0);
   const labelled = messages.filter((message) => messages.length <= LABELS_MAX || stressed(message)).slice(0, LABELS_MAX);
-  const free = ({ x, y, w }) =>
-    x > this.gutter && x + w < this.width && this.tags.every((tag) => Math.abs(tag.y - y) >= 13 || tag.x > x + w + 8 || x > tag.x + tag.w + 8);
+  const crosses = labelled.filter((message) => message.lost).map((message) => this.messageLine(message)).map(({ x1, y1 }) => ({ x: x1, y: y1, w: 0 }));
+  const apart = ({ x, y, w }) => (other) => Math.abs(other.y - y) >= 13 || other.x > x + w + 8 || x > other.x + other.w + 8;
+  const free = (box) => box.x > this.gutter && box.x + box.w < this.width && this.tags.every(apart(box)) && crosses.every(apart(box));
+  const offLines = ({ y }) => this.nodeSpace < 30 || Math.abs((((y - this.nodeY(0)) / this.nodeSpace + 0.5) % 1) - 0.5) * this.nodeSpace > 9;
   c.font = this.small;
   for (const message of labelled.sort((a, b) => stressed(b) - stressed(a))) {
     const text = isolated(ellipsis(c, message.name, 150)), w = c.measureText(text).width, { x0, y0, x1, y1 } = this.messageLine(message);
-    const clear = (box) => this.nodeSpace < 30 || Math.abs(((box.y - this.nodeY(0)) / this.nodeSpace + 0.5) % 1 - 0.5) * this.nodeSpace > 9;
     const box = [0.5, 0.3, 0.7, 0.4, 0.6, 0.2, 0.8]
       .map((t) => ({ x: x0 + (x1 - x0) * t - w / 2, y: y0 + (y1 - y0) * t - (y0 === y1 ? 10 : 0), w }))
-      .find((one) => clear(one) && free(one));
+      .find((one) => offLines(one) && free(one));
     if (!box) continue;
     this.tags.push({ ...box, thing: { kind: "message", message: message.i } });
     this.paintTag(text, box, this.colours[message.lost ? "violated" : stressed(message) ? "accent" : "ink"]);

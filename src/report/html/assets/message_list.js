@@ -1,16 +1,20 @@
 // Messages with types and bodies: the list of those in view, the filter, and one message opened. A body is a node's text and stays text.
 
-const MESSAGE_ROWS = 80, BODY_PREVIEW = 100;
+const MESSAGE_ROWS = 80, BODY_PREVIEW = 100, SHORT_JSON = 28;
 
 /** JSON with a member on each line. It is never parsed, so large numbers keep their digits and a body that was cut still shows. */
 function indentedJson(json) {
   const tokens = json.match(/"(?:[^"\\]|\\.)*"?|[{}[\],:]|[^\s"{}[\],:]+/g) || [], open = [];
   const newline = () => "\n" + "  ".repeat(Math.min(open.length, 20));
-  // An array of numbers and strings stays on one line, and so does an empty object.
+  // An array of numbers and strings stays on one line, and so does whatever is short, apart from the body itself.
   const flat = (i) => {
-    if (tokens[i] === "{") return tokens[i + 1] === "}";
-    while (++i < tokens.length && tokens[i] !== "]") if (tokens[i] === "[" || tokens[i] === "{") return false;
-    return true;
+    if (i === 0 || open.at(-1)) return i > 0;
+    let plain = tokens[i] === "[", length = 0;
+    for (let depth = 1; depth > 0 && ++i < tokens.length && (plain || length <= SHORT_JSON); length += tokens[i].length) {
+      if (tokens[i] === "[" || tokens[i] === "{") depth++, (plain = false);
+      else if (tokens[i] === "]" || tokens[i] === "}") depth--;
+    }
+    return plain || length <= SHORT_JSON;
   };
   return tokens.map((token, i) => {
     if (token === "{" || token === "[") return open.push(flat(i)), token + (open.at(-1) ? "" : newline());
@@ -83,7 +87,7 @@ class MessageList {
     this.element = h("div", { class: "lists" },
       h("div", { class: "toolbar" }, page.choice("list", "List", panels, (name) => this.show(name)), this.types, this.search),
       this.rows, page.logPanel, page.table);
-    this.show("messages");
+    this.show(page.trace.messages.length || !page.trace.logs.length ? "messages" : "logs");
   }
 
   show(name) {

@@ -37,6 +37,11 @@ function findingCards(page, warnings) {
     cards, more.length ? h("details", {}, h("summary", {}, `${more.length} more`), more) : null);
 }
 
+/** Links to the report's other runs. */
+function otherRuns(page) {
+  return page.several.map((run, i) => (i + 1 === page.number ? null : h("a", { href: `#/h/${i + 1}` }, quoted(shown(run.title || run.path)), " → ")));
+}
+
 function outcomeOf(page) {
   const { verdict, numbers } = page.document.outcome, kind = OUTCOME_CLASS[verdict];
   const figures = numbers.map(({ label, lines }) => h("div", {}, h("dt", {}, label), h("dd", {}, lines.join("; "))));

@@ -114,7 +114,7 @@ class HistoryPage {
     if (data.pending) sizes.push(`${grouped(data.pending)} pending`);
     this.cards = this.violations.map((violation, i) => violationCard(this, violation, i));
     replace(this.header,
-      this.several ? h("p", { class: "sub" }, h("a", { href: "#/" }, "← all histories")) : null,
+      this.several ? h("p", { class: "sub" }, data.outcome ? otherRuns(this) : h("a", { href: "#/" }, "← all histories")) : null,
       h("h1", {}, quoted(shown(data.title || data.path))),
       h("p", { class: "sub" }, data.outcome ? quoted(shown(data.outcome.about)) : [data.title ? [quoted(shown(data.path), "path"), h("br")] : null, sizes.join(", ")]),
       data.about ? h("p", { class: "about" }, quoted(shown(data.about.replace(/\s*\n\s*/g, " ")))) : null);
@@ -245,22 +245,24 @@ class HistoryPage {
     const times = [].concat(at ?? [], timesOf(history, focus.includes(blamed) ? [blamed, ...latest] : latest), asked);
     return times.length ? times : [trace.sent[0] ?? trace.span[0] ?? 0];
   }
-  /** Chooses the axis for the subject. In a crowd of messages it sets the filter to the nodes that served its operations. */
-  prepareDiagram() {
+  /** Chooses the axis for a moment. In a crowd of messages it sets the filter to the nodes that served the subject, unless the reader has set it. */
+  prepareDiagram(moment = this.list && this.moments()[0]) {
     if (!this.list) return;
-    const { trace } = this, [moment] = this.moments();
+    const { trace } = this, { search } = this.list, crowd = trace.sentNear(moment).length;
     const nearest = trace.clientMessages(this.subject).sort((a, b) => Math.abs(a.sent - moment) - Math.abs(b.sent - moment));
-    const nodes = [...new Set(nearest.map((message) => trace.nodes[message.from + message.to]))].slice(0, 2);  // clients are node 0
-    this.overlapping = trace.overlapsAt(moment);
-    this.list.search.value = nodes.length && trace.crowdedAt(moment) ? `node:${nodes.join(",")}` : "";
+    const served = [...new Set(nearest.map((message) => trace.nodes[message.from + message.to]))].slice(0, 2);  // clients are node 0
+    this.overlapping = crowd > ORDERED_MESSAGES_MAX;
+    if (search.value && search.value !== this.ownFilter) return;
+    search.value = this.ownFilter = crowd > UNFILTERED_MESSAGES_MAX && served.length ? `node:${served.join(",")}` : "";
     this.list.apply();
   }
-  /** Opens the request or reply of the subject that is nearest to its moment. */
+  /** Opens the reply to the operation that is nearest to the moment of the subject, or its request if it got none. */
   openDiagram() {
     if (!this.timeline.diagram) return;
     const moments = this.moments(), away = (message) => Math.abs(message.sent - moments[0]);
-    const [nearest] = this.trace.clientMessages(this.subject).reverse().sort((a, b) => away(a) - away(b));
-    this.timeline.chosen = nearest ? { kind: "message", message: nearest.i } : null;
+    const own = this.trace.clientMessages(this.subject), [nearest] = [...own].sort((a, b) => away(a) - away(b));
+    const opened = own.find((message) => message.request === nearest.request && message.to === 0) ?? nearest;
+    this.timeline.chosen = opened ? { kind: "message", message: opened.i } : null;
     this.timeline.lookAt(moments);
     this.describe(this.timeline.chosen);
   }
@@ -329,6 +331,10 @@ class HistoryPage {
     if (this.layout.bar(op) < 0) {
       if (this.found && !this.found[op]) this.search.value = this.query = "";
       if (this.scope === "core" && !this.subject.focus.includes(op)) this.scope = "whole";
+      this.relayout();
+    }
+    if (this.timeline.diagram && !this.timeline.inView(op)) {
+      this.prepareDiagram(this.history.call[op]);
       this.relayout();
     }
     this.timeline.chosen = { kind: "op", op };

@@ -57,7 +57,7 @@ function violationCard(page, violation, number) {
           violation.meanwhile.map(({ phrase, annotation }, i) => [i ? "; " : "", h("bdi", { title: shown(annotation[2]) }, shown(phrase))]))
       : null,
     violation.remarks.map((remark) => h("p", { class: "sub remark" }, quoted(shown(remark)))),
-    violation.blamed === undefined ? null : h("p", { class: "blamed" }, "Most likely at fault: ", opLink(page, violation.blamed, quoted(history.full(violation.blamed))),
+    violation.blamed === undefined ? null : h("p", { class: "blamed" }, "Most likely at fault: ", opLink(page, violation.blamed, quoted(history.full(violation.blamed).replace(/^(.{100}).+/su, "$1…"))),
       history.line[violation.blamed] ? ` (line ${history.line[violation.blamed]})` : null),
     violation.proof
       ? h("details", { class: "proof" }, h("summary", {}, "Proof"), violation.proof.split("\n").filter((step) => step.trim()).map((step) => h("p", {}, quoted(shown(step)))))

@@ -35,10 +35,14 @@ class SpaceTime {
     this.span = ends.length ? [Math.min(...ends), Math.max(...ends)] : [];
   }
 
-  /** Requests and replies become messages too. */
+  /** Requests and replies become messages too. Those of one microsecond move a nanosecond apart, so that none hides another. */
   addClients() {
-    for (const { op, node, at, answer, text, body, line, session, request } of this.exchanges) {
-      this.messages.push({ from: answer ? node : 0, to: answer ? 0 : node, sent: at, arrived: at, lost: false, name: text, body, line, client: true, op, session, request });
+    const step = this.history.millisecond / 1e6;
+    let last = -Infinity;
+    for (const exchange of this.exchanges) {
+      const { op, node, answer, text, body, line, session, request } = exchange;
+      exchange.at = last = Math.max(exchange.at, last + step);
+      this.messages.push({ from: answer ? node : 0, to: answer ? 0 : node, sent: last, arrived: last, lost: false, name: text, body, line, client: true, op, session, request });
     }
     this.messages.sort((a, b) => a.sent - b.sent || a.line - b.line).forEach((message, i) => (message.i = i));
   }

@@ -131,8 +131,8 @@ class Timeline {
     this.gap = laneList.length > 16 ? 2 : 6;
     const free = this.height - AXIS - strip - laneList.length * this.gap - 14 - bow, parts = rows.length + (this.trace ? this.trace.nodes.length * 0.8 : 0);
     this.rowHeight = clamp(Math.floor(free / Math.max(1, parts)), 8, 84) * this.tall;
-    if (this.diagram) this.rowHeight = clamp(Math.floor(free / Math.max(1, parts)), 16, 32) * this.tall;
-    const [spaceLeast, spaceMost] = this.trace?.named ? [13, 110] : [26, 64];
+    if (this.diagram) this.rowHeight = clamp(Math.floor(free / Math.max(1, parts)), 16, this.edges.length ? 56 : 32) * this.tall;
+    const [spaceLeast, spaceMost] = this.trace?.named ? [13, 180] : [26, 64];
     this.nodeSpace = this.trace ? clamp((free - this.rowHeight * rows.length) / Math.max(1, this.trace.nodes.length), spaceLeast, spaceMost) : 0;
     const traceHeight = this.trace ? this.trace.nodes.length * this.nodeSpace + strip : 0;
     this.gutter = gutter;
@@ -217,7 +217,7 @@ class Timeline {
   reveal(op, least = 24) {
     const bar = this.layout.bar(op);
     if (bar < 0) return;
-    if (this.diagram) return this.revealAll([op]);
+    if (this.diagram) return this.inView(op) ? this.draw() : this.revealAll([op]);
     const begin = this.layout.begin[bar], end = this.layout.end[bar], span = this.view.high - this.view.low, own = Math.max(end - begin, 1e-9);
     if ((own / span) * this.plotWidth < least && this.layout.count > 60) {
       const wide = (own * this.plotWidth) / 90;
