@@ -799,6 +799,112 @@ class ServerLogsTest(ReportTest):
         self.assertEqual(len(self.rows()), 60)
 
 
+class MaelstromTest(ReportTest):
+    """A run of Maelstrom's nodes: n1 acknowledges a broadcast at 1 s, and the final read of n2 at 20 s lacks it."""
+
+    width, height = 1440, 900
+
+    def open_run(self, name, events, nodes=3, options=(), command="maelstrom"):
+        os.mkdir(self.path(name))
+        names = [f"n{i + 1}" for i in range(nodes)] + ["lin-kv", "seq-kv"]
+        trace = [{"at": 0, "event": "named", "node": i, "text": text} for i, text in enumerate(names)]
+        trace += [{"at": 0, "event": "started", "node": i} for i in range(nodes)]
+        calls = [(1_000_000, 0, "broadcast", "7", "7", ""), (20_000_000, 0, "read", "nil", "[7]", ", :final? true"), (20_001_000, 1, "read", "nil", "[]", ", :final? true"),
+                 (20_002_000, 2, "read", "nil", "nil", ", :final? true")]
+        with open(self.path(name + "/history.edn"), "w", encoding="utf-8") as file:
+            for i, (at, worker, f, asked, answered, final) in enumerate(calls):
+                for kind, time, value in (("invoke", at, asked), ("fail" if answered == "nil" else "ok", at + 400, answered)):
+                    file.write(f"{{:index {2 * i + (kind != 'invoke')}, :time {time * 1000}, :type :{kind}, :process {worker}, :f :{f}, :value {value}{final}}}\n")
+                who = {"session": worker, "request": i}
+                trace += [{"at": at, "event": "invoked", "operation": i, **who}, {"at": at, "event": "asked", "node": worker, **who, "command": f, "body": {"type": f}},
+                          {"at": at + 400, "event": "answered", "node": worker, **who, "answer": f + "_ok", "body": {"got": answered}}]
+        with open(self.path(name + "/trace.jsonl"), "w", encoding="utf-8") as file:
+            encode = json.JSONEncoder(separators=(",", ":")).encode
+            file.writelines(encode(event) + "\n" for event in sorted(trace + events, key=lambda event: event["at"]))
+        if command == "check":
+            return self.open(self.report("-m", "eventual", self.path(name + "/history.edn"), name=name + ".html"))
+        clio("maelstrom", "analyze", "-w", "broadcast", *options, "--report", self.path(name + ".html"), self.path(name))
+        return self.open("file://" + self.path(name + ".html"))
+
+    def tearDown(self):
+        self.assertEqual(self.browser.messages(), [])
+
+    @staticmethod
+    def sent(at, source, to, kind, body, took=200, fate="delivered"):
+        link = {"from": source, "to": to, "number": at}
+        return [{"at": at, "event": "sent", **link, "message": kind, "body": body}, {"at": at + took, "event": fate, **link, "because": "partition"}]
+
+    def gossip(self):
+        return [*self.sent(1_000_100, 0, 1, "gossip", {"new": [7]}, fate="dropped"), *self.sent(1_000_500, 0, 4, "write", {"value": 17})]
+
+    def labels(self):
+        return sorted(self.value("timeline.tags.filter(({ thing }) => thing.kind === 'message').map(({ thing }) => page.trace.messages[thing.message].name)"))
+
+    def press_tag(self, test):
+        self.browser.press_at(*self.value(f"(() => {{ const at = timeline.canvas.getBoundingClientRect(), tag = timeline.tags.find(({{ thing }}) => {test}); return [at.left + tag.x + 5, at.top + tag.y]; }})()"))
+
+    def listed(self, query):
+        self.browser.run("const page = clioReport.page; page.list.search.value = arguments[0]; page.filterMessages()", query)
+        return self.value("[...document.querySelectorAll('.messages button')].map((button) => button.textContent)")
+
+    def test_it_opens_at_the_wrong_reply_with_named_lines_and_labelled_arrows(self):
+        for command in ("maelstrom", "check"):
+            self.open_run("small-" + command, self.gossip(), command=command)
+            self.assertEqual(self.value("page.trace.nodes"), ["clients", "n1", "n2", "n3", "seq-kv"])
+            self.assertEqual(self.labels(), ["broadcast", "broadcast_ok", "gossip"] + ["read"] * 3 + ["read_ok"] * 3 + ["write"])
+            self.assertEqual(self.text(".details h3"), "read_ok n2 → worker 1")
+            self.assertEqual(self.text(".details pre"), '{\n  "got": "[]"\n}')
+
+    def test_a_click_or_a_key_opens_a_body_and_it_stays_text(self):
+        body = {"id": 2**64 - 1, "steps": [["r", 1, [2, 3]], ["append", 1, 4], ["r", 2, None]], "texts": HOSTILE[:3]}
+        self.open_run("bodies", self.gossip() + self.sent(2_000_000, 1, 0, HOSTILE[1], body))
+        self.press_tag("page.trace.messages[thing.message].lost")
+        self.assertIn("lost: partition", self.text(".details"))
+        self.browser.press("m", "m", "m")
+        self.assertEqual(self.text(".details h3 bdi"), HOSTILE[1])
+        self.assertEqual(json.loads(self.text(".details pre")), body)
+        self.assertIn('\n    ["r", 1, [2, 3]],\n', self.text(".details pre"))
+        self.assertEqual(self.value("location.hash"), "#/h/1/message/4")
+        self.browser.keys("\ue007", ".messages tr:first-child button")
+        self.assertEqual([self.text(".details h3 bdi"), self.value("document.activeElement.textContent")], ["broadcast", "broadcast"])
+        self.assertIsNone(self.value("window.broken"))
+
+    def test_the_filter_leaves_types_nodes_and_values(self):
+        self.open_run("filter", self.gossip())
+        self.browser.press("\ue00c")
+        self.assertEqual(self.listed("7 -node:clients"), ["gossip"])
+        self.assertEqual(self.listed("to:seq-kv,n3"), ["write", "read"])
+        self.assertEqual(self.listed("is:lost ("), [])
+        self.listed("")
+        self.browser.click(".lists option[value='+read']")
+        self.browser.painted()
+        self.assertEqual(self.labels(), ["read"] * 3)
+
+    def test_findings_stand_at_the_top_and_lead_to_their_moment(self):
+        self.open_run("findings", self.gossip(), options=["--availability", "total"])
+        self.assertEqual(self.text(".outcome .chip"), "✗ invalid")
+        self.assertIn("availability75 %", self.text(".outcome dl"))
+        number = self.value("page.findings.find((finding) => finding.label === 'availability').i + 1")
+        self.browser.click(f"[data-finding='{number}'] button")
+        self.assertEqual(self.value("[timeline.traceFocus.at, location.hash]"), [20_002_400_000, f"#/h/1/finding/{number}"])
+        self.assertEqual(self.text(".details h3"), "read_ok n3 → worker 2")
+
+    def test_a_long_run_of_25_nodes_keeps_both_ends_of_the_counterexample(self):
+        events = [event for i in range(110_000) for event in self.sent(180 * i + 1, i % 25, (i + 1 + i // 25 % 4) % 25, "gossip", {"n": i}, took=50_000)]
+        events += [{"at": 11_000_000, "event": "fault", "fault": "pause n9"}, {"at": 11_000_500, "event": "healed", "fault": "pause n9"}]
+        self.open_run("long", events, nodes=25)
+        self.assertEqual(self.text(".details h3"), "read_ok n2 → worker 1")
+        self.assertEqual(self.value("[timeline.content <= timeline.height, page.trace.eventGaps.length, page.trace.faults.length]"), [True, 1, 1])
+        self.assertIn("it leaves out", self.text(".gaps"))
+        self.press_tag("thing.kind === 'op'")
+        self.assertEqual(self.value("[page.layout.axis, page.list.search.value, timeline.inView(0)]"), ["time", "node:n1,n2", True])
+        self.assertGreater(self.labels().count("gossip"), 10)
+        self.listed("")
+        self.browser.run("clioReport.page.timeline.fit()")
+        self.browser.painted()
+        self.assertTrue(1000 < self.value("timeline.drawn.messages") <= 4001)
+
+
 def recording(operations, processes, keys, seed=1):
     """A linearizable history: each operation takes effect in its middle; and one stale read in the last third."""
     dice = random.Random(seed)
