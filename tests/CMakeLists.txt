@@ -25,6 +25,7 @@ target_compile_options(clio_oracle PRIVATE $<$<CONFIG:Debug>:-O1>)
 # `scripts/test.sh --quick` runs each program as one test, because a process for each of thousands of tests costs more than most tests do. It leaves out these slow ones.
 string(JOIN ":" clio_slow_tests
   "All/Documents.ShowWhatTheProgramDoes/store" "All/Documents.ShowWhatTheProgramDoes/own_server" "ExampleStore.*"
+  "All/Documents.ShowWhatTheProgramDoes/maelstrom"
   "Comparisons.*" "Formats/Hostile.*" "PlantedChange.FailsInTheLayoutThatTheDocumentsShow"
   "Registers/AllHistories.AreJudgedAsDefined/4Operations*")
 

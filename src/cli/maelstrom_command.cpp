@@ -9,12 +9,14 @@
 #include <csignal>
 #include <filesystem>
 
+#include "adapters/json/configuration_text.hpp"
 #include "src/cli/help.hpp"
 #include "src/cli/known_words.hpp"
 #include "src/cli/maelstrom_seeds.hpp"
 #include "src/cli/options.hpp"
 #include "src/cli/output_file.hpp"
 #include "src/maelstrom/page.hpp"
+#include "src/maelstrom/shrink.hpp"
 #include "src/maelstrom/store_folder.hpp"
 #include "src/text/words.hpp"
 
@@ -155,12 +157,15 @@ int analyze_stored_run(const Words& words, Console& console) {
   const Screen screen = maelstrom_screen(words, console);
   const std::filesystem::path folder = folder_to_analyze(words);
   const std::string history = (folder / "history.edn").string();
-  const StoredRun stored = usable(read_stored_run(folder));
+  StoredRun stored = usable(read_stored_run(folder));
   if (words.value("--report") == "") throw UsageError("--report needs the name of a file, and got an empty one");
   clio::Outputs outputs(console, {history});
   OutputFile* report = words.has("--report") ? &outputs.open({"--report", words.values("--report").back(), Derived::page}) : nullptr;
 
   const Test test = test_to_analyze(words, stored, folder, console.out);
+  if (const Result<std::string, std::string> scenario = configuration_text((folder / "scenario.json").string())) {
+    stored.run.scenario = usable(read_scenario(*scenario, test), "scenario.json: ");  // its faults may be others than those of --nemesis
+  }
   console.out << std::endl;
   const Analysis analysis = analyze(test, stored.run, Depth::everything, history);
   print_findings(console.out, analysis, stored.run, screen.coloured);

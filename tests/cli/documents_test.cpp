@@ -79,10 +79,11 @@ TEST_P(Documents, ShowWhatTheProgramDoes) {
   const std::vector<Example> all = examples(root / GetParam());
   EXPECT_FALSE(all.empty());
   for (const Example& example : all) {
-    if (example.command.find(" --server ") != std::string::npos && !why_no_simulator().empty()) GTEST_SKIP() << why_no_simulator();
+    const bool simulates = example.command.find(" --server ") != std::string::npos || example.command.starts_with("clio maelstrom test");
+    if (simulates && !why_no_simulator().empty()) GTEST_SKIP() << why_no_simulator();
     if (example.command.starts_with("clio gate gate.json")) limit_shrinking(folder / "gate.json");
     const std::size_t told = example.command.find("# exit ");
-    const Printed printed = run_in_shell(example.command, folder);
+    const Printed printed = run_in_shell(replaced(example.command, " -- --bug ", " --shrink-limit 3s -- --bug "), folder);
     EXPECT_EQ(printed.status, told == std::string::npos ? 0 : std::stoi(example.command.substr(told + 7)))
         << GetParam() << ":" << example.line << "\n"
         << printed.text;
@@ -93,7 +94,8 @@ TEST_P(Documents, ShowWhatTheProgramDoes) {
 }
 
 INSTANTIATE_TEST_SUITE_P(All, Documents,
-                         testing::Values("README.md", "docs/usage.md", "docs/models.md", "docs/store.md", "docs/own-server.md"),
+                         testing::Values("README.md", "docs/usage.md", "docs/models.md", "docs/store.md", "docs/own-server.md",
+                                         "docs/maelstrom.md"),
                          [](const auto& param) { return replaced(fs::path(param.param).stem().string(), "-", "_"); });
 
 }  // namespace
