@@ -1,6 +1,7 @@
 // Tested by tests/cli/stop_on_signal_test.cpp and tests/gate/gate_test.cpp.
 #include "src/record/stop_on_signal.hpp"
 
+#include <sys/syscall.h>
 #include <unistd.h>
 
 #include <csignal>
@@ -16,9 +17,10 @@ std::atomic<std::int64_t> asked_at{0};  ///< seconds on the monotonic clock
 const StopOnSignal* outermost_stop = nullptr;
 pid_t outermost_stop_pid = 0;  ///< a forked child begins anew
 
+/// The C library reads the time stamp counter, which faults if the signal comes during a step of the simulator. The kernel may read it.
 std::int64_t seconds_now() {
   timespec now{};
-  clock_gettime(CLOCK_MONOTONIC, &now);
+  syscall(SYS_clock_gettime, CLOCK_MONOTONIC, &now);
   return now.tv_sec;
 }
 

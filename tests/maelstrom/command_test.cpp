@@ -233,6 +233,15 @@ TEST_F(SimulatedMaelstromCommand, IsNotGreenIfAFileCannotBeWritten) {
   }
 }
 
+TEST_F(SimulatedMaelstromCommand, KeepsTheHistoryAfterASignalAndDoesNotCallItValid) {
+  EXPECT_EQ(shell("mkfifo said; $echo --time-limit 80000 --log-stderr >said & "
+                  "{ while read -r line && [ \"$line\" != 'n0 stderr: []' ]; do :; done; kill $!; cat; } <said; wait $!"),
+            143);
+  EXPECT_TRUE(printed("The run was interrupted and is not judged.")) << out_ << err_;
+  EXPECT_EQ(shell("clio maelstrom analyze"), 255);
+  EXPECT_TRUE(printed("stopped by signal 15")) << out_ << err_;
+}
+
 TEST_F(MaelstromCommand, SaysThatTimeIsReal) {
   EXPECT_EQ(shell("$echo --runtime real"), 0) << out_ << err_;
   EXPECT_TRUE(printed("Time is real, so --seed does not repeat a run exactly: --runtime asks for it.\n")) << out_;
