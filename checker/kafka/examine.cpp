@@ -97,9 +97,10 @@ class Examiner {
     }
     for (const Call& call : calls_) {
       if (call.batches) collect_poll(call.op, *call.batches);
+      lacks_answers_ |= call.function == Call::Function::poll && !call.batches && history_.status(call.op) == Status::ok;
     }
     for (const Call& call : calls_) {
-      if (!call.offset) continue;
+      if (!call.offset || lacks_answers_) continue;
       Log& log = logs_[call.key];
       if (!log.messages[call.message].polled) log.unpolled.emplace(*call.offset, Sighting{*call.offset, &call.message, call.op});
     }
@@ -410,10 +411,7 @@ class Examiner {
   }
 
   [[nodiscard]] std::string doubt() const {
-    const auto unrecorded = [&](const Call& call) {
-      return call.function == Call::Function::poll && !call.batches && history_.status(call.op) == Status::ok;
-    };
-    if (std::any_of(calls_.begin(), calls_.end(), unrecorded)) {
+    if (lacks_answers_) {
       return "the history lacks what some ok polls returned. Maelstrom writes the final polls only to history.txt: check that file, or "
              "the run's folder";
     }
@@ -427,6 +425,7 @@ class Examiner {
   const std::vector<Call> calls_;
   std::map<std::string, Log> logs_;
   std::map<Fault, Cases> found_;
+  bool lacks_answers_ = false;  // of ok polls, which may have returned any message
   std::size_t doubtful_ = 0;
   std::string first_doubtful_;
 };

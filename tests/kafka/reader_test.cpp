@@ -54,6 +54,11 @@ TEST(KafkaReader, AnOkPollWithoutItsMessagesLeavesTheVerdictUnknown) {
   const std::string polls = ok_operation("poll", "[[:poll]]", R"([[:poll {"a" [[0 1]]}]])");
   EXPECT_EQ(objection(kFirstSend + polls), "satisfied");
   EXPECT_EQ(objection(kFirstSend + polls + ok_operation("poll", "[[:poll]]", "[[:poll]]")), "unknown");
+  const std::string skipping = ok_operation("send", R"([[:send "a" 2]])", R"([[:send "a" [1 2]]])") +
+                               ok_operation("send", R"([[:send "a" 3]])", R"([[:send "a" [2 3]]])") +
+                               ok_operation("poll", "[[:poll]]", R"([[:poll {"a" [[0 1] [2 3]]}]])");
+  EXPECT_EQ(found_in(read(kFirstSend + skipping)), (Names{"int-poll-skip", "lost-write"}));
+  EXPECT_EQ(found_in(read(kFirstSend + skipping + ok_operation("poll", "[[:poll]]", "[[:poll]]"))), (Names{"int-poll-skip", "doubt"}));
 }
 
 TEST(KafkaReader, FindsTheFinalAssignsOfHistoryTxt) {
