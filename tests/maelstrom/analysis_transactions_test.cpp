@@ -92,6 +92,7 @@ TEST(TransactionVerdict, RegistersShowG0WhereANodeKeepsOneKeyOfEachOfTwoTransact
   const auto mixed = [&](int process) { return both().ok(process, "txn", "[[:r 1 nil] [:r 2 nil]]", "[[:r 1 1] [:r 2 2]]"); };
   EXPECT_EQ(verdicts_by_level(mixed(0)), "!!xxxx");
   EXPECT_TRUE(has_part(mixed(0).printed(), "read-uncommitted is violated: dirty write (G0)"));
+  EXPECT_FALSE(has_part(mixed(0).printed(), "warning"));
   EXPECT_EQ(mixed(0).analysis().findings.front().operations, (std::vector<std::size_t>{0, 1, 2}));
   EXPECT_EQ(mixed(1).verdict(), "valid");                                             // n1 may not have got all the writes yet
   EXPECT_EQ(mixed(0).ok(0, "txn", "[[:r 1 nil]]", "[[:r 1 2]]").verdict(), "valid");  // n0 serves stale reads

@@ -218,7 +218,10 @@ SumRanges acceptable_sums(const Evidence& evidence) {
       sums.back().second = std::max(sums.back().second, range.second);
     }
   }
-  for (auto& [low, high] : sums) low += acknowledged, high += acknowledged;
+  for (auto& [low, high] : sums) {
+    low += acknowledged;
+    high += acknowledged;
+  }
   return sums;
 }
 

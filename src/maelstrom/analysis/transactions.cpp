@@ -106,6 +106,7 @@ class IsolationLevels {
     Judgement judgement = evidence_.judged(History(), rows_, depth);  // to the engines, registers show no order of writes
     judgement.owned = std::make_unique<const History>(std::move(history));
     judgement.subject = judgement.owned.get();
+    judgement.warnings.clear();  // they are about the empty history
     return judgement;
   }
 
