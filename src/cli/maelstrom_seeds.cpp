@@ -148,7 +148,8 @@ class SeedProcesses {
     (void)send(child.socket, &kSeedsTurn, 1, MSG_NOSIGNAL);
     bool passed_on = false;
     for (pollfd closed{.fd = child.socket, .events = POLLIN, .revents = 0}; poll(&closed, 1, kSignalPollMs) <= 0;) {
-      if (StopOnSignal::asked() && !std::exchange(passed_on, true)) kill(child.pid, StopOnSignal::number());
+      // Ctrl-C reaches the child by itself. A second SIGINT could end it after it has stopped shrinking.
+      if (StopOnSignal::number() == SIGTERM && !std::exchange(passed_on, true)) kill(child.pid, SIGTERM);
     }
     const int how = reap(child);
     const std::uint64_t seed = request_.test.seed + finished_++;
