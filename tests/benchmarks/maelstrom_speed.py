@@ -22,7 +22,7 @@ CHALLENGES = [  # name, target in seconds, options
 
 
 def measure(command):
-    """Seconds, MiB and messages."""
+    """Seconds, CPU seconds, MiB and messages."""
     with tempfile.TemporaryDirectory() as folder, tempfile.TemporaryFile("w+") as output:
         begin = time.monotonic()
         process = subprocess.Popen(command, cwd=folder, stdout=output, stderr=output)
@@ -32,7 +32,7 @@ def measure(command):
             output.seek(0)
             sys.exit(output.read())
         results = json.loads(pathlib.Path(folder, "store/latest/results.json").read_text())
-    return seconds, usage.ru_maxrss / 1024, results["net"]["all"]["send-count"]
+    return seconds, usage.ru_utime + usage.ru_stime, usage.ru_maxrss / 1024, results["net"]["all"]["send-count"]
 
 
 def main():
@@ -45,14 +45,14 @@ def main():
         node = pathlib.Path(folder, "node")
         subprocess.run(["go", "build", "-o", node, *sorted(NODES.glob("*.go"))], check=True)
         os.sched_setaffinity(0, {max(os.sched_getaffinity(0))})
-        print("| challenge | messages | seconds | peak MiB | target in seconds |")
-        print("| --- | --- | --- | --- | --- |")
+        print("| challenge | messages | seconds | CPU seconds | peak MiB | target in seconds |")
+        print("| --- | --- | --- | --- | --- | --- |")
         for name, target, arguments in CHALLENGES:
             if options.only in name:
                 command = [options.clio, "maelstrom", "test", "-w", "broadcast", "--bin", node, "--runtime", "sim", *arguments.split()]
                 runs = sorted(measure([*command, "--seed", str(run + 1), "--", "broadcast"]) for run in range(options.runs))
-                seconds, memory, messages = runs[len(runs) // 2]
-                print(f"| {name} | {messages:,} | {seconds:.2f} | {memory:.0f} | {target}{'' if seconds <= target else ', missed'} |", flush=True)
+                seconds, cpu, memory, messages = runs[len(runs) // 2]
+                print(f"| {name} | {messages:,} | {seconds:.2f} | {cpu:.2f} | {memory:.0f} | {target}{'' if seconds <= target else ', missed'} |", flush=True)
 
 
 if __name__ == "__main__":
