@@ -41,6 +41,28 @@ Scenario cut_at(Scenario scenario, Micros end) {
   return scenario;
 }
 
+Scenario starting_at(Scenario scenario, Micros start) {
+  std::erase_if(scenario.operations, [&](const Planned& planned) { return planned.at < start; });
+  std::erase_if(scenario.faults, [&](const Fault& fault) { return fault.until <= start; });
+  // Most protocols elect a leader within two seconds.
+  return with_shorter_gaps(std::move(scenario), 2 * kSecond, 0, start);
+}
+
+std::optional<Scenario> with_nodes_rotated(Scenario scenario, std::size_t by, const Test& test) {
+  const std::size_t nodes = test.nodes.size();
+  for (Planned& planned : scenario.operations) {
+    planned.worker = planned.worker / nodes * nodes + (planned.worker + by) % nodes;
+    if (planned.worker >= test.concurrency) return std::nullopt;
+  }
+  for (Fault& fault : scenario.faults) {
+    for (std::size_t& node : fault.nodes) node = (node + by) % nodes;
+    for (auto& link : fault.blocked) link = {(link.first + by) % nodes, (link.second + by) % nodes};
+    std::sort(fault.nodes.begin(), fault.nodes.end());
+    std::sort(fault.blocked.begin(), fault.blocked.end());
+  }
+  return scenario;
+}
+
 Scenario around(Scenario scenario, const std::vector<std::size_t>& core, Around kept, std::size_t count, Workload workload) {
   std::vector<Planned> all = std::exchange(scenario.operations, {});
   std::set<std::string> keys;

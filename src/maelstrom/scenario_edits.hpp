@@ -2,6 +2,8 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
+#include <utility>
 #include <vector>
 
 #include "src/maelstrom/test.hpp"
@@ -11,6 +13,12 @@ namespace clio::maelstrom {
 
 /// Without what begins after `end`. A fault that is going on then lasts until the last operation has completed.
 [[nodiscard]] Scenario cut_at(Scenario scenario, Micros end);
+
+/// Without the operations before `start` and the faults that are over by then. Idle time before `start` is shortened.
+[[nodiscard]] Scenario starting_at(Scenario scenario, Micros start);
+
+/// What happened to node i happens to node i + `by`. Nothing if that node has too few workers.
+[[nodiscard]] std::optional<Scenario> with_nodes_rotated(Scenario scenario, std::size_t by, const Test& test);
 
 /// What is kept besides the operations of a counterexample. An operation that names no key counts as being on every key.
 enum class Around : std::uint8_t {

@@ -2,8 +2,11 @@
 //
 // A try is a whole run of the user's programs. It costs more the longer it lasts and the more operations it has, and there is time for few.
 // So the steps that may remove most come first: the run is cut after the failure, the counterexample is tried alone or with a little around
-// it, and idle time is removed. Delta debugging (src/record/leave_out.hpp) then goes over faults, workers and operations. A whole pass
+// it, and idle time is removed. Delta debugging (src/record/leave_out.hpp) then goes over faults and operations. A whole pass
 // without a change is the end. The clock only ends the search, so a search that finishes always has the same result.
+//
+// Nodes are chaotic: with one operation less they draw other timeouts, and elect another leader. So a large try is hardly more likely to
+// fail than a small one, and many small ones come before any large one.
 //
 // Some findings are easy to get for a trivial reason. A lone cas never succeeds, and neither does a write before the first election. So a
 // finding about the share of operations that succeed keeps all operations. The exception is total availability, which one operation
@@ -55,20 +58,22 @@ class ScenarioShrinker {
     changed |= fewer_faults();
     changed |= focus();
     changed |= less_idle_time();
-    changed |= fewer_workers();
     changed |= fewer_operations(Core::kept);
     changed |= cut();
     return changed || fewer_operations(Core::tried);
   }
 
   bool simpler_parts() {
-    bool changed = shorter_gaps();
+    bool changed = fewer_steps();
+    changed |= shorter_gaps();
     changed |= fewer_nodes();
     changed |= shorter_faults();
     return changed;
   }
 
   [[nodiscard]] const Scenario& best() const { return shrunk_.scenario; }
+  /// Whether the failure showed there. An operation may complete after the duration, but the final phase begins later than that.
+  [[nodiscard]] bool in_main_phase() const { return failed_at_ && *failed_at_ < best().duration + 10 * kSecond; }
   bool late() { return cut_short_ = cut_short_ || StopOnSignal::asked() || std::chrono::steady_clock::now() >= deadline_; }
 
   /// Makes `scenario` the best, and notes where its failure lies. False if the failure is another.
@@ -120,12 +125,10 @@ class ScenarioShrinker {
 
   /// Ends the main phase after the failure. If that showed only in the final phase, a short beginning of the run may be enough.
   bool cut() {
-    // An operation may complete after the duration, but the final phase begins later than that.
-    const bool in_main_phase = failed_at_ && *failed_at_ < best().duration + 10 * kSecond;
     std::vector<Micros> ends;
-    if (!in_main_phase) ends = {best().duration / 16, best().duration / 4, best().duration / 2};
+    if (!in_main_phase()) ends = {best().duration / 16, best().duration / 4, best().duration / 2};
     if (!core_.empty()) ends.push_back(best().operations[core_.back()].at);
-    if (in_main_phase) ends.push_back(*failed_at_);
+    if (in_main_phase()) ends.push_back(*failed_at_);
     sort_and_unique(ends);
     return std::any_of(ends.begin(), ends.end(), [&](Micros end) { return try_out(cut_at(best(), end)); });
   }
@@ -133,16 +136,40 @@ class ScenarioShrinker {
   /// The counterexample alone, or with a little around it; the smallest candidate first.
   bool focus() {
     if (core_.empty()) return false;
-    std::vector<Scenario> candidates;
-    constexpr std::size_t kAll = SIZE_MAX;
+    std::vector<Scenario> candidates = last_stretches();
     constexpr std::pair<Around, std::size_t> kChoices[] = {
-        {Around::changes, 0}, {Around::changes, 4}, {Around::keys, 32}, {Around::changes, kAll}, {Around::keys, kAll}};
+        {Around::changes, 0}, {Around::changes, 4}, {Around::keys, 32}, {Around::changes, SIZE_MAX}, {Around::keys, SIZE_MAX}};
     for (const auto& [kept, count] : kChoices) candidates.push_back(around(best(), core_, kept, count, test_.workload));
     std::stable_sort(candidates.begin(), candidates.end(),
                      [](const Scenario& a, const Scenario& b) { return a.operations.size() < b.operations.size(); });
     if (std::none_of(candidates.begin(), candidates.end(), [&](const Scenario& one) { return try_out(one); })) return false;
     focus();
     return true;
+  }
+
+  /// What comes shortly before the failure, or shortly before one of the last faults, as a run of its own. Another node may lead in such a
+  /// run, so each comes with the nodes in several roles.
+  [[nodiscard]] std::vector<Scenario> last_stretches() const {
+    if (!in_main_phase()) return {};
+    const Micros last = best().operations[core_.back()].at;
+    std::vector<Micros> starts{last - kSecond, last - 3 * kSecond};
+    const std::vector<Fault>& faults = best().faults;
+    for (std::size_t i = faults.size(); i-- > 0 && starts.size() < 4;) {
+      if (faults[i].at <= last) starts.push_back(faults[i].at - kSecond / 2);
+    }
+    std::vector<Scenario> stretches;
+    for (const Micros start : starts) {
+      Scenario stretch = starting_at(best(), std::min(start, best().operations[core_.front()].at));
+      for (Fault& fault : stretch.faults) {
+        if (fault.kind == Nemesis::duplication) fault.ratio = 1;  // chance would pick other messages in the shorter run
+      }
+      const std::size_t operations = best().operations.size();
+      const bool much_smaller = operations > 8 ? stretch.operations.size() <= operations / 2 : stretch.faults.size() < faults.size();
+      for (std::size_t by = 0; much_smaller && by < std::min<std::size_t>(test_.nodes.size(), 5); ++by) {
+        if (std::optional<Scenario> turned = with_nodes_rotated(stretch, by, test_)) stretches.push_back(*std::move(turned));
+      }
+    }
+    return stretches;
   }
 
   /// `without(scenario, gone)` removes the parts that are marked.
@@ -171,20 +198,6 @@ class ScenarioShrinker {
            fewer(best().faults.size(), [](Scenario& scenario, const std::vector<bool>& gone) { erase_marked(scenario.faults, gone); });
   }
 
-  /// Only workers without a part in the counterexample, and only while that is quicker than going over their operations.
-  bool fewer_workers() {
-    std::vector<std::size_t> workers;
-    for (const Planned& planned : best().operations) workers.push_back(planned.worker);
-    sort_and_unique(workers);
-    for (const std::size_t place : core_) std::erase(workers, best().operations[place].worker);
-    if (best().operations.size() - core_.size() <= 2 * workers.size()) return false;
-    return fewer(workers.size(), [&](Scenario& scenario, const std::vector<bool>& gone) {
-      std::vector<bool> idle(test_.concurrency);
-      for (std::size_t i = 0; i < workers.size(); ++i) idle[workers[i]] = gone[i];
-      std::erase_if(scenario.operations, [&](const Planned& planned) { return idle[planned.worker]; });
-    });
-  }
-
   enum class Core : std::uint8_t { kept, tried };
   bool fewer_operations(Core core) {
     std::vector<std::size_t> places;
@@ -198,10 +211,27 @@ class ScenarioShrinker {
     });
   }
 
+  /// Of transactions.
+  bool fewer_steps() {
+    bool changed = false;
+    for (std::size_t i = 0; i < best().operations.size() && best().operations[i].f == "txn"; ++i) {
+      const auto steps = [&] { return *best().operations[i].value.as_array(); };
+      for (std::size_t step = steps().size(); step-- > 0 && steps().size() > 1 && !late();) {
+        Value::Array others = steps();
+        others.erase(others.begin() + static_cast<std::ptrdiff_t>(step));
+        Scenario candidate = best();
+        candidate.operations[i].value = std::move(others);
+        changed |= try_out(candidate);
+      }
+    }
+    return changed;
+  }
+
   static constexpr Micros kGaps[] = {10 * kMillisecond, 100 * kMillisecond, kSecond, 3 * kSecond, 6 * kSecond};
 
-  /// All gaps at once, where that saves a quarter of the time. These tries are cheap, and make all later ones cheaper.
+  /// All gaps at once, where that saves a quarter of the time. With few operations these tries are cheap, and make later ones cheaper.
   bool less_idle_time() {
+    if (best().operations.size() > 100) return false;
     return std::any_of(std::begin(kGaps), std::end(kGaps), [&](Micros gap) {
       const Scenario candidate = with_shorter_gaps(best(), gap, 0, best().duration);
       return candidate.duration <= best().duration / 4 * 3 && try_out(candidate);

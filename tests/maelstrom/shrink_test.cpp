@@ -7,6 +7,7 @@
 #include <csignal>
 
 #include "src/maelstrom/clients/history_text.hpp"
+#include "src/maelstrom/failure_place.hpp"
 #include "src/maelstrom/scenario_edits.hpp"
 #include "src/record/stop_on_signal.hpp"
 
@@ -184,6 +185,43 @@ TEST_F(ScenarioShrinking, EndsAtASignalAndDistrustsTheRunThatItHit) {
   EXPECT_EQ(result.tried, 1U);
   EXPECT_EQ(result.unfinished, "it was interrupted");
   EXPECT_TRUE(result.repeatable && result.scenario == whole_);
+}
+
+TEST_F(ScenarioShrinking, FollowsALeaderThatChangesWithTheRun) {
+  // The last operation fails if it goes to the leader. That is n2 in the whole run, and n0 in every other.
+  const Shrunk result = shrunk([](const Scenario& scenario, Attempt& made) {
+    const std::optional<std::size_t> last = place(scenario, 599);
+    if (!last || scenario.operations[*last].worker % 3 != (scenario.operations.size() == 600 ? 2 : 0)) return;
+    Finding& finding = made.findings.emplace_back(found("workload", "linearizable"));
+    finding.operations = {*last};
+    finding.at = kBegan + scenario.operations[*last].at;
+  });
+  EXPECT_EQ(numbers(result.scenario), std::vector<std::int64_t>{599});
+  EXPECT_LT(result.tried, 15U);
+}
+
+TEST_F(ScenarioShrinking, LeavesOutStepsOfTransactions) {
+  const Value needed = Value::Array{"w", 2, 1}, other = Value::Array{"r", 1, nullptr};
+  whole_.operations = {{.f = "txn", .value = Value::Array{other, needed, other}}};
+  const Shrunk result = shrunk([&](const Scenario& scenario, Attempt& made) {
+    if (scenario_text(scenario, test_).find(needed.to_json()) != std::string::npos) made.findings = {found("nodes", "exited")};
+  });
+  EXPECT_EQ(result.scenario.operations.at(0).value.to_json(), R"([["w",2,1]])");
+}
+
+TEST_F(ScenarioShrinking, GoesByTheFirstWrongAnswerOfAHistory) {
+  // After the write of 1, every read from the 40th operation on finds 0.
+  clients::HistoryText history;
+  for (int i = 0; i < 100; ++i) {
+    const std::string_view f = i < 2 ? "write" : "read";
+    const std::string value = i == 0 || i >= 40 ? "[0 0]" : "[0 1]";
+    history.add({.at = Micros{i} * 10, .type = "invoke", .f = f, .process = "0", .value = i < 2 ? value : "[0 nil]"});
+    history.add({.at = Micros{i} * 10 + 5, .type = "ok", .f = f, .process = "0", .value = value});
+  }
+  const Finding earliest = earliest_like(test_, {.history = history.text()}, found("workload", "linearizable"));
+  EXPECT_EQ(earliest.at, 405);
+  ASSERT_FALSE(earliest.operations.empty());
+  EXPECT_EQ(earliest.operations.back(), 40U);
 }
 
 TEST_F(ScenarioShrinking, FindsTheKeysOfTransactions) {
