@@ -58,8 +58,11 @@ void write_repro_script(const Request& request, const Test& test, const std::fil
 std::string scenario_lines(const Scenario& scenario, const Test& test) {
   std::vector<std::pair<Micros, std::string>> events;
   events.reserve(scenario.faults.size() + scenario.operations.size());
-  for (const Fault& fault : scenario.faults)
-    events.emplace_back(fault.at, text_of(fault, test) + ", until " + scenario_second(fault.until));
+  for (const Fault& fault : scenario.faults) {
+    // A fault that reaches the duration lasts until the last operation has completed.
+    const std::string end = fault.until < scenario.duration ? scenario_second(fault.until) : "the last operation ends";
+    events.emplace_back(fault.at, text_of(fault, test) + ", until " + end);
+  }
   for (const Planned& operation : scenario.operations) {
     const std::string& node = test.nodes[operation.worker % test.nodes.size()];
     const std::string value = operation.value.is_null() ? "" : " " + operation.value.to_json();

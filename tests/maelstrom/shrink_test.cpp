@@ -227,7 +227,9 @@ TEST_F(ScenarioShrinking, GoesByTheFirstWrongAnswerOfAHistory) {
 TEST_F(ScenarioShrinking, FindsTheKeysOfTransactions) {
   const auto txn = [](const char* f, int key) { return Planned{.f = "txn", .value = Value::Array{Value(Value::Array{f, key, nullptr})}}; };
   whole_.operations = {txn("append", 1), txn("append", 2), txn("r", 1), txn("r", 1)};
-  const auto kept = [&](Around how, std::size_t count = 9) { return around(whole_, {3}, how, count, Workload::txn_list_append).operations; };
+  const auto kept = [&](Around how, std::size_t count = 9) {
+    return around(whole_, {3}, how, count, Workload::txn_list_append).operations;
+  };
   EXPECT_TRUE(kept(Around::keys) == (std::vector{txn("append", 1), txn("r", 1), txn("r", 1)}));
   EXPECT_TRUE(kept(Around::keys, 1) == (std::vector{txn("r", 1), txn("r", 1)}));
   EXPECT_TRUE(kept(Around::changes) == (std::vector{txn("append", 1), txn("r", 1)}));
