@@ -3,7 +3,7 @@
 // Most messages take a fraction of a millisecond and come in bursts, so the axis shows the order of events. Where many messages are under
 // way at once, that would make their lines nearly level, so the axis shows real time.
 
-const ORDERED_MESSAGES_MAX = 50, UNFILTERED_MESSAGES_MAX = 150;  // of those that sentNear() finds
+const ORDERED_MESSAGES_MAX = 50, UNFILTERED_MESSAGES_MAX = 100;  // of those that sentNear() finds
 const EVENT_PIXELS = 1.3, WINDOW_MESSAGES = 40, LABELS_MAX = 300;
 
 /** The messages between nodes that are sent within two typical latencies of a time. */
@@ -50,7 +50,8 @@ Timeline.prototype.lookAt = function (times) {
   }
   const span = Math.max(readable, (high - low) * 1.15);
   if (span >= whole.high - whole.low) return this.fit();
-  const from = clamp((low + high - span) / 2, whole.low, whole.high - span);
+  const begin = Math.max(whole.low, Math.min(low, this.layout.scale.to(this.trace.span[0] ?? times[0])) - span / 16);
+  const from = Math.min(Math.max((low + high - span) / 2, begin), whole.high - span);
   this.setView({ low: from, high: from + span });
 };
 

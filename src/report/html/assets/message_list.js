@@ -107,10 +107,11 @@ class MessageList {
     this.element.classList.toggle("filtered", this.hidden > 0);
   }
 
-  /** Lists the messages in view; of many, those around the chosen one. */
+  /** Lists the messages in view; of many, those around the chosen message or operation. */
   fill() {
     const { page } = this, { history, trace, timeline } = page, chosen = timeline.chosen?.message;
-    const all = timeline.trace ? timeline.messagesInView() : [], place = all.findIndex((message) => message.i === chosen);
+    const all = timeline.trace ? timeline.messagesInView() : [], op = timeline.chosen?.op;
+    const place = all.findIndex((message) => message.i === chosen || (op !== undefined && message.op === op));
     const first = clamp((place < 0 ? all.length >> 1 : place) - MESSAGE_ROWS / 2, 0, Math.max(0, all.length - MESSAGE_ROWS));
     const focused = this.rows.contains(document.activeElement) ? document.activeElement.closest("tr")?.dataset.message : null;
     const rows = all.slice(first, first + MESSAGE_ROWS).map((message) =>
