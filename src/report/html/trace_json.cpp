@@ -3,6 +3,7 @@
 // Tested by tests/report/long_trace_test.cpp, and in a browser by tests/browser.
 #include "src/report/html/trace_json.hpp"
 
+#include <algorithm>
 #include <charconv>
 #include <nlohmann/json.hpp>
 

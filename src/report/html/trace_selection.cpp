@@ -31,7 +31,7 @@ void TraceSelection::count(std::size_t number, const TraceEventHead& head, std::
   const bool message = head.what == "sent" || head.what == "asked" || head.what == "answered";
   if (!message && (head.what == "invoked" || head.what == "completed" || always_kept(head.what))) return;
   add(Trace::Part::events, 1, message);
-  if (const std::size_t body = message ? line.find("\"body\":") : line.npos; body != line.npos) {
+  if (const std::size_t body = message ? line.find("\"body\":") : std::string_view::npos; body != std::string_view::npos) {
     add(Trace::Part::bodies, std::min(line.size() - body, Trace::kBodyMax), true);
   }
 }

@@ -138,6 +138,7 @@ class HistoryPage {
     this.logPanel.hidden = !(history.timed && this.trace?.logs.length);
     this.element.classList.toggle("with-logs", !this.logPanel.hidden);
     this.element.classList.toggle("with-messages", this.list !== null);
+    this.element.classList.toggle("bare", Boolean(data.outcome) && !this.list && history.size === 0);
     if (this.list) this.held.after(this.list.element);
     replace(this.toolbar,
       this.subject ? this.choice("scope", "What is shown", [["core", this.list ? "messages" : "counterexample"], ["whole", "whole history"]], (value) => this.setScope(value)) : null,
@@ -236,7 +237,8 @@ class HistoryPage {
     this.choices.trace?.(!this.withTrace ? "off" : this.quiet ? "all" : "on");
     this.element.dataset.scope = this.scope;
     this.element.dataset.shown = String(kept);
-    this.stepper.hidden = Boolean(this.list && core && !this.violation?.cycle.length && this.violations.length < 2);
+    const nothingToStep = this.list && core ? !this.violation?.cycle.length && this.violations.length < 2 : this.document.outcome && !this.violation && !this.replay;
+    this.stepper.hidden = Boolean(nothingToStep);
   }
   /** The times that the diagram should show, the most important first. */
   moments() {
