@@ -60,7 +60,7 @@ target_compile_options(clio_maelstrom PRIVATE ${clio_cold_code})
 # The gate for protocol changes: runs, judgements, evidence, reports.
 file(GLOB clio_gate_sources CONFIGURE_DEPENDS gate/*.cpp)
 add_library(clio_gate STATIC ${clio_gate_sources})
-target_link_libraries(clio_gate PUBLIC clio_record clio_report PRIVATE nlohmann_json::nlohmann_json clio_build_options)
+target_link_libraries(clio_gate PUBLIC clio_maelstrom clio_record clio_report PRIVATE nlohmann_json::nlohmann_json clio_build_options)
 target_compile_options(clio_gate PRIVATE ${clio_cold_code})
 
 # Tables of measured runs.

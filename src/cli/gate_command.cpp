@@ -17,6 +17,7 @@
 #include "src/record/stop_on_signal.hpp"
 #include "src/gate/evidence.hpp"
 #include "src/gate/gate.hpp"
+#include "src/gate/maelstrom_run.hpp"
 
 namespace clio {
 namespace {
@@ -140,7 +141,13 @@ class GateCommand final : public Command {
     const Limits limits = limits_.limits();
     if (limits.time) config.timeout = std::chrono::duration_cast<std::chrono::milliseconds>(*limits.time);
     if (limits.memory_bytes > 0) config.memory_mib = std::max<std::size_t>(1, limits.memory_bytes >> 20);
+    if (const std::optional<std::string> refusal = gate::maelstrom_refusal(config, own_program())) throw UsageError(path_ + ": " + *refusal);
     return all;
+  }
+
+  static std::filesystem::path own_program() {
+    std::error_code unknown;
+    return std::filesystem::read_symlink("/proc/self/exe", unknown);
   }
 
   /// Calls run(options) where signals stop a gate and a terminal shows how far it is.
@@ -149,8 +156,7 @@ class GateCommand final : public Command {
     const StopOnSignal stop;
     const GraceAfterSignal grace(out_of_time_);
     GateProgress progress(console);
-    std::error_code unknown;
-    const gate::GateOptions options{.folder = out_, .program = std::filesystem::read_symlink("/proc/self/exe", unknown), .jobs = limits_.jobs(), .stop = &StopOnSignal::number(), .base = base,
+    const gate::GateOptions options{.folder = out_, .program = own_program(), .jobs = limits_.jobs(), .stop = &StopOnSignal::number(), .base = base,
                                     .watch = [&](const gate::Standing& standing) { progress.show(standing); }};
     try {
       return run(options);

@@ -193,7 +193,8 @@ int run_subcommand(std::span<const std::string> all, Console& console) {
   if (words.has("--help")) return print_maelstrom_help(name, console);
   if (name == "analyze") return analyze_stored_run(words, console);
   const Screen screen = maelstrom_screen(words, console);
-  return run_seeds(request_of(words), screen, console.err);
+  const Request request = request_of(words);
+  return words.has("--dry-run") ? 0 : run_seeds(request, screen, console.err);
 }
 
 /// A failed assertion has printed what is wrong.

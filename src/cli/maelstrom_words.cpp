@@ -58,6 +58,7 @@ std::vector<OptionRow> rows_of_test() {
       {"--log-net-send", "", "", output, "", "Print each message when it is sent"},
       {"--log-net-recv", "", "", output, "", "Print each message when it is received"},
       colour_row(output),
+      {"--dry-run", "", "", "", "", ""},  // only checks the options; the gate does so before its first seed
       // Jepsen's options for SSH. Maelstrom overrides them too.
       {"--username", "", "USER", "", "", ""},
       {"--password", "", "PASSWORD", "", "", ""},

@@ -32,14 +32,15 @@ class Checks {
     if (one_.canary) {  // whatever else its bug does to its runs, it has to be caught
       of_finding("runs the same under the same seed", Grade::not_the_same, CheckStanding::failed, "the same seed gave another run");
       complete();
-      if (one_.simulated_servers) can_be_run();
+      if (maelstrom()) servers_run();
+      if (one_.simulated_servers || maelstrom()) can_be_run();
       complaints();
       return std::move(checks_);
     }
     if (!one_.expect.breaks_invariant && (runs(Grade::invariant_broken) > 0 || (one_.expect.invariants && simulated)))
       of_finding("keeps its invariants", Grade::invariant_broken, CheckStanding::failed, "an invariant of the protocol is broken");
-    if (one_.source == Source::server || one_.simulated_servers)
-      of_finding("keeps its servers running", Grade::server_exited, CheckStanding::failed, "a server ended by itself");
+    if (maelstrom()) valid();
+    if (one_.source == Source::server || one_.simulated_servers || maelstrom()) servers_run();
     if (one_.expect.available || runs(Grade::not_available) > 0)
       of_finding("answers everything once healed", Grade::not_available, CheckStanding::failed,
                  "not everything was answered once the faults had healed");
@@ -56,6 +57,7 @@ class Checks {
   }
 
  private:
+  [[nodiscard]] bool maelstrom() const { return one_.source == Source::maelstrom; }
   [[nodiscard]] std::uint64_t runs(Grade grade) const {
     const auto found = one_.grades.find(grade);
     return found == one_.grades.end() ? 0 : found->second;
@@ -119,9 +121,26 @@ class Checks {
   }
 
   void breaks() {
-    Check& check = add("is caught at an invariant");
+    Check& check = add("is caught at " + std::string(invariant_name(one_)));
     if (one_.runs == 0 || one_.broken > 0) return;
-    not_caught(check, "no invariant was ever broken");
+    not_caught(check, maelstrom() ? "no run was invalid" : "no invariant was ever broken");
+  }
+
+  /// An invalid run may have another finding, such as the model that it violates.
+  void valid() {
+    Check& check = add("has no invalid run");
+    if (one_.broken > 0) {
+      check.standing = CheckStanding::failed, check.grade = Grade::invalid;
+      check.message = "the analysis is invalid" + of_runs(one_.broken) + ", first under seed " + std::to_string(one_.first_broken);
+      kept(check, Grade::invalid);
+      if (check.failures.empty()) kept(check, Grade::violated);
+    } else if (one_.runs > 0 && !judged()) {
+      none_judged(check);
+    }
+  }
+
+  void servers_run() {
+    of_finding("keeps its servers running", Grade::server_exited, CheckStanding::failed, maelstrom() ? "a node crashed" : "a server ended by itself");
   }
 
   /// Only who had all its seeds has survived them.
@@ -208,6 +227,7 @@ ExitStatus exit_status_of(Grade grade) {
     case Grade::violated:
     case Grade::invariant_broken:
     case Grade::server_exited:
+    case Grade::invalid:
     case Grade::not_available:
     case Grade::not_the_same: return ExitStatus::violated;
     case Grade::undecided:
@@ -246,12 +266,15 @@ std::uint64_t seeds_until_caught(const CaseResult& one, const Seeds& seeds) {
   return until;
 }
 
+std::string_view invariant_name(const CaseResult& one) { return one.source == Source::maelstrom ? "validity" : "an invariant"; }
+
 std::string_view meaning_of(Grade grade) {
   switch (grade) {
     case Grade::passed: return "nothing is wrong";
     case Grade::violated: return "a model that the subject has to keep is violated";
     case Grade::invariant_broken: return "an invariant of the protocol is broken";
     case Grade::server_exited: return "a server ended by itself";
+    case Grade::invalid: return "the run is not valid";
     case Grade::not_available: return "not everything was answered once the faults had healed";
     case Grade::undecided: return "a model could not be decided";
     case Grade::nothing_done: return "no operation completed: there is nothing to judge";

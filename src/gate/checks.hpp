@@ -40,6 +40,9 @@ struct Check {
 /// Of a case that has to be caught: after how many seeds everything that was to be caught had been; 0: something never was.
 [[nodiscard]] std::uint64_t seeds_until_caught(const CaseResult& one, const Seeds& seeds);
 
+/// What Expectation::invariants stands for in this case: "an invariant", or "validity".
+[[nodiscard]] std::string_view invariant_name(const CaseResult& one);
+
 /// What a finding means, for people: "not everything was answered once the faults had healed".
 [[nodiscard]] std::string_view meaning_of(Grade grade);
 

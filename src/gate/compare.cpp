@@ -180,8 +180,8 @@ class Comparison {
       if (was && !is && !instead) weakened(now.name + ": had to " + what + " before, has not to now");
       if (is && !was) changed(now.name + ": has to " + what + " now, had not to before");
     };
-    flag(before.expect.invariants, now.expect.invariants, now.expect.breaks_invariant, "keep its invariants");
-    flag(before.expect.breaks_invariant, now.expect.breaks_invariant, now.expect.invariants, "be caught at an invariant");
+    flag(before.expect.invariants, now.expect.invariants, now.expect.breaks_invariant, before.source == Source::maelstrom || now.source == Source::maelstrom ? "be valid" : "keep its invariants");
+    flag(before.expect.breaks_invariant, now.expect.breaks_invariant, now.expect.invariants, "be caught at " + std::string(invariant_name(now)));
     flag(before.expect.available, now.expect.available, false, "answer everything once healed");
   }
 
@@ -325,9 +325,20 @@ class Comparison {
                  latency_text(now.latency, share), now.repeatable() && before.simulated_servers == now.simulated_servers);
       }
     }
+    if (before.stable.runs > 0 && now.stable.runs > 0) {
+      stable("median", before.stable.mean(before.stable.median_ms), now.stable.mean(now.stable.median_ms), before, now);
+      stable("greatest", before.stable.mean(before.stable.greatest_ms), now.stable.mean(now.stable.greatest_ms), before, now);
+    }
     relative(now, "messages an operation", static_cast<double>(before.messages) / static_cast<double>(before.operations),
              static_cast<double>(now.messages) / static_cast<double>(now.operations), tolerances_.messages, messages_text(before),
              messages_text(now), true);
+  }
+
+  /// Maelstrom measures them in whole milliseconds, so one more or less says nothing.
+  void stable(const std::string& which, double was_ms, double is_ms, const CaseResult& before, const CaseResult& now) {
+    if (std::abs(is_ms - was_ms) <= 1) return;
+    relative(now, which + " stable latency", was_ms, is_ms, tolerances_.latency, decimals(was_ms, 0) + " ms", decimals(is_ms, 0) + " ms",
+             now.repeatable() && before.repeatable());
   }
 
   /// Growth fails the gate only where it is certain and somebody cares: the case is simulated and keeps a bound, and the base ran that seed.

@@ -17,6 +17,7 @@
 #include "checker/history/duration.hpp"
 #include "checker/models/catalogue.hpp"
 #include "checker/support/nearest.hpp"
+#include "src/gate/maelstrom_options.hpp"
 #include "src/gate/staleness.hpp"
 #include "src/gate/without_effect.hpp"
 #include "src/record/client_run.hpp"
@@ -65,6 +66,13 @@ Named chosen(Members& subject, const std::string& member, const Named& all) {
     if (found == all.end()) expected(subject.path(member), name, known_names(all));
     some.push_back(*found);
   }
+  return some;
+}
+
+/// Workloads that are strings hold options of `clio maelstrom test`. A subject gets only those of its own kind, unless it names others.
+Named chosen_workloads(Members& subject, Source source, const Named& all) {
+  Named some = chosen(subject, "workloads", all);
+  if (subject.find("workloads") == nullptr) std::erase_if(some, [&](const auto& one) { return one.second.is_string() != (source == Source::maelstrom); });
   return some;
 }
 
@@ -173,7 +181,7 @@ Expectation expectation(Members& subject, const Case& one) {
   }
   if (subject.find("caught") != nullptr) expect.caught = models(subject, "caught");
   expect.staleness = staleness_of(subject, one, expect);
-  if (expect.asks_about(&kEventual) && one.source != Source::command) {
+  if (expect.asks_about(&kEventual) && one.source != Source::command && one.source != Source::maelstrom) {
     const std::string lacking = "\"" + one.name() + "\" asks about eventual, but its runs have no final reads; set ";
     if (!one.config.workload.final_reads) throw WrongMember{lacking + "\"final-reads\" to true"};
     if (included && !store::has_final_reads(one.config)) throw WrongMember{lacking + "\"settle\" to at least " + std::to_string(store::settling_time(one.config)) + " (microseconds)"};
@@ -189,17 +197,20 @@ Expectation expectation(Members& subject, const Case& one) {
     expect.invariants = one.config.options.mutant.empty();
   }
   const Json* available = subject.find("available");
-  const bool watched = included || one.source == Source::server || one.simulated_servers;
+  const bool maelstrom = one.source == Source::maelstrom;
+  if (available != nullptr && maelstrom) expected(subject.path("available"), *available, "none: add --availability to " + subject.path("maelstrom"));
+  const bool watched = included || one.source == Source::server || (one.simulated_servers && !maelstrom);
   if (available != nullptr && !watched) expected(subject.path("available"), *available, "an included protocol: of others nobody knows when faults have healed");
   if (invariants != nullptr && one.source == Source::processes) expected(subject.path("invariants"), *invariants, "runtime sim: of processes nobody sees all states at once");
   expect.available = subject.truth("available", watched);
-  if (one.source != Source::simulated) expect.invariants = false;
+  if (one.source != Source::simulated) expect.invariants = maelstrom && !one.canary;
+  if (maelstrom) expect.breaks_invariant = one.canary && expect.caught.empty();
   for (const Model* model : expect.keeps) {
     for (const Model* other : expect.caught) {
       if (implies(*model, *other)) throw WrongMember{subject.path("caught") + " has \"" + std::string(other->id) + "\", which whatever keeps \"" + std::string(model->id) + "\" keeps too"};
     }
   }
-  if (expect.keeps.empty() && expect.caught.empty() && !expect.breaks_invariant)
+  if (expect.keeps.empty() && expect.caught.empty() && !expect.breaks_invariant && !maelstrom)
     throw WrongMember{subject.path("keeps") + " and " + subject.path("caught") + " name no model: nothing would be judged"};
   return expect;
 }
@@ -280,14 +291,15 @@ class Reader {
     if (!names_.insert(base.subject).second) expected(subject.path("name"), base.subject, "a name that no other subject has");
     base.line = line_of(text_, base.subject);
     const std::string protocol = subject.text("protocol"), command = subject.text("command"), client = subject.text("client"), system = subject.text("system");
-    const std::string server = subject.text("server"), server_file = subject.text("server_file");
+    const std::string server = subject.text("server"), server_file = subject.text("server_file"), maelstrom = subject.text("maelstrom");
     const bool served = !server.empty() || !server_file.empty();
-    if (!protocol.empty() + !command.empty() + (!client.empty() && !served) + !system.empty() + !server.empty() + !server_file.empty() != 1)
-      throw WrongMember{where + " must have exactly one of protocol, command, client, system, server and server_file"};
+    if (!protocol.empty() + !command.empty() + (!client.empty() && !served) + !system.empty() + !server.empty() + !server_file.empty() + !maelstrom.empty() != 1)
+      throw WrongMember{where + " must have exactly one of protocol, command, client, system, server, server_file and maelstrom"};
     if (!server.empty() && client.empty()) throw WrongMember{subject.path("client") + " is missing; expected the command of the server's client"};
     base.command = served ? server + server_file : command + client + system;
     if (served) base.client = client, base.server_file = server.empty();
     base.canary = subject.truth("canary", false);
+    if (!maelstrom.empty()) return read_maelstrom(subject, where, std::move(base));
     if (!protocol.empty()) {
       if (const auto wrong = setting_named("protocol")->set(base.config, protocol)) expected(subject.path("protocol"), protocol, *wrong);
       base.source = asks_for_simulator(subject).value_or(true) ? Source::simulated : Source::processes;
@@ -321,7 +333,7 @@ class Reader {
       const bool applies = group[0] == 'w' ? workload_applies : faults_apply;
       if (named_here != nullptr && !applies) expected(subject.path(group), *named_here, "none: a " + std::string(name_of(base.source)) + " decides for itself");
     }
-    const Named workloads = workload_applies ? chosen(subject, "workloads", workloads_) : Named{}, faults = faults_apply ? chosen(subject, "faults", faults_) : Named{};
+    const Named workloads = workload_applies ? chosen_workloads(subject, base.source, workloads_) : Named{}, faults = faults_apply ? chosen(subject, "faults", faults_) : Named{};
     for (std::size_t w = 0; w < std::max<std::size_t>(1, workloads.size()); ++w) {
       for (std::size_t f = 0; f < std::max<std::size_t>(1, faults.size()); ++f) {
         Case one = base;
@@ -336,13 +348,43 @@ class Reader {
           set_faults(faults[f].second, "faults." + one.faults, one);
         }
         if (const auto wrong = contradiction_in(one.config); wrong && workload_applies && !one.has_servers()) throw WrongMember{where + (one.workload.empty() ? "" : " with workload " + one.workload) + ": " + *wrong};
-        one.expect = expectation(subject, one);
-        if (!cases_.insert(one.name()).second) throw WrongMember{where + " makes the case \"" + one.name() + "\", which another subject has made"};
-        if (one.canary && one.expect.caught.empty() && !one.expect.breaks_invariant) throw WrongMember{where + " is a canary; expected what it is caught at: caught, or invariants \"broken\""};
-        config_.cases.push_back(std::move(one));
+        add_case(subject, where, std::move(one));
       }
     }
     subject.nothing_else();
+  }
+
+  void read_maelstrom(Members& subject, const std::string& where, Case base) {
+    base.source = Source::maelstrom;
+    base.format = "maelstrom";
+    base.simulated_servers = asks_for_simulator(subject).value_or(true);
+    const MaelstromOptions own{subject.text("maelstrom"), subject.path("maelstrom")};
+    Named workloads = chosen_workloads(subject, base.source, workloads_);
+    if (workloads.empty()) workloads.emplace_back("", "");
+    for (const auto& [workload, text] : workloads) {
+      if (!text.is_string()) expected("workloads." + workload, text, "a string of Maelstrom's options, because " + where + " names it");
+      const MaelstromOptions shared{text.get<std::string>(), "workloads." + workload};
+      const bool has_nemesis = own.has("--nemesis") || shared.has("--nemesis");
+      Named sets = has_nemesis && subject.find("faults") == nullptr ? Named{} : chosen(subject, "faults", faults_);
+      if (sets.empty()) sets.emplace_back("", "none");
+      for (const auto& [faults, list] : sets) {
+        const std::string member = "faults." + faults;
+        if (!list.is_string()) expected(member, list, "a list as --nemesis takes it");
+        if (has_nemesis && !faults.empty()) throw WrongMember{subject.path("faults") + " names fault sets, but the options have --nemesis; expected one of them"};
+        Case one = base;
+        one.workload = workload, one.faults = faults;
+        one.command = options_of_case(own, shared, nemesis_option(list.get<std::string>(), one.simulated_servers ? RuntimeKind::sim : RuntimeKind::tcp, member));
+        add_case(subject, where, std::move(one));
+      }
+    }
+    subject.nothing_else();
+  }
+
+  void add_case(Members& subject, const std::string& where, Case one) {
+    one.expect = expectation(subject, one);
+    if (!cases_.insert(one.name()).second) throw WrongMember{where + " makes the case \"" + one.name() + "\", which another subject has made"};
+    if (one.canary && one.expect.caught.empty() && !one.expect.breaks_invariant) throw WrongMember{where + " is a canary; expected what it is caught at: caught, or invariants \"broken\""};
+    config_.cases.push_back(std::move(one));
   }
 
   std::string_view text_;
@@ -383,6 +425,7 @@ std::string_view name_of(Source source) {
     case Source::client: return "client";
     case Source::system: return "system";
     case Source::server: return "server";
+    case Source::maelstrom: return "maelstrom";
   }
   return {};
 }

@@ -27,7 +27,8 @@ enum class Source : std::uint8_t {
   command,    ///< any command that writes a history: {seed} and {out} are filled in
   client,     ///< a client command, as `clio record --client` takes it
   system,     ///< a real store whose servers are started for each run, as `clio record --system` takes it
-  server      ///< the user's own servers with their client, as `clio record --server` takes them
+  server,     ///< the user's own servers with their client, as `clio record --server` takes them
+  maelstrom   ///< a program that speaks Maelstrom's protocol, run by `clio maelstrom test`
 };
 [[nodiscard]] std::string_view name_of(Source source);
 
@@ -35,8 +36,8 @@ enum class Source : std::uint8_t {
 struct Expectation {
   std::vector<const Model*> keeps;   ///< satisfied in every run
   std::vector<const Model*> caught;  ///< violated in some run: a checker that never fails proves nothing
-  bool invariants = true;            ///< the protocol's invariants must hold after every step (simulated)
-  bool breaks_invariant = false;     ///< instead: some run must break one
+  bool invariants = true;            ///< the protocol's invariants must hold after every step (simulated); of maelstrom: every run must be valid
+  bool breaks_invariant = false;     ///< instead: some run must break one; of maelstrom: some run must be invalid
   bool available = true;             ///< once faults have healed, everything must be answered
   std::string staleness = {};        ///< the bound of bounded-staleness, as duration_of() reads it; empty unless that model is asked about
   /// Whether the model is to be kept or caught.
@@ -57,7 +58,7 @@ struct Case {
   std::string workload, faults;     ///< theirs; empty where the subject has none
   Source source = Source::simulated;
   store::RunConfig config;          ///< simulated and processes; of a client: workload and policy; of a system also faults, nodes and reads
-  std::string command;              ///< command, client, system and server
+  std::string command;              ///< command, client, system and server; of maelstrom: its options, with those of the workload and the faults
   std::string format;               ///< of the history that a command writes; empty: recognised
   std::map<std::string, std::string> columns = {};  ///< what the words of that history mean (ReadOptions::columns)
   std::string object_name;                            ///< the file or the name of the object that users wrote for it; empty: what the history says
@@ -69,9 +70,9 @@ struct Case {
   std::string settled_after = {};   ///< of a command: ReadOptions::settled_after, as duration_of() reads it; empty: none
   std::string client = {};          ///< of a server: the command of its client
   bool server_file = false;         ///< of a server: `command` is the path of the file that describes it
-  bool simulated_servers = false;   ///< of a system or a server: they run in virtual time
+  bool simulated_servers = false;   ///< of a system, a server or maelstrom: they run in virtual time
 
-  /// Whether Clio starts somebody else's servers for each run.
+  /// Whether `clio record` starts somebody else's servers for each run.
   [[nodiscard]] bool has_servers() const { return source == Source::system || source == Source::server; }
   /// Whether a run depends on its seed alone.
   [[nodiscard]] bool repeatable() const { return source == Source::simulated || simulated_servers; }

@@ -47,7 +47,7 @@ std::string timestamp() {
 
 Json what_is_run(const Case& one, std::uint64_t seed) {
   Json json{{"case", one.name()}, {"seed", seed}, {"source", name_of(one.source)}};
-  if (one.source != Source::command) {
+  if (one.source != Source::command && one.source != Source::maelstrom) {
     store::RunConfig config = one.config;
     config.seed = seed;
     json["options"] = options_of(config);
@@ -168,7 +168,7 @@ void Evidence::keep_beginning(const std::string& run_folder, const Case& one, st
 
 void Evidence::keep(const std::string& run_folder, const Case& one, const Run& run) {
   // The history of simulated servers stays as `clio record` wrote it, because replays are compared with it.
-  if (run.history && !one.simulated_servers) write(run_folder + "/history.jsonl", kept_text(*run.history));
+  if (run.history && !one.simulated_servers && one.source != Source::maelstrom) write(run_folder + "/history.jsonl", kept_text(*run.history));
   if (run.store_run && !run.store_run->trace.empty()) write(run_folder + "/trace.jsonl", store::json_lines(run.store_run->trace));
   Json meta{{"schema", kJsonSchema}, {"program", version_and_commit()}};
   meta.update(what_is_run(one, run.seed));

@@ -16,6 +16,7 @@
 #include "adapters/text/shell_word.hpp"
 #include "src/gate/file_text.hpp"
 #include "src/gate/kept_secret.hpp"
+#include "src/gate/maelstrom_run.hpp"
 #include "src/gate/output_end.hpp"
 #include "src/gate/server_run.hpp"
 #include "src/gate/shell_run.hpp"
@@ -36,7 +37,10 @@ Run failed(std::uint64_t seed, Grade grade, std::string what) {
 
 }  // namespace
 
-std::string history_name(const Case& one) { return one.format.empty() || one.format == "native" || one.source != Source::command ? "history.jsonl" : "history"; }
+std::string history_name(const Case& one) {
+  if (one.source == Source::maelstrom) return "history.edn";
+  return one.format.empty() || one.format == "native" || one.source != Source::command ? "history.jsonl" : "history";
+}
 
 std::string command_of(const Case& one, std::uint64_t seed, const std::string& program, const std::string& folder) {
   const std::string out = folder + "/" + history_name(one), trace = folder + "/trace.jsonl";
@@ -52,6 +56,7 @@ std::string command_of(const Case& one, std::uint64_t seed, const std::string& p
     case Source::client:
     case Source::system:
     case Source::server: return shell_quoted(program) + " " + record_arguments(one, seed) + " -o " + out;
+    case Source::maelstrom: return shell_quoted(program) + " " + maelstrom_arguments(one, seed, "--store " + folder);
     case Source::processes: return shell_quoted(program) + " record " + options_of(config) + " --runtime tcp -o " + out + " --trace " + trace;
     case Source::simulated: return shell_quoted(program) + " record " + options_of(config) + " -o " + out;
   }
@@ -74,6 +79,7 @@ Result<History, std::string> history_in_file(const Case& one, const std::string&
 }
 
 Run judged_file(const Case& one, std::uint64_t seed, const std::string& path, const Config& config) try {
+  if (one.source == Source::maelstrom) return judged_maelstrom_folder(one, seed, std::filesystem::path(path).parent_path(), config);
   Result<History, std::string> read = history_in_file(one, path);
   if (!read) return failed(seed, Grade::not_run, read.error());
   Run run;
@@ -165,7 +171,9 @@ Run external_run(const Case& one, std::uint64_t seed, const Config& config, cons
   const std::string folder = std::filesystem::absolute(evidence.folder() / run_folder).string();
   std::unique_lock alone(one_at_a_time, std::defer_lock);
   if (!one.simulated_servers) alone.lock();
-  Run run = one.has_servers() ? run_of_servers({one, seed, config, program}, runs, run_folder, folder) : guarded_run(one, seed, config, program, run_folder, folder);
+  Run run = one.source == Source::maelstrom ? maelstrom_run({one, seed, config, program}, folder, runs == Runs::twice)
+            : one.has_servers()             ? run_of_servers({one, seed, config, program}, runs, run_folder, folder)
+                                            : guarded_run(one, seed, config, program, run_folder, folder);
   if (told_by_the_command(run.grade)) run.output = output_end(folder + "/output.txt");
   return run;
 }

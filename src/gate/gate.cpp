@@ -23,6 +23,7 @@
 #include "src/gate/evidence.hpp"
 #include "src/gate/external.hpp"
 #include "src/gate/investigate.hpp"
+#include "src/gate/maelstrom_run.hpp"
 #include "src/gate/output_end.hpp"
 #include "src/gate/plots.hpp"
 #include "src/gate/repository.hpp"
@@ -169,7 +170,8 @@ class Gate {
       made.folder = evidence_.run_folder("runs", one, seed);
       made.run = external_run(one, seed, config_, options_.program.string(), evidence_, made.folder, made.twice ? Runs::twice : Runs::once);
       if (one.source == Source::command && made.run.history) made.warnings = made.run.history->header().notes;
-      made.twice = made.twice && made.run.history;
+      made.twice = made.twice && made.run.hash != 0;
+      if (one.source == Source::maelstrom) made.warnings = maelstrom_remarks(evidence_.folder() / made.folder);
       if (one.has_servers()) made.warnings = remarks_of_record(evidence_.folder() / made.folder / "output.txt");
       if (one.source == Source::client) made.warnings = warnings_of_record(evidence_.folder() / made.folder / "output.txt");
       return counted(std::move(made));
@@ -183,7 +185,7 @@ class Gate {
     return counted(std::move(made));
   }
   static Made counted(Made made) {
-    made.broken = made.run.store_run && !made.run.store_run->broken.empty();
+    made.broken = made.run.invalid || (made.run.store_run && !made.run.store_run->broken.empty());
     for (const std::int64_t latency : made.run.latencies) made.latency.add(latency);
     return made;
   }
@@ -201,7 +203,7 @@ class Gate {
     ++result_.runs, ++known.runs, ++known.grades[run.grade];
     if (made.twice) ++known.run_twice;
     count_verdicts(known, run);
-    if (one.has_servers()) note_servers(made);
+    if (one.has_servers() || one.source == Source::maelstrom) note_servers(made);
     else if (known.warnings.empty()) known.warnings = made.warnings;
     if (made.broken && known.broken++ == 0) known.first_broken = run.seed;
     note_strength(made.which, run);
@@ -285,6 +287,7 @@ class Gate {
     std::filesystem::copy(made.elsewhere, folder, std::filesystem::copy_options::recursive | std::filesystem::copy_options::overwrite_existing, error);
     if (error) throw UnwritableEvidence(made.elsewhere.string() + " cannot be copied to " + folder.string() + ": " + error.message());
     made.run.history = judged_file(one, made.run.seed, (folder / history_name(one)).string(), config_).history;
+    made.run.invalid = one.source == Source::maelstrom && made.broken;
   }
 
   void keep(std::string_view kind, Made& made, bool look_into) {
@@ -354,6 +357,7 @@ void count_verdicts(CaseResult& known, const Run& run) {
     if (known.violated[std::string(model->id)]++ == 0) known.first_violated[std::string(model->id)] = run.seed;
   }
   for (const Model* model : run.undecided) ++known.undecided[std::string(model->id)];
+  known.stable.runs += run.stable.runs, known.stable.median_ms += run.stable.median_ms, known.stable.greatest_ms += run.stable.greatest_ms;
   if (run.staleness) add_run(known.staleness, *run.staleness);
   if (run.lost_writes > 0 && known.losing++ == 0) known.first_losing = run.seed;
 }

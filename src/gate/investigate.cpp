@@ -24,6 +24,7 @@
 #include "src/draw/sketch.hpp"
 #include "src/gate/cause.hpp"
 #include "src/gate/check_line.hpp"
+#include "src/gate/maelstrom_failure.hpp"
 #include "src/gate/repro_script.hpp"
 #include "src/gate/run_page.hpp"
 #include "src/gate/shrink.hpp"
@@ -84,7 +85,8 @@ class Investigation {
     const bool broken = run_.store_run && !run_.store_run->broken.empty();
     const bool testable = about_ != nullptr || (broken && run_.grade != Grade::not_available) || run_.grade == Grade::not_available;
     if (case_.source == Source::simulated && run_.grade != Grade::not_the_same && testable) make_small();
-    if (case_.simulated_servers && run_.history) make_servers_small();
+    if (case_.source == Source::maelstrom) make_maelstrom_small();
+    else if (case_.simulated_servers && run_.history) make_servers_small();
     if (about_ != nullptr) find_core();
     write();
     return std::move(failure_);
@@ -122,6 +124,11 @@ class Investigation {
     if (smallest) small_history_ = std::move(smallest->history), small_trace_ = std::move(smallest->trace);
   }
 
+  void make_maelstrom_small() {
+    small_history_ = look_into_maelstrom({case_, run_.seed, config_, program_, stop_}, run_, evidence_, failure_);
+    about_ = small_history_ ? failure_.model : nullptr;
+  }
+
   /// What the small run was kept small for; what else the whole run violates need not show in it.
   [[nodiscard]] std::string small_what() const { return about_ == nullptr ? failure_.what : std::string(about_->id) + " is violated"; }
 
@@ -144,10 +151,11 @@ class Investigation {
 
   void write() {
     const std::string folder = (evidence_.folder() / folder_).string();
+    const bool maelstrom = case_.source == Source::maelstrom;
     if (small_) {
       failure_.command = shell_quoted(program_) + " record --scenario " + shell_quoted(folder + "/smallest.json");
     } else if (case_.source != Source::simulated && !(case_.simulated_servers && failure_.difference.empty()) && run_.history && about_ != nullptr) {  // a real run cannot be had again: its history is judged again
-      failure_.command = shell_quoted(program_) + " " + check_arguments(case_, {.models = {about_}, .history = shell_quoted(folder + "/history.jsonl"), .object = folder + "/" + object_file(case_)});
+      failure_.command = shell_quoted(program_) + " " + check_arguments(case_, {.models = {about_}, .history = shell_quoted(folder + (maelstrom ? "/history.edn" : "/history.jsonl")), .object = folder + "/" + object_file(case_), .as_the_subject_wrote = maelstrom});
     } else {
       failure_.command = shell_quoted(folder + "/repro.sh");
     }
@@ -208,7 +216,7 @@ void explain_failure(const History& history, const Counterexample& counterexampl
   if (shown.size() <= kDrawnOperationsMax) failure.picture = draw::sketch_of(history, counterexample, shown, {.width = 94, .lines_max = 8});
   failure.recorded_cause = counterexample.cause.value_or("");
   failure.meanwhile = meanwhile_text(history, counterexample);
-  failure.remarks = counterexample.remarks;
+  failure.remarks.insert(failure.remarks.end(), counterexample.remarks.begin(), counterexample.remarks.end());
   failure.key = joined(keys, ", ");
   failure.core = draw_lecture(sub_history(history, counterexample.operations).history);
 }
@@ -225,7 +233,7 @@ void write_account(const Case& one, const Run& run, const Config& config, const 
   }
   if (one.object) evidence.write(run_folder + "/" + object_file(one), one.object->source());
   evidence.write(run_folder + "/repro.sh", repro_script(one, run, config, program, models, evidence.folder() / run_folder), true);
-  if (!run.history) return;
+  if (!run.history || one.source == Source::maelstrom) return;  // that has results.json
   Question question;
   question.models = models;
   question.options = check_options(config, true);

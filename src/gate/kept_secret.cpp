@@ -20,7 +20,10 @@ std::string configuration_without_secrets(std::string_view configuration) {
     const std::string_view between = configuration.substr(copied, begin - copied), literal = configuration.substr(begin, end + 1 - begin);
     const nlohmann::json parsed = nlohmann::json::parse(literal, nullptr, false);
     const std::string text = parsed.is_string() ? parsed.get<std::string>() : std::string();
-    const Secrets secrets(before == "command" || before == "client" || before == "system" || before == "server" ? text : std::string());
+    const Secrets secrets(before == "command" || before == "client" || before == "system" || before == "server" || before == "maelstrom" ||
+                                  text.starts_with('-')
+                              ? text
+                              : std::string());
     kept += between;
     kept += secrets.empty() ? std::string(literal) : nlohmann::json(secrets.command()).dump();
     before = names::plain_word(text);

@@ -61,7 +61,7 @@ Kept kept_in(const fs::path& meta, const fs::path& folder) {
   } catch (const WrongMember& wrong) {
     kept.what = meta.string() + ": " + wrong.message;
   }
-  for (const char* name : {"history.jsonl", "history"}) {
+  for (const char* name : {"history.jsonl", "history", "history.edn"}) {
     if (fs::exists(run / name)) kept.history = (run / name).string();
   }
   return kept;
@@ -99,10 +99,10 @@ Run judged_again(const Kept& kept, const Case& one, const Config& config) {
       if (!one.repeatable()) reading.expect.staleness.clear();
     }
     run = judged_file(reading, kept.seed, kept.history, config);
-    if (run.history && !kept.hash.empty() && hex_text(run.hash) != kept.hash) run.grade = Grade::not_run, run.what = "its history is not the one that was judged when it was run";
+    if (run.hash != 0 && !kept.hash.empty() && hex_text(run.hash) != kept.hash) run.grade = Grade::not_run, run.what = "its history is not the one that was judged when it was run";
   }
   const bool live = kept.grade && only_seen_live(*kept.grade) && *kept.grade != run.grade;
-  if (live && (run.grade == Grade::passed || run.grade > *kept.grade || !run.history)) run.grade = *kept.grade, run.what = kept.what;
+  if (live && (run.grade == Grade::passed || run.grade > *kept.grade || run.hash == 0)) run.grade = *kept.grade, run.what = kept.what;
   if (run.grade == kept.grade) run.output = kept.output;
   return run;
 }
@@ -164,8 +164,9 @@ GateResult recheck(const fs::path& folder, unsigned jobs) {
         CaseResult& known = result.cases[cases.at(from.name)];
         ++result.runs, ++known.runs, ++known.grades[run.grade];
         count_verdicts(known, run);
+        if (run.invalid && known.broken++ == 0) known.first_broken = run.seed;
         ++known.strongest[std::string(!run.strength_known ? "undecided" : run.strongest == nullptr ? "none" : run.strongest->id)];
-        known.operations += run.operations, known.answered += run.ok;
+        known.operations += run.operations, known.answered += run.ok, known.messages += run.messages;
         for (const std::int64_t latency : run.latencies) known.latency.add(latency);
         known.availability_least = std::min(known.availability_least, run.availability());
         if (run.grade == Grade::passed) return;
@@ -174,6 +175,7 @@ GateResult recheck(const fs::path& folder, unsigned jobs) {
         for (const Model* model : run.violated) {
           if (contains(known.expect.keeps, model)) failure.model = model;
         }
+        if (known.source == Source::maelstrom) failure.history = "history.edn";
         if (failure.model != nullptr && run.history) {
           failure.history = fs::path(from.history).filename().string();
           const Verdict verdict = check(*run.history, *failure.model, check_options(config, true));
@@ -182,7 +184,8 @@ GateResult recheck(const fs::path& folder, unsigned jobs) {
         const Case& one = config.cases[cases.at(from.name)];
         CheckLine line{.history = shell_quoted(from.history.empty() ? (folder / from.folder).string() : from.history), .object = one.object_name, .as_the_subject_wrote = as_the_subject_wrote(from)};
         if (failure.model != nullptr) line.models = {failure.model};
-        failure.command = "clio " + check_arguments(one, line);
+        const bool analyzed = one.source == Source::maelstrom && failure.model == nullptr;
+        failure.command = "clio " + (analyzed ? "maelstrom analyze " + shell_quoted((folder / from.folder).string()) : check_arguments(one, line));
       });
   for (const Kept& one : lost) {
     CaseResult& known = result.cases.emplace_back();

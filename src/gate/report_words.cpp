@@ -28,7 +28,7 @@ std::string numbered(const std::string& noun, const std::vector<std::uint64_t>& 
 std::string percent(double share) { return decimals(100 * share, 1) + "%"; }
 
 std::string messages_text(const CaseResult& one) {
-  const bool counted_them = one.messages > 0 || one.source == Source::simulated;
+  const bool counted_them = one.messages > 0 || one.source == Source::simulated || one.source == Source::maelstrom;
   return one.operations == 0 || !counted_them ? "-" : decimals(static_cast<double>(one.messages) / static_cast<double>(one.operations), 1);
 }
 
@@ -45,6 +45,16 @@ std::vector<std::string> stalest_reads(const GateResult& result) {
     else all.push_back(one.name + ": " + bound_and_read_text(*one.staleness));
   }
   if (linearizable > 0) all.push_back("0 (linearizable) in " + counted(linearizable, all.empty() ? "case" : "other case"));
+  return all;
+}
+
+std::vector<std::string> stable_latencies(const GateResult& result) {
+  std::vector<std::string> all;
+  for (const CaseResult& one : result.cases) {
+    if (one.canary || one.stable.runs == 0) continue;
+    all.push_back(one.name + ": median " + decimals(one.stable.mean(one.stable.median_ms), 0) + " ms, greatest " +
+                  decimals(one.stable.mean(one.stable.greatest_ms), 0) + " ms");
+  }
   return all;
 }
 
@@ -104,14 +114,14 @@ std::string caught_text(const CaseResult& one) {
     parts.push_back(std::string(model->id) + (never ? " (never)" : " (seed " + std::to_string(first->second) + ")"));
   }
   if (one.expect.breaks_invariant)
-    parts.push_back(one.broken == 0 ? "an invariant (never)" : "an invariant (seed " + std::to_string(one.first_broken) + ")");
+    parts.push_back(std::string(invariant_name(one)) + (one.broken == 0 ? " (never)" : " (seed " + std::to_string(one.first_broken) + ")"));
   return listed(parts);
 }
 
 std::string promise_text(const CaseResult& one) {
   std::vector<std::string> parts;
   for (const Model* model : one.expect.caught) parts.emplace_back(model->id);
-  if (one.expect.breaks_invariant) parts.emplace_back("an invariant");
+  if (one.expect.breaks_invariant) parts.emplace_back(invariant_name(one));
   return parts.empty() ? "-" : listed(parts);
 }
 

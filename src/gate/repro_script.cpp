@@ -6,6 +6,7 @@
 #include "src/gate/check_line.hpp"
 #include "src/gate/evidence.hpp"
 #include "src/gate/external.hpp"
+#include "src/gate/maelstrom_run.hpp"
 #include "src/gate/server_run.hpp"
 #include "src/record/settings.hpp"
 #include "src/text/secrets.hpp"
@@ -52,6 +53,31 @@ std::string replay_of_servers(const Case& shown, const Run& run, const fs::path&
   return text + "echo 'The replay has the same bytes.'\n";
 }
 
+/// The lines that make a run of Maelstrom's nodes in $again/`store`, and compare it with the `kept` one if it is simulated.
+std::string maelstrom_lines(const Case& shown, const Run& run, const std::string& store, const std::string& kept) {
+  std::string more = "--shrink-limit 0 --store \"$again\"/" + store;
+  if (!kept.empty()) more += " --scenario \"$here\"/" + kept + "scenario.json";
+  const std::string text = "status=0\n(cd \"$project\" && \"$clio\" " + maelstrom_arguments(shown, run.seed, more) + "\n) || status=$?\n";
+  if (!shown.simulated_servers || run.hash == 0) return text;
+  return text + "(cd ./" + kept + " && for file in history.edn trace.jsonl node-logs/*; do\n  cmp \"$file\" \"$again\"/" + store +
+         "/latest/\"$file\" || exit 2\ndone)\n";
+}
+
+std::string replay_of_maelstrom(const Case& shown, const Run& run, const fs::path& folder, CheckLine line) {
+  const bool compared = shown.simulated_servers && run.hash != 0;
+  std::string text = compared ? "trap 'rm -rf \"$again\"' EXIT\n" : "echo \"the new run is in $again\"\n";
+  text += finding_the_project(folder);
+  if (fs::exists(folder / "smallest"))
+    text += "# The smallest run that fails like it.\n" + maelstrom_lines(shown, run, "smallest", "smallest/");
+  text += compared ? "# The run as it was found, byte for byte. The exit status is 2 if it comes out otherwise.\n" : "# Another run.\n";
+  text += maelstrom_lines(shown, run, "whole", "");
+  if (compared) text += "echo 'The replay has the same bytes.'\n";
+  text += "case $status in 0) ;; 1 | 255) exit 1 ;; 2) exit 3 ;; *) exit 2 ;; esac\n";
+  line.history = "\"$again\"/whole/latest/history.edn";
+  line.as_the_subject_wrote = true;
+  return line.models.empty() ? text : text + "\"$clio\" " + check_arguments(shown, line) + "\n";
+}
+
 std::string replay_of_protocol(const Case& one, const Run& run, const fs::path& folder) {
   store::RunConfig config = one.config;
   config.seed = run.seed;
@@ -94,6 +120,7 @@ std::string repro_script(const Case& one, const Run& run, const Config& limits, 
   script += "again=$(mktemp -d)\n";
 
   CheckLine line{.models = models, .history = "history.jsonl", .object = "./" + object_file(one), .limits = &limits};
+  if (one.source == Source::maelstrom) return script + replay_of_maelstrom(shown, run, folder, line);
   if (one.source == Source::simulated) {
     script += replay_of_protocol(one, run, folder);
   } else if (one.simulated_servers) {

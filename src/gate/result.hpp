@@ -100,6 +100,7 @@ struct CaseResult {
   std::vector<std::string> complaints;                               ///< why the case fails, in words; empty: it passes (see checks.hpp)
   bool simulated_servers = false;                                    ///< as in Case
   std::vector<std::string> remarks = {};                             ///< what the simulator of servers refused or cannot repeat, each once
+  StableLatencies stable = {};
   [[nodiscard]] bool repeatable() const { return source == Source::simulated || simulated_servers; }
   [[nodiscard]] bool passed() const { return complaints.empty(); }
   bool operator==(const CaseResult&) const = default;

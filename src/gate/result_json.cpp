@@ -120,6 +120,8 @@ Json case_json(const CaseResult& one) {
   if (!one.expect.staleness.empty()) json["expect"]["staleness"] = one.expect.staleness;
   if (one.staleness) json["staleness"] = least_bound_json(*one.staleness);
   if (one.losing > 0) json["lost_writes"] = {{"runs", one.losing}, {"first_seed", one.first_losing}};
+  if (one.stable.runs > 0)
+    json["stable_latencies"] = {{"runs", one.stable.runs}, {"median_ms_sum", one.stable.median_ms}, {"greatest_ms_sum", one.stable.greatest_ms}};
   if (!one.warnings.empty()) json["warnings"] = one.warnings;
   if (one.simulated_servers) json["simulated_servers"] = true;
   if (!one.remarks.empty()) json["remarks"] = one.remarks;
@@ -271,7 +273,7 @@ CaseResult read_case(const Json& json, const std::string& where) {
   one.subject = members.words("subject");
   one.workload = members.words("workload");
   one.faults = members.words("faults");
-  one.source = members.choice<Source>("source", std::array{Source::simulated, Source::processes, Source::command, Source::client, Source::system, Source::server});
+  one.source = members.choice<Source>("source", std::array{Source::simulated, Source::processes, Source::command, Source::client, Source::system, Source::server, Source::maelstrom});
   one.simulated_servers = members.truth("simulated_servers", false);
   one.remarks = members.texts("remarks");
   one.canary = members.yes("canary");
@@ -304,6 +306,10 @@ CaseResult read_case(const Json& json, const std::string& where) {
     Required losses(*lost, members.path("lost_writes"));
     one.losing = losses.count("runs");
     one.first_losing = losses.count("first_seed");
+  }
+  if (const Json* stable = members.find("stable_latencies")) {
+    Required sums(*stable, members.path("stable_latencies"));
+    one.stable = {.runs = sums.count("runs"), .median_ms = sums.count("median_ms_sum"), .greatest_ms = sums.count("greatest_ms_sum")};
   }
   one.latency = read_latency(members.required("latency"), members.path("latency"));
   one.operations = members.count("operations");

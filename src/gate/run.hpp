@@ -20,6 +20,7 @@ enum class Grade : std::uint8_t {
   violated,          ///< a model that the subject keeps is violated
   invariant_broken,  ///< the protocol's own assertion failed
   server_exited,     ///< a server that was started for the run ended by itself
+  invalid,           ///< `clio maelstrom test` finds the run invalid
   not_available,     ///< not everything was answered once faults had healed
   undecided,         ///< a model could not be decided within the limits
   nothing_done,      ///< no operation completed: there is nothing to judge
@@ -30,6 +31,13 @@ enum class Grade : std::uint8_t {
 [[nodiscard]] std::string_view name_of(Grade grade);
 /// The inverse; nothing where no finding is called so.
 [[nodiscard]] std::optional<Grade> grade_named(std::string_view name);
+
+/// Maelstrom's :stable-latencies of broadcast and g-set, summed over the runs that have them.
+struct StableLatencies {
+  std::uint64_t runs = 0, median_ms = 0, greatest_ms = 0;
+  [[nodiscard]] double mean(std::uint64_t sum) const { return static_cast<double>(sum) / static_cast<double>(runs); }
+  bool operator==(const StableLatencies&) const = default;
+};
 
 /// What one run came to. Histories and traces are dropped once they are judged, unless the run is kept.
 struct Run {
@@ -44,10 +52,12 @@ struct Run {
   bool strength_known = false;                 ///< no model before `strongest` is undecided
   std::optional<LeastBound> staleness;         ///< nothing where bounded-staleness does not apply
   std::uint64_t lost_writes = 0;               ///< acknowledged writes that lost against an older one; counted only where eventual is kept and holds
-  std::uint64_t hash = 0;                      ///< of the history in native form
+  bool invalid = false;                        ///< of maelstrom: the run is invalid, and no node has crashed
+  std::uint64_t hash = 0;                      ///< of the history in native form; of maelstrom: of history.edn
   std::size_t operations = 0, ok = 0, failed = 0, unknown = 0;
   bool wrote = false;                          ///< some operation that is no read may have had an effect
   std::uint64_t messages = 0, bytes = 0;       ///< between nodes
+  StableLatencies stable;
   std::vector<std::int64_t> latencies;         ///< of operations that were answered ok while faults could happen, microseconds
   [[nodiscard]] double availability() const { return operations == 0 ? 0 : static_cast<double>(ok) / static_cast<double>(operations); }
 

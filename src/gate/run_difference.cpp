@@ -101,25 +101,28 @@ std::string excerpt(const std::optional<std::string>& line, const std::optional<
 
 std::string first_difference(const fs::path& first, const fs::path& second) {
   std::error_code ignored;
-  if (!fs::exists(second / "history.jsonl", ignored)) {
+  const bool maelstrom = fs::exists(first / "history.edn", ignored);
+  const std::string history = maelstrom ? "history.edn" : "history.jsonl", log_folder = maelstrom ? "node-logs/" : "logs/";
+  if (!fs::exists(second / history, ignored)) {
     std::string said = output_end(second / "output.txt");
     std::replace(said.begin(), said.end(), '\n', ' ');
     return "The second run left no history (" + said.substr(0, said.find_last_not_of(' ') + 1) + ").";
   }
   std::set<std::string> logs;
   for (const fs::path& folder : {first, second}) {
-    for (const auto& log : fs::directory_iterator(folder / "logs", ignored)) logs.insert("logs/" + log.path().filename().string());
+    for (const auto& log : fs::directory_iterator(folder / log_folder, ignored)) logs.insert(log_folder + log.path().filename().string());
   }
   std::vector<std::string> files(logs.begin(), logs.end());
   if (fs::exists(first / "trace.jsonl", ignored)) files.emplace_back("trace.jsonl");
-  files.emplace_back("history.jsonl");
+  files.push_back(history);
 
   std::optional<LineDifference> earliest;
   for (const std::string& file : files) {
     std::optional<LineDifference> found = differing_line(first, second, file);
     if (!found) continue;
     found->at = time_of_difference(*found, second);
-    if (!earliest || found->at < earliest->at) earliest = std::move(found);  // what has no time was mostly logged before the run began
+    // What has no time was mostly logged before the run began. But the trace of Maelstrom's nodes has all their logs, with times.
+    if (!earliest || (maelstrom ? found->at.has_value() : found->at < earliest->at)) earliest = std::move(found);
   }
   if (!earliest) return {};
   return "Two runs of this seed first differ in line " + std::to_string(earliest->line) + " of " + earliest->file +

@@ -37,7 +37,7 @@ void add_trace(PageExtras& extras, Result<Trace, InputError> trace) {
 }  // namespace
 
 void write_page(const Case& one, const Run& run, const Config& config, Evidence& evidence, const std::string& run_folder, const Failure* failure, const SmallRun* small) {
-  if (!run.history) return;
+  if (!run.history || one.source == Source::maelstrom) return;  // that has the page of `clio maelstrom test`
   const std::string name = one.name() + ", seed " + std::to_string(run.seed);
   std::ostringstream page;
   HtmlReport report(page);

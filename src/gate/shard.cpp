@@ -52,6 +52,7 @@ Made made_of(const Json& json, const Config& config) {
   run.messages = json.at("messages"), run.bytes = json.at("bytes");
   if (json.contains("staleness")) run.staleness = read_least_bound(json.at("staleness"), "staleness");
   if (json.contains("lost_writes")) run.lost_writes = json.at("lost_writes");
+  if (json.contains("stable_ms")) run.stable = {.runs = 1, .median_ms = json["stable_ms"].at(0), .greatest_ms = json["stable_ms"].at(1)};
   if (one.source != Source::simulated) made.elsewhere = json.at("folder").get<std::string>();
   return made;
 }
@@ -125,6 +126,7 @@ std::string line_of(const Made& made, const Config& config) {
                {"bytes", run.bytes}});
   if (run.staleness) json["staleness"] = least_bound_json(*run.staleness);
   if (run.lost_writes > 0) json["lost_writes"] = run.lost_writes;
+  if (run.stable.runs > 0) json["stable_ms"] = Json::array({run.stable.median_ms, run.stable.greatest_ms});
   json["warnings"] = made.warnings;
   json["latency"] = Json::array();
   for (const auto& [upper, count] : made.latency.buckets()) json["latency"].push_back(Json::array({upper, count}));

@@ -31,8 +31,11 @@ struct Made {
   Run run;
 };
 [[nodiscard]] std::string line_of(const Made& made, const Config& config);
-/// Whether the run could not be simulated. Later seeds would only repeat the message, so its case ends with it.
-[[nodiscard]] inline bool ends_its_case(const Case& one, const Run& run) { return one.simulated_servers && run.grade == Grade::not_run; }
+/// Whether the run could not be simulated, or `clio maelstrom test` could not make it. Later seeds would only repeat the message, so its
+/// case ends with it.
+[[nodiscard]] inline bool ends_its_case(const Case& one, const Run& run) {
+  return (one.simulated_servers || one.source == Source::maelstrom) && run.grade == Grade::not_run;
+}
 
 /// A shard's file (FOLDER/shard.jsonl): a header, a line for each run, and an end.
 class ShardFile {

@@ -128,6 +128,7 @@ std::string text_report(const GateResult& result, std::size_t width, const Palet
   if (!result.program.empty()) text += ", " + printable(result.program);
   text += "\n";
   text += cases_table(result, width, palette) + canaries_table(result, width, palette) +
+          list("stable latencies, as means over the runs:", stable_latencies(result), width) +
           list("least staleness bound, and the read that needs it:", stalest_reads(result), width);
   for (const CaseResult& one : result.cases) {
     for (const Failure* failure : failures_of(one)) text += failure_text(result, one, *failure, width, palette);

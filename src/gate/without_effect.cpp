@@ -66,9 +66,11 @@ std::vector<std::string> parts_without_effect(const nlohmann::ordered_json& conf
   for (const auto& workload : object_in(configuration, "workloads").items()) {
     const auto runs_it = [&](const Case& one) { return one.source != Source::command && one.workload == workload.key(); };
     if (no_case(runs_it)) {
-      report("workloads." + workload.key(), "no subject gets it (a command never gets a workload)");
+      report("workloads." + workload.key(),
+             workload.value().is_string() ? "no maelstrom subject gets it" : "no subject gets it (a command never gets a workload)");
       continue;
     }
+    if (workload.value().is_string()) continue;
     for (const auto& setting : workload.value().items()) {
       const std::string& name = setting.key();
       if (no_case([&](const Case& one) { return runs_it(one) && takes_setting(one, name) && !member_in(*own.at(one.subject), name); }))

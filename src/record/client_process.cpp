@@ -110,7 +110,8 @@ std::string told(int status) { return WIFEXITED(status) ? ending_of(status) : "w
 
 std::string ending_of(int wait_status) {
   const int code = WIFEXITED(wait_status) ? WEXITSTATUS(wait_status) : kSignalBase + WTERMSIG(wait_status);
-  return code > kSignalBase ? "was killed by signal " + std::to_string(code - kSignalBase) : "exited with status " + std::to_string(code);
+  const bool signalled = code > kSignalBase && code < kSignalBase + NSIG;  // 255 is an exit status
+  return signalled ? "was killed by signal " + std::to_string(code - kSignalBase) : "exited with status " + std::to_string(code);
 }
 
 ClientProcess& ClientProcess::operator=(ClientProcess&& other) noexcept {

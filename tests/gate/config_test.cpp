@@ -129,7 +129,7 @@ TEST(GateConfiguration, SaysWhatIsWrongAndWhere) {
       {"\"keeps\": \"promise\"", "\"keeps\": [\"sequential\"], \"caught\": [\"causal\"]", "subjects[1].caught has \"causal\", which whatever keeps \"sequential\" keeps too"},
       {"{seed} {out}", "{seed}", "subjects[3].command is \"./run {seed}\"; expected a command that says where the history goes: {out}"},
       {"\"keeps\": [\"causal\"]", "\"keeps\": \"promise\"", "subjects[3].keeps is \"promise\"; expected models: only an included protocol has a promise"},
-      {"\"command\": ", "\"client\": \"x\", \"command\": ", "subjects[3] must have exactly one of protocol, command, client, system, server and server_file"},
+      {"\"command\": ", "\"client\": \"x\", \"command\": ", "subjects[3] must have exactly one of protocol, command, client, system, server, server_file and maelstrom"},
       {"\"name\": \"ours\"", "\"name\": \"theirs\"", "subjects[4].name is \"theirs\"; expected a name that no other subject has"},
       {"\"process\": \"who\"", "\"who\": \"process\"", "subjects[3].columns: found the field 'who' in the mapping; expected process, op, key"},
       {"\"process\": \"who\"", "\"process\": 5", "subjects[3].columns: the column of \"process\" is the number 5; expected a column's name"},

@@ -1,0 +1,97 @@
+// Tested by tests/gate/maelstrom_test.cpp.
+#include "src/gate/maelstrom_options.hpp"
+
+#include <algorithm>
+#include <array>
+#include <iterator>
+#include <sstream>
+#include <utility>
+#include <vector>
+
+#include "src/maelstrom/test.hpp"
+#include "src/record/members.hpp"
+#include "src/text/commas.hpp"
+#include "src/text/joined.hpp"
+
+namespace clio::gate {
+namespace {
+
+/// With what the configuration has in their place.
+constexpr std::array<std::pair<std::string_view, std::string_view>, 7> kOptionsOfTheGate{{
+    {"--seed", "set \"seeds\""},
+    {"--test-count", "set \"seeds\""},
+    {"--scenario", "set \"seeds\""},
+    {"--runtime", "set the subject's \"runtime\""},
+    {"--shrink-limit", "set limits.shrink"},
+    {"--store", "use clio gate --out"},
+    {"--jobs", "use clio gate --jobs"},
+}};
+
+std::vector<std::string> words_between_spaces(const std::string& text) {
+  std::istringstream words(text);
+  return {std::istream_iterator<std::string>(words), {}};
+}
+
+/// In their long forms.
+std::vector<std::string> option_names(const std::string& text) {
+  std::vector<std::string> names;
+  for (const std::string& word : words_between_spaces(text)) {
+    if (word == "--") break;
+    if (word.starts_with("--")) names.push_back(word.substr(0, word.find('=')));
+    if (word == "-w") names.emplace_back("--workload");
+  }
+  return names;
+}
+
+void refuse_what_the_gate_sets(const MaelstromOptions& options) {
+  const std::vector<std::string> words = words_between_spaces(options.text);
+  const auto command = std::adjacent_find(words.begin(), words.end(), [](const std::string& program, const std::string& next) {
+    return program.ends_with("maelstrom") && next == "test";
+  });
+  if (!words.empty() && (words.front() == "test" || (!words.front().starts_with('-') && command != words.end())))
+    throw WrongMember{options.where + " begins with a command; expected only the options that follow \"maelstrom test\""};
+  for (const auto& [option, instead] : kOptionsOfTheGate) {
+    if (options.has(option))
+      throw WrongMember{options.where + " has " + std::string(option) + ", which is the gate's to set; leave it out and " +
+                        std::string(instead)};
+  }
+}
+
+}  // namespace
+
+bool MaelstromOptions::has(std::string_view option) const {
+  const std::vector<std::string> names = option_names(text);
+  return std::find(names.begin(), names.end(), option) != names.end();
+}
+
+std::string nemesis_option(std::string_view faults, RuntimeKind runtime, const std::string& where) {
+  if (faults == "none") return {};
+  std::vector<std::string> names = split_at_commas(faults == "all" ? joined(maelstrom::kNemesisNames, ",") : std::string(faults));
+  if (faults == "all" && runtime != RuntimeKind::sim) std::erase(names, "clock");
+  std::replace(names.begin(), names.end(), std::string("crash"), std::string("kill"));
+  const auto known = [](const std::string& name) {
+    return std::find(std::begin(maelstrom::kNemesisNames), std::end(maelstrom::kNemesisNames), name) != std::end(maelstrom::kNemesisNames);
+  };
+  if (!std::all_of(names.begin(), names.end(), known))
+    expected(where, faults, "none, all, or some of " + joined(maelstrom::kNemesisNames, ", ") + ", because a maelstrom subject gets it");
+  return "--nemesis " + joined(names, ",");
+}
+
+std::string options_of_case(const MaelstromOptions& subject, const MaelstromOptions& workload, const std::string& nemesis) {
+  const std::vector<std::string> shared = words_between_spaces(workload.text);
+  if (std::find(shared.begin(), shared.end(), "--") != shared.end())
+    throw WrongMember{workload.where + " has arguments for the node; expected them in " + subject.where};
+  refuse_what_the_gate_sets(subject);
+  refuse_what_the_gate_sets(workload);
+  for (const std::string& name : option_names(subject.text)) {
+    if (workload.has(name))
+      throw WrongMember{subject.where + " and " + workload.where + " both set " + name + "; expected it in one of them"};
+  }
+  if (!subject.has("--bin") && !workload.has("--bin"))
+    throw WrongMember{subject.where + " has no --bin; expected the options of maelstrom test, such as \"-w echo --bin ./echo\""};
+  std::vector<std::string> parts{workload.text, nemesis, subject.text};  // the subject's may end with arguments for the node
+  std::erase(parts, "");
+  return joined(parts, " ");
+}
+
+}  // namespace clio::gate
