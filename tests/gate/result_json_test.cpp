@@ -121,7 +121,7 @@ INSTANTIATE_TEST_SUITE_P(
         Bad{"/runs", "-1", "runs is -1; expected a whole number from 0 to 9223372036854775807"}, Bad{"/runs", "1.5", "runs is 1.5; expected a whole number from 0 to 9223372036854775807"},
         Bad{"/seeds", "[]", "seeds is []; expected an object"}, Bad{"/seeds/from", "18446744073709551615", "seeds.from is 18446744073709551615; expected a whole number from 0 to 9223372036854775807"},
         Bad{"/interrupted", "\"no\"", "interrupted is \"no\"; expected true or false"}, Bad{"/cases", "{}", "cases is {}; expected an array"},
-        Bad{"/cases/1", "7", "cases[1] is 7; expected an object"}, Bad{"/cases/0/source", "\"air\"", "cases[0].source is \"air\"; expected one of simulated, processes, command, client, system, server"},
+        Bad{"/cases/1", "7", "cases[1] is 7; expected an object"}, Bad{"/cases/0/source", "\"air\"", "cases[0].source is \"air\"; expected one of simulated, processes, command, client, system, server, maelstrom"},
         Bad{"/cases/0/expect/keeps/0", "\"best\"", "cases[0].expect.keeps is \"best\"; expected a model of this version of the program"},
         Bad{"/cases/0/findings/odd", "1", "cases[0].findings is \"odd\"; expected findings of this version of the program"},
         Bad{"/cases/0/findings/passed", "\"1\"", "cases[0].findings.passed is \"1\"; expected a whole number from 0 to 9223372036854775807"},
