@@ -156,10 +156,10 @@ Test test_to_analyze(const Words& given, const StoredRun& stored, const std::fil
 int analyze_stored_run(const Words& words, Console& console) {
   const Screen screen = maelstrom_screen(words, console);
   const std::filesystem::path folder = folder_to_analyze(words);
-  const std::string history = (folder / "history.edn").string();
   StoredRun stored = usable(read_stored_run(folder));
+  const std::string history = (folder / (stored.run.printed_history.empty() ? "history.edn" : "history.txt")).string();
   if (words.value("--report") == "") throw UsageError("--report needs the name of a file, and got an empty one");
-  clio::Outputs outputs(console, {history});
+  clio::Outputs outputs(console, {history, (folder / "history.edn").string()});
   OutputFile* report = words.has("--report") ? &outputs.open({"--report", words.values("--report").back(), Derived::page}) : nullptr;
 
   const Test test = test_to_analyze(words, stored, folder, console.out);

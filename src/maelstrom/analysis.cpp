@@ -8,6 +8,8 @@
 #include <utility>
 
 #include "adapters/formats/jepsen/read_maps.hpp"
+#include "adapters/formats/jepsen_log/jepsen_log.hpp"
+#include "adapters/formats/maelstrom/maelstrom.hpp"
 #include "src/maelstrom/analysis/evidence.hpp"
 #include "src/maelstrom/analysis/results_text.hpp"
 #include "src/maelstrom/kafka_results.hpp"
@@ -42,11 +44,14 @@ void mark_reads_after_recovery(jepsen::Log& log) {
 }
 
 WorkloadResults judge_kafka_run(const Evidence& evidence) {
-  HistoryOrErrors history = evidence.read();
+  // The shared log lacks the members that only kafka has, such as :offsets and :committed. So the text is read again.
+  const std::string& printed = evidence.run().printed_history;
+  const std::string padded_printed = printed + std::string(kPaddingBytes, '\0');
+  HistoryOrErrors history =
+      printed.empty() ? read_maelstrom(evidence.events().text) : read_jepsen_log({padded_printed.data(), printed.size()});
   if (!history) return {.findings = {Evidence::refusal(history.error().front())}};
   KafkaResults kafka = kafka_results(*history);
-  WorkloadResults results{.findings = std::move(kafka.findings)};
-  for (const KafkaResults::Member& one : kafka.members) results.after_valid += member(one.name, one.edn);
+  WorkloadResults results{.findings = std::move(kafka.findings), .after_valid = std::move(kafka.members)};
   if (evidence.in_full()) results.take(evidence.judged(std::move(history), {&kKafka}), std::nullopt);
   return results;
 }

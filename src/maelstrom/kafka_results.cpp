@@ -6,6 +6,8 @@
 #include <string_view>
 
 #include "checker/history/user_object.hpp"
+#include "src/maelstrom/analysis/results_text.hpp"
+#include "src/text/joined.hpp"
 
 namespace clio::maelstrom {
 namespace {
@@ -26,27 +28,19 @@ Finding kafka_finding(const History& history, const kafka::Cases& cases) {
 }
 
 /// Jepsen's member for one kind of anomaly, with one example.
-KafkaResults::Member kafka_errors(const kafka::Cases& cases) {
-  const std::string count = std::to_string(cases.count), key = Value(cases.example.key).to_json();
-  const std::string text = Value(cases.example.sentence).to_json();
-  return {.name = std::string(kafka::name_of(cases.fault)),
-          .edn = "{:count " + count + ", :errs ({:key " + key + ", :text " + text + "})}",
-          .json = R"({"count":)" + count + R"(,"errs":[{"key":)" + key + R"(,"text":)" + text + "}]}"};
+std::string kafka_errors(const kafka::Cases& cases) {
+  using judging::member, judging::string_edn;
+  const std::string example = member("key", string_edn(cases.example.key)) + member("text", string_edn(cases.example.sentence));
+  return judging::map_member(kafka::name_of(cases.fault), member("count", cases.count) + member("errs", "({" + example + "})"));
 }
 
-KafkaResults::Member kafka_error_types(std::string name, const std::vector<kafka::Cases>& faults) {
+std::string kafka_error_types(const std::vector<kafka::Cases>& faults) {
   std::set<std::string_view> types;
   for (const kafka::Cases& cases : faults) {
     types.insert(kafka::name_of(cases.fault));
     if (cases.fault == kafka::Fault::lost_write) types.insert(kafka::name_of(kafka::Fault::unseen));  // Jepsen counts it as both
   }
-  std::string edn;
-  Value::Array json;
-  for (const std::string_view type : types) {
-    edn.append(edn.empty() ? ":" : " :").append(type);
-    json.emplace_back(std::string(type));
-  }
-  return {.name = std::move(name), .edn = "(" + edn + ")", .json = Value(std::move(json)).to_json()};
+  return "(" + joined(types, " ", [](std::string_view type) { return ":" + std::string(type); }) + ")";
 }
 
 }  // namespace
@@ -58,15 +52,13 @@ KafkaResults kafka_results(const History& history) {
   } catch (const UserObjectError& malformed) {
     report.doubt = malformed.what();
   }
-  KafkaResults results;
-  results.members = {kafka_error_types("bad-error-types", report.faults), kafka_error_types("error-types", report.faults)};
+  const std::string types = kafka_error_types(report.faults);
+  KafkaResults results{.findings = {}, .members = judging::member("bad-error-types", types) + judging::member("error-types", types)};
   for (const kafka::Cases& cases : report.faults) {
-    results.validity = Validity::invalid;
     results.findings.push_back(kafka_finding(history, cases));
-    results.members.push_back(kafka_errors(cases));
+    results.members += kafka_errors(cases);
   }
   if (results.findings.empty() && !report.doubt.empty()) {
-    results.validity = Validity::unknown;
     results.findings.push_back(
         {.part = "workload", .kind = "kafka", .validity = Validity::unknown, .text = "The verdict is unknown: " + report.doubt + "."});
   }

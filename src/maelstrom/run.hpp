@@ -24,6 +24,8 @@ struct Run {
   std::vector<std::string> remarks = {};  ///< Runtime::remarks()
   /// Why the run ended early: a node did not answer `init`, a signal came, a thread spins. Such a run is never valid.
   std::string abandoned = {};
+  /// history.txt of a kafka run of Maelstrom's. Its history.edn lacks what the final polls returned.
+  std::string printed_history = {};
 };
 
 /// What is kept of a run, and what is printed while it runs.

@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "adapters/formats/maelstrom/maelstrom.hpp"
+#include "tests/maelstrom/written_run.hpp"
 
 namespace clio::maelstrom {
 namespace {
@@ -24,16 +25,13 @@ const std::vector<std::string> kKafkaSend{"send", R"([[:send "a" 1]])", R"([[:se
 TEST(KafkaResults, OfAValidRunHaveEmptyListsOfErrorTypes) {
   for (const KafkaResults& results :
        {kafka_results_of({kKafkaSend, {"poll", "[[:poll]]", R"([[:poll {"a" [[0 1]]}]])"}}), kafka_results_of({})}) {
-    EXPECT_EQ(results.validity, Validity::valid);
     EXPECT_TRUE(results.findings.empty());
-    ASSERT_EQ(results.members.size(), 2U);
-    EXPECT_EQ(results.members[0].name + " " + results.members[0].edn + " " + results.members[0].json, "bad-error-types () []");
+    EXPECT_EQ(results.members, ":bad-error-types () :error-types () ");
   }
 }
 
 TEST(KafkaResults, HaveAFindingAndAMemberForEachAnomaly) {
   const KafkaResults results = kafka_results_of({kKafkaSend, {"poll", "[[:poll]]", R"([[:poll {"a" [[1 2]]}]])"}});
-  EXPECT_EQ(results.validity, Validity::invalid);
   ASSERT_EQ(results.findings.size(), 2U);
   EXPECT_EQ(results.findings[0].kind, "unsent-message");
   EXPECT_NE(results.findings[0].stricter, "");
@@ -41,18 +39,36 @@ TEST(KafkaResults, HaveAFindingAndAMemberForEachAnomaly) {
   EXPECT_EQ(results.findings[1].stricter, "");
   EXPECT_EQ(results.findings[1].operations, (std::vector<std::size_t>{0, 1}));
   EXPECT_EQ(results.findings[1].at, 2 * kMillisecond);
-  ASSERT_EQ(results.members.size(), 4U);
-  EXPECT_EQ(results.members[1].edn, "(:lost-write :unseen :unsent-message)");
-  EXPECT_TRUE(results.members[3].edn.starts_with(R"({:count 1, :errs ({:key "a", :text "Process 0 sent 1 at offset 0)"));
+  EXPECT_TRUE(has_part(results.members, " :error-types (:lost-write :unseen :unsent-message)"));
+  EXPECT_TRUE(has_part(results.members, R"(:lost-write {:count 1 :errs ({:key "a" :text "Process 0 sent 1 at offset 0)"));
 }
 
 TEST(KafkaResults, AreUnknownWithoutFinalPollsOrWithAMalformedOffset) {
   for (const char* answer : {R"([[:send "a" [0 1]]])", R"([[:send "a" [18446744073709551615 1]]])"}) {
     const KafkaResults results = kafka_results_of({{"send", kKafkaSend[1], answer}});
-    EXPECT_EQ(results.validity, Validity::unknown);
     ASSERT_EQ(results.findings.size(), 1U);
     EXPECT_EQ(results.findings[0].validity, Validity::unknown);
   }
+}
+
+WrittenRun kafka_run_with_a_send() { return WrittenRun(Workload::kafka).ok(0, "send", kKafkaSend[1], kKafkaSend[2]); }
+
+TEST(KafkaVerdict, UsesCommittedOffsetsAndFinalAssigns) {
+  WrittenRun committed = kafka_run_with_a_send();
+  committed.invoke(1, "assign", R"(["a"])").complete(1, "ok", {}, R"(, :committed {"a" 5})");
+  EXPECT_EQ(committed.verdict(), "uncommitted-offset!");
+
+  WrittenRun unseen = kafka_run_with_a_send();
+  unseen.invoke(1, "assign", R"(["a"])", ", :seek-to-beginning? true").complete(1, "ok").ok(1, "poll", "[[:poll]]", "[[:poll {}]]");
+  EXPECT_EQ(unseen.verdict(), "unseen");
+}
+
+TEST(KafkaVerdict, TakesTheFinalPollsFromMaelstromsPrintedHistory) {
+  WrittenRun stored = kafka_run_with_a_send().ok(1, "poll", "[[:poll]]");
+  EXPECT_EQ(stored.verdict(), "kafka?");
+  stored.run.printed_history = "0\t:invoke\t:send\t" + kKafkaSend[1] + "\n0\t:ok\t:send\t" + kKafkaSend[2] +
+                               "\n1\t:invoke\t:poll\t[[:poll]]\n1\t:ok\t:poll\t[[:poll {\"a\" [[0 1]]}]]\n";
+  EXPECT_EQ(stored.verdict(), "valid");
 }
 
 }  // namespace

@@ -24,6 +24,7 @@ class Evidence {
   Evidence(const Test& test, const Run& run, Depth depth, const std::string& path, std::string_view text, const jepsen::Log& log);
 
   [[nodiscard]] const Test& test() const { return test_; }
+  [[nodiscard]] const Run& run() const { return run_; }
   [[nodiscard]] bool in_full() const { return depth_ == Depth::everything; }
   /// In the order of their invocations.
   [[nodiscard]] const std::vector<Recorded>& operations() const { return events_.log.operations; }
@@ -49,7 +50,7 @@ class Evidence {
   [[nodiscard]] static Finding doubt(std::string kind, std::string text, std::string stricter = {});
   [[nodiscard]] static Finding refusal(const InputError& error);
 
-  /// The history as `clio check` reads it.
+  /// The history as `clio check` reads it. Not for kafka.
   [[nodiscard]] HistoryOrErrors read(const ReadOptions& options = {}) const;
   /// Explains violations only at Depth::everything.
   [[nodiscard]] Judgement judged(HistoryOrErrors history, std::vector<const Model*> models) const {
