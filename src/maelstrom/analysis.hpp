@@ -5,6 +5,7 @@
 #include <iosfwd>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "src/judgement/judgement.hpp"
@@ -22,7 +23,8 @@ struct Finding {
   Validity validity = Validity::invalid;
   std::string text;                          ///< one sentence
   std::string stricter = {};                 ///< why Maelstrom's own checker would let this pass; empty: it would not, or may not
-  std::vector<std::size_t> operations = {};  ///< the counterexample, as places among the history's invocations
+  std::string_view model = {};               ///< the id of Clio's model whose verdict this is; empty: none
+  std::vector<std::size_t> operations = {};  ///< those that the explanation is about, as places among the history's invocations
   std::optional<Micros> at = {};             ///< when it showed, on the clock of the history
 };
 
@@ -40,7 +42,7 @@ enum class Depth : std::uint8_t {
   everything  ///< also explanations and figures
 };
 
-/// Judges a run. It reads only `run.history` for what clients saw, so it also judges Maelstrom's stored runs. `path` names the history in
+/// Judges a run. It reads only the history for what clients saw, so it also judges Maelstrom's stored runs. `path` names the history in
 /// explanations. Precondition: !models_refusal(test.consistency_models).
 [[nodiscard]] Analysis analyze(const Test& test, const Run& run, Depth depth, const std::string& path = "history.edn");
 

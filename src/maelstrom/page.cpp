@@ -54,7 +54,7 @@ std::string model_of_finding(const Finding& finding, const std::set<std::size_t>
     if (!verdict.counterexample) continue;
     std::set<std::size_t> own;
     for (const OpId op : verdict.counterexample->operations) own.insert(judgement.history().line(op));
-    if (verdict.model->id == finding.kind || (!own.empty() && own == lines)) return std::string(verdict.model->id);
+    if (verdict.model->id == finding.model || (!own.empty() && own == lines)) return std::string(verdict.model->id);
   }
   return {};
 }

@@ -121,7 +121,11 @@ std::optional<Finding> Evidence::finding_of(const Judgement& judgement, const Mo
     const std::string title = violation_title(judgement.history(), model, counterexample);
     text += title.substr(std::min(title.find(':'), title.size()));
   }
-  return finding(std::string(name), text + ".", recorded(judgement.history(), counterexample.operations));
+  // The proof may need a hundred operations that go on long after the wrong answer.
+  const std::vector<OpId>& operations = counterexample.shown.empty() ? counterexample.operations : counterexample.shown;
+  Finding found = finding(std::string(name), text + ".", recorded(judgement.history(), operations));
+  found.model = model.id;
+  return found;
 }
 
 void WorkloadResults::take(Judgement made, std::optional<Finding> finding) {
