@@ -3,12 +3,12 @@
 
 #include <algorithm>
 #include <cerrno>
-#include <charconv>
 #include <cstring>
 #include <ostream>
 
 #include "adapters/text/shell_word.hpp"
 #include "src/cli/maelstrom_replay.hpp"
+#include "src/maelstrom/failure_place.hpp"
 #include "src/maelstrom/page.hpp"
 #include "src/maelstrom/shrink.hpp"
 #include "src/maelstrom/store_folder.hpp"
@@ -39,16 +39,6 @@ class TwoStreams final : public std::streambuf {
   std::ostream& first_;
   std::ostream& second_;
 };
-
-/// The signal that Runtime::run_until() named, or 0.
-int signal_that_stopped(const Run& run) {
-  constexpr std::string_view kWords = "stopped by signal ";
-  const std::string& text = run.abandoned;
-  const std::size_t at = text.find(kWords);
-  int number = 0;
-  if (at != std::string::npos) std::from_chars(text.data() + at + kWords.size(), text.data() + text.size(), number);
-  return number;
-}
 
 Run stored_new_run(const Test& test, const Outputs& outputs) {
   Result<Run, std::string> run = run_test(test, outputs);
@@ -104,15 +94,14 @@ SeedRun::SeedRun(const Request& request, std::uint64_t seed, std::filesystem::pa
                                 .log_stderr = request.log_stderr ? &echo : nullptr,
                                 .log_net_send = request.log_net_send ? &echo : nullptr,
                                 .log_net_recv = request.log_net_recv ? &echo : nullptr});
-  signal_ = signal_that_stopped(run_);
-  if (signal_ == 0) analysis_ = stored_analysis(test_, run_, folder_);
+  if (run_.signal == 0) analysis_ = stored_analysis(test_, run_, folder_);
 }
 
-int SeedRun::status() const { return signal_ != 0 ? kSignalled + signal_ : status_of(run_, analysis_); }
+int SeedRun::status() const { return run_.signal != 0 ? kSignalled + run_.signal : status_of(run_, analysis_); }
 
 std::string SeedRun::summary() const {
   const std::string seed = "Seed " + std::to_string(test_.seed);
-  if (signal_ != 0) return seed + " was interrupted.";
+  if (run_.signal != 0) return seed + " was interrupted.";
   if (status() == kValid) return seed + " is valid.";
   const std::string why = analysis_.findings.empty() ? run_.abandoned : analysis_.findings.front().text;
   return seed + (analysis_.validity == Validity::invalid ? " is invalid: " : " is undecided: ") + why.substr(0, why.find('\n'));
@@ -154,10 +143,9 @@ std::optional<SeedRun::Smallest> SeedRun::find_smallest() {
   const std::filesystem::path folder = folder_ / "smallest";
   write_stored(folder / "scenario.json", scenario_text(shrunk.scenario, test));
   Smallest smallest{.run = stored_new_run(test, {.folder = folder}), .analysis = {}};
-  const bool interrupted = signal_that_stopped(smallest.run) != 0;
+  const bool interrupted = smallest.run.signal != 0;
   if (!interrupted) smallest.analysis = stored_analysis(test, smallest.run, folder);
-  const auto same = [&](const Finding& one) { return one.part == finding->part && one.kind == finding->kind; };
-  if (std::none_of(smallest.analysis.findings.begin(), smallest.analysis.findings.end(), same)) {
+  if (same_failure(smallest.analysis.findings, *finding) == nullptr) {
     say(interrupted ? "The smallest run was interrupted.\n" : not_repeated);
     std::filesystem::remove_all(folder);
     return std::nullopt;
@@ -189,7 +177,7 @@ void SeedRun::finish_quietly() {
 }
 
 void SeedRun::finish() {
-  if (signal_ != 0) {
+  if (run_.signal != 0) {
     say("\nThe run was interrupted and is not judged. What it has written is in " + folder_.string() + ".\n");
     return;
   }

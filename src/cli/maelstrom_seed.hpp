@@ -65,8 +65,7 @@ class SeedRun {
   Screen screen_;
   std::ofstream log_;
   Run run_;
-  Analysis analysis_;
-  int signal_ = 0;  ///< that stopped the run; then it is not judged
+  Analysis analysis_;  ///< a run that a signal has stopped is not judged
 };
 
 }  // namespace clio::maelstrom::cli

@@ -5,6 +5,7 @@
 #include "src/maelstrom/run.hpp"
 
 #include <algorithm>
+#include <boost/algorithm/string/replace.hpp>
 #include <deque>
 #include <stdexcept>
 #include <system_error>
@@ -25,6 +26,11 @@ namespace fs = std::filesystem;
 constexpr Micros kRecovery = 10 * kSecond;
 /// Real time ends a storm of messages at the time limit. Virtual time hardly moves in one.
 constexpr std::uint64_t kServerMessagesMax = 5'000'000;
+
+/// The simulator's messages offer real time by the name that `clio record` has for it.
+std::string with_our_option(const std::string& message) {
+  return boost::algorithm::replace_all_copy(message, "--runtime tcp", "--runtime real");
+}
 
 class Conductor {
  public:
@@ -59,8 +65,10 @@ class Conductor {
   /// False if the run cannot go on.
   bool run_until(const std::function<bool()>& done) {
     const auto storm = [this] { return runtime_.kind() == RuntimeKind::sim && network_.traffic().servers.sent > kServerMessagesMax; };
-    if (std::optional<std::string> stopped = runtime_.run_until([&] { return done() || storm() || !run_.abandoned.empty(); }))
-      abandon(*stopped);
+    if (std::optional<std::string> stopped = runtime_.run_until([&] { return done() || storm() || !run_.abandoned.empty(); })) {
+      run_.signal = runtime_.stop_signal();
+      abandon(with_our_option(*stopped));
+    }
     if (storm()) {
       abandon(
           "the nodes sent more than 5,000,000 messages, the limit of a simulated run. Look for a message that is passed on or answered "
@@ -81,7 +89,7 @@ class Conductor {
 
   bool start_nodes() {
     for (Node& node : nodes_) {
-      if (const std::optional<std::string> refused = node.start([&node] { node.release(); })) return abandon(*refused);
+      if (const std::optional<std::string> refused = node.start([&node] { node.release(); })) return abandon(with_our_option(*refused));
     }
     if (!run_until([this] { return std::none_of(nodes_.begin(), nodes_.end(), std::mem_fn(&Node::initializing)); })) return false;
     return std::all_of(nodes_.begin(), nodes_.end(), std::mem_fn(&Node::initialized)) || abandon("not every node answered init");
@@ -198,7 +206,7 @@ std::optional<std::string> why_no_simulator() {
     (void)tracer::Simulator::make({.data_folder = folder.path().string()});
     return std::nullopt;
   } catch (const std::runtime_error& error) {
-    return error.what();
+    return with_our_option(error.what());
   }
 }
 
@@ -208,7 +216,7 @@ Result<Run, std::string> run_test(const Test& test, const Outputs& outputs) {
     for (std::size_t node = 0; node < test.nodes.size(); ++node) fs::create_directory(data / ("n" + std::to_string(node)));
     if (!outputs.folder.empty()) fs::create_directories(outputs.folder / "node-logs");
     const Result<std::unique_ptr<Runtime>, std::string> runtime = runtime_for(test, data.path().string());
-    if (!runtime) return Unexpected(runtime.error());
+    if (!runtime) return Unexpected(with_our_option(runtime.error()));
     Run run = Conductor(*runtime.value(), test, outputs).run();
     if (!outputs.folder.empty()) keep_node_data(test, data.path(), outputs.folder / "node-data");
     return run;

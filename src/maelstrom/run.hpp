@@ -24,6 +24,7 @@ struct Run {
   std::vector<std::string> remarks = {};  ///< Runtime::remarks()
   /// Why the run ended early: a node did not answer `init`, a signal came, a thread spins. Such a run is never valid.
   std::string abandoned = {};
+  int signal = 0;  ///< that ended it early; 0: none
   /// history.txt of a kafka run of Maelstrom's. Its history.edn lacks what the final polls returned.
   std::string printed_history = {};
 };

@@ -166,7 +166,9 @@ class RealRuntime final : public Runtime {
     // A path with spaces or quotes would break commands and configuration files, so programs get another path to the same folder.
     if (!folder_.empty() && shell_quoted(folder_) != folder_) folder_descriptor_ = open(folder_.c_str(), O_PATH | O_CLOEXEC);
     signals_.async_wait([this](boost::system::error_code error, int number) {
-      if (!error) stop("stopped by signal " + std::to_string(number));
+      if (error || stopped_) return;
+      stop_signal_ = number;
+      stop("stopped by signal " + std::to_string(number));
     });
   }
   ~RealRuntime() override {
@@ -189,6 +191,7 @@ class RealRuntime final : public Runtime {
     while (!stopped_ && !done()) io_.run_one();
     return stopped_;
   }
+  int stop_signal() const override { return stop_signal_; }
 
   Result<std::unique_ptr<Program>, std::string> start(Command command) override {
     using Errors = ClientProcess::Errors;
@@ -399,6 +402,7 @@ class RealRuntime final : public Runtime {
   std::vector<RealProcess*> processes_;
   std::map<std::size_t, bool> paused_;
   std::optional<std::string> stopped_;
+  int stop_signal_ = 0;
 };
 
 }  // namespace

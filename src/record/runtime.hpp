@@ -71,6 +71,8 @@ class Runtime {
   /// Runs until `done` holds. Otherwise it returns why it stopped: "stopped by signal 2", or what the simulator cannot go on with. Every
   /// later call then returns the same at once.
   [[nodiscard]] virtual std::optional<std::string> run_until(const std::function<bool()>& done) = 0;
+  /// The signal that has stopped run_until(), or 0.
+  [[nodiscard]] virtual int stop_signal() const { return 0; }
   /// The error says why the system refuses another process.
   [[nodiscard]] virtual Result<std::unique_ptr<Program>, std::string> start(Command command) = 0;
 

@@ -81,9 +81,13 @@ class SimulatedRuntime final : public Runtime {
         if (!simulator_->step()) throw tracer::Error("every simulated program waits, and nothing will wake one");
       });
     }
-    if (!stopped_ && StopOnSignal::asked()) stopped_ = "stopped by signal " + std::to_string(StopOnSignal::number().load());
+    if (!stopped_ && StopOnSignal::asked()) {
+      stop_signal_ = StopOnSignal::number();
+      stopped_ = "stopped by signal " + std::to_string(stop_signal_);
+    }
     return stopped_;
   }
+  [[nodiscard]] int stop_signal() const override { return stop_signal_; }
 
   Result<std::unique_ptr<Program>, std::string> start(Command command) override {
     try {
@@ -247,6 +251,7 @@ class SimulatedRuntime final : public Runtime {
   std::vector<std::string> port_names_;     ///< in the order of their first use
   std::vector<HostId> client_hosts_;        ///< those in use
   std::optional<std::string> stopped_;
+  int stop_signal_ = 0;
   std::unique_ptr<tracer::Simulator> simulator_;  ///< last, because its callbacks use the other members
 };
 
