@@ -203,7 +203,7 @@ std::vector<Finding> findings_about_nodes(const Run& run) {
 std::string problems_member(const std::vector<Finding>& findings, std::string_view part) {
   std::vector<std::string> sentences;
   for (const Finding& finding : findings) {
-    if (finding.part == part) sentences.push_back(string_edn(finding.text));
+    if (finding.part == part) sentences.push_back(string_literal(finding.text));
   }
   return sentences.empty() ? "" : member("problems", list_edn(sentences));
 }
@@ -212,9 +212,9 @@ std::string results_as_json(const std::string& members, const Test& test, const 
   std::vector<std::string> list;
   for (const Finding& finding : findings) {
     const std::string valid = finding.validity == Validity::invalid ? "false" : ":unknown";
-    list.push_back("{" + member("part", string_edn(finding.part)) + member("kind", string_edn(finding.kind)) + member("valid", valid) +
-                   member("text", string_edn(finding.text)) +
-                   member("stricter", finding.stricter.empty() ? "nil" : string_edn(finding.stricter)) + "}");
+    list.push_back("{" + member("part", string_literal(finding.part)) + member("kind", string_literal(finding.kind)) +
+                   member("valid", valid) + member("text", string_literal(finding.text)) +
+                   member("stricter", finding.stricter.empty() ? "nil" : string_literal(finding.stricter)) + "}");
   }
   const std::string runtime = test.runtime == RuntimeKind::sim ? ":sim" : ":real";
   return json_of_edn("{" + members + member("findings", list_edn(list)) + member("seed", test.seed) + member("runtime", runtime) + "}") +

@@ -1,6 +1,7 @@
 #include "src/maelstrom/fields.hpp"
 
 #include <algorithm>
+#include <charconv>
 
 #include "adapters/json/json_cursor.hpp"
 
@@ -36,9 +37,35 @@ std::optional<std::string> Fields::string(std::string_view name) const {
   return value.starts_with('"') ? JsonCursor(value).string() : std::nullopt;
 }
 
-std::optional<std::int64_t> Fields::integer(std::string_view name) const {
-  const std::optional<Value> value = JsonCursor(text(name).value_or("")).integer();
-  return value && value->as_int() != nullptr ? std::optional(*value->as_int()) : std::nullopt;
+std::optional<std::int64_t> Fields::integer(std::string_view name) const { return integer_of(text(name).value_or("")); }
+
+bool is_integer(std::string_view json) { return !json.empty() && json.find_first_not_of("-0123456789") == std::string_view::npos; }
+
+std::optional<std::int64_t> integer_of(std::string_view json) {
+  std::int64_t value = 0;
+  const bool fits = is_integer(json) && std::from_chars(json.data(), json.data() + json.size(), value).ec == std::errc();
+  return fits ? std::optional(value) : std::nullopt;
 }
+
+std::map<std::string, std::string_view> members_of(std::string_view json) {
+  std::map<std::string, std::string_view> members;
+  if (const Result<Fields, std::string> fields = Fields::of(json)) {
+    for (const Fields::Field& field : fields->all()) members[field.name] = field.value;
+  }
+  return members;
+}
+
+std::vector<std::string_view> items_of(std::string_view json) {
+  JsonCursor cursor(json);
+  std::vector<std::string_view> items;
+  for (bool more = cursor.take('[') && cursor.next() != ']'; more; more = cursor.take(',')) {
+    const JsonCursor::Place begin = cursor.place();
+    cursor.skip_value();
+    items.push_back(cursor.since(begin));
+  }
+  return items;
+}
+
+std::string string_literal(std::string_view text) { return Value(std::string(text)).to_json(); }
 
 }  // namespace clio::maelstrom

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -31,5 +32,19 @@ class Fields {
  private:
   std::vector<Field> all_;
 };
+
+// These take one well-formed JSON value, as Fields gives it.
+
+/// Whether it is an integer of any size. 1.0 is none.
+[[nodiscard]] bool is_integer(std::string_view json);
+/// Nothing unless it is an integer of 64 bits with a sign.
+[[nodiscard]] std::optional<std::int64_t> integer_of(std::string_view json);
+/// The members of an object. Any other value has none.
+[[nodiscard]] std::map<std::string, std::string_view> members_of(std::string_view json);
+/// The items of an array. Any other value has none.
+[[nodiscard]] std::vector<std::string_view> items_of(std::string_view json);
+
+/// A string in quotes, for both JSON and EDN.
+[[nodiscard]] std::string string_literal(std::string_view text);
 
 }  // namespace clio::maelstrom

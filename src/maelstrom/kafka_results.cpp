@@ -29,8 +29,8 @@ Finding kafka_finding(const History& history, const kafka::Cases& cases) {
 
 /// Jepsen's member for one kind of anomaly, with one example.
 std::string kafka_errors(const kafka::Cases& cases) {
-  using judging::member, judging::string_edn;
-  const std::string example = member("key", string_edn(cases.example.key)) + member("text", string_edn(cases.example.sentence));
+  using judging::member;
+  const std::string example = member("key", string_literal(cases.example.key)) + member("text", string_literal(cases.example.sentence));
   return judging::map_member(kafka::name_of(cases.fault), member("count", cases.count) + member("errs", "({" + example + "})"));
 }
 

@@ -10,8 +10,8 @@
 #include <numeric>
 #include <utility>
 
+#include "src/maelstrom/fields.hpp"
 #include "src/maelstrom/run.hpp"
-#include "src/store/run/trace.hpp"
 #include "src/text/joined.hpp"
 #include "src/text/words.hpp"
 
@@ -131,10 +131,10 @@ std::string partition_text(const Fault& fault, const Test& test) {
 NemesisEvent partition_event(const Fault& fault, const Test& test) {
   const std::size_t count = test.nodes.size();
   std::vector<std::vector<std::string>> unheard(count);
-  for (const auto& [from, to] : fault.blocked) unheard[to].push_back(store::json_string(test.nodes[from]));
+  for (const auto& [from, to] : fault.blocked) unheard[to].push_back(string_literal(test.nodes[from]));
   std::vector<std::string> grudges;
   for (std::size_t node = 0; node < count; ++node) {
-    if (!unheard[node].empty()) grudges.push_back(store::json_string(test.nodes[node]) + " #{" + joined(unheard[node], " ") + "}");
+    if (!unheard[node].empty()) grudges.push_back(string_literal(test.nodes[node]) + " #{" + joined(unheard[node], " ") + "}");
   }
   const std::vector<NodePlaces> sides = sides_of(heard_nodes(fault, count));
   const std::size_t apart = sides.size() == 2 ? std::min(sides[0].size(), sides[1].size()) : 0;
@@ -185,7 +185,7 @@ std::string text_of(const Fault& fault, const Test& test) {
 }
 
 NemesisEvent event_of(const Fault& fault, bool begins, const Test& test) {
-  const std::string nodes = "[" + joined(fault.nodes, " ", [&](std::size_t node) { return store::json_string(test.nodes[node]); }) + "]";
+  const std::string nodes = "[" + joined(fault.nodes, " ", [&](std::size_t node) { return string_literal(test.nodes[node]); }) + "]";
   const std::string ratio = begins ? short_decimals(fault.ratio, 4) : "nil";
   const auto alike = [](std::string_view f, const std::string& value) { return NemesisEvent{f, value, value}; };
   switch (fault.kind) {

@@ -9,7 +9,6 @@
 #include "adapters/text/shell_word.hpp"
 #include "src/maelstrom/fields.hpp"
 #include "src/maelstrom/output_line.hpp"
-#include "src/store/run/trace.hpp"
 #include "src/text/joined.hpp"
 
 namespace clio::maelstrom {
@@ -74,12 +73,11 @@ void Node::ask_init(std::function<void()> initialized) {
     if (life == lives_ && initializing()) take_init_reply(reply, initialized);
     return true;
   });
-  const std::string all = joined(around_.test.nodes, ",", [](const std::string& node) { return store::json_string(node); });
-  around_.network.send(
-      {.from = client,
-       .to = address_,
-       .type = "init",
-       .body = R"({"type":"init","node_id":)" + store::json_string(name()) + R"(,"node_ids":[)" + all + R"(],"msg_id":1})"});
+  const std::string all = joined(around_.test.nodes, ",", string_literal);
+  around_.network.send({.from = client,
+                        .to = address_,
+                        .type = "init",
+                        .body = R"({"type":"init","node_id":)" + string_literal(name()) + R"(,"node_ids":[)" + all + R"(],"msg_id":1})"});
   await_init();
 }
 
@@ -110,7 +108,7 @@ void Node::take_init_reply(const Message& reply, const std::function<void()>& in
   note({.kind = "init-failed",
         .weight = Mistake::Weight::crash,
         .line = reply.line,
-        .text = "answered init " + (reply.type.empty() ? "without a type" : "with the type " + store::json_string(excerpt(reply.type))) +
+        .text = "answered init " + (reply.type.empty() ? "without a type" : "with the type " + string_literal(excerpt(reply.type))) +
                 "; expected \"type\": \"init_ok\"." + quote});
 }
 

@@ -213,7 +213,7 @@ class AllServices final : public Services {
     const bool is_store = service != ServiceKind::lin_tso;
     if (!fields || (is_store ? type != "read" && type != "write" && type != "cas" : type != "ts")) {
       warn(message, "unknown-service-request",
-           (type.empty() ? "a message without a type" : "a message of type " + Value(excerpt(type)).to_json()) +
+           (type.empty() ? "a message without a type" : "a message of type " + string_literal(excerpt(type))) +
                ", which gets no answer. That service takes " + (is_store ? R"("read", "write" and "cas".)" : R"(only "ts".)"));
       return;
     }

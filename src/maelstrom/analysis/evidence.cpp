@@ -39,7 +39,7 @@ std::string Evidence::shown(const jepsen::Span& span) const { return span.absent
 
 std::string Evidence::edn(const jepsen::Span& span) const {
   constexpr std::size_t kBytesMax = 110;  // too few to nest deeper than the lexer reads
-  return span.absent() ? "nil" : span.size <= kBytesMax ? std::string(span.of(events_.text)) : string_edn(shown(span));
+  return span.absent() ? "nil" : span.size <= kBytesMax ? std::string(span.of(events_.text)) : string_literal(shown(span));
 }
 
 std::string Evidence::event_edn(const Recorded& operation, jepsen::Type type, std::string_view function) const {

@@ -7,6 +7,7 @@
 #include <stdexcept>
 
 #include "adapters/edn/lexer.hpp"
+#include "src/text/joined.hpp"
 
 namespace clio::maelstrom::judging {
 namespace {
@@ -30,7 +31,7 @@ std::string plain_json(const edn::Lexer& lexer) {
     if (const std::optional<Value> integer = lexer.integer()) return integer->to_json();
     if (const std::optional<Value> decimal = lexer.decimal()) return decimal->to_json();
   }
-  return Value(std::string(lexer.text())).to_json();
+  return string_literal(lexer.text());
 }
 
 /// The form whose first token the lexer has just handed out.
@@ -98,7 +99,7 @@ void append_as_json(const EdnForm& form, std::string& out) {
     if (i > 0) out += form.is_map() && !is_key ? ':' : ',';
     std::string item;
     append_as_json(form.items[i], item);
-    out += is_key && !item.starts_with('"') ? Value(item).to_json() : item;
+    out += is_key && !item.starts_with('"') ? string_literal(item) : item;
   }
   out += form.is_map() ? '}' : ']';
 }
@@ -116,14 +117,7 @@ std::string valid_member(Validity validity) {
   return member("valid?", validity == Validity::valid ? "true" : validity == Validity::invalid ? "false" : ":unknown");
 }
 
-// EDN reads every escape that JSON is written with.
-std::string string_edn(std::string_view text) { return Value(std::string(text)).to_json(); }
-
-std::string list_edn(const std::vector<std::string>& items) {
-  std::string text = "(";
-  for (const std::string& item : items) text.append(text.size() > 1 ? " " : "").append(item);
-  return text + ")";
-}
+std::string list_edn(const std::vector<std::string>& items) { return "(" + joined(items, " ") + ")"; }
 
 std::string float_edn(std::uint64_t dividend, std::uint64_t divisor) {
   const auto quotient = static_cast<float>(static_cast<double>(dividend) / static_cast<double>(divisor));

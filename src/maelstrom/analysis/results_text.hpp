@@ -5,8 +5,8 @@
 #include <string_view>
 #include <vector>
 
-#include "checker/history/value.hpp"
 #include "src/maelstrom/analysis.hpp"
+#include "src/maelstrom/fields.hpp"
 
 /// The results are put together as one line of EDN, which is then laid out or turned into JSON.
 namespace clio::maelstrom::judging {
@@ -17,7 +17,6 @@ namespace clio::maelstrom::judging {
 [[nodiscard]] std::string map_member(std::string_view name, std::string_view members);
 [[nodiscard]] std::string valid_member(Validity validity);
 
-[[nodiscard]] std::string string_edn(std::string_view text);
 /// "(1 2 3)".
 [[nodiscard]] std::string list_edn(const std::vector<std::string>& items);
 /// The quotient as Clojure prints a float: 2.0001233, 1.0, 5.0E-4. Precondition: `divisor` is not 0.

@@ -11,12 +11,6 @@ namespace {
 // Clio reads values that are 16 deep, and an event wraps up to four levels around a node's value.
 constexpr std::size_t kValueDepthMax = 10;
 
-std::string_view next_value(JsonCursor& cursor) {
-  const JsonCursor::Place begin = cursor.place();
-  cursor.skip_value();
-  return cursor.since(begin);
-}
-
 void append_edn(JsonCursor& cursor, std::size_t depth, std::string& out);
 
 void append_map(JsonCursor& cursor, std::size_t depth, std::string& out) {
@@ -54,8 +48,9 @@ void append_edn(JsonCursor& cursor, std::size_t depth, std::string& out) {
   if (first == '"') {
     out += string_literal(cursor.string().value_or(""));
   } else if (first != '[' && first != '{') {
-    const std::string_view word = next_value(cursor);
-    out += first == 'n' ? std::string_view("nil") : word;
+    const JsonCursor::Place begin = cursor.place();
+    cursor.skip_value();
+    out += first == 'n' ? std::string_view("nil") : cursor.since(begin);
   } else if (depth == kValueDepthMax) {
     // Equal values give equal strings, and checkers ask no more of them.
     std::string deep;
@@ -88,15 +83,6 @@ std::string edn_of_steps(std::string_view json) {
     edn += ']';
   }
   return edn + "]";
-}
-
-std::string string_literal(std::string_view text) { return Value(std::string(text)).to_json(); }
-
-std::vector<std::string_view> items_of(std::string_view json) {
-  JsonCursor cursor(json);
-  std::vector<std::string_view> items;
-  for (bool more = cursor.take('[') && cursor.next() != ']'; more; more = cursor.take(',')) items.push_back(next_value(cursor));
-  return items;
 }
 
 void HistoryText::add(const Event& event) {

@@ -3,8 +3,8 @@
 #include <cstdint>
 #include <string>
 #include <string_view>
-#include <vector>
 
+#include "src/maelstrom/fields.hpp"
 #include "src/maelstrom/test.hpp"
 
 namespace clio::maelstrom::clients {
@@ -14,10 +14,6 @@ namespace clio::maelstrom::clients {
 [[nodiscard]] std::string edn_of(std::string_view json);
 /// The same for a list of micro-operations, whose functions become keywords: [[:r 1 nil]]. Null is the empty list.
 [[nodiscard]] std::string edn_of_steps(std::string_view json);
-/// A string in quotes, for both EDN and JSON.
-[[nodiscard]] std::string string_literal(std::string_view text);
-/// The items of a JSON array. Any other value has none.
-[[nodiscard]] std::vector<std::string_view> items_of(std::string_view json);
 
 /// history.edn, with one event a line.
 class HistoryText {

@@ -1,11 +1,9 @@
 #include "src/maelstrom/clients/schema.hpp"
 
-#include <charconv>
 #include <vector>
 
 #include "adapters/json/json_cursor.hpp"
 #include "adapters/text/utf8.hpp"
-#include "src/maelstrom/clients/history_text.hpp"
 #include "src/maelstrom/mistakes.hpp"
 
 namespace clio::maelstrom::clients {
@@ -112,22 +110,6 @@ std::optional<Mismatch> mismatch_of(const Request& request, const Fields& reply)
     return mismatch("wrong-field", "with " + excerpt(*id) + R"( in the field "msg_id")", "an integer, or no such field");
   }
   return std::nullopt;
-}
-
-bool is_integer(std::string_view json) { return !json.empty() && json.find_first_not_of("-0123456789") == std::string_view::npos; }
-
-std::optional<std::int64_t> integer_of(std::string_view json) {
-  std::int64_t value = 0;
-  const bool fits = is_integer(json) && std::from_chars(json.data(), json.data() + json.size(), value).ec == std::errc();
-  return fits ? std::optional(value) : std::nullopt;
-}
-
-std::map<std::string, std::string_view> members_of(std::string_view json) {
-  std::map<std::string, std::string_view> members;
-  if (const Result<Fields, std::string> fields = Fields::of(json)) {
-    for (const Fields::Field& field : fields->all()) members[field.name] = field.value;
-  }
-  return members;
 }
 
 }  // namespace clio::maelstrom::clients

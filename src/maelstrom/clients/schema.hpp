@@ -1,7 +1,6 @@
 #pragma once
 
 #include <cstdint>
-#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -36,12 +35,5 @@ struct Mismatch {
 
 /// How a reply that is no error breaks the closed schema of its request.
 [[nodiscard]] std::optional<Mismatch> mismatch_of(const Request& request, const Fields& reply);
-
-/// Whether a JSON value is an integer of any size. 1.0 is none.
-[[nodiscard]] bool is_integer(std::string_view json);
-/// Nothing unless the JSON value is an integer of 64 bits with a sign.
-[[nodiscard]] std::optional<std::int64_t> integer_of(std::string_view json);
-/// The members of a JSON object. Any other value has none.
-[[nodiscard]] std::map<std::string, std::string_view> members_of(std::string_view json);
 
 }  // namespace clio::maelstrom::clients

@@ -2,7 +2,7 @@
 
 #include <string>
 
-#include "src/maelstrom/clients/history_text.hpp"
+#include "src/maelstrom/fields.hpp"
 #include "src/text/joined.hpp"
 
 namespace clio::maelstrom::clients {
