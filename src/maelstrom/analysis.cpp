@@ -178,18 +178,11 @@ std::string exceptions_member(const Evidence& evidence) {
 
 std::string first_line_of(const std::string& text) { return text.substr(0, text.find('\n')); }
 
-/// Without a last sentence that only introduces the quoted lines.
-std::string headline_of(const Mistake& mistake) {
-  const std::string line = first_line_of(mistake.sentence());
-  const std::size_t last_stop = line.rfind(". ");
-  return line.ends_with(':') && last_stop != std::string::npos ? line.substr(0, last_stop + 1) : line;
-}
-
 std::vector<Finding> findings_about_nodes(const Run& run) {
   std::vector<Finding> findings;
   for (const Mistake& mistake : run.mistakes) {
     if (mistake.weight != Mistake::Weight::warning)
-      findings.push_back({.part = "nodes", .kind = mistake.kind, .text = headline_of(mistake), .at = mistake.at});
+      findings.push_back({.part = "nodes", .kind = mistake.kind, .text = first_line_of(mistake.sentence()), .at = mistake.at});
   }
   if (findings.empty() && !run.abandoned.empty())
     findings.push_back({.part = "nodes",

@@ -15,9 +15,11 @@ std::string Mistake::sentence() const {
 }
 
 void Mistakes::add(Mistake mistake) {
-  const auto same = [&](const Mistake& earlier) { return earlier.node == mistake.node && earlier.kind == mistake.kind; };
+  const auto same = [&](const Mistake& earlier) {
+    return earlier.node == mistake.node && earlier.kind == mistake.kind && earlier.weight == mistake.weight;
+  };
   if (const auto earlier = std::find_if(all_.begin(), all_.end(), same); earlier != all_.end()) {
-    ++earlier->count;
+    earlier->count += mistake.count;
   } else {
     all_.push_back(std::move(mistake));
   }

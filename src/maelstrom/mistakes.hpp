@@ -31,7 +31,7 @@ struct Mistake {
   [[nodiscard]] std::string sentence() const;
 };
 
-/// Keeps the first mistake of each node and kind, and counts the others.
+/// Keeps the first mistake of each node, kind and weight, and counts the others.
 class Mistakes {
  public:
   void add(Mistake mistake);

@@ -56,7 +56,7 @@ void Network::send(Message message) {
 }
 
 void Network::carry(Message message, bool duplicate) {
-  const Address writer = message.forwarder.value_or(message.from);
+  const Address writer = message.writer();
   Link& link = links_[{writer, message.to}];
   store::Random random = test_.random(Test::Stream::network).fork(writer).fork(message.to).fork(++link.sent);
   const bool of_client = is_client(message.from) || is_client(message.to);

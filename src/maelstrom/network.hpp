@@ -28,6 +28,8 @@ struct Message {
   std::uint64_t id = 0;  ///< the network sets it
   /// The node that wrote it, if that is not `from`: a node may pass on a client's request unchanged.
   std::optional<Address> forwarder = {};
+
+  [[nodiscard]] Address writer() const { return forwarder.value_or(from); }
 };
 
 /// As Maelstrom counts: a dropped message was sent and not received. `servers` are all messages without a client.

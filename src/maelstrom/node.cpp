@@ -175,12 +175,12 @@ void Node::take_line(std::string_view line) {
 void Node::ended(const std::string& how) {
   if (probing_) return program_.reset();
   const bool clean = how == "exited with status 0";
-  const std::string errors = around_.runtime.with_real_paths(log_.last_lines());
+  const std::string errors = last_errors();
   note({.kind = "exited",
         .weight = Mistake::Weight::crash,
         .text = how + (lines_ == 0 ? " before it wrote a line" : " after line " + std::to_string(lines_) + " of its output") +
                 "; expected it to run until the test ends." + (clean ? " A node reads its input in a loop." : "") +
-                (errors.empty() ? " It wrote nothing to standard error." : " Its standard error ends with:" + errors)});
+                (errors.empty() ? " It wrote nothing to standard error." : errors)});
   around_.journal.stopped(address_, how);
   log_.mark(how);
   forget_life();
@@ -237,13 +237,16 @@ void Node::finish() {
 
 void Node::note_unanswered_init() {
   if (wrong_init_reply_) return note(*wrong_init_reply_);
-  const std::string errors = around_.runtime.with_real_paths(log_.last_lines());
   note({.kind = "init-failed",
         .weight = Mistake::Weight::crash,
         .text = std::string("did not answer init within 10 s") + (lives_ > 1 ? " of a restart" : "") +
                 R"(; expected a line with the body {"type": "init_ok", "in_reply_to": 1}.)" +
-                (lines_ == 0 ? " Nothing came from its standard output: flush it after each message." : "") +
-                (errors.empty() ? "" : " Its standard error ends with:" + errors)});
+                (lines_ == 0 ? " Nothing came from its standard output: flush it after each message." : "") + last_errors()});
+}
+
+std::string Node::last_errors() const {
+  const std::string lines = around_.runtime.with_real_paths(log_.last_lines());
+  return lines.empty() ? "" : "\nIts standard error ends with:" + lines;
 }
 
 void Node::note(Mistake mistake) {

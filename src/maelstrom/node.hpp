@@ -66,6 +66,8 @@ class Node {
   void take_line(std::string_view line);
   void ended(const std::string& how);
   void forget_life();
+  /// Further lines for a mistake; empty if this life has logged nothing.
+  [[nodiscard]] std::string last_errors() const;
   void note(Mistake mistake);
   [[nodiscard]] const std::string& name() const { return around_.network.name(address_); }
 

@@ -17,7 +17,7 @@ namespace clio::maelstrom {
 struct Run {
   std::string history;  ///< history.edn
   std::optional<Traffic> traffic = {};
-  std::vector<Mistake> mistakes = {};     ///< by time
+  std::vector<Mistake> mistakes = {};     ///< in the order in which they were noticed
   Scenario scenario = {};                 ///< the main phase as it happened; with the same seed it gives the same run
   Micros began = 0;                       ///< when the main phase began, on the clock of the history
   std::vector<std::string> hints = {};    ///< Services::hints()

@@ -261,10 +261,10 @@ class AllServices final : public Services {
   void warn(const Message& message, std::string kind, const std::string& what) {
     mistakes_.add({.kind = std::move(kind),
                    .weight = Mistake::Weight::warning,
-                   .node = network_.name(message.from),
+                   .node = network_.name(message.writer()),
                    .at = runtime_.now(),
                    .line = message.line,
-                   .text = "sent " + network_.name(message.to) + " " + what + "\n" + excerpt(message.body)});
+                   .text = "sent " + network_.name(message.to) + " " + what + "\n  " + excerpt(message.body)});
   }
 
   const Runtime& runtime_;

@@ -110,7 +110,7 @@ class WorkerPool final : public Workers {
                           .line = reply.line,
                           .text = reply.kind == Reply::Kind::timeout
                                       ? "did not answer topology within " + std::to_string(kReplyTimeout / kSecond) + " s" + expected
-                                      : "did not acknowledge topology" + expected + "\n" + excerpt(reply.body)});
+                                      : "did not acknowledge topology" + expected + "\n  " + excerpt(reply.body)});
     return false;
   }
 

@@ -203,7 +203,7 @@ TEST(MaelstromServices, WarnOfRequestsThatAreSlips) {
     if (users.mistakes().empty()) return answered;
     EXPECT_EQ(users.mistakes().front().weight, Mistake::Weight::warning);
     const std::string sentence = users.mistakes().front().sentence();
-    EXPECT_TRUE(sentence.ends_with("\n" + body));
+    EXPECT_TRUE(sentence.ends_with("\n  " + body));
     return answered + sentence.substr(0, sentence.find('\n'));
   };
   const std::string sent = "n1, in line 3 of its output, sent ";

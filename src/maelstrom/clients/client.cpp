@@ -35,9 +35,6 @@ KnownError error_with(std::optional<std::int64_t> code) {
   return {0, "unknown", false};
 }
 
-/// A node or a service. It need not be the node that was asked.
-Address writer_of(const Message& message) { return message.forwarder.value_or(message.from); }
-
 }  // namespace
 
 void Attendance::report(const Test& test, Mistakes& mistakes) const {
@@ -116,7 +113,7 @@ void Client::receive(const Message& message) {
   }
   const Asked& asked = asked_[static_cast<std::size_t>(*id - 1)];
   asked.count->answered = true;
-  if (asked.operation) around_.journal.answered(*asked.operation, writer_of(message), message.type, message.body);
+  if (asked.operation) around_.journal.answered(*asked.operation, message.writer(), message.type, message.body);
   if (then_ && *id == std::ssize(asked_)) finish(reply_of(message, *body));
 }
 
@@ -152,7 +149,7 @@ Reply Client::reply_of(const Message& message, const Fields& body) {
   } else if (std::optional<Mismatch> mismatch = mismatch_of(request_, body)) {
     complain(message, std::move(mismatch->kind), mismatch->text);
     reply.kind = Reply::Kind::malformed;
-    reply.why = around_.network.name(writer_of(message)) + " " + mismatch->text;
+    reply.why = around_.network.name(message.writer()) + " " + mismatch->text;
   } else {
     reply.value = body.text(request_.reply_field).value_or("null");
   }
@@ -161,10 +158,10 @@ Reply Client::reply_of(const Message& message, const Fields& body) {
 
 void Client::complain(const Message& message, std::string kind, const std::string& text) {
   around_.mistakes.add({.kind = std::move(kind),
-                        .node = around_.network.name(writer_of(message)),
+                        .node = around_.network.name(message.writer()),
                         .at = around_.runtime.now(),
                         .line = message.line,
-                        .text = text + "\n" + excerpt(message.body)});
+                        .text = text + "\n  " + excerpt(message.body)});
 }
 
 }  // namespace clio::maelstrom::clients
