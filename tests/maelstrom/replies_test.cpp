@@ -158,6 +158,19 @@ TEST(MaelstromReplies, AReplyToNoRequestIsAMistake) {
   }
 }
 
+TEST(MaelstromReplies, TheSameInReplyToForEveryRequestIsAMistake) {
+  Cluster cluster(test_of(Workload::echo, 1, 5, 20 * kSecond));
+  cluster.misbehave = [&](const Request& request) {
+    cluster.send(request, first_reply(R"("type":"echo_ok","echo":"x")"));
+    return true;
+  };
+  ASSERT_TRUE(cluster.run());
+  ASSERT_EQ(cluster.mistakes.all().size(), 1U);
+  const Mistake& mistake = cluster.mistakes.all().front();
+  EXPECT_EQ(mistake.count, cluster.events("info").size());
+  EXPECT_NE(mistake.text.find(R"(with "in_reply_to": 1, which it had answered before; expected 2)"), std::string::npos) << mistake.text;
+}
+
 TEST(MaelstromReplies, GossipAndSecondRepliesAreNoMistakes) {
   Cluster cluster(test_of(Workload::broadcast, 2, 100, kSecond));
   cluster.misbehave = [&](const Request& request) {

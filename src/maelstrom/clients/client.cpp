@@ -43,6 +43,9 @@ void Attendance::report(const Test& test, Mistakes& mistakes) const {
   const std::size_t asked_min = faulty ? 5 : 1;
   for (const auto& [node, counts] : counts_) {
     const std::string& name = test.nodes[node];
+    for (const auto& [type, count] : counts) {
+      if (count.repeated_id && !count.answered_later) mistakes.add(*count.repeated_id);
+    }
     const auto explains_it = [&](const Mistake& mistake) {
       return mistake.node == name && (mistake.weight != Mistake::Weight::warning || mistake.kind.ends_with("in-reply-to"));
     };
@@ -111,8 +114,10 @@ void Client::receive(const Message& message) {
     receive_stray(message, body->text("in_reply_to"));
     return;
   }
-  const Asked& asked = asked_[static_cast<std::size_t>(*id - 1)];
+  Asked& asked = asked_[static_cast<std::size_t>(*id - 1)];
+  if (std::exchange(asked.answered, true)) receive_again(message, *id);
   asked.count->answered = true;
+  asked.count->answered_later |= *id > 1;
   if (asked.operation) around_.journal.answered(*asked.operation, message.writer(), message.type, message.body);
   if (then_ && *id == std::ssize(asked_)) finish(reply_of(message, *body));
 }
@@ -131,6 +136,19 @@ void Client::receive_stray(const Message& message, std::optional<std::string_vie
     const std::string why = is_integer(*in_reply_to) ? name + " never asked" : "is no integer";
     complain(message, "wrong-in-reply-to", sent + R"( with "in_reply_to": )" + excerpt(*in_reply_to) + ", which " + why + expected);
   }
+}
+
+void Client::receive_again(const Message& message, std::int64_t in_reply_to) {
+  if (!then_ || message.type != std::string(request_.type) + "_ok") return;
+  std::optional<Mistake>& repeated = asked_.back().count->repeated_id;
+  if (repeated) {
+    ++repeated->count;
+    return;
+  }
+  repeated = mistake_in(message, "wrong-in-reply-to",
+                        "sent " + message.type + " to " + around_.network.name(address_) + R"( with "in_reply_to": )" +
+                            std::to_string(in_reply_to) + ", which it had answered before; expected " + std::to_string(asked_.size()) +
+                            R"(, the "msg_id" of its request )" + std::string(request_.type));
 }
 
 Reply Client::reply_of(const Message& message, const Fields& body) {
@@ -156,12 +174,16 @@ Reply Client::reply_of(const Message& message, const Fields& body) {
   return reply;
 }
 
+Mistake Client::mistake_in(const Message& message, std::string kind, const std::string& text) const {
+  return {.kind = std::move(kind),
+          .node = around_.network.name(message.writer()),
+          .at = around_.runtime.now(),
+          .line = message.line,
+          .text = text + "\n  " + excerpt(message.body)};
+}
+
 void Client::complain(const Message& message, std::string kind, const std::string& text) {
-  around_.mistakes.add({.kind = std::move(kind),
-                        .node = around_.network.name(message.writer()),
-                        .at = around_.runtime.now(),
-                        .line = message.line,
-                        .text = text + "\n  " + excerpt(message.body)});
+  around_.mistakes.add(mistake_in(message, std::move(kind), text));
 }
 
 }  // namespace clio::maelstrom::clients

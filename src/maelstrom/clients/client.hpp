@@ -29,13 +29,16 @@ struct Reply {
   std::string why = {};         ///< error: EDN, as [:abort "text"]; malformed: what was found and what was expected
 };
 
-/// Counts what each node was asked and what it answered, to name the requests that it has no handler for.
+/// Counts what each node was asked and what it answered, to name the requests that it never answers properly.
 class Attendance {
  public:
   struct Count {
     std::size_t asked = 0;
     bool answered = false;
+    bool answered_later = false;  ///< a request that was not its client's first
     Micros first_asked = 0;
+    /// A second reply to an old request, in place of the reply to this type. It is a mistake unless `answered_later`.
+    std::optional<Mistake> repeated_id;
   };
 
   [[nodiscard]] Count& of(std::size_t node, std::string_view type) { return counts_[node][type]; }
@@ -74,11 +77,14 @@ class Client {
   struct Asked {
     std::optional<Journal::Operation> operation;
     Attendance::Count* count = nullptr;
+    bool answered = false;
   };
 
   void receive(const Message& message);
   void receive_stray(const Message& message, std::optional<std::string_view> in_reply_to);
+  void receive_again(const Message& message, std::int64_t in_reply_to);
   [[nodiscard]] Reply reply_of(const Message& message, const Fields& body);
+  [[nodiscard]] Mistake mistake_in(const Message& message, std::string kind, const std::string& text) const;
   void complain(const Message& message, std::string kind, const std::string& text);
   void watch_deadline();
   void finish(const Reply& reply);
