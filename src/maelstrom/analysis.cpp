@@ -31,12 +31,12 @@ Validity validity_of_part(const std::vector<Finding>& findings, std::string_view
 
 /// g-set does not mark its final reads. They are the reads that follow the last pause of 10 s.
 void mark_reads_after_recovery(jepsen::Log& log) {
-  constexpr Time kRecovery = 9'900'000'000;
+  constexpr Time kPauseMinNanos = (kRecovery - 100 * kMillisecond) * 1000;
   std::size_t first = log.operations.size();
   Time busy_until = 0;
   for (std::size_t i = 0; i < log.operations.size(); ++i) {
     const Recorded& operation = log.operations[i];
-    if (operation.call - busy_until >= kRecovery) first = i;
+    if (operation.call - busy_until >= kPauseMinNanos) first = i;
     if (operation.function != jepsen::Function::read) first = log.operations.size();
     busy_until = std::max(busy_until, operation.outcome == Outcome::open ? operation.call : operation.response);
   }

@@ -69,12 +69,13 @@ std::optional<std::string> Node::start(std::function<void()> initialized) {
 
 void Node::ask_init(std::function<void()> initialized) {
   init_ = Init::asked;
-  const Address client = around_.network.open_client([this, life = lives_, initialized = std::move(initialized)](const Message& reply) {
-    if (life == lives_ && initializing()) take_init_reply(reply, initialized);
+  awake_since_ = around_.runtime.now();
+  init_client_ = around_.network.open_client([this, initialized = std::move(initialized)](const Message& reply) {
+    if (reply.to == init_client_ && initializing()) take_init_reply(reply, initialized);
     return true;
   });
   const std::string all = joined(around_.test.nodes, ",", string_literal);
-  around_.network.send({.from = client,
+  around_.network.send({.from = init_client_,
                         .to = address_,
                         .type = "init",
                         .body = R"({"type":"init","node_id":)" + string_literal(name()) + R"(,"node_ids":[)" + all + R"(],"msg_id":1})"});
@@ -113,8 +114,9 @@ void Node::take_init_reply(const Message& reply, const std::function<void()>& in
 }
 
 bool Node::receive(const Message& message) {
-  if (!running() || probing_) return false;
+  if (!running() || probing_ || init_ == Init::overdue || init_ == Init::refused) return false;
   const bool of_client = around_.network.is_client(message.from) && !message.forwarder;
+  if (of_client && message.type == "init" && message.from != init_client_) return false;  // it was for an earlier life
   const bool greets = of_client && (message.type == "init" || (message.type == "topology" && initialized()));
   if (holding_ && !greets && !written_to_.contains(message.from)) {
     held_.push_back(message);
@@ -209,6 +211,7 @@ void Node::forget_life() {
 void Node::set_paused(bool paused) {
   paused_ = paused;
   around_.runtime.set_paused(address_, paused);
+  awake_since_ = around_.runtime.now();
   silent_since_.reset();
   if (initializing()) await_init();
 }
@@ -221,6 +224,8 @@ bool Node::probe() {
 }
 
 void Node::finish() {
+  const bool stuck = lives_ > 1 && holding_ && !paused_ && (running() || probing_) && init_ != Init::refused &&
+                     around_.runtime.now() - awake_since_ >= kInitLimit;
   if (program_) program_->kill();
   const bool overdue = init_ == Init::overdue;
   if (!unflushed_ && !unfinished_.empty() && silent_since_ && around_.runtime.now() - *silent_since_ >= kSecond) {
@@ -230,6 +235,11 @@ void Node::finish() {
           .text = "did not end its line; expected a newline after each message, and then a flush.\n  " + excerpt(unfinished_)});
   } else if (overdue && !unflushed_) {
     note_unanswered_init();
+  } else if (stuck && !unflushed_) {
+    note({.kind = "not-back",
+          .text = std::string("had not answered ") + (init_ == Init::asked ? "init" : "topology") +
+                  " when the run ended, 10 s or more after its restart. So it got no requests." +
+                  (init_ == Init::asked ? " It had written to a peer, and may have waited for it." : "") + last_errors()});
   }
   log_.end();
   forget_life();

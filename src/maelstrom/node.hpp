@@ -80,6 +80,8 @@ class Node {
 
   // Of one life.
   Init init_ = Init::asked;
+  Address init_client_ = 0;
+  Micros awake_since_ = 0;  ///< the start, or the end of the last pause
   std::optional<Mistake> wrong_init_reply_;
   bool holding_ = false;
   std::vector<Message> held_;

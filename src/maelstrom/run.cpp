@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <boost/algorithm/string/replace.hpp>
 #include <deque>
+#include <map>
 #include <stdexcept>
 #include <system_error>
 #include <utility>
@@ -23,7 +24,6 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr Micros kRecovery = 10 * kSecond;
 /// Real time ends a storm of messages at the time limit. Virtual time hardly moves in one.
 constexpr std::uint64_t kServerMessagesMax = 5'000'000;
 
@@ -139,20 +139,12 @@ class Conductor {
     journal_.fault(text_of(fault, test_), begins);
     begins ? network_.begin(fault) : network_.end(fault);
     for (const std::size_t node : fault.nodes) {
+      const int hits = hits_[{fault.kind, node}] += begins ? 1 : -1;
       if (fault.kind == Nemesis::clock) runtime_.move_clock(node, begins ? fault.jump : -fault.jump);
-      if (fault.kind == Nemesis::pause) nodes_[node].set_paused(hit(Nemesis::pause, node));
+      if (fault.kind == Nemesis::pause) nodes_[node].set_paused(hits > 0);
       if (fault.kind == Nemesis::kill && begins) nodes_[node].kill("killed by the nemesis");
-      if (fault.kind == Nemesis::kill && !hit(Nemesis::kill, node)) restart(node);
+      if (fault.kind == Nemesis::kill && hits == 0) restart(node);
     }
-  }
-
-  /// Faults of one kind may overlap in a scenario.
-  [[nodiscard]] bool hit(Nemesis kind, std::size_t node) const {
-    for (std::size_t i = 0; i < faults_.size(); ++i) {
-      const std::vector<std::size_t>& nodes = faults_[i].nodes;
-      if (active_[i] && faults_[i].kind == kind && std::find(nodes.begin(), nodes.end(), node) != nodes.end()) return true;
-    }
-    return false;
   }
 
   void restart(std::size_t node) {
@@ -172,6 +164,7 @@ class Conductor {
   std::unique_ptr<Workers> workers_;
   const std::vector<Fault> faults_;
   std::vector<bool> active_;
+  std::map<std::pair<Nemesis, std::size_t>, int> hits_;  ///< active faults by kind and node; in a scenario they may overlap
   std::deque<Node> nodes_;
   Run run_;
 };

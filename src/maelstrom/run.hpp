@@ -13,6 +13,9 @@
 
 namespace clio::maelstrom {
 
+/// The calm between the main phase and the final one.
+inline constexpr Micros kRecovery = 10 * kSecond;
+
 /// What a run came to. A stored run of Maelstrom's has only its history.
 struct Run {
   std::string history;  ///< history.edn

@@ -73,7 +73,7 @@ class ScenarioShrinker {
 
   [[nodiscard]] const Scenario& best() const { return shrunk_.scenario; }
   /// Whether the failure showed there. An operation may complete after the duration, but the final phase begins later than that.
-  [[nodiscard]] bool in_main_phase() const { return failed_at_ && *failed_at_ < best().duration + 10 * kSecond; }
+  [[nodiscard]] bool in_main_phase() const { return failed_at_ && *failed_at_ < best().duration + kRecovery; }
   bool late() { return cut_short_ = cut_short_ || StopOnSignal::asked() || std::chrono::steady_clock::now() >= deadline_; }
 
   /// Makes `scenario` the best, and notes where its failure lies. False if the failure is another.

@@ -158,6 +158,30 @@ TEST_F(ShellNodes, ThatDoNotComeBackAfterAKillHaveCrashed) {
   EXPECT_SAYS(mistake(script, "init-failed", Weight::crash), "within 10 s of a restart");
 }
 
+TEST_F(ShellNodes, ThatWaitForAPeerForEverAfterAKillAreNamed) {
+  plan({100}, {{.kind = Nemesis::kill, .at = kSecond, .until = 2 * kSecond, .nodes = {0}}}, 15 * kSecond);
+  const std::string script = "take; test -e lock && src=$me && reply hello && cat >/dev/null && exit; : >lock; reply init_ok; echoes";
+  EXPECT_SAYS(mistake(script, "not-back", Weight::warning), "had not answered init when the run ended");
+}
+
+TEST_F(ShellNodes, GetOneInitInEachLife) {
+  plan({2500}, {{.kind = Nemesis::kill, .at = kSecond, .until = 2 * kSecond, .nodes = {0}},
+                {.kind = Nemesis::kill, .at = 2 * kSecond + 10, .until = 2 * kSecond + 20, .nodes = {0}}});
+  const maelstrom::Run made = run(R"(take; reply init_ok; take; echo "$type" >&2; reply echo_ok ',"echo":"hello"'; cat >/dev/null)");
+  EXPECT_TRUE(made.mistakes.empty());
+  EXPECT_TRUE(kept("node-logs/n0.log").ends_with("clio: started again\n\"echo\"\n")) << kept("node-logs/n0.log");
+}
+
+TEST_F(ShellNodes, StayPausedThroughAKillAndThenGetTheirFullTimeForInit) {
+  plan({20'000},
+       {{.kind = Nemesis::pause, .at = kSecond, .until = 19 * kSecond, .nodes = {0}},
+        {.kind = Nemesis::kill, .at = 2 * kSecond, .until = 3 * kSecond, .nodes = {0}}},
+       21 * kSecond);
+  const maelstrom::Run made = run("take; reply init_ok; echoes");
+  EXPECT_TRUE(made.mistakes.empty());
+  EXPECT_SAYS(made.history, ":type :ok");
+}
+
 TEST_F(ShellNodes, GetNothingButInitUntilTheyHaveAnsweredIt) {
   plan({2100}, {{.kind = Nemesis::kill, .at = kSecond, .until = 2 * kSecond, .nodes = {0}}});
   const maelstrom::Run made = run("take; timeout 1 head -n 1 >&2; reply init_ok; echoes");
