@@ -107,6 +107,19 @@ TEST(LinKvVerdict, AStaleReadFailsItsKey) {
   EXPECT_TRUE(has_part(stale.results(), "1 {:linearizable {:valid? true}, :timeline {:valid? true}, :valid? true}}, :failures [0]"));
 }
 
+TEST(LinKvVerdict, AFindingPointsAtWhatItsExplanationNames) {
+  WrittenRun run(Workload::lin_kv);
+  run.ok(0, "write", "[0 0]");
+  for (int value = 0; value < 20; ++value) run.ok(0, "cas", "[0 [" + std::to_string(value) + " " + std::to_string(value + 1) + "]]");
+  const Analysis analysis = run.ok(1, "read", "[0 nil]", "[0 3]").wait(30'000).ok(0, "write", "[0 4]").analysis();
+  ASSERT_EQ(analysis.findings.size(), 1U);
+  const Finding& finding = analysis.findings.front();
+  EXPECT_EQ(finding.model, "linearizable");
+  EXPECT_EQ(finding.operations.size(), analysis.judgement->verdicts.at(0).counterexample->shown.size());
+  EXPECT_EQ(finding.operations.back(), 21U);
+  EXPECT_EQ(finding.at, 44 * kMillisecond);
+}
+
 TEST(LinKvVerdict, TheErrors20And22AreObservations) {
   EXPECT_EQ(swapped_register().fail(0, "cas", "[0 [1 3]]", "precondition-failed").verdict(), "valid");
   EXPECT_EQ(swapped_register().fail(0, "cas", "[1 [1 3]]", "key-does-not-exist").fail(0, "read", "[1 nil]", "key-does-not-exist").verdict(),
