@@ -280,10 +280,7 @@ void print_findings(std::ostream& out, const Analysis& analysis, const Run& run,
   const auto is_violated = [](const Verdict& verdict) { return verdict.answer == Answer::violated; };
   if (analysis.judgement && judging::validity_of_part(analysis.findings, "workload") != Validity::valid &&
       std::any_of(analysis.judgement->verdicts.begin(), analysis.judgement->verdicts.end(), is_violated)) {
-    std::string text = judgement_text(*analysis.judgement, {.palette = palette, .width = kWidth});
-    // Only `clio check` has that option.
-    for (std::size_t at = 0; (at = text.find("; --proof ", at)) != std::string::npos;)
-      text.erase(at, text.find_first_of("\033\n", at) - at);
+    const std::string text = judgement_text(*analysis.judgement, {.palette = palette, .width = kWidth, .offers_proof = false});
     out << '\n' << printable_text(text, coloured);
   }
   for (const std::string& hint : run.hints) paragraph(palette.faint("i"), hint);

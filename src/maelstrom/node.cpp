@@ -85,8 +85,7 @@ void Node::ask_init(std::function<void()> initialized) {
 void Node::await_init() {
   init_alarm_.after(kInitLimit, [this] {
     // A restarted node may wait for a peer that is down or cut off.
-    const bool waits_for_peer = lives_ > 1 && !written_to_.empty() && around_.network.is_node(*written_to_.begin());
-    if (paused_ || waits_for_peer) return await_init();
+    if (paused_ || (lives_ > 1 && wrote_to_peer_)) return await_init();
     init_ = Init::overdue;
   });
 }
@@ -118,7 +117,9 @@ bool Node::receive(const Message& message) {
   const bool of_client = around_.network.is_client(message.from) && !message.forwarder;
   if (of_client && message.type == "init" && message.from != init_client_) return false;  // it was for an earlier life
   const bool greets = of_client && (message.type == "init" || (message.type == "topology" && initialized()));
-  if (holding_ && !greets && !written_to_.contains(message.from)) {
+  const bool awaited =
+      around_.network.is_node(message.from) ? wrote_to_peer_ : wrote_to_service_ && !around_.network.is_client(message.from);
+  if (holding_ && !greets && !awaited) {
     held_.push_back(message);
     return true;
   }
@@ -168,7 +169,8 @@ void Node::take_line(std::string_view line) {
   }
   Message message = std::move(read).value();
   message.line = lines_;
-  if (holding_ && written_to_.insert(message.to).second) {
+  if (holding_ && !around_.network.is_client(message.to)) {
+    (around_.network.is_node(message.to) ? wrote_to_peer_ : wrote_to_service_) = true;
     for (const Message& waiting : std::exchange(held_, {})) receive(waiting);
   }
   around_.network.send(std::move(message));
@@ -203,7 +205,7 @@ void Node::forget_life() {
   init_ = Init::asked;
   wrong_init_reply_.reset();
   held_.clear();
-  written_to_.clear();
+  wrote_to_peer_ = wrote_to_service_ = false;
   unfinished_.clear();
   silent_since_.reset();
 }

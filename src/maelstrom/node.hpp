@@ -4,7 +4,6 @@
 #include <functional>
 #include <memory>
 #include <optional>
-#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -34,7 +33,7 @@ class Node {
   Node& operator=(const Node&) = delete;
 
   /// Starts the program and sends `init`. Once that is answered, `initialized` is called, and should lead to release(). Until then the node
-  /// gets only init, topology, and messages from those that it has written to. The error says why there is no process.
+  /// gets only init and topology, and the messages of peers or services once it has written to one. The error says why there is no process.
   [[nodiscard]] std::optional<std::string> start(std::function<void()> initialized);
   /// Hands over the messages that have waited since the start.
   void release();
@@ -85,7 +84,7 @@ class Node {
   std::optional<Mistake> wrong_init_reply_;
   bool holding_ = false;
   std::vector<Message> held_;
-  std::set<Address> written_to_;
+  bool wrote_to_peer_ = false, wrote_to_service_ = false;
   std::string unfinished_;                     ///< the line that it is writing
   std::optional<Micros> silent_since_;         ///< the first request of a client since its last line
   std::unique_ptr<Runtime::Program> program_;  ///< last, because its callbacks use the other members

@@ -4,6 +4,8 @@
 
 #include "src/maelstrom/run.hpp"
 
+#include <unistd.h>
+
 #include <algorithm>
 #include <boost/algorithm/string/replace.hpp>
 #include <deque>
@@ -177,13 +179,13 @@ Result<std::unique_ptr<Runtime>, std::string> runtime_for(const Test& test, cons
   return simulated_runtime(folder, config);
 }
 
-/// Copies the files that nodes wrote. Sockets and the like stay behind.
+/// Copies the files that nodes wrote. Sockets, unreadable files and the like stay behind.
 void keep_node_data(const Test& test, const fs::path& data, const fs::path& kept) {
   for (std::size_t node = 0; node < test.nodes.size(); ++node) {
     const fs::path folder = data / ("n" + std::to_string(node));
     std::error_code unreadable;
     for (fs::recursive_directory_iterator entry(folder, unreadable); entry != fs::end(entry); entry.increment(unreadable)) {
-      if (!fs::is_regular_file(entry->symlink_status())) continue;
+      if (!fs::is_regular_file(entry->symlink_status()) || access(entry->path().c_str(), R_OK) != 0) continue;
       const fs::path copy = kept / test.nodes[node] / entry->path().lexically_relative(folder);
       fs::create_directories(copy.parent_path());
       fs::copy_file(entry->path(), copy, fs::copy_options::overwrite_existing);

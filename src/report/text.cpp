@@ -138,7 +138,7 @@ std::string table_text(const Judgement& judgement, const TextOptions& options, b
 ViolationForm violation_form(const Judgement& judgement, const TextOptions& options) {
   std::error_code ignored;
   return {.palette = options.palette, .width = options.width, .arrows = options.arrows, .proof = options.proof, .places = options.places,
-          .folder = std::filesystem::is_directory(judgement.path, ignored)};
+          .folder = std::filesystem::is_directory(judgement.path, ignored), .offers_proof = options.offers_proof};
 }
 
 /// The models beside a headline. If one violation breaks all models, the answer has said so.

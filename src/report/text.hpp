@@ -26,6 +26,7 @@ struct TextOptions {
   std::vector<Told> told;   ///< printed by verdict_text() already, behind head_text(): judgement_text() goes on from there
   std::string longer_search = {};  ///< the command that goes on with the models that stayed unknown; may be empty
   const FilePlaces* places = nullptr;  ///< as in ViolationForm
+  bool offers_proof = true;  ///< as in ViolationForm
 };
 
 /// The report on one history, the answer first. Of a classification: what holds and what is violated, the violations, then a line for each

@@ -150,9 +150,9 @@ class ViolationBlock {
     std::string rest;
     if (!form_.proof) {
       if (!counterexample_.validated && !counterexample_.degraded.empty()) rest += "; " + why_not_validated();
-      if (!steps_.empty()) {
+      if (form_.offers_proof && !steps_.empty()) {
         rest += "; --proof shows each step";
-      } else if (!std::includes(shown_.begin(), shown_.end(), all.begin(), all.end())) {
+      } else if (form_.offers_proof && !std::includes(shown_.begin(), shown_.end(), all.begin(), all.end())) {
         rest += "; --proof lists the " + counted(all.size(), "operation") + " involved";
       }
     }

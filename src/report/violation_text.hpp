@@ -26,6 +26,7 @@ struct ViolationForm {
   bool proof = false;                  ///< add the chain of reasons and all operations of the counterexample
   const FilePlaces* places = nullptr;  ///< for a joined history; borrowed
   bool folder = false;                 ///< the history was read from several files, and a line does not say of which
+  bool offers_proof = true;            ///< the command has the option --proof
 };
 
 /// "linearizable is violated: stale read; also violated: cache", indented by two spaces. One line, with its newline.

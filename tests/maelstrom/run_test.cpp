@@ -189,6 +189,14 @@ TEST_F(ShellNodes, GetNothingButInitUntilTheyHaveAnsweredIt) {
   EXPECT_SAYS(made.history, ":type :ok");
 }
 
+TEST_F(ShellNodes, MayWaitForEachOtherInARingBeforeTheyAnswerInit) {
+  test_.nodes = {"1", "2", "3"};
+  const maelstrom::Run made = run(R"sh(take; client=$src; src=\"$(($(echo "$me" | tr -d \") % 3 + 1))\"; reply hello
+                                       read -r _; src=$client; reply init_ok; echoes)sh");
+  EXPECT_EQ(made.abandoned, "");
+  EXPECT_TRUE(made.mistakes.empty());
+}
+
 TEST_F(ShellNodes, SeeTheirClockJumpAndComeBack) {
   plan({500, 1500, 2500}, {{.kind = Nemesis::clock, .at = kSecond, .until = 2 * kSecond, .nodes = {0}, .jump = -60 * kSecond}});
   run(R"(take; reply init_ok; while take; do date +%s >&2; reply echo_ok ',"echo":"hello"'; done)");

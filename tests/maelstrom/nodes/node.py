@@ -2,7 +2,7 @@
 """usage: node.py WORKLOAD [BUG]
 
 A node for each of Maelstrom's workloads, on one thread. Without a bug it is correct under every nemesis.
-workloads.go has the same algorithms and bugs. cases.json says what catches each bug.
+workloads.go has the same algorithms and bugs. cases.txt says what catches each bug.
 """
 import heapq
 import itertools

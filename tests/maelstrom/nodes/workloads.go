@@ -1,4 +1,4 @@
-// The workloads and their planted bugs. cases.json says what catches each bug.
+// The workloads and their planted bugs. cases.txt says what catches each bug.
 
 package main
 
