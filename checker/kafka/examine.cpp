@@ -58,7 +58,12 @@ class Examiner {
     }
     for (const auto& [key, log] : logs_) check_unpolled(key, log);
     Report report{.faults = {}, .doubt = doubt()};
-    for (auto& [fault, cases] : found_) report.faults.push_back(std::move(cases));
+    const auto is_known_to_maelstrom = [](const auto& entry) { return entry.second.example.stricter.empty(); };
+    const bool maelstrom_rejects = doubtful_ != 0 || std::any_of(found_.begin(), found_.end(), is_known_to_maelstrom);
+    for (auto& [fault, cases] : found_) {
+      if (maelstrom_rejects && fault != Fault::unsent_message) cases.example.stricter = {};  // a crash hides the other faults
+      report.faults.push_back(std::move(cases));
+    }
     return report;
   }
 

@@ -17,7 +17,7 @@ Finding kafka_finding(const History& history, const kafka::Cases& cases) {
   Finding finding{.part = "workload",
                   .kind = std::string(kafka::name_of(cases.fault)),
                   .text = example.sentence,
-                  .stricter = std::string(example.stricter)};
+                  .stricter = example.stricter.empty() ? "" : std::string(example.stricter) + "."};
   for (const OpId op : example.operations) {
     finding.operations.push_back(index(history.id_in_file(op)));
     if (!history.timed()) continue;

@@ -30,6 +30,18 @@ TEST(KafkaResults, OfAValidRunHaveEmptyListsOfErrorTypes) {
   }
 }
 
+TEST(KafkaResults, ClaimToBeStricterOnlyIfMaelstromPassesTheRun) {
+  const auto stricter_after = [](const std::string& second_poll) {
+    WrittenRun written(Workload::kafka);
+    written.ok(0, "send", R"([[:send "a" 1]])", R"([[:send "a" [0 1]]])");
+    written.invoke(1, "assign", R"(["a"])").complete(1, "ok", {}, R"(, :committed {"a" 5})");
+    return written.ok(1, "poll", "[[:poll]]", second_poll).verdict();
+  };
+  EXPECT_EQ(stricter_after(R"([[:poll {"a" [[0 1]]}]])"), "uncommitted-offset!");
+  EXPECT_EQ(stricter_after(R"([[:poll {"a" [[0 1] [0 1]]}]])"), "int-nonmonotonic-poll uncommitted-offset");
+  EXPECT_EQ(stricter_after("[[:poll {}]]"), "uncommitted-offset");  // Maelstrom finds the message unseen
+}
+
 TEST(KafkaResults, HaveAFindingAndAMemberForEachAnomaly) {
   const KafkaResults results = kafka_results_of({kKafkaSend, {"poll", "[[:poll]]", R"([[:poll {"a" [[1 2]]}]])"}});
   ASSERT_EQ(results.findings.size(), 2U);
@@ -56,7 +68,7 @@ WrittenRun kafka_run_with_a_send() { return WrittenRun(Workload::kafka).ok(0, "s
 TEST(KafkaVerdict, UsesCommittedOffsetsAndFinalAssigns) {
   WrittenRun committed = kafka_run_with_a_send();
   committed.invoke(1, "assign", R"(["a"])").complete(1, "ok", {}, R"(, :committed {"a" 5})");
-  EXPECT_EQ(committed.verdict(), "uncommitted-offset!");
+  EXPECT_EQ(committed.ok(1, "poll", "[[:poll]]", R"([[:poll {"a" [[0 1]]}]])").verdict(), "uncommitted-offset!");
 
   WrittenRun unseen = kafka_run_with_a_send();
   unseen.invoke(1, "assign", R"(["a"])", ", :seek-to-beginning? true").complete(1, "ok").ok(1, "poll", "[[:poll]]", "[[:poll {}]]");
