@@ -9,6 +9,8 @@
 #include <utility>
 #include <vector>
 
+#include "checker/explain/describe.hpp"
+
 namespace clio {
 namespace {
 
@@ -51,7 +53,8 @@ struct ImpliedOperation {
   Value value;
 };
 
-/// The history followed by the implied operations, each a transaction of one more process. `note` tells readers of the evidence about them.
+/// The history followed by the implied operations, each a transaction of its own. `note` tells readers of the evidence about them. Their
+/// processes are new, so that no session orders them. That of a read is named after the real reader, such as process_3.
 History with_implied(const History& history, const std::vector<ImpliedOperation>& implied, Operation like, const std::string& note) {
   HistoryBuilder builder(history.header());
   builder.header().notes.push_back("operations from " + std::to_string(history.size()) + " on are not in the file: " + note);
@@ -74,9 +77,10 @@ History with_implied(const History& history, const std::vector<ImpliedOperation>
     rows.clear();
   }
   if (history.timed() && like.status == Status::ok) like.response = like.call;
-  std::string name = "implied";
-  while (index(like.process = builder.process(Value(name))) < history.process_count()) name += '+';
   for (const ImpliedOperation& one : implied) {
+    std::string name = like.kind == Kind::read ? describe(history, history.process(one.cause)) : "implied";
+    std::replace(name.begin(), name.end(), ' ', '_');  // or it is printed in quotes
+    while (index(like.process = builder.process(Value(name))) < history.process_count()) name += '+';
     like.key = builder.key(history.key_name(history.key(one.cause)));
     like.value = builder.value(one.value);
     like.line = history.line(one.cause);
