@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "adapters/formats/jepsen/read_maps.hpp"
+#include "adapters/formats/jepsen/values.hpp"
 #include "adapters/formats/jepsen_log/jepsen_log.hpp"
 #include "adapters/formats/maelstrom/maelstrom.hpp"
 #include "src/maelstrom/analysis/evidence.hpp"
@@ -69,6 +70,60 @@ const Recorded* first_foreign_operation(const Evidence& evidence) {
   return nullptr;
 }
 
+/// The first number with a fraction or an exponent in a form of EDN; empty if there is none.
+std::string_view first_float_in(std::string_view form) {
+  for (std::size_t at = 0; at < form.size(); ++at) {
+    if (form[at] == '"') {
+      for (++at; at < form.size() && form[at] != '"'; ++at) at += form[at] == '\\' ? 1 : 0;
+    } else if (form[at] >= '0' && form[at] <= '9') {
+      const std::string_view number = form.substr(at, form.find_first_not_of("0123456789.eE+-", at) - at);
+      if (number.find_first_of(".eE") != std::string_view::npos) return number;
+      at += number.size() - 1;
+    }
+  }
+  return {};
+}
+
+/// Clio's checkers take 1.0 for 1. Maelstrom's do not, and clients write only integers.
+void find_float_answer(const Evidence& evidence, WorkloadResults& results) {
+  if (evidence.test().workload == Workload::echo || evidence.test().workload == Workload::unique_ids) return;
+  for (const Recorded& operation : evidence.operations()) {
+    if (operation.outcome != Outcome::ok || operation.repeats || operation.answered.absent()) continue;
+    const std::string_view number = first_float_in(operation.answered.of(evidence.events().text));
+    if (number.empty()) continue;
+    const std::string text = evidence.node_name(operation) + " answered " + evidence.function(operation) + " with the number " +
+                             jepsen::shown(number) + in_line(operation.line_completed) +
+                             ". Clients send integers, and to Maelstrom 1.0 is not 1. Write integers without a fraction or an exponent.";
+    results.claim_nothing_of_maelstrom();
+    results.findings.push_back(evidence.finding("float-for-integer", text, {&operation}));
+    return;
+  }
+}
+
+bool only_reads(const Evidence& evidence) {
+  const auto reads = [&](const Recorded& operation) {
+    const std::string function = evidence.function(operation);
+    return function == "read" || function == "poll" || function == "assign" || function == "crash";
+  };
+  return std::all_of(evidence.operations().begin(), evidence.operations().end(), reads);
+}
+
+WorkloadResults judge_by_checker(const Evidence& evidence) {
+  switch (evidence.test().workload) {
+    case Workload::echo: return judge_echo(evidence);
+    case Workload::unique_ids: return judge_unique_ids(evidence);
+    case Workload::broadcast:
+    case Workload::g_set: return judge_set(evidence);
+    case Workload::g_counter:
+    case Workload::pn_counter: return judge_counter(evidence);
+    case Workload::lin_kv: return judge_lin_kv(evidence);
+    case Workload::txn_list_append:
+    case Workload::txn_rw_register: return judge_transactions(evidence);
+    case Workload::kafka: break;
+  }
+  return judge_kafka_run(evidence);
+}
+
 WorkloadResults judge_workload(const Evidence& evidence) {
   if (evidence.operations().empty())
     return {.findings = {Evidence::doubt("nothing-tested", "The history has no operations, so the run shows nothing.")}};
@@ -78,19 +133,13 @@ WorkloadResults judge_workload(const Evidence& evidence) {
     return {.findings = {Evidence::refusal({.line = foreign->line, .message = message})}};
   }
   try {
-    switch (evidence.test().workload) {
-      case Workload::echo: return judge_echo(evidence);
-      case Workload::unique_ids: return judge_unique_ids(evidence);
-      case Workload::broadcast:
-      case Workload::g_set: return judge_set(evidence);
-      case Workload::g_counter:
-      case Workload::pn_counter: return judge_counter(evidence);
-      case Workload::lin_kv: return judge_lin_kv(evidence);
-      case Workload::txn_list_append:
-      case Workload::txn_rw_register: return judge_transactions(evidence);
-      case Workload::kafka: break;
+    WorkloadResults results = judge_by_checker(evidence);
+    if (!results.invalid()) find_float_answer(evidence, results);
+    if (results.findings.empty() && only_reads(evidence)) {
+      results.findings.push_back(Evidence::doubt("nothing-tested", "No client wrote anything, so the run shows nothing.",
+                                                 "Maelstrom passes a run without writes."));
     }
-    return judge_kafka_run(evidence);
+    return results;
   } catch (const jepsen::Unjudgeable& reason) {
     return {.findings = {Evidence::refusal({.line = 0, .message = reason.what()})}};
   }

@@ -18,8 +18,49 @@ TEST(EchoVerdict, EveryRequestMustComeBackWithItsPayload) {
   EXPECT_TRUE(has_part(wrong.results(), R"(:errors (["Expected a message with :echo" "b" "But received" {:echo "a"}]))"));
   WrittenRun silent = good;
   EXPECT_EQ(silent.time_out(1, "echo", R"("b")").verdict(), "no-echo");
-  silent.test.nemeses = {Nemesis::kill};
-  EXPECT_EQ(silent.verdict(), "valid");
+}
+
+TEST(EchoVerdict, OnlyAnOutageExcusesATimeoutAndNothingExcusesAnError) {
+  const auto after = [](const std::string& fault) {
+    WrittenRun written(Workload::echo);
+    written.test.nemeses = {Nemesis::kill, Nemesis::pause};
+    return written.ok(0, "echo", R"("a")", R"({:echo "a"})").nemesis(fault);
+  };
+  const auto unanswered_for = [](WrittenRun written, std::int64_t milliseconds) {
+    return written.invoke(1, "echo", R"("b")").wait(milliseconds).complete(1, "info").verdict();
+  };
+  EXPECT_EQ(unanswered_for(after("kill"), 5000), "valid");
+  EXPECT_EQ(unanswered_for(after("pause").nemesis("kill").nemesis("start").wait(6000), 5000), "valid");
+  EXPECT_EQ(unanswered_for(after("kill").nemesis("start").wait(4000), 5000), "valid");  // init may take 10 s
+  EXPECT_EQ(unanswered_for(after("kill").nemesis("start").wait(6000), 5000), "no-echo");
+  EXPECT_EQ(unanswered_for(after("kill"), 0), "no-echo");
+}
+
+TEST(WorkloadVerdict, AFloatIsNotTheIntegerThatAClientSent) {
+  const auto read_back = [](const std::string& one) {
+    const std::string set = "[" + one + "]";
+    return WrittenRun(Workload::broadcast).ok(0, "broadcast", "1").final_reads(set, set).verdict() + " " +
+           WrittenRun(Workload::lin_kv).ok(0, "write", "[0 1]").ok(1, "read", "[0 nil]", "[0 " + one + "]").verdict() + " " +
+           WrittenRun(Workload::txn_list_append)
+               .ok(0, "txn", "[[:append 0 1]]")
+               .ok(1, "txn", "[[:r 0 nil]]", "[[:r 0 " + set + "]]")
+               .verdict() +
+           " " +
+           WrittenRun(Workload::kafka)
+               .ok(0, "send", R"([[:send "\"2.5" 1]])", R"([[:send "\"2.5" [0 1]]])")
+               .ok(1, "poll", "[[:poll]]", R"([[:poll {"\"2.5" [[0 )" + one + "]]}]]")
+               .verdict();
+  };
+  EXPECT_EQ(read_back("1"), "valid valid valid valid");
+  for (const char* one : {"1.0", "1e0"})
+    EXPECT_EQ(read_back(one), "float-for-integer float-for-integer float-for-integer float-for-integer") << one;
+  EXPECT_EQ(WrittenRun(Workload::unique_ids).ok(0, "generate", "nil", "1.0").verdict(), "valid");
+}
+
+TEST(WorkloadVerdict, ARunWithoutWritesShowsNothing) {
+  EXPECT_EQ(WrittenRun(Workload::g_counter).final_reads("0", "0").verdict(), "nothing-tested?!");
+  EXPECT_EQ(WrittenRun(Workload::g_counter).final_reads("1", "1").verdict(), "wrong-sum");
+  EXPECT_EQ(WrittenRun(Workload::kafka).ok(0, "poll", "[[:poll]]", "[[:poll {}]]").verdict(), "nothing-tested?!");
 }
 
 TEST(UniqueIdsVerdict, NoIdOfAnyTypeMayBeGivenTwice) {
@@ -96,7 +137,6 @@ TEST(CounterVerdict, FinalReadsMustBeAPossibleSumAndAgree) {
   EXPECT_EQ(two_counter_adds().fail(2, "add", "2").final_reads("5", "5").verdict(), "wrong-sum");
   EXPECT_EQ(two_counter_adds().ok(0, "read", "nil", "99").final_reads("3", "3").verdict(), "eventual!");
   EXPECT_EQ(two_counter_adds().final_reads("3", "").verdict(), "no-final-read?!");
-  EXPECT_EQ(WrittenRun(Workload::g_counter).final_reads("0", "0").verdict(), "valid");
 }
 
 TEST(LinKvVerdict, AStaleReadFailsItsKey) {

@@ -59,6 +59,26 @@ TEST(TransactionVerdict, ListsShowTheOrderOfWrites) {
   EXPECT_EQ(read("[1 2 7]", "[1 2]").verdict(), "foreign-value");
 }
 
+TEST(TransactionVerdict, G0OnListsNamesTheRealReader) {
+  const std::string printed = overlapping_txns(list_run("read-uncommitted"), {"[[:append 1 1] [:append 1 2]]", "", "[[:append 1 3]]", ""})
+                                  .ok(3, "txn", "[[:r 1 nil]]", "[[:r 1 [1 3 2]]]")
+                                  .printed();
+  EXPECT_TRUE(has_part(printed, "process_3's read (line 5) has 3 between 1 and 2"));
+  EXPECT_FALSE(has_part(printed, "implied"));
+}
+
+TEST(TransactionVerdict, NoLevelLetsAReadReturnWhatIsWrittenOnlyLater) {
+  const WrittenRun guessed = register_run("serializable").ok(0, "txn", "[[:r 1 nil]]", "[[:r 1 1]]").ok(1, "txn", "[[:w 1 1]]");
+  EXPECT_EQ(verdicts_by_level(guessed), "!!!!!x");
+  EXPECT_TRUE(has_part(guessed.printed(), "n0 read 1 from key 1 (line 2), but a client sent that write only later (line 3)."));
+  EXPECT_EQ(verdicts_by_level(overlapping_txns(register_run(""), {"[[:r 1 nil]]", "[[:r 1 1]]", "[[:w 1 1]]", ""})), "......");
+  const WrittenRun writes_first = list_run("read-uncommitted")
+                                      .ok(0, "txn", "[[:append 1 1]]")
+                                      .ok(1, "txn", "[[:r 1 nil] [:append 1 2]]", "[[:r 1 [1 2]] [:append 1 2]]");
+  EXPECT_EQ(verdicts_by_level(writes_first), "!xxxxx");
+  EXPECT_EQ(writes_first.verdict(), "future-read!");
+}
+
 TEST(TransactionVerdict, AReplyMustRepeatItsRequest) {
   const auto answered = [](const std::string& reply) {
     return register_run("read-uncommitted")

@@ -39,6 +39,13 @@ class WrittenRun {
   WrittenRun& time_out(int process, const std::string& f, const std::string& value) {
     return invoke(process, f, value).complete(process, "info", {}, ", :error :net-timeout");
   }
+  WrittenRun& nemesis(const std::string& f) {
+    for (int i = 0; i < 2; ++i) {
+      run.history += "{:index " + std::to_string(events_++) + ", :time " + std::to_string(now_ * 1'000'000) +
+                     ", :type :info, :process :nemesis, :f :" + f + ", :value [\"n1\"]}\n";
+    }
+    return *this;
+  }
   WrittenRun& wait(std::int64_t milliseconds) {
     now_ += milliseconds;
     return *this;

@@ -6,6 +6,7 @@
 
 #include "src/maelstrom/analysis/evidence.hpp"
 #include "src/maelstrom/analysis/results_text.hpp"
+#include "src/maelstrom/clients/client.hpp"
 #include "src/text/words.hpp"
 
 namespace clio::maelstrom::judging {
@@ -14,6 +15,19 @@ namespace {
 /// " The same happened to 3 other requests."; empty if there is only one.
 std::string others_alike(std::size_t all, std::string_view noun) {
   return all > 1 ? " The same happened to " + counted(all - 1, "other " + std::string(noun)) + "." : "";
+}
+
+/// The stretches of the history's clock in which some node was down or paused. Each includes the time that a node may need for init.
+std::vector<std::pair<Time, Time>> outages_of(const Evidence& evidence) {
+  constexpr Time kGraceNanos = clients::kReplyTimeout * 1000;  // with the request's own timeout, the 10 s of init
+  std::vector<std::pair<Time, Time>> outages;
+  int active = 0;
+  for (const Annotation& event : evidence.events().log.nemesis.annotations(jepsen::Nemesis::Times::clock)) {
+    const std::string_view function = jepsen::nemesis_words(event.text).function;
+    if ((function == "kill" || function == "pause") && active++ == 0) outages.emplace_back(event.begin, kNever);
+    if ((function == "start" || function == "resume") && active > 0 && --active == 0) outages.back().second = event.begin + kGraceNanos;
+  }
+  return outages;
 }
 
 std::vector<OpId> every_operation(const History& history) {
@@ -75,11 +89,15 @@ std::string verdicts_by_key(const Evidence& evidence, const Judgement& judgement
 WorkloadResults judge_echo(const Evidence& evidence) {
   constexpr std::size_t kErrorsMax = 32;
   // Maelstrom wants every request answered, but it has no nemesis that stops a node.
-  const bool may_be_silent = evidence.suffered(Nemesis::kill) || evidence.suffered(Nemesis::pause);
+  const std::vector<std::pair<Time, Time>> outages = outages_of(evidence);
+  const auto timed_out_in_outage = [&](const Recorded& echo) {
+    const auto overlaps = [&](const auto& outage) { return outage.first <= echo.response && echo.call <= outage.second; };
+    return echo.response - echo.call >= clients::kReplyTimeout * 1000 && std::any_of(outages.begin(), outages.end(), overlaps);
+  };
   Operations wrong, unanswered;
   std::vector<std::string> errors;
   for (const Recorded& echo : evidence.operations()) {
-    if (echo.outcome == Outcome::open || (echo.outcome == Outcome::info && may_be_silent)) continue;
+    if (echo.outcome == Outcome::open || (echo.outcome == Outcome::info && timed_out_in_outage(echo))) continue;
     const Value reply = evidence.value(echo.answered);
     const Value* const payload = reply.member("echo");
     if (echo.outcome == Outcome::ok && payload != nullptr && *payload == evidence.value(echo.asked)) continue;

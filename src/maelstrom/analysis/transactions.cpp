@@ -2,8 +2,10 @@
 // (src/jepsen/elle_models.hpp). At every level, a reply must repeat its request, and a read must return something that was written.
 // Tested by tests/maelstrom/analysis_transactions_test.cpp.
 #include <algorithm>
+#include <array>
 #include <map>
 #include <set>
+#include <unordered_map>
 #include <unordered_set>
 #include <utility>
 
@@ -59,11 +61,14 @@ std::optional<Finding> changed_reply(const Evidence& evidence) {
   return std::nullopt;
 }
 
-/// The reads of values that no transaction wrote to their key, not even one that failed, each with such a value.
-std::vector<std::pair<OpId, Value>> foreign_reads(const History& history) {
-  std::unordered_set<std::uint64_t> written;
+/// The reads that return a value for which `wanted(read, write)` holds, each with such a value. `write` is kNoOp if no transaction wrote
+/// the value to that key, not even one that failed.
+template <class Wanted>
+std::vector<std::pair<OpId, Value>> reads_where(const History& history, const Wanted& wanted) {
+  std::unordered_map<std::uint64_t, OpId> writes;
   for (std::size_t i = 0; i < history.size(); ++i) {
-    if (history.kind(id_at<OpId>(i)) != Kind::read) written.insert(packed(history.key(id_at<OpId>(i)), history.value(id_at<OpId>(i))));
+    const OpId op = id_at<OpId>(i);
+    if (history.kind(op) != Kind::read) writes.emplace(packed(history.key(op), history.value(op)), op);
   }
   std::vector<std::pair<OpId, Value>> found;
   Value small;
@@ -73,7 +78,9 @@ std::vector<std::pair<OpId, Value>> foreign_reads(const History& history) {
     const Value& answer = history.values().at(history.value(op), small);
     const bool is_list = history.object() == Object::list && answer.as_array() != nullptr;
     for (const Value& value : is_list ? std::span<const Value>(*answer.as_array()) : std::span<const Value>(&answer, 1)) {
-      if (ValueId id = kNull; history.values().find(value, id) && written.contains(packed(history.key(op), id))) continue;
+      ValueId id = kNull;
+      const auto write = history.values().find(value, id) ? writes.find(packed(history.key(op), id)) : writes.end();
+      if (!wanted(op, write == writes.end() ? kNoOp : write->second)) continue;
       found.emplace_back(op, value);
       break;
     }
@@ -81,13 +88,41 @@ std::vector<std::pair<OpId, Value>> foreign_reads(const History& history) {
   return found;
 }
 
+std::vector<std::pair<OpId, Value>> foreign_reads(const History& history) {
+  return reads_where(history, [](OpId /*read*/, OpId write) { return write == kNoOp; });
+}
+
+/// "n0 read 5 from key 3 (line 8)"
+std::string value_read_text(const Evidence& evidence, const History& history, OpId read, const Value& value) {
+  const Recorded& reader = *evidence.recorded(history, {&read, 1}).at(0);
+  return evidence.node_name(reader) + " read " + jepsen::shown(value.to_json()) + " from key " +
+         history.key_name(history.key(read)).to_json() + in_line(reader.line_completed);
+}
+
+/// A read of what a later step of its transaction writes, or a transaction that was invoked after its answer. Levels without real time
+/// allow the second, and read uncommitted allows both. But no store can know that value.
+std::optional<Finding> read_of_the_future(const Evidence& evidence, const History& history) {
+  OpId source = kNoOp;
+  const auto found = reads_where(history, [&](OpId read, OpId write) {
+    if (write == kNoOp || source != kNoOp) return false;
+    const bool own = history.transaction(write) == history.transaction(read);
+    if (own ? read < write : history.timed() && history.response(read) < history.call(write)) source = write;
+    return source != kNoOp;
+  });
+  if (found.empty()) return std::nullopt;
+  const auto& [read, value] = found.front();
+  const Operations both = evidence.recorded(history, std::array{read, source});
+  const std::string why = both.at(0) == both.at(1) ? "only a later step of that transaction writes it. Steps must run in their order."
+                                                   : "a client sent that write only later" + in_line(both[1]->line) + ".";
+  return evidence.finding("future-read", value_read_text(evidence, history, read, value) + ", but " + why, both,
+                          "At this level Maelstrom does not check that a value is written before it is read.");
+}
+
 Finding foreign_value_finding(const Evidence& evidence, const History& history, OpId read, const Value& value) {
-  const Operations reader = evidence.recorded(history, {&read, 1});
-  std::string text = evidence.node_name(*reader.at(0)) + " read " + jepsen::shown(value.to_json()) + " from key " +
-                     history.key_name(history.key(read)).to_json() + in_line(reader.front()->line_completed) +
-                     ", but no transaction wrote that value there.";
+  std::string text = value_read_text(evidence, history, read, value) + ", but no transaction wrote that value there.";
   if (value == Value(0) || value == Value(-1)) text += " A key that does not exist must be read as null.";
-  return evidence.finding("foreign-value", text, reader, "Maelstrom does not check that somebody wrote the value of a read.");
+  return evidence.finding("foreign-value", text, evidence.recorded(history, {&read, 1}),
+                          "Maelstrom does not check that somebody wrote the value of a read.");
 }
 
 /// Judges a history for the models that the test asks for.
@@ -259,6 +294,7 @@ WorkloadResults judge_transactions(const Evidence& evidence) {
     results.findings.push_back(foreign_value_finding(evidence, *history, foreign.front().first, foreign.front().second));
   if (!evidence.in_full() && results.invalid()) return results;
 
+  std::optional<Finding> future = read_of_the_future(evidence, *history);
   const ElleDependencies dependencies(*history);
   const auto is_tested = [&](const ElleModel& model) { return dependencies.exist_in(*model.holds_with); };
   const bool tested = std::any_of(levels.models().begin(), levels.models().end(), is_tested);
@@ -269,6 +305,7 @@ WorkloadResults judge_transactions(const Evidence& evidence) {
     finding->stricter = cycle ? "Maelstrom infers too little about the order of a register's writes to find this cycle (G0)."
                               : "At this level Maelstrom lets a transaction miss its own write, which Adya's definition forbids.";
   }
+  if (future && (!finding || finding->validity != Validity::invalid)) finding = std::move(future);
   if (!finding && !tested)
     finding = Evidence::doubt("nothing-tested", "No two transactions depend on each other, so the run shows nothing.");
   results.take(std::move(judgement), std::move(finding));
