@@ -96,7 +96,7 @@ class GateCommand final : public Command {
     const bool configured = !path_.empty();
     if (configured + self_test_ + !recheck_.empty() + !merge_.empty() != 1) throw UsageError("expected one of CONFIG, --self-test, --recheck FOLDER and --merge DIR");
     std::optional<gate::GateResult> base;
-    if (!base_.empty()) base = usable(gate::read_result(usable(configuration_text(base_))), base_ + ": ");
+    if (!base_.empty()) base = base_result();
     if (base && !recheck_.empty()) throw UsageError("--base and --recheck exclude each other: kept runs are a sample");
     if (!shard_.empty()) return run_shard(console);
     const gate::GateResult result = !merge_.empty() ? merged(console, base ? &*base : nullptr) : recheck_.empty() ? gated(console, base ? &*base : nullptr) : rechecked();
@@ -107,6 +107,21 @@ class GateCommand final : public Command {
  private:
   static constexpr const char* kInstead = "Instead of CONFIG";
   static constexpr const char* kConfigured = "as CONFIG says, else ";
+
+  /// --base names a result.json, its folder, or the folder that --out named.
+  [[nodiscard]] gate::GateResult base_result() const {
+    std::error_code error;
+    const std::filesystem::path given = base_;
+    std::string file = base_;
+    if (std::filesystem::is_directory(given, error)) {
+      file = (given / (std::filesystem::exists(given / "result.json", error) ? "result.json" : "latest/result.json")).string();
+      if (!std::filesystem::exists(file, error)) throw UsageError("--base " + base_ + ": this folder has no result.json or latest/result.json");
+    } else if (!std::filesystem::exists(given, error) && !error) {
+      throw UsageError("--base " + base_ + ": no such file or folder. --base takes the result of an earlier gate, not a commit.\n" +
+                       "Run the gate in a checkout of that commit, then give --base CHECKOUT/clio-gate/latest");
+    }
+    return usable(gate::read_result(usable(configuration_text(file))), file + ": ");
+  }
 
   gate::GateResult rechecked() {
     try {

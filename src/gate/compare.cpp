@@ -16,6 +16,7 @@
 #include <limits>
 #include <set>
 
+#include "src/gate/maelstrom_compare.hpp"
 #include "src/gate/report_words.hpp"
 #include "src/gate/run.hpp"
 #include "src/text/secrets.hpp"
@@ -118,6 +119,10 @@ class Comparison {
   void not_judged(std::string text) { result_.interrupted ? changed(std::move(text)) : weakened(std::move(text)); }
   void changed(std::string text) { result_.changes.push_back(std::move(text)); }
 
+  /// A Maelstrom node may keep a model that nobody asked for by luck, so only its expectations count.
+  static bool classes_count(const CaseResult& now) { return now.source != Source::maelstrom; }
+  void class_lost(const CaseResult& now, std::string text) { classes_count(now) ? weakened(std::move(text)) : changed(std::move(text)); }
+
   static const CaseResult* find(const GateResult& result, const std::string& name) {
     const auto found = std::find_if(result.cases.begin(), result.cases.end(), [&](const CaseResult& one) { return one.name == name; });
     return found == result.cases.end() ? nullptr : &*found;
@@ -131,6 +136,7 @@ class Comparison {
     const std::string options_before = Secrets(before.options).command();  // an old result may hold a password
     if (options_before != now.options) changed(now.name + ": is run otherwise now: " + now.options + "; before: " + options_before);
     promises(before, now);
+    if (before.source == Source::maelstrom && now.source == Source::maelstrom) compare_maelstrom_promises(before, now, result_);
     if (now.runs == 0 && before.runs > 0) return not_judged(now.name + ": was judged before, was not run now");
     if (before.runs == 0) return changed(now.name + ": was not run before, with nothing to compare it with");
     if (now.canary && !before.canary) weakened(now.name + ": is a canary now, of which less is asked than before");
@@ -141,12 +147,13 @@ class Comparison {
     const Range a = range_of(base_, before), b = range_of(result_, now), common = common_range(before, now);
     if (a.from != b.from || a.to != b.to) {
       changed(now.name + ": " + text_of(a) + " before, " + text_of(b) + " now; runs are compared under " +
-              (common.size() == 0 ? "none" : counted(common.size(), "common seed")) + ", measurements over all");
+              (common.size() == 0 ? "none" : counted(common.size(), "common seed")) +
+              (now.source == Source::maelstrom ? "" : ", measurements over all"));
     }
     const std::set<std::string> weaker = strengths(before, now, common);
     models(before, now, common, weaker);
-    expectations(before, now, weaker);
-    measurements(before, now);
+    expectations(before, now, classes_count(now) ? weaker : std::set<std::string>());
+    now.source == Source::maelstrom ? compare_maelstrom_figures(before, now, tolerances_, result_) : measurements(before, now);
     if (before.staleness && now.staleness) staleness(*before.staleness, *now.staleness, now, common);
   }
 
@@ -233,7 +240,7 @@ class Comparison {
       if (!known || weakness(to) < weakness(from)) {
         changed(text);
       } else {
-        weakened(text);
+        class_lost(now, text);
         down.insert(to);
       }
     }
@@ -259,7 +266,7 @@ class Comparison {
       if (is < was) {
         changed(text);
       } else {
-        weakened(text);
+        class_lost(now, text);
         down.insert(strength);
       }
     }
@@ -290,7 +297,7 @@ class Comparison {
                                (first == now.first_violated.end() ? "" : " (first under seed " + std::to_string(first->second) + ")");
       const bool same_seeds = first == now.first_violated.end() || common.contains(first->second);
       const bool counts = model->change == Change::none || contains(now.expect.keeps, model);
-      same_seeds && counts ? weakened(text) : changed(same_seeds ? text : text + ", which the base did not run");
+      same_seeds && counts ? class_lost(now, text) : changed(same_seeds ? text : text + ", which the base did not run");
     }
   }
 
@@ -325,20 +332,9 @@ class Comparison {
                  latency_text(now.latency, share), now.repeatable() && before.simulated_servers == now.simulated_servers);
       }
     }
-    if (before.stable.runs > 0 && now.stable.runs > 0) {
-      stable("median", before.stable.mean(before.stable.median_ms), now.stable.mean(now.stable.median_ms), before, now);
-      stable("greatest", before.stable.mean(before.stable.greatest_ms), now.stable.mean(now.stable.greatest_ms), before, now);
-    }
     relative(now, "messages an operation", static_cast<double>(before.messages) / static_cast<double>(before.operations),
              static_cast<double>(now.messages) / static_cast<double>(now.operations), tolerances_.messages, messages_text(before),
              messages_text(now), true);
-  }
-
-  /// Maelstrom measures them in whole milliseconds, so one more or less says nothing.
-  void stable(const std::string& which, double was_ms, double is_ms, const CaseResult& before, const CaseResult& now) {
-    if (std::abs(is_ms - was_ms) <= 1) return;
-    relative(now, which + " stable latency", was_ms, is_ms, tolerances_.latency, decimals(was_ms, 0) + " ms", decimals(is_ms, 0) + " ms",
-             now.repeatable() && before.repeatable());
   }
 
   /// Growth fails the gate only where it is certain and somebody cares: the case is simulated and keeps a bound, and the base ran that seed.
@@ -352,7 +348,7 @@ class Comparison {
     const bool grown = ratio.value_or(1) > 1 && was.kind != Kind::at_least, shrunk = ratio.value_or(1) < 1 && is.kind != Kind::at_least;
     const std::string text = now.name + ": the least staleness bound " + (grown ? "has grown" : shrunk ? "has shrunk" : "may have changed") + ": " +
                              bound_text(was) + " before, now " + bound_and_read_text(is);
-    const bool counts = simulated && contains(now.expect.keeps, &kBoundedStaleness) && common.contains(is.seed);
+    const bool counts = simulated && classes_count(now) && contains(now.expect.keeps, &kBoundedStaleness) && common.contains(is.seed);
     grown && counts && ratio.value_or(1) > 1 + tolerances_.staleness ? weakened(text) : changed(text);
   }
 

@@ -210,6 +210,8 @@ class Gate {
     known.latency.add(made.latency);
     known.operations += run.operations, known.answered += run.ok, known.messages += run.messages, known.bytes += run.bytes;
     known.availability_least = std::min(known.availability_least, run.availability());
+    if (one.source == Source::maelstrom && known.figures.size() < kRunFiguresMax)
+      known.figures.push_back({run.seed, run.operations, run.ok, run.messages, usual_percentiles(made.latency), run.stable});
 
     const bool catches = one.canary && everything_caught(known);
     if (catches) caught_[made.which].store(true);

@@ -64,6 +64,19 @@ bool MaelstromOptions::has(std::string_view option) const {
   return std::find(names.begin(), names.end(), option) != names.end();
 }
 
+std::optional<std::string> MaelstromOptions::value(std::string_view option) const {
+  std::string unquoted = text;
+  std::erase_if(unquoted, [](char c) { return c == '"' || c == '\''; });
+  const std::vector<std::string> words = words_between_spaces(unquoted);
+  std::optional<std::string> found;
+  for (std::size_t i = 0; i < words.size() && words[i] != "--"; ++i) {
+    const std::string word = words[i] == "-w" ? "--workload" : words[i];
+    if (word == option && i + 1 < words.size()) found = words[i + 1];
+    if (word.starts_with(std::string(option) + "=")) found = word.substr(option.size() + 1);
+  }
+  return found;
+}
+
 std::string nemesis_option(std::string_view faults, RuntimeKind runtime, const std::string& where) {
   if (faults == "none") return {};
   std::vector<std::string> names = split_at_commas(faults == "all" ? joined(maelstrom::kNemesisNames, ",") : std::string(faults));

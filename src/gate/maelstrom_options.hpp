@@ -1,5 +1,6 @@
 #pragma once
 
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -14,6 +15,8 @@ struct MaelstromOptions {
 
   /// Whether the option, such as "--nemesis", stands before the node's arguments.
   [[nodiscard]] bool has(std::string_view option) const;
+  /// Its last value, without quotes. Variables of the shell stay as they are.
+  [[nodiscard]] std::optional<std::string> value(std::string_view option) const;
 };
 
 /// The --nemesis of a fault set. "none", "all" and "crash" mean what they mean for other subjects. Throws WrongMember.

@@ -53,29 +53,56 @@ std::string replay_of_servers(const Case& shown, const Run& run, const fs::path&
   return text + "echo 'The replay has the same bytes.'\n";
 }
 
+/// Defines `compare KEPT_FOLDER STORE NAME`. It adds a sentence to $differences if the new run is not the kept one.
+constexpr const char* kCompareMaelstromRuns = R"sh(differences=
+compare() {
+  case $status in
+    0) verdict='is valid' ;;
+    1) verdict='is invalid' ;;
+    2) verdict='has an unknown verdict' ;;
+    *) verdict='ended with an error' ;;
+  esac
+  for file in "$1"history.edn "$1"trace.jsonl "$1"node-logs/*; do
+    cmp -s "$file" "$again/$2/latest/${file#"$1"}" && continue
+    differences="${differences}The replay of $3 $verdict, and differs from the kept $file.
+"
+    return
+  done
+}
+)sh";
+
 /// The lines that make a run of Maelstrom's nodes in $again/`store`, and compare it with the `kept` one if it is simulated.
 std::string maelstrom_lines(const Case& shown, const Run& run, const std::string& store, const std::string& kept) {
   std::string more = "--shrink-limit 0 --store \"$again\"/" + store;
   if (!kept.empty()) more += " --scenario \"$here\"/" + kept + "scenario.json";
   const std::string text = "status=0\n(cd \"$project\" && \"$clio\" " + maelstrom_arguments(shown, run.seed, more) + "\n) || status=$?\n";
   if (!shown.simulated_servers || run.hash == 0) return text;
-  return text + "(cd ./" + kept + " && for file in history.edn trace.jsonl node-logs/*; do\n  cmp \"$file\" \"$again\"/" + store +
-         "/latest/\"$file\" || exit 2\ndone)\n";
+  return text + "compare '" + kept + "' " + store + " 'the " + store + " run'\n";
 }
 
 std::string replay_of_maelstrom(const Case& shown, const Run& run, const fs::path& folder, CheckLine line) {
   const bool compared = shown.simulated_servers && run.hash != 0;
   std::string text = compared ? "trap 'rm -rf \"$again\"' EXIT\n" : "echo \"the new run is in $again\"\n";
   text += finding_the_project(folder);
+  if (compared) text += kCompareMaelstromRuns;
   if (fs::exists(folder / "smallest"))
     text += "# The smallest run that fails like it.\n" + maelstrom_lines(shown, run, "smallest", "smallest/");
   text += compared ? "# The run as it was found, byte for byte. The exit status is 2 if it comes out otherwise.\n" : "# Another run.\n";
   text += maelstrom_lines(shown, run, "whole", "");
-  if (compared) text += "echo 'The replay has the same bytes.'\n";
-  text += "case $status in 0) ;; 1 | 255) exit 1 ;; 2) exit 3 ;; *) exit 2 ;; esac\n";
   line.history = "\"$again\"/whole/latest/history.edn";
   line.as_the_subject_wrote = true;
-  return line.models.empty() ? text : text + "\"$clio\" " + check_arguments(shown, line) + "\n";
+  const std::string check = line.models.empty() ? "" : "\"$clio\" " + check_arguments(shown, line);
+  if (compared) {
+    text += "if [ -n \"$differences\" ]; then\n";
+    if (!check.empty()) text += "  [ $status -ne 0 ] || " + check + " || true\n";
+    text +=
+        "  printf '\\n%s' \"$differences\"\n"
+        "  echo 'That is expected if you have changed the node. Run the gate again to test it with all seeds.'\n"
+        "  echo 'The exit status is 2, because the kept run was not reproduced.'\n"
+        "  exit 2\nfi\necho 'The replay has the same bytes.'\n";
+  }
+  text += "case $status in 0) ;; 1 | 255) exit 1 ;; 2) exit 3 ;; *) exit 2 ;; esac\n";
+  return check.empty() ? text : text + check + "\n";
 }
 
 std::string replay_of_protocol(const Case& one, const Run& run, const fs::path& folder) {

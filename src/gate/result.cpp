@@ -71,6 +71,11 @@ std::vector<std::pair<std::int64_t, std::uint64_t>> Distribution::buckets() cons
   return all;
 }
 
+std::array<std::uint64_t, 3> usual_percentiles(const Distribution& values) {
+  const auto at = [&](double share) { return static_cast<std::uint64_t>(values.percentile(share)); };
+  return {at(0.50), at(0.95), at(0.99)};
+}
+
 ExitStatus exit_status_of(const GateResult& result) {
   if (result.cases.empty()) return ExitStatus::unusable;
   ExitStatus outcome = result.interrupted ? ExitStatus::undecided : ExitStatus::holds;

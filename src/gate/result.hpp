@@ -35,6 +35,18 @@ class Distribution {
   std::uint64_t count_ = 0;
 };
 
+/// p50, p95 and p99.
+[[nodiscard]] std::array<std::uint64_t, 3> usual_percentiles(const Distribution& values);
+
+/// What was measured in one run of a maelstrom subject.
+struct RunFigures {
+  std::uint64_t seed = 0, operations = 0, answered = 0, messages = 0;
+  std::array<std::uint64_t, 3> latency_us = {};  ///< usual_percentiles(); 0 if nothing was answered
+  StableLatencies stable = {};
+  bool operator==(const RunFigures&) const = default;
+};
+inline constexpr std::size_t kRunFiguresMax = 1000;
+
 /// A run that failed and is kept, with everything that is known of it.
 struct Failure {
   std::uint64_t seed = 0;
@@ -101,6 +113,7 @@ struct CaseResult {
   bool simulated_servers = false;                                    ///< as in Case
   std::vector<std::string> remarks = {};                             ///< what the simulator of servers refused or cannot repeat, each once
   StableLatencies stable = {};
+  std::vector<RunFigures> figures = {};                              ///< of maelstrom: the first kRunFiguresMax runs
   [[nodiscard]] bool repeatable() const { return source == Source::simulated || simulated_servers; }
   [[nodiscard]] bool passed() const { return complaints.empty(); }
   bool operator==(const CaseResult&) const = default;
@@ -144,6 +157,7 @@ struct Tolerances {
 /// simulated cases only); a case that is gone; no seed in common. A staleness bound that has grown and a lost
 /// eventual are weakenings only for a case that keeps the model (docs/gate.md). The opposite of each, and a case that is new, is a change. Where the seeds are
 /// not the same, this is said, and runs are compared under the common ones. Precondition: the seeds of a case are consecutive.
+/// Maelstrom subjects fail only on their expectations and on what maelstrom_compare.hpp finds.
 void compare_to_base(GateResult& result, const GateResult& base, const Tolerances& tolerances = {});
 
 // Reports.

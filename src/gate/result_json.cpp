@@ -81,6 +81,13 @@ Json latency_json(const Distribution& latency) {
   return json;
 }
 
+Json run_figures_json(const RunFigures& run) {
+  Json json{{"seed", run.seed}, {"operations", run.operations}, {"answered", run.answered}, {"messages", run.messages}};
+  json.update({{"p50", run.latency_us[0]}, {"p95", run.latency_us[1]}, {"p99", run.latency_us[2]}});
+  if (run.stable.runs > 0) json.update({{"stable_median_ms", run.stable.median_ms}, {"stable_greatest_ms", run.stable.greatest_ms}});
+  return json;
+}
+
 Json case_json(const CaseResult& one) {
   Json json{{"name", one.name},
             {"subject", one.subject},
@@ -122,6 +129,7 @@ Json case_json(const CaseResult& one) {
   if (one.losing > 0) json["lost_writes"] = {{"runs", one.losing}, {"first_seed", one.first_losing}};
   if (one.stable.runs > 0)
     json["stable_latencies"] = {{"runs", one.stable.runs}, {"median_ms_sum", one.stable.median_ms}, {"greatest_ms_sum", one.stable.greatest_ms}};
+  for (const RunFigures& run : one.figures) json["figures"].push_back(run_figures_json(run));
   if (!one.warnings.empty()) json["warnings"] = one.warnings;
   if (one.simulated_servers) json["simulated_servers"] = true;
   if (!one.remarks.empty()) json["remarks"] = one.remarks;
@@ -266,6 +274,15 @@ Expectation read_expectation(const Json& json, const std::string& where) {
           .staleness = bound == nullptr ? "" : read_duration(*bound, members.path("staleness"))};
 }
 
+RunFigures read_run_figures(const Json& json, const std::string& where) {
+  Required members(json, where);
+  RunFigures run{members.count("seed"), members.count("operations"), members.count("answered"), members.count("messages")};
+  run.latency_us = {members.count("p50"), members.count("p95"), members.count("p99")};
+  if (members.find("stable_median_ms") != nullptr)
+    run.stable = {.runs = 1, .median_ms = members.count("stable_median_ms"), .greatest_ms = members.count("stable_greatest_ms")};
+  return run;
+}
+
 CaseResult read_case(const Json& json, const std::string& where) {
   Required members(json, where);
   CaseResult one;
@@ -310,6 +327,10 @@ CaseResult read_case(const Json& json, const std::string& where) {
   if (const Json* stable = members.find("stable_latencies")) {
     Required sums(*stable, members.path("stable_latencies"));
     one.stable = {.runs = sums.count("runs"), .median_ms = sums.count("median_ms_sum"), .greatest_ms = sums.count("greatest_ms_sum")};
+  }
+  if (members.find("figures") != nullptr) {
+    for (const Json& run : members.array("figures"))
+      one.figures.push_back(read_run_figures(run, place(members.path("figures"), one.figures.size())));
   }
   one.latency = read_latency(members.required("latency"), members.path("latency"));
   one.operations = members.count("operations");

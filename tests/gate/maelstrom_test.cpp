@@ -151,7 +151,8 @@ TEST_F(GateOfMaelstrom, FailsAChangeThatBreaksWhatItsBaseKept) {
 
   write_node("node lin-kv seq-kv");
   ASSERT_EQ(gate("gate.json --base base/latest/result.json"), 1) << said();
-  EXPECT_TRUE(result().weakenings.at(0).starts_with("s: linearizable before, ")) << said();
+  EXPECT_TRUE(result().weakenings.at(0).starts_with("s: \"has no invalid run\" was met before")) << said();
+  EXPECT_TRUE(result().changes.at(0).starts_with("s: linearizable before, ")) << said();
   const Failure found = failure();
   EXPECT_EQ(found.grade, Grade::invalid);
   EXPECT_EQ(found.model, &kLinearizable);
@@ -173,6 +174,23 @@ TEST_F(GateOfMaelstrom, FailsAChangeThatBreaksWhatItsBaseKept) {
   project_ = root_.path() / "a project";
   write_node("node lin-kv");
   EXPECT_EQ(repro(), 2) << said();
+  EXPECT_TRUE(mentions(said(), "The replay of the smallest run is valid, and differs from the kept smallest/history.edn.")) << said();
+  EXPECT_TRUE(mentions(said(), "The replay of the whole run is valid, and differs from the kept history.edn.")) << said();
+  EXPECT_FALSE(mentions(said(), " differ: ")) << said();
+}
+
+TEST_F(GateOfMaelstrom, TakesAFolderAsItsBaseAndExplainsThatACommitIsNone) {
+  write_node("node echo");
+  set_options("-w echo --node-count 1");
+  ASSERT_EQ(gate("gate.json --out base"), 0) << said();
+  EXPECT_EQ(gate("gate.json --base base/latest"), 0) << said();
+  EXPECT_EQ(result().cases.at(0).figures.at(0).operations, result().cases[0].operations);
+  EXPECT_EQ(gate("gate.json --base base --from 2"), 1) << said();
+  EXPECT_TRUE(mentions(said(), "no seed in common")) << said();
+  EXPECT_EQ(gate("gate.json --base ."), 2);
+  EXPECT_TRUE(mentions(said(), "this folder has no result.json")) << said();
+  EXPECT_EQ(gate("gate.json --base HEAD"), 2);
+  EXPECT_TRUE(mentions(said(), "--base takes the result of an earlier gate, not a commit")) << said();
 }
 
 TEST_F(GateOfMaelstrom, SeesAValidChangeThatCostsMore) {
