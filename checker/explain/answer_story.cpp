@@ -120,6 +120,7 @@ class AnswerTeller {
     const Kind kind = history_.kind(op_);
     if (kind != Kind::call && kind != Kind::acquire && kind != Kind::release)
       return ", but no answer there fits along with the earlier ones";
+    if (object_name(history_.header()) == "ids" && operation_name(history_, op_) == "generate") return ", but that id was already taken";
     return ", but at that point a correct " + std::string(object_name(history_.header())) + " would have waited or refused";
   }
 

@@ -101,7 +101,7 @@ Screen maelstrom_screen(const Words& words, Console& console) {
   }
   (void)colour.palette(console);
   const bool watched = console.out_is_terminal && console.err_is_terminal;
-  return {.out = console.out, .coloured = console.raw->coloured, .terminal = watched ? &console.err : nullptr};
+  return {.out = console.out, .coloured = console.raw->coloured, .terminal = watched ? &console.err : nullptr, .progress = &console.err};
 }
 
 std::filesystem::path folder_to_analyze(const Words& words) {

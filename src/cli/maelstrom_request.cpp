@@ -11,6 +11,7 @@
 #include <thread>
 
 #include "adapters/json/configuration_text.hpp"
+#include "adapters/text/shell_word.hpp"
 #include "checker/history/duration.hpp"
 #include "src/cli/command.hpp"
 #include "src/cli/known_words.hpp"
@@ -175,7 +176,26 @@ void choose_runtime(const Words& words, Request& request) {
   }
 }
 
+std::vector<std::string> warnings_about(const Words& words, const Test& test) {
+  namespace fs = std::filesystem;
+  std::vector<std::string> warnings = words.warnings();
+  const auto is_number = [](const std::string& name) { return number_in<std::uint64_t>(name).has_value(); };
+  if (std::count_if(test.nodes.begin(), test.nodes.end(), is_number) == 1) {
+    const std::string& name = *std::find_if(test.nodes.begin(), test.nodes.end(), is_number);
+    warnings.push_back("A node is called " + name + ", because --nodes and -n take names. Did you mean --node-count " + name + "?");
+  }
+  for (const std::string& word : test.arguments) {
+    std::error_code unknown;
+    if (word.starts_with('/') || !fs::is_regular_file(word, unknown) || fs::equivalent(word, test.bin, unknown)) continue;
+    warnings.push_back("The nodes will not find the file " + shell_quoted(word) +
+                       ", because each runs in a folder of its own. Type \"$PWD\"/" + shell_quoted(word) + " instead.");
+  }
+  return warnings;
+}
+
 }  // namespace
+
+bool has_usual_names(const Test& test) { return test.nodes == Test{}.nodes || test.nodes == numbered_nodes(test.nodes.size()); }
 
 Test test_of(const Words& words) {
   Test test{.bin = words.value("--bin").value_or(""), .arguments = words.arguments(), .nodes = nodes_of(words)};
@@ -230,6 +250,7 @@ Request request_of(const Words& words) {
   }
   if (const auto why = Workers::refusal(test)) throw UsageError(*why);
   choose_runtime(words, request);
+  request.warnings = warnings_about(words, test);
 
   if (!words.has("--seed")) test.seed = std::random_device()() % kDrawnSeedMax + 1;
   const std::uint64_t usual_jobs = test.runtime == RuntimeKind::sim ? std::thread::hardware_concurrency() : 1;

@@ -22,12 +22,15 @@ struct Request {
   std::filesystem::path store = kUsualStore;
   std::chrono::milliseconds shrink_limit{0};
   bool log_stderr = false, log_net_send = false, log_net_recv = false;
+  std::vector<std::string> warnings = {};  ///< of words that may not do what was meant
 };
 
 /// The test that the options describe, without its scenario. It does not check that the test can run.
 [[nodiscard]] Test test_of(const Words& words);
 /// Checks everything that can be checked before a run. Draws the seed and chooses the runtime, unless the options do.
 [[nodiscard]] Request request_of(const Words& words);
+/// True for n0, n1, ... and for Maelstrom's default.
+[[nodiscard]] bool has_usual_names(const Test& test);
 /// The options for which test_of() returns `test`, apart from its arguments. Defaults are left out.
 [[nodiscard]] std::vector<std::string> options_of(const Test& test);
 

@@ -12,6 +12,8 @@
 #include "src/maelstrom/page.hpp"
 #include "src/maelstrom/shrink.hpp"
 #include "src/maelstrom/store_folder.hpp"
+#include "src/text/joined.hpp"
+#include "src/text/secrets.hpp"
 #include "src/text/words.hpp"
 
 namespace clio::maelstrom::cli {
@@ -77,8 +79,17 @@ std::string first_lines(const Request& request, std::uint64_t seed, std::size_t 
   std::string text = "Testing " + shell_quoted(test.bin) + " with " + std::string(name_of(test.workload)) + " on " +
                      counted(test.nodes.size(), "node") + ", ";
   text += count == 1 ? "seed " + std::to_string(seed) : "seeds " + std::to_string(seed) + " to " + std::to_string(seed + count - 1);
-  if (test.runtime == RuntimeKind::sim) return text + ".\nTime is simulated, so --seed repeats a run.\n";
-  return text + ".\nTime is real, so --seed does not repeat a run exactly: " + request.why_real + ".\n";
+  text += test.runtime == RuntimeKind::sim ? ".\nTime is simulated, so --seed repeats a run.\n"
+                                           : ".\nTime is real, so --seed does not repeat a run exactly: " + request.why_real + ".\n";
+  const std::string faults = joined(test.nemeses, ", ", [](Nemesis nemesis) { return name_of(nemesis); });
+  text += "Faults: " + (test.scenario ? "those of the scenario" : faults.empty() ? "none" : faults) + ".\n";
+  if (!has_usual_names(test)) text += "Names of the nodes: " + joined(test.nodes, ", ") + ".\n";
+  if (!test.arguments.empty()) {
+    const auto quoted = [](const std::string& word) { return shell_quoted(word); };
+    text += "Each node runs: " + Secrets(shell_quoted(test.bin) + " " + joined(test.arguments, " ", quoted)).command() + "\n";
+  }
+  for (const std::string& warning : request.warnings) text += "!" + wrapped(printable(warning), 100, "  ").substr(1) + "\n";
+  return text;
 }
 
 SeedRun::SeedRun(const Request& request, std::uint64_t seed, std::filesystem::path folder, Screen screen)
@@ -93,7 +104,8 @@ SeedRun::SeedRun(const Request& request, std::uint64_t seed, std::filesystem::pa
   run_ = stored_new_run(test_, {.folder = folder_,
                                 .log_stderr = request.log_stderr ? &echo : nullptr,
                                 .log_net_send = request.log_net_send ? &echo : nullptr,
-                                .log_net_recv = request.log_net_recv ? &echo : nullptr});
+                                .log_net_recv = request.log_net_recv ? &echo : nullptr,
+                                .progress = screen_.progress});
   if (run_.signal == 0) analysis_ = stored_analysis(test_, run_, folder_);
 }
 
@@ -195,7 +207,10 @@ void SeedRun::finish() {
   say("Report: " + report + "\n");
   close_log();  // first, so that a full disk does not end with a green line
   screen_.out << "\n" << last_lines(analysis_) << std::flush;
-  if (status() == kValid || screen_.terminal == nullptr) return;
+  if (screen_.terminal == nullptr) return;
+  if (!request_.warnings.empty() || (status() == kValid && !run_.mistakes.empty()))
+    *screen_.terminal << "\nSee the warnings (!) above the map." << std::endl;
+  if (status() == kValid) return;
   *screen_.terminal << "\n" << summary() << "\nThe explanation and the replay command are above the map. Report: " << report << std::endl;
 }
 

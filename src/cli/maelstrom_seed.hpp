@@ -24,19 +24,20 @@ class NoRun : public std::runtime_error {
 [[nodiscard]] int status_of(const Run& run, const Analysis& analysis);
 /// The map of results, then the line that scripts search for.
 [[nodiscard]] std::string last_lines(const Analysis& analysis);
-/// What is tested, with which seeds and in which kind of time.
+/// What is tested, with which seeds, faults and arguments, and in which kind of time. Then the warnings about the options.
 [[nodiscard]] std::string first_lines(const Request& request, std::uint64_t seed, std::size_t count);
 
 struct Screen {
   std::ostream& out;
   bool coloured = false;
   std::ostream* terminal = nullptr;  ///< standard error, if a person reads both streams; the map scrolls the findings out of sight
+  std::ostream* progress = nullptr;  ///< standard error
 };
 
 /// The run of one seed and its folder. What it prints also goes to jepsen.log there. Its members throw NoRun and UnwritableStore.
 class SeedRun {
  public:
-  /// Runs and judges. It prints only what the --log options ask for. It borrows `request`.
+  /// Runs and judges. It prints only its progress, and what the --log options ask for. It borrows `request`.
   SeedRun(const Request& request, std::uint64_t seed, std::filesystem::path folder, Screen screen);
 
   [[nodiscard]] int status() const;

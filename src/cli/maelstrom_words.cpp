@@ -6,6 +6,7 @@
 #include "checker/support/nearest.hpp"
 #include "src/cli/command.hpp"
 #include "src/maelstrom/test.hpp"
+#include "src/text/commas.hpp"
 #include "src/text/joined.hpp"
 
 namespace clio::maelstrom::cli {
@@ -95,6 +96,34 @@ std::string option_refusal(const std::string& name, Subcommand subcommand, const
   return "unknown option " + name + (hint.empty() ? "" : "; " + hint);
 }
 
+/// Without the hyphens at its beginning, and the dashes that word processors make of them.
+std::string_view without_leading_dashes(std::string_view word) {
+  for (const std::string_view dash : {"-", "\u2010", "\u2011", "\u2013", "\u2014", "\u2212", "-"}) {
+    while (word.starts_with(dash)) word.remove_prefix(dash.size());
+  }
+  return word;
+}
+
+/// Refuses an option with the wrong dashes: Maelstrom would read -node-count as a node called ode-count. Returns a warning for a word
+/// that may be meant for the nodes all the same.
+std::optional<std::string> check_for_typo(const std::string& word, const std::vector<OptionRow>& rows) {
+  const std::string name = word.substr(0, word.find('=')), bare(without_leading_dashes(name));
+  const std::string silence = " If the nodes should get it, put it after --.";
+  for (const OptionRow& row : rows) {
+    if (row.group.empty()) continue;
+    if (row.letter == "-" + bare && name != bare && !name.starts_with('-'))
+      throw UsageError(name + " has the wrong dash; type " + row.letter);
+    if (row.name != "--" + bare || name == row.name) continue;
+    if (name != bare) throw UsageError(name + " has the wrong dashes; type " + row.name);
+    return "The word " + name + " goes to the nodes. Did you mean " + row.name + "?" + silence;
+  }
+  const auto is_fault = [](const std::string& item) { return std::count(std::begin(kNemesisNames), std::end(kNemesisNames), item) > 0; };
+  std::vector<std::string> items = split_at_commas(word);
+  std::erase(items, "");
+  if (items.empty() || !std::all_of(items.begin(), items.end(), is_fault)) return std::nullopt;
+  return "The word " + word + " goes to the nodes. Faults follow --nemesis with commas and no spaces: --nemesis partition,kill." + silence;
+}
+
 }  // namespace
 
 std::vector<OptionRow> option_rows(Subcommand subcommand) { return subcommand == Subcommand::test ? rows_of_test() : rows_of_analyze(); }
@@ -106,6 +135,7 @@ Words::Words(Subcommand subcommand, std::span<const std::string> words) {
       arguments_.insert(arguments_.end(), word + 1, words.end());
       return;
     }
+    if (std::optional<std::string> warning = check_for_typo(*word, rows)) warnings_.push_back(*std::move(warning));
     if (word->size() < 2 || !word->starts_with('-')) {
       arguments_.push_back(*word);
       continue;

@@ -35,10 +35,12 @@ class Words {
   void set(const std::string& name, const std::string& value) { given_[name].push_back(value); }
   /// The words that are no options, and all after "--".
   [[nodiscard]] const std::vector<std::string>& arguments() const { return arguments_; }
+  /// A sentence for each argument before "--" that looks like a fault or an option.
+  [[nodiscard]] const std::vector<std::string>& warnings() const { return warnings_; }
 
  private:
   std::map<std::string, std::vector<std::string>> given_;
-  std::vector<std::string> arguments_;
+  std::vector<std::string> arguments_, warnings_;
 };
 
 }  // namespace clio::maelstrom::cli

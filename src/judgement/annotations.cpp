@@ -74,6 +74,44 @@ std::string_view undoing_step(std::string_view name, const StepNames& names) {
   return {};
 }
 
+/// Jepsen lists whom each node does not hear: start-partition [:isolated {"n0" #{"n1"}, "n1" #{"n0"}}]. That becomes
+/// "partition n0 | n1". Any other text stays as it is.
+std::string with_partition_in_words(const std::string& text) {
+  constexpr std::string_view kBeginning = "start-partition [:isolated {";
+  if (!text.starts_with(kBeginning) || !text.ends_with("}]")) return text;
+  std::map<std::string, std::set<std::string>> unheard;
+  std::string receiver;
+  bool in_set = false;
+  for (std::size_t at = kBeginning.size(); at < text.size(); ++at) {
+    if (text[at] == '#' || text[at] == '}') {
+      in_set = text[at] == '#';
+    } else if (text[at] == '"') {
+      const std::size_t end = text.find('"', at + 1);
+      if (end == std::string::npos) return text;
+      const std::string name = text.substr(at + 1, end - at - 1);
+      if (in_set) unheard[receiver].insert(name);
+      if (!in_set) receiver = name;
+      unheard.try_emplace(name);
+      at = end;
+    } else if (text[at] != '{' && text[at] != ' ' && text[at] != ',' && text[at] != ']') {
+      return text;
+    }
+  }
+  if (unheard.empty()) return "partition that cuts nobody off";
+  std::set<std::set<std::string>> sides;  // if nobody is in two of them
+  for (const auto& node : unheard) {
+    std::set<std::string> heard;
+    for (const auto& other : unheard) {
+      if (!node.second.contains(other.first)) heard.insert(other.first);
+    }
+    sides.insert(std::move(heard));
+  }
+  std::size_t members = 0;
+  for (const std::set<std::string>& side : sides) members += side.size();
+  if (members != unheard.size()) return "partition into overlapping groups";
+  return "partition " + joined(sides, " | ", [](const std::set<std::string>& side) { return joined(side, " "); });
+}
+
 /// Chooses and words the annotations near the operations of one story.
 class NearbySearch {
  public:
@@ -147,7 +185,7 @@ class NearbySearch {
 
   [[nodiscard]] static std::string what(const Annotation& annotation) {
     constexpr std::size_t kTextColumns = 48, kNodeColumns = 20;
-    std::string text = annotation.text.empty() ? "an annotation" : annotation.text;
+    std::string text = annotation.text.empty() ? "an annotation" : with_partition_in_words(annotation.text);
     if (step_name(annotation) == "start" && looks_like_nemesis(annotation)) {  // this word says nothing
       text = text == "start" ? "nemesis start" : "nemesis:" + text.substr(text.find(' '));
     }

@@ -11,6 +11,7 @@
 #include "adapters/formats/jepsen/values.hpp"
 #include "adapters/formats/jepsen_log/jepsen_log.hpp"
 #include "adapters/formats/maelstrom/maelstrom.hpp"
+#include "src/maelstrom/analysis/error_text.hpp"
 #include "src/maelstrom/analysis/evidence.hpp"
 #include "src/maelstrom/analysis/results_text.hpp"
 #include "src/maelstrom/kafka_results.hpp"
@@ -178,7 +179,7 @@ std::string judge_outcomes(const Evidence& evidence, bool complete, std::vector<
     if (counts.ok > 0 || function == "crash") continue;  // kafka's replacement of a client never succeeds
     add("stats", "never-succeeded",
         "No " + function + " succeeded: " + std::to_string(counts.fail) + " failed, and " + std::to_string(counts.info) +
-            " had an unknown outcome. Each kind of operation must succeed at least once.",
+            " had an unknown outcome." + commonest_error_text(evidence, function) + " Each kind of operation must succeed at least once.",
         {counts.first});
   }
   const std::uint64_t invoked = evidence.operations().size();
@@ -317,8 +318,9 @@ void print_findings(std::ostream& out, const Analysis& analysis, const Run& run,
     out << sign << ' ' << wrapped(printable(first), kWidth, "  ").substr(first.empty() ? 0 : 2) << '\n';
     if (text.size() > first.size() + 1) out << indented(printable_text(text.substr(first.size() + 1)), "  ") << '\n';
   };
-  for (const Mistake& mistake : run.mistakes) {
-    paragraph(mistake.weight == Mistake::Weight::warning ? palette.doubtful("!") : palette.sign(Answer::violated), mistake.sentence());
+  const std::vector<std::string> sentences = sentences_of(run.mistakes);
+  for (std::size_t i = 0; i < sentences.size(); ++i) {
+    paragraph(run.mistakes[i].weight == Mistake::Weight::warning ? palette.doubtful("!") : palette.sign(Answer::violated), sentences[i]);
   }
   if (!run.abandoned.empty()) paragraph(palette.sign(Answer::unknown), "The run ended early: " + run.abandoned);
   for (const Finding& finding : analysis.findings) {
@@ -332,7 +334,9 @@ void print_findings(std::ostream& out, const Analysis& analysis, const Run& run,
     const std::string text = judgement_text(*analysis.judgement, {.palette = palette, .width = kWidth, .offers_proof = false});
     out << '\n' << printable_text(text, coloured);
   }
-  for (const std::string& hint : run.hints) paragraph(palette.faint("i"), hint);
+  if (analysis.validity != Validity::valid) {
+    for (const std::string& hint : run.hints) paragraph(palette.faint("i"), hint);
+  }
   for (const std::string& remark : run.remarks) paragraph(palette.faint("i"), remark);
 }
 

@@ -1,11 +1,27 @@
 #include "src/maelstrom/mistakes.hpp"
 
 #include <algorithm>
+#include <cctype>
+#include <map>
 #include <utility>
 
 #include "adapters/text/utf8.hpp"
 
 namespace clio::maelstrom {
+namespace {
+
+/// Drops times, addresses and the like: from each digit to the end of its word.
+std::string without_numbers(std::string_view text) {
+  std::string rest;
+  bool in_number = false;
+  for (const char c : text) {
+    in_number = (c >= '0' && c <= '9') || (in_number && std::isalpha(static_cast<unsigned char>(c)) != 0);
+    if (!in_number) rest += c;
+  }
+  return rest;
+}
+
+}  // namespace
 
 std::string Mistake::sentence() const {
   const std::string where = line == 0 ? "" : ", in line " + std::to_string(line) + " of its output,";
@@ -23,6 +39,21 @@ void Mistakes::add(Mistake mistake) {
   } else {
     all_.push_back(std::move(mistake));
   }
+}
+
+std::vector<std::string> sentences_of(const std::vector<Mistake>& mistakes) {
+  constexpr std::ptrdiff_t kRepeatedLinesMax = 2;
+  std::vector<std::string> sentences;
+  std::map<std::string, std::string> first_node;  // by kind and last line
+  for (const Mistake& mistake : mistakes) {
+    std::string& sentence = sentences.emplace_back(mistake.sentence());
+    if (std::count(sentence.begin(), sentence.end(), '\n') <= kRepeatedLinesMax) continue;
+    const std::string gist = without_numbers(sentence.substr(sentence.rfind('\n')));
+    if (const auto [first, is_new] = first_node.emplace(mistake.kind + gist, mistake.node); !is_new)
+      sentence = sentence.substr(0, sentence.find('\n')) + "\nIts standard error ends like that of " + first->second + "; see node-logs/" +
+                 mistake.node + ".log.";
+  }
+  return sentences;
 }
 
 std::string excerpt(std::string_view text) {

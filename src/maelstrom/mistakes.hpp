@@ -41,6 +41,9 @@ class Mistakes {
   std::vector<Mistake> all_;
 };
 
+/// The sentence of each mistake. Of long quotes whose last lines differ only in numbers, the first is shown.
+[[nodiscard]] std::vector<std::string> sentences_of(const std::vector<Mistake>& mistakes);
+
 /// The beginning of a node's text as valid UTF-8, to be quoted in a message.
 [[nodiscard]] std::string excerpt(std::string_view text);
 

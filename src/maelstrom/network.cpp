@@ -10,6 +10,7 @@
 #include <ostream>
 #include <utility>
 
+#include "src/maelstrom/mistakes.hpp"
 #include "src/store/run/trace.hpp"
 
 namespace clio::maelstrom {
@@ -51,8 +52,17 @@ std::string Network::envelope(const Message& message) const {
 void Network::send(Message message) {
   message.id = next_id_++;
   ++(is_client(message.from) || is_client(message.to) ? traffic_.clients : traffic_.servers).sent;
+  if (!is_client(message.from) && !is_client(message.to)) ++sent_by_type_[message.type];
   if (echo_.sent != nullptr) *echo_.sent << ":send " << envelope(message) << '\n';
   carry(std::move(message), false);
+}
+
+std::string Network::commonest_type() const {
+  const auto most =
+      std::max_element(sent_by_type_.begin(), sent_by_type_.end(), [](const auto& a, const auto& b) { return a.second < b.second; });
+  if (most == sent_by_type_.end()) return "";
+  return ", " + std::to_string(100 * most->second / traffic_.servers.sent) + " % " +
+         (most->first.empty() ? "without a type" : "of type " + store::json_string(excerpt(most->first)));
 }
 
 void Network::carry(Message message, bool duplicate) {

@@ -72,6 +72,8 @@ class Network {
   void end(const Fault& fault) { std::erase(faults_, &fault); }
 
   [[nodiscard]] const Traffic& traffic() const { return traffic_; }
+  /// ", 99 % of type "gossip"": the commonest among the messages without a client. Empty if there are none.
+  [[nodiscard]] std::string commonest_type() const;
 
  private:
   struct Endpoint {
@@ -100,6 +102,7 @@ class Network {
   std::vector<const Fault*> faults_;
   std::uint64_t next_id_ = 0;
   Traffic traffic_;
+  std::map<std::string, std::uint64_t> sent_by_type_;  // of Traffic::servers
 };
 
 }  // namespace clio::maelstrom

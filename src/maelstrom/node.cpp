@@ -124,6 +124,12 @@ bool Node::receive(const Message& message) {
     return true;
   }
   if (of_client && !silent_since_) silent_since_ = around_.runtime.now();
+  if (of_client && !greets && lives_ > 1) asked_after_restart_ = true;
+  if (!message.type.ends_with("_ok")) {
+    Requests& requests = requests_[message.type];
+    if (of_client) requests.client = message.from;
+    requests.from_others |= !of_client;
+  }
   return program_->send(around_.network.envelope(message) + '\n');
 }
 
@@ -169,6 +175,7 @@ void Node::take_line(std::string_view line) {
   }
   Message message = std::move(read).value();
   message.line = lines_;
+  check_destination(message, line);
   if (holding_ && !around_.network.is_client(message.to)) {
     (around_.network.is_node(message.to) ? wrote_to_peer_ : wrote_to_service_) = true;
     for (const Message& waiting : std::exchange(held_, {})) receive(waiting);
@@ -176,8 +183,33 @@ void Node::take_line(std::string_view line) {
   around_.network.send(std::move(message));
 }
 
+/// Nodes may send each other anything. So a reply is misdirected only if just clients ask for it, and none ever gets it.
+void Node::check_destination(const Message& message, std::string_view line) {
+  if (!message.type.ends_with("_ok")) return;
+  const auto asked = requests_.find(message.type.substr(0, message.type.rfind('_')));
+  if (asked == requests_.end() || !asked->second.client) return;
+  Requests& requests = asked->second;
+  const Address client = *requests.client;
+  const auto mistake = [&](Mistake::Weight weight) {
+    return Mistake{.kind = "wrong-dest",
+                   .weight = weight,
+                   .line = lines_,
+                   .text = "sent " + excerpt(message.type) + " to " + around_.network.name(message.to) +
+                           (message.to == address_ ? ", which is itself" : "") + R"(; expected "dest": )" +
+                           string_literal(around_.network.name(client)) + ", the \"src\" of the request.\n  " + excerpt(line)};
+  };
+  if (asked->first == "init") {
+    if (message.to != client && !wrong_init_reply_) wrong_init_reply_ = mistake(Mistake::Weight::crash);
+  } else if (around_.network.is_client(message.to)) {
+    requests.answered = true;
+  } else if (!requests.misdirected) {
+    requests.misdirected = mistake(Mistake::Weight::warning);
+  }
+}
+
 void Node::ended(const std::string& how) {
   if (probing_) return program_.reset();
+  if (wrong_init_reply_ && init_ != Init::answered) note(*wrong_init_reply_);  // it may have choked on its own reply
   const bool clean = how == "exited with status 0";
   const std::string errors = last_errors();
   note({.kind = "exited",
@@ -242,6 +274,9 @@ void Node::finish() {
           .text = std::string("had not answered ") + (init_ == Init::asked ? "init" : "topology") +
                   " when the run ended, 10 s or more after its restart. So it got no requests." +
                   (init_ == Init::asked ? " It had written to a peer, and may have waited for it." : "") + last_errors()});
+  }
+  for (const auto& [type, requests] : requests_) {
+    if (requests.misdirected && !requests.answered && !requests.from_others) note(*requests.misdirected);
   }
   log_.end();
   forget_life();

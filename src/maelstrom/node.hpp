@@ -2,6 +2,7 @@
 
 #include <cstddef>
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -45,6 +46,8 @@ class Node {
   /// Whether the node runs, and still has time to answer `init`.
   [[nodiscard]] bool initializing() const { return running() && init_ == Init::asked; }
   [[nodiscard]] bool initialized() const { return running() && init_ == Init::answered; }
+  /// Whether a client's operation has reached it in a later life than its first.
+  [[nodiscard]] bool asked_after_restart() const { return asked_after_restart_; }
 
   /// If the node has been silent since a request, closes its input. Most programs then exit and flush their output, which shows whether
   /// replies were stuck there. Returns whether it did; the caller then lets the node run for a moment.
@@ -54,6 +57,13 @@ class Node {
 
  private:
   enum class Init : std::uint8_t { asked, answered, overdue, refused };
+  /// What is known of one type of request, to notice replies that go to the wrong place.
+  struct Requests {
+    std::optional<Address> client;  ///< the last that sent one
+    bool from_others = false;       ///< a node or a service has sent one too
+    bool answered = false;          ///< to some client
+    std::optional<Mistake> misdirected;
+  };
 
   [[nodiscard]] std::string command_line() const;
   void ask_init(std::function<void()> initialized);
@@ -63,6 +73,7 @@ class Node {
   bool receive(const Message& message);
   void take_output(std::string_view bytes);
   void take_line(std::string_view line);
+  void check_destination(const Message& message, std::string_view line);
   void ended(const std::string& how);
   void forget_life();
   /// Further lines for a mistake; empty if this life has logged nothing.
@@ -75,7 +86,8 @@ class Node {
   ServerLog log_;
   Alarm init_alarm_;
   std::size_t lines_ = 0, lives_ = 0;
-  bool paused_ = false, probing_ = false, unflushed_ = false;
+  bool paused_ = false, probing_ = false, unflushed_ = false, asked_after_restart_ = false;
+  std::map<std::string, Requests> requests_;  ///< by type
 
   // Of one life.
   Init init_ = Init::asked;

@@ -86,12 +86,16 @@ std::vector<TestOutcome::Finding> page_findings(const ShownRun& shown, const Jud
     known->text = text;
     return *known;
   };
-  for (const Mistake& mistake : shown.run.mistakes) {
-    TestOutcome::Finding& added = add("nodes", mistake.sentence(), mistake.at * kHistoryStepsPerMicro);
+  const std::vector<std::string> sentences = sentences_of(shown.run.mistakes);
+  for (std::size_t i = 0; i < sentences.size(); ++i) {
+    const Mistake& mistake = shown.run.mistakes[i];
+    TestOutcome::Finding& added = add("nodes", sentences[i], mistake.at * kHistoryStepsPerMicro);
     if (mistake.count > 1) added.remark = mistake.node + " did this " + std::to_string(mistake.count) + " times.";
   }
   if (!shown.run.abandoned.empty()) add("run", "The run ended early: " + shown.run.abandoned);
-  for (const std::string& hint : shown.run.hints) add("hint", hint);
+  if (shown.analysis.validity != Validity::valid) {
+    for (const std::string& hint : shown.run.hints) add("hint", hint);
+  }
   for (const std::string& remark : shown.run.remarks) add("remark", remark);
   return findings;
 }

@@ -10,6 +10,7 @@
 #include <boost/algorithm/string/replace.hpp>
 #include <deque>
 #include <map>
+#include <ostream>
 #include <stdexcept>
 #include <system_error>
 #include <utility>
@@ -19,6 +20,7 @@
 #include "src/maelstrom/node.hpp"
 #include "src/maelstrom/services.hpp"
 #include "src/maelstrom/workers.hpp"
+#include "src/text/words.hpp"
 #include "src/tracer/simulator.hpp"
 
 namespace clio::maelstrom {
@@ -29,8 +31,9 @@ namespace fs = std::filesystem;
 /// Real time ends a storm of messages at the time limit. Virtual time hardly moves in one.
 constexpr std::uint64_t kServerMessagesMax = 5'000'000;
 
-/// The simulator's messages offer real time by the name that `clio record` has for it.
-std::string with_our_option(const std::string& message) {
+/// The simulator's messages are worded for `clio record`.
+std::string with_our_option(std::string message) {
+  boost::algorithm::replace_first(message, "turn off busy polling (such as Redis's io-threads)", "use --runtime real");
   return boost::algorithm::replace_all_copy(message, "--runtime tcp", "--runtime real");
 }
 
@@ -39,6 +42,7 @@ class Conductor {
   Conductor(Runtime& runtime, const Test& test, const Outputs& outputs)
       : runtime_(runtime),
         test_(test),
+        outputs_(outputs),
         journal_(runtime, outputs.folder.empty() ? fs::path() : outputs.folder / "trace.jsonl"),
         network_(runtime, test, journal_, {.sent = outputs.log_net_send, .received = outputs.log_net_recv}),
         services_(Services::start(runtime, test, network_, mistakes_)),
@@ -53,10 +57,15 @@ class Conductor {
   Run run() {
     if (start_nodes() && set_up() && main_phase()) final_phase();
     end_nodes();
+    warn_of_untested_restarts();
     if (!journal_.finish()) throw std::runtime_error("trace.jsonl cannot be written; is the disk full?");
     run_.history = workers_->history();
     run_.traffic = network_.traffic();
     run_.mistakes = mistakes_.all();
+    std::erase_if(run_.mistakes, [this](const Mistake& silence) {
+      const auto explains_it = [&](const Mistake& other) { return other.node == silence.node && other.kind == "wrong-dest"; };
+      return silence.kind == "never-answered" && std::any_of(mistakes_.all().begin(), mistakes_.all().end(), explains_it);
+    });
     run_.scenario = {.duration = test_.duration(), .operations = workers_->invoked(), .faults = faults_};
     run_.hints = services_->hints();
     run_.remarks = runtime_.remarks();
@@ -67,16 +76,32 @@ class Conductor {
   /// False if the run cannot go on.
   bool run_until(const std::function<bool()>& done) {
     const auto storm = [this] { return runtime_.kind() == RuntimeKind::sim && network_.traffic().servers.sent > kServerMessagesMax; };
-    if (std::optional<std::string> stopped = runtime_.run_until([&] { return done() || storm() || !run_.abandoned.empty(); })) {
+    const auto over = [&] {
+      show_progress();
+      return done() || storm() || !run_.abandoned.empty();
+    };
+    if (std::optional<std::string> stopped = runtime_.run_until(over)) {
       run_.signal = runtime_.stop_signal();
       abandon(with_our_option(*stopped));
     }
     if (storm()) {
-      abandon(
-          "the nodes sent more than 5,000,000 messages, the limit of a simulated run. Look for a message that is passed on or answered "
-          "for ever, or lower --time-limit or --rate");
+      abandon("the nodes sent more than 5,000,000 messages" + network_.commonest_type() +
+              ". That is the limit of a simulated run. Look for a message that is passed on or answered for ever, or lower --time-limit "
+              "or --rate");
     }
     return run_.abandoned.empty();
+  }
+  /// The gaps between the lines grow to three times the first.
+  void show_progress() {
+    if (outputs_.progress == nullptr) return;
+    const auto elapsed = std::chrono::steady_clock::now() - started_;
+    if (elapsed < next_progress_) return;
+    next_progress_ = elapsed + std::min<std::chrono::steady_clock::duration>(elapsed, 3 * outputs_.progress_after);
+    *outputs_.progress << "Seed " + std::to_string(test_.seed) + " after " + std::to_string(elapsed / std::chrono::seconds(1)) + " s: at " +
+                              decimals(static_cast<double>(runtime_.now()) / kSecond, 2) + " s of the run, " +
+                              counted(workers_->invoked().size(), "operation") + ", " +
+                              counted(network_.traffic().servers.sent, "server message") + network_.commonest_type() + ".\n"
+                       << std::flush;
   }
   bool abandon(const std::string& why) {
     if (run_.abandoned.empty()) run_.abandoned = why;
@@ -132,6 +157,21 @@ class Conductor {
     for (Node& node : nodes_) node.finish();
   }
 
+  /// A scenario says itself who is asked, so it gets no warning.
+  void warn_of_untested_restarts() {
+    const auto kill = std::find_if(faults_.begin(), faults_.end(), [](const Fault& fault) { return fault.kind == Nemesis::kill; });
+    const auto grave = [](const Mistake& mistake) { return mistake.weight != Mistake::Weight::warning; };
+    if (kill == faults_.end() || test_.scenario || !run_.abandoned.empty()) return;
+    if (std::any_of(mistakes_.all().begin(), mistakes_.all().end(), grave)) return;
+    if (std::any_of(nodes_.begin(), nodes_.end(), std::mem_fn(&Node::asked_after_restart))) return;
+    mistakes_.add({.kind = "restart-untested",
+                   .node = test_.nodes[kill->nodes.front()],
+                   .at = run_.began + kill->at,
+                   .text = "was killed, but no client's request reached any node after a restart. So this run does not show what "
+                           "survives a kill. A worker that asks a killed node waits for its timeout, usually 5 s: raise --time-limit or "
+                           "--concurrency, or lower --nemesis-interval."});
+  }
+
   void set_fault(std::size_t number, bool begins) {
     if (active_[number] == begins || (begins && !run_.abandoned.empty())) return;
     active_[number] = begins;
@@ -159,6 +199,9 @@ class Conductor {
 
   Runtime& runtime_;
   const Test& test_;
+  const Outputs& outputs_;
+  const std::chrono::steady_clock::time_point started_ = std::chrono::steady_clock::now();
+  std::chrono::steady_clock::duration next_progress_ = outputs_.progress_after;
   Mistakes mistakes_;
   Journal journal_;
   Network network_;

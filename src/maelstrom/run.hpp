@@ -1,5 +1,6 @@
 #pragma once
 
+#include <chrono>
 #include <filesystem>
 #include <iosfwd>
 #include <optional>
@@ -37,6 +38,9 @@ struct Outputs {
   /// Gets node-logs/NODE.log, trace.jsonl, and node-data/NODE if the node wrote files. It must exist. Empty: nothing is kept.
   std::filesystem::path folder = {};
   std::ostream *log_stderr = nullptr, *log_net_send = nullptr, *log_net_recv = nullptr;
+  /// Gets a line now and then that says how far a long run is. The lines depend on real time, so they belong in no stored file.
+  std::ostream* progress = nullptr;
+  std::chrono::milliseconds progress_after = std::chrono::seconds(5);  ///< real time until the first line
 };
 
 /// Why this machine cannot simulate; nothing if it can.

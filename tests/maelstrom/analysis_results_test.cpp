@@ -95,6 +95,52 @@ TEST(MaelstromResults, EachKindOfOperationMustSucceedOnce) {
   EXPECT_TRUE(has_part(kv.results(), ":workload {:valid? true"));
 }
 
+TEST(MaelstromResults, QuoteTheErrorsOfRequestsThatDidNotSucceed) {
+  const auto ended = [](const std::string& more) {
+    return WrittenRun(Workload::echo).invoke(0, "echo", R"("a")").complete(0, "info", {}, more).analysis().findings.at(0).text;
+  };
+  EXPECT_EQ(ended(", :error :net-timeout"), R"(n0 did not echo "a" (line 2). The request ended with a timeout.)");
+  EXPECT_TRUE(has_part(ended(R"(, :error [:crash "no [x]"])"), R"(with error 13 (crash): "no [x]".)"));
+  EXPECT_TRUE(has_part(ended(", :error [:unknown nil]"), "with an error whose code Maelstrom does not define."));
+  EXPECT_TRUE(has_part(ended(R"(, :exception {:data {:type :malformed-rpc-response}}, :error "x")"), "with a malformed reply."));
+  EXPECT_TRUE(has_part(ended(""), "with an error."));
+
+  WrittenRun kv = WrittenRun(Workload::lin_kv).ok(0, "write", "[0 1]").time_out(1, "read", "[0 nil]");
+  kv.fail(2, "read", "[0 nil]", "not-supported").fail(2, "read", "[0 nil]", "not-supported");
+  EXPECT_TRUE(has_part(kv.printed(), "2 of them ended with error 10 (not-supported)."));
+}
+
+TEST(MaelstromResults, ShowTheLogOnceForNodesThatEndedAlike) {
+  const auto ended = [](const std::string& node, const std::string& why) {
+    return Mistake{.kind = "exited", .node = node, .text = "exited.\nIts standard error ends with:\n  I am " + node + "\n  " + why};
+  };
+  const std::vector<std::string> told = sentences_of({ended("x", "panic at 0xc0a"), ended("y", "panic at 0xc1f"), ended("z", "no key")});
+  EXPECT_TRUE(has_part(told[0], "panic at 0xc0a"));
+  EXPECT_EQ(told[1], "y exited.\nIts standard error ends like that of x; see node-logs/y.log.");
+  EXPECT_TRUE(has_part(told[2], "no key"));
+}
+
+TEST(MaelstromResults, NameTheSameIdAndLinesAsTheExplanation) {
+  WrittenRun ids(Workload::unique_ids);
+  for (const char* id : {"7", "8", "8", "7"}) ids.ok(0, "generate", "nil", id);
+  const std::string printed = ids.printed();
+  const bool seven = has_part(printed, "The id 7 was given out by n0 (line 1) and again by n0 (line 7).");
+  EXPECT_TRUE(seven || has_part(printed, "The id 8 was given out by n0 (line 3) and again by n0 (line 5).")) << printed;
+  EXPECT_TRUE(has_part(printed, seven ? "generate(7) (line 7)" : "generate(8) (line 5)"));
+  EXPECT_TRUE(has_part(printed, "succeeded, but that id was already taken."));
+}
+
+TEST(MaelstromResults, TellAPartitionInWords) {
+  const auto told = [](const std::string& grudge) {
+    WrittenRun ids(Workload::unique_ids);
+    ids.run.history = "{:time 0, :type :info, :process :nemesis, :f :start-partition, :value [:isolated {" + grudge + "}]}\n";
+    return ids.ok(0, "generate", "nil", "7").ok(1, "generate", "nil", "7").printed();
+  };
+  EXPECT_TRUE(has_part(told(R"("n0" #{"n1"}, "n1" #{"n0" "n2"}, "n2" #{"n1"})"), "meanwhile: partition n0 n2 | n1, "));
+  EXPECT_TRUE(has_part(told(R"("n0" #{"n1"})"), "meanwhile: partition into overlapping groups, "));
+  EXPECT_TRUE(has_part(told(""), "meanwhile: partition that cuts nobody off, "));
+}
+
 TEST(MaelstromResults, AvailabilityIsALowerBound) {
   WrittenRun ids = two_of_three_ids().ok(0, "generate", "nil", "3");
   ids.test.availability = 0.75;
@@ -121,10 +167,11 @@ TEST(MaelstromResults, OnlyGraveMistakesMakeARunInvalid) {
   ids.run.hints = {"seq-kv may be stale."};
   EXPECT_EQ(ids.verdict(), "valid");
   EXPECT_TRUE(has_part(ids.printed(), "n0 answered late."));
-  EXPECT_TRUE(has_part(ids.printed(), "seq-kv may be stale."));
+  EXPECT_FALSE(has_part(ids.printed(), "seq-kv may be stale."));
   ids.run.mistakes.push_back(
       {.kind = "exited", .weight = Mistake::Weight::crash, .node = "n1", .text = "said \"\033[2J\\\".\n  /tmp/x.py"});
   EXPECT_EQ(ids.verdict(), "exited");
+  EXPECT_TRUE(has_part(ids.printed(), "seq-kv may be stale."));
   EXPECT_TRUE(has_part(ids.results(), ":nodes {:valid? false, :problems (\"n1"));
   EXPECT_FALSE(has_part(ids.results(), "/tmp"));
   EXPECT_TRUE(has_part(ids.printed(), "/tmp/x.py"));

@@ -70,7 +70,7 @@ TEST(TransactionVerdict, G0OnListsNamesTheRealReader) {
 TEST(TransactionVerdict, NoLevelLetsAReadReturnWhatIsWrittenOnlyLater) {
   const WrittenRun guessed = register_run("serializable").ok(0, "txn", "[[:r 1 nil]]", "[[:r 1 1]]").ok(1, "txn", "[[:w 1 1]]");
   EXPECT_EQ(verdicts_by_level(guessed), "!!!!!x");
-  EXPECT_TRUE(has_part(guessed.printed(), "n0 read 1 from key 1 (line 2), but a client sent that write only later (line 3)."));
+  EXPECT_TRUE(has_part(guessed.printed(), "n0 read 1 from key 1 (line 1), but a client sent that write only later (line 3)."));
   EXPECT_EQ(verdicts_by_level(overlapping_txns(register_run(""), {"[[:r 1 nil]]", "[[:r 1 1]]", "[[:w 1 1]]", ""})), "......");
   const WrittenRun writes_first = list_run("read-uncommitted")
                                       .ok(0, "txn", "[[:append 1 1]]")

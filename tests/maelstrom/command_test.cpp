@@ -58,6 +58,13 @@ TEST(MaelstromOptions, LeaveAllOtherWordsToTheNodes) {
             (Typed{"test", "[a,b]", "++", "-", "", "--rate", "--", "-h"}));
 }
 
+TEST(MaelstromOptions, WarnOfWordsThatLookLikeFaultsOrOptions) {
+  const auto warnings = [](const Typed& words) { return Words(Subcommand::test, words).warnings().size(); };
+  for (const char* word : {"kill", ",kill", "kill,pause", "node-count", "rate=5"})
+    EXPECT_EQ(warnings({"--nemesis", "partition", word}), 1U) << word;
+  EXPECT_EQ(warnings({"--nemesis", "kill", "-nfoo", "test", "n", "", "-", "--", "kill", "-node-count"}), 0U);
+}
+
 TEST(MaelstromOptions, JoinTheNodesAsJepsenDoes) {
   const test::TemporaryFolder folder;
   const std::string file = folder.write("nodes", "f1\r\n f2\n\n");
@@ -162,6 +169,14 @@ TEST_F(SimulatedMaelstromCommand, EndsWithTheMapAndMaelstromsLineAndRepeatsTheSe
     EXPECT_NE(text("store/latest/" + file), "") << file;
     EXPECT_EQ(text("other/latest/" + file), text("store/latest/" + file)) << file;
   }
+}
+
+TEST_F(SimulatedMaelstromCommand, BeginsWithTheFaultsTheNamesTheArgumentsAndWarnings) {
+  ASSERT_EQ(shell(": >my.py; $echo -n 3 --nemesis partition kill my.py node"), 0) << out_ << err_;
+  for (const char* part : {"\nFaults: partition.\nNames of the nodes: n0, 3.\nEach node runs: node kill my.py node\n",
+                           "! The word kill goes to the nodes.", "Did you mean --node-count 3?", "will not find the file my.py"})
+    EXPECT_TRUE(printed(part)) << part << "\n" << out_;
+  EXPECT_FALSE(printed("the file node")) << out_;
 }
 
 TEST_F(SimulatedMaelstromCommand, ShrinksAFailureAndPrintsCommandsThatReplayIt) {

@@ -137,6 +137,41 @@ TEST_F(ShellNodes, AreToldOfAWrongReplyToInit) {
   EXPECT_SAYS(mistake("echo waiting >&2; cat >/dev/null", "init-failed", Weight::crash), "did not answer init within 10 s");
 }
 
+TEST_F(ShellNodes, AreToldOfAReplyToTheWrongDestination) {
+  EXPECT_SAYS(mistake("take; src=$me; reply init_ok; cat >/dev/null", "wrong-dest", Weight::crash),
+              R"(sent init_ok to n0, which is itself; expected "dest": "c0")");
+  EXPECT_SAYS(run("take; src=$me; reply init_ok; take; exit 1").mistakes.at(0).text, "sent init_ok to n0");
+  const std::string script = R"(take; reply init_ok; while take; do src=$me; [ "$type" = '"echo"' ] && reply echo_ok; done)";
+  EXPECT_SAYS(mistake(script, "wrong-dest", Weight::warning), R"(sent echo_ok to n0, which is itself; expected "dest": "c2")");
+}
+
+TEST_F(ShellNodes, ThatSpinAreOfferedRealTime) {
+  setenv("CLIO_SPIN_LIMIT", "100ms", 1);
+  const maelstrom::Run made = run("while :; do :; done");
+  unsetenv("CLIO_SPIN_LIMIT");
+  EXPECT_SAYS(made.abandoned, "yield there, or use --runtime real. ");
+}
+
+TEST_F(ShellNodes, ShowTheirProgressAndTheCommonestMessageWithoutChangingTheRun) {
+  const std::string script =
+      "take; reply init_ok; src=$me; reply ping; for i in 1 2 3; do reply gossip; done; take; take; take; take; echoes";
+  plan({100}, {});
+  const std::string history = run(script).history;
+  std::ostringstream lines;
+  EXPECT_EQ(run_test(test_, {.progress = &lines, .progress_after = {}}).value().history, history);
+  EXPECT_SAYS(lines.str(), " s of the run, 1 operation, 4 server messages, 75 % of type \"gossip\".\n");
+}
+
+TEST_F(ShellNodes, ThatAreNeverAskedAfterARestartGetAWarning) {
+  test_.nemeses = {Nemesis::kill};
+  test_.nemesis_interval = 500 * kMillisecond;
+  test_.rate = 100;
+  const std::string script = "take; reply init_ok; echoes";
+  EXPECT_SAYS(mistake(script, "restart-untested", Weight::warning), "raise --time-limit or --concurrency");
+  test_.concurrency = 200;
+  EXPECT_TRUE(run(script).mistakes.empty());
+}
+
 TEST_F(ShellNodes, ThatExitAreReportedWithTheirLastWords) {
   const std::string text = mistake("take; reply init_ok; take; echo 'no handler' >&2; exit 3", "exited", Weight::crash);
   EXPECT_SAYS(text, "n0 exited with status 3 after line 1 of its output");

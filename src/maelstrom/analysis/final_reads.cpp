@@ -27,7 +27,7 @@ Operations answered_final_reads(const Evidence& evidence) {
 }
 
 std::string final_read_text(const Evidence& evidence, const Recorded& read) {
-  return "final read of " + evidence.node_name(read) + in_line(read.line_completed);
+  return "final read of " + evidence.node_name(read) + in_line(read.line);
 }
 
 /// Nothing is known of the final state of a node whose final reads have all failed.
@@ -98,8 +98,7 @@ void find_missing_elements(const Evidence& evidence, const std::vector<SetElemen
   if (const auto [read, lacking] = first_lack(evidence, elements, acknowledged); read != nullptr) {
     const Recorded& add = *lacking.front()->add;
     const std::string text = "The " + final_read_text(evidence, *read) + " lacks " + elements_text(lacking) + ", although " +
-                             evidence.node_name(add) + " had acknowledged " + elements_text({lacking.front()}) +
-                             in_line(add.line_completed) + ".";
+                             evidence.node_name(add) + " had acknowledged " + elements_text({lacking.front()}) + in_line(add.line) + ".";
     results.findings.push_back(evidence.finding("lost-element", text, {&add, read}, stricter));
     return;
   }
@@ -108,14 +107,14 @@ void find_missing_elements(const Evidence& evidence, const std::vector<SetElemen
     const Recorded& other = *lacking.front()->last_present;
     const std::string text = "The " + final_read_text(evidence, *read) + " lacks " + elements_text(lacking) + ", although " +
                              (other.final ? "the final read of " : "an earlier read of ") + evidence.node_name(other) +
-                             in_line(other.line_completed) + " has " + elements_text({lacking.front()}) + ".";
+                             in_line(other.line) + " has " + elements_text({lacking.front()}) + ".";
     results.findings.push_back(
         evidence.finding(other.final ? "final-reads-disagree" : "lost-element", text, {lacking.front()->add, &other, read}, stricter));
   }
 }
 
 void find_surplus_elements(const Evidence& evidence, const std::vector<SetElement>& elements, WorkloadResults& results) {
-  const auto read_text = [&](const Recorded& read) { return "A read of " + evidence.node_name(read) + in_line(read.line_completed); };
+  const auto read_text = [&](const Recorded& read) { return "A read of " + evidence.node_name(read) + in_line(read.line); };
   if (const SetElementList foreign = elements_that_are(elements, SetElement::Fate::never_added); !foreign.empty()) {
     const Recorded& read = *foreign.front()->last_present;
     const bool is_text = foreign.front()->value.as_string() != nullptr;
@@ -129,8 +128,7 @@ void find_surplus_elements(const Evidence& evidence, const std::vector<SetElemen
   if (const SetElementList failed = elements_where(elements, refused); !failed.empty()) {
     const SetElement& first = *failed.front();
     const std::string text = read_text(*first.last_present) + " has " + elements_text({&first}) + ", although " +
-                             evidence.node_name(*first.add) + " refused it with a definite error" + in_line(first.add->line_completed) +
-                             ".";
+                             evidence.node_name(*first.add) + " refused it with a definite error" + in_line(first.add->line) + ".";
     results.findings.push_back(evidence.finding("refused-element", text, {first.add, first.last_present},
                                                 "Maelstrom does not check that a failed add has no effect."));
   }

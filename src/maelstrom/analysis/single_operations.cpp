@@ -4,6 +4,7 @@
 #include <set>
 #include <utility>
 
+#include "src/maelstrom/analysis/error_text.hpp"
 #include "src/maelstrom/analysis/evidence.hpp"
 #include "src/maelstrom/analysis/results_text.hpp"
 #include "src/maelstrom/clients/client.hpp"
@@ -34,6 +35,17 @@ std::vector<OpId> every_operation(const History& history) {
   std::vector<OpId> all(history.size());
   for (std::size_t i = 0; i < all.size(); ++i) all[i] = id_at<OpId>(i);
   return all;
+}
+
+/// The two operations with the same id that the engine's explanation is about.
+std::optional<Operations> explained_duplicate(const Evidence& evidence, const std::optional<Judgement>& judgement) {
+  if (!judgement) return std::nullopt;
+  const Verdict* const verdict = verdict_of(*judgement, kLinearizable);
+  if (verdict == nullptr || !verdict->counterexample) return std::nullopt;
+  Operations twice = evidence.recorded(judgement->history(), verdict->counterexample->operations);
+  if (twice.size() != 2 || evidence.value(twice[0]->answered) != evidence.value(twice[1]->answered)) return std::nullopt;
+  if (twice[1]->line < twice[0]->line) std::swap(twice[0], twice[1]);
+  return twice;
 }
 
 /// The reader takes a cas that failed with error 20 for one that found some other value. But it found none, like a read of nil. Nothing if
@@ -117,9 +129,10 @@ WorkloadResults judge_echo(const Evidence& evidence) {
   }
   if (!unanswered.empty()) {
     const Recorded& first = *unanswered.front();
-    const std::string text = evidence.node_name(first) + " did not echo " + evidence.shown(first.asked) +
-                             ": the request ended with an error or a timeout" + in_line(first.line_completed) + ".";
-    results.findings.push_back(evidence.finding("no-echo", text + others_alike(unanswered.size(), "request"), {&first}));
+    const std::string text = evidence.node_name(first) + " did not echo " + evidence.shown(first.asked) + in_line(first.line_completed) +
+                             ". The request ended with " + error_text(evidence, first) + ".";
+    const std::string others = unanswered.size() > 1 ? " " + counted(unanswered.size() - 1, "other request") + " got no echo either." : "";
+    results.findings.push_back(evidence.finding("no-echo", text + others, {&first}));
   }
   return results;
 }
@@ -145,12 +158,13 @@ WorkloadResults judge_unique_ids(const Evidence& evidence) {
     if (id.second.count > 1) repeated.push_back(&id);
   }
   WorkloadResults results;
+  // The count above decides, because the object `ids` knows no id nil. The engine adds its explanation.
+  if (evidence.in_full()) results.take(evidence.judged(evidence.read(), {&kLinearizable}), std::nullopt);
   if (earliest != nullptr) {
-    const std::string text = "The id " + evidence.shown(earliest->first->answered) + " was given out by " +
-                             evidence.node_name(*earliest->first) + in_line(earliest->first->line_completed) + " and again by " +
-                             evidence.node_name(*earliest->second) + in_line(earliest->second->line_completed) + ".";
-    results.findings.push_back(
-        evidence.finding("duplicate-id", text + others_alike(repeated.size(), "id"), {earliest->first, earliest->second}));
+    const Operations twice = explained_duplicate(evidence, results.judgement).value_or(Operations{earliest->first, earliest->second});
+    const std::string text = "The id " + evidence.shown(twice[0]->answered) + " was given out by " + evidence.node_name(*twice[0]) +
+                             in_line(twice[0]->line) + " and again by " + evidence.node_name(*twice[1]) + in_line(twice[1]->line) + ".";
+    results.findings.push_back(evidence.finding("duplicate-id", text + others_alike(repeated.size(), "id"), twice));
   }
   if (!evidence.in_full()) return results;
 
@@ -165,8 +179,6 @@ WorkloadResults judge_unique_ids(const Evidence& evidence) {
   results.after_valid += map_member("duplicated", duplicated);
   results.after_valid +=
       member("range", ids.empty() ? "[nil nil]" : "[" + id_edn(ids.begin()->second) + " " + id_edn(ids.rbegin()->second) + "]");
-  // The count above decides, because the object `ids` knows no id nil. The engine adds its explanation.
-  results.take(evidence.judged(evidence.read(), {&kLinearizable}), std::nullopt);
   return results;
 }
 

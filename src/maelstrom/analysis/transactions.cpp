@@ -54,7 +54,7 @@ std::optional<Finding> changed_reply(const Evidence& evidence) {
   for (const Recorded& txn : evidence.operations()) {
     if (txn.outcome != Outcome::ok || txn.repeats || repeats_request(evidence.value(txn.asked), evidence.value(txn.answered))) continue;
     const std::string text = evidence.node_name(txn) + " was asked for " + evidence.shown(txn.asked) + " and answered " +
-                             evidence.shown(txn.answered) + in_line(txn.line_completed) +
+                             evidence.shown(txn.answered) + in_line(txn.line) +
                              ". A reply must have the same steps, with the values of the reads filled in.";
     return evidence.finding("changed-transaction", text, {&txn}, "Maelstrom does not compare the reply with the request.");
   }
@@ -96,7 +96,7 @@ std::vector<std::pair<OpId, Value>> foreign_reads(const History& history) {
 std::string value_read_text(const Evidence& evidence, const History& history, OpId read, const Value& value) {
   const Recorded& reader = *evidence.recorded(history, {&read, 1}).at(0);
   return evidence.node_name(reader) + " read " + jepsen::shown(value.to_json()) + " from key " +
-         history.key_name(history.key(read)).to_json() + in_line(reader.line_completed);
+         history.key_name(history.key(read)).to_json() + in_line(reader.line);
 }
 
 /// A read of what a later step of its transaction writes, or a transaction that was invoked after its answer. Levels without real time

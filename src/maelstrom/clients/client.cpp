@@ -37,6 +37,13 @@ KnownError error_with(std::optional<std::int64_t> code) {
 
 }  // namespace
 
+std::optional<std::int64_t> code_of_error(std::string_view name) {
+  for (const KnownError& error : kKnownErrors) {
+    if (error.name == name) return error.code;
+  }
+  return std::nullopt;
+}
+
 void Attendance::report(const Test& test, Mistakes& mistakes) const {
   // A fault can swallow a few requests of a correct node.
   const bool faulty = test.scenario ? !test.scenario->faults.empty() : !test.nemeses.empty();

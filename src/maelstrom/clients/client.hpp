@@ -18,6 +18,9 @@ namespace clio::maelstrom::clients {
 
 inline constexpr Micros kReplyTimeout = 5 * kSecond;
 
+/// The code of the error that the history calls `name`, such as "abort".
+[[nodiscard]] std::optional<std::int64_t> code_of_error(std::string_view name);
+
 /// What came of a request. It borrows the message, so it lasts only for the callback.
 struct Reply {
   enum class Kind : std::uint8_t { ok, timeout, error, malformed };
