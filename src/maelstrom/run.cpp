@@ -63,8 +63,9 @@ class Conductor {
     run_.traffic = network_.traffic();
     run_.mistakes = mistakes_.all();
     std::erase_if(run_.mistakes, [this](const Mistake& silence) {
-      const auto explains_it = [&](const Mistake& other) { return other.node == silence.node && other.kind == "wrong-dest"; };
-      return silence.kind == "never-answered" && std::any_of(mistakes_.all().begin(), mistakes_.all().end(), explains_it);
+      const std::string_view cause = silence.kind == "never-answered" ? "wrong-dest" : silence.kind == "no-topology-ok" ? "exited" : "";
+      const auto explains_it = [&](const Mistake& other) { return other.node == silence.node && other.kind == cause; };
+      return std::any_of(mistakes_.all().begin(), mistakes_.all().end(), explains_it);
     });
     run_.scenario = {.duration = test_.duration(), .operations = workers_->invoked(), .faults = faults_};
     run_.hints = services_->hints();

@@ -176,6 +176,8 @@ TEST_F(ShellNodes, ThatExitAreReportedWithTheirLastWords) {
   const std::string text = mistake("take; reply init_ok; take; echo 'no handler' >&2; exit 3", "exited", Weight::crash);
   EXPECT_SAYS(text, "n0 exited with status 3 after line 1 of its output");
   EXPECT_SAYS(text, "\n  no handler");
+  test_.workload = Workload::broadcast;
+  EXPECT_SAYS(mistake("take; reply init_ok; take; exit 3", "exited", Weight::crash), "status 3");  // not also for ignoring topology
 }
 
 TEST_F(ShellNodes, KeepTheirFolderAndGetANewInitAfterAKill) {
