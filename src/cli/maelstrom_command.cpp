@@ -115,7 +115,7 @@ std::filesystem::path folder_to_analyze(const Words& words) {
   }
   if (named.size() > 1) throw UsageError("expected one folder, found " + listed(named));
   if (named.empty()) return std::filesystem::path(kUsualStore) / "latest";
-  const std::filesystem::path path = named.front();
+  std::filesystem::path path = named.front();
   if (path.filename() != "test.jepsen" && path.filename() != "history.edn") return path;
   return path.has_parent_path() ? path.parent_path() : ".";
 }

@@ -75,7 +75,7 @@ compare() {
 std::string maelstrom_lines(const Case& shown, const Run& run, const std::string& store, const std::string& kept) {
   std::string more = "--shrink-limit 0 --store \"$again\"/" + store;
   if (!kept.empty()) more += " --scenario \"$here\"/" + kept + "scenario.json";
-  const std::string text = "status=0\n(cd \"$project\" && \"$clio\" " + maelstrom_arguments(shown, run.seed, more) + "\n) || status=$?\n";
+  std::string text = "status=0\n(cd \"$project\" && \"$clio\" " + maelstrom_arguments(shown, run.seed, more) + "\n) || status=$?\n";
   if (!shown.simulated_servers || run.hash == 0) return text;
   return text + "compare '" + kept + "' " + store + " 'the " + store + " run'\n";
 }

@@ -199,7 +199,7 @@ TEST(MaelstromServices, LwwKvMissesOwnWritesAndLosesSomeButConverges) {
 TEST(MaelstromServices, WarnOfRequestsThatAreSlips) {
   const auto warning = [](std::string_view service, const std::string& body) {
     ServiceUsers users;
-    const std::string answered = users.send(1, service, body).empty() ? "" : "answered; ";
+    std::string answered = users.send(1, service, body).empty() ? "" : "answered; ";
     if (users.mistakes().empty()) return answered;
     EXPECT_EQ(users.mistakes().front().weight, Mistake::Weight::warning);
     const std::string sentence = users.mistakes().front().sentence();
