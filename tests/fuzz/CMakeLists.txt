@@ -6,7 +6,7 @@ endif()
 find_package(simdjson REQUIRED)
 find_package(ZLIB REQUIRED)
 find_package(zstd REQUIRED)
-file(GLOB_RECURSE clio_fuzzed_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/adapters/*.cpp ${PROJECT_SOURCE_DIR}/checker/history/*.cpp
+file(GLOB_RECURSE clio_fuzzed_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/adapters/*.cpp ${PROJECT_SOURCE_DIR}/checker/history/*.cpp ${PROJECT_SOURCE_DIR}/checker/kafka/*.cpp
      ${PROJECT_SOURCE_DIR}/checker/explain/short_values.cpp ${PROJECT_SOURCE_DIR}/checker/explain/describe.cpp ${PROJECT_SOURCE_DIR}/checker/verdict.cpp ${PROJECT_SOURCE_DIR}/checker/models/*.cpp ${PROJECT_SOURCE_DIR}/checker/relations/*.cpp ${PROJECT_SOURCE_DIR}/checker/support/*.cpp)
 list(FILTER clio_fuzzed_sources EXCLUDE REGEX "/adapters/(lint|unwritten_reads)[.]cpp$")  # which need the explainer, and read nothing
 list(FILTER clio_fuzzed_sources EXCLUDE REGEX "/adapters/systems/")  # programs of their own
