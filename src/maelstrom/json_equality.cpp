@@ -5,6 +5,7 @@
 #include <map>
 
 #include "adapters/json/json_cursor.hpp"
+#include "src/maelstrom/fields.hpp"
 
 namespace clio::maelstrom {
 namespace {
@@ -37,10 +38,10 @@ void append_canonical(std::string& out, JsonCursor& cursor) {
       append_canonical(value, cursor);
     }
     out += '{';
-    for (const auto& [name, value] : members) out += Value(name).to_json() + ':' + value + ',';
+    for (const auto& [name, value] : members) out += string_literal(name) + ':' + value + ',';
     out += '}';
   } else if (cursor.next() == '"') {
-    out += Value(cursor.string().value_or("")).to_json();
+    out += string_literal(cursor.string().value_or(""));
   } else {
     const JsonCursor::Place begin = cursor.place();
     cursor.skip_value();

@@ -10,14 +10,18 @@
 #include <ostream>
 #include <utility>
 
+#include "src/maelstrom/fields.hpp"
 #include "src/maelstrom/mistakes.hpp"
-#include "src/store/run/trace.hpp"
 
 namespace clio::maelstrom {
 namespace {
 
 /// What pipes and threads cost a message in real time. Without it, simulated nodes would answer before anything else could happen.
 constexpr Micros kTransitMin = 100, kTransitMax = 400;
+
+bool involves_client(const Network& network, const Message& message) {
+  return network.is_client(message.from) || network.is_client(message.to);
+}
 
 }  // namespace
 
@@ -45,14 +49,15 @@ std::optional<Address> Network::find(std::string_view name) const {
 }
 
 std::string Network::envelope(const Message& message) const {
-  return "{\"id\":" + std::to_string(message.id) + ",\"src\":" + store::json_string(name(message.from)) +
-         ",\"dest\":" + store::json_string(name(message.to)) + ",\"body\":" + message.body + "}";
+  return "{\"id\":" + std::to_string(message.id) + ",\"src\":" + string_literal(name(message.from)) +
+         ",\"dest\":" + string_literal(name(message.to)) + ",\"body\":" + message.body + "}";
 }
 
 void Network::send(Message message) {
   message.id = next_id_++;
-  ++(is_client(message.from) || is_client(message.to) ? traffic_.clients : traffic_.servers).sent;
-  if (!is_client(message.from) && !is_client(message.to)) ++sent_by_type_[message.type];
+  const bool of_client = involves_client(*this, message);
+  ++(of_client ? traffic_.clients : traffic_.servers).sent;
+  if (!of_client) ++sent_by_type_[message.type];
   if (echo_.sent != nullptr) *echo_.sent << ":send " << envelope(message) << '\n';
   carry(std::move(message), false);
 }
@@ -62,14 +67,14 @@ std::string Network::commonest_type() const {
       std::max_element(sent_by_type_.begin(), sent_by_type_.end(), [](const auto& a, const auto& b) { return a.second < b.second; });
   if (most == sent_by_type_.end()) return "";
   return ", " + std::to_string(100 * most->second / traffic_.servers.sent) + " % " +
-         (most->first.empty() ? "without a type" : "of type " + store::json_string(excerpt(most->first)));
+         (most->first.empty() ? "without a type" : "of type " + string_literal(excerpt(most->first)));
 }
 
 void Network::carry(Message message, bool duplicate) {
   const Address writer = message.writer();
   Link& link = links_[{writer, message.to}];
   store::Random random = test_.random(Test::Stream::network).fork(writer).fork(message.to).fork(++link.sent);
-  const bool of_client = is_client(message.from) || is_client(message.to);
+  const bool of_client = involves_client(*this, message);
   const bool between_nodes = is_node(message.from) && is_node(message.to) && message.from != message.to;
 
   std::optional<Journal::Link> traced;
@@ -129,7 +134,7 @@ void Network::arrive(const Message& message, const std::optional<Journal::Link>&
   if (echo_.received != nullptr) *echo_.received << ":recv " << envelope(message) << '\n';
   const bool taken = receiver(message);
   if (traced) taken ? journal_.delivered(*traced) : journal_.dropped(*traced, "the node is down");
-  if (taken) ++(is_client(message.from) || is_client(message.to) ? traffic_.clients : traffic_.servers).received;
+  if (taken) ++(involves_client(*this, message) ? traffic_.clients : traffic_.servers).received;
 }
 
 }  // namespace clio::maelstrom
