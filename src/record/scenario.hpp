@@ -1,5 +1,6 @@
 #pragma once
 
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -7,6 +8,7 @@
 
 #include "checker/support/result.hpp"
 #include "src/record/runtime.hpp"
+#include "src/store/hand/step.hpp"
 #include "src/store/run/run.hpp"
 
 namespace clio {
@@ -21,6 +23,7 @@ struct Scenario {
   bool available = true;                              ///< whether everything must be answered once everything has healed
   bool invariants = true;                             ///< whether the protocol's invariants must hold
   std::string staleness = {};                         ///< the bound of bounded-staleness, a duration with its unit; empty: none
+  std::optional<std::vector<store::Step>> steps = {}; ///< a run by hand, instead of plan and schedule; read_scenario() has tried them
 };
 
 /// Reads a scenario. The error names the member and what was expected there (or the line, where the text is no JSON).

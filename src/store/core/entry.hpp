@@ -44,6 +44,7 @@ struct Entry {
   bool any_writer = false;          ///< every replica takes writes: sessions write at the replica that they keep to, not at a primary
   Synchronously synchronously = Synchronously::always;
   bool writes_move = true;          ///< a write that got no answer may be asked again at another replica (else only at the same one)
+  bool by_hand = false;             ///< can be run step by step and explored (src/store/hand)
   std::vector<Reads> reads;         ///< the read policies it has; the first is the default
   std::vector<Mutant> mutants;
   Promise (*promise)(const Options&, Reads);

@@ -157,6 +157,12 @@ class Effects {
   std::vector<Effect> list_;
 };
 
+/// A part of a node's state in the lecture's words, such as "promised ProposalSN" and "2.1".
+struct Fact {
+  std::string name, value;
+  friend bool operator==(const Fact&, const Fact&) = default;
+};
+
 /// One replica's half of a protocol: a pure state machine. It does no I/O, reads no clock but `now`, and draws no random number
 /// (SetTimer::jitter is drawn by the runtime). The same inputs in the same order give the same effects.
 class Protocol {
@@ -170,6 +176,16 @@ class Protocol {
   [[nodiscard]] virtual std::string describe(std::string_view bytes) const = 0;
   /// The node's state in one line, for traces and failed tests.
   [[nodiscard]] virtual std::string state() const = 0;
+  /// The same for students. The names and their order do not change while the node runs.
+  [[nodiscard]] virtual std::vector<Fact> facts() const { return {{"state", state()}}; }
+  /// What a message says, in a few words and without its name: "ProposalSN 2.1, value 7". It may be empty.
+  [[nodiscard]] virtual std::string gist(std::string_view /*bytes*/) const { return {}; }
+
+  // Only protocols that run by hand (Entry::by_hand) have these two.
+  /// A node in the same state.
+  [[nodiscard]] virtual std::unique_ptr<Protocol> copy() const { return nullptr; }
+  /// The state as bytes. Two states of one node that have the same bytes answer all inputs alike, apart from notes and the jitter of timers.
+  [[nodiscard]] virtual std::string fingerprint() const { return {}; }
 };
 
 /// What must hold between the nodes of a protocol after every step; one object watches one run, so that it can compare before and after.

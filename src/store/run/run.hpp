@@ -48,6 +48,8 @@ struct RunConfig {
   Replay replay;
   SessionPolicy policy;                 ///< `reads`, `nodes`, and where writes go are set from the rest
   std::function<void(std::string_view)> watch_messages;  ///< the simulator hands it each message that a node sends to another, for who measures
+  /// It is handed each node after each of its steps, and how many events the trace has then.
+  std::function<void(Node, const Protocol&, std::size_t traced)> watch_nodes;
 };
 
 /// An operation as its client saw it. Times are virtual; ids are positions in order of invocation.

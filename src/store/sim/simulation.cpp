@@ -163,6 +163,7 @@ void Simulation::step(Node node, const Input& input) {
     events_.add({.at = machine.busy_until, .kind = Event::Kind::free, .who = static_cast<std::uint32_t>(index(node))});
   }
   perform(node, effects_.list(), 0);
+  if (config_.watch_nodes) config_.watch_nodes(node, *machine.protocol, run_.trace.size());
   check(node);
 }
 
