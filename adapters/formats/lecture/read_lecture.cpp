@@ -5,6 +5,7 @@
 
 #include "adapters/formats/lecture/lecture.hpp"
 #include "adapters/formats/lecture/notation.hpp"
+#include "adapters/formats/lecture/program.hpp"
 #include "adapters/formats/native/native_header.hpp"
 #include "adapters/text/encoding.hpp"
 #include "adapters/text/refused.hpp"
@@ -88,6 +89,8 @@ class LectureReader {
   explicit LectureReader(const ReadOptions& options, std::vector<OperationPlace>* places = nullptr) : options_(options), places_(places) { builder_.set_timed(true); }
 
   HistoryOrErrors read(std::string_view text);
+  std::vector<OpId>* open_reads = nullptr;  // null: every read needs its answer
+  std::size_t operations_read = 0;
 
  private:
   void read_line(std::string_view line);
@@ -451,6 +454,7 @@ bool LectureReader::read_operation(Cursor& cursor, Operation& operation) {
   value_.begin = cursor.column();
   if (!read_operand(cursor, key, operation)) return false;
   value_.end = cursor.column();
+  ++operations_read;
   return read_answer(cursor, operation);
 }
 
@@ -474,6 +478,13 @@ bool LectureReader::read_operand(Cursor& cursor, const Value& key, Operation& op
   switch (lecture::operand_of(operation.kind)) {
     case Operand::none: return true;
     case Operand::result:
+      if (open_reads != nullptr && (cursor.at_end() || std::string_view(" ]?,;").find(cursor.peek()) != std::string_view::npos || cursor.rest().starts_with("=?"))) {
+        cursor.take('=');
+        cursor.take('?');
+        open_reads->push_back(id_at<OpId>(operations_read));
+        if (operation.kind == Kind::read) operation.value = builder_.value(initial_value(key));
+        return true;
+      }
       if (cursor.peek() == '?' || cursor.peek() == '!' || at_mark_without_result(cursor)) return true;  // nothing was returned
       if (in_transaction_ && (cursor.peek() == ' ' || cursor.peek() == ']')) {  // likewise, if its status turns out to be such
         if (without_result_.empty()) {
@@ -538,6 +549,15 @@ HistoryOrErrors read_lecture(std::string_view text, const ReadOptions& options) 
 HistoryOrErrors read_lecture(std::string_view text, const ReadOptions& options, std::vector<OperationPlace>& places) {
   places.clear();
   return LectureReader(options, &places).read(text);
+}
+
+Result<lecture::Program, std::vector<InputError>> lecture::read_program(std::string_view text, const ReadOptions& options) {
+  std::vector<OpId> open;
+  LectureReader reader(options);
+  reader.open_reads = &open;
+  HistoryOrErrors history = reader.read(text);
+  if (!history) return Unexpected(std::move(history).error());
+  return Program{*std::move(history), std::move(open), {}};
 }
 
 bool recognises_lecture(std::string_view beginning) {
