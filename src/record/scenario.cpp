@@ -1,6 +1,6 @@
 // Scenarios are JSON objects; every member is known, and every value is checked where it is read.
 //
-// Tested by tests/store/record_test.cpp and tests/store/scenario_files_test.cpp.
+// Tested by tests/store/record_test.cpp, scenario_files_test.cpp and scenario_steps_test.cpp.
 
 #include "src/record/scenario.hpp"
 
@@ -8,10 +8,12 @@
 
 #include "checker/history/duration.hpp"
 #include "checker/models/catalogue.hpp"
+#include "src/record/by_hand.hpp"
 #include "src/record/members.hpp"
 #include "src/record/server_faults.hpp"
 #include "src/record/settings.hpp"
 #include "src/record/system_run.hpp"
+#include "src/store/hand/hand_run.hpp"
 
 namespace clio {
 namespace {
@@ -131,6 +133,48 @@ void read_schedule(const OrderedJson& json, store::RunConfig& config) {
   config.schedule = std::move(schedule);
 }
 
+std::string place_of_step(std::size_t i) { return "steps[" + std::to_string(i) + "]"; }
+
+std::vector<store::Step> steps_in(const OrderedJson& json) {
+  if (!json.is_array()) expected("steps", json, "an array of steps, such as \"read c0 n0\"");
+  if (json.size() > store::kHandStepsMax) throw WrongMember{"steps has " + std::to_string(json.size()) + " steps; expected at most " + std::to_string(store::kHandStepsMax)};
+  std::vector<store::Step> steps;
+  for (std::size_t i = 0; i < json.size(); ++i) {
+    const std::optional<store::Step> step = json[i].is_string() ? store::step_in(json[i].get<std::string>()) : std::nullopt;
+    if (!step) expected(place_of_step(i), json[i], "a step such as " + std::string(store::kStepForms));
+    steps.push_back(*step);
+  }
+  return steps;
+}
+
+/// Reads a run by hand, and tries each of its steps. The settings have been read.
+void read_steps(const OrderedJson& json, Members& members, Scenario& scenario) {
+  store::RunConfig& config = scenario.config;
+  if (config.protocol == nullptr) throw WrongMember{"steps is about the included store, and means nothing with --server or --system"};
+  for (const std::string timed : {"plan", "schedule"}) {
+    if (members.find(timed) != nullptr) throw WrongMember{"steps and " + timed + " exclude each other: the steps say all that happens"};
+  }
+  Members given(members.required("settings"), "settings");
+  for (const Setting& setting : settings()) {
+    const std::string name(setting.name);
+    if (given.find(name) != nullptr && !means_something_by_hand(name))
+      throw WrongMember{given.path(name) + " means nothing with steps; a run by hand takes " + joined(kHandSettings, ", ")};
+  }
+  std::vector<store::Step> steps = steps_in(json);
+  if (given.find("clients") == nullptr) {
+    std::size_t clients = 3;
+    for (const store::Step& step : steps) clients = std::max<std::size_t>(clients, store::index(step.client) + 1);
+    config.workload.sessions = std::min(clients, store::kHandClientsMax);
+  }
+  config = for_run_by_hand(config);
+  if (const std::string wrong = store::HandRun::refusal(config); !wrong.empty()) throw WrongMember{"settings: " + wrong};
+  store::HandRun run(config);
+  for (std::size_t i = 0; i < steps.size(); ++i) {
+    if (const std::string wrong = run.take(steps[i]); !wrong.empty()) throw WrongMember{place_of_step(i) + " is " + shown(json[i]) + ", but " + wrong};
+  }
+  scenario.steps = std::move(steps);
+}
+
 void read_expectations(const OrderedJson& json, Scenario& scenario) {
   Members members(json, "expect");
   for (const auto& [name, value] : json.items()) {
@@ -151,7 +195,16 @@ void read_staleness(Members& members, Scenario& scenario) {
   if (!scenario.staleness.empty() && !(bound && bound->in_seconds)) expected("staleness", scenario.staleness, "a duration with its unit, such as \"50ms\"");
 }
 
-/// Laid out for people: one member a line, and one operation or fault a line.
+void write_settings(const store::RunConfig& config, OrderedJson& json) {
+  const store::RunConfig usual = config.protocol != nullptr ? default_config(*config.protocol) : default_system_config();
+  for (const Setting& setting : settings()) {
+    if (config.protocol == nullptr && !means_something_to_servers(setting.name)) continue;
+    const std::string value = setting.get(config);
+    if (setting.name == "protocol" || setting.name == "seed" || value != setting.get(usual)) json["settings"][std::string(setting.name)] = value;
+  }
+}
+
+/// Laid out for people: one member a line, and one operation, fault or step a line.
 std::string lines_of(const OrderedJson& json) {
   std::string text = "{";
   const char* separator = "\n";
@@ -184,6 +237,7 @@ Result<Scenario, std::string> scenario_in(std::string_view text, std::optional<R
     if (wanted == nullptr && !servers) throw WrongMember{"settings is missing"};
     if (!servers) read_settings(*wanted, scenario.config);
     else if (wanted != nullptr) read_settings_of_servers(*wanted, scenario.config, *servers);
+    if (const OrderedJson* steps = members.find("steps")) read_steps(*steps, members, scenario);
     if (const OrderedJson* plan = members.find("plan")) read_plan(*plan, scenario.config);
     if (const OrderedJson* schedule = members.find("schedule")) read_schedule(*schedule, scenario.config);
     if (const auto wrong = servers ? beyond_runtime(scenario.config, *servers) : std::nullopt) throw WrongMember{"schedule: " + *wrong};
@@ -207,11 +261,12 @@ std::string scenario_json(const Scenario& scenario) {
   OrderedJson json;
   if (!scenario.name.empty()) json["name"] = scenario.name;
   if (!scenario.about.empty()) json["about"] = scenario.about;
-  const store::RunConfig usual = config.protocol != nullptr ? default_config(*config.protocol) : default_system_config();
-  for (const Setting& setting : settings()) {
-    if (config.protocol == nullptr && !means_something_to_servers(setting.name)) continue;
-    const std::string value = setting.get(config);
-    if (setting.name == "protocol" || setting.name == "seed" || value != setting.get(usual)) json["settings"][std::string(setting.name)] = value;
+  if (scenario.steps) {
+    for (const auto& [name, value] : settings_by_hand(config)) json["settings"][name] = value;
+    json["steps"] = OrderedJson::array();
+    for (const store::Step& step : *scenario.steps) json["steps"].push_back(store::text_of(step));
+  } else {
+    write_settings(config, json);
   }
   if (config.plan) {
     json["plan"] = OrderedJson::array();
