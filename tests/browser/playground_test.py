@@ -229,6 +229,41 @@ class WritingTest(PlaygroundTest):
         self.assertEqual(self.browser.messages(), [])
 
 
+class NewHistoryTest(PlaygroundTest):
+    NEW = "C1: W(x)1\nC2:       R(x)1"
+
+    def test_a_click_leaves_the_exercise_and_typing_goes_on_at_the_end(self):
+        self.open("#/exercise/1")
+        self.write(STALE)
+        self.assertIn("your change breaks", self.text(".difference"))
+        self.browser.click("[aria-label='New history']")
+        self.settled()
+        self.assertEqual([self.written(), self.text(".card h2"), self.text(".problem")], [self.NEW, "A new history", ""])
+        self.assertEqual([self.text(".difference"), self.value("play.goals.hidden"), self.text("nav [aria-current]")], [None, True, None])
+        self.assertEqual(set(self.verdicts().values()), {"satisfied"})
+        self.browser.press(*" R(x)-")
+        self.settled()
+        self.assertEqual([self.written(), self.verdicts()["monotonic-reads"]], [self.NEW + " R(x)-", "violated"])
+        self.browser.until("location.hash === '#/text/C1:+W(x)1;C2:+++++++R(x)1+R(x)-'")
+        self.assertEqual(self.browser.messages(), [])
+
+    def test_the_keyboard_starts_one_and_takes_it_back(self):
+        self.open("#/lecture/causal_positive_1")
+        before = [self.written(), self.text(".card h2"), self.verdicts()]
+        for _ in range(10):
+            self.browser.press(KEYS["tab"])
+            if self.value("document.activeElement.getAttribute('aria-label')") == "New history":
+                break
+        self.browser.press(KEYS["enter"])
+        self.settled()
+        self.assertEqual([self.written(), self.value("document.activeElement.id"), self.text(".difference")], [self.NEW, "history", None])
+        self.browser.until("location.hash === '#/text/C1:+W(x)1;C2:+++++++R(x)1'")
+        self.browser.press_together(KEYS["control"], "z")
+        self.settled()
+        self.assertEqual([self.written(), self.text(".card h2"), self.verdicts()], before)
+        self.browser.until("location.hash === '#/lecture/causal_positive_1'")
+
+
 class PictureTest(PlaygroundTest):
     def setUp(self):
         self.open()

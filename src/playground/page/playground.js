@@ -4,6 +4,7 @@ const PROGRAM = JSON.parse(document.getElementById("program").textContent);
 const LECTURE = JSON.parse(document.getElementById("lecture").textContent);  // { kind, name, topic, title, about, text }, the lecture's histories and scenarios
 const READ_MOST = 200 << 20;  // bytes of a file
 const PATIENCE = 1000;        // milliseconds that a check may take while a newer text waits
+const NEW_TEXT = "C1: W(x)1\nC2:       R(x)1";
 
 /** What is open: a text to start from, and what is told of it. `answer` is the checker's of that text. */
 function opened({ kind, name, text }) {
@@ -45,6 +46,8 @@ class Playground {
     this.redoing = button("↷", "Redo (Ctrl+Shift+Z)", () => this.go(1));
     this.undoing.setAttribute("aria-label", "Undo");
     this.redoing.setAttribute("aria-label", "Redo");
+    this.starting = button("New", "Start a new history", () => this.startNew());
+    this.starting.setAttribute("aria-label", "New history");
     this.sharing = button("Copy link", "The address of this page contains the history", () => this.share());
     this.saving = button("Save", "Save the history as a file", () => this.save());
     this.card = h("section", { class: "card", "aria-label": "What is open" });
@@ -58,7 +61,7 @@ class Playground {
       h("div", { class: "writing" },
         h("header", {}, h("h1", {}, "Clio playground"), h("p", { class: "sub" }, "Change an answer and see which consistency models still hold.")),
         this.card,
-        h("div", { class: "tools" }, h("label", { for: "history" }, "History"), h("span", { class: "group" }, this.undoing, this.redoing), this.sharing, this.saving, button("Open …", "Or drop a file anywhere. It stays in this browser.", () => this.file.click()), this.file),
+        h("div", { class: "tools" }, h("label", { for: "history" }, "History"), h("span", { class: "group" }, this.undoing, this.redoing), this.starting, this.sharing, this.saving, button("Open …", "Or drop a file anywhere. It stays in this browser.", () => this.file.click()), this.file),
         this.editor.element, this.problem, this.goals, notationHelp(), this.library, this.spoken,
         h("footer", { class: "sub" }, `clio ${PROGRAM}. Everything happens in this browser; nothing is sent.`)),
       this.seeing);
@@ -104,6 +107,13 @@ class Playground {
   open() {
     const address = readAddress(location.hash), start = opened(address);
     this.take(start, address.text ?? start.text, null);
+  }
+  /** Opens a short history to go on from, with the cursor at its end. */
+  startNew() {
+    const start = { ...opened({ kind: "text", name: "", text: NEW_TEXT }), title: "A new history", about: "Each line is a client, and time runs to the right." };
+    this.take(start, start.text, null);
+    this.editor.area.focus();
+    this.editor.area.setSelectionRange(start.text.length, start.text.length);
   }
   /** Another text, or another start. Texts of the same run are undone together. */
   take(start, text, run) {
