@@ -58,5 +58,24 @@ TEST(CiTemplates, GateAStoreAndLeaveTheFilesThatTheJobsCollect) {
   EXPECT_EQ(status_of("sh -n '" + (repository / "clio" / "install.sh").string() + "'"), 0);
 }
 
+/// Runs the steps that follow the checkout, with a stand-in for the script that builds the page.
+TEST(CiTemplates, PublishThePlaygroundAsTheIndexOfASite) {
+  if (status_of("python3 -c 'import yaml' 2>/dev/null") != 0) GTEST_SKIP() << "python3 has no module yaml";
+  const clio::test::TemporaryFolder folder;
+  EXPECT_NE(text_of(fs::path(clio::test::source_dir()) / "scripts" / "playground.sh").find(" build/clio.html\n"), std::string::npos);
+  fs::permissions(folder.write("scripts/playground.sh", "#!/bin/sh\nmkdir build && echo page >build/clio.html\n"), fs::perms::owner_all);
+  folder.write("job.py", R"(import subprocess, sys, yaml
+jobs = yaml.safe_load(open(sys.argv[1]))["jobs"]
+steps, deploy = jobs["build"]["steps"], jobs["deploy"]
+actions = [step.get("uses", "").split("@")[0] for step in steps]
+for step in steps[actions.index("actions/checkout") + 1:actions.index("actions/upload-pages-artifact")]:
+    subprocess.run(["sh", "-ec", step["run"]], check=True)
+assert open(steps[-1]["with"]["path"] + "/index.html").read() == "page\n"
+assert deploy["needs"] == "build" and deploy["permissions"] == {"pages": "write", "id-token": "write"}
+assert deploy["environment"]["name"] == "github-pages" and f"steps.{deploy['steps'][-1]['id']}." in deploy["environment"]["url"]
+)");
+  EXPECT_EQ(status_of("cd '" + folder.path().string() + "' && python3 job.py '" + (kTemplates / "pages.yml").string() + "'"), 0);
+}
+
 }  // namespace
 }  // namespace clio::gate

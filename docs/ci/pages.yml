@@ -1,0 +1,26 @@
+# Publishes the playground with GitHub Pages. Copy this file to .github/workflows/ in your copy of Clio's repository.
+# In the repository's settings, under Pages, choose "GitHub Actions" as the source.
+name: playground
+on: {push: {branches: [main]}, workflow_dispatch: {}}
+permissions: {contents: read}
+concurrency: pages  # one deployment at a time
+jobs:
+  build:
+    runs-on: ubuntu-24.04
+    container: debian:12  # the playground is tested with this release's emscripten
+    steps:
+      - run: |
+          apt-get update -qq
+          apt-get install -qq --no-install-recommends ca-certificates git
+          git config --global --add safe.directory "$GITHUB_WORKSPACE"  # the page names its commit
+      - uses: actions/checkout@v7
+      - run: scripts/playground.sh
+      - run: install -D -m 644 build/clio.html site/index.html
+      - {uses: actions/upload-pages-artifact@v5, with: {path: site}}
+  deploy:
+    needs: build
+    runs-on: ubuntu-24.04
+    permissions: {pages: write, id-token: write}
+    environment: {name: github-pages, url: '${{ steps.deployment.outputs.page_url }}'}
+    steps:
+      - {uses: actions/deploy-pages@v5, id: deployment}
