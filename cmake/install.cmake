@@ -10,6 +10,7 @@ endforeach()
 install(FILES ${PROJECT_SOURCE_DIR}/adapters/formats/recording/recorder.hpp DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/clio)
 
 install(TARGETS clio RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})
+include(${CMAKE_CURRENT_LIST_DIR}/playground_page.cmake)
 # A set for each thing that is found alone: who records needs none of the libraries that the checker is linked with.
 install(TARGETS clio_checker clio_adapters EXPORT clio_libraries ARCHIVE DESTINATION ${CMAKE_INSTALL_LIBDIR} INCLUDES DESTINATION ${CMAKE_INSTALL_INCLUDEDIR})
 install(TARGETS clio_recorder EXPORT clio_recorder INCLUDES DESTINATION ${CMAKE_INSTALL_INCLUDEDIR})

@@ -18,6 +18,7 @@
 #include "src/gate/evidence.hpp"
 #include "src/gate/gate.hpp"
 #include "src/gate/maelstrom_run.hpp"
+#include "src/record/own_program.hpp"
 
 namespace clio {
 namespace {
@@ -158,11 +159,6 @@ class GateCommand final : public Command {
     if (limits.memory_bytes > 0) config.memory_mib = std::max<std::size_t>(1, limits.memory_bytes >> 20);
     if (const std::optional<std::string> refusal = gate::maelstrom_refusal(config, own_program())) throw UsageError(path_ + ": " + *refusal);
     return all;
-  }
-
-  static std::filesystem::path own_program() {
-    std::error_code unknown;
-    return std::filesystem::read_symlink("/proc/self/exe", unknown);
   }
 
   /// Calls run(options) where signals stop a gate and a terminal shows how far it is.

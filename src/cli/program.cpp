@@ -14,6 +14,7 @@
 #include "src/cli/help.hpp"
 #include "src/cli/known_words.hpp"
 #include "src/cli/maelstrom_command.hpp"
+#include "src/cli/playground_command.hpp"
 #include "src/cli/printable_output.hpp"
 #include "src/report/version.hpp"
 #include "src/text/joined.hpp"
@@ -50,6 +51,7 @@ constexpr Named kCommands[] = {
     {"lint", add_lint, kToInspect}, {"stats", add_stats, kToInspect}, {"draw", add_draw, kToInspect}, {"convert", add_convert, kToInspect},
     {"record", add_record, kToRun}, {"gate", add_gate, kToRun}, {"maelstrom", add_maelstrom, kToRun}, {"compare", add_compare, kToRun}, {"node", add_node, kToRun},
     {"verify", add_verify, kToCheckOtherwise}, {"litmus", add_litmus, kToCheckOtherwise}, {"elle-cli", add_elle_cli, kToCheckOtherwise},
+    {"playground", add_playground, kToCheckOtherwise},
     {"completion", add_completion, ""}, {"man", add_man, ""}};
 
 /// The command line: the commands and what CLI11 knows of them.

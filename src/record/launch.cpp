@@ -13,6 +13,7 @@
 #include "adapters/json/configuration_text.hpp"
 #include "adapters/text/shell_word.hpp"
 #include "src/record/members.hpp"
+#include "src/record/own_program.hpp"
 #include "src/record/placeholders.hpp"
 #include "src/record/runtime.hpp"
 
@@ -149,9 +150,8 @@ Result<SystemProgram, std::string> SystemProgram::named(const std::string& syste
   const std::string name = system.substr(0, system.find(' '));
   if (name.empty() || name.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-") != std::string::npos)
     return Unexpected("found \"" + system + "\"; expected a system and its settings, such as redis or \"redis --wait 1\"");
-  std::error_code unknown;
-  const std::filesystem::path beside = std::filesystem::read_symlink("/proc/self/exe", unknown).parent_path() / ("clio-" + name);
-  const bool here = !unknown && access(beside.c_str(), X_OK) == 0;
+  const std::filesystem::path beside = own_program().parent_path() / ("clio-" + name);
+  const bool here = beside.is_absolute() && access(beside.c_str(), X_OK) == 0;
   SystemProgram program{.command = here ? shell_quoted(beside.string()) : "clio-" + name, .arguments = system.substr(name.size())};
   if (!here && !output_of("command -v " + program.command))
     return Unexpected("there is no program clio-" + name + ", neither beside clio nor on the PATH; docs/real-stores.md says what it needs");

@@ -12,3 +12,7 @@ add_test(NAME Package.GivesOnePartWithoutTheOthers
   COMMAND ${CMAKE_COMMAND} -DBUILD=${PROJECT_BINARY_DIR} -DSOURCE=${PROJECT_SOURCE_DIR} -DPARTS=${CMAKE_CURRENT_SOURCE_DIR}/parts -DWORK=${CMAKE_CURRENT_BINARY_DIR}/parts
           -DGENERATOR=${CMAKE_GENERATOR} -DCXX=${CMAKE_CXX_COMPILER} -DTYPE=${CMAKE_BUILD_TYPE} -P ${CMAKE_CURRENT_SOURCE_DIR}/one_part.cmake)
 set_tests_properties(Package.GivesOnePartWithoutTheOthers PROPERTIES LABELS package TIMEOUT 600)
+
+add_test(NAME Package.IncludesThePlaygroundWhereItWasBuilt
+  COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/playground.sh ${PROJECT_SOURCE_DIR} $<TARGET_FILE:clio> ${CMAKE_CURRENT_BINARY_DIR}/playground)
+set_tests_properties(Package.IncludesThePlaygroundWhereItWasBuilt PROPERTIES LABELS package TIMEOUT 600)

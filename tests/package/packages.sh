@@ -3,6 +3,7 @@
 # libraries that its Depends names, and no others. usage: packages.sh BUILD_FOLDER WORK_FOLDER
 set -euo pipefail
 build=$1 work=$2
+playground=$(dirname "$0")/../../build/clio.html
 
 fail() { echo "$*" >&2; exit 1; }
 for tool in dpkg-deb dpkg-shlibdeps; do
@@ -44,6 +45,10 @@ judge() {
   for page in man/man1/clio.1 bash-completion/completions/clio zsh/site-functions/_clio fish/vendor_completions.d/clio.fish doc/clio/README.md; do
     [[ -f $root$prefix/share/$page || -f $root$prefix/share/$page.gz ]] || fail "share/$page is not installed"
   done
+  if [[ -f $playground ]]; then
+    cmp "$playground" "$root$prefix/share/clio/clio.html" || fail "the playground was built, but is not in the package"
+    [[ $("$root$prefix/bin/clio" playground) -ef $root$prefix/share/clio/clio.html ]] || fail "clio playground does not find the package's page"
+  fi
 }
 
 tarball=$work/tarball
