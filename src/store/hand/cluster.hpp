@@ -4,6 +4,7 @@
 #include <map>
 #include <memory>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "src/store/core/entry.hpp"
@@ -56,6 +57,11 @@ class Cluster {
   /// for a particular node by design.
   [[nodiscard]] bool waits_for_ever(NodeSet nodes) const;
 
+  /// A copy after a step of the kinds above and after the messages that follow from it have arrived, in order.
+  [[nodiscard]] Cluster after(Step::What what, Node node) const;
+  /// Host::fingerprint() of all hosts, without their clocks.
+  [[nodiscard]] std::string fingerprint() const;
+
   /// The replicas, then the manager if there is one.
   [[nodiscard]] std::size_t size() const { return hosts_.size(); }
   [[nodiscard]] std::size_t replicas() const { return options_->nodes; }
@@ -67,7 +73,10 @@ class Cluster {
   [[nodiscard]] std::vector<std::shared_ptr<const Host>>& shared_hosts() { return hosts_; }
 
  private:
+  class Prompt;
+
   void start(Node node, Listener& listener);
+  void step(Node node, const Input& input, Listener& listener, std::vector<std::pair<Node, Send>>& membership);
   void fire(Node node, Timer timer, Listener& listener);
   void wait(Listener& listener);
   [[nodiscard]] Host& own(Node node);

@@ -15,11 +15,11 @@ namespace clio::store {
 struct Bounds {
   /// For each client, what it asks, in order and at any node. Writes (or proposals) get the values 1, 2, ... in the order of this list.
   std::vector<std::vector<Operation>> clients;
-  std::size_t crashes = 1;   ///< a node that has crashed may restart, or stay down
-  std::size_t timeouts = 1;  ///< timers that fire and change something
-  std::size_t waits = 1;     ///< with a manager: how often time passes for it
+  std::size_t crashes = 1;     ///< a node that has crashed may restart, or stay down
+  std::size_t timeouts = 1;    ///< timers that fire and change something
+  std::size_t waits = 1;       ///< with a manager: how often time passes for it
   std::size_t isolations = 0;  ///< with a manager: nodes that lose touch with it while they run
-  std::size_t steps = 100;   ///< of one schedule
+  std::size_t steps = 100;     ///< of one schedule
 };
 
 struct Exploration {
@@ -34,9 +34,9 @@ struct Exploration {
   /// A shortest schedule that fails, for HandRun. Steps that drop or duplicate messages are added as needed and do not count.
   std::vector<Step> steps;
   std::uint64_t states = 0, transitions = 0, histories = 0;
-  std::size_t depth = 0;        ///< the most steps that any state needed
-  bool cut_by_steps = false;    ///< some schedules were cut off by Bounds::steps
-  std::size_t bytes = 0;        ///< about how much memory the search holds
+  std::size_t depth = 0;      ///< the most steps that any state needed
+  bool cut_by_steps = false;  ///< some schedules were cut off by Bounds::steps
+  std::size_t bytes = 0;      ///< about how much memory the search holds
 };
 
 /// Searches breadth first through all schedules of a run by hand, on one thread. The result depends on nothing but the arguments.

@@ -3,10 +3,10 @@
 #include <cstdint>
 #include <memory>
 #include <optional>
-#include <span>
 #include <string>
 #include <vector>
 
+#include "src/store/hand/clients.hpp"
 #include "src/store/hand/cluster.hpp"
 #include "src/store/hand/step.hpp"
 #include "src/store/run/run.hpp"
@@ -32,8 +32,8 @@ class HandRun {
   [[nodiscard]] std::string take(const Step& step);
   /// Every step that take() would accept. Writes and proposals offer the smallest positive value that no earlier one has had.
   [[nodiscard]] std::vector<Step> possible() const;
-  /// What happens next if nobody interferes: the oldest message arrives; without one, the manager acts, or a timer fires at a node that
-  /// a client waits for. Empty once none of this changes anything.
+  /// What happens next if nobody interferes: the oldest message arrives; without one, a timer fires, or time passes for the manager.
+  /// Empty once none of this changes anything.
   [[nodiscard]] std::optional<Step> next() const;
   /// The clients that wait for ever although a majority runs, as Cluster::waits_for_ever() finds, in a sentence; else empty.
   [[nodiscard]] std::string stuck() const;
@@ -44,6 +44,7 @@ class HandRun {
     std::string bytes;
     std::string name;  ///< "prepare"
     std::string gist;  ///< Protocol::gist()
+    std::string text;  ///< Protocol::describe()
   };
   /// The oldest first. Heartbeats and the manager's answers are never in flight.
   [[nodiscard]] const std::vector<Message>& in_flight() const { return in_flight_; }
@@ -57,29 +58,25 @@ class HandRun {
   /// first invariant that broke. `unavailable` stays empty: ask stuck().
   [[nodiscard]] const RunResult& result() const { return result_; }
   /// The operation that a client waits for, as a place in result().operations.
-  [[nodiscard]] std::optional<std::size_t> waiting(Session client) const { return clients_[index(client)].operation; }
+  [[nodiscard]] std::optional<std::size_t> waiting(Session client) const { return clients_.waiting(client); }
+  [[nodiscard]] const HandClients& clients() const { return clients_; }
   /// For each step so far, what happened, as a sentence: "n1 receives prepare (ProposalSN 1.0) from n0."
   [[nodiscard]] const std::vector<std::string>& story() const { return story_; }
 
  private:
   class Recorder;
-  struct Client {
-    std::optional<std::size_t> operation;
-    Node at{};
-    std::uint64_t requests = 0;
-    Context context;
-  };
 
   [[nodiscard]] std::string objection(const Step& step) const;
   [[nodiscard]] std::optional<std::size_t> position_of(const Step& step) const;
-  [[nodiscard]] std::string carry_out(const Step& step, Recorder& recorder);
+  void carry(const Step& step, Recorder& recorder);
+  void carry_out(const Step& step, Recorder& recorder);
 
   RunConfig config_;
   Cluster cluster_;
   std::unique_ptr<Invariants> invariants_;
   std::vector<Message> in_flight_;
   std::vector<std::uint64_t> sent_on_link_;
-  std::vector<Client> clients_;
+  HandClients clients_;
   std::vector<Step> steps_;
   std::vector<std::string> story_;
   RunResult result_;

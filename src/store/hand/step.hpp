@@ -30,7 +30,7 @@ struct Step {
     timer,      ///< the earliest timer of `node` fires
     crash,      ///< `node` loses all but what it has synced, and the clients that wait for it give up
     restart,
-    isolate,    ///< `node` and the manager no longer hear each other
+    isolate,  ///< `node` and the manager no longer hear each other
     reconnect,
     wait  ///< time passes until the manager makes a new view, or has had ample time to
   };

@@ -41,6 +41,10 @@ class Managed final : public Protocol {
   void step(Time now, const Input& input, Effects& effects) override;
   [[nodiscard]] std::string describe(std::string_view bytes) const override;
   [[nodiscard]] std::string state() const override { return inner_->state(); }
+  [[nodiscard]] std::vector<Fact> facts() const override { return inner_->facts(); }
+  [[nodiscard]] std::string gist(std::string_view bytes) const override { return inner_->gist(bytes); }
+  [[nodiscard]] std::unique_ptr<Protocol> copy() const override;
+  [[nodiscard]] std::string fingerprint() const override;
 
   [[nodiscard]] const ManagedProtocol& inner() const { return *inner_; }
   /// The protocol alone, for those who play the manager by hand; nothing else may be called afterwards.
@@ -50,6 +54,8 @@ class Managed final : public Protocol {
   void start(Time now, const Started& started, Effects& effects);
   void hear(Time now, const Received& received, Effects& effects);
   void send_heartbeat(Time now, Effects& effects);
+
+  Managed(const Managed& other);
 
   std::unique_ptr<ManagedProtocol> inner_;
   Node manager_;

@@ -35,6 +35,9 @@ class Manager final : public Protocol {
   void step(Time now, const Input& input, Effects& effects) override;
   [[nodiscard]] std::string describe(std::string_view bytes) const override;
   [[nodiscard]] std::string state() const override;
+  [[nodiscard]] std::vector<Fact> facts() const override;
+  [[nodiscard]] std::unique_ptr<Protocol> copy() const override;
+  [[nodiscard]] std::string fingerprint() const override;
 
   [[nodiscard]] const View& view() const { return current_.view; }
   [[nodiscard]] const View& established() const { return established_.view; }

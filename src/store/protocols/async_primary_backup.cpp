@@ -60,6 +60,7 @@ const Entry& async_primary_backup_entry() {
       .managed = true,
       .cas = true,
       .synchronously = Synchronously::by_waiting,
+      .by_hand = true,
       .reads = {Reads::sticky, Reads::primary, Reads::any},
       .mutants = {primary_backup::kNoFencing, primary_backup::kNoStateTransfer, primary_backup::kLiesAboutCompletion, primary_backup::kForgetsContext},
       .promise = async_promise,

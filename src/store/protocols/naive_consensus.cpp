@@ -15,6 +15,8 @@
 #include <algorithm>
 
 #include "src/store/core/wire.hpp"
+#include "src/store/protocols/fact_words.hpp"
+#include "src/store/protocols/fingerprint.hpp"
 #include "src/store/protocols/paxos.hpp"
 
 namespace clio::store::paxos {
@@ -70,6 +72,27 @@ class NaiveReplica final : public ConsensusReplica {
     std::string text;
     for (const auto& [key, choice] : held_) text += (text.empty() ? "key " : ", key ") + std::to_string(key) + ": holds " + std::to_string(choice.value.value_or(0));
     return text.empty() ? "nothing" : text;
+  }
+  std::vector<Fact> facts() const override {
+    const auto value = [](const Choice& choice) { return value_words(choice.value); };
+    const std::string doing = list_words(works_, [&](const Work& work) {
+      return (proposes(work.request) ? "offers " + value_words(work.request.command.value) : "reads") + ", has heard of " + list_words(work.held, value);
+    });
+    return {{"accepted value", acceptors_.contains(self_) ? per_key_words(held_, value) : "no acceptor"},
+            {"decided value", per_key_words(decided_, value)},
+            {"proposer", works_.empty() ? "idle" : doing}};
+  }
+  std::string gist(std::string_view bytes) const override {
+    const auto message = wire::decode<NaiveMessage>(bytes);
+    if (!message) return {};
+    const Value value = std::visit([](const auto& one) { return one.choice.value; }, *message);
+    return value ? "value " + value_words(value) : "no value";
+  }
+  std::unique_ptr<Protocol> copy() const override { return std::make_unique<NaiveReplica>(*this); }
+  std::string fingerprint() const override {
+    std::string bytes = bytes_of(decided_, held_, next_);
+    for (const Work& work : works_) bytes += bytes_of(work.request, work.number, work.answered, work.held);
+    return bytes;
   }
 
  private:

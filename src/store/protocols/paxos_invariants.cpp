@@ -133,6 +133,7 @@ const Entry& paxos_entry() {
       .cite = "Lamport 2001",
       .cas = true,
       .any_writer = true,
+      .by_hand = true,
       .reads = {Reads::quorum},
       .mutants = {{"forgotten-promise", "an acceptor accepts what it has promised not to", Reads::quorum, "linearizable"},
                   {"adopted-value-ignored", "a proposer proposes its own value whatever has been accepted", Reads::quorum, "linearizable"},

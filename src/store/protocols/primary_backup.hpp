@@ -31,6 +31,10 @@ class PrimaryBackup final : public ManagedProtocol {
   void step(Time now, const Input& input, Effects& effects) override;
   [[nodiscard]] std::string describe(std::string_view bytes) const override;
   [[nodiscard]] std::string state() const override;
+  [[nodiscard]] std::vector<Fact> facts() const override;
+  [[nodiscard]] std::string gist(std::string_view bytes) const override;
+  [[nodiscard]] std::unique_ptr<Protocol> copy() const override;
+  [[nodiscard]] std::string fingerprint() const override;
   [[nodiscard]] std::uint64_t established_view() const override { return established_; }
   [[nodiscard]] Version held() const override { return end(); }
   [[nodiscard]] NodeSet unreachable(Time now) const override;

@@ -27,6 +27,7 @@ const Entry& primary_backup_entry() {
       .cite = "Budhiraja, Marzullo, Schneider, Toueg 1993; remote-write protocols: Tanenbaum and van Steen",
       .managed = true,
       .cas = true,
+      .by_hand = true,
       .reads = {Reads::primary, Reads::sticky, Reads::any},
       .mutants = {{"ack-before-backups", "the primary answers before the backups hold the write", Reads::primary, "linearizable", true},
                   primary_backup::kNoFencing,

@@ -116,6 +116,7 @@ const Entry& quorum_entry() {
       .cas = false,
       .any_writer = true,
       .writes_move = false,
+      .by_hand = true,
       .reads = {Reads::quorum},
       .mutants = {{"quorum-of-f", "quorums are as many nodes as may fail, so that two need not meet", Reads::quorum, "linearizable"},
                   {"no-read-write-back", "a read answers before a write quorum holds what it returns", Reads::quorum, "linearizable"},

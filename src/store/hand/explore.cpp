@@ -1,0 +1,287 @@
+// A breadth-first search through the states of a run by hand.
+//
+// A state is the hosts, what the clients have seen, what is left of the bounds, and the set of all messages sent so far. Delivering a
+// message does not take it out of the set. So one state stands for every choice of lost, late and duplicated messages, and neither loss nor
+// duplication needs a step or a bound. (Lamport's specifications of Paxos model the network in the same way.)
+//
+// Tested by tests/store/explore_test.cpp.
+#include "src/store/hand/explore.hpp"
+
+#include <algorithm>
+#include <deque>
+#include <unordered_map>
+#include <utility>
+
+#include "checker/support/assert.hpp"
+#include "src/store/hand/hand_run.hpp"
+#include "src/store/hand/transitions.hpp"
+
+namespace clio::store {
+namespace {
+
+using Move = Transitions::Move;
+using End = Exploration::End;
+
+constexpr std::uint32_t kStatesBetweenQuestions = 4096;
+constexpr std::size_t kPastBytes = 2048;
+
+/// A state is a row of words: these, then the hosts, then the messages in ascending order.
+enum Word : std::uint8_t { kPast, kDecided, kCrashes, kTimeouts, kWaits, kIsolations, kHosts };
+
+/// What the clients have seen, and what they can ask next.
+struct Past {
+  HandClients clients;
+  Time now = 0;
+  bool acceptable = true;
+  std::vector<std::pair<Step, std::uint32_t>> requests;  ///< with their numbers; the node is still to be chosen
+};
+
+/// A step of a schedule, before it is known where its message is in flight.
+struct Planned {
+  Step step;
+  std::string bytes;
+};
+
+class Search {
+ public:
+  Search(const RunConfig& config, const Bounds& bounds, const std::function<bool(const RunResult&)>& acceptable)
+      : config_(config),
+        bounds_(bounds),
+        acceptable_(acceptable),
+        transitions_(*config.protocol, config.options),
+        size_(transitions_.first().size()) {
+    const auto word = [](std::size_t bound) { return static_cast<std::uint32_t>(std::min(bound, kHandStepsMax)); };
+    row_ = {number_of(HandClients(bounds.clients.size(), config.reads), 0),
+            0,
+            word(bounds.crashes),
+            word(bounds.timeouts),
+            word(bounds.waits),
+            word(bounds.isolations)};
+    row_.insert(row_.end(), transitions_.first().begin(), transitions_.first().end());
+    states_.add(row_);
+    origins_.emplace_back();
+  }
+
+  Exploration run(const std::function<bool(const Exploration&)>& go_on) {
+    for (std::uint32_t state = 0, level_end = 1; state < states_.size() && result_.end == End::confirmed; ++state) {
+      if (state == level_end) {
+        ++result_.depth;
+        level_end = static_cast<std::uint32_t>(states_.size());
+      }
+      if (result_.depth >= bounds_.steps) {
+        result_.cut_by_steps = true;
+        break;
+      }
+      if (state % kStatesBetweenQuestions == 0 && !go_on(counted()))
+        result_.end = End::stopped;
+      else
+        expand(state);
+    }
+    return counted();
+  }
+
+  /// The way to the newest state.
+  [[nodiscard]] std::vector<Planned> schedule() const {
+    std::vector<Planned> steps;
+    for (auto state = static_cast<std::uint32_t>(states_.size() - 1); state != 0; state = origins_[state].first) {
+      const auto& [before, move] = origins_[state];
+      Planned planned{{.what = move.what}, {}};
+      if (asks(move)) planned.step = request_of(pasts_[states_[before][kPast]], move);
+      planned.step.node = node_at(move.node);
+      if (move.what == Step::What::deliver) {
+        const Transitions::Message& message = transitions_.message(move.item);
+        planned = {{.what = move.what, .node = message.from, .to = message.to}, message.bytes};
+      }
+      steps.push_back(std::move(planned));
+    }
+    std::reverse(steps.begin(), steps.end());
+    return steps;
+  }
+
+ private:
+  static bool asks(Move move) {
+    return move.what == Step::What::write || move.what == Step::What::propose || move.what == Step::What::read;
+  }
+  static Step request_of(const Past& past, Move move) {
+    Step step = std::find_if(past.requests.begin(), past.requests.end(), [&](const auto& one) { return one.second == move.item; })->first;
+    step.node = node_at(move.node);
+    return step;
+  }
+
+  const Exploration& counted() {
+    result_.states = states_.size();
+    result_.histories = pasts_.size();
+    result_.bytes =
+        states_.bytes() + origins_.size() * sizeof(origins_[0]) + transitions_.bytes() + pasts_.size() * kPastBytes + events_.bytes();
+    return result_;
+  }
+
+  void expand(std::uint32_t state) {
+    const RowNumbers::Row row = states_[state];
+    const Transitions::Hosts hosts = row.subspan(kHosts, size_);
+    const NodeSet replicas = NodeSet::first(config_.options.nodes);
+    const auto at = [](Node node) { return static_cast<std::uint8_t>(index(node)); };
+    for (const auto& [step, request] : pasts_[row[kPast]].requests) {
+      for (const Node node : replicas) {
+        if (transitions_.runs(hosts, node)) follow(state, {step.what, at(node), request});
+      }
+    }
+    for (const std::uint32_t message : row.subspan(kHosts + size_)) {
+      const Node to = transitions_.message(message).to;
+      if (transitions_.runs(hosts, to)) follow(state, {Step::What::deliver, at(to), message});
+    }
+    const auto offer = [&](Step::What what, Node node, std::optional<Word> bound) {
+      if ((!bound || row[*bound] > 0) && transitions_.cluster(hosts).allows(what, node)) follow(state, {what, at(node), 0}, bound);
+    };
+    for (const Node node : replicas) {
+      offer(Step::What::timer, node, kTimeouts);
+      offer(Step::What::crash, node, kCrashes);
+      offer(Step::What::isolate, node, kIsolations);
+      if (!transitions_.runs(hosts, node)) offer(Step::What::restart, node, {});
+      if (row[kIsolations] < bounds_.isolations) offer(Step::What::reconnect, node, {});
+    }
+    offer(Step::What::wait, {}, kWaits);
+  }
+
+  /// Takes a move from a state, and judges the state that it leads to if that is new.
+  void follow(std::uint32_t state, Move move, std::optional<Word> bound = {}) {
+    if (result_.end != End::confirmed) return;
+    ++result_.transitions;
+    const RowNumbers::Row row = states_[state];
+    const Transitions::Outcome& outcome = transitions_.outcome(row.subspan(kHosts, size_), move);
+    const auto known = [&](std::uint32_t message) {
+      return std::binary_search(row.begin() + static_cast<std::ptrdiff_t>(kHosts + size_), row.end(), message);
+    };
+    const bool same_hosts = move.what == Step::What::timer ? outcome.only_clocks : outcome.changed.empty();
+    if (same_hosts && !asks(move) && outcome.replies.empty() && std::all_of(outcome.sent.begin(), outcome.sent.end(), known)) return;
+    // A client that is sent to another node might as well have begun there.
+    if (asks(move) && outcome.replies.size() == 1 && outcome.replies[0].second.answer.outcome == store::Outcome::redirected) return;
+
+    row_.assign(row.begin(), row.end());
+    if (bound) --row_[*bound];
+    for (const auto& [node, host] : outcome.changed) row_[kHosts + index(node)] = host;
+    for (const std::uint32_t message : outcome.sent) {
+      const auto place = std::lower_bound(row_.begin() + static_cast<std::ptrdiff_t>(kHosts + size_), row_.end(), message);
+      if (place == row_.end() || *place != message) row_.insert(place, message);
+    }
+    if (asks(move) || move.what == Step::What::crash || !outcome.replies.empty()) row_[kPast] = past_after(row[kPast], move, outcome);
+    if (outcome.decided) row_[kDecided] = static_cast<std::uint32_t>(*outcome.decided);
+    const bool disagreed = row[kDecided] != 0 && row[kDecided] != row_[kDecided];
+    if (disagreed) row_[kDecided] = ~std::uint32_t{0};
+    if (!states_.add(row_).second) return;
+    origins_.emplace_back(state, move);
+
+    const Past& past = pasts_[row_[kPast]];
+    if (disagreed)
+      result_.end = End::disagreed;
+    else if (!past.acceptable)
+      result_.end = End::violated;
+    else if (transitions_.waits_for_ever({row_.data() + kHosts, size_}, past.clients.awaited()))
+      result_.end = End::stuck;
+  }
+
+  std::uint32_t past_after(std::uint32_t before, Move move, const Transitions::Outcome& outcome) {
+    const auto [event, fresh] = events_.add({before, outcome.number});
+    if (!fresh) return after_event_[event];
+    HandClients clients = pasts_[before].clients;
+    const Time now = pasts_[before].now + 2;
+    if (asks(move)) static_cast<void>(clients.begin(request_of(pasts_[before], move), now - 1));
+    for (const auto& [from, reply] : outcome.replies) clients.hear(from, reply, now);
+    if (move.what == Step::What::crash) {
+      for (const Session client : clients.waiting_at(node_at(move.node))) clients.give_up(client, now);
+    }
+    return after_event_.emplace_back(number_of(clients, now));
+  }
+
+  std::uint32_t number_of(const HandClients& clients, Time now) {
+    const auto [known, fresh] = past_numbers_.try_emplace(clients.fingerprint(), pasts_.size());
+    if (!fresh) return known->second;
+    Past& past =
+        pasts_.emplace_back(Past{clients, now, clients.operations().empty() || acceptable_({.operations = clients.operations()}), {}});
+    std::int64_t value = 0;
+    for (std::size_t i = 0; i < bounds_.clients.size(); ++i) {
+      const Session client = session_at(i);
+      for (std::size_t place = 0; place < bounds_.clients[i].size(); ++place) {
+        Step step{.what = Step::What::read, .client = client};
+        if (bounds_.clients[i][place] != Operation::read)
+          step = {.what = storing_step(*config_.protocol), .client = client, .value = ++value};
+        if (clients.waiting(client) || place != clients.token(client).request) continue;
+        past.requests.emplace_back(step, transitions_.number_of(HandClients(clients).begin(step, now)));
+      }
+    }
+    return known->second;
+  }
+
+  const RunConfig& config_;
+  const Bounds& bounds_;
+  const std::function<bool(const RunResult&)>& acceptable_;
+  Transitions transitions_;
+  std::size_t size_;   ///< of the cluster
+  RowNumbers states_;  ///< in the order of the search, so also its queue
+  std::deque<std::pair<std::uint32_t, Move>> origins_;
+  std::vector<std::uint32_t> row_;
+  std::deque<Past> pasts_;
+  std::unordered_map<std::string, std::uint32_t> past_numbers_;
+  RowNumbers events_;  ///< a past and an outcome
+  std::vector<std::uint32_t> after_event_;
+  Exploration result_;
+};
+
+void must_take(HandRun& run, const Step& step) {
+  const std::string objection = run.take(step);
+  CLIO_ASSERT(objection.empty());
+}
+
+/// Takes the planned steps. A message is duplicated before it arrives if a later step needs it again.
+void play(HandRun& run, const std::vector<Planned>& plan) {
+  for (auto planned = plan.begin(); planned != plan.end(); ++planned) {
+    Step step = planned->step;
+    if (step.what == Step::What::deliver) {
+      const auto is_it = [&](const HandRun::Message& one) {
+        return one.from == step.node && one.to == step.to && one.bytes == planned->bytes;
+      };
+      const auto needs_it = [&](const Planned& one) { return one.step == planned->step && one.bytes == planned->bytes; };
+      const std::vector<HandRun::Message>& in_flight = run.in_flight();
+      const auto position = static_cast<std::size_t>(std::find_if(in_flight.begin(), in_flight.end(), is_it) - in_flight.begin());
+      CLIO_ASSERT(position < in_flight.size());
+      if (std::count_if(in_flight.begin(), in_flight.end(), is_it) == 1 && std::any_of(planned + 1, plan.end(), needs_it)) {
+        must_take(run, run.step_on(position, Step::What::duplicate));
+      }
+      step = run.step_on(position, Step::What::deliver);
+    }
+    must_take(run, step);
+  }
+}
+
+/// A client is seen to be stuck once the network is empty. The messages in flight arrive if it stays stuck then, and else are lost.
+std::vector<Step> steps_until_stuck(const RunConfig& config, const std::vector<Planned>& plan) {
+  constexpr std::size_t kDeliveriesMax = 20;
+  for (const Step::What what : {Step::What::deliver, Step::What::drop}) {
+    HandRun run(config);
+    play(run, plan);
+    for (std::size_t count = 0; run.stuck().empty() && !run.in_flight().empty(); ++count) {
+      if (what == Step::What::deliver && count == kDeliveriesMax) break;
+      must_take(run, run.step_on(0, what));
+    }
+    if (what == Step::What::drop || !run.stuck().empty()) return run.steps();
+  }
+  return {};
+}
+
+}  // namespace
+
+Exploration explore(const RunConfig& config, const Bounds& bounds, const std::function<bool(const RunResult&)>& acceptable,
+                    const std::function<bool(const Exploration&)>& go_on) {
+  Search search(config, bounds, acceptable);
+  Exploration result = search.run(go_on);
+  if (result.end == End::stuck) {
+    result.steps = steps_until_stuck(config, search.schedule());
+  } else if (result.end == End::violated || result.end == End::disagreed) {
+    HandRun run(config);
+    play(run, search.schedule());
+    result.steps = run.steps();
+  }
+  return result;
+}
+
+}  // namespace clio::store

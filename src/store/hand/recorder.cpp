@@ -1,0 +1,147 @@
+#include "src/store/hand/recorder.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "src/store/client/driver.hpp"
+#include "src/store/protocols/fact_words.hpp"
+
+namespace clio::store {
+namespace {
+
+/// Within a step's millisecond, what a node does comes this much later than what has caused it.
+constexpr Time kReaction = kMillisecond / 2;
+
+std::string answer_words(const Command& command, const Answer& answer) {
+  if (answer.outcome == Outcome::uncertain) return "is told that the outcome is unknown";
+  if (answer.outcome != Outcome::ok)
+    return answer.redirect == kNobody ? "is turned away" : "is turned away and sent to " + node_name(answer.redirect);
+  if (command.operation == Operation::read) return answer.value ? "reads " + value_words(answer.value) : "finds no value";
+  if (command.operation == Operation::write) return "is told that its write of " + value_words(command.value) + " is done";
+  return "is told that " + value_words(answer.success ? command.value : answer.value) + " is decided";
+}
+
+}  // namespace
+
+std::string message_words(const HandRun::Message& message) {
+  return message.gist.empty() ? message.name : message.name + " (" + message.gist + ")";
+}
+
+std::string client_name(Session client) { return "c" + std::to_string(index(client)); }
+
+HandRun::Recorder::Recorder(HandRun& run) : run_(run), now_(static_cast<Time>(run.steps_.size()) * kMillisecond) {}
+
+void HandRun::Recorder::trace(TraceEvent event) {
+  event.at += now_;
+  run_.result_.trace.push_back(std::move(event));
+}
+
+void HandRun::Recorder::tell(const std::string& sentence) { story_ += (story_.empty() ? "" : " ") + sentence + '.'; }
+
+void HandRun::Recorder::sent(Node from, const Send& message) {
+  const Protocol& sender = *run_.cluster_.host(from).protocol;
+  const std::string text = sender.describe(message.bytes);
+  put_in_flight({.from = from,
+                 .to = message.to,
+                 .bytes = message.bytes,
+                 .name = text.substr(0, text.find(' ')),
+                 .gist = sender.gist(message.bytes),
+                 .text = text});
+}
+
+void HandRun::Recorder::put_in_flight(Message message) {
+  message.number = ++run_.sent_on_link_[index(message.from) * run_.cluster_.size() + index(message.to)];
+  ++run_.result_.count.sent;
+  run_.result_.count.bytes += message.bytes.size();
+  trace({.at = kReaction,
+         .what = TraceEvent::What::sent,
+         .node = message.from,
+         .peer = message.to,
+         .message = message.number,
+         .text = message.text});
+  run_.in_flight_.push_back(std::move(message));
+}
+
+void HandRun::Recorder::delivered(const Message& message) {
+  ++run_.result_.count.delivered;
+  trace({.what = TraceEvent::What::delivered, .node = message.to, .peer = message.from, .message = message.number, .text = message.text});
+}
+
+void HandRun::Recorder::dropped(const Message& message, const std::string& why) {
+  ++run_.result_.count.lost;
+  trace({.what = TraceEvent::What::dropped, .node = message.from, .peer = message.to, .message = message.number, .text = why});
+}
+
+ClientRequest HandRun::Recorder::begin(const Step& step) {
+  const std::size_t operation = run_.clients_.operations().size();
+  ClientRequest request = run_.clients_.begin(step, now_);
+  trace({.what = TraceEvent::What::invoked, .token = request.token, .operation = operation, .text = text_of(request.command)});
+  trace({.what = TraceEvent::What::asked, .node = step.node, .token = request.token, .text = text_of(request.command)});
+  return request;
+}
+
+void HandRun::Recorder::replied(Node from, const Reply& reply) {
+  trace({.at = kReaction, .what = TraceEvent::What::answered, .node = from, .token = reply.token, .text = text_of(reply.answer)});
+  const Session client = reply.token.session;
+  const std::optional<std::size_t> operation = run_.clients_.waiting(client);
+  if (!operation || !run_.clients_.hear(from, reply, now_ + kReaction)) return;
+  tell(client_name(client) + ' ' + answer_words(run_.clients_.operations()[*operation].command, reply.answer));
+  completed(client, *operation);
+}
+
+void HandRun::Recorder::give_up(Session client) {
+  const std::size_t operation = run_.clients_.waiting(client).value_or(0);
+  run_.clients_.give_up(client, now_ + kReaction);
+  tell(client_name(client) + " stops waiting for its answer");
+  completed(client, operation);
+}
+
+void HandRun::Recorder::completed(Session client, std::size_t operation) {
+  trace({.at = kReaction,
+         .what = TraceEvent::What::completed,
+         .token = run_.clients_.token(client),
+         .operation = operation,
+         .text = std::string(name_of(run_.clients_.operations()[operation].status))});
+}
+
+void HandRun::Recorder::noted(Node node, const Note& note) {
+  trace({.at = kReaction, .what = TraceEvent::What::noted, .node = node, .note = note});
+  if (note.what == Note::What::leads) tell(node_name(node) + " now serves as primary");
+  if (index(node) < run_.cluster_.replicas()) return;
+  if (note.what == Note::What::waits) tell("The manager makes no view: " + note.text);
+  if (note.what != Note::What::view) return;
+  const View view = run_.cluster_.view();
+  tell("The manager makes view " + std::to_string(view.number) + " of " + list_words(view.members, node_name) + ", with " +
+       node_name(view.primary) + " as primary");
+}
+
+void HandRun::Recorder::stepped(Node node) {
+  const Cluster& cluster = run_.cluster_;
+  RunResult& result = run_.result_;
+  ++result.count.steps;
+  if (run_.config_.watch_nodes) run_.config_.watch_nodes(node, *cluster.host(node).protocol, result.trace.size());
+  if (index(node) >= cluster.replicas() || !result.broken.empty()) return;
+  std::vector<const Protocol*> replicas(cluster.replicas());
+  for (std::size_t i = 0; i < replicas.size(); ++i) replicas[i] = cluster.host(node_at(i)).protocol.get();
+  const std::string broken = run_.invariants_->broken(replicas, node);
+  if (!broken.empty()) result.broken = "after step " + std::to_string(run_.steps_.size()) + ": " + broken;
+}
+
+void HandRun::Recorder::crashed(Node node) {
+  trace({.what = TraceEvent::What::stopped, .node = node});
+  run_.result_.schedule.push_back({.kind = Fault::Kind::crash, .at = now_, .until = now_, .node = node});
+}
+
+void HandRun::Recorder::started(Node node) { trace({.what = TraceEvent::What::started, .node = node}); }
+
+void HandRun::Recorder::finish() {
+  RunResult& result = run_.result_;
+  result.operations = run_.clients_.operations();
+  const Time ended_before = std::exchange(result.ended, now_ + kMillisecond);
+  for (Fault& crash : result.schedule) {  // it lasts until the restart
+    if (crash.until == ended_before && !run_.cluster_.runs(crash.node)) crash.until = result.ended;
+  }
+  if (!run_.steps_.empty()) run_.story_.push_back(story_);
+}
+
+}  // namespace clio::store

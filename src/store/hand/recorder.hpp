@@ -1,0 +1,46 @@
+#pragma once
+
+#include <string>
+
+#include "src/store/hand/hand_run.hpp"
+
+namespace clio::store {
+
+/// Keeps the books of one step of a run by hand: messages in flight, the clients' operations, the trace, and the step's sentence.
+class HandRun::Recorder final : public Cluster::Listener {
+ public:
+  /// Precondition: the step is the last of run.steps(), or there is none yet.
+  explicit Recorder(HandRun& run);
+
+  void sent(Node from, const Send& message) override;
+  void replied(Node from, const Reply& reply) override;
+  void noted(Node node, const Note& note) override;
+  void stepped(Node node) override;
+
+  [[nodiscard]] ClientRequest begin(const Step& step);
+  void give_up(Session client);
+  void put_in_flight(Message message);
+  void delivered(const Message& message);
+  void dropped(const Message& message, const std::string& why);
+  void crashed(Node node);
+  void started(Node node);
+  /// Adds a sentence to the step's story.
+  void tell(const std::string& sentence);
+  /// Hands what the step has come to over to the run.
+  void finish();
+
+ private:
+  void trace(TraceEvent event);
+  void completed(Session client, std::size_t operation);
+
+  HandRun& run_;
+  Time now_;
+  std::string story_;
+};
+
+/// "prepare (ProposalSN 1.0)"
+[[nodiscard]] std::string message_words(const HandRun::Message& message);
+/// "c0"
+[[nodiscard]] std::string client_name(Session client);
+
+}  // namespace clio::store

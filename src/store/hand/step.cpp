@@ -1,0 +1,88 @@
+#include "src/store/hand/step.hpp"
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+#include <vector>
+
+namespace clio::store {
+namespace {
+
+/// A step's first word, and what follows: a client, a node, the node that receives, a value, a message's name, or its place.
+struct StepForm {
+  std::string_view word, parts;
+};
+/// In the order of Step::What.
+constexpr std::array<StepForm, 13> kForms{{{"write", "cnv"},
+                                           {"propose", "cnv"},
+                                           {"read", "cn"},
+                                           {"give-up", "c"},
+                                           {"deliver", "mntp"},
+                                           {"drop", "mntp"},
+                                           {"duplicate", "mntp"},
+                                           {"timer", "n"},
+                                           {"crash", "n"},
+                                           {"restart", "n"},
+                                           {"isolate", "n"},
+                                           {"reconnect", "n"},
+                                           {"wait", ""}}};
+
+/// Reads a word such as "n2" or "-7".
+template <class Number>
+bool read_numbered(std::string_view word, std::string_view prefix, Number& number) {
+  if (!word.starts_with(prefix)) return false;
+  const char* end = word.data() + word.size();
+  const auto read = std::from_chars(word.data() + prefix.size(), end, number);
+  return read.ec == std::errc() && read.ptr == end;
+}
+
+bool read_part(char part, std::string_view word, Step& step) {
+  if (part == 'v') return read_numbered(word, "", step.value);
+  if (part == 'p') return read_numbered(word, "", step.nth) && step.nth > 0;
+  if (part == 'm') {
+    step.message = word;
+    return std::all_of(word.begin(), word.end(), [](char letter) { return letter >= 'a' && letter <= 'z'; });
+  }
+  std::uint16_t number = 0;
+  if (!read_numbered(word, part == 'c' ? "c" : "n", number)) return false;
+  if (part == 'c')
+    step.client = session_at(number);
+  else
+    (part == 'n' ? step.node : step.to) = node_at(number);
+  return true;
+}
+
+}  // namespace
+
+std::string text_of(const Step& step) {
+  const StepForm& form = kForms[static_cast<std::size_t>(step.what)];
+  std::string text(form.word);
+  for (const char part : form.parts) {
+    if (part == 'c') text += " c" + std::to_string(index(step.client));
+    if (part == 'n' || part == 't') text += ' ' + node_name(part == 'n' ? step.node : step.to);
+    if (part == 'v') text += ' ' + std::to_string(step.value);
+    if (part == 'm') text += ' ' + step.message;
+    if (part == 'p' && step.nth > 1) text += ' ' + std::to_string(step.nth);
+  }
+  return text;
+}
+
+std::optional<Step> step_in(std::string_view text) {
+  constexpr std::string_view kBlanks = " \t";
+  std::vector<std::string_view> words;
+  for (std::size_t at = text.find_first_not_of(kBlanks); at < text.size(); at = text.find_first_not_of(kBlanks, at + words.back().size())) {
+    words.push_back(text.substr(at, text.find_first_of(kBlanks, at) - at));
+  }
+  if (words.empty()) return std::nullopt;
+  const auto* const form = std::find_if(kForms.begin(), kForms.end(), [&](const StepForm& one) { return one.word == words.front(); });
+  if (form == kForms.end()) return std::nullopt;
+  const std::size_t given = words.size() - 1, needed = form->parts.size() - (form->parts.ends_with('p') ? 1 : 0);
+  if (given < needed || given > form->parts.size()) return std::nullopt;
+  Step step{.what = static_cast<Step::What>(form - kForms.begin())};
+  for (std::size_t i = 0; i < given; ++i) {
+    if (!read_part(form->parts[i], words[i + 1], step)) return std::nullopt;
+  }
+  return step;
+}
+
+}  // namespace clio::store
