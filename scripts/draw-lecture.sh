@@ -20,6 +20,16 @@ models_in() {
   echo "The picture shows why the weakest violated model does not hold: each arrow says that one operation came before another, and together they form a cycle. For eventual it shows the write and the final read that lacks it. If every model holds, it shows an order that explains every answer, with the state after each step."
   echo
   echo "The [playground](playground.md) opens each of them in a browser, to change it and see what breaks. \`clio check histories/lecture/NAME.history\` explains one in words. \`scripts/draw-lecture.sh\` writes this page."
+  cat <<'OUTCOMES'
+
+## Which outcomes are possible?
+Leave the answers of the reads out, and `clio outcomes -m sequential FILE` lists the answers that the model allows:
+
+    A: W(x)1 R(y)
+    B: W(y)1 R(x)
+
+Sequential consistency allows three of the four outcomes. It forbids that both reads find nothing, and Clio says why. Causal consistency allows all four. Without `-m`, a table compares the lecture's main models ([details](usage.md#which-outcomes-are-possible)).
+OUTCOMES
   for history in histories/lecture/*.history; do
     name=$(basename "$history" .history)
     picture=$docs/pictures/$name.svg

@@ -14,6 +14,7 @@
 #include "src/cli/help.hpp"
 #include "src/cli/known_words.hpp"
 #include "src/cli/maelstrom_command.hpp"
+#include "src/cli/outcomes_command.hpp"
 #include "src/cli/playground_command.hpp"
 #include "src/cli/printable_output.hpp"
 #include "src/report/version.hpp"
@@ -47,7 +48,7 @@ constexpr const char* kToInspect = "Inspect and convert histories";
 constexpr const char* kToRun = "Run and test stores";
 constexpr const char* kToCheckOtherwise = "Check in other ways";
 constexpr Named kCommands[] = {
-    {"check", add_check, kToCheck}, {"watch", add_watch, kToCheck}, {"models", add_models, kToCheck},
+    {"check", add_check, kToCheck}, {"watch", add_watch, kToCheck}, {"outcomes", add_outcomes, kToCheck}, {"models", add_models, kToCheck},
     {"lint", add_lint, kToInspect}, {"stats", add_stats, kToInspect}, {"draw", add_draw, kToInspect}, {"convert", add_convert, kToInspect},
     {"record", add_record, kToRun}, {"gate", add_gate, kToRun}, {"maelstrom", add_maelstrom, kToRun}, {"compare", add_compare, kToRun}, {"node", add_node, kToRun},
     {"verify", add_verify, kToCheckOtherwise}, {"litmus", add_litmus, kToCheckOtherwise}, {"elle-cli", add_elle_cli, kToCheckOtherwise},
