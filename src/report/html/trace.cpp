@@ -196,7 +196,7 @@ class Reader {
                                   .body = body(event), .line = line_, .session = event.session.value_or(0), .request = event.request.value_or(0)});
       return;
     }
-    trace_.notes.push_back({.node = *where, .at = at, .what = intern(what), .operation = about(event), .text = intern(detail(event))});
+    trace_.notes.push_back({.node = *where, .at = at, .what = intern(what), .operation = about(event), .text = intern(detail(event)), .line = line_});
   }
 
   void message(const TraceEvent& event, Time at) {
@@ -215,16 +215,16 @@ class Reader {
     if (row->arrived == kNever) --under_way_;
     if (event.what == "dropped") {
       if (row->arrived != kNever) return;  // a copy of one that arrived
-      row->lost = true, row->arrived = at, row->because = intern(event.because);
+      row->lost = true, row->arrived = at, row->arrival_line = line_, row->because = intern(event.because);
       return;
     }
     if (row->arrived != kNever && !row->lost) {  // a second copy
       Trace::Message copy = *row;
-      copy.arrived = at;
+      copy.arrived = at, copy.arrival_line = line_;
       trace_.messages.push_back(copy);
       return;
     }
-    row->lost = false, row->because = 0, row->arrived = at;
+    row->lost = false, row->because = 0, row->arrived = at, row->arrival_line = line_;
   }
 
   void heal(std::uint32_t words, Time at) {

@@ -26,6 +26,7 @@ struct Trace {
     std::uint32_t because = 0;       ///< of a lost one
     std::uint32_t body = 0;          ///< in `bodies`
     std::size_t line = 0;            ///< of the trace, where it is sent
+    std::size_t arrival_line = 0;    ///< where it arrives or is lost; lines order the events of one microsecond
   };
   /// An attempt that reached a node, and what the node answered.
   struct Exchange {
@@ -44,6 +45,7 @@ struct Trace {
     std::uint32_t what = 0;          ///< "applied", "view", "leads", ..., in `texts`
     std::int64_t operation = kNone;  ///< whose write it is about
     std::uint32_t text = 0;
+    std::size_t line = 0;
   };
   struct Fault {
     Time from = 0, until = kNever;

@@ -61,13 +61,13 @@ std::string trace_json(const Trace& trace) {
   std::string json = json_line(tree);
   json.pop_back();
   add_trace_table(json, "messages", trace.messages, [](TraceTable& table, const Trace::Message& m) {
-    table.row(m.from, m.to, m.number, m.sent, m.arrived, m.lost, m.text, m.because, m.body, m.line);
+    table.row(m.from, m.to, m.number, m.sent, m.arrived, m.lost, m.text, m.because, m.body, m.line, m.arrival_line);
   });
   add_trace_table(json, "exchanges", trace.exchanges, [](TraceTable& table, const Trace::Exchange& e) {
     table.row(e.operation, e.node, e.at, e.answer, e.text, e.body, e.line, e.session, e.request);
   });
   add_trace_table(json, "notes", trace.notes,
-                  [](TraceTable& table, const Trace::Note& n) { table.row(n.node, n.at, n.what, n.operation, n.text); });
+                  [](TraceTable& table, const Trace::Note& n) { table.row(n.node, n.at, n.what, n.operation, n.text, n.line); });
   add_trace_table(json, "faults", trace.faults, [](TraceTable& table, const Trace::Fault& f) { table.row(f.from, f.until, f.text); });
   add_trace_table(json, "gaps", trace.gaps,
                   [](TraceTable& table, const Trace::Gap& g) { table.row(g.part, g.from, g.until, g.first_line, g.last_line, g.count); });

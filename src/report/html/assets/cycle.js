@@ -2,6 +2,13 @@
 
 const DASHES = { "session-order": [], "reads-from": [], "write-order": [9, 4], "anti-dependency": [2, 4], "real-time": [12, 4, 2, 4], visibility: [6, 3] };
 
+// Where a label may stand, the best first: a point of its curve, a shift from there (dx in widths of the label, dy in pixels), and whether it is the number alone.
+const EDGE_LABEL_HEIGHT = 18;
+const EDGE_LABEL_PLACES = [false, true].flatMap((short) => [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8].flatMap((t) => [0, -0.6, 0.6, -1.2, 1.2].flatMap((dx) =>
+  Array.from({ length: 41 }, (_, i) => ({ short, t, dx, dy: 4 * (i - 20) })))))
+  .map((place) => ({ ...place, cost: Math.abs(place.t - 0.5) * 30 + Math.abs(place.dx) ** 2 * (place.short ? 12 : 36) + Math.abs(place.dy) + (place.short ? 44 : 0) }))
+  .sort((a, b) => a.cost - b.cost);
+
 function anchor(box, share) {
   return { x: box.x + box.w * share, top: box.y, bottom: box.y + box.h, middle: box.y + box.h / 2 };
 }
@@ -59,21 +66,20 @@ Timeline.prototype.paintCycle = function () {
     c.globalAlpha = 1;
   }
   c.font = this.small;
-  const bars = this.layout.count <= 80 ? this.boxes() : [];
   for (const i of order.reverse()) {
-    const points = this.curves[i];
-    if (!points) continue;
-    const edge = this.edges[i], text = `${i + 1}  ${edge.relation}`, w = c.measureText(text).width + 14, h = 18;
-    const free = [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74, 0.18, 0.82].flatMap((t) => [0, -20, 20].map((off) => ({ p: pointOn(points, t), off }))).sort((a, b) => Math.abs(a.off) - Math.abs(b.off)).map(({ p, off }) => ({ x: clamp(p.x - w / 2, this.gutter + 2, this.width - w - 4), y: clamp(p.y + off - h / 2, AXIS + 2, this.height - h - 2), w, h, i }));
-    const cost = (box) => this.edgeLabels.filter((other) => overlap(box, other)).length * 3 + bars.filter((bar) => overlap(box, bar)).length;
-    const label = free.reduce((best, box) => (cost(box) < cost(best) ? box : best));
-    const outside = Math.max(points[0].x, points[3].x) < this.gutter || Math.min(points[0].x, points[3].x) > this.width;
-    if (outside) continue;
+    const label = this.curves[i] && this.placeEdgeLabel(i);
+    if (!label) continue;
     this.edgeLabels.push(label);
+    const edge = this.edges[i], { text, w, h, point } = label;
     const active = i === this.edge || (this.hover?.kind === "edge" && this.hover.edge === i);
     c.globalAlpha = !single || active ? 1 : 0.55;
     c.fillStyle = active ? this.colours[edge.relation] : this.colours.panel;
     c.strokeStyle = this.colours[edge.relation];
+    c.lineWidth = 0.8;
+    c.beginPath();  // a thread to its curve
+    c.moveTo(point.x, point.y);
+    c.lineTo(clamp(point.x, label.x + h / 2, label.x + w - h / 2), label.y + h / 2);
+    c.stroke();
     c.lineWidth = 1.2;
     c.beginPath();
     c.roundRect(label.x, label.y, w, h, 9);
@@ -81,16 +87,28 @@ Timeline.prototype.paintCycle = function () {
     c.stroke();
     c.fillStyle = active ? this.colours.panel : this.colours[edge.relation];
     c.textAlign = "left";
-    c.fillText(text, label.x + 7, label.y + h / 2 + 0.5);
+    c.fillText(text, label.x + 6, label.y + h / 2 + 0.5);
     c.globalAlpha = 1;
   }
 };
 
-Timeline.prototype.boxes = function () {
-  const boxes = [];
-  for (let bar = 0; bar < this.layout.count; bar++) boxes.push(this.box(this.layout.first[bar]));
-  if (!this.layout.single) for (let bar = 0; bar < this.layout.count; bar++) for (const op of this.layout.shownOps(bar)) boxes.push(this.box(op));
-  return boxes;
+/** The best place for an edge's label that covers no operation and no other label, and hides little of the arrows. Null if there is none, or the edge is out of view. */
+Timeline.prototype.placeEdgeLabel = function (i) {
+  const points = this.curves[i], h = EDGE_LABEL_HEIGHT, blamed = this.blamed < 0 ? null : this.box(this.blamed);
+  if (Math.max(points[0].x, points[3].x) < this.gutter || Math.min(points[0].x, points[3].x) > this.width) return null;
+  const texts = [`${i + 1}  ${this.edges[i].relation}`, `${i + 1}`], widths = texts.map((text) => this.context.measureText(text).width + 12);
+  const taken = [...this.edgeLabels, ...this.tags.map(({ x, y, w }) => ({ x, y: y - 6, w, h: 12 })), ...(blamed ? [{ x: blamed.x, y: blamed.y - 9, w: 15, h: 9 }] : [])];
+  const dots = this.curves.slice(0, 30).filter(Boolean).flatMap((one) => Array.from({ length: 11 }, (_, k) => ({ ...pointOn(one, k / 10), w: 0, h: 0 })));
+  let best = null;
+  for (const { short, t, dx, dy, cost } of EDGE_LABEL_PLACES) {
+    if (cost >= best?.cost) break;
+    const on = pointOn(points, t), w = widths[Number(short)];
+    const box = { x: clamp(on.x + (dx - 0.5) * w, this.gutter + 2, this.width - w - 4), y: clamp(on.y + dy - h / 2, AXIS + 2, this.height - h - 2), w, h };
+    if (this.coversBar(box) || taken.some((other) => overlap(box, other))) continue;
+    const total = cost + 6 * dots.filter((dot) => overlap(box, dot)).length;
+    if (!best || total < best.cost) best = { ...box, i, text: texts[Number(short)], point: on, cost: total };
+  }
+  return best;
 };
 
 function overlap(a, b) {

@@ -71,8 +71,9 @@ function interpolated(value, from, to) {
 }
 
 class Layout {
-  /** lanes: "process", "key" or "node"; axis: "time" or "order"; keep: a mark for each operation that is drawn, or null; events: other times that the order scale should know; labelMax: the most pixels that it gives a label. */
-  constructor(history, { lanes, axis, keep, events, labelMax = Infinity }) {
+  /** lanes: "process", "key" or "node"; axis: "time" or "order"; keep: a mark for each operation that is drawn, or null; events: other times that the order scale should know; labelMax: the most pixels that it gives a label; instant: how much later bars end, so that they hold the trace's events of their last moment. */
+  constructor(history, { lanes, axis, keep, events, labelMax = Infinity, instant = 0 }) {
+    this.instant = instant;
     this.labelMax = labelMax;
     this.history = history;
     this.lanes = lanes;
@@ -131,7 +132,7 @@ class Layout {
       begin += share * (op - history.first[unit]);
       if (isFinite(end)) end = begin + share;
     }
-    return [begin, end];
+    return [begin, end + this.instant];
   }
 
   orderScale(events) {

@@ -67,7 +67,7 @@ function spanOf(page, thing) {
 /** Which lines the list shows: `first` up to `end`. Those from `inner` up to `innerEnd` belong to what is chosen. */
 function logRange(page, thing) {
   const { trace, timeline } = page, span = spanOf(page, thing);
-  const between = (from, until) => [lowerBound(trace.logTimes, from), lowerBound(trace.logTimes, until + 0.5)];
+  const between = (from, until) => [lowerBound(trace.logTimes, Math.floor(from)), lowerBound(trace.logTimes, until + 0.5)];
   if (!span && thing?.kind !== "log") {
     const [first, end] = between(timeline.timeAt(timeline.gutter), timeline.timeAt(timeline.width));
     return { first, end, inner: 0, innerEnd: 0, title: "Log lines in view" };

@@ -1,10 +1,11 @@
-// The diagram of a trace that names its nodes and the types of its messages: all messages around one moment, with labels.
+// The diagram of messages, with labels. It shows a whole history by order, and the messages around a finding of a Maelstrom run.
 //
-// Most messages take a fraction of a millisecond and come in bursts, so the axis shows the order of events. Where many messages are under
-// way at once, that would make their lines nearly level, so the axis shows real time.
+// Most messages take a fraction of a millisecond and come in bursts, so the axis shows the order of events: every send and every arrival has
+// a place of its own. Where many messages are under way at once, that would make their lines nearly level, so the axis starts by time.
 
 const ORDERED_MESSAGES_MAX = 50, UNFILTERED_MESSAGES_MAX = 100;  // of those that sentNear() finds
-const EVENT_PIXELS = 1.3, WINDOW_MESSAGES = 40, LABELS_MAX = 300;
+const EVENT_PIXELS = 1.4, LABEL_ROOM = 100, WINDOW_MESSAGES = 40, LABELS_MAX = 300, LABEL_WIDTH_MAX = 210;
+const LABEL_SHARES = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8, 0.45, 0.55, 0.35, 0.65, 0.25, 0.75, 0.15, 0.85, 0.1, 0.9];  // of an arrow's length
 
 /** The messages between nodes that are sent within two typical latencies of a time. */
 SpaceTime.prototype.sentNear = function (time) {
@@ -14,6 +15,7 @@ SpaceTime.prototype.sentNear = function (time) {
 
 /** The requests and replies of some operations, which are given by their positions or by their numbers in the trace. */
 SpaceTime.prototype.clientMessages = function ({ focus, requests = [] }) {
+  if (!this.named) return this.messages.filter((message) => message.client && focus.includes(message.op));
   const numbers = new Set([...requests, ...focus.flatMap((op) => (this.exchangesOf.get(op) || []).map((exchange) => exchange.request))]);
   return numbers.size ? this.messages.filter((message) => message.client && numbers.has(message.request)) : [];
 };
@@ -23,14 +25,16 @@ SpaceTime.prototype.diagramTimes = function () {
   const times = [];
   for (const message of this.messages) if (!message.hidden) times.push(message.sent, message.arrived);
   for (const log of times.length < 100 ? this.logs.slice(0, 100) : []) times.push(log.at);
-  for (const { from, until } of [...this.faults, ...this.down]) times.push(from, until);
+  for (const note of this.drawnNotes) times.push(note.at);
+  for (const { from, until } of [...this.faults, ...this.down, ...this.leading]) times.push(from, until);
   for (const { from, until } of this.eventGaps) for (let i = 0; i <= 16; i++) times.push(from + ((until - from) * i) / 16);
   return times.filter(isFinite);
 };
 
 /** How much of the axis a readable view around this time takes. */
 Timeline.prototype.readableSpan = function (time) {
-  if (this.layout.axis === "order") return this.plotWidth / EVENT_PIXELS;
+  const cramped = this.trace.named ? 1 : clamp(LABEL_ROOM / this.nodeSpace, 1, 2);  // labels that cannot stack need more width
+  if (this.layout.axis === "order") return this.plotWidth / (EVENT_PIXELS * cramped);
   const { messages, sent, typical } = this.trace, middle = lowerBound(sent, time), distances = [];
   for (const by of [-1, 1]) {
     for (let i = by < 0 ? middle - 1 : middle, found = 0; messages[i] && found < WINDOW_MESSAGES; i += by) {
@@ -41,8 +45,8 @@ Timeline.prototype.readableSpan = function (time) {
   return Math.max(4 * typical, 2.2 * (distances[Math.min(WINDOW_MESSAGES, distances.length) - 1] ?? 0)) || 1e6;
 };
 
-/** Shows the first of the times, and as many of the next ones as fit into a readable view. */
-Timeline.prototype.lookAt = function (times) {
+/** Shows the first of the times, and as many of the next ones as fit into a readable view. `share` of the view lies before their middle. */
+Timeline.prototype.lookAt = function (times, share = 0.5) {
   const readable = this.readableSpan(times[0]), whole = this.extent();
   let low = Infinity, high = -Infinity;
   for (const place of times.map((time) => this.layout.scale.to(time))) {
@@ -51,7 +55,7 @@ Timeline.prototype.lookAt = function (times) {
   const span = Math.max(readable, (high - low) * 1.15);
   if (span >= whole.high - whole.low) return this.fit();
   const begin = Math.max(whole.low, Math.min(low, this.layout.scale.to(this.trace.span[0] ?? times[0])) - span / 16);
-  const from = Math.min(Math.max((low + high - span) / 2, begin), whole.high - span);
+  const from = Math.min(Math.max((low + high) / 2 - span * share, begin), whole.high - span);
   this.setView({ low: from, high: from + span });
 };
 
@@ -67,7 +71,7 @@ function timesOf(history, ops) {
 
 /** Hatches the stretches whose messages the page lacks. */
 Timeline.prototype.paintGaps = function () {
-  const c = this.context, top = this.traceTop - this.scroll, height = this.trace.nodes.length * this.nodeSpace;
+  const c = this.context, top = this.traceTop - this.scroll, height = this.content - this.traceTop;
   for (const gap of this.trace.eventGaps) {
     const x0 = Math.max(this.gutter, this.x(this.layout.scale.to(gap.from))), x1 = Math.min(this.width, this.x(this.layout.scale.to(gap.until)));
     if (x1 <= x0) continue;
@@ -99,23 +103,57 @@ Timeline.prototype.paintTag = function (text, { x, y, w }, colour) {
   c.fillText(text, x, y);
 };
 
-/** Writes the type on each arrow that has room for it. The chosen message and those of the counterexample get the room first. */
-Timeline.prototype.paintTypes = function (messages) {
+/** Whether a label would be in view, and clear of the other labels and of the `marks`. */
+Timeline.prototype.tagFits = function ({ x, y, w }, marks = []) {
+  const apart = (other) => Math.abs(other.y - y) >= 13 || other.x > x + w + 10 || x > other.x + other.w + 10;
+  return x > this.gutter + 2 && x + w < this.width - 2 && this.tags.every(apart) && marks.every(apart);
+};
+
+/** Labels each arrow beside a dot on its line, with the name alone where room is short. The chosen message and those of the counterexample come first. */
+Timeline.prototype.paintMessageLabels = function (messages) {
   const c = this.context, stressed = (message) => (this.chosen?.message === message.i ? 2 : this.traceFocus?.messages.has(message.i) ? 1 : 0);
   const labelled = messages.filter((message) => messages.length <= LABELS_MAX || stressed(message)).slice(0, LABELS_MAX);
-  const crosses = labelled.filter((message) => message.lost).map((message) => this.messageLine(message)).map(({ x1, y1 }) => ({ x: x1, y: y1, w: 0 }));
-  const apart = ({ x, y, w }) => (other) => Math.abs(other.y - y) >= 13 || other.x > x + w + 8 || x > other.x + other.w + 8;
-  const free = (box) => box.x > this.gutter && box.x + box.w < this.width && this.tags.every(apart(box)) && crosses.every(apart(box));
-  const offLines = ({ y }) => this.nodeSpace < 30 || Math.abs((((y - this.nodeY(0)) / this.nodeSpace + 0.5) % 1) - 0.5) * this.nodeSpace > 9;
+  const crosses = labelled.filter((message) => message.lost || !isFinite(message.arrived)).map((message) => this.messageLine(message));
+  const marks = [...crosses.map(({ x1, y1 }) => ({ x: x1, y: y1, w: 0 })), ...this.faultBoxes.slice(0, 20).map((fault) => fault.words)];
+  const offLines = ({ y }) => this.nodeSpace < 30 || y < this.nodeY(0) - 9 || Math.abs((((y - this.nodeY(0)) / this.nodeSpace + 0.5) % 1) - 0.5) * this.nodeSpace > 9;
+  const span = (message) => Math.abs(message.from - message.to) * (message.lost ? 0.6 : 1);  // short arrows have few places to offer
+  const place = (message, whole) => {
+    const text = isolated(ellipsis(c, whole, LABEL_WIDTH_MAX)), w = c.measureText(text).width, { x0, y0, x1, y1 } = this.messageLine(message);
+    const along = LABEL_SHARES.map((t) => ({ dot: x0 + (x1 - x0) * t, y: y0 + (y1 - y0) * t - (y0 === y1 ? 10 : 0) }));
+    const aboveNodes = message.client && !this.trace.named ? [0, 1, 2, 3, 4].map((row) => ({ dot: x0, y: this.lanesBottom + 8 + 13 * row })) : [];
+    for (const spots of [aboveNodes.filter(({ y }) => y < this.nodeY(0)), along]) {
+      for (const side of [5, -5 - w]) {
+        const spot = spots.find(({ dot, y }) => y > this.lanesBottom + 5 && offLines({ y }) && this.tagFits({ x: dot + side, y, w }, marks));
+        if (spot) return { ...spot, x: spot.dot + side, w, text };
+      }
+    }
+    return null;
+  };
   c.font = this.small;
-  for (const message of labelled.sort((a, b) => stressed(b) - stressed(a))) {
-    const text = isolated(ellipsis(c, message.name, 150)), w = c.measureText(text).width, { x0, y0, x1, y1 } = this.messageLine(message);
-    const box = [0.5, 0.3, 0.7, 0.4, 0.6, 0.2, 0.8]
-      .map((t) => ({ x: x0 + (x1 - x0) * t - w / 2, y: y0 + (y1 - y0) * t - (y0 === y1 ? 10 : 0), w }))
-      .find((one) => offLines(one) && free(one));
-    if (!box) continue;
-    this.tags.push({ ...box, thing: { kind: "message", message: message.i } });
-    this.paintTag(text, box, this.colours[message.lost ? "violated" : stressed(message) ? "accent" : "ink"]);
+  for (const message of labelled.sort((a, b) => stressed(b) - stressed(a) || span(a) - span(b))) {
+    const tag = place(message, (message.label ??= messageLabel(this.trace, message))) ?? place(message, message.name);
+    if (!tag) continue;
+    this.tags.push({ ...tag, thing: { kind: "message", message: message.i } });
+    this.paintTag(tag.text, tag, this.colours[message.lost ? "violated" : stressed(message) ? "accent" : message.client ? "satisfied" : "ink"]);
+    c.beginPath();
+    c.arc(tag.dot, tag.y, 2.2, 0, 7);
+    c.fill();
+  }
+};
+
+/** Marks on the nodes' lines where they install a view or apply a write. */
+Timeline.prototype.paintNotes = function () {
+  const c = this.context, { drawnNotes, drawnNoteTimes } = this.trace;
+  const [first, end] = [this.gutter, this.width].map((x) => lowerBound(drawnNoteTimes, this.timeAt(x)));
+  c.font = this.small.replace("11px", "10px");
+  for (const note of end - first <= LABELS_MAX ? drawnNotes.slice(first, end) : []) {
+    const x = this.x(this.layout.scale.to(note.at)), y = this.nodeY(note.node), colour = this.colours[note.what === "view" ? "accent" : "write"];
+    const text = ellipsis(c, note.text.replace(/,.*/, ""), LABEL_WIDTH_MAX), w = c.measureText(text).width, box = { x: x - w / 2, y: y + 11, w };
+    if (this.tagFits(box)) this.tags.push({ ...box, text, thing: { kind: "note", note } }), this.paintTag(text, box, colour);
+    c.fillStyle = colour;
+    c.beginPath();
+    c.moveTo(x, y - 6), c.lineTo(x + 5, y + 4), c.lineTo(x - 5, y + 4);
+    c.fill();
   }
 };
 
@@ -130,6 +168,7 @@ Timeline.prototype.paintPointers = function () {
       const op = layout.first[bar], left = bar === bars[before], name = ellipsis(c, layout.label(bar), 160), when = history.time(history.call[op]);
       const text = left ? `◀ ${name} at ${when}` : `${name} at ${when} ▶`, w = c.measureText(text).width;
       const box = { x: left ? this.gutter + 6 : this.width - w - 10, y, w };
+      if (this.rowHeight < 13 || this.coversBar({ ...box, h: 0 }) || !this.tagFits(box)) continue;
       this.tags.push({ ...box, thing: { kind: "op", op } });
       this.paintTag(text, box, this.colours.accent);
     }

@@ -1,10 +1,14 @@
-// Messages with types and bodies: the list of those in view, the filter, and one message opened. A body is a node's text and stays text.
+// Messages: the list of those in view, the filter, and one message opened. A body is a node's text and stays text.
 
 const MESSAGE_ROWS = 80, BODY_PREVIEW = 100, SHORT_JSON = 28;
 
+function jsonTokens(json) {
+  return json.match(/"(?:[^"\\]|\\.)*"?|[{}[\],:]|[^\s"{}[\],:]+/g) || [];
+}
+
 /** JSON with a member on each line. It is never parsed, so large numbers keep their digits and a body that was cut still shows. */
 function indentedJson(json) {
-  const tokens = json.match(/"(?:[^"\\]|\\.)*"?|[{}[\],:]|[^\s"{}[\],:]+/g) || [], open = [];
+  const tokens = jsonTokens(json), open = [];
   const newline = () => "\n" + "  ".repeat(Math.min(open.length, 20));
   // An array of numbers and strings stays on one line, and so does whatever is short, apart from the body itself.
   const flat = (i) => {
@@ -26,7 +30,7 @@ function indentedJson(json) {
 
 /** A test of messages. All words of the query have to fit, and a word after a minus must not. */
 function messageTest(trace, query) {
-  const at = (end, names) => (message) => names.includes(trace.nodes[message[end]].toLowerCase());
+  const at = (end, names) => (message) => names.includes(trace.nodeName(message[end]).toLowerCase());
   const fields = {
     type: (names) => (message) => names.includes(message.name.toLowerCase()),
     from: (names) => at("from", names),
@@ -37,37 +41,43 @@ function messageTest(trace, query) {
   const tests = (query.toLowerCase().match(/\S+/g) || []).map((word) => {
     const [, minus, field, rest] = /^(-(?=\D))?(?:(type|from|to|node|is):)?(.*)$/s.exec(word);
     const escaped = rest.replace(/[^\w]/g, "\\$&"), pattern = new RegExp(/^\d+$/.test(rest) ? `(?<!\\w)${rest}(?!\\d)` : escaped, "i");
-    const test = field ? fields[field](rest.split(",")) : (message) => pattern.test(message.name) || pattern.test(trace.bodies[message.body]);
+    const test = field ? fields[field](rest.split(",")) : (message) => pattern.test(message.name) || pattern.test(trace.bodyOf(message));
     return minus ? (message) => !test(message) : test;
   });
   return (message) => tests.every((test) => test(message));
 }
 
 function messageRoute(trace, message) {
-  const name = (node) => (message.client && node === 0 ? `worker ${message.session}` : trace.nodes[node]);
+  const name = (node) => (message.client && node === trace.clientNode ? `${trace.named ? "worker" : "client"} ${message.session}` : trace.nodes[node]);
   return `${isolated(name(message.from))} → ${isolated(name(message.to))}`;
 }
 
 function messageFate(history, message) {
   if (message.lost) return `lost: ${message.because}`;
-  return message.client ? "" : isFinite(message.arrived) ? `took ${history.duration(message.arrived - message.sent)}` : "never arrived";
+  return message.client ? "" : isFinite(message.arrived) ? `took ${history.duration(Math.round(message.arrived - message.sent))}` : "never arrived";
 }
 
-function bodyDetails(page, message) {
-  const { history, trace } = page, body = trace.bodies[message.body];
-  const facts = [`at ${history.time(message.sent)} ${history.timeUnit}`, messageFate(history, message), `line ${message.line} of the trace`];
+function messageDetails(page, i) {
+  const { history, trace } = page, message = trace.messages[i], body = trace.bodyOf(message), arrives = !message.lost && isFinite(message.arrived);
+  const facts = [
+    `at ${history.time(message.sent)} ${history.timeUnit}`.trim(), messageFate(history, message),
+    message.late && (message.overtaken ? "late: a later message of this link overtook it" : `late: half of all take at most ${history.duration(trace.typical)}`),
+    !message.client && !trace.named && `message ${message.number} of this link`, `line ${message.line} of the trace`];
   return [
     h("h3", {}, quoted(message.name, "op"), " ", h("span", { class: "sub" }, messageRoute(trace, message))),
     h("p", { class: "sub" }, facts.filter(Boolean).join(", "), message.op >= 0 ? [", ", opLink(page, message.op)] : null),
-    body ? h("pre", { class: "body" }, indentedJson(body)) : h("p", { class: "sub" }, "This page does not have its body."),
+    (trace.carried.get(i) || []).map(({ write, read }) =>
+      h("p", { class: "cause" }, arrives ? "It brought " : "It would have brought ", opLink(page, write, history.full(write)), ", which was missed by ", opLink(page, read, history.full(read)), ".")),
+    body ? h("pre", { class: "body" }, trace.named || body.startsWith("{") ? indentedJson(body) : body) : null,
+    !body && trace.named ? h("p", { class: "sub" }, "This page does not have its body.") : null,
     body.endsWith("…") ? h("p", { class: "sub" }, "The body is cut here; the trace has all of it.") : null];
 }
 
-function bodyTooltip(page, message) {
-  const { history, trace } = page, body = trace.bodies[message.body];
+function messageTooltip(page, i) {
+  const { history, trace } = page, message = trace.messages[i], body = trace.bodyOf(message);
   return [
     h("strong", {}, quoted(message.name)),
-    h("div", { class: "sub" }, [messageRoute(trace, message), messageFate(history, message)].filter(Boolean).join(", ")),
+    h("div", { class: "sub" }, [messageRoute(trace, message), messageFate(history, message), message.late && "late"].filter(Boolean).join(", ")),
     h("div", {}, quoted(shown(body.slice(0, 300)) + (body.length > 300 ? "…" : ""), "says"))];
 }
 
@@ -87,23 +97,33 @@ class MessageList {
     this.element = h("div", { class: "lists" },
       h("div", { class: "toolbar" }, page.choice("list", "List", panels, (name) => this.show(name)), this.types, this.search),
       this.rows, page.logPanel, page.table);
-    this.show(page.trace.messages.length || !page.trace.logs.length ? "messages" : "logs");
+    const { named, messages, logs } = page.trace;
+    this.show(logs.length && !(named && messages.length) ? "logs" : named ? "messages" : "table");
+    this.apply();
+  }
+
+  /** Turns to the messages. The log lines of servers stay, for they say more than the bytes of their traffic. */
+  showMessages() {
+    if (!this.page.trace.ofServers || this.element.dataset.list !== "logs") this.show("messages");
   }
 
   show(name) {
     this.element.dataset.list = name;
     this.page.choices.list(name);
-    if (this.page.timeline) showLogs(this.page, this.page.described);
+    if (this.page.timeline?.trace === this.page.trace) showLogs(this.page, this.page.described);
   }
 
-  /** Hides the messages that do not fit. */
+  /** Hides the messages that do not fit, and the quiet ones unless the reader asks for them. */
   apply() {
-    const { trace } = this.page, type = this.types.value, test = messageTest(trace, this.search.value);
+    const { trace } = this.page, type = this.types.value, quiet = this.page.quiet || type[0] === "+", test = messageTest(trace, this.search.value);
     this.hidden = 0;
     for (const message of trace.messages) {
       message.hidden = (type !== "" && (message.name === type.slice(1)) !== (type[0] === "+")) || !test(message);
       if (message.hidden) this.hidden++;
+      message.hidden ||= message.quiet && !quiet;
     }
+    const note = trace.quietCount && !quiet ? `Hidden: ${count(trace.quietCount, "heartbeat or repeat", "heartbeats and repeats")}.` : "";
+    replace(this.page.hiddenNote, note && [note, " ", h("button", { type: "button", class: "link", title: "Heartbeats (h)", onclick: () => this.page.setTrace("all") }, "show")]);
     this.element.classList.toggle("filtered", this.hidden > 0);
   }
 
@@ -119,7 +139,7 @@ class MessageList {
         h("td", { class: "number" }, history.time(message.sent)),
         h("td", {}, messageRoute(trace, message)),
         h("td", {}, h("button", { type: "button", class: "link" }, quoted(message.name)), message.lost ? " lost" : null),
-        h("td", {}, quoted(shown(trace.bodies[message.body].slice(0, BODY_PREVIEW)), "says"))));
+        h("td", {}, quoted(shown(trace.bodyOf(message).slice(0, BODY_PREVIEW)), "says"))));
     const amount = rows.length < all.length ? `${rows.length} of ${grouped(all.length)}` : grouped(rows.length);
     const hidden = this.hidden ? `; the filter hides ${grouped(this.hidden)} of the page's ${grouped(trace.messages.length)}` : "";
     replace(this.rows, h("table", { class: "plain" }, h("caption", {}, `Messages in view: ${amount}${hidden}`), h("tbody", {}, rows)));
@@ -128,10 +148,11 @@ class MessageList {
     if (row && (row.offsetTop < scrollTop + 20 || row.offsetTop > scrollTop + clientHeight - 24)) this.rows.scrollTop = row.offsetTop - clientHeight / 2;
   }
 
-  /** The message after or before the chosen one that the filter leaves, or the first in view; -1 if there is none. */
+  /** The message after or before the chosen one that the filter leaves, or the first or last in view; -1 if there is none. */
   neighbour(by) {
     const { trace, timeline } = this.page;
-    let i = timeline.chosen?.kind === "message" ? timeline.chosen.message + by : lowerBound(trace.sent, timeline.timeAt(timeline.gutter));
+    const edge = lowerBound(trace.sent, timeline.timeAt(by > 0 ? timeline.gutter : timeline.width));
+    let i = timeline.chosen?.kind === "message" ? timeline.chosen.message + by : edge + Math.min(by, 0);
     while (trace.messages[i]?.hidden) i += by;
     return trace.messages[i] ? i : -1;
   }

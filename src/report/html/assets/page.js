@@ -9,10 +9,13 @@
 //     #/h/2/finding/1    the first finding of a test
 
 const TABLE_ROWS = 60;
+const STORY_OPERATIONS_MAX = 50;  // a trace of so few operations starts by order,
+const STORY_TRAFFIC_MAX = 2000;   // unless servers exchange more messages than this
+const STORY_MESSAGES_MAX = 60;    // so few messages are shown first, even if there is a counterexample
 const HELP = [
   ["← →", "pan (with shift: further)"], ["↑ ↓", "scroll the lanes"], ["+ −", "zoom"], ["0", "everything into view"], ["Home End", "to the beginning, the end"],
-  ["n p", "next and previous edge of the cycle, or step of the witness"], [". ,", "next and previous operation of the lane"], ["m M", "next and previous message of a Maelstrom run"], ["f", "to the first violation"], ["w", "counterexample or whole history"],
-  ["l", "lanes: process, key, replica"], ["o", "real time or order of events"], ["t", "taller rows, and back"], ["/", "find"], ["Esc", "let go"], ["?", "this list"],
+  ["n p", "next and previous edge of the cycle, or step of the witness"], [". ,", "next and previous operation of the lane"], ["m M", "next and previous message"], ["h", "heartbeats and repeats, and back"], ["f", "to the first violation"], ["w", "counterexample or whole history"],
+  ["l", "lanes: process, key, replica"], ["o", "by time or by order"], ["t", "taller rows, and back"], ["/", "find"], ["Esc", "let go"], ["?", "this list"],
 ];
 
 class HistoryPage {
@@ -37,7 +40,16 @@ class HistoryPage {
   }
   /** What the scope "core" shows: the operations in its `focus`, and perhaps a moment. Messages with types are worth showing without either. */
   get subject() {
-    return this.finding || this.violation || (this.list ? { focus: [] } : null);
+    return this.finding || this.violation || (this.named ? { focus: [] } : null);
+  }
+  /** Whether there are messages of a Maelstrom run. The scope "core" is then the diagram of messages. */
+  get named() {
+    return Boolean(this.list && this.trace.named);
+  }
+  /** Whether the run is small enough to be read message by message, as a lecture's scenario is. */
+  get story() {
+    const { trace, history } = this, sent = this.list && !this.named ? trace.messages.length : 0;
+    return sent > 0 && history.size <= STORY_OPERATIONS_MAX && (!trace.ofServers || sent <= STORY_TRAFFIC_MAX);
   }
 
   /** Takes a history's data; its canvas and its panels stay the same elements. */
@@ -51,12 +63,20 @@ class HistoryPage {
     const first = this.findings.find((finding) => finding.violation >= 0 || hasPlace(this, finding));
     this.finding = first?.violation < 0 && (first.weight !== "warning" || !this.violations.length) ? first : null;
     this.choices = {};
-    this.list = this.trace?.named && this.history.timed ? new MessageList(this) : null;
-    this.scope = this.subject ? "core" : "whole";
+    this.list?.element.replaceWith(this.logPanel, this.table);
+    replace(this.hiddenNote);
+    this.list = this.trace && this.history.timed ? new MessageList(this) : null;
+    this.scope = this.subject && !this.messagesFirst() ? "core" : "whole";
     this.mode = this.violations.length ? "cycle" : "witness";
     this.replay = document.orders.length ? new Replay(this.history, document.orders[0]) : null;
     this.times = undefined;
     this.fill();
+  }
+
+  /** Whether the counterexample would show none of the few messages that there are. */
+  messagesFirst() {
+    const { trace } = this;
+    return this.story && !trace.ofServers && trace.messages.length - trace.quietCount <= STORY_MESSAGES_MAX && trace.about(this.subject).messages.size === 0;
   }
 
   /** What is there whatever the history. */
@@ -72,6 +92,7 @@ class HistoryPage {
     this.said = h("p", { class: "said", role: "status", "aria-live": "polite" });
     this.spoken = h("p", { class: "spoken", role: "status", "aria-live": "polite" });
     this.counted = h("output", { class: "sub counted" });
+    this.hiddenNote = h("span", { class: "hidden-note" });
     this.details = h("div", { class: "details" });
     this.logPanel = h("div", { class: "logs", tabindex: 0, role: "region", "aria-label": "Log lines of the servers", hidden: true });
     this.table = h("div", { class: "table", tabindex: 0, role: "region", "aria-label": "Operations as a table" });
@@ -136,18 +157,21 @@ class HistoryPage {
 
     replace(this.suggestions, ["is:unknown", "is:failed", "is:stale", ...(history.final.size ? ["is:final"] : [])].map((value) => h("option", { value })), history.names.keys.slice(0, 100).map((key) => h("option", { value: `key:${key}` })), history.names.processes.slice(0, 100).map((process) => h("option", { value: /\s/.test(process) ? `process:"${process}"` : `process:${process}` })));
     this.logPanel.hidden = !(history.timed && this.trace?.logs.length);
-    this.element.classList.toggle("with-logs", !this.logPanel.hidden);
     this.element.classList.toggle("with-messages", this.list !== null);
-    this.element.classList.toggle("bare", Boolean(data.outcome) && !this.list && history.size === 0);
+    this.element.classList.toggle("named", this.named);
+    this.element.classList.toggle("bare", Boolean(data.outcome) && !this.named && history.size === 0);
     if (this.list) this.held.after(this.list.element);
     replace(this.toolbar,
-      this.subject ? this.choice("scope", "What is shown", [["core", this.list ? "messages" : "counterexample"], ["whole", "whole history"]], (value) => this.setScope(value)) : null,
+      this.subject ? this.choice("scope", "What is shown", [["core", this.named ? "messages" : "counterexample"], ["whole", "whole history"]], (value) => this.setScope(value)) : null,
       this.choice("lanes", "Lanes", [["process", "by process"], ["key", "by key"], ...(history.node ? [["node", "by replica"]] : [])], (value) => this.setLanes(value)),
-      history.timed ? this.choice("axis", "Axis", [["time", "real time"], ["order", "order"]], (value) => this.setAxis(value)) : null,
-      this.trace && !this.list ? this.choice("trace", "Messages", [["on", "messages"], ...(this.trace.ofServers ? [] : [["all", "+ heartbeats"]]), ["off", "none"]], (value) => this.setTrace(value)) : null,
+      history.timed ? this.choice("axis", "Axis", [["time", "by time"], ["order", "by order"]], (value) => this.setAxis(value)) : null,
+      this.list && (!this.named || this.trace.quietCount) ? this.choice("trace", "Messages", [["on", "messages"], ...(this.trace.quietCount ? [["all", "+ heartbeats"]] : []), ...(this.named ? [] : [["off", "none"]])], (value) => this.setTrace(value)) : null,
       h("label", { class: "find" }, this.search, this.counted),
       this.suggestions);
-    replace(this.under, legend(this), this.controls);
+    const messageSteps = this.list && this.trace.messages.length > 0 && h("span", { class: "group message-steps", role: "group", "aria-label": "Step through the messages" },
+      h("button", { type: "button", "aria-label": "Previous message", title: "Previous message (M)", "data-message-step": "previous", onclick: () => this.stepMessage(-1) }, "‹"),
+      h("button", { type: "button", "aria-label": "Next message", title: "Next message (m)", "data-message-step": "next", onclick: () => this.stepMessage(1) }, "next message ›"));
+    replace(this.under, legend(this), messageSteps, this.controls);
     replace(this.stepper,
       this.violations.length && this.replay ? this.choice("mode", "Steps of", [["cycle", "cycle"], ["witness", "witness"]], (value) => this.setMode(value)) : null,
       h("span", { class: "group", hidden: !this.violations.length && !this.replay },
@@ -171,7 +195,6 @@ class HistoryPage {
       moved: () => (this.minimap.draw(), this.tabulate()),
       pointed: (thing, x, y) => this.showTip(thing, x, y),
       chose: (thing) => this.chose(thing),
-      quietMessages: () => this.quiet,
     });
     this.minimap = new Minimap(this.map, this.timeline);
     this.tabulate = whenQuiet(() => this.fillTable(), 60);
@@ -217,16 +240,19 @@ class HistoryPage {
     if (found && keep) for (let op = 0; op < keep.length; op++) keep[op] &= found[op];
     else if (found) keep = found;
     this.found = found;
-    const axis = history.timed ? this.axis || (core && !this.overlapping ? "order" : "time") : "time";
     const trace = this.withTrace && history.timed ? this.trace : null;
-    const focus = trace && core ? trace.about(core) : null;
+    const axis = history.timed ? this.axis || ((core ? !this.overlapping : trace && this.story) ? "order" : "time") : "time";
+    const diagram = Boolean(trace && (core ? trace.named : axis === "order"));
+    const focus = trace && (core || diagram) ? { ...trace.about(this.subject ?? { focus: [] }), diagram } : null;
     const annotations = this.annotations(core, trace), marks = core ? annotations.flatMap(({ from, until }) => [from, until]).filter(isFinite) : [];
-    const layout = new Layout(history, { lanes: this.lanes, axis, keep, events: (focus ? trace.times(focus) : []).concat(marks), labelMax: this.list ? 180 : Infinity });
+    const layout = new Layout(history, { lanes: this.lanes, axis, keep, events: (focus ? trace.times(focus) : []).concat(marks), labelMax: this.named ? 180 : Infinity, instant: diagram ? trace.instant : 0 });
     this.timeline.annotate(annotations, Boolean(core));
     this.layout = layout;
     this.mark();
     this.timeline.show(layout, trace, focus);
-    if (this.timeline.diagram) this.timeline.lookAt(around === undefined ? this.moments() : [around]);
+    if (diagram) this.showMoment(around);
+    if (diagram && !this.named && this.element.dataset.diagram !== "true") this.list.showMessages();
+    this.element.dataset.diagram = String(diagram);
     this.minimap.show();
     this.fillTable();
     const kept = keep ? keep.reduce((sum, one) => sum + one, 0) : history.size;
@@ -237,10 +263,15 @@ class HistoryPage {
     this.choices.trace?.(!this.withTrace ? "off" : this.quiet ? "all" : "on");
     this.element.dataset.scope = this.scope;
     this.element.dataset.shown = String(kept);
-    const nothingToStep = this.list && core ? !this.violation?.cycle.length && this.violations.length < 2 : this.document.outcome && !this.violation && !this.replay;
+    const nothingToStep = this.named && core ? !this.violation?.cycle.length && this.violations.length < 2 : this.document.outcome && !this.violation && !this.replay;
     this.stepper.hidden = Boolean(nothingToStep);
   }
-  /** The times that the diagram should show, the most important first. */
+  /** Moves the diagram to a time. Without one it goes to the subject of a Maelstrom run, to what is chosen, or to the first operation. */
+  showMoment(around) {
+    const times = around !== undefined ? [around] : this.named ? this.moments() : spanOf(this, this.timeline.chosen);
+    this.timeline.lookAt(times ?? [this.layout.scale.from(this.layout.low)], times ? 0.5 : 0.04);
+  }
+  /** The times that the diagram of a Maelstrom run should show, the most important first. */
   moments() {
     const { at, focus, blamed } = this.subject, { history, trace } = this;
     const latest = [...focus].sort((a, b) => history.call[b] - history.call[a]), asked = trace.clientMessages(this.subject).map((message) => message.sent);
@@ -248,8 +279,8 @@ class HistoryPage {
     return times.length ? times : [trace.sent[0] ?? trace.span[0] ?? 0];
   }
   /** Chooses the axis for a moment. In a crowd of messages it sets the filter to the nodes that served the subject, unless the reader has set it. */
-  prepareDiagram(moment = this.list && this.moments()[0]) {
-    if (!this.list) return;
+  prepareDiagram(moment = this.named && this.moments()[0]) {
+    if (!this.named) return;
     const { trace } = this, { search } = this.list, crowd = trace.sentNear(moment).length;
     const nearest = trace.clientMessages(this.subject).sort((a, b) => Math.abs(a.sent - moment) - Math.abs(b.sent - moment));
     const served = [...new Set(nearest.map((message) => trace.nodes[message.from + message.to]))].slice(0, 2);  // clients are node 0
@@ -261,6 +292,7 @@ class HistoryPage {
   /** Opens the reply to the operation that is nearest to the moment of the subject, or its request if it got none. */
   openDiagram() {
     if (!this.timeline.diagram) return;
+    if (!this.named) return this.showMoment();
     const moments = this.moments(), away = (message) => Math.abs(message.sent - moments[0]);
     const own = this.trace.clientMessages(this.subject), [nearest] = [...own].sort((a, b) => away(a) - away(b));
     const opened = own.find((message) => message.request === nearest.request && message.to === 0) ?? nearest;
@@ -305,9 +337,9 @@ class HistoryPage {
   setScope(scope) {
     if (this.scope === scope) return;
     this.scope = scope;
-    if (scope === "core" && (this.violations.length || !this.list)) this.setMode("cycle");
+    if (scope === "core" && (this.violations.length || !this.named)) this.setMode("cycle");
     this.relayout();
-    if (scope === "whole" && this.violation) this.timeline.fit();
+    if (scope === "whole" && this.violation && !this.timeline.diagram) this.timeline.fit();
   }
   setLanes(lanes) {
     this.lanes = lanes;
@@ -315,12 +347,13 @@ class HistoryPage {
   }
   setAxis(axis) {
     this.axis = axis;
-    this.relayout(this.centre());
+    this.relayout(this.named || this.timeline.chosen || !this.story ? this.centre() : undefined);
   }
   setTrace(value) {
     this.withTrace = value !== "off";
     this.quiet = value === "all";
-    this.relayout();
+    this.list.apply();
+    this.relayout(this.timeline.diagram ? this.centre() : undefined);
   }
   filter(query) {
     this.query = query;
@@ -337,7 +370,7 @@ class HistoryPage {
     }
     if (this.timeline.diagram && !this.timeline.inView(op)) {
       this.prepareDiagram(this.history.call[op]);
-      this.relayout();
+      if (this.named) this.relayout();
     }
     this.timeline.chosen = { kind: "op", op };
     this.timeline.reveal(op);
@@ -350,17 +383,25 @@ class HistoryPage {
     if (!this.withTrace) this.setTrace("on");
     this.timeline.chosen = { kind: "message", message };
     const { sent, arrived } = this.trace.messages[message], to = (time) => this.layout.scale.to(time), low = to(sent), high = to(isFinite(arrived) ? arrived : sent);
-    const { view } = this.timeline;
-    if (low < view.low || high > view.high) {
+    const { view } = this.timeline, margin = this.timeline.diagram ? (view.high - view.low) / 10 : 0;  // room for its label
+    if (low < view.low + margin / 4 || high > view.high - margin) {
       const wide = Math.max(view.high - view.low, (high - low) * 1.5);
-      this.timeline.setView({ low: (low + high - wide) / 2, high: (low + high + wide) / 2 });
+      const whole = this.timeline.extent(), from = Math.max(Math.min((low + high - wide) / 2, whole.high - wide), Math.min(whole.low, low));
+      this.timeline.setView(margin ? { low: from, high: from + wide } : { low: (low + high - wide) / 2, high: (low + high + wide) / 2 });
     }
-    const { from, to: receiver } = this.trace.messages[message], ys = [from, receiver].map((node) => this.timeline.nodeY(node));
-    if (this.timeline.content > this.timeline.height) this.timeline.scrollBy(this.list ? Math.max(0, Math.max(...ys) + 12 - this.timeline.height) + Math.min(0, Math.min(...ys) - 12 - AXIS) : 1e6);
-    this.list?.show("messages");
+    const { from, to: receiver } = this.trace.messages[message], ys = [from, receiver].map((node) => this.timeline.nodeY(Math.max(0, node)));
+    if (this.timeline.content > this.timeline.height) this.timeline.scrollBy(this.named || this.timeline.diagram ? Math.max(0, Math.max(...ys) + 12 - this.timeline.height) + Math.min(0, Math.min(...ys) - 12 - AXIS) : 1e6);
+    this.list?.showMessages();
     this.timeline.draw();
     this.describe(this.timeline.chosen);
+    this.spoken.textContent = `${messageLabel(this.trace, this.trace.messages[message])}, ${messageRoute(this.trace, this.trace.messages[message])}`;
     if (!quietly) this.address(`message/${message}`);
+  }
+  /** A counterexample shows few messages, so stepping leaves it for the whole history. */
+  stepMessage(by) {
+    if (!this.list) return;
+    if (this.timeline.explainsMessages()) this.setScope("whole");
+    this.goMessage(this.list.neighbour(by));
   }
   goLog(log, quietly) {
     if (this.logPanel.hidden || !this.trace.logs[log]) return;
@@ -446,7 +487,7 @@ class HistoryPage {
     const earliest = (violation) => violation.focus.reduce((low, op) => Math.min(low, this.history.call[op]), Infinity);
     this.violations.forEach((violation, i) => earliest(violation) < earliest(this.violations[first]) && (first = i));
     this.goEdge(first, 0);
-    if (this.timeline.diagram) this.openDiagram();
+    if (this.timeline.diagram && this.named) this.openDiagram();
     else this.timeline.revealAll(this.violations[first].focus);
   }
   pickModel(i) {
@@ -486,7 +527,7 @@ class HistoryPage {
         : [quoted(history.transactional && ops.length > 1 ? `${isolated(history.processText(ops[0]))} ${history.unitLabel(history.unit[ops[0]])}` : history.full(ops[0])), snapshot === undefined ? null : `, whose snapshot holds the first ${snapshot}`, replay.touched.some((one) => one.changed) ? ": then " : ": nothing changes", replay.touched.filter((one) => one.changed).map((one, i) => [i ? ", " : "", quoted(history.names.keys[one.key] || "it"), " holds ", quoted(replay.held(one.key))])]);
       const keys = [...replay.state.keys()].reverse().slice(0, 16), changed = new Set(replay.touched.filter((one) => one.changed).map((one) => one.key));
       replace(this.held, h("h3", {}, "State after this step"), keys.length ? h("dl", { class: "facts state" }, keys.map((key) => h("div", { class: changed.has(key) ? "changed" : null }, h("dt", {}, quoted(history.names.keys[key] || "it")), h("dd", {}, quoted(replay.held(key)))))) : h("p", { class: "sub" }, "Nothing has happened yet."), replay.state.size > 16 ? h("p", { class: "sub" }, `and ${replay.state.size - 16} more keys, which changed earlier`) : null);
-      this.held.hidden = false;
+      this.held.hidden = this.story && replay.at === 0;
     } else {
       this.held.hidden = true;
       const violation = this.violation, length = violation?.cycle.length || 0;
@@ -536,7 +577,7 @@ class HistoryPage {
       const edge = this.violation.cycle[thing.edge], causes = (this.trace?.missed || []).filter((missed) => [edge.from, edge.to].includes(missed.read) || [edge.from, edge.to].includes(missed.write));
       replace(this.details, h("h3", {}, `Edge ${thing.edge + 1}: `, relationText(this.history, edge)), h("p", {}, opLink(this, edge.from, this.history.full(edge.from)), " before ", opLink(this, edge.to, this.history.full(edge.to))), edge.because ? h("p", {}, "because ", quoted(shown(edge.because))) : null,
         causes.filter((missed) => this.violation.operations.includes(missed.read)).slice(0, 3).map((missed) => missedText(this, missed)));
-    } else replace(this.details, h("p", { class: "sub" }, this.list ? "Click a message, or press m, to see its body." : "Point at an operation to see what it read from; choose one for everything that is known of it."));
+    } else replace(this.details, h("p", { class: "sub" }, this.named || this.story ? "Click a message, or press m, to see all of it." : "Point at an operation to see what it read from; choose one for everything that is known of it."));
     for (const row of this.table.querySelectorAll("tr[aria-selected]")) row.removeAttribute("aria-selected");
     if (thing?.kind === "op") this.table.querySelector(`tr[data-op="${this.history.id[thing.op]}"]`)?.setAttribute("aria-selected", "true");
   }
@@ -604,8 +645,8 @@ class HistoryPage {
     if (typing || this.dialog.open || event.ctrlKey || event.metaKey || event.altKey) return;
     const moving = /^(Arrow|Page|Home|End)/.test(event.key);
     if (moving && event.target !== this.canvas && event.target !== document.body) return;  // scrolling, sliders
-    const act = { n: () => this.step(1), p: () => this.step(-1), f: () => this.violations.length && this.firstViolation(), w: () => this.subject && this.setScope(this.scope === "core" ? "whole" : "core"), "/": () => (this.timeline.diagram ? this.list : this).search.focus(), "?": () => this.help(),
-      m: () => this.list && this.goMessage(this.list.neighbour(1)), M: () => this.list && this.goMessage(this.list.neighbour(-1)),
+    const act = { n: () => this.step(1), p: () => this.step(-1), f: () => this.violations.length && this.firstViolation(), w: () => this.subject && this.setScope(this.scope === "core" ? "whole" : "core"), "/": () => (this.named && this.scope === "core" ? this.list : this).search.focus(), "?": () => this.help(),
+      m: () => this.stepMessage(1), M: () => this.stepMessage(-1), h: () => this.list && this.setTrace(this.quiet ? "on" : "all"),
       ".": () => this.near(1), ",": () => this.near(-1),
       l: () => this.setLanes({ process: "key", key: this.history.node ? "node" : "process", node: "process" }[this.lanes]),
       o: () => this.history.timed && this.setAxis(this.layout.axis === "order" ? "time" : "order"),
@@ -624,14 +665,15 @@ class HistoryPage {
 function legend(page) {
   const { history } = page, used = new Set(page.violations.flatMap((violation) => violation.cycle.map((edge) => edge.relation)));
   const swatch = (className, text) => h("span", {}, h("i", { class: `swatch ${className}`, "aria-hidden": "true" }), text);
-  if (page.list) return h("div", { class: "legend" }, swatch("message", "message"), swatch("client", "request, reply"), swatch("leads", "of the operations shown"), swatch("lost", "lost"), swatch("late", "late"), swatch("fault", "fault"), swatch("logged", "log line"), [...used].map((relation) => h("span", {}, relationMark(relation), relation)));
+  if (page.named) return h("div", { class: "legend" }, swatch("message", "message"), swatch("client", "request, reply"), swatch("leads", "of the operations shown"), swatch("lost", "lost"), swatch("late", "late"), swatch("fault", "fault"), swatch("logged", "log line"), [...used].map((relation) => h("span", {}, relationMark(relation), relation)), page.hiddenNote);
   const kinds = ["queue", "stack"].includes(history.object) ? ["puts in", "takes out"] : history.object === "mutex" ? ["acquires, releases", null] : ["changes", "observes"];
   return h("div", { class: "legend" },
     swatch("write", kinds[0]), kinds[1] ? swatch("read", kinds[1]) : null,
     history.outcome.includes("u") ? swatch("open", "unknown: without end") : null, history.outcome.includes("f") ? swatch("failed", "failed") : null,
     page.violations.length ? swatch("marked", "of the counterexample") : null, page.violations.some((violation) => violation.blamed !== undefined) ? swatch("blamed", "most likely at fault") : null, history.stale.size ? swatch("stale", "certainly stale") : null, history.final.size ? swatch("final", "marked final") : null,
     [...used].map((relation) => h("span", {}, relationMark(relation), relation)),
-    page.trace ? [swatch("lost", "message lost"), swatch("late", "late"), swatch("fault", "fault"), page.trace.ofServers ? swatch("logged", "log line") : swatch("leads", "leads")] : page.document.annotations?.length === 0 ? null : swatch("fault", "annotation"));
+    page.trace ? [swatch("lost", "message lost"), swatch("late", "late"), swatch("fault", "fault"), page.trace.ofServers ? swatch("logged", "log line") : swatch("leads", "leads")] : page.document.annotations?.length === 0 ? null : swatch("fault", "annotation"),
+    page.hiddenNote);
 }
 
 /** Keys, colours and paper, for the page that is open at the time. */

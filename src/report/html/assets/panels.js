@@ -136,7 +136,7 @@ function operationDetails(page, op) {
   }
   if (history.line[op]) row("in the file", `operation ${history.id[op]}, line ${history.line[op]}`);
   else row("in the file", `operation ${history.id[op]}`);
-  const asked = trace?.named ? trace.clientMessages({ focus: [op] }) : [];
+  const asked = page.list ? trace.clientMessages({ focus: [op] }) : [];
   if (asked.length) row("messages", asked.map((message, i) => [i ? ", " : "", h("button", { type: "button", class: "link", onclick: () => page.goMessage(message.i) }, quoted(message.name))]));
   const from = history.source[op];
   if (from >= 0) row("read from", opLink(page, from, history.full(from)), ` (op ${history.id[from]})`);
@@ -166,27 +166,13 @@ function messageLink(page, missed) {
 
 /** Why a read was answered without a write: "n0 acknowledged op 4 at t=1 before n3 applied it at t=3; ..." */
 function missedText(page, missed) {
-  const { history, trace } = page, node = trace.exchangesOf.get(missed.read)?.find((one) => one.answer && one.at === missed.answered)?.node;
+  const { history, trace } = page, node = trace.exchangesOf.get(missed.read)?.find((one) => one.answer && Math.round(one.at) === missed.answered)?.node;
   const message = missed.message >= 0 ? trace.messages[missed.message] : null;
   return h("p", { class: "cause" }, "It missed ", opLink(page, missed.write, history.full(missed.write)), `, acknowledged at ${history.time(missed.acknowledged)}: `,
     `${node === undefined ? "the replica" : trace.nodes[node]} answered at ${history.time(missed.answered)}, `,
     isFinite(missed.applied) ? `but applied it only at ${history.time(missed.applied)}. ` : "and did not hold it. ",
-    message ? (message.lost ? `The message that would have brought it was lost (${message.because}). ` : isFinite(message.arrived) ? (message.sent > missed.answered ? `The message that brought it was sent only at ${history.time(message.sent)}. ` : "The message that brought it was still on its way. ") : "The message that would have brought it never arrived. ") : null,
+    message ? (message.lost ? `The message that would have brought it was lost (${message.because}). ` : isFinite(message.arrived) ? (Math.round(message.sent) > missed.answered ? `The message that brought it was sent only at ${history.time(message.sent)}. ` : "The message that brought it was still on its way. ") : "The message that would have brought it never arrived. ") : null,
     messageLink(page, missed));
-}
-
-function messageDetails(page, i) {
-  const { history, trace } = page, message = trace.messages[i], rows = [];
-  if (trace.named) return bodyDetails(page, message);
-  const row = (name, ...value) => rows.push(h("div", {}, h("dt", {}, name), h("dd", {}, value)));
-  row("from, to", `${trace.nodes[message.from]}, ${trace.nodes[message.to]}`);
-  row(history.timeHeading("sent"), history.time(message.sent));
-  if (message.lost) row("lost", `${history.time(message.arrived)}: ${message.because}`);
-  else row("arrived", isFinite(message.arrived) ? `${history.time(message.arrived)} (${grouped(message.arrived - message.sent)})` : "not in this trace");
-  if (message.late) row("late", message.overtaken ? "a later message of this link was there before it" : `half of the messages take at most ${grouped(trace.typical)}`);
-  row("says", quoted(message.text, "says"));
-  const causes = (trace.carried.get(i) || []).map((missed) => h("p", { class: "cause" }, message.lost || !isFinite(message.arrived) ? "It would have brought " : "It brought ", opLink(page, missed.write, history.full(missed.write)), ", which was missed by ", opLink(page, missed.read, history.full(missed.read)), "."));
-  return [h("h3", {}, `Message ${message.number} from ${trace.nodes[message.from]} to ${trace.nodes[message.to]}`, h("span", { class: "sub" }, ` ${message.name}`)), h("dl", { class: "facts" }, rows), causes];
 }
 
 /** What a tooltip says: a few lines of text. */
@@ -196,11 +182,7 @@ function tooltipOf(page, thing) {
     const edge = page.violation.cycle[thing.edge];
     return [h("strong", {}, quoted(history.full(edge.from)), " before ", quoted(history.full(edge.to))), h("div", { class: "sub" }, relationText(history, edge)), edge.because ? h("div", {}, "because ", quoted(shown(edge.because))) : null];
   }
-  if (thing.kind === "message") {
-    const message = trace.messages[thing.message];
-    if (trace.named) return bodyTooltip(page, message);
-    return [h("strong", {}, `${trace.nodes[message.from]} to ${trace.nodes[message.to]}, message ${message.number}${message.lost ? ", lost" : message.late ? ", late" : ""}`), h("div", { class: "sub" }, `${history.time(message.sent)} to ${isFinite(message.arrived) ? history.time(message.arrived) : "?"}${message.because ? ": " + message.because : ""}`), h("div", {}, quoted(message.text))];
-  }
+  if (thing.kind === "message") return messageTooltip(page, thing.message);
   if (thing.kind === "log") return logTooltip(page, thing.log);
   if (thing.kind === "note") return [h("strong", {}, `${trace.nodes[thing.note.node]} ${thing.note.what}`), h("div", { class: "sub" }, `t=${history.time(thing.note.at)}`), h("div", {}, quoted(thing.note.text))];
   if (thing.kind === "fault") return [h("strong", {}, quoted(trace.faults[thing.fault].text))];

@@ -98,7 +98,7 @@ function text(value) {
 
 /** Where operations take effect, around the step that is played: a dot at the foot of each bar, joined in their order. */
 Timeline.prototype.paintPoints = function () {
-  if (!this.points) return;
+  if (!this.points || (this.diagram && this.points.replay.at === 0)) return;
   const { replay, times } = this.points, c = this.context, low = Math.max(1, replay.at - 12), high = Math.min(replay.length, replay.at + 12);
   const at = (step) => {
     const box = this.box(replay.steps[step - 1]);

@@ -3,7 +3,9 @@
 // A message is late where a later one of its link was there before it, or where it took more than four times as long as half of them: what one looks for in a space-time diagram are the slanted lines.
 
 const LATE = 4;
-const QUIET = new Set(["heartbeat", "word"]);  // what nodes and their manager say all the time
+const QUIET = new Set(["heartbeat", "heartbeat_ok", "follows", "word"]);  // what nodes and their manager say all the time
+const REPEATS = 3, CROWDED = 60;  // in a trace of more than 60 messages, a text that goes over one link three times is periodic too
+const INSTANT = 4e-4;  // the events of one microsecond are spread over this part of it, which no shown time is exact enough to tell
 const TRAFFIC = /^((?:datagram of )?\d+ bytes?):|^(connect|accept|close|reset)$/;  // how a trace words what goes between other people's servers
 
 class SpaceTime {
@@ -13,38 +15,85 @@ class SpaceTime {
     this.history = history;
     this.named = trace.named;
     const clients = trace.named && trace.exchanges.length > 0 ? 1 : 0;  // they share a line above the nodes
+    this.clientNode = trace.named ? 0 : -1;  // -1: requests leave from the bars of their operations
+    this.instant = this.named ? INSTANT * trace.microsecond * 1000 : INSTANT;
     this.texts = trace.texts.map(shown);
     this.bodies = trace.bodies;
     this.nodes = [...(clients ? ["clients"] : []), ...trace.nodes.map(shown)];
     const names = this.named ? this.texts : this.texts.map(messageName);
-    this.messages = trace.messages.map(([from, to, number, sent, arrived, lost, text, because, body, line], i) => ({ i, from: from + clients, to: to + clients, number, sent: at(sent), arrived: at(arrived), lost: lost === 1, text: this.texts[text], because: this.texts[because], name: names[text], body, line, late: false, quiet: false, hidden: false }));
+    this.messages = trace.messages.map(([from, to, number, sent, arrived, lost, text, because, body, line, arrivalLine], i) => ({ i, from: from + clients, to: to + clients, number, sent: at(sent), arrived: at(arrived), lost: lost === 1, text: this.texts[text], because: this.texts[because], name: names[text], body, line, arrivalLine, late: false, quiet: false, hidden: false }));
     this.exchanges = trace.exchanges.map(([operation, node, time, answer, text, body, line, session, request]) => ({ op: operation < 0 ? -1 : history.at(operation), node: node + clients, at: at(time), answer: answer === 1, text: this.texts[text], body, line, session, request }));
-    this.notes = trace.notes.map(([node, time, what, operation, text]) => ({ node: node + clients, at: at(time), what: this.texts[what], op: operation < 0 ? -1 : history.at(operation), text: this.texts[text] }));
+    this.notes = trace.notes.map(([node, time, what, operation, text, line]) => ({ node: node + clients, line, at: at(time), what: this.texts[what], op: operation < 0 ? -1 : history.at(operation), text: this.texts[text] }));
     this.faults = trace.faults.map(([from, until, text]) => ({ from: at(from), until: at(until), text: this.texts[text] }));
     this.gaps = trace.gaps.map(([part, from, until, firstLine, lastLine, count]) => ({ part: ["events", "bodies", "logs"][part], from: at(from), until: at(until), firstLine, lastLine, count }));
     this.eventGaps = this.gaps.filter((gap) => gap.part === "events");
     this.missed = trace.missed.map((m) => ({ read: history.at(m.read), write: history.at(m.write), message: m.message, acknowledged: at(m.acknowledged), answered: at(m.answered), applied: at(m.applied) }));
+    this.lookForLate();
+    this.separateEvents();
     this.takeLogs();
     this.ofServers = !this.named && this.exchanges.length === 0 && (this.logs.length > 0 || this.messages.some((message) => TRAFFIC.test(message.text)));
-    this.lookForLate();
-    if (clients) this.addClients();
+    this.lookForQuiet();
+    this.addClients();
     this.sent = Float64Array.from(this.messages.map((message) => message.sent));
     this.join();
     this.intervals();
+    this.drawnNotes = this.notes.filter((note) => note.what === "view" || note.what === "applied");
+    this.drawnNoteTimes = Float64Array.from(this.drawnNotes, (note) => note.at);
     const ends = [this.sent[0], this.sent.at(-1), this.messages.at(-1)?.arrived, this.logTimes[0], this.logTimes.at(-1), ...this.eventGaps.flatMap((gap) => [gap.from, gap.until])].filter(Number.isFinite);
     this.span = ends.length ? [Math.min(...ends), Math.max(...ends)] : [];
   }
 
-  /** Requests and replies become messages too. Those of one microsecond move a nanosecond apart, so that none hides another. */
-  addClients() {
-    const step = this.history.millisecond / 1e6;
-    let last = -Infinity;
-    for (const exchange of this.exchanges) {
-      const { op, node, answer, text, body, line, session, request } = exchange;
-      exchange.at = last = Math.max(exchange.at, last + step);
-      this.messages.push({ from: answer ? node : 0, to: answer ? 0 : node, sent: last, arrived: last, lost: false, name: text, body, line, client: true, op, session, request });
+  /** Gives every event a time of its own. Those of one microsecond move apart in the order of their lines, so that none hides another. */
+  separateEvents() {
+    const events = [];
+    for (const message of this.messages) {
+      events.push({ of: message, field: "sent", at: message.sent, line: message.line });
+      if (isFinite(message.arrived)) events.push({ of: message, field: "arrived", at: message.arrived, line: message.arrivalLine });
     }
-    this.messages.sort((a, b) => a.sent - b.sent || a.line - b.line).forEach((message, i) => (message.i = i));
+    for (const one of [...this.exchanges, ...this.notes]) events.push({ of: one, field: "at", at: one.at, line: one.line });
+    events.sort((a, b) => a.at - b.at || a.line - b.line);
+    for (let first = 0, end = 0; first < events.length; first = end) {
+      while (events[end]?.at === events[first].at) end++;
+      for (let i = first, share = 0; i < end; i++) {
+        if (i === first || events[i].line !== events[i - 1].line) share = (i - first + 1) / (end - first + 1);  // a duplicate is sent with its original
+        events[i].of[events[i].field] += share * this.instant;
+      }
+    }
+    this.longest += this.instant;
+  }
+
+  /** Requests and replies become messages too. */
+  addClients() {
+    const before = [...this.messages], client = this.clientNode;
+    for (const { op, node, at, answer, text, body, line, session, request } of this.exchanges) {
+      const name = this.named ? text : messageName(text);
+      this.messages.push({ from: answer ? node : client, to: answer ? client : node, sent: at, arrived: at, lost: false, name, text, body, line, client: true, op, session, request });
+    }
+    this.messages.sort((a, b) => a.sent - b.sent).forEach((message, i) => (message.i = i));
+    for (const missed of this.missed) missed.message = before[missed.message]?.i ?? -1;
+  }
+
+  /** What a message says after its name: JSON, or plain text. */
+  bodyOf(message) {
+    return this.named ? this.bodies[message.body] : message.client ? message.text : message.text.slice(message.name.length).replace(/^:? /, "");
+  }
+  nodeName(node) {
+    return this.nodes[node] ?? "clients";
+  }
+
+  /** Heartbeats are quiet. So are the store's periodic repeats, apart from the first that is sent and the first that arrives. */
+  lookForQuiet() {
+    const alike = new Map();
+    for (const message of this.ofServers ? [] : this.messages) {
+      message.quiet = QUIET.has(message.name);
+      if (!message.quiet && !this.named && this.messages.length > CROWDED) push(alike, `${message.from} ${message.to} ${message.text}`, message);
+    }
+    for (const repeats of alike.values()) {
+      const arrived = repeats.find((message) => !message.lost);
+      if (repeats.length >= REPEATS) for (const message of repeats.slice(1)) message.quiet = message !== arrived;
+    }
+    for (const { message } of this.missed) if (message >= 0) this.messages[message].quiet = false;
+    this.quietCount = this.messages.filter((message) => message.quiet).length;
   }
 
   /** Moves the log lines out of the notes. A server that ended by itself gets a line too. */
@@ -66,7 +115,6 @@ class SpaceTime {
     const ahead = new Map();
     for (let i = this.messages.length - 1; i >= 0; i--) {
       const message = this.messages[i], link = message.from * 4096 + message.to;
-      message.quiet = !this.named && QUIET.has(message.name);
       if (message.lost || !isFinite(message.arrived)) continue;
       const earliest = ahead.get(link);
       message.overtaken = earliest !== undefined && earliest < message.arrived;
@@ -119,11 +167,11 @@ class SpaceTime {
     if (this.named) return { ops: wanted, messages: new Set(this.clientMessages(subject).map((message) => message.i)), at: subject.at ?? null };
     for (const missed of this.missed) if (wanted.has(missed.read) && wanted.has(missed.write) && missed.message >= 0) messages.add(missed.message);
     for (const missed of this.missed) if (messages.size === 0 && wanted.has(missed.read) && missed.message >= 0) messages.add(missed.message);
-    return { ops: wanted, messages };
+    return { ops: wanted, messages, at: null };
   }
   /** The times that an order scale should keep apart for them. */
-  times({ ops, messages, at }) {
-    if (this.named) return this.diagramTimes().concat(at ?? [], this.span);
+  times({ ops, messages, at, diagram }) {
+    if (diagram) return this.diagramTimes().concat(at ?? [], this.span);
     const times = [];
     for (const op of ops) for (const exchange of this.exchangesOf.get(op) || []) times.push(exchange.at);
     for (const op of ops) for (const note of this.notesOf.get(op) || []) if (note.what === "applied") times.push(note.at);

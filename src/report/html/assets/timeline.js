@@ -105,9 +105,9 @@ class Timeline {
     this.annotationRows = ends.length;
   }
 
-  /** Whether this is the diagram of messages around some operations or a moment (message_diagram.js). */
+  /** Whether this is the diagram of messages with their labels (message_diagram.js). */
   get diagram() {
-    return Boolean(this.trace?.named && this.traceFocus);
+    return Boolean(this.traceFocus?.diagram);
   }
 
   // Geometry
@@ -127,14 +127,17 @@ class Timeline {
     // Lanes share the height with the nodes' lines, and grow as far as they have room; an arrow within a row needs room above the first.
     const bow = (this.edges.length && rows.length <= 12 ? 32 : 0) + this.annotationRows * 14;
     this.faultRows = this.trace ? this.stackFaults() : 0;
-    const strip = this.trace ? 18 + this.faultRows * 13 : 0;
+    const strip = this.trace ? (this.diagram && !this.trace.named ? 30 : 18) + this.faultRows * 13 : 0;
     this.gap = laneList.length > 16 ? 2 : 6;
     const free = this.height - AXIS - strip - laneList.length * this.gap - 14 - bow, parts = rows.length + (this.trace ? this.trace.nodes.length * 0.8 : 0);
     this.rowHeight = clamp(Math.floor(free / Math.max(1, parts)), 8, 84) * this.tall;
-    if (this.diagram) this.rowHeight = clamp(Math.floor(free / Math.max(1, parts)), 16, this.edges.length ? 56 : 32) * this.tall;
-    const [spaceLeast, spaceMost] = this.trace?.named ? [13, 180] : [26, 64];
-    this.nodeSpace = this.trace ? clamp((free - this.rowHeight * rows.length) / Math.max(1, this.trace.nodes.length), spaceLeast, spaceMost) : 0;
-    const traceHeight = this.trace ? this.trace.nodes.length * this.nodeSpace + strip : 0;
+    if (this.diagram) this.rowHeight = clamp(Math.floor(free / Math.max(1, parts)), this.layout.keep ? 16 : 8, this.edges.length && this.layout.keep ? 56 : 26) * this.tall;
+    const [spaceLeast, spaceMost] = this.trace?.named || this.diagram ? [13, 180] : [26, 64];
+    const room = free - this.rowHeight * rows.length, nodes = this.trace?.nodes.length ?? 0;
+    this.nodeSpace = this.trace ? clamp(room / Math.max(1, nodes), spaceLeast, spaceMost) : 0;
+    this.nodeMargin = this.diagram ? Math.min(this.nodeSpace / 2, 14) : this.nodeSpace / 2;  // labels need the room between the lines
+    if (this.diagram) this.nodeSpace = clamp((room - 2 * this.nodeMargin) / Math.max(1, nodes - 1), spaceLeast, spaceMost);
+    const traceHeight = this.trace ? (nodes - 1) * this.nodeSpace + 2 * this.nodeMargin + strip : 0;
     this.gutter = gutter;
     this.tops = new Float64Array(rows.length);
     let y = AXIS + 4 + bow;
@@ -164,13 +167,16 @@ class Timeline {
   rowTop(row) {
     return this.tops[row] - this.scroll;
   }
+  get lanesBottom() {
+    return this.rowTop(this.tops.length - 1) + this.rowHeight || AXIS;
+  }
   nodeY(node) {
-    return this.traceTop + node * this.nodeSpace + this.nodeSpace / 2 - this.scroll;
+    return this.traceTop + node * this.nodeSpace + this.nodeMargin - this.scroll;
   }
 
   extent() {
     let { low, high } = this.layout;
-    const times = this.trace?.named ? this.trace.span.concat(this.traceFocus?.at ?? []) : [];
+    const times = this.trace?.named || this.diagram ? this.trace.span.concat(this.traceFocus?.at ?? []) : [];
     if (times.length) {
       const places = times.map((time) => this.layout.scale.to(time)).concat(this.layout.count ? [low, high] : []);
       low = Math.min(...places), high = Math.max(...places, low + 1);
@@ -264,6 +270,14 @@ class Timeline {
     }
     return { x, y, w, h };
   }
+  /** Whether a box touches a bar. */
+  coversBar(box) {
+    const low = this.placeAt(box.x - 5), high = this.placeAt(box.x + box.w + 3), inset = (this.rowHeight - this.barHeight) / 2 - 2;
+    return this.layout.rows.some(({ begins, ends }, row) => {
+      const top = this.rowTop(row);
+      return top + inset < box.y + box.h && box.y < top + this.rowHeight - inset && begins[lowerBound(ends, low)] <= high;
+    });
+  }
   get barHeight() {
     return this.rowHeight > 30 ? 26 : Math.max(4, this.rowHeight - (this.rowHeight > 13 ? 4 : 2));
   }
@@ -315,7 +329,7 @@ class Timeline {
 
   ticks() {
     const { layout, view } = this, ticks = [];
-    if (layout.axis === "order" && this.trace?.named) return this.sparseTicks();
+    if (layout.axis === "order" && this.diagram) return this.sparseTicks();
     if (layout.axis === "order") {
       const { places, times } = layout.scale;
       let last = -Infinity;

@@ -4,19 +4,25 @@ const MESSAGES_MAX = 2000, MESSAGE_SPACING = 4;  // beyond so many in view, thos
 
 /** Whether only the messages that explain the counterexample are drawn. Nothing tells which those are in the traffic of other people's servers. */
 Timeline.prototype.explainsMessages = function () {
-  return Boolean(this.traceFocus) && !this.trace.ofServers && !this.trace.named;
+  return Boolean(this.traceFocus) && !this.trace.ofServers && !this.diagram;
 };
 
 Timeline.prototype.messageShown = function (message) {
   if (this.explainsMessages()) return this.traceFocus.messages.has(message.i) || (this.chosen?.kind === "message" && this.chosen.message === message.i);
-  if (message.hidden) return this.chosen?.message === message.i;
-  return !message.quiet || this.hooks.quietMessages();
+  return message.i === this.chosen?.message || (!message.hidden && (!message.client || this.trace.named || this.diagram));
+};
+
+/** The height of a message's end: a node's line, or the foot of the operation that a client asks for. */
+Timeline.prototype.endY = function (message, node) {
+  if (node >= 0) return this.nodeY(node);
+  const box = message.op >= 0 ? this.box(message.op) : null;
+  return box ? box.y + box.h : this.lanesBottom;
 };
 
 /** A message from where to where; one that is lost, or never seen to arrive, ends on the way. */
 Timeline.prototype.messageLine = function (message) {
   const to = this.layout.scale.to.bind(this.layout.scale);
-  const x0 = this.x(to(message.sent)), y0 = this.nodeY(message.from), y1 = this.nodeY(message.to);
+  const x0 = this.x(to(message.sent)), y0 = this.endY(message, message.from), y1 = this.endY(message, message.to);
   if (!message.lost && isFinite(message.arrived)) return { x0, y0, x1: this.x(to(message.arrived)), y1 };
   const until = isFinite(message.arrived) ? this.x(to(message.arrived)) : x0;
   return { x0, y0, x1: x0 + Math.max(18, (until - x0) * 0.6), y1: y0 + (y1 - y0) * 0.6 };
@@ -40,7 +46,7 @@ function faultName(fault) {
 
 Timeline.prototype.paintFaults = function () {
   const c = this.context, to = this.layout.scale.to.bind(this.layout.scale);
-  const strip = this.traceTop - this.scroll - this.faultRows * 13 - 4, bottom = this.nodeY(this.trace.nodes.length - 1) + this.nodeSpace / 2;
+  const strip = this.traceTop - this.scroll - this.faultRows * 13 - 4, bottom = this.nodeY(this.trace.nodes.length - 1) + this.nodeMargin;
   c.font = this.small.replace("11px", "10px");
   c.textAlign = "left";
   this.faultBoxes = [];
@@ -57,8 +63,8 @@ Timeline.prototype.paintFaults = function () {
     c.fillRect(x0, y, x1 - x0, 12);
     c.globalAlpha = 1;
     c.fillRect(x0, y, Math.min(2, x1 - x0), 12);
-    this.faultBoxes.push({ i, x: x0, y, w: x1 - x0, h: bottom - y });
     const words = ellipsis(c, faultName(fault), x1 - x0 - 8);
+    this.faultBoxes.push({ i, x: x0, y, w: x1 - x0, h: bottom - y, words: { x: x0, y: y + 6, w: c.measureText(words).width } });
     c.fillStyle = this.colours.ink;
     if (words.length > 5) c.fillText(words, x0 + 5, y + 6.5);
   });
@@ -110,7 +116,8 @@ Timeline.prototype.paintTrace = function () {
   this.paintMessages(messages);
   this.paintExchanges();
   this.paintLogs();
-  if (trace.named) this.paintTypes(messages);
+  if (this.diagram) this.paintNotes();
+  if (trace.named || this.diagram) this.paintMessageLabels(messages);
 };
 
 Timeline.prototype.messagesInView = function () {
@@ -164,7 +171,7 @@ Timeline.prototype.paintMessages = function (shownMessages) {
   };
   const many = shownMessages.length > 600;
   stroke(clients, this.colours.satisfied, 1, [], many ? 0.15 : 0.4);
-  stroke(plain, this.colours.message, 1, [], many ? 0.35 : 0.7);
+  stroke(plain, this.colours.message, 1, [], many ? 0.35 : this.diagram ? 1 : 0.7);
   stroke(late, this.colours.late, many ? 1.2 : 2, [], 0.95);
   stroke(lost, this.colours.violated, many ? 1 : 1.5, [3, 3], 0.9);
   stroke(stressed, this.colours.accent, 2, [], 1);
@@ -195,9 +202,9 @@ Timeline.prototype.paintMessages = function (shownMessages) {
       c.stroke();
       c.globalAlpha = 1;
     }
-    if (this.explainsMessages() || (chosen && !this.trace.named)) {
+    if (this.explainsMessages() || (chosen && !this.trace.named && !this.diagram)) {
       c.font = this.small;
-      const text = `${message.name}${this.trace.ofServers ? "" : " " + message.number}${message.lost ? ", lost" : !isFinite(message.arrived) ? ", never arrived" : message.late ? ", late" : ""}`, w = c.measureText(text).width;
+      const text = `${message.name}${this.trace.ofServers || message.client ? "" : " " + message.number}${message.lost ? ", lost" : !isFinite(message.arrived) ? ", never arrived" : message.late ? ", late" : ""}`, w = c.measureText(text).width;
       const x = clamp((x0 + x1) / 2 + 6, this.gutter + 4, this.width - w - 4), y = (y0 + y1) / 2;
       c.fillStyle = this.colours.panel;
       c.globalAlpha = 0.85;
@@ -213,6 +220,7 @@ Timeline.prototype.paintMessages = function (shownMessages) {
 /** How clients asked and were answered: dotted from the bar to the node and back; and when nodes applied the writes. */
 Timeline.prototype.paintExchanges = function () {
   const c = this.context, { trace } = this, to = this.layout.scale.to.bind(this.layout.scale), ops = new Set();
+  if (this.diagram && !trace.named) return;  // it has arrows for them
   if (this.traceFocus) for (const op of this.traceFocus.ops) ops.add(op);
   for (const thing of [this.hover, this.chosen]) if (thing?.kind === "op") ops.add(thing.op);
   for (const op of ops) {
@@ -244,7 +252,7 @@ Timeline.prototype.paintExchanges = function () {
 
 /** The message at a point, within a few pixels. */
 Timeline.prototype.messageAt = function (x, y) {
-  if (!this.trace || y < this.traceTop - this.scroll - 8) return -1;
+  if (!this.trace || y < this.lanesBottom) return -1;
   let best = -1, nearest = 5;
   for (const message of this.visibleMessages()) {
     const { x0, y0, x1, y1 } = this.messageLine(message), length = Math.hypot(x1 - x0, y1 - y0) || 1;
