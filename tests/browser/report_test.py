@@ -187,6 +187,29 @@ class LectureTest(ReportTest):
                 self.browser.click("[data-choice=scope] [data-value=whole]")
                 self.assertEqual(self.value("timeline.drawn.bars"), history["operations"])
 
+    def test_labels_of_edges_cover_no_operation_and_no_other_label(self):
+        self.open(self.report(LECTURE))
+        self.addCleanup(self.browser.command, "Emulation.setDeviceMetricsOverride", width=self.width, height=self.height, deviceScaleFactor=1, mobile=False)
+        for width, height in ((1366, 768), (390, 844)):
+            self.browser.command("Emulation.setDeviceMetricsOverride", width=width, height=height, deviceScaleFactor=1, mobile=False)
+            faults, labels = self.browser.run("""
+                const touch = (a, b) => a !== b && a.x < b.x + b.w && b.x < a.x + a.w && a.y < b.y + b.h && b.y < a.y + a.h, faults = [];
+                let labels = 0;
+                for (let number = 1; number <= document.querySelectorAll("script.history").length; number++) {
+                  history.replaceState(null, "", `#/h/${number}`), dispatchEvent(new Event("hashchange"));
+                  const { page } = clioReport, { timeline } = page;
+                  page.violations.forEach((violation, which) => ["core", "whole"].forEach((scope) => {
+                    page.goEdge(which, 0), page.setScope(scope), timeline.fit(), timeline.paint();
+                    const boxes = Array.from({ length: page.history.size }, (_, op) => timeline.box(op)).filter(Boolean).concat(timeline.edgeLabels);
+                    labels += timeline.edgeLabels.length;
+                    if (timeline.edgeLabels.length !== violation.cycle.length || timeline.edgeLabels.some((label) => boxes.some((box) => touch(label, box))))
+                      faults.push([page.document.path, which, scope]);
+                  }));
+                }
+                return [faults, labels];""")
+            self.assertEqual(faults, [], width)
+            self.assertGreater(labels, 80)
+
     def test_a_violation_shows_its_cause_its_annotations_and_the_blamed_operation(self):
         path = write_lines(self.path("annotated.jsonl"), [
             {"clio": 1, "time_unit": "ms"},
@@ -651,6 +674,7 @@ class TraceTest(ReportTest):
         self.assertGreaterEqual(self.value("timeline.drawn.messages"), 1)
         self.assertTrue(self.value("timeline.nodeY(0) > timeline.rowTop(timeline.layout.rows.length - 1)"))
         self.browser.click("[data-choice=scope] [data-value=whole]")
+        self.browser.click("[data-choice=axis] [data-value=time]")
         some = self.value("timeline.drawn.messages")
         self.assertGreater(some, 1)
         self.browser.click("[data-choice=trace] [data-value=all]")
@@ -722,6 +746,73 @@ class TraceTest(ReportTest):
         self.open(self.report(self.path("torn.jsonl"), name="torn.html"))
         self.assertIn("the trace is not shown", self.text(".warnings"))
         self.assertIn(":2: expected one event", self.text(".warnings"))
+
+
+class OrderTest(ReportTest):
+    """Messages laid out by their order."""
+
+    width, height = 1366, 768
+
+    def open_scenario(self, name):
+        clio("record", "--scenario", os.path.join(LECTURE, "scenarios", name + ".json"), "-o", self.path(name + ".jsonl"), "--trace", self.path(name + "-trace.jsonl"))
+        self.open(self.report(self.path(name + ".jsonl"), name=name + ".html"))
+        return read_lines(self.path(name + "-trace.jsonl"))
+
+    def tearDown(self):
+        self.assertEqual(self.browser.messages(), [])
+
+    def test_every_send_and_arrival_has_a_place_of_its_own_in_the_order_of_the_trace(self):
+        trace = self.open_scenario("paxos_back_off")
+        places = {}
+        for source, to, number, line in self.value("page.trace.messages.filter((one) => !one.client).map((one) => [one.from, one.to, one.number, timeline.messageLine(one)])"):
+            places["sent", source, to, number], places["delivered", source, to, number] = line["x0"], line["x1"]
+        xs = [places[event["event"], event["from"], event["to"], event["number"]] for event in trace if "number" in event]
+        self.assertEqual(len(xs), 36)
+        self.assertGreater(min(b - a for a, b in zip(xs, xs[1:])), 15)
+        self.browser.press("o")
+        self.assertEqual(self.text("[data-choice=axis] [aria-pressed=true]"), "by time")
+        self.browser.click("[data-choice=axis] [data-value=order]")
+        self.assertTrue(self.value("timeline.diagram"))
+
+    def test_keys_and_buttons_step_through_labelled_messages(self):
+        self.open_scenario("paxos_back_off")
+        self.browser.click("[data-message-step=next]")
+        self.assertEqual(self.text(".details h3"), "cas client 0 → n0")
+        self.browser.press("m", "m", "M")
+        self.assertEqual(self.text(".details h3"), "prepare n0 → n1")
+        self.assertEqual(json.loads(self.text(".details pre")), {"key": 0, "ballot": {"round": 1, "node": 0}})
+        self.browser.click("[data-message-step=previous]")
+        steps = self.value("""page.trace.messages.slice(1).map(() => {
+            page.stepMessage(1), timeline.paint();
+            const label = ({ i }) => timeline.tags.find(({ thing }) => thing.message === i)?.text;
+            const inside = timeline.visibleMessages().filter((one) => timeline.messageLine(one).x0 > timeline.gutter && timeline.messageLine(one).x1 < timeline.width);
+            return [label({ i: timeline.chosen.message }), inside.every(label)];
+        })""")
+        self.assertEqual([labelled for _, labelled in steps], [True] * 25)
+        self.assertLessEqual({"prepare 1.0", "rejected 1.0 (promised 1.1)", "promised 1.1", "accept 1.1 = 2", "decided = 2", "read k0", "ok 2"}, {label for label, _ in steps})
+
+    def test_heartbeats_are_hidden_with_a_note_and_stepping_leaves_the_counterexample(self):
+        self.open_scenario("async_failover")
+        self.assertEqual(self.value("page.scope"), "core")
+        self.browser.press("m")
+        self.assertEqual(self.value("[page.scope, timeline.diagram]"), ["whole", True])
+        names = "timeline.visibleMessages().map((one) => one.name)"
+        self.assertIn("replicate", self.value(names))
+        self.assertNotIn("heartbeat", self.value(names))
+        self.assertRegex(self.text(".hidden-note"), r"Hidden: \d+ heartbeats and repeats")
+        self.browser.click(".hidden-note button")
+        self.assertEqual(self.text(".hidden-note"), "")
+        self.assertEqual(self.value("page.trace.messages.filter((one) => one.hidden).length"), 0)
+        self.browser.press("h")
+        self.assertIn("Hidden", self.text(".hidden-note"))
+
+    def test_a_long_trace_shows_a_window(self):
+        clio("record", "--protocol", "multi-paxos", "--ops", "300", "--seed", "1", "-o", self.path("long.jsonl"), "--trace", self.path("long-trace.jsonl"))
+        self.open(self.report("-m", "linearizable", self.path("long.jsonl"), name="long.html"))
+        self.assertEqual(self.value("page.layout.axis"), "time")
+        self.browser.press("o")
+        self.assertGreater(self.value("page.trace.messages.length"), 1000)
+        self.assertTrue(3 < self.value("timeline.drawn.messages") < 100)
 
 
 class ServerLogsTest(ReportTest):

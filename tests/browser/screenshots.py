@@ -19,9 +19,11 @@ def main():
             subprocess.run([clio, "check", "--report", f"{folder}/{name}.html", path], cwd=within, stdout=subprocess.DEVNULL, check=True)
             return f"file://{folder}/{name}.html"
 
-        run = os.path.join(folder, "failover")
-        subprocess.run([clio, "record", "--scenario", f"{LECTURE}/scenarios/async_failover.json", "-o", run + ".jsonl", "--trace", run + "-trace.jsonl"], stdout=subprocess.DEVNULL, check=True)
-        pictures = [("report_counterexample", False, page("causal", f"{LECTURE}/causal_positive_1.history") + "#/h/1/edge/1"), ("report_trace", True, page("trace", "failover.jsonl", folder) + "#/h/1/edge/2")]
+        for name, scenario in (("failover", "async_failover"), ("paxos", "paxos_back_off")):
+            run = os.path.join(folder, name)
+            subprocess.run([clio, "record", "--scenario", f"{LECTURE}/scenarios/{scenario}.json", "-o", run + ".jsonl", "--trace", run + "-trace.jsonl"], stdout=subprocess.DEVNULL, check=True)
+        pictures = [("report_counterexample", False, page("causal", f"{LECTURE}/causal_positive_1.history") + "#/h/1/edge/1"), ("report_trace", True, page("trace", "failover.jsonl", folder) + "#/h/1/edge/2"),
+                    ("report_messages", False, page("messages", "paxos.jsonl", folder) + "#/h/1/message/6")]
         for name, dark, url in pictures:
             with Browser(1280, 800, dark) as browser:
                 browser.open(url)
