@@ -70,10 +70,10 @@ class PlayPage extends HistoryPage {
     this.describe(timeline.chosen);
     if (this.menu.matches(":popover-open")) this.offer(op);
   }
-  relayout() {
+  relayout(around) {
     const view = this.dragging ? { ...this.timeline.view } : null, { processes, keys } = this.history.names;
     this.stage.style.setProperty("--lanes", (this.lanes === "key" ? keys : processes).length);
-    super.relayout();
+    super.relayout(around);
     if (view) this.timeline.setView(view);  // or the operation would slip from under the pointer
   }
   describe(thing) {

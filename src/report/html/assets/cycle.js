@@ -72,9 +72,9 @@ Timeline.prototype.paintCycle = function () {
     this.edgeLabels.push(label);
     const edge = this.edges[i], { text, w, h, point } = label;
     const active = i === this.edge || (this.hover?.kind === "edge" && this.hover.edge === i);
-    c.globalAlpha = !single || active ? 1 : 0.55;
     c.fillStyle = active ? this.colours[edge.relation] : this.colours.panel;
     c.strokeStyle = this.colours[edge.relation];
+    c.globalAlpha = !single || active ? 1 : 0.55;
     c.lineWidth = 0.8;
     c.beginPath();  // a thread to its curve
     c.moveTo(point.x, point.y);
@@ -83,7 +83,9 @@ Timeline.prototype.paintCycle = function () {
     c.lineWidth = 1.2;
     c.beginPath();
     c.roundRect(label.x, label.y, w, h, 9);
+    c.globalAlpha = 1;  // lines do not shine through the text
     c.fill();
+    c.globalAlpha = !single || active ? 1 : 0.55;
     c.stroke();
     c.fillStyle = active ? this.colours.panel : this.colours[edge.relation];
     c.textAlign = "left";

@@ -4,7 +4,7 @@
 // A message without values shows its other fields instead, unless they are 0.
 
 const GIST_FIELDS_MAX = 2, GIST_ITEMS_MAX = 3, GIST_DEPTH_MAX = 5;
-const BOOKKEEPING = new Set(["type", "msg_id", "in_reply_to", "token", "life", "manager_life", "disk", "work", "number", "sent", "at", "asked", "heard"]);
+const BOOKKEEPING = new Set(["type", "msg_id", "in_reply_to", "token", "life", "manager_life", "disk", "work", "question", "number", "sent", "at", "asked", "heard"]);
 
 /** JSON as Maps, arrays and the texts of plain values. Large numbers keep their digits, and a text that was cut gives what it has. */
 function looseJson(json) {

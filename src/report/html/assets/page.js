@@ -672,7 +672,7 @@ function legend(page) {
     history.outcome.includes("u") ? swatch("open", "unknown: without end") : null, history.outcome.includes("f") ? swatch("failed", "failed") : null,
     page.violations.length ? swatch("marked", "of the counterexample") : null, page.violations.some((violation) => violation.blamed !== undefined) ? swatch("blamed", "most likely at fault") : null, history.stale.size ? swatch("stale", "certainly stale") : null, history.final.size ? swatch("final", "marked final") : null,
     [...used].map((relation) => h("span", {}, relationMark(relation), relation)),
-    page.trace ? [swatch("lost", "message lost"), swatch("late", "late"), swatch("fault", "fault"), page.trace.ofServers ? swatch("logged", "log line") : swatch("leads", "leads")] : page.document.annotations?.length === 0 ? null : swatch("fault", "annotation"),
+    page.trace ? [swatch("lost", "message lost"), swatch("late", "late or not arrived"), swatch("fault", "fault"), page.trace.ofServers ? swatch("logged", "log line") : swatch("leads", "leads")] : page.document.annotations?.length === 0 ? null : swatch("fault", "annotation"),
     page.hiddenNote);
 }
 

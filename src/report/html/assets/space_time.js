@@ -5,7 +5,7 @@
 const LATE = 4;
 const QUIET = new Set(["heartbeat", "heartbeat_ok", "follows", "word"]);  // what nodes and their manager say all the time
 const REPEATS = 3, CROWDED = 60;  // in a trace of more than 60 messages, a text that goes over one link three times is periodic too
-const INSTANT = 4e-4;  // the events of one microsecond are spread over this part of it, which no shown time is exact enough to tell
+const INSTANT = 4e-4;  // simultaneous events are spread over this part of the unit that is shown; times have three decimals, so they look the same
 const TRAFFIC = /^((?:datagram of )?\d+ bytes?):|^(connect|accept|close|reset)$/;  // how a trace words what goes between other people's servers
 
 class SpaceTime {
