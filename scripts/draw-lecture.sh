@@ -30,6 +30,16 @@ Leave the answers of the reads out, and `clio outcomes -m sequential FILE` lists
 
 Sequential consistency allows three of the four outcomes. It forbids that both reads find nothing, and Clio says why. Causal consistency allows all four. Without `-m`, a table compares the lecture's main models ([details](usage.md#which-outcomes-are-possible)).
 OUTCOMES
+  cat <<'WHY'
+
+## Why does it hold?
+`clio check -m causal --witness FILE` prints the order in which each process saw the writes, as a solution sheet would. It does the same for `pram` and the session guarantees ([details](models.md#an-order-for-each-process)). For the second positive example of causal consistency:
+
+    P3: W(x)b R(x)b W(x)a R(x)a
+    P4: W(x)a R(x)a W(x)b R(x)b
+
+`clio models causal sequential` says which of two models is stronger, and shows the smallest history that one allows and the other does not.
+WHY
   for history in histories/lecture/*.history; do
     name=$(basename "$history" .history)
     picture=$docs/pictures/$name.svg

@@ -17,6 +17,7 @@
 #include "src/c_api/function_object.hpp"
 #include "src/judgement/asynchrony.hpp"
 #include "src/report/json.hpp"
+#include "src/report/views_report.hpp"
 #include "src/report/version.hpp"
 
 /// What the opaque handle points at.
@@ -235,7 +236,11 @@ int clio_check(const clio_history* history, const char* models, const clio_optio
     question.measure_staleness = true;
     clio::Judgement judgement = clio::judge(history->path, history->history, question);
     clio::warn_of_unused_durations(judgement, history->reading);
-    if (json != nullptr) *json = copy_of(clio::judgement_json(judgement, {.witness = question.options.witness}));
+    if (json != nullptr) {
+      const bool witness = question.options.witness;
+      const auto views = witness ? clio::views_of(judgement, question.options.limits) : std::vector<clio::ProcessViews>();
+      *json = copy_of(clio::judgement_json(judgement, {.witness = witness}, views));
+    }
     return clio::exit_status(clio::exit_status_of(judgement));
   } catch (const BadArgument& bad) {
     return failed(CLIO_UNUSABLE, bad.what());

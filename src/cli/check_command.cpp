@@ -37,6 +37,7 @@
 #include "src/report/junit.hpp"
 #include "src/report/merged_verdicts.hpp"
 #include "src/report/text.hpp"
+#include "src/report/views_report.hpp"
 #include "src/report/warning_lines.hpp"
 #include "src/text/shard.hpp"
 #include "src/text/words.hpp"
@@ -195,7 +196,7 @@ class CheckCommand final : public Command {
             progress.clear();
             text_.longer_search = json_options_.longer_search =
                 longer_search(*command_, join_ ? input_.given() : std::vector{judgement.path}, open_models(judgement.verdicts));
-            report(judgement, console);
+            report(judgement, question.options.limits, console);
             if (html) html->add(judgement, extras_of(judgement));
             if (certificate && judgement.judged()) certify(judgement, *certificate, console);
           });
@@ -308,7 +309,8 @@ class CheckCommand final : public Command {
     return failed;
   }
 
-  void report(const Judgement& judgement, Console& console) {
+  void report(const Judgement& judgement, Limits limits, Console& console) {
+    limits.progress = nullptr;  // its line is cleared
     ++counts_[static_cast<std::size_t>(exit_status_of(judgement))];
     outcome_ = worse(outcome_, exit_status_of(judgement));
     if (judgement.judged()) tally_.add(judgement);
@@ -317,7 +319,7 @@ class CheckCommand final : public Command {
     if (json_) {
       JsonOptions options = json_options_;
       options.witness = witness_;
-      console.out << judgement_json(judgement, options) << '\n' << std::flush;
+      console.out << judgement_json(judgement, options, witness_ ? views_of(judgement, limits) : std::vector<ProcessViews>()) << '\n' << std::flush;
     } else if (judgement.error) {
       console.out << std::flush;
       console.err << error_text(judgement.path, *judgement.error) << '\n';
@@ -328,6 +330,7 @@ class CheckCommand final : public Command {
       warned_ = warned_ || (judgement.judged() && warning_lines(judgement, Palette()).shortened);
       if (reported_++ > 0) console.out << '\n';
       console.out << (in_short_ ? judgement_in_short(judgement, text_) : judgement_text(judgement, text_)) << std::flush;
+      if (witness_) console.out << views_text(judgement, limits, text_) << std::flush;
     }
   }
 

@@ -9,6 +9,7 @@
 #include "src/judgement/annotations.hpp"
 #include "src/report/asynchrony_report.hpp"
 #include "src/report/statistics_json.hpp"
+#include "src/report/views_report.hpp"
 #include "src/text/words.hpp"
 
 namespace clio {
@@ -130,7 +131,9 @@ OrderedJson json_of(const Advice& advice) {
 
 std::string json_line(const OrderedJson& json) { return printable(json.dump(-1, ' ', false, OrderedJson::error_handler_t::replace)); }
 
-std::string judgement_json(const Judgement& judgement, const JsonOptions& options) {
+std::string judgement_json(const Judgement& judgement, const JsonOptions& options) { return judgement_json(judgement, options, {}); }
+
+std::string judgement_json(const Judgement& judgement, const JsonOptions& options, std::span<const ProcessViews> views) {
   OrderedJson json{{"schema", kJsonSchema}, {"history", judgement.path}};
   if (!options.shard.empty()) json["shard"] = options.shard, json["bytes"] = options.bytes;
   if (!options.content_digest.empty()) json["content_digest"] = options.content_digest;
@@ -159,7 +162,12 @@ std::string judgement_json(const Judgement& judgement, const JsonOptions& option
     add_asynchrony(json, history, {.lost = lost_writes(history), .duplicates = duplicate_dequeues(history)});
   }
   json["results"] = OrderedJson::array();
-  for (const Verdict& verdict : judgement.verdicts) json["results"].push_back(verdict_json(judgement, verdict, options));
+  for (const Verdict& verdict : judgement.verdicts) {
+    json["results"].push_back(verdict_json(judgement, verdict, options));
+    for (const ProcessViews& of_model : views) {
+      if (of_model.model == verdict.model) add_views(json["results"].back(), history, of_model);
+    }
+  }
   if (const auto advice = advice_on(history, judgement.verdicts, options.longer_search)) json["advice"] = json_of(*advice);
   return json_line(json);
 }

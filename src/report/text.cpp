@@ -7,6 +7,7 @@
 #include "adapters/input/unrecognised.hpp"
 #include "checker/explain/describe.hpp"
 #include "checker/history/user_object.hpp"
+#include "checker/judged_as.hpp"
 #include "src/judgement/advice.hpp"
 #include "src/judgement/asynchrony.hpp"
 #include "src/judgement/violations.hpp"
@@ -205,7 +206,8 @@ std::string judgement_text(const Judgement& judgement, const TextOptions& option
   text += (violations.empty() ? warnings.others : apart(warnings.others)) + apart(table);
   if (options.witness) {
     for (const Verdict& verdict : judgement.verdicts) {
-      if (verdict.answer == Answer::satisfied && !verdict.witness.empty()) text += witness_text(judgement, verdict);
+      const bool among_views = *verdict.model == kCausalConvergent && !judged_over_transactions(*verdict.model, history);  // views_text() has it
+      if (verdict.answer == Answer::satisfied && !verdict.witness.empty() && !among_views) text += witness_text(judgement, verdict);
     }
   }
   if (const auto advice = advice_on(judgement.history(), judgement.verdicts, options.longer_search)) text += "\n" + advice_text(*advice, options);
