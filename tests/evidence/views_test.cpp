@@ -144,6 +144,16 @@ TEST(Views, AreRejectedForEachKindOfFault) {
             "a view differs from the order that everyone agrees on");
 }
 
+TEST(Views, MustShowWhatTheWriterOfASourceHadRead) {
+  const History history = test::history_of("P1: W(x)1\nP2:  R(x)1 W(y)1\nP3:   R(y)1 R(x)-\n");
+  ViewWitness witness = views_in(history, kPram).witness;
+  witness.views[2].serial = false;
+  witness.views[2].order = view_ids({0, 2});
+  EXPECT_EQ(validate::wrong_views(history, kMonotonicWrites, witness), "");
+  EXPECT_EQ(validate::wrong_views(history, kWritesFollowReads, witness), "operation 4 misses a write that it must see");
+  EXPECT_EQ(validate::wrong_views(history, kWeakCausal, witness), "operation 4 misses a write that it must see");
+}
+
 TEST(Views, OfWeakCausalMayBeSeveralForOneProcess) {
   const History history = test::history_of("P1: W(x)1 R(x)1 R(x)2 R(x)2 R(x)1\nP2: W(x)2\n");
   const ViewWitness witness = views_in(history, kWeakCausal).witness;
