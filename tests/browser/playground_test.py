@@ -21,11 +21,7 @@ import unittest
 
 from webdriver import Browser, missing
 
-sys.path.append(os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "..", "src", "playground", "page"))
-from record_scenarios import recorded  # noqa: E402 (needs the path above)
-
 SOURCE = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
-PARTS = os.path.join(SOURCE, "src", "playground", "page")
 HISTORIES = os.path.join(SOURCE, "histories")
 LECTURE = os.path.join(HISTORIES, "lecture")
 KEYS = {"control": "\ue009", "shift": "\ue008", "enter": "\ue007", "escape": "\ue00c", "tab": "\ue004", "right": "\ue014"}
@@ -42,6 +38,7 @@ SOLUTIONS = [
     "C1: W(x)1 W(x)2------------------\nC2:             R(x)2\nC3:                   R(x)2",
     "# initial: nobody\nC1: C(leader)nobody>n1\nC2:   C(leader)nobody>n2:no\nC3:                          R(leader)n1",
 ]
+STORE_EXERCISES = 6  # store_test.py solves those
 # They reach the verdicts, but by what the exercise keeps.
 DETOURS = {
     3: "C1: W(x)1 W(x)2\nC2:             R(x)2 R(x)2",
@@ -125,14 +122,6 @@ class LectureTest(PlaygroundTest):
                 self.assertEqual(self.verdicts(), judged(os.path.join(LECTURE, name + ".history")))
                 self.assertEqual(self.value("page.history.size"), self.value("timeline.drawn.bars"))
         self.assertEqual(self.browser.messages(), [])
-
-    def test_scenarios_are_what_the_store_does(self):
-        with open(os.path.join(PARTS, "scenarios.json"), encoding="utf-8") as file:
-            kept = json.load(file)
-        self.assertEqual(kept, recorded(CLIO), "src/playground/page/record_scenarios.py writes them anew")
-        self.open("#/scenario/async_failover")
-        self.assertEqual(self.written(), kept["async_failover"]["text"])
-        self.assertEqual(self.verdicts()["read-your-writes"], "violated")
 
     def test_files_get_the_programs_verdicts(self):
         self.open()
@@ -338,7 +327,7 @@ class ExercisesTest(PlaygroundTest):
 
     def test_each_exercise_has_a_hint_is_open_at_first_and_is_solved_by_its_solution(self):
         self.open()
-        self.assertEqual(self.browser.run("return document.querySelectorAll('nav a[href^=\"#/exercise/\"]').length"), len(SOLUTIONS))
+        self.assertEqual(self.browser.run("return document.querySelectorAll('nav a[href^=\"#/exercise/\"]').length"), len(SOLUTIONS) + STORE_EXERCISES)
         for number, solution in enumerate(SOLUTIONS, 1):
             with self.subTest(exercise=number):
                 self.open(f"#/exercise/{number}")
@@ -518,7 +507,8 @@ class ReachTest(PlaygroundTest):
                 self.browser.command("Emulation.setDeviceMetricsOverride", width=self.width, height=self.height, deviceScaleFactor=1, mobile=False)
 
 
-if __name__ == "__main__":
+def main():
+    global CLIO, PAGE
     parser = argparse.ArgumentParser()
     parser.add_argument("--clio", default=os.path.join(SOURCE, "build", "bin", "clio"))
     parser.add_argument("--page", default=os.path.join(SOURCE, "build", "clio.html"))
@@ -531,3 +521,7 @@ if __name__ == "__main__":
         print(f"SKIPPED: there is no {options.page} (scripts/playground.sh)")
         sys.exit(77)
     unittest.main(argv=[sys.argv[0], *rest], verbosity=1)
+
+
+if __name__ == "__main__":
+    main()

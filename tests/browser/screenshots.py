@@ -8,6 +8,7 @@ import tempfile
 from webdriver import Browser
 
 LECTURE = "histories/lecture"
+PAXOS = "propose c0 n0 1;deliver prepare n0 n1;deliver promised n1 n0;deliver accept n0 n1;propose c1 n2 2;deliver prepare n2 n1;deliver promised n1 n2"
 
 
 def main():
@@ -34,6 +35,12 @@ def main():
         browser.until("document.querySelector('main[aria-busy=false]')")
         browser.painted()
         browser.screenshot("docs/pictures/playground.png")
+    with Browser(1366, 768) as browser:
+        browser.open(f"file://{os.path.abspath('build/clio.html')}#/store/paxos,nodes=3,clients=2/{PAXOS.replace(' ', '+')}")
+        browser.until("document.querySelector('main[aria-busy=false]')")
+        browser.until("document.getAnimations().length === 0")
+        browser.painted()
+        browser.screenshot("docs/pictures/playground_store.png")
 
 
 if __name__ == "__main__":

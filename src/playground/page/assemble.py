@@ -16,7 +16,7 @@ PAGE = os.path.dirname(os.path.abspath(__file__))
 SOURCE = os.path.dirname(os.path.dirname(os.path.dirname(PAGE)))
 REPORT = os.path.join(SOURCE, "src", "report", "html", "assets")
 LECTURE = os.path.join(SOURCE, "histories", "lecture")
-SCRIPTS = ["notation", "checker", "editor", "exercises", "goals", "address", "play_page", "playground"]
+SCRIPTS = ["notation", "checker", "editor", "exercises", "goals", "address", "play_page", "store_exercises", "store_settings", "store_run", "store_scene", "store", "playground"]
 # The lecture's topics in their order, by how the files' names begin.
 TOPICS = {"read_only": "Read-only replicas", "causal": "Causal consistency", "remote_write": "Remote-write protocol", "async": "Asynchronous replication", "": "Quorums and consensus"}
 
@@ -40,11 +40,11 @@ def report_scripts() -> list[str]:
     return [text_of(REPORT, file) for file in files if file not in ("index.js", "app.js")]
 
 
-def told(kind: str, name: str, title: str, about: str, text: str) -> dict[str, str]:
-    """One history of the list; its title does not repeat the topic."""
+def told(kind: str, name: str, title: str, about: str, **content: str) -> dict[str, str]:
+    """One history or scenario of the list; its title does not repeat the topic."""
     prefix = next(prefix for prefix in TOPICS if name.startswith(prefix))
     title = re.sub(f"^{TOPICS[prefix]}[:,] ", "", title)
-    return {"kind": kind, "name": name, "topic": TOPICS[prefix], "title": title[0].upper() + title[1:], "about": about, "text": text}
+    return {"kind": kind, "name": name, "topic": TOPICS[prefix], "title": title[0].upper() + title[1:], "about": about, **content}
 
 
 def lecture() -> list[dict[str, str]]:
@@ -55,8 +55,11 @@ def lecture() -> list[dict[str, str]]:
         title = next(line for line in lines if line.startswith("# name: "))
         headers = [line for line in lines if line.startswith("# expect:") or line == title]
         about = [line for line in lines if line.startswith("# ") and line not in headers and not re.match(r"# (object:|initial:|untimed)", line)]
-        histories.append(told("lecture", name, title.removeprefix("# name: "), " ".join(line[2:] for line in about), "\n".join(line for line in lines if line not in headers + about)))
-    histories += [told("scenario", name, **scenario) for name, scenario in json.loads(text_of(PAGE, "scenarios.json")).items()]
+        histories.append(told("lecture", name, title.removeprefix("# name: "), " ".join(line[2:] for line in about), text="\n".join(line for line in lines if line not in headers + about)))
+    for file in sorted(os.listdir(os.path.join(LECTURE, "scenarios"))):
+        source = text_of(LECTURE, "scenarios", file)
+        scenario = json.loads(source)
+        histories.append(told("scenario", file.removesuffix(".json"), scenario["name"], scenario["about"], source=source))
     return sorted(histories, key=lambda one: list(TOPICS.values()).index(one["topic"]))
 
 
@@ -80,7 +83,7 @@ def packed(name: str, path: str) -> str:
 
 
 def main(module: str, out: str) -> None:
-    style = text_of(REPORT, "style.css") + text_of(PAGE, "style.css")
+    style = text_of(REPORT, "style.css") + text_of(PAGE, "style.css") + text_of(PAGE, "store.css")
     script = "(() => {\n\"use strict\";\n" + "".join(report_scripts() + [text_of(PAGE, name + ".js") for name in SCRIPTS]) + "})();\n"
     policy = f"default-src 'none'; script-src {hash_of(script)} 'wasm-unsafe-eval'; worker-src blob:; style-src {hash_of(style)}; img-src data:; base-uri 'none'; form-action 'none'"
     page = text_of(PAGE, "page.html")

@@ -4,12 +4,12 @@
 function serve() {
   let ready;
   const answer = async (name, bytes) => {
-    const module = await ready, given = [new TextEncoder().encode(name), bytes].map((text) => {
+    const module = await ready, given = (name === null ? [bytes] : [new TextEncoder().encode(name), bytes]).map((text) => {
       const at = module._malloc(text.length + 1);
       module.HEAPU8.set(text, at);
       return [at, text.length];
     });
-    const at = module._clio_playground_answer(...given.flat());
+    const at = (name === null ? module._clio_playground_store : module._clio_playground_answer)(...given.flat());
     for (const [text] of given) module._free(text);
     return new TextDecoder().decode(module.HEAPU8.subarray(at, module.HEAPU8.indexOf(0, at)));
   };
@@ -50,6 +50,10 @@ class Checker {
       this.asked.push({ resolve, at: performance.now() });
       this.worker.then((worker) => worker.postMessage([name, bytes])).catch((error) => this.giveUp(error.message));
     });
+  }
+  /** What the store answers to a question of store.hpp; null likewise. */
+  askStore(question) {
+    return this.ask(null, new TextEncoder().encode(question));
   }
   /** For how long the checker has thought about the oldest question at most, in milliseconds. */
   get busy() {

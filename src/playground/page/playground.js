@@ -1,16 +1,16 @@
 // The playground: a text on the left, what the checker says of it on the right, and what there is to try.
 
 const PROGRAM = JSON.parse(document.getElementById("program").textContent);
-const LECTURE = JSON.parse(document.getElementById("lecture").textContent);  // { kind, name, topic, title, about, text }, the lecture's histories and scenarios
+const LECTURE = JSON.parse(document.getElementById("lecture").textContent);  // { kind, name, topic, title, about }, the lecture's histories with their `text` and its scenarios with their `source`
 const READ_MOST = 200 << 20;  // bytes of a file
 const PATIENCE = 1000;        // milliseconds that a check may take while a newer text waits
 const NEW_TEXT = "C1: W(x)1\nC2:       R(x)1";
 
 /** What is open: a text to start from, and what is told of it. `answer` is the checker's of that text. */
 function opened({ kind, name, text }) {
-  if (kind === "exercise" && EXERCISES[name - 1]) return { kind, name, link: `#/exercise/${name}`, exercise: EXERCISES[name - 1], ...EXERCISES[name - 1] };
-  if (kind === "text") return { kind, name, link: "#/text", topic: "", title: "A history from a link", about: "Change it and see what happens.", text };
-  const found = LECTURE.find((one) => one.kind === kind && one.name === name) || LECTURE[0];
+  if (kind === "exercise" && EXERCISES[name - 1]?.text) return { kind, name, link: `#/exercise/${name}`, exercise: EXERCISES[name - 1], ...EXERCISES[name - 1] };
+  if (kind === "text" || (kind === "scenario" && text)) return { kind: "text", name, link: "#/text", topic: "", title: "A history from a link", about: "Change it and see what happens.", text };
+  const found = LECTURE.find((one) => one.kind === kind && one.name === name && one.text) || LECTURE[0];
   return { ...found, link: linkTo(found) };
 }
 
@@ -24,12 +24,13 @@ class Playground {
     this.past = [];  // { start, text } as they came; what is ahead of `at` was undone
     this.at = -1;
     this.solved = new Set();
+    this.store = new Store(this);
     this.build();
     replace(document.getElementById("app"), this.element);
     this.pause = whenQuiet(() => (this.typing = null), 700);
     this.note = whenQuiet(() => this.writeAddress(), 250);
     this.say = whenQuiet(() => (this.spoken.textContent = this.summary()), 900);
-    this.shared = whenQuiet(() => (this.sharing.textContent = "Copy link"), 1500);
+    this.shared = whenQuiet(() => (this.sharing.textContent = this.store.sharing.textContent = "Copy link"), 1500);
     this.listen();
     this.open();
   }
@@ -48,7 +49,7 @@ class Playground {
     this.redoing.setAttribute("aria-label", "Redo");
     this.starting = button("New", "Start a new history", () => this.startNew());
     this.starting.setAttribute("aria-label", "New history");
-    this.sharing = button("Copy link", "The address of this page contains the history", () => this.share());
+    this.sharing = button("Copy link", "The address of this page contains the history", () => this.share(this));
     this.saving = button("Save", "Save the history as a file", () => this.save());
     this.card = h("section", { class: "card", "aria-label": "What is open" });
     this.problem = h("div", { id: "problem", class: "problem" });
@@ -59,10 +60,10 @@ class Playground {
     this.seeing = h("main", { class: "seeing", "aria-label": "What the checker says" }, h("p", { class: "waiting" }, "The checker is starting …"));
     this.element = h("div", { class: "playground" },
       h("div", { class: "writing" },
-        h("header", {}, h("h1", {}, "Clio playground"), h("p", { class: "sub" }, "Change an answer and see which consistency models still hold.")),
+        h("header", {}, h("h1", {}, "Clio playground"), this.store.parts, h("p", { class: "sub" }, "Change an answer and see which consistency models still hold. Or run the protocols by hand in the store.")),
         this.card,
         h("div", { class: "tools" }, h("label", { for: "history" }, "History"), h("span", { class: "group" }, this.undoing, this.redoing), this.starting, this.sharing, this.saving, button("Open …", "Or drop a file anywhere. It stays in this browser.", () => this.file.click()), this.file),
-        this.editor.element, this.problem, this.goals, notationHelp(), this.library, this.spoken,
+        this.editor.element, this.problem, this.goals, this.store.side, notationHelp(), this.library, this.spoken,
         h("footer", { class: "sub" }, `clio ${PROGRAM}. Everything happens in this browser; nothing is sent.`)),
       this.seeing);
   }
@@ -76,17 +77,17 @@ class Playground {
     return h("nav", { "aria-label": "Histories and exercises" },
       part("histories of the lecture", LECTURE.filter((one) => one.kind === "lecture"), this.wide),
       part("exercises", EXERCISES.map((exercise, i) => ({ ...exercise, kind: "exercise", name: i + 1 })), false),
-      part("scenarios, as a simulated store played them", LECTURE.filter((one) => one.kind === "scenario"), false));
+      part("stories, played by the store", LECTURE.filter((one) => one.kind === "scenario"), false));
   }
 
   listen() {
     addEventListener("hashchange", () => this.open());
-    attend(() => this.page);
+    attend(() => (this.store.active ? this.store : this).page);
     addEventListener("keydown", (event) => {
       const key = event.key.toLowerCase();
       if (!(event.ctrlKey || event.metaKey) || !"zy".includes(key) || event.target.matches("input")) return;
       event.preventDefault();
-      this.go(event.shiftKey || key === "y" ? 1 : -1);
+      (this.store.active ? this.store : this).go(event.shiftKey || key === "y" ? 1 : -1);
     });
     const files = (event) => event.dataTransfer.types.includes("Files");
     const over = (event, is) => {
@@ -105,6 +106,8 @@ class Playground {
   // What is open
 
   open() {
+    const run = runInAddress(location.hash);
+    if (run) return this.store.open(run);
     const address = readAddress(location.hash), start = opened(address);
     this.take(start, address.text ?? start.text, null);
   }
@@ -136,6 +139,7 @@ class Playground {
   }
 
   show() {
+    this.store.activate(false);
     this.leaveFile();
     const { start, text } = this;
     this.editor.text = text ?? "";
@@ -177,14 +181,14 @@ class Playground {
       const { start, text } = this, ask = (text) => this.checker.ask("", new TextEncoder().encode(text));
       const first = start.answer || (await ask(start.text)), answer = text === start.text ? first : await ask(text);
       if (first?.page) start.answer = first;
-      if (answer) this.told(answer, start, text);
+      if (answer && !this.store.active) this.told(answer, start, text);
     }
     this.checking = false;
     this.busy(-1);
   }
   busy(by) {
     this.waiting = (this.waiting || 0) + by;
-    this.seeing.setAttribute("aria-busy", String(this.waiting > 0));
+    for (const main of [this.seeing, this.store.element]) main.setAttribute("aria-busy", String(this.waiting > 0));
   }
 
   told(answer, start, text) {
@@ -229,13 +233,17 @@ class Playground {
   judge(start) {
     this.goals.hidden = !start.exercise || !start.answer?.page;
     if (this.goals.hidden) return;
-    const goals = this.answer.page ? goalsOf(start.exercise, new History(start.answer.page), new History(this.answer.page)) : [], next = Number(start.name) + 1;
-    if (!goals.length) return;
-    const solved = goals.every((goal) => goal.reached);
+    const goals = this.answer.page ? goalsOf(start.exercise, new History(start.answer.page), new History(this.answer.page)) : [];
+    if (goals.length) this.showGoals(start, goals);
+  }
+  showGoals(start, goals) {
+    const solved = goals.every((goal) => goal.reached), next = Number(start.name) + 1;
+    this.goals.hidden = false;
     if (solved) this.solved.add(start.name);
     replace(this.goals,
       h("ul", {}, goals.map(({ said, reached }) => h("li", { class: reached ? "reached" : "open" }, h("span", { "aria-hidden": "true" }, reached ? "✓ " : "○ "), said, h("span", { class: "spoken" }, reached ? ": yes" : ": not yet")))),
-      solved ? h("p", { class: "solved" }, h("strong", {}, "Solved. "), EXERCISES[next - 1] ? h("a", { href: `#/exercise/${next}` }, `Next: ${EXERCISES[next - 1].title}`) : "That was the last one.") : null);
+      solved ? h("p", { class: "solved" }, h("strong", {}, "Solved. "), EXERCISES[next - 1] ? h("a", { href: `#/exercise/${next}` }, `Next: ${EXERCISES[next - 1].title}`) : "That was the last one.") : null,
+      solved && start.lesson ? h("p", {}, start.lesson, start.command ? [" ", h("code", {}, start.command), " tries all choices for a small run."] : null) : null);
     this.goals.dataset.solved = String(solved);
     for (const link of this.library.querySelectorAll("a[href^='#/exercise/']")) link.classList.toggle("done", this.solved.has(link.getAttribute("href").split("/")[2]));
   }
@@ -259,12 +267,14 @@ class Playground {
     this.busy(1);
     replace(this.problem, h("p", {}, `Judging ${shown(file.name)} …`));
     const unread = (error) => ({ problem: { message: error.message } });  // a folder, or a file that has gone
-    const answer = file.size > READ_MOST ? { too_large: { command: "clio check FILE" } } : await file.arrayBuffer().then((bytes) => this.checker.ask(file.name, new Uint8Array(bytes)), unread);
+    const judged = (bytes) => this.store.read(file.name, bytes) || this.checker.ask(file.name, new Uint8Array(bytes));
+    const answer = file.size > READ_MOST ? { too_large: { command: "clio check FILE" } } : await file.arrayBuffer().then(judged, unread);
     this.file.value = "";
     this.busy(-1);
     if (this.reading !== file) return;
     this.reading = null;
     replace(this.problem);
+    if (answer.run) return this.store.visit(answer.run);
     if (answer.too_large) return this.refuse(answer.too_large);
     if (answer.problem) {
       const { line, column, message } = answer.problem;
@@ -272,31 +282,39 @@ class Playground {
     }
     const { text = null, leftOut = [] } = answer;
     const about = text === null ? "It is too long to be changed here." : `It is written here in lecture notation, so that you can change it.${leftOut.length ? ` Left out: ${listed(leftOut)}.` : ""}`;
+    this.store.leave();
     this.take({ kind: "file", name: file.name, link: "#/text", topic: "A file", title: file.name, about, text, answer: text === null ? answer : null }, text, null);
   }
 
   writeAddress() {
+    if (this.store.active) return;
     const { start, text } = this, long = text === null ? "" : text === start.text && start.kind !== "text" && start.kind !== "file" ? start.link : `${text ? start.link : "#/text"}/${encoded(text)}`;
     const short = long !== "" && long.length <= ADDRESS_MOST;
     this.sharing.hidden = !short;
     this.saving.textContent = short || text === null ? "Save" : "Save to share";
     if (location.hash !== (short ? long : "")) history.replaceState(null, "", short ? long : "#/");
   }
-  async share() {
-    this.writeAddress();
+  /** `part` is the editor or the store. */
+  async share(part) {
+    const { sharing } = part;
+    part.writeAddress();
     try {
       await navigator.clipboard.writeText(location.href);
-      this.sharing.textContent = "Copied";
+      sharing.textContent = "Copied";
     } catch {
-      this.sharing.textContent = "See the address bar";  // the browser keeps the clipboard to itself
+      sharing.textContent = "See the address bar";  // the browser keeps the clipboard to itself
     }
     this.shared();
   }
   save() {
-    const link = URL.createObjectURL(new Blob([this.text], { type: "text/plain" }));
-    h("a", { href: link, download: `${this.start.exercise ? "exercise_" : ""}${this.start.name.replace(/\.\w+$/, "") || "history"}.history` }).click();
-    setTimeout(() => URL.revokeObjectURL(link), 10_000);
+    download(`${this.start.exercise ? "exercise_" : ""}${this.start.name.replace(/\.\w+$/, "") || "history"}.history`, this.text);
   }
+}
+
+function download(name, text) {
+  const link = URL.createObjectURL(new Blob([text], { type: "text/plain" }));
+  h("a", { href: link, download: name }).click();
+  setTimeout(() => URL.revokeObjectURL(link), 10_000);
 }
 
 function notationHelp() {

@@ -1,0 +1,304 @@
+// The playground's second part: the store, run by hand or told as a story. It shares the left column with the editor, and replaces the right.
+// The page holds only the steps and the position (store_run.js). For each change it asks the checker for the whole moment (store.hpp).
+
+const RUN_STEPS_MAX = 60;  // that "let it run" takes before it pauses
+const STEP_MS = 900;       // between two steps at normal speed
+const STORE_HELP = [
+  ["← →", "step back, step forward"], ["Home End", "to the beginning, the end"], ["n", "the next step, if nobody interferes"], ["r", "let it run, or pause"],
+  ["c", "go to the clients"], ["0 1 2", "go to the node with that number"], ["g", "go to the manager"], ["m", "go to the messages"], ["↑ ↓", "among messages or steps: the previous, the next"],
+  ["Enter", "press the button: on a message, deliver it"], ["x d", "drop, duplicate the message"], ["h Esc", "into the history, which has keys of its own, and back"], ["?", "this list"],
+];
+
+/** The clients' history with the run's messages. It hears keys only while it has the focus. */
+class RunPage extends PlayPage {
+  constructor(page) {
+    super({ page }, null, page, { looked() {}, written() {} });
+  }
+  take(...answer) {
+    super.take(...answer);
+    this.scope = "whole";
+  }
+  /** The diagram follows the run: it shows the latest events. */
+  showMoment(around) {
+    super.showMoment(around ?? this.trace.span[1]);
+  }
+  key(event) {
+    if (this.element.contains(event.target)) super.key(event);
+  }
+}
+
+class Store {
+  constructor(playground) {
+    this.playground = playground;
+    this.active = false;
+    this.run = null;    // what is wanted
+    this.drawn = null;  // the run that `answer` is about
+    this.sentences = [];
+    this.note = whenQuiet(() => this.writeAddress(), 150);
+    this.build();
+    addEventListener("keydown", (event) => this.active && this.key(event));
+  }
+
+  build() {
+    const control = (name, text, label, act) => h("button", { type: "button", "data-control": name, title: label, "aria-label": /\w/.test(text) ? null : label, onclick: act }, text);
+    this.tabs = [h("a", { href: "#/", "aria-current": "true", onclick: (event) => this.backToEditor(event) }, "Histories"), h("a", { href: "#/store" }, "Store")];
+    this.parts = h("div", { class: "parts", role: "navigation", "aria-label": "Parts of the playground" }, this.tabs);
+
+    this.settings = h("div", { class: "settings", role: "group", "aria-label": "Settings" });
+    this.sharing = control("share", "Copy link", "The address of this page contains the steps", () => this.playground.share(this));
+    this.story = h("ol", { class: "story", "aria-label": "Steps so far", onclick: ({ target }) => target.dataset.position && this.goTo(Number(target.dataset.position)) });
+    this.side = h("div", { class: "store-side", hidden: true }, this.settings, this.story,
+      h("p", { class: "tools" }, this.sharing, control("save", "Save as scenario", "The steps up to here, for clio record --scenario", () => this.save()), control("open", "Open …", "A scenario or a history. Or drop the file anywhere.", () => this.playground.file.click())));
+
+    this.again = control("again", "Start again", "Forget all steps", () => this.restart());
+    this.back = control("back", "‹", "Step back (←)", () => this.go(-1));
+    this.forward = control("forward", "›", "Step forward (→)", () => this.go(1));
+    this.next = control("next", "Next step", "What happens next if nobody interferes (n)", () => this.take(this.answer.next));
+    this.player = control("run", "▶ Let it run", "Let it run, or pause (r)", () => this.toggle());
+    this.speed = h("select", { "aria-label": "Speed" }, [1, 3, 10].map((times) => h("option", { value: times }, `${times}×`)));
+    this.slider = h("input", { type: "range", min: 0, max: 0, value: 0, "aria-label": "Step", oninput: () => this.goTo(Number(this.slider.value)) });
+    this.counter = h("span", { class: "position" });
+    this.sentence = h("p", { class: "sentence", role: "status", "aria-live": "polite" });
+    this.scene = new StoreScene((step) => this.take(step));
+    this.alarms = h("div", { class: "alarms", role: "alert" });
+    this.nothing = h("p", { class: "nothing" }, "The clients' history and its verdicts appear here with the first operation.");
+    this.editing = control("edit", "Change this history in the editor", null, () => this.playground.read(new File([this.answer.history], `${this.run.start.name}.jsonl`)));
+    this.seen = h("section", { class: "seen", "aria-label": "What the clients have seen" });
+    this.dialog = h("dialog", { class: "help", "aria-label": "Keys of the store" }, h("form", { method: "dialog" }, h("h2", {}, "Keys"),
+      h("dl", {}, STORE_HELP.map(([keys, does]) => h("div", {}, h("dt", {}, keys.split(" ").map((key) => h("kbd", {}, key))), h("dd", {}, does)))), h("button", { type: "submit" }, "close")));
+    this.element = h("main", { class: "seeing store", "aria-label": "The store", tabindex: -1 },
+      h("div", { class: "bar", role: "group", "aria-label": "Time" }, this.player, this.speed, this.next, h("span", { class: "group" }, this.back, this.forward), this.slider, this.counter, this.again, control("help", "?", "Keys (?)", () => this.dialog.showModal())),
+      this.sentence, this.scene.element, this.alarms, this.nothing, this.seen, this.dialog);
+  }
+
+  // What is open
+
+  /** Shows a run that the address holds already. */
+  open(run) {
+    const { playground } = this, setting = this.settings.contains(document.activeElement) && document.activeElement.dataset.key;
+    this.pause();
+    this.activate(true);
+    this.hash = location.hash;
+    playground.leaveFile();
+    replace(playground.problem);
+    for (const list of playground.library.children) list.open &&= Boolean(list.querySelector(":focus"));
+    playground.introduce(playground.shownStart = run.start);
+    playground.goals.hidden = true;
+    replace(this.settings, run.steps && !run.start.exercise ? settingsForm(run.start.settings, (settings) => this.visit(runByHand(freeStart(settings)))) : null);
+    if (setting) this.settings.querySelector(`[data-key="${setting}"]`)?.focus();
+    else if (!this.element.contains(document.activeElement)) {
+      this.element.focus({ preventScroll: true });
+      playground.card.parentElement.scrollTop = this.element.scrollTop = document.documentElement.scrollTop = 0;
+    }
+    this.want(run);
+  }
+  /** Opens a run as a new entry of the browser's history, so that going back returns to the present one. */
+  visit(run) {
+    (this.active ? this : this.playground).writeAddress();
+    history.pushState(null, "", addressOfRun(run) || "#/store");
+    this.open(run);
+  }
+  /** Null if the file is no scenario; else a promise of { run } or { problem }. The checker reads the whole file, so that it finds every mistake. */
+  read(name, bytes) {
+    const run = runInFile(name, bytes);
+    return run && this.playground.checker.askStore(`{"scenario": ${run.start.source}}`).then((answer) => (answer?.problem ? answer : { run }));
+  }
+  activate(active) {
+    if (this.active === active) return;
+    const { seeing, element } = this.playground;
+    this.active = active;
+    this.pause();
+    this.side.hidden = !active;
+    element.classList.toggle("storing", active);
+    active ? seeing.replaceWith(this.element) : this.element.replaceWith(seeing);
+    this.tabs.forEach((tab, i) => tab.setAttribute("aria-current", String(active === (i === 1))));
+  }
+  /** The editor still has its text, also one that is too long for an address. */
+  backToEditor(event) {
+    if (!this.playground.past.length) return;
+    event.preventDefault();
+    if (!this.active) return;
+    this.leave();
+    this.playground.show();
+  }
+  /** Keeps the run in the browser's history before the editor opens. */
+  leave() {
+    if (!this.active) return;
+    this.writeAddress();
+    history.pushState(null, "", "#/");
+  }
+  writeAddress() {
+    if (!this.active || location.hash !== this.hash) return;  // the reader has gone elsewhere
+    history.replaceState(null, "", addressOfRun(this.run) || "#/store");
+    this.tabs[1].href = this.hash = location.hash;
+  }
+  save() {
+    if (this.drawn) download(`${this.drawn.start.exercise ? "exercise_" : ""}${this.drawn.start.name}.json`, scenarioOfRun(this.drawn, this.answer));
+  }
+
+  // Steps
+
+  /** False while an answer is under way: the buttons then belong to a moment that is over. */
+  get current() {
+    return this.run === this.drawn;
+  }
+  take(step) {
+    this.pause();
+    if (step && this.current) this.append(step);
+  }
+  /** A step in the middle cuts off the rest, unless it is the one that was taken there before. */
+  append(step) {
+    const { steps, position } = this.run;
+    this.want({ ...this.run, steps: steps[position] === step ? steps : [...steps.slice(0, position), step], position: position + 1 });
+  }
+  get length() {
+    return this.run.steps?.length ?? (this.drawn?.start === this.run.start ? this.answer.length : 0);
+  }
+  go(by) {
+    this.goTo(this.run.position + by);
+  }
+  goTo(wanted) {
+    const position = clamp(wanted, 0, this.length);
+    this.pause();
+    if (position !== this.run.position) this.want({ ...this.run, position });
+  }
+  restart() {
+    if (!this.run.steps) this.goTo(0);
+    else if (this.run.steps.length) this.visit(runByHand(this.run.start));
+  }
+
+  /** Plays the steps that lie ahead. At the end of a run by hand, it takes those that happen if nobody interferes. */
+  toggle() {
+    if (this.playing) return this.pause();
+    if (!this.drawn) return;
+    if (!this.run.steps && this.run.position === this.length) this.goTo(0);
+    this.playing = { replays: this.run.position < this.length, left: RUN_STEPS_MAX, alarm: this.alarms.textContent };
+    this.showControls();
+    if (this.current) this.proceed(0.5);
+  }
+  /** Takes the next step after a part of the usual time, or says why it stops. */
+  proceed(part) {
+    const { playing, answer, run } = this, wait = (STEP_MS * part) / this.speed.value;
+    if (playing.replays && run.position === this.length) return this.pause();
+    if (!playing.replays) {
+      if (this.alarms.textContent && this.alarms.textContent !== playing.alarm) return this.pause();
+      if (!answer.next) return this.pause("Nothing more happens by itself. Start an operation at a client.");
+      if (playing.left-- === 0) return this.pause(`Paused after ${RUN_STEPS_MAX} steps.`);
+    }
+    this.element.style.setProperty("--step", `${wait}ms`);
+    this.element.classList.toggle("running", !playing.replays);
+    this.timer = setTimeout(() => (playing.replays ? this.want({ ...run, position: run.position + 1 }) : this.append(answer.next)), wait);
+  }
+  pause(reason) {
+    if (!this.playing) return;
+    clearTimeout(this.timer);
+    this.playing = null;
+    this.element.classList.remove("running");
+    this.showControls();
+    if (reason) replace(this.sentence, this.sentence.firstChild, h("span", { class: "sub" }, ` ${reason}`));
+  }
+
+  // What the checker says
+
+  /** Asks for a run. While an answer is under way, only the run that is wanted last is asked for after it. */
+  async want(run) {
+    this.run = run;
+    if (this.asking) return;
+    this.asking = true;
+    this.playground.busy(1);
+    let asked, answer;
+    do {
+      asked = this.run;
+      answer = await this.playground.checker.askStore(questionOfRun(asked));
+    } while (this.active && (!answer || asked !== this.run));
+    this.asking = false;
+    this.playground.busy(-1);
+    if (!this.active) return;
+    if (answer.problem) this.complain(answer.problem);
+    else this.show(answer);
+  }
+  /** A step that fails is taken back. A run that fails as a whole leaves nothing to show. */
+  complain({ message }) {
+    this.pause();
+    if (this.drawn?.start === this.run.start) this.run = this.drawn;
+    else {
+      this.drawn = null;
+      this.element.classList.add("failed");
+      this.sharing.hidden = true;
+      replace(this.story);
+      replace(this.sentence);
+      this.sentences = [];
+    }
+    replace(this.alarms, h("p", { class: "alarm refused" }, h("strong", {}, "This cannot be run. "), errorMessage(message)));
+  }
+  show(answer) {
+    if (this.drawn?.start !== this.run.start) this.scene.reset();
+    const { start } = (this.drawn = this.run = { ...this.run, position: answer.position });
+    this.answer = answer;
+    this.element.classList.remove("failed");
+    this.sharing.hidden = !start.link;
+    if (!this.scene.draw(answer)) this.player.focus({ preventScroll: true });
+    const opening = answer.length ? "Press Play, or step forward." : "Nothing happens by itself here. Start an operation at a client, then deliver its messages.";
+    replace(this.sentence, quoted(answer.position ? shown(answer.story[answer.position - 1]) : opening));
+    const alarms = [["broken", "✗ An invariant broke "], ["stuck", "∞ Stuck: "]].filter(([name]) => answer[name]);
+    const fresh = h("div", {}, alarms.map(([name, said]) => h("p", { class: `alarm ${name}` }, h("strong", {}, said), quoted(shown(answer[name])))));
+    if (fresh.textContent !== this.alarms.textContent) replace(this.alarms, [...fresh.children]);  // or a screen reader repeats them
+    this.showControls();
+    this.showStory();
+    this.showHistory();
+    if (start.exercise) this.playground.showGoals(start, Object.entries(start.goal).map(([name, said]) => ({ said, reached: answer.reached.includes(name) })));
+    this.note();
+    if (this.playing) this.proceed(1);
+  }
+  showControls() {
+    const { position, length, next, byHand } = this.answer;
+    // These keep the focus when they have nothing to do, which disabled buttons would not.
+    for (const [button, possible] of [[this.back, position > 0], [this.forward, position < length], [this.next, next], [this.again, length > 0]]) button.setAttribute("aria-disabled", String(!possible));
+    this.next.hidden = !byHand;
+    this.player.textContent = this.playing ? "❚❚ Pause" : position < length || !byHand ? "▶ Play" : "▶ Let it run";
+    this.slider.max = length;
+    this.slider.value = position;
+    this.counter.textContent = `step ${grouped(position)} of ${grouped(length)}`;
+  }
+  /** Keeps the items that have not changed, since a story can have thousands. Only the present one is a stop for Tab. */
+  showStory() {
+    const { story } = this, sentences = ["The beginning.", ...this.answer.story], held = story.contains(document.activeElement);
+    let same = 0;
+    while (same < sentences.length && sentences[same] === this.sentences[same]) same++;
+    while (story.children.length > same) story.lastChild.remove();
+    append(story, sentences.slice(same).map((sentence, i) => h("li", {}, h("button", { type: "button", tabindex: -1, "data-position": same + i }, shown(sentence)))));
+    this.sentences = sentences;
+    this.present?.removeAttribute("aria-current");
+    this.present?.setAttribute("tabindex", -1);
+    const present = (this.present = story.children[this.answer.position].firstChild);
+    present.setAttribute("aria-current", "step");
+    present.tabIndex = 0;
+    if (held) present.focus({ preventScroll: true });
+    story.scrollTop = clamp(story.scrollTop, present.offsetTop + present.offsetHeight + 24 - story.clientHeight, present.offsetTop - 24);
+  }
+  showHistory() {
+    const { page } = this.answer;
+    this.nothing.hidden = Boolean(page);
+    this.seen.hidden = !page;
+    if (!page) return;
+    if (this.page) return this.page.renew({ page }, null, page);
+    this.page = new RunPage(page);
+    replace(this.seen, this.page.element, this.editing);
+    this.page.mounted();
+  }
+
+  key(event) {
+    const { target, key } = event, { scene } = this;
+    if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey || this.dialog.open || !this.drawn || target.matches("select, input:not([type=range])")) return;
+    if (this.page?.element.contains(target)) return key === "Escape" && !this.page.dialog.open ? this.element.focus() : undefined;
+    const inStory = this.story.contains(target) ? { ArrowUp: () => this.go(-1), ArrowDown: () => this.go(1) } : {};
+    const act = /^\d$/.test(key) ? () => scene.focus(scene.nodes.children[key]) : {
+      ...inStory, ArrowLeft: () => this.go(-1), ArrowRight: () => this.go(1), Home: () => this.goTo(0), End: () => this.goTo(Infinity),
+      n: () => (this.run.steps ? this.take(this.answer.next) : this.go(1)), r: () => this.toggle(), "?": () => this.dialog.showModal(),
+      c: () => scene.focus(scene.clients), g: () => scene.focus(scene.nodes.querySelector(".manager")), m: () => scene.focus(scene.messages), h: () => this.page?.canvas.focus(),
+    }[key];
+    if (!act) return;
+    event.preventDefault();
+    act();
+  }
+}

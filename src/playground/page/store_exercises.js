@@ -1,0 +1,54 @@
+// The exercises in the store, which follow those on histories. `goal`: names from the answer's `reached` (store.hpp), each in words.
+// `lesson` is shown once all are reached. tests/browser/store_test.py has a solution of each.
+
+EXERCISES.push(
+  {
+    topic: "In the store: replication", title: "Lose an acknowledged write",
+    about: "This primary acknowledges a write before its backups have it. Make the store lose a write that it has acknowledged, and let a client see that.",
+    hint: "Write at n0, and crash n0 before its messages arrive. Drop them. Let time pass at the manager, so that it picks a new primary, and let it run. Then read at the new primary.",
+    settings: { protocol: "async-primary-backup", nodes: 3, clients: 2, reads: "primary" },
+    goal: { "lost-write": "an acknowledged write is lost" },
+    lesson: "Only the old primary had the write. A synchronous primary waits for its backups, so the same crash leaves the client without an answer, but never with a wrong one.",
+  },
+  {
+    topic: "In the store: consensus", title: "A single acceptor",
+    about: "The first bad approach to consensus: n0 alone decides, for the first value that it is offered. Make a client wait for ever although a majority of the nodes runs.",
+    hint: "Which node can nobody do without? Crash it, and propose at another.",
+    settings: { protocol: "paxos", approach: "single-acceptor", nodes: 3, clients: 2 },
+    goal: { stuck: "a client waits for ever although a majority runs" },
+    lesson: "One acceptor never decides two values, but one crash stops everything. Consensus needs several acceptors, and a majority of them must be enough.",
+  },
+  {
+    topic: "In the store: consensus", title: "Accept the first value",
+    about: "The second bad approach: each node accepts the first value that it is offered, and keeps it. A majority decides. Make sure that no value ever gets one.",
+    hint: "A node accepts its own client's proposal at once. There are three clients and three nodes. Then let it run.",
+    settings: { protocol: "paxos", approach: "accept-first", nodes: 3, clients: 3 },
+    goal: { stuck: "a client waits for ever although a majority runs" },
+    lesson: "The vote is split, and nobody may change theirs. So an acceptor must be able to accept more than one value.",
+  },
+  {
+    topic: "In the store: consensus", title: "Accept every value",
+    about: "The third bad approach: each node accepts every value that it is offered. A majority decides. Make the nodes decide two different values.",
+    hint: "Get one proposal accepted by two nodes, and deliver the answer. Then do the same with another proposal at another node.",
+    settings: { protocol: "paxos", approach: "accept-every", nodes: 3, clients: 2 },
+    goal: { "two-values": "two different values are decided" },
+    lesson: "The second proposer never asked whether a value was chosen already. Paxos asks first: that is its prepare phase.",
+  },
+  {
+    topic: "In the store: consensus", title: "Duelling proposers",
+    about: "This is Paxos. You are the network: keep two proposers outbidding each other, so that no value is chosen although no node crashes.",
+    hint: "Propose at n0 and at n1. Deliver each new prepare to the other proposer, and keep every accept back. A proposer that is outbid tries again with a higher ProposalSN.",
+    settings: { protocol: "paxos", approach: "paxos", "back-off": "no", nodes: 3, clients: 2 },
+    goal: { duel: "two proposers outbid each other again and again, and nothing is decided" },
+    lesson: "You could go on for ever: Paxos is safe, but not live. These proposers try again at once; random back-off makes a long duel unlikely. No deterministic protocol rules it out (Fischer, Lynch and Paterson).",
+  },
+  {
+    topic: "In the store: consensus", title: "Make Paxos decide two values",
+    about: "Try what broke the last bad approach: get one value accepted by a majority, then propose another at a node that has not heard of it. Drop, duplicate and crash as you like.",
+    hint: "Propose at n0, and deliver prepare, promised and accept between n0 and n1 only. Propose at n2, and deliver its prepare to n1. Look at what n1 answers, and at the value in n2's accept. Then let it run.",
+    settings: { protocol: "paxos", approach: "paxos", "back-off": "yes", nodes: 3, clients: 2 },
+    goal: { "two-proposals": "two different values are proposed", adopted: "a proposer gives up its value for an accepted one", "both-answered": "both clients have their answer" },
+    lesson: "No choice of steps decides two values. A chosen value was accepted by a majority. A later proposer needs promises from a majority, and two majorities share a node. That node reports the value, and the proposer must adopt it.",
+    command: "clio explore --protocol paxos",
+  },
+);

@@ -1,0 +1,88 @@
+// A run of the store, as addresses and files hold it:
+//
+//     #/store/paxos,nodes=3,clients=2/propose+c0+n0+1;deliver+prepare+n0+n1     settings and steps
+//     #/exercise/11/write+c0+n0+1                                               an exercise and its steps
+//     #/scenario/async_failover                                                 a story of the lecture
+//
+// One more part, as in /12, is the position. Without it, steps are all taken and a story is at its beginning.
+//
+// A run is { start, steps, position }. `start` is what the page tells of it, with `settings` for a run by hand. A story has the text of its
+// scenario in `source` instead, and `steps` is null.
+
+const SCENARIO_BYTES_MAX = 1 << 20;
+
+function settingsLink({ protocol, ...others }) {
+  const settings = Object.entries(others).map(([name, value]) => `${encodeURIComponent(name)}=${encodeURIComponent(value)}`);
+  return `#/store/${[encodeURIComponent(protocol), ...settings].join(",")}`;
+}
+
+function settingsIn(part) {
+  const [protocol, ...others] = part.split(",");
+  const valueIn = (text) => (/^(0|[1-9]\d{0,14}|true|false)$/.test(text) ? JSON.parse(text) : text);
+  return Object.fromEntries([["protocol", decodeURIComponent(protocol)], ...others.map((setting) => {
+    const [name, ...value] = setting.split("=");
+    return [decodeURIComponent(name), valueIn(decodeURIComponent(value.join("=")))];
+  })]);
+}
+
+function runByHand(start, steps = [], position = steps.length) {
+  return { start, steps, position: Math.min(position, steps.length) };
+}
+
+function freeStart(settings) {
+  return { kind: "store", name: String(settings.protocol), link: settingsLink(settings), topic: "The store, by hand", ...storeIntroduction(settings), settings };
+}
+
+/** The run that an address holds; null if it holds something else or cannot be read. */
+function runInAddress(hash) {
+  const [, kind, name = "", third = "", fourth = ""] = hash.split("/"), numberIn = (part) => (/^\d{1,9}$/.test(part) ? Number(part) : undefined);
+  try {
+    if (kind === "scenario") {
+      const story = LECTURE.find((one) => one.kind === kind && one.name === name), position = third ? numberIn(third) : 0;
+      return story && position !== undefined ? { start: { ...story, link: linkTo(story) }, steps: null, position } : null;
+    }
+    const exercise = kind === "exercise" && EXERCISES[name - 1];
+    if (kind !== "store" && !exercise?.settings) return null;
+    const steps = decoded(third).split("\n").filter(Boolean);
+    if (exercise) return runByHand({ kind, name, link: `#/exercise/${name}`, exercise, ...exercise }, steps, numberIn(fourth));
+    const settings = name.includes(",") || steps.length ? settingsIn(name) : presetOf(decodeURIComponent(name) || "primary-backup");
+    return runByHand(freeStart(settings), steps, numberIn(fourth));
+  } catch {
+    return null;
+  }
+}
+
+/** Empty for a story from a file, which no address can hold. */
+function addressOfRun({ start, steps, position }) {
+  if (!steps) return start.link && position ? `${start.link}/${position}` : start.link;
+  return [start.link, ...(steps.length ? [encoded(steps.join("\n"))] : []), ...(position < steps.length ? [position] : [])].join("/");
+}
+
+/** The run that a file holds, at its beginning; null if the file is no scenario. The checker says what is wrong with a scenario. */
+function runInFile(name, bytes) {
+  if (bytes.byteLength > SCENARIO_BYTES_MAX) return null;
+  const source = new TextDecoder().decode(bytes);
+  let scenario;
+  try {
+    scenario = JSON.parse(source);
+  } catch {
+    return null;
+  }
+  if (!scenario?.settings || typeof scenario.settings !== "object") return null;
+  const told = { kind: "file", name: name.replace(/\.\w+$/, ""), topic: `A scenario from ${shown(name)}`, title: String(scenario.name || name), about: String(scenario.about || ""), source };
+  if (!Array.isArray(scenario.steps)) return { start: { ...told, link: "" }, steps: null, position: 0 };
+  return runByHand({ ...freeStart(scenario.settings), ...told }, scenario.steps, 0);
+}
+
+/** The question for clio_playground_store. A story's text goes unchanged, since JavaScript would round a large seed. */
+function questionOfRun({ start, steps, position }) {
+  return `{"scenario": ${steps ? JSON.stringify({ settings: start.settings, steps }) : start.source}, "position": ${position}}`;
+}
+
+/** A file for `clio record --scenario`: the steps up to the position, which expects what `answer` says of them. */
+function scenarioOfRun({ start, steps, position }, answer) {
+  if (!steps) return start.source;
+  const decided = (answer.page?.models ?? []).filter(({ id, verdict }) => ["linearizable", "sequential"].includes(id) && ["satisfied", "violated"].includes(verdict));
+  const expect = { ...Object.fromEntries(decided.map(({ id, verdict }) => [id, verdict === "satisfied"])), invariants: !answer.broken, available: !answer.stuck };
+  return JSON.stringify({ name: start.title, settings: start.settings, steps: steps.slice(0, position), expect }, null, 2) + "\n";
+}

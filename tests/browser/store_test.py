@@ -1,0 +1,279 @@
+"""What people do with the store in the playground, in a real browser. It runs like playground_test.py:
+
+    python3 tests/browser/store_test.py --clio build/bin/clio --page build/clio.html [unittest's own arguments]
+"""
+
+import json
+import os
+import re
+import subprocess
+import time
+
+import playground_test as playground
+
+TAB, ENTER, END, HOME, LEFT, RIGHT, DOWN = "\ue004", "\ue007", "\ue010", "\ue011", "\ue012", "\ue014", "\ue015"
+SCENARIOS = os.path.join(playground.LECTURE, "scenarios")
+PAXOS = "#/store/paxos,nodes=3,clients=2"
+SOLUTIONS = {
+    11: ["write c0 n0 1", "crash n0", "drop replicate n0 n1", "drop replicate n0 n2", "wait", "deliver report n2 n1", "deliver bring n1 n2", "deliver held n2 n1", "read c1 n1"],
+    12: ["crash n0", "propose c0 n1 1"],
+    13: ["propose c0 n0 1", "propose c1 n1 2", "propose c2 n2 3", *(f"drop offer n{a} n{b}" for a in range(3) for b in range(3) if a != b)],
+    14: ["propose c0 n0 1", "deliver offer n0 n1", "deliver holds n1 n0", "propose c1 n2 2", "deliver offer n2 n1", "deliver holds n1 n2"],
+    15: ["propose c0 n0 1", "propose c1 n1 2", "deliver prepare n1 n0", "deliver prepare n0 n1 2", "deliver prepare n1 n0"],
+    16: ["propose c0 n0 1", "deliver prepare n0 n1", "deliver promised n1 n0", "deliver accept n0 n1", "propose c1 n2 2", "deliver prepare n2 n1", "deliver promised n1 n2",
+         "deliver accept n2 n1", "deliver accepted n1 n2", "deliver accepted n1 n0"],
+}
+
+
+def link(start, steps):
+    return start + "/" + ";".join(steps).replace(" ", "+")
+
+
+class StoreTest(playground.PlaygroundTest):
+    width, height = 1366, 768
+
+    def answered(self):
+        self.browser.until("document.querySelector('main[aria-busy=false]')")
+
+    def click(self, selector):
+        """As Browser.click(), but waits for the answer instead of the next frames."""
+        self.browser.call("POST", f"/element/{next(iter(self.browser.find(selector).values()))}/click")
+        self.answered()
+
+    def take(self, *steps):
+        for step in steps:
+            self.click(f"[data-take='{step}']")
+
+    def press(self, *keys):
+        actions = [{"type": kind, "value": key} for key in keys for kind in ("keyDown", "keyUp")]
+        self.browser.call("POST", "/actions", {"actions": [{"type": "key", "id": "keys", "actions": actions}]})
+        self.answered()
+
+    def focused(self):
+        return self.value("document.activeElement.dataset.take")
+
+    def take_by_keys(self, step):
+        """Jumps to the messages, the clients, the node or the manager, tabs to the step's button, and presses it."""
+        verb, *words = step.split()
+        self.press({"deliver": "m", "drop": "m", "write": "c", "propose": "c", "read": "c", "wait": "g"}.get(verb) or words[0][1])
+        tabs = self.value("(() => { const all = [...document.querySelectorAll('.scene button:enabled')]; "
+                          "return all.findIndex((one) => one.dataset.take === arguments[0]) - all.indexOf(document.activeElement); })()", step)
+        if tabs:
+            self.press(*[TAB] * tabs)
+        self.assertEqual(self.focused(), step)
+        self.press(ENTER)
+        self.assertTrue(self.value("document.activeElement.matches('main button')"), f"the focus is lost after {step}")
+
+    def steps(self):
+        return self.value("play.store.run.steps")
+
+    def position(self):
+        return self.text(".bar .position")
+
+    def scene(self):
+        return self.text(".scene")
+
+    def address(self, ending):
+        self.browser.until(f"location.hash.endsWith({json.dumps(ending)})")
+        return self.value("location.hash")
+
+    def run_to_the_pause(self):
+        self.browser.run("document.querySelector('.bar select').value = 10")
+        self.click("[data-control=run]")
+        self.browser.until("!clioPlayground.store.playing")
+
+    def file(self, name, scenario):
+        with open(self.path(name), "w", encoding="utf-8") as file:
+            json.dump(scenario, file)
+        return self.path(name)
+
+    def assert_equal_to_the_program(self, scenario):
+        """The page has the operations and verdicts that `clio record --scenario` gives for this file."""
+        done = subprocess.run([playground.CLIO, "record", "--scenario", scenario, "-o", self.path("run.jsonl")], capture_output=True, text=True)
+        self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
+        with open(self.path("run.jsonl"), encoding="utf-8") as file:
+            texts = file.read(), self.value("play.store.answer.history")
+        recorded, shown = ([row for row in map(json.loads, text.splitlines()) if "op" in row] for text in texts)
+        self.assertTrue(recorded)
+        self.assertEqual(shown, recorded)
+        self.assertEqual(self.value("play.store.page.history.size"), len(recorded))
+        self.assertEqual(self.verdicts(), playground.judged(self.path("run.jsonl")))
+
+
+class StoreExercisesTest(StoreTest):
+    def solve_all(self, take):
+        self.assertEqual(len(SOLUTIONS), playground.STORE_EXERCISES)
+        self.open()
+        for number, steps in SOLUTIONS.items():
+            with self.subTest(exercise=number):
+                self.browser.run("location.hash = arguments[0]", f"#/exercise/{number}")
+                self.browser.until(f"document.querySelector('main[aria-busy=false]') && document.querySelector('.card').textContent.includes('Exercise {number} ')")
+                self.assertGreater(len(self.text(".hint p")), 30)
+                self.assertIsNone(self.text(".solved"))
+                for step in steps:
+                    take(step)
+                self.assertIn("Solved.", self.text(".goals"))
+                self.assertEqual(self.value("[...document.querySelectorAll('.alarm')].map((alarm) => alarm.classList[1])"), {12: ["stuck"], 13: ["stuck"], 14: ["broken"]}.get(number, []))
+        self.assertIn("clio explore --protocol paxos", self.text(".goals"))
+        self.assertEqual(self.browser.messages(), [])
+
+    def test_each_is_solved_by_clicks(self):
+        self.solve_all(self.take)
+
+    def test_each_is_solved_by_keys_alone(self):
+        self.solve_all(self.take_by_keys)
+
+
+class StoreRunsTest(StoreTest):
+    def test_a_saved_run_is_the_same_in_the_program(self):
+        self.browser.command("Browser.setDownloadBehavior", behavior="allow", downloadPath=self.folder)
+        for number in (11, 13, 14):
+            with self.subTest(exercise=number):
+                self.open(link(f"#/exercise/{number}", SOLUTIONS[number]))
+                self.click("[data-control=save]")
+                saved = self.path(f"exercise_{number}.json")
+                for _ in range(3000):
+                    if os.path.exists(saved):
+                        break
+                    time.sleep(0.01)  # the browser writes it when it comes to it
+                with open(saved, encoding="utf-8") as file:
+                    self.assertEqual(json.load(file)["steps"], SOLUTIONS[number])
+                self.assert_equal_to_the_program(saved)
+
+    def test_a_link_holds_the_settings_the_steps_and_the_position(self):
+        self.open()
+        self.click(".parts a[href^='#/store']")
+        self.browser.until("document.querySelector('.node')")
+        self.click("[data-key=protocol] [value=paxos]")
+        self.click("[data-key=approach] [value=accept-every]")
+        self.take(*SOLUTIONS[14][:3])
+        self.press(LEFT)
+        address, scene = self.address("/2"), self.scene()
+        self.assertEqual(address, link(PAXOS + ",approach=accept-every", SOLUTIONS[14][:3]) + "/2")
+        self.open(address)
+        self.assertEqual([self.scene(), self.position()], [scene, "step 2 of 3"])
+
+    def test_a_step_in_the_middle_replaces_the_rest(self):
+        self.open(PAXOS)
+        self.take("propose c0 n0 1")
+        before = self.scene()
+        self.take("deliver prepare n0 n1")
+        self.assertIn("promised ProposalSN", self.text("[data-node=n1] .changed"))
+        self.take("deliver promised n1 n0")
+        self.click(".story [data-position='1']")
+        self.assertEqual([self.scene(), self.position()], [before, "step 1 of 3"])
+        self.press("m", DOWN)
+        self.assertEqual(self.value("['sender', 'receiver'].map((role) => document.querySelector('.node.' + role).dataset.node)"), ["n0", "n2"])
+        self.press("x")
+        self.assertEqual([self.steps(), self.focused()], [["propose c0 n0 1", "drop prepare n0 n2"], "deliver prepare n0 n1"])
+
+    def test_a_click_before_the_answer_is_ignored(self):
+        self.open(link(PAXOS, ["propose c0 n0 1"]))
+        self.browser.run("for (const button of document.querySelectorAll('.flight button')) button.click()")
+        self.answered()
+        self.assertEqual(self.steps(), ["propose c0 n0 1", "deliver prepare n0 n1"])
+
+    def test_letting_it_run_ends_when_nothing_is_left(self):
+        self.open(link("#/store/primary-backup,nodes=2,clients=1", ["write c0 n0 1"]))
+        self.run_to_the_pause()
+        self.assertIn("Nothing more happens", self.text(".sentence"))
+        self.assertEqual([self.text(".flight h2"), self.text(".client.waits"), self.verdicts()["linearizable"]], ["No message in flight", None, "satisfied"])
+
+    def test_going_back_returns_to_the_run_and_to_the_editor(self):
+        self.open("#/lecture/read_only_pull")
+        self.click(".parts a[href^='#/store']")
+        self.browser.until("document.querySelector('.node')")
+        self.take("write c0 n0 1")
+        self.click("[data-control=again]")
+        self.assertEqual(self.position(), "step 0 of 0")
+        self.browser.call("POST", "/back")
+        self.browser.until("document.querySelector('.bar .position').textContent === 'step 1 of 1'")
+        self.browser.call("POST", "/back")
+        self.browser.until("!clioPlayground.store.active")
+        self.settled()
+        self.assertEqual([self.text(".card h2"), self.value("timeline.drawn.bars")], ["Pull with a time to live", self.value("page.history.size")])
+
+    def test_a_wrong_link_says_what_is_wrong_and_stays_text(self):
+        self.open(PAXOS + "/deliver+prepare+n0+n1")
+        self.assertIn("no prepare from n0 to n1", self.text(".alarm"))
+        self.click("[data-control=again]")
+        self.assertEqual([self.text(".alarm"), self.position()], [None, "step 0 of 0"])
+        self.open("#/store/%3Cimg%3E,%3Cimg%3E=%3Cimg%3E/%3Cimg%3E")
+        self.assertIn("<img>", self.text(".alarm"))
+        self.assertEqual([self.value("document.images.length"), self.browser.messages()], [0, []])
+
+
+class StoreScenariosTest(StoreTest):
+    def test_every_story_ends_as_in_the_program(self):
+        self.open("#/scenario/async_failover")
+        for file in sorted(os.listdir(SCENARIOS)):
+            with self.subTest(scenario=file):
+                self.browser.run("location.hash = arguments[0]", f"#/scenario/{file[:-len('.json')]}")
+                self.browser.until(f"clioPlayground.store.drawn?.start.name + '.json' === '{file}' && document.querySelector('main[aria-busy=false]')")
+                self.press(END)
+                self.assert_equal_to_the_program(os.path.join(SCENARIOS, file))
+        self.assertEqual(self.browser.messages(), [])
+
+    def test_a_story_plays_and_its_history_opens_in_the_editor(self):
+        self.open("#/scenario/consensus_accept_every")
+        self.assertIn("Both are decided.", self.text(".card"))
+        self.assertRegex(self.position(), "^step 0 of")
+        self.run_to_the_pause()
+        self.assertRegex(self.position(), r"^step (\d+) of \1$")
+        self.assertEqual([self.text(".scene button"), self.verdicts()["linearizable"]], [None, "violated"])
+        self.click("[data-control=edit]")
+        self.settled()
+        self.assertIn("C(", self.written())
+        self.assertEqual(self.verdicts()["linearizable"], "violated")
+
+    def test_an_old_link_to_a_changed_scenario_opens_its_text(self):
+        self.open("#/scenario/async_failover/0:+W(k0)1+R(k0)1")
+        self.assertEqual(self.written(), "0: W(k0)1 R(k0)1")
+
+    def test_a_dropped_scenario_plays_and_can_be_taken_over(self):
+        self.open()
+        self.drop(self.file("found.json", {"name": "<img src=x>", "settings": {"protocol": "paxos", "approach": "accept-every", "nodes": "3"}, "steps": SOLUTIONS[14]}))
+        self.assertEqual([self.text(".card h2"), self.position()], ["<img src=x>", "step 0 of 6"])
+        self.run_to_the_pause()
+        self.assertEqual([self.position(), self.verdicts()["linearizable"]], ["step 6 of 6", "violated"])
+        self.press(HOME, RIGHT)
+        self.take("crash n1")
+        self.assertEqual(self.steps(), ["propose c0 n0 1", "crash n1"])
+        self.drop(self.file("wrong.json", {"settings": {"protocol": "paxos"}, "steps": [], "stepz": []}))
+        self.assertRegex(self.text(".problem"), "wrong.json: .*stepz")
+        self.assertEqual(self.position(), "step 2 of 2")
+
+
+class StoreReachTest(StoreTest):
+    def test_the_page_is_small_and_asks_for_nothing(self):
+        self.open(link("#/exercise/14", SOLUTIONS[14]))
+        self.assertEqual([asked for asked in self.browser.requests() if not re.match(r"about:blank|data:|blob:|file://" + re.escape(playground.PAGE), asked)], [])
+        self.assertLessEqual(os.path.getsize(playground.PAGE), 5_000_000)
+
+    def test_everything_that_can_be_pressed_has_a_name(self):
+        self.open(link(PAXOS, ["propose c0 n0 1"]))
+        for node in self.browser.command("Accessibility.getFullAXTree")["nodes"]:
+            if not node.get("ignored") and node.get("role", {}).get("value") in ("button", "link", "combobox", "slider", "region"):
+                self.assertTrue(node.get("name", {}).get("value"), node)
+        self.assertEqual(self.value("document.querySelector('.sentence').getAttribute('aria-live')"), "polite")
+        self.press("?")
+        self.assertIn("step back", self.text("dialog[open]"))
+
+    def test_a_laptop_shows_nodes_messages_clients_and_verdict_at_once(self):
+        for number in (11, 13, 16):
+            self.open(link(f"#/exercise/{number}", SOLUTIONS[number]))
+            for part in (".nodes", ".clients", ".flight", ".alarms", ".store .summary", ".goals"):
+                self.assertLessEqual(self.value("document.querySelector(arguments[0]).getBoundingClientRect().bottom", part), self.height, (number, part))
+
+    def test_a_phone_does_not_scroll_sideways(self):
+        self.browser.command("Emulation.setDeviceMetricsOverride", width=390, height=800, deviceScaleFactor=1, mobile=True)
+        try:
+            for address in (link("#/exercise/16", SOLUTIONS[16]), link("#/store/async-primary-backup,nodes=5,clients=4", ["write c0 n0 1"]), "#/scenario/multi_paxos_leader_crash/40"):
+                self.open(address)
+                self.assertEqual(self.value("document.documentElement.scrollWidth"), 390, address)
+        finally:
+            self.browser.command("Emulation.setDeviceMetricsOverride", width=self.width, height=self.height, deviceScaleFactor=1, mobile=False)
+
+
+if __name__ == "__main__":
+    playground.main()
