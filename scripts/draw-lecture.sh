@@ -19,7 +19,7 @@ models_in() {
   echo
   echo "The picture shows why the weakest violated model does not hold: each arrow says that one operation came before another, and together they form a cycle. For eventual it shows the write and the final read that lacks it. If every model holds, it shows an order that explains every answer, with the state after each step."
   echo
-  echo "The [playground](playground.md) opens each of them in a browser, to change it and see what breaks. \`clio check histories/lecture/NAME.history\` explains one in words. \`scripts/draw-lecture.sh\` writes this page."
+  echo "The [playground](playground.md) opens each of them in a browser, to change it and see what breaks. \`clio check histories/lecture/NAME.history\` explains one in words. [The protocols](#the-protocols) follow the histories. \`scripts/draw-lecture.sh\` writes this page."
   cat <<'OUTCOMES'
 
 ## Which outcomes are possible?
@@ -58,6 +58,60 @@ WHY
     echo
     echo "![$(sed -n 's/^# name: //p' "$history")](pictures/$name.svg)"
   done
+  cat <<'EOF'
+
+## The protocols
+The [included store](store.md) runs the lecture's protocols. You can meet each in three ways:
+
+- [Run it by hand](playground.md#run-the-store-by-hand) in the playground. The addresses below go behind `clio.html`.
+- Watch a [scenario](../histories/lecture/scenarios) there, or run it with `clio record --scenario histories/lecture/scenarios/NAME.json`.
+- Let `clio explore` try all schedules of a small run. It prints the shortest one that fails, and `-o FILE` saves it for the playground.
+
+### Primary-backup
+The primary orders the writes, and answers when every backup has them. A manager replaces a silent node in a new view. Reads at the primary are linearizable. Reads at backups are only sequential.
+
+    #/store/primary-backup
+    #/scenario/remote_write_primary_crash
+    clio explore --protocol primary-backup
+
+### Asynchronous replication
+The primary answers before its backups have the write. So a backup can return an old value, and a failover can lose an acknowledged write.
+
+    #/store/async-primary-backup
+    #/scenario/async_failover
+    #/exercise/11                             lose an acknowledged write
+    clio explore --protocol async-primary-backup
+
+### Quorums
+Each operation waits for a majority. Any two majorities share a node, so a read finds the newest acknowledged write. Of 2f + 1 nodes, f may be down. Choose quorums that do not overlap, and a read can miss a write.
+
+    #/store/quorum
+    #/scenario/quorum_f_plus_1_down
+    clio explore --protocol quorum --read-quorum 1 --write-quorum 1
+
+### Bad approaches to consensus
+| approach | what goes wrong | exercise | scenario |
+| --- | --- | --- | --- |
+| `single-acceptor` | Nothing is decided while that node is down. | `#/exercise/12` | `#/scenario/consensus_single_acceptor` |
+| `accept-first` | The vote can split, and no value ever gets a majority. | `#/exercise/13` | `#/scenario/consensus_accept_first` |
+| `accept-every` | Two values get a majority, one after the other. | `#/exercise/14` | `#/scenario/consensus_accept_every` |
+
+    clio explore --protocol paxos --approach accept-every
+
+### Paxos
+A proposer first collects promises for its ProposalSN from a majority. If one of them reports an accepted value, the proposer adopts the one with the highest ProposalSN. Then it asks a majority to accept. A chosen value is therefore the only one that later proposers can propose.
+
+    #/store/paxos
+    #/exercise/16                             try to make it decide two values
+    clio explore --protocol paxos --nodes 3
+
+### Paxos is not live
+Two proposers can outbid each other for ever, each just before the other's value is accepted. Random back-off makes that unlikely, but not impossible.
+
+    #/exercise/15                             keep two proposers duelling
+    #/scenario/paxos_not_live
+    #/scenario/paxos_back_off
+EOF
 } >"$docs/lecture.md"
 
 # A violation of each asynchronous model, for docs/models.md.
