@@ -15,6 +15,7 @@
 #include "adapters/formats/jepsen/jepsen_history.hpp"
 #include "adapters/formats/jepsen_log/jepsen_log.hpp"
 #include "adapters/formats/json/json.hpp"
+#include "adapters/formats/lecture/diagram.hpp"
 #include "adapters/formats/lecture/lecture.hpp"
 #include "adapters/formats/limo/limo.hpp"
 #include "adapters/formats/maelstrom/maelstrom.hpp"
@@ -220,6 +221,7 @@ Result<Loaded, std::vector<InputError>> load_input(const std::string& path, Resu
     if (!format->takes_columns) return whole_file("--columns says what the names of tables and JSON mean (formats csv and json); this is " + std::string(format->title) + ", whose names are fixed");
     if (options.columns.contains("final") && !options.object && format->id != "csv" && format->id != "json") return whole_file("--columns final=... names a column of a table; in this format, mark a read with :final? true");
   }
+  if (!format && lecture::resembles_lecture(text.substr(0, kBeginningBytes))) format = format_named("lecture");  // its reader names the mistake
   if (!format) return whole_file(about_unrecognised(text, path));
   ReadOptions with_owner = options;
   with_owner.text_owner = kept;

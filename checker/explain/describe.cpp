@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <string_view>
 
+#include "checker/history/initial_spelling.hpp"
 #include "checker/history/user_object.hpp"
 #include "checker/support/unprintable.hpp"
 
@@ -47,7 +48,7 @@ std::string result_text(const History& history, OpId op, const ShortValues& show
   if (history.kind(op) != Kind::read) return whole_text(shown(value));
   const bool collection = history.object() == Object::set || history.object() == Object::list;
   const Value initial = collection ? Value(Value::Array{}) : history.value_at(history.initial(history.key(op)));
-  return value == initial && history.object() != Object::counter ? "-" : whole_text(shown(value));
+  return value == initial && history.object() != Object::counter && !spells_initial_value(history.header()) ? "-" : whole_text(shown(value));
 }
 
 }  // namespace

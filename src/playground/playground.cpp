@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "adapters/format.hpp"
+#include "adapters/formats/lecture/diagram.hpp"
 #include "adapters/formats/lecture/lecture.hpp"
 #include "adapters/input/input_text.hpp"
 #include "adapters/text/shell_word.hpp"
@@ -118,13 +119,42 @@ std::string answer(const Judgement& judgement, const OrderedJson& beside) {
   return "{\"page\":" + page_document(judgement, extras) + (beside.empty() ? "" : ",") + others.substr(1);
 }
 
+/// An order of the operations that writing and reading a history keeps.
+std::vector<OpId> by_process_and_call(const History& history) {
+  std::vector<OpId> order;
+  for (std::size_t i = 0; i < history.size(); ++i) order.push_back(id_at<OpId>(i));
+  const auto rank = [&](OpId op) { return std::pair(history.process_name(history.process(op)), history.timed() ? history.call(op) : 0); };
+  std::stable_sort(order.begin(), order.end(), [&](OpId a, OpId b) {
+    const auto left = rank(a), right = rank(b);
+    return left.first == right.first ? left.second < right.second : left.first < right.first;
+  });
+  return order;
+}
+
+/// The history in Clio's own spelling, with the place of each operation by its id in `history`. The page can edit only such a text.
+OrderedJson plain_spelling(const History& history) {
+  std::ostringstream out;
+  if (history.size() > kEditedOperationsMax) return nullptr;
+  (void)write_lecture(history, out, {.lossy = true});
+  const std::string text = std::move(out).str();
+  std::vector<OperationPlace> places;
+  const HistoryOrErrors again = read_notation(text, places);
+  if (!again || again->size() != history.size()) return nullptr;
+  const std::vector<OpId> before = by_process_and_call(history), after = by_process_and_call(*again);
+  std::vector<OperationPlace> by_id(places.size());
+  for (std::size_t i = 0; i < before.size(); ++i) by_id[index(before[i])] = places[index(after[i])];
+  return {{"text", text}, {"operations", operations_json(by_id)}};
+}
+
 std::string answer_typed(std::string_view text) {
   std::vector<OperationPlace> places;
   const HistoryOrErrors history = read_notation(text, places);
   if (!history) return problem(history.error().front());
   if (history->size() > kOperationsMax) return too_large({}, history->size());
   const Judgement judgement = with_regular(judge({}, *history, question()));
-  return answer(judgement, {{"text", text}, {"operations", operations_json(places)}});
+  OrderedJson beside{{"text", text}, {"operations", operations_json(places)}};
+  if (!lecture::is_plain_lecture(text)) beside["plain"] = plain_spelling(*history);
+  return answer(judgement, beside);
 }
 
 std::string answer_file(std::string_view name, std::string_view bytes) {

@@ -15,7 +15,8 @@ namespace clio {
 ///
 /// `page` is what page_document() gives. `text` is a short history in lecture notation, and `leftOut` what that lacks of a file. Only typed
 /// text has `operations`: where each stands, in columns that count code points from 1, ends exclusive; in a transaction, `whole` has the
-/// columns of that. A problem has line and column where they are known. What takes a search of more than half a second is unknown.
+/// columns of that. If the text is not in Clio's own spelling, `plain` has the `text` and `operations` of that spelling, or is null.
+/// A problem has line and column where they are known. What takes a search of more than half a second is unknown.
 [[nodiscard]] std::string playground_answer(std::string_view name, std::string_view bytes);
 
 }  // namespace clio

@@ -40,7 +40,7 @@ TEST(Lint, NamesWhatMakesAVerdictWeakerThanItLooks) {
       {"a failed enqueue was dequeued", "# object: queue\nP1: E(q)1!\nP2:        Q(q)1", "failed-writes-observed at 1 x1\n"},
       {"a value nobody wrote", "P1: W(x)1\nP2:       R(x)2 R(x)1", "unwritten-values at 1 x1\n"},
       {"a cas found a value nobody wrote, before any write", "P1: C(x)7>8 R(x)8", "unwritten-values at 0 x1\ninitial-value at 0 x1\n"},
-      {"first reads agree on what is written later", "P1: R(x)0 W(x)0\nP2: R(y)0 W(y)1", "unwritten-values at 2 x1\ninitial-value at 0 x2\nreads-from-the-future at 0 x1\n"},
+      {"first reads agree on what is written later", "# initial: null\nP1: R(x)0 W(x)0\nP2: R(y)0 W(y)1", "unwritten-values at 2 x1\ninitial-value at 0 x2\nreads-from-the-future at 0 x1\n"},
       {"what is written twice later", "P1: R(x)0 W(x)0 W(x)0", "initial-value at 0 x1\nrepeated-values at 2 x1\nreads-from-the-future at 0 x1\n"},
       {"one key was empty, so that no initial value explains the other", "P1: R(x)7 R(y)-", "unwritten-values at 0 x1\nearlier-data at 0 x1\n"},
       {"first reads differ", "P1: R(x)7 R(y)8", "unwritten-values at 0 x2\nearlier-data at 0 x2\n"},
@@ -157,8 +157,8 @@ std::string message_of(std::string_view rule, const char* picture) {
 }
 
 TEST(Lint, MessagesSayWhatIsMeant) {
-  EXPECT_EQ(message_of("unwritten-values", "P1: R(x)0 R(y)0 W(x)1"), "2 operations returned a value that nobody wrote (first: operation 0 of key \"x\"): this violates every model");
-  EXPECT_EQ(message_of("initial-value", "P1: R(x)0 R(y)0 W(x)1"),
+  EXPECT_EQ(message_of("unwritten-values", "# initial: null\nP1: R(x)0 R(y)0 W(x)1"), "2 operations returned a value that nobody wrote (first: operation 0 of key \"x\"): this violates every model");
+  EXPECT_EQ(message_of("initial-value", "# initial: null\nP1: R(x)0 R(y)0 W(x)1"),
             "2 first reads found 0, which nobody had written yet (first: operation 0 at x): if keys hold that before any write, say so with --initial 0, or in the header");
   EXPECT_NE(message_of("initial-value", "P1: R(x)\"0\"").find("--initial '\"0\"',"), std::string::npos);
   EXPECT_EQ(message_of("earlier-data", "P1: R(x)7 R(y)8"),

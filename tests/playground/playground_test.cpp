@@ -74,7 +74,7 @@ TEST(Playground, SaysWhereOperationsStand) {
 
 TEST(Playground, SaysWhereATextIsWrong) {
   EXPECT_EQ(typed("P1: W(x)1\nP2: R(x)1 Z(x)1\n"), Json::parse(R"({"problem": {"line": 2, "column": 11, "message":
-    "found 'Z(x)1'; expected an operation of a register: W (write), R (read), C (cas) or D (delete), then its key in parentheses"}})"));
+    "found 'Z(x)1'; expected an operation of a register: W (write), R (read), C (cas) or D (delete), then its key in parentheses; a correct line is \"P1: W(x)1 R(x)1\""}})"));
   // Two operations of a process that overlap are wrong together, at no column.
   const Json overlap = typed("P1: W(x)1---\nP1:      W(x)2\n");
   EXPECT_EQ(overlap["problem"]["line"], 2);

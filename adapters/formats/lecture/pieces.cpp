@@ -7,6 +7,7 @@
 #include "adapters/formats/lecture/notation.hpp"
 #include "checker/explain/describe.hpp"
 #include "checker/graph/graph.hpp"
+#include "checker/history/initial_spelling.hpp"
 #include "checker/relations/base_relations.hpp"
 
 namespace clio::lecture {
@@ -70,7 +71,7 @@ std::string answer_text(const History& history, OpId op) {
     case Operand::none: break;
     case Operand::result:
       if (status != Status::ok && value.is_null()) break;  // nothing was returned
-      text += kind == Kind::read && history.object() != Object::counter && value == initial_value(history, history.key(op)) ? "-" : text_of(value);
+      text += kind == Kind::read && history.object() != Object::counter && value == initial_value(history, history.key(op)) && !spells_initial_value(history.header()) ? "-" : text_of(value);
       break;
     case Operand::given:
     case Operand::asked: text += text_of(value); break;

@@ -1,9 +1,10 @@
 #include <algorithm>
 #include <limits>
-#include <span>
 #include <utility>
 
+#include "adapters/formats/lecture/diagram.hpp"
 #include "adapters/formats/lecture/lecture.hpp"
+#include "adapters/formats/lecture/marks.hpp"
 #include "adapters/formats/lecture/notation.hpp"
 #include "adapters/formats/lecture/program.hpp"
 #include "adapters/formats/native/native_header.hpp"
@@ -12,25 +13,16 @@
 #include "adapters/text/utf8.hpp"
 #include "checker/models/catalogue.hpp"
 
-// Reading is one pass over the lines. The headers must all have been seen before the first operation, since letters and the initial value
-// depend on them; from then on an operation is read from left to right: letter, key, operand, status, dashes. A transaction is operations in brackets, whose
-// status and dashes stand behind the closing one. After an error the reader goes on at the next thing that looks like an operation, after one in a
-// transaction behind that, so that `lint` can list every error of a file. Tested by tests/adapters/lecture_read_test.cpp.
+// One pass over the lines reads the headers and collects a diagram (row.cpp). The headers stand above the first operation, since letters
+// depend on them. The whole diagram then decides what real time is (timing.cpp) and which values are initial (initial_values.cpp).
+// Tested by tests/adapters/lecture_read_test.cpp and lecture_spellings_test.cpp.
 
 namespace clio {
 namespace {
 
-/// What a text program makes of the dash behind a read that found nothing.
-bool is_dash(const Value& value) {
-  const std::string* const text = value.as_string();
-  return text != nullptr && (*text == "\u2013" || *text == "\u2014" || *text == "\u2212");
-}
-
-using lecture::columns_of;
 using lecture::Cursor;
 using lecture::equal_but_for_case;
 using lecture::found_at;
-using lecture::Operand;
 using lecture::read_value;
 
 std::string_view trimmed(std::string_view text) {
@@ -40,48 +32,47 @@ std::string_view trimmed(std::string_view text) {
   return text;
 }
 
-/// The blank at which lines do not break, as web pages and word processors put it between words; as wide as any other.
-constexpr std::string_view kFixedBlank = "\u00A0";
-
-/// The line with a space for each such blank outside of strings.
-std::string with_plain_blanks(std::string_view line) {
-  std::string plain;
-  bool quoted = false;
-  for (std::size_t at = 0; at < line.size(); ++at) {
-    if (line[at] == '"') quoted = !quoted;
-    if (quoted && line[at] == '\\' && at + 1 < line.size()) plain += line[at++];
-    const bool fixed = !quoted && line.substr(at).starts_with(kFixedBlank);
-    plain += fixed ? ' ' : line[at];
-    at += fixed ? kFixedBlank.size() - 1 : 0;
+/// A correct line, to show beside an error.
+std::string example_line(Object object) {
+  switch (object) {
+    case Object::counter: return "P1: A(c)1 R(c)1";
+    case Object::set:
+    case Object::list: return "P1: A(x)1 R(x)[1]";
+    case Object::queue: return "P1: E(q)1 Q(q)1";
+    case Object::stack: return "P1: U(s)1 O(s)1";
+    case Object::mutex: return "P1: L(m) F(m)";
+    case Object::text: return "P1: W(t)a R(t)a";
+    case Object::register_:
+    case Object::user: break;
   }
-  return plain;
+  return "P1: W(x)1 R(x)1";
 }
 
-/// LETTER '(', perhaps behind the bracket of a transaction.
-bool starts_operation(const Cursor& cursor) {
-  const std::size_t letter = cursor.peek() == '[' ? 1 : 0;
-  return cursor.peek(letter) >= 'A' && cursor.peek(letter) <= 'Z' && cursor.peek(letter + 1) == '(';
-}
-
-/// The mark of a read that is unknown or failed.
-bool at_mark_without_result(const Cursor& cursor) {
-  const char next = cursor.peek(lecture::kFinalMark.size());
-  return cursor.rest().starts_with(lecture::kFinalMark) && (next == '?' || next == '!');
-}
-
-/// Goes behind the bracket that closes a transaction, from somewhere within it: what else is in it is not looked at.
-void skip_transaction(Cursor& cursor) {
-  bool quoted = false;
-  for (int open = 1; !cursor.at_end() && open > 0; cursor.advance()) {
-    const char c = cursor.peek();
-    if (quoted && c == '\\' && cursor.peek(1) != '\0') {
-      cursor.advance();
-    } else if (c == '"') {
-      quoted = !quoted;
-    } else if (!quoted) {
-      open += c == '[' ? 1 : c == ']' ? -1 : 0;
-    }
+/// A line such as "Initially x = y = 0" as the content of "# initial:". Nothing for any other line.
+std::optional<std::string> initial_sentence(std::string_view line) {
+  Cursor cursor(line);
+  if (!lecture::take_word(cursor, {"initially", "initial", "init"})) return std::nullopt;
+  cursor.skip_blanks();
+  lecture::take_word(cursor, {"values", "value", "state"});
+  std::string content;
+  for (lecture::take_any(cursor, {":", ","}), cursor.skip_blanks(); !cursor.at_end(); cursor.skip_blanks()) {
+    std::vector<std::string> chain;
+    do {
+      cursor.skip_blanks();
+      if (cursor.peek() == '[') return std::nullopt;
+      Cursor part(cursor.rest().substr(0, cursor.rest().size() - (cursor.rest().ends_with('.') ? 1 : 0)));
+      const auto value = read_value(part);
+      if (!value) return std::nullopt;
+      for (std::size_t i = 1; i < part.column(); ++i) cursor.advance();
+      chain.push_back(lecture::text_of(*value));
+      cursor.skip_blanks();
+    } while (cursor.take('='));
+    if (chain.size() == 1 && (chain[0].front() > '9' || !content.empty())) return std::nullopt;
+    if (chain.size() == 1) content = chain[0] + ' ';
+    for (std::size_t i = 0; i + 1 < chain.size(); ++i) content += chain[i] + '=' + chain.back() + ' ';
+    if (!lecture::take_any(cursor, {",", ";", "."})) lecture::take_word(cursor, {"and"});
   }
+  return content.empty() ? std::nullopt : std::optional(std::string(trimmed(content)));
 }
 
 class LectureReader {
@@ -89,8 +80,8 @@ class LectureReader {
   explicit LectureReader(const ReadOptions& options, std::vector<OperationPlace>* places = nullptr) : options_(options), places_(places) { builder_.set_timed(true); }
 
   HistoryOrErrors read(std::string_view text);
-  std::vector<OpId>* open_reads = nullptr;  // null: every read needs its answer
-  std::size_t operations_read = 0;
+  Result<lecture::Program, std::vector<InputError>> read_program(std::string_view text);
+  [[nodiscard]] bool plain() const { return diagram_.plain; }
 
  private:
   void read_line(std::string_view line);
@@ -101,41 +92,25 @@ class LectureReader {
   void read_expect(std::string_view content);
   void read_staleness(std::string_view content);
   void finish_headers();
-  void read_process_line(std::string_view line);
-  bool read_process_name(Cursor& cursor, ProcessId& process);
-  void read_plain(Cursor& cursor, ProcessId process);
-  void read_transaction(Cursor& cursor, ProcessId process);
-  bool read_operation(Cursor& cursor, Operation& operation);
-  bool read_operand(Cursor& cursor, const Value& key, Operation& operation);
-  void note_typography(const Cursor& cursor);
-  bool read_answer(Cursor& cursor, Operation& operation);
-  static void read_end(Cursor& cursor, Operation& operation);
-  [[nodiscard]] Value initial_value(const Value& key);
+  void read_row(std::string_view line);
+  void finish_diagram();
+  void add(const lecture::Entry& entry);
 
   void fail(std::string message) { errors_.push_back({line_number_, std::move(message)}); }
-  void fail(const Cursor& cursor, std::string_view expected) {
-    fail("column " + std::to_string(cursor.column()) + ": found " + found_at(cursor) + "; expected " + std::string(expected));
-  }
-  [[nodiscard]] std::uint32_t line_of_operation() const {
-    return static_cast<std::uint32_t>(std::min<std::size_t>(line_number_, std::numeric_limits<std::uint32_t>::max()));
-  }
-  /// From `begin` on.
-  void keep_place(std::size_t begin, const Cursor& cursor) {
-    const OperationPlace::Columns columns{begin, cursor.column()};
-    if (places_ != nullptr) places_->push_back({line_number_, columns, value_, columns});
-  }
   [[nodiscard]] bool full() const { return options_.errors_max != 0 && errors_.size() >= options_.errors_max; }
 
   const ReadOptions& options_;
   std::vector<OperationPlace>* places_;  // null: nobody asks
-  OperationPlace::Columns value_;        // of the operation that was read last
   HistoryBuilder builder_;
+  lecture::Diagram diagram_;
+  std::vector<OpId> open_reads_;
+  std::string initial_spelling_;
   std::vector<InputError> errors_;
   std::vector<std::string> seen_headers_;
   std::size_t line_number_ = 0;
   std::size_t initial_line_ = 0;  // of "# initial:"
-  bool in_transaction_ = false;
-  std::string without_result_;    // the error of a transaction's first read without result, unless its status allows that
+  bool initial_given_ = false;    // for all keys
+  bool example_shown_ = false;
   bool in_operations_ = false;
   bool object_known_ = true;
 };
@@ -151,6 +126,7 @@ HistoryOrErrors LectureReader::read(std::string_view text) {
     read_line(line);
   }
   if (!full() && !in_operations_) finish_headers();
+  if (!full()) finish_diagram();
   if (errors_.empty()) return std::move(builder_).build(options_.errors_max);
   if (!full()) {  // what else is wrong with the operations that could be read
     HistoryOrErrors built = std::move(builder_).build(0);
@@ -168,13 +144,11 @@ void LectureReader::read_line(std::string_view line) {
   if (content.empty()) return;
   if (content.front() == '#') return read_comment(content);
   line = line.substr(0, static_cast<std::size_t>(content.data() + content.size() - line.data()));
-  std::string plain;
-  if (line.find(kFixedBlank) != std::string_view::npos) line = plain = with_plain_blanks(line);
-  if (const std::size_t tab = line.find('\t'); tab != std::string_view::npos) {
-    return fail("column " + std::to_string(columns_of(line.substr(0, tab)) + 1) + ": found a tab; expected blanks, since columns are time");
+  if (const std::optional<std::string> initial = initial_sentence(content)) {
+    diagram_.plain = false;
+    return read_header("initial", *initial);
   }
-  if (!in_operations_) finish_headers();
-  if (object_known_) read_process_line(line);
+  if (object_known_) read_row(line);
 }
 
 void LectureReader::read_comment(std::string_view line) {
@@ -263,6 +237,7 @@ void LectureReader::read_initial(std::string_view content) {
     if (!cursor.at_end() && cursor.peek() != ' ') return wrong("found " + found_at(cursor) + "; expected a blank");
     cursor.skip_blanks();
   }
+  initial_given_ = for_all;
 }
 
 void LectureReader::read_expect(std::string_view content) {
@@ -307,6 +282,7 @@ void LectureReader::finish_headers() {
   if (options_.initial) {
     header.initial = *options_.initial;
     header.initial_of.clear();
+    initial_given_ = true;
   }
   if (!object_known_) return;
   const auto check = [&](const Value& initial) {
@@ -319,228 +295,87 @@ void LectureReader::finish_headers() {
   for (const auto& [key, initial] : header.initial_of) check(initial);
 }
 
-/// What a read of `-` returned.
-Value LectureReader::initial_value(const Value& key) {
-  const Header& header = builder_.header();
-  if (header.object == Object::set || header.object == Object::list) return Value::Array{};
-  const auto own = header.initial_of.find(key.as_string() ? *key.as_string() : key.to_json());
-  const Value& initial = own != header.initial_of.end() ? own->second : header.initial;
-  if (header.object == Object::text && initial.is_null()) return Value("");
-  return header.object == Object::counter && initial.is_null() ? Value(0) : initial;
-}
-
-void LectureReader::read_process_line(std::string_view line) {
-  Cursor cursor(line);
-  ProcessId process{};
-  if (!read_process_name(cursor, process)) return;
-  while (!full()) {
-    cursor.skip_blanks();
-    if (cursor.at_end()) return;
-    const std::size_t errors_before = errors_.size();
-    cursor.peek() == '[' ? read_transaction(cursor, process) : read_plain(cursor, process);
-    if (errors_.size() == errors_before) {
-      if (cursor.at_end() || cursor.peek() == ' ') continue;
-      fail(cursor, "a blank between operations");
-    }
-    // Go on at the next thing that looks like an operation.
-    while (!cursor.at_end()) {
-      const bool blank = cursor.peek() == ' ';
-      cursor.advance();
-      if (blank && starts_operation(cursor)) break;
-    }
+void LectureReader::read_row(std::string_view line) {
+  if (!in_operations_) {
+    diagram_.object = builder_.header().object;
+    diagram_.object_fixed = options_.initial || initial_line_ != 0 || std::find(seen_headers_.begin(), seen_headers_.end(), "object") != seen_headers_.end();
+  }
+  std::vector<std::string> errors = lecture::read_row(line, line_number_, diagram_, options_.errors_max);
+  if (!in_operations_ && (!errors.empty() || !diagram_.processes.empty())) finish_headers();  // headers may follow a fence or a rule
+  for (std::string& error : errors) {
+    if (!std::exchange(example_shown_, true)) error += "; a correct line is \"" + example_line(diagram_.object) + '"';
+    fail(std::move(error));
   }
 }
 
-bool LectureReader::read_process_name(Cursor& cursor, ProcessId& process) {
-  cursor.skip_blanks();
-  const std::size_t start = cursor.column();
-  auto name = read_value(cursor);
-  if (!name || (!name->as_int() && !name->as_string())) {
-    fail("column " + std::to_string(start) + ": found " + (name ? name->to_json() : found_at(cursor)) +
-         "; expected a process: a word, an integer or a string in quotes, and a colon");
-    return false;
+void LectureReader::finish_diagram() {
+  Header& header = builder_.header();
+  if (!diagram_.entries.empty()) header.object = diagram_.object;
+  header.notes = std::move(diagram_.notes);
+  initial_spelling_ = lecture::resolve_initial_values(diagram_, header, initial_given_);
+  if (builder_.timed()) {
+    const lecture::Timing timing = lecture::assign_times(diagram_);
+    builder_.set_timed(timing.timed);
+    if (!timing.note.empty()) header.notes.push_back(timing.note);
+    if (header.staleness && !timing.columns) errors_.push_back({0, "found \"# staleness:\", which counts columns; expected a diagram whose columns are time"});
   }
-  cursor.skip_blanks();
-  if (!cursor.take(':')) {
-    fail(cursor, "a colon after the process " + shortened(lecture::text_of(*name), 40));
-    return false;
+  for (const Value& process : diagram_.processes) (void)builder_.process(process);
+  const auto& entries = diagram_.entries;
+  const auto keyless = std::find_if(entries.begin(), entries.end(), [](const lecture::Entry& entry) { return entry.operations.front().keyless; });
+  if (keyless != entries.end() && std::any_of(entries.begin(), entries.end(), [](const lecture::Entry& entry) { return !entry.operations.front().key.is_null(); })) {
+    errors_.push_back({keyless->line, "column " + std::to_string(keyless->in_file.begin) + ": found an operation with only a number; expected a key and a value, as in \"" +
+                                          example_line(header.object) + '"'});
   }
-  process = builder_.process(*name);
-  return true;
+  for (const lecture::Entry& entry : entries) add(entry);
 }
 
-void LectureReader::read_plain(Cursor& cursor, ProcessId process) {
-  Operation operation;
-  operation.process = process;
-  operation.line = line_of_operation();
-  operation.call = static_cast<Time>(cursor.column());
-  if (!read_operation(cursor, operation)) return;
-  read_end(cursor, operation);
-  builder_.add(operation);
-  keep_place(static_cast<std::size_t>(operation.call), cursor);
-}
-
-/// From the opening bracket on.
-void LectureReader::read_transaction(Cursor& cursor, ProcessId process) {
-  Operation whole;
-  whole.process = process;
-  whole.line = line_of_operation();
-  whole.call = static_cast<Time>(cursor.column());
-  cursor.advance();
-  in_transaction_ = true;
-  without_result_.clear();
+void LectureReader::add(const lecture::Entry& entry) {
   std::vector<Operation> operations;
-  bool good = true;
-  do {
-    cursor.skip_blanks();
-    Operation operation = whole;
-    const std::size_t begin = cursor.column();
-    good = read_operation(cursor, operation);
-    keep_place(begin, cursor);
-    if (good && (cursor.peek() == '?' || cursor.peek() == '!' || cursor.peek() == '-')) {
-      fail(cursor, "that behind the closing bracket, since a transaction has one outcome and one interval");
-      good = false;
-    }
-    if (good && !cursor.at_end() && cursor.peek() != ' ' && cursor.peek() != ']') {
-      fail(cursor, "a blank between operations, or ']' after the last one of the transaction");
-      good = false;
-    }
-    operations.push_back(operation);
-    if (good) cursor.skip_blanks();
-  } while (good && !cursor.at_end() && cursor.peek() != ']');
-  in_transaction_ = false;
-  if (!good) return skip_transaction(cursor);
-  if (!cursor.take(']')) return fail(cursor, "']' after the last operation of the transaction");
-  read_end(cursor, whole);
-  if (whole.status == Status::ok && !without_result_.empty()) return fail(without_result_);
-  operations.front().status = whole.status;
-  operations.front().response = whole.response;
-  builder_.add_transaction(operations);
-  if (places_ == nullptr) return;
-  for (OperationPlace& place : std::span(*places_).last(operations.size())) place.whole = {static_cast<std::size_t>(whole.call), cursor.column()};
+  for (const lecture::SpelledOperation& spelled : entry.operations) {
+    if (spelled.open) open_reads_.push_back(id_at<OpId>(builder_.size() + operations.size()));
+    Operation& operation = operations.emplace_back();
+    operation.kind = spelled.kind;
+    operation.status = entry.status;
+    operation.success = spelled.success;
+    operation.final = spelled.final;
+    operation.process = builder_.process(entry.process);
+    operation.key = builder_.key(spelled.key);
+    operation.expected = builder_.value(spelled.expected.value);
+    operation.value = builder_.value(spelled.value.value);
+    operation.call = entry.call;
+    operation.response = entry.status == Status::unknown ? kNever : entry.response;
+    operation.line = static_cast<std::uint32_t>(std::min<std::size_t>(entry.line, std::numeric_limits<std::uint32_t>::max()));
+    if (places_ != nullptr) places_->push_back({entry.line, entry.transaction ? spelled.columns : entry.in_file, spelled.value_columns, entry.in_file});
+  }
+  if (entry.transaction) return builder_.add_transaction(operations);
+  builder_.add(operations.front());
 }
 
-/// Letter, key, operand and answer.
-bool LectureReader::read_operation(Cursor& cursor, Operation& operation) {
-  const Object object = builder_.header().object;
-  const auto kind = cursor.peek(1) == '(' ? lecture::kind_of(object, cursor.peek()) : std::nullopt;
-  if (!kind) {
-    fail(cursor, "an operation of a " + std::string(name_of(object)) + ": " + lecture::letters_of(object) + ", then its key in parentheses");
-    return false;
-  }
-  operation.kind = *kind;
-  cursor.advance();
-  cursor.advance();
-
-  Value key;
-  const std::size_t key_column = cursor.column();
-  if (cursor.peek() != ')') {
-    auto read = read_value(cursor);
-    if (!read) {
-      fail("column " + std::to_string(cursor.column()) + ": " + read.error());
-      return false;
-    }
-    key = std::move(*read);
-    if (!key.as_int() && !key.as_string()) {
-      fail("column " + std::to_string(key_column) + ": found the key " + key.to_json() + "; expected an integer, a word, a string in quotes, or nothing");
-      return false;
-    }
-  }
-  if (!cursor.take(')')) {
-    fail(cursor, "')' after the key");
-    return false;
-  }
-  operation.key = builder_.key(key);
-  value_.begin = cursor.column();
-  if (!read_operand(cursor, key, operation)) return false;
-  value_.end = cursor.column();
-  ++operations_read;
-  return read_answer(cursor, operation);
+Result<lecture::Program, std::vector<InputError>> LectureReader::read_program(std::string_view text) {
+  diagram_.program = true;
+  HistoryOrErrors history = read(text);
+  if (!history) return Unexpected(std::move(history).error());
+  return lecture::Program{*std::move(history), std::move(open_reads_), std::move(initial_spelling_)};
 }
 
-/// Word processors turn "-" and quotes into others, which are letters of a word here.
-void LectureReader::note_typography(const Cursor& cursor) {
-  builder_.header().notes.push_back("line " + std::to_string(line_number_) + ", column " + std::to_string(cursor.column()) + ": " + found_at(cursor) +
-                                    " begins with a typographic dash or quote and was taken for a word; type \"-\" for the initial value, and straight quotes around a string");
+/// NAME ':' LETTER '(', perhaps with the bracket of a transaction.
+bool begins_classically(std::string_view line) {
+  Cursor cursor(line);
+  const auto name = read_value(cursor);
+  if (!name || (!name->as_int() && !name->as_string())) return false;
+  cursor.skip_blanks();
+  if (!cursor.take(':')) return false;
+  cursor.skip_blanks();
+  cursor.take('[');
+  return cursor.peek() >= 'A' && cursor.peek() <= 'Z' && cursor.peek(1) == '(';
 }
 
-bool LectureReader::read_operand(Cursor& cursor, const Value& key, Operation& operation) {
-  const auto value_into = [&](ValueId& into) {
-    if (!cursor.at_end() && lecture::is_typographic(lecture::code_point_at(cursor.rest(), 0).value)) note_typography(cursor);
-    auto read = read_value(cursor);
-    if (!read) {
-      fail("column " + std::to_string(cursor.column()) + ": " + read.error());
-      return false;
-    }
-    into = builder_.value(*read);
-    return true;
-  };
-  switch (lecture::operand_of(operation.kind)) {
-    case Operand::none: return true;
-    case Operand::result:
-      if (open_reads != nullptr && (cursor.at_end() || std::string_view(" ]?,;").find(cursor.peek()) != std::string_view::npos || cursor.rest().starts_with("=?"))) {
-        cursor.take('=');
-        cursor.take('?');
-        open_reads->push_back(id_at<OpId>(operations_read));
-        if (operation.kind == Kind::read) operation.value = builder_.value(initial_value(key));
-        return true;
-      }
-      if (cursor.peek() == '?' || cursor.peek() == '!' || at_mark_without_result(cursor)) return true;  // nothing was returned
-      if (in_transaction_ && (cursor.peek() == ' ' || cursor.peek() == ']')) {  // likewise, if its status turns out to be such
-        if (without_result_.empty()) {
-          without_result_ = "column " + std::to_string(cursor.column()) + ": found " + found_at(cursor) +
-                            "; expected what was returned, since the transaction is neither unknown nor failed";
-        }
-        return true;
-      }
-      if (operation.kind == Kind::read && cursor.peek() == '-' && !cursor.at_digit(1)) {
-        cursor.advance();
-        operation.value = builder_.value(initial_value(key));
-        return true;
-      }
-      if (!value_into(operation.value)) return false;
-      if (operation.kind == Kind::read && is_dash(builder_.value_at(operation.value))) operation.value = builder_.value(initial_value(key));
-      return true;
-    case Operand::given: return value_into(operation.value);
-    case Operand::expected_and_new:
-      if (!value_into(operation.expected)) return false;
-      if (!cursor.take('>')) {
-        fail(cursor, "'>' and the new value of a cas, as in C(x)1>2");
-        return false;
-      }
-      return value_into(operation.value);
-    case Operand::asked: return value_into(operation.value);
-  }
-  return true;
-}
-
-bool LectureReader::read_answer(Cursor& cursor, Operation& operation) {
-  if (cursor.peek() == ':' && !cursor.rest().starts_with(lecture::kFinalMark)) {
-    const bool answers = operation.kind == Kind::cas || operation.kind == Kind::contains;
-    if (!answers || cursor.peek(1) != 'n' || cursor.peek(2) != 'o') {
-      fail(cursor, answers ? "\":no\", \":final\" or no colon" : "\":final\" or no colon, since only C (cas) and H (contains) answer \":no\"");
-      return false;
-    }
-    cursor.advance();
-    cursor.advance();
-    cursor.advance();
-    operation.success = false;
-  }
-  operation.final = cursor.rest().starts_with(lecture::kFinalMark);
-  for (std::size_t i = 0; operation.final && i < lecture::kFinalMark.size(); ++i) cursor.advance();
-  return true;
-}
-
-/// Status and dashes, of an operation or of a transaction.
-void LectureReader::read_end(Cursor& cursor, Operation& operation) {
-  if (cursor.take('?')) {
-    operation.status = Status::unknown;
-  } else if (cursor.take('!')) {
-    operation.status = Status::fail;
-  }
-  while (cursor.take('-')) {
-  }
-  operation.response = operation.status == Status::unknown ? kNever : static_cast<Time>(cursor.column()) - 1;
+std::string_view take_trimmed_line(std::string_view& text) {
+  if (text.starts_with(kByteOrderMark)) text.remove_prefix(kByteOrderMark.size());
+  const std::size_t end = std::min(text.find('\n'), text.size());
+  const std::string_view line = trimmed(text.substr(0, end));
+  text.remove_prefix(std::min(end + 1, text.size()));
+  return line;
 }
 
 }  // namespace
@@ -552,38 +387,45 @@ HistoryOrErrors read_lecture(std::string_view text, const ReadOptions& options, 
 }
 
 Result<lecture::Program, std::vector<InputError>> lecture::read_program(std::string_view text, const ReadOptions& options) {
-  std::vector<OpId> open;
+  return LectureReader(options).read_program(text);
+}
+
+bool lecture::is_plain_lecture(std::string_view text) {
+  const ReadOptions options;
   LectureReader reader(options);
-  reader.open_reads = &open;
-  HistoryOrErrors history = reader.read(text);
-  if (!history) return Unexpected(std::move(history).error());
-  return Program{*std::move(history), std::move(open), {}};
+  return reader.read(text) && reader.plain();
+}
+
+bool lecture::resembles_lecture(std::string_view beginning) {
+  constexpr int kLines = 4;
+  Diagram diagram{.program = true};
+  for (int lines = 0; lines < kLines && !beginning.empty() && diagram.entries.empty();) {
+    const std::string_view line = take_trimmed_line(beginning);
+    if (first_invalid_utf8(line)) return false;
+    if (!line.empty() && line.front() != '#' && !lecture::read_row(line, 0, diagram, 1).empty()) ++lines;
+  }
+  return !diagram.entries.empty() && !diagram.entries.front().operations.front().spaced;
 }
 
 bool recognises_lecture(std::string_view beginning) {
   bool has_header = false;
+  lecture::Diagram diagram{.program = true};
   while (!beginning.empty()) {
-    const std::size_t end = std::min(beginning.find('\n'), beginning.size());
-    const std::string_view line = trimmed(beginning.substr(0, end));
-    beginning.remove_prefix(std::min(end + 1, beginning.size()));
+    const std::string_view line = take_trimmed_line(beginning);
     if (line.empty()) continue;
     if (line.front() == '#') {
       const std::string_view content = trimmed(line.substr(1));
       for (const std::string_view header : {"name:", "object:", "initial:", "expect:", "staleness:"}) has_header |= content.substr(0, header.size()) == header;
       continue;
     }
-    // The first process that did something decides: NAME ':' LETTER '('.
+    // The first process that did something decides. Other spellings than Clio's own could be a log, so their whole line must be right.
     if (first_invalid_utf8(line)) return false;
-    Cursor cursor(line);
-    const auto name = read_value(cursor);
-    if (!name || (!name->as_int() && !name->as_string())) return false;
-    cursor.skip_blanks();
-    if (!cursor.take(':')) return false;
-    cursor.skip_blanks();
-    if (!cursor.at_end()) return starts_operation(cursor);
-    // A process that did nothing, or a heading of somebody's notes: the next line tells.
+    if (begins_classically(line)) return true;
+    if (initial_sentence(line)) continue;
+    if (!lecture::read_row(line, 0, diagram, 1).empty()) return false;
+    if (!diagram.entries.empty()) return !diagram.entries.front().operations.front().spaced || line.find(':') != std::string_view::npos;
   }
-  return has_header;
+  return has_header && diagram.plain;
 }
 
 }  // namespace clio

@@ -2,6 +2,7 @@
 #include <ostream>
 #include <sstream>
 
+#include "adapters/formats/lecture/diagram.hpp"
 #include "adapters/formats/lecture/layout.hpp"
 #include "adapters/formats/lecture/lecture.hpp"
 #include "adapters/formats/lecture/notation.hpp"
@@ -132,9 +133,10 @@ void write_header(const History& history, bool with_bound, std::ostream& out) {
   if (header.object != Object::register_) out << "# object: " << header_text(object_name(header)) << '\n';
   if (!history.timed()) out << "# untimed\n";
   if (header.staleness && with_bound) out << "# staleness: " << *header.staleness << '\n';
-  if (!header.initial.is_null() || !header.initial_of.empty()) {
+  const bool for_all = !header.initial.is_null() || lecture::needs_initial_header(history);
+  if (for_all || !header.initial_of.empty()) {
     out << "# initial:";
-    if (!header.initial.is_null()) out << ' ' << text_of(header.initial);
+    if (for_all) out << ' ' << text_of(header.initial);
     for (const auto& [key, value] : header.initial_of) out << ' ' << text_of(Value(key)) << '=' << text_of(value);
     out << '\n';
   }

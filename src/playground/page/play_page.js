@@ -26,9 +26,11 @@ class PlayPage extends HistoryPage {
   address() {}  // it holds the text
 
   /** What belongs to the data besides the page: the text, the operations' places in it (none: it is a file's), and the data before the change. */
-  take({ operations, page }, text, before) {
+  take({ operations, plain, page }, text, before) {
     this.text = text;
-    this.places = operations ? new Map(operations.map((place) => [place.id, place])) : null;
+    this.typedPlaces = operations ? new Map(operations.map((place) => [place.id, place])) : null;
+    this.edited = plain?.text ?? text;  // a change by hand rewrites other spellings in Clio's own
+    this.places = plain === undefined ? this.typedPlaces : new Map(plain?.operations.map((place) => [place.id, place]));
     this.element.classList.toggle("typed", this.places !== null);
     this.element.classList.toggle("few", this.places !== null && this.history.size <= 20);
     this.element.classList.toggle("one-key", this.history.names.keys.length < 2);
@@ -92,14 +94,14 @@ class PlayPage extends HistoryPage {
 
   // Changes
 
-  /** Where an operation stands in the text; null while the text is not the one that is drawn. */
-  placeOf(op) {
-    return (op >= 0 && this.text === this.hooks.written() && this.places?.get(this.history.id[op])) || null;
+  /** Where an operation stands in the text that is edited; null while the typed text is not the one that is drawn. */
+  placeOf(op, places = this.places) {
+    return (op >= 0 && this.text === this.hooks.written() && places?.get(this.history.id[op])) || null;
   }
 
   /** An operation under the pointer follows it by whole columns; at its end, it gets longer or shorter. */
   grab(start) {
-    const { timeline, text } = this, op = timeline.opAt(start.x, start.y), place = this.placeOf(op), box = place && timeline.box(op);
+    const { timeline, edited } = this, op = timeline.opAt(start.x, start.y), place = this.placeOf(op), box = place && timeline.box(op);
     if (!place || this.layout.axis !== "time" || !this.history.timed || start.x < box.x - EDGE || start.x > box.x + box.w + EDGE) return this.places ? { to() {}, drop() {} } : null;  // a short history needs no panning
     const change = this.atEnd(op, start.x) ? stretched : moved, run = {};
     const column = timeline.plotWidth / (timeline.view.high - timeline.view.low);
@@ -110,7 +112,7 @@ class PlayPage extends HistoryPage {
         if (columns === by) return;
         by = columns;
         this.dragging = true;
-        this.hooks.write(change(text, place, columns), run);
+        this.hooks.write(change(edited, place, columns), run);
       },
       drop: () => {
         if (!this.dragging) return;
@@ -134,11 +136,11 @@ class PlayPage extends HistoryPage {
 
   /** What an operation could be instead, a click each: the values that are about, and the outcomes. */
   offer(op, focus) {
-    const place = this.placeOf(op), { history, menu, timeline, text } = this;
+    const place = this.placeOf(op), { history, menu, timeline, text, edited } = this;
     if (!place) return menu.hidePopover();
-    const operand = written(text, place.line, place.value), outcome = /^(:no|[?!])?/.exec(written(text, place.line, [place.value[1], place.value[1] + 7]).replace(/^:final/, ""))[0];
+    const operand = written(edited, place.line, place.value), outcome = /^(:no|[?!])?/.exec(written(edited, place.line, [place.value[1], place.value[1] + 7]).replace(/^:final/, ""))[0];
     const outcomes = OUTCOMES.filter(([mark]) => mark !== ":no" || "CH".includes(history.kind[op]));
-    const button = (said, pressed, change, ...by) => h("button", { type: "button", "aria-pressed": pressed, onclick: () => text === this.hooks.written() && this.hooks.write(change(text, place, ...by)) }, said);
+    const button = (said, pressed, change, ...by) => h("button", { type: "button", "aria-pressed": pressed, onclick: () => text === this.hooks.written() && this.hooks.write(change(edited, place, ...by)) }, said);
     const values = this.valuesFor(op), held = menu.contains(document.activeElement) ? document.activeElement.textContent : null;
     replace(menu,
       h("p", {}, quoted(history.full(op), "op"), !values.length ? null : history.observes(op) ? " returned" : " with"),
@@ -157,7 +159,7 @@ class PlayPage extends HistoryPage {
     const { history } = this, kinds = ALIKE[history.object] || "", values = new Set();
     for (const [id, place] of this.places) {
       const other = history.at(id), alike = kinds.includes(history.kind[op]) ? kinds.includes(history.kind[other]) : history.kind[op] === history.kind[other];
-      if (alike && history.key[other] === history.key[op]) values.add(written(this.text, place.line, place.value));
+      if (alike && history.key[other] === history.key[op]) values.add(written(this.edited, place.line, place.value));
     }
     values.delete("-"), values.delete("");
     const sorted = [...values].sort(COLLATOR.compare), last = sorted.at(-1);

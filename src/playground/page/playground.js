@@ -225,7 +225,7 @@ class Playground {
   mark() {
     const { page } = this, { chosen } = page.timeline;
     if (page.text !== this.editor.text) return;  // what is wrong with it is marked
-    const marks = (ops, name) => ops.map((op) => page.placeOf(op)).filter(Boolean).map(({ line, begin, end }) => ({ line, begin, end, class: name }));
+    const marks = (ops, name) => ops.map((op) => page.placeOf(op, page.typedPlaces)).filter(Boolean).map(({ line, begin, end }) => ({ line, begin, end, class: name }));
     this.editor.mark([...marks(page.violation?.focus || [], "violating"), ...marks(chosen?.kind === "op" ? [chosen.op] : [], "chosen")]);
   }
 

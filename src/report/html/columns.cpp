@@ -18,6 +18,7 @@
 
 #include "adapters/formats/lecture/notation.hpp"
 #include "checker/explain/describe.hpp"
+#include "checker/history/initial_spelling.hpp"
 #include "checker/history/user_object.hpp"
 #include "checker/relations/base_relations.hpp"
 #include "src/report/json.hpp"
@@ -289,6 +290,7 @@ std::string operation_columns(const History& history) {
   if (history.transactional()) column("transactions", std::move(length));
   if (has_final) column("final", std::move(finals));
   if (has_initial) column("initial", std::move(initial));
+  if (spells_initial_value(history.header())) json += ",\"spellsInitial\":true";
   json += ",\"names\":{\"processes\":" + texts.list(processes.first, processes.second) + ",\"keys\":" + texts.list(keys.first, keys.second) +
           ",\"nodes\":" + texts.list(nodes.first, nodes.second) + ",\"values\":" + texts.list(value_of.begin(), texts.size()) + ",\"cut\":" + std::to_string(texts.cut()) + "}}";
   return json;

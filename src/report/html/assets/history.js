@@ -38,6 +38,7 @@ class History {
     for (const name of ["processes", "keys", "nodes", "values"]) this.names[name] = columns.names[name].map(shown);
     this.cut = columns.names.cut;
     this.initial = columns.initial || null;
+    this.spellsInitial = columns.spellsInitial || false;
     this.final = new Set(columns.final);
     this.id = running(columns.id, n, -1, (i) => i);
     this.line = running(columns.line, n, 0, () => 0);
@@ -166,7 +167,7 @@ class History {
     if (kind === "*") return isolated(value) + end;
     let text = `${kind}(${isolated(this.keyText(op))})`;
     if (kind === "C") text += `${isolated(this.valueText(this.expected[op]))}>${isolated(value)}`;
-    else if (kind === "R") text += outcome !== "o" && value === "null" ? "" : this.isInitial(op) ? "-" : isolated(value);
+    else if (kind === "R") text += outcome !== "o" && value === "null" ? "" : this.isInitial(op) && !this.spellsInitial ? "-" : isolated(value);
     else if (kind === "Q" || kind === "O") text += outcome !== "o" && value === "null" ? "" : isolated(value);
     else if (kind !== "D" && kind !== "L" && kind !== "F") text += isolated(value);
     return text + (outcome === "n" ? ":no" : "") + end;

@@ -1,0 +1,70 @@
+#pragma once
+
+#include <cstddef>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "adapters/formats/lecture/spelling.hpp"
+
+namespace clio::lecture {
+
+/// An operation or a transaction with its place in the diagram.
+struct Entry {
+  std::vector<SpelledOperation> operations;
+  bool transaction = false;
+  Status status = Status::ok;
+  Value process;
+  std::size_t line = 0;
+  OperationPlace::Columns in_file, on_screen;
+  std::size_t cell = 0;  ///< the number of table separators between the label and it
+  std::size_t tabs = 0;  ///< the same for tabs
+  bool after_tab = false;
+  bool indented = false;  ///< several spaces stand before it
+  Time call = 0, response = 0;
+};
+
+/// The operations of a text, and the features of its layout that say what time means in it.
+struct Diagram {
+  Object object = Object::register_;
+  bool object_fixed = false;  ///< by a header or by the first operation
+  bool program = false;       ///< reads may lack their answers
+  std::vector<Entry> entries;
+  std::vector<Value> processes;  ///< in the order of the text, with repetitions
+  std::vector<Value> heads;      ///< of a table's columns, by cell; null where there is none
+  std::vector<std::string> notes;
+  std::size_t first_pipe = 0;  ///< the column of the first cell of the last line that had a colon before it
+  bool plain = true;           ///< all of it is spelled as Clio writes it
+  bool listed = false;         ///< commas, semicolons, arrows or LaTeX stand between operations
+  bool bars = false;
+  bool tabs = false;
+  bool by_subscript = false;   ///< some operations have their process from a subscript
+  bool by_head = false;        ///< some have it from the head of their column
+  bool shared_line = false;    ///< a line has several labels
+  bool outside_table = false;  ///< a line with operations has no table separator
+};
+
+/// Adds one line to the diagram. Returns its errors, at most `errors_max` unless that is 0. Precondition: valid UTF-8.
+[[nodiscard]] std::vector<std::string> read_row(std::string_view line, std::size_t number, Diagram& diagram, std::size_t errors_max);
+
+/// How the entries got their times.
+struct Timing {
+  bool timed = true;
+  bool columns = true;  ///< times are the columns of the text
+  std::string note;     ///< tells the user; empty for a picture whose columns are plain to see
+};
+/// Sets the call and the response of each entry.
+[[nodiscard]] Timing assign_times(Diagram& diagram);
+
+/// Decides which values mean the initial value, puts that into the header with a note, and resolves these values and all dashes.
+/// `given`: the header or an option names an initial value for all keys. Returns the first spelling, or an empty string.
+std::string resolve_initial_values(Diagram& diagram, Header& header, bool given);
+/// True if a reader would take a value of this history for the initial value, unless the header names one.
+[[nodiscard]] bool needs_initial_header(const History& history);
+
+/// True if a text is spelled as Clio writes it: spaces between operations, and columns as times.
+[[nodiscard]] bool is_plain_lecture(std::string_view text);
+/// True if one of the first lines has a process with an operation. Use it only for a text that no format recognises.
+[[nodiscard]] bool resembles_lecture(std::string_view beginning);
+
+}  // namespace clio::lecture

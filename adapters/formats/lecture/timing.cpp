@@ -1,0 +1,92 @@
+// What real time is in a diagram. Columns are time in a picture, but in a list they are an accident of typing, and in a table or a
+// schedule something else orders the operations. Where the layout says nothing the history gets no times, so linearizability is not judged.
+//
+// Tested by tests/adapters/lecture_spellings_test.cpp.
+#include <algorithm>
+#include <map>
+
+#include "adapters/formats/lecture/diagram.hpp"
+
+namespace clio::lecture {
+namespace {
+
+/// True if two neighbours in a line satisfy the condition.
+template <class Condition>
+bool any_neighbours(const std::vector<Entry>& entries, Condition condition) {
+  return std::adjacent_find(entries.begin(), entries.end(),
+                            [&](const Entry& a, const Entry& b) { return a.line == b.line && condition(a, b); }) != entries.end();
+}
+
+/// True if some line was indented on purpose: it begins later than another, behind a gap.
+bool is_staggered(const std::vector<Entry>& entries, bool by_tabs) {
+  const auto start = [&](const Entry& entry) { return by_tabs ? entry.tabs : entry.on_screen.begin; };
+  std::size_t leftmost = start(entries.front());
+  for (const Entry& entry : entries) leftmost = std::min(leftmost, start(entry));
+  for (std::size_t i = 0; i < entries.size(); ++i) {
+    const Entry& entry = entries[i];
+    if (i > 0 && entries[i - 1].line == entry.line) continue;
+    if (by_tabs ? start(entry) > leftmost : (entry.indented || entry.after_tab) && start(entry) > leftmost + 2) return true;
+  }
+  return false;
+}
+
+/// True unless each process has one line of its own.
+bool is_schedule(const std::vector<Entry>& entries) {
+  if (any_neighbours(entries, [](const Entry& a, const Entry& b) { return a.process != b.process; })) return true;
+  std::map<Value, std::size_t> lines;
+  return std::any_of(entries.begin(), entries.end(),
+                     [&](const Entry& entry) { return lines.emplace(entry.process, entry.line).first->second != entry.line; });
+}
+
+/// Entries with the same step are concurrent. Steps count from 1.
+template <class Step>
+Timing by_steps(std::vector<Entry>& entries, const std::string& how, Step step) {
+  for (Entry& entry : entries) {
+    entry.response = 2 * static_cast<Time>(step(entry));
+    entry.call = entry.response - 1;
+  }
+  return {.columns = false, .note = "real time was read from " + how};
+}
+
+Timing without_times(const std::string& why) {
+  return {.timed = false, .columns = false, .note = "no real time was read, since " + why + "; bars or columns give times"};
+}
+
+}  // namespace
+
+Timing assign_times(Diagram& diagram) {
+  std::vector<Entry>& entries = diagram.entries;
+  for (Entry& entry : entries) {
+    entry.call = static_cast<Time>(entry.on_screen.begin);
+    entry.response = static_cast<Time>(entry.on_screen.end) - 1;
+  }
+  if (entries.empty() || diagram.plain) return {};
+  const auto all = [&](auto condition) { return std::all_of(entries.begin(), entries.end(), condition); };
+  const bool cells = !all([&](const Entry& entry) { return entry.cell == entries.front().cell; });
+  if (diagram.shared_line) return without_times("several processes share a line");
+  if (diagram.by_head) {
+    if (any_neighbours(entries, [](const Entry& a, const Entry& b) { return a.process == b.process; }))
+      return without_times("a cell holds several operations");
+    return by_steps(entries, "the rows of the table: operations in one row are concurrent", [](const Entry& entry) { return entry.line; });
+  }
+  if (cells) {
+    if (any_neighbours(entries, [](const Entry& a, const Entry& b) { return a.cell == b.cell; }))
+      return without_times("a cell holds several operations");
+    if (diagram.bars || diagram.outside_table) return without_times("only a part is a table");
+    return by_steps(entries, "the cells of the table: operations in one column are concurrent",
+                    [](const Entry& entry) { return entry.cell + 1; });
+  }
+  if (diagram.by_subscript && !diagram.bars && is_schedule(entries)) {
+    std::size_t step = 0;
+    return by_steps(entries, "the order of the text: each operation ends before the next begins", [&](const Entry&) { return ++step; });
+  }
+  const bool by_tabs = !diagram.bars && all([](const Entry& entry) { return entry.after_tab; });
+  if (diagram.listed && !diagram.bars && !is_staggered(entries, by_tabs)) return without_times("the lines are lists");
+  if (by_tabs)
+    return by_steps(entries, "the tabs: operations behind equally many are concurrent", [](const Entry& entry) { return entry.tabs; });
+  if (diagram.tabs) return {.note = "real time was read from the columns, with a tab stop every 8"};
+  if (diagram.bars) return {.note = "real time was read from the bars: operations whose bars share a column are concurrent"};
+  return {.note = "real time was read from the columns: operations that share one are concurrent"};
+}
+
+}  // namespace clio::lecture
