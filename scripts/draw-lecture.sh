@@ -20,6 +20,16 @@ models_in() {
   echo "The picture shows why the weakest violated model does not hold: each arrow says that one operation came before another, and together they form a cycle. For eventual it shows the write and the final read that lacks it. If every model holds, it shows an order that explains every answer, with the state after each step."
   echo
   echo "The [playground](playground.md) opens each of them in a browser, to change it and see what breaks. \`clio check histories/lecture/NAME.history\` explains one in words. [The protocols](#the-protocols) follow the histories. \`scripts/draw-lecture.sh\` writes this page."
+  cat <<'NOTATION'
+
+## Typing a textbook's diagram
+Type it as your course does: `W(x,1)`, `R(x)=1`, `write(x, 1)`, `w1(x)=1`, with commas, arrows, a Markdown or LaTeX table, or bars such as `|--Wx1--|`. A read of `NIL`, `null`, `⊥` or a 0 that nobody writes returned the initial value.
+
+    P1: write(x, 1) -> read(y) = 0
+    P2: write(y, 1) -> read(x) = 0
+
+A list like this has no real time, so Clio does not judge linearizability. Columns, table cells and bars give times. The output says how Clio read the time and the initial value ([all spellings](../adapters/formats/lecture/README.md#as-courses-write-it)).
+NOTATION
   cat <<'OUTCOMES'
 
 ## Which outcomes are possible?
