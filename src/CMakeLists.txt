@@ -23,13 +23,19 @@ add_dependencies(clio_report clio_commit)
 target_include_directories(clio_report PUBLIC ${PROJECT_BINARY_DIR}/generated)
 target_link_libraries(clio_report PUBLIC clio_adapters clio_checker nlohmann_json::nlohmann_json PRIVATE clio_build_options)
 target_compile_options(clio_report PRIVATE ${clio_cold_code})
+add_subdirectory(store)
 add_subdirectory(playground)
 if(EMSCRIPTEN)
+  # The part of clio_record that needs no process and no socket: scenarios, and the history of a run.
+  set(clio_record_sources by_hand default_configs expectations history_of_run members scenario server_faults settings time_units)
+  list(TRANSFORM clio_record_sources REPLACE "(.+)" "record/\\1.cpp")
+  add_library(clio_record STATIC ${clio_record_sources})
+  target_link_libraries(clio_record PUBLIC clio_store clio_adapters clio_checker PRIVATE clio_build_options)
+  target_compile_options(clio_record PRIVATE ${clio_cold_code})
   return()
 endif()
 
 find_package(CLI11 REQUIRED)
-add_subdirectory(store)
 add_subdirectory(tracer)
 
 # The verifier of certificates. It takes the history from clio_checker and nothing else; clio_certificate makes what it checks.

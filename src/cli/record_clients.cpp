@@ -17,6 +17,7 @@
 #include "src/cli/asked_run.hpp"
 #include "src/cli/output_file.hpp"
 #include "src/cli/record_output.hpp"
+#include "src/record/expectations.hpp"
 #include "src/record/history_of_run.hpp"
 #include "src/record/time_units.hpp"
 #include "src/text/secrets.hpp"

@@ -14,6 +14,7 @@
 #include "src/cli/output_file.hpp"
 #include "src/cli/record_output.hpp"
 #include "src/cli/record_request.hpp"
+#include "src/record/expectations.hpp"
 #include "src/record/history_of_run.hpp"
 #include "src/record/settings.hpp"
 #include "src/record/system_run.hpp"

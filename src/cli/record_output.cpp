@@ -7,7 +7,6 @@
 #include <system_error>
 
 #include "checker/check.hpp"
-#include "checker/history/duration.hpp"
 #include "checker/models/catalogue.hpp"
 #include "src/text/words.hpp"
 
@@ -47,12 +46,6 @@ std::unique_ptr<Journal> journal_for(const std::string& out, const std::string& 
 void refuse_change_of_scenario(std::string_view setting) {
   if (setting != "protocol" && setting != "nodes" && setting != "clients" && setting != "keys") return;
   throw UsageError("--" + std::string(setting) + " cannot be changed in a scenario, whose plan and faults are made for it");
-}
-
-void add_expectations(Header& header, const Scenario& scenario) {
-  if (!scenario.name.empty()) header.name = scenario.name;
-  header.expect = scenario.expect;
-  if (!scenario.staleness.empty()) header.staleness = time_of(duration_of(scenario.staleness).value(), header.time_unit).value();
 }
 
 ExitStatus compare_with(const Scenario& scenario, RunOutcome outcome, const History& history, std::ostream& out) {

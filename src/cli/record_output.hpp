@@ -24,8 +24,6 @@ void refuse_old_journal(const std::string& out);
 
 /// Throws UsageError if a scenario's plan and faults depend on the setting.
 void refuse_change_of_scenario(std::string_view setting);
-/// Puts the scenario's name and expectations into a history's header.
-void add_expectations(Header& header, const Scenario& scenario);
 
 /// How a run went, apart from its history.
 struct RunOutcome {

@@ -7,6 +7,7 @@
 #include <nlohmann/json.hpp>
 #include <optional>
 #include <sstream>
+#include <stdexcept>
 #include <utility>
 #include <vector>
 
@@ -27,6 +28,8 @@ using OrderedJson = nlohmann::ordered_json;
 constexpr std::size_t kOperationsMax = 100'000;
 constexpr std::size_t kBytesMax = std::size_t{64} << 20;  // of a file whose operations are counted
 constexpr std::size_t kEditedOperationsMax = 200;         // more are no text that somebody edits
+constexpr std::size_t kShortRunMax = 40;                  // operations
+constexpr std::size_t kRunEventsMax = 2000;               // of a run's trace
 
 /// What nobody has to search for takes as long as it takes, since that is known to be short.
 Question question() {
@@ -174,6 +177,19 @@ std::string playground_answer(std::string_view name, std::string_view bytes) try
   return too_large(name, std::nullopt);
 } catch (const std::exception& failure) {
   return problem({.line = 0, .message = failure.what()});
+}
+
+std::string playground_page(const History& history, std::string_view trace) {
+  Question asked = question();
+  if (history.size() > kShortRunMax) asked.options.limits.search_time = asked.options.limits.explain_time = std::chrono::milliseconds(20);
+  const Judgement judgement = with_regular(judge({}, history, asked));
+  if (!judgement.judged()) throw std::runtime_error("internal error: " + judgement.internal_error);
+  PageExtras extras{.limits = asked.options.limits};
+  Result<Trace, InputError> read = read_trace(trace, history, moments_of_violations(judgement), {.events = kRunEventsMax});
+  if (read) extras.trace = std::move(read).value();
+  else extras.trace_problem = read.error().message;
+  extras.figures = figures_of(judgement, extras.trace);
+  return page_document(judgement, extras);
 }
 
 }  // namespace clio

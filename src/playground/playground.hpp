@@ -3,6 +3,8 @@
 #include <string>
 #include <string_view>
 
+#include "checker/history/history.hpp"
+
 namespace clio {
 
 /// What the playground's page shows of a history. `name` is a file's name, or empty for text that somebody types: lecture notation.
@@ -18,5 +20,9 @@ namespace clio {
 /// columns of that. If the text is not in Clio's own spelling, `plain` has the `text` and `operations` of that spelling, or is null.
 /// A problem has line and column where they are known. What takes a search of more than half a second is unknown.
 [[nodiscard]] std::string playground_answer(std::string_view name, std::string_view bytes);
+
+/// The member `page` of such an answer for a run of the store, with its trace (docs/formats/trace.md). The page asks after every step, so
+/// a long history gets less time to search. Throws std::runtime_error on an internal error.
+[[nodiscard]] std::string playground_page(const History& history, std::string_view trace);
 
 }  // namespace clio

@@ -26,8 +26,9 @@ namespace clio {
 ///
 /// Each `steps` holds the steps that are possible, by their first word; a client's have a place for each replica, and the manager has
 /// "wait". A story has none. `changed` lists the facts that the last moment has changed. `next` is HandRun::next(). `broken` and `stuck`
-/// are absent unless that is so. `reached` names the goals of exercises that the run has met so far. `history` is what the clients have
-/// seen so far as a native file, and `page` is playground_answer()'s for it, with the run's trace; both are absent before an operation.
+/// are absent unless that is so. `reached` names the goals of exercises (goals.hpp) that a run by hand has met so far, and has "stuck"
+/// while that is so. `history` is what the clients have seen so far as a native file, and `page` is playground_answer()'s for it, with the
+/// run's trace; both are absent before an operation. A node that is down keeps the facts that it had before its crash.
 [[nodiscard]] std::string playground_store(std::string_view question);
 
 }  // namespace clio

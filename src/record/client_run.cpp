@@ -223,13 +223,6 @@ Result<ClientRunResult, std::string> probe_and_record(Runtime& runtime, const st
 
 }  // namespace
 
-store::RunConfig default_client_config() {
-  store::RunConfig config;
-  config.policy.deadline = 2 * store::kSecond;
-  config.liveness = 30 * store::kSecond;
-  return config;
-}
-
 store::Plan plan_of_clients(const store::RunConfig& config) {
   return config.plan ? *config.plan : draw_plan(config.workload, store::Random(config.seed).fork(2));
 }

@@ -80,16 +80,6 @@ Result<ClientRunResult, std::string> run_with_servers(const store::RunConfig& co
 
 }  // namespace
 
-store::RunConfig default_system_config() {
-  store::RunConfig config = default_client_config();
-  config.options.nodes = 3;
-  config.workload.operations = 2000;
-  config.workload.think = 20 * store::kMillisecond;
-  config.duration = 10 * store::kSecond;
-  config.settle = store::kSecond;
-  return config;
-}
-
 Result<ClientRunResult, std::string> run_system(const store::RunConfig& config, const SystemRun& run, ClientRunHooks hooks) {
   if (run.reads == "any") {
     hooks.random_replicas =

@@ -8,6 +8,10 @@ list(FILTER clio_store_sources EXCLUDE REGEX "/src/store/net/")
 add_library(clio_store STATIC ${clio_store_sources})
 target_link_libraries(clio_store PRIVATE clio_checker clio_build_options)
 target_include_directories(clio_store PUBLIC ${PROJECT_SOURCE_DIR})
+if(EMSCRIPTEN)  # the playground's runs are short, and its page should be small
+  target_compile_options(clio_store PRIVATE ${clio_cold_code})
+  return()
+endif()
 
 file(GLOB clio_store_net_sources CONFIGURE_DEPENDS net/*.cpp)
 add_library(clio_store_net STATIC ${clio_store_net_sources})
