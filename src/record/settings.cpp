@@ -6,10 +6,10 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <limits>
 
 #include "checker/support/nearest.hpp"
+#include "checker/support/number_text.hpp"
 #include "src/record/time_units.hpp"
 #include "src/store/catalogue/catalogue.hpp"
 #include "src/text/joined.hpp"
@@ -20,18 +20,11 @@ namespace {
 using store::RunConfig;
 
 template <class T>
-std::string number_text(T value) {
-  char buffer[32];
-  return {buffer, std::to_chars(buffer, buffer + sizeof buffer, value).ptr};
-}
-
-template <class T>
 std::optional<std::string> read_number(std::string_view text, T& target, T least, T most, const char* unit = "") {
   T value{};
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
-  if (error != std::errc{} || end != text.data() + text.size() || !(value >= least) || !(value <= most)) {
+  if (!read_number_text(text, value) || !(value >= least) || !(value <= most)) {
     const bool open = most == std::numeric_limits<T>::max();
-    return "a number " + (open ? "of at least " + number_text(least) : "from " + number_text(least) + " to " + number_text(most)) + unit;
+    return "a number " + (open ? "of at least " + number_as_text(least) : "from " + number_as_text(least) + " to " + number_as_text(most)) + unit;
   }
   target = value;
   return std::nullopt;
@@ -69,12 +62,12 @@ constexpr store::Time kForever = 3600 * store::kSecond;
 
 // Getters and setters of a member, by path.
 #define CLIO_NUMBER(PATH, LEAST, MOST)                                     \
-  [](const RunConfig& c) { return number_text(c.PATH); },                 \
+  [](const RunConfig& c) { return number_as_text(c.PATH); },                 \
       [](RunConfig& c, std::string_view text) {                           \
         return read_number<std::decay_t<decltype(c.PATH)>>(text, c.PATH, LEAST, MOST); \
       }
 #define CLIO_MICROSECONDS(PATH, LEAST)                    \
-  [](const RunConfig& c) { return number_text(c.PATH); }, \
+  [](const RunConfig& c) { return number_as_text(c.PATH); }, \
       [](RunConfig& c, std::string_view text) { return read_number<store::Time>(in_microseconds(text), c.PATH, LEAST, kForever, " (microseconds), or a time such as 200ms"); }
 #define CLIO_CHOICE(PATH, CHOICES)                            \
   [](const RunConfig& c) { return choice_text(c.PATH, CHOICES); }, \

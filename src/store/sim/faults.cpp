@@ -2,10 +2,11 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <cstdlib>
 #include <type_traits>
 #include <variant>
+
+#include "checker/support/number_text.hpp"
 
 namespace clio::store {
 namespace {
@@ -73,14 +74,6 @@ constexpr std::array kMembers{
     Member{"forgets", &Faults::forgets},
 };
 
-/// The shortest text that reads back as the same number.
-template <class T>
-std::string text_of_number(T number) {
-  char buffer[32];
-  const auto end = std::to_chars(buffer, buffer + sizeof buffer, number).ptr;
-  return {buffer, end};
-}
-
 /// "name=value": sets a member. False where there is no such member, the value is no number of its type, negative, or a ratio above 1.
 bool set_member(Faults& faults, std::string_view item) {
   const std::size_t equals = item.find('=');
@@ -91,8 +84,7 @@ bool set_member(Faults& faults, std::string_view item) {
   return std::visit(
       [&](auto pointer) {
         auto value = faults.*pointer;
-        const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
-        if (error != std::errc{} || end != text.data() + text.size() || value < 0) return false;
+        if (!read_number_text(text, value) || value < 0) return false;
         if (std::is_floating_point_v<decltype(value)> && !(value <= 1)) return false;
         faults.*pointer = value;
         return true;
@@ -153,7 +145,7 @@ std::string text_of(const Faults& faults) {
         [&](auto pointer) {
           if (faults.*pointer == usual.*pointer) return;
           if (!text.empty()) text += ',';
-          (text += one.name) += "=" + text_of_number(faults.*pointer);
+          (text += one.name) += "=" + number_as_text(faults.*pointer);
         },
         one.member);
   }
