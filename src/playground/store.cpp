@@ -3,7 +3,6 @@
 
 #include <exception>
 #include <memory>
-#include <set>
 
 #include "checker/support/assert.hpp"
 #include "src/playground/goals.hpp"
@@ -21,7 +20,7 @@ using StepKind = store::Step::What;
 std::string first_word(const std::string& text) { return text.substr(0, text.find(' ')); }
 
 void offer_steps(const store::HandRun& run, Scene& scene) {
-  std::set<std::string> on_messages;
+  if (run.steps().size() == store::kHandStepsMax) return;
   for (const store::Step& step : run.possible()) {
     const std::string text = store::text_of(step), word = first_word(text);
     switch (step.what) {
@@ -36,7 +35,7 @@ void offer_steps(const store::HandRun& run, Scene& scene) {
       case StepKind::give_up: scene.clients[store::index(step.client)].steps[word] = text; break;
       case StepKind::deliver:
       case StepKind::drop:
-      case StepKind::duplicate: on_messages.insert(text); break;
+      case StepKind::duplicate: break;  // below, message by message
       case StepKind::timer:
       case StepKind::crash:
       case StepKind::restart:
@@ -48,7 +47,7 @@ void offer_steps(const store::HandRun& run, Scene& scene) {
   for (std::size_t i = 0; i < scene.messages.size(); ++i) {
     for (const StepKind what : {StepKind::deliver, StepKind::drop, StepKind::duplicate}) {
       const std::string text = store::text_of(run.step_on(i, what));
-      if (on_messages.contains(text)) scene.messages[i].steps[first_word(text)] = text;
+      scene.messages[i].steps[first_word(text)] = text;
     }
   }
   if (const std::optional<store::Step> next = run.next()) scene.next = store::text_of(*next);
