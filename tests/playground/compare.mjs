@@ -1,8 +1,9 @@
 // Whether the playground's module says what the program says, of random small histories, all in histories/ and the readers' tests: every verdict and message, and the
 // whole page but for times and paths. Prints how many were compared; what differs ends it with status 1, and the history stays in the folder that is named.
+// The same for the store: the history of each of the lecture's scenarios, and of COUNT / 10 random runs by hand, is that of `clio record --scenario`.
 // usage: node tests/playground/compare.mjs MODULE.js PROGRAM [COUNT [SEED]]
 import { execFileSync } from "node:child_process";
-import { cpSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
@@ -68,18 +69,19 @@ if (lines.length !== pages.length || lines.length < Number(count)) throw new Err
 globalThis.importScripts = () => {};  // the module is for browsers, and looks for signs of one
 globalThis.self = { location: { href: "" } };
 const module = await createRequire(import.meta.url)(resolve(modulePath))({ wasmBinary: readFileSync(modulePath.replace(/js$/, "wasm")) });
-function answer(name, bytes) {
-  const put = (data) => {
-    const at = module._malloc(data.length + 1);
-    module.HEAPU8.set(data, at);
-    return at;
-  };
-  const nameBytes = new TextEncoder().encode(name);
-  const places = [put(nameBytes), put(bytes)];
-  const at = module._clio_playground_answer(places[0], nameBytes.length, places[1], bytes.length);
-  places.forEach((place) => module._free(place));
+/** Calls a function of the module, which takes each text as an address and a length. */
+function call(exported, ...texts) {
+  const places = texts.map((text) => {
+    const bytes = Buffer.from(text), at = module._malloc(bytes.length + 1);
+    module.HEAPU8.set(bytes, at);
+    return [at, bytes.length];
+  });
+  const at = exported(...places.flat());
+  places.forEach(([place]) => module._free(place));
   return JSON.parse(new TextDecoder().decode(module.HEAPU8.subarray(at, module.HEAPU8.indexOf(0, at))));
 }
+const answer = (name, bytes) => call(module._clio_playground_answer, name, bytes);
+const store = (scenario) => call(module._clio_playground_store, JSON.stringify({ scenario }));
 
 const verdicts = (models, id) => models.filter((model) => model.verdict !== "not-asked").map((model) => `${model[id]} ${model.verdict}`).sort().join("\n");
 const comparable = (page) => JSON.stringify({ ...page, path: "", models: page.models.map((model) => ({ ...model, seconds: 0 })) });
@@ -99,5 +101,34 @@ lines.forEach((line, number) => {
   writeFileSync(`${line.history}.module.json`, JSON.stringify(told.page ?? told, null, 1));
 });
 console.log(`${lines.length} histories compared, ${different} differ (${problems} of them unreadable; verdicts: ${JSON.stringify(answers)})`);
+
+const settingsByHand = [
+  () => ({ protocol: oneOf(["primary-backup", "async-primary-backup"]), reads: oneOf(["primary", "any"]) }),
+  () => ({ protocol: "quorum", "read-quorum": 1 + random(2) }),
+  () => ({ protocol: "paxos", approach: oneOf(["paxos", "paxos", "single-acceptor", "accept-first", "accept-every"]) }),
+];
+
+/** Chooses among the steps that the module offers. Half of them are `next`, so that operations get answers. */
+function randomRun() {
+  const scenario = { settings: { ...oneOf(settingsByHand)(), nodes: 3 + random(3), clients: 1 + random(3) }, steps: ["read c0 n0"] };
+  for (let left = random(60); left > 0; --left) {
+    const now = store(scenario);
+    if (now.problem) break;
+    const offered = [...now.nodes, ...now.messages, ...now.clients].flatMap((one) => Object.values(one.steps).flat()).filter(Boolean);
+    scenario.steps.push((random(2) && now.next) || oneOf(offered));
+  }
+  return scenario;
+}
+
+const stories = new URL("../../histories/lecture/scenarios/", import.meta.url);
+const scenarios = [...readdirSync(stories).map((name) => JSON.parse(readFileSync(new URL(name, stories)))), ...Array.from({ length: count / 10 }, randomRun)];
+const differentBefore = different;
+scenarios.forEach((scenario, number) => {
+  const path = join(folder, `scenario${number}.json`), told = store(scenario);
+  writeFileSync(path, JSON.stringify(scenario));
+  if (!told.problem && told.history === run("record", "--scenario", path, "-o", "-")) return;
+  if (++different <= differentBefore + 5) console.log(`${path} differs ${told.problem?.message ?? ""}`);
+});
+console.log(`${scenarios.length} runs of the store compared, ${different - differentBefore} differ`);
 if (different === 0) rmSync(folder, { recursive: true });
 process.exitCode = different === 0 ? 0 : 1;
