@@ -96,11 +96,11 @@ Scene scene_by_hand(const store::RunConfig& config, const std::vector<store::Ste
 }
 
 /// The page asks for one moment after the other, so the last story is kept.
-const Story& story_of(const std::string& text, const store::RunConfig& config) {
+const StoreStory& story_of(const std::string& text, const store::RunConfig& config) {
   static std::string kept_text;
-  static std::unique_ptr<Story> kept;
+  static std::unique_ptr<StoreStory> kept;
   if (!kept || kept_text != text) {
-    kept = std::make_unique<Story>(config);
+    kept = std::make_unique<StoreStory>(config);
     kept_text = text;
   }
   return *kept;
@@ -120,7 +120,7 @@ std::string answer_about_store(std::string_view question) {
   };
   if (const auto& steps = scenario->steps)
     return scene_json(scene_by_hand(scenario->config, *steps, position_within(steps->size())), *scenario);
-  const Story& story = story_of(text, scenario->config);
+  const StoreStory& story = story_of(text, scenario->config);
   return scene_json(story.scene(position_within(story.length())), *scenario);
 }
 

@@ -33,7 +33,11 @@ std::string story_node(store::Node node, const store::RunConfig& config) {
 std::string story_nodes(store::NodeSet nodes, const store::RunConfig& config) {
   std::string text;
   std::size_t left = nodes.size();
-  for (const store::Node node : nodes) text += (text.empty() ? "" : left == 1 ? " and " : ", ") + story_node(node, config), --left;
+  for (const store::Node node : nodes) {
+    if (!text.empty()) text += left == 1 ? " and " : ", ";
+    text += story_node(node, config);
+    --left;
+  }
   return text;
 }
 
@@ -61,7 +65,7 @@ std::string fault_sentence(const store::Fault& fault, bool begins, const store::
   return {};
 }
 
-std::string message_in_words(const Timeline::Message& message) {
+std::string message_in_words(const RunTimeline::Message& message) {
   return message.gist.empty() ? message.name : message.name + " (" + message.gist + ")";
 }
 
@@ -70,37 +74,37 @@ store::Time broken_at(const std::string& broken) { return std::stoll(broken.subs
 
 }  // namespace
 
-Story::Story(const store::RunConfig& config) : config_(config), timeline_(timeline_of(config)) { tell(choose()); }
+StoreStory::StoreStory(const store::RunConfig& config) : config_(config), timeline_(timeline_of(config)) { tell(choose()); }
 
-const store::TraceEvent* Story::event_of(std::size_t episode) const {
+const store::TraceEvent* StoreStory::event_of(std::size_t episode) const {
   const std::size_t event = timeline_.episodes[episode].event;
-  return event == Timeline::kNone ? nullptr : &timeline_.run.trace[event];
+  return event == RunTimeline::kNone ? nullptr : &timeline_.run.trace[event];
 }
 
-bool Story::is(std::size_t episode, EventKind what) const {
+bool StoreStory::is(std::size_t episode, EventKind what) const {
   const store::TraceEvent* event = event_of(episode);
   return event != nullptr && event->what == what;
 }
 
-std::vector<bool> Story::choose() {
-  const std::vector<Timeline::Episode>& episodes = timeline_.episodes;
+std::vector<bool> StoreStory::choose() {
+  const std::vector<RunTimeline::Episode>& episodes = timeline_.episodes;
   std::set<std::tuple<store::Node, store::Node, std::string, std::string>> said;
-  for (const Timeline::Message& message : timeline_.messages) {
+  for (const RunTimeline::Message& message : timeline_.messages) {
     const bool is_new = said.emplace(message.from, message.to, message.name, message.gist).second;
     shown_.push_back(!message.membership && (is_new || episodes[message.sent].facts));
   }
   std::vector<bool> chosen(episodes.size());
   for (std::size_t i = episodes.size(); i-- > 0;) {
-    const Timeline::Episode& episode = episodes[i];
+    const RunTimeline::Episode& episode = episodes[i];
     const bool sends = std::any_of(episode.sent.begin(), episode.sent.end(), [&](std::size_t message) { return shown_[message]; });
     chosen[i] = episode.facts || episode.answers || sends;
-    if (chosen[i] && episode.message != Timeline::kNone) shown_[episode.message] = !timeline_.messages[episode.message].membership;
+    if (chosen[i] && episode.message != RunTimeline::kNone) shown_[episode.message] = !timeline_.messages[episode.message].membership;
   }
   std::set<std::pair<store::Token, store::Node>> asked;
   for (std::size_t i = 0; i < episodes.size(); ++i) {
     const store::TraceEvent* event = event_of(i);
     if (event == nullptr || chosen[i]) continue;
-    if (episodes[i].message != Timeline::kNone)
+    if (episodes[i].message != RunTimeline::kNone)
       chosen[i] = shown_[episodes[i].message];
     else if (event->what == EventKind::asked)
       chosen[i] = asked.emplace(event->token, event->node).second;
@@ -110,7 +114,7 @@ std::vector<bool> Story::choose() {
   return chosen;
 }
 
-void Story::tell(const std::vector<bool>& chosen) {
+void StoreStory::tell(const std::vector<bool>& chosen) {
   const std::size_t count = timeline_.episodes.size();
   std::size_t first = 0;
   while (first < count && !is(first, EventKind::invoked) && !is(first, EventKind::fault)) ++first;
@@ -138,15 +142,16 @@ void Story::tell(const std::vector<bool>& chosen) {
   add("The run ends", count);
 }
 
-std::string Story::sentence(std::size_t number) const {
-  const Timeline::Episode& episode = timeline_.episodes[number];
+std::string StoreStory::sentence(std::size_t number) const {
+  const RunTimeline::Episode& episode = timeline_.episodes[number];
   const std::vector<store::Recorded>& operations = timeline_.run.operations;
   const store::TraceEvent* event = event_of(number);
   const std::string node = story_node(event != nullptr ? event->node : episode.node, config_);
-  const bool from_manager = episode.message != Timeline::kNone && timeline_.messages[episode.message].membership;
+  const bool from_manager = episode.message != RunTimeline::kNone && timeline_.messages[episode.message].membership;
   if (event == nullptr || from_manager) {
     const bool manager = store::index(episode.node) >= config_.options.nodes;
     if (episode.view) return node + (manager ? " makes view " : " learns of view ") + std::to_string(*episode.view);
+    if (episode.leads && from_manager) return node + " gets its lease and serves as primary";
     if (event == nullptr) return "A timer fires at " + node;
     return node + " hears from " + story_node(event->peer, config_);
   }
@@ -181,8 +186,8 @@ std::string Story::sentence(std::size_t number) const {
   return {};
 }
 
-void Story::replay(std::size_t number, Scene& scene) const {
-  const Timeline::Episode& episode = timeline_.episodes[number];
+void StoreStory::replay(std::size_t number, Scene& scene) const {
+  const RunTimeline::Episode& episode = timeline_.episodes[number];
   if (episode.facts) scene.nodes[store::index(episode.node)].facts = *episode.facts;
   const store::TraceEvent* event = event_of(number);
   if (event == nullptr) return;
@@ -200,11 +205,11 @@ void Story::replay(std::size_t number, Scene& scene) const {
   }
 }
 
-store::RunResult Story::run_until(std::size_t episodes) const {
+store::RunResult StoreStory::run_until(std::size_t episodes) const {
   const store::RunResult& whole = timeline_.run;
   store::RunResult run;
   if (episodes == 0) return run;
-  const Timeline::Episode& last = timeline_.episodes[episodes - 1];
+  const RunTimeline::Episode& last = timeline_.episodes[episodes - 1];
   run.ended = last.at;
   run.trace.assign(whole.trace.begin(), whole.trace.begin() + static_cast<std::ptrdiff_t>(last.traced));
   for (const store::TraceEvent& event : run.trace) {
@@ -222,7 +227,7 @@ store::RunResult Story::run_until(std::size_t episodes) const {
   return run;
 }
 
-Scene Story::scene(std::size_t position) const {
+Scene StoreStory::scene(std::size_t position) const {
   const std::size_t over = over_[position], over_before = position == 0 ? 0 : over_[position - 1];
   Scene scene;
   scene.position = position;
@@ -235,7 +240,7 @@ Scene Story::scene(std::size_t position) const {
   for (Scene::Node& node : scene.nodes) node.facts_before = node.facts;
   for (std::size_t i = over_before; i < over; ++i) replay(i, scene);
   for (std::size_t i = 0; i < timeline_.messages.size(); ++i) {
-    const Timeline::Message& message = timeline_.messages[i];
+    const RunTimeline::Message& message = timeline_.messages[i];
     if (shown_[i] && message.sent < over && message.ended >= over)
       scene.messages.push_back(
           {.from = message.from, .to = message.to, .number = message.number, .name = message.name, .gist = message.gist});

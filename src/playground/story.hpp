@@ -10,13 +10,13 @@
 namespace clio {
 
 /// A simulated run as the moments that a student wants to see. It begins just before the first operation or fault.
-class Story {
+class StoreStory {
  public:
   /// After this many moments, the story tells only of operations and faults.
   static constexpr std::size_t kMomentsInDetail = 150;
 
   /// Throws what timeline_of() throws.
-  explicit Story(const store::RunConfig& config);
+  explicit StoreStory(const store::RunConfig& config);
 
   [[nodiscard]] std::size_t length() const { return sentences_.size(); }
   /// The store after so many moments. Precondition: position <= length().
@@ -33,7 +33,7 @@ class Story {
   [[nodiscard]] store::RunResult run_until(std::size_t episodes) const;
 
   store::RunConfig config_;
-  Timeline timeline_;
+  RunTimeline timeline_;
   std::vector<bool> shown_;        ///< for each message
   std::vector<std::size_t> over_;  ///< for each position, how many episodes are over
   std::vector<std::string> sentences_;

@@ -26,7 +26,7 @@ struct StepMark {
 
 class TimelineCutter {
  public:
-  explicit TimelineCutter(Timeline& timeline) : timeline_(timeline), trace_(timeline.run.trace) {}
+  explicit TimelineCutter(RunTimeline& timeline) : timeline_(timeline), trace_(timeline.run.trace) {}
 
   void cut(std::vector<StepMark>& marks) {
     for (StepMark& mark : marks) {
@@ -34,7 +34,7 @@ class TimelineCutter {
                  end = trace_.begin() + static_cast<std::ptrdiff_t>(mark.traced);
       if (std::none_of(begin, end, causes_step)) add_timer(mark);
       take_until(mark.traced);
-      Timeline::Episode& episode = timeline_.episodes[latest_.at(mark.node)];
+      RunTimeline::Episode& episode = timeline_.episodes[latest_.at(mark.node)];
       episode.facts = std::move(mark.facts);
       episode.traced = mark.traced;
     }
@@ -71,11 +71,12 @@ class TimelineCutter {
   }
 
   void add_effect(const store::TraceEvent& event, std::size_t of) {
-    Timeline::Episode& episode = timeline_.episodes[of];
+    RunTimeline::Episode& episode = timeline_.episodes[of];
     if (event.what == EventKind::answered && event.text.starts_with(name_of(store::Outcome::ok))) episode.answers = true;
     if (event.what == EventKind::noted && event.note.what == store::Note::What::view) episode.view = event.note.version;
+    if (event.what == EventKind::noted && event.note.what == store::Note::What::leads) episode.leads = true;
     if (event.what != EventKind::sent) return;
-    Timeline::Message& message = timeline_.messages[sent_];
+    RunTimeline::Message& message = timeline_.messages[sent_];
     message.from = event.node;
     message.to = event.peer;
     message.number = event.message;
@@ -86,10 +87,10 @@ class TimelineCutter {
   }
 
   void add_episode(const store::TraceEvent& event) {
-    Timeline::Episode episode{.event = next_, .traced = next_ + 1, .at = event.at};
+    RunTimeline::Episode episode{.event = next_, .traced = next_ + 1, .at = event.at};
     if (event.what == EventKind::delivered) episode.message = by_link_.at({event.peer, event.node, event.message});
     if (event.what == EventKind::dropped) episode.message = by_link_.at({event.node, event.peer, event.message});
-    if (episode.message != Timeline::kNone) timeline_.messages[episode.message].ended = timeline_.episodes.size();
+    if (episode.message != RunTimeline::kNone) timeline_.messages[episode.message].ended = timeline_.episodes.size();
     if (causes_step(event)) {
       episode.node = event.node;
       latest_[event.node] = timeline_.episodes.size();
@@ -97,7 +98,7 @@ class TimelineCutter {
     timeline_.episodes.push_back(std::move(episode));
   }
 
-  Timeline& timeline_;
+  RunTimeline& timeline_;
   const std::vector<store::TraceEvent>& trace_;
   std::size_t next_ = 0, sent_ = 0;
   std::map<store::Node, std::size_t> latest_;  ///< each node's last step
@@ -106,8 +107,8 @@ class TimelineCutter {
 
 }  // namespace
 
-Timeline timeline_of(store::RunConfig config) {
-  Timeline timeline;
+RunTimeline timeline_of(store::RunConfig config) {
+  RunTimeline timeline;
   std::vector<StepMark> marks;
   std::vector<std::vector<store::Fact>> known(store::node_count(config));
   const std::unique_ptr<store::Protocol> reader = config.protocol->replica(store::node_at(0), config.options);
@@ -118,7 +119,8 @@ Timeline timeline_of(store::RunConfig config) {
     timeline.messages.push_back({.gist = membership ? "" : reader->gist(bytes), .membership = membership});
   };
   config.watch_nodes = [&](store::Node node, const store::Protocol& protocol, std::size_t traced) {
-    if (marks.size() == Timeline::kStepsMax) throw std::length_error("this run is too long for the page; use clio record --scenario FILE");
+    if (marks.size() == RunTimeline::kStepsMax)
+      throw std::length_error("this run is too long for the page; use clio record --scenario FILE");
     marks.push_back({.node = node, .traced = traced, .facts = {}});
     std::vector<store::Fact> facts = protocol.facts();
     if (facts != known[store::index(node)]) marks.back().facts = known[store::index(node)] = std::move(facts);

@@ -12,7 +12,7 @@
 namespace clio {
 
 /// A simulated run, cut into episodes. An episode is a step of a node with all its effects, or an event outside the nodes.
-struct Timeline {
+struct RunTimeline {
   static constexpr std::size_t kNone = std::numeric_limits<std::size_t>::max();
   /// A run with more steps of nodes is refused.
   static constexpr std::size_t kStepsMax = 100'000;
@@ -33,6 +33,7 @@ struct Timeline {
     std::size_t message = kNone;        ///< the message that arrives or is lost
     std::vector<std::size_t> sent = {};
     bool answers = false;                                ///< the node gives a client a final answer
+    bool leads = false;                                  ///< the node begins to serve as primary or leader
     std::optional<store::Version> view = {};             ///< the node installs this view
     std::optional<std::vector<store::Fact>> facts = {};  ///< the node's, if the step has changed them
   };
@@ -43,6 +44,6 @@ struct Timeline {
 };
 
 /// Simulates the run. Throws std::length_error if it has too many steps.
-[[nodiscard]] Timeline timeline_of(store::RunConfig config);
+[[nodiscard]] RunTimeline timeline_of(store::RunConfig config);
 
 }  // namespace clio
