@@ -1,0 +1,37 @@
+#pragma once
+
+#include <nlohmann/json.hpp>
+#include <string>
+#include <vector>
+
+#include "src/playground/store.hpp"
+
+namespace clio::test {
+
+inline nlohmann::json store_answer(const nlohmann::json& question) { return nlohmann::json::parse(playground_store(question.dump())); }
+
+/// A run by hand, as the page keeps it.
+struct PageRun {
+  nlohmann::json settings;
+  std::vector<std::string> steps = {};
+
+  [[nodiscard]] nlohmann::json scenario() const { return {{"settings", settings}, {"steps", steps}}; }
+  [[nodiscard]] nlohmann::json end() const { return store_answer({{"scenario", scenario()}}); }
+  [[nodiscard]] nlohmann::json at(int position) const { return store_answer({{"scenario", scenario()}, {"position", position}}); }
+
+  PageRun& take(const std::vector<std::string>& more) {
+    steps.insert(steps.end(), more.begin(), more.end());
+    return *this;
+  }
+  /// Follows `next`, for at most 100 steps.
+  PageRun& let_run() {
+    for (int i = 0; i < 100; ++i) {
+      const nlohmann::json answer = end();
+      if (!answer.contains("next")) break;
+      steps.push_back(answer["next"]);
+    }
+    return *this;
+  }
+};
+
+}  // namespace clio::test
