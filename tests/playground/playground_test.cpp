@@ -56,6 +56,15 @@ TEST(Playground, JudgesTheAsynchronousRowsThatTheTextAsksFor) {
   EXPECT_EQ(verdict(typed("P1: W(x)1 R(x)1\n"), "regular"), "no such model");
 }
 
+TEST(Playground, GivesOtherSpellingsInItsOwnForEditing) {
+  EXPECT_FALSE(typed("P1: W(x)1\n").contains("plain"));
+  const Json answer = typed("w1(x)=1 r2(x)=NIL w1(x)=2\n");
+  EXPECT_EQ(answer["operations"][1]["value"], Json::array({15, 18}));
+  EXPECT_EQ(answer["plain"]["text"], "# initial: NIL\nP1: W(x)1         W(x)2\nP2:       R(x)NIL\n");
+  EXPECT_EQ(answer["plain"]["operations"][1]["line"], 3);
+  EXPECT_EQ(answer["plain"]["operations"][2]["line"], 2);
+}
+
 TEST(Playground, SaysWhereOperationsStand) {
   const std::string text = "# object: register\nP\u00e4: W(\u00e9)\u00fc--  C(x)1>2:no?\nP2: [W(x)10 R(x)] ?\n";
   const Json wrong = typed(text);
