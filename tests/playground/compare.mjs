@@ -84,7 +84,8 @@ const answer = (name, bytes) => call(module._clio_playground_answer, name, bytes
 const store = (scenario) => call(module._clio_playground_store, JSON.stringify({ scenario }));
 
 const verdicts = (models, id) => models.filter((model) => model.verdict !== "not-asked").map((model) => `${model[id]} ${model.verdict}`).sort().join("\n");
-const comparable = (page) => JSON.stringify({ ...page, path: "", models: page.models.map((model) => ({ ...model, seconds: 0 })) });
+const aboutOneFile = (warning) => !warning.includes("look like parts of one run");  // the module never sees two files
+const comparable = (page) => JSON.stringify({ ...page, path: "", warnings: page.warnings.filter(aboutOneFile), models: page.models.map((model) => ({ ...model, seconds: 0 })) });
 let different = 0, problems = 0, answers = { satisfied: 0, violated: 0, unknown: 0 };
 lines.forEach((line, number) => {
   if (statSync(line.history).isDirectory()) return;  // a history of several files, which nobody can drop
