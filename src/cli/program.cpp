@@ -11,6 +11,7 @@
 #include "adapters/text/shell_word.hpp"
 #include "checker/history/user_object.hpp"
 #include "checker/support/nearest.hpp"
+#include "src/cli/explore_command.hpp"
 #include "src/cli/help.hpp"
 #include "src/cli/known_words.hpp"
 #include "src/cli/maelstrom_command.hpp"
@@ -51,6 +52,7 @@ constexpr Named kCommands[] = {
     {"check", add_check, kToCheck}, {"watch", add_watch, kToCheck}, {"outcomes", add_outcomes, kToCheck}, {"models", add_models, kToCheck},
     {"lint", add_lint, kToInspect}, {"stats", add_stats, kToInspect}, {"draw", add_draw, kToInspect}, {"convert", add_convert, kToInspect},
     {"record", add_record, kToRun}, {"gate", add_gate, kToRun}, {"maelstrom", add_maelstrom, kToRun}, {"compare", add_compare, kToRun}, {"node", add_node, kToRun},
+    {"explore", add_explore, kToRun},
     {"verify", add_verify, kToCheckOtherwise}, {"litmus", add_litmus, kToCheckOtherwise}, {"elle-cli", add_elle_cli, kToCheckOtherwise},
     {"playground", add_playground, kToCheckOtherwise},
     {"completion", add_completion, ""}, {"man", add_man, ""}};

@@ -12,6 +12,7 @@
 #include "src/cli/known_words.hpp"
 #include "src/cli/options.hpp"
 #include "src/cli/output_file.hpp"
+#include "src/cli/record_by_hand.hpp"
 #include "src/cli/record_output.hpp"
 #include "src/cli/record_request.hpp"
 #include "src/record/expectations.hpp"
@@ -53,18 +54,6 @@ Exit status:
   2  bad usage, the run could not be made, or no operation of a client succeeded
   3  a model that a scenario expects is undecided
   4  internal error)";
-
-std::string statuses_of(const store::RunResult& run) {
-  std::size_t ok = 0, failed = 0, unknown = 0;
-  for (const store::Recorded& operation : run.operations) {
-    switch (operation.status) {
-      case store::Completed::Status::ok: ++ok; break;
-      case store::Completed::Status::fail: ++failed; break;
-      case store::Completed::Status::unknown: ++unknown; break;
-    }
-  }
-  return statuses_text(ok, failed, unknown);
-}
 
 class RecordCommand final : public Command {
  public:
@@ -122,6 +111,7 @@ class RecordCommand final : public Command {
     if (!request_.object.empty()) throw UsageError("--object goes with --client or --system: the included store holds registers");
     if (request_.key_prefix) throw UsageError("--key-prefix goes with --client or --system: the included store starts empty");
     Scenario scenario = asked();
+    if (scenario.steps) return record_by_hand(request_, scenario, console);
     const store::RunConfig& config = scenario.config;
     Outputs outputs(console, {request_.scenario});
     OutputFile* const out = request_.out.empty() ? nullptr : &outputs.open({"-o", request_.out});

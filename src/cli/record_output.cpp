@@ -26,6 +26,18 @@ std::string statuses_text(std::size_t ok, std::size_t failed, std::size_t unknow
   return text;
 }
 
+std::string statuses_of(const store::RunResult& run) {
+  std::size_t ok = 0, failed = 0, unknown = 0;
+  for (const store::Recorded& operation : run.operations) {
+    switch (operation.status) {
+      case store::Completed::Status::ok: ++ok; break;
+      case store::Completed::Status::fail: ++failed; break;
+      case store::Completed::Status::unknown: ++unknown; break;
+    }
+  }
+  return statuses_text(ok, failed, unknown);
+}
+
 void refuse_old_journal(const std::string& out) {
   if (Journal::left_behind(out)) throw old_journal_error(out);
 }

@@ -15,6 +15,7 @@ namespace clio {
 
 /// "190 ok, 3 failed, 15 unknown".
 [[nodiscard]] std::string statuses_text(std::size_t ok, std::size_t failed, std::size_t unknown);
+[[nodiscard]] std::string statuses_of(const store::RunResult& run);
 /// Throws UsageError if the journal of a run that did not end lies beside `out`.
 void refuse_old_journal(const std::string& out);
 /// The journal of the history that goes to `out`. Throws UsageError if it cannot be made, or would hide an older one.
