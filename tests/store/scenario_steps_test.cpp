@@ -1,0 +1,88 @@
+// Scenarios with steps: how they are read and written, and what is said of wrong ones.
+#include <gtest/gtest.h>
+
+#include "src/record/by_hand.hpp"
+#include "src/record/scenario.hpp"
+
+namespace clio {
+namespace {
+
+std::string scenario_with_steps(const std::string& settings, const std::string& steps, const std::string& more = "") {
+  return R"({"settings": {)" + settings + R"(}, "steps": )" + steps + more + "}";
+}
+
+std::string fault_of_steps(const std::string& settings, const std::string& steps, const std::string& more = "") {
+  const Result<Scenario, std::string> read = read_scenario(scenario_with_steps(settings, steps, more));
+  return read ? "no fault" : read.error();
+}
+
+constexpr const char* kPaxosByHand = R"("protocol": "paxos")";
+
+TEST(ScenarioSteps, AreWrittenOneALineWithTheSettingsThatMatter) {
+  const std::string text = R"({
+  "name": "two offers",
+  "settings": {"protocol":"paxos","nodes":"3","clients":"2","approach":"accept-every"},
+  "steps": [
+    "propose c0 n0 1",
+    "duplicate offer n0 n1",
+    "deliver offer n0 n1 2",
+    "crash n2"
+  ],
+  "expect": {"linearizable":true}
+}
+)";
+  const Result<Scenario, std::string> read = read_scenario(text);
+  ASSERT_TRUE(read) << read.error();
+  EXPECT_EQ(scenario_json(*read), text);
+  EXPECT_EQ(playground_fragment(read->config, read->steps.value()),
+            "#/store/paxos,nodes=3,clients=2,approach=accept-every/propose+c0+n0+1;duplicate+offer+n0+n1;deliver+offer+n0+n1+2;crash+n2");
+}
+
+TEST(ScenarioSteps, MayBeNoneAndStillMakeARunByHand) {
+  const Result<Scenario, std::string> read = read_scenario(scenario_with_steps(kPaxosByHand, "[]"));
+  ASSERT_TRUE(read) << read.error();
+  EXPECT_EQ(read_scenario(scenario_json(*read)).value().steps, std::vector<store::Step>());
+}
+
+TEST(ScenarioSteps, HaveThreeClientsOrAsManyAsTheyName) {
+  const auto clients = [](const std::string& steps) {
+    return read_scenario(scenario_with_steps(kPaxosByHand, steps)).value().config.workload.sessions;
+  };
+  EXPECT_EQ(clients(R"(["read c0 n0"])"), 3U);
+  EXPECT_EQ(clients(R"(["read c4 n0"])"), 5U);
+  EXPECT_EQ(fault_of_steps(R"("protocol": "paxos", "clients": 2)", R"(["read c2 n0"])"),
+            R"(steps[0] is "read c2 n0", but there is no c2; the last client is c1)");
+}
+
+TEST(ScenarioSteps, ThatAreImpossibleAreNamedWithTheReason) {
+  EXPECT_EQ(fault_of_steps(kPaxosByHand, R"(["propose c0 n0 1", "drop prepare n0 n1", "deliver prepare n0 n1"])"),
+            R"(steps[2] is "deliver prepare n0 n1", but no prepare from n0 to n1 is in flight)");
+}
+
+TEST(ScenarioSteps, ThatAreNoStepsGetTheForms) {
+  const std::string forms = "; expected a step such as " + std::string(store::kStepForms);
+  EXPECT_EQ(fault_of_steps(kPaxosByHand, R"(["crash n0", "explode n1"])"), R"(steps[1] is "explode n1")" + forms);
+  EXPECT_EQ(fault_of_steps(kPaxosByHand, "[7]"), "steps[0] is 7" + forms);
+  EXPECT_EQ(fault_of_steps(kPaxosByHand, R"("wait")"), R"(steps is "wait"; expected an array of steps, such as "read c0 n0")");
+}
+
+TEST(ScenarioSteps, ExcludeWhatBelongsToTimedRuns) {
+  for (const std::string member : {"plan", "schedule"}) {
+    EXPECT_EQ(fault_of_steps(kPaxosByHand, "[]", ", \"" + member + "\": []"),
+              "steps and " + member + " exclude each other: the steps say all that happens");
+  }
+  for (const std::string name : {"ops", "seed", "keys", "retry"}) {
+    const std::string fault = fault_of_steps(R"("protocol": "paxos", ")" + name + "\": 1", "[]");
+    EXPECT_TRUE(fault.starts_with("settings." + name + " means nothing with steps; a run by hand takes protocol, nodes, ")) << fault;
+  }
+}
+
+TEST(ScenarioSteps, NeedASmallRunOfAProtocolThatRunsByHand) {
+  EXPECT_TRUE(fault_of_steps(R"("protocol": "causal")", "[]").starts_with("settings: causal does not run step by step"));
+  EXPECT_EQ(fault_of_steps(R"("protocol": "paxos", "nodes": 8)", "[]"), "settings: a run step by step has at most 7 nodes, not 8");
+  EXPECT_EQ(read_scenario_of_servers(R"({"steps": []})", RuntimeKind::sim).error(),
+            "steps is about the included store, and means nothing with --server or --system");
+}
+
+}  // namespace
+}  // namespace clio
