@@ -42,7 +42,7 @@ std::string explored_bounds(const ExploreRequest& request) {
                                  counted(bounds.timeouts, "timeout")};
   if (request.config.protocol->managed) {
     parts.push_back(counted(bounds.waits, "wait") + " for the manager");
-    parts.push_back(counted(bounds.isolations, "node") + " isolated from it");
+    parts.push_back(counted(bounds.isolations, "isolation"));
   }
   parts.push_back(counted(bounds.steps, "step"));
   return "at most " + listed(parts) + "." + (bounds.crashes > 0 ? " A crashed node may restart or stay down." : "") +
@@ -64,8 +64,8 @@ std::string explored_link(const Scenario& scenario) { return playground_fragment
 
 std::string explored_failure(const FailingSchedule& failure, const Palette& palette) {
   std::string text = "\n  A shortest failing schedule:\n" + numbered_story(failure.story) + '\n';
-  if (!failure.stuck.empty()) text += explore_paragraph(failure.stuck);
-  if (!failure.broken.empty()) text += explore_paragraph("An invariant broke " + failure.broken);
+  if (!failure.stuck.empty()) text += explore_paragraph(failure.stuck + ".");
+  if (!failure.broken.empty()) text += explore_paragraph("An invariant broke " + failure.broken + ".");
   for (const Verdict& verdict : failure.verdicts) {
     if (verdict.counterexample) {
       text += violation_text(failure.history, *verdict.model, {}, *verdict.counterexample, {.palette = palette, .offers_proof = false});

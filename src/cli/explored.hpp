@@ -8,6 +8,7 @@
 #include "checker/limits.hpp"
 #include "src/judgement/judgement.hpp"
 #include "src/record/scenario.hpp"
+#include "src/store/hand/clients.hpp"
 #include "src/store/hand/explore.hpp"
 
 namespace clio {
@@ -20,7 +21,7 @@ struct ExploreRequest {
 };
 
 /// Whether clients of this protocol propose values, of which one is decided. Those of the others write.
-[[nodiscard]] inline bool decides_once(const store::Entry& protocol) { return protocol.id == "paxos"; }
+[[nodiscard]] inline bool decides_once(const store::Entry& protocol) { return store::storing_step(protocol) == store::Step::What::propose; }
 
 /// A failing schedule, taken once more by hand.
 struct FailingSchedule {
