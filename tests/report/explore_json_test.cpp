@@ -37,7 +37,7 @@ TEST(ExploreJson, SaysWhetherTheSearchWasComplete) {
 
 TEST(ExploreJson, HoldsEachKindOfFailureAsAScenario) {
   const std::vector<std::pair<std::string, std::vector<std::string>>> cases{{"model", {"async-primary-backup"}},
-                                                                            {"agreement", {"paxos", "--approach", "accept-every"}},
+                                                                            {"agreement", {"paxos", "--mutant", "quorum-of-f"}},
                                                                             {"stuck", {"paxos", "--approach", "single-acceptor"}}};
   for (const auto& [kind, arguments] : cases) {
     const nlohmann::json failure = explored_as_json(arguments, 1).at("failure");
