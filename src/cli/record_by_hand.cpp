@@ -10,6 +10,7 @@
 #include "src/cli/output_file.hpp"
 #include "src/cli/record_output.hpp"
 #include "src/record/by_hand.hpp"
+#include "src/record/expectations.hpp"
 #include "src/record/history_of_run.hpp"
 #include "src/store/hand/hand_run.hpp"
 #include "src/text/words.hpp"
