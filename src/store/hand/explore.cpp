@@ -150,7 +150,8 @@ class Search {
     const RowNumbers::Row row = states_[state];
     const Transitions::Outcome& outcome = transitions_.outcome(row.subspan(kHosts, size_), move);
     const auto known = [&](std::uint32_t message) {
-      return std::binary_search(row.begin() + static_cast<std::ptrdiff_t>(kHosts + size_), row.end(), message);
+      return std::binary_search(row.begin() + static_cast<std::ptrdiff_t>(kHosts + size_), row.end(), message) ||
+             transitions_.is_spent(row.subspan(kHosts, size_), message);
     };
     const bool same_hosts = move.what == Step::What::timer ? outcome.only_clocks : outcome.changed.empty();
     if (same_hosts && !asks(move) && outcome.replies.empty() && std::all_of(outcome.sent.begin(), outcome.sent.end(), known)) return;
@@ -164,6 +165,8 @@ class Search {
       const auto place = std::lower_bound(row_.begin() + static_cast<std::ptrdiff_t>(kHosts + size_), row_.end(), message);
       if (place == row_.end() || *place != message) row_.insert(place, message);
     }
+    const auto spent = [&](std::uint32_t message) { return transitions_.is_spent({row_.data() + kHosts, size_}, message); };
+    row_.erase(std::remove_if(row_.begin() + static_cast<std::ptrdiff_t>(kHosts + size_), row_.end(), spent), row_.end());
     if (asks(move) || move.what == Step::What::crash || !outcome.replies.empty()) row_[kPast] = past_after(row[kPast], move, outcome);
     if (outcome.decided) row_[kDecided] = static_cast<std::uint32_t>(*outcome.decided);
     const bool disagreed = row[kDecided] != 0 && row[kDecided] != row_[kDecided];

@@ -89,6 +89,17 @@ Transitions::Outcome Transitions::work_out(Hosts hosts, Move move) {
   return outcome;
 }
 
+bool Transitions::is_spent(Hosts hosts, std::uint32_t message) {
+  const Message& sent = messages_[message];
+  const std::uint32_t receiver = hosts[index(sent.to)];
+  if (managed_ || !hosts_[receiver]->protocol) return false;
+  if (spent_.size() <= receiver) spent_.resize(hosts_.size());
+  if (spent_[receiver].size() <= message) spent_[receiver].resize(messages_.size());
+  std::optional<bool>& spent = spent_[receiver][message];
+  if (!spent) spent = ignores_for_good(*hosts_[receiver]->protocol, {sent.from, sent.bytes});
+  return *spent;
+}
+
 bool Transitions::waits_for_ever(Hosts hosts, NodeSet nodes) {
   if (managed_ || nodes.empty()) return false;
   key_.assign(hosts.begin(), hosts.end());

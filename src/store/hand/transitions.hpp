@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <deque>
 #include <memory>
+#include <optional>
 #include <string>
 #include <unordered_map>
 #include <utility>
@@ -48,6 +49,8 @@ class Transitions {
   [[nodiscard]] const Cluster& cluster(Hosts hosts);
   /// Precondition: the move is possible.
   [[nodiscard]] const Outcome& outcome(Hosts hosts, Move move);
+  /// Whether its receiver will ignore the message for good.
+  [[nodiscard]] bool is_spent(Hosts hosts, std::uint32_t message);
   /// Cluster::waits_for_ever().
   [[nodiscard]] bool waits_for_ever(Hosts hosts, NodeSet nodes);
 
@@ -66,6 +69,7 @@ class Transitions {
   Cluster cluster_;
   std::vector<std::uint32_t> first_, key_;
   std::vector<std::shared_ptr<const Cluster::Host>> hosts_;
+  std::vector<std::vector<std::optional<bool>>> spent_;  ///< by host and message
   std::deque<Message> messages_;
   std::vector<ClientRequest> requests_;
   std::unordered_map<std::string, std::uint32_t> host_numbers_, message_numbers_, request_numbers_;

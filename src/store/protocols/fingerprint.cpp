@@ -30,6 +30,20 @@ std::string paxos::Replica::fingerprint() const {
   return bytes;
 }
 
+// A proposer never returns to a question, or to a phase of a ballot, unless its promises are not durable.
+bool paxos::Replica::is_past(const Received& answer) const {
+  const auto message = wire::decode<Message>(answer.bytes);
+  if (!message || options_.has("forgotten-promise")) return false;
+  const auto found = proposers_.find(std::visit([](const auto& one) { return one.key; }, *message));
+  const Proposer mine = found == proposers_.end() ? Proposer{} : found->second;
+  const auto awaits = [&](Phase phase) { return mine.phase == phase && !mine.answered.contains(answer.from); };
+  if (const auto* one = std::get_if<Promised>(&*message)) return !awaits(Phase::preparing) || one->ballot != mine.ballot;
+  if (const auto* one = std::get_if<Accepted>(&*message)) return !awaits(Phase::accepting) || one->ballot != mine.ballot;
+  if (const auto* one = std::get_if<Told>(&*message)) return !awaits(Phase::asking) || one->question != mine.question;
+  const auto* one = std::get_if<Rejected>(&*message);
+  return one != nullptr && ((mine.phase != Phase::preparing && mine.phase != Phase::accepting) || one->ballot != mine.ballot);
+}
+
 std::unique_ptr<Protocol> quorum::Replica::copy() const { return std::make_unique<Replica>(*this); }
 
 std::string quorum::Replica::fingerprint() const {
@@ -39,6 +53,24 @@ std::string quorum::Replica::fingerprint() const {
     bytes += bytes_of(one.id, one.token, one.command, one.phase, one.answered, one.holders, one.newest, one.since, one.sent);
   }
   return bytes;
+}
+
+// A work's number is never used again, and a work never returns to asking.
+bool quorum::Replica::is_past(const Received& answer) const {
+  const auto message = wire::decode<Message>(answer.bytes);
+  if (!message) return false;
+  if (const auto* found = std::get_if<Found>(&*message)) {
+    const std::size_t at = position_of(found->work);
+    return at == works_.size() || works_[at].phase != Phase::asking || works_[at].answered.contains(answer.from);
+  }
+  const auto* stored = std::get_if<Stored>(&*message);
+  return stored != nullptr && position_of(stored->work) == works_.size();
+}
+
+bool ignores_for_good(const Protocol& receiver, const Received& message) {
+  if (const auto* replica = dynamic_cast<const paxos::Replica*>(&receiver)) return replica->is_past(message);
+  const auto* replica = dynamic_cast<const quorum::Replica*>(&receiver);
+  return replica != nullptr && replica->is_past(message);
 }
 
 std::unique_ptr<Protocol> PrimaryBackup::copy() const { return std::make_unique<PrimaryBackup>(*this); }

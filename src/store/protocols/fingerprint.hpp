@@ -2,6 +2,7 @@
 
 #include <string>
 
+#include "src/store/core/protocol.hpp"
 #include "src/store/core/wire.hpp"
 
 namespace clio::store {
@@ -14,5 +15,8 @@ template <class... Parts>
   (encoder.put(parts), ...);
   return bytes;
 }
+
+/// Whether a node will ignore a message from now on, also after a restart, so that a search can forget it. False where in doubt.
+[[nodiscard]] bool ignores_for_good(const Protocol& receiver, const Received& message);
 
 }  // namespace clio::store

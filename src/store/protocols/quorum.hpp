@@ -82,6 +82,8 @@ class Replica final : public Protocol {
   [[nodiscard]] std::string gist(std::string_view bytes) const override;
   [[nodiscard]] std::unique_ptr<Protocol> copy() const override;
   [[nodiscard]] std::string fingerprint() const override;
+  /// Whether it will ignore this answer to one of its messages from now on, also after a restart.
+  [[nodiscard]] bool is_past(const Received& answer) const;
 
   // For the invariants.
   [[nodiscard]] std::uint64_t life() const { return life_; }
