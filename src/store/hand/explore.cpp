@@ -9,6 +9,7 @@
 
 #include <algorithm>
 #include <deque>
+#include <iterator>
 #include <unordered_map>
 #include <utility>
 
@@ -44,9 +45,11 @@ struct Planned {
 
 class Search {
  public:
-  Search(const RunConfig& config, const Bounds& bounds, const std::function<bool(const RunResult&)>& acceptable)
+  /// If `eager`, a message that only causes answers arrives at once and counts as no step.
+  Search(const RunConfig& config, const Bounds& bounds, bool eager, const std::function<bool(const RunResult&)>& acceptable)
       : config_(config),
         bounds_(bounds),
+        eager_(eager),
         acceptable_(acceptable),
         transitions_(*config.protocol, config.options),
         size_(transitions_.first().size()) {
@@ -161,12 +164,7 @@ class Search {
     row_.assign(row.begin(), row.end());
     if (bound) --row_[*bound];
     for (const auto& [node, host] : outcome.changed) row_[kHosts + index(node)] = host;
-    for (const std::uint32_t message : outcome.sent) {
-      const auto place = std::lower_bound(row_.begin() + static_cast<std::ptrdiff_t>(kHosts + size_), row_.end(), message);
-      if (place == row_.end() || *place != message) row_.insert(place, message);
-    }
-    const auto spent = [&](std::uint32_t message) { return transitions_.is_spent({row_.data() + kHosts, size_}, message); };
-    row_.erase(std::remove_if(row_.begin() + static_cast<std::ptrdiff_t>(kHosts + size_), row_.end(), spent), row_.end());
+    update_messages(outcome);
     if (asks(move) || move.what == Step::What::crash || !outcome.replies.empty()) row_[kPast] = past_after(row[kPast], move, outcome);
     if (outcome.decided) row_[kDecided] = static_cast<std::uint32_t>(*outcome.decided);
     const bool disagreed = row[kDecided] != 0 && row[kDecided] != row_[kDecided];
@@ -181,6 +179,35 @@ class Search {
       result_.end = End::violated;
     else if (transitions_.waits_for_ever({row_.data() + kHosts, size_}, past.clients.awaited()))
       result_.end = End::stuck;
+  }
+
+  /// Brings the messages of row_ up to date; its hosts are.
+  void update_messages(const Transitions::Outcome& outcome) {
+    const auto hosts = [&] { return Transitions::Hosts(row_.data() + kHosts, size_); };
+    const auto first = [&] { return row_.begin() + static_cast<std::ptrdiff_t>(kHosts + size_); };
+    const auto spent = [&](std::uint32_t message) { return transitions_.is_spent(hosts(), message); };
+    const auto add = [&](const std::vector<std::uint32_t>& sent) {
+      for (const std::uint32_t message : sent) {
+        const auto place = std::lower_bound(first(), row_.end(), message);
+        if ((place != row_.end() && *place == message) || spent(message)) continue;
+        row_.insert(place, message);
+        untried_.push_back(message);
+      }
+    };
+    row_.erase(std::remove_if(first(), row_.end(), spent), row_.end());
+    untried_.clear();
+    for (const auto& changed : outcome.changed) {
+      std::copy_if(first(), row_.end(), std::back_inserter(untried_),
+                   [&](std::uint32_t one) { return transitions_.message(one).to == changed.first; });
+    }
+    add(outcome.sent);
+    while (eager_ && !untried_.empty()) {
+      const Move move{Step::What::deliver, static_cast<std::uint8_t>(index(transitions_.message(untried_.back()).to)), untried_.back()};
+      untried_.pop_back();
+      if (!transitions_.runs(hosts(), node_at(move.node))) continue;
+      const Transitions::Outcome& arrival = transitions_.outcome(hosts(), move);
+      if (arrival.changed.empty() && arrival.replies.empty()) add(arrival.sent);
+    }
   }
 
   std::uint32_t past_after(std::uint32_t before, Move move, const Transitions::Outcome& outcome) {
@@ -209,6 +236,8 @@ class Search {
         if (bounds_.clients[i][place] != Operation::read)
           step = {.what = storing_step(*config_.protocol), .client = client, .value = ++value};
         if (clients.waiting(client) || place != clients.token(client).request) continue;
+        // Clients that ask the same differ only in their names and values, so they may as well begin in order.
+        if (i > 0 && bounds_.clients[i] == bounds_.clients[i - 1] && clients.token(session_at(i - 1)).request == 0) continue;
         past.requests.emplace_back(step, transitions_.number_of(HandClients(clients).begin(step, now)));
       }
     }
@@ -217,12 +246,13 @@ class Search {
 
   const RunConfig& config_;
   const Bounds& bounds_;
+  bool eager_;
   const std::function<bool(const RunResult&)>& acceptable_;
   Transitions transitions_;
   std::size_t size_;   ///< of the cluster
   RowNumbers states_;  ///< in the order of the search, so also its queue
   std::deque<std::pair<std::uint32_t, Move>> origins_;
-  std::vector<std::uint32_t> row_;
+  std::vector<std::uint32_t> row_, untried_;
   std::deque<Past> pasts_;
   std::unordered_map<std::string, std::uint32_t> past_numbers_;
   RowNumbers events_;  ///< a past and an outcome
@@ -275,7 +305,10 @@ std::vector<Step> steps_until_stuck(const RunConfig& config, const std::vector<P
 
 Exploration explore(const RunConfig& config, const Bounds& bounds, const std::function<bool(const RunResult&)>& acceptable,
                     const std::function<bool(const Exploration&)>& go_on) {
-  Search search(config, bounds, acceptable);
+  // The eager search sees far fewer states and misses no failure, but it does not know which schedule is shortest.
+  Exploration eager = Search(config, bounds, true, acceptable).run(go_on);
+  if (eager.end == End::confirmed || eager.end == End::stopped) return eager;
+  Search search(config, bounds, false, acceptable);
   Exploration result = search.run(go_on);
   if (result.end == End::stuck) {
     result.steps = steps_until_stuck(config, search.schedule());

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "src/store/client/driver.hpp"
+#include "src/store/manager/managed.hpp"
 #include "src/store/protocols/fact_words.hpp"
 
 namespace clio::store {
@@ -110,6 +111,12 @@ void HandRun::Recorder::noted(Node node, const Note& note) {
   if (index(node) < run_.cluster_.replicas()) return;
   if (note.what == Note::What::waits) tell("The manager makes no view: " + note.text);
   if (note.what != Note::What::view) return;
+  for (const Node one : NodeSet::first(run_.cluster_.replicas())) {
+    const Cluster::Host& host = run_.cluster_.host(one);
+    const auto* replica = dynamic_cast<const Managed*>(host.protocol.get());
+    const NodeSet silent = replica == nullptr || host.isolated ? NodeSet() : replica->inner().unreachable(host.clock);
+    if (!silent.empty()) tell(node_name(one) + " tells the manager that it has waited too long for " + list_words(silent, node_name));
+  }
   const View view = run_.cluster_.view();
   tell("The manager makes view " + std::to_string(view.number) + " of " + list_words(view.members, node_name) + ", with " +
        node_name(view.primary) + " as primary");
