@@ -182,6 +182,7 @@ class ExploreCommand final : public Command {
     };
     add("--crashes", bounds_.crashes, 0, 9, "The most crashes; a crashed node may restart or stay down");
     add("--timeouts", bounds_.timeouts, 0, 9, "The most timers that fire and change something");
+    command_.get_option("--timeouts")->default_str("0 for quorum; else " + std::to_string(bounds_.timeouts));
     add("--waits", bounds_.waits, 0, 9, "With a manager, how often time passes for it, so that it can make a new view");
     add("--isolations", bounds_.isolations, 0, 9, "With a manager, how many running nodes lose touch with it");
     add("--steps", bounds_.steps, 1, 250, "The most steps of one schedule");
@@ -213,6 +214,8 @@ class ExploreCommand final : public Command {
     std::string operations = command_.count("--operations") > 0 ? operations_ : usual_operations(protocol);
     if (proposers_ > 0) operations = joined(std::vector<std::string>(proposers_, "W"), ",");
     request.bounds.clients = operations_of_clients(operations, protocol);
+    // A quorum's timers only send messages again, and the search duplicates every message anyway.
+    if (protocol.id == "quorum" && command_.count("--timeouts") == 0) request.bounds.timeouts = 0;
     request.config.workload.sessions = request.bounds.clients.size();
     if (const std::string wrong = store::HandRun::refusal(request.config); !wrong.empty()) throw UsageError(wrong);
     refuse_models_that_do_not_apply(request);

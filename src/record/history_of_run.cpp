@@ -11,6 +11,7 @@
 #include "checker/support/assert.hpp"
 #include "src/record/settings.hpp"
 #include "src/record/time_units.hpp"
+#include "src/store/hand/clients.hpp"
 #include "src/store/run/settling.hpp"
 
 namespace clio {
@@ -94,6 +95,8 @@ History history_of(const store::RunResult& run, const store::RunConfig& config, 
   builder.reserve(run.operations.size());
   for (const store::Fault& fault : faults_begun(run, config)) builder.header().annotations.push_back(annotation_of(fault));
   const bool settled = store::has_final_reads(config);
+  // Where each key is decided once, every answer has version 1. Two decisions would then look like a failover.
+  const bool has_versions = config.protocol == nullptr || store::storing_step(*config.protocol) != store::Step::What::propose;
   std::vector<KeyId> keys;
   for (std::size_t i = 0; i < config.workload.keys; ++i) keys.push_back(builder.key(std::string_view("k" + std::to_string(i))));
   const auto value = [&](const store::Value& v) { return v ? builder.value(*v) : kNull; };
@@ -114,7 +117,7 @@ History history_of(const store::RunResult& run, const store::RunConfig& config, 
     }
     if (answered && recorded.node != store::kNobody) {
       operation.node = builder.node(Value("n" + std::to_string(store::index(recorded.node))));
-      operation.version = static_cast<std::int64_t>(recorded.version);
+      if (has_versions) operation.version = static_cast<std::int64_t>(recorded.version);
     }
     builder.add(operation);
   }
