@@ -79,9 +79,6 @@ void ExerciseGoals::watch_answer(const store::HandRun& run, const store::Recorde
   if (read && run.config().protocol->managed && shows_lost_write(run, operation)) reached_.insert("lost-write");
   if (run.config().protocol != &store::paxos_entry()) return;
   if (!read && has_rival(run, operation, true)) reached_.insert("both-answered");
-  // A node of a bad approach remembers only its first decision, but it may tell its clients of others.
-  const store::Value told = read ? operation.value : operation.success ? operation.command.value : std::nullopt;
-  if (told) decided_.insert(*told);
 }
 
 void ExerciseGoals::watch_nodes(const store::Cluster& cluster) {

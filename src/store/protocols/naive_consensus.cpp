@@ -172,7 +172,7 @@ class NaiveReplica final : public ConsensusReplica {
     for (const Choice& choice : work.held) {
       if (static_cast<std::size_t>(std::count(work.held.begin(), work.held.end(), choice)) < deciders_) continue;
       const bool nothing = choice.token.request == 0;
-      if (!nothing) decided_.try_emplace(work.request.command.key, choice);
+      if (!nothing) decided_[work.request.command.key] = choice;
       effects.reply(work.request.token, nothing ? answer_undecided(work.request) : answer_of(work.request, choice));
       works_.erase(works_.begin() + static_cast<std::ptrdiff_t>(position));
       return;

@@ -18,7 +18,7 @@ class ConsensusInvariants final : public Invariants {
     if (index(stepped) >= seen_.size() || nodes[index(stepped)] == nullptr) return {};
     const auto& decisions = static_cast<const ConsensusReplica&>(*nodes[index(stepped)]).decided();
     const bool news = std::exchange(seen_[index(stepped)].decisions, decisions.size()) != decisions.size();
-    if (news) {
+    if (news || !paxos_) {  // a node of a bad approach may change its mind
       if (std::string what = decisions_agree(decisions); !what.empty()) return what;
     }
     return paxos_ ? acceptor_is_faithful(static_cast<const Replica&>(*nodes[index(stepped)]), stepped) : std::string();
