@@ -80,7 +80,10 @@ TEST(LectureSpellings, OneLineInManySpellings) {
 }
 
 TEST(LectureSpellings, TheLayoutSaysWhatRealTimeIs) {
-  const std::array<std::array<const char*, 2>, 14> cases{{
+  const std::array<std::array<const char*, 2>, 17> cases{{
+      {"A:   W(x)1\n   |------------------|\nB:             R(x)1\n             |-------|", "untimed"},
+      {"A: W(x)1 |------------------|\nB:                 R(x)1 |---|", "untimed"},
+      {"A: W(x)1\nB:        R(x)1\n   |---|---|---|--->", "0<1"},
       {"A: W(x)1, W(x)2\nB: R(x)1", "untimed"},
       {"A: W(x)1 -> W(x)2\nB: R(x)1", "untimed"},
       {"Alice: W(x)1; W(x)2\nB:     R(x)1", "untimed"},
@@ -149,6 +152,12 @@ TEST(LectureSpellings, ExplanationsKeepTheSpellingOfTheInitialValue) {
     EXPECT_EQ(history.header().notes,
               std::vector{"the initial value is written as " + spelling + "; a line \"# initial: VALUE\" can name another"});
   }
+}
+
+TEST(LectureSpellings, AmongBarsBracketsAreABarToo) {
+  const HistoryOrErrors history = read_lecture("A: [---write(x,1)---]\nB:                      [read(x)->0]");
+  ASSERT_TRUE(history);
+  EXPECT_FALSE(history->transactional());
 }
 
 TEST(LectureSpellings, AProgramsReadsMayLackAnswers) {

@@ -37,6 +37,7 @@ struct Diagram {
   bool plain = true;           ///< all of it is spelled as Clio writes it
   bool listed = false;         ///< commas, semicolons, arrows or LaTeX stand between operations
   bool bars = false;
+  bool empty_bars = false;  ///< a bar such as |----| has no operation in it
   bool tabs = false;
   bool by_subscript = false;   ///< some operations have their process from a subscript
   bool by_head = false;        ///< some have it from the head of their column

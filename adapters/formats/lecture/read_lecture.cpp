@@ -347,7 +347,8 @@ void LectureReader::add(const lecture::Entry& entry) {
     operation.line = static_cast<std::uint32_t>(std::min<std::size_t>(entry.line, std::numeric_limits<std::uint32_t>::max()));
     if (places_ != nullptr) places_->push_back({entry.line, entry.transaction ? spelled.columns : entry.in_file, spelled.value_columns, entry.in_file});
   }
-  if (entry.transaction) return builder_.add_transaction(operations);
+  // Among bars, the brackets around a single operation are a bar too.
+  if (entry.transaction && !(diagram_.bars && operations.size() == 1)) return builder_.add_transaction(operations);
   builder_.add(operations.front());
 }
 

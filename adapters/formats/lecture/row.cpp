@@ -58,6 +58,19 @@ bool names_a_schedule(const Value& label) {
 
 Status take_status(Cursor& cursor) { return cursor.take('?') ? Status::unknown : cursor.take('!') ? Status::fail : Status::ok; }
 
+/// Whether a bar without an operation stands between spaces: "|----|", "[----]" or "<---->".
+bool has_empty_bar(std::string_view line) {
+  Cursor cursor(line);
+  for (cursor.skip_blanks(); !cursor.at_end(); cursor.skip_blanks()) {
+    const bool arrow = cursor.take('<');
+    const bool opened = (arrow || take_pipe(cursor) || take_any(cursor, {"[", "├", "⊢"})) && take_rule(cursor) > 0;
+    const bool closed = opened && (arrow ? cursor.take('>') : take_pipe(cursor) || take_any(cursor, {"]", "┤", "⊣"}));
+    if (closed && (cursor.at_end() || cursor.peek() == ' ')) return true;
+    while (!cursor.at_end() && cursor.peek() != ' ') cursor.advance();
+  }
+  return false;
+}
+
 class RowReader {
  public:
   RowReader(const BareLine& line, std::size_t number, Diagram& diagram, std::size_t errors_max)
@@ -452,6 +465,7 @@ std::vector<std::string> read_row(std::string_view line, std::size_t number, Dia
     return {};
   }
   const BareLine bare(line);
+  diagram.empty_bars = diagram.empty_bars || has_empty_bar(bare.text());
   const std::size_t first = diagram.entries.size();
   std::vector<std::string> errors = RowReader(bare, number, diagram, errors_max).read();
   const auto nameless = [](const Entry& entry) { return entry.process.is_null(); };

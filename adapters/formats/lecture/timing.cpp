@@ -64,6 +64,9 @@ Timing assign_times(Diagram& diagram) {
   const auto all = [&](auto condition) { return std::all_of(entries.begin(), entries.end(), condition); };
   const bool cells = !all([&](const Entry& entry) { return entry.cell == entries.front().cell; });
   if (diagram.shared_line) return without_times("several processes share a line");
+  if (diagram.empty_bars) {
+    return {.timed = false, .columns = false, .note = "no real time was read, since a bar has no operation in it; write |--W(x)1--|"};
+  }
   if (diagram.by_head) {
     if (any_neighbours(entries, [](const Entry& a, const Entry& b) { return a.process == b.process; }))
       return without_times("a cell holds several operations");
