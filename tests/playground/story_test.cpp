@@ -83,7 +83,7 @@ TEST_P(LectureStory, ChangesOneNodeAMomentAndNeverShowsTheFuture) {
     }
     for (const store::Recorded& operation : now.run.operations) EXPECT_LE(std::max(operation.call, operation.response), now.run.ended);
     EXPECT_GE(now.run.operations.size(), before.run.operations.size());
-    EXPECT_EQ(history_of(now.run, scenario_.config, {}).size(), now.run.operations.size());
+    EXPECT_EQ(clio::history_of(now.run, scenario_.config, {}).size(), now.run.operations.size());
     before = std::move(now);
   }
 }
