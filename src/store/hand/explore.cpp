@@ -88,12 +88,15 @@ class Search {
     std::vector<Planned> steps;
     for (auto state = static_cast<std::uint32_t>(states_.size() - 1); state != 0; state = origins_[state].first) {
       const auto& [before, move] = origins_[state];
-      Planned planned{{.what = move.what}, {}};
+      Planned planned;
+      planned.step.what = move.what;
       if (asks(move)) planned.step = request_of(pasts_[states_[before][kPast]], move);
       planned.step.node = node_at(move.node);
       if (move.what == Step::What::deliver) {
         const Transitions::Message& message = transitions_.message(move.item);
-        planned = {{.what = move.what, .node = message.from, .to = message.to}, message.bytes};
+        planned.step.node = message.from;
+        planned.step.to = message.to;
+        planned.bytes = message.bytes;
       }
       steps.push_back(std::move(planned));
     }
