@@ -46,14 +46,15 @@ std::string explored_bounds(const ExploreRequest& request) {
   }
   parts.push_back(counted(bounds.steps, "step"));
   return "at most " + listed(parts) + "." + (bounds.crashes > 0 ? " A crashed node may restart or stay down." : "") +
-         " Messages may be late, lost and duplicated without bound.";
+         " Messages may be late, lost and duplicated without bound." +
+         (request.config.protocol->managed ? " Heartbeats arrive at once, or are lost by an isolation." : "");
 }
 
 std::string explored_without_failure(const ExploreRequest& request, const store::Exploration& search) {
   const store::Entry& protocol = *request.config.protocol;
   std::vector<std::string> checked{"the clients' history satisfies " + listed_ids(request.models)};
   if (decides_once(protocol)) checked.emplace_back("no two values are decided");
-  if (!protocol.managed) checked.emplace_back("no client is stuck while a majority runs");
+  if (!protocol.managed) checked.emplace_back("no client is seen to wait for ever while a majority runs");
   std::string text = explore_paragraph("Checked: in every state " + listed(checked) + ".");
   if (search.cut_by_steps)
     text += explore_paragraph("Schedules of more than " + counted(request.bounds.steps, "step") + " were not tried; raise --steps.");

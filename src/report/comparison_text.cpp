@@ -90,6 +90,9 @@ std::string comparison_answer(const ModelRelation& forth, const ModelRelation& b
   for (const ModelRelation* relation : {&forth, &back}) {
     if (!is_implied(*relation)) continue;
     if (*relation->from == kCache && *relation->to == kReadYourWrites) text += " Histories of several lists are an exception.";
+    if (relation->from->unit == Unit::transaction && relation->to->unit == Unit::transaction &&
+        relation->from->unknown_cas != relation->to->unknown_cas)
+      text += " Compare-and-sets of unknown outcome are an exception.";
     if (*relation->to == kEventual) text += " A queue that was not drained until empty is an exception.";
   }
   if (*forth.from == kEventual || *forth.to == kEventual) text += " eventual judges only histories with final reads.";

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "adapters/formats/lecture/notation.hpp"
+#include "checker/history/initial_spelling.hpp"
 #include "src/report/json.hpp"
 #include "src/text/joined.hpp"
 #include "src/text/words.hpp"
@@ -53,7 +54,7 @@ class OutcomesPrinter {
 
   [[nodiscard]] std::string spelled(ValueId value, bool initial) const {
     if (!initial || value != kNull) return printable(lecture::text_of(history_.value_at(value)));
-    return form_.initial_spelling.empty() ? "-" : printable(form_.initial_spelling);
+    return is_nil_word(form_.initial_spelling) ? printable(form_.initial_spelling) : "-";  // a 0 of other keys may be written to this one
   }
 
   [[nodiscard]] bool starts_process(std::size_t read) const { return read == 0 || headings_[read - 1].process != headings_[read].process; }

@@ -80,7 +80,11 @@ TEST(LectureSpellings, OneLineInManySpellings) {
 }
 
 TEST(LectureSpellings, TheLayoutSaysWhatRealTimeIs) {
-  const std::array<std::array<const char*, 2>, 17> cases{{
+  const std::array<std::array<const char*, 2>, 21> cases{{
+      {"A: W(x)1..............\nB:          R(x)1", "untimed"},
+      {"| Al | W(x)1 |\n| Bartholomew | R(x)1 |", ""},
+      {"| Slot | P1 | P2 |\n| T1 | W(x)1 | |\n| T2 | | R(x)1 |", "0<1"},
+      {"A: write(1) -> ok\nB:                    read() -> 1", "0<1"},
       {"A:   W(x)1\n   |------------------|\nB:             R(x)1\n             |-------|", "untimed"},
       {"A: W(x)1 |------------------|\nB:                 R(x)1 |---|", "untimed"},
       {"A: W(x)1\nB:        R(x)1\n   |---|---|---|--->", "0<1"},
@@ -160,6 +164,23 @@ TEST(LectureSpellings, AmongBarsBracketsAreABarToo) {
   EXPECT_FALSE(history->transactional());
 }
 
+TEST(LectureSpellings, MarksDoNotBecomePartOfAValue) {
+  for (const char* text : {"A: Wxa→Rxa", "A: W(x)≔a R(x)➔a", "A: W(x)⟵a R(x)a…", "A: write(x,a) -> ok, R(x)＝a"}) {
+    EXPECT_EQ(spelled_operations(text), spelled_operations("A: W(x)a R(x)a")) << text;
+  }
+  EXPECT_EQ(spelled_operations("A: write(1) -> ok"), spelled_operations("A: write(1)"));
+  EXPECT_EQ(spelled_operations("A: W(x)=ok"), spelled_operations("A: W(x)ok"));
+  const auto program = lecture::read_program("A: R(x)=_ R(y)…", {});
+  ASSERT_TRUE(program);
+  EXPECT_EQ(program->open_reads.size(), 2U);
+}
+
+TEST(LectureSpellings, ACompareAndSetThatFailedHasWrittenNoZero) {
+  const HistoryOrErrors history = read_lecture("A: C(x)1>0:no R(x)0");
+  ASSERT_TRUE(history);
+  EXPECT_EQ(history->header().initial, Value(0));
+}
+
 TEST(LectureSpellings, AProgramsReadsMayLackAnswers) {
   const std::string text = "A: R(y) W(x)1 R(y)? R(y)=? r(y) -> Wx2, R(y, ?) R(z)NIL\nB: |--Rx--|";
   const auto program = lecture::read_program(text);
@@ -182,8 +203,10 @@ TEST(LectureSpellings, PlacesAndErrorsCountTheColumnsOfTheFile) {
 }
 
 TEST(LectureSpellings, WhatCouldMeanTwoThingsIsRefused) {
-  for (const char* text : {"A: w1(x)1 w2(x)2", "A: W(1)5 R(1)", "A: --W(x)1--  --R(x)1--", "A: |--W(x)1", "A: |--R(x)--|",
-                           "A: | W(x)1 |\nB:      | R(x)1 |", "| A | x=1 | y=2 |\n| B | R(x)1 | |", "A & \\multicolumn{2}{c}{W(x)1}"}) {
+  for (const char* text : {"1: w1(x)=1\n2: r1(x)=0", "| step | operation |\n| 1 | w1(x)=1 |", "w1(x)=1 || r2(x)=0",
+                           "| P1 | writeX1 | readY0 |\n| P2 | W(y)1 | R(x)0 |", "A: R(x)a✓", "A: w1(x)1 w2(x)2", "A: W(1)5 R(1)",
+                           "A: --W(x)1--  --R(x)1--", "A: |--W(x)1", "A: |--R(x)--|", "A: | W(x)1 |\nB:      | R(x)1 |",
+                           "| A | x=1 | y=2 |\n| B | R(x)1 | |", "A & \\multicolumn{2}{c}{W(x)1}"}) {
     EXPECT_FALSE(read_lecture(text)) << text;
   }
 }

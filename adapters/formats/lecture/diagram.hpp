@@ -38,6 +38,7 @@ struct Diagram {
   bool listed = false;         ///< commas, semicolons, arrows or LaTeX stand between operations
   bool bars = false;
   bool empty_bars = false;  ///< a bar such as |----| has no operation in it
+  bool framed = false;      ///< a process stands in a cell of a table
   bool tabs = false;
   bool by_subscript = false;   ///< some operations have their process from a subscript
   bool by_head = false;        ///< some have it from the head of their column

@@ -61,7 +61,7 @@ std::map<std::string, KeyUse> uses_of_keys(Diagram& diagram, const Header& heade
     const std::string key = initial_key(operation.key);
     if (header.initial_of.contains(key)) return;
     KeyUse& use = uses[key];
-    if (operand_of(operation.kind) != Operand::result) use.put.insert(operation.value.value);
+    if (operand_of(operation.kind) != Operand::result && operation.success) use.put.insert(operation.value.value);
     for (const SpelledValue* value : {&operation.value, &operation.expected}) {
       if (value->form == SpelledValue::Form::literal && value->value.as_string() != nullptr) use.literals.insert(value->value);
     }
@@ -132,7 +132,8 @@ bool needs_initial_header(const History& history) {
     for (const Value* one : {&value, &expected}) {
       if (one->as_string() != nullptr && is_nil_word(*one->as_string())) return true;
     }
-    if (value == Value(0)) (history.kind(op) == Kind::read ? zero_read : zero_written).insert(history.key(op));
+    const bool refused = history.kind(op) == Kind::cas && !history.success(op);
+    if (value == Value(0) && !refused) (history.kind(op) == Kind::read ? zero_read : zero_written).insert(history.key(op));
     if (expected == Value(0)) zero_read.insert(history.key(op));
   }
   std::erase_if(zero_read, [&](KeyId key) { return history.header().initial_of.contains(initial_key(history.key_name(key))); });

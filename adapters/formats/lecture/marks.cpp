@@ -126,7 +126,9 @@ bool take_word(Cursor& cursor, std::initializer_list<std::string_view> words) {
   return true;
 }
 
-bool take_arrow(Cursor& cursor) { return take_any(cursor, {"->", "-->", "=>", "==>", "–>", "—>", "−>", "→", "⇒", "⟶", "⟹", "↦"}); }
+bool take_arrow(Cursor& cursor) {
+  return take_any(cursor, {"->", "-->", "=>", "==>", "–>", "—>", "−>", "→", "⇒", "⟶", "⟹", "↦", "➔", "➜", "➝", "➞"});
+}
 
 std::size_t take_rule(Cursor& cursor) {
   std::size_t count = 0;

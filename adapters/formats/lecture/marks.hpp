@@ -51,10 +51,11 @@ std::size_t take_rule(Cursor& cursor);
 /// Goes over a vertical line.
 bool take_pipe(Cursor& cursor);
 
-/// True for the dashes, arrows and box-drawing characters beyond ASCII. A bare word could otherwise hold them.
+/// True for the dashes, arrows, ticks and box-drawing characters beyond ASCII. A bare word could otherwise hold them.
 [[nodiscard]] constexpr bool is_drawn(char32_t c) {
   return (c >= 0x2010 && c <= 0x2015) || c == 0x2212 || (c >= 0x2190 && c <= 0x21FF) || (c >= 0x2500 && c <= 0x257F) ||
-         (c >= 0x27F5 && c <= 0x27FC) || c == U'▶' || c == U'►';
+         (c >= 0x27F5 && c <= 0x27FC) || (c >= 0x2794 && c <= 0x27BF) || (c >= U'✓' && c <= U'✘') || c == U'▶' || c == U'►' || c == U'…' ||
+         c == U'≔' || c == U'＝';
 }
 
 /// True for a word that labels a time axis: "time", "t", "t3", "step", a number.

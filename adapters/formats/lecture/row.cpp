@@ -56,6 +56,20 @@ bool names_a_schedule(const Value& label) {
   return text.starts_with('H') || text.starts_with('h') || text.starts_with('S') || text.starts_with("σ");
 }
 
+/// "P1", "c2", "Process A", "Client 1".
+bool names_a_process(const Value& label) {
+  const std::string text = label_text(label);
+  Cursor cursor(text);
+  if (take_word(cursor, {"process", "client"})) return !cursor.at_end();
+  return take_any(cursor, {"P", "p", "C", "c"}) && !cursor.at_end() && !is_ascii_letter(cursor.peek());
+}
+
+/// Whether a name ends with a subscript. A name that ends beyond ASCII, such as P₁, is taken to.
+bool fits_subscript(const Value& name, const std::string& subscript) {
+  const std::string text = label_text(name);
+  return subscript.empty() || text.ends_with(subscript) || text.empty() || static_cast<unsigned char>(text.back()) >= 0x80;
+}
+
 Status take_status(Cursor& cursor) { return cursor.take('?') ? Status::unknown : cursor.take('!') ? Status::fail : Status::ok; }
 
 /// Whether a bar without an operation stands between spaces: "|----|", "[----]" or "<---->".
@@ -86,6 +100,7 @@ class RowReader {
     if (line_.has_markup()) diagram_.plain = false;
     if (diagram_.entries.size() > first_) {
       diagram_.listed = diagram_.listed || line_.has_latex();
+      diagram_.framed = diagram_.framed || label_cell_ > 0;
       diagram_.outside_table = diagram_.outside_table || cell_ == 0;
     }
     return std::move(errors_);
@@ -137,6 +152,9 @@ class RowReader {
       ++named;
     }
     if (named < 2) return false;
+    // A process with words that are no processes is a row of operations in an unknown spelling.
+    const auto first = std::find_if(heads.begin(), heads.end(), [](const Value& head) { return !head.is_null(); });
+    if (names_a_process(*first) && std::none_of(first + 1, heads.end(), names_a_process)) return false;
     diagram_.heads = std::move(heads);
     return true;
   }
@@ -235,6 +253,8 @@ class RowReader {
       if (above != 0 && above != cursor_.column() && indented_)
         fail("dashes in the bar of an interval, as in |--W(x)1--|, or cells that line up");
     }
+    if (has_entries() && cell_ == 0 && cursor_.rest().starts_with("||")) fail("a line for each process, and bars or columns for time");
+    if (has_entries() && cursor_.rest().starts_with("....")) diagram_.empty_bars = true;
     if (take_cell()) return true;
     if (has_entries() && !on_rule_ && (take_any(cursor_, {",", ";"}) || take_arrow(cursor_))) {
       diagram_.listed = true;
@@ -407,7 +427,7 @@ class RowReader {
     const auto head = [&](std::size_t cell) { return cell < heads.size() ? heads[cell] : Value(); };
     const Value own = head(cell_ > 0 ? entry.cell + label_cell_ : entry.tabs + label_tabs_);
     if (own.is_null() || is_axis_word(label_text(own))) return {};
-    if (label_.is_null()) return own;
+    if (label_.is_null() || (names_a_process(own) && !names_a_process(label_))) return own;
     const Value corner = head(cell_ > 0 ? label_cell_ : label_tabs_);
     return is_axis_word(label_text(label_)) && (corner.is_null() || is_axis_word(label_text(corner))) ? own : Value();
   }
@@ -424,6 +444,12 @@ class RowReader {
     for (auto entry = begin; entry != diagram_.entries.end(); ++entry) {
       const std::string& own = subscript(*entry);
       entry->process = head_of(*entry);
+      // A step's number, or a head such as "operation", must not pass for the process.
+      const Value named = entry->process.is_null() && is_axis_word(label_text(label_)) ? label_ : entry->process;
+      if (!named.is_null() && !fits_subscript(named, own)) {
+        return fail_at(entry->in_file.begin, "found the subscript " + own + " for the process " + shortened(label_text(named), 40) +
+                                                 "; expected operations with subscripts alone, as in w1(x)1 r2(x)1");
+      }
       if (!entry->process.is_null()) {
         diagram_.by_head = true;
       } else if (!label_.is_null()) {

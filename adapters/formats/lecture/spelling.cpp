@@ -134,7 +134,8 @@ bool take_link(Cursor& cursor) {
   Cursor mark = at;
   if (mark.take(':') && take_word(mark, {"final", "no"})) return false;
   const bool spaced = at.byte() != cursor.byte();
-  if (!take_arrow(at) && !take_any(at, {":=", "==", "=", ":", "<-", "←"}) && !(spaced && take_word(at, {"returns", "returned", "return"})))
+  if (!take_arrow(at) && !take_any(at, {":=", "==", "=", ":", "<-", "←", "⟵", "≔", "＝"}) &&
+      !(spaced && take_word(at, {"returns", "returned", "return"})))
     return false;
   at.skip_blanks();
   cursor = at;
@@ -227,6 +228,10 @@ class OperationSpelling {
     Cursor first = begin;
     first.skip_blanks();
     const bool separable = !linked || take_arrow(first);  // a space or an arrow may also stand between two operations
+    if (Cursor ack = at; linked && operand() != Operand::result && begin.rest().find('=') > at.byte() - begin.byte() &&
+                         take_word(ack, {"ok", "ack", "void"})) {
+      return read_without_operand();  // write(1) -> ok
+    }
     Cursor word = at;
     take_letters(word);
     take_subscript(word);
@@ -309,6 +314,14 @@ class OperationSpelling {
       into = {ValueForm::nil, "⊥"};
       return true;
     }
+    if (context_.program && operand() == Operand::result && (cursor_.peek() == '_' || next_character(cursor_) == U'…')) {
+      Cursor blank = cursor_;
+      while (take_any(blank, {"_", "…"})) result_.open = !continues_word(next_character(blank));
+      if (result_.open) {  // a blank to fill in
+        cursor_ = blank;
+        return true;
+      }
+    }
     const bool word = starts_word(next_character(cursor_));
     const Cursor end = word ? end_of_word() : end_of_integer();
     Cursor part(end.byte() == cursor_.byte() ? cursor_.rest() : text_between(cursor_, end));
@@ -340,7 +353,8 @@ class OperationSpelling {
     at.advance();
     for (Cursor end = at;;) {
       const char32_t c = next_character(at);
-      if (!continues_word(c) || (end.byte() != at.byte() && at.peek(1) == '(' && starts_operation(at, object))) return end;
+      if (!continues_word(c) || (end.byte() != at.byte() && (at.peek(1) == '(' || !result_.plain) && starts_operation(at, object)))
+        return end;
       const bool mark = (whole && (c == '.' || is_drawn(c))) || (context_.on_rule && (c == '_' || is_drawn(c)));
       at.advance();
       if (!mark) end = at;

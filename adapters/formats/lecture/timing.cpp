@@ -62,7 +62,7 @@ Timing assign_times(Diagram& diagram) {
   }
   if (entries.empty() || diagram.plain) return {};
   const auto all = [&](auto condition) { return std::all_of(entries.begin(), entries.end(), condition); };
-  const bool cells = !all([&](const Entry& entry) { return entry.cell == entries.front().cell; });
+  const bool cells = diagram.framed || !all([&](const Entry& entry) { return entry.cell == entries.front().cell; });
   if (diagram.shared_line) return without_times("several processes share a line");
   if (diagram.empty_bars) {
     return {.timed = false, .columns = false, .note = "no real time was read, since a bar has no operation in it; write |--W(x)1--|"};
