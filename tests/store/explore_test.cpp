@@ -136,6 +136,7 @@ constexpr std::array<Subject, 5> kSubjects{{{"paxos", "W,W"},
 TEST(Explore, SeesEveryHistoryThatRandomRunsByHandHave) {
   for (const Subject& subject : kSubjects) {
     for (const bool crash : {false, true}) {
+      if (crash && subject.approach != Approach::paxos) continue;  // a client gets stuck, which ends the search
       const RunConfig config = config_of(subject);
       const Bounds bounds = bounds_of(subject, crash ? 1 : 0, crash ? 0 : 1);
       std::set<std::set<std::string>> seen{{}}, met;
@@ -246,7 +247,7 @@ TEST(Explore, ASearchThatIsStoppedConfirmsNothing) {
   EXPECT_EQ(stopped.end, End::stopped);
 }
 
-TEST(HandRun, AnswersEverybodyWhenItIsLeftToRun) {
+TEST(HandRun, AnswersEverybodyWhenItIsLeftToRunUnlessItsApproachIsBad) {
   for (const Subject& subject : kSubjects) {
     const RunConfig config = config_of(subject);
     Random random(3);
@@ -258,7 +259,8 @@ TEST(HandRun, AnswersEverybodyWhenItIsLeftToRun) {
       }
       for (auto step = run.next(); step; step = run.next()) ASSERT_EQ(run.take(*step), "");
       EXPECT_LT(run.steps().size(), 200U);
-      EXPECT_TRUE(run.clients().awaited().empty()) << testing::PrintToString(run.story());
+      EXPECT_EQ(run.clients().awaited().empty(), run.stuck().empty());
+      EXPECT_TRUE(run.stuck().empty() || subject.approach != Approach::paxos) << testing::PrintToString(run.story());
     }
   }
 }

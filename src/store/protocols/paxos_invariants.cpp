@@ -17,8 +17,10 @@ class ConsensusInvariants final : public Invariants {
   std::string broken(std::span<const Protocol* const> nodes, Node stepped) override {
     if (index(stepped) >= seen_.size() || nodes[index(stepped)] == nullptr) return {};
     const auto& decisions = static_cast<const ConsensusReplica&>(*nodes[index(stepped)]).decided();
+    std::map<Key, Choice>& latest = seen_[index(stepped)].latest;
     const bool news = std::exchange(seen_[index(stepped)].decisions, decisions.size()) != decisions.size();
-    if (news || !paxos_) {  // a node of a bad approach may change its mind
+    if (news || (!paxos_ && latest != decisions)) {
+      if (!paxos_) latest = decisions;
       if (std::string what = decisions_agree(decisions); !what.empty()) return what;
     }
     return paxos_ ? acceptor_is_faithful(static_cast<const Replica&>(*nodes[index(stepped)]), stepped) : std::string();
@@ -29,6 +31,7 @@ class ConsensusInvariants final : public Invariants {
   struct Seen {
     std::uint64_t life = 0;
     std::size_t decisions = 0;
+    std::map<Key, Choice> latest;  ///< of a bad approach, whose nodes may change their minds
     std::map<Key, Acceptor> surely, perhaps;
   };
   struct Support {
