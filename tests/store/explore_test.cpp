@@ -131,7 +131,7 @@ constexpr std::array<Subject, 5> kSubjects{{{"paxos", "W,W"},
                                             {"paxos", "W,R", "", Approach::accept_every},
                                             {"quorum", "W,R"},
                                             {"primary-backup", "W,R"},
-                                            {"async-primary-backup", "WR"}}};
+                                            {"async-primary-backup", "WR,R"}}};
 
 TEST(Explore, SeesEveryHistoryThatRandomRunsByHandHave) {
   for (const Subject& subject : kSubjects) {
