@@ -186,8 +186,10 @@ std::string playground_page(const History& history, std::string_view trace) {
   if (!judgement.judged()) throw std::runtime_error("internal error: " + judgement.internal_error);
   PageExtras extras{.limits = asked.options.limits};
   Result<Trace, InputError> read = read_trace(trace, history, moments_of_violations(judgement), {.events = kRunEventsMax});
-  if (read) extras.trace = std::move(read).value();
-  else extras.trace_problem = read.error().message;
+  if (read)
+    extras.trace = std::move(read).value();
+  else
+    extras.trace_problem = read.error().message;
   extras.figures = figures_of(judgement, extras.trace);
   return page_document(judgement, extras);
 }
