@@ -261,8 +261,9 @@ std::vector<ProcessView> build_views(const BaseRelations& relations, const Model
     ++attempts;
     stop_if_spent_now(&budget);
     std::optional<std::vector<OpId>> order = ViewWalk(facts, view).order();
-    if (order) view.order = *std::move(order);
-    return order.has_value();
+    if (!order) return false;
+    view.order = *std::move(order);
+    return true;
   };
   std::vector<ProcessView> views;
   for (ProcessView& view : wanted) {

@@ -425,7 +425,7 @@ class RowReader {
   [[nodiscard]] Value head_of(const Entry& entry) const {
     const std::vector<Value>& heads = diagram_.heads;
     const auto head = [&](std::size_t cell) { return cell < heads.size() ? heads[cell] : Value(); };
-    const Value own = head(cell_ > 0 ? entry.cell + label_cell_ : entry.tabs + label_tabs_);
+    Value own = head(cell_ > 0 ? entry.cell + label_cell_ : entry.tabs + label_tabs_);
     if (own.is_null() || is_axis_word(label_text(own))) return {};
     if (label_.is_null() || (names_a_process(own) && !names_a_process(label_))) return own;
     const Value corner = head(cell_ > 0 ? label_cell_ : label_tabs_);
