@@ -64,7 +64,7 @@ bool names_a_process(const Value& label) {
   return take_any(cursor, {"P", "p", "C", "c"}) && !cursor.at_end() && !is_ascii_letter(cursor.peek());
 }
 
-/// Whether a name ends with a subscript. A name that ends beyond ASCII, such as P₁, is taken to.
+/// Whether a name ends with this subscript. Names that end beyond ASCII, such as P₁, are not compared and always fit.
 bool fits_subscript(const Value& name, const std::string& subscript) {
   const std::string text = label_text(name);
   return subscript.empty() || text.ends_with(subscript) || text.empty() || static_cast<unsigned char>(text.back()) >= 0x80;

@@ -40,7 +40,7 @@ struct Exploration {
 };
 
 /// Searches breadth first through all schedules of a run by hand, on one thread. The result depends on nothing but the arguments.
-/// `acceptable` is asked once for each history of the clients, whenever an operation has completed; only `operations` is filled in.
+/// `acceptable` is asked for each history that the clients can have, once or twice; only `operations` is filled in.
 /// `go_on` is asked every few thousand states. Precondition: HandRun::refusal(config) is empty, and `config` has a session for each client.
 [[nodiscard]] Exploration explore(const RunConfig& config, const Bounds& bounds, const std::function<bool(const RunResult&)>& acceptable,
                                   const std::function<bool(const Exploration&)>& go_on);
