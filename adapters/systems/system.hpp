@@ -8,6 +8,8 @@
 #include <string_view>
 #include <vector>
 
+#include "adapters/systems/access.hpp"
+
 namespace clio::systems {
 
 // What the programs clio-redis, clio-etcd, ... have in common. `clio record --system NAME` runs clio-NAME three times, each time with the
@@ -28,7 +30,8 @@ struct Settings {
   std::string reads;
   std::string object;
   std::vector<std::string> at;  ///< HOST:PORT of each server, in the order of nodes
-  int timeout_ms = 1000;        ///< for an answer; below the time after which Clio gives up on a client
+  Access access;
+  int timeout_ms = 1000;  ///< for an answer; below the time after which Clio gives up on a client
 
   /// "n1" for the second server; another address is its own name.
   [[nodiscard]] std::string node_at(std::string_view address) const;
@@ -109,6 +112,7 @@ class System {
   [[nodiscard]] virtual std::string name() const = 0;
   [[nodiscard]] virtual std::vector<std::string> reads() const = 0;    ///< who may answer reads, the usual first
   [[nodiscard]] virtual std::vector<std::string> objects() const = 0;  ///< what keys may hold, the usual first
+  [[nodiscard]] virtual UrlForm url_form() const { return {}; }
   /// Settings of its own, which all three actions take.
   virtual void add_options(CLI::App&) {}
   [[nodiscard]] virtual Launch servers(const Settings& settings) const = 0;
