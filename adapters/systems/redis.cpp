@@ -151,17 +151,22 @@ class RedisClient final : public Client {
   std::unique_ptr<Connection>& replica() { return replicas_[settings_.reads == "sticky" ? own_ : random_() % replicas_.size()]; }
 
   Answer answer(Connection& connection, const Request& request, bool reads) {
+    // Pipelined commands are not atomic, so a read at the primary stands between two ROLEs.
+    const bool needs_primary = reads && settings_.reads == "primary";
     std::vector<std::vector<std::string>> commands{command_for(request)};
+    if (needs_primary) commands.insert(commands.begin(), {"ROLE"});
     const bool waits = !reads && options_.wait > 0;
     if (waits) commands.push_back({"WAIT", std::to_string(options_.wait), std::to_string(std::max(1, settings_.timeout_ms / 2))});
     commands.push_back({"ROLE"});
     const std::vector<Reply> replies = connection.ask(commands);
-    const redisReply& reply = *replies.front();
+    const redisReply& reply = *replies[needs_primary ? 1 : 0];
     if (reply.type == REDIS_REPLY_ERROR) {
       const std::string why = text_of(reply);
       if (!why.starts_with("ERR ")) primary_.reset();  // READONLY, LOADING, ...: it may not be the primary any more
       return Answer::refused(why);
     }
+    if (needs_primary && !(Role(*replies.front()).primary && Role(*replies.back()).primary))
+      throw Lost{connection.address() + " is no longer the primary", false};
     if (waits && replies[1]->integer < options_.wait) {
       return Answer::unknown("WAIT: " + std::to_string(replies[1]->integer) + " of " + std::to_string(options_.wait) + " replicas have it");
     }
