@@ -177,6 +177,18 @@ constexpr const char* kWritten = "(pg_current_wal_insert_lsn() - '0/0')::bigint,
 constexpr const char* kApplied =
     "(CASE WHEN pg_is_in_recovery() THEN pg_last_wal_replay_lsn() ELSE pg_current_wal_lsn() END - '0/0')::bigint";
 
+/// Whether a server has replayed all of the log on its disk. A standby that restarts answers queries before that, from a state older than
+/// it has acknowledged. It asks the primary for more only afterwards.
+constexpr const char* kHasReplayedOwnLog = "(NOT pg_is_in_recovery() OR pg_last_wal_receive_lsn() IS NOT NULL)::int";
+
+/// `remote_apply` promises nothing about a standby that is still starting, so with it such a standby is not read. Throws Lost or Refused.
+std::unique_ptr<Connection> connect_for_reads(const std::string& address, const Settings& settings, const Options& options) {
+  auto connection = std::make_unique<Connection>(address, options.connection, settings.timeout_ms);
+  if (options.replication == "apply" && number_at(connection->ask(std::string("SELECT ") + kHasReplayedOwnLog), 0) == 0)
+    throw Lost{address + ": the standby has not begun streaming", false};
+  return connection;
+}
+
 /// Throws Lost.
 std::unique_ptr<Connection> connect_to_primary(const Settings& settings, const Options& options) {
   std::string why = "every server is a standby";
@@ -206,8 +218,7 @@ class PostgresClient final : public Client {
     std::unique_ptr<Connection>& connection = elsewhere ? servers_[server] : primary_;
     try {
       if (connection == nullptr)
-        connection = elsewhere ? std::make_unique<Connection>(settings_.at[server], options_.connection, settings_.timeout_ms)
-                               : connect_to_primary(settings_, options_);
+        connection = elsewhere ? connect_for_reads(settings_.at[server], settings_, options_) : connect_to_primary(settings_, options_);
       Answer answer = request.op() == "txn" ? transaction(*connection, request) : operation(*connection, request);
       if (!reads && !connection->warning().empty()) return Answer::unknown(connection->warning());
       return std::move(answer).by(settings_.node_at(connection->address()), position_);
@@ -340,8 +351,7 @@ class Postgres final : public System {
   std::vector<std::string> objects() const override { return {"register", "list"}; }
 
   void add_options(CLI::App& program) override {
-    program
-        .add_option("--replication", options_.replication, "Whether a commit waits for a standby: to have it, or also to show it (apply)")
+    program.add_option("--replication", options_.replication, "A commit waits until one standby has it (sync), or all show it (apply)")
         ->check(CLI::IsMember({"async", "sync", "apply"}));
     program.add_option("--isolation", options_.isolation, "Of transactions")
         ->check(CLI::IsMember({"read-committed", "repeatable-read", "serializable"}));
@@ -352,9 +362,12 @@ class Postgres final : public System {
   Launch servers(const Settings& settings) const override {
     Launch launch;
     std::string synchronous;
-    if (options_.replication != "async" && settings.nodes > 1)
-      synchronous = "-c synchronous_standby_names='ANY 1 (*)' -c synchronous_commit=" +
-                    std::string(options_.replication == "sync" ? "on" : "remote_apply");
+    if (options_.replication != "async" && settings.nodes > 1) {
+      const bool applies = options_.replication == "apply";
+      // Standbys are called walreceiver. With * the stream of pg_basebackup could acknowledge commits, too.
+      synchronous = "-c synchronous_standby_names='ANY " + std::to_string(applies ? settings.nodes - 1 : 1) +
+                    " (walreceiver)' -c synchronous_commit=" + (applies ? "remote_apply" : "on");
+    }
     for (std::size_t node = 0; node < settings.nodes; ++node)
       launch.processes.push_back({.node = node, .name = "postgres", .command = kStart + synchronous, .fenced = true});
     launch.arguments = "--connection 'user=clio dbname=postgres' --at {addresses}";
@@ -429,10 +442,11 @@ class Postgres final : public System {
     for (std::size_t node = 0; node < settings.at.size(); ++node) {
       if (node == primary) continue;
       try {
-        const std::int64_t received =
-            number_at(Connection(settings.at[node], options_.connection, settings.timeout_ms)
-                          .ask("SELECT (greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn()) - '0/0')::bigint"),
-                      0);
+        const Rows rows = Connection(settings.at[node], options_.connection, settings.timeout_ms)
+                              .ask(std::string("SELECT ") + kHasReplayedOwnLog +
+                                   ", (greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn()) - '0/0')::bigint");
+        if (number_at(rows, 0) == 0 && options_.replication != "async") return std::nullopt;  // it may have more than it says
+        const std::int64_t received = number_at(rows, 1);
         if (received > most) most = received, best = node;
       } catch (const Lost&) {
         if (options_.replication != "async") return std::nullopt;
