@@ -137,8 +137,10 @@ class ZookeeperClient final : public Client {
     }
     if (request["expected"].is_null()) return Answer::done("success", session_->create(path, value, stat));
     session_->sync(path);
-    const bool equal = session_->get(path, held, stat) && held == request.text("expected");
-    return Answer::done("success", equal && session_->set(path, value, stat.version, stat));
+    while (session_->get(path, held, stat) && held == request.text("expected")) {  // another version may hold the same value
+      if (session_->set(path, value, stat.version, stat)) return Answer::done("success", true);
+    }
+    return Answer::done("success", false);
   }
 
   const Settings& settings_;
