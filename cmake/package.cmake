@@ -1,4 +1,5 @@
-# Packages: `cmake --build build --target package` writes a .deb, whose dependencies dpkg-shlibdeps finds, and a tarball that brings every shared library but the C library's.
+# Packages: `cpack --config build/CPackConfig.cmake` writes a .deb, which depends on Debian's libraries, and a tarball, which brings its own.
+# Both hold the systems' programs, which cpack builds first.
 set(CPACK_GENERATOR DEB TGZ)
 set(CPACK_PACKAGE_NAME clio)
 set(CPACK_PACKAGE_VENDOR "Clio")
@@ -7,12 +8,13 @@ set(CPACK_PACKAGE_DESCRIPTION "Clio decides which consistency models a recorded 
 set(CPACK_RESOURCE_FILE_LICENSE ${PROJECT_SOURCE_DIR}/LICENSE)
 set(CPACK_STRIP_FILES ON)
 set(CPACK_PROJECT_CONFIG_FILE ${PROJECT_SOURCE_DIR}/cmake/package_of_generator.cmake)
-set(CPACK_CLIO_BUNDLE_SCRIPT ${PROJECT_SOURCE_DIR}/cmake/bundle_libraries.cmake)
+set(CPACK_PRE_BUILD_SCRIPTS ${PROJECT_SOURCE_DIR}/cmake/package_contents.cmake)
+set(CPACK_CLIO_BUILD ${PROJECT_BINARY_DIR})
+set(CPACK_INSTALL_CMAKE_PROJECTS ${PROJECT_BINARY_DIR} clio ALL / ${PROJECT_BINARY_DIR} clio systems /)
 
 set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
 set(CPACK_DEBIAN_PACKAGE_MAINTAINER "The authors of Clio")
 set(CPACK_DEBIAN_PACKAGE_SECTION devel)
-set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 set(CPACK_DEBIAN_PACKAGE_SUGGESTS "python3, libcadical-dev, liblua5.4-dev, libsimdjson-dev, libzstd-dev, zlib1g-dev")  # for clio.py, and for programs that link the libraries
 
 include(CPack)

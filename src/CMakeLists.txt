@@ -92,7 +92,7 @@ if(NOT CLIO_SANITIZE)
   target_sources(clio PRIVATE cli/large_allocations.cpp)
 endif()
 target_link_libraries(clio PRIVATE clio_program clio_build_options)
-set_target_properties(clio PROPERTIES INSTALL_RPATH "\$ORIGIN/../lib/clio")  # what the tarball brings along
+add_subdirectory(launcher)
 
 # libclio.so: the C interface alone is visible, everything else is inside.
 add_library(clio_c SHARED c_api/clio_c.cpp c_api/function_object.cpp)

@@ -1,6 +1,6 @@
 # Programs that let `clio record --system` ask real stores. Each needs its store's client library, and is left out where that is missing.
 # They are built on demand (cmake --build build --target systems), since most people never need them and they would take a sixth of the first build.
-set_property(DIRECTORY PROPERTY EXCLUDE_FROM_ALL TRUE)
+# Each target is excluded by itself, because `cmake --install` skips a folder that is excluded as a whole.
 add_custom_target(systems)
 find_package(CLI11 REQUIRED)
 find_package(nlohmann_json REQUIRED)
@@ -27,6 +27,10 @@ function(clio_system name header)
   target_include_directories(clio-${name} SYSTEM PRIVATE ${CLIO_${upper}_HEADERS})
   target_link_libraries(clio-${name} PRIVATE clio_systems ${libraries} clio_build_options)
   add_dependencies(systems clio-${name})
+  set_target_properties(clio_systems clio-${name} PROPERTIES EXCLUDE_FROM_ALL TRUE)
+  install(CODE "if(NOT EXISTS \"$<TARGET_FILE:clio-${name}>\")
+    message(FATAL_ERROR \"clio-${name} is not built. First run: cmake --build ${PROJECT_BINARY_DIR} --target systems\")
+  endif()" COMPONENT systems EXCLUDE_FROM_ALL)
   install(TARGETS clio-${name} RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR} COMPONENT systems EXCLUDE_FROM_ALL)
 endfunction()
 
