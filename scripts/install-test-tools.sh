@@ -1,0 +1,24 @@
+#!/usr/bin/env bash
+# Installs tools that some tests need and Debian lacks, from conda-forge into build-tools/NAME.
+# It needs micromamba on PATH. Without it, it installs nothing, and those tests are skipped.
+# usage: scripts/install-test-tools.sh NAME...
+#   schemas   check-jsonschema and actionlint, which check the CI templates and the release workflow
+set -euo pipefail
+cd "$(dirname "$0")/.."
+
+for name in "$@"; do
+  case $name in
+    schemas) packages=(check-jsonschema actionlint) ;;
+    *) echo "clio: $0 does not know '$name'; the script's first lines list the names" >&2; exit 2 ;;
+  esac
+  folder=$PWD/build-tools/$name
+  [[ -f $folder/installed && $(<"$folder/installed") == "${packages[*]}" ]] && continue
+  if ! command -v micromamba >/dev/null; then
+    echo "clio: micromamba is not on PATH: the tests that need ${packages[*]} will be skipped" >&2
+    continue
+  fi
+  echo "Installing ${packages[*]}" >&2
+  rm -rf "$folder"
+  micromamba create --yes --quiet --prefix "$folder" --override-channels --channel conda-forge "${packages[@]}" >/dev/null
+  echo "${packages[*]}" >"$folder/installed"
+done
