@@ -4,6 +4,7 @@ project(clio VERSION 0.1.0 LANGUAGES CXX
 
 include(GNUInstallDirs)
 include(cmake/options.cmake)
+include(cmake/platform.cmake)
 
 add_subdirectory(checker)
 add_subdirectory(adapters)

@@ -20,10 +20,10 @@
 #include "checker/history/as_built_in.hpp"
 #include "checker/judged_as.hpp"
 #include "checker/kafka/kafka.hpp"
+#include "checker/platform/platform.hpp"
 #include "checker/schedule.hpp"
 #include "checker/speculation.hpp"
 #include "checker/support/assert.hpp"
-#include "checker/support/give_back_memory.hpp"
 #include "checker/validate/validate.hpp"
 
 namespace clio {
@@ -104,7 +104,7 @@ class Decisions {
       if (taken && taken->short_of_memory) {  // from here on each model has all the memory to itself
         taken.reset();
         speculation.reset();
-        give_back_memory();
+        platform::give_back_memory();
       }
       if (taken) row->verdict->spent += taken->spent;
       conclude(model, stage, *row, taken ? std::move(taken->finding) : attempt(model, stage, *row->verdict));
@@ -153,7 +153,7 @@ class Decisions {
   [[nodiscard]] Finding attempt(const Model& model, Stage stage, Budget& budget) try {
     return schedule_.attempt(model, stage, budget);
   } catch (const std::bad_alloc&) {
-    give_back_memory();
+    platform::give_back_memory();
     return Finding::unknown("memory", "out of memory");
   }
 
@@ -174,7 +174,7 @@ class Decisions {
     if (finding.answer == Answer::unknown) {
       const std::string limit = limit_reached(verdict);
       const bool ends = !limit.empty() || (own && schedule_.ends(model, stage));
-      if (ends || stage == Stage::trial) give_back_memory();
+      if (ends || stage == Stage::trial) platform::give_back_memory();
       if (!ends) return;
       verdict.reason = limit.empty() ? finding.reason : limit;
       verdict.engine = method_prefix() + finding.engine;

@@ -98,9 +98,9 @@ add_subdirectory(launcher)
 add_library(clio_c SHARED c_api/clio_c.cpp c_api/function_object.cpp)
 add_library(clio::c ALIAS clio_c)
 set_target_properties(clio_c PROPERTIES OUTPUT_NAME clio EXPORT_NAME c VERSION ${PROJECT_VERSION} SOVERSION ${PROJECT_VERSION_MAJOR}
-  CXX_VISIBILITY_PRESET hidden VISIBILITY_INLINES_HIDDEN ON INSTALL_RPATH "\$ORIGIN/clio" PUBLIC_HEADER ${CMAKE_CURRENT_SOURCE_DIR}/c_api/clio.h)
+  CXX_VISIBILITY_PRESET hidden VISIBILITY_INLINES_HIDDEN ON INSTALL_RPATH "${clio_origin}/clio" PUBLIC_HEADER ${CMAKE_CURRENT_SOURCE_DIR}/c_api/clio.h)
 target_include_directories(clio_c INTERFACE $<BUILD_INTERFACE:${CMAKE_CURRENT_SOURCE_DIR}/c_api>)
-target_link_options(clio_c PRIVATE -Wl,--exclude-libs,ALL)
+target_link_options(clio_c PRIVATE ${clio_export_only_c})
 target_link_libraries(clio_c PRIVATE $<BUILD_INTERFACE:clio_report> $<BUILD_INTERFACE:clio_build_options>)
 
 # The manual page and the completion scripts, written by the program itself.

@@ -18,6 +18,7 @@
 #include "adapters/input/compressed.hpp"
 #include "adapters/input/opened_file.hpp"
 #include "adapters/text/encoding.hpp"
+#include "checker/platform/platform.hpp"
 
 namespace clio {
 namespace {
@@ -53,17 +54,17 @@ Result<InputText, InputError> InputText::file(const OpenedFile& opened) {
   const auto page = static_cast<std::size_t>(::sysconf(_SC_PAGESIZE));
   const std::size_t pages_bytes = (size + page - 1) / page * page;
   InputText input;
-  void* region = ::mmap(nullptr, pages_bytes + page, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
-  if (region == MAP_FAILED) return Unexpected(InputError{0, "there is no memory for the file: " + why_it_failed()});
+  void* region = platform::map_zeros(pages_bytes + page);
+  if (region == nullptr) return Unexpected(InputError{0, "there is no memory for the file: " + why_it_failed()});
   input.region_ = region;
   input.region_bytes_ = pages_bytes + page;
   input.text_ = {static_cast<const char*>(region), size};
   if (size > kReadBytesMax) {
-    if (::mmap(region, size, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_FIXED | MAP_NORESERVE, opened.descriptor(), 0) == MAP_FAILED) return read_all(opened.descriptor());
-    ::madvise(region, size, MADV_SEQUENTIAL);
+    if (!platform::map_file_over(region, size, opened.descriptor())) return read_all(opened.descriptor());
+    ::posix_madvise(region, size, POSIX_MADV_SEQUENTIAL);
     return std::move(input).readable();
   }
-  if (size >= kLargePageBytes) ::madvise(region, pages_bytes, MADV_HUGEPAGE);  // a wish: whether it is granted does not matter
+  if (size >= kLargePageBytes) platform::prefer_large_pages(region, pages_bytes);
   const Result<OpenedFile::Meanwhile, InputError> read = opened.read({static_cast<char*>(region), size});
   if (!read) return Unexpected(read.error());
   input.grew_ = *read == OpenedFile::Meanwhile::grown;

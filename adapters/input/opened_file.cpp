@@ -16,6 +16,8 @@
 #include <utility>
 #include <vector>
 
+#include "checker/platform/platform.hpp"
+
 namespace clio {
 namespace {
 
@@ -66,7 +68,8 @@ Result<OpenedFile::Meanwhile, InputError> OpenedFile::read(std::span<char> memor
   struct stat now {};
   if (::fstat(descriptor_, &now) != 0) return Unexpected(InputError{0, "the file cannot be read: " + reason()});
   if (now.st_size < as_opened_.st_size) return changed("became shorter");
-  const bool written = now.st_mtim.tv_sec != as_opened_.st_mtim.tv_sec || now.st_mtim.tv_nsec != as_opened_.st_mtim.tv_nsec;
+  const timespec before = platform::modification_time(as_opened_), after = platform::modification_time(now);
+  const bool written = after.tv_sec != before.tv_sec || after.tv_nsec != before.tv_nsec;
   if (written && !begins_with(memory)) return changed("was rewritten");
   return now.st_size > as_opened_.st_size ? Meanwhile::grown : Meanwhile::same;
 }

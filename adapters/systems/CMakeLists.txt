@@ -6,6 +6,7 @@ find_package(CLI11 REQUIRED)
 find_package(nlohmann_json REQUIRED)
 
 add_library(clio_systems STATIC system.cpp)
+target_sources(clio_systems PRIVATE $<TARGET_OBJECTS:clio_platform>)
 target_include_directories(clio_systems PUBLIC ${PROJECT_SOURCE_DIR})
 target_link_libraries(clio_systems PUBLIC CLI11::CLI11 nlohmann_json::nlohmann_json PRIVATE clio_build_options)
 target_compile_options(clio_systems PUBLIC ${clio_cold_code})

@@ -30,6 +30,7 @@
 #include <thread>
 
 #include "adapters/systems/system.hpp"
+#include "checker/platform/platform.hpp"
 
 namespace clio::systems {
 namespace {
@@ -371,7 +372,7 @@ class Postgres final : public System {
     for (std::size_t node = 0; node < settings.nodes; ++node)
       launch.processes.push_back({.node = node, .name = "postgres", .command = kStart + synchronous, .fenced = true});
     launch.arguments = "--connection 'user=clio dbname=postgres' --at {addresses}";
-    const std::string program = std::filesystem::read_symlink("/proc/self/exe").string();
+    const std::string program = platform::own_program().string();
     launch.processes.push_back(
         {.node = settings.nodes,
          .name = "watch",

@@ -10,6 +10,7 @@
 #include <thread>
 
 #include "adapters/json/shallow_json.hpp"
+#include "checker/platform/platform.hpp"
 
 namespace clio::systems {
 namespace {
@@ -76,6 +77,7 @@ std::string Settings::node_at(std::string_view address) const {
 void System::watch(const Settings&) const { throw std::logic_error(name() + " replaces failed servers itself"); }
 
 int run(System& system, int argc, char** argv) {
+  platform::set_program_name(argv[0]);
   Settings settings;
   settings.reads = system.reads().front();
   settings.object = system.objects().front();

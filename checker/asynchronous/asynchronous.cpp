@@ -15,7 +15,7 @@
 #include "checker/history/final_reads.hpp"
 #include "checker/history/user_object.hpp"
 #include "checker/kafka/kafka.hpp"
-#include "checker/support/give_back_memory.hpp"
+#include "checker/platform/platform.hpp"
 
 namespace clio::asynchronous {
 namespace {
@@ -163,7 +163,7 @@ Verdict decide(const BaseRelations& relations, const Model& model, const CheckOp
       decision.regular();
     }
   } catch (const std::bad_alloc&) {
-    give_back_memory();
+    platform::give_back_memory();
     verdict = {.model = &model, .reason = "out of memory", .engine = "memory"};
   }
   if (verdict.answer == Answer::satisfied && !finals.unread.empty()) {

@@ -5,7 +5,7 @@
 #include <atomic>
 
 #include "adapters/process_memory.hpp"
-#include "checker/support/give_back_memory.hpp"
+#include "checker/platform/platform.hpp"
 
 namespace clio {
 namespace {
@@ -17,7 +17,7 @@ std::atomic<std::size_t> ceiling_of_certificate{0};
 Limits limits_of_certificate(Limits limits, std::chrono::nanoseconds spent) {
   if (limits.time && spent > *limits.time / 2) limits.time = std::max(*limits.time - (spent - *limits.time / 2), *limits.time / 4);
   if (limits.memory_bytes == 0) return limits;
-  give_back_memory();
+  platform::give_back_memory();
   const MemoryUse now = process_memory();
   if (limits.memory_bytes > now.ceiling) return limits;
   ceiling_of_certificate = std::min(now.ceiling, now.used + limits.memory_bytes);

@@ -11,6 +11,7 @@
 #include <ostream>
 
 #include "adapters/json/configuration_text.hpp"
+#include "checker/platform/platform.hpp"
 #include "src/cli/command.hpp"
 #include "src/cli/grace_after_signal.hpp"
 #include "src/cli/options.hpp"
@@ -18,7 +19,6 @@
 #include "src/gate/evidence.hpp"
 #include "src/gate/gate.hpp"
 #include "src/gate/maelstrom_run.hpp"
-#include "src/record/own_program.hpp"
 
 namespace clio {
 namespace {
@@ -157,7 +157,7 @@ class GateCommand final : public Command {
     const Limits limits = limits_.limits();
     if (limits.time) config.timeout = std::chrono::duration_cast<std::chrono::milliseconds>(*limits.time);
     if (limits.memory_bytes > 0) config.memory_mib = std::max<std::size_t>(1, limits.memory_bytes >> 20);
-    if (const std::optional<std::string> refusal = gate::maelstrom_refusal(config, own_program())) throw UsageError(path_ + ": " + *refusal);
+    if (const std::optional<std::string> refusal = gate::maelstrom_refusal(config, platform::own_program())) throw UsageError(path_ + ": " + *refusal);
     return all;
   }
 
@@ -167,7 +167,7 @@ class GateCommand final : public Command {
     const StopOnSignal stop;
     const GraceAfterSignal grace(out_of_time_);
     GateProgress progress(console);
-    const gate::GateOptions options{.folder = out_, .program = own_program(), .jobs = limits_.jobs(), .stop = &StopOnSignal::number(), .base = base,
+    const gate::GateOptions options{.folder = out_, .program = platform::own_program(), .jobs = limits_.jobs(), .stop = &StopOnSignal::number(), .base = base,
                                     .watch = [&](const gate::Standing& standing) { progress.show(standing); }};
     try {
       return run(options);

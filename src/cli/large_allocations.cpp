@@ -4,11 +4,11 @@
 // them out. So the system is asked for pages of 2 MB where what is large lies, that of its first page which others may share included, and of its last where most of it is needed; where it has none, nothing
 // changes. Memory is still handed out as it is touched, so that a vector that reserved too much costs at most one page more.
 // Not linked under sanitizers, which bring an operator new that watches.
-#include <sys/mman.h>
-
 #include <cstdint>
 #include <cstdlib>
 #include <new>
+
+#include "checker/platform/platform.hpp"
 
 namespace {
 
@@ -20,7 +20,7 @@ void* allocate(std::size_t size) {
   if (size < kLarge || memory == nullptr) return memory;
   const auto begin = reinterpret_cast<std::uintptr_t>(memory) / kLargePage * kLargePage;
   const auto end = (reinterpret_cast<std::uintptr_t>(memory) + size + kLargePage / 4) / kLargePage * kLargePage;
-  if (begin < end) ::madvise(reinterpret_cast<void*>(begin), end - begin, MADV_HUGEPAGE);  // a wish: whether it is granted does not matter
+  if (begin < end) clio::platform::prefer_large_pages(reinterpret_cast<void*>(begin), end - begin);
   return memory;
 }
 

@@ -5,6 +5,7 @@
 #include <system_error>
 
 #include "adapters/text/shell_word.hpp"
+#include "checker/platform/platform.hpp"
 #include "src/maelstrom/store_folder.hpp"
 #include "src/text/secrets.hpp"
 #include "src/text/words.hpp"
@@ -44,7 +45,7 @@ void write_repro_script(const Request& request, const Test& test, const std::fil
   script += shrunk ? " \"repro.sh smallest\" replays the smallest run that fails like it.\n" : "\n";
   script += "# CLIO names another clio, and CLIO_PROJECT another working folder.\n";
   if (!whole.empty()) script += "echo 'This script holds no password: put it in place of *** and remove this line.' >&2; exit 254\n";
-  script += "clio=" + shell_quoted(fs::read_symlink("/proc/self/exe", error).string()) + "\n";
+  script += "clio=" + shell_quoted(platform::own_program().string()) + "\n";
   script += "project=" + shell_quoted(fs::current_path(error).string()) + "\n";
   if (shrunk || test.scenario) script += "here=$(CDPATH='' cd -- \"$(dirname -- \"$0\")\" && pwd -P) || exit 254\n";
   script += "cd \"${CLIO_PROJECT:-$project}\" || exit 254\n";

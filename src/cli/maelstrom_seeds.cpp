@@ -8,7 +8,6 @@
 #include "src/cli/maelstrom_seeds.hpp"
 
 #include <poll.h>
-#include <sys/prctl.h>
 #include <sys/socket.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -22,6 +21,7 @@
 #include <sstream>
 #include <utility>
 
+#include "checker/platform/platform.hpp"
 #include "src/cli/command.hpp"
 #include "src/maelstrom/store_folder.hpp"
 #include "src/record/stop_on_signal.hpp"
@@ -74,7 +74,7 @@ class SeedProcesses {
   void start() {
     const std::filesystem::path folder = make_run_folder(request_.store, request_.test.workload);
     int ends[2];
-    if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends) != 0) throw NoRun(std::string("no socket: ") + std::strerror(errno));
+    if (platform::open_socket_pair(ends) != 0) throw NoRun(std::string("no socket: ") + std::strerror(errno));
     screen_.out.flush();
     err_.flush();
     sigset_t all, before;
@@ -84,7 +84,7 @@ class SeedProcesses {
     const int error = errno;
     if (pid == 0) {
       for (const int number : {SIGINT, SIGTERM}) (void)std::signal(number, SIG_DFL);
-      prctl(PR_SET_PDEATHSIG, SIGTERM);
+      platform::signal_when_parent_dies(SIGTERM);
     }
     sigprocmask(SIG_SETMASK, &before, nullptr);
     if (pid == 0) {

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "checker/platform/platform.hpp"
 #include "src/cli/program.hpp"
 
 namespace {
@@ -23,6 +24,7 @@ extern "C" void leave_without_the_file(int) {
 }  // namespace
 
 int main(int argc, char** argv) {
+  clio::platform::set_program_name(argv[0]);
   std::signal(SIGABRT, leave_with_internal_error);
   std::signal(SIGBUS, leave_without_the_file);
   std::ios::sync_with_stdio(false);

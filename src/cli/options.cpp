@@ -15,7 +15,7 @@
 #include "adapters/json/strict_json.hpp"
 #include "adapters/objects/shipped.hpp"
 #include "checker/models/aliases.hpp"
-#include "checker/support/give_back_memory.hpp"
+#include "checker/platform/platform.hpp"
 #include "checker/support/nearest.hpp"
 #include "src/cli/known_words.hpp"
 #include "src/report/json.hpp"
@@ -284,7 +284,7 @@ void LimitOptions::add(CLI::App& command) {
       ->type_name("MIB")
       ->group(kLimits)
       ->check(positive_integer)
-      ->each([](const std::string&) { give_back_large_blocks_at_once(); });
+      ->each([](const std::string&) { platform::give_back_large_blocks_at_once(); });
   command.add_option("--jobs,-j", jobs_, "Number of threads")->default_str("one per processor")
       ->type_name("N")
       ->group(kLimits)
@@ -314,7 +314,7 @@ Limits LimitOptions::limits() const {
 Limits LimitOptions::limits_of_classifying() const {
   Limits limits = this->limits();
   limits.search_time = std::chrono::seconds(60);
-  limits.search_memory = static_cast<std::size_t>(sysconf(_SC_PHYS_PAGES)) * static_cast<std::size_t>(sysconf(_SC_PAGESIZE)) / 2;
+  limits.search_memory = static_cast<std::size_t>(platform::machine_memory().value_or(std::numeric_limits<std::size_t>::max()) / 2);
   return limits;
 }
 

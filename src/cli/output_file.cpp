@@ -1,13 +1,12 @@
 // Files that commands write, and what they may replace.
 //
-// A file is written without a name (O_TMPFILE) in the folder where it will stand, so that neither a signal nor a crash leaves a part of it. It gets a name of its own beside its
+// A file is written without a name in the folder where it will stand, so that neither a signal nor a crash leaves a part of it. It gets a name of its own beside its
 // target and is renamed at once: whoever opens the target finds the old file or the new one. Where a file system has no files without a name, an unlinked one is copied instead.
 //
 // Tested by tests/cli/output_file_test.cpp.
 #include "src/cli/output_file.hpp"
 
 #include <fcntl.h>
-#include <sys/sendfile.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -22,6 +21,7 @@
 #include <system_error>
 
 #include "adapters/text/shell_word.hpp"
+#include "checker/platform/platform.hpp"
 #include "src/text/words.hpp"
 
 namespace clio {
@@ -43,13 +43,14 @@ struct Target {
 
 Target target_of(fs::path path) {
   std::error_code ignored;
-  for (int links = 0; links < kLinksMax && fs::is_symlink(path, ignored); ++links) {
-    if (const fs::path open_files = fs::canonical("/proc/self/fd", ignored); !open_files.empty() && fs::canonical(folder_of(path), ignored) == open_files) {
+  for (int links = 0; links < kLinksMax && fs::exists(fs::symlink_status(path, ignored)); ++links) {
+    if (const fs::path open_files = fs::canonical(platform::descriptor_folder(), ignored); !open_files.empty() && fs::canonical(folder_of(path), ignored) == open_files) {
       const std::string number = path.filename().string();
       int descriptor = -1;
       std::from_chars(number.data(), number.data() + number.size(), descriptor);
       return {path, descriptor};
     }
+    if (!fs::is_symlink(path, ignored)) break;
     path = folder_of(path) / fs::read_symlink(path, ignored);
   }
   return {path, std::nullopt};
@@ -57,7 +58,7 @@ Target target_of(fs::path path) {
 
 /// A file in `folder` that has no name; -1, with errno, where there can be none.
 int file_without_name(const fs::path& folder) {
-  const int file = ::open(folder.c_str(), O_TMPFILE | O_RDWR | O_CLOEXEC, 0666);
+  const int file = platform::open_unnamed_file(folder);
   if (file >= 0) return file;
   const fs::path name = folder / (".clio-" + std::to_string(getpid()));
   const int named = ::open(name.c_str(), O_CREAT | O_EXCL | O_RDWR | O_CLOEXEC, 0666);
@@ -74,14 +75,19 @@ void resemble(int file, const struct stat& old) {
 
 /// Gives an open file without a name one. False, with errno, where that fails; then there is no such file.
 bool give_name(int file, const fs::path& name) {
-  const std::string link = "/proc/self/fd/" + std::to_string(file);
-  if (::linkat(AT_FDCWD, link.c_str(), AT_FDCWD, name.c_str(), AT_SYMLINK_FOLLOW) == 0) return true;
+  if (platform::link_unnamed_file(file, name)) return true;
   struct stat status {};
   const int copy = ::open(name.c_str(), O_CREAT | O_EXCL | O_WRONLY | O_CLOEXEC, 0600);
   if (copy < 0) return false;
   bool whole = ::fstat(file, &status) == 0;
   resemble(copy, status);
-  for (off_t at = 0; whole && at < status.st_size;) whole = ::sendfile(copy, file, &at, static_cast<std::size_t>(status.st_size - at)) > 0;
+  std::vector<char> block(std::size_t{1} << 16);
+  for (off_t at = 0; whole && at < status.st_size;) {
+    const ssize_t size = ::pread(file, block.data(), block.size(), at);
+    const ssize_t written = size > 0 ? ::write(copy, block.data(), static_cast<std::size_t>(size)) : size;
+    whole = written > 0;
+    at += written;
+  }
   whole = whole && ::fsync(copy) == 0;
   const int error = errno;
   if (::close(copy) == 0 && whole) return true;

@@ -5,7 +5,8 @@
 #include <filesystem>
 #include <ostream>
 
-#include "src/record/own_program.hpp"
+#include "checker/platform/platform.hpp"
+
 
 namespace clio {
 namespace {
@@ -28,9 +29,9 @@ class PlaygroundCommand final : public Command {
   }
 
   ExitStatus run(Console& console) override {
-    const std::filesystem::path program = own_program();
+    const std::filesystem::path program = platform::own_program();
     if (program.empty())
-      throw UsageError("cannot find the playground without /proc; look for share/clio/clio.html where Clio is installed");
+      throw UsageError("cannot tell where this program is; look for share/clio/clio.html where Clio is installed");
     const std::filesystem::path expected = program.parent_path().parent_path() / "share" / "clio" / "clio.html";
     std::error_code unknown;
     const std::filesystem::path page = std::filesystem::canonical(expected, unknown);

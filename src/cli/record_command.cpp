@@ -8,6 +8,7 @@
 #include "adapters/formats/native/native.hpp"
 #include "adapters/input/temporary.hpp"
 #include "adapters/json/configuration_text.hpp"
+#include "checker/platform/platform.hpp"
 #include "src/cli/command.hpp"
 #include "src/cli/known_words.hpp"
 #include "src/cli/options.hpp"
@@ -178,7 +179,7 @@ class RecordCommand final : public Command {
       throw UsageError(std::string("no temporary folder: ") + error.what());
     }
     const std::string folder = temporary ? temporary->path().string() : request_.folder;
-    Result<store::RunResult, std::string> run = journalled_run(config, {.program = std::filesystem::read_symlink("/proc/self/exe").string(), .folder = folder, .journal = &recorded.recorder()});
+    Result<store::RunResult, std::string> run = journalled_run(config, {.program = platform::own_program().string(), .folder = folder, .journal = &recorded.recorder()});
     if (!run && recorded.recorder().invoked() == 0) {
       recorded.remove();
       throw UsageError("the replicas cannot be run: " + run.error());

@@ -12,6 +12,7 @@
 #include <ostream>
 
 #include "adapters/objects/shipped.hpp"
+#include "checker/platform/platform.hpp"
 #include "src/cli/command.hpp"
 #include "src/cli/grace_after_signal.hpp"
 #include "src/cli/options.hpp"
@@ -42,12 +43,7 @@ Exit status:
 
 using Clock = std::chrono::steady_clock;
 
-std::uint64_t resident_mib() {
-  std::ifstream pages("/proc/self/statm");
-  std::uint64_t all = 0, resident = 0;
-  pages >> all >> resident;
-  return resident * static_cast<std::uint64_t>(sysconf(_SC_PAGESIZE)) >> 20;
-}
+std::uint64_t resident_mib() { return platform::resident_memory().bytes >> 20; }
 
 /// Checks an option's value.
 auto number_from(double least) {

@@ -1,7 +1,6 @@
 #include "src/record/child.hpp"
 
 #include <fcntl.h>
-#include <sys/prctl.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -9,6 +8,8 @@
 #include <csignal>
 #include <cstring>
 #include <utility>
+
+#include "checker/platform/platform.hpp"
 
 namespace clio {
 
@@ -28,7 +29,7 @@ Result<Child, std::string> Child::start(const std::string& program, const std::v
   for (std::string& word : copies) words.push_back(word.data());
   words.push_back(nullptr);
   int ends[2];
-  if (pipe2(ends, O_CLOEXEC) != 0) return Unexpected(std::string("no pipe: ") + std::strerror(errno));
+  if (platform::open_pipe(ends) != 0) return Unexpected(std::string("no pipe: ") + std::strerror(errno));
   const pid_t parent = getpid();
   const pid_t pid = fork();
   if (pid < 0) {
@@ -37,10 +38,11 @@ Result<Child, std::string> Child::start(const std::string& program, const std::v
     return Unexpected("no process: " + why);
   }
   if (pid == 0) {  // only what is safe between fork and exec
-    prctl(PR_SET_PDEATHSIG, SIGKILL);
+    platform::signal_when_parent_dies(SIGKILL);
     if (getppid() != parent) _exit(127);
     dup2(ends[1], STDOUT_FILENO);
-    close_range(3, ~0U, 0);  // above all the recorder's sockets: a copy in a child would keep a connection open that the recorder has closed
+    // Above all the recorder's sockets: a copy in a child would keep a connection open that the recorder has closed.
+    platform::close_other_descriptors();
     sigset_t none;
     sigemptyset(&none);
     sigprocmask(SIG_SETMASK, &none, nullptr);

@@ -1,10 +1,11 @@
 // Between this process and the user's command stands a guard: a small process that waits for either to end and then kills all that the command has
 // started.
 //
-// The idea: the kernel tells the guard when this process dies, even by SIGKILL (PR_SET_PDEATHSIG), but would not tell the command's own children; and the
-// command may start what it likes. So the command gets a process group, which is killed at once, and the guard is its subreaper
-// (PR_SET_CHILD_SUBREAPER): whatever left the group, a daemon for instance, becomes a child of the guard when its parent dies, and is found there.
+// The idea: the kernel tells the guard when this process dies, even by SIGKILL, but would not tell the command's own children; and the
+// command may start what it likes. So the command gets a process group, which is killed at once, and the guard is its subreaper:
+// whatever left the group, a daemon for instance, becomes a child of the guard when its parent dies, and is found there.
 // Of the guard itself only SIGKILL by a stranger makes an end; the command's first process dies with it even then.
+// Without Linux the guard polls for the death of this process, and what left the group lives on.
 // Between fork and exec, and in the guard, only calls that are safe in a signal handler are made.
 //
 // Tested by tests/store/client_process_test.cpp.
@@ -12,7 +13,6 @@
 #include "src/record/client_process.hpp"
 
 #include <fcntl.h>
-#include <sys/prctl.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -20,6 +20,7 @@
 #include <csignal>
 #include <cstring>
 
+#include "checker/platform/platform.hpp"
 #include "src/record/process_tree.hpp"
 
 extern char** environ;
@@ -28,30 +29,6 @@ namespace clio {
 namespace {
 
 constexpr int kSignalBase = 128;  // an exit status above it names a signal, as shells do
-
-/// Kills the children of this process that are left, and theirs, until there are none.
-void kill_descendants() {
-  for (;;) {
-    while (waitpid(-1, nullptr, WNOHANG) > 0) {
-    }
-    const int file = open("/proc/thread-self/children", O_RDONLY | O_CLOEXEC);
-    if (file < 0) return;
-    char text[4096];
-    const ssize_t size = read(file, text, sizeof text);
-    close(file);
-    if (size <= 0) return;
-    pid_t pid = 0;
-    for (ssize_t i = 0; i < size; ++i) {
-      if (text[i] >= '0' && text[i] <= '9') {
-        pid = pid * 10 + (text[i] - '0');
-      } else if (pid > 0) {
-        kill(pid, SIGKILL);
-        pid = 0;
-      }
-    }
-    if (waitpid(-1, nullptr, 0) < 0 && errno == ECHILD) return;
-  }
-}
 
 /// Runs the command and watches over it; does not return.
 [[noreturn]] void guard(pid_t parent, int input, int output, int errors, char* const* words, char* const* environment) {
@@ -63,8 +40,8 @@ void kill_descendants() {
   sigaddset(&watched, SIGTERM);
   sigaddset(&watched, SIGCHLD);
   sigprocmask(SIG_SETMASK, &watched, nullptr);
-  prctl(PR_SET_CHILD_SUBREAPER, 1);
-  prctl(PR_SET_PDEATHSIG, SIGTERM);
+  platform::adopt_orphans();
+  platform::signal_when_parent_dies(SIGTERM);
   if (getppid() != parent) _exit(0);
 
   const pid_t self = getpid();
@@ -72,7 +49,7 @@ void kill_descendants() {
   if (client < 0) _exit(kSignalBase - 1);
   if (client == 0) {
     setpgid(0, 0);
-    prctl(PR_SET_PDEATHSIG, SIGKILL);
+    platform::signal_when_parent_dies(SIGKILL);
     if (getppid() != self) _exit(0);
     for (const int number : {SIGINT, SIGQUIT, SIGHUP, SIGPIPE}) std::signal(number, SIG_DFL);
     sigset_t none;
@@ -81,26 +58,25 @@ void kill_descendants() {
     dup2(input, STDIN_FILENO);
     dup2(output, STDOUT_FILENO);
     if (errors >= 0) dup2(errors, STDERR_FILENO);
-    close_range(3, ~0U, 0);
+    platform::close_other_descriptors();
     execve(words[0], words, environment);
     _exit(kSignalBase - 1);
   }
   setpgid(client, client);  // whichever of the two is first
   close(STDIN_FILENO), close(STDOUT_FILENO);
-  close_range(3, ~0U, 0);   // the pipes' ends above all: else nobody would see them close
+  platform::close_other_descriptors();  // the pipes' ends above all: else nobody would see them close
 
   siginfo_t ended{};
   for (;;) {
     // Not reaped yet, so that its number names nobody else when its group is killed.
     if (waitid(P_PID, static_cast<id_t>(client), &ended, WEXITED | WNOHANG | WNOWAIT) == 0 && ended.si_pid == client) break;
-    siginfo_t told{};
-    if (sigwaitinfo(&watched, &told) == SIGTERM) break;
+    if (platform::wait_until_told_to_end(watched, parent)) break;
   }
   kill(-client, SIGKILL);
   int status = 0;
   while (waitpid(client, &status, 0) < 0 && errno == EINTR) {
   }
-  kill_descendants();
+  platform::kill_children();
   _exit(WIFEXITED(status) ? WEXITSTATUS(status) : kSignalBase + WTERMSIG(status));
 }
 
@@ -149,7 +125,7 @@ Result<ClientProcess, std::string> ClientProcess::start(const std::string& comma
     }
   };
   for (std::size_t i = 0; i < (errors == Errors::piped ? 3 : 2); ++i) {
-    if (pipe2(ends[i], O_CLOEXEC) == 0) continue;
+    if (platform::open_pipe(ends[i]) == 0) continue;
     const std::string why = std::strerror(errno);
     close_all();
     return Unexpected("no pipe: " + why);

@@ -12,8 +12,8 @@
 
 #include "adapters/json/configuration_text.hpp"
 #include "adapters/text/shell_word.hpp"
+#include "checker/platform/platform.hpp"
 #include "src/record/members.hpp"
-#include "src/record/own_program.hpp"
 #include "src/record/placeholders.hpp"
 #include "src/record/runtime.hpp"
 
@@ -150,7 +150,7 @@ Result<SystemProgram, std::string> SystemProgram::named(const std::string& syste
   const std::string name = system.substr(0, system.find(' '));
   if (name.empty() || name.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-") != std::string::npos)
     return Unexpected("found \"" + system + "\"; expected a system and its settings, such as redis or \"redis --wait 1\"");
-  const std::filesystem::path beside = own_program().parent_path() / ("clio-" + name);
+  const std::filesystem::path beside = platform::own_program().parent_path() / ("clio-" + name);
   const bool here = beside.is_absolute() && access(beside.c_str(), X_OK) == 0;
   SystemProgram program{.command = here ? shell_quoted(beside.string()) : "clio-" + name, .arguments = system.substr(name.size())};
   if (!here && !output_of("command -v " + program.command))

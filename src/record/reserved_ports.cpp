@@ -13,6 +13,8 @@
 #include <stdexcept>
 #include <string>
 
+#include "checker/platform/platform.hpp"
+
 namespace clio {
 namespace {
 
@@ -21,7 +23,7 @@ constexpr unsigned kFirstPort = 20'000, kPortCount = 12'000;  // below the ports
 /// A socket that is bound to the address, or -1.
 template <class Address>
 int socket_bound_to(int family, int type, const Address& address) {
-  const int descriptor = socket(family, type | SOCK_CLOEXEC, 0);
+  const int descriptor = platform::open_socket(family, type);
   if (descriptor < 0 || bind(descriptor, reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0) return descriptor;
   close(descriptor);
   return -1;

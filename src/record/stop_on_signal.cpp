@@ -1,12 +1,12 @@
 // Tested by tests/cli/stop_on_signal_test.cpp and tests/gate/gate_test.cpp.
 #include "src/record/stop_on_signal.hpp"
 
-#include <sys/syscall.h>
 #include <unistd.h>
 
 #include <csignal>
 #include <cstdint>
-#include <ctime>
+
+#include "checker/platform/platform.hpp"
 
 namespace clio {
 namespace {
@@ -17,19 +17,12 @@ std::atomic<std::int64_t> asked_at{0};  ///< seconds on the monotonic clock
 const StopOnSignal* outermost_stop = nullptr;
 pid_t outermost_stop_pid = 0;  ///< a forked child begins anew
 
-/// The C library reads the time stamp counter, which faults if the signal comes during a step of the simulator. The kernel may read it.
-std::int64_t seconds_now() {
-  timespec now{};
-  syscall(SYS_clock_gettime, CLOCK_MONOTONIC, &now);
-  return now.tv_sec;
-}
-
 void on_signal(int caught) {
   if (signal_number.load() == 0) {
-    asked_at.store(seconds_now());
+    asked_at.store(platform::monotonic_seconds());
     signal_number.store(caught);
     stop_asked.store(true);
-  } else if (seconds_now() > asked_at.load() + 1) {
+  } else if (platform::monotonic_seconds() > asked_at.load() + 1) {
     (void)std::signal(caught, SIG_DFL);
     (void)std::raise(caught);
   }

@@ -1,7 +1,7 @@
 # The simulator of unmodified programs. It depends on nothing else of Clio. Where it cannot be built, Simulator::make() says so.
 find_path(CLIO_SECCOMP_HEADERS seccomp.h)
 find_library(CLIO_SECCOMP NAMES seccomp)
-if(CMAKE_SYSTEM_NAME STREQUAL "Linux" AND CMAKE_SYSTEM_PROCESSOR MATCHES "^(x86_64|AMD64)$" AND CLIO_SECCOMP_HEADERS AND CLIO_SECCOMP)
+if(CLIO_PLATFORM STREQUAL "linux" AND CMAKE_SYSTEM_PROCESSOR MATCHES "^(x86_64|AMD64)$" AND CLIO_SECCOMP_HEADERS AND CLIO_SECCOMP)
   file(GLOB_RECURSE clio_tracer_sources CONFIGURE_DEPENDS *.cpp)
   list(FILTER clio_tracer_sources EXCLUDE REGEX "/unavailable\\.cpp$")
   add_library(clio_tracer STATIC ${clio_tracer_sources})

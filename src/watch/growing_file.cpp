@@ -10,18 +10,21 @@
 #include <thread>
 #include <utility>
 
+#include "checker/platform/platform.hpp"
+
 namespace clio::watch {
 namespace {
 
 constexpr std::size_t kPieceBytes = std::size_t{256} << 10;
-constexpr int kPipeBytes = 1 << 20;  // what Linux grants everybody
-
 constexpr std::size_t kTailBytes = 4096;
 constexpr const char* kOnlyGrows = " while it was watched; expected a recording that only grows";
 
 std::string said_by_system() { return std::generic_category().message(errno); }
 
-std::int64_t change_time_ns(const struct stat& status) { return status.st_ctim.tv_sec * 1'000'000'000 + status.st_ctim.tv_nsec; }
+std::int64_t change_time_ns(const struct stat& status) {
+  const timespec changed = platform::change_time(status);
+  return changed.tv_sec * 1'000'000'000 + changed.tv_nsec;
+}
 
 /// Fills `bytes` from this offset of the file. False if it has fewer.
 bool read_at(int file, std::uint64_t offset, std::string& bytes) {
@@ -45,10 +48,7 @@ Result<GrowingFile, std::string> GrowingFile::open(const std::string& path) {
   opened.regular_ = S_ISREG(status.st_mode);
   opened.changed_ns_ = change_time_ns(status);
   if (opened.regular_ && path != "-") opened.path_ = path;
-#ifdef F_SETPIPE_SZ
-  // The writer then seldom waits while something is judged.
-  if (S_ISFIFO(status.st_mode)) (void)::fcntl(opened.file_, F_SETPIPE_SZ, kPipeBytes);
-#endif
+  if (S_ISFIFO(status.st_mode)) platform::enlarge_pipe(opened.file_);
   return opened;
 }
 

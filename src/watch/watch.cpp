@@ -22,7 +22,7 @@
 #include <utility>
 
 #include "checker/kafka/kafka.hpp"
-#include "checker/support/give_back_memory.hpp"
+#include "checker/platform/platform.hpp"
 #include "src/watch/closed_part.hpp"
 #include "src/watch/earlier_view.hpp"
 
@@ -268,7 +268,7 @@ Result<std::vector<Violation>, InputError> Watch::judge(bool ended, Backlog back
       judged_lines_ = text_.lines();
       judged_bytes_ = text_.bytes();
       if (position_ - tidied_at_ >= kBetweenTidying) {  // else the heap grows by what lies between its holes
-        give_back_memory();
+        platform::give_back_memory();
         tidied_at_ = position_;
       }
       return found;

@@ -12,7 +12,7 @@ list(FILTER clio_fuzzed_sources EXCLUDE REGEX "/adapters/(lint|unwritten_reads)[
 list(FILTER clio_fuzzed_sources EXCLUDE REGEX "/adapters/systems/")  # programs of their own
 set(clio_fuzzed_objects ${PROJECT_BINARY_DIR}/generated/adapters/objects/shipped_objects.cpp)
 set_source_files_properties(${clio_fuzzed_objects} PROPERTIES GENERATED TRUE)
-add_library(clio_fuzzed STATIC ${clio_fuzzed_sources} ${clio_fuzzed_objects} properties.cpp ${PROJECT_SOURCE_DIR}/tests/support/history_difference.cpp
+add_library(clio_fuzzed STATIC ${clio_fuzzed_sources} ${clio_fuzzed_objects} $<TARGET_OBJECTS:clio_platform> properties.cpp ${PROJECT_SOURCE_DIR}/tests/support/history_difference.cpp
             ${PROJECT_SOURCE_DIR}/tests/support/columnar_seal.cpp ${PROJECT_SOURCE_DIR}/tests/support/jepsen_readers.cpp ${PROJECT_SOURCE_DIR}/checker/graph/graph.cpp)
 target_include_directories(clio_fuzzed PUBLIC ${PROJECT_SOURCE_DIR})
 add_dependencies(clio_fuzzed clio_shipped_objects)

@@ -1,11 +1,11 @@
 #include "adapters/formats/columnar/layout.hpp"
 
 #define XXH_INLINE_ALL  // nothing to link
-#include <sys/mman.h>
-#include <unistd.h>
 #include <xxhash.h>
 
 #include <algorithm>
+
+#include "checker/platform/platform.hpp"
 
 namespace clio::columnar {
 
@@ -52,13 +52,7 @@ std::uint64_t checksum_by_blocks(std::string_view bytes) {
 void PagingOut::page_out(std::size_t size) {
   const std::string_view bytes = left_.substr(0, size);
   left_.remove_prefix(size);
-#ifdef MADV_PAGEOUT
-  const auto page = static_cast<std::uintptr_t>(sysconf(_SC_PAGESIZE));
-  const auto begin = (reinterpret_cast<std::uintptr_t>(bytes.data()) + page - 1) / page * page, end = reinterpret_cast<std::uintptr_t>(bytes.data() + bytes.size()) / page * page;
-  if (begin < end) (void)madvise(reinterpret_cast<void*>(begin), end - begin, MADV_PAGEOUT);  // NOLINT(*-int-to-ptr): an address
-#else
-  (void)bytes;
-#endif
+  platform::page_out(bytes.data(), bytes.size());
 }
 
 }  // namespace clio::columnar
