@@ -18,8 +18,9 @@ namespace {
 
 constexpr int kUnusable = 2;  // Clio's exit status for "cannot be used", which no verdict has
 
-// The loader splits this at ':' and ';' before it puts in the program's folder for $ORIGIN, so the folder may have any name.
+// The loader splits these at ':' and ';' before it puts in the program's folder for $ORIGIN, so the folder may have any name.
 constexpr const char* kLibraryPath = "$ORIGIN/../../lib/clio/runtime:$ORIGIN/../../lib/clio";
+constexpr const char* kLibraryPathInWheel = "$ORIGIN/lib/runtime:$ORIGIN/lib";  // `pip install --target` would drop PREFIX/lib
 
 /// Writes this program's absolute path, without symbolic links, to `path`. Works without /proc too.
 bool find_launcher(char (&path)[PATH_MAX]) {
@@ -42,7 +43,9 @@ int main(int argc, char** argv) {
   const int prefix_length = static_cast<int>(prefix_end - launcher);
 
   char loader[PATH_MAX + 64], program[PATH_MAX + 64];
-  std::snprintf(loader, sizeof loader, "%.*s/lib/clio/runtime/ld-linux.so", prefix_length, launcher);
+  std::snprintf(loader, sizeof loader, "%.*s/libexec/clio/lib/runtime/ld-linux.so", prefix_length, launcher);
+  const bool in_wheel = access(loader, F_OK) == 0;
+  if (!in_wheel) std::snprintf(loader, sizeof loader, "%.*s/lib/clio/runtime/ld-linux.so", prefix_length, launcher);
   std::snprintf(program, sizeof program, "%.*s/libexec/clio/%s", prefix_length, launcher, name);
   for (const char* needed : {program, loader}) {
     if (access(needed, R_OK) == 0) continue;
@@ -55,7 +58,7 @@ int main(int argc, char** argv) {
   }
 
   // The program learns its path from argv[0], since its /proc/self/exe is the loader.
-  const char* const before[] = {loader, "--library-path", kLibraryPath, "--argv0", launcher, program};
+  const char* const before[] = {loader, "--library-path", in_wheel ? kLibraryPathInWheel : kLibraryPath, "--argv0", launcher, program};
   auto** const arguments = static_cast<const char**>(std::calloc(std::size(before) + static_cast<std::size_t>(argc) + 1, sizeof(char*)));
   if (arguments != nullptr) {
     std::copy(argv + std::min(argc, 1), argv + argc, std::copy(std::begin(before), std::end(before), arguments));
