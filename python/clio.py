@@ -12,6 +12,7 @@
     assert verdict, verdict.explanation
 
 Needs Python 3.8 and its standard library. check() also needs Clio itself: the library libclio.so.0 or the program clio.
+pip installs the program with this module.
 """
 
 import ctypes
@@ -21,7 +22,9 @@ import json
 import math
 import os
 import shutil
+import signal
 import subprocess
+import sys
 import threading
 import time
 from concurrent.futures import Future
@@ -30,6 +33,7 @@ from functools import partial
 from typing import Any, BinaryIO, Callable, Dict, Iterable, List, Mapping, NamedTuple, Optional, Sequence, Set, Tuple, Union, overload
 
 __all__ = ["Error", "Operation", "Recorder", "Verdict", "Verdicts", "check"]
+__version__ = ""  # the wheel's copy of this file has the version here
 
 Name = Union[int, str]  # of a process, a key or a node; 1 and "1" are different
 Value = Union[None, bool, int, float, str, Sequence[Any]]  # what a store holds; a sequence is a list or tuple of values
@@ -531,7 +535,21 @@ def _near(folder: str, name: str) -> List[str]:
     return [os.path.join(here, name)] + [os.path.normpath(os.path.join(here, "..", "..", "..", folder, name))] * installed
 
 
+def _program_of_wheel() -> Optional[str]:
+    """The program that pip installed with this module. None if pip did not install the module."""
+    if not __version__ or not __package__:
+        return None
+    packages = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
+    for prefix in (".", "../../.."):  # the folder of `pip install --target`; PREFIX/lib/python3.X/site-packages
+        program = shutil.which(os.path.normpath(os.path.join(packages, prefix, "bin", "clio")))
+        if program:
+            return program
+    return None
+
+
 def _library() -> Optional[ctypes.CDLL]:
+    if _program_of_wheel():  # a library on this machine may be of another version
+        return None
     for path in [*_near("lib", "libclio.so.0"), "libclio.so.0"]:  # the last one where the linker finds it
         try:
             return ctypes.CDLL(path)
@@ -541,7 +559,7 @@ def _library() -> Optional[ctypes.CDLL]:
 
 
 def _program() -> str:
-    program = os.environ.get("CLIO")
+    program = os.environ.get("CLIO") or _program_of_wheel()
     for name in [*_near("bin", "clio"), "clio"]:
         program = program or shutil.which(name)
     if program:
@@ -666,3 +684,19 @@ def _operations(source: _Source, ids: List[int]) -> List[Dict[str, Any]]:
             elif "annotation" not in entry and not entry.keys() <= _OF_HEADER:
                 break
     return list(found.values())
+
+
+def _main() -> None:
+    """`python -m clio` becomes the program."""
+    for ignored_by_python in (signal.SIGPIPE, signal.SIGXFSZ):
+        signal.signal(ignored_by_python, signal.SIG_DFL)
+    try:
+        program = _program()
+        os.execvp(program, [program, *sys.argv[1:]])
+    except (Error, OSError) as error:
+        print(f"clio: cannot start the program: {error}", file=sys.stderr)
+        sys.exit(2)
+
+
+if __name__ == "__main__":
+    _main()

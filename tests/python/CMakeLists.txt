@@ -15,3 +15,9 @@ foreach(line IN LISTS clio_python_classes)
   endif()
   set_tests_properties(Python.${name} PROPERTIES LABELS python SKIP_REGULAR_EXPRESSION "^Skipped: there is no Python" TIMEOUT 600)
 endforeach()
+
+# The wheel, packed from this build and installed in a new virtual environment. A program with a sanitizer is not packed.
+if(Python3_Interpreter_FOUND AND NOT CLIO_SANITIZE)
+  add_test(NAME Package.IsInstalledByPip COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/wheel_test.py --build ${PROJECT_BINARY_DIR})
+  set_tests_properties(Package.IsInstalledByPip PROPERTIES LABELS package TIMEOUT 600 SKIP_RETURN_CODE 77)
+endif()
