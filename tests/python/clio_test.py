@@ -471,7 +471,7 @@ class ExampleTest(ClioTest):
     def test_the_page_shows_the_files(self):
         page = (ROOT / "docs" / "library.md").read_text()
         files = sorted((self.EXAMPLES / "library").iterdir())
-        self.assertEqual(len(files), 4)
+        self.assertEqual(len(files), 6)
         for file in files:
             self.assertIn("".join("    " * bool(line.strip()) + line for line in file.read_text().splitlines(keepends=True)), page, file)
 
