@@ -1,0 +1,59 @@
+# Builds the packages of a tag, tries them on an old Linux, and attaches them to the tag's release.
+name: release
+on: {push: {tags: ['v*']}}
+permissions: {}
+jobs:
+  build:
+    runs-on: ubuntu-24.04
+    container: debian:12  # the .deb is for this release, and the playground is tested with its emscripten
+    permissions: {contents: read}
+    steps:
+      - run: |
+          apt-get update -qq
+          apt-get install -qq --no-install-recommends ca-certificates git
+          git config --global --add safe.directory "$GITHUB_WORKSPACE"  # the program names its commit
+      - uses: actions/checkout@v7
+        with: {persist-credentials: false}
+      - run: scripts/release.sh build-packages "$GITHUB_REF_NAME"
+      - uses: actions/upload-artifact@v7
+        with: {name: release, path: build-packages/, if-no-files-found: error, overwrite: true}
+  try:
+    needs: build
+    runs-on: ubuntu-24.04
+    container: almalinux:8  # glibc 2.28, no compiler, and none of Clio's libraries
+    steps:
+      - run: dnf install -y -q gzip python3.11 tar
+      - {uses: actions/download-artifact@v8, with: {name: release}}
+      - name: Judge a stale read with the tarball and with the wheel
+        run: |
+          sha256sum --check SHA256SUMS
+          mkdir tarball
+          tar -xzf clio-*.tar.gz -C tarball --strip-components=1
+          python3.11 -m venv venv
+          venv/bin/pip install --no-index clio_check-*.whl
+          cat >stale.jsonl <<'END'
+          {"process":1,"op":"write","key":"x","value":5,"call":0,"return":10}
+          {"process":2,"op":"read","key":"x","value":null,"call":20,"return":30}
+          END
+          for clio in tarball/bin/clio venv/bin/clio; do
+            "$clio" check -m sequential stale.jsonl
+            status=0
+            "$clio" check -m linearizable stale.jsonl || status=$?
+            test "$status" = 1
+          done
+          venv/bin/python -c 'import clio; assert clio.check("stale.jsonl", "linearizable").answer == "violated"'
+  publish:
+    needs: try
+    runs-on: ubuntu-24.04
+    permissions: {contents: write}  # this job runs none of the project's code
+    env:
+      GH_TOKEN: ${{ github.token }}
+      GH_REPO: ${{ github.repository }}
+    steps:
+      - {uses: actions/download-artifact@v8, with: {name: release, path: release}}
+      - run: |
+          if gh release view "$GITHUB_REF_NAME" >/dev/null 2>&1; then
+            gh release upload "$GITHUB_REF_NAME" release/* --clobber
+          else
+            gh release create "$GITHUB_REF_NAME" release/* --verify-tag --generate-notes
+          fi
