@@ -1,10 +1,8 @@
 gate:
   image: debian:12
   rules: [{if: $CI_PIPELINE_SOURCE == "merge_request_event"}]
-  cache: {key: clio-1, paths: [clio.deb], when: always}  # clio-2 builds Clio anew
+  cache: {key: clio-1, paths: [clio.deb, clio.tar.gz], when: always}  # change the key to get a newer Clio
   script:
-    - clio/install.sh https://example.org/clio.git
-    - ./our-server --port 7000 >server.log 2>&1 &
-    - timeout 60 bash -c 'until (: </dev/tcp/localhost/7000) 2>/dev/null; do sleep 1; done'
-    - clio gate clio/gate.json
-  artifacts: {when: always, paths: [clio-gate/], reports: {junit: clio-gate/latest/junit.xml}}
+    - clio/install.sh https://example.org/clio.git  # or a release's tarball, see clio/install.sh
+    - clio/with-server.sh clio gate clio/gate.json
+  artifacts: {when: always, paths: [clio-gate/, server-*.log], reports: {junit: clio-gate/latest/junit.xml}}

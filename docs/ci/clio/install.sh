@@ -1,14 +1,46 @@
 #!/bin/sh
-# Installs Clio on Debian or Ubuntu, as root. It is built once, into clio.deb, which the job's cache keeps.
-#     clio/install.sh https://example.org/clio.git
+# Installs Clio, as root. It is built or fetched only once: the package stays in this folder, as clio.deb or clio.tar.gz, for a cache or for later jobs.
+#     clio/install.sh https://example.org/clio.git                 builds it, on Debian or Ubuntu
+#     clio/install.sh https://example.org/clio-0.2.0-Linux.tar.gz  unpacks a release's tarball into $PREFIX (/usr/local), on any x86-64 Linux
+# A tarball may also be a path. A .deb works likewise, on the system that it was built for.
 set -eu
-apt-get update -qq
-if [ ! -f clio.deb ]; then
-  apt-get install -qq --no-install-recommends ca-certificates git >/dev/null
-  source=$(mktemp -d)
-  git clone -q --depth 1 "$1" "$source"
-  (cd "$source" && scripts/install-dependencies.sh && cmake --preset release -DCLIO_BUILD_TESTS=OFF && cmake --build build && cd build && cpack -G DEB)
-  mv "$source"/build/clio_*.deb clio.deb
+from=${1:-}
+
+apt_install() {
+  apt-get update -qq
+  apt-get install -qq --no-install-recommends "$@" >/dev/null
+}
+
+case $from in
+  *.tar.gz) package=clio.tar.gz ;;
+  *) package=clio.deb ;;
+esac
+
+case $from in
+  *://*.tar.gz | *://*.deb)
+    if [ ! -f $package ]; then
+      command -v curl >/dev/null || apt_install ca-certificates curl
+      curl --fail --silent --show-error --location --output $package.part "$from"  # a cache must not keep half a package
+      mv $package.part $package
+    fi ;;
+  *.tar.gz | *.deb) cmp -s "$from" $package || cp "$from" $package ;;
+  *)
+    if [ ! -f $package ]; then
+      apt_install ca-certificates git
+      source=$(mktemp -d)
+      git clone -q --depth 1 "${from:?name a repository or a package of Clio}" "$source"
+      (cd "$source" && scripts/install-dependencies.sh && cmake --preset release -DCLIO_BUILD_TESTS=OFF && cmake --build build && cd build && cpack -G DEB)
+      mv "$source"/build/clio_*.deb $package
+    fi ;;
+esac
+
+if [ $package = clio.deb ]; then
+  apt_install ./clio.deb python3  # Python for client.py
+  clio --version
+else
+  prefix=${PREFIX:-/usr/local}
+  mkdir -p "$prefix"
+  tar -xzf $package -C "$prefix" --strip-components=1 --no-same-owner --no-overwrite-dir
+  command -v python3 >/dev/null || apt_install python3
+  "$prefix/bin/clio" --version
 fi
-apt-get install -qq --no-install-recommends ./clio.deb python3 >/dev/null  # Python for client.py
-clio --version

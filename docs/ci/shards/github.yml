@@ -1,22 +1,44 @@
+# The gate in eight jobs, each with its own server. Use it in place of .github/workflows/gate.yml.
 name: gate
-on: pull_request
+on: {pull_request: {}, push: {branches: [main]}}  # pull requests can use the cache that main has filled
 permissions: {contents: read}
+env:
+  CLIO_FROM: https://example.org/clio.git  # or a release's tarball, see clio/install.sh
 jobs:
+  clio:  # builds or fetches Clio for the other jobs
+    runs-on: ubuntu-24.04
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/cache@v6
+        with: {path: "clio.deb\nclio.tar.gz", key: clio-1}  # change the key to get a newer Clio
+      - run: sudo clio/install.sh "$CLIO_FROM"
+      - uses: actions/upload-artifact@v7
+        with: {name: clio, path: "clio.deb\nclio.tar.gz", overwrite: true}
   shard:
+    needs: clio
     runs-on: ubuntu-24.04
     strategy: {fail-fast: false, matrix: {shard: [1, 2, 3, 4, 5, 6, 7, 8]}}
     steps:
       - uses: actions/checkout@v7
-      - run: sudo clio/install.sh https://example.org/clio.git
-      - run: clio gate clio/gate.json --shard ${{ matrix.shard }}/8 --out shard
-      - {uses: actions/upload-artifact@v7, with: {name: 'shard-${{ matrix.shard }}', path: shard/}}
+      - {uses: actions/download-artifact@v8, with: {name: clio}}
+      - run: sudo clio/install.sh "$CLIO_FROM"
+      - run: clio/with-server.sh clio gate clio/gate.json --shard ${{ matrix.shard }}/${{ strategy.job-total }} --out shard
+      - uses: actions/upload-artifact@v7
+        if: always()
+        # Not all of shard/: the upload follows the link `latest`, so the shard would be there twice.
+        with: {name: 'shard-${{ matrix.shard }}', path: "shard/latest/\nserver-*.log", overwrite: true}
   gate:
     needs: shard
-    if: always()  # a shard that is missing is named, and the gate fails
+    if: always()  # the merge fails if a shard is missing or unfinished, and names it
     runs-on: ubuntu-24.04
     steps:
       - uses: actions/checkout@v7
-      - run: sudo clio/install.sh https://example.org/clio.git
-      - {uses: actions/download-artifact@v8, with: {path: shards}}
+      - {uses: actions/download-artifact@v8, with: {name: clio}}
+      - run: sudo clio/install.sh "$CLIO_FROM"
+      - {uses: actions/download-artifact@v8, with: {pattern: 'shard-*', path: shards}}
       - run: clio gate --merge shards
-      - {uses: actions/upload-artifact@v7, if: always(), with: {name: gate, path: clio-gate/}}
+      - run: cat clio-gate/latest/summary.md >>"$GITHUB_STEP_SUMMARY"
+        if: always()
+      - uses: actions/upload-artifact@v7
+        if: always()
+        with: {name: gate, path: clio-gate/, overwrite: true}

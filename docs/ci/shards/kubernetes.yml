@@ -1,6 +1,7 @@
-# kubectl create -f kubernetes.yml; kubectl wait --for=condition=complete --timeout=1h job/gate-shards
-# Then, in a pod with the same volume: clio gate --merge /work/shards
-# The image has clio; the volume `gate` is one that many pods may write to, and holds gate.json.
+# The gate in eight pods, each with its own server.
+#     kubectl create -f kubernetes.yml && kubectl wait --for=condition=complete --timeout=1h job/gate-shards
+# If that succeeds, run `clio gate --merge shards` in a pod with the same image, folder and volume. Only the merge gives the verdict.
+# The image has Clio (clio/install.sh), and your server and the folder clio/ in /project. Many pods must be able to write to the volume `gate`.
 apiVersion: batch/v1
 kind: Job
 metadata: {name: gate-shards}
@@ -13,8 +14,15 @@ spec:
       restartPolicy: OnFailure
       containers:
         - name: shard
-          image: example.org/clio
-          workingDir: /work
-          command: [sh, -c, 'rm -rf shards/$JOB_COMPLETION_INDEX; clio gate gate.json --shard $((JOB_COMPLETION_INDEX + 1))/8 --out shards/$JOB_COMPLETION_INDEX']
-          volumeMounts: [{name: work, mountPath: /work}]
-      volumes: [{name: work, persistentVolumeClaim: {claimName: gate}}]
+          image: example.org/our-server
+          workingDir: /project
+          command:
+            - sh
+            - -ec
+            - |
+              shard=$((JOB_COMPLETION_INDEX + 1))
+              rm -rf "shards/$shard"
+              # A failing pod would end the other shards too. The merge names a shard that failed.
+              clio/with-server.sh clio gate clio/gate.json --shard "$shard/8" --out "shards/$shard" || true
+          volumeMounts: [{name: shards, mountPath: /project/shards}]
+      volumes: [{name: shards, persistentVolumeClaim: {claimName: gate}}]

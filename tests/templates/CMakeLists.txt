@@ -1,0 +1,16 @@
+# What people copy: the CI templates, the release workflow, and the examples in Rust and Java. Each class of a *_test.py is a test.
+# Debian's Python comes first, because it sees the modules that scripts/install-dependencies.sh --templates installs.
+find_program(CLIO_TEMPLATES_PYTHON python3 HINTS /usr/bin)
+foreach(file IN ITEMS schemas_test.py jobs_test.py languages_test.py)
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/${file})
+  file(STRINGS ${file} classes REGEX "^class [A-Za-z]+Test\\(")
+  foreach(line IN LISTS classes)
+    string(REGEX REPLACE "^class ([A-Za-z]+)Test.*" "\\1" name "${line}")
+    if(CLIO_TEMPLATES_PYTHON)
+      add_test(NAME Templates.${name} COMMAND ${CLIO_TEMPLATES_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/${file} $<TARGET_FILE:clio> ${name}Test)
+    else()
+      add_test(NAME Templates.${name} COMMAND sh -c "echo 'Skipped: there is no python3'; exit 77")
+    endif()
+    set_tests_properties(Templates.${name} PROPERTIES LABELS templates SKIP_RETURN_CODE 77 TIMEOUT 600)
+  endforeach()
+endforeach()

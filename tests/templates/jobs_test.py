@@ -1,0 +1,173 @@
+"""The CI templates do what they say: their steps run here, in the stand-ins of services.py."""
+import functools
+import http.server
+import shutil
+import socket
+import tarfile
+import threading
+
+import services
+from harness import CLIO, ROOT, TEMPLATES, InFolder, main, needs_yaml, run, write_script, yaml
+from services import SHARDS, Project
+
+
+class Gate:
+    """Tests of every template of a gate. A subclass names its `service` and `template`."""
+
+    servers, builds = 1, 1
+
+    def gate(self, status, **faults):
+        project = Project(self.folder, **faults)
+        self.assertEqual(getattr(services, self.service)(project, TEMPLATES / self.template), status, project.output)
+        self.assertEqual((project.count("starts"), project.count("builds")), (self.servers, self.builds), project.output)
+        return project
+
+    def assert_kept(self, pattern):
+        self.assertTrue(list((self.folder / "artifacts").glob(pattern)), pattern)
+
+    def test_a_correct_server_passes(self):
+        self.gate(0)
+
+    def test_a_lagging_server_fails(self):
+        project = self.gate(1, lag=3600)
+        self.assertIn("linearizable is violated", project.output)
+        if self.service == "github":
+            self.assertIn("violated", project.jobs[-1].summary.read_text())
+        if self.service == "gitlab":
+            self.assert_kept("gate/" + yaml.safe_load((TEMPLATES / self.template).read_text())["gate"]["artifacts"]["reports"]["junit"])
+        if self.service in ("github", "gitlab"):
+            self.assert_kept("gate/clio-gate/latest/result.json")
+
+
+class ShardedGate(Gate):
+    servers = SHARDS
+
+    def test_a_shard_without_its_server_fails_the_gate_and_is_named(self):
+        project = self.gate(2, broken_start=2)
+        self.assertRegex(project.output, "the server exited.*no space left")
+        self.assertRegex(project.output, rf"2/{SHARDS}.* missing|missing.* 2/{SHARDS}")
+        if self.service in ("github", "gitlab"):
+            self.assert_kept("shard-2/server-*.log")
+
+
+@needs_yaml
+class GitHubTest(Gate, InFolder):
+    service, template = "github", ".github/workflows/gate.yml"
+
+    def test_a_correct_server_passes(self):
+        project = self.gate(0)
+        self.assert_kept("sarif/results.sarif")
+        shutil.rmtree(self.folder / "artifacts")
+        self.assertEqual(services.github(project, TEMPLATES / self.template), 0, project.output)
+        self.assertEqual(project.count("builds"), 1, "the second run has the package from the cache")
+
+    def test_the_token_may_upload_sarif_in_a_private_repository(self):
+        permissions = yaml.safe_load((TEMPLATES / self.template).read_text())["permissions"]
+        self.assertEqual(permissions, {"contents": "read", "actions": "read", "security-events": "write"})
+
+
+@needs_yaml
+class GitLabTest(Gate, InFolder):
+    service, template = "gitlab", ".gitlab-ci.yml"
+
+
+@needs_yaml
+class GitHubShardsTest(ShardedGate, InFolder):
+    service, template = "github", "shards/github.yml"
+
+
+@needs_yaml
+class GitLabShardsTest(ShardedGate, InFolder):
+    service, template = "gitlab", "shards/gitlab.yml"
+
+
+@needs_yaml
+class KubernetesShardsTest(ShardedGate, InFolder):
+    service, template, builds = "kubernetes", "shards/kubernetes.yml", 0
+
+
+class SlurmShardsTest(ShardedGate, InFolder):
+    service, template, builds = "slurm", "shards/slurm.sh", 0
+
+    def test_a_gate_that_needs_no_server_gets_none(self):
+        project = Project(self.folder)
+        (project.repository / "clio/with-server.sh").unlink()
+        (project.repository / "clio/gate.json").write_text('{"clio_gate": 1, "seeds": {"count": 2}, "subjects": [{"name": "a", "protocol": "primary-backup", "keeps": ["linearizable"]}]}')
+        self.assertEqual((services.slurm(project, TEMPLATES / self.template), project.count("starts")), (0, 0), project.output)
+
+
+class WithServerTest(InFolder):
+    def setUp(self):
+        super().setUp()
+        self.project = Project(self.folder)
+        self.job = self.project.new_job().check_out()
+        self.address = ("127.0.0.1", int(self.job.variables["PORT"]))
+
+    def test_it_keeps_the_status_and_stops_the_server(self):
+        self.assertEqual(self.job.run("clio/with-server.sh", "sh", "-c", "exit 3"), 3, self.project.output)
+        socket.create_server(self.address).close()
+
+    def test_it_refuses_a_port_on_which_another_server_listens(self):
+        with socket.create_server(self.address):
+            self.assertEqual(self.job.run("clio/with-server.sh", "true"), 2)
+        self.assertIn("is in use", self.project.output)
+
+
+class InstallTest(InFolder):
+    def setUp(self):
+        super().setUp()
+        self.project = Project(self.folder)
+        self.site = self.folder / "site"
+        write_script(self.site / "clio-0/bin/clio", f"""exec '{CLIO}' "$@" """)
+        with tarfile.open(self.site / "clio-0.tar.gz", "w:gz") as tarball:
+            tarball.add(self.site / "clio-0", "clio-0")
+        (self.site / "clio_0.deb").write_text("package")
+
+    def install(self, job, source):
+        self.assertEqual(job.run("clio/install.sh", source), 0, self.project.output)
+        self.assertEqual(job.run("clio", "--version"), 0, self.project.output)
+
+    def test_a_package_by_its_path(self):
+        for name, kept in ("clio-0.tar.gz", "clio.tar.gz"), ("clio_0.deb", "clio.deb"):
+            job = self.project.new_job().check_out()
+            self.install(job, self.site / name)
+            self.install(job, kept)
+        self.assertEqual(self.project.count("builds"), 0)
+
+    def test_a_package_by_its_url_is_fetched_once_and_a_wrong_url_leaves_none(self):
+        if not shutil.which("curl", path="/usr/bin:/bin"):
+            self.skipTest("there is no curl")
+        handler = functools.partial(http.server.SimpleHTTPRequestHandler, directory=self.site)
+        server = http.server.HTTPServer(("127.0.0.1", 0), handler)
+        threading.Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
+        self.addCleanup(server.server_close)
+        self.addCleanup(server.shutdown)
+        url, job = f"http://127.0.0.1:{server.server_port}/clio-0.tar.gz", self.project.new_job().check_out()
+        self.install(job, url)
+        (self.site / "clio-0.tar.gz").unlink()
+        self.install(job, url)
+
+        job = self.project.new_job().check_out()
+        self.assertNotEqual(job.run("clio/install.sh", url), 0)
+        self.assertFalse((job.checkout / "clio.tar.gz").exists())
+
+
+@needs_yaml
+class PagesTest(InFolder):
+    def test_the_playground_becomes_the_index_of_a_site(self):
+        """Runs the steps that follow the checkout, with a stand-in for the script that builds the page."""
+        self.assertIn(" build/clio.html\n", (ROOT / "scripts/playground.sh").read_text())
+        write_script(self.folder / "scripts/playground.sh", "mkdir build; echo page >build/clio.html")
+        jobs = yaml.safe_load((TEMPLATES / "pages.yml").read_text())["jobs"]
+        steps, deploy = jobs["build"]["steps"], jobs["deploy"]
+        actions = [step.get("uses", "").split("@")[0] for step in steps]
+        for step in steps[actions.index("actions/checkout") + 1:actions.index("actions/upload-pages-artifact")]:
+            run("sh", "-ec", step["run"], cwd=self.folder, check=True)
+        self.assertEqual((self.folder / steps[-1]["with"]["path"] / "index.html").read_text(), "page\n")
+        self.assertEqual((deploy["needs"], deploy["permissions"]), ("build", {"pages": "write", "id-token": "write"}))
+        self.assertEqual(deploy["environment"]["name"], "github-pages")
+        self.assertIn(f"steps.{deploy['steps'][-1]['id']}.", deploy["environment"]["url"])
+
+
+if __name__ == "__main__":
+    main()
