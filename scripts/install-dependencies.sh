@@ -13,9 +13,10 @@ for wanted in "$@"; do
     --fuzz) packages+=(clang llvm libclang-rt-14-dev) ;;
     --valgrind) packages+=(valgrind) ;;
     --systems) packages+=(redis-server libhiredis-dev postgresql libpq-dev etcd-server zookeeper libzookeeper-mt-dev golang-go nodejs) ;;
+    --templates) packages+=(curl python3-kubernetes python3-yaml shellcheck) ;;  # for the tests of the CI templates
     --playground) packages+=(emscripten) ;;
     --browser) browser=(chromium chromium-driver) ;;
-    *) echo "clio: $0 knows --lint, --fuzz, --valgrind, --browser, --systems and --playground, not $wanted" >&2; exit 2 ;;
+    *) echo "clio: $0 knows --lint, --fuzz, --valgrind, --browser, --templates, --systems and --playground, not $wanted" >&2; exit 2 ;;
   esac
 done
 
