@@ -36,11 +36,17 @@ struct UrlForm {
 struct Deployment {
   std::vector<std::string> addresses;  ///< HOST:PORT, with an IPv6 address in brackets
   Access access;
+  std::string scheme;  ///< in small letters; empty: --at holds no URL
 };
 
 /// Reads "a:1,b:2", "redis://me:pw@a:1/3,redis://b:2/3", "postgresql://me@a:1,b:2/db?sslmode=require" or "a:1,b:2/chroot".
 /// Throws std::invalid_argument, also if two URLs disagree. The message never repeats a password.
 [[nodiscard]] Deployment deployment_of(std::string_view at, const UrlForm& form);
+
+/// The one line of a file, without its line end and byte order mark. Throws std::invalid_argument.
+[[nodiscard]] std::string password_in_file(const std::string& path);
+/// A message with *** in place of the password. A very short password is replaced only where it is a word of its own.
+[[nodiscard]] std::string without_password(std::string text, std::string_view password);
 
 /// The server will not let this client in, and asking again cannot help: a wrong password, an untrusted certificate, no such database.
 /// Throw it only if no operation may have taken effect. `why` begins with the address and goes on in the server's own words.

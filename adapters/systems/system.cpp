@@ -1,15 +1,21 @@
 // Tested by tests/systems/.
 #include "adapters/systems/system.hpp"
 
+#include <unistd.h>
+
 #include <algorithm>
+#include <cerrno>
 #include <charconv>
 #include <chrono>
 #include <cstdlib>
+#include <cstring>
 #include <iostream>
+#include <sstream>
 #include <stdexcept>
 #include <thread>
 
 #include "adapters/json/shallow_json.hpp"
+#include "adapters/systems/stream.hpp"
 #include "checker/platform/platform.hpp"
 
 namespace clio::systems {
@@ -28,42 +34,168 @@ Json json_of(const Launch& launch, std::size_t nodes) {
                          {"files", files}});
     if (process.fenced) processes.back()["fenced"] = true;
   }
-  return {
-      {"processes", processes}, {"ports", launch.ports}, {"translated_ports", launch.translated_ports}, {"arguments", launch.arguments}};
+  return {{"processes", processes},
+          {"ports", launch.ports},
+          {"translated_ports", launch.translated_ports},
+          {"arguments", launch.arguments + " --launched"}};
+}
+
+/// The options that say where the servers are and how to get in.
+struct AccessOptions {
+  std::vector<std::string> at;
+  std::string user, password_file, ca_file, certificate_file, key_file;
+  bool launched = false;  ///< Clio has started the servers, so they have no password
+};
+
+void add_access_options(CLI::App& action, AccessOptions& options) {
+  action.add_option("--at", options.at, "HOST:PORT or URL of each server, separated by commas (docs/deployments.md)")->required();
+  action.add_option("--user", options.user, "Log in as this user");
+  action.add_option("--password-file", options.password_file, "Read the password from this file instead of CLIO_PASSWORD");
+  action.add_option("--tls-ca", options.ca_file, "Use TLS, and trust the certificates in this PEM file");
+  action.add_option("--tls-cert", options.certificate_file, "Use TLS with this client certificate");
+  action.add_option("--tls-key", options.key_file, "The key of the client certificate");
+  action.add_flag("--launched", options.launched)->group("");
+}
+
+std::optional<std::string> variable(const std::string& name) {
+  const char* const text = name.empty() ? nullptr : std::getenv(name.c_str());
+  return text == nullptr || *text == '\0' ? std::nullopt : std::optional<std::string>(text);
+}
+
+/// Throws std::invalid_argument.
+Deployment deployment_asked(const AccessOptions& options, const UrlForm& form) {
+  std::string at;
+  for (const std::string& part : options.at) at += (at.empty() ? "" : ",") + part;
+  Deployment deployment = deployment_of(at, form);
+  Access& access = deployment.access;
+  if (!options.user.empty() && !access.user.empty() && options.user != access.user)
+    throw std::invalid_argument("--user and the URL of --at name different users; give one of them");
+  if (access.user.empty()) access.user = options.user;
+  if (!access.password && !options.password_file.empty()) access.password = password_in_file(options.password_file);
+  if (!access.password && !options.launched) access.password = variable("CLIO_PASSWORD");
+  if (!access.password && !options.launched) access.password = variable(form.password_variable);
+
+  if (!options.key_file.empty() && options.certificate_file.empty()) throw std::invalid_argument("--tls-key needs --tls-cert");
+  const bool plain_url = !deployment.scheme.empty() && !access.tls && !form.tls_schemes.empty();
+  const auto tls_file = [&](const std::string& option, const std::string& path) {
+    if (path.empty()) return path;
+    if (plain_url) {
+      throw std::invalid_argument(option + " asks for TLS, but " + deployment.scheme + ":// is without; write " + form.tls_schemes.front() +
+                                  ":// in --at, or leave " + option + " out");
+    }
+    if (::access(path.c_str(), R_OK) != 0) throw std::invalid_argument(option + ": " + path + ": " + std::strerror(errno));
+    access.tls = true;
+    return path;
+  };
+  access.ca_file = tls_file("--tls-ca", options.ca_file);
+  access.certificate_file = tls_file("--tls-cert", options.certificate_file);
+  access.key_file = tls_file("--tls-key", options.key_file);
+  return deployment;
+}
+
+/// The command line. What may hold a password comes in the environment, and counts as if it followed the action.
+std::vector<std::string> arguments_of(int argc, char** argv) {
+  std::vector<std::string> arguments(argv + 1, argv + argc), hidden;
+  while (const char* const word = std::getenv(("CLIO_ARGUMENT_" + std::to_string(hidden.size() + 1)).c_str())) hidden.emplace_back(word);
+  if (!arguments.empty()) arguments.insert(arguments.begin() + 1, hidden.begin(), hidden.end());
+  return arguments;
+}
+
+std::string without_secrets(std::string text, const Access& access) {
+  text = without_password(std::move(text), access.password.value_or(""));
+  for (const auto& [name, value] : access.parameters) {
+    if (name.ends_with("password")) text = without_password(std::move(text), value);
+  }
+  return text;
+}
+
+std::string with_hint(const Denied& denied, const Access& access) {
+  const auto says = [&](const char* word) { return denied.why.find(word) != std::string::npos; };
+  const bool wants_password = says("NOAUTH") || says("no password") || says("user name is empty");
+  if (access.password || !wants_password || says("CLIO_PASSWORD")) return denied.why;
+  return denied.why + "\nNo password was given. Set CLIO_PASSWORD, or give --password-file FILE.";
 }
 
 /// Answers requests until there are no more. A line that is no request ends the client, which Clio tells.
-void serve(Client& client, const Settings& settings) {
-  bool reached = false;  // until then a refusal does not mean that there is nothing, and Clio asks again
-  for (std::string line; std::getline(std::cin, line);) {
-    const Json asked = parse_shallow<Json>(line);
-    const auto began = std::chrono::steady_clock::now();
-    const bool only_whether_ready = asked.at("op") == "ready";
-    Json answer = only_whether_ready ? Answer::done().json() : client.ask(Request(asked)).json();
-    // A connection may have been closed since it was used last, and to ask again does a read no harm.
-    const bool soon = std::chrono::steady_clock::now() - began < std::chrono::milliseconds(settings.timeout_ms) / 2;
-    if (asked.at("op") == "read" && answer["status"] != "ok" && soon) answer = client.ask(Request(asked)).json();
-    if (!only_whether_ready && answer["status"] == "ok") reached = true;
-    if (!reached && answer["status"] == "fail") answer["status"] = "unknown";
-    answer["id"] = asked.at("id");
-    std::cout << answer.dump() << std::endl;
+class Service {
+ public:
+  Service(const System& system, const Settings& settings, bool launched)
+      : client_(system.client(settings)), settings_(settings), form_(system.url_form()), launched_(launched) {}
+
+  /// Throws Denied.
+  void run() {
+    for (std::string line; std::getline(std::cin, line);) {
+      const Json asked = parse_shallow<Json>(line);
+      Json answer = asked.at("op") == "ready" ? answer_ready() : answer_to(asked);
+      answer["id"] = asked.at("id");
+      std::cout << answer.dump() << std::endl;
+    }
   }
-}
+
+ private:
+  /// A run with other objects than registers reads nothing before it begins. One read shows whether the client may come in.
+  Json answer_ready() {
+    if (const std::optional<std::string> key = variable("CLIO_FIRST_KEY")) (void)answer_to({{"op", "read"}, {"key", *key}});
+    return Answer::done().json();
+  }
+
+  Json answer_to(const Json& asked) {
+    Json answer;
+    try {
+      answer = ask(asked);
+    } catch (const Denied& denied) {
+      if (!reached_) throw;
+      answer = Answer::refused(denied.why).json();
+    }
+    if (answer["status"] == "ok") reached_ = true;
+    if (!reached_ && answer["status"] == "fail") answer["status"] = "unknown";
+    if (answer.contains("why")) {
+      const Json why = without_secrets(answer["why"].get<std::string>(), settings_.access);
+      answer["why"] = Json::parse(why.dump(-1, ' ', false, Json::error_handler_t::replace));  // a server's words need not be UTF-8
+    }
+    return answer;
+  }
+
+  Json ask(const Json& asked) {
+    const auto began = std::chrono::steady_clock::now();
+    Json answer = client_->ask(Request(asked)).json();
+    if (asked.at("op") != "read" || answer["status"] == "ok") return answer;
+    // A connection may have been closed since it was used last, and to ask again does a read no harm.
+    if (std::chrono::steady_clock::now() - began < std::chrono::milliseconds(settings_.timeout_ms) / 2)
+      answer = client_->ask(Request(asked)).json();
+    if (!reached_ && !launched_) deny_if_tls_is_expected(answer.value("why", ""));
+    return answer;
+  }
+
+  void deny_if_tls_is_expected(const std::string& why) const {
+    if (settings_.access.tls || form_.tls_schemes.empty()) return;
+    for (const std::string& address : settings_.at) {
+      if (why.find(address + ": " + std::string(kClosedWithoutAnswer)) != std::string::npos && speaks_tls(address, settings_.timeout_ms))
+        throw Denied{address + ": the server expects TLS; write --at " + form_.tls_schemes.front() + "://" + address};
+    }
+  }
+
+  std::unique_ptr<Client> client_;
+  const Settings& settings_;
+  UrlForm form_;
+  bool launched_;
+  bool reached_ = false;  ///< until an operation succeeds, a refusal does not mean that there is nothing, and Clio asks again
+};
 
 void wait_until_ready(const System& system, const Settings& settings) {
   std::string told;
   for (;;) {
     const std::string missing = system.missing(settings);
     if (missing.empty()) return;
-    if (missing != told) std::cerr << missing << std::endl;
+    if (missing != told) std::cerr << without_secrets(missing, settings.access) << std::endl;
     told = missing;
     std::this_thread::sleep_for(kLookAgainAfter);
   }
 }
 
 /// Of the environment that clients are started with; 0 without it.
-std::uint64_t number_in(const char* variable) {
-  const char* const text = std::getenv(variable);
+std::uint64_t number_in(const char* name) {
+  const char* const text = std::getenv(name);
   return text == nullptr ? 0 : std::strtoull(text, nullptr, 10);
 }
 
@@ -79,11 +211,14 @@ void System::watch(const Settings&) const { throw std::logic_error(name() + " re
 int run(System& system, int argc, char** argv) {
   platform::set_program_name(argv[0]);
   Settings settings;
+  AccessOptions options;
   settings.reads = system.reads().front();
   settings.object = system.objects().front();
   CLI::App program("Lets 'clio record --system " + system.name() + "' ask " + system.name() + " (docs/real-stores.md)",
                    "clio-" + system.name());
   program.require_subcommand(1);
+  // Clio looks for the variable's name in this text.
+  program.footer("Arguments that hold a password can be given as CLIO_ARGUMENT_1, CLIO_ARGUMENT_2, ... in the environment.");
   CLI::App& servers = *program.add_subcommand("servers", "Print, as JSON, the processes of a store that is to be started");
   CLI::App& ready = *program.add_subcommand("ready", "Wait until all servers take part");
   CLI::App& client = *program.add_subcommand("client", "Answer requests on standard input (docs/clients.md)");
@@ -93,25 +228,44 @@ int run(System& system, int argc, char** argv) {
     action->add_option("--reads", settings.reads, "Who answers reads")->check(CLI::IsMember(system.reads()));
     action->add_option("--object", settings.object, "What keys hold")->check(CLI::IsMember(system.objects()));
     action->add_option("--timeout", settings.timeout_ms, "Milliseconds to wait for a server")->check(CLI::Range(1, 600'000));
-    if (action != &servers) action->add_option("--at", settings.at, "HOST:PORT of each server")->delimiter(',')->required();
+    if (action != &servers) add_access_options(*action, options);
     system.add_options(*action);
   }
+  const std::vector<std::string> arguments = arguments_of(argc, argv);
   try {
-    program.parse(argc, argv);
+    program.parse(std::vector<std::string>(arguments.rbegin(), arguments.rend()));
   } catch (const CLI::ParseError& error) {
-    return program.exit(error) == 0 ? 0 : 2;
+    std::ostringstream said;
+    const int status = program.exit(error, std::cout, said);
+    std::string message = said.str();
+    for (std::size_t i = 0; i < arguments.size(); ++i) {
+      const bool after_name = i > 0 && arguments[i - 1].ends_with("password");
+      if (after_name || arguments[i].find('@') != std::string::npos || arguments[i].find("password=") != std::string::npos)
+        message = without_password(message, arguments[i]);
+    }
+    std::cerr << message;
+    return status == 0 ? 0 : 2;
   }
+  std::string failure;
   try {
-    for (const std::string& address : settings.at) (void)host_and_port(address);
+    options.launched = options.launched || watch.parsed();
+    if (!servers.parsed()) {
+      Deployment deployment = deployment_asked(options, system.url_form());
+      settings.at = std::move(deployment.addresses);
+      settings.access = std::move(deployment.access);
+    }
     if (servers.parsed()) std::cout << json_of(system.servers(settings), settings.nodes).dump(2) << '\n';
     if (ready.parsed()) wait_until_ready(system, settings);
     if (watch.parsed()) system.watch(settings);
-    if (client.parsed()) serve(*system.client(settings), settings);
+    if (client.parsed()) Service(system, settings, options.launched).run();
+    return 0;
+  } catch (const Denied& denied) {
+    failure = with_hint(denied, settings.access);
   } catch (const std::exception& error) {
-    std::cerr << "clio-" << system.name() << ": " << error.what() << '\n';
-    return 2;
+    failure = error.what();
   }
-  return 0;
+  std::cerr << "clio-" + system.name() + ": " + without_secrets(failure, settings.access) + "\n";
+  return 2;
 }
 
 std::pair<std::string, int> host_and_port(std::string_view address) {
@@ -120,7 +274,8 @@ std::pair<std::string, int> host_and_port(std::string_view address) {
   const char* const end = address.data() + address.size();
   const bool number = colon != std::string_view::npos && colon > 0 && std::from_chars(address.data() + colon + 1, end, port).ptr == end;
   if (!number || port < 1 || port > 65535) throw std::invalid_argument("--at: found \"" + std::string(address) + "\"; expected HOST:PORT");
-  return {std::string(address.substr(0, colon)), port};
+  const bool brackets = address.starts_with('[') && address[colon - 1] == ']';
+  return {std::string(brackets ? address.substr(1, colon - 2) : address.substr(0, colon)), port};
 }
 
 Json value_of(std::string_view text) {
