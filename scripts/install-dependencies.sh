@@ -2,23 +2,35 @@
 # Installs the Debian (or Ubuntu) packages that Clio needs, where they are missing. With --lint also the linters, with --fuzz the compiler of the fuzz targets, with --valgrind what counts instructions, with
 # --browser the browser that the tests of reports drive (as Debian packages it; where there is none, those tests are skipped), with --systems the real stores that `clio record --system` starts,
 # their client libraries, and Go and Node for the small stores of the tests, with --playground the compiler for browsers.
-# Needs root or sudo only if something is missing.
+# Needs root or sudo only if something is missing. Without apt it only says what to install.
 set -euo pipefail
 
-packages=(g++ cmake ninja-build ccache libboost-dev libcadical-dev libcli11-dev nlohmann-json3-dev libsimdjson-dev libsqlite3-dev libseccomp-dev zlib1g-dev libzstd-dev libxxhash-dev liblua5.4-dev libgtest-dev libbenchmark-dev python3 dpkg-dev file)
+packages=(g++ cmake ninja-build ccache libboost-dev libcadical-dev libcli11-dev nlohmann-json3-dev libsimdjson-dev libsqlite3-dev libseccomp-dev zlib1g-dev libzstd-dev libxxhash-dev liblua5.4-dev libgtest-dev libbenchmark-dev python3 python3-venv python3-pip pkgconf strace dpkg-dev file)
 browser=()
 for wanted in "$@"; do
   case $wanted in
     --lint) packages+=(clang clang-format clang-tidy flake8 mypy eslint shellcheck golang-go) ;;
-    --fuzz) packages+=(clang llvm libclang-rt-14-dev) ;;
+    --fuzz) packages+=(clang llvm libclang-rt-dev) ;;
     --valgrind) packages+=(valgrind) ;;
-    --systems) packages+=(redis-server libhiredis-dev postgresql libpq-dev etcd-server zookeeper libzookeeper-mt-dev golang-go nodejs) ;;
+    --systems) packages+=(redis-server libhiredis-dev postgresql libpq-dev etcd-server zookeeper libzookeeper-mt-dev libssl-dev openssl golang-go nodejs) ;;
     --templates) packages+=(curl python3-kubernetes python3-yaml shellcheck) ;;  # for the tests of the CI templates
     --playground) packages+=(emscripten) ;;
     --browser) browser=(chromium chromium-driver) ;;
     *) echo "clio: $0 knows --lint, --fuzz, --valgrind, --browser, --templates, --systems and --playground, not $wanted" >&2; exit 2 ;;
   esac
 done
+
+if ! command -v apt-get >/dev/null || ! command -v dpkg-query >/dev/null; then
+  cat >&2 <<END
+clio: this system has no apt, so nothing is installed. Clio needs a C++20 compiler, CMake, Ninja and some libraries.
+With Homebrew (untested):
+  brew install cmake ninja boost cadical cli11 nlohmann-json simdjson sqlite zstd xxhash lua@5.4 googletest
+Elsewhere, install what Debian calls:
+  ${packages[*]}
+See "What needs Linux" in docs/install.md.
+END
+  exit 0  # they may be installed already; CMake names what is missing
+fi
 
 missing=()
 for package in "${packages[@]}" "${browser[@]}"; do
@@ -34,7 +46,7 @@ fi
 "${as_root[@]}" apt-get update -qq
 offered=()
 for package in "${missing[@]}"; do
-  if [[ " ${browser[*]} " == *" $package "* ]] && ! apt-cache show "$package" >/dev/null 2>&1; then
+  if [[ " ${browser[*]} " == *" $package "* ]] && [[ -z $(apt-cache madison "$package") ]]; then
     echo "clio: no package $package here: the tests in a browser will be skipped" >&2
   else
     offered+=("$package")
