@@ -1,4 +1,4 @@
-# What is installed: the program with its manual page and completions, the libraries with their headers, the CMake package, the Python module.
+# What is installed: the program with its manual page and completions, the libraries with their headers, the CMake package, the pkg-config file, the Python module.
 #
 # Headers go to include/clio/, so that consumers write #include <clio/checker/check.hpp>; the headers themselves include "checker/..." from the repository
 # root, which is include/clio/ there; include_folder.cmake does the same for the build tree.
@@ -22,8 +22,13 @@ foreach(set IN ITEMS libraries recorder c)
   install(EXPORT clio_${set} NAMESPACE clio:: FILE clio-${set}.cmake DESTINATION ${clio_package_folder})
 endforeach()
 configure_package_config_file(${PROJECT_SOURCE_DIR}/cmake/clioConfig.cmake.in ${PROJECT_BINARY_DIR}/clioConfig.cmake INSTALL_DESTINATION ${clio_package_folder})
-write_basic_package_version_file(${PROJECT_BINARY_DIR}/clioConfigVersion.cmake COMPATIBILITY SameMinorVersion)
+write_basic_package_version_file(${PROJECT_BINARY_DIR}/clioConfigVersion.cmake COMPATIBILITY SameMajorVersion)  # later versions only add
 install(FILES ${PROJECT_BINARY_DIR}/clioConfig.cmake ${PROJECT_BINARY_DIR}/clioConfigVersion.cmake DESTINATION ${clio_package_folder})
+
+# clio.pc finds the folders from its own place, so it holds for any prefix and wherever the tarball is unpacked.
+file(RELATIVE_PATH clio_headers_from_libraries ${CMAKE_INSTALL_FULL_LIBDIR} ${CMAKE_INSTALL_FULL_INCLUDEDIR})
+configure_file(${CMAKE_CURRENT_LIST_DIR}/clio.pc.in ${PROJECT_BINARY_DIR}/clio.pc @ONLY)
+install(FILES ${PROJECT_BINARY_DIR}/clio.pc DESTINATION ${CMAKE_INSTALL_LIBDIR}/pkgconfig)
 
 install(FILES ${PROJECT_BINARY_DIR}/share/clio.1 DESTINATION ${CMAKE_INSTALL_MANDIR}/man1)
 install(FILES ${PROJECT_BINARY_DIR}/share/clio.bash DESTINATION ${CMAKE_INSTALL_DATADIR}/bash-completion/completions RENAME clio)

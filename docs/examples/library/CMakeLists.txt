@@ -1,7 +1,7 @@
 cmake_minimum_required(VERSION 3.25)
 project(example LANGUAGES C CXX)
 
-find_package(clio 0.1 REQUIRED)
+find_package(clio 0.2 REQUIRED)
 
 add_executable(example_cpp example.cpp)
 target_link_libraries(example_cpp PRIVATE clio::checker clio::adapters clio::recorder)

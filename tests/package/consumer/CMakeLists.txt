@@ -1,7 +1,7 @@
 cmake_minimum_required(VERSION 3.25)
 project(consumer LANGUAGES C CXX)
 
-find_package(clio 0.1 REQUIRED)
+find_package(clio 0.1 REQUIRED)  # as projects that were written for 0.1 ask; the examples ask for 0.2
 
 add_executable(consumer consumer.cpp)
 target_link_libraries(consumer PRIVATE clio::checker clio::adapters)
