@@ -1,47 +1,33 @@
 #!/usr/bin/env bash
-# Builds both packages, unpacks each into an empty root, and judges a history there. In the tarball's root is nothing else but the C library; in that of the .deb are the
-# libraries that its Depends names, and no others. usage: packages.sh BUILD_FOLDER WORK_FOLDER
+# Builds both packages, unpacks each into an empty root, and runs their programs there. The tarball's root has no C library at all.
+# That of the .deb has the libraries that its Depends names, and for the systems' programs what the recommended packages bring.
+# usage: packages.sh BUILD_FOLDER WORK_FOLDER [SYSTEM...]
 set -euo pipefail
-build=$1 work=$2
-playground=$(dirname "$0")/../../build/clio.html
-
-fail() { echo "$*" >&2; exit 1; }
-for tool in dpkg-deb dpkg-shlibdeps; do
-  command -v "$tool" >/dev/null || { echo "$tool is not installed"; exit 77; }
-done
-# The loader asks /proc where a program lies; an empty root has none, so it is told.
-export LD_ORIGIN_PATH=/opt/bin
-in_root() { chroot "$@"; }
-if [[ $(id -u) -ne 0 ]]; then
-  unshare --user --map-root-user true 2>/dev/null || { echo "neither root nor user namespaces"; exit 77; }
-  in_root() { unshare --user --map-root-user chroot "$@"; }
-fi
-
+build=$1 work=$2 systems=("${@:3}")
 rm -rf "$work"
+# shellcheck source=tests/package/roots.sh
+source "$(dirname "$0")/roots.sh"
+playground=$tests/../../build/clio.html
+
+for tool in dpkg-deb dpkg-shlibdeps; do
+  command -v "$tool" >/dev/null || skip "$tool is not installed"
+done
+[[ -f $build/src/launcher/launcher ]] || skip "this build has no launcher"
+
 mkdir -p "$work"
+work=$(realpath "$work")
 cpack --config "$build/CPackConfig.cmake" -B "$work/packages" >"$work/cpack.log" || { cat "$work/cpack.log"; exit 1; }
 
-# copy ROOT LIBRARY...: as the loader finds it
-copy() {
-  local root=$1 library
-  shift
-  for library in "$@"; do
-    mkdir -p "$root$(dirname "$library")"
-    cp -L "$library" "$root$library"
-  done
-}
-# judge ROOT PREFIX: the main job, and what people look for beside it
-judge() {
-  local root=$1 prefix=$2 pages=$1$2/share/doc/clio page status=0
-  in_root "$root" "$prefix/bin/clio" check -m linearizable "$prefix/share/doc/clio/histories/lecture/causal_positive_1.history" >"$work/said" || status=$?
-  [[ $status -eq 1 ]] || fail "judging the lecture's first history ended with $status: $(cat "$work/said")"
-  for page in $(in_root "$root" "$prefix/bin/clio" man | grep -oE '(docs|adapters)/[a-z/_-]+\.md' | sort -u); do
+# is_complete ROOT PREFIX: has what people look for beside the program
+is_complete() {
+  local root=$1 prefix=$2 pages=$1$2/share/doc/clio page
+  for page in $("${enter[@]}" "$root" "$prefix/bin/clio" man | grep -oE '(docs|adapters)/[a-z/_-]+\.md' | sort -u); do
     [[ -f $pages/$page ]] || fail "the manual names $page, which is not installed"
   done
   while IFS=: read -r page link; do
     [[ $page == */CONTRIBUTING.md || $page == */ARCHITECTURE.md || $page == */tests/* ]] && continue  # for those who have the sources
-    [[ $link == http* || -e $(dirname "$page")/$link ]] || fail "$page links to $link, which is not installed"
-  done < <(grep -roE '\]\([a-zA-Z.][^):#]*' --include=*.md "$pages" | sed 's/](//')
+    [[ $link == http* || -e $pages/${page%/*}/$link ]] || fail "$page links to $link, which is not installed"
+  done < <(cd "$pages" && grep -roE '\]\([a-zA-Z.][^):#]*' --include=*.md . | sed 's/](//')
   for page in man/man1/clio.1 bash-completion/completions/clio zsh/site-functions/_clio fish/vendor_completions.d/clio.fish doc/clio/README.md; do
     [[ -f $root$prefix/share/$page || -f $root$prefix/share/$page.gz ]] || fail "share/$page is not installed"
   done
@@ -51,21 +37,67 @@ judge() {
   fi
 }
 
-tarball=$work/tarball
-mkdir -p "$tarball/opt"
-tar -xzf "$work"/packages/clio-*.tar.gz -C "$tarball/opt" --strip-components=1
-mapfile -t c_library < <(ldd "$tarball/opt/bin/clio" | grep -oE '/[^ ]*/(ld-linux[^ ]*|lib[cm]\.so\.6)')
-copy "$tarball" "${c_library[@]}"
-judge "$tarball" /opt
+# The component `systems`.
+cmake --install "$build" --component systems --prefix "$work/component" >/dev/null
+for system in "${systems[@]}"; do
+  [[ -x $work/component/bin/clio-$system ]] || fail "the component systems lacks clio-$system"
+done
 
+# The tarball, in a folder whose name has the characters at which the loader splits paths.
+tarball=$work/tarball prefix='/my tools:a;b'
+mkdir -p "$tarball$prefix" "$tarball/bin"
+tar -xzf "$work"/packages/clio-*.tar.gz -C "$tarball$prefix" --strip-components=1
+judges "$tarball" "$prefix/bin/clio" "$prefix"
+is_complete "$tarball" "$prefix"
+ln -s "..$prefix/bin/clio" "$tarball/bin/link"
+judges "$tarball" /bin/link "$prefix"
+name_host "$tarball"
+for system in "${systems[@]}"; do connects "$tarball" "$prefix/bin/clio-$system"; done
+for license in SOURCES libc6.copyright; do
+  [[ -s $tarball$prefix/lib/clio/licenses/$license ]] || fail "the tarball lacks lib/clio/licenses/$license"
+done
+
+cp "$tarball$prefix/bin/clio" "$tarball/bin/clio"
+status=0
+said=$("${enter[@]}" "$tarball" /bin/clio --version 2>&1) || status=$?
+[[ $status -eq 2 && $said == *"/libexec/clio/clio"*"ln -s"* ]] || fail "a copy of bin/clio alone ends with $status and says: $said"
+
+# Outside of the root, where there is a shell: Clio starts itself as the store's nodes, and its children inherit nothing of the launcher.
+"$tarball/bin/link" record --runtime tcp --ops 10 -o "$work/tcp.jsonl" >"$work/said" 2>&1 || fail "the tarball does not start its nodes: $(cat "$work/said")"
+env -i WORK="$work" "$tarball/bin/link" record --client "env >\"\$WORK/environment\"" -o "$work/none.jsonl" >"$work/said" 2>&1 || true  # this client never answers
+[[ -s $work/environment ]] || fail "the tarball does not start a client: $(cat "$work/said")"
+if grep -E '^(LD_|GLIBC_)|lib/clio' "$work/environment"; then fail "a client inherits these variables"; fi
+
+# The .deb.
 deb=$work/deb
 dpkg-deb -x "$work"/packages/clio_*.deb "$deb"
 depends=$(dpkg-deb -f "$work"/packages/clio_*.deb Depends)
-for library in $(ldd "$deb/usr/bin/clio" | grep -oE '/[^ ]*\.so[^ ]*'); do
-  package=$(dpkg -S "$(realpath "$library")" "$library" 2>/dev/null || true)  # known under one of its names
-  package=${package%%:*}
-  [[ ", $depends" == *", $package"[\ ,]* || ", $depends" == *", $package" ]] || fail "$library is of ${package:-no package}, which Depends does not name: $depends"
-  copy "$deb" "$library"
+recommends=$(dpkg-deb -f "$work"/packages/clio_*.deb Recommends)
+# libraries_of PROGRAM...: all that the loader finds for them
+libraries_of() { ldd "$@" | grep -E '^\s' | grep -oE '/[^ ]*\.so[^ ]*' | sort -u; }
+# is_named LIBRARY FIELD: the field names the library's package
+is_named() {
+  local package
+  package=$(dpkg -S "$(realpath "$1")" "$1" 2>/dev/null || true)  # known under one of its names
+  [[ -n $package && ", $2," == *", ${package%%:*}"[\ ,]* ]]
+}
+for library in $(libraries_of "$deb/usr/bin/clio"); do
+  is_named "$library" "$depends" || fail "Depends does not name the package of $library: $depends"
+  cp -L --parents "$library" "$deb"
 done
-judge "$deb" /usr
-echo "both packages judge; the .deb depends on $depends"
+judges "$deb" /usr/bin/clio /usr
+is_complete "$deb" /usr
+
+name_host "$deb"
+for system in "${systems[@]}"; do
+  for library in $(libraries_of "$deb/usr/bin/clio-$system"); do
+    [[ -e $deb$library ]] && continue
+    if [[ $(objdump -p "$deb/usr/bin/clio-$system") == *" ${library##*/}"$'\n'* ]]; then  # the others come with this one's package
+      is_named "$library" "$recommends" || fail "Recommends does not name the package of $library: $recommends"
+    fi
+    cp -L --parents "$library" "$deb"
+  done
+  connects "$deb" "/usr/bin/clio-$system"
+done
+[[ $depends != *libpq* && $depends != *libzookeeper* && $depends != *libhiredis* ]] || fail "everybody must install a store's library: $depends"
+echo "both packages run; the .deb depends on $depends and recommends $recommends"
