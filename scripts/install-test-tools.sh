@@ -2,13 +2,15 @@
 # Installs tools that some tests need and Debian lacks, from conda-forge into build-tools/NAME.
 # It needs micromamba on PATH. Without it, it installs nothing, and those tests are skipped.
 # usage: scripts/install-test-tools.sh NAME...
-#   schemas   check-jsonschema and actionlint, which check the CI templates and the release workflow
+#   schemas     check-jsonschema and actionlint, which check the CI templates and the release workflow
+#   glibc-2.28  an old C library, on which the tarball must run
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
 for name in "$@"; do
   case $name in
     schemas) packages=(check-jsonschema actionlint) ;;
+    glibc-2.28) packages=(sysroot_linux-64=2.28) ;;
     *) echo "clio: $0 does not know '$name'; the script's first lines list the names" >&2; exit 2 ;;
   esac
   folder=$PWD/build-tools/$name
