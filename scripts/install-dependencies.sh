@@ -6,17 +6,19 @@
 set -euo pipefail
 
 packages=(g++ cmake ninja-build ccache libboost-dev libcadical-dev libcli11-dev nlohmann-json3-dev libsimdjson-dev libsqlite3-dev libseccomp-dev zlib1g-dev libzstd-dev libxxhash-dev liblua5.4-dev libgtest-dev libbenchmark-dev python3 python3-venv python3-pip pkgconf strace dpkg-dev file)
+clients=(libhiredis-dev libpq-dev libzookeeper-mt-dev libssl-dev)
 browser=()
 for wanted in "$@"; do
   case $wanted in
     --lint) packages+=(clang clang-format clang-tidy flake8 mypy eslint shellcheck golang-go) ;;
     --fuzz) packages+=(clang llvm libclang-rt-dev) ;;
     --valgrind) packages+=(valgrind) ;;
-    --systems) packages+=(redis-server libhiredis-dev postgresql libpq-dev etcd-server zookeeper libzookeeper-mt-dev libssl-dev openssl golang-go nodejs) ;;
+    --clients) packages+=("${clients[@]}") ;;  # the stores' client libraries, without the servers
+    --systems) packages+=("${clients[@]}" redis-server postgresql etcd-server zookeeper openssl golang-go nodejs) ;;
     --templates) packages+=(curl python3-kubernetes python3-yaml shellcheck) ;;  # for the tests of the CI templates
     --playground) packages+=(emscripten) ;;
     --browser) browser=(chromium chromium-driver) ;;
-    *) echo "clio: $0 knows --lint, --fuzz, --valgrind, --browser, --templates, --systems and --playground, not $wanted" >&2; exit 2 ;;
+    *) echo "clio: $0 knows --lint, --fuzz, --valgrind, --browser, --templates, --clients, --systems and --playground, not $wanted" >&2; exit 2 ;;
   esac
 done
 

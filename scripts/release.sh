@@ -12,7 +12,7 @@ version=$(sed -n 's/^project(clio VERSION \([0-9.]*\).*/\1/p' CMakeLists.txt)
 [[ -z $tag || ${tag#v} == "$version" ]] || fail "the tag is $tag, but CMakeLists.txt has the version $version; change one of them"
 mkdir -p "$out"
 
-scripts/install-dependencies.sh --release
+scripts/install-dependencies.sh --clients
 scripts/playground.sh  # first, because the packages hold its page
 cmake --preset release -DCLIO_BUILD_TESTS=OFF >/dev/null
 cmake --build build --target all clio-redis clio-etcd clio-postgres clio-zookeeper  # by name, so that none is left out
