@@ -7,6 +7,8 @@
 #include "src/cli/known_words.hpp"
 #include "src/cli/options.hpp"
 #include "src/compare/comparison.hpp"
+#include "src/compare/promises.hpp"
+#include "src/compare/systems.hpp"
 #include "src/text/joined.hpp"
 
 namespace clio {
@@ -34,7 +36,9 @@ class CompareCommand final : public Command {
     command.add_option("COMPARISON", which_, "One of the comparisons below")->type_name(joined(comparisons(), "|", &Comparison::id))->required();
     command.add_option("--seed", seed_, "The seed of the first run")->type_name("S")->capture_default_str();
     command.add_option("--seeds", seeds_, "Number of runs for each row of the table")->type_name("N")->capture_default_str();
-    command.add_flag("--json", json_, "Print one JSON object");
+    command.add_option("--rows", rows_, "Measure only these rows of 'systems' (default: all)")->type_name("N,...")->delimiter(',')->allow_extra_args(false);
+    CLI::Option* const json = command.add_flag("--json", json_, "Print one JSON object");
+    command.add_flag("--markdown", markdown_, "Print the table as Markdown")->excludes(json);
     command.footer(help_section("Comparisons", rows) + kCompareFooter);
   }
 
@@ -46,19 +50,29 @@ class CompareCommand final : public Command {
         known.push_back(comparison.id);
         continue;
       }
-      const Table table = comparison.run(seed_, seeds_);
-      console.out << (json_ ? json_of(table) + "\n" : text_of(table));
+      check_rows();
+      const Table table = rows_.empty() ? comparison.run(seed_, seeds_) : compare_some_systems(seed_, seeds_, rows_);
+      console.out << (json_ ? json_of(table) + "\n" : markdown_ ? markdown_of(table) : text_of(table));
       return ExitStatus::holds;
     }
     throw UsageError("unknown comparison \"" + which_ + "\"; " + expected_word(which_, known));
   }
 
  private:
+  void check_rows() const {
+    if (!rows_.empty() && which_ != "systems") throw UsageError("--rows is only for 'clio compare systems'");
+    const std::size_t last = system_ways().size();
+    for (const std::size_t row : rows_) {
+      if (row < 1 || row > last) throw UsageError("--rows has " + std::to_string(row) + "; expected numbers from 1 to " + std::to_string(last));
+    }
+  }
+
   static constexpr std::size_t kSeedsMax = 100'000;
   std::string which_;
   std::uint64_t seed_ = 1;
   std::size_t seeds_ = 10;
-  bool json_ = false;
+  std::vector<std::size_t> rows_;
+  bool json_ = false, markdown_ = false;
 };
 
 }  // namespace

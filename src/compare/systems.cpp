@@ -1,17 +1,18 @@
-// What real stores keep: each is started, broken and judged under every seed. Real runs don't repeat, so the recording of the first run
-// that violates something is kept.
+// Whether real stores keep what their documentation promises: each is started, broken and judged under every seed. What else held is
+// reported apart from that. Real runs don't repeat, so a row's first violation of the promise and its first anomaly keep their recordings.
 //
 // Tested by tests/store/compare_systems_test.cpp, and by tests/systems/ as far as runs go.
 
 #include "src/compare/systems.hpp"
 
 #include <algorithm>
-#include <array>
 #include <chrono>
 #include <csignal>
 #include <filesystem>
+#include <numeric>
 #include <optional>
 #include <span>
+#include <utility>
 
 #include "checker/check.hpp"
 #include "checker/history/duration.hpp"
@@ -19,6 +20,7 @@
 #include "checker/support/ordered_work.hpp"
 #include "src/compare/comparison.hpp"
 #include "src/compare/measure.hpp"
+#include "src/compare/promises.hpp"
 #include "src/judgement/judgement.hpp"
 #include "src/record/server_faults.hpp"
 #include "src/record/system_run.hpp"
@@ -31,24 +33,6 @@ namespace {
 constexpr const char* kSystemFaults = "crash,pause,partition";
 constexpr unsigned kSideBySide = 8;  // runs: they wait most of the time
 constexpr std::chrono::seconds kMeasuringMax{60};
-
-struct SystemWay {
-  const char* system;
-  const char* reads;
-};
-constexpr SystemWay kSystemWays[] = {
-    {"redis", "primary"},
-    {"redis --wait 1", "primary"},
-    {"redis", "any"},
-    {"postgres", "primary"},
-    {"postgres --replication sync", "primary"},
-    {"postgres --replication sync", "any"},
-    {"postgres --replication apply", "any"},
-    {"etcd", "quorum"},
-    {"etcd", "any"},
-    {"zookeeper", "quorum"},
-    {"zookeeper", "sticky"},
-};
 
 /// A recording for people who want to look at it: in the temporary folder, until somebody takes it away.
 std::string kept_recording(const SystemWay& way, std::uint64_t seed) {
@@ -63,6 +47,11 @@ Answer worse(Answer a, Answer b) {
   return a == Answer::satisfied ? b : a;
 }
 
+const Verdict* verdict_among(std::span<const Verdict> verdicts, const Model* model) {
+  const auto found = std::find_if(verdicts.begin(), verdicts.end(), [&](const Verdict& one) { return one.model == model; });
+  return found == verdicts.end() ? nullptr : &*found;
+}
+
 /// The user wants no more of it.
 struct Interrupted {};
 
@@ -72,6 +61,8 @@ struct Run {
   std::string why_none;
   std::optional<Judgement> judgement;
   std::optional<LeastStaleness> staleness;
+  std::optional<PromiseVerdict> promise;
+  std::string false_start = {};  ///< why a first attempt did not begin
 };
 
 /// Empty if the judgement says something about the store.
@@ -89,17 +80,26 @@ Run run_of(const SystemWay& way, std::uint64_t seed, const SystemRecorder& recor
   config.seed = seed;
   config.faults = *faults_of_servers(kSystemFaults, RuntimeKind::tcp);
   const std::string path = kept_recording(way, seed);
-  Run run{.seed = seed, .recording = path + ".rec", .why_none = "", .judgement = {}, .staleness = {}};
+  Run run{.seed = seed, .recording = path + ".rec", .why_none = "", .judgement = {}, .staleness = {}, .promise = {}};
   std::filesystem::remove(run.recording);
-  Result<RecordedRun, std::string> recorded = record(config, {.system = way.system, .reads = way.reads}, path);
+  const auto attempt = [&] {
+    Result<RecordedRun, std::string> recorded = record(config, {.system = way.system, .reads = way.reads}, path);
+    if (recorded || recorded.error().find("stopped by signal") == std::string::npos) return recorded;
+    std::filesystem::remove(run.recording);
+    throw Interrupted();
+  };
+  Result<RecordedRun, std::string> recorded = attempt();
+  // On a busy machine servers can miss their time to start. No operation was recorded then, so a second attempt hides nothing.
+  if (!recorded && !std::filesystem::exists(run.recording)) {
+    std::string why = recorded.error();
+    recorded = attempt();
+    if (recorded) run.false_start = std::move(why);
+  }
   if (recorded) run.judgement = judge(path, Loaded{.history = std::move(recorded->history)}, {});
   run.why_none = recorded ? why_unusable(*run.judgement) : recorded.error();
   if (!run.why_none.empty()) run.judgement.reset();
   if (run.judgement) run.staleness = least_staleness(run.judgement->history(), {.time = kMeasuringMax});
-  if (!recorded && recorded.error().find("stopped by signal") != std::string::npos) {
-    std::filesystem::remove(run.recording);
-    throw Interrupted();
-  }
+  if (run.judgement && !way.promise.empty()) run.promise = judge_promise(run.judgement->history(), way.promise, {.time = kMeasuringMax});
   return run;
 }
 
@@ -129,106 +129,203 @@ class StalenessOfRuns {
   TimeUnit unit_;
 };
 
+/// The runs of a row that ended in one way.
+struct SeedsAndReason {
+  std::vector<std::uint64_t> seeds;
+  std::string why;  ///< of the first
+
+  void add(std::uint64_t seed, const std::string& reason) {
+    if (seeds.empty()) why = reason.substr(0, reason.find('\n'));
+    seeds.push_back(seed);
+  }
+
+  /// "2 runs (seed 4, 9); the first: ...".
+  [[nodiscard]] std::string text() const {
+    constexpr std::size_t kSeedsNamed = 10;
+    const std::string named =
+        joined(std::span(seeds).first(std::min(seeds.size(), kSeedsNamed)), ", ", [](std::uint64_t seed) { return std::to_string(seed); });
+    return counted(seeds.size(), "run") + " (seed " + named + (seeds.size() > kSeedsNamed ? ", ..." : "") +
+           "); the first: " + printable(why);
+  }
+};
+
 /// What all runs of a way came to.
 struct SystemRuns {
-  std::size_t count = 0;
-  std::vector<std::uint64_t> failed;  ///< the seeds of runs that could not be made or judged
-  std::string why_none;               ///< of the first of them
-  std::vector<Verdict> verdicts;      ///< over all of them
+  std::size_t count = 0;  ///< of judged runs
+  SeedsAndReason false_starts;
+  SeedsAndReason failed;  ///< runs that could not be made or judged
+
+  std::size_t held = 0;  ///< the promise
+  SeedsAndReason violated, unknown;
+  std::string recording;  ///< of the first that violated it
+
+  std::vector<Verdict> verdicts;  ///< over all runs
   std::vector<const Model*> strongest;
-  std::string violation;       ///< the first
-  std::size_t operations = 0;  ///< of its smallest history
+  std::vector<const Model*> undecided;  ///< would be among the strongest, but stayed unknown in some run
+  std::string anomaly;                  ///< the first
+  std::size_t operations = 0;           ///< of its smallest history
   StalenessOfRuns staleness;
 
   void add(const Run& run) {
-    if (!run.judgement && failed.empty()) why_none = run.why_none;
-    if (!run.judgement) failed.push_back(run.seed);
+    if (!run.false_start.empty()) false_starts.add(run.seed, run.false_start);
+    bool keeps_recording = false;
+    if (run.judgement) {
+      add_verdicts(*run.judgement);
+      keeps_recording = anomaly.empty() && add_anomaly(*run.judgement, run.seed);
+    } else {
+      failed.add(run.seed, run.why_none);
+    }
     if (run.staleness) staleness.add(*run.staleness, run.judgement->history().header().time_unit);
-    if (!run.judgement || !violates_first(*run.judgement, run.seed)) std::filesystem::remove(run.recording);
+    if (run.promise) add_promise(*run.promise, run);
+    if (!keeps_recording && recording != run.recording) std::filesystem::remove(run.recording);
   }
 
  private:
-  bool violates_first(const Judgement& judgement, std::uint64_t seed) {
-    if (++count == 1) {
-      for (const Verdict& verdict : judgement.verdicts)
-        verdicts.push_back({.model = verdict.model, .answer = verdict.answer, .applies = verdict.applies});
+  void add_promise(const PromiseVerdict& verdict, const Run& run) {
+    if (verdict.answer == Answer::satisfied)
+      ++held;
+    else
+      (verdict.answer == Answer::violated ? violated : unknown).add(run.seed, verdict.why);
+    if (verdict.answer == Answer::violated && recording.empty()) recording = run.recording;
+  }
+
+  /// A run without final reads has no verdict on eventual, which counts as unknown.
+  void add_verdicts(const Judgement& judgement) {
+    for (const Verdict& own : judgement.verdicts) {
+      if (verdict_among(verdicts, own.model) == nullptr)
+        verdicts.push_back({.model = own.model, .answer = count == 0 ? own.answer : Answer::unknown, .applies = own.applies});
     }
-    for (Verdict& so_far : verdicts) {  // a run without final reads has no verdict on eventual
-      const auto own =
-          std::find_if(judgement.verdicts.begin(), judgement.verdicts.end(), [&](const Verdict& one) { return one.model == so_far.model; });
-      so_far.answer = worse(so_far.answer, own == judgement.verdicts.end() ? Answer::unknown : own->answer);
+    ++count;
+    for (Verdict& so_far : verdicts) {
+      const Verdict* const own = verdict_among(judgement.verdicts, so_far.model);
+      so_far.answer = worse(so_far.answer, own == nullptr ? Answer::unknown : own->answer);
     }
     strongest = clio::strongest(judgement.history(), verdicts);
-    if (!violation.empty() || judgement.weakest_violated.empty()) return false;
-    const Model* const model = judgement.weakest_violated.front();
-    const auto verdict =
-        std::find_if(judgement.verdicts.begin(), judgement.verdicts.end(), [&](const Verdict& one) { return one.model == model; });
-    violation = std::string(model->id) + ": " + name_of(*verdict->counterexample) + ", seed " + std::to_string(seed);
-    operations = verdict->counterexample->operations.size();
+    std::vector<Verdict> at_best = verdicts;
+    for (Verdict& verdict : at_best) {
+      if (verdict.answer == Answer::unknown) verdict.answer = Answer::satisfied;
+    }
+    undecided = clio::strongest(judgement.history(), at_best);
+    std::erase_if(undecided, [&](const Model* model) { return verdict_among(verdicts, model)->answer == Answer::satisfied; });
+  }
+
+  /// False if the run has none.
+  bool add_anomaly(const Judgement& judgement, std::uint64_t seed) {
+    if (judgement.weakest_violated.empty()) return false;
+    const Verdict& verdict = *verdict_among(judgement.verdicts, judgement.weakest_violated.front());
+    anomaly = std::string(verdict.model->id) + ": " + name_of(*verdict.counterexample) + ", seed " + std::to_string(seed);
+    operations = verdict.counterexample->operations.size();
     return true;
   }
 };
 
-std::vector<Cell> row_of(const SystemWay& way, const SystemRuns& runs) {
-  const std::string holds = runs.count == 0          ? runs.why_none.substr(0, runs.why_none.find_first_of(",;:\n"))
-                            : runs.strongest.empty() ? "none"
-                                                     : joined(runs.strongest, ", ", &Model::id);
-  const bool violated = !runs.violation.empty();
-  return {Cell::word(way.system),
-          Cell::word(way.reads),
-          Cell::count(runs.count),
-          Cell::count(runs.failed.size()),
-          Cell::word(holds),
-          violated ? Cell::word(runs.violation) : Cell::nothing(),
-          violated ? Cell::count(runs.operations) : Cell::nothing(),
-          runs.staleness.bound()};
+std::string holding_text(const SystemRuns& runs) {
+  if (runs.count == 0) return runs.failed.why.substr(0, runs.failed.why.find_first_of(",;:"));
+  if (runs.strongest.empty()) return runs.undecided.empty() ? "none" : "unknown";
+  return joined(runs.strongest, ", ", &Model::id);
 }
 
-std::string failures_text(const SystemWay& way, const SystemRuns& runs) {
-  constexpr std::size_t kSeedsNamed = 10;
-  const std::string seeds = joined(std::span(runs.failed).first(std::min(runs.failed.size(), kSeedsNamed)), ", ",
-                                   [](std::uint64_t seed) { return std::to_string(seed); });
-  return std::string("warning: ") + way.system + " with reads " + way.reads + " was not judged in " + counted(runs.failed.size(), "run") +
-         " (seed " + seeds + (runs.failed.size() > kSeedsNamed ? ", ..." : "") +
-         "); the first: " + printable(runs.why_none.substr(0, runs.why_none.find('\n')));
+/// In the order of system_columns().
+std::vector<Cell> row_of(std::size_t number, const SystemWay& way, const SystemRuns& runs) {
+  const auto word_if_any = [](const std::string& text) { return text.empty() ? Cell::nothing() : Cell::word(text); };
+  const auto of_promise = [&](std::size_t count) { return way.promise.empty() ? Cell::nothing() : Cell::count(count); };
+  return {
+      Cell::word(way.system),
+      Cell::word(way.reads),
+      Cell::count(runs.count),
+      Cell::count(runs.failed.seeds.size()),
+      Cell::word(holding_text(runs)),
+      word_if_any(runs.anomaly),
+      runs.anomaly.empty() ? Cell::nothing() : Cell::count(runs.operations),
+      runs.staleness.bound(),
+      Cell::count(number),
+      Cell::word(way.promise.text()),
+      Cell::word(way.promise.source),
+      of_promise(runs.held),
+      of_promise(runs.violated.seeds.size()),
+      of_promise(runs.unknown.seeds.size()),
+      runs.violated.seeds.empty() ? Cell::nothing() : Cell::word(runs.violated.why + ", seed " + std::to_string(runs.violated.seeds[0])),
+      word_if_any(runs.recording),
+      word_if_any(joined(runs.undecided, ", ", &Model::id))};
+}
+
+/// Programs read these, so new ones go to the end.
+std::vector<Column> system_columns() {
+  return {{"system", "system", "the store, with settings of its own"},
+          {"reads", "reads", "who answers reads"},
+          {"runs", "runs", "that were judged"},
+          {"failed", "failed", "runs that could not be made or judged; the other columns say nothing about them"},
+          {"holds", "holds in all runs", "the strongest models"},
+          {"violation", "first anomaly", "the weakest model that is violated, promised or not, and what went wrong"},
+          {"operations", "opera-\ntions", "of its smallest history"},
+          {"staleness", "staleness", "the least bound with which bounded-staleness holds in all runs; 0 is linearizable"},
+          {"row", "row", "its number for --rows"},
+          {"promise", "promise",
+           "of the store's own documentation (sources: docs/real-stores.md); durable: the final reads show the last acknowledged writes"},
+          {"source", "source", "of the promise"},
+          {"held", "held", "runs that kept the promise"},
+          {"violated", "violated", "runs that broke it"},
+          {"unknown", "unknown", "runs in which it could not be decided, for example because the servers did not recover"},
+          {"promise_violation", "first violation", "the part of the promise that was broken first, and what went wrong"},
+          {"recording", "recording", "of that run"},
+          {"undecided", "undecided", "further models that no run violated, but that stayed unknown in some"}};
+}
+
+void add_remarks(Table& table, const SystemWay& way, const SystemRuns& runs) {
+  const std::string name = std::string(way.system) + " with reads " + way.reads;
+  if (!runs.violated.seeds.empty())
+    table.settings.push_back("violated: " + name + " broke its promise in " + runs.violated.text() + ", kept as " + runs.recording);
+  if (!runs.unknown.seeds.empty()) table.settings.push_back("unknown: the promise of " + name + " stayed open in " + runs.unknown.text());
+  if (!runs.false_starts.seeds.empty()) table.settings.push_back("note: " + name + " was started twice in " + runs.false_starts.text());
+  if (!runs.failed.seeds.empty()) table.settings.push_back("warning: " + name + " was not judged in " + runs.failed.text());
 }
 
 }  // namespace
 
-Table compare_systems(std::uint64_t seed, std::size_t seeds) {
-  return compare_recorded_systems(seed, seeds, [](const store::RunConfig& config, const SystemRun& run, const std::string& path) {
+Table compare_systems(std::uint64_t seed, std::size_t seeds) { return compare_some_systems(seed, seeds, {}); }
+
+Table compare_some_systems(std::uint64_t seed, std::size_t seeds, std::vector<std::size_t> rows) {
+  const auto record = [](const store::RunConfig& config, const SystemRun& run, const std::string& path) {
     return record_system(config, run, path);
-  });
+  };
+  return compare_recorded_systems(seed, seeds, record, std::move(rows));
 }
 
-Table compare_recorded_systems(std::uint64_t seed, std::size_t seeds, const SystemRecorder& record) {
-  Table table{.id = "systems", .title = "Real stores under crashes, pauses and partitions", .settings = {}, .columns = {}, .rows = {}};
+Table compare_recorded_systems(std::uint64_t seed, std::size_t seeds, const SystemRecorder& record, std::vector<std::size_t> rows) {
+  if (rows.empty()) {
+    rows.resize(system_ways().size());
+    std::iota(rows.begin(), rows.end(), std::size_t{1});
+  }
+  std::sort(rows.begin(), rows.end());
+  rows.erase(std::unique(rows.begin(), rows.end()), rows.end());  // or two runs would share a recording
+  const auto way_at = [&](std::size_t i) -> const SystemWay& { return system_ways()[rows[i % rows.size()] - 1]; };
+
+  Table table{.id = "systems",
+              .title = "Real stores under crashes, pauses and partitions",
+              .settings = {},
+              .columns = system_columns(),
+              .rows = {}};
   table.settings = {
       seeds_text(seed, seeds) + "; 3 servers, 5 clients, 2,000 operations on 3 keys, 10 s of faults",
-      "a row's run is had again by: clio record --system SYSTEM --launch --reads READS --faults " + std::string(kSystemFaults) +
+      "repeat a run with: clio record --system SYSTEM --launch --reads READS --faults " + std::string(kSystemFaults) +
           " --seed SEED -o run.jsonl",
-      "the recording of each first violation is kept: " + (std::filesystem::temp_directory_path() / "clio-SYSTEM-READS-SEED.rec").string()};
-  table.columns = {{"system", "system", "the store, with settings of its own"},
-                   {"reads", "reads", "who answers reads"},
-                   {"runs", "runs", "that were judged"},
-                   {"failed", "failed", "runs that could not be made or judged; the other columns say nothing about them"},
-                   {"holds", "holds in all runs", "the strongest models"},
-                   {"violation", "first violation", "the weakest model that is violated, and what went wrong"},
-                   {"operations", "opera-\ntions", "of its smallest history"},
-                   {"staleness", "staleness", "the least bound with which bounded-staleness holds in all runs; 0 is linearizable"}};
-  constexpr std::size_t kWays = std::size(kSystemWays);
-  std::array<SystemRuns, kWays> runs;
+      "the recording of each first anomaly is kept: " + (std::filesystem::temp_directory_path() / "clio-SYSTEM-READS-SEED.rec").string()};
+  table.parts = {
+      {"Did the store keep its promise?", {"row", "system", "reads", "promise", "runs", "held", "violated", "unknown", "failed"}},
+      {"For information: what held, promised or not", {"system", "reads", "holds", "undecided"}},
+      {"For information: what clients saw, allowed or not", {"system", "reads", "violation", "operations", "staleness"}}};
+  std::vector<SystemRuns> runs(rows.size());
   std::size_t taken = 0;
   try {
     in_order<Run>(
-        kWays * seeds, kSideBySide, [&](std::size_t i) { return run_of(kSystemWays[i % kWays], seed + i / kWays, record); },
-        [&](const Run& run) { runs[taken++ % kWays].add(run); });
+        rows.size() * seeds, kSideBySide, [&](std::size_t i) { return run_of(way_at(i), seed + i / rows.size(), record); },
+        [&](const Run& run) { runs[taken++ % rows.size()].add(run); });
   } catch (const Interrupted&) {
     (void)std::raise(SIGINT);  // now that no run handles it
   }
-  for (std::size_t i = 0; i < kWays; ++i) {
-    table.rows.push_back(row_of(kSystemWays[i], runs[i]));
-    if (!runs[i].failed.empty()) table.settings.push_back(failures_text(kSystemWays[i], runs[i]));
+  for (std::size_t i = 0; i < rows.size(); ++i) {
+    table.rows.push_back(row_of(rows[i], way_at(i), runs[i]));
+    add_remarks(table, way_at(i), runs[i]);
   }
   return table;
 }

@@ -34,6 +34,12 @@ struct Column {
   std::string about;  ///< what it means, with its unit
 };
 
+/// Some columns of a table that is too wide for a terminal.
+struct TablePart {
+  std::string title;
+  std::vector<std::string> columns;  ///< by name
+};
+
 /// What a comparison came to: measured rows, and what they were measured with.
 struct Table {
   std::string id;
@@ -42,6 +48,7 @@ struct Table {
   std::vector<Column> columns;        ///< the first ones, words, name the rows
   std::vector<std::vector<Cell>> rows;
   std::size_t group = 0;              ///< in text, a line is left free after so many rows; 0: never
+  std::vector<TablePart> parts = {};  ///< people see these one below the other, and no other column; empty: all columns side by side
 
   /// Precondition: there are such a row and column.
   [[nodiscard]] const Cell& at(std::size_t row, std::string_view column) const;
@@ -49,6 +56,8 @@ struct Table {
 
 /// For people: title, settings, the rows, and what each column means.
 [[nodiscard]] std::string text_of(const Table& table);
+/// Settings and rows, for a page of documentation.
+[[nodiscard]] std::string markdown_of(const Table& table);
 /// One JSON object without a line end; rows are objects by column name.
 [[nodiscard]] std::string json_of(const Table& table);
 

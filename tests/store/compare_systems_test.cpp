@@ -2,6 +2,10 @@
 
 #include <gtest/gtest.h>
 
+#include <filesystem>
+#include <fstream>
+#include <sstream>
+
 #include "src/compare/systems.hpp"
 
 namespace clio {
@@ -46,6 +50,128 @@ TEST(ComparedSystems, StateTheStalenessBoundThatHoldsInAllRuns) {
   EXPECT_EQ(table.at(0, "staleness").text(), "0");
   EXPECT_EQ(table.at(2, "staleness").text(), "37.1ms");
   EXPECT_EQ(table.at(8, "staleness").text(), "no bound") << "one run read a value that nobody wrote";
+}
+
+constexpr std::size_t kRowOfRedis = 1, kRowOfPostgresApply = 7, kRowOfEtcdQuorum = 8, kRowOfEtcdAny = 9, kRowOfZookeeperSticky = 11;
+
+/// Process 0 writes 1 and then 2. After that process 1 reads twice.
+struct TwoReads {
+  int first, last;
+  bool recovered = true;  ///< the last read is final
+};
+
+RecordedRun run_with(const TwoReads& reads) {
+  HistoryBuilder builder;
+  builder.set_timed(true);
+  Time now = 0;
+  const auto add = [&](Kind kind, int value, bool final) {
+    now += 10;
+    builder.add({.kind = kind,
+                 .process = builder.process(kind == Kind::read ? 1 : 0),
+                 .key = builder.key("x"),
+                 .value = builder.value(value),
+                 .call = now,
+                 .response = now + 1,
+                 .final = final});
+  };
+  add(Kind::write, 1, false);
+  add(Kind::write, 2, false);
+  add(Kind::read, reads.first, false);
+  add(Kind::read, reads.last, reads.recovered);
+  return {.result = {}, .history = std::move(builder).build().value()};
+}
+
+/// One row over these runs, which leave no recording.
+Table row_over(std::size_t row, const std::vector<TwoReads>& runs) {
+  constexpr std::uint64_t kFirstSeed = 900'021;
+  const auto record = [&](const store::RunConfig& config, const SystemRun&, const std::string&) -> Result<RecordedRun, std::string> {
+    return run_with(runs[config.seed - kFirstSeed]);
+  };
+  return compare_recorded_systems(kFirstSeed, runs.size(), record, {row});
+}
+
+std::string held_violated_unknown(const Table& table) {
+  return table.at(0, "held").text() + " " + table.at(0, "violated").text() + " " + table.at(0, "unknown").text();
+}
+
+TEST(ComparedSystems, BlameAStaleReadOnlyWhereFreshOnesArePromised) {
+  const std::vector<TwoReads> stale{{1, 2}};
+  EXPECT_EQ(held_violated_unknown(row_over(kRowOfEtcdQuorum, stale)), "0 1 0");
+  EXPECT_EQ(held_violated_unknown(row_over(kRowOfPostgresApply, stale)), "0 1 0");
+  EXPECT_EQ(held_violated_unknown(row_over(kRowOfEtcdAny, stale)), "1 0 0");
+  const Table sticky = row_over(kRowOfZookeeperSticky, stale);
+  EXPECT_EQ(sticky.at(0, "promise").text(), "sequential, durable");
+  EXPECT_EQ(held_violated_unknown(sticky), "1 0 0");
+  EXPECT_EQ(sticky.at(0, "promise_violation").kind(), Cell::Kind::nothing);
+  EXPECT_EQ(sticky.at(0, "violation").text(), "linearizable: stale-read, seed 900021");
+}
+
+TEST(ComparedSystems, BlameALostWriteOnlyWhereDurabilityIsPromised) {
+  const std::vector<TwoReads> lost{{1, 1}};  // sequential and eventual allow it
+  EXPECT_EQ(held_violated_unknown(row_over(kRowOfZookeeperSticky, lost)), "0 1 0");
+  EXPECT_TRUE(row_over(kRowOfEtcdAny, lost).at(0, "promise_violation").text().starts_with("durable: "));
+  const Table redis = row_over(kRowOfRedis, lost);
+  EXPECT_EQ(redis.at(0, "promise").text(), "nothing");
+  EXPECT_EQ(held_violated_unknown(redis), "- - -");
+}
+
+TEST(ComparedSystems, CountUnknownNeitherAsHeldNorAsViolated) {
+  const Table table = row_over(kRowOfZookeeperSticky, {{1, 2, false}, {1, 2}});
+  EXPECT_EQ(held_violated_unknown(table), "1 0 1");
+  EXPECT_EQ(table.at(0, "holds").text(), "sequential");
+  EXPECT_EQ(table.at(0, "undecided").text(), "eventual");
+  EXPECT_EQ(table.settings.back(),
+            "unknown: the promise of zookeeper with reads sticky stayed open in 1 run (seed 900021); the first: durable: a key that was "
+            "written has no final read");
+  const Table unrecovered = row_over(kRowOfZookeeperSticky, {{2, 1, false}});
+  EXPECT_EQ(held_violated_unknown(unrecovered), "0 1 0") << "a violation needs no final reads";
+}
+
+TEST(ComparedSystems, KeepTheFirstViolationOfThePromiseBehindAnAllowedAnomaly) {
+  constexpr std::uint64_t kFirstSeed = 900'031;
+  std::vector<std::string> recordings(3);
+  const auto record = [&](const store::RunConfig& config, const SystemRun&, const std::string& path) -> Result<RecordedRun, std::string> {
+    std::ofstream(recordings[config.seed - kFirstSeed] = path + ".rec") << "a recording";
+    return config.seed == kFirstSeed ? run_with({1, 2}) : run_with({2, 1});
+  };
+  const Table table = compare_recorded_systems(kFirstSeed, 3, record, {kRowOfZookeeperSticky});
+  EXPECT_EQ(held_violated_unknown(table), "1 2 0");
+  const std::string first = table.at(0, "promise_violation").text();
+  EXPECT_TRUE(first.starts_with("sequential: ") && first.ends_with(", seed 900032")) << first;
+  EXPECT_EQ(table.at(0, "recording").text(), recordings[1]);
+  EXPECT_TRUE(std::filesystem::remove(recordings[0])) << "the first anomaly";
+  EXPECT_TRUE(std::filesystem::remove(recordings[1]));
+  EXPECT_FALSE(std::filesystem::remove(recordings[2]));
+}
+
+TEST(ComparedSystems, RepeatARunOnlyIfItRecordedNothing) {
+  for (const bool began : {false, true}) {
+    int attempts = 0;
+    const auto record = [&](const store::RunConfig&, const SystemRun&, const std::string& path) -> Result<RecordedRun, std::string> {
+      if (++attempts > 1) return run_with({2, 2});
+      if (began) std::ofstream(path + ".rec") << "a recording";
+      return Unexpected<std::string>("too slow");
+    };
+    const Table table = compare_recorded_systems(900'051, 1, record, {kRowOfRedis});
+    EXPECT_EQ(table.at(0, "failed").text(), began ? "1" : "0");
+    EXPECT_EQ(table.settings.back(),
+              std::string(began ? "warning: redis with reads primary was not judged" : "note: redis with reads primary was started twice") +
+                  " in 1 run (seed 900051); the first: too slow");
+  }
+}
+
+TEST(ComparedSystems, FitATerminalAndAPage) {
+  const auto record = [](const store::RunConfig&, const SystemRun&, const std::string&) -> Result<RecordedRun, std::string> {
+    return run_with({1, 2});
+  };
+  const Table table = compare_recorded_systems(900'041, 1, record);
+  std::istringstream text(text_of(table));
+  for (std::string line; std::getline(text, line);) EXPECT_LE(line.size(), 120u) << line;
+  EXPECT_NE(markdown_of(table).find("| row | system | reads | promise | runs | held | violated | unknown | failed |\n"
+                                    "| --- | --- | --- | --- | --- | --- | --- | --- | --- |\n"
+                                    "| 1 | redis | primary | nothing | 1 | - | - | - | 0 |\n"),
+            std::string::npos)
+      << markdown_of(table);
 }
 
 }  // namespace

@@ -19,6 +19,14 @@ TEST_F(Postgres, IsLinearizableAtThePrimaryAndStaleAtAStandby) {
   EXPECT_EQ(answer(kLinearizable), Answer::violated);
 }
 
+TEST_F(Postgres, IsRegularAtEveryStandbyIfCommitsWaitUntilTheyAreApplied) {
+  config_.options.nodes = 3;
+  config_.workload.keys = 1;
+  config_.faults.delay_mean = kLag;
+  run("--replication apply", "any");
+  EXPECT_EQ(answer(kRegular), Answer::satisfied);
+}
+
 TEST_F(Postgres, HasWriteSkewAtRepeatableReadButNotAtSerializable) {
   config_.options.nodes = 1;
   config_.workload.operations = 500;
