@@ -21,7 +21,7 @@ TEST(ComparedSystems, CountAndNameTheRunsThatFailed) {
     builder.add({.kind = Kind::write, .status = status, .process = builder.process(0), .key = builder.key("x"), .value = builder.value(1)});
     return RecordedRun{.result = {}, .history = std::move(builder).build().value()};
   };
-  const Table table = compare_recorded_systems(kFirstSeed, 3, record);
+  const Table table = compare_recorded_systems(kFirstSeed, 3, record, {1, 2});
   EXPECT_EQ(table.at(0, "runs").text(), "1");
   EXPECT_EQ(table.at(0, "failed").text(), "2");
   EXPECT_EQ(table.at(1, "failed").text(), "0");
