@@ -1,29 +1,27 @@
 // clio-etcd: etcd through its JSON gateway.
 //
-// Outcomes. etcd answers 400 to what it has not accepted. Any other error (no leader, a request that timed out, a leader that changed)
-// leaves open whether the log will hold a write after all, and so does a connection that ends.
+// Outcomes. The gateway answers 400, 401 and 403 to what etcd has not accepted (InvalidArgument, FailedPrecondition, OutOfRange,
+// Unauthenticated and PermissionDenied in its rpctypes/error.go). Any other error (no leader, a request that timed out, no space) leaves
+// open whether the log will hold a write after all. So do a connection that ends and an answer that is not etcd's, whatever its status.
+//
+// A user logs in once, and shows that token to all members. etcd checks a token before it carries out a request, so a request with a
+// token that is no longer valid can be sent again.
 //
 // Each answer names the member that was asked and the revision that it had applied.
 //
 // Tested by tests/systems/.
-#include <boost/asio/io_context.hpp>
-#include <boost/asio/ip/tcp.hpp>
-#include <boost/beast/core.hpp>
-#include <boost/beast/http.hpp>
-#include <chrono>
+#include <algorithm>
 #include <memory>
 #include <optional>
 #include <random>
+#include <stdexcept>
 
-#include "adapters/json/shallow_json.hpp"
-#include "adapters/systems/system.hpp"
+#include "adapters/systems/etcd_connection.hpp"
 
-namespace clio::systems {
+namespace clio::systems::etcd {
 namespace {
 
-namespace asio = boost::asio;
-namespace beast = boost::beast;
-namespace http = beast::http;
+constexpr int kLoginMilliseconds = 5000;  // etcd hashes the password with bcrypt, for all sessions at once
 
 /// Keys and values travel in base 64 (RFC 4648, section 4).
 constexpr std::string_view kDigits = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
@@ -50,62 +48,6 @@ std::string decoded(std::string_view text) {
   return bytes;
 }
 
-struct Reply {
-  unsigned status;
-  Json json;
-};
-
-/// An HTTP connection that stays open.
-class Connection {
- public:
-  /// Throws Lost.
-  Connection(const std::string& address, int timeout_ms) : timeout_(timeout_ms), stream_(io_), host_(address) {
-    const auto [host, port] = host_and_port(address);
-    asio::ip::tcp::resolver resolver(io_);
-    boost::system::error_code error;
-    const auto found = resolver.resolve(host, std::to_string(port), error);
-    if (error) throw Lost{address + ": " + error.message(), false};
-    run([&, &places = found](
-            auto done) { stream_.async_connect(places, [done](boost::system::error_code result, const auto&) { done(result); }); },
-        false);
-    stream_.socket().set_option(asio::ip::tcp::no_delay(true), error);
-  }
-
-  Reply post(const std::string& target, const Json& body) {
-    http::request<http::string_body> request{http::verb::post, target, 11, body.dump()};
-    request.set(http::field::host, host_);
-    request.prepare_payload();
-    http::response<http::string_body> response;
-    run([&](auto done) { http::async_write(stream_, request, [done](boost::system::error_code result, std::size_t) { done(result); }); },
-        true);
-    run(
-        [&](auto done) {
-          http::async_read(stream_, buffer_, response, [done](boost::system::error_code result, std::size_t) { done(result); });
-        },
-        true);
-    Json json = parse_shallow<Json>(response.body(), nullptr, false);
-    return {response.result_int(), json.is_object() ? json : Json{{"error", response.body()}}};
-  }
-
- private:
-  /// Begins something and waits for it.
-  template <class Begin>
-  void run(Begin begin, bool sent) {
-    std::optional<boost::system::error_code> result;
-    stream_.expires_after(std::chrono::milliseconds(timeout_));
-    begin([&result](boost::system::error_code error) { result = error; });
-    io_.restart();
-    while (!result) io_.run_one();
-    if (*result) throw Lost{host_ + ": " + result->message(), sent};
-  }
-
-  int timeout_;
-  asio::io_context io_;
-  beast::tcp_stream stream_;
-  beast::flat_buffer buffer_;
-  std::string host_;
-};
-
 /// JSON has 64-bit numbers of the gateway as strings.
 std::int64_t revision_of(const Json& reply) {
   const Json header = reply.value("header", Json::object());
@@ -115,55 +57,112 @@ std::int64_t revision_of(const Json& reply) {
 Json range_of(const std::string& key, bool serializable) { return {{"key", encoded(key)}, {"serializable", serializable}}; }
 Json put_of(const std::string& key, const std::string& value) { return {{"key", encoded(key)}, {"value", encoded(value)}}; }
 
+/// Whether a new token would help.
+bool needs_login(const Reply& reply) {
+  return reply.from_gateway && (reply.says("invalid auth token") || reply.says("user name is empty") ||
+                                reply.says("revision of auth store is old") || reply.says("revision in header is old"));
+}
+
+/// Throws Denied for a lasting error that is not etcd's JSON. Such an answer promises nothing, so it is only for reads and logins.
+void deny_if_no_gateway(const std::string& address, const Reply& reply) {
+  if (reply.from_gateway || reply.status >= 500 || reply.status == 408 || reply.status == 429) return;
+  std::string hint = "this is no answer of etcd's JSON gateway; is this the client port, and is --enable-grpc-gateway on?";
+  if (reply.says("CommonName")) hint = "use a client certificate without a Common Name, and log in with a user and a password";
+  if (reply.says("HTTPS")) hint = "write --at https://" + address;
+  throw Denied{address + ": " + reply.error + " (" + hint + ")"};
+}
+
 class EtcdClient final : public Client {
  public:
   explicit EtcdClient(const Settings& settings)
-      : settings_(settings), members_(settings.at.size()), random_(random_of_session()), own_(session() % settings.at.size()) {}
+      : settings_(settings), members_(settings.at.size()), random_(random_of_session()), own_(session() % settings.at.size()) {
+    if (settings.access.user.empty() == settings.access.password.has_value())
+      throw std::invalid_argument(settings.access.password ? "a password is given, but no user; give --user NAME"
+                                                           : "a user is given, but no password; set CLIO_PASSWORD");
+    if (settings.access.user.empty()) token_ = "";
+  }
 
   Answer ask(const Request& request) override {
     const bool reads = request.op() == "read";
     const std::size_t member = reads && settings_.reads == "any" ? random_() % members_.size() : own_;
-    std::unique_ptr<Connection>& connection = members_[member];
     try {
-      if (connection == nullptr) connection = std::make_unique<Connection>(settings_.at[member], settings_.timeout_ms);
-      return answer(*connection, request).by(settings_.node_at(settings_.at[member]), revision_);
+      return answer(member, request).by(settings_.node_at(settings_.at[member]), revision_);
     } catch (const Lost& lost) {
-      connection.reset();
+      members_[member].reset();
       if (member == own_ && settings_.reads != "sticky") own_ = (own_ + 1) % members_.size();
       return lost.outcome();
+    } catch (const Denied&) {
+      members_[member].reset();
+      throw;
     }
   }
 
  private:
-  Answer answer(Connection& connection, const Request& request) {
-    const std::string op = request.op(), key = request.key();
+  Answer answer(std::size_t member, const Request& request) {
+    const std::string op = request.op(), key = request.key(), &address = settings_.at[member];
     Reply reply;
     if (op == "read") {
-      reply = connection.post("/v3/kv/range", range_of(key, settings_.reads != "quorum"));
+      reply = post(member, "/v3/kv/range", range_of(key, settings_.reads != "quorum"));
+      deny_if_no_gateway(address, reply);
     } else if (op == "write") {
-      reply = connection.post("/v3/kv/put", put_of(key, request.text("value")));
+      reply = post(member, "/v3/kv/put", put_of(key, request.text("value")));
     } else {
       const Json condition = request["expected"].is_null()
                                  ? Json{{"key", encoded(key)}, {"target", "VERSION"}, {"version", "0"}}
                                  : Json{{"key", encoded(key)}, {"target", "VALUE"}, {"value", encoded(request.text("expected"))}};
-      reply = connection.post("/v3/kv/txn", {{"compare", Json::array({condition})},
-                                             {"success", Json::array({{{"requestPut", put_of(key, request.text("value"))}}})}});
+      reply =
+          post(member, "/v3/kv/txn",
+               {{"compare", Json::array({condition})}, {"success", Json::array({{{"requestPut", put_of(key, request.text("value"))}}})}});
     }
-    revision_ = reply.status == 200 ? revision_of(reply.json) : 0;
-    if (reply.status != 200) {
-      const std::string why = reply.json.value("error", std::string("HTTP status ") + std::to_string(reply.status));
-      return reply.status == 400 ? Answer::refused(why) : Answer::unknown(why);
-    }
+    if (!reply.from_gateway) throw Lost{address + ": " + reply.error, true};
+    if (reply.status == 403) throw Denied{address + ": " + reply.error + " (the user must be allowed to read and write " + key + ")"};
+    if (reply.says("user name is empty") && settings_.access.user.empty())
+      throw Denied{address + ": " + reply.error + " (give --user NAME, and set CLIO_PASSWORD)"};
+    revision_ = reply.error.empty() ? revision_of(reply.json) : 0;
+    if (!reply.error.empty())
+      return reply.status == 400 || reply.status == 401 ? Answer::refused(reply.error) : Answer::unknown(reply.error);
     if (op == "write") return Answer::done();
     if (op == "cas") return Answer::done("success", reply.json.value("succeeded", false));
     const Json found = reply.json.value("kvs", Json::array());
     return Answer::done("value", found.empty() ? Json() : value_of(decoded(found[0].value("value", std::string()))));
   }
 
+  /// Sends a request, and sends it once more if its token has to be renewed.
+  Reply post(std::size_t member, const std::string& target, const Json& body) {
+    std::unique_ptr<Connection>& connection = members_[member];
+    for (bool renewed = false;; renewed = true) {
+      if (!token_) token_ = log_in(settings_.at[member]);
+      if (connection == nullptr || !connection->open())
+        connection = std::make_unique<Connection>(settings_.at[member], settings_.access, settings_.timeout_ms);
+      Reply reply = connection->post(target, body, *token_);
+      if (renewed || settings_.access.user.empty() || !needs_login(reply)) return reply;
+      token_.reset();
+    }
+  }
+
+  /// Returns a token, which is empty if etcd asks nobody for one. Throws Denied, or Lost with `sent` false.
+  std::string log_in(const std::string& address) const {
+    const Access& access = settings_.access;
+    Reply reply;
+    try {
+      reply = Connection(address, access, std::max(settings_.timeout_ms, kLoginMilliseconds))
+                  .post("/v3/auth/authenticate", {{"name", access.user}, {"password", access.password.value_or("")}});
+    } catch (const Lost& lost) {
+      throw Lost{lost.why, false};
+    } catch (const Json::type_error&) {  // its message would show a byte of the password
+      throw std::invalid_argument("etcd's gateway takes only a user and a password in UTF-8");
+    }
+    deny_if_no_gateway(address, reply);
+    if (reply.says("authentication failed")) throw Denied{address + ": " + reply.error};
+    if (reply.error.empty() || reply.says("authentication is not enabled")) return reply.json.value("token", std::string());
+    throw Lost{address + ": " + reply.error, false};
+  }
+
   const Settings& settings_;
   std::vector<std::unique_ptr<Connection>> members_;
   std::mt19937_64 random_;
-  std::size_t own_;  ///< whom it asks for all but reads from anybody
+  std::size_t own_;                   ///< whom it asks for all but reads from anybody
+  std::optional<std::string> token_;  ///< none: it must log in
   std::int64_t revision_ = 0;
 };
 
@@ -173,6 +172,9 @@ class Etcd final : public System {
   /// "quorum" is linearizable, the others are what etcd calls serializable: the member answers from its own state.
   std::vector<std::string> reads() const override { return {"quorum", "any", "sticky"}; }
   std::vector<std::string> objects() const override { return {"register"}; }
+  UrlForm url_form() const override {
+    return {.plain_schemes = {"http"}, .tls_schemes = {"https"}, .default_port = 2379, .password_variable = "ETCDCTL_PASSWORD"};
+  }
 
   Launch servers(const Settings& settings) const override {
     Launch launch;
@@ -193,8 +195,8 @@ class Etcd final : public System {
   std::string missing(const Settings& settings) const override {
     for (const std::string& address : settings.at) {
       try {
-        const Reply reply = Connection(address, settings.timeout_ms).post("/v3/kv/range", range_of("ready", false));
-        if (reply.status != 200) return address + ": " + reply.json.value("error", std::string("no answer"));
+        const Reply reply = Connection(address, settings.access, settings.timeout_ms).post("/v3/kv/range", range_of("ready", false));
+        if (!reply.error.empty()) return address + ": " + reply.error;
       } catch (const Lost& lost) {
         return lost.why;
       }
@@ -206,9 +208,9 @@ class Etcd final : public System {
 };
 
 }  // namespace
-}  // namespace clio::systems
+}  // namespace clio::systems::etcd
 
 int main(int argc, char** argv) {
-  clio::systems::Etcd etcd;
+  clio::systems::etcd::Etcd etcd;
   return clio::systems::run(etcd, argc, argv);
 }

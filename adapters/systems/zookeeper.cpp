@@ -6,15 +6,20 @@
 // The library keeps each session at one server and moves it when that fails. Each answer names the server, and the transaction (zxid) that
 // last changed what was asked for, which the server had applied.
 //
+// A chroot is a prefix of all paths. The client adds it itself, so that messages name the paths that the server knows.
+//
 // Tested by tests/systems/.
-#include <arpa/inet.h>
-#include <netinet/in.h>
+#include <netdb.h>
+#include <sys/socket.h>
 #include <zookeeper/zookeeper.h>
 
 #include <algorithm>
+#include <array>
 #include <chrono>
 #include <future>
+#include <map>
 #include <memory>
+#include <stdexcept>
 #include <string>
 #include <thread>
 
@@ -29,15 +34,60 @@ struct Failed {
   int code;
 };
 
+/// HOST:PORT with the host as a number, and without brackets; empty if it has none.
+std::string numeric(const sockaddr* address, socklen_t size) {
+  std::array<char, NI_MAXHOST> host{};
+  std::array<char, NI_MAXSERV> port{};
+  if (getnameinfo(address, size, host.data(), host.size(), port.data(), port.size(), NI_NUMERICHOST | NI_NUMERICSERV) != 0) return {};
+  return std::string(host.data()) + ":" + port.data();
+}
+
+/// The one of `servers` that has this numeric address, or else that address.
+std::string server_with(const std::string& address, const std::vector<std::string>& servers) {
+  if (std::find(servers.begin(), servers.end(), address) != servers.end()) return address;
+  for (const std::string& server : servers) {
+    const auto [host, port] = host_and_port(server);
+    addrinfo wanted{}, *first = nullptr;
+    wanted.ai_socktype = SOCK_STREAM;
+    if (getaddrinfo(host.c_str(), std::to_string(port).c_str(), &wanted, &first) != 0) continue;
+    const std::unique_ptr<addrinfo, decltype(&freeaddrinfo)> found(first, freeaddrinfo);
+    for (const addrinfo* place = first; place != nullptr; place = place->ai_next) {
+      if (numeric(place->ai_addr, place->ai_addrlen) == address) return server;
+    }
+  }
+  return address;
+}
+
+/// Throws std::invalid_argument for what the library cannot do.
+void check_access(const Access& access) {
+  if (access.tls) {
+    throw std::invalid_argument(
+        "ZooKeeper cannot be reached with TLS, since its C client does not check a server's name and Debian builds it without TLS; "
+        "use the plain clientPort, or a tunnel that adds TLS");
+  }
+  if (access.user.empty() == access.password.has_value()) {
+    throw std::invalid_argument(access.password ? "a password is given, but no user; give --user NAME"
+                                                : "a user is given, but no password; set CLIO_PASSWORD");
+  }
+}
+
 class Session {
  public:
-  Session(const std::string& servers, int timeout_ms) : handle_(zookeeper_init(servers.c_str(), nullptr, timeout_ms, nullptr, nullptr, 0)) {
-    if (handle_ == nullptr) throw Failed{ZBADARGUMENTS};
+  /// Throws Lost.
+  Session(const std::string& servers, const Access& access, int timeout_ms)
+      : handle_(zookeeper_init(servers.c_str(), nullptr, timeout_ms, nullptr, nullptr, 0)),
+        acl_(access.user.empty() ? &ZOO_OPEN_ACL_UNSAFE : &ZOO_CREATOR_ALL_ACL) {
+    if (handle_ == nullptr) throw Lost{servers + ": the host cannot be resolved", false};
     const auto end = std::chrono::steady_clock::now() + std::chrono::milliseconds(timeout_ms);
     while (zoo_state(handle_.get()) != ZOO_CONNECTED_STATE) {
-      if (std::chrono::steady_clock::now() > end) throw Failed{ZINVALIDSTATE};
+      if (std::chrono::steady_clock::now() > end) throw Lost{servers + ": no session after " + std::to_string(timeout_ms) + " ms", false};
       std::this_thread::sleep_for(std::chrono::milliseconds(1));
     }
+    if (access.user.empty()) return;
+    // The library sends this before all other requests, also to each next server. A server takes any password: only its ACLs tell.
+    const std::string digest = access.user + ":" + access.password.value_or("");
+    const int code = zoo_add_auth(handle_.get(), "digest", digest.data(), static_cast<int>(digest.size()), nullptr, nullptr);
+    if (code != ZOK) throw Lost{servers + ": " + zerror(code), false};
   }
 
   /// Has the server catch up with the leader.
@@ -65,21 +115,27 @@ class Session {
   }
   /// False where there is such a node.
   bool create(const std::string& path, const std::string& value, Stat& stat) {
-    return told(
-        zoo_create2(handle_.get(), path.c_str(), value.data(), static_cast<int>(value.size()), &ZOO_OPEN_ACL_UNSAFE, 0, nullptr, 0, &stat),
-        ZNODEEXISTS);
+    return told(zoo_create2(handle_.get(), path.c_str(), value.data(), static_cast<int>(value.size()), acl_, 0, nullptr, 0, &stat),
+                ZNODEEXISTS);
   }
 
-  /// Whom it is connected to.
+  /// Fails as create() would for a missing parent or permission, but creates nothing: the transaction's second part never holds.
+  void rehearse_creation(const std::string& path) {
+    constexpr int kNoVersion = -2;
+    std::array<zoo_op_t, 2> parts{};
+    std::array<zoo_op_result_t, 2> results{};
+    zoo_create_op_init(parts.data(), path.c_str(), "", 0, acl_, 0, nullptr, 0);
+    zoo_check_op_init(&parts[1], path.c_str(), kNoVersion);
+    const int code = zoo_multi(handle_.get(), parts.size(), parts.data(), results.data());
+    if (code != ZBADVERSION && code != ZNODEEXISTS) throw Failed{code};
+  }
+
+  /// The numeric address of the server that it is connected to; empty: none.
   [[nodiscard]] std::string server() const {
     sockaddr_storage storage{};
     socklen_t size = sizeof storage;
-    if (zookeeper_get_connected_host(handle_.get(), reinterpret_cast<sockaddr*>(&storage), &size) == nullptr ||
-        storage.ss_family != AF_INET)
-      return {};
-    const auto& address = reinterpret_cast<const sockaddr_in&>(storage);
-    char host[INET_ADDRSTRLEN];
-    return std::string(inet_ntop(AF_INET, &address.sin_addr, host, sizeof host)) + ":" + std::to_string(ntohs(address.sin_port));
+    const sockaddr* const address = zookeeper_get_connected_host(handle_.get(), reinterpret_cast<sockaddr*>(&storage), &size);
+    return address == nullptr ? std::string() : numeric(address, size);
   }
 
  private:
@@ -95,33 +151,74 @@ class Session {
     return code == ZOK;
   }
   std::unique_ptr<zhandle_t, Close> handle_;
+  const ACL_vector* acl_;  ///< of the nodes that it creates
 };
 
 class ZookeeperClient final : public Client {
  public:
-  explicit ZookeeperClient(const Settings& settings) : settings_(settings) {
+  explicit ZookeeperClient(const Settings& settings) : settings_(settings), root_("/" + settings.access.path) {
+    check_access(settings.access);
+    if (!root_.ends_with('/')) root_ += '/';
     zoo_deterministic_conn_order(1);
-    for (std::size_t i = 0; i < settings.at.size(); ++i)
-      servers_ += (i == 0 ? "" : ",") + settings.at[(i + session()) % settings.at.size()];
+    for (std::size_t i = 0; i < settings.at.size(); ++i) {
+      const auto [host, port] = host_and_port(settings.at[(i + session()) % settings.at.size()]);  // the library knows no brackets
+      servers_ += (i == 0 ? "" : ",") + host + ":" + std::to_string(port);
+    }
   }
 
   Answer ask(const Request& request) override {
+    const std::string path = root_ + request.key();
     try {
-      if (session_ == nullptr) session_ = std::make_unique<Session>(servers_, settings_.timeout_ms);
+      if (session_ == nullptr) session_ = std::make_unique<Session>(servers_, settings_.access, settings_.timeout_ms);
+      check_once(path);
       Stat stat{};
-      Answer answer = carry_out(request, "/" + request.key(), stat);
-      const std::string server = settings_.node_at(session_->server());
-      if (server.empty()) return answer;
-      return stat.mzxid == 0 ? std::move(answer).by(server) : std::move(answer).by(server, stat.mzxid);
+      Answer answer = carry_out(request, path, stat);
+      const std::string node = settings_.node_at(server());
+      if (node.empty()) return answer;
+      return stat.mzxid == 0 ? std::move(answer).by(node) : std::move(answer).by(node, stat.mzxid);
+    } catch (const Lost& lost) {
+      return lost.outcome();
     } catch (const Failed& failed) {
+      const std::string address = server(), advice = advice_for(failed.code, path);
       if (failed.code == ZINVALIDSTATE || failed.code == ZSESSIONEXPIRED) session_.reset();
-      const bool not_sent = failed.code == ZINVALIDSTATE || failed.code == ZBADARGUMENTS || failed.code == ZMARSHALLINGERROR;
+      if (!advice.empty()) throw Denied{(address.empty() ? servers_ : address) + ": " + path + ": " + advice};
+      const bool not_sent = failed.code == ZINVALIDSTATE || failed.code == ZMARSHALLINGERROR;
       const bool answered = failed.code <= ZAPIERROR && failed.code != ZSESSIONEXPIRED && failed.code != ZCLOSING;
       return not_sent || answered ? Answer::refused(zerror(failed.code)) : Answer::unknown(zerror(failed.code));
     }
   }
 
  private:
+  /// ZooKeeper's words and what to do, for an error that asking again cannot cure; empty for other errors.
+  static std::string advice_for(int code, const std::string& path) {
+    const std::string words = zerror(code);
+    switch (code) {
+      case ZNONODE: return words + " (its parent " + path.substr(0, path.rfind('/')) + " does not exist; create it first)";
+      case ZNOAUTH: return words + " (an ACL forbids this; are --user and the password right?)";
+      case ZAUTHFAILED:
+      case ZSESSIONCLOSEDREQUIRESASLAUTH: return words + " (Clio logs in with the scheme digest, given --user and a password)";
+      case ZBADARGUMENTS: return words + " (the chroot and --key-prefix must make a valid path)";
+      case ZNOCHILDRENFOREPHEMERALS: return words;
+      default: return {};
+    }
+  }
+
+  /// A read of a missing node succeeds even if its parent is missing or the password is wrong. Then only the run's writes would fail.
+  void check_once(const std::string& path) {
+    if (checked_ || (path.rfind('/') == 0 && settings_.access.user.empty())) return;
+    std::string held;
+    Stat stat{};
+    if (!session_->get(path, held, stat)) session_->rehearse_creation(path);
+    checked_ = true;
+  }
+
+  /// The session's server as --at names it; empty: none.
+  std::string server() {
+    const std::string address = session_->server();
+    if (!address.empty() && !names_.contains(address)) names_[address] = server_with(address, settings_.at);
+    return address.empty() ? address : names_[address];
+  }
+
   Answer carry_out(const Request& request, const std::string& path, Stat& stat) {
     const std::string op = request.op();
     std::string held;
@@ -144,8 +241,11 @@ class ZookeeperClient final : public Client {
   }
 
   const Settings& settings_;
-  std::string servers_;  ///< its own first
+  std::string servers_;                       ///< its own first
+  std::string root_;                          ///< the chroot, with a slash at its end
+  std::map<std::string, std::string> names_;  ///< of servers, by numeric address
   std::unique_ptr<Session> session_;
+  bool checked_ = false;
 };
 
 class Zookeeper final : public System {
@@ -155,6 +255,7 @@ class Zookeeper final : public System {
   /// "quorum" is a read after `sync`.
   std::vector<std::string> reads() const override { return {"quorum", "sticky"}; }
   std::vector<std::string> objects() const override { return {"register"}; }
+  UrlForm url_form() const override { return {.plain_schemes = {"zookeeper", "zk"}, .default_port = 2181, .path_means = "chroot"}; }
 
   Launch servers(const Settings& settings) const override {
     // In an election a server sends its own address to the others, and they call back there.
@@ -169,9 +270,12 @@ class Zookeeper final : public System {
   }
 
   std::string missing(const Settings& settings) const override {
+    check_access(settings.access);
     for (const std::string& server : settings.at) {
       try {
-        Session(server, settings.timeout_ms).sync("/");
+        Session(server, settings.access, settings.timeout_ms).sync("/");
+      } catch (const Lost& lost) {
+        return lost.why;
       } catch (const Failed& failed) {
         return server + ": " + zerror(failed.code);
       }
