@@ -36,12 +36,6 @@ _Settings = Optional[Mapping[str, Any]]
 # Nothing goes to data/lib, because `pip install --target` silently drops that folder. The launcher knows both places of the libraries.
 _PLACES = {"bin": "scripts", "libexec": "data/libexec", "lib/clio": "data/libexec/clio/lib", "share": "data/share"}
 
-_HOW_TO_GET_TOOLS = """Building Clio needs a C++20 compiler, CMake 3.25 and some libraries. On Debian or Ubuntu, run this in a checkout of Clio:
-
-    scripts/install-dependencies.sh
-
-Then run pip again. The script lists the packages, for other systems too. A wheel that was built elsewhere needs none of them."""
-
 
 class _File(NamedTuple):
     content: bytes
@@ -180,9 +174,18 @@ def _timestamp() -> int:
 # CMake
 
 
+def _how_to_get_tools() -> str:
+    """Names the packages too, because whoever installs from a URL has no checkout."""
+    script = "scripts/install-dependencies.sh"
+    packages = re.findall(r"^packages=\((.*?)\)", (_SOURCE / script).read_text("utf-8"), re.MULTILINE | re.DOTALL)[0]
+    return (f"Building Clio needs a C++20 compiler, CMake 3.25 and some libraries. Run {script} in a checkout, or on Debian and Ubuntu:\n\n"
+            f"    sudo apt-get install {' '.join(packages.split())}\n\n"
+            "Then run pip again. A wheel that was built elsewhere needs none of this.")
+
+
 def _cmake(*arguments: Union[str, Path], failure: str) -> None:
     if not shutil.which("cmake"):
-        _fail(f"cmake is not on PATH. {_HOW_TO_GET_TOOLS}")
+        _fail(f"cmake is not on PATH. {_how_to_get_tools()}")
     environment = {name: value for name, value in os.environ.items() if name != "DESTDIR"}
     if subprocess.run(["cmake", *arguments], env=environment, stdin=subprocess.DEVNULL).returncode != 0:
         _fail(failure)
@@ -200,7 +203,7 @@ def _build_folder(settings: Mapping[str, Any]) -> Iterator[Path]:
     with tempfile.TemporaryDirectory(prefix="build-wheel-", dir=_SOURCE if os.access(_SOURCE, os.W_OK) else None) as build:
         generator = ["-G", "Ninja"] if shutil.which("ninja") else []
         _cmake("-S", _SOURCE, "-B", build, *generator, "-DCMAKE_BUILD_TYPE=Release", "-DCLIO_BUILD_TESTS=OFF",
-               failure=f"CMake misses what it names above. {_HOW_TO_GET_TOOLS}")
+               failure=f"CMake misses what it names above. {_how_to_get_tools()}")
         _compile(Path(build), "all", "systems")
         yield Path(build)
 

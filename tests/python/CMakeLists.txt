@@ -19,5 +19,5 @@ endforeach()
 # The wheel, packed from this build and installed in a new virtual environment. A program with a sanitizer is not packed.
 if(Python3_Interpreter_FOUND AND NOT CLIO_SANITIZE)
   add_test(NAME Package.IsInstalledByPip COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/wheel_test.py --build ${PROJECT_BINARY_DIR})
-  set_tests_properties(Package.IsInstalledByPip PROPERTIES LABELS package TIMEOUT 600 SKIP_RETURN_CODE 77)
+  set_tests_properties(Package.IsInstalledByPip PROPERTIES LABELS package TIMEOUT 600 SKIP_RETURN_CODE 77 RESOURCE_LOCK build_folder)  # it runs the build tool, as cpack does
 endif()

@@ -205,7 +205,7 @@ class BackendTest(unittest.TestCase):
         old.chmod(0o755)
         for advice, hook, settings, variables in [
             ("scripts/install-dependencies.sh", "build_wheel", {}, {"PATH": str(self.folder)}),
-            ("scripts/install-dependencies.sh", "build_wheel", {}, {"CXX": str(self.folder / "no-compiler")}),
+            ("apt-get install g++ cmake", "build_wheel", {}, {"CXX": str(self.folder / "no-compiler")}),
             ("Build it first", "build_wheel", {"build-dir": str(self.folder)}, {}),
             (f"is not version {VERSION}", "build_wheel", {"build-dir": str(self.folder / "old")}, {}),
             ("the only one is build-dir", "build_wheel", {"builddir": "build"}, {}),
