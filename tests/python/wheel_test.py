@@ -123,6 +123,10 @@ class WheelTest(InstalledTest):
         said = self.home.run(self.python, "-c", "import clio; clio.check('history.rec')", status=1, CLIO=other, **others)
         self.assertIn("clio.Error: another version", said)
 
+    def test_the_program_finds_the_systems_programs_without_PATH(self):
+        said = self.home.run(self.program, "record", "--system", "etcd --no-such-option", "--launch", "-o", "run.jsonl", status=2)
+        self.assertRegex(said, "the servers cannot be started: .*--no-such-option")  # the second part is clio-etcd's
+
     def test_the_pages_that_the_help_names_are_installed(self):
         pages = set(re.findall(r"(?:docs|adapters)/[a-z/_-]+\.md", self.home.run(self.program, "man")))
         self.assertTrue(pages)
