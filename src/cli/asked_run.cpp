@@ -54,10 +54,6 @@ void check_known_system(const RecordRequest& request) {
   if (!request.client.empty()) throw UsageError("--client and --system exclude each other: a system has its own client");
   if (request.launch == !request.at.empty())
     throw UsageError("--system needs either --launch or --at HOST:PORT,...: shall servers be started, or do they run already?");
-  if (request.at.find_first_of("@=") != std::string::npos || request.at.find("://") != std::string::npos) {
-    throw UsageError(
-        "--at takes HOST:PORT,... and no URI, user or password; those of PostgreSQL go into --system 'postgres --connection ...'");
-  }
 }
 
 UsageError needs_started_servers(const RecordRequest& request, const std::string& option) {

@@ -12,11 +12,13 @@
 #include "adapters/formats/native/native.hpp"
 #include "adapters/json/configuration_text.hpp"
 #include "adapters/objects/shipped.hpp"
+#include "adapters/text/shell_word.hpp"
 #include "adapters/text/utf8.hpp"
 #include "checker/history/parts.hpp"
 #include "src/cli/asked_run.hpp"
 #include "src/cli/output_file.hpp"
 #include "src/cli/record_output.hpp"
+#include "src/cli/unanswered.hpp"
 #include "src/record/expectations.hpp"
 #include "src/record/history_of_run.hpp"
 #include "src/record/time_units.hpp"
@@ -91,7 +93,9 @@ std::vector<std::string> commands_in(const RecordRequest& request) {
 /// The passwords of all commands.
 class RunSecrets {
  public:
-  explicit RunSecrets(const std::vector<std::string>& commands) : secrets_(commands.begin(), commands.end()) {}
+  RunSecrets(const std::vector<std::string>& commands, const std::string& at) : secrets_(commands.begin(), commands.end()) {
+    secrets_.emplace_back("--at " + shell_quoted(at));
+  }
 
   [[nodiscard]] std::string hidden_in(std::string text) const {
     for (const Secrets& secrets : secrets_) text = secrets.hidden_in(std::move(text));
@@ -131,6 +135,10 @@ class ClientRecording {
 
     std::ostream& told = request_.out == "-" || request_.trace == "-" ? console_.err : console_.out;
     summarise(run, history, told);
+    told << std::flush;
+    for (const std::string& line :
+         unanswered_warning(run, history, [this](std::string text) { return secrets_.hidden_in(std::move(text)); }))
+      console_.err << "clio: warning: " << line << '\n';
     const RunOutcome outcome{.intact = run.exits.empty(), .available = run.unavailable.empty()};
     const bool servers_failed = asked_.judges_servers() && !(outcome.intact && outcome.available);
     if (run.ok == 0 && !history.empty() && !servers_failed) {
@@ -150,6 +158,7 @@ class ClientRecording {
     for (const std::string& command : commands) {
       if (command != request_.system) add_words_of(command, config_.options.nodes, files);
     }
+    if (!request_.at.empty()) add_words_of(request_.system.substr(std::min(request_.system.find(' '), request_.system.size())), 0, files);
     // `java -cp . Node` must not keep a second run from replacing the history of the first.
     const auto is_folder = [](const std::string& word) {
       std::error_code unknown;
@@ -315,7 +324,7 @@ class ClientRecording {
 
 ExitStatus record_clients(const RecordRequest& request, Console& console) {
   const std::vector<std::string> commands = commands_in(request);
-  const RunSecrets secrets(commands);
+  const RunSecrets secrets(commands, request.at);
   try {
     return ClientRecording(request, commands, secrets, console).run();
   } catch (const UsageError& error) {

@@ -1,5 +1,6 @@
 // clio record: its options, and runs of the included store. Runs with client programs are in record_clients.cpp.
 
+#include <array>
 #include <filesystem>
 #include <optional>
 #include <ostream>
@@ -9,6 +10,7 @@
 #include "adapters/input/temporary.hpp"
 #include "adapters/json/configuration_text.hpp"
 #include "checker/platform/platform.hpp"
+#include "adapters/text/shell_word.hpp"
 #include "src/cli/command.hpp"
 #include "src/cli/known_words.hpp"
 #include "src/cli/options.hpp"
@@ -23,6 +25,7 @@
 #include "src/record/tcp_run.hpp"
 #include "src/record/time_units.hpp"
 #include "src/store/run/settling.hpp"
+#include "src/text/server_urls.hpp"
 #include "src/text/words.hpp"
 
 namespace clio {
@@ -56,6 +59,18 @@ Exit status:
   3  a model that a scenario expects is undecided
   4  internal error)";
 
+/// An option that the system's program takes under the same name.
+struct LoginOption {
+  const char *name, *type, *description, *otherwise;
+};
+constexpr std::array<LoginOption, 5> kLoginOptions{{
+    {"--user", "NAME", "Log in as this user", "the URL's, else the store's default"},
+    {"--password-file", "FILE", "Read the password from this file", "the variable CLIO_PASSWORD"},
+    {"--tls-ca", "FILE", "Use TLS, and trust the certificates in this PEM file", "those that this machine trusts"},
+    {"--tls-cert", "FILE", "Use TLS with this client certificate", "none"},
+    {"--tls-key", "FILE", "The key of the client certificate", "in the file of --tls-cert"},
+}};
+
 class RecordCommand final : public Command {
  public:
   explicit RecordCommand(CLI::App& program) {
@@ -67,7 +82,7 @@ class RecordCommand final : public Command {
     command.add_option("--system", request_.system, "A real store: redis, postgres, etcd or zookeeper. Its own settings may follow, as in 'redis --wait 1' (docs/real-stores.md)")->type_name("SYSTEM")->group(source);
     command.add_option("-o,--out", request_.out, "Write the history to this file; - is standard output. Required, except with --scenario")->type_name("OUT");
     command.add_flag("--launch", request_.launch, "With --system, start its servers on this machine and stop them after the run");
-    command.add_option("--at", request_.at, "With --system, use these running servers instead")->type_name("HOST:PORT,...");
+    command.add_option("--at", request_.at, "With --system, use these running servers instead. URLs work too; redis://, rediss:// and postgresql:// need no --system (docs/deployments.md)")->type_name("HOST:PORT,...");
     const store::RunConfig of_store, of_client = default_client_config(), of_launch = default_system_config();
     for (const Setting& setting : settings()) {
       CLI::Option* option = add_setting(command, setting, request_.settings[std::string(setting.name)]);
@@ -102,11 +117,18 @@ class RecordCommand final : public Command {
         ->group(kRunning);
     command.add_option("--folder", request_.folder, "Keep the servers' data in DIR/n0, ... and their logs in DIR/logs. The included store has data only with --runtime tcp")->type_name("DIR")->default_str("a temporary one")->group(kRunning);
     command.add_option("--trace", request_.trace, "Also write a trace of messages, faults and what the nodes did or logged")->type_name("OUT")->group(kRunning);
+    for (const LoginOption& option : kLoginOptions) {
+      command.add_option_function<std::string>(option.name, [this, name = option.name](const std::string& value) { login_.emplace_back(name, value); }, option.description)
+          ->type_name(option.type)
+          ->default_str(option.otherwise)
+          ->group("Logging in, with --at");
+    }
     command.footer(kRecordFooter);
   }
 
   ExitStatus run(Console& console) override {
     if (request_.out.empty() && request_.scenario.empty()) throw UsageError("-o is missing: where shall the history go?");
+    complete_system();
     if (request_.has_clients()) return record_clients(request_, console);
     if (request_.launch || !request_.at.empty()) throw UsageError("--launch and --at are about a system; which one? (--system redis)");
     if (!request_.object.empty()) throw UsageError("--object goes with --client or --system: the included store holds registers");
@@ -142,6 +164,16 @@ class RecordCommand final : public Command {
 
  private:
   static constexpr const char* kRunning = "Running servers";
+
+  /// Takes the system from the scheme of --at, and adds the options for logging in to its settings.
+  void complete_system() {
+    if (!request_.has_clients() && request_.setting("protocol").empty()) request_.system = system_of_urls(request_.at);
+    for (const auto& [name, value] : login_) {
+      if (request_.at.empty()) throw UsageError(name + " goes with --at: it is for servers that run already");
+      if (value.empty()) throw UsageError(name + " is empty");
+      if (!request_.system.empty()) request_.system += " " + name + " " + shell_quoted(value);
+    }
+  }
 
   [[nodiscard]] Scenario asked() const {
     Scenario scenario;
@@ -206,6 +238,7 @@ class RecordCommand final : public Command {
   }
 
   RecordRequest request_;
+  std::vector<std::pair<std::string, std::string>> login_;  ///< the kLoginOptions that were given
 };
 
 }  // namespace

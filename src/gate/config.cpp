@@ -17,6 +17,7 @@
 #include "checker/history/duration.hpp"
 #include "checker/models/catalogue.hpp"
 #include "checker/support/nearest.hpp"
+#include "src/gate/deployment.hpp"
 #include "src/gate/maelstrom_options.hpp"
 #include "src/gate/staleness.hpp"
 #include "src/gate/without_effect.hpp"
@@ -291,12 +292,15 @@ class Reader {
     if (!names_.insert(base.subject).second) expected(subject.path("name"), base.subject, "a name that no other subject has");
     base.line = line_of(text_, base.subject);
     const std::string protocol = subject.text("protocol"), command = subject.text("command"), client = subject.text("client"), system = subject.text("system");
+    const std::string deployment = deployment_options(subject);
     const std::string server = subject.text("server"), server_file = subject.text("server_file"), maelstrom = subject.text("maelstrom");
     const bool served = !server.empty() || !server_file.empty();
     if (!protocol.empty() + !command.empty() + (!client.empty() && !served) + !system.empty() + !server.empty() + !server_file.empty() + !maelstrom.empty() != 1)
       throw WrongMember{where + " must have exactly one of protocol, command, client, system, server, server_file and maelstrom"};
     if (!server.empty() && client.empty()) throw WrongMember{subject.path("client") + " is missing; expected the command of the server's client"};
     base.command = served ? server + server_file : command + client + system;
+    if (!deployment.empty()) base.command = deployment;
+    const bool launched = !system.empty() && deployment.empty();
     if (served) base.client = client, base.server_file = server.empty();
     base.canary = subject.truth("canary", false);
     if (!maelstrom.empty()) return read_maelstrom(subject, where, std::move(base));
@@ -304,9 +308,9 @@ class Reader {
       if (const auto wrong = setting_named("protocol")->set(base.config, protocol)) expected(subject.path("protocol"), protocol, *wrong);
       base.source = asks_for_simulator(subject).value_or(true) ? Source::simulated : Source::processes;
     } else {
-      base.config = system.empty() && !served ? default_client_config() : default_system_config();
+      base.config = !launched && !served ? default_client_config() : default_system_config();
       base.config.protocol = store::protocols().front();  // nobody runs it: settings are checked against some protocol
-      base.source = served ? Source::server : !system.empty() ? Source::system : command.empty() ? Source::client : Source::command;
+      base.source = served ? Source::server : launched ? Source::system : command.empty() ? Source::client : Source::command;
       if (base.has_servers()) base.simulated_servers = asks_for_simulator(subject).value_or(served);
       if (!command.empty() && command.find("{out}") == std::string::npos) expected(subject.path("command"), Secrets(command).command(), "a command that says where the history goes: {out}");
       base.object_name = subject.text("object");

@@ -15,6 +15,7 @@
 #include "adapters/input/temporary.hpp"
 #include "adapters/json/configuration_text.hpp"
 #include "adapters/text/shell_word.hpp"
+#include "src/gate/deployment.hpp"
 #include "src/gate/evidence.hpp"
 #include "src/gate/file_text.hpp"
 #include "src/gate/kept_secret.hpp"
@@ -31,7 +32,7 @@ namespace fs = std::filesystem;
 std::string record_arguments(const Case& one, std::uint64_t seed, const std::string& scenario) {
   RunOptions options;
   SystemRun& run = options.run;
-  if (one.source == Source::client) run.client = one.command;
+  if (one.source == Source::client && !asks_deployment(one)) run.client = one.command;
   if (one.source == Source::system) run.system = one.command;
   if (one.source == Source::server) (one.server_file ? run.server_file : run.server) = one.command, run.client = one.client;
   run.object = one.object_name;
@@ -41,6 +42,8 @@ std::string record_arguments(const Case& one, std::uint64_t seed, const std::str
   config.seed = seed;
   const store::RunConfig usual = default_config(run);
   if (config.reads != usual.reads) run.reads = setting_named("reads")->get(config);
+  if (asks_deployment(one))
+    return "record " + one.command + (run.reads.empty() ? "" : " --reads " + run.reads) + " " + options_of(options, config, usual);
   return "record " +
          (scenario.empty() ? options_of(options, config, usual) : options_of(options, config, config) + " --scenario " + scenario);
 }

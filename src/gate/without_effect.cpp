@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "adapters/names/names.hpp"
+#include "src/gate/deployment.hpp"
 #include "src/record/client_run.hpp"
 #include "src/record/members.hpp"
 #include "src/record/system_run.hpp"
@@ -30,6 +31,7 @@ constexpr std::array<std::pair<std::string_view, std::string_view>, 8> kSettings
 bool takes_setting(const Case& one, std::string_view setting) {
   const auto is_it = [&](std::string_view name) { return names::plain_word(name) == names::plain_word(setting); };
   const auto among = [&](const auto& settings) { return std::any_of(settings.begin(), settings.end(), is_it); };
+  if (asks_deployment(one) && setting == "reads") return true;
   if (one.source == Source::client) return among(kClientSettings);
   if (one.source == Source::server && is_it("reads")) return false;
   if (one.has_servers()) return among(kClientSettings) || among(kServerSettings);

@@ -4,8 +4,10 @@
 #include <chrono>
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "adapters/formats/recording/recorder.hpp"
@@ -42,7 +44,9 @@ struct ClientRunResult {
   std::string unavailable;           ///< why the servers did not all take part again after the faults; empty: they did
   std::vector<std::string> remarks;  ///< Runtime::remarks()
   std::vector<store::TraceEvent> trace;  ///< if the configuration asks for it; times are those of the history
+  std::map<std::string, std::size_t> reasons;  ///< how often operations were not ok, by status and reason; the first kReasonsMax reasons
 
+  static constexpr std::size_t kReasonsMax = 1000;
   static constexpr std::size_t kNotesMax = 20;
 };
 
@@ -74,6 +78,10 @@ struct ClientRunHooks {
   std::size_t random_replicas = 0;
   /// If set, it replaces the run's command: gives the command of the client that runs as this session (CLIO_SESSION).
   std::function<std::string(std::size_t session)> command_of = {};
+  /// Variables for the clients. Unlike their command, these may hold passwords.
+  std::vector<std::pair<std::string, std::string>> environment = {};
+  /// Whether the clients are a system's program. If one exits with status 2 before the history begins, it has said why no run can be made.
+  bool of_system = false;
 };
 
 /// The plan that run_clients() follows: the given one, or else the one that the seed draws.

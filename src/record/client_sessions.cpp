@@ -24,10 +24,11 @@ ClientSessions::ClientSessions(Runtime& runtime, const store::RunConfig& config,
 
 bool ClientSessions::start_client(Session& session) {
   const std::string name = std::to_string(session.name);
-  const std::optional<std::string> refused =
-      session.client.start({.name = "client of session " + name,
-                            .line = hooks_.command_of ? hooks_.command_of(session.name) : command_,
-                            .environment = {{"CLIO_SESSION", name}, {"CLIO_SEED", std::to_string(config_.seed)}}});
+  Runtime::Command command{.name = "client of session " + name,
+                           .line = hooks_.command_of ? hooks_.command_of(session.name) : command_,
+                           .environment = {{"CLIO_SESSION", name}, {"CLIO_SEED", std::to_string(config_.seed)}}};
+  command.environment.insert(command.environment.end(), hooks_.environment.begin(), hooks_.environment.end());
+  const std::optional<std::string> refused = session.client.start(std::move(command));
   if (refused)
     give_up("no client can be started: " + *refused);
   else
@@ -45,6 +46,11 @@ void ClientSessions::probe(std::size_t place, std::size_t key, store::Time since
       some_client_answered_ = true;
       if (reply->status == Status::ok) session.seen[key] = reply->value;
       return then(*reply);
+    }
+    // Other sessions may have got in at other servers, but this one would be turned away again.
+    if (hooks_.of_system && !recording_ && reply.error().why == "exited with status 2") {
+      if (!failure_) session.client.show_errors();
+      return give_up("the run cannot begin, for the reason above");
     }
     // If no client has ever answered, or one misunderstands the protocol from the start, a new one would do no better.
     const bool worth_another = some_client_answered_ && (recording_ || !reply.error().garbled);
@@ -71,14 +77,21 @@ void ClientSessions::ask(std::size_t place, ClientRequestLine request,
   const auto replied = [this, place, &client, then = std::move(then)](const SessionClient::Reply& reply) {
     const ClientRequestLine& asked = client.request();
     if (!reply) {
+      count_reason(Status::unknown, "the client " + reply.error().why);
       rename(place, reply.error().why + " (asked: " + described(asked) + ", now unknown)");
       return then(asked, ClientAnswerLine{});
     }
+    if (reply->status != Status::ok) count_reason(reply->status, reply->why.empty() ? "the client gave no \"why\"" : reply->why);
     if (reply->status != Status::ok && !reply->why.empty())
       note(place, described(asked) + ": " + std::string(name_of(reply->status)) + ", " + Value(reply->why.substr(0, 100)).to_json());
     then(asked, *reply);
   };
   client.ask(std::move(request), config_.policy.deadline, SessionClient::Accepts::answers, replied);
+}
+
+void ClientSessions::count_reason(Status status, const std::string& why) {
+  const std::string reason = std::string(name_of(status)) + ": " + why.substr(0, ClientErrors::kLineMax);
+  if (result_.reasons.size() < ClientRunResult::kReasonsMax || result_.reasons.contains(reason)) ++result_.reasons[reason];
 }
 
 void ClientSessions::rename(std::size_t place, const std::string& why) {

@@ -63,6 +63,7 @@ class ClientSessions {
   };
 
   [[nodiscard]] bool start_client(Session& session);
+  void count_reason(Status status, const std::string& why);
   void rename(std::size_t place, const std::string& why);
 
   Runtime& runtime_;

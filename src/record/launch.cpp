@@ -158,6 +158,11 @@ Result<SystemProgram, std::string> SystemProgram::named(const std::string& syste
   return program;
 }
 
+bool SystemProgram::takes_hidden_arguments() const {
+  const Result<std::string, std::string> help = output_of("exec " + command + " --help </dev/null");
+  return help && help->find("CLIO_ARGUMENT_1") != std::string::npos;
+}
+
 Launch launch_of_command(const std::string& server, std::size_t nodes) {
   Launch launch{.nodes = nodes};
   for (std::size_t node = 0; node < nodes; ++node) launch.processes.push_back({.node = node, .name = "server", .command = server});

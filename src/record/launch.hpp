@@ -47,6 +47,8 @@ struct SystemProgram {
   std::string arguments;  ///< the system's own settings
 
   [[nodiscard]] static Result<SystemProgram, std::string> named(const std::string& system);
+  /// Whether it reads arguments from CLIO_ARGUMENT_1, ... as Clio's own programs do. It runs the program with --help.
+  [[nodiscard]] bool takes_hidden_arguments() const;
   /// `action` is one of adapters/systems/system.hpp: servers, ready, client.
   [[nodiscard]] std::string line(const std::string& action, const std::string& more) const {
     return command + " " + action + " " + arguments + " " + more;

@@ -50,7 +50,7 @@ void OpeningReads::answered(std::size_t place, store::Time since, const ClientAn
   Reader& reader = readers_[place];
   const std::size_t key = reader.keys[reader.done];
   const store::Time now = sessions_.now();
-  const std::string why = shortened(answer.why, 100);
+  const std::string why = shortened(answer.why, 300);
   const bool refused = answer.status == Status::fail;
   if (refused && !reader.refused_since) reader.refused_since = now;
   if (answer.status == Status::ok) {

@@ -11,6 +11,7 @@
 #include "src/text/commas.hpp"
 #include "src/text/joined.hpp"
 #include "src/text/secrets.hpp"
+#include "src/text/server_urls.hpp"
 
 namespace clio {
 namespace {
@@ -92,6 +93,7 @@ std::string options_of(const RunOptions& options, const store::RunConfig& config
 
 RunOptions without_passwords(RunOptions options) {
   for (std::string* command : {&options.run.system, &options.run.server, &options.run.client}) *command = Secrets(*command).command();
+  options.run.at = urls_without_passwords(options.run.at);
   return options;
 }
 

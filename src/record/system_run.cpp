@@ -13,6 +13,8 @@
 #include "src/record/run_folder.hpp"
 #include "src/record/server_faults.hpp"
 #include "src/record/servers.hpp"
+#include "src/text/secrets.hpp"
+#include "src/text/server_urls.hpp"
 
 namespace clio {
 namespace {
@@ -23,10 +25,39 @@ std::string settings_of_system(const SystemRun& run) {
   return (run.reads.empty() ? "" : " --reads " + run.reads) + (run.object.empty() ? "" : " --object " + shell_quoted(run.object));
 }
 
+/// Splits and expands $CLIO_SETTINGS as a command line, and exports each word. These are all built-in commands of the shell.
+constexpr const char* kExportArguments =
+    R"sh(eval "set -- $CLIO_SETTINGS"; clio_n=1; for clio_word do export "CLIO_ARGUMENT_$clio_n=$clio_word"; clio_n=$((clio_n + 1)); done; )sh"
+    R"sh(unset CLIO_SETTINGS "CLIO_ARGUMENT_$clio_n"; )sh";
+
+bool names_password(const std::string& settings) { return !Secrets(settings).empty() || settings.find("password=") != std::string::npos; }
+
+/// A run with servers that run already. Settings that may hold a password reach the program through its environment.
+Result<ClientRunResult, std::string> run_at(const store::RunConfig& config, const SystemRun& run, ClientRunHooks hooks) {
+  const Result<SystemProgram, std::string> program = SystemProgram::named(run.system);
+  if (!program) return Unexpected(program.error());
+  hooks.of_system = true;
+  if (hooks.workload != nullptr) hooks.environment.emplace_back("CLIO_FIRST_KEY", hooks.key_prefix + "k0" + hooks.keys_end);
+  const std::string more = settings_of_system(run) + " --at " + shell_quoted(run.at), settings = program->arguments + " " + more;
+  const bool secret = names_password(settings), expands = program->arguments.find_first_of("$`") != std::string::npos;
+  if (!secret && !expands) return run_clients(config, "exec " + program->line("client", more), hooks);
+
+  hooks.environment.emplace_back("CLIO_SETTINGS", settings);
+  const std::string client = "exec " + program->command + " client";
+  if (program->takes_hidden_arguments()) return run_clients(config, kExportArguments + client, hooks);
+  if (secret && hooks.said) {
+    hooks.said("clio: warning: " + program->command +
+               " takes the password only on its command line, where other users can see it (docs/deployments.md)");
+  }
+  return run_clients(config, "eval " + shell_quoted(client) + " \"$CLIO_SETTINGS\"", hooks);
+}
+
 Result<Launch, std::string> launch_of_run(const SystemRun& run, std::size_t nodes) {
   if (run.server.empty() && run.server_file.empty()) {
     const Result<SystemProgram, std::string> program = SystemProgram::named(run.system);
     if (!program) return Unexpected(program.error());
+    if (names_password(program->arguments) && program->takes_hidden_arguments())
+      return Unexpected(std::string("servers that Clio starts have no password; take it out of --system, or give --at"));
     Result<Launch, std::string> launch = launch_of_system(*program, settings_of_system(run), nodes);
     if (!launch) return Unexpected(kNotStarted + launch.error());
     return launch;
@@ -81,15 +112,8 @@ Result<ClientRunResult, std::string> run_with_servers(const store::RunConfig& co
 }  // namespace
 
 Result<ClientRunResult, std::string> run_system(const store::RunConfig& config, const SystemRun& run, ClientRunHooks hooks) {
-  if (run.reads == "any") {
-    hooks.random_replicas =
-        run.at.empty() ? config.options.nodes : 1 + static_cast<std::size_t>(std::count(run.at.begin(), run.at.end(), ','));
-  }
-  if (!run.at.empty()) {
-    const Result<SystemProgram, std::string> program = SystemProgram::named(run.system);
-    if (!program) return Unexpected(program.error());
-    return run_clients(config, "exec " + program->line("client", settings_of_system(run) + " --at " + shell_quoted(run.at)), hooks);
-  }
+  if (run.reads == "any") hooks.random_replicas = run.at.empty() ? config.options.nodes : servers_in_urls(run.at);
+  if (!run.at.empty()) return run_at(config, run, std::move(hooks));
   if (const std::optional<std::string> why = beyond_runtime(config, run.runtime)) return Unexpected(*why);
   const Result<Launch, std::string> launch = launch_of_run(run, config.options.nodes);
   if (!launch) return Unexpected(launch.error());

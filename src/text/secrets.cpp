@@ -7,7 +7,10 @@
 #include <algorithm>
 #include <array>
 #include <cctype>
+#include <charconv>
 #include <utility>
+
+#include "src/text/server_urls.hpp"
 
 namespace clio {
 namespace {
@@ -78,6 +81,19 @@ std::size_t before_closing_quote(std::string_view text, std::size_t begin, std::
   return end;
 }
 
+/// A password of a URL as the server gets it.
+std::string without_percent_escapes(std::string_view text) {
+  std::string bytes;
+  for (std::size_t i = 0; i < text.size(); ++i) {
+    unsigned char byte = 0;
+    const char* const digits = text.data() + i + 1;
+    const bool escape = text[i] == '%' && i + 2 < text.size() && std::from_chars(digits, digits + 2, byte, 16).ptr == digits + 2;
+    bytes += escape ? static_cast<char>(byte) : text[i];
+    if (escape) i += 2;
+  }
+  return bytes;
+}
+
 class SecretFinder {
  public:
   explicit SecretFinder(std::string_view command) : hidden(command.size(), false) {
@@ -105,6 +121,10 @@ class SecretFinder {
       if (after_option && !text.starts_with("--") && (names_a_secret(before) || (redis_cli && before == "-a"))) hide(word, 0, text.size());
       const bool user = before == "-u" || before == "--user" || text.starts_with("--user=");
       if (user && text.find(':') != std::string::npos && text.find("://") == std::string::npos) hide(word, text.find(':') + 1, text.size());
+      if (const std::size_t skipped = text.starts_with("--at=") ? 5 : 0; skipped > 0 || before == "--at") {
+        for (const PasswordPlace& place : passwords_in_urls(std::string_view(text).substr(skipped)))
+          hide(word, skipped + place.begin, skipped + place.end);
+      }
       search_uris(word);
       search_settings(word, text.starts_with('-') || before == "env" || before == "export" || before == "-e" || before == "--env");
       if (text.find_first_of(" \t\n'\"\\") != std::string::npos) nested.push_back(word);
@@ -158,6 +178,7 @@ class SecretFinder {
   std::size_t hide(const ShellText& word, std::size_t begin, std::size_t end) {
     if (begin >= end || word.letters[begin].expands) return end;
     values.push_back(word.text.substr(begin, end - begin));
+    if (std::string decoded = without_percent_escapes(values.back()); decoded != values.back()) values.push_back(std::move(decoded));
     for (std::size_t i = begin; i < end; ++i) {
       for (std::size_t byte = word.letters[i].begin; byte < word.letters[i].end; ++byte) hidden[byte] = true;
     }

@@ -1,0 +1,52 @@
+// Tested by tests/systems/record_at_test.cpp.
+#include "src/cli/unanswered.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "adapters/text/utf8.hpp"
+#include "src/text/words.hpp"
+
+namespace clio {
+namespace {
+
+constexpr std::size_t kReasonsShownMax = 3;
+constexpr std::size_t kReasonLengthMax = 300;
+
+/// Reads alone satisfy every model, so a store that refuses all writes would look correct.
+bool no_update_succeeded(const History& history) {
+  bool tried = false;
+  for (std::size_t i = 0; i < history.size(); ++i) {
+    const OpId op = id_at<OpId>(i);
+    if (history.kind(op) == Kind::read) continue;
+    if (history.status(op) == Status::ok) return false;
+    tried = true;
+  }
+  return tried;
+}
+
+}  // namespace
+
+std::vector<std::string> unanswered_warning(const ClientRunResult& run, const History& history,
+                                            const std::function<std::string(std::string)>& without_secrets) {
+  const std::size_t unanswered = run.failed + run.unknown;
+  if (unanswered <= run.ok && !no_update_succeeded(history)) return {};
+  std::string headline = unanswered > run.ok ? "most operations did not succeed (" : "no write succeeded (";
+  headline += std::to_string(run.failed) + " failed and " + std::to_string(run.unknown) + " unknown of " +
+              std::to_string(run.ok + unanswered) + "), so a model that holds says little";
+  if (!run.faults.empty()) headline += "; if the faults are the cause, try fewer or shorter ones";
+  std::vector<std::string> lines{headline};
+
+  std::vector<std::pair<std::string, std::size_t>> reasons(run.reasons.begin(), run.reasons.end());
+  std::stable_sort(reasons.begin(), reasons.end(), [](const auto& a, const auto& b) { return a.second > b.second; });
+  reasons.resize(std::min(reasons.size(), kReasonsShownMax));
+  std::size_t others = unanswered;
+  for (const auto& [reason, count] : reasons) {
+    lines.push_back(counted(count, "time") + " " + printable(shortened(without_secrets(reason), kReasonLengthMax)));
+    others -= std::min(others, count);
+  }
+  if (others > 0) lines.push_back(counted(others, "time") + " for other reasons");
+  return lines;
+}
+
+}  // namespace clio

@@ -1,0 +1,17 @@
+#pragma once
+
+#include <string>
+
+#include "src/gate/config.hpp"
+#include "src/record/members.hpp"
+
+namespace clio::gate {
+
+// A subject with `system` and `at` asks servers that run already. To the gate it is a client: it runs in real time and gets no faults. Its
+// Case::command holds the options of `clio record` that name the servers.
+
+/// These options, from the subject's members; empty if it has no `at`. Throws WrongMember, also for a password.
+[[nodiscard]] std::string deployment_options(Members& subject);
+[[nodiscard]] bool asks_deployment(const Case& one);
+
+}  // namespace clio::gate
