@@ -24,7 +24,11 @@ constexpr const char* kLibraryPathInWheel = "$ORIGIN/lib/runtime:$ORIGIN/lib";  
 
 /// Writes this program's absolute path, without symbolic links, to `path`. Works without /proc too.
 bool find_launcher(char (&path)[PATH_MAX]) {
-  if (realpath("/proc/self/exe", path) != nullptr) return true;
+  // Not realpath(), which makes a system call for each folder: in the simulator, the run would depend on where Clio is installed.
+  if (const ssize_t length = readlink("/proc/self/exe", path, sizeof path); length > 0 && length < PATH_MAX) {
+    path[length] = '\0';
+    return true;
+  }
   const auto* started_as = reinterpret_cast<const char*>(getauxval(AT_EXECFN));  // NOLINT(performance-no-int-to-ptr)
   return started_as != nullptr && realpath(started_as, path) != nullptr;
 }
