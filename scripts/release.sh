@@ -20,7 +20,7 @@ cmake --build build --target all clio-redis clio-etcd clio-postgres clio-zookeep
 scratch=$(mktemp -d)
 trap 'rm -rf "$scratch"' EXIT
 cpack --config build/CPackConfig.cmake -B "$scratch"
-/usr/bin/python3 -m pip wheel --no-index --no-build-isolation --no-deps --config-settings build-dir=build --wheel-dir "$scratch" .
+/usr/bin/python3 -m pip wheel --no-cache-dir --no-index --no-build-isolation --no-deps --config-settings build-dir=build --wheel-dir "$scratch" .
 cp build/clio.html "$scratch"
 
 cd "$scratch"
