@@ -63,6 +63,12 @@ bool needs_login(const Reply& reply) {
                                 reply.says("revision of auth store is old") || reply.says("revision in header is old"));
 }
 
+/// The server's words. A gateway that cannot reach its own server says little more than "connection closed".
+std::string words_of(const Reply& reply, const Access& access) {
+  const bool inner = reply.status == 503 && !reply.says("etcdserver:") && reply.from_gateway && !access.certificate_file.empty();
+  return reply.error + (inner ? " (does the server's certificate allow clientAuth? Its gateway needs that)" : "");
+}
+
 /// Throws Denied for a lasting error that is not etcd's JSON. Such an answer promises nothing, so it is only for reads and logins.
 void deny_if_no_gateway(const std::string& address, const Reply& reply) {
   if (reply.from_gateway || reply.status >= 500 || reply.status == 408 || reply.status == 429) return;
@@ -120,7 +126,7 @@ class EtcdClient final : public Client {
       throw Denied{address + ": " + reply.error + " (give --user NAME, and set CLIO_PASSWORD)"};
     revision_ = reply.error.empty() ? revision_of(reply.json) : 0;
     if (!reply.error.empty())
-      return reply.status == 400 || reply.status == 401 ? Answer::refused(reply.error) : Answer::unknown(reply.error);
+      return reply.status == 400 || reply.status == 401 ? Answer::refused(reply.error) : Answer::unknown(words_of(reply, settings_.access));
     if (op == "write") return Answer::done();
     if (op == "cas") return Answer::done("success", reply.json.value("succeeded", false));
     const Json found = reply.json.value("kvs", Json::array());
@@ -155,7 +161,7 @@ class EtcdClient final : public Client {
     deny_if_no_gateway(address, reply);
     if (reply.says("authentication failed")) throw Denied{address + ": " + reply.error};
     if (reply.error.empty() || reply.says("authentication is not enabled")) return reply.json.value("token", std::string());
-    throw Lost{address + ": " + reply.error, false};
+    throw Lost{address + ": " + words_of(reply, access), false};
   }
 
   const Settings& settings_;
