@@ -192,8 +192,8 @@ Deployment deployment_of(std::string_view at, const UrlForm& form) {
   return deployment;
 }
 
-std::string password_in_file(const std::string& path) {
-  const auto refusal = [&](const std::string& why) { return std::invalid_argument("--password-file: " + path + ": " + why); };
+std::string password_in_file(const std::string& path, const std::string& option) {
+  const auto refusal = [&](const std::string& why) { return std::invalid_argument(option + ": " + path + ": " + why); };
   const auto close = [](std::FILE* open) { (void)std::fclose(open); };
   const std::unique_ptr<std::FILE, decltype(close)> file(std::fopen(path.c_str(), "rb"), close);
   if (!file) throw refusal(std::strerror(errno));

@@ -44,7 +44,7 @@ struct Deployment {
 [[nodiscard]] Deployment deployment_of(std::string_view at, const UrlForm& form);
 
 /// The one line of a file, without its line end and byte order mark. Throws std::invalid_argument.
-[[nodiscard]] std::string password_in_file(const std::string& path);
+[[nodiscard]] std::string password_in_file(const std::string& path, const std::string& option = "--password-file");
 /// A message with *** in place of the password. A very short password is replaced only where it is a word of its own.
 [[nodiscard]] std::string without_password(std::string text, std::string_view password);
 

@@ -1,0 +1,12 @@
+#pragma once
+
+#include <memory>
+
+#include "adapters/systems/redis_connection.hpp"
+
+namespace clio::systems::redis {
+
+/// One session's client. The arguments must outlive it. Throws std::invalid_argument.
+[[nodiscard]] std::unique_ptr<Client> make_client(const Settings& settings, const Options& options);
+
+}  // namespace clio::systems::redis
