@@ -1,19 +1,19 @@
 // Tested by tests/cli/live_verdicts_test.cpp.
 #include "src/cli/live_verdicts.hpp"
 
-#include <stop_token>
 #include <utility>
 
 namespace clio {
 
 LiveVerdicts::LiveVerdicts(TextOptions options, std::chrono::milliseconds patience, std::function<void(const std::string&)> print)
-    : options_(std::move(options)), print_(std::move(print)), watcher_([this, patience](const std::stop_token& stop) {
-        std::unique_lock lock(mutex_);
-        changed_.wait_for(lock, stop, patience, [] { return false; });
-        if (stop.stop_requested()) return;
-        telling_ = true;
-        tell();
-      }) {}
+    : options_(std::move(options)), print_(std::move(print)) {
+  watcher_.start([this, patience] {
+    if (!watcher_.sleep(patience)) return;
+    const std::lock_guard lock(mutex_);
+    telling_ = true;
+    tell();
+  });
+}
 
 LiveVerdicts::~LiveVerdicts() { (void)end(); }
 
@@ -32,10 +32,7 @@ void LiveVerdicts::tell() {
 }
 
 std::vector<Told> LiveVerdicts::end() {
-  if (watcher_.joinable()) {
-    watcher_.request_stop();
-    watcher_.join();
-  }
+  watcher_.stop();
   verdicts_.resize(told_);
   return std::exchange(verdicts_, {});
 }

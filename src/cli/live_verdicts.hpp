@@ -1,13 +1,12 @@
 #pragma once
 
 #include <chrono>
-#include <condition_variable>
 #include <functional>
 #include <mutex>
 #include <string>
-#include <thread>
 #include <vector>
 
+#include "src/cli/stoppable_thread.hpp"
 #include "src/report/text.hpp"
 
 namespace clio {
@@ -32,12 +31,11 @@ class LiveVerdicts {
   TextOptions options_;
   std::function<void(const std::string&)> print_;
   std::mutex mutex_;
-  std::condition_variable_any changed_;
   std::string untold_;
   std::vector<Told> verdicts_;
   std::size_t told_ = 0;  ///< of verdicts_
   bool telling_ = false;
-  std::jthread watcher_;
+  StoppableThread watcher_;
 };
 
 }  // namespace clio

@@ -13,6 +13,7 @@
 #include "adapters/json/configuration_text.hpp"
 #include "adapters/text/shell_word.hpp"
 #include "checker/history/duration.hpp"
+#include "checker/support/decimal.hpp"
 #include "src/cli/command.hpp"
 #include "src/cli/known_words.hpp"
 #include "src/maelstrom/bin_refusal.hpp"
@@ -41,6 +42,12 @@ std::optional<Number> number_in(std::string_view text) {
   Number number{};
   const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
   return error == std::errc() && end == text.data() + text.size() ? std::optional(number) : std::nullopt;
+}
+
+/// libc++ has no std::from_chars for doubles before version 20.
+template <>
+std::optional<double> number_in(std::string_view text) {
+  return decimal_of(text.substr(text.starts_with('+') ? 1 : 0));
 }
 
 /// The shortest text that reads as the same number.

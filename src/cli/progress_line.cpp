@@ -27,14 +27,11 @@ std::string progress_text(std::chrono::seconds elapsed, std::chrono::millisecond
 }
 
 ProgressLine::ProgressLine(Console& console, std::size_t histories) : console_(console), histories_(histories) {
-  if (console.err_is_terminal) watcher_ = std::jthread([this](std::stop_token stop) { watch(std::move(stop)); });
+  if (console.err_is_terminal) watcher_.start([this] { watch(); });
 }
 
 ProgressLine::~ProgressLine() {
-  if (watcher_.joinable()) {
-    watcher_.request_stop();
-    watcher_.join();
-  }
+  watcher_.stop();
   clear();
 }
 
@@ -56,12 +53,10 @@ void ProgressLine::show() {
   shown_ = true;
 }
 
-void ProgressLine::watch(std::stop_token stop) {
-  std::unique_lock lock(mutex_);
-  changed_.wait_for(lock, stop, kPatience, [] { return false; });
-  while (!stop.stop_requested()) {
+void ProgressLine::watch() {
+  for (std::chrono::milliseconds pause = kPatience; watcher_.sleep(pause); pause = kRefresh) {
+    const std::lock_guard lock(mutex_);
     show();
-    changed_.wait_for(lock, stop, kRefresh, [] { return false; });
   }
 }
 

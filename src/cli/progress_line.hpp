@@ -2,12 +2,11 @@
 
 #include <atomic>
 #include <chrono>
-#include <condition_variable>
 #include <mutex>
-#include <thread>
 
 #include "checker/limits.hpp"
 #include "src/cli/command.hpp"
+#include "src/cli/stoppable_thread.hpp"
 
 namespace clio {
 
@@ -28,7 +27,7 @@ class ProgressLine {
 
  private:
   void show();
-  void watch(std::stop_token stop);
+  void watch();
 
   Console& console_;
   const std::size_t histories_;
@@ -36,11 +35,10 @@ class ProgressLine {
   Progress engine_;
   std::atomic<std::size_t> done_{0};
   std::mutex mutex_;
-  std::condition_variable_any changed_;
   bool shown_ = false;
   const char* phase_ = nullptr;  // that was last seen, and since when
   std::chrono::steady_clock::time_point phase_start_ = start_;
-  std::jthread watcher_;
+  StoppableThread watcher_;
 };
 
 /// "12 s  sequential: search  1200 of 5000, about 38 s left  (3 of 51 histories done)": the line without the terminal's control characters. What is left is estimated from the

@@ -1,0 +1,47 @@
+#pragma once
+
+#include <chrono>
+#include <condition_variable>
+#include <functional>
+#include <mutex>
+#include <thread>
+#include <utility>
+
+namespace clio {
+
+/// A thread that mostly sleeps, until its owner stops it. It stands in for std::jthread with a stop token, which libc++ lacks before
+/// version 20. Declare it after the members that its work uses.
+class StoppableThread {
+ public:
+  StoppableThread() = default;
+  ~StoppableThread() { stop(); }
+  StoppableThread(const StoppableThread&) = delete;
+  StoppableThread& operator=(const StoppableThread&) = delete;
+
+  /// At most once.
+  void start(std::function<void()> work) { thread_ = std::thread(std::move(work)); }
+
+  /// For the work to call. Returns false at once when the thread is being stopped.
+  bool sleep(std::chrono::milliseconds time) {
+    std::unique_lock lock(mutex_);
+    return !stopped_.wait_for(lock, time, [this] { return stopping_; });
+  }
+
+  /// Wakes the thread and waits for its end.
+  void stop() {
+    {
+      const std::lock_guard lock(mutex_);
+      stopping_ = true;
+    }
+    stopped_.notify_all();
+    if (thread_.joinable()) thread_.join();
+  }
+
+ private:
+  std::mutex mutex_;
+  std::condition_variable stopped_;
+  bool stopping_ = false;
+  std::thread thread_;
+};
+
+}  // namespace clio
