@@ -21,12 +21,23 @@ function(clio_platform_object target platform)
 endfunction()
 clio_platform_object(clio_platform ${CLIO_PLATFORM})
 
+# Homebrew and the BSDs' ports put headers where the compiler does not look.
+if(clio_usual_platform STREQUAL "posix" AND NOT EMSCRIPTEN)
+  find_path(CLIO_CADICAL_HEADERS cadical.hpp)
+  find_path(CLIO_XXHASH_HEADERS xxhash.h)
+  foreach(folder IN ITEMS ${CLIO_CADICAL_HEADERS} ${CLIO_XXHASH_HEADERS})
+    if(folder)
+      include_directories(SYSTEM ${folder})
+    endif()
+  endforeach()
+endif()
+
 # clio_origin: in a search path for libraries, the folder of the file that is being loaded.
 # clio_export_only_c: a shared library hides the symbols of the static libraries inside it.
 if(APPLE)
   set(clio_origin "@loader_path")
   set(clio_export_only_c "LINKER:-exported_symbol,_clio_*")
-else()
+elseif(NOT EMSCRIPTEN)
   set(clio_origin "\$ORIGIN")
   include(CheckLinkerFlag)
   check_linker_flag(CXX "LINKER:--exclude-libs,ALL" CLIO_LINKER_EXCLUDES_LIBRARIES)

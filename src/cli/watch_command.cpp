@@ -43,7 +43,10 @@ Exit status:
 
 using Clock = std::chrono::steady_clock;
 
-std::uint64_t resident_mib() { return platform::resident_memory().bytes >> 20; }
+std::string memory_in_use() {
+  const std::uint64_t bytes = platform::resident_memory().bytes;
+  return bytes == 0 ? "" : std::to_string(bytes >> 20) + " MiB in use, ";
+}
 
 /// Checks an option's value.
 auto number_from(double least) {
@@ -315,8 +318,8 @@ class WatchCommand final : public Command {
     if ((!console.err_is_terminal && !status_every_) || now - status_shown_ < every) return;
     status_shown_ = now;
     const std::string text = "line " + std::to_string(watch.lines()) + "  " + counted(watch.operations(), "operation") + "  " +
-                             std::to_string(file.bytes_behind() >> 10) + " KiB behind  " + std::to_string(resident_mib()) +
-                             " MiB in use, " + std::to_string(watch.operations_held()) + " operations held";
+                             std::to_string(file.bytes_behind() >> 10) + " KiB behind  " + memory_in_use() +
+                             std::to_string(watch.operations_held()) + " operations held";
     if (console.err_is_terminal)
       console.raw->err << kWipe << text << std::flush;
     else

@@ -24,6 +24,7 @@
 #include <thread>
 
 #include "adapters/text/shell_word.hpp"
+#include "checker/platform/platform.hpp"
 #include "src/record/client_process.hpp"
 #include "src/record/process_tree.hpp"
 #include "src/record/reserved_ports.hpp"
@@ -164,7 +165,8 @@ class RealRuntime final : public Runtime {
  public:
   explicit RealRuntime(std::string folder) : folder_(std::move(folder)), signals_(io_, SIGINT, SIGTERM) {
     // A path with spaces or quotes would break commands and configuration files, so programs get another path to the same folder.
-    if (!folder_.empty() && shell_quoted(folder_) != folder_) folder_descriptor_ = open(folder_.c_str(), O_PATH | O_CLOEXEC);
+    if (platform::is_linux() && !folder_.empty() && shell_quoted(folder_) != folder_)
+      folder_descriptor_ = open(folder_.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     signals_.async_wait([this](boost::system::error_code error, int number) {
       if (error || stopped_) return;
       stop_signal_ = number;
@@ -231,6 +233,7 @@ class RealRuntime final : public Runtime {
   void set_links(Links links) override { links_ = std::move(links); }
 
   void set_paused(std::size_t node, bool paused) override {
+    if (!platform::is_linux()) return stop("pausing a program needs Linux; leave out the fault pause");
     signal_node(node, paused ? SIGSTOP : SIGCONT);
     paused_[node] = paused;
     // A process that was just being started has missed the signal.

@@ -9,6 +9,7 @@
 #include "adapters/format.hpp"
 #include "adapters/objects/shipped.hpp"
 #include "adapters/text/shell_word.hpp"
+#include "checker/platform/platform.hpp"
 #include "src/record/history_of_run.hpp"
 #include "src/record/run_folder.hpp"
 #include "src/record/server_faults.hpp"
@@ -114,6 +115,8 @@ Result<ClientRunResult, std::string> run_with_servers(const store::RunConfig& co
 Result<ClientRunResult, std::string> run_system(const store::RunConfig& config, const SystemRun& run, ClientRunHooks hooks) {
   if (run.reads == "any") hooks.random_replicas = run.at.empty() ? config.options.nodes : servers_in_urls(run.at);
   if (!run.at.empty()) return run_at(config, run, std::move(hooks));
+  if (!platform::is_linux())
+    return Unexpected<std::string>("starting servers needs Linux; start them yourself, and use --system with --at, or --client alone");
   if (const std::optional<std::string> why = beyond_runtime(config, run.runtime)) return Unexpected(*why);
   const Result<Launch, std::string> launch = launch_of_run(run, config.options.nodes);
   if (!launch) return Unexpected(launch.error());
