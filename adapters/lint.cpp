@@ -39,6 +39,7 @@ class Linter {
   void look_for_times();
   void look_for_operations();
   void look_for_reads();
+  void look_for_updates();
   void look_for_unused_initial();
   void look_for_similar_names();
   void look_at_failed_writes();
@@ -113,6 +114,18 @@ void Linter::look_for_reads() {
   bool some = false;
   for_each_operation([&](OpId op) { some |= history_.status(op) == Status::ok && (answers_value(history_.kind(op)) || (history_.kind(op) == Kind::call && history_.success(op))); });
   if (!some) report("no-reads", {std::nullopt, 1}, "no operation returned anything: nothing that could contradict a model was observed");
+  if (some) look_for_updates();
+}
+
+void Linter::look_for_updates() {
+  constexpr std::size_t kUpdatesMin = 10;  // small histories are written by hand, and mean it
+  std::size_t tried = 0, ok = 0;
+  for_each_operation([&](OpId op) {
+    if (history_.kind(op) == Kind::read) return;
+    ++tried;
+    if (history_.status(op) == Status::ok) ++ok;
+  });
+  if (tried >= kUpdatesMin && ok == 0) report("no-updates", {std::nullopt, 1}, "none of " + std::to_string(tried) + " updates succeeded, so a model that holds says little");
 }
 
 void Linter::look_for_similar_names() {

@@ -1,7 +1,7 @@
 // One socket that never blocks, and poll() for the timeouts. OpenSSL reads and writes buffers in memory and never the socket, so both
 // kinds of connection wait and fail in the same way, and no write raises SIGPIPE. A plain connection calls nothing of OpenSSL.
 //
-// Tested by tests/systems/stream_test.cpp.
+// Tested by tests/systems/record_at_test.cpp.
 #include "adapters/systems/stream.hpp"
 
 #include <arpa/inet.h>
@@ -269,9 +269,10 @@ class TlsSession {
     const std::string begin = socket_.address() + ": ", reason = tls_reason(error);
     if (const long result = SSL_get_verify_result(ssl_.get()); result != X509_V_OK && !connected_) {
       const bool name = result == X509_V_ERR_HOSTNAME_MISMATCH || result == X509_V_ERR_IP_ADDRESS_MISMATCH;
-      const bool time = result == X509_V_ERR_CERT_HAS_EXPIRED || result == X509_V_ERR_CERT_NOT_YET_VALID;
+      const bool no_hint =
+          result == X509_V_ERR_CERT_HAS_EXPIRED || result == X509_V_ERR_CERT_NOT_YET_VALID || result == X509_V_ERR_INVALID_PURPOSE;
       const std::string hint = name ? "; give --at a host that the certificate names" : "; give its CA with --tls-ca FILE";
-      throw Denied{begin + "the server's certificate is not accepted: " + X509_verify_cert_error_string(result) + (time ? "" : hint)};
+      throw Denied{begin + "the server's certificate is not accepted: " + X509_verify_cert_error_string(result) + (no_hint ? "" : hint)};
     }
     if (!answered_ && rejects_certificate(error)) {
       const bool has_own = SSL_get_certificate(ssl_.get()) != nullptr;

@@ -32,6 +32,8 @@ TEST(Lint, NamesWhatMakesAVerdictWeakerThanItLooks) {
       {"no operations", "# nothing", "no-operations x1\n"},
       {"no reads", "P1: W(x)1 W(x)2", "no-reads x1\n"},
       {"unknown reads are no reads", "P1: W(x)1 R(x)1?", "no-reads x1\n"},
+      {"every write failed", "P1: W(x)0! W(x)1! W(x)2! W(x)3! W(x)4! W(x)5! W(x)6! W(x)7! W(x)8! W(x)9! R(x)-", "no-updates x1\n"},
+      {"one write succeeded", "P1: W(x)0! W(x)1! W(x)2! W(x)3! W(x)4! W(x)5! W(x)6! W(x)7! W(x)8! W(x)9 R(x)9", ""},
       {"key 1 and key \"1\"", "P1: W(1)1 W(\"1\")2 R(1)1", "similar-names x1\n"},
       {"keys 1 and \"01\" are not alike", "P1: W(1)1 W(\"01\")2 R(1)1", ""},
       {"process 0 and process \"0\"", "0: W(x)1\n\"0\":     R(x)1", "similar-names x1\n"},

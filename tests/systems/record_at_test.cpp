@@ -151,13 +151,15 @@ TEST_F(RecordAtServer, ARefusalEndsTheRunAndIsToldOnce) {
 
 TEST_F(RecordAtServer, ACertificateMustNameTheHost) {
   const int port = test::free_port();
-  const test::RunningServer misnamed("redis-server --save '' --bind 127.0.0.1 --port 0 --tls-port " + std::to_string(port) +
-                                         " --tls-auth-clients no --tls-cert-file " + tls_->ca + " --tls-key-file " +
-                                         (tls_->folder / "ca.key"),
-                                     port);
+  const std::string certificate = folder_ / "elsewhere.pem";
+  const test::RunningServer misnamed(
+      "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=elsewhere -keyout key -out " + certificate +
+          " && redis-server --save '' --bind 127.0.0.1 --port 0 --tls-port " + std::to_string(port) +
+          " --tls-auth-clients no --tls-key-file key --tls-cert-file " + certificate,
+      port);
   for (const char* host : {"127.0.0.1", "localhost"}) {
     const test::Printed run =
-        record(std::string(kSystem) + " --at rediss://" + host + ":" + std::to_string(port) + " --tls-ca " + tls_->ca);
+        record(std::string(kSystem) + " --at rediss://" + host + ":" + std::to_string(port) + " --tls-ca " + certificate);
     EXPECT_EQ(run.status, 2);
     EXPECT_TRUE(run.has(" mismatch; give --at a host that the certificate names")) << run.text;
   }
