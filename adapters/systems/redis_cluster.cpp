@@ -55,7 +55,7 @@ class Cluster final : public Topology {
   void forget(const std::string& address) override {
     stale_ = true;
     std::erase_if(moved_, [&](const auto& moved) { return moved.second == address; });
-    std::ranges::stable_partition(nodes_, [&](const std::string& node) { return node != address; });
+    std::stable_partition(nodes_.begin(), nodes_.end(), [&](const std::string& node) { return node != address; });
   }
 
   /// "MOVED 3999 10.0.0.2:6381", "ASK 3999 ::1:6381", "MOVED 3999 :6381".
