@@ -16,7 +16,7 @@
 #include "adapters/missing_answers.hpp"
 #include "adapters/text/blanks.hpp"
 #include "adapters/unwritten_reads.hpp"
-#include "checker/history/user_object.hpp"
+#include "checker/history/predicate_object.hpp"
 #include "checker/explain/short_values.hpp"
 #include "checker/history/duration.hpp"
 #include "checker/history/final_reads.hpp"
@@ -109,7 +109,7 @@ void Linter::look_for_unused_initial() {
 }
 
 void Linter::look_for_reads() {
-  if (history_.empty() || history_.object() == Object::mutex) return;
+  if (history_.empty() || history_.object() == Object::mutex || is_predicate(history_.header())) return;
   if (history_.header().user && history_.header().user->name() == "ids") return;  // its answers are stored as arguments
   bool some = false;
   for_each_operation([&](OpId op) { some |= history_.status(op) == Status::ok && (answers_value(history_.kind(op)) || (history_.kind(op) == Kind::call && history_.success(op))); });

@@ -8,7 +8,7 @@
 
 #include "adapters/lint_tally.hpp"
 #include "adapters/text/utf8.hpp"
-#include "checker/history/user_object.hpp"
+#include "checker/history/predicate_object.hpp"
 #include "checker/kafka/kafka.hpp"
 
 namespace clio {
@@ -28,6 +28,7 @@ void for_each_ok_call(const History& history, bool answered, const Visit& visit)
 
 std::optional<LintFinding> look_for_missing_answers(const History& history) {
   if (history.object() != Object::user || kafka::is_kafka(history.header())) return std::nullopt;  // kafka's verdict is unknown then
+  if (is_predicate(history.header())) return std::nullopt;
   const UserObject& object = *history.header().user;
   std::map<std::string_view, bool> expects_answer;  // by the name of an operation that lacks one
   std::map<std::string_view, bool> stray;           // by member: neither the script nor an operation with an answer has it

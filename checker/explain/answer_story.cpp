@@ -16,7 +16,7 @@
 #include "checker/explain/right_answers.hpp"
 #include "checker/explain/small.hpp"
 #include "checker/explain/words.hpp"
-#include "checker/history/user_object.hpp"
+#include "checker/history/predicate_object.hpp"
 #include "checker/support/listed.hpp"
 
 namespace clio {
@@ -68,6 +68,10 @@ class AnswerTeller {
       return story;
     }
     if (count_ > 1) story.proof += "\nWithout this answer there is such an order.";
+    if (is_predicate(history_.header())) {
+      story.explanation = event() + rejection(*right) + ".";
+      return story;
+    }
     const std::vector<Value>& offered = right->fitting.empty() ? right->undecided : right->fitting;
     if (offered.empty()) {
       story.explanation = event() + (right->complete ? impossible() : ", which no order explains along with the earlier answers") + ".";
@@ -92,6 +96,8 @@ class AnswerTeller {
 
   [[nodiscard]] std::string event() const {
     if (history_.kind(op_) != Kind::call) return words_.event(op_);
+    if (is_predicate(history_.header()))
+      return words_.process(op_) + " saw " + request_text(history_, op_, ShortValues()) + words_.where(op_);
     return subject() + (history_.success(op_) ? " got " + words_.text(history_.value(op_)) : " succeeded");
   }
 
@@ -114,6 +120,14 @@ class AnswerTeller {
       request = describe(request) + (keys.size() == 1 ? " on " + describe(*keys.begin()) : "");
     }
     return words_.process(op_) + "'s " + request + words_.where(op_);
+  }
+
+  [[nodiscard]] static std::string rejection(const RightAnswers& right) {
+    const std::string states = listed(right.rejecting_states, "or");
+    if (right.complete && !states.empty())
+      return ", but the model rejects that: its state " + std::string(right.rejecting_states.size() == 1 ? "is " : "can only be ") + states;
+    return ", which no order explains along with the earlier answers" +
+           (states.empty() ? "" : ". The model rejects it in states such as " + states);
   }
 
   [[nodiscard]] std::string impossible() const {

@@ -3,6 +3,7 @@
 // The object is wrapped, and the operation's request is marked. Whenever the engine tries the marked request in some state, the wrapper
 // notes what the real object answers there, and then refuses. An engine may say "violated" only after it has tried the request in every
 // state where success would have led to an order. So the noted answers include all right ones, for every model, at the cost of one search.
+// A PredicateObject offers no answers, so the wrapper notes the states that reject the request.
 //
 // Tested by tests/evidence/first_wrong_test.cpp.
 
@@ -13,7 +14,7 @@
 
 #include "checker/explain/right_answers.hpp"
 #include "checker/history/bare_part.hpp"
-#include "checker/history/user_object.hpp"
+#include "checker/history/predicate_object.hpp"
 #include "checker/history/value_bytes.hpp"
 
 namespace clio {
@@ -24,7 +25,8 @@ constexpr std::string_view kMarkOfRequest = "\x01 wanted";
 
 class ListeningObject final : public UserObject {
  public:
-  ListeningObject(const UserObject& real, Value request) : real_(&real), request_(std::move(request)) {}
+  ListeningObject(const Header& real, Value request)
+      : real_(real.user.get()), predicate_(is_predicate(real)), request_(std::move(request)) {}
 
   [[nodiscard]] const std::string& name() const override { return real_->name(); }
   [[nodiscard]] const std::string& source() const override { return real_->source(); }
@@ -41,7 +43,11 @@ class ListeningObject final : public UserObject {
 
   /// Precondition: the search has ended.
   [[nodiscard]] RightAnswers offered(bool exhaustive) const {
-    return {.fitting = {}, .undecided = {offered_.begin(), offered_.end()}, .complete = exhaustive && bytes_ <= kOfferedBytesMax};
+    RightAnswers right{
+        .fitting = {}, .undecided = {offered_.begin(), offered_.end()}, .complete = exhaustive && bytes_ <= kOfferedBytesMax};
+    right.complete = right.complete && !other_states_;
+    for (const std::string& state : rejecting_) right.rejecting_states.push_back(real_->serve()->text_of(state));
+    return right;
   }
 
  private:
@@ -56,7 +62,11 @@ class ListeningObject final : public UserObject {
       return !marked(call) && real_->reply(state, call, reply);
     }
     void step(std::string_view state, const Call& call, std::vector<std::string>& after) override {
-      if (marked(call)) {
+      if (marked(call) && object_->predicate_) {
+        std::vector<std::string> accepted;
+        real_->step(state, {.request = object_->request_, .process = call.process}, accepted);
+        object_->note_state(state, accepted.empty());
+      } else if (marked(call)) {
         object_->note(real_->answers(state, {.request = object_->request_, .process = call.process}));
       } else {
         real_->step(state, call, after);
@@ -80,18 +90,27 @@ class ListeningObject final : public UserObject {
     }
   }
 
+  void note_state(std::string_view state, bool rejects) const {
+    const std::lock_guard lock(mutex_);
+    if (rejects && rejecting_.size() < kRightAnswersMax) rejecting_.emplace(state);
+    other_states_ = other_states_ || !rejecting_.contains(std::string(state));
+  }
+
   const UserObject* real_;
+  bool predicate_;
   Value request_;
   mutable std::mutex mutex_;
   mutable std::set<Value> offered_;
   mutable std::size_t bytes_ = 0;
+  mutable std::set<std::string> rejecting_;
+  mutable bool other_states_ = false;  ///< the request was also tried in a state that `rejecting_` lacks
 };
 
 }  // namespace
 
 RightAnswers offered_answers(const AnswerPrefixes& prefixes, std::size_t count, OpId op, const Decide& decide, Budget& budget) {
   const History& history = prefixes.history();
-  const auto object = std::make_shared<ListeningObject>(*history.header().user, history.value_at(history.expected(op)));
+  const auto object = std::make_shared<ListeningObject>(history.header(), history.value_at(history.expected(op)));
   Header header = bare_header(history);
   header.user = object;
   const SubHistory part = prefixes.prefix(count, std::move(header), [&](OpId edited, Operation& row, HistoryBuilder& builder) {

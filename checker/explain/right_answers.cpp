@@ -16,6 +16,7 @@
 #include "checker/explain/difference.hpp"
 #include "checker/explain/small.hpp"
 #include "checker/history/bare_part.hpp"
+#include "checker/history/predicate_object.hpp"
 
 namespace clio {
 namespace {
@@ -168,6 +169,7 @@ Value answer_of(const History& history, OpId op) {
 RightAnswers right_answers(const AnswerPrefixes& prefixes, std::size_t count, OpId op, const Decide& decide, Budget& budget) {
   const History& history = prefixes.history();
   const Kind kind = history.kind(op);
+  if (is_predicate(history.header())) return offered_answers(prefixes, count, op, decide, budget);
   if (kind == Kind::call && !history.success(op)) return {.fitting = {}, .undecided = {}, .complete = true};
   RightAnswers answers =
       kind == Kind::call ? offered_answers(prefixes, count, op, decide, budget) : BuiltInCandidates(prefixes, count, op).list();

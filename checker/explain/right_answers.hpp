@@ -15,6 +15,8 @@ struct RightAnswers {
   std::vector<Value> fitting;    ///< an order explains each along with the earlier answers; the nearest to the wrong answer first
   std::vector<Value> undecided;  ///< candidates that were neither confirmed nor refuted, likewise
   bool complete = false;         ///< no answer outside of these two lists fits
+  /// For a PredicateObject, in place of answers: some states that reject the operation. If `complete`, no other state fits there.
+  std::vector<std::string> rejecting_states = {};
 };
 
 /// The answer as RightAnswers has it.

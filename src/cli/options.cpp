@@ -18,6 +18,7 @@
 #include "checker/platform/platform.hpp"
 #include "checker/support/nearest.hpp"
 #include "src/cli/known_words.hpp"
+#include "src/cli/piped_model.hpp"
 #include "src/report/json.hpp"
 #include "src/report/text.hpp"
 #include "src/store/catalogue/catalogue.hpp"
@@ -182,7 +183,9 @@ ReadOptions InputOptions::read_options() const {
     if (!json && initial_.find_first_of("{[\"") == 0) throw UsageError("--initial: " + initial_ + " is neither a value in JSON nor a bare word");
     options.initial = json ? *json : Value(initial_);
   }
-  if (!object_.empty()) {
+  if (object_.starts_with(kPipedModel) && object_.find_first_of("./") == std::string::npos) {  // else it is a script's file
+    options.object = usable(piped_model(object_.substr(kPipedModel.size())), "--object: ");
+  } else if (!object_.empty()) {
     Result<std::shared_ptr<const UserObject>, InputError> object = object_at(object_);
     if (!object) throw UsageError("--object: " + object.error().message);
     options.object = std::move(object).value();
