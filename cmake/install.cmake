@@ -48,6 +48,8 @@ install(CODE [[
   file(INSTALL "${clio_module}" DESTINATION "${CMAKE_INSTALL_PREFIX}/lib/${folder}/dist-packages")
 ]])
 
+install(DIRECTORY ${PROJECT_SOURCE_DIR}/go DESTINATION ${CMAKE_INSTALL_DATADIR}/clio PATTERN "*_test.go" EXCLUDE)
+
 # The histories that the README begins with, and the pages that the program's help names, as they stand in the repository, so that their links hold.
 set(clio_pages ${CMAKE_INSTALL_DOCDIR})
 foreach(page IN ITEMS README.md GLOSSARY.md CONTRIBUTING.md ARCHITECTURE.md LICENSE tests/oracle/README.md tests/mutants/README.md src/c_api/clio.h)

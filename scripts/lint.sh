@@ -6,7 +6,7 @@ cd "$(dirname "$0")/.."
 [[ $* == "" || $* == --tidy ]] || { echo "usage: $0 [--tidy]" >&2; exit 2; }
 scripts/install-dependencies.sh --lint
 
-cpp=() tidy=() python=() typed=() javascript=() go=() shell=()
+cpp=() tidy=() python=() typed=() javascript=() go=() go_modules=() shell=()
 files=$(git -c core.quotePath=false ls-files --cached --others --exclude-standard | grep -vxFf scripts/older-sources.txt)
 while read -r file; do
   [[ -f $file ]] || continue
@@ -18,6 +18,7 @@ while read -r file; do
     *.py) python+=("$file") typed+=("$file") ;;
     *.js | *.mjs) javascript+=("$file") ;;
     *.go) go+=("$file") ;;
+    */go.mod) go_modules+=("$file") ;;
     *.sh) shell+=("$file") ;;
     *) if [[ -x $file ]] && head -n 1 "$file" | grep -qE '^#!.*[/ ](ba)?sh\b'; then shell+=("$file"); fi ;;
   esac
@@ -46,12 +47,20 @@ gofmt_check() {
   return 1
 }
 
+# shellcheck disable=SC2317  # it is called by name
+go_vet() {
+  local module status=0
+  for module in "$@"; do (cd "$(dirname "$module")" && CGO_ENABLED=0 GOPROXY=off go vet ./...) || status=1; done
+  return "$status"
+}
+
 export NODE_PATH=${NODE_PATH:-/usr/share/nodejs}  # Debian's eslint needs it if node came from elsewhere
 check "clang-format --dry-run -Werror" "${cpp[@]}"
 check flake8 "${python[@]}"
 check "mypy --strict --no-error-summary --cache-dir=/dev/null" "${typed[@]}"
 check "eslint --no-ignore --format=unix" "${javascript[@]}"
 check gofmt_check "${go[@]}"
+check go_vet "${go_modules[@]}"
 check shellcheck "${shell[@]}"
 if [[ $* == --tidy ]]; then
   scripts/install-dependencies.sh --systems  # for the headers of their client libraries

@@ -1,0 +1,7 @@
+module example
+
+go 1.18
+
+require clio v0.2.0
+
+replace clio => ../../../go

@@ -1,0 +1,170 @@
+package clio
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"reflect"
+)
+
+// A Model says what one correct server would do. It has the shape of Porcupine's. Only Init and Step are required.
+type Model struct {
+	// Init returns the state before any operation.
+	Init func() any
+	// Step says whether this output is right for this input in this state, and returns the next state.
+	// It must not change its arguments: copy a map or a slice first. Clio fails the check if it sees a state change.
+	Step func(state, input, output any) (bool, any)
+
+	// Partition splits a history into parts that share no state, such as the operations of each key. Each part begins with Init.
+	Partition func(history []Operation) [][]Operation
+	// PartitionEvent does the same for Events.
+	PartitionEvent func(history []Event) [][]Event
+
+	// Equal compares states. Without it, maps and slices are compared by their contents, and all else as by ==.
+	Equal func(state1, state2 any) bool
+	// Hash is the same for equal states. Without it, Equal only gets states with the same contents, which may make a search slower.
+	Hash func(state any) uint64
+
+	// DescribeOperation and DescribeState give the words of explanations.
+	DescribeOperation func(input, output any) string
+	DescribeState     func(state any) string
+}
+
+// An Operation was called and returned at these times. Operations whose intervals share a moment are concurrent.
+type Operation struct {
+	ClientId int
+	Input    any
+	Call     int64
+	Output   any
+	Return   int64
+	Metadata any // Clio only passes it to Partition
+}
+
+// EventKind tells calls from returns.
+type EventKind bool
+
+// The kinds of events.
+const (
+	CallEvent   EventKind = false
+	ReturnEvent EventKind = true
+)
+
+// An Event is a call with its input, or a return with its output. Both events of an operation have the same Id.
+type Event struct {
+	ClientId int
+	Kind     EventKind
+	Value    any
+	Id       int
+	Metadata any
+}
+
+// model is a user's model in one form, whichever package's struct it came in.
+type model struct {
+	Model
+	partition, partitionEvent reflect.Value // their parameters are of that package's types
+}
+
+// modelOf reads the fields of a Model, of Porcupine's Model, or of its NondeterministicModel.
+func modelOf(given any) (*model, error) {
+	fields := reflect.Indirect(reflect.ValueOf(given))
+	if fields.Kind() != reflect.Struct {
+		return nil, fmt.Errorf("the model is a %T; expected a struct with Init and Step, such as clio.Model", given)
+	}
+	pointer := reflect.New(fields.Type())
+	pointer.Elem().Set(fields)
+	if convert := pointer.MethodByName("ToModel"); convert.IsValid() {
+		fields = convert.Call(nil)[0]
+	}
+	m := &model{partition: functionIn(fields, "Partition"), partitionEvent: functionIn(fields, "PartitionEvent")}
+	var stepContext func(context.Context, any, any, any) (bool, any)
+	for name, target := range map[string]any{
+		"Init": &m.Init, "Step": &m.Step, "StepContext": &stepContext, "Equal": &m.Equal, "Hash": &m.Hash,
+		"DescribeOperation": &m.DescribeOperation, "DescribeState": &m.DescribeState,
+	} {
+		function, target := functionIn(fields, name), reflect.ValueOf(target).Elem()
+		if !function.IsValid() {
+			continue
+		}
+		if !function.CanConvert(target.Type()) {
+			return nil, fmt.Errorf("the model's %s is a %s; expected %s", name, function.Type(), target.Type())
+		}
+		target.Set(function.Convert(target.Type()))
+	}
+	if stepContext != nil {
+		m.Step = func(state, input, output any) (bool, any) {
+			return stepContext(context.Background(), state, input, output)
+		}
+	}
+	if m.Init == nil || m.Step == nil {
+		return nil, errors.New("the model needs the functions Init and Step")
+	}
+	if m.DescribeOperation == nil {
+		m.DescribeOperation = func(input, output any) string { return fmt.Sprintf("%+v -> %+v", input, output) }
+	}
+	if m.DescribeState == nil {
+		m.DescribeState = func(state any) string {
+			if text, ok := state.(string); ok {
+				return fmt.Sprintf("%q", text)
+			}
+			return fmt.Sprintf("%+v", state)
+		}
+	}
+	return m, nil
+}
+
+// functionIn returns the zero Value if the field is missing or nil.
+func functionIn(fields reflect.Value, name string) reflect.Value {
+	if field := fields.FieldByName(name); field.IsValid() && !field.IsZero() {
+		return field
+	}
+	return reflect.Value{}
+}
+
+// converted copies a slice of structs into a slice of another package's structs, field by field. Only ClientId and Metadata may be missing.
+func converted(from reflect.Value, to reflect.Type) (reflect.Value, error) {
+	if from.Kind() != reflect.Slice || from.Type().Elem().Kind() != reflect.Struct {
+		return from, fmt.Errorf("found a %s; expected a slice such as %s", from.Kind(), to)
+	}
+	if from.Type() == to {
+		return from, nil
+	}
+	result := reflect.MakeSlice(to, from.Len(), from.Len())
+	for _, target := range reflect.VisibleFields(to.Elem()) {
+		source, found := from.Type().Elem().FieldByName(target.Name)
+		if !target.IsExported() || !found && (target.Name == "ClientId" || target.Name == "Metadata") {
+			continue
+		}
+		if !found || !source.Type.AssignableTo(target.Type) && source.Type.Kind() != target.Type.Kind() || !source.Type.ConvertibleTo(target.Type) {
+			return from, fmt.Errorf("%s has no field %s of type %s", from.Type().Elem(), target.Name, target.Type)
+		}
+		for i := 0; i < from.Len(); i++ {
+			result.Index(i).FieldByIndex(target.Index).Set(from.Index(i).FieldByIndex(source.Index).Convert(target.Type))
+		}
+	}
+	return result, nil
+}
+
+// partsOf applies a model's partition function, which may be the zero Value, to a slice of anybody's operations or events.
+func partsOf[T Operation | Event](history any, partition reflect.Value) ([][]T, error) {
+	parts := []reflect.Value{reflect.ValueOf(history)}
+	if partition.IsValid() {
+		whole, err := converted(parts[0], partition.Type().In(0))
+		if err != nil {
+			return nil, err
+		}
+		split := partition.Call([]reflect.Value{whole})[0]
+		parts = parts[:0]
+		for i := 0; i < split.Len(); i++ {
+			parts = append(parts, split.Index(i))
+		}
+	}
+	result := make([][]T, len(parts))
+	for i, part := range parts {
+		own, err := converted(part, reflect.TypeOf([]T{}))
+		if err != nil {
+			return nil, err
+		}
+		result[i] = own.Interface().([]T)
+	}
+	return result, nil
+}

@@ -1,0 +1,228 @@
+package clio
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"math"
+	"reflect"
+	"runtime/debug"
+	"sort"
+	"strconv"
+	"strings"
+)
+
+const (
+	never   = math.MaxInt64 // the return of an operation that a ModelRecorder has as unknown
+	timeMax = never - 2     // later times are not allowed in Clio's histories
+)
+
+// Operations is a history for a model in Go.
+//
+// The model is a Model, or Porcupine's Model or NondeterministicModel. The operations are a slice of Operation, or of Porcupine's.
+// As in Porcupine, every operation must take effect, and "linearizable" ignores ClientId. Under "sequential" and "cache", each
+// client's operations keep their order and must not overlap.
+func Operations(model, operations any) History {
+	return modelHistory{model: model, operations: operations}
+}
+
+// Events is like Operations, for a slice of Event or of Porcupine's events, in the order in which they happened.
+func Events(model, events any) History {
+	return modelHistory{model: model, operations: events, events: true}
+}
+
+type modelHistory struct {
+	model, operations any
+	events            bool
+	recorded          bool // by a ModelRecorder
+}
+
+// row is an operation as the program gets it (docs/formats/model-pipe.md).
+type row struct {
+	Operation
+	process      string // as JSON
+	part, number int
+}
+
+func (h modelHistory) prepare(consistency string) (in *input, err error) {
+	defer func() {
+		if failure := recover(); failure != nil {
+			in, err = nil, fmt.Errorf("the model panicked: %v\n%s", failure, debug.Stack())
+		}
+	}()
+	model, err := modelOf(h.model)
+	if err != nil {
+		return nil, err
+	}
+	parts, err := h.parts(model)
+	if err != nil {
+		return nil, err
+	}
+	server := newModelServer(model)
+	var rows []row
+	for part, operations := range parts {
+		for _, operation := range operations {
+			if operation.Return < operation.Call {
+				return nil, fmt.Errorf("%s returns at %d, before its call at %d", server.words(operation), operation.Return, operation.Call)
+			}
+			rows = append(rows, row{Operation: operation, part: part, number: server.numberOf(operation)})
+		}
+	}
+	if len(rows) == 0 {
+		return nil, errors.New("the history has no operations, so there is nothing to judge")
+	}
+	sort.SliceStable(rows, func(a, b int) bool {
+		return rows[a].Call < rows[b].Call || rows[a].Call == rows[b].Call && rows[a].Return < rows[b].Return
+	})
+	if err := h.nameProcesses(rows, consistency, server); err != nil {
+		return nil, err
+	}
+	in = &input{flags: []string{"--format=native", "--object=pipe:3,4"}, model: server}
+	in.write = func(to io.Writer) error { return h.write(to, rows, nil) }
+	in.keep = func(to io.Writer) error { return h.write(to, rows, server) }
+	all := reflect.ValueOf(h.operations).Len()
+	if h.events {
+		all /= 2
+	}
+	if len(rows) < all {
+		in.warnings = []string{fmt.Sprintf("warning: the model's partition left out %d of %d operations", all-len(rows), all)}
+	}
+	return in, nil
+}
+
+func (h modelHistory) parts(model *model) ([][]Operation, error) {
+	if !h.events {
+		return partsOf[Operation](h.operations, model.partition)
+	}
+	whole, err := partsOf[Event](h.operations, reflect.Value{})
+	if err != nil {
+		return nil, err
+	}
+	parts, err := partsOf[Event](h.operations, model.partitionEvent)
+	if err != nil {
+		return nil, err
+	}
+	result := make([][]Operation, len(parts))
+	for i, events := range parts {
+		if result[i], err = paired(events); err != nil {
+			return nil, err
+		}
+	}
+	return result, retime(result, parts, whole[0])
+}
+
+// paired makes operations of events, in the order of their calls. Their times are the places of the events.
+func paired(events []Event) ([]Operation, error) {
+	var operations []Operation
+	open := map[int]int{}
+	for place, event := range events {
+		index, isOpen := open[event.Id]
+		switch {
+		case event.Kind == CallEvent && !isOpen:
+			open[event.Id] = len(operations)
+			operations = append(operations, Operation{ClientId: event.ClientId, Input: event.Value, Call: int64(place), Return: -1})
+		case event.Kind == ReturnEvent && isOpen:
+			operations[index].Output, operations[index].Return = event.Value, int64(place)
+			delete(open, event.Id)
+		default:
+			return nil, fmt.Errorf("the events with Id %d are not a call and then a return", event.Id)
+		}
+	}
+	for _, operation := range operations {
+		if operation.Return < 0 {
+			return nil, fmt.Errorf("the call with Id %d has no return; expected one, at the end if the outcome is unknown", events[operation.Call].Id)
+		}
+	}
+	return operations, nil
+}
+
+// retime replaces places in a part by places in the whole history, so that a client's operations on different parts keep their order.
+func retime(operations [][]Operation, parts [][]Event, whole []Event) error {
+	type name struct {
+		id   int
+		kind EventKind
+	}
+	places := make(map[name]int64, len(whole))
+	for place, event := range whole {
+		if _, taken := places[name{event.Id, event.Kind}]; taken {
+			return fmt.Errorf("two operations have the Id %d", event.Id)
+		}
+		places[name{event.Id, event.Kind}] = int64(place)
+	}
+	for i, events := range parts {
+		times := make([]int64, len(events))
+		for j, event := range events {
+			place, found := places[name{event.Id, event.Kind}]
+			if times[j] = place; !found || j > 0 && place <= times[j-1] {
+				return errors.New("the model's PartitionEvent changes the Ids or the order of events")
+			}
+		}
+		for j := range operations[i] {
+			operation := &operations[i][j]
+			operation.Call, operation.Return = times[operation.Call], times[operation.Return]
+		}
+	}
+	return nil
+}
+
+func (h modelHistory) isUnknown(operation Operation) bool {
+	return h.recorded && operation.Return == never
+}
+
+// nameProcesses gives each row its client as a process. Clio keeps the order of a process's operations, while Porcupine only looks
+// at times. So for linearizability an operation goes to a further process of its client if the others are still busy.
+func (h modelHistory) nameProcesses(rows []row, consistency string, server *modelServer) error {
+	onlyTimes := strings.HasPrefix(strings.ToLower(consistency), "lin")
+	busyUntil := map[int][]int64{}
+	for i := range rows {
+		row := &rows[i]
+		lanes, lane := busyUntil[row.ClientId], 0
+		for lane < len(lanes) && (lanes[lane] > row.Call || onlyTimes && lanes[lane] == row.Call) {
+			lane++
+		}
+		if lane > 0 && !onlyTimes {
+			return fmt.Errorf("client %d calls %s at %d, before its previous operation has returned; for %s, expected a ClientId for each goroutine, "+
+				"and a new one after an operation without an answer", row.ClientId, server.words(row.Operation), row.Call, consistency)
+		}
+		if lane == len(lanes) {
+			lanes = append(lanes, 0)
+			busyUntil[row.ClientId] = lanes
+		}
+		if lanes[lane] = row.Return; h.isUnknown(row.Operation) {
+			lanes[lane] = row.Call
+		}
+		if row.process = strconv.Itoa(row.ClientId); lane > 0 {
+			row.process = fmt.Sprintf(`"client %d.%d"`, row.ClientId, lane)
+		}
+	}
+	return nil
+}
+
+// write writes a line for each row. With a server, the lines also have the operations in words.
+func (h modelHistory) write(to io.Writer, rows []row, server *modelServer) error {
+	clamped := func(time int64) int64 {
+		if time > timeMax {
+			return timeMax
+		}
+		return time
+	}
+	var line []byte
+	for _, row := range rows {
+		line = append(append(line[:0], `{"process":`...), row.process...)
+		line = strconv.AppendInt(append(line, `,"op":"step","key":`...), int64(row.part), 10)
+		line = strconv.AppendInt(append(line, `,"number":`...), int64(row.number), 10)
+		line = strconv.AppendInt(append(line, `,"call":`...), clamped(row.Call), 10)
+		if line = append(line, `,"return":`...); h.isUnknown(row.Operation) {
+			line = append(line, "null"...)
+		} else {
+			line = strconv.AppendInt(line, clamped(row.Return), 10)
+		}
+		if server != nil {
+			line = append(append(line, `,"text":`...), quoted(server.words(row.Operation))...)
+		}
+		if _, err := to.Write(append(line, "}\n"...)); err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -1,0 +1,94 @@
+package clio
+
+import (
+	"errors"
+	"fmt"
+	"math"
+	"reflect"
+	"strings"
+	"unicode/utf8"
+)
+
+// depthMax is how deep a history's values nest, inside the map of an operation's members.
+const depthMax = 17
+
+// plain copies a value into the types of JSON. It refuses what JSON would change: different values must stay different.
+func plain(value any) (any, error) { return plainAt(reflect.ValueOf(value), 0) }
+
+func plainAt(value reflect.Value, depth int) (any, error) {
+	for hops := 0; value.Kind() == reflect.Pointer || value.Kind() == reflect.Interface; hops++ {
+		if value = value.Elem(); hops > depthMax {
+			return nil, errors.New("found a cycle of pointers")
+		}
+	}
+	switch kind := value.Kind(); {
+	case !value.IsValid():
+		return nil, nil
+	case depth > depthMax:
+		return nil, errors.New("found a value more than 16 levels deep")
+	case kind == reflect.Bool:
+		return value.Bool(), nil
+	case value.CanInt():
+		return value.Int(), nil
+	case value.CanUint():
+		return value.Uint(), nil
+	case value.CanFloat() && !math.IsNaN(value.Float()) && !math.IsInf(value.Float(), 0):
+		return value.Float(), nil
+	case kind == reflect.String:
+		return unicodeOf(value.String()), nil
+	case kind == reflect.Slice && value.Type().Elem().Kind() == reflect.Uint8:
+		if value.IsNil() {
+			return nil, nil
+		}
+		return unicodeOf(string(value.Bytes())), nil
+	case kind == reflect.Slice || kind == reflect.Array:
+		elements := make([]any, value.Len())
+		for i := range elements {
+			var err error
+			if elements[i], err = plainAt(value.Index(i), depth+1); err != nil {
+				return nil, err
+			}
+		}
+		return elements, nil
+	case kind == reflect.Map:
+		return plainMembers(value, depth)
+	}
+	return nil, fmt.Errorf("found the %s %v; expected nil, a boolean, a finite number, a string or a slice, or a model in Go", value.Type(), value)
+}
+
+func plainMembers(value reflect.Value, depth int) (any, error) {
+	members := make(map[string]any, value.Len())
+	for entries := value.MapRange(); entries.Next(); {
+		key, err := plainAt(entries.Key(), depth+1)
+		if err != nil {
+			return nil, err
+		}
+		name := fmt.Sprint(key)
+		if _, taken := members[name]; taken {
+			return nil, fmt.Errorf("found two keys of a map that both read %q", name)
+		}
+		if members[name], err = plainAt(entries.Value(), depth+1); err != nil {
+			return nil, err
+		}
+	}
+	return members, nil
+}
+
+// unicodeOf keeps binary strings apart, which encoding/json would fill with U+FFFD. Each byte that is no UTF-8 becomes one of the
+// last private characters, and so does each byte of such a character itself.
+func unicodeOf(text string) string {
+	const private = 0x10FE00
+	if utf8.ValidString(text) && !strings.Contains(text, "\xf4\x8f") {
+		return text
+	}
+	var result strings.Builder
+	for i := 0; i < len(text); {
+		letter, size := utf8.DecodeRuneInString(text[i:])
+		if letter == utf8.RuneError && size == 1 || letter >= private {
+			letter, size = private+rune(text[i]), 1
+		}
+		result.WriteRune(letter)
+		i += size
+	}
+	return result.String()
+}

@@ -1,0 +1,290 @@
+package clio
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"strings"
+	"sync"
+	"time"
+)
+
+// journal is what both recorders have in common: calls in the order of their invocation, and one clock.
+type journal struct {
+	mutex   sync.Mutex
+	began   time.Time
+	last    int64 // the latest time that was given out
+	calls   []*Call
+	mistake error // the first wrong use; a check returns it
+}
+
+// A Call is an operation in flight. Complete it once, with Ok, Fail or Unknown.
+type Call struct {
+	journal       *journal
+	client        any
+	input, output any
+	status        string // empty until it is completed
+	call, done    int64
+	// outputOf checks the answer and copies it, since the caller may reuse its buffers.
+	outputOf func(status string, answer []any) (any, error)
+}
+
+// now is strictly increasing, so that calls keep their order under a coarse or a fake clock. The caller holds the mutex.
+func (j *journal) now() int64 {
+	if j.began.IsZero() {
+		j.began = time.Now()
+	}
+	j.last++
+	if now := int64(time.Since(j.began)); now > j.last {
+		j.last = now
+	}
+	return j.last
+}
+
+// note keeps the first mistake. The caller holds the mutex.
+func (j *journal) note(mistake error) {
+	if j.mistake == nil {
+		j.mistake = mistake
+	}
+}
+
+func (j *journal) invoke(call *Call, mistake error) *Call {
+	j.mutex.Lock()
+	defer j.mutex.Unlock()
+	j.note(mistake)
+	call.journal, call.call = j, j.now()
+	j.calls = append(j.calls, call)
+	return call
+}
+
+// snapshot copies the calls, so that goroutines may go on while these are judged.
+func (j *journal) snapshot() ([]Call, error) {
+	j.mutex.Lock()
+	defer j.mutex.Unlock()
+	calls, succeeded := make([]Call, len(j.calls)), false
+	for i, call := range j.calls {
+		calls[i] = *call
+		succeeded = succeeded || call.status == "ok"
+	}
+	if j.mistake == nil && !succeeded {
+		return calls, fmt.Errorf("none of the %d recorded operations succeeded, so there is nothing to judge", len(calls))
+	}
+	return calls, j.mistake
+}
+
+// Ok says that the operation took effect.
+//
+// With a Recorder, the answer is what read, dequeue or pop returned (nil: nothing was there), or whether cas or contains succeeded.
+// The other operations of built-in objects have none. With a ModelRecorder, it is the output that the model's Step gets.
+func (c *Call) Ok(answer ...any) { c.complete("ok", answer) }
+
+// Fail says that the operation did not take effect, and never will. A timeout or a broken connection is Unknown.
+func (c *Call) Fail() { c.complete("fail", nil) }
+
+// Unknown says that the operation may have taken effect, or may do so later, or never.
+//
+// With a Recorder it takes no argument. With a ModelRecorder it takes the output that the model's Step gets for such an operation.
+func (c *Call) Unknown(output ...any) { c.complete("unknown", output) }
+
+func (c *Call) complete(status string, answer []any) {
+	output, mistake := c.outputOf(status, answer)
+	c.journal.mutex.Lock()
+	defer c.journal.mutex.Unlock()
+	if c.status != "" {
+		mistake = errors.New("it is completed twice")
+	}
+	if mistake != nil {
+		c.journal.note(fmt.Errorf("client %v's operation %v: %w", c.client, c.input, mistake))
+	}
+	c.status, c.output, c.done = status, output, c.journal.now()
+}
+
+// A Recorder records operations on an object that Clio knows. All consistency models apply to it, and Clio's fastest engines.
+//
+// The zero value records registers. Its methods may be called from any goroutine. A wrong call does not panic: the check fails.
+type Recorder struct {
+	// Object is "register" (the default), "counter", "set", "queue", "stack", "list", "mutex" or "text";
+	// or an object that ships with Clio, or the path of a Lua script (docs/objects.md).
+	Object string
+	// Initial is what every register or counter holds before the first operation; or a map from keys to that.
+	Initial any
+
+	journal journal
+}
+
+// Args are the named arguments of an operation on an object that is not built in: Args{"seconds": 30}.
+type Args map[string]any
+
+var builtIn = map[string]bool{
+	"": true, "register": true, "counter": true, "set": true, "queue": true, "stack": true, "list": true, "mutex": true, "text": true,
+}
+
+// answerIn names the member that holds the answer of a built-in object's operation.
+var answerIn = map[string]string{"read": "value", "dequeue": "value", "pop": "value", "cas": "success", "contains": "success"}
+
+// Invoke records that a client is about to send an operation. An operation that is never completed is unknown.
+//
+// A client has one operation in flight, so each goroutine needs its own. Clients and keys are integers or strings; the key is nil if
+// there is only one object. Write, add, remove, contains, enqueue, push and append are given a value; cas the expected and the new
+// one. Values are nil, booleans, numbers, strings, and slices of these. A []byte counts as a string, and a pointer as what it points to.
+func (r *Recorder) Invoke(client any, op string, key any, given ...any) *Call {
+	members, mistake := r.request(op, given)
+	members["process"], members["op"] = client, op
+	if key != nil {
+		members["key"] = key
+	}
+	request, err := plain(members)
+	if mistake == nil {
+		mistake = err
+	}
+	if mistake != nil {
+		mistake = fmt.Errorf("client %v's %s: %w", client, op, mistake)
+	}
+	outputOf := func(status string, answer []any) (any, error) { return r.answer(op, status, answer) }
+	return r.journal.invoke(&Call{client: client, input: request, outputOf: outputOf}, mistake)
+}
+
+func (r *Recorder) request(op string, given []any) (map[string]any, error) {
+	members := map[string]any{}
+	if len(given) == 1 {
+		if args, named := given[0].(Args); named {
+			for name, value := range args {
+				if strings.Contains(" process op key call return status result txn ", " "+name+" ") {
+					return members, fmt.Errorf("an argument cannot be called %q", name)
+				}
+				members[name] = value
+			}
+			return members, nil
+		}
+	}
+	switch {
+	case len(given) > 2 || len(given) == 2 && op != "cas":
+		return members, fmt.Errorf("found %d arguments; expected one value, or Args", len(given))
+	case len(given) > 0 && answerIn[op] == "value" && builtIn[r.Object]:
+		return members, errors.New("found an argument; expected the answer in Ok")
+	case len(given) == 2:
+		members["expected"], members["value"] = given[0], given[1]
+	case len(given) == 1:
+		members["value"] = given[0]
+	}
+	return members, nil
+}
+
+// answer returns the members that the completion adds to the operation's line.
+func (r *Recorder) answer(op, status string, answer []any) (any, error) {
+	name := answerIn[op]
+	if !builtIn[r.Object] && len(answer) > 0 {
+		name = "result"
+	}
+	switch {
+	case len(answer) > 0 && (status != "ok" || name == ""):
+		return nil, fmt.Errorf("found the answer %v; expected none", answer[0])
+	case status != "ok" || name == "":
+		return nil, nil
+	case len(answer) != 1:
+		return nil, fmt.Errorf("found %d answers; expected one, such as Ok(nil) if nothing was there", len(answer))
+	}
+	return plain(map[string]any{name: answer[0]})
+}
+
+// Save writes what has been recorded in Clio's native format, for `clio check FILE`.
+func (r *Recorder) Save(to io.Writer) error {
+	in, err := r.prepare("")
+	if err != nil {
+		return fmt.Errorf("clio: %w", err)
+	}
+	return in.write(to)
+}
+
+func (r *Recorder) prepare(string) (*input, error) {
+	calls, err := r.journal.snapshot()
+	if err != nil {
+		return nil, err
+	}
+	in := &input{flags: []string{"--format=native"}}
+	header := map[string]any{"clio": 1, "time_unit": "ns", "clock": map[string]any{"uncertainty": 0}}
+	if strings.ContainsAny(r.Object, "./") {
+		in.flags = append(in.flags, "--object="+r.Object)
+	} else if r.Object != "" {
+		header["object"] = r.Object
+	}
+	if r.Initial != nil {
+		if header["initial"], err = plain(r.Initial); err != nil {
+			return nil, fmt.Errorf("the initial value: %w", err)
+		}
+	}
+	in.write = func(to io.Writer) error {
+		lines := json.NewEncoder(to)
+		lines.SetEscapeHTML(false)
+		err := lines.Encode(header)
+		for i := 0; i < len(calls) && err == nil; i++ {
+			err = lines.Encode(calls[i].line())
+		}
+		return err
+	}
+	in.keep = in.write
+	return in, nil
+}
+
+func (c *Call) line() map[string]any {
+	line := map[string]any{"call": c.call, "return": nil}
+	for _, part := range []any{c.input, c.output} {
+		members, _ := part.(map[string]any)
+		for name, value := range members {
+			line[name] = value
+		}
+	}
+	if c.status == "ok" || c.status == "fail" {
+		line["return"] = c.done
+	}
+	if c.status == "fail" {
+		line["status"] = c.status
+	}
+	return line
+}
+
+// A ModelRecorder records inputs and outputs for a model that is written in Go. Its methods may be called from any goroutine.
+type ModelRecorder struct {
+	Model any // as Operations takes it
+
+	journal journal
+}
+
+// Invoke records that a client is about to send an operation. Every call must be completed before the check.
+//
+// Inputs and outputs are not copied, so they must not change afterwards.
+func (r *ModelRecorder) Invoke(client int, input any) *Call {
+	return r.journal.invoke(&Call{client: client, input: input, outputOf: outputForModel}, nil)
+}
+
+func outputForModel(status string, output []any) (any, error) {
+	if status == "fail" {
+		return nil, nil
+	}
+	if len(output) != 1 {
+		return nil, fmt.Errorf("found %d outputs; expected the one that the model's Step gets", len(output))
+	}
+	return output[0], nil
+}
+
+func (r *ModelRecorder) prepare(consistency string) (*input, error) {
+	calls, err := r.journal.snapshot()
+	if err != nil {
+		return nil, err
+	}
+	var operations []Operation
+	for _, call := range calls {
+		operation := Operation{ClientId: call.client.(int), Input: call.input, Call: call.call, Output: call.output, Return: call.done}
+		switch call.status {
+		case "":
+			return nil, fmt.Errorf("client %v's operation %v is not completed; expected Ok, Fail or Unknown", call.client, call.input)
+		case "fail":
+			continue
+		case "unknown":
+			operation.Return = never
+		}
+		operations = append(operations, operation)
+	}
+	return modelHistory{model: r.Model, operations: operations, recorded: true}.prepare(consistency)
+}

@@ -1,0 +1,188 @@
+package clio
+
+import (
+	"bufio"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"os/exec"
+	"reflect"
+	"runtime/debug"
+	"strconv"
+	"strings"
+	"unicode/utf8"
+)
+
+// wordsMax is how many bytes of a state or an operation an explanation shows.
+const wordsMax = 200
+
+// A modelServer answers the program's questions about a model (docs/formats/model-pipe.md). It numbers states and operations, and
+// gives equal ones the same number, which lets the program's search skip what it has seen.
+type modelServer struct {
+	model              *model
+	states, operations numbering
+}
+
+type inputAndOutput struct{ input, output any }
+
+func newModelServer(m *model) *modelServer {
+	s := &modelServer{model: m}
+	s.operations = numbering{hash: hasher{addresses: true}.of, equal: reflect.DeepEqual}
+	s.states = numbering{hash: m.Hash, equal: m.Equal}
+	if m.Equal == nil {
+		s.states = numbering{hash: hasher{addresses: true, targets: true}.of, equal: reflect.DeepEqual}
+	} else if m.Hash == nil {
+		s.states.hash = hasher{targets: true}.of
+	}
+	s.states.numberOf(m.Init())
+	return s
+}
+
+func (s *modelServer) numberOf(operation Operation) int {
+	return s.operations.numberOf(inputAndOutput{operation.Input, operation.Output})
+}
+
+// words describes an operation. A description that panics must not hide the verdict.
+func (s *modelServer) words(operation Operation) string {
+	return described(func() string { return s.model.DescribeOperation(operation.Input, operation.Output) })
+}
+
+func described(describe func() string) (text string) {
+	defer func() {
+		if failure := recover(); failure != nil {
+			text = fmt.Sprintf("(its description panicked: %v)", failure)
+		}
+	}()
+	return describe()
+}
+
+// run runs the program and answers it until it ends. A failure of the model comes before the program's exit status.
+func (s *modelServer) run(command *exec.Cmd) error {
+	theirReplies, replies, err := pipe()
+	if err != nil {
+		return err
+	}
+	defer replies.Close()
+	defer theirReplies.Close()
+	questions, theirQuestions, err := pipe()
+	if err != nil {
+		return err
+	}
+	defer questions.Close()
+	command.ExtraFiles = []*os.File{theirReplies, theirQuestions}
+	err = command.Start()
+	theirQuestions.Close()
+	if err != nil {
+		return err
+	}
+	served := false
+	defer func() { // also if Step ends the goroutine, as t.Fatal does
+		if !served {
+			command.Process.Kill()
+			command.Wait()
+		}
+	}()
+	if err := s.serve(questions, replies); err != nil {
+		return err
+	}
+	served = true
+	return command.Wait()
+}
+
+func (s *modelServer) serve(questions io.Reader, replies io.Writer) error {
+	var reply []byte
+	var numbers []int
+	lines := bufio.NewScanner(questions)
+	for lines.Scan() {
+		question, rest, more := strings.Cut(lines.Text(), " ")
+		for numbers = numbers[:0]; more; {
+			var word string
+			word, rest, more = strings.Cut(rest, " ")
+			number, err := strconv.Atoi(word)
+			if err != nil {
+				return fmt.Errorf("the program asked %q: %w", lines.Text(), err)
+			}
+			numbers = append(numbers, number)
+		}
+		var err error
+		if reply, err = s.reply(reply[:0], question, numbers); err != nil {
+			return err
+		}
+		if _, err := replies.Write(append(reply, '\n')); err != nil {
+			return err
+		}
+	}
+	return lines.Err()
+}
+
+func (s *modelServer) reply(reply []byte, question string, numbers []int) ([]byte, error) {
+	switch {
+	case question == "state" && len(numbers) == 1:
+		return quoted(shortened(described(func() string { return s.model.DescribeState(s.states.values[numbers[0]].value) }))), nil
+	case question == "operation" && len(numbers) == 1:
+		operation := s.operations.values[numbers[0]].value.(inputAndOutput)
+		return quoted(shortened(s.words(Operation{Input: operation.input, Output: operation.output}))), nil
+	case question != "step" || len(numbers) < 2:
+		return nil, fmt.Errorf("the program asked %q, which this version of the module does not know", question)
+	}
+	for i, operation := range numbers[1:] {
+		after, err := s.step(numbers[0], operation)
+		switch {
+		case err == errChanged || err != nil && i == 0:
+			return nil, err
+		case err != nil: // the program only guesses that it will need this step
+			reply = append(reply, "? "...)
+		case after < 0:
+			reply = append(reply, "- "...)
+		default:
+			reply = append(strconv.AppendInt(reply, int64(after), 10), ' ')
+		}
+	}
+	return reply[:len(reply)-1], nil
+}
+
+var errChanged = errors.New("the model's Step has changed an earlier state; expected it to copy a map or a slice before it writes or appends")
+
+// step returns the number of the next state, or -1 if the model rejects the operation.
+func (s *modelServer) step(state, number int) (after int, err error) {
+	before, operation := s.states.values[state], s.operations.values[number].value.(inputAndOutput)
+	defer func() {
+		if failure := recover(); failure != nil {
+			words := s.words(Operation{Input: operation.input, Output: operation.output})
+			err = fmt.Errorf("the model panicked at %s: %v\n%s", shortened(words), failure, debug.Stack())
+		}
+	}()
+	ok, next := s.model.Step(before.value, operation.input, operation.output)
+	if _, immutable := before.value.(string); !immutable && s.states.hash(before.value) != before.hash {
+		return 0, errChanged
+	}
+	if !ok {
+		return -1, nil
+	}
+	return s.states.numberOf(next), nil
+}
+
+// shortened keeps both ends of a long text, since states mostly grow at their end.
+func shortened(text string) string {
+	if len(text) <= wordsMax {
+		return text
+	}
+	head, tail := wordsMax/2, len(text)-wordsMax/2
+	for i := 0; i < utf8.UTFMax && !utf8.RuneStart(text[head]); i++ {
+		head--
+	}
+	for i := 0; i < utf8.UTFMax && !utf8.RuneStart(text[tail]); i++ {
+		tail++
+	}
+	return text[:head] + "..." + text[tail:]
+}
+
+func quoted(text string) []byte {
+	var line strings.Builder
+	encoder := json.NewEncoder(&line)
+	encoder.SetEscapeHTML(false)
+	_ = encoder.Encode(text) // a string is always encoded
+	return []byte(strings.TrimSuffix(line.String(), "\n"))
+}
