@@ -30,7 +30,7 @@ void count(Run& run, const History& history) {
   run.operations = run.store_run && run.store_run->before_extra_reads ? run.store_run->before_extra_reads->operations : history.size();
   for (std::size_t i = 0; i < run.operations; ++i) {
     const auto op = static_cast<OpId>(i);
-    run.wrote = run.wrote || (history.status(op) != Status::fail && history.kind(op) != Kind::read);
+    run.wrote = run.wrote || (history.status(op) == Status::ok && history.kind(op) != Kind::read);
     switch (history.status(op)) {
       case Status::ok: ++run.ok; break;
       case Status::fail: ++run.failed; break;
@@ -67,7 +67,7 @@ void conclude(Run& run, const Case& one, std::string invariant, std::string unav
   const auto find = [&](Grade grade, std::string what) { run.grade = grade, run.what = std::move(what); };
   if (!broken.empty()) return find(Grade::violated, violated_text(broken));
   if (!invariant.empty() && one.expect.invariants) return find(Grade::invariant_broken, "an invariant broke " + invariant);
-  if (run.ok > 0 && !run.wrote) return find(Grade::nothing_done, "no write was answered: nothing is proved");
+  if (run.ok > 0 && !run.wrote) return find(Grade::nothing_done, "no write succeeded, so nothing is proved");
   if (run.ok == 0) return find(Grade::nothing_done, run.operations == 0 ? "the run has no operations" : "none of " + counted(run.operations, "operation") + " was answered");
   if (!unavailable.empty() && one.expect.available) return find(Grade::not_available, "not available again: " + unavailable);
   if (!open.empty()) return find(Grade::undecided, listed_ids(open) + (inapplicable.empty() ? " could not be decided within the limits" : " could not be judged: " + inapplicable));

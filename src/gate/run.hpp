@@ -23,7 +23,7 @@ enum class Grade : std::uint8_t {
   invalid,           ///< `clio maelstrom test` finds the run invalid
   not_available,     ///< not everything was answered once faults had healed
   undecided,         ///< a model could not be decided within the limits
-  nothing_done,      ///< no operation completed: there is nothing to judge
+  nothing_done,      ///< no operation succeeded, or only reads did
   not_the_same,      ///< the same seed gave another run
   cut_short,         ///< a command, client or process run past its limit
   not_run,           ///< the command failed, or wrote nothing that can be read
@@ -55,7 +55,7 @@ struct Run {
   bool invalid = false;                        ///< of maelstrom: the run is invalid, and no node has crashed
   std::uint64_t hash = 0;                      ///< of the history in native form; of maelstrom: of history.edn
   std::size_t operations = 0, ok = 0, failed = 0, unknown = 0;
-  bool wrote = false;                          ///< some operation that is no read may have had an effect
+  bool wrote = false;                          ///< some operation that is no read succeeded
   std::uint64_t messages = 0, bytes = 0;       ///< between nodes
   StableLatencies stable;
   std::vector<std::int64_t> latencies;         ///< of operations that were answered ok while faults could happen, microseconds
