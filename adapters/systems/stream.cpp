@@ -20,6 +20,7 @@
 #include <array>
 #include <cerrno>
 #include <chrono>
+#include <cstdlib>
 #include <cstring>
 #include <map>
 #include <mutex>
@@ -38,6 +39,17 @@ std::string tls_reason(unsigned long error) {
   return reason != nullptr ? reason : std::strerror(ERR_GET_REASON(error));
 }
 
+/// A package's OpenSSL looks where Debian keeps the machine's certificates. Red Hat, SUSE and Alpine keep them in these files.
+void trust_what_the_machine_trusts(SSL_CTX* context) {
+  SSL_CTX_set_default_verify_paths(context);
+  const bool chosen = std::getenv(X509_get_default_cert_file_env()) != nullptr || std::getenv(X509_get_default_cert_dir_env()) != nullptr;
+  if (chosen || access(X509_get_default_cert_dir(), F_OK) == 0) return;
+  for (const char* file : {"/etc/pki/tls/certs/ca-bundle.crt", "/etc/ssl/ca-bundle.pem", "/etc/ssl/cert.pem"}) {
+    if (SSL_CTX_load_verify_locations(context, file, nullptr) == 1) break;
+  }
+  ERR_clear_error();
+}
+
 TlsContext new_tls_context(const Access& access) {
   TlsContext context(SSL_CTX_new(TLS_client_method()), SSL_CTX_free);
   if (!context) throw std::invalid_argument("TLS cannot be used: " + tls_reason(ERR_get_error()));
@@ -47,7 +59,7 @@ TlsContext new_tls_context(const Access& access) {
     return std::invalid_argument(option + ": " + path + ": " + tls_reason(ERR_get_error()) + "; expected " + expected + " in PEM");
   };
   if (access.ca_file.empty()) {
-    SSL_CTX_set_default_verify_paths(context.get());
+    trust_what_the_machine_trusts(context.get());
   } else if (SSL_CTX_load_verify_locations(context.get(), access.ca_file.c_str(), nullptr) != 1) {
     throw refusal("--tls-ca", access.ca_file, "certificates");
   }
@@ -90,6 +102,8 @@ bool rejects_certificate(unsigned long error) {
                                       SSL_AD_CERTIFICATE_REQUIRED};
   return std::find(kAlerts.begin(), kAlerts.end(), ERR_GET_REASON(error) - SSL_AD_REASON_OFFSET) != kAlerts.end();
 }
+
+}  // namespace
 
 /// A TCP connection. Its calls throw Lost.
 class TimedSocket {
@@ -290,8 +304,6 @@ class TlsSession {
   bool connected_ = false;
   bool answered_ = false;  ///< the server has sent data, so it has accepted this client
 };
-
-}  // namespace
 
 struct Stream::State {
   State(const std::string& address, int timeout_ms) : socket(address, timeout_ms) {}
