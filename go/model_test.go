@@ -247,7 +247,7 @@ func TestUnknownFailsTheTest(t *testing.T) {
 	t.Setenv("TMPDIR", t.TempDir())
 	test := &observedTest{}
 	clio.Options{Timeout: 50 * time.Millisecond}.Require(test, clio.Operations(queue, operations), "linearizable")
-	if !strings.HasPrefix(test.failure, "clio check -m linearizable: unknown") {
+	if !strings.HasPrefix(test.failure, "clio check -m linearizable: unknown") || strings.Contains(test.failure, "pipe:") {
 		t.Error(test.failure)
 	}
 }

@@ -12,7 +12,7 @@
 #include "checker/engines/likelihood.hpp"
 #include "checker/explain/ambiguous_cas.hpp"
 #include "checker/explain/small.hpp"
-#include "checker/history/user_object.hpp"
+#include "checker/history/predicate_object.hpp"
 #include "checker/kafka/kafka.hpp"
 #include "checker/relations/base_relations.hpp"
 #include "src/text/words.hpp"
@@ -193,8 +193,9 @@ std::optional<Advice> advice_on(const History& history, std::span<const Verdict>
   if (open.models.empty()) return std::nullopt;
   std::vector<std::string> hard = why_hard(history, open.models);
   if (open.out_of_memory) hard.emplace_back("The search used all the memory that Clio may have here, so it needs a larger machine.");
-  if (hard.empty() && command.empty()) return std::nullopt;
-  return Advice{.models = std::move(open.models), .hard = std::move(hard), .command = command};
+  const std::string typed = is_predicate(history.header()) ? "" : command;  // only the model's own program can run that command
+  if (hard.empty() && typed.empty()) return std::nullopt;
+  return Advice{.models = std::move(open.models), .hard = std::move(hard), .command = typed};
 }
 
 }  // namespace clio
