@@ -223,6 +223,8 @@ class BackendTest(unittest.TestCase):
 
 class GitTest(InstalledTest):
     def test_pip_builds_and_installs_a_git_url(self):
+        if run("git", "-C", ROOT, "rev-parse", "--is-shallow-repository").strip() == "true":
+            self.skipTest("pip makes a partial clone, and for that of a shallow repository git 2.39 starts processes without end")
         venv = self.home.path / "venv"
         run(PYTHON, "-m", "venv", venv)
         run(venv / "bin" / "python", *PIP, "install", "--no-index", f"git+{ROOT.as_uri()}")
