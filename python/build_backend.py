@@ -1,6 +1,6 @@
 """Builds the wheel and the source distribution for pip (PEP 517), with the standard library alone.
 
-Debian 12 packages no backend that drives CMake, and the build must work offline.
+The build must work offline, and Debian 12 lacks scikit-build-core.
 
 The wheel (PEP 427) holds python/clio.py as the package `clio`, and the prefix that `cmake --install` makes. pip unpacks that prefix into the
 environment, so `clio` starts without Python. The wheel holds no libclio.so: Python would have to load it with the machine's C library.
