@@ -12,6 +12,7 @@
 #include <numeric>
 #include <optional>
 #include <span>
+#include <thread>
 #include <utility>
 
 #include "checker/check.hpp"
@@ -31,8 +32,10 @@ namespace clio {
 namespace {
 
 constexpr const char* kSystemFaults = "crash,pause,partition";
-constexpr unsigned kSideBySide = 8;  // runs: they wait most of the time
 constexpr std::chrono::seconds kMeasuringMax{60};
+
+/// Servers that wait for a processor miss their timeouts, and then the run measures the machine.
+unsigned runs_side_by_side() { return std::min(std::thread::hardware_concurrency() + 1, 8U); }
 
 /// A recording for people who want to look at it: in the temporary folder, until somebody takes it away.
 std::string kept_recording(const SystemWay& way, std::uint64_t seed) {
@@ -318,7 +321,7 @@ Table compare_recorded_systems(std::uint64_t seed, std::size_t seeds, const Syst
   std::size_t taken = 0;
   try {
     in_order<Run>(
-        rows.size() * seeds, kSideBySide, [&](std::size_t i) { return run_of(way_at(i), seed + i / rows.size(), record); },
+        rows.size() * seeds, runs_side_by_side(), [&](std::size_t i) { return run_of(way_at(i), seed + i / rows.size(), record); },
         [&](const Run& run) { runs[taken++ % rows.size()].add(run); });
   } catch (const Interrupted&) {
     (void)std::raise(SIGINT);  // now that no run handles it
