@@ -21,6 +21,7 @@ import (
 	"io"
 	"os"
 	"os/exec"
+	"regexp"
 	"strings"
 	"time"
 )
@@ -33,22 +34,19 @@ type History interface {
 
 // input is a history as the program gets it.
 type input struct {
-	path     string                // of a file; or empty, and
-	write    func(io.Writer) error // writes the history to the program's standard input
-	keep     func(io.Writer) error // writes the same lines for people
-	flags    []string
-	model    *modelServer // nil unless the model is written in Go
-	warnings []string
+	path  string                // of a file; or empty, and
+	write func(io.Writer) error // writes the history to the program's standard input
+	keep  func(io.Writer) error // writes the same lines for people
+	flags []string
+	model *modelServer // nil unless the model is written in Go
 }
 
 // File is a history in any format that Clio reads.
 type File string
 
 func (f File) prepare(string) (*input, error) {
-	if info, err := os.Stat(string(f)); err != nil {
+	if _, err := os.Stat(string(f)); err != nil {
 		return nil, err
-	} else if info.Size() == 0 && info.Mode().IsRegular() {
-		return nil, fmt.Errorf("%s is empty", f)
 	}
 	return &input{path: string(f)}, nil
 }
@@ -84,7 +82,7 @@ type TB interface {
 
 // Require ends the test as failed unless the history satisfies all these consistency models, which `clio models` lists.
 //
-// It also fails if the answer is unknown, if the history cannot be judged, and if no recorded operation succeeded. It then keeps
+// It also fails if the answer is unknown, if the history cannot be judged, and if no operation returned anything. It then keeps
 // the history in a temporary file, whose lines the explanation names. The check ends in time for the test's own timeout.
 func Require(t TB, history History, consistency string, more ...string) {
 	t.Helper()
@@ -165,6 +163,9 @@ func program() (string, error) {
 	return path, nil
 }
 
+// provesNothing matches the warnings of a history that satisfies every model. A test that passes would hide them.
+var provesNothing = regexp.MustCompile(`has no operations|no operation returned anything|ok operations? ha(s|ve) no answer|"operations":0`)
+
 // judge runs the program. Its exit status is the answer (docs/usage.md).
 func (in *input) judge(arguments []string) (Verdict, error) {
 	path, err := program()
@@ -189,7 +190,7 @@ func (in *input) judge(arguments []string) (Verdict, error) {
 	if err != nil && !errors.As(err, &exit) {
 		return Verdict{}, err
 	}
-	text := strings.Join(append(in.warnings, said.String()+complained.String()), "\n")
+	text := said.String() + complained.String()
 	if in.write != nil {
 		text = strings.NewReplacer(in.path+"\n", "", in.path+":", "history:", in.path, "HISTORY").Replace(text)
 	}
@@ -197,6 +198,9 @@ func (in *input) judge(arguments []string) (Verdict, error) {
 	answer, judged := map[int]Answer{0: Satisfied, 1: Violated, 3: Unknown}[command.ProcessState.ExitCode()]
 	if !judged {
 		return Verdict{}, fmt.Errorf("%s (%v)", strings.TrimPrefix(text, "clio: "), err)
+	}
+	if answer == Satisfied && (!strings.Contains(text, "satisfied") || provesNothing.MatchString(text)) {
+		return Verdict{}, fmt.Errorf("there is nothing to judge:\n%s", text)
 	}
 	return Verdict{Answer: answer, Explanation: text}, nil
 }
@@ -209,6 +213,9 @@ func (in *input) kept() string {
 	path, err := temporaryFile(in.keep)
 	if err != nil {
 		return "\nthe history could not be kept: " + err.Error()
+	}
+	if in.model != nil {
+		return "\nthe operations are in " + path + "; only a test can ask the model, so give options such as --report in Options.Flags"
 	}
 	return "\nthe history is in " + path
 }

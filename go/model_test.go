@@ -1,9 +1,11 @@
 package clio_test
 
 import (
+	"container/list"
 	"fmt"
 	"math"
 	"math/rand"
+	"reflect"
 	"strings"
 	"testing"
 	"time"
@@ -175,6 +177,8 @@ func TestAnotherPackagesModelAndOperationsWork(t *testing.T) {
 	clio.Require(t, clio.Operations(theirChoices{byKey}, []theirOperation{write, read}), "linearizable")
 	read.Input = request{key: 0}
 	expectFailure(t, clio.Operations(byKey, []theirOperation{write, read}), "linearizable", "is violated")
+	untimed := []theirOperation{{Input: request{key: 1}, Output: 0}, {Input: request{}, Output: 0}}
+	expectFailure(t, clio.Operations(byKey, untimed), "sequential", "expected times that tell their order")
 }
 
 func TestEventsKeepTheirOrderAcrossParts(t *testing.T) {
@@ -209,6 +213,18 @@ func TestAWrongModelGivesNoVerdict(t *testing.T) {
 		Step: func(state, _, _ any) (bool, any) { state.(map[int]int)[0]++; return true, state },
 	}
 	expectFailure(t, clio.Operations(changing, operations), "linearizable", "Step has changed an earlier state")
+	changing.Equal, changing.Hash = reflect.DeepEqual, func(any) uint64 { return 0 }
+	expectFailure(t, clio.Operations(changing, operations), "linearizable", "Step has changed an earlier state")
+	changing = clio.Model{
+		Init: func() any { return list.New() },
+		Step: func(state, input, _ any) (bool, any) { state.(*list.List).PushBack(input); return true, state },
+	}
+	expectFailure(t, clio.Operations(changing, operations), "linearizable", "Step has changed an earlier state")
+	silent := clio.Model{Init: register.Init, Step: func(_, _, _ any) (bool, any) { panic(nil) }}
+	expectFailure(t, clio.Operations(silent, operations), "linearizable", "the model panicked")
+	dropping := register
+	dropping.Partition = func(all []clio.Operation) [][]clio.Operation { return [][]clio.Operation{all[:1]} }
+	expectFailure(t, clio.Operations(dropping, operations), "linearizable", "left out 1 of 2 operations")
 	panicking := clio.Model{Init: register.Init, Step: func(_, _, output any) (bool, any) { return true, output.(string) }}
 	expectFailure(t, clio.Operations(panicking, operations), "linearizable", "the model panicked at {key:0 write:true value:7}", "model_test.go")
 	expectFailure(t, clio.Operations(clio.Model{}, operations), "linearizable", "needs the functions Init and Step")

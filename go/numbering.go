@@ -55,8 +55,9 @@ var (
 // walk is one run of a hasher.
 type walk struct {
 	hasher
-	seen   map[reference]uint64 // 0 while its contents are being hashed
-	cyclic bool
+	seen    map[reference]uint64 // 0 while its contents are being hashed
+	cyclic  bool
+	shallow bool // it ends after a few references
 }
 
 type reference struct {
@@ -73,7 +74,8 @@ func (h hasher) of(value any) uint64 {
 	if hash := w.hash(reflect.ValueOf(value), 0); !w.cyclic {
 		return hash
 	}
-	return 0 // the hash of a cycle would depend on the order of maps
+	w = walk{hasher: h, shallow: true} // the hash of a whole cycle would depend on the order of maps
+	return w.hash(reflect.ValueOf(value), 0)
 }
 
 func mixed(a, b uint64) uint64 {
@@ -112,6 +114,8 @@ func (w *walk) hash(value reflect.Value, depth int) uint64 {
 		return mixed(7, uint64(value.Pointer()))
 	case depth < 4: // most values end before this depth, and need no table
 		return w.contents(value, depth+1)
+	case w.shallow:
+		return 9
 	}
 	at := reference{address: value.Pointer(), of: value.Type()}
 	if value.Kind() == reflect.Slice {

@@ -68,6 +68,13 @@ func (h modelHistory) prepare(consistency string) (in *input, err error) {
 			rows = append(rows, row{Operation: operation, part: part, number: server.numberOf(operation)})
 		}
 	}
+	all := reflect.ValueOf(h.operations).Len()
+	if h.events {
+		all /= 2
+	}
+	if len(rows) < all {
+		return nil, fmt.Errorf("the model's partition left out %d of %d operations; expected each in some part", all-len(rows), all)
+	}
 	if len(rows) == 0 {
 		return nil, errors.New("the history has no operations, so there is nothing to judge")
 	}
@@ -80,13 +87,6 @@ func (h modelHistory) prepare(consistency string) (in *input, err error) {
 	in = &input{flags: []string{"--format=native", "--object=pipe:3,4"}, model: server}
 	in.write = func(to io.Writer) error { return h.write(to, rows, nil) }
 	in.keep = func(to io.Writer) error { return h.write(to, rows, server) }
-	all := reflect.ValueOf(h.operations).Len()
-	if h.events {
-		all /= 2
-	}
-	if len(rows) < all {
-		in.warnings = []string{fmt.Sprintf("warning: the model's partition left out %d of %d operations", all-len(rows), all)}
-	}
 	return in, nil
 }
 
@@ -173,7 +173,7 @@ func (h modelHistory) isUnknown(operation Operation) bool {
 // at times. So for linearizability an operation goes to a further process of its client if the others are still busy.
 func (h modelHistory) nameProcesses(rows []row, consistency string, server *modelServer) error {
 	onlyTimes := strings.HasPrefix(strings.ToLower(consistency), "lin")
-	busyUntil := map[int][]int64{}
+	busyUntil, latest := map[int][]int64{}, map[int]*row{}
 	for i := range rows {
 		row := &rows[i]
 		lanes, lane := busyUntil[row.ClientId], 0
@@ -184,6 +184,11 @@ func (h modelHistory) nameProcesses(rows []row, consistency string, server *mode
 			return fmt.Errorf("client %d calls %s at %d, before its previous operation has returned; for %s, expected a ClientId for each goroutine, "+
 				"and a new one after an operation without an answer", row.ClientId, server.words(row.Operation), row.Call, consistency)
 		}
+		if other := latest[row.ClientId]; !onlyTimes && other != nil && other.Call == row.Return && other.part != row.part {
+			return fmt.Errorf("client %d has two operations at the time %d in different parts; for %s, expected times that tell their order",
+				row.ClientId, row.Call, consistency)
+		}
+		latest[row.ClientId] = row
 		if lane == len(lanes) {
 			lanes = append(lanes, 0)
 			busyUntil[row.ClientId] = lanes

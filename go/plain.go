@@ -1,10 +1,12 @@
 package clio
 
 import (
+	"encoding/json"
 	"errors"
 	"fmt"
 	"math"
 	"reflect"
+	"strconv"
 	"strings"
 	"unicode/utf8"
 )
@@ -32,8 +34,10 @@ func plainAt(value reflect.Value, depth int) (any, error) {
 		return value.Int(), nil
 	case value.CanUint():
 		return value.Uint(), nil
-	case value.CanFloat() && !math.IsNaN(value.Float()) && !math.IsInf(value.Float(), 0):
+	case value.CanFloat() && math.Abs(value.Float()) < 1<<53:
 		return value.Float(), nil
+	case value.CanFloat() && math.Abs(value.Float()) <= math.MaxFloat64: // encoding/json would write an integer with other digits
+		return json.Number(strconv.FormatFloat(value.Float(), 'e', -1, 64)), nil
 	case kind == reflect.String:
 		return unicodeOf(value.String()), nil
 	case kind == reflect.Slice && value.Type().Elem().Kind() == reflect.Uint8:
@@ -74,11 +78,14 @@ func plainMembers(value reflect.Value, depth int) (any, error) {
 	return members, nil
 }
 
+// escapes is how the characters begin that stand for bytes.
+const escapes = "\xf4\x8f"
+
 // unicodeOf keeps binary strings apart, which encoding/json would fill with U+FFFD. Each byte that is no UTF-8 becomes one of the
 // last private characters, and so does each byte of such a character itself.
 func unicodeOf(text string) string {
 	const private = 0x10FE00
-	if utf8.ValidString(text) && !strings.Contains(text, "\xf4\x8f") {
+	if utf8.ValidString(text) && !strings.Contains(text, escapes) {
 		return text
 	}
 	var result strings.Builder

@@ -108,9 +108,12 @@ type Recorder struct {
 	// or an object that ships with Clio, or the path of a Lua script (docs/objects.md).
 	Object string
 	// Initial is what every register or counter holds before the first operation; or a map from keys to that.
+	// The first Invoke copies it.
 	Initial any
 
 	journal journal
+	first   sync.Once
+	initial any // a copy of Initial, which may be the store's own map
 }
 
 // Args are the named arguments of an operation on an object that is not built in: Args{"seconds": 30}.
@@ -118,17 +121,22 @@ type Args map[string]any
 
 var builtIn = map[string]bool{
 	"": true, "register": true, "counter": true, "set": true, "queue": true, "stack": true, "list": true, "mutex": true, "text": true,
+	"ids": true,
 }
 
 // answerIn names the member that holds the answer of a built-in object's operation.
-var answerIn = map[string]string{"read": "value", "dequeue": "value", "pop": "value", "cas": "success", "contains": "success"}
+var answerIn = map[string]string{
+	"read": "value", "dequeue": "value", "pop": "value", "generate": "value", "cas": "success", "contains": "success",
+}
 
 // Invoke records that a client is about to send an operation. An operation that is never completed is unknown.
 //
 // A client has one operation in flight, so each goroutine needs its own. Clients and keys are integers or strings; the key is nil if
 // there is only one object. Write, add, remove, contains, enqueue, push and append are given a value; cas the expected and the new
-// one. Values are nil, booleans, numbers, strings, and slices of these. A []byte counts as a string, and a pointer as what it points to.
+// one. Values are nil, booleans, numbers, strings, and slices of these. A []byte counts as a string, or as nil if it is nil.
+// A pointer counts as what it points to.
 func (r *Recorder) Invoke(client any, op string, key any, given ...any) *Call {
+	r.first.Do(func() { r.initial, _ = plain(r.Initial) }) // prepare reports a mistake
 	members, mistake := r.request(op, given)
 	members["process"], members["op"] = client, op
 	if key != nil {
@@ -179,7 +187,7 @@ func (r *Recorder) answer(op, status string, answer []any) (any, error) {
 	}
 	switch {
 	case len(answer) > 0 && (status != "ok" || name == ""):
-		return nil, fmt.Errorf("found the answer %v; expected none", answer[0])
+		return nil, fmt.Errorf("found the answer %v; expected one only in Ok of read, cas, contains, dequeue and pop", answer[0])
 	case status != "ok" || name == "":
 		return nil, nil
 	case len(answer) != 1:
@@ -209,9 +217,16 @@ func (r *Recorder) prepare(string) (*input, error) {
 	} else if r.Object != "" {
 		header["object"] = r.Object
 	}
-	if r.Initial != nil {
-		if header["initial"], err = plain(r.Initial); err != nil {
-			return nil, fmt.Errorf("the initial value: %w", err)
+	if initial, err := plain(r.Initial); err != nil {
+		return nil, fmt.Errorf("the initial value: %w", err)
+	} else if r.initial != nil {
+		header["initial"] = r.initial
+	} else if initial != nil {
+		header["initial"] = initial
+	}
+	for i := 0; i < len(calls) && r.Object == "text"; i++ { // bytes that are escaped one append at a time would not add up
+		if text, _ := calls[i].line()["value"].(string); strings.Contains(text, escapes) {
+			return nil, errors.New("found a value that is not UTF-8; for a text, expected it to be, or to be encoded as by hex")
 		}
 	}
 	in.write = func(to io.Writer) error {

@@ -109,7 +109,7 @@ func TestValuesStayEqualOrDifferent(t *testing.T) {
 	}{
 		{"a", []byte("a"), true}, {uint8(5), &five, true}, {[]int{1}, [1]any{1.0}, true}, {"\xff", []byte{0xff}, true},
 		{"\xff", "\xfe", false}, {"\xff", "\U0010FEFF", false}, {"5", 5, false}, {"", []byte(nil), false},
-		{uint64(math.MaxUint64), uint64(math.MaxUint64 - 1), false},
+		{uint64(math.MaxUint64), uint64(math.MaxUint64 - 1), false}, {float64(1 << 62), 4611686018427388000, false}, {1e20, 1e20, true},
 	} {
 		var recorder clio.Recorder
 		recorder.Invoke(0, "write", "x", c.written).Ok()
@@ -135,6 +135,19 @@ func TestOtherObjects(t *testing.T) {
 	counter.Invoke("a", "read", "c").Ok(15)
 	clio.Require(t, &counter, "linearizable")
 
+	store := map[string]int{"x": 1}
+	register := clio.Recorder{Initial: store}
+	register.Invoke("a", "read", "x").Ok(2)
+	store["x"] = 2
+	expectFailure(t, &register, "linearizable", "is violated")
+
+	ids := clio.Recorder{Object: "ids"}
+	ids.Invoke("a", "generate", nil).Ok(1)
+	ids.Invoke("a", "generate", nil).Ok(2)
+	clio.Require(t, &ids, "linearizable")
+	ids.Invoke("b", "generate", nil).Ok(1)
+	expectFailure(t, &ids, "linearizable", "is violated")
+
 	lease := clio.Recorder{Object: "../docs/examples/lease.lua"}
 	lease.Invoke("a", "acquire", "backup", clio.Args{"seconds": 30}).Ok(1)
 	lease.Invoke("b", "acquire", "backup").Ok(2)
@@ -150,6 +163,7 @@ func TestMistakesFailTheCheck(t *testing.T) {
 		"found the float64 NaN":     func(r *clio.Recorder) { r.Invoke(0, "write", "x", math.NaN()).Ok() },
 		"completed twice":           func(r *clio.Recorder) { c := r.Invoke(0, "delete", "x"); c.Ok(); c.Fail() },
 		`no operation "push"`:       func(r *clio.Recorder) { r.Invoke(0, "push", "x", 1).Ok() },
+		"is not UTF-8":              func(r *clio.Recorder) { r.Object = "text"; r.Invoke(0, "append", "x", "\xc3").Ok() },
 		"none of the 0 recorded":    func(*clio.Recorder) {},
 		"none of the 1 recorded":    func(r *clio.Recorder) { r.Invoke(0, "delete", "x").Unknown() },
 		"process 0":                 func(r *clio.Recorder) { c := r.Invoke(0, "delete", "x"); r.Invoke(0, "delete", "x").Ok(); c.Ok() },
@@ -160,6 +174,23 @@ func TestMistakesFailTheCheck(t *testing.T) {
 	}
 	expectFailure(t, staleRead(), "linearizabel", "linearizable")
 	expectFailure(t, staleRead(), "", "expected one consistency model")
+}
+
+func TestAHistoryThatProvesNothingFails(t *testing.T) {
+	expectFailure(t, clio.File(os.DevNull), "linearizable", "nothing to judge")
+	var unanswered clio.Recorder
+	unanswered.Invoke(0, "write", "x", 1).Ok()
+	unanswered.Invoke(0, "read", "x")
+	expectFailure(t, &unanswered, "linearizable", "nothing to judge")
+	lease := clio.Recorder{Object: "../docs/examples/lease.lua"}
+	lease.Invoke("a", "acquire", "backup").Ok(1)
+	lease.Invoke("b", "acquire", "backup").Ok()
+	expectFailure(t, &lease, "linearizable", "nothing to judge")
+	for _, flag := range []string{"--help", "--shard=1/2", "--shard=2/2"} {
+		if verdict, _ := (clio.Options{Flags: []string{flag}}).Check(staleRead(), "linearizable"); verdict.Answer == clio.Satisfied {
+			t.Errorf("%s: %v", flag, verdict)
+		}
+	}
 }
 
 func TestAnotherProgramOfTheSameNameGivesNoVerdict(t *testing.T) {

@@ -23,6 +23,7 @@ const wordsMax = 200
 type modelServer struct {
 	model              *model
 	states, operations numbering
+	contents           []uint64 // by state, if the model has a Hash: that may miss a change
 }
 
 type inputAndOutput struct{ input, output any }
@@ -36,8 +37,26 @@ func newModelServer(m *model) *modelServer {
 	} else if m.Hash == nil {
 		s.states.hash = hasher{targets: true}.of
 	}
-	s.states.numberOf(m.Init())
+	s.numberOfState(m.Init())
 	return s
+}
+
+func (s *modelServer) numberOfState(state any) int {
+	number := s.states.numberOf(state)
+	if s.model.Hash != nil && s.model.Equal != nil && number == len(s.contents) {
+		s.contents = append(s.contents, hasher{targets: true}.of(state))
+	}
+	return number
+}
+
+func (s *modelServer) hasChanged(state int) bool {
+	known := s.states.values[state]
+	if _, immutable := known.value.(string); immutable {
+		return false
+	} else if s.contents != nil {
+		return hasher{targets: true}.of(known.value) != s.contents[state]
+	}
+	return s.states.hash(known.value) != known.hash
 }
 
 func (s *modelServer) numberOf(operation Operation) int {
@@ -148,20 +167,21 @@ var errChanged = errors.New("the model's Step has changed an earlier state; expe
 // step returns the number of the next state, or -1 if the model rejects the operation.
 func (s *modelServer) step(state, number int) (after int, err error) {
 	before, operation := s.states.values[state], s.operations.values[number].value.(inputAndOutput)
+	after = -2
 	defer func() {
-		if failure := recover(); failure != nil {
+		if failure := recover(); after == -2 { // before Go 1.21, panic(nil) recovers nil
 			words := s.words(Operation{Input: operation.input, Output: operation.output})
 			err = fmt.Errorf("the model panicked at %s: %v\n%s", shortened(words), failure, debug.Stack())
 		}
 	}()
 	ok, next := s.model.Step(before.value, operation.input, operation.output)
-	if _, immutable := before.value.(string); !immutable && s.states.hash(before.value) != before.hash {
+	if s.hasChanged(state) {
 		return 0, errChanged
 	}
 	if !ok {
 		return -1, nil
 	}
-	return s.states.numberOf(next), nil
+	return s.numberOfState(next), nil
 }
 
 // shortened keeps both ends of a long text, since states mostly grow at their end.
