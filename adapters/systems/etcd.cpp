@@ -78,6 +78,14 @@ void deny_if_no_gateway(const std::string& address, const Reply& reply) {
   throw Denied{address + ": " + reply.error + " (" + hint + ")"};
 }
 
+/// etcd closes a plain port on a TLS handshake, like a server that is shutting down. This tells them apart. It sends no password.
+void deny_if_plain(const std::string& address, int timeout_ms) try {
+  if (Connection(address, Access(), timeout_ms).post("/v3/maintenance/status", Json::object()).from_gateway)
+    throw Denied{address + ": the server answers without TLS; write http:// and give no certificates"};
+} catch (const Lost&) {
+  return;
+}
+
 class EtcdClient final : public Client {
  public:
   explicit EtcdClient(const Settings& settings)
@@ -95,6 +103,7 @@ class EtcdClient final : public Client {
       return answer(member, request).by(settings_.node_at(settings_.at[member]), revision_);
     } catch (const Lost& lost) {
       members_[member].reset();
+      if (!lost.sent && lost.why.find("use TLS") != std::string::npos) deny_if_plain(settings_.at[member], settings_.timeout_ms);
       if (member == own_ && settings_.reads != "sticky") own_ = (own_ + 1) % members_.size();
       return lost.outcome();
     } catch (const Denied&) {

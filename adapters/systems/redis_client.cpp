@@ -133,7 +133,8 @@ class RedisClient final : public Client {
   }
 
   Answer outcome(const Connection& connection, const Request& request, const Replies& replies) {
-    const std::string address = connection.address();  // leave() ends the connection
+    // NOLINTNEXTLINE(performance-unnecessary-copy-initialization): leave() ends the connection
+    const std::string address = connection.address();
     const Role before = role_in(replies.role_before), after = role_in(replies.role_after);
     const bool versioned = after.offset > 0 && !connection.in_cluster();  // 0 and -1: it has begun anew, or follows nobody
     const bool confirmed = before.kind == Role::Kind::primary && after.kind == Role::Kind::primary;

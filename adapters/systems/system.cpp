@@ -111,9 +111,9 @@ std::string without_secrets(std::string text, const Access& access) {
 
 std::string with_hint(const Denied& denied, const Access& access) {
   const auto says = [&](const char* word) { return denied.why.find(word) != std::string::npos; };
-  const bool wants_password = says("NOAUTH") || says("no password") || says("user name is empty");
+  const bool wants_password = says("NOAUTH") || says("WRONGPASS") || says("no password") || says("user name is empty");
   if (access.password || !wants_password || says("CLIO_PASSWORD")) return denied.why;
-  return denied.why + "\nNo password was given. Set CLIO_PASSWORD, or give --password-file FILE.";
+  return denied.why + "\nNo password was given. Set CLIO_PASSWORD, or give --password-file FILE. In a URL, it follows a colon.";
 }
 
 /// Answers requests until there are no more. A line that is no request ends the client, which Clio tells.

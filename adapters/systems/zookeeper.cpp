@@ -191,7 +191,7 @@ class ZookeeperClient final : public Client {
  private:
   /// ZooKeeper's words and what to do, for an error that asking again cannot cure; empty for other errors.
   static std::string advice_for(int code, const std::string& path) {
-    const std::string words = zerror(code);
+    std::string words = zerror(code);
     switch (code) {
       case ZNONODE: return words + " (its parent " + path.substr(0, path.rfind('/')) + " does not exist; create it first)";
       case ZNOAUTH: return words + " (an ACL forbids this; are --user and the password right?)";

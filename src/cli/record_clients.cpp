@@ -6,6 +6,7 @@
 #include <chrono>
 #include <filesystem>
 #include <ostream>
+#include <random>
 #include <set>
 #include <system_error>
 
@@ -60,11 +61,13 @@ KeyObject key_object_of(const RecordRequest& request) {
   return object;
 }
 
-/// An ending for keys that no earlier run has had.
+/// An ending for keys that no other run has: the time, and four random digits for runs that begin at once.
 std::string fresh_key_ending() {
   using std::chrono::system_clock;
   std::string digits;
-  auto rest = std::chrono::duration_cast<std::chrono::milliseconds>(system_clock::now().time_since_epoch()).count();
+  constexpr std::int64_t kRandomValues = std::int64_t{36} * 36 * 36 * 36;
+  std::int64_t rest = std::chrono::duration_cast<std::chrono::milliseconds>(system_clock::now().time_since_epoch()).count();
+  rest = rest * kRandomValues + std::random_device()() % kRandomValues;
   for (; rest > 0; rest /= 36) digits += "0123456789abcdefghijklmnopqrstuvwxyz"[rest % 36];
   return "-" + std::string(digits.rbegin(), digits.rend());
 }
@@ -205,6 +208,8 @@ class ClientRecording {
 
   ClientRunResult run_programs() {
     const SystemRun& system = asked_.options.run;
+    // In a deployment, a late write, a lagging replica or a run next to this one would show values that this run never wrote.
+    const bool fresh_keys = object_.workload ? !starts_servers(system) : !system.at.empty() && asked_.options.key_prefix != "";
     const ClientRunHooks hooks{
         .record = [this](Journal::Initial initial, Journal::Clock clock) -> Recorder& {
           return begin_journal(std::move(initial), std::move(clock));
@@ -213,7 +218,7 @@ class ClientRecording {
         .workload = object_.workload.get(),
         .built_in = object_.built_in,
         .transaction_max = request_.transaction_max,
-        .keys_end = object_.workload && !starts_servers(system) ? fresh_key_ending() : "",
+        .keys_end = fresh_keys ? fresh_key_ending() : "",
         .key_prefix = asked_.options.key_prefix.value_or(""),
         .overwrites = [this](const Overwritten& overwritten) { return warn_of(overwritten); },
     };

@@ -130,7 +130,7 @@ class RecordCommand final : public Command {
     if (request_.out.empty() && request_.scenario.empty()) throw UsageError("-o is missing: where shall the history go?");
     complete_system();
     if (request_.has_clients()) return record_clients(request_, console);
-    if (request_.launch || !request_.at.empty()) throw UsageError("--launch and --at are about a system; which one? (--system redis)");
+    if (request_.launch || !request_.at.empty()) throw UsageError("--launch and --at need --system: redis, postgres, etcd or zookeeper. Only redis://, rediss:// and postgresql:// name theirs");
     if (!request_.object.empty()) throw UsageError("--object goes with --client or --system: the included store holds registers");
     if (request_.key_prefix) throw UsageError("--key-prefix goes with --client or --system: the included store starts empty");
     Scenario scenario = asked();
@@ -171,6 +171,8 @@ class RecordCommand final : public Command {
     for (const auto& [name, value] : login_) {
       if (request_.at.empty()) throw UsageError(name + " goes with --at: it is for servers that run already");
       if (value.empty()) throw UsageError(name + " is empty");
+      if (std::error_code unknown; name != "--user" && std::filesystem::is_other(value, unknown))
+        throw UsageError(name + ": " + value + " is no regular file, but every client reads it" + (name == "--password-file" ? "; set CLIO_PASSWORD instead" : ""));
       if (!request_.system.empty()) request_.system += " " + name + " " + shell_quoted(value);
     }
   }

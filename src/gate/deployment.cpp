@@ -22,8 +22,8 @@ std::string deployment_options(Members& subject) {
   }
   if (at.empty()) return "";
   // The gate would have to put it on the command line of `clio record`.
-  if (!Secrets(system).empty() || !Secrets("--at " + shell_quoted(at)).empty())
-    throw WrongMember{subject.path("at") + " or system holds a password; set CLIO_PASSWORD, or name a file in password_file"};
+  if (!Secrets(system).empty() || !Secrets(options).empty())
+    throw WrongMember{subject.path("at") + ", user or system holds a password; set CLIO_PASSWORD, or name a file in password_file"};
   return options;
 }
 

@@ -78,6 +78,10 @@ class RecordedClients final : private store::PlanRunner::Sessions {
   /// Ends the history, and returns its length.
   store::Time close() {
     log_.close();
+    if (const std::optional<std::size_t> nodes = closing_.too_few_nodes(); nodes && hooks_.of_system && hooks_.said) {
+      hooks_.said("clio: warning: only " + std::to_string(*nodes) + " of " + std::to_string(hooks_.random_replicas) +
+                  " servers answered the final reads, so the history says nothing about whether the others converge");
+    }
     return now_();
   }
 

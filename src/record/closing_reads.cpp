@@ -48,6 +48,14 @@ std::optional<std::size_t> ClosingReads::silent_key() const {
   return std::nullopt;
 }
 
+std::optional<std::size_t> ClosingReads::too_few_nodes() const {
+  std::size_t fewest = replicas_;
+  for (const Key& key : keys_) {
+    if (key.updated && key.answered) fewest = std::min(fewest, key.nodes.size());
+  }
+  return fewest < replicas_ ? std::optional(fewest) : std::nullopt;
+}
+
 void ClosingReads::read(store::Time now, std::size_t key, const std::optional<Value>& node) {
   Key& one = keys_[key];
   one.answered = one.heard = true;

@@ -35,6 +35,8 @@ class ClosingReads {
   void read(store::Time now, std::size_t key, const std::optional<Value>& node);
   /// A dequeue of the drain was answered; null means that the queue was empty. True if the session's tries start anew.
   [[nodiscard]] bool dequeued(store::Time now, std::size_t key, const Value& value);
+  /// The fewest different nodes that have answered the final reads of an updated key, if that is less than `replicas`.
+  [[nodiscard]] std::optional<std::size_t> too_few_nodes() const;
   [[nodiscard]] bool lacks_answer(std::size_t key) const { return keys_[key].updated && !keys_[key].answered; }
 
  private:

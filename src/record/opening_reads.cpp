@@ -23,7 +23,11 @@ bool OpeningReads::need_values(const store::RunConfig& config, const store::Plan
 }
 
 OpeningReads::OpeningReads(ClientSessions& sessions, const store::RunConfig& config, const store::Plan& plan, const ClientRunHooks& hooks)
-    : sessions_(sessions), config_(config), need_values_(need_values(config, plan, hooks)), readers_(sessions.size()) {
+    : sessions_(sessions),
+      config_(config),
+      need_values_(need_values(config, plan, hooks)),
+      fail_may_mean_missing_(!hooks.of_system),
+      readers_(sessions.size()) {
   for (std::size_t place = 0; place < readers_.size(); ++place) {
     std::vector<bool> asked(config.workload.keys, config.workload.final_reads);
     for (const store::Planned& planned : plan[place]) asked[planned.key] = true;
@@ -51,7 +55,7 @@ void OpeningReads::answered(std::size_t place, store::Time since, const ClientAn
   const std::size_t key = reader.keys[reader.done];
   const store::Time now = sessions_.now();
   const std::string why = shortened(answer.why, 300);
-  const bool refused = answer.status == Status::fail;
+  const bool refused = fail_may_mean_missing_ && answer.status == Status::fail;
   if (refused && !reader.refused_since) reader.refused_since = now;
   if (answer.status == Status::ok) {
     found_.add(key, answer.value);

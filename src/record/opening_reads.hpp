@@ -39,6 +39,7 @@ class OpeningReads {
   ClientSessions& sessions_;
   const store::RunConfig& config_;
   bool need_values_;
+  bool fail_may_mean_missing_;  ///< not from a system's program
   std::vector<Reader> readers_;
   FoundBefore found_;
   std::size_t readers_done_ = 0;

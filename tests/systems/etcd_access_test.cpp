@@ -99,6 +99,7 @@ TEST_F(GuardedEtcd, LetsInByCertificateButNotWithACommonNameBesideUsers) {
 
 TEST_F(GuardedEtcd, RenewsATokenAndWritesOnce) {
   start("http");
+  expect_denied("--at https://" + address_, "", "answers without TLS; write http://");
   enable_authentication();
   // A change of the password ends the user's tokens.
   const std::string change = administrator("change");

@@ -79,6 +79,32 @@ esac)"));
   EXPECT_FALSE(none.has("warning")) << none.text;
 }
 
+TEST_F(RecordAt, EachRunHasKeysOfItsOwnUnlessThePrefixIsEmpty) {
+  add_program("other", answering_script(R"(answer='"status":"ok","value":null')"));
+  const auto first_key = [&](const std::string& more) {
+    const std::string said = record("--system other --at a:1 --read-ratio 1 " + more).text;
+    const std::size_t begin = said.find("uses the keys ") + 14;
+    return said.substr(begin, said.find(' ', begin) - begin);
+  };
+  EXPECT_TRUE(first_key("").starts_with("clio-k0-"));
+  EXPECT_NE(first_key("--key-prefix my-"), first_key("--key-prefix my-"));
+  EXPECT_EQ(first_key("--key-prefix ''"), "k0");
+}
+
+TEST_F(RecordAt, SaysIfAServerAnsweredNoFinalRead) {
+  add_program("other", answering_script(R"sh(answer='"status":"ok","node":"n'$((CLIO_SESSION % UP))'"'
+case $line in *'"read"'*) answer=$answer',"value":null' ;; esac)sh"));
+  const std::string arguments = "--system other --at a:1,b:2 --reads any";
+  EXPECT_TRUE(record(arguments, "UP=1").has("warning: only 1 of 2 servers answered the final reads"));
+  EXPECT_FALSE(record(arguments, "UP=2").has("warning"));
+}
+
+TEST_F(RecordAt, APasswordFileMustBeReadableMoreThanOnce) {
+  const test::Printed run = record("--system other --at a:1 --password-file /dev/null");
+  EXPECT_EQ(run.status, 2);
+  EXPECT_TRUE(run.has("is no regular file")) << run.text;
+}
+
 /// A Redis with a password, a plain port, and a port with TLS that demands a client certificate.
 class RecordAtServer : public RecordAt {
  protected:
@@ -172,9 +198,11 @@ TEST_F(RecordAtServer, AGateAsksItAndItsScriptFindsRelativeFiles) {
                                          members + "}]}");
     return test::shell(in_folder() + shell_quoted(test::clio_program()) + " gate gate.json --out evidence");
   };
-  const test::Printed refused = gate(R"("at": "redis://:hunter2@)" + server_->address() + "\"");
-  EXPECT_EQ(refused.status, 2);
-  EXPECT_TRUE(refused.has("holds a password") && !refused.has("hunter2")) << refused.text;
+  for (const char* members : {R"("at": "redis://:hunter2@)", R"("user": "me:hunter2", "at": ")"}) {
+    const test::Printed refused = gate(members + server_->address() + "\"");
+    EXPECT_EQ(refused.status, 2);
+    EXPECT_TRUE(refused.has("holds a password") && !refused.has("hunter2")) << refused.text;
+  }
 
   (void)folder_.write("password", "hun@t/er2\n");
   const test::Printed run = gate(R"("password_file": "password", "at": ")" + server_->address() + "\"");

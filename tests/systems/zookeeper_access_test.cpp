@@ -32,15 +32,15 @@ TEST_F(GuardedZookeeper, WorksBelowAChrootAndSaysWhyNot) {
   expect_linearizable("--at " + address_);
   ASSERT_TRUE(ask("--at zookeeper://me:hunter2@" + address_, {R"({"id":1,"op":"write","key":"app","value":1})"}).has(R"("status":"ok")"));
 
-  expect_denied("--user me --at " + chroot, "CLIO_PASSWORD=hunter3", "/app/clio-k0: not authenticated");
-  expect_denied("--at " + chroot, "", "/app/clio-k0: not authenticated");
+  expect_denied("--user me --at " + chroot, "CLIO_PASSWORD=hunter3", "not authenticated");
+  expect_denied("--key-prefix '' --at " + chroot, "", "/app/k0: not authenticated");
   expect_denied("--at " + address_ + "/nowhere", "", "no node (its parent /nowhere does not exist");
   expect_denied("--user me --key-prefix a/ --at " + chroot, password, "its parent /app/a does not exist");
   expect_denied("--at " + address_ + "/a//b", "", "must make a valid path");
 
-  const std::string read = R"({"id":1,"op":"read","key":"app/clio-k0"})";
+  const std::string read = R"({"id":1,"op":"read","key":"app/k0"})";
   EXPECT_TRUE(ask("--at zk://me:hunter2@" + address_, {read}).has(R"("value":null)")) << "a rehearsal creates nothing";
-  expect_linearizable("--cas-ratio 0.3 --at zk://me@localhost:" + std::to_string(port_) + "/app/", password);
+  expect_linearizable("--cas-ratio 0.3 --key-prefix '' --at zk://me@localhost:" + std::to_string(port_) + "/app/", password);
   EXPECT_TRUE(history().has(R"("node":"n0")"));
   EXPECT_TRUE(ask("--at zk://me:hunter2@" + address_, {read}).has(R"("version")")) << "the run's keys are below the chroot";
   expect_denied("--user me --at " + chroot, "CLIO_PASSWORD=hunter3", "not authenticated");
