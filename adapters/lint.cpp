@@ -20,6 +20,7 @@
 #include "checker/explain/short_values.hpp"
 #include "checker/history/duration.hpp"
 #include "checker/history/final_reads.hpp"
+#include "checker/history/updates.hpp"
 #include "checker/kafka/kafka.hpp"
 
 namespace clio {
@@ -119,13 +120,8 @@ void Linter::look_for_reads() {
 
 void Linter::look_for_updates() {
   constexpr std::size_t kUpdatesMin = 10;  // small histories are written by hand, and mean it
-  std::size_t tried = 0, ok = 0;
-  for_each_operation([&](OpId op) {
-    if (history_.kind(op) == Kind::read) return;
-    ++tried;
-    if (history_.status(op) == Status::ok) ++ok;
-  });
-  if (tried >= kUpdatesMin && ok == 0) report("no-updates", {std::nullopt, 1}, "none of " + std::to_string(tried) + " updates succeeded, so a model that holds says little");
+  const auto [tried, succeeded] = count_updates(history_);
+  if (tried >= kUpdatesMin && succeeded == 0) report("no-updates", {std::nullopt, 1}, "none of " + std::to_string(tried) + " updates succeeded, so a model that holds says little");
 }
 
 void Linter::look_for_similar_names() {

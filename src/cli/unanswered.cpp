@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "adapters/text/utf8.hpp"
+#include "checker/history/updates.hpp"
 #include "src/text/words.hpp"
 
 namespace clio {
@@ -13,24 +14,13 @@ namespace {
 constexpr std::size_t kReasonsShownMax = 3;
 constexpr std::size_t kReasonLengthMax = 300;
 
-/// Reads alone satisfy every model, so a store that refuses all writes would look correct.
-bool no_update_succeeded(const History& history) {
-  bool tried = false;
-  for (std::size_t i = 0; i < history.size(); ++i) {
-    const OpId op = id_at<OpId>(i);
-    if (history.kind(op) == Kind::read) continue;
-    if (history.status(op) == Status::ok) return false;
-    tried = true;
-  }
-  return tried;
-}
-
 }  // namespace
 
 std::vector<std::string> unanswered_warning(const ClientRunResult& run, const History& history,
                                             const std::function<std::string(std::string)>& without_secrets) {
   const std::size_t unanswered = run.failed + run.unknown;
-  if (unanswered <= run.ok && !no_update_succeeded(history)) return {};
+  const UpdateCount updates = count_updates(history);
+  if (unanswered <= run.ok && (updates.tried == 0 || updates.succeeded > 0)) return {};
   std::string headline = unanswered > run.ok ? "most operations did not succeed (" : "no write succeeded (";
   headline += std::to_string(run.failed) + " failed and " + std::to_string(run.unknown) + " unknown of " +
               std::to_string(run.ok + unanswered) + "), so a model that holds says little";

@@ -49,7 +49,7 @@ class Checks {
     complete();
     can_be_run();
     of_finding("ends within its limit", Grade::cut_short, CheckStanding::not_judged, "the limit cut the run short");
-    of_finding("does something", Grade::nothing_done, CheckStanding::not_judged, "no operation completed");
+    of_finding("does something", Grade::nothing_done, CheckStanding::not_judged, "no write succeeded");
     decided();
     leftovers();
     complaints();
@@ -277,7 +277,7 @@ std::string_view meaning_of(Grade grade) {
     case Grade::invalid: return "the run is not valid";
     case Grade::not_available: return "not everything was answered once the faults had healed";
     case Grade::undecided: return "a model could not be decided";
-    case Grade::nothing_done: return "no operation completed: there is nothing to judge";
+    case Grade::nothing_done: return "no write succeeded: there is nothing to judge";
     case Grade::not_the_same: return "the same seed gave another run";
     case Grade::cut_short: return "the run was cut short by its limit";
     case Grade::not_run: return "the run failed or left nothing that can be read";

@@ -14,7 +14,7 @@
 #include "adapters/moved_times.hpp"
 #include "checker/history/duration.hpp"
 #include "checker/history/parts.hpp"
-#include "checker/history/user_object.hpp"
+#include "checker/history/updates.hpp"
 #include "checker/measures/write_visibility.hpp"
 #include "checker/support/assert.hpp"
 #include "src/judgement/advice.hpp"
@@ -30,7 +30,6 @@ void count(Run& run, const History& history) {
   run.operations = run.store_run && run.store_run->before_extra_reads ? run.store_run->before_extra_reads->operations : history.size();
   for (std::size_t i = 0; i < run.operations; ++i) {
     const auto op = static_cast<OpId>(i);
-    run.wrote = run.wrote || (history.status(op) == Status::ok && history.kind(op) != Kind::read);
     switch (history.status(op)) {
       case Status::ok: ++run.ok; break;
       case Status::fail: ++run.failed; break;
@@ -67,7 +66,7 @@ void conclude(Run& run, const Case& one, std::string invariant, std::string unav
   const auto find = [&](Grade grade, std::string what) { run.grade = grade, run.what = std::move(what); };
   if (!broken.empty()) return find(Grade::violated, violated_text(broken));
   if (!invariant.empty() && one.expect.invariants) return find(Grade::invariant_broken, "an invariant broke " + invariant);
-  if (run.ok > 0 && !run.wrote) return find(Grade::nothing_done, "no write succeeded, so nothing is proved");
+  if (run.ok > 0 && count_updates(*run.history).succeeded == 0) return find(Grade::nothing_done, "no write succeeded, so nothing is proved");
   if (run.ok == 0) return find(Grade::nothing_done, run.operations == 0 ? "the run has no operations" : "none of " + counted(run.operations, "operation") + " was answered");
   if (!unavailable.empty() && one.expect.available) return find(Grade::not_available, "not available again: " + unavailable);
   if (!open.empty()) return find(Grade::undecided, listed_ids(open) + (inapplicable.empty() ? " could not be decided within the limits" : " could not be judged: " + inapplicable));

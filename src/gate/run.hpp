@@ -55,7 +55,6 @@ struct Run {
   bool invalid = false;                        ///< of maelstrom: the run is invalid, and no node has crashed
   std::uint64_t hash = 0;                      ///< of the history in native form; of maelstrom: of history.edn
   std::size_t operations = 0, ok = 0, failed = 0, unknown = 0;
-  bool wrote = false;                          ///< some operation that is no read succeeded
   std::uint64_t messages = 0, bytes = 0;       ///< between nodes
   StableLatencies stable;
   std::vector<std::int64_t> latencies;         ///< of operations that were answered ok while faults could happen, microseconds

@@ -3,6 +3,7 @@
 
 #include <gtest/gtest.h>
 
+#include "adapters/formats/native/native.hpp"
 #include "src/record/settings.hpp"
 #include "src/store/catalogue/catalogue.hpp"
 #include "tests/support/histories.hpp"
@@ -64,6 +65,21 @@ TEST(GateRun, SaysTheWorstThatIsFound) {
     judge_run(run, one, {});
     EXPECT_EQ(run.grade, grade) << what;
     EXPECT_EQ(run.what, said) << what;
+  }
+}
+
+TEST(GateRun, OperationsThatChangeNothingProveNothing) {
+  for (const auto& [object, members, grade] : {std::tuple{"queue", R"("op":"dequeue","value":null)", Grade::nothing_done},
+                                               {"queue", R"("op":"enqueue","value":1)", Grade::passed},
+                                               {"set", R"("op":"contains","value":1,"success":false)", Grade::nothing_done},
+                                               {"register", R"("op":"cas","expected":1,"value":2,"success":false)", Grade::nothing_done},
+                                               {"register", R"("op":"cas","expected":null,"value":2,"success":true)", Grade::passed}}) {
+    const std::string lines = std::string(R"({"clio":1,"object":")") + object + "\"}\n" + R"({"process":0,"key":"x","call":0,"return":1,)" + members + "}\n";
+    const std::string padded = lines + std::string(kPaddingBytes, '\0');
+    gate::Run run;
+    run.history = std::make_shared<const History>(read_native(std::string_view(padded).substr(0, lines.size())).value());
+    judge_run(run, case_of("quorum"), {});
+    EXPECT_EQ(run.grade, grade) << lines;
   }
 }
 

@@ -138,7 +138,7 @@ replay: clio-gate/runs/mystore/seed-3/repro.sh
       <error type="cut-short" message="the limit cut the run short in 1 of 3 runs"/>
     </testcase>
     <testcase classname="mystore" name="does something" time="0.000000">
-      <error type="nothing-done" message="no operation completed in 1 of 3 runs"/>
+      <error type="nothing-done" message="no write succeeded in 1 of 3 runs"/>
     </testcase>
     <testcase classname="mystore" name="is decided within the limits" time="0.000000"/>
     <system-out>3 runs: 1 nothing-done, 1 cut-short and 1 not-run; ended early
