@@ -7,7 +7,6 @@
 
 #include "checker/platform/platform.hpp"
 
-
 namespace clio {
 namespace {
 
@@ -30,8 +29,7 @@ class PlaygroundCommand final : public Command {
 
   ExitStatus run(Console& console) override {
     const std::filesystem::path program = platform::own_program();
-    if (program.empty())
-      throw UsageError("cannot tell where this program is; look for share/clio/clio.html where Clio is installed");
+    if (program.empty()) throw UsageError("cannot tell where this program is; look for share/clio/clio.html where Clio is installed");
     const std::filesystem::path expected = program.parent_path().parent_path() / "share" / "clio" / "clio.html";
     std::error_code unknown;
     const std::filesystem::path page = std::filesystem::canonical(expected, unknown);
