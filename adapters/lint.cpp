@@ -120,8 +120,8 @@ void Linter::look_for_reads() {
 
 void Linter::look_for_updates() {
   constexpr std::size_t kUpdatesMin = 10;  // small histories are written by hand, and mean it
-  const auto [tried, succeeded] = count_updates(history_);
-  if (tried >= kUpdatesMin && succeeded == 0) report("no-updates", {std::nullopt, 1}, "none of " + std::to_string(tried) + " updates succeeded, so a model that holds says little");
+  const std::size_t tried = only_failed_updates(history_).value_or(0);
+  if (tried >= kUpdatesMin) report("no-updates", {std::nullopt, 1}, "none of " + std::to_string(tried) + " updates succeeded, so a model that holds says little");
 }
 
 void Linter::look_for_similar_names() {

@@ -34,11 +34,12 @@ type History interface {
 
 // input is a history as the program gets it.
 type input struct {
-	path  string                // of a file; or empty, and
-	write func(io.Writer) error // writes the history to the program's standard input
-	keep  func(io.Writer) error // writes the same lines for people
-	flags []string
-	model *modelServer // nil unless the model is written in Go
+	path           string                // of a file; or empty, and
+	write          func(io.Writer) error // writes the history for the program
+	keep           func(io.Writer) error // writes the same lines for people
+	flags          []string
+	model          *modelServer // nil unless the model is written in Go
+	mayLackAnswers bool         // its object is a script, which may be a lock
 }
 
 // File is a history in any format that Clio reads.
@@ -106,6 +107,9 @@ func (o Options) Require(t TB, history History, consistency string, more ...stri
 		case verdict.Answer != Satisfied:
 			t.Fatalf("clio check -m %s: %s\n%s%s", name, verdict.Answer, verdict.Explanation, in.kept())
 			return
+		case in.provesNothing(verdict.Explanation):
+			t.Fatalf("clio check -m %s: there is nothing to judge\n%s%s", name, verdict.Explanation, in.kept())
+			return
 		}
 		t.Logf("%s", verdict.Explanation)
 	}
@@ -163,8 +167,12 @@ func program() (string, error) {
 	return path, nil
 }
 
-// provesNothing matches the warnings of a history that satisfies every model. A test that passes would hide them.
-var provesNothing = regexp.MustCompile(`has no operations|no operation returned anything|ok operations? ha(s|ve) no answer|"operations":0`)
+var missingAnswers = regexp.MustCompile(`has no operations|ok operations? ha(s|ve) no answer`)
+
+// provesNothing finds the warnings of a history that satisfies every model. A test that passes would hide them.
+func (in *input) provesNothing(said string) bool {
+	return missingAnswers.MatchString(said) || !in.mayLackAnswers && strings.Contains(said, "no operation returned anything")
+}
 
 // judge runs the program. Its exit status is the answer (docs/usage.md).
 func (in *input) judge(arguments []string) (Verdict, error) {
@@ -199,8 +207,8 @@ func (in *input) judge(arguments []string) (Verdict, error) {
 	if !judged {
 		return Verdict{}, fmt.Errorf("%s (%v)", strings.TrimPrefix(text, "clio: "), err)
 	}
-	if answer == Satisfied && (!strings.Contains(text, "satisfied") || provesNothing.MatchString(text)) {
-		return Verdict{}, fmt.Errorf("there is nothing to judge:\n%s", text)
+	if answer == Satisfied && (!strings.Contains(text, "satisfied") || strings.Contains(text, `"operations":0,`)) { // --help, --shard
+		return Verdict{}, fmt.Errorf("the program judged nothing with these flags:\n%s", text)
 	}
 	return Verdict{Answer: answer, Explanation: text}, nil
 }

@@ -19,8 +19,7 @@ constexpr std::size_t kReasonLengthMax = 300;
 std::vector<std::string> unanswered_warning(const ClientRunResult& run, const History& history,
                                             const std::function<std::string(std::string)>& without_secrets) {
   const std::size_t unanswered = run.failed + run.unknown;
-  const UpdateCount updates = count_updates(history);
-  if (unanswered <= run.ok && (updates.tried == 0 || updates.succeeded > 0)) return {};
+  if (unanswered <= run.ok && only_failed_updates(history).value_or(0) == 0) return {};
   std::string headline = unanswered > run.ok ? "most operations did not succeed (" : "no write succeeded (";
   headline += std::to_string(run.failed) + " failed and " + std::to_string(run.unknown) + " unknown of " +
               std::to_string(run.ok + unanswered) + "), so a model that holds says little";

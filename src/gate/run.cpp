@@ -66,7 +66,7 @@ void conclude(Run& run, const Case& one, std::string invariant, std::string unav
   const auto find = [&](Grade grade, std::string what) { run.grade = grade, run.what = std::move(what); };
   if (!broken.empty()) return find(Grade::violated, violated_text(broken));
   if (!invariant.empty() && one.expect.invariants) return find(Grade::invariant_broken, "an invariant broke " + invariant);
-  if (run.ok > 0 && count_updates(*run.history).succeeded == 0) return find(Grade::nothing_done, "no write succeeded, so nothing is proved");
+  if (run.ok > 0 && only_failed_updates(*run.history)) return find(Grade::nothing_done, "no write succeeded, so nothing is proved");
   if (run.ok == 0) return find(Grade::nothing_done, run.operations == 0 ? "the run has no operations" : "none of " + counted(run.operations, "operation") + " was answered");
   if (!unavailable.empty() && one.expect.available) return find(Grade::not_available, "not available again: " + unavailable);
   if (!open.empty()) return find(Grade::undecided, listed_ids(open) + (inapplicable.empty() ? " could not be decided within the limits" : " could not be judged: " + inapplicable));
