@@ -226,7 +226,7 @@ func (r *Recorder) prepare(string) (*input, error) {
 	}
 	for i := 0; i < len(calls) && r.Object == "text"; i++ { // bytes that are escaped one append at a time would not add up
 		if text, _ := calls[i].line()["value"].(string); strings.Contains(text, escapes) {
-			return nil, errors.New("found a value that is not UTF-8; for a text, expected it to be, or to be encoded as by hex")
+			return nil, errors.New("found a text that is not UTF-8; encode binary values first, for example in hex")
 		}
 	}
 	in.write = func(to io.Writer) error {

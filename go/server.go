@@ -167,9 +167,10 @@ var errChanged = errors.New("the model's Step has changed an earlier state; expe
 // step returns the number of the next state, or -1 if the model rejects the operation.
 func (s *modelServer) step(state, number int) (after int, err error) {
 	before, operation := s.states.values[state], s.operations.values[number].value.(inputAndOutput)
-	after = -2
+	const unfinished = -2
+	after = unfinished
 	defer func() {
-		if failure := recover(); after == -2 { // before Go 1.21, panic(nil) recovers nil
+		if failure := recover(); after == unfinished { // before Go 1.21, panic(nil) recovers nil
 			words := s.words(Operation{Input: operation.input, Output: operation.output})
 			err = fmt.Errorf("the model panicked at %s: %v\n%s", shortened(words), failure, debug.Stack())
 		}
