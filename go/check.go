@@ -91,6 +91,7 @@ func Require(t TB, history History, consistency string, more ...string) {
 }
 
 // Check judges a history by one consistency model. The error says why it could not be judged.
+// Unlike Require, it accepts a history without answers: that is Satisfied, and the explanation has a warning.
 func Check(history History, consistency string) (Verdict, error) {
 	return Options{}.Check(history, consistency)
 }
@@ -150,7 +151,6 @@ func (o Options) check(history History, consistency string) (Verdict, *input, er
 	return verdict, in, nil
 }
 
-// program finds Clio. Other programs have the same name, and their exit status 0 must not pass for a verdict.
 func program() (string, error) {
 	name := os.Getenv("CLIO")
 	if name == "" {
@@ -159,10 +159,6 @@ func program() (string, error) {
 	path, err := exec.LookPath(name)
 	if err != nil {
 		return "", fmt.Errorf("%w; install Clio, or set CLIO to the path of the program", err)
-	}
-	said, _ := exec.Command(path, "check", "--help").Output()
-	if !bytes.Contains(said, []byte("linearizable")) {
-		return "", fmt.Errorf("%s is not Clio, or cannot be run; set CLIO to the path of the program", path)
 	}
 	return path, nil
 }
@@ -207,8 +203,9 @@ func (in *input) judge(arguments []string) (Verdict, error) {
 	if !judged {
 		return Verdict{}, fmt.Errorf("%s (%v)", strings.TrimPrefix(text, "clio: "), err)
 	}
-	if answer == Satisfied && (!strings.Contains(text, "satisfied") || strings.Contains(text, `"operations":0,`)) { // --help, --shard
-		return Verdict{}, fmt.Errorf("the program judged nothing with these flags:\n%s", text)
+	// The exit status alone proves nothing: other programs are called clio too, and --help or an empty shard also exits with 0.
+	if !strings.Contains(text, string(answer)) || strings.Contains(text, `"operations":0,`) {
+		return Verdict{}, fmt.Errorf("%s gave no verdict: it is not Clio, or the flags leave nothing to judge\n%s", path, text)
 	}
 	return Verdict{Answer: answer, Explanation: text}, nil
 }
