@@ -225,6 +225,8 @@ func TestAWrongModelGivesNoVerdict(t *testing.T) {
 	dropping := register
 	dropping.Partition = func(all []clio.Operation) [][]clio.Operation { return [][]clio.Operation{all[:1]} }
 	expectFailure(t, clio.Operations(dropping, operations), "linearizable", "left out 1 of 2 operations")
+	dropping.Partition = func(all []clio.Operation) [][]clio.Operation { return [][]clio.Operation{all[:1], all[:1]} }
+	expectFailure(t, clio.Operations(dropping, operations), "linearizable", "left out 1 of 2 operations")
 	panicking := clio.Model{Init: register.Init, Step: func(_, _, output any) (bool, any) { return true, output.(string) }}
 	expectFailure(t, clio.Operations(panicking, operations), "linearizable", "the model panicked at {key:0 write:true value:7}", "model_test.go")
 	expectFailure(t, clio.Operations(clio.Model{}, operations), "linearizable", "needs the functions Init and Step")

@@ -68,12 +68,8 @@ func (h modelHistory) prepare(consistency string) (in *input, err error) {
 			rows = append(rows, row{Operation: operation, part: part, number: server.numberOf(operation)})
 		}
 	}
-	all := reflect.ValueOf(h.operations).Len()
-	if h.events {
-		all /= 2
-	}
-	if len(rows) < all {
-		return nil, fmt.Errorf("the model's partition left out %d of %d operations; expected each in some part", all-len(rows), all)
+	if err := h.checkNoneLeftOut(rows); err != nil {
+		return nil, err
 	}
 	if len(rows) == 0 {
 		return nil, errors.New("the history has no operations, so there is nothing to judge")
@@ -88,6 +84,28 @@ func (h modelHistory) prepare(consistency string) (in *input, err error) {
 	in.write = func(to io.Writer) error { return h.write(to, rows, nil) }
 	in.keep = func(to io.Writer) error { return h.write(to, rows, server) }
 	return in, nil
+}
+
+// checkNoneLeftOut finds operations by their times. Counting is not enough, since a partition may put one into several parts.
+func (h modelHistory) checkNoneLeftOut(rows []row) error {
+	whole, err := h.parts(&model{})
+	if err != nil {
+		return err
+	}
+	kept, missing := make(map[[2]int64]int, len(rows)), 0
+	for _, row := range rows {
+		kept[[2]int64{row.Call, row.Return}]++
+	}
+	for _, operation := range whole[0] {
+		times := [2]int64{operation.Call, operation.Return}
+		if kept[times]--; kept[times] < 0 {
+			missing++
+		}
+	}
+	if missing > 0 {
+		return fmt.Errorf("the model's partition left out %d of %d operations; expected each in some part", missing, len(whole[0]))
+	}
+	return nil
 }
 
 func (h modelHistory) parts(model *model) ([][]Operation, error) {
