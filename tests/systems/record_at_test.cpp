@@ -91,6 +91,13 @@ TEST_F(RecordAt, EachRunHasKeysOfItsOwnUnlessThePrefixIsEmpty) {
   EXPECT_EQ(first_key("--key-prefix ''"), "k0");
 }
 
+TEST_F(RecordAt, AKeyThatCannotBeReadIsNotTakenForEmpty) {
+  add_program("other", answering_script(R"(answer='"status":"fail","why":"CLUSTERDOWN"')"));
+  const test::Printed run = test::clio_record("--system other --at a:1 --clients 1 --keys 1 --liveness 3s -o -", in_folder());
+  EXPECT_EQ(run.status, 2);
+  EXPECT_TRUE(run.has("could not be read before the run") && run.has("CLUSTERDOWN")) << run.text;
+}
+
 TEST_F(RecordAt, SaysIfAServerAnsweredNoFinalRead) {
   add_program("other", answering_script(R"sh(answer='"status":"ok","node":"n'$((CLIO_SESSION % UP))'"'
 case $line in *'"read"'*) answer=$answer',"value":null' ;; esac)sh"));

@@ -32,7 +32,7 @@ TEST_F(GuardedZookeeper, WorksBelowAChrootAndSaysWhyNot) {
   expect_linearizable("--at " + address_);
   ASSERT_TRUE(ask("--at zookeeper://me:hunter2@" + address_, {R"({"id":1,"op":"write","key":"app","value":1})"}).has(R"("status":"ok")"));
 
-  expect_denied("--user me --at " + chroot, "CLIO_PASSWORD=hunter3", "not authenticated");
+  expect_denied("--user me --key-prefix '' --at " + chroot, "CLIO_PASSWORD=hunter3", "/app/k0: not authenticated");
   expect_denied("--key-prefix '' --at " + chroot, "", "/app/k0: not authenticated");
   expect_denied("--at " + address_ + "/nowhere", "", "no node (its parent /nowhere does not exist");
   expect_denied("--user me --key-prefix a/ --at " + chroot, password, "its parent /app/a does not exist");
