@@ -105,7 +105,9 @@ def server_cases() -> Iterator[Case]:
     copy = ("cp in/docs/examples/store/*.py .", 0)
     yield Case("servers/example-green", [copy, (GATE, 0), replays("clio-gate/latest/runs/*/*", 0)], example("docs/examples/store/gate.json", 1))
     red = example("docs/examples/store/gate.json", 1, server="python3 node.py {id} {folder} {ports} early-ack")
-    yield Case("servers/example-red", [copy, (GATE, 1), replays("clio-gate/latest/runs/*/*")], red)
+    yield Case("servers/example-red", [copy, (GATE, 1), replays("clio-gate/latest/runs/*/*")], red, slow=True)
+    shorter = example("docs/examples/store/gate.json", 10, server="python3 -S node.py {id} {folder} {ports} early-ack", client="python3 -S client.py {ports}", settings={"ops": 50})
+    yield Case("servers/early-ack", [copy, (GATE, 1), replays("clio-gate/latest/runs/*/*")], shorter)
     yield Case("servers/example-bugs", [copy, (GATE, 0)], example("docs/examples/store/bugs.json", 100), slow=True)
 
     def tiny(flaw: str) -> dict[str, object]:
@@ -131,9 +133,9 @@ def server_cases() -> Iterator[Case]:
         gate = gate_of([{"name": name, "server": server, "client": f"{program} client {{ports}}", "nodes": 1, "object": kind, "keeps": ["linearizable"]}], 1,
                        workloads={"few": {"ops": 30, "clients": 2, "keys": 2, "think": "300ms"}}, faults={"crashes": "crash,crash_every=2s,crash_for=300ms"})
         yield Case(f"servers/{name}", [(GATE, 1), replays("clio-gate/latest/runs/*/*")], gate)
-    nodes = "--server 'python3 node.py {id} {folder} {ports}' --client 'python3 client.py {ports}'"
+    nodes = "--server 'python3 -S node.py {id} {folder} {ports} early-ack' --client 'python3 -S client.py {ports}'"
     yield Case("record/example", [copy, (f"clio record {nodes} --faults all,replace --ops 100 --think 500ms --seed 7 {outputs}", 0)])
-    yield Case("record/scenario-old", [copy, (f"clio record {nodes} --scenario old/clio-gate/latest/runs/*/*/smallest.json {outputs}", 1)], after="servers/example-red")
+    yield Case("record/scenario-old", [copy, (f"clio record {nodes} --scenario old/clio-gate/latest/runs/*/*/smallest.json {outputs}", 0)], after="servers/early-ack")
     yield Case("record/redis", [(f"clio record --system redis --launch --runtime sim --faults all --ops 100 --think 300ms --seed 7 {outputs}", 0)], needs="redis-server")
 
 
