@@ -11,11 +11,31 @@
 
 #include "adapters/objects/lua_machine.hpp"
 #include "adapters/objects/lua_text.hpp"
+#include "adapters/objects/shipped.hpp"
 
 namespace clio {
 namespace {
 
 using lua::Machine;
+
+/// The lines of a script that are neither empty nor comments.
+std::vector<std::string_view> lines_of_code(std::string_view script) {
+  std::vector<std::string_view> lines;
+  for (std::size_t begin = 0, end = 0; begin < script.size(); begin = end + 1) {
+    end = std::min(script.find_first_of("\r\n", begin), script.size());
+    const std::string_view line = script.substr(begin, end - begin);
+    if (!line.empty() && !line.starts_with("--")) lines.push_back(line);
+  }
+  return lines;
+}
+
+/// The name does not count, because a user's own kafka.lua is judged like any other script.
+bool has_code_of_kafka(std::string_view script) {
+  const std::span<const ShippedObject> all = shipped_objects();
+  return std::any_of(all.begin(), all.end(), [&](const ShippedObject& shipped) {
+    return shipped.name == "kafka" && lines_of_code(shipped.text) == lines_of_code(script);
+  });
+}
 
 class LuaObject final : public UserObject, public std::enable_shared_from_this<LuaObject> {
  public:
@@ -25,6 +45,7 @@ class LuaObject final : public UserObject, public std::enable_shared_from_this<L
     operations_ = idle_.front()->operations();
     asks_who_ = idle_.front()->asks_who();
     alike_from_ = lua::alike_from(text_);
+    is_kafka_ = has_code_of_kafka(text_);
     // After a choice the object may be in several states, and what a read answers tells which: there no operation only reads.
     if (!idle_.front()->chooses()) reads_ = idle_.front()->reads();
   }
@@ -35,6 +56,7 @@ class LuaObject final : public UserObject, public std::enable_shared_from_this<L
   bool only_reads(std::string_view operation) const override { return std::binary_search(reads_.begin(), reads_.end(), operation); }
   bool asks_who() const override { return asks_who_; }
   std::size_t alike_from() const override { return alike_from_; }
+  bool is_kafka() const override { return is_kafka_; }
   std::string describe(const Call& call) const override { return machine_of_thread()->describe(call); }
   std::unique_ptr<Server> serve() const override { return std::make_unique<Lent>(shared_from_this()); }
 
@@ -84,6 +106,7 @@ class LuaObject final : public UserObject, public std::enable_shared_from_this<L
   std::vector<std::string> operations_, reads_;
   bool asks_who_ = false;
   std::size_t alike_from_ = 0;
+  bool is_kafka_ = false;
   mutable std::recursive_mutex mutex_;
   mutable std::map<std::thread::id, std::weak_ptr<Machine>> lent_;
   mutable std::vector<std::unique_ptr<Machine>> idle_;

@@ -77,6 +77,8 @@ class UserObject {
   /// Whether operations of this name only keep and join texts. Clio makes no use of it.
   /// It is declared so that objects which override it still compile.
   [[nodiscard]] virtual bool only_joins(std::string_view /*operation*/) const { return false; }
+  /// Whether it is the shipped object `kafka` or a copy of it. Only the model `kafka` judges such an object, and never asks its server.
+  [[nodiscard]] virtual bool is_kafka() const { return false; }
 };
 
 /// The object is wrong: it raised an error, ran for too long, or gave two answers for one state.

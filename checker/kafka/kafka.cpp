@@ -53,10 +53,7 @@ Counterexample counterexample_of(const std::vector<Cases>& faults) {
 
 std::string_view name_of(Fault fault) { return kFaultNames[static_cast<std::size_t>(fault)].own; }
 
-// A user's own kafka.lua has the same name, and is judged like any other script.
-bool is_kafka(const Header& header) {
-  return header.user && header.user->source().starts_with("-- Logs of messages with offsets, as in Maelstrom's kafka workload.");
-}
+bool is_kafka(const Header& header) { return header.user && header.user->is_kafka(); }
 
 std::string not_applicable(const History& history, const Model& model) {
   if (model != kKafka) return "it is not defined for the object kafka; use -m kafka";

@@ -140,5 +140,12 @@ TEST(KafkaModel, IsTheOnlyModelOfItsObjectAndOfNoOther) {
   EXPECT_FALSE(kafka::is_kafka({.user = lua_object("kafka.lua", "initial = {}\nfunction send() end").value()}));
 }
 
+TEST(KafkaModel, KnowsItsObjectByTheCodeAndNotByTheComments) {
+  const auto is_kafka = [](const std::string& script) { return kafka::is_kafka({.user = lua_object("copy.lua", script).value()}); };
+  const std::string shipped = shipped_object("kafka")->source();
+  EXPECT_TRUE(is_kafka("-- Our copy.\r\n" + shipped.substr(shipped.find("reads = "))));
+  EXPECT_FALSE(is_kafka(shipped + "function poll() return {} end\n"));
+}
+
 }  // namespace
 }  // namespace clio::kafka_test

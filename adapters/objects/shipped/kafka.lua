@@ -9,7 +9,7 @@
 -- In Jepsen's files, an assign's answer is op.committed. Clio ignores op.commit, op.unseen and op["poll-ms"].
 --
 -- A server may leave gaps, delay messages and answer any number of them, so no single order describes it.
--- Clio knows this script by its first line and judges it with the model kafka, which never calls these functions.
+-- Clio knows this script by its code and judges it with the model kafka, which never calls these functions.
 
 reads = { "poll" }
 initial = {}
