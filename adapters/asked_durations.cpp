@@ -43,23 +43,25 @@ Result<Time, std::string> steps_of(const Duration& duration, Rounding rounding, 
 }
 
 /// Why settled_reads() finds nothing with `after`, and the longest duration with which it would.
-std::string why_none_settled(const History& history, Time after) {
-  if (history.transactional()) return "reads in transactions are never final";
-  if (settled_reads(history, 0).empty()) return "none was called after the last ok update of its key had returned";
+Warning why_none_settled(const History& history, Time after) {
+  const std::string code = "no-settled-read", none = "--settled-after marks no read";
+  if (history.transactional()) return {code, none + ": reads in transactions are never final"};
+  if (settled_reads(history, 0).empty()) return {code, none + ": none was called after the last ok update of its key had returned"};
   Time marks_some = 0;
   for (Time marks_none = after; marks_none - marks_some > 1;) {
     const Time middle = marks_some + (marks_none - marks_some) / 2;
     (settled_reads(history, middle).empty() ? marks_none : marks_some) = middle;
   }
   const TimeUnit& unit = history.header().time_unit;
-  return "none was called " + duration_text(after, unit) +
-         " or more after the last ok update of its key had returned; the longest duration that marks one is " +
-         duration_text(marks_some, unit);
+  const std::string longest = "; the longest duration that marks one is " + duration_text(marks_some, unit);
+  return {code,
+          none + ": none was called " + duration_text(after, unit) + " or more after the last ok update of its key had returned" + longest,
+          none + longest};
 }
 
-History with_reader_note(const History& history, std::string note) {
+History with_reader_note(const History& history, Warning note) {
   Header header = history.header();
-  header.notes.push_back(std::move(note));
+  add_note(header, std::move(note));
   return copy_with_header(history, all_operations(history), std::move(header));
 }
 
@@ -81,12 +83,13 @@ HistoryOrErrors with_asked_durations(History history, const Format* format, cons
   const Result<Time, std::string> after = steps_of(*options.settled_after, Rounding::up, history, format);
   if (!after) return refuse("--settled-after", after.error());
   if (const TimeUnit unit = history.header().time_unit; unit.exponent && !options.settled_after->in_seconds && *after != 0) {
-    history = with_reader_note(history,
-                               "--settled-after has no unit, so it counts as the history's times do: it is " + duration_text(*after, unit));
+    history =
+        with_reader_note(history, {"duration-without-unit", "--settled-after has no unit, so it counts as the history's times do: it is " +
+                                                                duration_text(*after, unit)});
   }
   const std::vector<OpId> reads = settled_reads(history, *after);
   if (!reads.empty()) return with_final_marks(std::move(history), reads);
-  return with_reader_note(history, "--settled-after marks no read: " + why_none_settled(history, *after));
+  return with_reader_note(history, why_none_settled(history, *after));
 }
 
 }  // namespace clio

@@ -195,9 +195,13 @@ HistoryOrErrors read_as_object(const Format& format, std::string_view text, cons
 /// Whether a text that the guessed format has refused is clearly something else, so that the reader's error would mislead.
 bool was_wrong_guess(const Format& format, std::string_view text, const InputError& error) {
   const std::string_view beginning = text.substr(0, kBeginningBytes);
-  if (format.id == "jepsen-log") return !format.recognises(beginning) && error.message.starts_with("found no operation");  // any *.log
+  if (format.id == "jepsen-log") return !format.recognises(beginning) && error.kind == InputError::Kind::no_operation;  // any *.log
   if (format.id != "csv" && format.id != "json") return false;
   return (is_binary_data(text) && !begins_as_utf8(beginning.substr(0, beginning.find('\0')))) || (format.id == "csv" && is_printed_objects(text));
+}
+
+Unexpected<std::vector<InputError>> unknown_format(std::string_view text, const std::string& path) {
+  return Unexpected(std::vector<InputError>{{0, about_unrecognised(text, path), InputError::Kind::unknown_format}});
 }
 
 /// What load() does with an input once it is there.
@@ -222,7 +226,7 @@ Result<Loaded, std::vector<InputError>> load_input(const std::string& path, Resu
     if (options.columns.contains("final") && !options.object && format->id != "csv" && format->id != "json") return whole_file("--columns final=... names a column of a table; in this format, mark a read with :final? true");
   }
   if (!format && lecture::resembles_lecture(text.substr(0, kBeginningBytes))) format = format_named("lecture");  // its reader names the mistake
-  if (!format) return whole_file(about_unrecognised(text, path));
+  if (!format) return unknown_format(text, path);
   ReadOptions with_owner = options;
   with_owner.text_owner = kept;
   with_owner.file = path;
@@ -238,7 +242,7 @@ Result<Loaded, std::vector<InputError>> load_input(const std::string& path, Resu
     format = format_named("json");
     history = format->read(text, with_owner);
   }
-  if (!history && !given && options.columns.empty() && was_wrong_guess(*format, text, history.error().front())) return whole_file(about_unrecognised(text, path));
+  if (!history && !given && options.columns.empty() && was_wrong_guess(*format, text, history.error().front())) return unknown_format(text, path);
   if (history) history = with_asked_durations(*std::move(history), format, options);
   if (!history) return Unexpected(naming_the_encoding(std::move(history).error(), path));
   if (options.wanted_key) return Loaded{only_wanted(*std::move(history), options), format, std::move(read_as)};

@@ -54,8 +54,8 @@ class Linter {
   void look_for_silent_readers(const std::vector<OpId>& finals);
   void look_at_the_bound();
 
-  void report(std::string_view rule, const Tally& tally, std::string message) {
-    findings_.push_back({rule, std::move(message), tally.first, tally.count});
+  void report(std::string_view rule, const Tally& tally, std::string message, std::string brief = {}) {
+    findings_.push_back({rule, std::move(message), tally.first, tally.count, std::move(brief)});
   }
   [[nodiscard]] bool is_register() const { return history_.object() == Object::register_; }
   [[nodiscard]] bool reads_exactly(OpId op) const { return base_.participates(op) && base_.reads(op) && !base_.reads_other(op); }
@@ -82,18 +82,21 @@ bool answers_value(Kind kind) {
 
 void Linter::look_for_the_end() {
   const std::string& cut_off = history_.header().cut_off;
-  if (!cut_off.empty()) report("cut-off", {std::nullopt, 1}, cut_off + ": was the recorder stopped? What was not recorded as completed is unknown");
+  if (cut_off.empty()) return;
+  report("cut-off", {std::nullopt, 1}, cut_off + ": was the recorder stopped? What was not recorded as completed is unknown",
+         cut_off + "; was the recorder stopped?");
 }
 
 void Linter::look_for_notes() {
-  for (const std::string& note : history_.header().notes) report("reader-notes", {std::nullopt, 1}, note);
+  for (const Warning& note : notes_of(history_.header())) findings_.push_back({kReaderNote, note.text, std::nullopt, 1, note.brief, note.code});
 }
 
 void Linter::look_for_times() {
   const std::string& why = history_.header().order_for_times;
   if (why.empty() || history_.empty()) return;
   report("order-for-times", {std::nullopt, 1},
-         why + ": the order of the events in the file stands for real time; if they were not recorded by one observer as they happened, real-time verdicts can be wrong");
+         why + ": the order of the events in the file stands for real time; if they were not recorded by one observer as they happened, real-time verdicts can be wrong",
+         why + ", so the order in the file stands for real time");
 }
 
 void Linter::look_for_operations() {
@@ -106,7 +109,8 @@ void Linter::look_for_unused_initial() {
   initial.each_member([&](const std::string&, const Value& member) { unused = unused || !member.is_null(); });
   for (std::size_t key = 0; key < history_.key_count(); ++key) unused = unused && history_.initial(id_at<KeyId>(key)) == kNull;
   if (!unused || history_.empty()) return;
-  report("unused-initial", {std::nullopt, 1}, "`initial` was read as a value for each key that it names, but no operation has one of these keys; to give a key a table, write {\"KEY\":{...}}");
+  report("unused-initial", {std::nullopt, 1}, "`initial` was read as a value for each key that it names, but no operation has one of these keys; to give a key a table, write {\"KEY\":{...}}",
+         "no operation has a key that `initial` names; for a table, write {\"KEY\":{...}}");
 }
 
 void Linter::look_for_reads() {
@@ -137,8 +141,9 @@ void Linter::look_for_similar_names() {
       const std::string* text = name_of_position(i).as_string();
       const auto same = text == nullptr ? with_blanks.end() : with_blanks.find(*text);
       if (same == with_blanks.end()) continue;
-      report("similar-names", {std::nullopt, 1},
-             "there is a " + std::string(what) + " " + Value(*text).to_json() + " and another " + Value(*same->second).to_json() + ", which differs in blanks alone: they are judged as two");
+      const std::string message =
+          "there is a " + std::string(what) + " " + Value(*text).to_json() + " and another " + Value(*same->second).to_json() + ", which differs in blanks alone: they are judged as two";
+      report("similar-names", {std::nullopt, 1}, message, message);
       return;
     }
     std::unordered_set<std::int64_t> integers;
@@ -151,8 +156,8 @@ void Linter::look_for_similar_names() {
       std::int64_t number = 0;
       if (text == nullptr || std::from_chars(text->data(), text->data() + text->size(), number).ec != std::errc()) continue;
       if (std::to_string(number) != *text || integers.count(number) == 0) continue;
-      report("similar-names", {std::nullopt, 1},
-             "there is a " + std::string(what) + " " + *text + " and another \"" + *text + "\": they are judged as two, a number and a string");
+      const std::string brief = "there is a " + std::string(what) + " " + *text + " and another \"" + *text + "\": they are judged as two";
+      report("similar-names", {std::nullopt, 1}, brief + ", a number and a string", brief);
       return;
     }
   };
@@ -191,9 +196,11 @@ void Linter::look_at_failed_writes() {
     });
   }
   if (tally.count == 0) return;
+  const std::string subject = counted(tally.count, "read", "reads");
   report("failed-writes-observed", tally,
-         counted(tally.count, "read", "reads") + " returned a value that only a failed write wrote (first: " + op_text(*tally.first) + " that of " +
-             op_text(first_write) + "): this violates every model; was a timeout recorded as a failure? A timeout is \"unknown\"");
+         subject + " returned a value that only a failed write wrote (first: " + op_text(*tally.first) + " that of " +
+             op_text(first_write) + "): this violates every model; was a timeout recorded as a failure? A timeout is \"unknown\"",
+         subject + " saw a failed write; if that timed out, record it as \"unknown\"");
 }
 
 void Linter::look_at_slow_failures() {
@@ -222,10 +229,12 @@ void Linter::look_at_slow_failures() {
     if (!kafka::is_kafka(history_.header()) || operation_name(history_, op) == "send") tally.add(op);
   });
   if (tally.count == 0) return;
+  const std::string subject = counted(tally.count, "failed operation", "failed operations");
   report("slow-failures", tally,
-         counted(tally.count, "failed operation", "failed operations") + " took more than ten times as long as half of the ok ones, and longer than 99 of 100 (first: " +
+         subject + " took more than ten times as long as half of the ok ones, and longer than 99 of 100 (first: " +
              op_text(*tally.first) + ", " + duration_text(duration(*tally.first), history_.header().time_unit) +
-             "): was a timeout recorded as a failure? That hides writes that took effect; a timeout is \"unknown\"");
+             "): was a timeout recorded as a failure? That hides writes that took effect; a timeout is \"unknown\"",
+         subject + " took very long; record a timeout as \"unknown\"");
 }
 
 void Linter::look_at_unwritten_values() {
@@ -264,10 +273,12 @@ void Linter::look_at_repeated_values() {
     });
   }
   if (tally.count == 0) return;
+  const std::string subject = counted(tally.count, "write repeats a value", "writes repeat a value");
   report("repeated-values", tally,
-         counted(tally.count, "write repeats a value", "writes repeat a value") + " that its key has held or may have held (first: " + op_text(*tally.first) +
+         subject + " that its key has held or may have held (first: " + op_text(*tally.first) +
              of_key(*tally.first) + (initial ? " writes the initial value" : " writes what " + op_text(earlier) + " wrote") +
-             "): a read of such a value has several possible sources, so that violations can hide; deciding can take a search");
+             "): a read of such a value has several possible sources, so that violations can hide; deciding can take a search",
+         subject + ", so violations can hide");
 }
 
 /// A process surely holds a lock from the answer of its acquire to the call of its release. Where others do so at the same time, again and again, it may be no lock.
@@ -299,10 +310,12 @@ void Linter::look_at_holders() {
     }
   }
   if (tally.count == 0) return;
+  const std::string subject = counted(tally.count, "acquire", "acquires");
   report("several-holders", tally,
-         counted(tally.count, "acquire", "acquires") + " succeeded while another process held the lock (first: " + op_text(*tally.first) +
+         subject + " succeeded while another process held the lock (first: " + op_text(*tally.first) +
              "): a semaphore with several permits allows that (--object semaphore --initial PERMITS), but it is judged as a "
-             "lock, which has one holder");
+             "lock, which has one holder",
+         subject + " of a held lock; is it a semaphore? --object semaphore --initial PERMITS");
 }
 
 void Linter::look_at_sessions() {
@@ -326,21 +339,26 @@ void Linter::look_at_sessions() {
     }
   }
   if (decreasing.count != 0 && clocked_) {
+    const std::string subject = counted(decreasing.count, "operation stands", "operations stand");
     report("decreasing-calls", decreasing,
-           counted(decreasing.count, "operation stands", "operations stand") + " below a later one of its process in the file (first: " + op_text(*decreasing.first) +
-               "): the order of a process is that of its calls, not of its lines; were times recorded by several clocks?");
+           subject + " below a later one of its process in the file (first: " + op_text(*decreasing.first) +
+               "): the order of a process is that of its calls, not of its lines; were times recorded by several clocks?",
+           subject + " below a later one of the same process; several clocks?");
   }
   if (touching.count != 0 && clocked_) {
     const Time uncertainty = history_.header().clock_uncertainty;
+    const std::string subject = counted(touching.count, "operation is", "operations are");
     report("touching-operations", touching,
-           counted(touching.count, "operation is", "operations are") + " called no later than the response before it in its process" +
+           subject + " called no later than the response before it in its process" +
                (uncertainty != 0 ? " plus the clock uncertainty" : "") + " (first: " + op_text(*touching.first) +
-               "): in real time they are concurrent, so that linearizable does not keep the order of the process");
+               "): in real time they are concurrent, so that linearizable does not keep the order of the process",
+           subject + " concurrent with the process's previous one; a coarse clock?");
   }
   if (abandoned.count != 0) {
     report("abandoned-operations", abandoned,
            counted(abandoned.count, "unknown operation is", "unknown operations are") + " followed by others of the same process (first: " + op_text(*abandoned.first) +
-               "): an unknown operation may take effect at any later time or never, and precedes nothing");
+               "): an unknown operation may take effect at any later time or never, and precedes nothing",
+           counted(abandoned.count, "unanswered operation is", "unanswered operations are") + " followed by others of the same process");
   }
 }
 
@@ -348,14 +366,17 @@ void Linter::look_at_clocks() {
   if (!clocked_) return;
   if (!too_early_.empty()) {
     const OpId first = too_early_.front();
+    const std::string subject = counted(too_early_.size(), "read", "reads");
     report("reads-from-the-future", {first, too_early_.size()},
-           counted(too_early_.size(), "read", "reads") + " returned before the value was written (first: " + op_text(first) + ", written by " + op_text(base_.writers(base_.read_cell(first)).front()) +
-               "): do the times come from clocks that differ? Then the clock uncertainty is missing or too small");
+           subject + " returned before the value was written (first: " + op_text(first) + ", written by " + op_text(base_.writers(base_.read_cell(first)).front()) +
+               "): do the times come from clocks that differ? Then the clock uncertainty is missing or too small",
+           subject + " returned before the value was written; do the clocks differ?");
   }
   if (history_.node_count() > 1 && history_.header().clock_uncertainty == 0 && !history_.header().one_clock) {
     report("several-hosts", {std::nullopt, history_.node_count()},
            std::to_string(history_.node_count()) + " nodes answered, and no clock uncertainty is given: if the times were taken on several hosts, say by how much their "
-                                                   "clocks may differ, or real-time verdicts can be wrong");
+                                                   "clocks may differ, or real-time verdicts can be wrong",
+           std::to_string(history_.node_count()) + " nodes answered; if their clocks took the times, state the uncertainty");
   }
 }
 
@@ -363,19 +384,24 @@ void Linter::look_at_final_reads() {
   const FinalReads finals = final_reads(history_);
   if (!finals.early.empty()) {
     const auto [read, update] = finals.early.front();
+    const std::string subject = counted(finals.early.size(), "read is", "reads are");
     report("early-final-reads", {read, finals.early.size()},
-           counted(finals.early.size(), "read is", "reads are") + " marked final but called before an ok update of the same key returned (first: " + op_text(read) +
-               ", before " + op_text(update) + "): eventual takes such a read for an ordinary one; stop the updates before the final reads");
+           subject + " marked final but called before an ok update of the same key returned (first: " + op_text(read) +
+               ", before " + op_text(update) + "): eventual takes such a read for an ordinary one; stop the updates before the final reads",
+           subject + " marked final too early; stop the updates before the final reads");
   }
   if (finals.reads.empty() && finals.early.empty() && !history_.transactional() && has_final_marks(history_)) {
-    report("no-final-read", {std::nullopt, 1}, "every read that is marked final failed or timed out, so eventual does not apply; repeat final reads until they are answered");
+    report("no-final-read", {std::nullopt, 1}, "every read that is marked final failed or timed out, so eventual does not apply; repeat final reads until they are answered",
+           "no final read was answered, so eventual does not apply");
   }
   if (finals.unread.empty()) return look_for_silent_readers(finals.reads);
   const Value& name = history_.key_name(finals.unread.front());
+  const std::string subject = counted(finals.unread.size(), "key was", "keys were");
   report("no-final-read", {std::nullopt, finals.unread.size()},
-         counted(finals.unread.size(), "key was", "keys were") + " written but had no final read" + (history_.object() == Object::set ? " of all elements" : "") +
+         subject + " written but had no final read" + (history_.object() == Object::set ? " of all elements" : "") +
              (name.is_null() ? "" : " (first: " + shortened(name).to_json() + ")") +
-             ": a lost write would go unnoticed there, so eventual cannot be satisfied; read every key at the end");
+             ": a lost write would go unnoticed there, so eventual cannot be satisfied; read every key at the end",
+         subject + " written without a final read, so eventual cannot be satisfied");
 }
 
 void Linter::look_for_silent_readers(const std::vector<OpId>& finals) {
@@ -387,9 +413,11 @@ void Linter::look_for_silent_readers(const std::vector<OpId>& finals) {
     if (history_.marked_final(op) && history_.status(op) != Status::ok && !answered.contains({history_.process(op), history_.key(op)})) silent.add(op);
   });
   if (silent.count == 0) return;
+  const std::string subject = counted(silent.count, "final read", "final reads");
   report("unanswered-final-reads", silent,
-         counted(silent.count, "final read", "final reads") + " failed or timed out (first: " + op_text(*silent.first) +
-             "): eventual says nothing of a replica that did not answer");
+         subject + " failed or timed out (first: " + op_text(*silent.first) +
+             "): eventual says nothing of a replica that did not answer",
+         subject + " failed or timed out, so eventual leaves out those replicas");
 }
 
 void Linter::look_at_the_bound() {
@@ -408,7 +436,8 @@ void Linter::look_at_the_bound() {
   const TimeUnit& unit = history_.header().time_unit;
   report("long-staleness", {std::nullopt, 1},
          "the staleness bound is " + duration_text(*bound, unit) + (marked ? ", but the history without its final reads lasts " : ", but the whole history lasts ") +
-             duration_text(static_cast<Time>(length), unit) + (marked ? ": no other read" : ": no read") + " can be too old, so bounded-staleness says little; record for longer, or check the unit of the bound");
+             duration_text(static_cast<Time>(length), unit) + (marked ? ": no other read" : ": no read") + " can be too old, so bounded-staleness says little; record for longer, or check the unit of the bound",
+         "the staleness bound of " + duration_text(*bound, unit) + " says little of a run that lasts " + duration_text(static_cast<Time>(length), unit));
 }
 
 std::vector<LintFinding> Linter::run() && {
@@ -433,6 +462,10 @@ std::vector<LintFinding> Linter::run() && {
 }
 
 }  // namespace
+
+Warning warning_of(const LintFinding& finding) {
+  return {finding.note_code.empty() ? std::string(finding.rule) : finding.note_code, finding.message, finding.brief};
+}
 
 std::vector<LintFinding> lint(const History& history) { return lint(BaseRelations(history)); }
 

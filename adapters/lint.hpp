@@ -16,7 +16,12 @@ struct LintFinding {
   std::string message;       ///< what was found, how often, and what it does to a verdict
   std::optional<OpId> first; ///< the first operation concerned
   std::size_t count = 1;
+  std::string brief = {};      ///< the message in one line; may be empty
+  std::string note_code = {};  ///< of the rule "reader-notes": the code of the note
 };
+
+/// The finding as `clio check` reports it. The code is the rule, or that of a reader's note.
+[[nodiscard]] Warning warning_of(const LintFinding& finding);
 
 /// All findings, in the order of the rules (docs/lint.md). A finding is about the recording: none of them changes a verdict, and a history
 /// without findings is not thereby a faithful one. Cost: O(n) expected.

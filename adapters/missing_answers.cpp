@@ -55,10 +55,11 @@ std::optional<LintFinding> look_for_missing_answers(const History& history) {
     if (unknown != nullptr) first += ", has the member " + Value(shortened(*unknown, 40)).to_json() + ", which the script never names";
   });
   if (tally.count == 0) return std::nullopt;
+  const std::string subject = counted(tally.count, "ok operation has", "ok operations have");
   return LintFinding{"missing-answers",
-                     counted(tally.count, "ok operation has", "ok operations have") + " no answer, so any answer counts as right (first: " +
-                         first + "): write each answer in \"result\", and null where null was answered",
-                     tally.first, tally.count};
+                     subject + " no answer, so any answer counts as right (first: " + first +
+                         "): write each answer in \"result\", and null where null was answered",
+                     tally.first, tally.count, subject + " no answer, so any counts as right; write it in \"result\""};
 }
 
 }  // namespace clio

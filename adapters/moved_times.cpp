@@ -11,7 +11,7 @@
 namespace clio {
 namespace {
 
-constexpr std::string_view kMovedNote = "many events share a time, and keeping their order moved times by up to ";
+constexpr std::string_view kMovedCode = "moved-times";
 constexpr Duration kMovedMin{.digits = 10, .exponent = -3, .in_seconds = true};
 constexpr Time kMovedStepsMin = 10;  // where the unit is unknown
 
@@ -20,14 +20,17 @@ constexpr Time kMovedStepsMin = 10;  // where the unit is unknown
 void note_moved_times(Time furthest, Header& header) {
   const Result<Time, std::string> least = time_of(kMovedMin, header.time_unit);
   if (furthest < (least ? std::max<Time>(*least, 2) : kMovedStepsMin)) return;
-  header.notes.push_back(std::string(kMovedNote) + duration_text(furthest, header.time_unit) +
-                         ", so durations cannot be measured; record with a finer clock, or read a table with --columns ties=concurrent");
+  const std::string moved = "moved times by up to " + duration_text(furthest, header.time_unit);
+  add_note(header, {std::string(kMovedCode),
+                    "many events share a time, and keeping their order " + moved +
+                        ", so durations cannot be measured; record with a finer clock, or read a table with --columns ties=concurrent",
+                    "a coarse clock " + moved + "; for a table add --columns ties=concurrent"});
   header.time_unit.exponent.reset();
 }
 
 std::string_view moved_times(const Header& header) {
-  const auto note = std::find_if(header.notes.begin(), header.notes.end(), [](const auto& one) { return one.starts_with(kMovedNote); });
-  return note == header.notes.end() ? std::string_view() : std::string_view(*note);
+  const Warning* const note = find_note(header, kMovedCode);
+  return note == nullptr ? std::string_view() : std::string_view(note->text);
 }
 
 }  // namespace clio

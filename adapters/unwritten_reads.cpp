@@ -82,8 +82,8 @@ class Detective {
   }
 
  private:
-  void report(std::string_view rule, const Tally& tally, std::string message) {
-    found_.findings.push_back({rule, std::move(message), tally.first, tally.count});
+  void report(std::string_view rule, const Tally& tally, std::string message, std::string brief) {
+    found_.findings.push_back({rule, std::move(message), tally.first, tally.count, std::move(brief)});
   }
   [[nodiscard]] Value observed(OpId op) const {
     return history_.value_at(history_.kind(op) == Kind::cas ? history_.expected(op) : history_.value(op));
@@ -201,10 +201,11 @@ class Detective {
     report_unwritten(unwritten);
     report_confusions();
     if (left.count == 0) return;
+    const std::string subject = counted(left.count, "operation", "operations");
     report("earlier-data", left,
-           counted(left.count, "operation", "operations") +
-               " found what nobody in this history had put there (first: " + op_text(*left.first) + at_key(*left.first) +
-               "): was it left by an earlier run? Then begin each run with an empty store, or with new keys");
+           subject + " found what nobody in this history had put there (first: " + op_text(*left.first) + at_key(*left.first) +
+               "): was it left by an earlier run? Then begin each run with an empty store, or with new keys",
+           subject + " found data from outside this run; start with an empty store");
   }
 
   /// Reads of counters and texts that ended before anything was changed.
@@ -281,8 +282,8 @@ class Detective {
     const bool confused = converted(there, true) == here || converted(there, false) == here;
     if (elsewhere_.add(op)) {
       other_key_ = describe(value) + " was written to " + describe(there) + (place->second.several ? " and other keys" : "") + ", not to " +
-                   describe(here) + ", where " + op_text(op) + " read it";
-      why_elsewhere_ = confused ? ": a number is no string" : ": were keys mixed up, in the store or in the recording?";
+                   describe(here);
+      key_confused_ = confused;
     }
     return confused;
   }
@@ -292,21 +293,26 @@ class Detective {
   void report_unwritten(const Tally& tally) {
     if (tally.count == 0) return;
     const Value& name = history_.key_name(history_.key(*tally.first));
+    const std::string subject = counted(tally.count, "operation", "operations");
     report("unwritten-values", tally,
-           counted(tally.count, "operation", "operations") + " returned a value that nobody wrote (first: " + op_text(*tally.first) +
-               (name.is_null() ? "" : " of key " + shortened(name).to_json()) + "): this violates every model");
+           subject + " returned a value that nobody wrote (first: " + op_text(*tally.first) +
+               (name.is_null() ? "" : " of key " + shortened(name).to_json()) + "): this violates every model",
+           subject + " returned a value that nobody wrote");
   }
   void report_confusions() {
     if (converted_.count != 0) {
       report("number-and-text", converted_,
              conversion_ + " (" + op_text(*converted_.first) +
                  (converted_.count == 1 ? "" : ", and " + std::to_string(converted_.count - 1) + " more") +
-                 "): a number is no string; did the recorder or the client convert one into the other?");
+                 "): a number is no string; did the recorder or the client convert one into the other?",
+             conversion_ + "; did the recorder confuse numbers and strings?");
     }
     if (elsewhere_.count != 0) {
       report("other-key", elsewhere_,
-             other_key_ + (elsewhere_.count == 1 ? "" : " (and " + std::to_string(elsewhere_.count - 1) + " more such reads)") +
-                 why_elsewhere_);
+             other_key_ + ", where " + op_text(*elsewhere_.first) + " read it" +
+                 (elsewhere_.count == 1 ? "" : " (and " + std::to_string(elsewhere_.count - 1) + " more such reads)") +
+                 (key_confused_ ? ": a number is no string" : ": were keys mixed up, in the store or in the recording?"),
+             other_key_ + ", where it was read" + (key_confused_ ? ": a number is no string" : "; were keys mixed up?"));
     }
   }
   [[nodiscard]] bool agree(const std::vector<OpId>& reads) const {
@@ -322,12 +328,14 @@ class Detective {
     if (alike) {
       report("initial-value", tally,
              what + describe(value) + ", which nobody had written yet" + where +
-                 "): if keys hold that before any write, say so with --initial" + as_argument(value) + ", or in the header");
+                 "): if keys hold that before any write, say so with --initial" + as_argument(value) + ", or in the header",
+             what + describe(value) + "; if keys start with that, add --initial" + as_argument(value));
     } else {
       report("earlier-data", tally,
              what + "what nobody in this history had written yet" + where + " found " + describe(value) +
                  "): was it left by an earlier run? --initial is one value for all keys; so begin each run with an empty store or new "
-                 "keys, or name in the header's \"initial\" what each key held");
+                 "keys, or name in the header's \"initial\" what each key held",
+             what + "data from outside this run; start with an empty store");
     }
   }
 
@@ -347,7 +355,8 @@ class Detective {
   OpsByValue put_, failed_;
   std::unordered_map<std::uint32_t, Place> places_;  // by value: a key that it was put into
   Tally converted_, elsewhere_;
-  std::string conversion_, other_key_, why_elsewhere_;
+  std::string conversion_, other_key_;
+  bool key_confused_ = false;  // the other key is the same number as a string, or the reverse
   UnwrittenReads found_;
 };
 

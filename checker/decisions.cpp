@@ -69,7 +69,10 @@ class Decisions {
     }
     for (Row& row : rows_) {  // sequential, if it was left to cache
       if (row.closed) continue;
-      if (const Row* cache = row_of(kCache)) row.verdict->reason = cache->verdict->reason;
+      if (const Row* cache = row_of(kCache)) {
+        row.verdict->reason = cache->verdict->reason;
+        row.verdict->limit = cache->verdict->limit;
+      }
       close(row);
     }
   }
@@ -151,20 +154,28 @@ class Decisions {
 
   /// Only this model is unknown if memory runs out. Any thread may call it.
   [[nodiscard]] Finding attempt(const Model& model, Stage stage, Budget& budget) try {
-    return schedule_.attempt(model, stage, budget);
+    Finding finding = schedule_.attempt(model, stage, budget);
+    if (!finding.limit) finding.limit = budget.limit();
+    return finding;
   } catch (const std::bad_alloc&) {
     platform::give_back_memory();
-    return Finding::unknown("memory", "out of memory");
+    return {.reason = "out of memory", .engine = "memory", .limit = SpentLimit{SpentLimit::Kind::process_memory}};
   }
 
-  /// Says why a row cannot go on, if that is the time limit or an interrupt. The budget of a stage would name only what was left for it.
-  [[nodiscard]] std::string limit_reached(const Verdict& verdict) const {
+  /// True if the time limit or an interrupt ends the row. The finding then names that limit, not what was left of it for one stage.
+  [[nodiscard]] bool note_final_limit(const Verdict& verdict, Finding& finding) const {
     const Limits& limits = options_.limits;
-    if (limits.interrupted != nullptr && limits.interrupted->load()) return "interrupted";
-    if (!limits.time || verdict.spent < *limits.time) return {};
+    if (limits.interrupted != nullptr && limits.interrupted->load()) {
+      finding.reason = "interrupted";
+      finding.limit = SpentLimit{SpentLimit::Kind::interrupt};
+      return true;
+    }
+    if (!limits.time || verdict.spent < *limits.time) return false;
     char text[64];
     (void)std::snprintf(text, sizeof text, "the time limit of %g s was reached", std::chrono::duration<double>(*limits.time).count());
-    return text;
+    finding.reason = text;
+    finding.limit = SpentLimit{.kind = SpentLimit::Kind::time, .time = *limits.time};
+    return true;
   }
 
   void conclude(const Model& model, Stage stage, Row& row, Finding finding) {
@@ -172,11 +183,11 @@ class Decisions {
     const bool own = *verdict.model == model;
     row.attempted = row.attempted || own;
     if (finding.answer == Answer::unknown) {
-      const std::string limit = limit_reached(verdict);
-      const bool ends = !limit.empty() || (own && schedule_.ends(model, stage));
+      const bool ends = note_final_limit(verdict, finding) || (own && schedule_.ends(model, stage));
       if (ends || stage == Stage::trial) platform::give_back_memory();
       if (!ends) return;
-      verdict.reason = limit.empty() ? finding.reason : limit;
+      verdict.reason = finding.reason;
+      verdict.limit = finding.limit;
       verdict.engine = method_prefix() + finding.engine;
       for (Row& same : rows_) {
         if (&same != &row && *same.verdict->model == *verdict.model) *same.verdict = verdict;
@@ -218,12 +229,14 @@ class Decisions {
       if (ordered && follows.witness.empty()) {
         verdict.answer = Answer::satisfied;
         verdict.reason.clear();
+        verdict.limit.reset();
         verdict.engine = std::move(follows.engine);
         verdict.unchecked = by.unchecked;
       } else if (check_evidence(verdict, follows)) {
         verdict.witness = std::move(follows.witness);
         if (by.unchecked.empty()) verdict.unchecked.clear();  // the stronger witness proves it
       }
+      if (verdict.answer != Answer::unknown) verdict.implied_by = by.model;
       close(row);
     }
   }
@@ -279,10 +292,12 @@ class Decisions {
     }
     verdict.answer = finding.answer;
     verdict.reason.clear();
+    verdict.limit.reset();
     verdict.engine = finding.engine;
     return true;
   } catch (const std::bad_alloc&) {
     verdict = {.model = verdict.model, .reason = "out of memory", .spent = verdict.spent, .engine = "memory"};
+    verdict.limit = SpentLimit{SpentLimit::Kind::process_memory};
     return false;
   }
 

@@ -132,6 +132,22 @@ std::string Budget::reason() const {
   return {};
 }
 
+std::optional<SpentLimit> Budget::limit() const {
+  if (whole_ != nullptr) return whole_->limit();
+  switch (state_.load(std::memory_order_relaxed)) {
+    case State::running:
+    case State::turn:
+    case State::stopped: break;
+    case State::interrupted: return SpentLimit{.kind = SpentLimit::Kind::interrupt};
+    case State::time: return SpentLimit{.kind = SpentLimit::Kind::time, .time = *allowed_};
+    case State::search_time: return SpentLimit{.kind = SpentLimit::Kind::time, .time = *limits_.search_time};
+    case State::memory: return SpentLimit{.kind = SpentLimit::Kind::memory, .memory_bytes = limits_.memory_bytes};
+    case State::search_memory: return SpentLimit{.kind = SpentLimit::Kind::memory, .memory_bytes = limits_.search_memory};
+    case State::process_memory: return SpentLimit{.kind = SpentLimit::Kind::process_memory};
+  }
+  return std::nullopt;
+}
+
 void Budget::phase(const char* name, std::uint64_t total) const {
   if (limits_.progress == nullptr) return;
   limits_.progress->done.store(0, std::memory_order_relaxed);

@@ -44,6 +44,19 @@ struct Limits {
   bool explain_briefly = false;
 };
 
+/// The limit that has ended a decision.
+struct SpentLimit {
+  enum class Kind : std::uint8_t {
+    time,            ///< `time` or `search_time` of the Limits
+    memory,          ///< `memory_bytes` or `search_memory`
+    process_memory,  ///< the ceiling of the gauge, or an allocation failed
+    interrupt,
+  };
+  Kind kind = Kind::time;
+  std::chrono::nanoseconds time{0};  ///< of Kind::time
+  std::size_t memory_bytes = 0;      ///< of Kind::memory
+};
+
 /// The running account of one decision against its limits: asked often, cheap to ask, safe to share between threads.
 ///
 ///     if (budget.spent()) return Finding::unknown("zones", budget.reason());
@@ -75,6 +88,8 @@ class Budget {
   void stop() { state_.store(State::stopped, std::memory_order_relaxed); }
 
   [[nodiscard]] std::string reason() const;  ///< why it is spent, for people
+  /// Why it is spent, for programs. Nothing if no limit was reached, as after stop() or at the end of a turn.
+  [[nodiscard]] std::optional<SpentLimit> limit() const;
   [[nodiscard]] unsigned jobs() const { return limits_.jobs; }
   [[nodiscard]] const Limits& limits() const { return limits_; }
   [[nodiscard]] std::size_t memory_left() const;

@@ -172,7 +172,9 @@ Finding Schedule::search_for_a_turn(const Model& model, std::uint64_t steps, Bud
   limits.jobs = 1;
   Budget one_thread(limits, budget.time_left());
   Budget turn(one_thread, steps);
-  return orders_sessions(model) ? in_parts(model, Stage::search, turn) : on_path(model, Path::search, turn);
+  Finding finding = orders_sessions(model) ? in_parts(model, Stage::search, turn) : on_path(model, Path::search, turn);
+  finding.limit = one_thread.limit();
+  return finding;
 }
 
 Finding Schedule::attempt(const Model& model, Stage stage, Budget& budget) {

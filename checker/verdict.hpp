@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "checker/history/ids.hpp"
+#include "checker/limits.hpp"
 #include "checker/models/catalogue.hpp"
 
 namespace clio {
@@ -98,6 +99,10 @@ struct Counterexample {
   /// others, such as a failed write.
   std::vector<OpId> shown = {};
   std::vector<std::string> remarks = {};  ///< one short sentence each, on what else was considered: other sources, timed-out operations
+  /// Why the validator has not confirmed it, if one of these is the reason. `degraded` says it in words.
+  enum class Unvalidated : std::uint8_t { other, too_large, out_of_time, only_as_built_in };
+  Unvalidated unvalidated = Unvalidated::other;
+  bool disputed = false;  ///< the validator contradicts the violation or its cycle, which is a bug of Clio
 };
 
 /// "lost-update (G-single)": the usual name, and the class where there is one.
@@ -115,6 +120,8 @@ struct Verdict {
   std::optional<Counterexample> counterexample;  ///< violated
   std::chrono::nanoseconds spent{0};
   std::string engine;                            ///< which engine answered
+  std::optional<SpentLimit> limit = std::nullopt;  ///< unknown: the limit that ended the decision, if one did
+  const Model* implied_by = nullptr;             ///< the model whose verdict this one follows from; null: it was decided by itself
 };
 
 }  // namespace clio

@@ -70,8 +70,10 @@ class ValueSorter {
     }
     for (const auto& [operation, habit] : habits_) {
       if (!habit.unanswered) continue;
-      builder_.header().notes.push_back("no completion of " + operation + " has an answer, so any answer of " + options_.object->name() +
-                                        " counts as right; to have answers judged, write them in a field \"result\"");
+      add_note(builder_.header(), {"unanswered-completions",
+                                   "no completion of " + operation + " has an answer, so any answer of " + options_.object->name() +
+                                       " counts as right; to have answers judged, write them in a field \"result\"",
+                                   "no " + operation + " has an answer, so any counts as right; write it in \"result\""});
     }
     return std::move(errors_);
   }

@@ -14,7 +14,8 @@ namespace clio {
 /// text that is no history, would pass. `where` goes before the message.
 [[nodiscard]] inline HistoryOrErrors with_some_operation(HistoryOrErrors history, std::string_view text, const std::string& where = {}) {
   if (!history || !history->empty() || text.find_first_not_of(" \t\r\n") == std::string_view::npos) return history;
-  return Unexpected(std::vector<InputError>{{0, where + "found no operation; expected at least one (was the file cut off?)"}});
+  return Unexpected(std::vector<InputError>{
+      {0, where + "found no operation; expected at least one (was the file cut off?)", InputError::Kind::no_operation}});
 }
 
 /// The same of a folder; the message names the first file that has something in it.

@@ -36,7 +36,8 @@ class TreeReader {
   /// The lexer's fault. Where the text ends too early, it speaks of a file; this is a line.
   bool faulty() {
     if (lexer_.begin() == text_.size()) return fail(text_.size(), "found the end of the line; expected " + std::string(lexer_.json_expected()));
-    return fail(lexer_.fault().position, lexer_.fault().message);
+    fault_ = {lexer_.fault().position, lexer_.fault().message, lexer_.fault().hint == edn::kCutOff};
+    return false;
   }
 
   /// The value whose first token the lexer has handed out.

@@ -36,6 +36,7 @@ struct Json::Member {
 struct JsonFault {
   std::size_t position = 0;  ///< in bytes from the beginning of the text
   std::string message;       ///< what was found and what was expected
+  bool open_string = false;  ///< the text ends within a string
 };
 
 inline constexpr std::size_t kJsonDepthMax = 24;

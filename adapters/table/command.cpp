@@ -39,15 +39,18 @@ std::string typed(const std::string& clio, std::string_view word) {
   return clio + "=" + (hard ? "WORD" : std::string(word));
 }
 
-std::string command(const ReadOptions& options, const std::vector<std::pair<std::string, std::string>>& more) {
+std::string columns_option(const ReadOptions& options, const std::vector<std::pair<std::string, std::string>>& more) {
   std::vector<std::pair<std::string, std::string>> short_words = more;
   for (auto& [clio, word] : short_words) {
     if (word.size() > kShownInCommand) word = "WORD";  // nobody types that
   }
+  return "--columns " + shell_quoted(mapping_text(options, short_words)) + object_option(options);
+}
+
+std::string command(const ReadOptions& options, const std::vector<std::pair<std::string, std::string>>& more) {
   const bool named = std::none_of(options.file.begin(), options.file.end(), is_control) && !options.file.empty() && options.file != "-" &&
                      options.file.size() <= kShownInCommand && !first_invalid_utf8(options.file);
-  return "clio check --columns " + shell_quoted(mapping_text(options, short_words)) + object_option(options) + " " +
-         (named ? shell_quoted(options.file) : "FILE");
+  return "clio check " + columns_option(options, more) + " " + (named ? shell_quoted(options.file) : "FILE");
 }
 
 std::string mapping_text(const ReadOptions& options, const std::vector<std::pair<std::string, std::string>>& more) {

@@ -432,42 +432,55 @@ void TableReader::look_at_object() {
 }
 
 void TableReader::write_notes() {
-  std::vector<std::string>& notes = builder_.header().notes;
+  Header& header = builder_.header();
   std::vector<std::size_t> left_out = unknown_;
   std::erase_if(left_out, [&](std::size_t c) { return columns_[c].used || columns_.says_the_same_everywhere(c); });
   if (!left_out.empty()) {
     const bool one = left_out.size() == 1;
-    notes.push_back("the column" + std::string(one ? " " : "s ") + columns_.list(left_out) + (one ? " was" : " were") +
-                    " left out, as Clio does not need or know " + (one ? "it" : "them") + ": --columns says what a column holds, such as " +
-                    type("ignore", columns_[left_out.front()].name));
+    const std::string& first = columns_[left_out.front()].name;
+    const std::string what =
+        "the column" + std::string(one ? " " : "s ") + columns_.list(left_out) + (one ? " was" : " were") + " left out";
+    add_note(header, {"unknown-columns",
+                      what + ", as Clio does not need or know " + (one ? "it" : "them") + ": --columns says what a column holds, such as " +
+                          type("ignore", first),
+                      what + "; to confirm that, add " + columns_option(options_, {{"ignore", first}})});
   }
   if (errors_said_ != 0) {
-    notes.push_back(std::to_string(errors_said_) + (errors_said_ == 1 ? " operation is" : " operations are") +
-                    " taken as unknown, as the column " + shown(columns_[column_of_error_].name) + " says what went wrong, such as " +
-                    shown(an_error_) + "; if it certainly did not take effect, type: " + type("fail", an_error_));
+    const std::string what = std::to_string(errors_said_) + (errors_said_ == 1 ? " operation is" : " operations are") + " taken as unknown";
+    add_note(header, {"errors-as-unknown",
+                      what + ", as the column " + shown(columns_[column_of_error_].name) + " says what went wrong, such as " +
+                          shown(an_error_) + "; if it certainly did not take effect, type: " + type("fail", an_error_),
+                      what + "; if it failed, add " + columns_option(options_, {{"fail", std::string(an_error_)}})});
   }
   if (rows_left_out_ != 0) {
-    notes.push_back(std::to_string(rows_left_out_) + (rows_left_out_ == 1 ? " row was" : " rows were") +
-                    " left out, as no operation stands there (first: line " + std::to_string(first_left_out_) + ")");
+    header.notes.push_back(std::to_string(rows_left_out_) + (rows_left_out_ == 1 ? " row was" : " rows were") +
+                           " left out, as no operation stands there (first: line " + std::to_string(first_left_out_) + ")");
   }
-  if (results_left_out_ != 0) notes.push_back("what changes returned was left out, such as the result " + shown(a_result_));
+  if (results_left_out_ != 0) header.notes.push_back("what changes returned was left out, such as the result " + shown(a_result_));
   if (times_.whole_minutes()) {
-    notes.push_back(
-        "the times have no seconds, so operations of one minute count as concurrent, which hides violations: show the seconds "
-        "before saving (in a spreadsheet, as hh:mm:ss.000)");
+    add_note(header,
+             {"whole-minutes",
+              "the times have no seconds, so operations of one minute count as concurrent, which hides violations: show the seconds "
+              "before saving (in a spreadsheet, as hh:mm:ss.000)",
+              "the times have no seconds, which hides violations; save them as hh:mm:ss.000"});
   }
   if (point_ == Field::time && columns_.has(Field::duration) && !columns_.events()) {
     const std::string& name = columns_[Field::time].name;
-    notes.push_back("nobody says whether the time in the column " + shown(name) +
-                    " is that of the call or that of the return, so linearizable "
-                    "and all models of real time are left out; with the column " +
-                    shown(columns_[Field::duration].name) + " either is enough: " + type("return", name) +
-                    " (as logs have it), or call=" + name);
+    add_note(
+        header,
+        {"no-time-columns",
+         "nobody says whether the time in the column " + shown(name) +
+             " is that of the call or that of the return, so linearizable "
+             "and all models of real time are left out; with the column " +
+             shown(columns_[Field::duration].name) + " either is enough: " + type("return", name) + " (as logs have it), or call=" + name,
+         "no real time; if the times are of returns, add " + columns_option(options_, {{"return", name}}) + " (else call=" + name + ")"});
   } else if (!timed_ && builder_.size() != 0) {
-    notes.push_back(
-        (point_ ? "the column " + shown(columns_[*point_].name) + " holds one time for each operation, not those of its call and its return"
-                : std::string("no columns hold the times of calls and returns")) +
-        ", so linearizable and all models of real time are left out: name them with --columns call=COLUMN,return=COLUMN");
+    add_note(header, {"no-time-columns",
+                      (point_ ? "the column " + shown(columns_[*point_].name) +
+                                    " holds one time for each operation, not those of its call and its return"
+                              : std::string("no columns hold the times of calls and returns")) +
+                          ", so linearizable and all models of real time are left out: name them with --columns call=COLUMN,return=COLUMN",
+                      "no times of calls and returns, so no real time; add --columns call=COLUMN,return=COLUMN"});
   }
 }
 

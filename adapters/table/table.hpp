@@ -68,6 +68,8 @@ class Source {
 
 /// `clio check --columns ... FILE`, with what the user has mapped already and with `more` (Clio's word, the file's word).
 [[nodiscard]] std::string command(const ReadOptions& options, const std::vector<std::pair<std::string, std::string>>& more);
+/// Only the options of that command.
+[[nodiscard]] std::string columns_option(const ReadOptions& options, const std::vector<std::pair<std::string, std::string>>& more);
 
 /// The same mapping alone, as a value of --columns.
 [[nodiscard]] std::string mapping_text(const ReadOptions& options, const std::vector<std::pair<std::string, std::string>>& more);

@@ -108,6 +108,7 @@ class Decision {
     }
     verdict_.answer = finding.answer;
     verdict_.reason = finding.reason;
+    if (finding.answer == Answer::unknown) verdict_.limit = budget_.limit();
     verdict_.engine = finding.engine;
   }
 
@@ -154,6 +155,7 @@ Verdict decide(const BaseRelations& relations, const Model& model, const CheckOp
     if (linearizable != nullptr && linearizable->answer == Answer::satisfied && follows_from_linearizable(history)) {
       verdict.answer = Answer::satisfied;
       verdict.engine = "linearizable holds";
+      verdict.implied_by = linearizable->model;
       verdict.unchecked = linearizable->unchecked;
     } else if (model.change == Change::settled) {
       decision.eventual(finals.reads);
@@ -164,7 +166,7 @@ Verdict decide(const BaseRelations& relations, const Model& model, const CheckOp
     }
   } catch (const std::bad_alloc&) {
     platform::give_back_memory();
-    verdict = {.model = &model, .reason = "out of memory", .engine = "memory"};
+    verdict = {.model = &model, .reason = "out of memory", .engine = "memory", .limit = SpentLimit{SpentLimit::Kind::process_memory}};
   }
   if (verdict.answer == Answer::satisfied && !finals.unread.empty()) {
     verdict = {.model = &model, .reason = without_final_read(history, finals.unread), .applies = false};
@@ -178,6 +180,8 @@ void refute_linearizable(const History& history, const Verdict& row, Verdict& li
   if (!linearizable.applies || !follows_from_linearizable(history)) return;
   linearizable.answer = Answer::violated;
   linearizable.reason.clear();
+  linearizable.limit.reset();
+  linearizable.implied_by = row.model;
   linearizable.engine = std::string(row.model->id) + " is violated";
   linearizable.counterexample = row.counterexample;
 }

@@ -118,7 +118,10 @@ class Explainer {
       sum_only_ = true;
       result_ = {.operations = core, .degraded = "not minimal: a sum depends on all its additions"};
       result_.validated = validate::confirm_impossible_sum(view_, reads[0]) == Confirmation::confirmed;
-      if (!result_.validated) result_.degraded += "; not validated: too many operations to try every case";
+      if (!result_.validated) {
+        result_.degraded += "; not validated: too many operations to try every case";
+        result_.unvalidated = Counterexample::Unvalidated::too_large;
+      }
     } else if (object == Object::register_) {
       result_ = explain(view_, kLinearizable, core, decide_by_schedule, remaining(), view_, finding.first_wrong);
     } else {

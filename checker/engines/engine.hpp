@@ -32,6 +32,8 @@ struct Finding {
   std::string engine;
   /// Violated, if a search by real time tells it: the first operation to return whose answer no order explains along with the earlier ones.
   OpId first_wrong = kNoOp;
+  /// Unknown: the limit that was reached. Whoever owns the budget sets it, not the engine.
+  std::optional<SpentLimit> limit = std::nullopt;
 
   static Finding satisfied(std::string engine, std::vector<OpId> witness = {}) {
     return {.answer = Answer::satisfied, .reason = {}, .witness = std::move(witness), .sources = {}, .core = {}, .engine = std::move(engine)};

@@ -46,9 +46,21 @@ void degrade(Counterexample& counterexample, const std::string& why) {
   counterexample.degraded += why;
 }
 
-std::string why_undecided(Budget& budget) {
-  if (!budget.spent()) return "too many operations to try every case";
-  return budget.time_left() == std::chrono::nanoseconds(0) ? "the time for explaining was over" : budget.reason();
+void leave_unvalidated(Counterexample& counterexample, Budget& budget) {
+  if (!budget.spent()) {
+    counterexample.unvalidated = Counterexample::Unvalidated::too_large;
+    degrade(counterexample, "not validated: too many operations to try every case");
+  } else if (budget.time_left() == std::chrono::nanoseconds(0)) {
+    counterexample.unvalidated = Counterexample::Unvalidated::out_of_time;
+    degrade(counterexample, "not validated: the time for explaining was over");
+  } else {
+    degrade(counterexample, "not validated: " + budget.reason());
+  }
+}
+
+void dispute(Counterexample& counterexample, const std::string& why) {
+  counterexample.disputed = true;
+  degrade(counterexample, why + " (a bug of Clio: please report it)");
 }
 
 void confirm(const History& history, const History& judged, const Model& model, Counterexample& counterexample, const Budget& budget) {
@@ -57,13 +69,14 @@ void confirm(const History& history, const History& judged, const Model& model, 
   switch (validate_counterexample(history, model, counterexample.operations, kValidatingStepsMax, &own)) {
     case Confirmation::confirmed: counterexample.validated = true; break;
     case Confirmation::confirmed_on_built_in:
+      counterexample.unvalidated = Counterexample::Unvalidated::only_as_built_in;
       degrade(counterexample, "not validated on the script itself, only on the built-in " + std::string(name_of(judged.object())) + " that it was recognised as");
       break;
-    case Confirmation::refuted: degrade(counterexample, "the validator does not see a violation in these operations (a bug of Clio: please report it)"); break;
-    case Confirmation::too_large: degrade(counterexample, "not validated: " + why_undecided(own)); break;
+    case Confirmation::refuted: dispute(counterexample, "the validator does not see a violation in these operations"); break;
+    case Confirmation::too_large: leave_unvalidated(counterexample, own); break;
   }
   if (const std::string wrong = validate_cycle(history, model, counterexample); !wrong.empty()) {
-    degrade(counterexample, "no cycle: the validator found that " + wrong + " (a bug of Clio: please report it)");
+    dispute(counterexample, "no cycle: the validator found that " + wrong);
     counterexample.cycle.clear();
   }
 }

@@ -119,13 +119,13 @@ std::string Words::answer(OpId reading, bool initial) const {
 }
 
 std::string Words::observed(OpId reading, bool initial) const {
-  if (history_->kind(reading) != Kind::cas) return (answer(reading, initial) == "no value" ? "found " : "read ") + answer(reading, initial);
+  if (history_->kind(reading) != Kind::cas) return (initial && observed_value(*history_, reading) == kNull ? "found " : "read ") + answer(reading, initial);
   if (is_failed_cas(*history_, reading)) return "found " + answer(reading, initial);
   return "replaced " + answer(reading, initial) + " with " + text(history_->value(reading));
 }
 
 std::string Words::met(OpId reading, bool initial) const {
-  const bool plain = history_->kind(reading) == Kind::read && answer(reading, initial) != "no value";
+  const bool plain = history_->kind(reading) == Kind::read && !(initial && observed_value(*history_, reading) == kNull);
   return (plain ? "read " : "found ") + answer(reading, initial);
 }
 

@@ -15,6 +15,7 @@
 #include "checker/history/history_column.hpp"
 #include "checker/history/ids.hpp"
 #include "checker/history/value.hpp"
+#include "checker/history/warning.hpp"
 #include "checker/support/result.hpp"
 
 namespace clio {
@@ -107,14 +108,23 @@ struct Header {
   std::shared_ptr<const UserObject> user;                  ///< exactly where `object` is a user's
   TimeUnit time_unit = {};
   std::optional<Time> staleness = std::nullopt;            ///< the bound of bounded-staleness, in the unit of the operations' times; not negative
+  std::vector<Warning> coded_notes = {};                   ///< those of `notes` that have a code of their own; add_note() fills both
 
   friend bool operator==(const Header&, const Header&) = default;
 };
+
+/// All notes of the header, each with its code.
+[[nodiscard]] std::vector<Warning> notes_of(const Header& header);
+/// The first note with this code of its own, or null.
+[[nodiscard]] const Warning* find_note(const Header& header, std::string_view code);
 
 /// What is wrong with an input, and where.
 struct InputError {
   std::size_t line = 0;  ///< 1-based, 0: the whole file
   std::string message;   ///< what was found and what was expected
+  /// The errors that callers treat in their own way.
+  enum class Kind : std::uint8_t { other, unknown_format, no_operation, out_of_memory };
+  Kind kind = Kind::other;
 
   friend bool operator==(const InputError&, const InputError&) = default;
 };

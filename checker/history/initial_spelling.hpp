@@ -21,8 +21,7 @@ inline constexpr std::string_view kInitialSpellingNote = "the initial value is w
 /// True if a read of the initial value is shown with that value, as its author wrote it, instead of "-".
 [[nodiscard]] inline bool spells_initial_value(const Header& header) {
   if (const std::string* word = header.initial.as_string(); word != nullptr && is_nil_word(*word)) return true;
-  return std::any_of(header.notes.begin(), header.notes.end(),
-                     [](const std::string& note) { return note.starts_with(kInitialSpellingNote); });
+  return find_note(header, "initial-spelling") != nullptr;
 }
 
 }  // namespace clio

@@ -25,10 +25,8 @@ namespace {
 
 /// The model over operations from which the verdict was inferred, or else its own.
 const Model& model_that_answered(const Verdict& verdict) {
-  for (const Model* model : operation_models()) {
-    if (verdict.engine == std::string(model->id) + " holds") return *model;
-  }
-  return *verdict.model;
+  const std::span<const Model* const> models = operation_models();
+  return std::find(models.begin(), models.end(), verdict.implied_by) != models.end() ? *verdict.implied_by : *verdict.model;
 }
 
 Finding finding_of_serial_order(const BaseRelations& relations, const Model& model, const Verdict& serial) {

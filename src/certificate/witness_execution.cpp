@@ -123,12 +123,7 @@ std::optional<Execution> of_finding(const Facts& facts, const Model& by, const F
 }
 
 /// The model from which the verdict was inferred, or else its own.
-const Model& decided_by(const Verdict& verdict) {
-  for (const Model* model : catalogue()) {
-    if (verdict.engine == std::string(model->id) + " holds") return *model;
-  }
-  return *verdict.model;
-}
+const Model& decided_by(const Verdict& verdict) { return verdict.implied_by != nullptr ? *verdict.implied_by : *verdict.model; }
 
 /// For a model over the operations of registers.
 std::optional<Execution> decided_again(const BaseRelations& relations, const Facts& facts, const Verdict& verdict, Budget& budget) {

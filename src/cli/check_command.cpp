@@ -113,6 +113,7 @@ class CheckCommand final : public Command {
     command.add_option("--trace", trace_, "Show this trace of 'clio record --trace' in the report of one history")->default_str("trace.jsonl beside the history")->type_name("FILE")->group(kOutput);
     command.add_option("--dot", dot_, "Write the counterexamples as a Graphviz graph")->type_name("OUT")->group(kOutput);
     command.add_option("--certificate", certificate_, "Write a certificate of one verdict, which 'clio verify' can check")->type_name("OUT")->group(kOutput);
+    CLI::Option* json_file = command.add_option("--json-file", json_file_, "Write the verdicts as JSON, besides the usual output")->type_name("OUT")->group(kOutput);
     command.add_option("--junit", junit_, "Write the verdicts as JUnit XML")->type_name("OUT")->group(kOutput);
     colour_.add(command);
     limits_.add(command);
@@ -123,7 +124,7 @@ class CheckCommand final : public Command {
     input_.add_reading(command);
     slice_.add(command);
     command.add_option("--shard", shard_, "Check only share K of N of the keys, such as 3/8, and print JSON for --merge")->type_name("K/N")->group(kSeveral);
-    command.add_flag("--merge", merge_, "Combine the results of all shards, given as PATHs")->group(kSeveral);
+    command.add_flag("--merge", merge_, "Combine the results of all shards, given as PATHs")->excludes(json_file)->group(kSeveral);
     CLI::Option* join = command.add_flag("--join", join_, "Check all files together, as parts of one run")->excludes("--shard", "--merge")->group(kSeveral);
     add_choice(command, "--join-processes", join_processes_, {"shared", "per-file"}, "With --join, whether a process name in several files is one client or a different one in each file")->default_str("refuse if it matters")->needs(join)->group(kSeveral);
     add_choice(command, "--join-times", join_times_, {"shared", "none"}, "With --join, whether the files share one clock, or their times are ignored")->default_str("shared, but refuse if in doubt")->needs(join)->group(kSeveral);
@@ -147,6 +148,7 @@ class CheckCommand final : public Command {
     OutputFile* const page = output("--report", report_, Derived::page);
     OutputFile* const dot = output("--dot", dot_, Derived::graph);
     OutputFile* const junit = output("--junit", junit_, Derived::junit);
+    OutputFile* const json = output("--json-file", json_file_, Derived::verdicts);
     OutputFile* const certificate = output("--certificate", certificate_, Derived::certificate);
     std::optional<HtmlReport> html;
     if (page) html.emplace(page->stream());
@@ -197,11 +199,13 @@ class CheckCommand final : public Command {
             text_.longer_search = json_options_.longer_search =
                 longer_search(*command_, join_ ? input_.given() : std::vector{judgement.path}, open_models(judgement.verdicts));
             report(judgement, question.options.limits, console);
+            if (json) json->stream() << judgement_json(judgement, json_options_) << '\n';
             if (html) html->add(judgement, extras_of(judgement));
             if (certificate && judgement.judged()) certify(judgement, *certificate, console);
           });
     }
     if (!json_) summarise(console);
+    if (json) json->commit();
     // Where no file was there to be read, there is nothing to report. A history that cannot be read is reported: CI shows it.
     if (std::all_of(inputs.begin(), inputs.end(), [](const Input& input) { return input.error.has_value(); })) return outcome_;
     if (html) {
@@ -398,7 +402,7 @@ class CheckCommand final : public Command {
   JsonOptions json_options_;
   bool events_ = false, no_explain_ = false, proof_ = false;
   bool json_ = false, witness_ = false, picture_ = false, no_picture_ = false;
-  std::string report_, trace_, dot_, junit_, certificate_;
+  std::string report_, trace_, dot_, junit_, json_file_, certificate_;
 
   TextOptions text_;
   FilePlaces places_;  ///< with --join

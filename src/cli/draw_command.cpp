@@ -78,7 +78,7 @@ class DrawCommand final : public Command {
     Judgement judgement = judged(console, history, models);
     judgement.warnings.clear();
     warn_of_unused_durations(judgement, {.staleness = reading.staleness});  // marks of final reads show in every picture
-    for (const std::string& warning : judgement.warnings) console.err << printable(path_) << ": " << warning << '\n';
+    for (const Warning& warning : judgement.warnings) console.err << printable(path_) << ": " << warning.text << '\n';
     if (!judgement.judged()) {
       console.err << printable(path_) << ": internal error: " << judgement.internal_error << '\n';
       return ExitStatus::internal;

@@ -28,6 +28,7 @@ constexpr std::array<std::string_view, 2> kTikz{".tex", ".tikz"};
 constexpr std::array<std::string_view, 1> kCharts{".json"};
 constexpr std::array<std::string_view, 1> kDrawing{".txt"};
 constexpr std::array<std::string_view, 1> kTrace{".trace"};
+constexpr std::array<std::string_view, 1> kVerdicts{".json"};
 
 constexpr std::array kDerived{Derived::page, Derived::graph,  Derived::junit,   Derived::certificate, Derived::svg,
                               Derived::tikz, Derived::charts, Derived::drawing, Derived::trace};
@@ -104,6 +105,7 @@ const DerivedNames& names_of(Derived kind) {
       {"the data of plots", "plots.json", Extensions(kCharts)},
       {"a drawing", "drawing.txt", Extensions(kDrawing)},
       {"a trace", "run.trace", Extensions(kTrace)},
+      {"verdicts in JSON", "verdicts.json", Extensions(kVerdicts)},
   };
   return kNames[static_cast<std::size_t>(kind)];
 }
@@ -130,6 +132,7 @@ bool is_derived(Derived kind, std::string_view path, std::string_view beginning)
       return beginning == "[]\n" || (beginning.starts_with("[{\"id\":\"") && beginning.find("\"series\":[") != std::string_view::npos);
     case Derived::drawing: return is_drawing(path, beginning);
     case Derived::trace: return beginning.starts_with("{\"at\":") && beginning.find("\"event\":") != std::string_view::npos;
+    case Derived::verdicts: return beginning.starts_with(R"({"schema":1,"history":)");
   }
   return false;
 }

@@ -7,7 +7,7 @@
 namespace clio {
 
 /// What Clio makes from histories and can make again: a newer file may replace an older one of its kind, and nothing else.
-enum class Derived { page, graph, junit, certificate, svg, tikz, charts, drawing, trace };
+enum class Derived { page, graph, junit, certificate, svg, tikz, charts, drawing, trace, verdicts };
 
 /// A kind as messages name it, and how such files are usually called.
 struct DerivedNames {

@@ -59,7 +59,7 @@ std::string longer_search(const CLI::App& check, std::span<const std::string> pa
   for (const CLI::Option* option : check.get_options()) {
     const std::string name = option->get_name();
     const bool replaced = option->get_positional() || limits.contains(name) || (narrowed && name == "--model");
-    const bool for_report = name == "--report" || name == "--trace" || name == "--dot" || name == "--junit";
+    const bool for_report = name == "--report" || name == "--trace" || name == "--dot" || name == "--junit" || name == "--json-file";
     const bool for_decided =
         narrowed && ((name == "--staleness" && !is_open(kBoundedStaleness)) || (name == "--settled-after" && !is_open(kEventual)));
     if (option->count() > 0 && !replaced && !for_report && !for_decided) command += as_given(*option);

@@ -306,6 +306,7 @@ class WatchCommand final : public Command {
         {"event", how}, {"line", watch.lines()}, {"operations", watch.operations()}, {"models", std::move(models)}};
     if (!watch.cut_off().empty()) {
       event["warnings"].push_back(watch.cut_off());
+      event["warning_codes"].push_back("cut-off");
       text += "  warning: " + watch.cut_off() + "\n";
     }
     console.out << (json_ ? json_line(event) + "\n" : text);

@@ -3,7 +3,7 @@
 #include "src/judgement/advice.hpp"
 
 #include <algorithm>
-#include <cstdlib>
+#include <chrono>
 #include <new>
 #include <string_view>
 #include <unordered_set>
@@ -21,14 +21,6 @@ namespace clio {
 namespace {
 
 constexpr std::size_t kManyTimeouts = 10;
-
-/// The number that follows one of two beginnings of a reason, as Budget::reason() words them.
-std::optional<double> limit_in(const std::string& reason, std::string_view given, std::string_view by_default) {
-  for (const std::string_view beginning : {given, by_default}) {
-    if (reason.starts_with(beginning)) return std::strtod(reason.substr(beginning.size()).c_str(), nullptr);
-  }
-  return std::nullopt;
-}
 
 std::string share_of(std::size_t some, std::size_t all, std::string_view noun) {
   return std::to_string(some) + " of " + counted(all, noun);
@@ -168,15 +160,16 @@ OpenModels open_models(std::span<const Verdict> verdicts) {
   for (const Verdict& verdict : verdicts) {
     if (verdict.answer != Answer::unknown || !verdict.applies) continue;
     if (*verdict.model == kKafka) continue;  // it lacks polls, not time
-    const std::string& reason = verdict.reason;
-    if (reason == "interrupted") return {};
     open.models.push_back(verdict.model);
-    if (reason == "out of memory" || reason.ends_with("for the whole process was reached")) {
-      open.out_of_memory = true;
-    } else if (const auto mib = limit_in(reason, "the memory limit of ", "the search took more than ")) {
-      open.mib = std::max(open.mib.value_or(0), static_cast<std::uint64_t>(*mib));
-    } else if (const auto seconds = limit_in(reason, "the time limit of ", "the search took longer than ")) {
-      open.seconds = std::max(open.seconds.value_or(0), *seconds);
+    if (!verdict.limit) continue;
+    const SpentLimit& limit = *verdict.limit;
+    switch (limit.kind) {
+      case SpentLimit::Kind::interrupt: return {};
+      case SpentLimit::Kind::process_memory: open.out_of_memory = true; break;
+      case SpentLimit::Kind::memory: open.mib = std::max<std::uint64_t>(open.mib.value_or(0), limit.memory_bytes >> 20); break;
+      case SpentLimit::Kind::time:
+        open.seconds = std::max(open.seconds.value_or(0), std::chrono::duration<double>(limit.time).count());
+        break;
     }
   }
   return open;

@@ -92,27 +92,34 @@ std::string some_operations(const History& history, const std::vector<OpId>& ope
   return listed(names);
 }
 
-std::vector<std::string> warnings_beside_eventual(const Judgement& judgement) {
+std::vector<Warning> warnings_beside_eventual(const Judgement& judgement) {
   const Verdict* const verdict = verdict_on(judgement, kEventual);
   if (verdict == nullptr || !verdict->applies) return {};
   const History& history = judgement.history();
   if (const std::vector<OpId> duplicates = duplicate_dequeues(history); !duplicates.empty()) {
-    return {counted(duplicates.size(), "dequeue") +
-            " returned a duplicate, which eventual allows: " + some_operations(history, duplicates)};
+    return {Warning{"duplicate-dequeues", counted(duplicates.size(), "dequeue") +
+                                              " returned a duplicate, which eventual allows: " + some_operations(history, duplicates)}};
   }
   if (verdict->answer != Answer::satisfied || (history.object() != Object::register_ && history.object() != Object::set)) return {};
   const std::optional<LostWrites> lost = lost_writes(history);
   if (!lost || lost->count == 0) return {};
-  return {counted(lost->count, "acknowledged write") +
-          " lost against an older one, which eventual allows: " + some_operations(history, lost->writes)};
+  return {Warning{"lost-writes", counted(lost->count, "acknowledged write") +
+                                     " lost against an older one, which eventual allows: " + some_operations(history, lost->writes)}};
 }
 
 void warn_of_unused_durations(Judgement& judgement, const ReadOptions& reading) {
   const auto warn_unless_judged = [&](const std::string& flag, const Model& model, const char* otherwise) {
     if (!judgement.judged() || verdict_on(judgement, model) != nullptr) return;
     std::string why = judgement.classified ? not_applicable(judgement.history(), model) : "add it to -m";
-    if (why.empty()) why = otherwise;
-    judgement.warnings.push_back(flag + " changes no verdict, because " + std::string(model.id) + " was not judged: " + why);
+    const std::string start = flag + " changes no verdict, because ";
+    std::string brief;
+    if (why.empty()) {
+      why = otherwise;
+      if (model == kEventual) brief = start + why;
+    } else if (judgement.classified && model == kEventual && final_reads(judgement.history()).reads.empty()) {
+      brief = start + "no read is final";
+    }
+    judgement.warnings.push_back({"unused-duration", start + std::string(model.id) + " was not judged: " + why, brief});
   };
   if (reading.staleness) warn_unless_judged("--staleness", kBoundedStaleness, "ask for it with -m");
   if (reading.settled_after) warn_unless_judged("--settled-after", kEventual, "a key that was written has no final read");

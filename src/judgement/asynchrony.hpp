@@ -44,7 +44,7 @@ struct Excerpt {
 [[nodiscard]] std::string some_operations(const History& history, const std::vector<OpId>& operations);
 
 /// What eventual allows, but nobody should overlook: a register's later write that lost against an older one, and a queue's duplicates.
-[[nodiscard]] std::vector<std::string> warnings_beside_eventual(const Judgement& judgement);
+[[nodiscard]] std::vector<Warning> warnings_beside_eventual(const Judgement& judgement);
 
 /// Adds a warning for --staleness and for --settled-after if the model that it serves was not judged.
 void warn_of_unused_durations(Judgement& judgement, const ReadOptions& reading);

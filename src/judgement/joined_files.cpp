@@ -212,8 +212,10 @@ class Joiner {
     for (const JoinedFile& file : files_) {
       const Header& header = file.history.header();
       if (timed_) builder.header().clock_uncertainty = std::max(builder.header().clock_uncertainty, file.scaled(header.clock_uncertainty));
-      for (const std::string& note : header.notes) warnings_.push_back(file.path + ": " + note);
-      if (!header.cut_off.empty()) warnings_.push_back(file.path + ": " + header.cut_off);
+      for (const Warning& note : notes_of(header)) {
+        warnings_.push_back({note.code, file.path + ": " + note.text, note.brief.empty() ? "" : file.path + ": " + note.brief});
+      }
+      if (!header.cut_off.empty()) warnings_.push_back({"cut-off", file.path + ": " + header.cut_off});
       for (Annotation annotation : timed_ ? header.annotations : std::vector<Annotation>()) {
         annotation.begin = file.scaled(annotation.begin), annotation.end = file.scaled(annotation.end);
         builder.header().annotations.push_back(std::move(annotation));
@@ -241,7 +243,7 @@ class Joiner {
     return "Operation " + joined(all, ", ") + ".";
   }
   [[nodiscard]] FilePlaces all_places() && { return std::move(places_); }
-  [[nodiscard]] const std::vector<std::string>& warnings() const { return warnings_; }
+  [[nodiscard]] const std::vector<Warning>& warnings() const { return warnings_; }
 
  private:
   void choose_times(JoinOptions::Times said) {
@@ -250,7 +252,7 @@ class Joiner {
     const auto without = std::find_if(files_.begin(), files_.end(),
                                       [](const JoinedFile& file) { return file.format->id == "lecture" || !time_span_of(file.history); });
     if (without != files_.end()) {
-      warnings_.push_back(without->path + " has no times of a clock, so the files were joined without real time");
+      warnings_.push_back({"joined-without-times", without->path + " has no times of a clock, so the files were joined without real time"});
       return;
     }
     timed_ = true;
@@ -318,7 +320,7 @@ class Joiner {
   bool timed_ = false, per_file_ = false;
   std::set<std::string> renamed_;
   FilePlaces places_;
-  std::vector<std::string> warnings_;
+  std::vector<Warning> warnings_;
 };
 
 }  // namespace
@@ -330,7 +332,7 @@ Judgement judge_joined(const std::vector<std::string>& paths, const Format* form
   const auto refused = [](const std::string& path, InputError error) { return Judgement{.path = path, .error = std::move(error)}; };
   try {
     std::vector<JoinedFile> files;
-    std::vector<std::string> notes;
+    std::vector<Warning> notes;
     std::set<std::filesystem::path> seen;
     ReadOptions of_file = reading;  // durations are applied to the joined history: a key's last write may be in any file
     of_file.staleness = of_file.settled_after = std::nullopt;
@@ -341,7 +343,7 @@ Judgement judge_joined(const std::vector<std::string>& paths, const Format* form
       Result<Loaded, std::vector<InputError>> loaded = load(path, format, of_file);
       if (!loaded) return refused(path, loaded.error().front());
       if (loaded->history.empty())
-        notes.push_back(path + " has no operations");
+        notes.push_back({"empty-file", path + " has no operations"});
       else
         files.push_back({.path = path, .history = std::move(loaded->history), .format = loaded->format, .read_as = loaded->read_as});
     }
@@ -351,7 +353,7 @@ Judgement judge_joined(const std::vector<std::string>& paths, const Format* form
     if (std::any_of(files.begin(), files.end(), [&](const JoinedFile& file) { return file.read_as != read_as; })) {
       read_as.clear();
       for (const JoinedFile& file : files) {
-        if (!file.read_as.empty()) notes.push_back(file.path + " was read as --columns " + shell_quoted(file.read_as));
+        if (!file.read_as.empty()) notes.push_back({"read-as", file.path + " was read as --columns " + shell_quoted(file.read_as)});
       }
     }
     Joiner joiner(std::move(files), options, question);

@@ -44,22 +44,26 @@ std::string given_up(const Judgement& judgement) {
 }
 
 /// What weakens the verdicts.
-void warn(Judgement& judgement, const Question& question, std::vector<LintFinding> findings) {
+void warn(Judgement& judgement, const Question& question, const std::vector<LintFinding>& findings) {
   if (!question.slice.everything()) {
-    judgement.warnings.push_back("only a slice was judged (" + describe(question.slice) + "): a slice can hide or invent violations");
+    const std::string what = "only a slice was judged (" + describe(question.slice) + ")";
+    judgement.warnings.push_back(
+        {"slice", what + ": a slice can hide or invent violations", what + ", which can hide or invent violations"});
   }
-  if (judgement.history().empty()) judgement.warnings.push_back("the history has no operations: every model holds, and nothing is proved");
+  if (judgement.history().empty()) judgement.warnings.push_back(no_operations());
   if (const std::string ids = given_up(judgement); !ids.empty()) {
-    judgement.warnings.push_back("models that a short search did not decide are left out; to search in full, add -m " + ids);
+    judgement.warnings.push_back({"models-left-out",
+                                  "models that a short search did not decide are left out; to search in full, add -m " + ids,
+                                  "some models are left out after a short search; add -m " + ids});
   }
   // If nothing was decided, the advice tells of repeated values, and no verdict is there for them to weaken.
   const std::size_t open = open_models(judgement.verdicts).models.size();
-  for (LintFinding& finding : findings) {
+  for (const LintFinding& finding : findings) {
     if (finding.rule == "repeated-values" && open == judgement.verdicts.size()) continue;
-    if (finding.rule != "no-operations") judgement.warnings.push_back(std::move(finding.message));
+    if (finding.rule != "no-operations") judgement.warnings.push_back(warning_of(finding));
   }
   if (!question.warn) return;
-  for (std::string& warning : warnings_beside_eventual(judgement)) judgement.warnings.push_back(std::move(warning));
+  for (Warning& warning : warnings_beside_eventual(judgement)) judgement.warnings.push_back(std::move(warning));
 }
 
 /// k = 1 is linearizability, which may be known already, or known to be beyond the limits. A measure beside the verdicts gets less than
@@ -104,9 +108,11 @@ void compare_with_elle(Judgement& judgement, const BaseRelations& relations, con
                            Pair{&kSnapshotIsolation, &kAdyaSnapshotIsolation, "PL-SI", "snapshot isolation"}}) {
     const Verdict* ours = verdict_on(judgement, *pair.ours);
     if (!question.warn || ours == nullptr || ours->answer != Answer::violated || !holds(*pair.theirs, *ours)) continue;
-    judgement.warnings.push_back(std::string(pair.ours->id) + " is violated, but " + std::string(pair.theirs->id) + " (" +
-                                 std::string(pair.class_of_adya) + ") holds, and that is what Elle and its users call " +
-                                 std::string(pair.name) + ": it does not keep the order of each client");
+    judgement.warnings.push_back({"holds-for-elle",
+                                  std::string(pair.ours->id) + " is violated, but " + std::string(pair.theirs->id) + " (" +
+                                      std::string(pair.class_of_adya) + ") holds, and that is what Elle and its users call " +
+                                      std::string(pair.name) + ": it does not keep the order of each client",
+                                  std::string(pair.theirs->id) + " holds, which is what Elle calls " + std::string(pair.name)});
     return;  // of the weaker model the same is true
   }
 }
@@ -187,7 +193,7 @@ Judgement judge(std::string path, const History& history, const Question& questi
 
 ExitStatus exit_status_of(const Judgement& judgement) {
   if (!judgement.internal_error.empty()) return ExitStatus::internal;
-  if (judgement.error) return judgement.error->message == out_of_memory().message ? ExitStatus::undecided : ExitStatus::unusable;
+  if (judgement.error) return judgement.error->kind == InputError::Kind::out_of_memory ? ExitStatus::undecided : ExitStatus::unusable;
   ExitStatus outcome = ExitStatus::holds;
   for (const Verdict& verdict : judgement.verdicts) {
     switch (verdict.answer) {
@@ -210,6 +216,8 @@ ExitStatus worse(ExitStatus a, ExitStatus b) {
 }
 
 int exit_status(ExitStatus outcome) { return static_cast<int>(outcome); }
+
+Warning no_operations() { return {"no-operations", "the history has no operations: every model holds, and nothing is proved"}; }
 
 std::size_t pending_count(const History& history) {
   std::size_t pending = 0;

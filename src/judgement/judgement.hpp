@@ -30,7 +30,7 @@ struct Judgement {
   std::optional<InputError> error;  ///< unreadable input: nothing below has a meaning
   std::string internal_error;       ///< our own failure: likewise
   bool classified = false;          ///< nobody asked for particular models
-  std::vector<std::string> warnings;
+  std::vector<Warning> warnings;
   std::string read_as;            ///< as in Loaded
   std::vector<Verdict> verdicts;  ///< in the order asked, or in table order
   std::vector<const Model*> strongest;
@@ -66,6 +66,9 @@ enum class ExitStatus : std::uint8_t {
 [[nodiscard]] ExitStatus worse(ExitStatus a, ExitStatus b);
 /// 0 holds, 1 violated, 2 unusable, 3 undecided, 4 internal: a stable interface.
 [[nodiscard]] int exit_status(ExitStatus outcome);
+
+/// The warning about an empty history.
+[[nodiscard]] Warning no_operations();
 
 /// Operations that nobody knows the fate of.
 [[nodiscard]] std::size_t pending_count(const History& history);

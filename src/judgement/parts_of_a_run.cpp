@@ -41,7 +41,7 @@ bool PartsOfARun::belong_together(const File& a, const File& b) {
   return (one_process_each || at_the_same_time || !share_a_name(a.processes, b.processes)) && share_a_name(a.keys, b.keys);
 }
 
-std::optional<std::string> PartsOfARun::look_at(const std::string& path, const History& history) {
+std::optional<Warning> PartsOfARun::look_at(const std::string& path, const History& history) {
   if (history.empty() || !history.header().expect.empty()) return std::nullopt;
   File file{.path = path, .object = std::string(object_name(history.header())), .span = time_span_of(history)};
   for (std::size_t i = 0; i < std::min(history.key_count(), kNamesCompared); ++i)
@@ -49,12 +49,13 @@ std::optional<std::string> PartsOfARun::look_at(const std::string& path, const H
   for (std::size_t i = 0; i < std::min(history.process_count(), kNamesCompared); ++i)
     file.processes.insert(history.process_name(id_at<ProcessId>(i)).to_json());
 
-  std::optional<std::string> warning;
+  std::optional<Warning> warning;
   const auto other = std::find_if(recent_.begin(), recent_.end(), [&](const File& earlier) { return belong_together(earlier, file); });
   if (other != recent_.end()) {
-    warning =
-        "this file and " + other->path +
-        " look like parts of one run, but each was judged alone, which can hide or invent violations; --join judges them as one history";
+    const std::string what = "this file and " + other->path + " look like parts of one run";
+    warning = Warning{"parts-of-one-run",
+                      what + ", but each was judged alone, which can hide or invent violations; --join judges them as one history",
+                      what + "; add --join"};
   }
   recent_.push_back(std::move(file));
   if (recent_.size() > kFilesCompared) recent_.pop_front();

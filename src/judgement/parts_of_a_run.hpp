@@ -27,7 +27,7 @@ struct TimeSpan {
 class PartsOfARun {
  public:
   /// A warning for this file if it seems to belong to an earlier one.
-  [[nodiscard]] std::optional<std::string> look_at(const std::string& path, const History& history);
+  [[nodiscard]] std::optional<Warning> look_at(const std::string& path, const History& history);
 
  private:
   struct File {

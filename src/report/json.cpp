@@ -42,6 +42,7 @@ OrderedJson violation_json(const Judgement& judgement, const Counterexample& cou
   json["minimal"] = counterexample.minimal;
   for (const Edge& edge : counterexample.cycle) json["cycle"].push_back(edge_json(judgement, edge));
   if (!counterexample.degraded.empty()) json["degraded"] = counterexample.degraded;
+  if (counterexample.disputed) json["disputed"] = true;
   if (counterexample.cause) json["cause"] = *counterexample.cause;
   for (const auto& [annotation, phrase] : annotations_near(judgement.history(), counterexample)) {
     OrderedJson one{{"annotation", annotation.text}, {"begin", annotation.begin}};
@@ -57,12 +58,24 @@ OrderedJson violation_json(const Judgement& judgement, const Counterexample& cou
   return json;
 }
 
+OrderedJson limit_json(const SpentLimit& limit) {
+  switch (limit.kind) {
+    case SpentLimit::Kind::time: return {{"kind", "time"}, {"seconds", std::chrono::duration<double>(limit.time).count()}};
+    case SpentLimit::Kind::memory: return {{"kind", "memory"}, {"bytes", limit.memory_bytes}};
+    case SpentLimit::Kind::process_memory: return {{"kind", "process-memory"}};
+    case SpentLimit::Kind::interrupt: break;
+  }
+  return {{"kind", "interrupt"}};
+}
+
 OrderedJson verdict_json(const Judgement& judgement, const Verdict& verdict, const JsonOptions& options) {
   OrderedJson json{{"model", verdict.model->id}, {"verdict", name_of(verdict.answer)}, {"seconds", seconds(verdict.spent)}};
   const Header& header = judgement.history().header();
   if (*verdict.model == kBoundedStaleness && header.staleness) json["bound"] = duration_json(*header.staleness, header.time_unit);
   if (verdict.answer == Answer::unknown) json["reason"] = verdict.reason;
   else if (!verdict.engine.empty()) json["method"] = verdict.engine;
+  if (verdict.limit) json["limit"] = limit_json(*verdict.limit);
+  if (verdict.implied_by != nullptr) json["implied_by"] = verdict.implied_by->id;
   if (!verdict.unchecked.empty()) json["unchecked"] = verdict.unchecked;
   if (verdict.counterexample) json["violation"] = violation_json(judgement, *verdict.counterexample);
   const bool ordered = *verdict.model == kLinearizable || *verdict.model == kSequential || (*verdict.model == kBoundedStaleness && !verdict.witness.empty());
@@ -129,6 +142,13 @@ OrderedJson json_of(const Advice& advice) {
   return json;
 }
 
+void add_warnings(OrderedJson& json, std::span<const Warning> warnings) {
+  for (const Warning& warning : warnings) {
+    json["warnings"].push_back(warning.text);
+    json["warning_codes"].push_back(warning.code);
+  }
+}
+
 std::string json_line(const OrderedJson& json) { return printable(json.dump(-1, ' ', false, OrderedJson::error_handler_t::replace)); }
 
 std::string judgement_json(const Judgement& judgement, const JsonOptions& options) { return judgement_json(judgement, options, {}); }
@@ -156,7 +176,7 @@ std::string judgement_json(const Judgement& judgement, const JsonOptions& option
   json["weakest_violated"] = OrderedJson::array();
   for (const Model* model : judgement.weakest_violated) json["weakest_violated"].push_back(model->id);
   if (!judgement.read_as.empty()) json["read_as"] = judgement.read_as;
-  if (!judgement.warnings.empty()) json["warnings"] = judgement.warnings;
+  add_warnings(json, judgement.warnings);
   if (judgement.staleness) json["staleness"] = staleness_json(*judgement.staleness, judgement.atomicity);
   if (const Verdict* eventual = verdict_on(judgement, kEventual); eventual != nullptr && eventual->applies) {
     add_asynchrony(json, history, {.lost = lost_writes(history), .duplicates = duplicate_dequeues(history)});

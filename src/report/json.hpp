@@ -40,5 +40,7 @@ inline constexpr int kJsonSchema = 1;
 
 /// One line without the newline.
 [[nodiscard]] std::string json_line(const nlohmann::ordered_json& json);
+/// Adds the members `warnings` and `warning_codes`, unless there is no warning.
+void add_warnings(nlohmann::ordered_json& json, std::span<const Warning> warnings);
 
 }  // namespace clio

@@ -68,7 +68,7 @@ std::string junit_suite(const Judgement& judgement, const std::string& longer_se
   std::chrono::nanoseconds time{0};
   for (const Verdict& verdict : judgement.verdicts) time += verdict.spent;
   std::string warnings;
-  for (const std::string& warning : judgement.warnings) warnings += "warning: " + warning + "\n";
+  for (const Warning& warning : judgement.warnings) warnings += "warning: " + warning.text + "\n";
   if (const auto advice = judgement.judged() ? advice_on(judgement.history(), judgement.verdicts, longer_search) : std::nullopt) {
     for (const std::string& fact : advice->hard) warnings += fact + "\n";
     if (!advice->command.empty()) warnings += "To search longer: " + advice->command + "\n";

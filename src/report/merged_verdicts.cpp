@@ -86,21 +86,28 @@ std::optional<std::string> pair_that_differs(const std::vector<Share>& shares, c
 }
 
 /// Says which shards could not be compared, and repeats each warning of the shards once.
-std::vector<std::string> warnings_of_shares(const std::vector<Share>& shares, std::uint64_t operations) {
-  std::vector<std::string> warnings, unidentified;
+std::vector<Warning> warnings_of_shares(const std::vector<Share>& shares, std::uint64_t operations) {
+  std::vector<Warning> warnings;
+  std::vector<std::string> unidentified;
   std::set<std::string> told;
   for (const Share& share : shares) {
     if (!share.json.contains("content_digest") || !share.json.contains("options_digest")) unidentified.push_back(text_of(share.shard));
     if (share.json.at("operations") == 0) continue;  // no key may fall to a shard
-    for (const std::string& warning : share.json.value("warnings", std::vector<std::string>())) {
-      if (told.insert(warning).second) warnings.push_back("in shard " + text_of(share.shard) + ": " + warning);
+    const auto texts = share.json.value("warnings", std::vector<std::string>());
+    auto codes = share.json.value("warning_codes", std::vector<std::string>());
+    codes.resize(texts.size(), "uncoded");  // of an earlier version
+    for (std::size_t i = 0; i < texts.size(); ++i) {
+      if (told.insert(texts[i]).second) warnings.push_back({codes[i], "in shard " + text_of(share.shard) + ": " + texts[i]});
     }
   }
-  if (operations == 0) warnings.emplace_back("the history has no operations: every model holds, and nothing is proved");
+  if (operations == 0) warnings.push_back(no_operations());
   if (!unidentified.empty() && shares.size() > 1) {
+    const std::string what =
+        (unidentified.size() == 1 ? "shard " : "shards ") + listed(unidentified) + " could not be compared with the others";
     warnings.push_back(
-        "the content and options of " + std::string(unidentified.size() == 1 ? "shard " : "shards ") + listed(unidentified) +
-        " could not be compared with the others, only the file's name and size: an earlier version or a pipe gives no digest");
+        {"shards-not-compared",
+         "the content and options of " + what + ", only the file's name and size: an earlier version or a pipe gives no digest",
+         what + ", except by name and size"});
   }
   return warnings;
 }
@@ -130,8 +137,9 @@ std::string violation_of_shard(const std::string& model, const OrderedJson& viol
     text += paragraph(proof.substr(begin, end - begin), "      ");
   }
   const std::string degraded = violation.value("degraded", "");
-  if (!degraded.empty() && (options.proof || degraded.find("a bug of Clio") != std::string::npos))
-    text += paragraph("degraded: " + degraded, "    ");
+  // Shards of earlier versions have no member `disputed`, and their words no longer change.
+  const bool disputed = violation.value("disputed", degraded.find("a bug of Clio") != std::string::npos);
+  if (!degraded.empty() && (options.proof || disputed)) text += paragraph("degraded: " + degraded, "    ");
   return text;
 }
 
@@ -187,6 +195,8 @@ Result<MergedVerdicts, std::string> merged_verdicts(const std::vector<std::pair<
       result["method"] = methods;
       const auto unnamed = [&](const Share& share) { return !result_of(share).contains("method"); };  // of an older version
       if (std::any_of(shares.begin(), shares.end(), unnamed)) result.erase("method");
+      const auto differs = [&](const Share& share) { return result_of(share).value("implied_by", "") != result.value("implied_by", ""); };
+      if (std::any_of(shares.begin(), shares.end(), differs)) result.erase("implied_by");
     }
     merged.outcome = worse(merged.outcome, kOutcomes.at(rank));
     const std::string model = result.at("model"), by_shard = answer == Answer::satisfied ? "" : ", by shard " + text_of(worst->shard);
@@ -199,12 +209,10 @@ Result<MergedVerdicts, std::string> merged_verdicts(const std::vector<std::pair<
     if (result.contains("reason")) reasons += "\n  " + model + ": " + result.at("reason").get<std::string>() + "\n";
     json["results"].push_back(std::move(result));
   }
-  const std::vector<std::string> warnings = warnings_of_shares(shares, operations);
+  const std::vector<Warning> warnings = warnings_of_shares(shares, operations);
   merged.text += reasons + (reasons.empty() || warnings.empty() ? "" : "\n");
-  for (const std::string& warning : warnings) {
-    json["warnings"].push_back(warning);
-    merged.text += warning_line(warning);
-  }
+  for (const Warning& warning : warnings) merged.text += warning_line(warning);
+  add_warnings(json, warnings);
   merged.json = json_line(json);
   return merged;
 } catch (const nlohmann::json::exception& wrong) {  // a member that is missing, or of another type

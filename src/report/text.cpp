@@ -4,7 +4,6 @@
 #include <filesystem>
 
 #include "adapters/text/shell_word.hpp"
-#include "adapters/input/unrecognised.hpp"
 #include "checker/explain/describe.hpp"
 #include "checker/history/user_object.hpp"
 #include "checker/judged_as.hpp"
@@ -167,7 +166,7 @@ std::string advice_text(const Advice& advice, const TextOptions& options) {
 }  // namespace
 
 std::string error_text(const std::string& path, const InputError& error) {
-  const bool several_lines = error.message.starts_with(kNotRecognised);  // in other messages, a line break comes from the user's file
+  const bool several_lines = error.kind == InputError::Kind::unknown_format;  // in other messages, a line break comes from the user's file
   return printable(path) + (error.line == 0 ? "" : ":" + std::to_string(error.line)) + ": " + (several_lines ? printable_text(error.message) : printable(error.message));
 }
 

@@ -66,7 +66,7 @@ class ViolationBlock {
 
   /// Few readers care why a counterexample is not minimal. All must know if the validator disagrees.
   [[nodiscard]] std::string doubt() const {
-    if (form_.proof || counterexample_.degraded.find("a bug of Clio") == std::string::npos) return {};
+    if (form_.proof || !counterexample_.disputed) return {};
     return form_.palette.doubtful(std::string(kBodyIndent) + "The validator disagrees; --proof says how. Please report this bug of Clio.") +
            "\n";
   }
@@ -139,10 +139,13 @@ class ViolationBlock {
 
   /// The gist of `degraded`.
   [[nodiscard]] std::string why_not_validated() const {
-    const auto says = [&](std::string_view words) { return counterexample_.degraded.find(words) != std::string::npos; };
-    if (says("not validated: too many")) return "too large to validate";
-    if (says("not validated: the time")) return "no time to validate";
-    return says("not validated on the script") ? "validated without the script" : "not validated";
+    switch (counterexample_.unvalidated) {
+      case Counterexample::Unvalidated::too_large: return "too large to validate";
+      case Counterexample::Unvalidated::out_of_time: return "no time to validate";
+      case Counterexample::Unvalidated::only_as_built_in: return "validated without the script";
+      case Counterexample::Unvalidated::other: break;
+    }
+    return "not validated";
   }
 
   [[nodiscard]] std::string where_to_look() const {

@@ -10,7 +10,7 @@ namespace clio {
 
 /// "  warning: ..." with its newline: one line of at most 100 columns if whole clauses fit, otherwise wrapped. What the warning tells the
 /// user to type is never cut, so a long option can make a line longer.
-[[nodiscard]] std::string warning_line(const std::string& warning, const Palette& palette = Palette());
+[[nodiscard]] std::string warning_line(const Warning& warning, const Palette& palette = Palette());
 
 /// The warnings of a judgement, without those that its verdicts and explanations make needless.
 struct WarningLines {

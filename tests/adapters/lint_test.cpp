@@ -189,5 +189,15 @@ TEST(Lint, PassesOnWhatTheReaderNoted) {
   EXPECT_EQ(messages, built->header().notes);
 }
 
+TEST(Lint, GivesANoteItsOwnCodeUnderTheRuleOfAllNotes) {
+  HistoryBuilder builder;
+  builder.header().notes = {"one"};
+  add_note(builder.header(), {"whole-minutes", "another", "short"});
+  const std::vector<LintFinding> findings = lint(std::move(builder).build().value());
+  EXPECT_EQ(warning_of(findings.at(0)), (Warning{"reader-notes", "one"}));
+  EXPECT_EQ(warning_of(findings.at(1)), (Warning{"whole-minutes", "another", "short"}));
+  EXPECT_EQ(findings.at(1).rule, "reader-notes");
+}
+
 }  // namespace
 }  // namespace clio

@@ -30,7 +30,7 @@ std::vector<Verdict> stopped_by(const Limits& limits, std::size_t bytes = 0) {
   budget.begin_search();
   budget.hold(bytes);
   EXPECT_TRUE(budget.spent_now());
-  return {Verdict{.model = &kSequential, .reason = budget.reason()}};
+  return {Verdict{.model = &kSequential, .limit = budget.limit()}};
 }
 
 TEST(AdviceLimits, AreThoseThatTheBudgetNames) {

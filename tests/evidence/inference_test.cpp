@@ -31,10 +31,25 @@ TEST(Inference, AnswersAModelThatWasGivenUpBeforeAWeakerOneTurnedOutViolated) {
     const std::vector<Verdict> verdicts = classify(loaded.history, scarce);
     EXPECT_EQ(of(verdicts, kCausalConvergent).answer, Answer::violated) << bytes;
     EXPECT_EQ(of(verdicts, kCausalConvergent).reason, "");
+    EXPECT_FALSE(of(verdicts, kCausalConvergent).limit);
     ASSERT_TRUE(of(verdicts, kCausalConvergent).counterexample);
     EXPECT_FALSE(of(verdicts, kCausalConvergent).counterexample->operations.empty());
   }
   EXPECT_GT(settled, 0u);
+}
+
+TEST(Inference, NamesTheModelThatAVerdictFollowsFrom) {
+  for (const char* picture : {"P1: W(x)1\nP2:       R(x)1", "P1: W(x)1 W(x)2\nP2:             R(x)2 R(x)1"}) {
+    std::size_t implied = 0;
+    for (const Verdict& verdict : classify(test::history_of(picture))) {
+      const std::string ending = verdict.answer == Answer::satisfied ? " holds" : " is violated";
+      ASSERT_EQ(verdict.implied_by != nullptr, verdict.engine.ends_with(ending)) << verdict.model->id;
+      if (verdict.implied_by == nullptr) continue;
+      ++implied;
+      EXPECT_EQ(verdict.engine, std::string(verdict.implied_by->id) + ending);
+    }
+    EXPECT_GT(implied, 0U) << picture;
+  }
 }
 
 TEST(Inference, DoesNotTakeReadYourWritesFromCacheOnSeveralLists) {

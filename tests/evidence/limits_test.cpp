@@ -103,6 +103,20 @@ TEST(CeilingOfTheProcess, EndsASearchWhoseGrowthNobodyAccounts) {
   const Verdict verdict = check(unexplained_sum(28), kSequential, {.limits = {.gauge = growing}});
   EXPECT_EQ(verdict.answer, Answer::unknown);
   EXPECT_EQ(verdict.reason, "the memory limit of 100 MiB for the whole process was reached");
+  EXPECT_EQ(verdict.limit.value_or(SpentLimit()).kind, SpentLimit::Kind::process_memory);
+}
+
+TEST(UnknownVerdicts, NameTheLimitThatWasReached) {
+  const History history = unexplained_sum(28);
+  const auto limit_of = [&](const Limits& limits) {
+    const std::optional<SpentLimit> limit = check(history, kSequential, {.limits = limits}).limit;
+    return limit ? std::optional(std::tuple(limit->kind, limit->time.count(), limit->memory_bytes)) : std::nullopt;
+  };
+  const std::atomic<bool> interrupted{true};
+  EXPECT_EQ(limit_of({.time = std::chrono::nanoseconds(5)}), std::tuple(SpentLimit::Kind::time, 5, 0U));
+  EXPECT_EQ(limit_of({.search_time = std::chrono::nanoseconds(7)}), std::tuple(SpentLimit::Kind::time, 7, 0U));
+  EXPECT_EQ(limit_of({.memory_bytes = 4096}), std::tuple(SpentLimit::Kind::memory, 0, 4096U));
+  EXPECT_EQ(limit_of({.interrupted = &interrupted}), std::tuple(SpentLimit::Kind::interrupt, 0, 0U));
 }
 
 TEST(ModelsSideBySide, EachGetTheWholeMemoryLimitIfTheirShareIsTooSmall) {

@@ -86,7 +86,7 @@ mutant(NAME degraded_is_not_said TESTS clio_evidence_tests FILE checker/explain/
   FIND "counterexample_.degraded = std::move(shrunk.degraded);" REPLACE ""
   CAUGHT_BY "Shrinking.WithoutAnyTimeKeepsTheCoreAndSaysSo")
 mutant(NAME what_is_too_large_counts_as_validated TESTS clio_evidence_tests FILE checker/explain/explain.cpp
-  FIND "case Confirmation::too_large: degrade(" REPLACE "case Confirmation::too_large: counterexample.validated = true; if (false) degrade("
+  FIND "case Confirmation::too_large: leave_unvalidated(" REPLACE "case Confirmation::too_large: counterexample.validated = true; if (false) leave_unvalidated("
   CAUGHT_BY "Shrinking.WithoutAnyTimeKeepsTheCoreAndSaysSo" FEW)
 mutant(NAME a_missing_cycle_is_not_said TESTS clio_evidence_tests FILE checker/explain/explain.cpp
   FIND "if (!story && budget_.spent_now()) degrade(" REPLACE "if (false) degrade("

@@ -114,7 +114,7 @@ TEST(JsonReport, ReplacesTextThatIsNotUtf8) {
 
 TEST(JsonReport, CarriesStalenessWarningsCauseAndDegradation) {
   Judgement judgement = test::made_judgement();
-  judgement.warnings = {"look out"};
+  judgement.warnings = {{"cut-off", "look out"}};
   judgement.staleness = Staleness{.reads = 12, .versions = {{0, 9}, {1, 3}}, .versions_max = 1, .time_max = 310};
   judgement.atomicity.k = Atomicity::Bound::two;
   judgement.verdicts[0].counterexample->cause = "n1 acknowledged too early";
@@ -122,6 +122,7 @@ TEST(JsonReport, CarriesStalenessWarningsCauseAndDegradation) {
   const Json json = printed(judgement);
   EXPECT_EQ(json["staleness"], Json::parse(R"({"versions_max":1,"time_max":310,"versions":{"0":9,"1":3},"k":2})"));
   EXPECT_EQ(json["warnings"], Json::parse(R"(["look out"])"));
+  EXPECT_EQ(json["warning_codes"], Json::parse(R"(["cut-off"])"));
   EXPECT_EQ(json["results"][0]["violation"]["cause"], "n1 acknowledged too early");
   EXPECT_EQ(json["results"][0]["violation"]["degraded"], "not minimal");
 }

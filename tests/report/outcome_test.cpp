@@ -79,7 +79,7 @@ TEST(Warnings, SayWhereElleWouldCallAHistorySerializable) {
     const Judgement judgement = judge("h", history, {.models = {models.begin(), models.end()}});
     EXPECT_EQ(exit_status_of(judgement), ExitStatus::violated);
     return std::any_of(judgement.warnings.begin(), judgement.warnings.end(),
-                       [](const std::string& warning) { return warning.find("adya-serializable (PL-3) holds") != std::string::npos; });
+                       [](const Warning& warning) { return warning.text.find("adya-serializable (PL-3) holds") != std::string::npos; });
   };
   EXPECT_TRUE(says_it("P1: [W(x)1] [R(x)- W(y)1]\nP2:                       [R(y)1]"));  // only the order of P1 is broken
   EXPECT_FALSE(says_it("P1: [R(x)- W(y)1]\nP2: [R(y)- W(x)1]"));

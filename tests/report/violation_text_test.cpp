@@ -74,6 +74,7 @@ TEST(ViolationText, NeverHidesThatTheValidatorDisagrees) {
   expect_not_in_block(block_of(history, why), "not minimal");
   expect_in_block(block_of(history, why, {.proof = true}), "degraded: not minimal");
   why.degraded += "; the validator does not see a violation in these operations (a bug of Clio: please report it)";
+  why.disputed = true;
   expect_in_block(block_of(history, why), "The validator disagrees");
 }
 
@@ -141,6 +142,7 @@ TEST(ViolationText, KeepsItsLimitsWhateverItIsGiven) {
           why.cause = why.explanation;
           why.remarks = {why.explanation, why.explanation};
           why.degraded = "a bug of Clio";
+          why.disputed = true;
         }
         for (const Arrows arrows : {Arrows::never, Arrows::if_they_fit}) {
           expect_within_limits(violation_text(history, kLinearizable, others, why, {.arrows = arrows}));

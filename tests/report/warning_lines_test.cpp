@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include "adapters/format.hpp"
 #include "adapters/lint.hpp"
 #include "src/text/words.hpp"
 #include "tests/support/histories.hpp"
@@ -9,7 +10,6 @@
 namespace clio {
 namespace {
 
-// If lint rewords a finding and the table of short forms is not updated, the line is cut or loses its advice.
 TEST(WarningLines, OfLintAreWholeSentencesWithTheirAdvice) {
   struct Case {
     const char* picture;
@@ -32,7 +32,7 @@ TEST(WarningLines, OfLintAreWholeSentencesWithTheirAdvice) {
        }) {
     std::string lines;
     for (const LintFinding& finding : lint(test::history_of(one.picture))) {
-      const std::string line = warning_line(finding.message);
+      const std::string line = warning_line(warning_of(finding));
       EXPECT_LE(columns(line.substr(0, line.size() - 1)), 100U) << line;
       lines += line;
     }
@@ -44,17 +44,20 @@ TEST(WarningLines, OfLintAreWholeSentencesWithTheirAdvice) {
 TEST(WarningLines, LoseTheirLastClausesButNotWhatToType) {
   const std::string fact = "the reader found something in this file that is odd";
   const std::string detail = "; this is what follows from that for all the models";
-  EXPECT_EQ(warning_line(fact + " (first: line 7)" + detail), "  warning: " + fact + "\n");
-  const std::string line = warning_line(fact + detail + "; add --mend it" + detail);
+  EXPECT_EQ(warning_line({"odd", fact + " (first: line 7)" + detail}), "  warning: " + fact + "\n");
+  const std::string line = warning_line({"odd", fact + detail + "; add --mend it" + detail});
   EXPECT_TRUE(line.ends_with("; add\n    --mend it\n")) << line;
   EXPECT_LE(columns(line.substr(0, line.find('\n'))), 100U) << line;
   EXPECT_EQ(line.find("…"), std::string::npos) << line;
 }
 
 TEST(WarningLines, KeepTheOptionsOfACommand) {
-  EXPECT_EQ(warning_line("the column 'colour' was left out, as Clio does not need or know it: --columns says what a column holds, such as "
-                         "clio check --columns ignore=colour 'my log.csv'"),
-            "  warning: the column 'colour' was left out; to confirm that, add --columns ignore=colour\n");
+  const HistoryOrErrors table =
+      read_text(*format_named("csv"), "process,op,value,call,return,colour\n0,write,1,0,1,red\n0,read,1,2,3,blue\n", {});
+  ASSERT_TRUE(table);
+  const Warning note = notes_of(table->header()).at(0);
+  EXPECT_EQ(note.code, "unknown-columns");
+  EXPECT_EQ(warning_line(note), "  warning: the column 'colour' was left out; to confirm that, add --columns ignore=colour\n");
 }
 
 TEST(WarningLines, AreLikelyCausesOnlyOfViolationsThatTheyWouldExplain) {
@@ -63,6 +66,13 @@ TEST(WarningLines, AreLikelyCausesOnlyOfViolationsThatTheyWouldExplain) {
   EXPECT_NE(timed.likely_causes.find("do the clocks differ?"), std::string::npos) << timed.likely_causes;
   EXPECT_TRUE(timed.shortened);
   EXPECT_EQ(warning_lines(judge("h", history, {.models = {&kSequential}}), Palette()).likely_causes, "");
+}
+
+TEST(WarningLines, AreLikelyCausesByTheirCodeWhateverTheySay) {
+  const History history = test::history_of("P1: W(x)1 R(x)-");
+  Judgement judgement = judge("h", history, {.models = {&kSequential}});
+  judgement.warnings = {{"cut-off", "only a slice was judged (key x): a slice can hide violations"}, {"slice", "other words"}};
+  EXPECT_EQ(warning_lines(judgement, Palette()).likely_causes, "  warning: other words\n");
 }
 
 TEST(WarningLines, AreLeftOutWhereTheyAddNothing) {

@@ -57,7 +57,8 @@ bool is_harmless(const Request& request) {
 
 class CallMaker {
  public:
-  CallMaker(std::span<const Request> requests, const std::shared_ptr<const UserObject>& object, std::vector<std::string> notes)
+  CallMaker(std::span<const Request> requests, const std::shared_ptr<const UserObject>& object, std::vector<std::string> notes,
+            const std::vector<Warning>& coded_notes)
       : requests_(requests),
         revisions_(requests),
         calls_(object),
@@ -68,6 +69,7 @@ class CallMaker {
     builder_.header().user = object;
     builder_.header().time_unit.exponent = -9;  // Go's time.Duration
     builder_.header().notes = std::move(notes);
+    for (const Warning& note : coded_notes) add_note(builder_.header(), note);
     builder_.set_timed(true);
     if (mvcc_) return;
     builder_.header().notes.push_back("the object " + object->name() +
@@ -256,9 +258,9 @@ class CallMaker {
 }  // namespace
 
 HistoryOrErrors history_of(std::span<const Request> requests, const std::shared_ptr<const UserObject>& chosen,
-                           std::vector<std::string> notes) {
+                           std::vector<std::string> notes, const std::vector<Warning>& coded_notes) {
   const bool shipped = !chosen || chosen == shipped_object("etcd");
-  return CallMaker(requests, shipped ? shipped_object("etcd-mvcc") : chosen, std::move(notes)).build();
+  return CallMaker(requests, shipped ? shipped_object("etcd-mvcc") : chosen, std::move(notes), coded_notes).build();
 }
 
 }  // namespace clio::etcd

@@ -63,14 +63,16 @@ void add_notes_on_folder(const std::string& folder, std::span<const SessionFile>
 HistoryOrErrors read_etcd(std::string_view text, const ReadOptions& options) {
   etcd::Report report;
   if (std::optional<InputError> error = etcd::read_requests(text, report)) return Unexpected(std::vector{*std::move(error)});
-  std::vector<std::string> notes = etcd::notes_on_members(report);
+  std::vector<Warning> coded_notes;
   // A client goes on under a new id after an unanswered request, so one client's requests are known by not overlapping.
   const auto overlap = [](const etcd::Request& a, const etcd::Request& b) { return b.call < a.response && a.client != b.client; };
   if (!report.requests.empty() && std::adjacent_find(report.requests.begin(), report.requests.end(), overlap) == report.requests.end()) {
-    notes.emplace_back(
-        "these may be the requests of one client; if others asked at the same time, check the report's folder, which holds all clients");
+    coded_notes.push_back(
+        {"one-client",
+         "these may be the requests of one client; if others asked at the same time, check the report's folder, which holds all clients",
+         "these may be one client's requests; check the report's folder, which has all"});
   }
-  return etcd::history_of(report.requests, options.object, std::move(notes));
+  return etcd::history_of(report.requests, options.object, etcd::notes_on_members(report), coded_notes);
 }
 
 HistoryOrErrors read_etcd_folder(std::span<const SessionFile> files, const ReadOptions& options) {

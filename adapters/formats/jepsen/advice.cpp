@@ -74,12 +74,15 @@ void NilReads::look(const Operation& row) {
   }
 }
 
-std::string NilReads::note() const {
+Warning NilReads::warning() const {
   const auto key = std::find_if(keys_.begin(), keys_.end(), [](const Key& k) { return !k.emptied && k.written < k.nil_read; });
   if (key == keys_.end()) return {};
-  return "the read in line " + std::to_string(key->line) +
-         " answered nil after a write, which Clio takes for the initial value. Knossos lets every read of nil pass, and so does "
-         "--read-nil unknown";
+  const std::string line = "line " + std::to_string(key->line);
+  return {"nil-after-write",
+          "the read in " + line +
+              " answered nil after a write, which Clio takes for the initial value. Knossos lets every read of nil pass, and so does "
+              "--read-nil unknown",
+          line + " read nil after a write; to allow that as Knossos does, add --read-nil unknown"};
 }
 
 }  // namespace clio::jepsen

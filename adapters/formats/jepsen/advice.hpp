@@ -24,8 +24,9 @@ class NilReads {
  public:
   /// Takes the operations of a register in any order.
   void look(const Operation& row);
-  /// What to tell the user, or an empty string.
-  [[nodiscard]] std::string note() const;
+  /// What to tell the user. Its text is empty if there is no such read.
+  [[nodiscard]] Warning warning() const;
+  [[nodiscard]] std::string note() const { return warning().text; }
 
  private:
   struct Key {

@@ -139,7 +139,7 @@ HistoryOrErrors HistoryReader::read(jepsen::Log log) {
     for (const std::string& message : values_.spelling_errors()) wrong(0, message);
   }
   if (errors_.empty()) {
-    if (std::string note = nil_reads_.note(); !note.empty() && !options_.read_nil && dialect_ != Dialect::maelstrom) builder_.header().notes.push_back(std::move(note));
+    if (Warning note = nil_reads_.warning(); !note.text.empty() && !options_.read_nil && dialect_ != Dialect::maelstrom) add_note(builder_.header(), std::move(note));
     rewritten_ += transactions_.rewritten();
     if (rewritten_ != 0) {
       builder_.header().notes.push_back(std::to_string(rewritten_) + (rewritten_ == 1 ? " operation was" : " operations were") + " completed with another value than called with" +
@@ -458,7 +458,7 @@ HistoryOrErrors jepsen::history_of(Log log, std::string_view text, Syntax syntax
   const Result<std::optional<Workload>, InputError> workload = find_workload(log, text, syntax, dialect, options);
   if (!workload) return Unexpected(std::vector{workload.error()});
   if (!*workload) return HistoryReader(text, syntax, dialect, options).read(std::move(log));
-  log.notes.push_back((*workload)->note);
+  add_note(log, {"recognised-workload", (*workload)->note, (*workload)->brief});
   return calls_of(std::move(log), text, syntax, dialect, (*workload)->options);
 }
 

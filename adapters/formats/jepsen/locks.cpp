@@ -112,8 +112,11 @@ void note_tokens_and_reentry(Log& log, std::string_view text, edn::Lexer& lexer)
     if (const auto number = answer.empty() ? std::nullopt : token_of(answer, lexer)) answers[key].push_back({&recorded, *number});
   }
   if (again) {
-    log.notes.push_back("a process acquired a lock that it held (line " + std::to_string(again->line) + ", held since line " +
-                        std::to_string(before->line) + "): a reentrant lock allows that, but every lock is judged as one that does not");
+    const std::string what = "a process acquired a lock that it held (line " + std::to_string(again->line);
+    add_note(log, {"reentrant-lock",
+                   what + ", held since line " + std::to_string(before->line) +
+                       "): a reentrant lock allows that, but every lock is judged as one that does not",
+                   what + "); is the lock reentrant?"});
   }
   for (auto& [key, numbers] : answers) note_tokens(log, std::move(numbers));
 }

@@ -159,14 +159,17 @@ void settle_times(Log& log, edn::Syntax syntax, Header& header) {
                           "), as where each client counts its own: events are taken in the order in which they stand");
     }
   } else {
-    log.notes.push_back("no operation has an invocation (" + field("type") + " " + field("invoke") +
-                        "): nobody knows when they were called, so real time is left out, and with it the models that need it");
+    add_note(log, {"no-invocations",
+                   "no operation has an invocation (" + field("type") + " " + field("invoke") +
+                       "): nobody knows when they were called, so real time is left out, and with it the models that need it",
+                   "no operation has an invocation, so the models of real time are left out"});
   }
   using Times = Nemesis::Times;
   header.annotations = log.nemesis.annotations(!log.called                      ? Times::none
                                                : header.order_for_times.empty() ? Times::clock
                                                                                 : Times::positions);
   header.notes = std::move(log.notes);
+  header.coded_notes = std::move(log.coded_notes);
   // The elements of a drain take one step each. Without a unit, nothing tells whether that is long.
   if (header.order_for_times.empty() && (header.time_unit.exponent || !log.drained)) note_moved_times(moved, header);
 }

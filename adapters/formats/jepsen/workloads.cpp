@@ -94,7 +94,8 @@ class BankHistory {
                        " at first, as " + source + ", and cannot be overdrawn; --initial overrides both";
     if (const Recorded* read = first_read([&](const Balances& balances) { return money_in(balances) != money_in(first); }))
       note += ". The read in line " + std::to_string(read->line_completed) + " has another total, which no transfer explains";
-    return Workload{std::move(options), std::move(note)};
+    return Workload{std::move(options), std::move(note),
+                    "judged with --object bank and the first balances in the file; --initial sets others"};
   }
 
  private:

@@ -12,8 +12,9 @@ namespace clio::jepsen {
 
 /// A workload of Jepsen or Maelstrom that a shipped object judges.
 struct Workload {
-  ReadOptions options;  ///< the user's, with the object and its initial state
-  std::string note;     ///< tells the user what was chosen
+  ReadOptions options;     ///< the user's, with the object and its initial state
+  std::string note;        ///< tells the user what was chosen
+  std::string brief = {};  ///< the note in one line, if it is longer
 };
 
 /// Recognises the workloads unique-ids and bank; nothing for any other file. It is an error if a bank's history does not show the first

@@ -54,7 +54,9 @@ class LogReader {
       read_line(begin, text_.substr(begin, end - begin), ++number);
       begin = end + 1;
     }
-    if (log_.error_count() == 0 && !events_ && !is_blank(text_)) log_.error(0, "found no operation; " + std::string(kExpected));
+    if (log_.error_count() == 0 && !events_ && !is_blank(text_)) {
+      return Unexpected(std::vector<InputError>{{0, "found no operation; " + std::string(kExpected), InputError::Kind::no_operation}});
+    }
     auto log = std::move(log_).finish();
     if (!log) return Unexpected(std::move(log).error());
     words_.report(options_);

@@ -116,10 +116,12 @@ std::string resolve_initial_values(Diagram& diagram, Header& header, bool given)
     }
   });
   if (spellings.empty()) return header.initial.is_null() ? std::string() : text_of(header.initial);
-  header.notes.push_back(header.object == Object::register_
-                             ? std::string(kInitialSpellingNote) + listed(spellings, "or") +
-                                   "; a line \"# initial: VALUE\" can name another"
-                             : listed(spellings, "or") + " was read as an empty " + std::string(name_of(header.object)));
+  const std::string spelled = listed(spellings, "or");
+  if (header.object == Object::register_) {
+    add_note(header, {"initial-spelling", std::string(kInitialSpellingNote) + spelled + "; a line \"# initial: VALUE\" can name another"});
+  } else {
+    header.notes.push_back(spelled + " was read as an empty " + std::string(name_of(header.object)));
+  }
   return spellings.front();
 }
 

@@ -312,6 +312,7 @@ void LectureReader::finish_diagram() {
   Header& header = builder_.header();
   if (!diagram_.entries.empty()) header.object = diagram_.object;
   header.notes = std::move(diagram_.notes);
+  header.coded_notes = std::move(diagram_.coded_notes);
   initial_spelling_ = lecture::resolve_initial_values(diagram_, header, initial_given_);
   if (builder_.timed()) {
     const lecture::Timing timing = lecture::assign_times(diagram_);

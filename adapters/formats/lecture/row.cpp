@@ -398,10 +398,12 @@ class RowReader {
     }
     SpelledOperation& operation = entry.operations.emplace_back(*std::move(read));
     if (const std::optional<Cursor> at = std::exchange(operation.typography, std::nullopt)) {
-      diagram_.notes.push_back("line " + std::to_string(number_) + ", column " + std::to_string(line_.in_file(at->column())) + ": " +
-                               found_at(*at) +
-                               " begins with a typographic dash or quote and was taken for a word; type \"-\" for the initial value, and "
-                               "straight quotes around a string");
+      const std::string word =
+          "line " + std::to_string(number_) + ", column " + std::to_string(line_.in_file(at->column())) + ": " + found_at(*at);
+      add_note(diagram_, {"typographic-sign",
+                          word + " begins with a typographic dash or quote and was taken for a word; type \"-\" for the initial value, and "
+                                 "straight quotes around a string",
+                          word + " has a typographic sign; type \"-\" or straight quotes"});
     }
     operation.columns = in_file(operation.columns);
     operation.value_columns = in_file(operation.value_columns);

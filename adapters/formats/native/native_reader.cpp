@@ -146,7 +146,7 @@ class NativeReader {
   }
 
   static bool parse_json_ends_early(std::string_view text, const JsonFault& fault) {
-    return fault.position == text.size() || fault.message.starts_with("found a string without an end");
+    return fault.position == text.size() || fault.open_string;
   }
 
   [[nodiscard]] bool seen_anything() const { return header_line_ != 0 || operations_begun_; }

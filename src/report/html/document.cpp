@@ -76,7 +76,7 @@ class Page {
               {"uncertainty", history_.header().clock_uncertainty},
               {"pending", pending_count(history_)},
               {"classified", judgement_.classified},
-              {"warnings", judgement_.warnings},
+              {"warnings", OrderedJson::array()},
               {"models", models()},
               {"lattice", lattice()},
               {"violations", violations()},
@@ -85,6 +85,7 @@ class Page {
               {"failed", extras_.failed},
               {"account", extras_.account},
               {"figures", OrderedJson::array()}};
+    for (const Warning& warning : judgement_.warnings) json["warnings"].push_back(warning.text);
     for (const Figure& figure : extras_.figures) json["figures"].push_back({{"title", figure.title}, {"svg", figure.svg}});
     if (judgement_.staleness) json["staleness"] = staleness();
     if (extras_.outcome) json["outcome"] = outcome(*extras_.outcome);
