@@ -21,7 +21,6 @@ import (
 	"io"
 	"os"
 	"os/exec"
-	"regexp"
 	"strings"
 	"time"
 )
@@ -40,6 +39,7 @@ type input struct {
 	flags          []string
 	model          *modelServer // nil unless the model is written in Go
 	mayLackAnswers bool         // its object is a script, which may be a lock
+	judged         []judgement  // what the program said of it, a history each
 }
 
 // File is a history in any format that Clio reads.
@@ -108,7 +108,7 @@ func (o Options) Require(t TB, history History, consistency string, more ...stri
 		case verdict.Answer != Satisfied:
 			t.Fatalf("clio check -m %s: %s\n%s%s", name, verdict.Answer, verdict.Explanation, in.kept())
 			return
-		case in.provesNothing(verdict.Explanation):
+		case in.provesNothing():
 			t.Fatalf("clio check -m %s: there is nothing to judge\n%s%s", name, verdict.Explanation, in.kept())
 			return
 		}
@@ -163,11 +163,14 @@ func program() (string, error) {
 	return path, nil
 }
 
-var missingAnswers = regexp.MustCompile(`has no operations|ok operations? ha(s|ve) no answer`)
-
-// provesNothing finds the warnings of a history that satisfies every model. A test that passes would hide them.
-func (in *input) provesNothing(said string) bool {
-	return missingAnswers.MatchString(said) || !in.mayLackAnswers && strings.Contains(said, "no operation returned anything")
+// provesNothing is true for a history that satisfies every model. A test that passes would hide that.
+func (in *input) provesNothing() bool {
+	for _, one := range in.judged {
+		if one.Operations == 0 || one.warns("empty-file") || one.warns("missing-answers") || !in.mayLackAnswers && one.warns("no-reads") {
+			return true
+		}
+	}
+	return false
 }
 
 // judge runs the program. Its exit status is the answer (docs/usage.md).
@@ -182,8 +185,13 @@ func (in *input) judge(arguments []string) (Verdict, error) {
 		}
 		defer os.Remove(in.path)
 	}
+	jsonFile, err := temporaryFile(func(io.Writer) error { return nil })
+	if err != nil {
+		return Verdict{}, err
+	}
+	defer os.Remove(jsonFile)
 	var said, complained bytes.Buffer
-	command := exec.Command(path, append(arguments, "--", in.path)...)
+	command := exec.Command(path, append(arguments, "--json-file="+jsonFile, "--", in.path)...)
 	command.Stdout, command.Stderr = &said, &complained
 	if in.model != nil {
 		err = in.model.run(command)
@@ -204,7 +212,7 @@ func (in *input) judge(arguments []string) (Verdict, error) {
 		return Verdict{}, fmt.Errorf("%s (%v)", strings.TrimPrefix(text, "clio: "), err)
 	}
 	// The exit status alone proves nothing: other programs are called clio too, and --help or an empty shard also exits with 0.
-	if !strings.Contains(text, string(answer)) || strings.Contains(text, `"operations":0,`) {
+	if in.judged = readJudgements(jsonFile); !confirm(in.judged, answer) {
 		return Verdict{}, fmt.Errorf("%s gave no verdict: it is not Clio, or the flags leave nothing to judge\n%s", path, text)
 	}
 	return Verdict{Answer: answer, Explanation: text}, nil

@@ -199,3 +199,28 @@ func TestAnotherProgramOfTheSameNameGivesNoVerdict(t *testing.T) {
 	t.Setenv("CLIO", filepath.Join(t.TempDir(), "clio"))
 	expectFailure(t, staleRead(), "linearizable", "install Clio")
 }
+
+// The program here is a script that exits with 0, prints none of Clio's words and writes the given JSON.
+func TestOnlyTheJSONLetsAHistoryPass(t *testing.T) {
+	script := filepath.Join(t.TempDir(), "clio")
+	text := "#!/bin/sh\nfor word; do case $word in --json-file=*) echo \"$ANSWER\" >\"${word#*=}\";; esac; done\n"
+	if err := os.WriteFile(script, []byte(text), 0o700); err != nil {
+		t.Fatal(err)
+	}
+	t.Setenv("CLIO", script)
+	const satisfied = `"results":[{"verdict":"satisfied"}]}`
+	t.Setenv("ANSWER", `{"operations":2,"warnings":["it has no operations"],"warning_codes":["cut-off"],`+satisfied)
+	clio.Require(t, staleRead(), "linearizable")
+	for answer, phrase := range map[string]string{
+		`{"operations":0,` + satisfied: "there is nothing to judge",
+		`{"operations":2,"warnings":["?"],"warning_codes":["no-reads"],` + satisfied:        "there is nothing to judge",
+		`{"operations":2,"warnings":["?"],"warning_codes":["missing-answers"],` + satisfied: "there is nothing to judge",
+		`{"operations":2,"warnings":["?"],` + satisfied:                                     "gave no verdict",
+		`{"operations":2,"results":[{"verdict":"violated"}]}`:                               "gave no verdict",
+		`{"operations":2,"results":[]}`:                                                     "gave no verdict",
+		`{"operations":2,` + satisfied + "\n{":                                              "gave no verdict",
+	} {
+		t.Setenv("ANSWER", answer)
+		expectFailure(t, staleRead(), "linearizable", phrase)
+	}
+}

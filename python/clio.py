@@ -335,11 +335,12 @@ class Verdict:
     shown       -- the few operations that the explanation is about
     operations  -- those of the counterexample, which violate the model on their own
     warnings    -- what makes the answer weaker than it looks
+    warning_codes -- for programs: the code of each warning, such as "no-operations" (docs/lint.md)
     advice      -- if a limit left it unknown: what in the workload makes the question hard
     details     -- all that Clio says of this model: the member `results` in docs/schema/check.schema.json
     """
 
-    def __init__(self, result: Dict[str, Any], warnings: List[str], source: "_Source") -> None:
+    def __init__(self, result: Dict[str, Any], warnings: List[str], source: "_Source", warning_codes: Iterable[str] = ()) -> None:
         self.model: str = result["model"]
         self.answer: str = result["verdict"]
         self.explanation: str = result["violation"]["explanation"] if "violation" in result else result.get("reason", "")
@@ -349,6 +350,7 @@ class Verdict:
         self.remarks: List[str] = violation.get("remarks", [])
         self.proof: str = violation.get("proof", "")
         self.warnings = warnings
+        self.warning_codes = list(warning_codes)
         self.advice: List[str] = []
         self.details = result
         self._source = source
@@ -388,10 +390,11 @@ class Verdict:
 class Verdicts(Dict[str, Verdict]):
     """The verdicts on several models, by the models' ids. True if all are satisfied."""
 
-    def __init__(self, verdicts: Iterable[Verdict], strongest: List[str], warnings: List[str]) -> None:
+    def __init__(self, verdicts: Iterable[Verdict], strongest: List[str], warnings: List[str], warning_codes: Iterable[str] = ()) -> None:
         super().__init__((verdict.model, verdict) for verdict in verdicts)
         self.strongest = strongest  # the satisfied models that no other satisfied model implies
         self.warnings = warnings
+        self.warning_codes = list(warning_codes)
 
     @property
     def answer(self) -> str:
@@ -473,12 +476,12 @@ def check(history: History, models: Union[str, List[str], Tuple[str, ...], None]
     if "error" in judged:
         line, message = judged["error"]["line"], judged["error"]["message"]
         raise Error(source.place + (f"line {line}: " if line else "") + message)
-    warnings = judged.get("warnings", [])
-    verdicts = [Verdict(result, warnings, source) for result in judged["results"]]
+    warnings, codes = judged.get("warnings", []), judged.get("warning_codes", [])
+    verdicts = [Verdict(result, warnings, source, codes) for result in judged["results"]]
     for verdict in verdicts:
         if "advice" in judged and verdict.model in judged["advice"]["models"]:
             verdict.advice = judged["advice"]["hard"]
-    return verdicts[0] if isinstance(models, str) else Verdicts(verdicts, judged["strongest"], warnings)
+    return verdicts[0] if isinstance(models, str) else Verdicts(verdicts, judged["strongest"], warnings, codes)
 
 
 class _Source(NamedTuple):

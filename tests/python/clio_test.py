@@ -180,6 +180,7 @@ class RecordingTest(ClioTest):
         verdict = clio.check(torn, "linearizable")
         self.assertTrue(verdict)
         self.assertIn("line 3 is cut off", verdict.warnings[0])
+        self.assertEqual(verdict.warning_codes[0], "cut-off")
 
     def test_nothing_follows_a_line_that_could_not_be_written(self):
         recorder = self.recorder()
