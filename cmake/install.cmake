@@ -4,8 +4,12 @@
 # root, which is include/clio/ there; include_folder.cmake does the same for the build tree.
 include(CMakePackageConfigHelpers)
 
-foreach(folder IN ITEMS checker adapters)
-  install(DIRECTORY ${PROJECT_SOURCE_DIR}/${folder} DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/clio FILES_MATCHING PATTERN "*.hpp" PATTERN recorder.hpp EXCLUDE PATTERN systems EXCLUDE)
+install(DIRECTORY ${PROJECT_SOURCE_DIR}/checker ${PROJECT_SOURCE_DIR}/deprecated/adapters DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/clio FILES_MATCHING PATTERN "*.hpp")
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${CMAKE_CURRENT_LIST_DIR}/adapter_headers.txt)
+file(STRINGS ${CMAKE_CURRENT_LIST_DIR}/adapter_headers.txt clio_adapter_headers REGEX "^adapters/")
+foreach(header IN LISTS clio_adapter_headers)
+  cmake_path(GET header PARENT_PATH folder)
+  install(FILES ${PROJECT_SOURCE_DIR}/${header} DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/clio/${folder})
 endforeach()
 install(FILES ${PROJECT_SOURCE_DIR}/adapters/formats/recording/recorder.hpp DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/clio)
 

@@ -38,6 +38,7 @@ class JsonCursor {
   std::optional<std::string> string();
   /// Any value, at most edn::kDepthMax arrays and objects deep. False where it is no JSON; the place is then where that is seen, and fault() says why.
   bool skip_value() { return token() != edn::Token::fault && lexer_.skip(); }
+  [[deprecated("use edn::kDepthMax")]] static constexpr int kDepthMax = edn::kDepthMax;
 
   /// Where the next token begins, and what of the text lies between such a place and this one. Precondition of go_to: `place` is of this text.
   struct Place {

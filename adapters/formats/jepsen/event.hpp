@@ -32,6 +32,8 @@ enum class Function : std::uint8_t {
   transfer,
   broadcast,
   call,  ///< an operation of the user's object that has none of the names above
+  get [[deprecated("use read")]] = read,
+  put [[deprecated("use write")]] = write,
 };
 
 [[nodiscard]] Function function_named(std::string_view name);

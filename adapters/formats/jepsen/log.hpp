@@ -67,6 +67,11 @@ struct Log {
   std::vector<std::string> notes;         ///< for the history's header
   std::vector<FurtherMember> members;     ///< by position
   std::vector<Warning> coded_notes = {};  ///< as in Header
+  // Only the deprecated read_log() fills these two.
+  std::vector<Annotation> annotations = {};
+  bool processes = true;  ///< false: no event names a process
+
+  [[nodiscard]] bool timed() const { return events != 0 && events == events_timed; }
 };
 
 /// Makes operations of events, which events/pairing.hpp pairs.

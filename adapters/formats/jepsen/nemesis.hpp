@@ -28,6 +28,7 @@ class Nemesis {
   enum class Times : std::uint8_t { none, positions, clock };
   /// All annotations so far, in the order of their beginnings, with times like those of the operations.
   [[nodiscard]] std::vector<Annotation> annotations(Times times) const;
+  [[nodiscard]] std::vector<Annotation> annotations(bool timed) const { return annotations(timed ? Times::clock : Times::positions); }
 
  private:
   struct Operation {

@@ -15,6 +15,10 @@ namespace clio::jepsen {
 /// for the header's `order_for_times`, and is empty otherwise. `field` is how messages name :time. `moved` is raised to the furthest
 /// that a time was moved. Precondition: log.called.
 [[nodiscard]] std::string hand_out_times(Log& log, const std::string& field, Time& moved);
+[[nodiscard, deprecated("pass `moved`")]] inline std::string hand_out_times(Log& log, const std::string& field) {
+  Time moved = 0;
+  return hand_out_times(log, field, moved);
+}
 
 /// The same with what the header says of it, of the nemesis, and whatever else is to be noted of the log.
 void settle_times(Log& log, edn::Syntax syntax, Header& header);
