@@ -108,7 +108,7 @@ struct Header {
   std::shared_ptr<const UserObject> user;                  ///< exactly where `object` is a user's
   TimeUnit time_unit = {};
   std::optional<Time> staleness = std::nullopt;            ///< the bound of bounded-staleness, in the unit of the operations' times; not negative
-  std::vector<Warning> coded_notes = {};                   ///< those of `notes` that have a code of their own; add_note() fills both
+  CodedNotes coded_notes = {};                             ///< add_note() fills this and `notes`; an entry counts only while its text is in `notes`
 
   friend bool operator==(const Header&, const Header&) = default;
 };

@@ -17,7 +17,9 @@ std::vector<Warning> notes_of(const Header& header) {
 
 const Warning* find_note(const Header& header, std::string_view code) {
   const std::vector<Warning>& coded = header.coded_notes;
-  const auto found = std::find_if(coded.begin(), coded.end(), [&](const Warning& note) { return note.code == code; });
+  const auto found = std::find_if(coded.begin(), coded.end(), [&](const Warning& note) {
+    return note.code == code && std::find(header.notes.begin(), header.notes.end(), note.text) != header.notes.end();
+  });
   return found == coded.end() ? nullptr : &*found;
 }
 

@@ -3,6 +3,7 @@
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 namespace clio {
 
@@ -17,6 +18,11 @@ struct Warning {
 
 /// The code of a reader's note that has none of its own.
 inline constexpr std::string_view kReaderNote = "reader-notes";
+
+/// Those of a header's notes that have a code of their own. They only describe the notes, so they never make two headers differ.
+struct CodedNotes : std::vector<Warning> {
+  friend bool operator==(const CodedNotes&, const CodedNotes&) { return true; }
+};
 
 /// Adds a note with a code to a Header, or to what a reader collects for one.
 template <class WithNotes>

@@ -50,23 +50,23 @@ struct FurtherMember {
 /// A file's operations, in order of their first events.
 struct Log {
   std::vector<Recorded> operations;
-  std::vector<std::string> names;         ///< of processes that have one
-  std::size_t events = 0;                 ///< of clients
-  std::size_t events_timed = 0;           ///< of these, with a :time
-  std::size_t minus_ones = 0;             ///< of these, with -1
-  Time earliest = kNever, latest = 0;     ///< :time of clients' events, where one has any
-  bool called = true;                     ///< false: no operation has an invocation, and nothing is known of real time
-  bool sorted = true;                     ///< events stand in the order of their times
-  bool ties = false;                      ///< and some call comes at the time of an earlier answer
-  std::uint32_t index_line = 0;           ///< where an :index is no greater than the one before; 0: nowhere
-  bool drained = false;                   ///< some operations are parts of one drain (drains.hpp)
-  bool says_final = false;                ///< some event says whether it is a final read
-  bool indexed = false;                   ///< some event has an :index
-  std::optional<TimeUnit> time_unit;      ///< where the file shows it: by a fraction, or by the name of the member
-  Nemesis nemesis;                        ///< what it did
-  std::vector<std::string> notes;         ///< for the history's header
-  std::vector<FurtherMember> members;     ///< by position
-  std::vector<Warning> coded_notes = {};  ///< as in Header
+  std::vector<std::string> names;      ///< of processes that have one
+  std::size_t events = 0;              ///< of clients
+  std::size_t events_timed = 0;        ///< of these, with a :time
+  std::size_t minus_ones = 0;          ///< of these, with -1
+  Time earliest = kNever, latest = 0;  ///< :time of clients' events, where one has any
+  bool called = true;                  ///< false: no operation has an invocation, and nothing is known of real time
+  bool sorted = true;                  ///< events stand in the order of their times
+  bool ties = false;                   ///< and some call comes at the time of an earlier answer
+  std::uint32_t index_line = 0;        ///< where an :index is no greater than the one before; 0: nowhere
+  bool drained = false;                ///< some operations are parts of one drain (drains.hpp)
+  bool says_final = false;             ///< some event says whether it is a final read
+  bool indexed = false;                ///< some event has an :index
+  std::optional<TimeUnit> time_unit;   ///< where the file shows it: by a fraction, or by the name of the member
+  Nemesis nemesis;                     ///< what it did
+  std::vector<std::string> notes;      ///< for the history's header
+  std::vector<FurtherMember> members;  ///< by position
+  CodedNotes coded_notes = {};         ///< as in Header
   // Only the deprecated read_log() fills these two.
   std::vector<Annotation> annotations = {};
   bool processes = true;  ///< false: no event names a process

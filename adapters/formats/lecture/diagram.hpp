@@ -40,11 +40,11 @@ struct Diagram {
   bool empty_bars = false;  ///< a bar such as |----| has no operation in it
   bool framed = false;      ///< a process stands in a cell of a table
   bool tabs = false;
-  std::vector<Warning> coded_notes = {};  ///< as in Header
-  bool by_subscript = false;              ///< some operations have their process from a subscript
-  bool by_head = false;                   ///< some have it from the head of their column
-  bool shared_line = false;               ///< a line has several labels
-  bool outside_table = false;             ///< a line with operations has no table separator
+  CodedNotes coded_notes = {};  ///< as in Header
+  bool by_subscript = false;    ///< some operations have their process from a subscript
+  bool by_head = false;         ///< some have it from the head of their column
+  bool shared_line = false;     ///< a line has several labels
+  bool outside_table = false;   ///< a line with operations has no table separator
 };
 
 /// Adds one line to the diagram. Returns its errors, at most `errors_max` unless that is 0. Precondition: valid UTF-8.
