@@ -170,8 +170,8 @@ class Shrinker {
     Budget budget(limits, time);
     const Finding finding = decide_(part.history, model_, budget);
     if (finding.answer == Answer::unknown) {
-      const std::optional<SpentLimit> limit = budget.limit();
-      open_reason_ = time && limit && limit->kind == SpentLimit::Kind::time ? "its share of the time for explaining was over" : finding.reason;
+      const std::optional<SpentLimit> limit = finding.limit ? finding.limit : budget.limit();
+      open_reason_ = limit && limit->kind == SpentLimit::Kind::time ? "its share of the time for explaining was over" : finding.reason;
       return undecided_ = true, false;
     }
     if (finding.answer == Answer::satisfied) return false;

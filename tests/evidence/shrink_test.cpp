@@ -129,7 +129,9 @@ TEST(Shrinking, NamesNoTimeLimitThatNobodySet) {
   const History history = with_planted_pair(4, 3);
   const Decide slow = [](const History&, const Model&, Budget& budget) {
     Budget none(budget.limits(), std::chrono::nanoseconds(0));
-    return Finding::unknown("pair", none.spent_now() ? none.reason() : "not asked for that");
+    Finding finding = Finding::unknown("pair", none.spent_now() ? none.reason() : "not asked for that");
+    finding.limit = none.limit();
+    return finding;
   };
   const Counterexample found = explain(history, kSequential, participants_of(history), slow, Limits{});
   EXPECT_NE(found.degraded.find("(its share of the time for explaining was over)"), std::string::npos) << found.degraded;
