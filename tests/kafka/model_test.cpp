@@ -1,7 +1,7 @@
 #include <gtest/gtest.h>
 
 #include "adapters/format.hpp"
-#include "adapters/objects/lua_object.hpp"
+#include "adapters/objects/shipped.hpp"
 #include "checker/check.hpp"
 #include "checker/history/user_object.hpp"
 #include "checker/kafka/kafka.hpp"
