@@ -38,7 +38,7 @@ class Case:
     gate: object = None  # is written to gate.json
     after: str = ""  # the case whose folder, as the old build left it, is copied to `old`
     real_time: bool = False  # no two runs take the same time, so measured figures are masked too
-    needs: str = ""  # a program that must be installed
+    needs: str = ""  # the programs that must be installed or built
     slow: bool = False  # runs only with --slow
 
 
@@ -87,7 +87,7 @@ def store_cases() -> Iterator[Case]:
                                    for file in sorted(SOURCE.glob("histories/lecture/scenarios/*.json"))])
     yield Case("store/tcp", [("clio record --protocol primary-backup --runtime tcp --clients 1 --ops 20 -o run.jsonl", 0)], real_time=True)
     yield Case("compare/tables", [(f"clio compare {table} --seeds 1 {form}", 0) for table, form in [("cdn", ""), ("failures", "--json"), ("push-pull", "--markdown")]])
-    yield Case("compare/systems", [("clio compare systems --seeds 1 --rows 8 --json", 0)], real_time=True, needs="etcd", slow=True)
+    yield Case("compare/systems", [("clio compare systems --seeds 1 --rows 8 --json", 0)], real_time=True, needs="etcd clio-etcd", slow=True)
 
 
 def external_cases() -> Iterator[Case]:
@@ -136,7 +136,7 @@ def server_cases() -> Iterator[Case]:
     nodes = "--server 'python3 -S node.py {id} {folder} {ports} early-ack' --client 'python3 -S client.py {ports}'"
     yield Case("record/example", [copy, (f"clio record {nodes} --faults all,replace --ops 100 --think 500ms --seed 7 {outputs}", 0)])
     yield Case("record/scenario-old", [copy, (f"clio record {nodes} --scenario old/clio-gate/latest/runs/*/*/smallest.json {outputs}", 0)], after="servers/early-ack")
-    yield Case("record/redis", [(f"clio record --system redis --launch --runtime sim --faults all --ops 100 --think 300ms --seed 7 {outputs}", 0)], needs="redis-server")
+    yield Case("record/redis", [(f"clio record --system redis --launch --runtime sim --faults all --ops 100 --think 300ms --seed 7 {outputs}", 0)], needs="redis-server clio-redis")
 
 
 def maelstrom_cases() -> Iterator[Case]:
@@ -149,7 +149,7 @@ def maelstrom_cases() -> Iterator[Case]:
         options = {"txn-rw-register": "--consistency-models read-committed", "lin-kv": "--concurrency 4n --rate 100"}.get(workload, "")
         yield Case(f"maelstrom/{workload}", [(test(workload, f"{every_fault} {options}"), 0)])
     again = [("cp -RL store/latest found", 0), ("clio maelstrom analyze found", 1), ("found/repro.sh smallest", 1)]
-    for workload, bug, options in [("broadcast", "no-retry", "--nemesis loss,partition"), ("unique-ids", "no-disk", "--node-count 1 --nemesis kill --concurrency 10"),
+    for workload, bug, options in [("broadcast", "no-retry", "--nemesis loss,partition"), ("unique-ids", "no-disk", "--node-count 1 --nemesis kill --concurrency 10 --test-count 20"),
                                    ("txn-list-append", "no-cas", "--node-count 2 --time-limit 1 --latency 10"), ("lin-kv", "seq-kv", "--concurrency 2n --nemesis pause")]:
         yield Case(f"maelstrom/red-{workload}", [(test(workload, options, bug), 1), *again])
     yield Case("maelstrom/red-old", [("clio maelstrom analyze old/found", 1), (test("broadcast", "--scenario old/found/smallest/scenario.json", "no-retry"), 1)],
@@ -169,39 +169,42 @@ def maelstrom_cases() -> Iterator[Case]:
 
 # What may differ
 
-DATE = r"\d{8}T\d{6}(?:\.\d+)?Z(?:-\d+)?"
+DATE = r"20\d{6}T\d{6}(?:\.\d+)?Z(?:-\d+)?"
 DURATION = r"(?:\d[\d.,]* (?:us|ms|s|min|h)\b ?)+"
+# Each pattern begins with fixed text, because others take minutes on the traces of the self-test.
 MASKS = [
     (DATE, "DATE"),
-    (r"\d+\.\d+\.\d+ at [\w+-]+", "VERSION"),
+    *((rf"{before}\d+\.\d+\.\d+ at (?:[0-9a-f]+\+?|unknown)", f"{before}VERSION") for before in ' ">'),
     (r'("fullName": "clio gate, VERSION",\s*"version": )"[^"]*"', r'\1"VERSION"'),
     (r"/tmp/tmp\.\w{10}", "TEMPORARY"),  # of mktemp in repro.sh
-    (r"(?m)^Seed \d+ after \d+ s: at .*\n", ""),  # a run that takes long says how far it is
+    (r"Seed \d+ after \d+ s: at .*\n", ""),  # a run that takes long says how far it is
     (r'("elapsed_ms": ?)\d+', r"\g<1>0"),
     (r'("verdict": ?"\w+",\s*"seconds": ?)[\d.e+-]+', r"\g<1>0"),
     (r'(<testsuites? [^>]*time=")[\d.]+', r"\g<1>0"),
-    (rf"(\bseeds? \d+(?: to \d+)?(?:, [\d,]+ runs?)? in ){DURATION}", r"\1DURATION "),
-    (rf"(?m)^( +\S \S+ +(?:satisfied|violated)) +{DURATION}", r"\1 DURATION "),
-    (rf"{DURATION}of real time", "DURATION of real time"),
+    (rf"(seeds? \d+(?: to \d+)?(?:, [\d,]+ runs?)? in ){DURATION}", r"\1DURATION "),
+    *((rf"{verdict}  +{DURATION}", f"{verdict}  DURATION ") for verdict in ("satisfied", "violated")),
+    (rf"; {DURATION}of real time", "; DURATION of real time"),
 ]
 REAL_TIME_MASKS = [
+    (r"(?is)\A<!doctype html>.*", "a page"),
     (r'("(?:call|return|p50|p95|p99)": ?)\d+', r"\g<1>0"),
     (r'("(?:hash|node)": ?)"\w+"', r'\1""'),
     (r'("buckets": ?)\[[\d\s,\[\]]*\]', r"\1[]"),
-    (rf" *{DURATION} *", " DURATION "),
+    (DURATION, "DURATION "),
+    (" +", " "),  # columns are as wide as their figures
     (r"\d+ messages between nodes", "N messages between nodes"),
-    (r"(?is)\A<!doctype html>.*", "a page"),
 ]
 
 
-def masked(text: str, program: Path, real_time: bool) -> str:
-    text = text.replace(str(program.parent), "PROGRAMS")
+def masked(text: str, programs: list[Path], real_time: bool) -> str:
+    for program in sorted(map(str, programs), key=len, reverse=True):
+        text = text.replace(program, "PROGRAM")
     for pattern, replacement in MASKS + (REAL_TIME_MASKS if real_time else []):
         text = re.sub(pattern, replacement, text)
     return text
 
 
-def contents(folder: Path, program: Path, real_time: bool) -> dict[str, str]:
+def contents(folder: Path, programs: list[Path], real_time: bool) -> dict[str, str]:
     """The masked text of each file, link and folder, by path. Folders with dates as names are numbered from the oldest."""
     found = {}
 
@@ -210,12 +213,12 @@ def contents(folder: Path, program: Path, real_time: bool) -> dict[str, str]:
         for path in sorted(parent.iterdir()):
             name = prefix + re.sub(DATE, lambda _: f"DATE-{next(dates)}", path.name)
             if path.is_symlink():
-                found[name] = masked(f"a link to {os.readlink(path)}", program, real_time)
+                found[name] = masked(f"a link to {os.readlink(path)}", programs, real_time)
             elif path.is_dir():
                 found[name] = "a folder"
                 visit(path, name + "/")
             else:
-                found[name] = masked(path.read_bytes().decode(errors="surrogateescape"), program, real_time)
+                found[name] = masked(path.read_bytes().decode(errors="surrogateescape"), programs, real_time)
                 if os.access(path, os.X_OK):
                     found[name + " (mode)"] = "executable"
 
@@ -261,7 +264,7 @@ def json_differences(old: str, new: str) -> list[tuple[str, str]]:
     if old_page and new_page and old_page[1] == new_page[1]:
         old, new = old_page[2], new_page[2]
     try:
-        return list(member_differences(json.loads(old), json.loads(new)))
+        return list(member_differences(json.loads(old), json.loads(new))) if old.startswith(("{", "[")) else []
     except ValueError:
         return []
 
@@ -348,6 +351,11 @@ class Bench:
             stamp.write_text(key)
         return result
 
+    def missing(self, case: Case) -> list[str]:
+        """The programs that the case needs, and that one of the builds has neither beside it nor on the PATH."""
+        paths = [f"{program.parent}:{os.environ['PATH']}" for program in self.programs.values()]
+        return [name for name in case.needs.split() if not all(shutil.which(name, path=path) for path in paths)]
+
     def compare(self, case: Case) -> int:
         """Prints the differences, and returns the exit status for this case."""
         old = self.old_result(case)
@@ -356,7 +364,7 @@ class Bench:
         start = cpu_seconds()
         new = self.run(case, "new")
         spent = cpu_seconds() - start
-        found = differences(contents(old, self.programs["old"], case.real_time), contents(new, self.programs["new"], case.real_time))
+        found = differences(*(contents(folder, list(self.programs.values()), case.real_time) for folder in (old, new)))
         print(f"{case.name}: {'DIFFERS' if found else 'same'} ({spent:.1f} s of CPU)")
         for report in surprises + found:
             print(f"  {report}")
@@ -395,8 +403,8 @@ def main() -> int:
         bench = Bench((options.keep or Path(temporary)).resolve(), options.old.resolve(), options.new.resolve(), cases)
         statuses = []
         for case in chosen:
-            if case.needs and not shutil.which(case.needs):
-                print(f"{case.name}: skipped, because {case.needs} is not installed")
+            if missing := bench.missing(case):
+                print(f"{case.name}: skipped, because there is no {' and no '.join(missing)}")
             else:
                 statuses.append(bench.compare(case))
             sys.stdout.flush()

@@ -53,6 +53,10 @@ class BenchTest(unittest.TestCase):
         self.assertEqual(status, 1)
         self.assertIn("DATE-1/result.json: changed .p50", report)
 
+    def test_masks_the_old_programs_path_in_what_the_new_build_reads(self):
+        script = f"echo {self.root}/one/clio"
+        self.assertEqual(self.compare(script, script)[0], 0)
+
     def test_reports_streams_statuses_and_modes(self):
         for change, place in [("echo x", "1.stdout"), ("echo x >&2", "1.stderr"), ("exit 3", "1.status"), ("chmod +x f", "f (mode)")]:
             status, report = self.compare("touch f", f"touch f; {change}")
