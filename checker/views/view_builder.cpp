@@ -6,21 +6,36 @@
 // Placing anything but a read never does harm, so reads wait longest. They form a chain, so if the walk gets stuck there is no order
 // (the argument is in engines/causal/process_order.cpp).
 //
-// Tested by tests/evidence/views_test.cpp.
+// Tested by tests/evidence/views_test.cpp and tests/certificate/lagging_test.cpp.
 #include "checker/views/view_builder.hpp"
 
 #include <algorithm>
 #include <cstdint>
+#include <iterator>
 #include <optional>
 #include <queue>
 #include <span>
 #include <utility>
 
+#include "checker/history/parts.hpp"
 #include "checker/support/assert.hpp"
 #include "checker/support/limit_reached.hpp"
 
 namespace clio {
 namespace {
+
+/// By operation: the last ok one before it in its session.
+std::vector<OpId> previous_operations(const BaseRelations& relations) {
+  std::vector<OpId> previous(relations.history().size(), kNoOp);
+  for (std::size_t p = 0; p < relations.session_count(); ++p) {
+    OpId last = kNoOp;
+    for (const OpId op : relations.session(id_at<ProcessId>(p))) {
+      previous[index(op)] = last;
+      if (!relations.optional(op)) last = op;
+    }
+  }
+  return previous;
+}
 
 /// What all views of a history are built from.
 struct ViewFacts {
@@ -28,7 +43,7 @@ struct ViewFacts {
   const Model& model;
   const ViewWitness& witness;
   Budget& budget;
-  std::vector<OpId> previous;  // by operation: the last ok one before it in its session
+  std::vector<OpId> previous = previous_operations(relations);
 
   [[nodiscard]] OpId source(OpId op) const {
     return relations.reads(op) || model.unknown_cas == UnknownCas::found_expected ? witness.sources[index(op)] : kNoOp;
@@ -108,9 +123,10 @@ class ViewWalk {
         reached_(history_.size()),
         locks_(history_.key_count()) {}
 
-  std::optional<std::vector<OpId>> order() && {
+  /// The order holds the ok operations among `ends` and their past.
+  std::optional<std::vector<OpId>> order(std::span<const OpId> ends) && {
     if (facts_.model.sees != Visibility::arbitrated_before) add_edges_of_sight();
-    reach_past();
+    reach_past(ends);
     add_agreed_order();
     for (const OpId op : past_) {
       if (followers_[index(op)] == 0) offer(op);
@@ -167,14 +183,14 @@ class ViewWalk {
     }
   }
 
-  void reach_past() {
+  void reach_past(std::span<const OpId> ends) {
     const auto reach = [&](OpId op) {
       if (op == kNoOp || reached_[index(op)]) return;
       reached_[index(op)] = true;
       past_.push_back(op);
     };
-    for (const OpId op : view_.serial ? facts_.relations.session(view_.process) : std::span<const OpId>(view_.reads)) {
-      if (facts_.relations.optional(op)) continue;
+    for (const OpId op : ends) {
+      if (history_.status(op) != Status::ok) continue;
       reach(op);
       reach(facts_.source(op));
     }
@@ -243,24 +259,21 @@ class ViewWalk {
 
 std::vector<ProcessView> build_views(const BaseRelations& relations, const Model& model, const ViewWitness& witness,
                                      std::size_t attempts_max, Budget& budget) {
-  ViewFacts facts{relations, model, witness, budget, std::vector<OpId>(relations.history().size(), kNoOp)};
+  const ViewFacts facts{relations, model, witness, budget};
   std::vector<ProcessView> wanted;
   for (std::size_t p = 0; p < relations.session_count(); ++p) {
     ProcessView view{.process = id_at<ProcessId>(p), .order = {}, .reads = {}};
-    OpId last = kNoOp;
-    for (const OpId op : relations.session(view.process)) {
-      facts.previous[index(op)] = last;
-      if (!relations.optional(op)) last = op;
-      if (relations.reads(op)) view.reads.push_back(op);
-    }
-    if (last != kNoOp) wanted.push_back(std::move(view));
+    const std::span<const OpId> session = relations.session(view.process);
+    std::copy_if(session.begin(), session.end(), std::back_inserter(view.reads), [&](OpId op) { return relations.reads(op); });
+    if (std::any_of(session.begin(), session.end(), [&](OpId op) { return !relations.optional(op); })) wanted.push_back(std::move(view));
   }
   if (wanted.size() > attempts_max) return {};
   std::size_t attempts = 0;
   const auto ordered = [&](ProcessView& view) {
     ++attempts;
     stop_if_spent_now(&budget);
-    std::optional<std::vector<OpId>> order = ViewWalk(facts, view).order();
+    std::optional<std::vector<OpId>> order =
+        ViewWalk(facts, view).order(view.serial ? relations.session(view.process) : std::span<const OpId>(view.reads));
     if (!order) return false;
     view.order = *std::move(order);
     return true;
@@ -291,6 +304,13 @@ std::vector<ProcessView> build_views(const BaseRelations& relations, const Model
     }
   }
   return views;
+}
+
+std::optional<std::vector<OpId>> complete_order(const BaseRelations& relations, const Model& model, const ViewWitness& witness,
+                                                ProcessId process, Budget& budget) {
+  const ViewFacts facts{relations, model, witness, budget};
+  const ProcessView view{.process = process, .order = {}, .reads = {}};
+  return ViewWalk(facts, view).order(all_operations(relations.history()));
 }
 
 }  // namespace clio

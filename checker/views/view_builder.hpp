@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstddef>
+#include <optional>
 #include <vector>
 
 #include "checker/relations/base_relations.hpp"
@@ -14,5 +15,10 @@ namespace clio {
 /// Throws LimitReached.
 [[nodiscard]] std::vector<ProcessView> build_views(const BaseRelations& relations, const Model& model, const ViewWitness& witness,
                                                    std::size_t attempts_max, Budget& budget);
+
+/// For causal and pram: a serial view of the process that also holds the writes which it has not seen, as certificates need it. Nothing
+/// if the sources in `witness` allow none. Cost: O(n log n). Throws LimitReached.
+[[nodiscard]] std::optional<std::vector<OpId>> complete_order(const BaseRelations& relations, const Model& model,
+                                                              const ViewWitness& witness, ProcessId process, Budget& budget);
 
 }  // namespace clio

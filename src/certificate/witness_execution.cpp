@@ -16,7 +16,7 @@
 #include "checker/check.hpp"
 #include "checker/engines/engine.hpp"
 #include "checker/support/limit_reached.hpp"
-#include "src/certificate/process_order.hpp"
+#include "checker/views/view_builder.hpp"
 
 namespace clio::certificate {
 namespace {
@@ -97,11 +97,16 @@ std::optional<Execution> in_one_order(const Facts& facts, const Model& by, std::
 }
 
 /// From the sources of causal or pram.
-std::optional<Execution> in_process_orders(const Facts& facts, const Model& by, std::span<const OpId> chosen, Budget& budget) {
+std::optional<Execution> in_process_orders(const BaseRelations& relations, const Facts& facts, const Model& by,
+                                           std::span<const OpId> chosen, Budget& budget) {
   std::optional<Sources> sources = sources_among(facts, std::vector<bool>(facts.units.size(), true), chosen, budget);
   if (!sources) return std::nullopt;
   Execution execution{.source = *std::move(sources)};
-  const ProcessOrders orders(facts, execution.source, by.extends);
+  ViewWitness witness;
+  witness.sources.assign(facts.history.size(), kNoOp);
+  for (const auto& [reading, source] : execution.source) {
+    if (source != kNone) witness.sources[index(facts.readings[reading].op)] = facts.units[source].first;
+  }
   std::map<Index, std::size_t> of_process;
   for (const auto& [reading, source] : execution.source) {
     const Index process = facts.process(facts.readings[reading].unit);
@@ -109,17 +114,18 @@ std::optional<Execution> in_process_orders(const Facts& facts, const Model& by, 
     execution.order_of[facts.view_of(reading)] = known->second;
     if (!added) continue;
     stop_if_spent_now(&budget);
-    const std::optional<std::vector<Index>> order = orders.of(process);
+    const std::optional<std::vector<OpId>> order = complete_order(relations, by, witness, id_at<ProcessId>(process), budget);
     if (!order) return std::nullopt;
-    add_order(facts, facts.view_of(reading), *order, execution);
+    add_order(facts, facts.view_of(reading), units_of(facts, *order), execution);
   }
   return execution;
 }
 
-std::optional<Execution> of_finding(const Facts& facts, const Model& by, const Finding& finding, Budget& budget) {
+std::optional<Execution> of_finding(const BaseRelations& relations, const Facts& facts, const Model& by, const Finding& finding,
+                                    Budget& budget) {
   if (finding.answer != Answer::satisfied) return std::nullopt;
   if (by.agreed_by == Agreement::everyone) return in_one_order(facts, by, finding.witness, finding.sources, budget);
-  return in_process_orders(facts, by, finding.sources, budget);
+  return in_process_orders(relations, facts, by, finding.sources, budget);
 }
 
 /// The model from which the verdict was inferred, or else its own.
@@ -132,18 +138,18 @@ std::optional<Execution> decided_again(const BaseRelations& relations, const Fac
     Limits limits = budget.limits();
     limits.time = budget.time_left();
     const Verdict again = check(facts.history, kSequential, {.limits = limits, .explain = false, .witness = true});
-    return of_finding(facts, kSequential, {.answer = again.answer, .witness = again.witness}, budget);
+    return of_finding(relations, facts, kSequential, {.answer = again.answer, .witness = again.witness}, budget);
   }
   if (by == kCausalConvergent || by == kCausal || by == kPram)
-    return of_finding(facts, by, decide_causal_family(relations, by, budget), budget);
+    return of_finding(relations, facts, by, decide_causal_family(relations, by, budget), budget);
   // The engines of the weakest models leave no orders, but a stronger model may hold without a search.
   for (const Model* stronger : {&kCausalConvergent, &kCausal, &kPram}) {
     if (!implies(*stronger, *verdict.model)) continue;
     Finding finding = decide_causal_family(relations, *stronger, budget, Path::fast);
     if (finding.answer == Answer::unknown) finding = decide_causal_family(relations, *stronger, budget, Path::guess);
-    if (std::optional<Execution> execution = of_finding(facts, *stronger, finding, budget)) return execution;
+    if (std::optional<Execution> execution = of_finding(relations, facts, *stronger, finding, budget)) return execution;
   }
-  return of_finding(facts, kSequential, decide_sequential(relations, budget, Path::guess), budget);
+  return of_finding(relations, facts, kSequential, decide_sequential(relations, budget, Path::guess), budget);
 }
 
 }  // namespace
@@ -160,7 +166,7 @@ std::optional<Execution> execution_of_witness(const Facts& facts, const Verdict&
   if (verdict.witness.empty()) return std::nullopt;
   // A serial order proves every row over transactions, and the verdict may have come from one.
   if (serial(decided_by(verdict))) return in_one_order(facts, kSerializable, verdict.witness, {}, budget);
-  return of_finding(facts, model, TransactionalEngine(relations).decide(model, budget), budget);
+  return of_finding(relations, facts, model, TransactionalEngine(relations).decide(model, budget), budget);
 }
 
 }  // namespace clio::certificate
