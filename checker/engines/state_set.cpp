@@ -14,27 +14,21 @@ namespace {
 constexpr std::size_t kChunk = std::size_t{1} << 18;
 constexpr std::size_t kSlotsAtFirst = 1024;
 
-/// Makes the slots twice as many, and enters each of the old ones; false, and nothing done, where the memory is not there.
-template <class Slot, class Enter>
-bool doubled(std::vector<Slot>& slots, Reservation& held, Enter enter) {
-  const std::size_t larger = std::max(kSlotsAtFirst, 2 * slots.size());
-  if (!held.may_add(larger * sizeof(Slot))) return false;
-  std::vector<Slot> old(larger);
-  old.swap(slots);
-  for (const Slot& slot : old) enter(slot);
-  held.remove(old.size() * sizeof(Slot));
-  return true;
-}
-
 }  // namespace
 
 bool StateSet::grow() {
-  return doubled(slots_, reservation_, [this](const Slot& slot) {
-    if (slot.length == 0) return;
+  const std::size_t larger = std::max(kSlotsAtFirst, 2 * slots_.size());
+  if (!reservation_.may_add(larger * sizeof(Slot))) return false;
+  std::vector<Slot> old(larger);
+  old.swap(slots_);
+  for (const Slot& slot : old) {
+    if (slot.length == 0) continue;
     std::size_t i = slot.hash & (slots_.size() - 1);
     while (slots_[i].length != 0) i = (i + 1) & (slots_.size() - 1);
     slots_[i] = slot;
-  });
+  }
+  reservation_.remove(old.size() * sizeof(Slot));
+  return true;
 }
 
 std::size_t StateSet::find(std::span<const std::uint8_t> state, std::uint32_t tag) const {
@@ -46,10 +40,6 @@ std::size_t StateSet::find(std::span<const std::uint8_t> state, std::uint32_t ta
     if (std::memcmp(stored, state.data(), state.size()) == 0) break;
   }
   return i;
-}
-
-bool StateSet::contains(std::span<const std::uint8_t> state) const {
-  return !slots_.empty() && slots_[find(state, static_cast<std::uint32_t>(hash_bytes(state.data(), state.size())))].length != 0;
 }
 
 bool StateSet::insert(std::span<const std::uint8_t> state) {
@@ -68,26 +58,6 @@ bool StateSet::insert(std::span<const std::uint8_t> state) {
   used_ += state.size();
   ++count_;
   return true;
-}
-
-std::size_t NumberSet::find(std::uint64_t number) const {
-  std::size_t i = number & (slots_.size() - 1);
-  while (slots_[i] != 0 && slots_[i] != number) i = (i + 1) & (slots_.size() - 1);
-  return i;
-}
-
-bool NumberSet::grow() {
-  return doubled(slots_, reservation_, [this](std::uint64_t number) {
-    if (number != 0) slots_[find(number)] = number;
-  });
-}
-
-void NumberSet::insert(std::uint64_t number) {
-  if ((count_ + 1) * 10 > slots_.size() * 6 && !grow()) return;
-  std::uint64_t& slot = slots_[find(number)];
-  if (slot == number) return;
-  slot = number;
-  ++count_;
 }
 
 }  // namespace clio

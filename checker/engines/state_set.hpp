@@ -18,7 +18,6 @@ class StateSet {
 
   /// Adds the state; false if it was there already. True also where there is no memory left for it, so that a search never takes what was dropped for seen.
   bool insert(std::span<const std::uint8_t> state);
-  [[nodiscard]] bool contains(std::span<const std::uint8_t> state) const;
   [[nodiscard]] std::size_t size() const { return count_; }
 
  private:
@@ -28,30 +27,12 @@ class StateSet {
     std::uint64_t offset = 0;
   };
   [[nodiscard]] std::size_t find(std::span<const std::uint8_t> state, std::uint32_t tag) const;  ///< its slot, or a free one
-  [[nodiscard]] bool grow();
+  [[nodiscard]] bool grow();  ///< doubles the slots; false, and nothing changes, if there is no memory for them
 
   Reservation reservation_;
   std::vector<Slot> slots_;
   std::vector<std::vector<std::uint8_t>> chunks_;  // of kChunk bytes, so that growing moves nothing
   std::size_t count_ = 0, used_ = 0;
-};
-
-/// A set of numbers that are as good as random already; 0 counts as a member. Memory as with StateSet.
-class NumberSet {
- public:
-  explicit NumberSet(Budget& budget) : reservation_(budget) {}
-
-  /// Does nothing where there is no memory left.
-  void insert(std::uint64_t number);
-  [[nodiscard]] bool contains(std::uint64_t number) const { return !slots_.empty() && slots_[find(number)] == number; }
-
- private:
-  [[nodiscard]] std::size_t find(std::uint64_t number) const;  ///< its slot, or a free one
-  [[nodiscard]] bool grow();
-
-  Reservation reservation_;
-  std::vector<std::uint64_t> slots_;  // 0: free
-  std::size_t count_ = 0;
 };
 
 /// Appends a number in as few bytes as it needs.

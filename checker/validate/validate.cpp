@@ -80,11 +80,6 @@ WitnessCheck check_witness(const History& history, const Model& model, std::span
   return {.undecided = budget->reason()};
 }
 
-std::vector<std::uint32_t> snapshot_points(const History& history, const Model& model, std::span<const OpId> witness) {
-  if (!judged_over_transactions(model, history)) return {};
-  return validate::check_transactions(history, model, witness, {}).snapshots;
-}
-
 std::string validate_witness(const History& history, const Model& model, std::span<const OpId> witness) {
   return check_witness(history, model, witness).wrong;
 }

@@ -29,10 +29,6 @@ struct WitnessCheck {
 [[nodiscard]] WitnessCheck check_witness(const History& history, const Model& model, std::span<const OpId> witness, std::span<const OpId> sources = {}, unsigned jobs = 1,
                                          Budget* budget = nullptr);
 
-/// Where a transaction of a witness for prefix or snapshot isolation reads: how many transactions of the witness its snapshot holds at least, aligned with the witness.
-/// Empty for other rows and for what is no witness.
-[[nodiscard]] std::vector<std::uint32_t> snapshot_points(const History& history, const Model& model, std::span<const OpId> witness);
-
 /// Only what is wrong with a witness.
 [[nodiscard]] std::string validate_witness(const History& history, const Model& model, std::span<const OpId> witness);
 

@@ -45,7 +45,6 @@ Refinement::Answer Refinement::run() try {
   for (const Index r : scope_.readings) ask_for_source(r);
   take_in_lists();
   for (;;) {
-    ++rounds_;
     if (budget_.spent_now()) return Answer::spent;
     const std::optional<bool> possible = solver_.solve();
     if (!possible) return Answer::spent;

@@ -45,8 +45,6 @@ class Refinement {
   [[nodiscard]] std::vector<std::string> atoms() const;
   /// After `satisfied`.
   [[nodiscard]] const verify::Execution& execution() const { return execution_; }
-  /// How often the solver was asked, and how many clauses it got.
-  [[nodiscard]] std::size_t rounds() const { return rounds_; }
 
  private:
   enum class What : std::uint8_t { before, source, effective };
@@ -108,7 +106,6 @@ class Refinement {
   std::vector<bool> taken_, active_;             // units that take part; readings that have to be explained
   std::vector<Index> taken_list_, rank_;         // rank_: by unit, what order to try
   std::vector<Index> views_;
-  std::size_t rounds_ = 0;
 
   // The solver's proposal.
   std::vector<bool> proposed_;                   // by variable; those that are newer are not in it

@@ -29,9 +29,6 @@ class RouteGrid {
  public:
   RouteGrid(std::size_t rows, std::size_t columns);
 
-  [[nodiscard]] std::size_t rows() const { return rows_; }
-  [[nodiscard]] std::size_t columns() const { return columns_; }
-
   void set_lane(std::size_t row) { lanes_[row] = true; }
   void block(Cell cell) { at(cell).blocked = true; }
   /// Passing it is possible but not nice: a dotted line.

@@ -33,7 +33,6 @@ class Sheet {
   [[nodiscard]] double middle(std::size_t row) const { return top_[row] + height(row) / 2; }
   [[nodiscard]] double width() const { return left(band_->columns); }
   [[nodiscard]] double height() const { return top_.back(); }
-  [[nodiscard]] const Scale& scale() const { return scale_; }
 
   /// An arrow's line, from the edge of what it begins at to the edge of what it ends at, in as few points as its bends need; where a label stands upon the line there is a gap of
   /// `gap` around the label's middle, so that it is two lines.

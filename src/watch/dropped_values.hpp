@@ -16,7 +16,6 @@ class DroppedValues {
   /// A power of two of at least 8 bytes is used, allocated with the first value.
   explicit DroppedValues(std::size_t bytes_max);
 
-  [[nodiscard]] bool empty() const { return bits_.empty(); }
   void add(const History& history, KeyId key, ValueId value);
   [[nodiscard]] bool may_hold(const History& history, KeyId key, ValueId value) const;
 

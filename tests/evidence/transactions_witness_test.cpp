@@ -163,15 +163,15 @@ TEST(TransactionWitnesses, ThatAreWrongAreToldWhy) {
 TEST(TransactionWitnesses, OfSnapshotRowsHaveTheLeastSnapshotThatTheRowForces) {
   // Write skew: both read before either commits.
   const History skew = made_of({{0, {{R, "x", Value()}, {W, "y", 1}}}, {1, {{R, "y", Value()}, {W, "x", 1}}}, {0, {{R, "x", 1}}}});
-  EXPECT_EQ(snapshot_points(skew, kSnapshotIsolation, ids_in_witness({0, 2, 4})), (std::vector<std::uint32_t>{0, 0, 2}));
-  EXPECT_EQ(snapshot_points(skew, kPrefix, ids_in_witness({0, 2, 4})), (std::vector<std::uint32_t>{0, 0, 2}));
-  EXPECT_EQ(snapshot_points(skew, kSerializable, ids_in_witness({0, 2, 4})), std::vector<std::uint32_t>{}) << "a row without snapshots";
-  EXPECT_EQ(snapshot_points(skew, kSnapshotIsolation, ids_in_witness({4, 0, 2})), std::vector<std::uint32_t>{}) << "no witness";
+  EXPECT_EQ(check_witness(skew, kSnapshotIsolation, ids_in_witness({0, 2, 4})).snapshots, (std::vector<std::uint32_t>{0, 0, 2}));
+  EXPECT_EQ(check_witness(skew, kPrefix, ids_in_witness({0, 2, 4})).snapshots, (std::vector<std::uint32_t>{0, 0, 2}));
+  EXPECT_EQ(check_witness(skew, kSerializable, ids_in_witness({0, 2, 4})).snapshots, std::vector<std::uint32_t>{}) << "a row without snapshots";
+  EXPECT_EQ(check_witness(skew, kSnapshotIsolation, ids_in_witness({4, 0, 2})).snapshots, std::vector<std::uint32_t>{}) << "no witness";
   // Whoever writes what another has written holds that in its snapshot.
   const History writers = made_of({{0, {{W, "x", 1}}}, {1, {{W, "y", 1}}}, {2, {{W, "x", 2}}}, {2, {{W, "z", 1}}}});
-  EXPECT_EQ(snapshot_points(writers, kAdyaSnapshotIsolation, ids_in_witness({0, 1, 2, 3})), (std::vector<std::uint32_t>{0, 0, 1, 0}));
-  EXPECT_EQ(snapshot_points(writers, kSnapshotIsolation, ids_in_witness({0, 1, 2, 3})), (std::vector<std::uint32_t>{0, 0, 1, 3}));
-  EXPECT_EQ(snapshot_points(writers, kPrefix, ids_in_witness({0, 1, 2, 3})), (std::vector<std::uint32_t>{0, 0, 0, 3}));
+  EXPECT_EQ(check_witness(writers, kAdyaSnapshotIsolation, ids_in_witness({0, 1, 2, 3})).snapshots, (std::vector<std::uint32_t>{0, 0, 1, 0}));
+  EXPECT_EQ(check_witness(writers, kSnapshotIsolation, ids_in_witness({0, 1, 2, 3})).snapshots, (std::vector<std::uint32_t>{0, 0, 1, 3}));
+  EXPECT_EQ(check_witness(writers, kPrefix, ids_in_witness({0, 1, 2, 3})).snapshots, (std::vector<std::uint32_t>{0, 0, 0, 3}));
 }
 
 TEST(TransactionWitnesses, OfATransactionOfManyReadsAreDecidedWhereTheirSourcesHaveToBeSearched) {

@@ -5,10 +5,7 @@
 #include <gtest/gtest.h>
 
 #include <cstdint>
-#include <set>
 #include <vector>
-
-#include "random_histories.hpp"
 
 namespace clio::test {
 namespace {
@@ -24,8 +21,8 @@ TEST(StateSet, HoldsWhatWasInsertedAndNothingElse) {
   StateSet set(budget);
   for (std::uint64_t i = 0; i < 20'000; i += 2) EXPECT_TRUE(set.insert(state_of(i)));
   for (std::uint64_t i = 0; i < 20'000; i += 2) EXPECT_FALSE(set.insert(state_of(i)));
-  for (std::uint64_t i = 0; i < 20'000; ++i) EXPECT_EQ(set.contains(state_of(i)), i % 2 == 0) << i;
   EXPECT_EQ(set.size(), 10'000u);
+  for (std::uint64_t i = 0; i < 20'000; ++i) EXPECT_EQ(set.insert(state_of(i)), i % 2 != 0) << i;
 }
 
 TEST(StateSet, StaysAsItIsWhereTheMemoryToGrowIsNotThere) {
@@ -38,37 +35,9 @@ TEST(StateSet, StaysAsItIsWhereTheMemoryToGrowIsNotThere) {
     --inserted;  // the last one was
     EXPECT_EQ(budget.reason(), "the memory limit of 1 MiB was reached");
     EXPECT_GT(inserted, 10'000u);
-    for (std::uint64_t i = 0; i < inserted; ++i) EXPECT_TRUE(set.contains(state_of(i))) << i;
-    EXPECT_FALSE(set.contains(state_of(inserted)));
+    EXPECT_EQ(set.size(), inserted);
   }
   EXPECT_EQ(budget.memory_left(), kLimit) << "given back";
-}
-
-TEST(NumberSet, HoldsWhatWasInsertedAndNothingElse) {
-  Budget budget{Limits{}};
-  NumberSet set(budget);
-  std::set<std::uint64_t> expected;
-  Dice dice(1);
-  for (int i = 0; i < 20'000; ++i) {
-    const std::uint64_t number = dice.next();
-    set.insert(number);
-    expected.insert(number);
-    EXPECT_FALSE(set.contains(number ^ 1)) << number;
-  }
-  for (const std::uint64_t number : expected) EXPECT_TRUE(set.contains(number)) << number;
-}
-
-TEST(NumberSet, StaysAsItIsWhereTheMemoryToGrowIsNotThere) {
-  Budget budget(Limits{.memory_bytes = 100'000});
-  {
-    NumberSet set(budget);
-    Dice dice(2);
-    for (int i = 0; i < 100'000; ++i) set.insert(dice.next());
-    EXPECT_TRUE(budget.spent());
-    Dice again(2);
-    EXPECT_TRUE(set.contains(again.next()));
-  }
-  EXPECT_EQ(budget.memory_left(), 100'000u) << "given back";
 }
 
 }  // namespace

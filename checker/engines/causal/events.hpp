@@ -53,7 +53,6 @@ class Events {
     return static_cast<std::uint32_t>(std::upper_bound(begin_.begin(), begin_.end(), e) - begin_.begin()) - 1;
   }
   [[nodiscard]] bool is_side(Event e) const { return e >= first_side(); }
-  [[nodiscard]] bool has_sides() const { return first_side() != size(); }
   /// The last event of its session that precedes a side event, or kNoEvent. Precondition: is_side(e).
   [[nodiscard]] Event before_side(Event e) const { return before_side_[e - first_side()]; }
   /// The end of what precedes the event in its session: the events of session_of(e) from begin() up to this precede it.

@@ -18,9 +18,6 @@ class Seen {
   static constexpr std::uint32_t kWhole = std::numeric_limits<std::uint32_t>::max();
 
   explicit Seen(const Events& events);
-  [[nodiscard]] static std::size_t bytes(const Events& events) {
-    return std::size_t{4} * (events.session_count() + events.size() - events.first_side());
-  }
 
   void forget();
   /// Adds an event and its past: what precedes it in its session, what these events read from, and so on, `depth` reads away at the most.

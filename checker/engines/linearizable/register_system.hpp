@@ -48,7 +48,6 @@ class RegisterSystem {
   [[nodiscard]] const Item& at_slot(std::uint32_t slot) const { return timeline_.item(item_at_[slot]); }
   void move_to(std::uint32_t layer);
   void come(std::uint32_t i);
-  void go(std::uint32_t i);
   void tally(std::uint32_t i, bool called);
   void mark(std::uint32_t i, bool open);
 

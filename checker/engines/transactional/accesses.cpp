@@ -39,16 +39,6 @@ void each_cell(const BaseRelations& relations, OpId read, Visit visit) {
 
 Accesses::Accesses(const BaseRelations& relations, UnknownCas unknown_cas) : relations_(&relations), unknown_cas_(unknown_cas), tables_(tables_of(relations, unknown_cas)) {}
 
-bool Accesses::participates(TxnId txn) const {
-  const std::size_t first = index(history().first_of(txn));
-  switch (history().status(id_at<OpId>(first))) {
-    case Status::ok: return true;
-    case Status::fail: return false;
-    case Status::unknown: return !writes(txn).empty();
-  }
-  return false;
-}
-
 OpId AccessTables::final_write(TxnId txn, Place place) const {
   const auto begin = writes.begin() + writes_begin[index(txn)], end = writes.begin() + writes_begin[index(txn) + 1];
   const auto found = std::lower_bound(begin, end, place, [](const FinalWrite& write, Place wanted) { return write.place < wanted; });

@@ -94,8 +94,6 @@ class Accesses {
 
   // Transactions.
   [[nodiscard]] std::size_t transaction_count() const { return tables_.reads_begin.size() - 1; }
-  /// Whether it takes part: ok, or unknown and it writes.
-  [[nodiscard]] bool participates(TxnId txn) const;
   /// Whether it may or may not have taken effect.
   [[nodiscard]] bool optional(TxnId txn) const { return history().status(history().first_of(txn)) == Status::unknown; }
   /// Whether it is unknown, and reads where it took effect.

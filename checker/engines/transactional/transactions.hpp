@@ -54,7 +54,6 @@ class Transactions {
   [[nodiscard]] std::uint32_t session_of(Node node) const { return static_cast<std::uint32_t>(history().process(op(node))); }
   [[nodiscard]] Node first_side() const { return begin_.back(); }
   [[nodiscard]] bool is_side(Node node) const { return node >= first_side(); }
-  [[nodiscard]] bool has_sides() const { return first_side() != size(); }
   /// The last node of its session that precedes it, or kNoTxnNode. O(1).
   [[nodiscard]] Node before(Node node) const {
     if (is_side(node)) return before_side_[node - first_side()];
