@@ -10,6 +10,7 @@
 #include <cctype>
 
 #include "adapters/format.hpp"
+#include "adapters/text/plain_text.hpp"
 #include "checker/history/user_object.hpp"
 
 namespace clio::names {
@@ -164,16 +165,6 @@ std::string known_words() {
   return text + ", answer, final, exact, loose, ties, an operation (read, write, ...), or ok, fail, unknown or invoke";
 }
 
-std::vector<std::string> lines_of(std::string_view text) {
-  std::vector<std::string> lines;
-  for (std::size_t begin = 0; begin <= text.size();) {
-    const std::size_t end = std::min(text.find('\n', begin), text.size());
-    lines.emplace_back(text.substr(begin, end - begin));
-    begin = end + 1;
-  }
-  return lines;
-}
-
 /// "call_ms": one of Clio's words for times, with the unit of the file's.
 std::optional<std::pair<Field, int>> time_with_unit(std::string_view clio) {
   std::optional<int> power;
@@ -311,7 +302,8 @@ void Names::add(Mapping<Meaning>& mapping, const std::string& clio, const std::v
 
 Names::Names(const ReadOptions& options) : object_(options.object) {
   for (const auto& [clio, text] : options.columns) {
-    const std::vector<std::string> words = lines_of(text);
+    const std::vector<std::string_view> lines = lines_of(text);
+    const std::vector<std::string> words(lines.begin(), lines.end());
     const auto* const field = std::find(kFieldNames.begin(), kFieldNames.end(), clio);
     if (field != kFieldNames.end()) {
       const auto position = static_cast<std::size_t>(field - kFieldNames.begin());

@@ -6,6 +6,7 @@
 #include "adapters/names/names.hpp"
 #include "adapters/objects/shipped.hpp"
 #include "adapters/table/table.hpp"
+#include "adapters/text/plain_text.hpp"
 #include "adapters/text/shell_word.hpp"
 #include "adapters/text/utf8.hpp"
 #include "checker/history/user_object.hpp"
@@ -63,11 +64,7 @@ std::string mapping_text(const ReadOptions& options, const std::vector<std::pair
       return is_single(clio) && is_single(pair.first) && (pair.first == clio || pair.second == words);
     };
     if (std::any_of(more.begin(), more.end(), replaces)) continue;
-    for (std::size_t begin = 0; begin <= words.size();) {
-      const std::size_t end = std::min(words.find('\n', begin), words.size());
-      all.emplace_back(clio, words.substr(begin, end - begin));
-      begin = end + 1;
-    }
+    for (const std::string_view word : lines_of(words)) all.emplace_back(clio, word);
   }
   all.insert(all.end(), more.begin(), more.end());
   std::string mapping;

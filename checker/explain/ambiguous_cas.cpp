@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "checker/explain/removal.hpp"
+#include "checker/history/parts.hpp"
 #include "checker/relations/base_relations.hpp"
 #include "checker/validate/definition.hpp"
 
@@ -13,12 +14,6 @@ namespace clio {
 namespace {
 
 bool is_ambiguous_cas(const BaseRelations& relations, OpId op) { return relations.writes(op) && has_several_sources(relations, op); }
-
-std::vector<OpId> every_operation(const History& history) {
-  std::vector<OpId> all(history.size());
-  for (std::size_t i = 0; i < all.size(); ++i) all[i] = id_at<OpId>(i);
-  return all;
-}
 
 /// The core that `decide` finds among closed operations, within an eighth of the time that is left.
 std::optional<std::vector<OpId>> core_among(const History& history, const Model& model, std::span<const OpId> operations,
@@ -54,7 +49,7 @@ bool inflated_by_cas(const History& history, const Model& model, std::span<const
 
 std::optional<std::vector<OpId>> unambiguous_core(const History& history, const Model& model, const Decide& decide, const Budget& budget) {
   const BaseRelations relations(history);
-  std::vector<OpId> operations = every_operation(history);
+  std::vector<OpId> operations = all_operations(history);
   std::erase_if(operations, [&](OpId op) { return has_several_sources(relations, op); });
   const Removal removal(history, model, operations);  // brings back the compare-and-sets that were read
   Removal::Kept kept = removal.start();
@@ -73,7 +68,7 @@ std::optional<History> violated_with_cas_as_writes(const History& history, const
                                                    const Decide& decide, const Budget& budget) {
   const BaseRelations relations(history);
   std::size_t next = 0;
-  SubHistory weaker = retold(history, every_operation(history), history.header(), [&](Operation& row, HistoryBuilder& builder) {
+  SubHistory weaker = retold(history, all_operations(history), history.header(), [&](Operation& row, HistoryBuilder& builder) {
     const bool as_write = is_ambiguous_cas(relations, id_at<OpId>(next++));
     if (as_write) row.kind = Kind::write;
     row.value = builder.value(history.value_at(row.value));

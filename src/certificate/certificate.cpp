@@ -59,22 +59,17 @@ std::vector<Index> order_to_try(const Facts& facts, std::span<const OpId> witnes
   return order;
 }
 
-std::string name_of_reading(const Facts& facts, Index r) {
-  const verify::Reading& reading = facts.readings[r];
-  return std::to_string(index(reading.op)) + (reading.element == kNull ? "" : "." + std::to_string(index(reading.element)));
-}
-
 /// Sources, then orders; views that share an order share a line.
 std::string execution_lines(const Facts& facts, const verify::Execution& execution, Budget& budget) {
   std::vector<std::string> units;  // their names, each after a space
   for (const verify::Unit& unit : facts.units) units.push_back(" " + std::to_string(index(unit.first)));
   std::string text;
   for (const auto& [reading, source] : execution.source) {
-    text += "source " + name_of_reading(facts, reading) + (source == kNone ? " initial" : units[source]) + '\n';
+    text += "source " + reading_name(facts, reading) + (source == kNone ? " initial" : units[source]) + '\n';
   }
   std::vector<std::string> views(execution.orders.size());
   for (const auto& [view, order] : execution.order_of) {
-    views[order] += (facts.row.agreed == verify::Row::each_read ? name_of_reading(facts, view) : std::to_string(view)) + ',';
+    views[order] += view_name(facts, view) + ',';
   }
   std::map<std::vector<Index>, std::string> lines;
   for (std::size_t i = 0; i < views.size(); ++i) {

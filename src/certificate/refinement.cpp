@@ -68,20 +68,20 @@ Refinement::Answer Refinement::run() try {
 
 // ---- names, variables, clauses
 
-std::string Refinement::reading_name(Index r) const {
-  const Reading& reading = facts_.readings[r];
+std::string reading_name(const Facts& facts, Index r) {
+  const Reading& reading = facts.readings[r];
   return std::to_string(index(reading.op)) + (reading.element == kNull ? "" : "." + std::to_string(index(reading.element)));
 }
 
-std::string Refinement::view_name(Index view) const { return facts_.row.agreed == Row::each_read ? reading_name(view) : std::to_string(view); }
+std::string view_name(const Facts& facts, Index view) { return facts.row.agreed == Row::each_read ? reading_name(facts, view) : std::to_string(view); }
 
 std::vector<std::string> Refinement::atoms() const {
   std::vector<std::string> lines;
   for (std::size_t i = 1; i < by_variable_.size(); ++i) {
     const Atom& atom = *by_variable_[i];
     switch (atom.what) {
-      case What::before: lines.push_back("atom before " + view_name(atom.view) + " " + unit_name(atom.a) + " " + unit_name(atom.b)); break;
-      case What::source: lines.push_back("atom source " + reading_name(atom.a) + " " + source_name(atom.b)); break;
+      case What::before: lines.push_back("atom before " + view_name(facts_, atom.view) + " " + unit_name(atom.a) + " " + unit_name(atom.b)); break;
+      case What::source: lines.push_back("atom source " + reading_name(facts_, atom.a) + " " + source_name(atom.b)); break;
       case What::effective: lines.push_back("atom effective " + unit_name(atom.a)); break;
     }
   }
@@ -138,13 +138,13 @@ void Refinement::ask_for_source(Index r) {
       if (rank_[w] < rank_[reading.unit] && (latest == kNone || rank_[latest] < rank_[w])) latest = w;
       const std::vector<Index>& shown = facts_.cells[reading.cell].version;
       const bool certain = std::find(shown.begin(), shown.end(), w) != shown.end();
-      if (!facts_.units[w].ok && !certain) add("took " + reading_name(r) + " " + unit_name(w), {-read_from(r, w), variable({What::effective, 0, w, 0})});
+      if (!facts_.units[w].ok && !certain) add("took " + reading_name(facts_, r) + " " + unit_name(w), {-read_from(r, w), variable({What::effective, 0, w, 0})});
     }
     for (const int literal : clause) {
       if (by_variable_[static_cast<std::size_t>(std::abs(literal))]->what == What::source) solver_.prefer(by_variable_[static_cast<std::size_t>(literal)]->b == latest ? literal : -literal);
     }
   }
-  add("read " + reading_name(r), std::move(clause));
+  add("read " + reading_name(facts_, r), std::move(clause));
 }
 
 /// With a list, everybody who stands in its versions.
@@ -153,7 +153,7 @@ void Refinement::take_in_lists() {
     stop_if_spent(&budget_);
     for (const Index u : facts_.cells[facts_.readings[r].cell].version) {
       take_in(u);
-      if (!facts_.units[u].ok) add("took " + reading_name(r) + " " + unit_name(u), {variable({What::effective, 0, u, 0})});
+      if (!facts_.units[u].ok) add("took " + reading_name(facts_, r) + " " + unit_name(u), {variable({What::effective, 0, u, 0})});
     }
   }
 }
@@ -330,7 +330,7 @@ bool Refinement::break_cycle(Index view, const std::vector<Step>& cycle) {
   const auto end_path = [&](Index end) {
     if (begin == kNone) return;
     if (begin != end) clause.push_back(before(view, begin, end));
-    added = add("base " + view_name(view) + " " + unit_name(begin) + path, clause) || added;
+    added = add("base " + view_name(facts_, view) + " " + unit_name(begin) + path, clause) || added;
     begin = kNone;
   };
   const auto begin_path = [&](Index at) {
@@ -357,7 +357,7 @@ bool Refinement::break_cycle(Index view, const std::vector<Step>& cycle) {
         unless_effective(to, clause);
       }
       if (step.why == Why::read) {
-        path += " r" + reading_name(step.reading);
+        path += " r" + reading_name(facts_, step.reading);
         clause.push_back(-read_from(step.reading, from));
       }
       continue;
@@ -366,7 +366,7 @@ bool Refinement::break_cycle(Index view, const std::vector<Step>& cycle) {
     places.push_back(from);
     begin_path(from);
     if (step.why == Why::own_read) {
-      path = " r" + reading_name(step.reading);
+      path = " r" + reading_name(facts_, step.reading);
       clause.push_back(-read_from(step.reading, from));
       end_path(to);
     }
@@ -375,7 +375,7 @@ bool Refinement::break_cycle(Index view, const std::vector<Step>& cycle) {
   end_path(cycle[pure % cycle.size()].from);
   if (places.size() < 3) return added;
   Clause whole;
-  std::string text = "cycle " + view_name(view);
+  std::string text = "cycle " + view_name(facts_, view);
   for (std::size_t i = 0; i < places.size(); ++i) {
     whole.push_back(-before(view, places[i], places[(i + 1) % places.size()]));
     text += " " + unit_name(places[i]);
@@ -465,7 +465,7 @@ bool Refinement::sees(Index view, Index r, Index other, Index through, const std
   for (Index u = through; level > 0;) {
     const Found& how = levels[level].at(u);
     path += std::string(" ") + how.step;
-    path += how.reading == kNone ? unit_name(how.next) : reading_name(how.reading);
+    path += how.reading == kNone ? unit_name(how.next) : reading_name(facts_, how.reading);
     if (how.reading != kNone) clause.push_back(-read_from(how.reading, u));
     if (how.step == 'w') {
       clause.push_back(-before(view, u, how.next));
@@ -478,7 +478,7 @@ bool Refinement::sees(Index view, Index r, Index other, Index through, const std
   unless_effective(other, clause);
   clause.push_back(-read_from(r, source_[r]));
   if (source_[r] != kNone) clause.push_back(before(view, other, source_[r]));
-  return add("sees " + view_name(view) + " " + reading_name(r) + " " + source_name(source_[r]) + " " + unit_name(other) + path, std::move(clause));
+  return add("sees " + view_name(facts_, view) + " " + reading_name(facts_, r) + " " + source_name(source_[r]) + " " + unit_name(other) + path, std::move(clause));
 }
 
 }  // namespace clio::certificate

@@ -30,6 +30,10 @@ struct Scope {
   std::vector<Index> order;      ///< units as they may be ordered; those that are missing come by their numbers
 };
 
+/// How a certificate names them.
+[[nodiscard]] std::string reading_name(const Facts& facts, Index reading);
+[[nodiscard]] std::string view_name(const Facts& facts, Index view);
+
 /// Decides a row by its definition: proposes sources, effective units and orders, and learns from the definition's instances that these break.
 class Refinement {
  public:
@@ -72,9 +76,7 @@ class Refinement {
   void unless_effective(Index unit, Clause& clause);
   bool add(std::string text, Clause clause);
   [[nodiscard]] std::string unit_name(Index unit) const { return std::to_string(index(facts_.units[unit].first)); }
-  [[nodiscard]] std::string reading_name(Index reading) const;
   [[nodiscard]] std::string source_name(Index source) const { return source == kNone ? "initial" : unit_name(source); }
-  [[nodiscard]] std::string view_name(Index view) const;
 
   void take_in(Index unit);
   void ask_for_source(Index reading);

@@ -3,7 +3,6 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <charconv>
 #include <cmath>
 #include <cstdlib>
 #include <filesystem>
@@ -17,6 +16,7 @@
 #include "checker/models/aliases.hpp"
 #include "checker/platform/platform.hpp"
 #include "checker/support/nearest.hpp"
+#include "checker/support/number_text.hpp"
 #include "src/cli/known_words.hpp"
 #include "src/cli/piped_model.hpp"
 #include "src/report/json.hpp"
@@ -69,14 +69,6 @@ std::string instead_of_format(const std::string& name) {
   }
   if (!of_tool.empty() && of_tool.size() <= 3) return "did you mean " + listed(of_tool, "or") + "?";
   return "try native, json or csv; 'clio convert --help' lists all";
-}
-
-/// The integer that the whole text is, if it fits.
-template <class Integer>
-std::optional<Integer> integer(const std::string& text) {
-  Integer number{};
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-  return error == std::errc() && end == text.data() + text.size() && !text.empty() ? std::optional(number) : std::nullopt;
 }
 
 /// A few names, then a count: a folder may hold thousands.
@@ -263,7 +255,8 @@ void SliceOptions::add(CLI::App& command) {
       ->allow_extra_args(false)
       ->multi_option_policy(CLI::MultiOptionPolicy::TakeAll);
   const auto time = [](const std::string& text) {
-    return integer<Time>(text) ? std::string() : "\"" + text + "\" is not an integer of 64 bits";
+    Time number = 0;
+    return read_number_text(text, number) ? std::string() : "\"" + text + "\" is not an integer of 64 bits";
   };
   command.add_option("--from", slice_.from, "Keep only operations called at or after this time")->type_name("TIME")->group(kSlices)->check(time);
   command.add_option("--to", slice_.to, "Keep only operations called at or before this time")->type_name("TIME")->group(kSlices)->check(time);
@@ -276,8 +269,8 @@ void LimitOptions::add(CLI::App& command) {
     return end != text.c_str() && *end == '\0' && number > 0 ? std::string() : "\"" + text + "\" is not a number greater than 0";
   };
   const auto positive_integer = [](const std::string& text) {
-    const auto number = integer<std::uint64_t>(text);
-    return number && *number > 0 ? std::string() : "\"" + text + "\" is not an integer greater than 0";
+    std::uint64_t number = 0;
+    return read_number_text(text, number) && number > 0 ? std::string() : "\"" + text + "\" is not an integer greater than 0";
   };
   command.add_option("--timeout", timeout_, "Give up on a model after this time; its verdict is then unknown")->default_str("no limit")
       ->type_name("SECONDS")

@@ -8,13 +8,12 @@
 #include <set>
 
 #include "adapters/text/line_cursor.hpp"
+#include "adapters/text/plain_text.hpp"
 
 namespace clio {
 namespace {
 
 constexpr std::string_view kCheck = "check";
-
-bool is_word(char c) { return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_'; }
 
 /// A place in the text; blanks, line breaks and comments separate what it takes.
 class AxeCursor {
@@ -35,7 +34,7 @@ class AxeCursor {
   bool take(std::string_view what) {
     skip();
     const std::size_t end = at_ + what.size();
-    if (!text_.substr(at_).starts_with(what) || (is_word(what.back()) && end < text_.size() && is_word(text_[end]))) return false;
+    if (!text_.substr(at_).starts_with(what) || (continues_identifier(what.back()) && end < text_.size() && continues_identifier(text_[end]))) return false;
     at_ = end;
     return true;
   }
@@ -59,7 +58,7 @@ class AxeCursor {
   void skip_token() {
     skip();
     do ++at_;
-    while (at_ < text_.size() && is_word(text_[at_ - 1]) && is_word(text_[at_]));
+    while (at_ < text_.size() && continues_identifier(text_[at_ - 1]) && continues_identifier(text_[at_]));
   }
   [[nodiscard]] std::size_t position() const { return at_; }
 

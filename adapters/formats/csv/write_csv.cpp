@@ -7,6 +7,7 @@
 
 #include "adapters/formats/csv/csv.hpp"
 #include "adapters/formats/csv/csv_rows.hpp"
+#include "adapters/text/plain_text.hpp"
 #include "checker/history/user_object.hpp"
 
 namespace clio {
@@ -74,10 +75,8 @@ std::string cell_of(const Value& value) {
   if (value.is_null()) return "";
   const std::string* text = value.as_string();
   if (!text) return value.to_json() == "[null]" ? "[ null ]" : csv::quoted_cell(value.to_json());  // pgAdmin's [null] is an empty cell
-  const auto is_letter = [](char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_'; };
-  bool word = !text->empty() && *text != "true" && *text != "false" && !table::is_blank({table::Cell::Type::bare, *text});
-  for (const char c : *text) word = word && (is_letter(c) || (c >= '0' && c <= '9'));
-  return word && is_letter(text->front()) ? *text : csv::quoted_cell(value.to_json());
+  const bool word = is_identifier(*text) && *text != "true" && *text != "false" && !table::is_blank({table::Cell::Type::bare, *text});
+  return word ? *text : csv::quoted_cell(value.to_json());
 }
 
 /// What an operation on a user's object was asked with and answered. An empty cell is nothing, and null is null.

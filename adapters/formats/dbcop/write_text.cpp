@@ -7,6 +7,7 @@
 #include "adapters/formats/dbcop/dbcop.hpp"
 #include "adapters/formats/final_marks.hpp"
 #include "adapters/text/integers.hpp"
+#include "adapters/text/plain_text.hpp"
 
 namespace clio {
 namespace {
@@ -14,11 +15,7 @@ namespace {
 constexpr std::int64_t kSessionsMax = 1'000'000;  // a session's number costs a line for each one below it
 
 /// Names that the reader takes for strings again: words that are no numbers.
-bool is_name(const std::string& text) {
-  if (text.empty() || text.size() > 1000) return false;
-  const auto is_letter = [](char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_'; };
-  return is_letter(text.front()) && std::all_of(text.begin(), text.end(), [&](char c) { return is_letter(c) || (c >= '0' && c <= '9'); });
-}
+bool is_name(const std::string& text) { return text.size() <= 1000 && is_identifier(text); }
 
 class DbcopTextWriter {
  public:

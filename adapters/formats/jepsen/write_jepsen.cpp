@@ -20,6 +20,7 @@
 #include "adapters/formats/jepsen/jepsen_history.hpp"
 #include "adapters/formats/jepsen/nemesis.hpp"
 #include "adapters/objects/call_rows.hpp"
+#include "adapters/text/plain_text.hpp"
 #include "checker/support/unprintable.hpp"
 
 namespace clio {
@@ -56,8 +57,7 @@ bool gives(Kind kind) {
 bool answers(Kind kind) { return kind == Kind::read || kind == Kind::dequeue || kind == Kind::pop; }
 
 bool fits_a_keyword(std::string_view name) {
-  const auto letter = [](char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_'; };
-  return !name.empty() && letter(name.front()) && std::all_of(name.begin(), name.end(), [&](char c) { return letter(c) || c == '-' || (c >= '0' && c <= '9'); });
+  return !name.empty() && begins_identifier(name.front()) && std::all_of(name.begin(), name.end(), [](char c) { return continues_identifier(c) || c == '-'; });
 }
 
 /// Whether an argument of a user's object can be a member of an event: Jepsen's own names cannot.

@@ -11,6 +11,7 @@
 
 #include "adapters/edn/lexer.hpp"
 #include "adapters/formats/jepsen/values.hpp"
+#include "adapters/text/plain_text.hpp"
 
 namespace clio::jepsen {
 namespace {
@@ -21,11 +22,6 @@ using edn::Token;
 
 constexpr std::string_view kBlanks = " \t";
 constexpr std::array<std::string_view, 2> kLoggers{"jepsen.util", "jepsen.print"};
-
-std::string_view trimmed(std::string_view text) {
-  const std::size_t begin = text.find_first_not_of(" \t\r"), end = text.find_last_not_of(" \t\r");
-  return begin == std::string_view::npos ? std::string_view() : text.substr(begin, end + 1 - begin);
-}
 
 bool is_letter(char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'); }
 

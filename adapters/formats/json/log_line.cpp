@@ -8,13 +8,12 @@
 
 #include "adapters/text/blanks.hpp"
 #include "adapters/text/digits.hpp"
+#include "adapters/text/plain_text.hpp"
 
 namespace clio {
 namespace {
 
 constexpr std::string_view kLogSpaces = " \t\r";
-
-bool begins_name(char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_'; }
 
 std::size_t end_of_word(std::string_view line, std::size_t at) { return std::min(line.find_first_of(kLogSpaces, at), line.size()); }
 
@@ -46,7 +45,7 @@ std::string_view split_pairs(std::string_view line, std::vector<LogPair>& pairs)
   int unclosed = 0;  // each costs a search to the end of the line
   for (std::size_t at = 0; (at = line.find_first_not_of(kLogSpaces, at)) != std::string_view::npos;) {
     const std::size_t begin = at, sign = std::min(line.find_first_of(" \t\r=", begin), line.size());
-    if (sign == line.size() || line[sign] != '=' || !begins_name(line[begin])) {
+    if (sign == line.size() || line[sign] != '=' || !begins_identifier(line[begin])) {
       at = end_of_word(line, begin);
       const std::string_view word = line.substr(begin, at - begin);
       if (!pairs.empty() && word != "|" && word != "-" && word != "," && word != ";")
@@ -128,9 +127,9 @@ std::string json_of_python(std::string_view text) {
     } else if (c == '(' || c == ')') {  // a tuple; that of one element ends with a comma
       if (c == ')' && json.ends_with(',')) json.pop_back();
       json += c == '(' ? '[' : ']';
-    } else if (begins_name(c)) {
+    } else if (begins_identifier(c)) {
       std::size_t end = at;
-      while (end < text.size() && begins_name(text[end])) ++end;
+      while (end < text.size() && begins_identifier(text[end])) ++end;
       const std::string_view word = text.substr(at, end - at);
       const auto* const known = std::find_if(kWords.begin(), kWords.end(), [&](const auto& pair) { return pair.first == word; });
       json += known == kWords.end() ? word : known->second;

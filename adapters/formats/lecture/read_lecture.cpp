@@ -9,6 +9,7 @@
 #include "adapters/formats/lecture/program.hpp"
 #include "adapters/formats/native/native_header.hpp"
 #include "adapters/text/encoding.hpp"
+#include "adapters/text/plain_text.hpp"
 #include "adapters/text/refused.hpp"
 #include "adapters/text/utf8.hpp"
 #include "checker/models/catalogue.hpp"
@@ -24,13 +25,6 @@ using lecture::Cursor;
 using lecture::equal_but_for_case;
 using lecture::found_at;
 using lecture::read_value;
-
-std::string_view trimmed(std::string_view text) {
-  const auto is_blank = [](char c) { return c == ' ' || c == '\t' || c == '\r'; };
-  while (!text.empty() && is_blank(text.front())) text.remove_prefix(1);
-  while (!text.empty() && is_blank(text.back())) text.remove_suffix(1);
-  return text;
-}
 
 /// A correct line, to show beside an error.
 std::string example_line(Object object) {

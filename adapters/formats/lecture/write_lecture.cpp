@@ -7,6 +7,7 @@
 #include "adapters/formats/lecture/lecture.hpp"
 #include "adapters/formats/lecture/notation.hpp"
 #include "adapters/formats/lecture/pieces.hpp"
+#include "adapters/text/plain_text.hpp"
 #include "checker/explain/short_values.hpp"
 #include "checker/history/user_object.hpp"
 
@@ -101,16 +102,6 @@ bool is_misread(std::string_view line) {
     if (equal_but_for_case(line.substr(0, header.size()), header)) return true;
   }
   return false;
-}
-
-std::vector<std::string_view> lines_of(std::string_view text) {
-  std::vector<std::string_view> lines;
-  while (true) {
-    const std::size_t end = std::min(text.find('\n'), text.size());
-    lines.push_back(text.substr(0, end));
-    if (end == text.size()) return lines;
-    text.remove_prefix(end + 1);
-  }
 }
 
 std::string one_line(std::string text) {

@@ -13,7 +13,6 @@
 #include "src/report/html/trace.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <filesystem>
 #include <fstream>
 #include <functional>
@@ -22,6 +21,7 @@
 #include <unordered_map>
 
 #include "adapters/input/input_text.hpp"
+#include "checker/support/number_text.hpp"
 #include "src/report/html/trace_event.hpp"
 #include "src/report/html/trace_invocations.hpp"
 #include "src/report/html/trace_selection.hpp"
@@ -239,8 +239,7 @@ class Reader {
     if (const std::int64_t known = operation(event); known != Trace::kNone) return known;
     if (!event.key) return Trace::kNone;
     std::int64_t value = 0;
-    const auto [end, error] = std::from_chars(event.value.data(), event.value.data() + event.value.size(), value);
-    if (error != std::errc() || end != event.value.data() + event.value.size()) return Trace::kNone;
+    if (!read_number_text(event.value, value)) return Trace::kNone;
     if (!written_) index_writes();
     const auto found = written_->find({"k" + std::to_string(*event.key), value});
     return found == written_->end() ? Trace::kNone : found->second;

@@ -5,17 +5,10 @@
 
 #include "adapters/json/json_cursor.hpp"
 #include "adapters/text/utf8.hpp"
+#include "checker/support/number_text.hpp"
 
 namespace clio {
 namespace {
-
-/// The integer that is all of `json`.
-template <class Integer>
-std::optional<Integer> event_integer(std::string_view json) {
-  Integer number = 0;
-  const auto [end, error] = std::from_chars(json.data(), json.data() + json.size(), number);
-  return error == std::errc() && end == json.data() + json.size() ? std::optional(number) : std::nullopt;
-}
 
 std::optional<std::uint64_t>* number_member(TraceEvent& event, std::string_view name) {
   using Member = std::pair<std::string_view, std::optional<std::uint64_t> TraceEvent::*>;
@@ -63,8 +56,8 @@ bool take_event_member(std::string_view line, JsonCursor& cursor, TraceEvent& ev
     event.body = json;
   else if (name == "value")
     event.value = json;
-  else if (auto* number = number_member(event, name))
-    *number = event_integer<std::uint64_t>(json);
+  else if (std::uint64_t number = 0; auto* member = number_member(event, name))
+    *member = read_number_text(json, number) ? std::optional(number) : std::nullopt;
   return true;
 }
 
@@ -80,9 +73,10 @@ std::string_view parse_trace_event(std::string_view line, TraceEvent& event) {
     if ((!first && !cursor.take(',')) || !take_event_member(line, cursor, event, at)) return kNoObject;
   }
   if (!cursor.at_end()) return kNoObject;
-  const std::optional<Time> time = event_integer<Time>(at);
-  if (!time || *time > TraceEvent::kTimeMax || *time < -TraceEvent::kTimeMax) return "expected \"at\", an integer within 2^61";
-  event.at = *time;
+  Time time = 0;
+  if (!read_number_text(at, time) || time > TraceEvent::kTimeMax || time < -TraceEvent::kTimeMax)
+    return "expected \"at\", an integer within 2^61";
+  event.at = time;
   return event.what.empty() ? "expected \"event\", a string" : "";
 }
 
