@@ -6,6 +6,7 @@
 #include <charconv>
 #include <map>
 #include <set>
+#include <utility>
 
 #include "adapters/text/line_cursor.hpp"
 #include "adapters/text/plain_text.hpp"
@@ -65,10 +66,13 @@ class AxeCursor {
   /// "column 5: found 'x'; expected ...".
   [[nodiscard]] std::string wrong(std::string_view expected) {
     skip();
+    wrong_line_ = line_;
     LineCursor line(text_.substr(line_begin_, text_.find('\n', at_) - line_begin_));
     line.go_to(at_ - line_begin_);
     return line.wrong(expected);
   }
+  /// The line that the last message of wrong() is about. Each message gives it once.
+  [[nodiscard]] std::optional<std::size_t> take_wrong_line() { return std::exchange(wrong_line_, std::nullopt); }
 
  private:
   void skip() {
@@ -92,6 +96,7 @@ class AxeCursor {
 
   std::string_view text_;
   std::size_t at_ = 0, line_ = 1, line_begin_ = 0;
+  std::optional<std::size_t> wrong_line_;
 };
 
 struct Access {
@@ -126,7 +131,7 @@ class AxeReader {
       line_ = cursor_.line();
       const std::string wrong = take_item();
       if (wrong.empty()) continue;
-      errors_.push_back({wrong.starts_with("column ") ? cursor_.line() : line_, wrong});  // where the cursor says what stands, it stands there
+      errors_.push_back({cursor_.take_wrong_line().value_or(line_), wrong});  // an item may span lines
       cursor_.go_to_next_line();
     }
     if (!errors_.empty()) return Unexpected(std::move(errors_));
