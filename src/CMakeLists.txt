@@ -23,12 +23,22 @@ add_dependencies(clio_report clio_commit)
 target_include_directories(clio_report PUBLIC ${PROJECT_BINARY_DIR}/generated)
 target_link_libraries(clio_report PUBLIC clio_adapters clio_checker nlohmann_json::nlohmann_json PRIVATE clio_build_options)
 target_compile_options(clio_report PRIVATE ${clio_cold_code})
+
+# What every run is made of. The browser needs neither records nor their files.
+file(GLOB clio_run_sources CONFIGURE_DEPENDS run/*.cpp json/*.cpp)
+if(EMSCRIPTEN)
+  list(FILTER clio_run_sources EXCLUDE REGEX "/run/(finding|record|record_file)\\.cpp$")
+endif()
+add_library(clio_run STATIC)
+clio_cold_sources(clio_run clio_run_sources members record_file time_units)
+target_sources(clio_run PRIVATE ${clio_run_sources})
+target_link_libraries(clio_run PUBLIC clio_adapters clio_checker nlohmann_json::nlohmann_json PRIVATE clio_build_options)
 add_subdirectory(store)
 add_subdirectory(playground)
 if(EMSCRIPTEN)
   # The part of clio_record that needs no process and no socket: scenarios, and the history of a run.
-  set(clio_record_sources by_hand default_configs expectations history_of_run members scenario server_faults settings time_units)
-  list(TRANSFORM clio_record_sources REPLACE "(.+)" "record/\\1.cpp")
+  set(clio_record_sources record/by_hand record/expectations record/history_of_run record/scenario_file record/settings servers/server_faults)
+  list(TRANSFORM clio_record_sources APPEND .cpp)
   add_library(clio_record STATIC ${clio_record_sources})
   target_link_libraries(clio_record PUBLIC clio_store clio_adapters clio_checker PRIVATE clio_build_options)
   target_compile_options(clio_record PRIVATE ${clio_cold_code})
@@ -46,8 +56,8 @@ file(GLOB clio_certificate_sources CONFIGURE_DEPENDS certificate/*.cpp)
 add_library(clio_certificate STATIC ${clio_certificate_sources})
 target_link_libraries(clio_certificate PUBLIC clio_verify clio_checker PRIVATE ${CLIO_CADICAL} clio_build_options)
 
-# From runs of the store to histories.
-file(GLOB clio_record_sources CONFIGURE_DEPENDS record/*.cpp)
+# What `clio record` runs: the runtimes, clients and servers, and its settings and scenario files.
+file(GLOB clio_record_sources CONFIGURE_DEPENDS runtime/*.cpp clients/*.cpp servers/*.cpp record/*.cpp)
 add_library(clio_record STATIC ${clio_record_sources})
 target_link_libraries(clio_record PUBLIC clio_store clio_store_net clio_tracer clio_adapters clio_checker PRIVATE nlohmann_json::nlohmann_json clio_build_options)
 target_compile_options(clio_record PRIVATE ${clio_cold_code})
@@ -63,16 +73,22 @@ add_library(clio_maelstrom STATIC ${clio_maelstrom_sources})
 target_link_libraries(clio_maelstrom PUBLIC clio_jepsen clio_record clio_report PRIVATE nlohmann_json::nlohmann_json clio_build_options)
 target_compile_options(clio_maelstrom PRIVATE ${clio_cold_code})
 
+# Subjects, and what is written once against them: seeds, second runs, shrinking and replay scripts.
+file(GLOB clio_search_sources CONFIGURE_DEPENDS search/*.cpp subjects/*.cpp)
+add_library(clio_search STATIC ${clio_search_sources})
+target_link_libraries(clio_search PUBLIC clio_maelstrom clio_record clio_report PRIVATE clio_build_options)
+target_compile_options(clio_search PRIVATE ${clio_cold_code})
+
 # The gate for protocol changes: runs, judgements, evidence, reports.
 file(GLOB clio_gate_sources CONFIGURE_DEPENDS gate/*.cpp)
 add_library(clio_gate STATIC ${clio_gate_sources})
-target_link_libraries(clio_gate PUBLIC clio_maelstrom clio_record clio_report PRIVATE nlohmann_json::nlohmann_json clio_build_options)
+target_link_libraries(clio_gate PUBLIC clio_search PRIVATE nlohmann_json::nlohmann_json clio_build_options)
 target_compile_options(clio_gate PRIVATE ${clio_cold_code})
 
 # Tables of measured runs.
 file(GLOB clio_compare_sources CONFIGURE_DEPENDS compare/*.cpp)
 add_library(clio_compare STATIC ${clio_compare_sources})
-target_link_libraries(clio_compare PUBLIC clio_record clio_report PRIVATE nlohmann_json::nlohmann_json clio_build_options)
+target_link_libraries(clio_compare PUBLIC clio_search PRIVATE nlohmann_json::nlohmann_json clio_build_options)
 target_compile_options(clio_compare PRIVATE ${clio_cold_code})
 
 # Judges a recording while it is written.

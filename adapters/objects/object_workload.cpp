@@ -34,4 +34,10 @@ bool ObjectWorkload::only_reads(const Value& operation) const {
   return std::binary_search(reads.begin(), reads.end(), *operation.member("op")->as_string());
 }
 
+bool ObjectWorkload::looks_at_session() const {
+  const auto has = [this](const std::string& word) { return text_.find(word) != std::string::npos; };
+  const auto names = [&](const std::string& member) { return has("." + member) || has('"' + member + '"') || has("'" + member + "'"); };
+  return names("last") || names("process");
+}
+
 }  // namespace clio

@@ -36,6 +36,8 @@ class ObjectWorkload {
   [[nodiscard]] Value next(const Client& client, const std::function<std::size_t(std::size_t)>& draw);
   /// Whether the text says so of an operation.
   [[nodiscard]] bool only_reads(const Value& operation) const;
+  /// Whether the script mentions a member `last` or `process`, so that its choice may depend on these members of Client.
+  [[nodiscard]] bool looks_at_session() const;
 
  private:
   std::string file_, text_;

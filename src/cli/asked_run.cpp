@@ -8,8 +8,8 @@
 #include "adapters/text/utf8.hpp"
 #include "src/cli/known_words.hpp"
 #include "src/cli/record_output.hpp"
-#include "src/record/server_faults.hpp"
 #include "src/record/settings.hpp"
+#include "src/servers/server_faults.hpp"
 
 namespace clio {
 namespace {
@@ -100,14 +100,12 @@ RunOptions run_options_of(const RecordRequest& request) {
   RunOptions options{.run = {.system = request.system,
                              .at = request.at,
                              .reads = request.setting("reads"),
-                             .object = request.object,
                              .server = request.server,
                              .server_file = request.server_file,
                              .client = request.client,
                              .runtime = simulated ? RuntimeKind::sim : RuntimeKind::tcp,
                              .folder = request.folder},
                      .key_prefix = request.key_prefix,
-                     .transaction_max = request.transaction_max,
                      .scenario = request.scenario};
   if (!options.key_prefix && !request.at.empty()) options.key_prefix = kOwnKeyPrefix;
   return options;

@@ -2,14 +2,14 @@
 
 #include "src/cli/record_request.hpp"
 #include "src/record/run_options.hpp"
-#include "src/record/scenario.hpp"
+#include "src/record/scenario_file.hpp"
 
 namespace clio {
 
 /// The run with clients that a command line of `clio record` asks for.
 struct AskedRun {
   RunOptions options;
-  Scenario scenario;                       ///< its `config` has all settings, also without --scenario
+  ScenarioFile scenario;                   ///< its `config` has all settings, also without --scenario
   store::RunConfig usual;                  ///< the settings before the command line changed them
   std::vector<std::string> warnings = {};  ///< about options that have no effect
 

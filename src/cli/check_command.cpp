@@ -25,7 +25,7 @@
 #include "src/cli/output_file.hpp"
 #include "src/cli/progress_line.hpp"
 #include "src/cli/shard_identity.hpp"
-#include "src/record/stop_on_signal.hpp"
+#include "src/runtime/stop_on_signal.hpp"
 #include "src/cli/terminal_width.hpp"
 #include "src/judgement/asynchrony.hpp"
 #include "src/judgement/joined_files.hpp"

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "src/judgement/judgement.hpp"
+#include "src/text/usage_error.hpp"
 
 namespace clio {
 
@@ -51,17 +52,5 @@ class Command {
 /// Hidden: what the build runs to write the completion scripts and the manual page.
 [[nodiscard]] std::unique_ptr<Command> add_completion(CLI::App& program);
 [[nodiscard]] std::unique_ptr<Command> add_man(CLI::App& program);
-
-/// Bad usage that CLI11 does not find: a message for people, exit status 2.
-class UsageError : public std::runtime_error {
- public:
-  using std::runtime_error::runtime_error;
-};
-/// What was read. Throws UsageError with what is wrong of it, after `where`.
-template <class T>
-[[nodiscard]] T usable(Result<T, std::string> read, const std::string& where = "") {
-  if (!read) throw UsageError(where + read.error());
-  return std::move(read).value();
-}
 
 }  // namespace clio

@@ -17,7 +17,7 @@
 #include "src/cli/progress_line.hpp"
 #include "src/record/by_hand.hpp"
 #include "src/record/history_of_run.hpp"
-#include "src/record/stop_on_signal.hpp"
+#include "src/runtime/stop_on_signal.hpp"
 #include "src/store/catalogue/catalogue.hpp"
 #include "src/store/hand/hand_run.hpp"
 #include "src/text/commas.hpp"

@@ -61,7 +61,7 @@ std::string explored_without_failure(const ExploreRequest& request, const store:
   return text + explore_paragraph("This does not prove that every operation terminates, and says nothing of larger runs.");
 }
 
-std::string explored_link(const Scenario& scenario) { return playground_fragment(scenario.config, *scenario.steps); }
+std::string explored_link(const ScenarioFile& scenario) { return playground_fragment(scenario.config, *scenario.steps); }
 
 std::string explored_failure(const FailingSchedule& failure, const Palette& palette) {
   std::string text = "\n  A shortest failing schedule:\n" + numbered_story(failure.story) + '\n';

@@ -52,7 +52,7 @@ FailingSchedule replay_failure(const ExploreRequest& request, const store::Explo
   if (replay.what.empty())
     throw std::logic_error("the failing schedule does not fail when it is replayed: " + playground_fragment(request.config, search.steps));
 
-  Scenario& scenario = replay.scenario;
+  ScenarioFile& scenario = replay.scenario;
   scenario.name = std::string(request.config.protocol->id) + ": " + replay.what;
   scenario.about = "A shortest failing schedule, found by clio explore.";
   scenario.available = replay.stuck.empty();

@@ -7,7 +7,7 @@
 
 #include "checker/limits.hpp"
 #include "src/judgement/judgement.hpp"
-#include "src/record/scenario.hpp"
+#include "src/record/scenario_file.hpp"
 #include "src/store/hand/clients.hpp"
 #include "src/store/hand/explore.hpp"
 
@@ -25,8 +25,8 @@ struct ExploreRequest {
 
 /// A failing schedule, taken once more by hand.
 struct FailingSchedule {
-  Scenario scenario;  ///< expects what the replay has shown
-  std::string what;   ///< "linearizable is violated"
+  ScenarioFile scenario;  ///< expects what the replay has shown
+  std::string what;       ///< "linearizable is violated"
   std::vector<std::string> story;
   std::string broken, stuck;  ///< as HandRun tells them
   History history;

@@ -15,10 +15,9 @@
 #include "src/cli/command.hpp"
 #include "src/cli/grace_after_signal.hpp"
 #include "src/cli/options.hpp"
-#include "src/record/stop_on_signal.hpp"
+#include "src/runtime/stop_on_signal.hpp"
 #include "src/gate/evidence.hpp"
 #include "src/gate/gate.hpp"
-#include "src/gate/maelstrom_run.hpp"
 
 namespace clio {
 namespace {
@@ -157,7 +156,7 @@ class GateCommand final : public Command {
     const Limits limits = limits_.limits();
     if (limits.time) config.timeout = std::chrono::duration_cast<std::chrono::milliseconds>(*limits.time);
     if (limits.memory_bytes > 0) config.memory_mib = std::max<std::size_t>(1, limits.memory_bytes >> 20);
-    if (const std::optional<std::string> refusal = gate::maelstrom_refusal(config, platform::own_program())) throw UsageError(path_ + ": " + *refusal);
+    if (const std::optional<std::string> refusal = gate::refusal(config, platform::own_program())) throw UsageError(path_ + ": " + *refusal);
     return all;
   }
 

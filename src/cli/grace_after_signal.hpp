@@ -4,7 +4,7 @@
 #include <chrono>
 
 #include "src/cli/stoppable_thread.hpp"
-#include "src/record/stop_on_signal.hpp"
+#include "src/runtime/stop_on_signal.hpp"
 
 namespace clio {
 

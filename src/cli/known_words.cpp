@@ -14,11 +14,11 @@ namespace {
 /// Of a list such as "loss,crsh=0.5": what is wrong in it.
 std::string hint_for_faults(std::string_view list) {
   std::vector<std::string_view> known{"none", "all"};
-  for (const std::string_view name : store::fault_names()) known.push_back(name);
+  for (const std::string_view name : run::fault_names()) known.push_back(name);
   while (!list.empty()) {
     const std::size_t end = std::min(list.find(','), list.size());
     const std::string_view name = list.substr(0, std::min(list.find('='), end));
-    const bool is_member = name.size() < end && store::faults_named(std::string(name) + "=0");  // then only its value can be wrong
+    const bool is_member = name.size() < end && run::faults_named(std::string(name) + "=0");  // then only its value can be wrong
     if (!is_member && std::find(known.begin(), known.end(), name) == known.end()) return did_you_mean(name, known);
     list.remove_prefix(std::min(end + 1, list.size()));
   }
@@ -26,11 +26,6 @@ std::string hint_for_faults(std::string_view list) {
 }
 
 }  // namespace
-
-std::string expected_word(std::string_view word, const std::vector<std::string_view>& known) {
-  const std::string hint = did_you_mean(word, known);
-  return hint.empty() ? "expected " + listed(known, "or") : hint;
-}
 
 std::vector<std::string_view> words_of_type(std::string_view type) {
   std::vector<std::string_view> words;

@@ -6,12 +6,9 @@
 #include <vector>
 
 #include "src/record/settings.hpp"
+#include "src/text/usage_error.hpp"
 
 namespace clio {
-
-// What to say of a word that is none of those which may stand there: "did you mean csv?", or all of them where nothing is near.
-
-[[nodiscard]] std::string expected_word(std::string_view word, const std::vector<std::string_view>& known);
 
 /// The words of a type name such as "push|pull|poll"; none of another one.
 [[nodiscard]] std::vector<std::string_view> words_of_type(std::string_view type);

@@ -9,14 +9,12 @@
 #include <csignal>
 #include <filesystem>
 
-#include "adapters/json/configuration_text.hpp"
 #include "src/cli/help.hpp"
 #include "src/cli/known_words.hpp"
 #include "src/cli/maelstrom_seeds.hpp"
 #include "src/cli/options.hpp"
 #include "src/cli/output_file.hpp"
 #include "src/maelstrom/page.hpp"
-#include "src/maelstrom/shrink.hpp"
 #include "src/maelstrom/store_folder.hpp"
 #include "src/text/words.hpp"
 
@@ -163,18 +161,15 @@ int analyze_stored_run(const Words& words, Console& console) {
   OutputFile* report = words.has("--report") ? &outputs.open({"--report", words.values("--report").back(), Derived::page}) : nullptr;
 
   const Test test = test_to_analyze(words, stored, folder, console.out);
-  if (const Result<std::string, std::string> scenario = configuration_text((folder / "scenario.json").string())) {
-    stored.run.scenario = usable(read_scenario(*scenario, test), "scenario.json: ");  // its faults may be others than those of --nemesis
-  }
+  const auto [run, analysis] = judged_again(test, std::move(stored.run), folder);
   console.out << std::endl;
-  const Analysis analysis = analyze(test, stored.run, Depth::everything, history);
-  print_findings(console.out, analysis, stored.run, screen.coloured);
+  print_findings(console.out, analysis, run, screen.coloured);
   if (report != nullptr) {
-    write_page(report->stream(), test, {{"The whole run", stored.run, analysis, folder}});
+    write_page(report->stream(), test, {{"The whole run", run, analysis, folder}});
     report->commit();
   }
   console.out << (analysis.findings.empty() ? "" : "\n") << last_lines(analysis);
-  return status_of(stored.run, analysis);
+  return status_of(run, analysis);
 }
 
 std::string subcommand_refusal(const std::string& name) {
@@ -194,7 +189,7 @@ int run_subcommand(std::span<const std::string> all, Console& console) {
   if (name == "analyze") return analyze_stored_run(words, console);
   const Screen screen = maelstrom_screen(words, console);
   const Request request = request_of(words);
-  return words.has("--dry-run") ? 0 : run_seeds(request, screen, console.err);
+  return words.has("--dry-run") ? 0 : run_seeds(request, screen);
 }
 
 /// A failed assertion has printed what is wrong.

@@ -3,7 +3,7 @@
 #include <filesystem>
 #include <string>
 
-#include "src/cli/maelstrom_request.hpp"
+#include "src/maelstrom/command_line/request.hpp"
 
 // How to make a run again. Passwords among the nodes' arguments are hidden.
 namespace clio::maelstrom::cli {
@@ -11,8 +11,8 @@ namespace clio::maelstrom::cli {
 /// A command for the shell. `scenario` may be empty.
 [[nodiscard]] std::string replay_command(const Request& request, const Test& test, const std::filesystem::path& scenario);
 
-/// Writes repro.sh into the run's folder. It can replay the smallest run if the folder has one.
-void write_repro_script(const Request& request, const Test& test, const std::filesystem::path& folder);
+/// The options of the request for a shell, without seed, runtime and scenario. Unlike the others, they have the passwords.
+[[nodiscard]] std::string options_for_any_seed(const Request& request);
 
 /// A few indented lines: the first operations and faults, in the order of time.
 [[nodiscard]] std::string scenario_lines(const Scenario& scenario, const Test& test);

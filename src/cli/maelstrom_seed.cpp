@@ -7,13 +7,17 @@
 #include <ostream>
 
 #include "adapters/text/shell_word.hpp"
+#include "checker/platform/platform.hpp"
 #include "src/cli/maelstrom_replay.hpp"
-#include "src/maelstrom/failure_place.hpp"
 #include "src/maelstrom/page.hpp"
-#include "src/maelstrom/shrink.hpp"
-#include "src/maelstrom/store_folder.hpp"
+#include "src/maelstrom/run_record.hpp"
+#include "src/runtime/stop_on_signal.hpp"
+#include "src/search/replay_script.hpp"
+#include "src/search/shrink.hpp"
+#include "src/subjects/maelstrom_nodes.hpp"
 #include "src/text/joined.hpp"
 #include "src/text/secrets.hpp"
+#include "src/text/usage_error.hpp"
 #include "src/text/words.hpp"
 
 namespace clio::maelstrom::cli {
@@ -42,21 +46,8 @@ class TwoStreams final : public std::streambuf {
   std::ostream& second_;
 };
 
-Run stored_new_run(const Test& test, const Outputs& outputs) {
-  Result<Run, std::string> run = run_test(test, outputs);
-  if (!run) throw NoRun(run.error());
-  store_run(outputs.folder, options_of(test), *run);
-  return std::move(run).value();
-}
-
-Analysis stored_analysis(const Test& test, const Run& run, const std::filesystem::path& folder) {
-  Analysis analysis = analyze(test, run, Depth::everything, (folder / "history.edn").string());
-  store_results(folder, analysis);
-  return analysis;
-}
-
 std::string scenario_size(const Scenario& scenario) {
-  return counted(scenario.operations.size(), "operation") + " and " + counted(scenario.faults.size(), "fault");
+  return counted(scenario.plan->size(), "operation") + " and " + counted(scenario.schedule->size(), "fault");
 }
 
 }  // namespace
@@ -81,7 +72,7 @@ std::string first_lines(const Request& request, std::uint64_t seed, std::size_t 
   text += count == 1 ? "seed " + std::to_string(seed) : "seeds " + std::to_string(seed) + " to " + std::to_string(seed + count - 1);
   text += test.runtime == RuntimeKind::sim ? ".\nTime is simulated, so --seed repeats a run.\n"
                                            : ".\nTime is real, so --seed does not repeat a run exactly: " + request.why_real + ".\n";
-  const std::string faults = joined(test.nemeses, ", ", [](Nemesis nemesis) { return name_of(nemesis); });
+  const std::string faults = joined(test.nemeses, ", ", nemesis_name);
   text += "Faults: " + (test.scenario ? "those of the scenario" : faults.empty() ? "none" : faults) + ".\n";
   if (!has_usual_names(test)) text += "Names of the nodes: " + joined(test.nodes, ", ") + ".\n";
   if (!test.arguments.empty()) {
@@ -93,122 +84,131 @@ std::string first_lines(const Request& request, std::uint64_t seed, std::size_t 
 }
 
 SeedRun::SeedRun(const Request& request, std::uint64_t seed, std::filesystem::path folder, Screen screen)
-    : request_(request), test_(request.test), folder_(std::move(folder)), screen_(screen), log_(folder_ / "jepsen.log") {
-  if (!log_) throw UnwritableStore(folder_ / "jepsen.log", std::strerror(errno));
+    : request_(request), test_(request.test), folder_(std::move(folder)), screen_(screen) {
   test_.seed = seed;
-  log_ << first_lines(request, seed, 1) << std::flush;
+  open_log();
   if (test_.scenario) write_stored(folder_ / "scenario.json", request.scenario_file);  // its path may lead through a link that has moved
 
   TwoStreams both(screen_.out, log_);
   std::ostream echo(&both);
-  run_ = stored_new_run(test_, {.folder = folder_,
-                                .log_stderr = request.log_stderr ? &echo : nullptr,
-                                .log_net_send = request.log_net_send ? &echo : nullptr,
-                                .log_net_recv = request.log_net_recv ? &echo : nullptr,
-                                .progress = screen_.progress});
-  if (run_.signal == 0) analysis_ = stored_analysis(test_, run_, folder_);
+  Result<JudgedRun, std::string> made = stored_new_run(test_, {.folder = folder_,
+                                                               .log_stderr = request.log_stderr ? &echo : nullptr,
+                                                               .log_net_send = request.log_net_send ? &echo : nullptr,
+                                                               .log_net_recv = request.log_net_recv ? &echo : nullptr,
+                                                               .progress = screen_.progress});
+  if (!made) throw NoRun(made.error());
+  whole_ = std::move(made).value();
+  if (!request.record.empty()) write_record(request.record, record_of(test_, whole_.run, whole_.analysis.findings, request.locate));
 }
 
-int SeedRun::status() const { return run_.signal != 0 ? kSignalled + run_.signal : status_of(run_, analysis_); }
+SeedRun::SeedRun(const Request& request, std::uint64_t seed, std::filesystem::path folder, Screen screen, const run::RunRecord& record)
+    : request_(request), test_(request.test), folder_(std::move(folder)), screen_(screen) {
+  test_.seed = seed;
+  open_log();
+  Result<StoredRun, std::string> stored = read_stored_run(folder_);
+  if (!stored) throw NoRun(stored.error());
+  whole_ = judged_again(test_, std::move(stored->run), folder_);
+  whole_.run.invoked = record.invoked;
+  whole_.run.faults = record.schedule;
+}
+
+void SeedRun::open_log() {
+  log_.open(folder_ / "jepsen.log");
+  if (!log_) throw UnwritableStore(folder_ / "jepsen.log", std::strerror(errno));
+  log_ << first_lines(request_, test_.seed, 1) << std::flush;
+}
+
+int SeedRun::status() const { return whole_.run.signal != 0 ? kSignalled + whole_.run.signal : status_of(whole_.run, whole_.analysis); }
 
 std::string SeedRun::summary() const {
+  const auto& [run, analysis] = whole_;
   const std::string seed = "Seed " + std::to_string(test_.seed);
-  if (run_.signal != 0) return seed + " was interrupted.";
+  if (run.signal != 0) return seed + " was interrupted.";
   if (status() == kValid) return seed + " is valid.";
-  const std::string why = analysis_.findings.empty() ? run_.abandoned : analysis_.findings.front().text;
-  return seed + (analysis_.validity == Validity::invalid ? " is invalid: " : " is undecided: ") + why.substr(0, why.find('\n'));
+  const std::string why = analysis.findings.empty() ? run.abandoned : analysis.findings.front().text;
+  return seed + (analysis.validity == Validity::invalid ? " is invalid: " : " is undecided: ") + why.substr(0, why.find('\n'));
 }
 
 void SeedRun::say(const std::string& text) {
   log_ << text << std::flush;
-  screen_.out << text << std::flush;
+  out_ << text << std::flush;
 }
 
-void SeedRun::say_findings(const Analysis& analysis, const Run& run) {
-  print_findings(log_, analysis, run, false);
-  print_findings(screen_.out, analysis, run, screen_.coloured);
+void SeedRun::say_findings(const JudgedRun& judged) {
+  print_findings(log_, judged.analysis, judged.run, false);
+  print_findings(out_, judged.analysis, judged.run, screen_.coloured);
   say("");
 }
 
-std::optional<SeedRun::Smallest> SeedRun::find_smallest() {
-  const auto finding = std::find_if(analysis_.findings.begin(), analysis_.findings.end(),
-                                    [](const Finding& one) { return one.validity == Validity::invalid; });
+std::optional<JudgedRun> SeedRun::find_smallest(const run::Subject& nodes) {
   const bool wanted = test_.runtime == RuntimeKind::sim && request_.shrink_limit.count() > 0;
-  if (!wanted || finding == analysis_.findings.end() || !run_.abandoned.empty()) return std::nullopt;
-
+  if (!wanted || whole_.analysis.validity != Validity::invalid || !whole_.run.abandoned.empty()) return std::nullopt;
+  std::optional<StopOnSignal> signals(std::in_place);
+  const std::vector<Finding>& findings = whole_.analysis.findings;
+  run::RunRecord record = record_of(test_, whole_.run, findings);
   const std::string limit = short_decimals(static_cast<double>(request_.shrink_limit.count()) / 1000, 3);
-  say("\nShrinking " + scenario_size(run_.scenario) + " for up to " + limit + " s (--shrink-limit; Ctrl-C ends it early).\n");
-  const Shrunk shrunk = shrink(test_, run_, *finding, request_.shrink_limit);
-  const char* const not_repeated =
-      "The failure did not repeat, so the nodes depend on something outside the simulator (docs/simulator.md).\n";
-  if (!shrunk.repeatable) {
-    say(not_repeated);
-    return std::nullopt;
-  }
-  if (shrunk.scenario == run_.scenario) {
+  say("\nShrinking " + scenario_size(as_run({}, record)) + " for up to " + limit + " s (--shrink-limit; Ctrl-C ends it early).\n");
+
+  record = record_of(test_, whole_.run, findings, record.findings.front().code);
+  const run::Finding finding = record.findings.front();
+  const run::ShrinkOptions options{.site = {.folder = folder_, .stop = [] { return StopOnSignal::asked().load(); }},
+                                   .limit = request_.shrink_limit};
+  const run::Shrunk shrunk = shrink(nodes, test_.as_scenario(), {run::Trial::Outcome::fails, std::move(record), finding}, options);
+  if (shrunk.repeats && shrunk.smallest == shrunk.whole) {
     say("No smaller run fails like it" + (shrunk.unfinished.empty() ? "" : " so far: " + shrunk.unfinished) + ".\n");
     return std::nullopt;
   }
-
-  Test test = test_;
-  test.scenario = shrunk.scenario;
-  const std::filesystem::path folder = folder_ / "smallest";
-  write_stored(folder / "scenario.json", scenario_text(shrunk.scenario, test));
-  Smallest smallest{.run = stored_new_run(test, {.folder = folder}), .analysis = {}};
-  const bool interrupted = smallest.run.signal != 0;
-  if (!interrupted) smallest.analysis = stored_analysis(test, smallest.run, folder);
-  if (same_failure(smallest.analysis.findings, *finding) == nullptr) {
-    say(interrupted ? "The smallest run was interrupted.\n" : not_repeated);
-    std::filesystem::remove_all(folder);
+  signals.emplace();  // forgets a signal, so that the smallest run so far can be made once more
+  if (!shrunk.repeats || !keep_smallest(nodes, shrunk.smallest, finding, options)) {
+    say(StopOnSignal::asked()
+            ? "The smallest run was interrupted.\n"
+            : "The failure did not repeat, so the nodes depend on something outside the simulator (docs/simulator.md).\n");
     return std::nullopt;
   }
-  say("\nAfter " + counted(shrunk.tried, "attempt") + ", the smallest run that fails has " + scenario_size(shrunk.scenario) + ":\n" +
-      scenario_lines(shrunk.scenario, test));
-  say(shrunk.unfinished.empty() ? "\n" : "There may be a smaller one: " + shrunk.unfinished + ".\n\n");
-  say_findings(smallest.analysis, smallest.run);
+  say("\nAfter " + counted(shrunk.tried, "attempt") + ", the smallest run that fails has " + scenario_size(shrunk.smallest) + ":\n" +
+      scenario_lines(shrunk.smallest, test_));
+  if (!shrunk.unfinished.empty())
+    say("There may be a smaller one: " + shrunk.unfinished + ".\n" + wrapped(shrunk.needed_text(), 100, "") + "\n");
+  say("\n");
+  JudgedRun smallest = judged_again(test_, usable(read_stored_run(folder_ / "smallest")).run, folder_ / "smallest");
+  say_findings(smallest);
   return smallest;
 }
 
-void SeedRun::write_report(const std::optional<Smallest>& smallest) const {
-  std::vector<ShownRun> runs;
-  if (smallest) runs.push_back({"The smallest run that fails", smallest->run, smallest->analysis, folder_ / "smallest"});
-  runs.push_back({"The whole run", run_, analysis_, folder_});
-  write_stored(folder_ / "report.html", [&](std::ostream& out) { write_page(out, test_, runs); });
-}
-
-void SeedRun::close_log() {
-  log_ << "\n" << last_lines(analysis_);
-  log_.close();
-  if (!log_) throw UnwritableStore(folder_ / "jepsen.log", std::strerror(errno));
-}
-
-void SeedRun::finish_quietly() {
-  print_findings(log_, analysis_, run_, false);
-  write_report(std::nullopt);
-  close_log();
+void SeedRun::tell_how_to_replay(const run::Subject& nodes, const std::optional<JudgedRun>& smallest) {
+  namespace fs = std::filesystem;
+  const std::string seed = "seed " + std::to_string(test_.seed);
+  write_stored(folder_ / "repro.sh", replay_script(nodes, {.title = "Runs " + seed + " again",
+                                                           .program = platform::own_program().string(),
+                                                           .scenario = test_.as_scenario(),
+                                                           .folder = folder_,
+                                                           .error_status = kBadArguments}));
+  std::error_code ignored;
+  fs::permissions(folder_ / "repro.sh", fs::perms::owner_exec | fs::perms::group_exec | fs::perms::others_exec, fs::perm_options::add,
+                  ignored);
+  say("\nTo run " + seed + " again:\n  " + replay_command(request_, test_, test_.scenario ? folder_ / "scenario.json" : "") + "\n");
+  if (smallest) say("To replay the smallest run:\n  " + replay_command(request_, test_, folder_ / "smallest" / "scenario.json") + "\n");
 }
 
 void SeedRun::finish() {
-  if (run_.signal != 0) {
+  if (whole_.run.signal != 0) {
     say("\nThe run was interrupted and is not judged. What it has written is in " + folder_.string() + ".\n");
     return;
   }
   say("\n");
-  say_findings(analysis_, run_);
-  const std::optional<Smallest> smallest = find_smallest();
-  write_report(smallest);
-  if (status() != kValid) {
-    write_repro_script(request_, test_, folder_);
-    say("\nTo run seed " + std::to_string(test_.seed) + " again:\n  " +
-        replay_command(request_, test_, test_.scenario ? folder_ / "scenario.json" : "") + "\n");
-    if (smallest) say("To replay the smallest run:\n  " + replay_command(request_, test_, folder_ / "smallest" / "scenario.json") + "\n");
-  }
+  say_findings(whole_);
+  const run::MaelstromNodes nodes(options_for_any_seed(request_), test_);
+  const std::optional<JudgedRun> smallest = find_smallest(nodes);
+  store_page(folder_, test_, whole_, smallest);
+  if (status() != kValid && request_.into.empty()) tell_how_to_replay(nodes, smallest);
   const std::string report = (folder_ / "report.html").string();
   say("Report: " + report + "\n");
-  close_log();  // first, so that a full disk does not end with a green line
-  screen_.out << "\n" << last_lines(analysis_) << std::flush;
+  log_ << "\n" << last_lines(whole_.analysis);
+  log_.close();  // first, so that a full disk does not end with a green line
+  if (!log_) throw UnwritableStore(folder_ / "jepsen.log", std::strerror(errno));
+  out_ << "\n" << last_lines(whole_.analysis) << std::flush;
   if (screen_.terminal == nullptr) return;
-  if (!request_.warnings.empty() || (status() == kValid && !run_.mistakes.empty()))
+  if (!request_.warnings.empty() || (status() == kValid && !whole_.run.mistakes.empty()))
     *screen_.terminal << "\nSee the warnings (!) above the map." << std::endl;
   if (status() == kValid) return;
   *screen_.terminal << "\n" << summary() << "\nThe explanation and the replay command are above the map. Report: " << report << std::endl;

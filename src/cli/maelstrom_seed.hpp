@@ -7,8 +7,9 @@
 #include <stdexcept>
 #include <string>
 
-#include "src/cli/maelstrom_request.hpp"
-#include "src/maelstrom/analysis.hpp"
+#include "src/maelstrom/command_line/request.hpp"
+#include "src/maelstrom/store_folder.hpp"
+#include "src/search/subject.hpp"
 
 namespace clio::maelstrom::cli {
 
@@ -39,34 +40,31 @@ class SeedRun {
  public:
   /// Runs and judges. It prints only its progress, and what the --log options ask for. It borrows `request`.
   SeedRun(const Request& request, std::uint64_t seed, std::filesystem::path folder, Screen screen);
+  /// The run that another process has left in the folder. `record` is what that has handed over.
+  SeedRun(const Request& request, std::uint64_t seed, std::filesystem::path folder, Screen screen, const run::RunRecord& record);
 
   [[nodiscard]] int status() const;
   /// "Seed 7 is valid", or the first reason why it is not.
   [[nodiscard]] std::string summary() const;
-  /// Completes the folder without printing. Precondition: status() == kValid.
-  void finish_quietly();
   /// Prints the findings, shrinks a failure, completes the folder, and prints the last lines.
   void finish();
 
  private:
-  struct Smallest {
-    Run run;
-    Analysis analysis;
-  };
-
+  void open_log();
   void say(const std::string& text);
-  void say_findings(const Analysis& analysis, const Run& run);
-  [[nodiscard]] std::optional<Smallest> find_smallest();
-  void write_report(const std::optional<Smallest>& smallest) const;
-  void close_log();
+  void say_findings(const JudgedRun& judged);
+  [[nodiscard]] std::optional<JudgedRun> find_smallest(const run::Subject& nodes);
+  void tell_how_to_replay(const run::Subject& nodes, const std::optional<JudgedRun>& smallest);
 
   const Request& request_;
   Test test_;
   std::filesystem::path folder_;
   Screen screen_;
   std::ofstream log_;
-  Run run_;
-  Analysis analysis_;  ///< a run that a signal has stopped is not judged
+  std::ostream nowhere_{nullptr};
+  /// A run for another Clio prints only what the --log options ask for.
+  std::ostream& out_ = request_.into.empty() ? screen_.out : nowhere_;
+  JudgedRun whole_;
 };
 
 }  // namespace clio::maelstrom::cli

@@ -1,200 +1,74 @@
-// Runs seeds side by side. A process makes one run at a time, so each seed gets a process.
-//
-// A child runs and judges its seed. It tells the parent whether the command goes on after that seed, and waits for its turn. Turns come in
-// seed order, and a child prints only in its turn. So the output does not depend on --jobs. Seeds after the one that ends the command are
-// stopped, and their folders are removed.
+// With several seeds, each is a process, because a process makes one run at a time. The seed that ends the command is then read from its
+// folder and finished here. Seeds after it are stopped, and their folders are removed.
 //
 // Tested by tests/maelstrom/command_test.cpp.
 #include "src/cli/maelstrom_seeds.hpp"
 
-#include <poll.h>
-#include <sys/socket.h>
-#include <sys/wait.h>
-#include <unistd.h>
-
-#include <algorithm>
-#include <cerrno>
-#include <csignal>
-#include <cstring>
-#include <deque>
+#include <atomic>
+#include <mutex>
 #include <new>
-#include <sstream>
-#include <utility>
+#include <ostream>
 
 #include "checker/platform/platform.hpp"
-#include "src/cli/command.hpp"
-#include "src/maelstrom/store_folder.hpp"
-#include "src/record/stop_on_signal.hpp"
+#include "src/cli/maelstrom_replay.hpp"
+#include "src/runtime/stop_on_signal.hpp"
+#include "src/search/seeds.hpp"
+#include "src/subjects/maelstrom_nodes.hpp"
+#include "src/text/usage_error.hpp"
 
 namespace clio::maelstrom::cli {
 namespace {
 
-constexpr char kSeedGoesOn = '+', kSeedEnds = '.', kSeedsTurn = '!';
-constexpr int kSignalPollMs = 100;
-constexpr std::size_t kWaitingSeedsMax = 256;  // each holds a process and a socket
+namespace fs = std::filesystem;
 
-class SeedProcesses {
- public:
-  SeedProcesses(const Request& request, Screen screen, std::ostream& err) : request_(request), screen_(screen), err_(err) {}
-  ~SeedProcesses() { cancel_from(0); }
-  SeedProcesses(const SeedProcesses&) = delete;
-  SeedProcesses& operator=(const SeedProcesses&) = delete;
-
-  int run() {
-    while (!StopOnSignal::asked()) {
-      if (!children_.empty() && children_.front().said != 0) {
-        if (const std::optional<int> status = give_turn()) return *status;
-      } else if (may_start()) {
-        start();
-      } else {
-        listen();
-      }
-    }
-    cancel_from(0);
-    screen_.out << "\nThe test was interrupted. Seed " << request_.test.seed + finished_ << " and those after it are not judged.\n";
-    return kSignalled + StopOnSignal::number();
-  }
-
- private:
-  struct Child {
-    pid_t pid = 0;
-    int socket = -1;
-    std::filesystem::path folder;
-    char said = 0;  ///< 0 while it runs
-  };
-
-  [[nodiscard]] bool may_start() const {
-    const auto saying = [&](char said) {
-      return static_cast<std::size_t>(
-          std::count_if(children_.begin(), children_.end(), [&](const Child& one) { return one.said == said; }));
-    };
-    return started_ < request_.test_count && saying(0) < request_.jobs && saying(kSeedEnds) == 0 && saying(kSeedGoesOn) < kWaitingSeedsMax;
-  }
-
-  void start() {
-    const std::filesystem::path folder = make_run_folder(request_.store, request_.test.workload);
-    int ends[2];
-    if (platform::open_socket_pair(ends) != 0) throw NoRun(std::string("no socket: ") + std::strerror(errno));
-    screen_.out.flush();
-    err_.flush();
-    sigset_t all, before;
-    sigfillset(&all);
-    sigprocmask(SIG_BLOCK, &all, &before);  // until the child has dropped the parent's handlers
-    const pid_t pid = fork();
-    const int error = errno;
-    if (pid == 0) {
-      for (const int number : {SIGINT, SIGTERM}) (void)std::signal(number, SIG_DFL);
-      platform::signal_when_parent_dies(SIGTERM);
-    }
-    sigprocmask(SIG_SETMASK, &before, nullptr);
-    if (pid == 0) {
-      close(ends[0]);
-      for (const Child& sibling : children_) close(sibling.socket);
-      _exit(be_child(ends[1], folder));
-    }
-    close(ends[1]);
-    if (pid < 0) {
-      close(ends[0]);
-      throw NoRun(std::string("no process for a seed: ") + std::strerror(error) + "; lower --jobs");
-    }
-    children_.push_back({.pid = pid, .socket = ends[0], .folder = folder});
-    ++started_;
-  }
-
-  int be_child(int socket, const std::filesystem::path& folder) {
-    const bool is_last = started_ + 1 == request_.test_count;
-    std::optional<SeedRun> run;
-    std::ostringstream trouble;
-    const auto make = [&] {
-      run.emplace(request_, request_.test.seed + started_, folder, screen_);
-      if (run->status() == kValid && !is_last) run->finish_quietly();
-      return run->status();
-    };
-    const int status = status_after(make, screen_.out, trouble);
-    const bool ends = status != kValid || is_last;
-    const std::string summary = trouble.str().empty() ? run->summary() : "";
-    if (!ends) run.reset();
-
-    char word = ends ? kSeedEnds : kSeedGoesOn;
-    if (send(socket, &word, 1, MSG_NOSIGNAL) != 1 || recv(socket, &word, 1, 0) != 1) return kBroken;
-    const auto print = [&] {
-      err_ << trouble.str();
-      if (summary.empty()) return status;
-      screen_.out << summary << "\n";
-      if (ends) run->finish();
-      return status;
-    };
-    return status_after(print, screen_.out, err_);
-  }
-
-  /// A child that has died ends the command in its turn.
-  void listen() {
-    std::vector<pollfd> sockets;
-    sockets.reserve(children_.size());
-    for (const Child& child : children_) sockets.push_back({.fd = child.said == 0 ? child.socket : -1, .events = POLLIN, .revents = 0});
-    if (poll(sockets.data(), sockets.size(), kSignalPollMs) <= 0) return;
-    for (std::size_t i = 0; i < children_.size(); ++i) {
-      if (sockets[i].revents != 0 && recv(children_[i].socket, &children_[i].said, 1, 0) != 1) children_[i].said = kSeedEnds;
-    }
-  }
-
-  /// Lets the first child print, and waits for its end. Returns the exit status if the command ends with it.
-  std::optional<int> give_turn() {
-    if (children_.front().said == kSeedEnds) cancel_from(1);
-    const Child child = children_.front();
-    latest_ = child.folder;
-    if (child.said == kSeedEnds) link_as_latest(latest_);
-    children_.pop_front();
-    (void)send(child.socket, &kSeedsTurn, 1, MSG_NOSIGNAL);
-    bool passed_on = false;
-    for (pollfd closed{.fd = child.socket, .events = POLLIN, .revents = 0}; poll(&closed, 1, kSignalPollMs) <= 0;) {
-      // Ctrl-C reaches the child by itself. A second SIGINT could end it after it has stopped shrinking.
-      if (StopOnSignal::number() == SIGTERM && !std::exchange(passed_on, true)) kill(child.pid, SIGTERM);
-    }
-    const int how = reap(child);
-    const std::uint64_t seed = request_.test.seed + finished_++;
-    if (WIFSIGNALED(how)) {
-      err_ << "clio: the process of seed " << seed << " was ended by signal " << WTERMSIG(how) << "\n";
-      return StopOnSignal::asked() ? kSignalled + StopOnSignal::number() : kBroken;
-    }
-    if (child.said == kSeedGoesOn && WEXITSTATUS(how) == kValid) return std::nullopt;
-    return WEXITSTATUS(how);
-  }
-
-  static int reap(const Child& child) {
-    close(child.socket);
-    int how = 0;
-    while (waitpid(child.pid, &how, 0) < 0) {
-      if (errno != EINTR) return W_EXITCODE(kBroken, 0);
-    }
-    return how;
-  }
-
-  /// Stops these children and removes their folders. The very first folder stays, because the links need a target.
-  void cancel_from(std::size_t first) {
-    if (children_.size() <= first) return;
-    for (std::size_t i = first; i < children_.size(); ++i) kill(children_[i].pid, SIGTERM);
-    if (latest_.empty()) latest_ = children_.front().folder;
-    try {
-      link_as_latest(latest_);
-    } catch (const UnwritableStore& error) {
-      err_ << "clio: " << error.what() << "\n";
-    }
-    for (; children_.size() > first; children_.pop_back()) {
-      reap(children_.back());
-      std::error_code ignored;
-      if (children_.back().folder != latest_) std::filesystem::remove_all(children_.back().folder, ignored);
-    }
-  }
-
-  const Request& request_;
-  Screen screen_;
-  std::ostream& err_;
-  const StopOnSignal signals_;
-  std::deque<Child> children_;  ///< in seed order
-  std::size_t started_ = 0, finished_ = 0;
-  std::filesystem::path latest_;  ///< of the last seed that had its turn
+struct MadeSeed {
+  std::uint64_t seed = 0;
+  fs::path folder;
+  run::RunRecord record = {};
 };
+
+/// Runs the seeds up to the first that is not valid, and returns that one or the last. Nothing if a signal came first.
+std::optional<MadeSeed> run_until_one_fails(const Request& request, std::ostream& out) {
+  const StopOnSignal signals;
+  std::atomic<bool> over{false};
+  const std::string logs = std::string(request.log_stderr ? "--log-stderr " : "") + (request.log_net_send ? "--log-net-send " : "") +
+                           (request.log_net_recv ? "--log-net-recv " : "");
+  const run::MaelstromNodes nodes(logs + options_for_any_seed(request), request.test.runtime, {});
+  std::optional<MadeSeed> last;
+  std::uint64_t due = request.test.seed;
+  fs::path latest;
+  std::mutex making_folders;
+  const auto make = [&](std::size_t /*which*/, const Scenario& scenario) {
+    MadeSeed made{.seed = scenario.seed,
+                  .folder = (std::lock_guard(making_folders), make_run_folder(request.store, request.test.workload))};
+    Test test = request.test;
+    test.seed = scenario.seed;
+    made.record = nodes.run(test.as_scenario(), {.folder = made.folder,
+                                                 .program = platform::own_program().string(),
+                                                 .limit = std::chrono::years(1),
+                                                 .stop = [&] { return over || StopOnSignal::asked(); },
+                                                 .shown = &out});
+    return made;
+  };
+  const auto take = [&](MadeSeed made) {
+    if (StopOnSignal::asked()) over = true;
+    if (over && !latest.empty()) return void(fs::remove_all(made.folder));
+    latest = made.folder;  // even a stopped one, because the links need a target
+    if (over) return;
+    if (made.record.findings.empty() && ++due < request.test.seed + request.test_count) {
+      out << "Seed " << made.seed << " is valid." << std::endl;
+      return;
+    }
+    over = true;
+    last = std::move(made);
+  };
+  run::for_each_seed<MadeSeed>(
+      {&nodes}, {.from = request.test.seed, .count = request.test_count}, static_cast<unsigned>(request.jobs),
+      [&] { return !over && !StopOnSignal::asked(); }, make, take);
+  if (!latest.empty()) link_as_latest(latest);
+  if (!last) out << "\nThe test was interrupted. Seed " << due << " and those after it are not judged.\n";
+  return last;
+}
 
 }  // namespace
 
@@ -224,12 +98,31 @@ int status_after(const std::function<int()>& work, std::ostream& out, std::ostre
   return status;
 }
 
-int run_seeds(const Request& request, Screen screen, std::ostream& err) {
-  screen.out << first_lines(request, request.test.seed, request.test_count) << std::flush;
-  if (request.test_count > 1) return SeedProcesses(request, screen, err).run();
-  SeedRun run(request, request.test.seed, make_run_folder(request.store, request.test.workload), screen);
-  run.finish();
-  return run.status();
+int run_seeds(const Request& request, Screen screen) {
+  if (!request.record.empty() && request.into.empty()) {  // a try of shrinking
+    const run::Finding wanted{.code = request.locate};
+    const run::RunRecord record =
+        run::MaelstromNodes("", request.test).run(request.test.as_scenario(), {.keep = run::Site::Keep::nothing, .wanted = &wanted});
+    write_record(request.record, record);
+    return record.findings.empty() ? kValid : kInvalid;
+  }
+  if (request.into.empty()) screen.out << first_lines(request, request.test.seed, request.test_count) << std::flush;
+  std::optional<SeedRun> run;
+  if (request.test_count == 1) {
+    run.emplace(request, request.test.seed,
+                request.into.empty() ? make_run_folder(request.store, request.test.workload) : fs::path(request.into), screen);
+  } else {
+    const std::optional<MadeSeed> last = run_until_one_fails(request, screen.out);
+    if (!last) return kSignalled + StopOnSignal::number();
+    const run::Finding* const unfinished = last->record.why_unfinished();
+    if (unfinished != nullptr && unfinished->ending)
+      throw NoRun("seed " + std::to_string(last->seed) + " has no verdict: " + unfinished->what);
+    screen.out << run.emplace(request, last->seed, last->folder, screen, last->record).summary() << "\n";
+    if (run->status() == kValid && !last->record.findings.empty())  // later seeds were not run
+      throw NoRun("seed " + std::to_string(last->seed) + " has no verdict: " + last->record.findings.front().what);
+  }
+  run->finish();
+  return run->status();
 }
 
 }  // namespace clio::maelstrom::cli

@@ -52,12 +52,12 @@ class NodeCommand final : public Command {
       if (!value.empty()) set_asked(config, setting, value);
     }
     if (const auto wrong = contradiction_in(config)) throw UsageError(*wrong);
-    const std::size_t nodes = config.options.nodes + (config.protocol->managed ? 1 : 0);
+    const std::size_t nodes = config.nodes + (config.protocol->managed ? 1 : 0);
     if (self_ >= nodes) throw UsageError("--self is " + std::to_string(self_) + "; expected 0 to " + std::to_string(nodes - 1));
     if (peers_.size() != nodes) throw UsageError("--peers names " + std::to_string(peers_.size()) + " ports; expected " + std::to_string(nodes));
     if (const std::string held = beginning_of(trace_); !held.empty() && !is_derived(Derived::trace, trace_, held))
       throw UsageError("--trace would be written into " + trace_ + ", which holds " + what_it_holds(trace_, held) + ", not a trace; name another file");
-    const std::string ended = store::run_node({.protocol = config.protocol, .options = config.options, .self = store::node_at(self_), .port = port_,
+    const std::string ended = store::run_node({.protocol = config.protocol, .options = config.protocol_options(), .self = store::node_at(self_), .port = port_,
                                                .peers = peers_, .disk = disk_, .trace = trace_, .spare = spare_});
     if (ended.empty()) return ExitStatus::holds;
     console.err << "clio node: " << ended << '\n';

@@ -50,7 +50,7 @@ std::string numbered_story(std::span<const std::string> story) {
   return text;
 }
 
-ExitStatus record_by_hand(const RecordRequest& request, const Scenario& scenario, Console& console) {
+ExitStatus record_by_hand(const RecordRequest& request, const ScenarioFile& scenario, Console& console) {
   refuse_options_of_timed_runs(request);
   if (const std::string wrong = store::HandRun::refusal(scenario.config); !wrong.empty()) throw UsageError(wrong);
   Outputs outputs(console, {request.scenario});
@@ -70,7 +70,7 @@ ExitStatus record_by_hand(const RecordRequest& request, const Scenario& scenario
     out->commit();
   }
   if (trace != nullptr) {
-    for (const store::TraceEvent& event : result.trace) trace->stream() << json_of(event) << '\n';
+    for (const run::TraceEvent& event : result.trace) trace->stream() << json_of(event) << '\n';
     trace->commit();
   }
 

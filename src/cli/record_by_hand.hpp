@@ -4,13 +4,13 @@
 #include <string>
 
 #include "src/cli/record_request.hpp"
-#include "src/record/scenario.hpp"
+#include "src/record/scenario_file.hpp"
 
 namespace clio {
 
 /// Plays a scenario with steps, and compares the run with what it expects. `scenario` has the settings of the command line.
 /// Throws UsageError for options that mean nothing by hand, and if changed settings make a step impossible.
-[[nodiscard]] ExitStatus record_by_hand(const RecordRequest& request, const Scenario& scenario, Console& console);
+[[nodiscard]] ExitStatus record_by_hand(const RecordRequest& request, const ScenarioFile& scenario, Console& console);
 
 /// The sentences of a run by hand, numbered from 1 and indented.
 [[nodiscard]] std::string numbered_story(std::span<const std::string> story);

@@ -7,12 +7,10 @@
 #include <filesystem>
 #include <ostream>
 #include <random>
-#include <set>
 #include <system_error>
 
 #include "adapters/formats/native/native.hpp"
 #include "adapters/json/configuration_text.hpp"
-#include "adapters/objects/shipped.hpp"
 #include "adapters/text/shell_word.hpp"
 #include "adapters/text/utf8.hpp"
 #include "checker/history/parts.hpp"
@@ -20,9 +18,11 @@
 #include "src/cli/output_file.hpp"
 #include "src/cli/record_output.hpp"
 #include "src/cli/unanswered.hpp"
+#include "src/clients/key_object.hpp"
 #include "src/record/expectations.hpp"
-#include "src/record/history_of_run.hpp"
-#include "src/record/time_units.hpp"
+#include "src/run/in_history.hpp"
+#include "src/run/record.hpp"
+#include "src/run/time_units.hpp"
 #include "src/text/secrets.hpp"
 #include "src/text/words.hpp"
 
@@ -30,36 +30,6 @@ namespace clio {
 namespace {
 
 constexpr std::chrono::seconds kTimeToInterrupt{5};
-
-/// What the keys hold, if that is not a plain register.
-struct KeyObject {
-  std::shared_ptr<const UserObject> script;
-  std::unique_ptr<ObjectWorkload> workload;
-  bool built_in = false;
-  std::string name;  ///< for the history's header; empty if Clio does not know the object by name
-};
-
-KeyObject key_object_of(const RecordRequest& request) {
-  const std::string& name = request.object;
-  KeyObject object;
-  if (request.transaction_max > 1 && name.empty())
-    throw UsageError("--transactions needs --object: transactions of what? (list, register, ...)");
-  if (name.empty() || (name == name_of(Object::register_) && request.transaction_max == 1)) return object;
-  object.built_in = object_named(name).has_value();
-  object.script = object.built_in ? object_named_or_built_in(name) : nullptr;
-  if (!object.script) {
-    Result<std::shared_ptr<const UserObject>, InputError> script = object_at(name);
-    if (!script) throw UsageError("--object: " + script.error().message);
-    object.script = std::move(script).value();
-  }
-  if (object.built_in || shipped_object(name) == object.script) object.name = name;
-  try {
-    object.workload = std::make_unique<ObjectWorkload>(*object.script);
-  } catch (const UserObjectError& error) {
-    throw UsageError(error.what());
-  }
-  return object;
-}
 
 /// An ending for keys that no other run has: the time, and four random digits for runs that begin at once.
 std::string fresh_key_ending() {
@@ -117,14 +87,14 @@ class ClientRecording {
         console_(console),
         asked_(asked_run(request)),
         config_(asked_.scenario.config),
-        object_(key_object_of(request)),
+        object_(key_object_of(config_)),
         outputs_(console, named_files(commands)) {}
 
   ExitStatus run() {
     OutputFile* const out = request_.out.empty() ? nullptr : &outputs_.open({"-o", request_.out});
     OutputFile* const trace = config_.trace ? &outputs_.open({"--trace", request_.trace}) : nullptr;
     refuse_old_journal(request_.out);
-    for (const std::string& warning : asked_.warnings) console_.err << "clio: warning: " << warning << '\n';
+    for (const std::string& warning : asked_.warnings) warn({"option-without-effect", warning});
     const ClientRunResult run = run_programs();
     if (trace != nullptr && journal_) write_trace(run, *trace);
     if (!journal_ || !run.stopped.empty()) report_stop(run);
@@ -141,7 +111,8 @@ class ClientRecording {
     told << std::flush;
     for (const std::string& line :
          unanswered_warning(run, history, [this](std::string text) { return secrets_.hidden_in(std::move(text)); }))
-      console_.err << "clio: warning: " << line << '\n';
+      warn({"unanswered", line});
+    if (!request_.record.empty()) hand_over(run);
     const RunOutcome outcome{.intact = run.exits.empty(), .available = run.unavailable.empty()};
     const bool servers_failed = asked_.judges_servers() && !(outcome.intact && outcome.available);
     if (run.ok == 0 && !history.empty() && !servers_failed) {
@@ -154,12 +125,14 @@ class ClientRecording {
     return servers_failed ? ExitStatus::violated : ExitStatus::holds;
   }
 
+  [[nodiscard]] bool has_begun() const { return journal_ != nullptr; }
+
  private:
   /// What no output may replace.
   [[nodiscard]] std::vector<std::string> named_files(const std::vector<std::string>& commands) const {
-    std::vector<std::string> files{request_.scenario, request_.server_file, object_.name.empty() ? request_.object : ""};
+    std::vector<std::string> files{request_.scenario, request_.server_file, object_.name.empty() ? config_.workload.object : ""};
     for (const std::string& command : commands) {
-      if (command != request_.system) add_words_of(command, config_.options.nodes, files);
+      if (command != request_.system) add_words_of(command, config_.nodes, files);
     }
     if (!request_.at.empty()) add_words_of(request_.system.substr(std::min(request_.system.find(' '), request_.system.size())), 0, files);
     // `java -cp . Node` must not keep a second run from replacing the history of the first.
@@ -188,10 +161,37 @@ class ClientRecording {
     return journal_->recorder();
   }
 
+  void warn(const Warning& warning) {
+    console_.err << "clio: warning: " << printable(secrets_.hidden_in(warning.text)) << '\n';
+    warnings_.push_back(warning);
+  }
+
+  /// Writes the record for the Clio that has started this one.
+  void hand_over(const ClientRunResult& made) const {
+    const auto shown = [this](const std::string& text) { return printable_text(secrets_.hidden_in(text)); };
+    run::RunRecord record{.invoked = made.invoked, .schedule = made.faults};
+    for (run::Fault& fault : record.schedule) fault.until = std::max(fault.until, fault.at + 1);
+    for (const Warning& remark : starts_servers(asked_.options.run) ? made.remarks : warnings_)
+      record.remarks.push_back({remark.code, shown(remark.text)});
+    if (asked_.judges_servers() && !made.exits.empty()) {
+      const ServerExit& exit = made.exits.front();
+      record.findings.push_back({.grade = run::Grade::server_exited,
+                                 .code = exit.name + " " + exit.ending.text(),
+                                 .what = "the " + shown(exit.headline()),
+                                 .output = exit.last_lines.empty() ? "" : shown(exit.last_lines.substr(1)) + "\n",
+                                 .ending = exit.ending,
+                                 .at = exit.at.value_or(0)});
+    } else if (asked_.judges_servers() && !made.unavailable.empty()) {
+      record.findings.push_back({.grade = run::Grade::not_available, .what = "the servers did not recover once faults had healed"});
+    }
+    write_record(request_.record, record);
+  }
+
   /// Prints what the run is about to overwrite. A user at a terminal gets time to interrupt it.
-  [[nodiscard]] std::chrono::seconds warn_of(Overwritten overwritten) const {
+  [[nodiscard]] std::chrono::seconds warn_of(Overwritten overwritten) {
     if (asked_.simulated()) overwritten.unread.clear();  // the servers are new, and clients reach no others
-    for (const std::string& line : overwritten.messages()) console_.err << "clio: " << secrets_.hidden_in(line) << '\n';
+    for (const Warning& warning : overwritten.warnings()) warn(warning);
+    if (!overwritten.note().empty()) console_.err << "clio: " << secrets_.hidden_in(overwritten.note()) << '\n';
     const bool waits = console_.err_is_terminal && overwritten.is_alarming() && !asked_.simulated();
     if (waits) console_.err << "clio: the run begins in " << kTimeToInterrupt.count() << " seconds; Ctrl-C stops it\n";
     console_.err << std::flush;
@@ -217,10 +217,11 @@ class ClientRecording {
         .said = [this](const std::string& line) { console_.err << printable(secrets_.hidden_in(line)) << '\n'; },
         .workload = object_.workload.get(),
         .built_in = object_.built_in,
-        .transaction_max = request_.transaction_max,
         .keys_end = fresh_keys ? fresh_key_ending() : "",
         .key_prefix = asked_.options.key_prefix.value_or(""),
         .overwrites = [this](const Overwritten& overwritten) { return warn_of(overwritten); },
+        .warned = [this](const Warning& warning) { warn(warning); },
+        .lists_calls = !request_.record.empty(),
     };
     if (!system.at.empty()) name_keys(hooks);
     if (system.system.empty() && !starts_servers(system)) return usable(run_clients(config_, system.client, hooks));
@@ -228,7 +229,7 @@ class ClientRecording {
   }
 
   void write_trace(const ClientRunResult& run, OutputFile& file) const {
-    for (store::TraceEvent event : run.trace) {
+    for (run::TraceEvent event : run.trace) {
       event.text = secrets_.hidden_in(std::move(event.text));
       if (first_invalid_utf8(event.text)) event.text = printable(event.text);
       file.stream() << json_of(event) << '\n';
@@ -246,6 +247,8 @@ class ClientRecording {
   [[nodiscard]] History recorded_history(const ClientRunResult& run) const {
     Result<Loaded, std::vector<InputError>> loaded =
         load(journal_->path(), format_named("recording"), {.object = object_.built_in ? nullptr : object_.script});
+    if (!loaded && config_.plan)
+      throw UsageError("a request of the scenario cannot be judged: " + journal_->path() + ": " + loaded.error().front().message);
     if (!loaded) throw std::runtime_error(journal_->path() + ": " + loaded.error().front().message);
     History history = with_faults(std::move(loaded->history), run.faults);
     if (request_.scenario.empty()) return history;
@@ -264,38 +267,26 @@ class ClientRecording {
   }
 
   void print_troubles(const ClientRunResult& run, std::ostream& out) const {
-    for (const std::string& exit : run.exits) print_lines(exit, out);
+    for (const ServerExit& exit : run.exits) print_lines(exit.text(), out);
     if (!run.unavailable.empty()) print_lines("not available again: " + run.unavailable, out);
-    for (const std::string& remark : run.remarks) print_lines("note: " + remark, out);
-  }
-
-  /// Faults make many operations fail for one reason, which follows "session 2: read k0: ". Each reason is then printed once.
-  void print_notes(const ClientRunResult& run, std::ostream& out) const {
-    std::set<std::string> reasons;
-    std::size_t left_out = run.notes_left_out;
-    for (const std::string& note : run.notes) {
-      const std::size_t reason = note.find(": ", note.find(": ") + 1);
-      if (asked_.judges_servers() && reason != std::string::npos && !reasons.insert(note.substr(reason)).second) {
-        ++left_out;
-      } else {
-        print_lines(note, out);
-      }
-    }
-    if (left_out > 0) out << "  and " << counted(left_out, "more such note") << '\n';
+    for (const Warning& remark : run.remarks) print_lines("note: " + remark.text, out);
   }
 
   void summarise(const ClientRunResult& run, const History& history, std::ostream& out) const {
     if (!asked_.scenario.name.empty()) out << asked_.scenario.name << '\n';
     out << options_text(request_.scenario) << '\n';
-    out << "  " << counted(history.size(), "operation") << ": " << statuses_text(run.ok, run.failed, run.unknown) << "; "
-        << milliseconds_text(run.ended) << (asked_.simulated() ? " of virtual time\n" : " of real time\n");
+    const std::string all =
+        history.transactional() ? counted(run.ok + run.failed + run.unknown, "transaction") : counted(history.size(), "operation");
+    out << "  " << all << ": " << statuses_text(run.ok, run.failed, run.unknown) << "; " << milliseconds_text(run.ended)
+        << (asked_.simulated() ? " of virtual time\n" : " of real time\n");
     if (run.found > 0) {
       out << "  " << counted(run.found, "key") << " held something before the run, which is in the history's header";
       if (run.values_after > 0) out << "; it wrote " << run.values_after + 1 << " and on";
       out << '\n';
     }
     for (const std::string& event : run.events) print_lines(event, out);
-    print_notes(run, out);
+    for (const std::string& note : run.notes) print_lines(note, out);
+    if (run.notes_left_out > 0) out << "  and " << counted(run.notes_left_out, "more such note") << '\n';
     print_troubles(run, out);
     if (starts_servers(asked_.options.run)) advise(run, out);
   }
@@ -322,6 +313,7 @@ class ClientRecording {
   const store::RunConfig& config_;
   const KeyObject object_;
   Outputs outputs_;
+  std::vector<Warning> warnings_;
   std::unique_ptr<Journal> journal_;  ///< null until the first operation
 };
 
@@ -330,10 +322,15 @@ class ClientRecording {
 ExitStatus record_clients(const RecordRequest& request, Console& console) {
   const std::vector<std::string> commands = commands_in(request);
   const RunSecrets secrets(commands, request.at);
+  std::optional<ClientRecording> recording;
   try {
-    return ClientRecording(request, commands, secrets, console).run();
+    return recording.emplace(request, commands, secrets, console).run();
   } catch (const UsageError& error) {
-    throw UsageError(secrets.hidden_in(error.what()));
+    const run::Finding why{.grade = run::Grade::not_run,
+                           .code = recording && recording->has_begun() ? "" : run::kNotBegun,
+                           .what = secrets.hidden_in(error.what())};
+    if (!request.record.empty()) run::write_record(request.record, {.findings = {why}});
+    throw UsageError(why.what);
   }
 }
 

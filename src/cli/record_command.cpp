@@ -21,9 +21,8 @@
 #include "src/record/expectations.hpp"
 #include "src/record/history_of_run.hpp"
 #include "src/record/settings.hpp"
-#include "src/record/system_run.hpp"
 #include "src/record/tcp_run.hpp"
-#include "src/record/time_units.hpp"
+#include "src/run/time_units.hpp"
 #include "src/store/run/settling.hpp"
 #include "src/text/server_urls.hpp"
 #include "src/text/words.hpp"
@@ -94,7 +93,7 @@ class RecordCommand final : public Command {
       add_default(of_launch, of_client, " with --server or --launch");
     }
     CLI::Option* faults = command.get_option("--faults");
-    faults->description(faults->get_description() + ". The kinds are " + listed(store::fault_names()) +
+    faults->description(faults->get_description() + ". The kinds are " + listed(run::fault_names()) +
                         ". Servers that Clio starts also have reset, but neither slow nor leave");
     CLI::Option* duration = command.get_option("--duration");
     duration->description(duration->get_description() + ". With --server it also sets --ops, unless that is given");
@@ -103,15 +102,8 @@ class RecordCommand final : public Command {
         ->type_name("TEXT")
         ->default_str(std::string(kOwnKeyPrefix) + " with --at, else none")
         ->group(workload);
-    command.add_option("--object", request_.object, "With --client or --system, the type of object at each key: a name from 'clio models', or a Lua script")
-        ->type_name("FILE|NAME")
-        ->default_str("register")
-        ->group(workload);
-    command.add_option("--transactions", request_.transaction_max, "With --object, send transactions of up to N operations, at most 100")
-        ->check(CLI::Range(1, 100).description(""))
-        ->type_name("N")
-        ->capture_default_str()
-        ->group(workload);
+    command.get_option("--object")->default_str("register");
+    command.add_option("--record", request_.record)->group("");
     add_choice(command, "--runtime", request_.runtime, {"sim", "tcp"}, "Run the servers in virtual time, where a seed repeats a run exactly, or in real time")
         ->default_str("sim; tcp with --launch")
         ->group(kRunning);
@@ -131,9 +123,9 @@ class RecordCommand final : public Command {
     complete_system();
     if (request_.has_clients()) return record_clients(request_, console);
     if (request_.launch || !request_.at.empty()) throw UsageError("--launch and --at need --system: redis, postgres, etcd or zookeeper. Only redis://, rediss:// and postgresql:// name theirs");
-    if (!request_.object.empty()) throw UsageError("--object goes with --client or --system: the included store holds registers");
+    if (!request_.setting("object").empty()) throw UsageError("--object goes with --client or --system: the included store holds registers");
     if (request_.key_prefix) throw UsageError("--key-prefix goes with --client or --system: the included store starts empty");
-    Scenario scenario = asked();
+    ScenarioFile scenario = asked();
     if (scenario.steps) return record_by_hand(request_, scenario, console);
     const store::RunConfig& config = scenario.config;
     Outputs outputs(console, {request_.scenario});
@@ -153,7 +145,7 @@ class RecordCommand final : public Command {
     }
     if (recorded) recorded->remove();
     if (trace) {
-      for (const store::TraceEvent& event : run.trace) trace->stream() << json_of(event) << '\n';
+      for (const run::TraceEvent& event : run.trace) trace->stream() << json_of(event) << '\n';
       trace->commit();
     }
     std::ostream& told = request_.out == "-" || request_.trace == "-" ? console.err : console.out;
@@ -177,8 +169,8 @@ class RecordCommand final : public Command {
     }
   }
 
-  [[nodiscard]] Scenario asked() const {
-    Scenario scenario;
+  [[nodiscard]] ScenarioFile asked() const {
+    ScenarioFile scenario;
     if (!request_.scenario.empty()) {
       scenario = usable(read_scenario(usable(configuration_text(request_.scenario))), request_.scenario + ": ");
     } else if (request_.setting("protocol").empty()) {
@@ -186,7 +178,7 @@ class RecordCommand final : public Command {
     }
     for (const Setting& setting : settings()) {
       const std::string& value = request_.setting(setting.name);
-      if (value.empty()) continue;
+      if (value.empty() || setting.name == "transactions") continue;  // released versions ignore it here
       if (!request_.scenario.empty()) refuse_change_of_scenario(setting.name);
       set_asked(scenario.config, setting, value);
     }
@@ -222,7 +214,7 @@ class RecordCommand final : public Command {
     return std::move(run).value();
   }
 
-  void summarise(const Scenario& scenario, const store::RunResult& run, std::ostream& out) const {
+  void summarise(const ScenarioFile& scenario, const store::RunResult& run, std::ostream& out) const {
     const bool real = request_.runtime == "tcp";
     if (!scenario.name.empty()) out << scenario.name << '\n';
     if (!scenario.about.empty()) out << wrapped(scenario.about, 100, "  ") << '\n';
@@ -231,7 +223,7 @@ class RecordCommand final : public Command {
     out << "  " << counted(run.count.sent, "message") << " between nodes, " << run.count.lost << " lost";
     if (!real) out << "; " << counted(run.count.syncs, "sync");
     out << '\n';
-    for (const store::Fault& fault : faults_begun(run, scenario.config)) out << "  " << fault_in_words(fault) << '\n';
+    for (const run::Fault& fault : faults_begun(run, scenario.config)) out << "  " << fault_in_words(fault) << '\n';
     if (scenario.config.workload.final_reads && !store::has_final_reads(scenario.config)) {
       out << "  the closing reads are not marked final, because replicas may need longer to settle; give --settle " << store::settling_time(scenario.config) << " or more\n";
     }

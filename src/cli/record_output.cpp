@@ -60,7 +60,7 @@ void refuse_change_of_scenario(std::string_view setting) {
   throw UsageError("--" + std::string(setting) + " cannot be changed in a scenario, whose plan and faults are made for it");
 }
 
-ExitStatus compare_with(const Scenario& scenario, RunOutcome outcome, const History& history, std::ostream& out) {
+ExitStatus compare_with(const ScenarioFile& scenario, RunOutcome outcome, const History& history, std::ostream& out) {
   ExitStatus status = ExitStatus::holds;
   const auto line = [&](const std::string& what, const std::string& found, bool as_expected) {
     out << "  " << padded(what, 22) << padded(found, 11) << (as_expected ? "as expected" : "NOT as expected") << '\n';

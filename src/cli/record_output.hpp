@@ -6,8 +6,8 @@
 #include <string>
 
 #include "src/cli/command.hpp"
-#include "src/record/journal.hpp"
-#include "src/record/scenario.hpp"
+#include "src/clients/journal.hpp"
+#include "src/record/scenario_file.hpp"
 
 namespace clio {
 
@@ -32,6 +32,6 @@ struct RunOutcome {
   bool available = true;
 };
 /// Prints what came out beside what the scenario expects.
-[[nodiscard]] ExitStatus compare_with(const Scenario& scenario, RunOutcome outcome, const History& history, std::ostream& out);
+[[nodiscard]] ExitStatus compare_with(const ScenarioFile& scenario, RunOutcome outcome, const History& history, std::ostream& out);
 
 }  // namespace clio

@@ -1,6 +1,5 @@
 #pragma once
 
-#include <cstddef>
 #include <functional>
 #include <map>
 #include <optional>
@@ -12,10 +11,10 @@ namespace clio {
 
 /// The command line of `clio record`, as it was typed. An empty text is an option that was not given.
 struct RecordRequest {
-  std::string server, server_file, client, system, at, scenario, runtime, object;
+  std::string server, server_file, client, system, at, scenario, runtime;
   std::string out, trace, folder;
+  std::string record;  ///< the file for run::write_record(), if another Clio has started this one
   std::optional<std::string> key_prefix;
-  std::size_t transaction_max = 1;
   bool launch = false;
   std::map<std::string, std::string, std::less<>> settings;  ///< by name; all of src/record/settings.hpp are there
 

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "checker/history/history.hpp"
-#include "src/record/client_run.hpp"
+#include "src/clients/client_run.hpp"
 
 namespace clio {
 

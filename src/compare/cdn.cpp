@@ -40,14 +40,14 @@ constexpr CdnWay kWays[] = {
 store::RunConfig config_of(const CdnWay& way, std::uint64_t seed) {
   store::RunConfig config = default_config(*store::protocol_named("read-only-replicas"));
   config.reads = way.reads;
-  config.options.nodes = 4;
+  config.nodes = 4;
   config.options.when = way.when;
   config.options.what = way.what;
   config.options.timing.time_to_live = kSecond;
   config.options.timing.poll = 500 * kMillisecond;
   config.options.timing.retry = 200 * kMillisecond;
   config.policy.attempt = 250 * kMillisecond;
-  config.policy.deadline = 600 * kMillisecond;
+  config.deadline = 600 * kMillisecond;
   config.policy.returns_home = true;
   config.faults.far_min = 35 * kMillisecond;
   config.faults.far_mean = 10 * kMillisecond;
@@ -55,7 +55,7 @@ store::RunConfig config_of(const CdnWay& way, std::uint64_t seed) {
   config.duration = kDuration;
   config.seed = seed;
   config.plan = publishing_plan(config, kBetweenReads, kBetweenWrites, kDuration);
-  config.schedule = {{.kind = store::Fault::Kind::crash, .at = kDownFrom, .until = kDownTo, .node = store::node_at(0)}};
+  config.schedule = {{.kind = run::Fault::Kind::crash, .at = kDownFrom, .until = kDownTo, .nodes = {store::node_at(0)}}};
   return config;
 }
 

@@ -25,7 +25,7 @@
 namespace clio {
 namespace {
 
-using store::Fault;
+using run::Fault;
 using store::kMillisecond;
 using store::kSecond;
 using store::Time;
@@ -68,24 +68,24 @@ constexpr Beat kStory[] = {
 };
 
 /// A key of its own for every second write, and an auditor who reads these at the end.
-store::Plan plan_of(store::RunConfig& config) {
-  const store::Random chance = store::Random(config.seed).fork(0xC11F);
-  store::Plan plan(kClients + 1);
+run::Plan plan_of(store::RunConfig& config) {
+  const run::Random chance = run::Random(config.seed).fork(0xC11F);
+  run::Plan plan;
   std::int64_t value = 0;
   store::Key own = kShared;
   for (std::size_t session = 0; session < kClients; ++session) {
-    store::Random random = chance.fork(session);
+    run::Random random = chance.fork(session);
     for (Time at = random.waiting(kBetween); at < kFailuresDuration; at += 1 + random.waiting(kBetween)) {
-      store::Planned planned{.operation = random.chance(0.5) ? store::Operation::read : store::Operation::write, .at = at};
+      run::Call planned{.session = session, .operation = random.chance(0.5) ? store::Operation::read : store::Operation::write, .at = at};
       planned.key = static_cast<store::Key>(random.below(kShared));
       if (planned.operation == store::Operation::write) {
         planned.value = ++value;
         if (value % 2 == 0) planned.key = own++;
       }
-      plan[session].push_back(planned);
+      plan.push_back(planned);
     }
   }
-  for (store::Key key = kShared; key < own; ++key) plan[kClients].push_back({.operation = store::Operation::read, .key = key, .at = kAudit});
+  for (store::Key key = kShared; key < own; ++key) plan.push_back({.session = kClients, .operation = store::Operation::read, .key = key, .at = kAudit});
   config.workload.keys = own;
   return plan;
 }
@@ -93,7 +93,7 @@ store::Plan plan_of(store::RunConfig& config) {
 store::RunConfig config_of(const FailuresWay& way, std::uint64_t seed) {
   store::RunConfig config = default_config(*store::protocol_named(way.protocol));
   config.reads = way.reads;
-  config.options.nodes = kNodes;
+  config.nodes = kNodes;
   config.options.wait_for = way.wait_for;
   config.workload = {.sessions = kClients + 1, .final_reads = false};
   config.duration = kFailuresDuration;
@@ -106,16 +106,16 @@ store::RunConfig config_of(const FailuresWay& way, std::uint64_t seed) {
 /// Who leads at a moment of a run; kNobody where nobody does.
 store::Node leader_at(const store::RunResult& run, Time at) {
   store::Node leader = store::kNobody;
-  for (const store::TraceEvent& event : run.trace) {
+  for (const run::TraceEvent& event : run.trace) {
     if (event.at >= at) break;
-    if (event.what == store::TraceEvent::What::noted && event.note.what == store::Note::What::leads) leader = event.node;
+    if (event.what == run::TraceEvent::What::noted && event.note.what == store::Note::What::leads) leader = event.node;
   }
   return leader;
 }
 
 std::vector<Fault> schedule_of(store::RunConfig config) {
   config.trace = true;
-  store::Random random = store::Random(config.seed).fork(0xC120);
+  run::Random random = run::Random(config.seed).fork(0xC120);
   std::vector<Fault> schedule;
   Time moved = 0;
   for (std::size_t i = 0; i < std::size(kStory); ++i) {
@@ -125,11 +125,11 @@ std::vector<Fault> schedule_of(store::RunConfig config) {
     const Time at = beat.at + moved;
     config.schedule = schedule;
     store::Node hit = store::kNobody;
-    if (follows) hit = schedule.back().node;
+    if (follows) hit = schedule.back().node();
     else if (!config.protocol->any_writer) hit = leader_at(sound_run(config), at);
     if (hit == store::kNobody) hit = store::node_at(i % kNodes);
     if (beat.beside > 0) hit = store::node_at((store::index(hit) + beat.beside) % kNodes);
-    schedule.push_back({.kind = beat.kind, .at = at, .until = at + beat.lasts, .node = hit, .side = store::NodeSet().with(hit), .amount = beat.amount});
+    schedule.push_back({.kind = beat.kind, .at = at, .until = at + beat.lasts, .nodes = {hit}, .side = store::NodeSet().with(hit), .amount = beat.amount});
   }
   return schedule;
 }

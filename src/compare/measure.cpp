@@ -62,19 +62,19 @@ Cell StaleReads::mean_versions() const {
   return share.part == 0 ? Cell::nothing() : Cell::number(static_cast<double>(versions) / static_cast<double>(share.part), 1);
 }
 
-store::Plan publishing_plan(const store::RunConfig& config, store::Time between_reads, store::Time between_writes, store::Time duration) {
-  const store::Zipf keys(config.workload.keys, config.workload.skew);
-  const store::Random chance = store::Random(config.seed).fork(0xC11E);
-  store::Plan plan(config.workload.sessions);
+run::Plan publishing_plan(const store::RunConfig& config, store::Time between_reads, store::Time between_writes, store::Time duration) {
+  const run::Zipf keys(config.workload.keys, config.workload.skew);
+  const run::Random chance = run::Random(config.seed).fork(0xC11E);
+  run::Plan plan;
   std::int64_t value = 0;
-  for (std::size_t session = 0; session < plan.size(); ++session) {
-    store::Random random = chance.fork(session);
-    const bool writes = session % config.options.nodes == 0;  // beside the origin
+  for (std::size_t session = 0; session < config.workload.sessions; ++session) {
+    run::Random random = chance.fork(session);
+    const bool writes = session % config.nodes == 0;  // beside the origin
     const store::Time between = writes ? between_writes : between_reads;
     for (store::Time at = random.waiting(between); at < duration; at += 1 + random.waiting(between)) {
-      store::Planned planned{.operation = writes ? store::Operation::write : store::Operation::read, .key = static_cast<store::Key>(keys.draw(random)), .at = at};
+      run::Call planned{.session = session, .operation = writes ? store::Operation::write : store::Operation::read, .key = static_cast<store::Key>(keys.draw(random)), .at = at};
       if (writes) planned.value = ++value;
-      plan[session].push_back(planned);
+      plan.push_back(planned);
     }
   }
   return plan;

@@ -48,7 +48,7 @@ struct StaleReads {
 
 /// Clients of one origin (node 0) with replicas elsewhere: the sessions beside the origin write, all others read. Operations come about every
 /// `between_reads` and `between_writes` in each session, until `duration`; keys by config.workload (Zipf).
-[[nodiscard]] store::Plan publishing_plan(const store::RunConfig& config, store::Time between_reads, store::Time between_writes, store::Time duration);
+[[nodiscard]] run::Plan publishing_plan(const store::RunConfig& config, store::Time between_reads, store::Time between_writes, store::Time duration);
 
 /// "seeds 3 to 12 (--seed 3 --seeds 10)".
 [[nodiscard]] std::string seeds_text(std::uint64_t seed, std::size_t seeds);

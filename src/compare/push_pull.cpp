@@ -46,7 +46,7 @@ constexpr std::array kPushPullWays{PushPullWay{store::When::push, "push", store:
 store::RunConfig config_of(const PushPullWay& way, double reads, std::uint64_t seed) {
   store::RunConfig config = default_config(*store::protocol_named("read-only-replicas"));
   config.reads = store::Reads::sticky;
-  config.options.nodes = kPushPullNodes;
+  config.nodes = kPushPullNodes;
   config.options.when = way.when;
   config.options.what = way.what;
   config.workload = {.sessions = kWriters + kReaders, .keys = 10, .skew = 1, .final_reads = false};

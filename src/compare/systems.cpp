@@ -15,16 +15,19 @@
 #include <thread>
 #include <utility>
 
+#include "adapters/input/temporary.hpp"
 #include "checker/check.hpp"
 #include "checker/history/duration.hpp"
 #include "checker/measures/least_staleness.hpp"
-#include "checker/support/ordered_work.hpp"
+#include "checker/platform/platform.hpp"
 #include "src/compare/comparison.hpp"
 #include "src/compare/measure.hpp"
 #include "src/compare/promises.hpp"
 #include "src/judgement/judgement.hpp"
-#include "src/record/server_faults.hpp"
-#include "src/record/system_run.hpp"
+#include "src/runtime/stop_on_signal.hpp"
+#include "src/search/seeds.hpp"
+#include "src/servers/server_faults.hpp"
+#include "src/subjects/servers.hpp"
 #include "src/text/joined.hpp"
 #include "src/text/words.hpp"
 
@@ -41,7 +44,7 @@ unsigned runs_side_by_side() { return std::min(std::thread::hardware_concurrency
 std::string kept_recording(const SystemWay& way, std::uint64_t seed) {
   std::string name = "clio-" + std::string(way.system) + "-" + way.reads + "-" + std::to_string(seed);
   std::erase_if(name, [](char letter) { return letter == ' '; });
-  return (std::filesystem::temp_directory_path() / name).string();
+  return (std::filesystem::temp_directory_path() / name).string() + ".rec";
 }
 
 /// Over two runs.
@@ -55,13 +58,11 @@ const Verdict* verdict_among(std::span<const Verdict> verdicts, const Model* mod
   return found == verdicts.end() ? nullptr : &*found;
 }
 
-/// The user wants no more of it.
-struct Interrupted {};
-
 struct Run {
   std::uint64_t seed;
   std::string recording;
   std::string why_none;
+  std::shared_ptr<const History> history;
   std::optional<Judgement> judgement;
   std::optional<LeastStaleness> staleness;
   std::optional<PromiseVerdict> promise;
@@ -78,28 +79,38 @@ std::string why_unusable(const Judgement& judgement) {
   return "no operation was answered";
 }
 
-Run run_of(const SystemWay& way, std::uint64_t seed, const SystemRecorder& record) {
-  store::RunConfig config = default_system_config();
-  config.seed = seed;
-  config.faults = *faults_of_servers(kSystemFaults, RuntimeKind::tcp);
-  const std::string path = kept_recording(way, seed);
-  Run run{.seed = seed, .recording = path + ".rec", .why_none = "", .judgement = {}, .staleness = {}, .promise = {}};
-  std::filesystem::remove(run.recording);
-  const auto attempt = [&] {
-    Result<RecordedRun, std::string> recorded = record(config, {.system = way.system, .reads = way.reads}, path);
-    if (recorded || recorded.error().find("stopped by signal") == std::string::npos) return recorded;
-    std::filesystem::remove(run.recording);
-    throw Interrupted();
+Run run_of(const SystemWay& way, const run::Subject& subject, const run::Scenario& scenario) {
+  Run run{.seed = scenario.seed,
+          .recording = kept_recording(way, scenario.seed),
+          .why_none = "",
+          .history = {},
+          .judgement = {},
+          .staleness = {},
+          .promise = {}};
+  const TemporaryFolder folder;
+  const run::Site site{.folder = folder.path(),
+                       .keep = run::Site::Keep::nothing,
+                       .program = platform::own_program().string(),
+                       .limit = std::chrono::minutes(30),
+                       .stop = [] { return StopOnSignal::asked().load(); }};
+  const auto why_unfinished = [](const run::RunRecord& record) {
+    const run::Finding* const why = record.why_unfinished();
+    return why == nullptr ? "" : why->remark.empty() ? why->what : why->remark;
   };
-  Result<RecordedRun, std::string> recorded = attempt();
+  run::RunRecord record = subject.run(scenario, site);
   // On a busy machine servers can miss their time to start. No operation was recorded then, so a second attempt hides nothing.
-  if (!recorded && !std::filesystem::exists(run.recording)) {
-    std::string why = recorded.error();
-    recorded = attempt();
-    if (recorded) run.false_start = std::move(why);
+  if (record.why_unfinished() != nullptr && record.why_unfinished()->code == run::kNotBegun) {
+    const std::string why = why_unfinished(std::exchange(record, subject.run(scenario, site)));
+    if (record.history) run.false_start = why;
   }
-  if (recorded) run.judgement = judge(path, Loaded{.history = std::move(recorded->history)}, {});
-  run.why_none = recorded ? why_unusable(*run.judgement) : recorded.error();
+  if (record.history) {
+    std::error_code ignored;
+    std::filesystem::copy_file(folder / subject.traits().files.history, run.recording, std::filesystem::copy_options::overwrite_existing,
+                               ignored);
+    run.judgement = judge(run.recording, *record.history, {});
+  }
+  run.why_none = record.history ? why_unusable(*run.judgement) : why_unfinished(record);
+  run.history = record.history;
   if (!run.why_none.empty()) run.judgement.reset();
   if (run.judgement) run.staleness = least_staleness(run.judgement->history(), {.time = kMeasuringMax});
   if (run.judgement && !way.promise.empty()) run.promise = judge_promise(run.judgement->history(), way.promise, {.time = kMeasuringMax});
@@ -288,20 +299,22 @@ void add_remarks(Table& table, const SystemWay& way, const SystemRuns& runs) {
 Table compare_systems(std::uint64_t seed, std::size_t seeds) { return compare_some_systems(seed, seeds, {}); }
 
 Table compare_some_systems(std::uint64_t seed, std::size_t seeds, std::vector<std::size_t> rows) {
-  const auto record = [](const store::RunConfig& config, const SystemRun& run, const std::string& path) {
-    return record_system(config, run, path);
+  const auto subject_of = [](const SystemWay& way) {
+    store::RunConfig config = default_system_config();
+    config.faults = *faults_of_servers(kSystemFaults, RuntimeKind::tcp);
+    return std::make_unique<run::ServersSubject>(RunOptions{.run = {.system = way.system, .reads = way.reads}}, config);
   };
-  return compare_recorded_systems(seed, seeds, record, std::move(rows));
+  return compare_subjects(seed, seeds, subject_of, std::move(rows));
 }
 
-Table compare_recorded_systems(std::uint64_t seed, std::size_t seeds, const SystemRecorder& record, std::vector<std::size_t> rows) {
+Table compare_subjects(std::uint64_t seed, std::size_t seeds, const SubjectOfWay& subject_of, std::vector<std::size_t> rows) {
   if (rows.empty()) {
     rows.resize(system_ways().size());
     std::iota(rows.begin(), rows.end(), std::size_t{1});
   }
   std::sort(rows.begin(), rows.end());
   rows.erase(std::unique(rows.begin(), rows.end()), rows.end());  // or two runs would share a recording
-  const auto way_at = [&](std::size_t i) -> const SystemWay& { return system_ways()[rows[i % rows.size()] - 1]; };
+  const auto way_at = [&](std::size_t i) -> const SystemWay& { return system_ways()[rows[i] - 1]; };
 
   Table table{.id = "systems",
               .title = "Real stores under crashes, pauses and partitions",
@@ -319,13 +332,17 @@ Table compare_recorded_systems(std::uint64_t seed, std::size_t seeds, const Syst
       {"For information: what clients saw, allowed or not", {"system", "reads", "violation", "operations", "staleness"}}};
   std::vector<SystemRuns> runs(rows.size());
   std::size_t taken = 0;
-  try {
-    in_order<Run>(
-        rows.size() * seeds, runs_side_by_side(), [&](std::size_t i) { return run_of(way_at(i), seed + i / rows.size(), record); },
+  std::vector<std::unique_ptr<run::Subject>> owned;
+  std::vector<const run::Subject*> subjects;
+  for (std::size_t i = 0; i < rows.size(); ++i) subjects.push_back(owned.emplace_back(subject_of(way_at(i))).get());
+  {
+    const StopOnSignal signals;
+    run::for_each_seed<Run>(
+        subjects, {.from = seed, .count = seeds}, runs_side_by_side(), [] { return !StopOnSignal::asked(); },
+        [&](std::size_t i, const run::Scenario& scenario) { return run_of(way_at(i), *subjects[i], scenario); },
         [&](const Run& run) { runs[taken++ % rows.size()].add(run); });
-  } catch (const Interrupted&) {
-    (void)std::raise(SIGINT);  // now that no run handles it
   }
+  if (StopOnSignal::asked()) (void)std::raise(StopOnSignal::number());  // now that nothing handles it
   for (std::size_t i = 0; i < rows.size(); ++i) {
     table.rows.push_back(row_of(rows[i], way_at(i), runs[i]));
     add_remarks(table, way_at(i), runs[i]);

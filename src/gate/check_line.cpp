@@ -11,14 +11,16 @@
 namespace clio::gate {
 
 std::string check_arguments(const Case& one, const CheckLine& line) {
+  const run::Reading& reading = one.runs->reading();
   std::string text = "check";
-  if (one.object) text += " --object " + shell_quoted(line.object);
-  if (line.as_the_subject_wrote && !one.format.empty()) text += " --format " + shell_quoted(one.format);
-  if (line.as_the_subject_wrote && !one.columns.empty()) text += " --columns " + shell_quoted(nlohmann::json(one.columns).dump());
-  if (line.as_the_subject_wrote && !one.settled_after.empty()) text += " --settled-after " + shell_quoted(one.settled_after);
+  if (reading.object) text += " --object " + shell_quoted(line.object);
+  if (line.as_the_subject_wrote && !reading.format.empty()) text += " --format " + shell_quoted(reading.format);
+  if (line.as_the_subject_wrote && !reading.columns.empty()) text += " --columns " + shell_quoted(nlohmann::json(reading.columns).dump());
+  if (line.as_the_subject_wrote && !reading.settled_after.empty()) text += " --settled-after " + shell_quoted(reading.settled_after);
   const bool bounded = !one.expect.staleness.empty() && (line.models.empty() || contains(line.models, &kBoundedStaleness));
-  const bool in_header = !one.repeatable() && !line.as_the_subject_wrote;
+  const bool in_header = !one.runs->traits().repeats && !line.as_the_subject_wrote;
   if (bounded && !in_header) text += " --staleness " + shell_quoted(one.expect.staleness);
+  if (bounded && one.runs->traits().validates) text += " --columns time_ns=time";  // a short history does not show its unit
   if (line.limits != nullptr) {
     text += " --timeout " + short_decimals(std::chrono::duration<double>(line.limits->timeout).count(), 3) + " --memory " +
             std::to_string(line.limits->memory_mib);

@@ -25,7 +25,7 @@ class Checks {
   explicit Checks(const CaseResult& one) : one_(one) {}
 
   std::vector<Check> all() {
-    const bool simulated = one_.source == Source::simulated;
+    const bool simulated = one_.is().has_invariants;
     for (const Model* model : one_.expect.keeps) keeps(*model);
     for (const Model* model : one_.expect.caught) caught(*model);
     if (one_.expect.breaks_invariant) breaks();
@@ -57,7 +57,7 @@ class Checks {
   }
 
  private:
-  [[nodiscard]] bool maelstrom() const { return one_.source == Source::maelstrom; }
+  [[nodiscard]] bool maelstrom() const { return one_.is().validates; }
   [[nodiscard]] std::uint64_t runs(Grade grade) const {
     const auto found = one_.grades.find(grade);
     return found == one_.grades.end() ? 0 : found->second;
@@ -266,7 +266,7 @@ std::uint64_t seeds_until_caught(const CaseResult& one, const Seeds& seeds) {
   return until;
 }
 
-std::string_view invariant_name(const CaseResult& one) { return one.source == Source::maelstrom ? "validity" : "an invariant"; }
+std::string_view invariant_name(const CaseResult& one) { return one.is().validates ? "validity" : "an invariant"; }
 
 std::string_view meaning_of(Grade grade) {
   switch (grade) {

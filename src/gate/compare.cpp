@@ -120,7 +120,7 @@ class Comparison {
   void changed(std::string text) { result_.changes.push_back(std::move(text)); }
 
   /// A Maelstrom node may keep a model that nobody asked for by luck, so only its expectations count.
-  static bool classes_count(const CaseResult& now) { return now.source != Source::maelstrom; }
+  static bool classes_count(const CaseResult& now) { return !now.is().validates; }
   void class_lost(const CaseResult& now, std::string text) { classes_count(now) ? weakened(std::move(text)) : changed(std::move(text)); }
 
   static const CaseResult* find(const GateResult& result, const std::string& name) {
@@ -136,7 +136,7 @@ class Comparison {
     const std::string options_before = Secrets(before.options).command();  // an old result may hold a password
     if (options_before != now.options) changed(now.name + ": is run otherwise now: " + now.options + "; before: " + options_before);
     promises(before, now);
-    if (before.source == Source::maelstrom && now.source == Source::maelstrom) compare_maelstrom_promises(before, now, result_);
+    if (before.is().validates && now.is().validates) compare_maelstrom_promises(before, now, result_);
     if (now.runs == 0 && before.runs > 0) return not_judged(now.name + ": was judged before, was not run now");
     if (before.runs == 0) return changed(now.name + ": was not run before, with nothing to compare it with");
     if (now.canary && !before.canary) weakened(now.name + ": is a canary now, of which less is asked than before");
@@ -148,12 +148,12 @@ class Comparison {
     if (a.from != b.from || a.to != b.to) {
       changed(now.name + ": " + text_of(a) + " before, " + text_of(b) + " now; runs are compared under " +
               (common.size() == 0 ? "none" : counted(common.size(), "common seed")) +
-              (now.source == Source::maelstrom ? "" : ", measurements over all"));
+              (now.is().validates ? "" : ", measurements over all"));
     }
     const std::set<std::string> weaker = strengths(before, now, common);
     models(before, now, common, weaker);
     expectations(before, now, classes_count(now) ? weaker : std::set<std::string>());
-    now.source == Source::maelstrom ? compare_maelstrom_figures(before, now, tolerances_, result_) : measurements(before, now);
+    now.is().validates ? compare_maelstrom_figures(before, now, tolerances_, result_) : measurements(before, now);
     if (before.staleness && now.staleness) staleness(*before.staleness, *now.staleness, now, common);
   }
 
@@ -187,7 +187,7 @@ class Comparison {
       if (was && !is && !instead) weakened(now.name + ": had to " + what + " before, has not to now");
       if (is && !was) changed(now.name + ": has to " + what + " now, had not to before");
     };
-    flag(before.expect.invariants, now.expect.invariants, now.expect.breaks_invariant, before.source == Source::maelstrom || now.source == Source::maelstrom ? "be valid" : "keep its invariants");
+    flag(before.expect.invariants, now.expect.invariants, now.expect.breaks_invariant, before.is().validates || now.is().validates ? "be valid" : "keep its invariants");
     flag(before.expect.breaks_invariant, now.expect.breaks_invariant, now.expect.invariants, "be caught at " + std::string(invariant_name(now)));
     flag(before.expect.available, now.expect.available, false, "answer everything once healed");
   }

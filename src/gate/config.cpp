@@ -21,15 +21,15 @@
 #include "src/gate/maelstrom_options.hpp"
 #include "src/gate/staleness.hpp"
 #include "src/gate/without_effect.hpp"
-#include "src/record/client_run.hpp"
-#include "src/record/server_faults.hpp"
-#include "src/record/servers.hpp"
-#include "src/record/system_run.hpp"
-#include "src/record/members.hpp"
+#include "src/servers/server_faults.hpp"
+#include "src/json/members.hpp"
 #include "src/record/run_options.hpp"
 #include "src/record/settings.hpp"
-#include "src/store/catalogue/catalogue.hpp"
 #include "src/store/run/settling.hpp"
+#include "src/subjects/command.hpp"
+#include "src/subjects/included_store.hpp"
+#include "src/subjects/maelstrom_nodes.hpp"
+#include "src/subjects/servers.hpp"
 #include "src/text/joined.hpp"
 #include "src/text/secrets.hpp"
 
@@ -39,6 +39,26 @@ namespace {
 using Json = nlohmann::ordered_json;
 
 constexpr std::int64_t kDay = 86'400;
+
+/// A case while it is read.
+struct Draft : Case {
+  store::RunConfig config;
+  RunOptions options;      ///< of servers and clients
+  std::string deployment;  ///< the options of `clio record` that name a system which runs already
+  std::string command;     ///< of a command; of maelstrom: its options, with those of the workload and the faults
+  run::Reading reading;
+
+  [[nodiscard]] const SourceTraits& is() const { return traits_of(source); }
+  [[nodiscard]] bool simulated() const { return options.run.runtime == RuntimeKind::sim; }
+};
+
+std::shared_ptr<const run::Subject> subject_of(const Draft& one) {
+  const RuntimeKind runtime = one.options.run.runtime;
+  if (one.is().included) return std::make_shared<run::IncludedStore>(one.config, runtime, one.reading);
+  if (one.is().validates) return std::make_shared<run::MaelstromNodes>(one.command, runtime, one.reading);
+  if (!one.is().takes_workloads) return std::make_shared<run::CommandSubject>(one.command, one.reading);
+  return std::make_shared<run::ServersSubject>(one.options, one.config, one.reading, one.deployment);
+}
 
 /// Named groups of settings: the workloads.
 using Named = std::vector<std::pair<std::string, Json>>;
@@ -73,16 +93,16 @@ Named chosen(Members& subject, const std::string& member, const Named& all) {
 /// Workloads that are strings hold options of `clio maelstrom test`. A subject gets only those of its own kind, unless it names others.
 Named chosen_workloads(Members& subject, Source source, const Named& all) {
   Named some = chosen(subject, "workloads", all);
-  if (subject.find("workloads") == nullptr) std::erase_if(some, [&](const auto& one) { return one.second.is_string() != (source == Source::maelstrom); });
+  if (subject.find("workloads") == nullptr) std::erase_if(some, [&](const auto& one) { return one.second.is_string() != traits_of(source).validates; });
   return some;
 }
 
 /// What the words of a command's history mean, as clio check --columns takes it from a file.
-std::map<std::string, std::string> columns_of(const Json& json, const std::string& where, const Case& one) {
+std::map<std::string, std::string> columns_of(const Json& json, const std::string& where, const Draft& one) {
   if (one.source != Source::command) expected(where, json, "none: a client writes Clio's own format");
   Result<std::map<std::string, std::string>, InputError> columns = columns_of_json(json.dump());
   if (!columns) throw WrongMember{where + ": " + columns.error().message};
-  const names::Names names({.columns = *columns, .object = one.object});
+  const names::Names names({.columns = *columns, .object = one.reading.object});
   if (!names.wrong().empty()) throw WrongMember{where + ": " + names.wrong()};
   return std::move(columns).value();
 }
@@ -100,16 +120,24 @@ void set(const Json& json, const std::string& where, const std::set<std::string_
   members.nothing_else();
 }
 
-/// Nothing if the subject names no runtime.
-std::optional<bool> asks_for_simulator(Members& subject) {
+RuntimeKind runtime_of(Members& subject, RuntimeKind usual) {
   const std::string runtime = subject.text("runtime");
-  if (runtime.empty()) return std::nullopt;
+  if (runtime.empty()) return usual;
   if (runtime != "sim" && runtime != "tcp") expected(subject.path("runtime"), runtime, "sim or tcp");
-  return runtime == "sim";
+  return runtime == "sim" ? RuntimeKind::sim : RuntimeKind::tcp;
+}
+
+/// Loads the script of an object that users wrote. A history names a built-in one itself, unless a command has written it.
+void set_object(const std::string& name, const std::string& where, Draft& one) {
+  one.reading.object_name = name;
+  if (name.empty() || (one.is().takes_workloads && object_named(name))) return;
+  Result<std::shared_ptr<const UserObject>, InputError> object = object_at(name);
+  if (!object) throw WrongMember{where + " is " + Json(name).dump() + ": " + object.error().message};
+  one.reading.object = std::move(object).value();
 }
 
 /// Sets the number of nodes, and the number of operations if only a duration is given. Call it after the settings.
-void set_servers(Members& subject, const Json* workload, Case& one) {
+void set_servers(Members& subject, const Json* workload, Draft& one) {
   const auto sets = [](const Json* settings, const char* name) { return settings != nullptr && Members(*settings, "").find(name) != nullptr; };
   const Json* own = subject.find("settings");
   if (const Json* nodes = subject.find("nodes")) {
@@ -117,15 +145,15 @@ void set_servers(Members& subject, const Json* workload, Case& one) {
     if (sets(own, "nodes")) throw WrongMember{where + " and " + subject.path("settings") + ".nodes say the same; expected one of them"};
     if (const auto wrong = setting_named("nodes")->set(one.config, setting_text(*nodes, where))) expected(where, *nodes, *wrong);
   }
-  if (one.source == Source::system && !one.simulated_servers) return;  // released configurations keep their runs
+  if (one.source == Source::system && !one.simulated()) return;  // released configurations keep their runs
   const auto given = [&](const char* name) { return sets(own, name) || sets(workload, name); };
   if (given("duration") && !given("ops")) one.config.workload.operations = operations_for_duration(one.config);
 }
 
-void set_faults(const Json& json, const std::string& where, Case& one) {
+void set_faults(const Json& json, const std::string& where, Draft& one) {
   if (!json.is_string()) expected(where, json, "a list as --faults takes it");
-  if (one.has_servers()) {
-    const Result<store::Faults, std::string> faults = faults_of_servers(json.get<std::string>(), one.simulated_servers ? RuntimeKind::sim : RuntimeKind::tcp);
+  if (one.is().starts_servers) {
+    const Result<run::Faults, std::string> faults = faults_of_servers(json.get<std::string>(), one.options.run.runtime);
     if (!faults) throw WrongMember{where + ": " + faults.error()};
     one.config.faults = *faults;
   } else if (const auto wrong = setting_named("faults")->set(one.config, json.get<std::string>())) {
@@ -150,7 +178,7 @@ std::vector<const Model*> models(Members& subject, const std::string& member) {
 }
 
 /// The bound comes with bounded-staleness, and only with it.
-std::string staleness_of(Members& subject, const Case& one, const Expectation& expect) {
+std::string staleness_of(Members& subject, const Draft& one, const Expectation& expect) {
   const Json* bound = subject.find("staleness");
   const std::string where = subject.path("staleness");
   const bool asked = expect.asks_about(&kBoundedStaleness);
@@ -158,14 +186,14 @@ std::string staleness_of(Members& subject, const Case& one, const Expectation& e
   if (bound == nullptr) return {};
   if (!asked) throw WrongMember{where + " is " + shown(*bound) + ", but no model uses it; add \"bounded-staleness\" to " + subject.path("keeps")};
   std::string text = read_duration(*bound, where);
-  if (one.source != Source::command && !duration_of(text)->in_seconds) expected(where, *bound, "a duration with its unit, such as \"50ms\"");
+  if (one.is().takes_workloads && !duration_of(text)->in_seconds) expected(where, *bound, "a duration with its unit, such as \"50ms\"");
   return text;
 }
 
 /// What a subject must be; a protocol's promise where nothing is said. A mutant promises nothing.
-Expectation expectation(Members& subject, const Case& one) {
+Expectation expectation(Members& subject, const Draft& one) {
   Expectation expect;
-  const bool included = one.source == Source::simulated || one.source == Source::processes;
+  const bool included = one.is().included, maelstrom = one.is().validates;
   const Json* keeps = subject.find("keeps");
   const bool promise = keeps == nullptr || *keeps == "promise";
   if (promise && keeps != nullptr && !included) expected(subject.path("keeps"), *keeps, "models: only an included protocol has a promise");
@@ -175,14 +203,14 @@ Expectation expectation(Members& subject, const Case& one) {
       expect.keeps = models_called(said.keeps);
       if (keeps != nullptr) expect.caught = models_called(said.caught);
       // Nobody has named eventual, so it must not fail a gate whose final reads may be missing, or too early on a busy machine.
-      if (one.source != Source::simulated || !subject.truth("available", true)) std::erase(expect.keeps, &kEventual);
+      if (!one.simulated() || !subject.truth("available", true)) std::erase(expect.keeps, &kEventual);
     }
   } else if (!promise) {
     expect.keeps = models(subject, "keeps");
   }
   if (subject.find("caught") != nullptr) expect.caught = models(subject, "caught");
   expect.staleness = staleness_of(subject, one, expect);
-  if (expect.asks_about(&kEventual) && one.source != Source::command && one.source != Source::maelstrom) {
+  if (expect.asks_about(&kEventual) && one.is().takes_workloads && !maelstrom) {
     const std::string lacking = "\"" + one.name() + "\" asks about eventual, but its runs have no final reads; set ";
     if (!one.config.workload.final_reads) throw WrongMember{lacking + "\"final-reads\" to true"};
     if (included && !store::has_final_reads(one.config)) throw WrongMember{lacking + "\"settle\" to at least " + std::to_string(store::settling_time(one.config)) + " (microseconds)"};
@@ -198,13 +226,12 @@ Expectation expectation(Members& subject, const Case& one) {
     expect.invariants = one.config.options.mutant.empty();
   }
   const Json* available = subject.find("available");
-  const bool maelstrom = one.source == Source::maelstrom;
   if (available != nullptr && maelstrom) expected(subject.path("available"), *available, "none: add --availability to " + subject.path("maelstrom"));
-  const bool watched = included || one.source == Source::server || (one.simulated_servers && !maelstrom);
+  const bool watched = included || one.source == Source::server || (one.simulated() && !maelstrom);
   if (available != nullptr && !watched) expected(subject.path("available"), *available, "an included protocol: of others nobody knows when faults have healed");
-  if (invariants != nullptr && one.source == Source::processes) expected(subject.path("invariants"), *invariants, "runtime sim: of processes nobody sees all states at once");
+  if (invariants != nullptr && !one.is().has_invariants) expected(subject.path("invariants"), *invariants, "runtime sim: of processes nobody sees all states at once");
   expect.available = subject.truth("available", watched);
-  if (one.source != Source::simulated) expect.invariants = maelstrom && !one.canary;
+  if (!one.is().has_invariants) expect.invariants = maelstrom && !one.canary;
   if (maelstrom) expect.breaks_invariant = one.canary && expect.caught.empty();
   for (const Model* model : expect.keeps) {
     for (const Model* other : expect.caught) {
@@ -286,7 +313,7 @@ class Reader {
 
   void read_subject(const Json& json, const std::string& where) {
     Members subject(json, where);
-    Case base;
+    Draft base;
     base.subject = subject.text("name");
     if (base.subject.empty()) throw WrongMember{subject.path("name") + " is missing: reports and folders are called by it"};
     if (!names_.insert(base.subject).second) expected(subject.path("name"), base.subject, "a name that no other subject has");
@@ -298,40 +325,36 @@ class Reader {
     if (!protocol.empty() + !command.empty() + (!client.empty() && !served) + !system.empty() + !server.empty() + !server_file.empty() + !maelstrom.empty() != 1)
       throw WrongMember{where + " must have exactly one of protocol, command, client, system, server, server_file and maelstrom"};
     if (!server.empty() && client.empty()) throw WrongMember{subject.path("client") + " is missing; expected the command of the server's client"};
-    base.command = served ? server + server_file : command + client + system;
-    if (!deployment.empty()) base.command = deployment;
     const bool launched = !system.empty() && deployment.empty();
-    if (served) base.client = client, base.server_file = server.empty();
     base.canary = subject.truth("canary", false);
     if (!maelstrom.empty()) return read_maelstrom(subject, where, std::move(base));
+    std::string object;
     if (!protocol.empty()) {
       if (const auto wrong = setting_named("protocol")->set(base.config, protocol)) expected(subject.path("protocol"), protocol, *wrong);
-      base.source = asks_for_simulator(subject).value_or(true) ? Source::simulated : Source::processes;
+      base.options.run.runtime = runtime_of(subject, RuntimeKind::sim);
+      base.source = base.simulated() ? Source::simulated : Source::processes;
     } else {
-      base.config = !launched && !served ? default_client_config() : default_system_config();
-      base.config.protocol = store::protocols().front();  // nobody runs it: settings are checked against some protocol
       base.source = served ? Source::server : launched ? Source::system : command.empty() ? Source::client : Source::command;
-      if (base.has_servers()) base.simulated_servers = asks_for_simulator(subject).value_or(served);
+      base.command = command, base.deployment = deployment;
+      base.options.run = {.system = launched ? system : "", .server = server, .server_file = server_file, .client = client};
+      base.config = default_config(base.options.run);
+      if (base.is().starts_servers) base.options.run.runtime = runtime_of(subject, served ? RuntimeKind::sim : RuntimeKind::tcp);
       if (!command.empty() && command.find("{out}") == std::string::npos) expected(subject.path("command"), Secrets(command).command(), "a command that says where the history goes: {out}");
-      base.object_name = subject.text("object");
-      const bool built_in = base.source != Source::command && object_named(base.object_name);  // then histories say so
-      if (!base.object_name.empty() && !built_in) {
-        Result<std::shared_ptr<const UserObject>, InputError> object = object_at(base.object_name);
-        if (!object) throw WrongMember{subject.path("object") + " is " + Json(base.object_name).dump() + ": " + object.error().message};
-        base.object = std::move(object).value();
-      }
-      if (base.source == Source::client) base.key_prefix = subject.text("key_prefix");
-      base.format = subject.text("format");
-      if (!base.format.empty() && format_named(base.format) == nullptr) expected(subject.path("format"), base.format, "a format that clio check knows");
-      if (const Json* columns = subject.find("columns")) base.columns = columns_of(*columns, subject.path("columns"), base);
+      set_object(object = subject.text("object"), subject.path("object"), base);
+      if (const std::string prefix = base.source == Source::client ? subject.text("key_prefix") : ""; !prefix.empty()) base.options.key_prefix = prefix;
+      base.reading.format = subject.text("format");
+      if (!base.reading.format.empty() && format_named(base.reading.format) == nullptr) expected(subject.path("format"), base.reading.format, "a format that clio check knows");
+      if (const Json* columns = subject.find("columns")) base.reading.columns = columns_of(*columns, subject.path("columns"), base);
     }
     if (const Json* after = subject.find("settled_after")) {
       if (base.source != Source::command) expected(subject.path("settled_after"), *after, "none: Clio makes the final reads itself, after the setting \"settle\"");
-      base.settled_after = read_duration(*after, subject.path("settled_after"));
+      base.reading.settled_after = read_duration(*after, subject.path("settled_after"));
     }
-    const bool workload_applies = base.source != Source::command, faults_apply = base.source != Source::command && base.source != Source::client;
+    const bool workload_applies = base.is().takes_workloads, faults_apply = base.is().takes_faults;
     const Json* own = subject.find("settings");
     if (own != nullptr && !workload_applies) expected(subject.path("settings"), *own, "none: a command decides for itself");
+    if (own != nullptr && !object.empty() && own->contains("object"))
+      throw WrongMember{subject.path("object") + " and " + subject.path("settings") + ".object say the same; expected one of them"};
     for (const char* group : {"workloads", "faults"}) {
       const Json* named_here = subject.find(group);
       const bool applies = group[0] == 'w' ? workload_applies : faults_apply;
@@ -340,28 +363,33 @@ class Reader {
     const Named workloads = workload_applies ? chosen_workloads(subject, base.source, workloads_) : Named{}, faults = faults_apply ? chosen(subject, "faults", faults_) : Named{};
     for (std::size_t w = 0; w < std::max<std::size_t>(1, workloads.size()); ++w) {
       for (std::size_t f = 0; f < std::max<std::size_t>(1, faults.size()); ++f) {
-        Case one = base;
+        Draft one = base;
         if (!workloads.empty()) {
           one.workload = workloads[w].first;
           set(workloads[w].second, "workloads." + one.workload, {"protocol", "seed", "faults", "mutant"}, one.config);
         }
         if (own != nullptr) set(*own, subject.path("settings"), {"protocol", "seed", "faults"}, one.config);
-        if (one.has_servers()) set_servers(subject, workloads.empty() ? nullptr : &workloads[w].second, one);
+        if (one.is().starts_servers) set_servers(subject, workloads.empty() ? nullptr : &workloads[w].second, one);
         if (!faults.empty()) {
           one.faults = faults[f].first;
           set_faults(faults[f].second, "faults." + one.faults, one);
         }
-        if (const auto wrong = contradiction_in(one.config); wrong && workload_applies && !one.has_servers()) throw WrongMember{where + (one.workload.empty() ? "" : " with workload " + one.workload) + ": " + *wrong};
+        const std::string with = where + (one.workload.empty() ? "" : " with workload " + one.workload);
+        if (const auto wrong = one.is().included ? contradiction_in(one.config) : std::nullopt) throw WrongMember{with + ": " + *wrong};
+        run::Workload& asked = one.config.workload;
+        if (!object.empty()) asked.object = object;
+        else set_object(asked.object, "the object of " + with, one);
+        if (asked.transaction_max > 1 && asked.object.empty()) throw WrongMember{with + " has transactions, but no object; expected one such as \"object\": \"list\""};
         add_case(subject, where, std::move(one));
       }
     }
     subject.nothing_else();
   }
 
-  void read_maelstrom(Members& subject, const std::string& where, Case base) {
+  void read_maelstrom(Members& subject, const std::string& where, Draft base) {
     base.source = Source::maelstrom;
-    base.format = "maelstrom";
-    base.simulated_servers = asks_for_simulator(subject).value_or(true);
+    base.reading.format = "maelstrom";
+    base.options.run.runtime = runtime_of(subject, RuntimeKind::sim);
     const MaelstromOptions own{subject.text("maelstrom"), subject.path("maelstrom")};
     Named workloads = chosen_workloads(subject, base.source, workloads_);
     if (workloads.empty()) workloads.emplace_back("", "");
@@ -375,17 +403,19 @@ class Reader {
         const std::string member = "faults." + faults;
         if (!list.is_string()) expected(member, list, "a list as --nemesis takes it");
         if (has_nemesis && !faults.empty()) throw WrongMember{subject.path("faults") + " names fault sets, but the options have --nemesis; expected one of them"};
-        Case one = base;
+        Draft one = base;
         one.workload = workload, one.faults = faults;
-        one.command = options_of_case(own, shared, nemesis_option(list.get<std::string>(), one.simulated_servers ? RuntimeKind::sim : RuntimeKind::tcp, member));
+        one.command = options_of_case(own, shared, nemesis_option(list.get<std::string>(), one.options.run.runtime, member));
         add_case(subject, where, std::move(one));
       }
     }
     subject.nothing_else();
   }
 
-  void add_case(Members& subject, const std::string& where, Case one) {
+  void add_case(Members& subject, const std::string& where, Draft one) {
     one.expect = expectation(subject, one);
+    one.reading.staleness = one.expect.staleness;
+    one.runs = subject_of(one);
     if (!cases_.insert(one.name()).second) throw WrongMember{where + " makes the case \"" + one.name() + "\", which another subject has made"};
     if (one.canary && one.expect.caught.empty() && !one.expect.breaks_invariant) throw WrongMember{where + " is a canary; expected what it is caught at: caught, or invariants \"broken\""};
     config_.cases.push_back(std::move(one));
@@ -421,17 +451,15 @@ void drop_eventual(Config& config) {
   std::erase_if(config.cases, [](const Case& one) { return one.expect.keeps.empty() && one.expect.caught.empty() && !one.expect.breaks_invariant; });
 }
 
-std::string_view name_of(Source source) {
-  switch (source) {
-    case Source::simulated: return "simulated";
-    case Source::processes: return "processes";
-    case Source::command: return "command";
-    case Source::client: return "client";
-    case Source::system: return "system";
-    case Source::server: return "server";
-    case Source::maelstrom: return "maelstrom";
-  }
-  return {};
+const SourceTraits& traits_of(Source source) {
+  static constexpr SourceTraits kSources[] = {{.name = "simulated", .included = true, .has_invariants = true},
+                                              {.name = "processes", .included = true},
+                                              {.name = "command", .takes_workloads = false, .takes_faults = false},
+                                              {.name = "client", .takes_faults = false},
+                                              {.name = "system", .starts_servers = true},
+                                              {.name = "server", .starts_servers = true},
+                                              {.name = "maelstrom", .validates = true}};
+  return kSources[static_cast<std::size_t>(source)];
 }
 
 std::string Case::name() const {

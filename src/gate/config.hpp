@@ -3,7 +3,6 @@
 #include <atomic>
 #include <chrono>
 #include <cstdint>
-#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -12,13 +11,11 @@
 
 #include "checker/models/catalogue.hpp"
 #include "checker/support/result.hpp"
-#include "src/store/run/run.hpp"
-
-namespace clio {
-class UserObject;
-}  // namespace clio
+#include "src/search/seeds.hpp"
 
 namespace clio::gate {
+
+using run::Seeds;
 
 /// Who makes the histories.
 enum class Source : std::uint8_t {
@@ -30,7 +27,17 @@ enum class Source : std::uint8_t {
   server,     ///< the user's own servers with their client, as `clio record --server` takes them
   maelstrom   ///< a program that speaks Maelstrom's protocol, run by `clio maelstrom test`
 };
-[[nodiscard]] std::string_view name_of(Source source);
+/// What a configuration can say of a source, and what reports show of it.
+struct SourceTraits {
+  std::string_view name;
+  bool included = false;        ///< it has a promise
+  bool has_invariants = false;  ///< that are watched
+  bool starts_servers = false;
+  bool validates = false;  ///< it judges its runs itself, and their validity takes the place of invariants
+  bool takes_workloads = true, takes_faults = true;
+};
+[[nodiscard]] const SourceTraits& traits_of(Source source);
+[[nodiscard]] inline std::string_view name_of(Source source) { return traits_of(source).name; }
 
 /// What a subject must be, over all its runs.
 struct Expectation {
@@ -57,35 +64,15 @@ struct Case {
   std::string subject;              ///< its name in the configuration
   std::string workload, faults;     ///< theirs; empty where the subject has none
   Source source = Source::simulated;
-  store::RunConfig config;          ///< simulated and processes; of a client: workload and policy; of a system also faults, nodes and reads
-  std::string command;              ///< command, client, system and server; of maelstrom: its options, with those of the workload and the faults
-  std::string format;               ///< of the history that a command writes; empty: recognised
-  std::map<std::string, std::string> columns = {};  ///< what the words of that history mean (ReadOptions::columns)
-  std::string object_name;                            ///< the file or the name of the object that users wrote for it; empty: what the history says
-  std::shared_ptr<const UserObject> object = nullptr; ///< that object
+  std::shared_ptr<const run::Subject> runs;  ///< makes its runs
   Expectation expect;
   bool canary = false;              ///< a deliberate bug that has to be caught: it stops at the first run that catches it
   std::size_t line = 0;             ///< where the subject begins in the configuration, 1-based
-  std::string key_prefix = {};      ///< of a client: what the names of its keys begin with
-  std::string settled_after = {};   ///< of a command: ReadOptions::settled_after, as duration_of() reads it; empty: none
-  std::string client = {};          ///< of a server: the command of its client
-  bool server_file = false;         ///< of a server: `command` is the path of the file that describes it
-  bool simulated_servers = false;   ///< of a system, a server or maelstrom: they run in virtual time
 
-  /// Whether `clio record` starts somebody else's servers for each run.
-  [[nodiscard]] bool has_servers() const { return source == Source::system || source == Source::server; }
-  /// Whether a run depends on its seed alone.
-  [[nodiscard]] bool repeatable() const { return source == Source::simulated || simulated_servers; }
+  /// Whether other people's programs run in the simulator.
+  [[nodiscard]] bool simulated_servers() const { return runs->traits().repeats && !runs->traits().in_memory; }
   /// "SUBJECT / WORKLOAD / FAULTS", without what is empty.
   [[nodiscard]] std::string name() const;
-};
-
-/// Which seeds are run: `count` from `from` on, or as many as `budget` allows.
-struct Seeds {
-  std::uint64_t from = 1;
-  std::uint64_t count = 100;                       ///< where there is no budget
-  std::optional<std::chrono::milliseconds> budget; ///< for all cases together
-  bool operator==(const Seeds&) const = default;
 };
 
 /// A gate's whole configuration (docs/gate.md, docs/schema/gate.schema.json).

@@ -27,6 +27,4 @@ std::string deployment_options(Members& subject) {
   return options;
 }
 
-bool asks_deployment(const Case& one) { return one.source == Source::client && one.command.starts_with("--system "); }
-
 }  // namespace clio::gate

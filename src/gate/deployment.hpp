@@ -2,16 +2,14 @@
 
 #include <string>
 
-#include "src/gate/config.hpp"
-#include "src/record/members.hpp"
+#include "src/json/members.hpp"
 
 namespace clio::gate {
 
-// A subject with `system` and `at` asks servers that run already. To the gate it is a client: it runs in real time and gets no faults. Its
-// Case::command holds the options of `clio record` that name the servers.
+// A subject with `system` and `at` asks servers that run already. To the gate it is a client: it runs in real time and gets no faults.
 
-/// These options, from the subject's members; empty if it has no `at`. Throws WrongMember, also for a password.
+/// The options of `clio record` that name the servers, from the subject's members; empty if it has no `at`. Throws WrongMember, also for a
+/// password.
 [[nodiscard]] std::string deployment_options(Members& subject);
-[[nodiscard]] bool asks_deployment(const Case& one);
 
 }  // namespace clio::gate

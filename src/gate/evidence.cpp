@@ -18,10 +18,9 @@
 #include "adapters/formats/native/native.hpp"
 #include "checker/history/parts.hpp"
 #include "src/gate/kept_secret.hpp"
-#include "src/record/settings.hpp"
 #include "src/report/commit.hpp"
 #include "src/report/json.hpp"
-#include "src/text/secrets.hpp"
+#include "src/run/ending_json.hpp"
 
 namespace clio::gate {
 namespace {
@@ -47,20 +46,18 @@ std::string timestamp() {
 
 Json what_is_run(const Case& one, std::uint64_t seed) {
   Json json{{"case", one.name()}, {"seed", seed}, {"source", name_of(one.source)}};
-  if (one.source != Source::command && one.source != Source::maelstrom) {
-    store::RunConfig config = one.config;
-    config.seed = seed;
-    json["options"] = options_of(config);
-  }
-  if (!one.command.empty()) json["command"] = Secrets(one.command).command();
-  if (!one.client.empty()) json["client"] = Secrets(one.client).command();
-  if (one.simulated_servers) json["simulated_servers"] = true;
+  const run::Subject::Description described = one.runs->describe(seed);
+  if (!described.options.empty()) json["options"] = described.options;
+  if (!described.command.empty()) json["command"] = described.command;
+  if (!described.client.empty()) json["client"] = described.client;
+  if (one.simulated_servers()) json["simulated_servers"] = true;
   return json;
 }
 
 Json judged(const Run& run) {
   Json json{{"finding", name_of(run.grade)}};
   if (!run.what.empty()) json["what"] = run.what;
+  run::add_ending(json, run.ending);
   json["strongest"] = run.strongest == nullptr ? Json(nullptr) : Json(run.strongest->id);
   json["violated"] = ids_of(run.violated);
   if (!run.undecided.empty()) json["undecided"] = ids_of(run.undecided);
@@ -88,10 +85,6 @@ History as_kept(const History& history) {
   Result<Loaded, std::vector<InputError>> loaded = load_bytes("history.jsonl", kept_text(history), options);
   if (loaded && loaded->history.size() == history.size()) return std::move(loaded->history);
   return sub_history(history, all_operations(history)).history;
-}
-
-std::vector<std::pair<std::string, std::string>> environment_of_run(const Case& one, std::uint64_t seed) {
-  return {{"CLIO_SEED", std::to_string(seed)}, {"CLIO_RUN", folder_name(one.name()) + "-" + std::to_string(seed)}};
 }
 
 std::string folder_name(std::string_view name) {
@@ -167,9 +160,8 @@ void Evidence::keep_beginning(const std::string& run_folder, const Case& one, st
 }
 
 void Evidence::keep(const std::string& run_folder, const Case& one, const Run& run) {
-  // The history of simulated servers stays as `clio record` wrote it, because replays are compared with it.
-  if (run.history && !one.simulated_servers && one.source != Source::maelstrom) write(run_folder + "/history.jsonl", kept_text(*run.history));
-  if (run.store_run && !run.store_run->trace.empty()) write(run_folder + "/trace.jsonl", store::json_lines(run.store_run->trace));
+  // The history of a simulated run stays as it was written, because replays are compared with it.
+  if (run.history && !one.runs->traits().repeats && !one.runs->traits().validates) write(run_folder + "/history.jsonl", kept_text(*run.history));
   Json meta{{"schema", kJsonSchema}, {"program", version_and_commit()}};
   meta.update(what_is_run(one, run.seed));
   meta.update(judged(run));

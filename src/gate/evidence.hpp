@@ -43,7 +43,7 @@ class Evidence {
   void remove(const std::string& run_folder);
   /// Writes meta.json of a run that is about to begin: what it is, and no finding.
   void keep_beginning(const std::string& run_folder, const Case& one, std::uint64_t seed);
-  /// Writes meta.json, and history and trace where the run has them.
+  /// Writes meta.json, and the history of a real run in the native format.
   void keep(const std::string& run_folder, const Case& one, const Run& run);
   /// Writes a file that appears when it is complete; `executable` for scripts.
   void write(const std::string& name, std::string_view text, bool executable = false);
@@ -63,9 +63,6 @@ class UnwritableEvidence : public std::runtime_error {
 
 /// The history as `clio check` reads it from the file that the gate keeps, so that explanations point to the lines of that file.
 [[nodiscard]] History as_kept(const History& history);
-
-/// The variables that a real run gets: CLIO_SEED, and CLIO_RUN, a name that no other run of the gate has.
-[[nodiscard]] std::vector<std::pair<std::string, std::string>> environment_of_run(const Case& one, std::uint64_t seed);
 
 /// A name as a folder's: letters, digits, '.', '-', '_'; other characters become '-', long ones are cut and told apart by a hash.
 [[nodiscard]] std::string folder_name(std::string_view name);

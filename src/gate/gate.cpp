@@ -14,23 +14,18 @@
 #include <chrono>
 #include <fstream>
 #include <memory>
-#include <nlohmann/json.hpp>
-#include <thread>
+#include <mutex>
 
-#include "checker/support/assert.hpp"
+#include "adapters/input/temporary.hpp"
 #include "checker/support/ordered_work.hpp"
 #include "src/gate/checks.hpp"
 #include "src/gate/evidence.hpp"
-#include "src/gate/external.hpp"
 #include "src/gate/investigate.hpp"
-#include "src/gate/maelstrom_run.hpp"
-#include "src/gate/output_end.hpp"
+#include "src/search/output_end.hpp"
 #include "src/gate/plots.hpp"
 #include "src/gate/repository.hpp"
-#include "src/gate/run_page.hpp"
-#include "src/record/settings.hpp"
 #include "src/report/commit.hpp"
-#include "src/text/secrets.hpp"
+#include "src/search/second_run.hpp"
 #include "src/text/words.hpp"
 
 namespace clio::gate {
@@ -44,13 +39,8 @@ bool chosen(double share, std::uint64_t seed, const std::string& name) {
   return static_cast<double>(hash >> 11) < share * 9007199254740992.0;
 }
 
-std::string options_without_seed(store::RunConfig config) {
-  config.seed = 1;
-  std::string text = options_of(config);
-  const std::size_t at = text.rfind(" --seed 1");
-  CLIO_ASSERT(at != std::string::npos);
-  return text.erase(at, std::string_view(" --seed 1").size());
-}
+/// Real runs share the machine, and often a store: side by side they would change what the others see.
+std::mutex one_at_a_time;
 
 class Gate {
  public:
@@ -62,12 +52,7 @@ class Gate {
     result_.folder = evidence_.folder().string();
     result_.seeds = config.seeds;
     result_.warnings = config.warnings;
-    for (const Case& one : config.cases) {
-      CaseResult& known = result_.cases.emplace_back();
-      known.name = one.name(), known.subject = one.subject, known.workload = one.workload, known.faults = one.faults;
-      known.source = one.source, known.canary = one.canary, known.line = one.line, known.expect = one.expect, known.simulated_servers = one.simulated_servers;
-      known.options = one.command.empty() ? options_without_seed(one.config) : Secrets(one.command).command();
-    }
+    for (const Case& one : config.cases) result_.cases.push_back(blank_result(one));
   }
 
   GateResult run() {
@@ -102,8 +87,11 @@ class Gate {
 
  private:
   void make_runs() {
-    in_order_while<Made>(
-        options_.jobs, [&](std::size_t i) { return wanted(i); }, [&](std::size_t i) { return make(i); }, [&](Made made) { take(std::move(made)); });
+    std::vector<const run::Subject*> subjects;
+    for (const Case& one : config_.cases) subjects.push_back(one.runs.get());
+    run::for_each_seed<Made>(
+        subjects, config_.seeds, options_.jobs, [&] { return wants_more(); }, [&](std::size_t which, const run::Scenario& scenario) { return make(which, scenario); },
+        [&](Made made) { take(std::move(made)); });
   }
 
   GateResult conclude() {
@@ -132,14 +120,10 @@ class Gate {
   [[nodiscard]] int signal() const { return options_.stop == nullptr ? 0 : options_.stop->load(); }
   [[nodiscard]] std::uint64_t runs_max() const { return config_.seeds.budget ? 0 : config_.seeds.count * config_.cases.size(); }
 
-  /// Asked with ascending numbers, under a lock of its own.
-  bool wanted(std::size_t i) {
-    const bool timed = config_.seeds.budget.has_value();
-    if (!timed && i >= runs_max()) return false;
-    if (timed && i > 0 && Clock::now() - start_ >= *config_.seeds.budget) return false;
-    if (timed && all_over()) return false;
+  bool wants_more() {
+    if (config_.seeds.budget && all_over()) return false;
     if (const int number = signal(); number != 0) return interrupt(number == SIGINT ? "SIGINT" : number == SIGTERM ? "SIGTERM" : "a signal");
-    if (enough_.load()) return interrupt("the first failure");
+    if (enough_.load()) return interrupt(kFirstFailure);
     return true;
   }
   /// Whether the case needs no more runs: it is a canary that has been caught, or it cannot be simulated.
@@ -156,37 +140,50 @@ class Gate {
     return false;
   }
 
-  Made make(std::size_t i) {
-    Made made{.which = i % config_.cases.size()};
-    const Case& one = config_.cases[made.which];
-    const std::uint64_t seed = config_.seeds.from + i / config_.cases.size();
-    if (over(made.which)) {
-      made.skipped = true;
-      return made;
-    }
-    evidence_.begins(one, seed);
-    made.twice = one.repeatable() && chosen(config_.run_twice, seed, one.name());
-    if (one.source != Source::simulated) {
-      made.folder = evidence_.run_folder("runs", one, seed);
-      made.run = external_run(one, seed, config_, options_.program.string(), evidence_, made.folder, made.twice ? Runs::twice : Runs::once);
-      if (one.source == Source::command && made.run.history) made.warnings = made.run.history->header().notes;
-      made.twice = made.twice && made.run.hash != 0;
-      if (one.source == Source::maelstrom) made.warnings = maelstrom_remarks(evidence_.folder() / made.folder);
-      if (one.has_servers()) made.warnings = remarks_of_record(evidence_.folder() / made.folder / "output.txt");
-      if (one.source == Source::client) made.warnings = warnings_of_record(evidence_.folder() / made.folder / "output.txt");
-      return counted(std::move(made));
-    }
-    made.run = simulated_run(one, seed, made.twice);
-    judge_run(made.run, one, config_);
-    if (made.twice) {
-      const Run again = simulated_run(one, seed, true);
-      if (again.hash != made.run.hash || store::json_lines(again.store_run->trace) != store::json_lines(made.run.store_run->trace)) mark_not_the_same(made.run);
-    }
-    return counted(std::move(made));
+  /// `folder` is below the gate's, or empty.
+  [[nodiscard]] run::Site site_for(const Case& one, std::uint64_t seed, const std::string& folder) const {
+    run::Site site{.program = options_.program.empty() ? "clio" : options_.program.string(), .limit = config_.run_limit, .name = one.name()};
+    if (!folder.empty()) site.folder = std::filesystem::absolute(evidence_.folder() / folder);
+    if (!one.runs->traits().repeats) site.environment = {{"CLIO_SEED", std::to_string(seed)}, {"CLIO_RUN", folder_name(one.name()) + "-" + std::to_string(seed)}};
+    return site;
   }
-  static Made counted(Made made) {
-    made.broken = made.run.invalid || (made.run.store_run && !made.run.store_run->broken.empty());
-    for (const std::int64_t latency : made.run.latencies) made.latency.add(latency);
+
+  Made make(std::size_t which, const run::Scenario& scenario) {
+    Made made{.which = which, .skipped = over(which)};
+    if (made.skipped) return made;
+    const Case& one = config_.cases[which];
+    const run::Subject& subject = *one.runs;
+    const std::uint64_t seed = scenario.seed;
+    evidence_.begins(one, seed);
+    if (!subject.traits().in_memory) {  // its files are evidence from the beginning
+      made.folder = evidence_.run_folder("runs", one, seed);
+      evidence_.keep_beginning(made.folder, one, seed);
+    }
+    run::Site site = site_for(one, seed, made.folder);
+    made.twice = subject.traits().repeats && chosen(config_.run_twice, seed, one.name());
+    std::optional<TemporaryFolder> scratch;
+    if (made.twice) site.keep = run::Site::Keep::everything;
+    if (made.twice && made.folder.empty()) site.folder = scratch.emplace().path();
+
+    std::unique_lock alone(one_at_a_time, std::defer_lock);
+    if (!subject.traits().repeats) alone.lock();
+    run::RunRecord record;
+    bool differs = false;
+    try {
+      record = subject.run(scenario, site);
+      made.twice = made.twice && record.hash != 0;
+      differs = made.twice && !run_again(subject, scenario, site).difference.empty();
+    } catch (const std::runtime_error& error) {
+      record = run::RunRecord::unfinished(Grade::not_run, std::string("its files cannot be written: ") + error.what());
+    }
+    Run& run = made.run = judge_run(record, seed, one, config_);
+    if (differs) mark_not_the_same(run);
+    if (run.grade == Grade::not_run && run.ending) run.what += "; " + made.folder + "/" + run::kOutputFile + " has what it said";
+    // What failed outside of the store is told by the command itself.
+    if (!made.folder.empty() && (run.grade == Grade::not_run || run.grade == Grade::cut_short || run.grade == Grade::nothing_done))
+      run.output = run::output_end(site.folder / run::kOutputFile);
+    made.warnings = std::move(record.remarks);
+    for (const std::int64_t latency : run.latencies) made.latency.add(latency);
     return made;
   }
 
@@ -200,17 +197,14 @@ class Gate {
     }
     const Run& run = made.run;
     evidence_.ran(one, run);
-    ++result_.runs, ++known.runs, ++known.grades[run.grade];
+    ++result_.runs;
+    count_run(known, run);
     if (made.twice) ++known.run_twice;
-    count_verdicts(known, run);
-    if (one.has_servers() || one.source == Source::maelstrom) note_servers(made);
+    if (known.is().starts_servers || known.is().validates) note_servers(made);
     else if (known.warnings.empty()) known.warnings = made.warnings;
-    if (made.broken && known.broken++ == 0) known.first_broken = run.seed;
     note_strength(made.which, run);
     known.latency.add(made.latency);
-    known.operations += run.operations, known.answered += run.ok, known.messages += run.messages, known.bytes += run.bytes;
-    known.availability_least = std::min(known.availability_least, run.availability());
-    if (one.source == Source::maelstrom && known.figures.size() < kRunFiguresMax)
+    if (known.is().validates && known.figures.size() < kRunFiguresMax)
       known.figures.push_back({run.seed, run.operations, run.ok, run.messages, usual_percentiles(made.latency), run.stable});
 
     const bool catches = one.canary && everything_caught(known);
@@ -231,11 +225,11 @@ class Gate {
     if (options_.watch) options_.watch({.runs = result_.runs, .runs_max = runs_max(), .failing = failing_});
   }
 
-  /// Collects the remarks of `clio record`. A run that cannot be simulated ends its case, and its message is shown once.
+  /// Collects the remarks of the simulator. A run that cannot be simulated ends its case, and its message is shown once.
   void note_servers(Made& made) {
     CaseResult& known = result_.cases[made.which];
-    for (const std::string& remark : made.warnings) {
-      if (known.remarks.size() < kOutputLinesMax && std::find(known.remarks.begin(), known.remarks.end(), remark) == known.remarks.end()) known.remarks.push_back(remark);
+    for (const Warning& remark : made.warnings) {
+      if (known.remarks.size() < run::kOutputLinesMax && std::find(known.remarks.begin(), known.remarks.end(), remark) == known.remarks.end()) known.remarks.push_back(remark);
     }
     if (!ends_its_case(config_.cases[made.which], made.run)) return;
     unusable_[made.which].store(true);
@@ -262,10 +256,8 @@ class Gate {
 
   /// How strong the runs are, with the first seeds of each strength: as many as reports name, so that memory does not grow with the seeds.
   void note_strength(std::size_t which, const Run& run) {
-    const std::string id(!run.strength_known ? "undecided" : run.strongest == nullptr ? "none" : run.strongest->id);
-    std::vector<std::uint64_t>& seeds = strengths_[which][id];
+    std::vector<std::uint64_t>& seeds = strengths_[which][strength_of(run)];
     if (seeds.size() < kSeedsNamedMax) seeds.push_back(run.seed);
-    ++result_.cases[which].strongest[id];
   }
   void name_weaker_seeds(std::size_t which) {
     std::string best = "none";
@@ -288,39 +280,32 @@ class Gate {
     std::error_code error;
     std::filesystem::copy(made.elsewhere, folder, std::filesystem::copy_options::recursive | std::filesystem::copy_options::overwrite_existing, error);
     if (error) throw UnwritableEvidence(made.elsewhere.string() + " cannot be copied to " + folder.string() + ": " + error.message());
-    made.run.history = judged_file(one, made.run.seed, (folder / history_name(one)).string(), config_).history;
-    made.run.invalid = one.source == Source::maelstrom && made.broken;
+    run::RunRecord record = one.runs->stored(folder / one.runs->traits().files.history, one.runs->reading());
+    made.run.history = std::move(record.history), made.run.findings = std::move(record.findings);
   }
 
   void keep(std::string_view kind, Made& made, bool look_into) {
     if (shard_ != nullptr) return;  // a real run's folder stays; others can be had again
     const Case& one = config_.cases[made.which];
     if (!made.elsewhere.empty()) fetch(made, one);
-    const bool real = !made.folder.empty();
-    const std::string folder = real ? made.folder : evidence_.run_folder(kind, one, made.run.seed);
-    if (!real) {
-      Run traced = simulated_run(one, made.run.seed, true);
-      made.run.history = traced.history, made.run.store_run = traced.store_run;
-    }
-    evidence_.keep(folder, one, made.run);
-    set_bound(made.run, one);
-    if (!look_into) {
-      write_account(one, made.run, config_, options_.program.string(), evidence_, folder);
-      return write_page(one, made.run, config_, evidence_, folder);
-    }
-    open_.push_back({.which = made.which, .folder = folder, .run = std::move(made.run)});
+    KeptRun kept{.one = one, .config = config_, .evidence = evidence_, .run = std::move(made.run), .folder = made.folder};
+    if (kept.folder.empty()) kept.folder = evidence_.run_folder(kind, one, kept.run.seed);
+    kept.site = site_for(one, kept.run.seed, kept.folder);
+    kept.site.stop = [this] { return signal() != 0; };
+    if (made.folder.empty()) make_again(kept);
+    evidence_.keep(kept.folder, one, kept.run);
+    if (look_into) open_.emplace_back(made.which, std::move(kept));
+    else write_account(kept);
   }
 
   void look_into() {
     std::size_t done = 0;
     in_order<Failure>(
         open_.size(), options_.jobs,
-        [&](std::size_t i) {
-          return investigate(config_.cases[open_[i].which], open_[i].run, config_, options_.program.string(), evidence_, open_[i].folder, options_.stop);
-        },
+        [&](std::size_t i) { return investigate(open_[i].second); },
         [&](Failure failure) {
-          result_.cases[open_[done].which].failures.push_back(std::move(failure));
-          open_[done].run = {};
+          result_.cases[open_[done].first].failures.push_back(std::move(failure));
+          open_[done].second.run = {};
           if (const int number = signal(); number != 0 && !result_.interrupted) interrupt(number == SIGINT ? "SIGINT" : "SIGTERM");
           ++done;
           if (options_.watch) options_.watch({.runs = result_.runs, .runs_max = runs_max(), .failing = failing_, .phase = "shrinking"});
@@ -328,12 +313,6 @@ class Gate {
   }
 
   static constexpr std::size_t kSeedsNamedMax = 20;
-
-  struct Open {
-    std::size_t which = 0;
-    std::string folder;
-    Run run;
-  };
 
   const Config& config_;
   const GateOptions& options_;
@@ -345,7 +324,7 @@ class Gate {
   std::vector<std::map<Grade, std::size_t>> kept_ = decltype(kept_)(config_.cases.size());
   std::vector<std::size_t> sampled_ = std::vector<std::size_t>(config_.cases.size());
   std::vector<std::map<std::string, std::vector<std::uint64_t>, std::less<>>> strengths_ = decltype(strengths_)(config_.cases.size());
-  std::vector<Open> open_;
+  std::vector<std::pair<std::size_t, KeptRun>> open_;  ///< the runs to look into, with their cases
   std::uint64_t failing_ = 0, elapsed_elsewhere_ = 0;
   std::ostream* shard_ = nullptr;  ///< the file of a shard, where this gate is one
   const Clock::time_point start_ = Clock::now();
@@ -353,15 +332,13 @@ class Gate {
 
 }  // namespace
 
-void count_verdicts(CaseResult& known, const Run& run) {
-  for (const Model* model : run.judged) known.violated[std::string(model->id)];
-  for (const Model* model : run.violated) {
-    if (known.violated[std::string(model->id)]++ == 0) known.first_violated[std::string(model->id)] = run.seed;
+std::optional<std::string> refusal(const Config& config, const std::string& program) try {
+  for (const Case& one : config.cases) {
+    if (const auto why = one.runs->refusal({.program = program, .limit = config.run_limit})) return "\"" + one.name() + "\" cannot be run: " + *why;
   }
-  for (const Model* model : run.undecided) ++known.undecided[std::string(model->id)];
-  known.stable.runs += run.stable.runs, known.stable.median_ms += run.stable.median_ms, known.stable.greatest_ms += run.stable.greatest_ms;
-  if (run.staleness) add_run(known.staleness, *run.staleness);
-  if (run.lost_writes > 0 && known.losing++ == 0) known.first_losing = run.seed;
+  return std::nullopt;
+} catch (const std::runtime_error& error) {
+  return error.what();
 }
 
 GateResult run_gate(const Config& config, std::string_view configuration, const std::string& path, const GateOptions& options) {

@@ -49,8 +49,8 @@ struct SharePart {
 /// Throws UnwritableEvidence.
 [[nodiscard]] Result<GateResult, std::string> merge_shards(const std::vector<std::string>& folders, const GateOptions& options);
 
-/// Counts what was decided of a run.
-void count_verdicts(CaseResult& known, const Run& run);
+/// Names the first case that cannot be run at all, and why. `program` is clio itself.
+[[nodiscard]] std::optional<std::string> refusal(const Config& config, const std::string& program);
 
 /// Judges the runs that a gate has kept below `folder` (with a history and meta.json) again, without running anything: the same cases with the
 /// kept runs only. Throws UnwritableEvidence where the folder cannot be read; a run that cannot be judged is a failure of its own.

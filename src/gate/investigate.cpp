@@ -10,8 +10,8 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <set>
 #include <nlohmann/json.hpp>
+#include <set>
 #include <sstream>
 
 #include "adapters/formats/lecture/lecture.hpp"
@@ -20,21 +20,16 @@
 #include "checker/check.hpp"
 #include "checker/history/parts.hpp"
 #include "checker/history/user_object.hpp"
-#include "checker/support/assert.hpp"
 #include "src/draw/sketch.hpp"
-#include "src/gate/cause.hpp"
 #include "src/gate/check_line.hpp"
-#include "src/gate/maelstrom_failure.hpp"
-#include "src/gate/repro_script.hpp"
+#include "src/search/replay_script.hpp"
 #include "src/gate/run_page.hpp"
-#include "src/gate/shrink.hpp"
-#include "src/gate/smallest_servers.hpp"
 #include "src/judgement/annotations.hpp"
 #include "src/judgement/judgement.hpp"
 #include "src/judgement/violations.hpp"
-#include "src/record/history_of_run.hpp"
-#include "src/record/scenario.hpp"
 #include "src/report/json.hpp"
+#include "src/search/second_run.hpp"
+#include "src/search/shrink.hpp"
 #include "src/text/joined.hpp"
 #include "src/text/words.hpp"
 
@@ -50,18 +45,12 @@ const Model* subject_of(const Case& one, const Run& run) {
   return about;
 }
 
-/// Whether a smaller run still fails in the way that the original one did.
-StillFails same_failure(const Case& one, const Run& run, const Model* about, const Config& config) {
-  const bool invariant = about == nullptr && run.grade != Grade::not_available && run.store_run && !run.store_run->broken.empty();
-  const Grade grade = run.grade;
-  return [&one, about, invariant, grade, &config](const store::RunConfig& made, const store::RunResult& result) {
-    if (about != nullptr) {
-      return check(with_bound(history_of(result, made, header_of(made)), one), *about, check_options(config, false)).answer == Answer::violated;
-    }
-    if (invariant) return !result.broken.empty();
-    if (grade == Grade::not_available) return !result.unavailable.empty();
-    return false;
-  };
+/// The subject's own finding that the run is kept for, or null.
+const run::Finding* own_finding(const Run& run, const std::vector<run::Finding>& findings) {
+  const auto found = std::find_if(findings.begin(), findings.end(), [&](const run::Finding& one) {
+    return one.grade == run.grade || (run.broken && run.grade != Grade::not_available && (one.grade == Grade::invariant_broken || one.grade == Grade::invalid));
+  });
+  return found == findings.end() ? nullptr : &*found;
 }
 
 std::vector<std::uint64_t> lines_of(const History& history, const std::vector<OpId>& operations) {
@@ -73,128 +62,178 @@ std::vector<std::uint64_t> lines_of(const History& history, const std::vector<Op
   return lines;
 }
 
+/// What a run's folder calls the text of the case's object. Empty if the case has none.
+std::string object_file(const Case& one) { return one.runs->reading().object ? folder_name(one.runs->reading().object->name()) + ".lua" : ""; }
+
+/// The file that the gate has judged.
+std::string history_file(const Case& one) { return one.runs->traits().validates ? one.runs->traits().files.history : "history.jsonl"; }
+
+/// Writes repro.sh and result.json. They judge `about`, or else what the case expects.
+void write_script_and_verdicts(const KeptRun& kept, const Model* about) {
+  const auto& [one, config, evidence, run, folder, site] = kept;
+  const run::Subject& subject = *one.runs;
+  std::vector<const Model*> models = about != nullptr ? std::vector{about} : one.expect.keeps;
+  for (const Model* model : about != nullptr ? std::vector<const Model*>() : one.expect.caught) {
+    if (!contains(models, model)) models.push_back(model);
+  }
+  run::ReplayScript::Judging judging{.has_history = run.hash != 0};
+  judging.check = [&](const std::string& history, bool is_new) {
+    CheckLine line{models, history, "./" + object_file(kept.one), subject.traits().validates || (is_new && !subject.traits().repeats), &kept.config};
+    for (const Model* model : is_new ? kept.one.expect.keeps : std::vector<const Model*>()) {
+      if (!contains(line.models, model)) line.models.push_back(model);
+    }
+    return line.models.empty() && subject.traits().validates ? "" : check_arguments(kept.one, line);
+  };
+  const bool seen_by_subject = run.grade == Grade::invariant_broken || run.grade == Grade::server_exited || run.grade == Grade::not_available;
+  if (seen_by_subject || (subject.traits().validates && run.broken)) judging.own = {run.what.empty() ? "the run is invalid" : run.what, 1};
+  else if (run.grade == Grade::nothing_done || (subject.traits().validates && run.grade == Grade::undecided)) judging.own = {run.what, 3};
+  const std::string title = one.name() + ", seed " + std::to_string(run.seed) + (run.what.empty() ? "" : ": " + run.what);
+  evidence.write(folder + "/repro.sh", replay_script(subject, {title, site.program, subject.draw(run.seed), site.folder, 2, judging}), true);
+
+  if (subject.reading().object) evidence.write(folder + "/" + object_file(one), subject.reading().object->source());
+  if (!run.history || subject.traits().validates) return;
+  Question question;
+  question.models = models;
+  question.options = check_options(config, true);
+  evidence.write(folder + "/result.json", judgement_json(judge("history.jsonl", as_kept(*run.history), question)) + "\n");
+}
+
 class Investigation {
  public:
-  Investigation(const Case& one, const Run& run, const Config& config, const std::string& program, Evidence& evidence, const std::string& folder, const std::atomic<int>* stop)
-      : stop_(stop), case_(one), run_(run), config_(config), program_(program.empty() ? "clio" : program), evidence_(evidence), folder_(folder), about_(subject_of(one, run)) {}
+  explicit Investigation(const KeptRun& kept) : kept_(kept), case_(kept.one), subject_(*kept.one.runs), run_(kept.run), about_(subject_of(kept.one, kept.run)) {}
 
   Failure look() {
-    failure_.seed = run_.seed, failure_.grade = run_.grade, failure_.what = run_.what, failure_.output = run_.output, failure_.folder = folder_, failure_.model = about_;
-    if (failure_.what.empty() && about_ != nullptr) failure_.what = std::string(about_->id) + " is violated";
-    if (failure_.what.empty() && run_.store_run && !run_.store_run->broken.empty()) failure_.what = "an invariant broke " + run_.store_run->broken;
-    const bool broken = run_.store_run && !run_.store_run->broken.empty();
-    const bool testable = about_ != nullptr || (broken && run_.grade != Grade::not_available) || run_.grade == Grade::not_available;
-    if (case_.source == Source::simulated && run_.grade != Grade::not_the_same && testable) make_small();
-    if (case_.source == Source::maelstrom) make_maelstrom_small();
-    else if (case_.simulated_servers && run_.history) make_servers_small();
+    failure_.seed = run_.seed, failure_.grade = run_.grade, failure_.what = run_.what, failure_.output = run_.output, failure_.ending = run_.ending;
+    failure_.folder = kept_.folder, failure_.history = history_file(case_);
+    if (subject_.traits().validates && run_.grade == Grade::server_exited) about_ = nullptr;
+    if (failure_.what.empty() && about_ != nullptr) failure_.what = run::violation_of(*about_).what;
+    const bool of_model = about_ != nullptr;
+    if (const run::Finding* own = of_model ? nullptr : own_finding(run_, run_.findings)) take_over(*own);
+    if (subject_.traits().repeats && run_.hash != 0) repeat_and_shrink(of_model);
+    failure_.model = about_;
     if (about_ != nullptr) find_core();
     write();
     return std::move(failure_);
   }
 
  private:
-  void make_small() {
-    store::RunConfig config = case_.config;
-    config.seed = run_.seed;
-    config.stop_when_broken = false;
-    const StillFails fails = same_failure(case_, run_, about_, config_);
-    Shrunk shrunk = shrink_run(config, fails, config_.shrink_limit, stop_);
-    note_sizes(shrunk, failure_);
-    small_ = std::move(shrunk.config);
-    small_->trace = true;
-    small_run_ = store::simulate(*small_);
-    Header header = header_of(*small_);
-    header.about = "clio record --scenario smallest.json";
-    small_history_ = as_kept(with_bound(history_of(*small_run_, *small_, header), case_));
-    Scenario scenario{.name = case_.name() + ", seed " + std::to_string(run_.seed), .about = "The smallest run that fails like it: " + small_what() + ".", .config = *small_, .expect = {}};
-    if (about_ != nullptr) scenario.expect.emplace_back(about_->id, false);
-    scenario.staleness = case_.expect.staleness;
-    scenario.available = small_run_->unavailable.empty();
-    scenario.invariants = small_run_->broken.empty();
-    evidence_.write(folder_ + "/smallest.json", scenario_json(scenario));
-    small_trace_ = store::json_lines(small_run_->trace);
-    evidence_.write(folder_ + "/smallest-trace.jsonl", small_trace_);
-    std::ostringstream history;
-    CLIO_ASSERT(write_native(*small_history_, history).empty());
-    evidence_.write(folder_ + "/smallest.jsonl", history.view());
+  /// A subject that validates may have found a model violated that the case does not name.
+  void take_over(const run::Finding& own) {
+    if (failure_.what.empty()) failure_.what = own.what;
+    if (!own.remark.empty()) failure_.remarks.push_back(own.remark);
+    if (!contains(run_.violated, model_named(own.model))) return;
+    about_ = model_named(own.model);
+    if (run_.grade != Grade::not_the_same) failure_.what = run::violation_of(*about_).what;
   }
 
-  void make_servers_small() {
-    std::optional<SmallestRun> smallest = shrink_servers({case_, run_.seed, config_, program_, stop_}, evidence_, failure_);
-    if (smallest) small_history_ = std::move(smallest->history), small_trace_ = std::move(smallest->trace);
+  /// Whether a second run has the same history, logs and trace. A run that was made without a trace needs two more.
+  std::optional<run::RunRecord> repeated(const run::Scenario& scenario, const run::Site& site) {
+    const std::filesystem::path again = site.folder / run::kSecondRun;
+    run::SecondRun second;
+    if (std::filesystem::exists(again)) second.difference = first_difference(site.folder, again, subject_.traits().files);
+    for (int left = std::filesystem::exists(site.folder / subject_.traits().files.trace) ? 1 : 2; left > 0 && second.difference.empty(); --left) {
+      second = run_again(subject_, scenario, site);
+      if (!site.stopped()) continue;
+      std::filesystem::remove_all(again);  // the signal may have ended it
+      failure_.shrinking = "it was interrupted";
+      return std::nullopt;
+    }
+    if (second.difference.empty()) return std::move(second.record);
+    failure_.difference = second.difference + " The run is not shrunk.";
+    return std::nullopt;
   }
 
-  void make_maelstrom_small() {
-    small_history_ = look_into_maelstrom({case_, run_.seed, config_, program_, stop_}, run_, evidence_, failure_);
-    about_ = small_history_ ? failure_.model : nullptr;
+  void repeat_and_shrink(bool of_model) {
+    const run::Scenario scenario = subject_.draw(run_.seed);
+    run::Site site = kept_.site;
+    site.wanted = of_model ? nullptr : own_finding(run_, run_.findings);
+    std::optional<run::RunRecord> record = repeated(scenario, site);
+    const run::Finding* const own = record ? own_finding(run_, record->findings) : nullptr;
+    if (!record || (!of_model && (own == nullptr || own->grade == Grade::undecided))) return;
+    const run::Finding wanted = of_model ? run::violation_of(*about_) : *own;
+    const run::ShrinkOptions options{.site = kept_.site,
+                                     .limit = subject_.traits().in_memory ? kept_.config.shrink_limit : kept_.config.server_shrink_limit,
+                                     .check = check_options(kept_.config, true)};
+    run::Trial failing = trial_of(subject_, *std::move(record), wanted, options.check);
+    if (failing.outcome != run::Trial::Outcome::fails) {
+      failure_.shrinking = site.stopped() ? "it was interrupted" : "no counterexample was found within limits.timeout";
+      return;
+    }
+    const run::Shrunk shrunk = shrink(subject_, scenario, std::move(failing), options);
+    const std::optional<run::RunRecord> smallest = shrunk.repeats ? keep_smallest(subject_, shrunk.smallest, wanted, options) : std::nullopt;
+    failure_.shrinking = shrunk.repeats && !smallest ? "the shrunk run did not fail again" : shrunk.unfinished;
+    if (smallest) take_smallest(shrunk, *smallest);
   }
 
-  /// What the small run was kept small for; what else the whole run violates need not show in it.
-  [[nodiscard]] std::string small_what() const { return about_ == nullptr ? failure_.what : std::string(about_->id) + " is violated"; }
+  void take_smallest(const run::Shrunk& shrunk, const run::RunRecord& record) {
+    failure_.operations_before = shrunk.whole.plan->size(), failure_.operations_after = shrunk.smallest.plan->size();
+    failure_.faults_before = shrunk.whole.schedule->size(), failure_.faults_after = shrunk.smallest.schedule->size();
+    failure_.needed_faults = shrunk.needed;
+    if (!subject_.traits().in_memory) failure_.cause = shrunk.needed_text();
+    subject_.report_smallest(kept_.site.folder, run_.seed);
+    smallest_ = shrunk.smallest;
+    if (subject_.traits().validates && (about_ == nullptr || !record.history || !violates(*record.history))) {
+      if (!record.findings.empty()) failure_.remarks.push_back("In " + subject_.traits().smallest.history + ": " + record.findings.front().what + ".");
+      return;
+    }
+    failure_.history = subject_.traits().smallest.history;
+    small_history_ = with_lines(record.history);
+  }
 
-  /// The history that the core is taken from.
-  [[nodiscard]] const History& history() const { return small_history_ ? *small_history_ : *whole_history_; }
+  [[nodiscard]] bool violates(const History& history) const { return check(history, *about_, check_options(kept_.config, false)).answer == Answer::violated; }
+
+  /// The history with the lines of its kept file.
+  [[nodiscard]] std::shared_ptr<const History> with_lines(const std::shared_ptr<const History>& history) const {
+    return subject_.traits().validates || case_.simulated_servers() ? history : std::make_shared<const History>(as_kept(*history));
+  }
 
   void find_core() {
-    if (!small_history_) whole_history_ = as_kept(*run_.history);
-    const Verdict verdict = check(history(), *about_, check_options(config_, true));
+    history_ = small_history_ ? small_history_ : with_lines(run_.history);
+    const Verdict verdict = check(*history_, *about_, check_options(kept_.config, true));
     if (!verdict.counterexample) return;
-    const Counterexample& counterexample = *verdict.counterexample;
-    explain_failure(history(), counterexample, failure_);
-    core_ = counterexample.operations;
-    if (small_run_) {
-      const Cause cause = cause_of(*small_, *small_run_, history(), *about_, counterexample, same_failure(case_, run_, about_, config_));
-      if (config_.interrupted != nullptr && config_.interrupted->load()) return;  // an undecided replay would pass for one that does not fail
-      failure_.cause = cause.sentence, failure_.chain = cause.chain, failure_.asynchronous = cause.asynchronous;
-    }
+    explain_failure(*history_, *verdict.counterexample, failure_);
+    core_ = verdict.counterexample->operations;
+    if (!small_history_) return;
+    const std::optional<run::Cause> cause = subject_.cause(*smallest_, *history_, *about_, *verdict.counterexample, [this](const History& other) { return violates(other); });
+    if (!cause || (kept_.config.interrupted != nullptr && kept_.config.interrupted->load())) return;  // an undecided replay would pass for one that does not fail
+    failure_.cause = cause->sentence, failure_.chain = cause->chain, failure_.asynchronous = cause->asynchronous;
   }
 
   void write() {
-    const std::string folder = (evidence_.folder() / folder_).string();
-    const bool maelstrom = case_.source == Source::maelstrom;
-    if (small_) {
-      failure_.command = shell_quoted(program_) + " record --scenario " + shell_quoted(folder + "/smallest.json");
-    } else if (case_.source != Source::simulated && !(case_.simulated_servers && failure_.difference.empty()) && run_.history && about_ != nullptr) {  // a real run cannot be had again: its history is judged again
-      failure_.command = shell_quoted(program_) + " " + check_arguments(case_, {.models = {about_}, .history = shell_quoted(folder + (maelstrom ? "/history.edn" : "/history.jsonl")), .object = folder + "/" + object_file(case_), .as_the_subject_wrote = maelstrom});
+    const std::string folder = (kept_.evidence.folder() / kept_.folder).string(), program = shell_quoted(kept_.site.program);
+    const run::Subject::Traits& traits = subject_.traits();
+    if (smallest_ && traits.in_memory) {
+      failure_.command = program + " record --scenario " + shell_quoted(folder + "/" + traits.smallest.scenario);
+    } else if (!(traits.repeats && failure_.difference.empty()) && run_.history && about_ != nullptr) {  // the run cannot be had again: its history is judged again
+      failure_.command = program + " " + check_arguments(case_, {.models = {about_}, .history = shell_quoted(folder + "/" + history_file(case_)), .object = folder + "/" + object_file(case_), .as_the_subject_wrote = traits.validates});
     } else {
       failure_.command = shell_quoted(folder + "/repro.sh");
     }
     if (!core_.empty() && about_ == &kBoundedStaleness) {  // a drawing keeps the order of times, but not how far they are apart
-      Header header = history().header();
+      Header header = history_->header();
       header.expect = {{std::string(about_->id), false}};
       std::ostringstream core;
       WriteOptions lossy;
       lossy.lossy = true;
-      (void)write_native(copy_with_header(history(), core_, std::move(header)), core, lossy);
-      evidence_.write(folder_ + "/core.jsonl", core.view());
+      (void)write_native(copy_with_header(*history_, core_, std::move(header)), core, lossy);
+      kept_.evidence.write(kept_.folder + "/core.jsonl", core.view());
     } else if (!failure_.core.empty()) {
       const std::string header = "# name: the core of " + printable(case_.name()) + ", seed " + std::to_string(run_.seed) + "\n# expect: " + std::string(about_->id) + "=no\n";
-      evidence_.write(folder_ + "/core.history", header + failure_.core);
+      kept_.evidence.write(kept_.folder + "/core.history", header + failure_.core);
     }
-    write_account(case_, run_, config_, program_, evidence_, folder_, about_);
-    if (small_history_) {
-      SmallRun small{.history = *small_history_, .trace = small_trace_, .account = failure_.chain};
-      if (!failure_.cause.empty()) small.account.insert(small.account.begin(), failure_.cause);
-      write_page(case_, run_, config_, evidence_, folder_, &failure_, &small);
-    } else {
-      write_page(case_, run_, config_, evidence_, folder_, &failure_);
-    }
+    write_script_and_verdicts(kept_, about_);
+    write_page(kept_, &failure_, small_history_.get());
   }
 
-  const std::atomic<int>* stop_;
+  const KeptRun& kept_;
   const Case& case_;
+  const run::Subject& subject_;
   const Run& run_;
-  const Config& config_;
-  const std::string program_;
-  Evidence& evidence_;
-  const std::string& folder_;
   const Model* about_;
   Failure failure_;
   std::vector<OpId> core_;
-  std::optional<store::RunConfig> small_;
-  std::optional<store::RunResult> small_run_;
-  std::string small_trace_;
-  std::optional<History> small_history_, whole_history_;  // as their files have them
+  std::optional<run::Scenario> smallest_;
+  std::shared_ptr<const History> small_history_, history_;  // the core is taken from the second
 };
 
 }  // namespace
@@ -221,27 +260,24 @@ void explain_failure(const History& history, const Counterexample& counterexampl
   failure.core = draw_lecture(sub_history(history, counterexample.operations).history);
 }
 
-void write_account(const Case& one, const Run& run, const Config& config, const std::string& program, Evidence& evidence, const std::string& run_folder, const Model* about) {
-  std::vector<const Model*> models;
-  if (about != nullptr) {
-    models = {about};
-  } else {
-    models = one.expect.keeps;
-    for (const Model* model : one.expect.caught) {
-      if (!contains(models, model)) models.push_back(model);
-    }
-  }
-  if (one.object) evidence.write(run_folder + "/" + object_file(one), one.object->source());
-  evidence.write(run_folder + "/repro.sh", repro_script(one, run, config, program, models, evidence.folder() / run_folder), true);
-  if (!run.history || one.source == Source::maelstrom) return;  // that has results.json
-  Question question;
-  question.models = models;
-  question.options = check_options(config, true);
-  evidence.write(run_folder + "/result.json", judgement_json(judge("history.jsonl", as_kept(*run.history), question)) + "\n");
+void make_again(KeptRun& kept) try {
+  run::Site site = kept.site;
+  site.keep = run::Site::Keep::everything;
+  run::RunRecord record = kept.one.runs->run(kept.one.runs->draw(kept.run.seed), site);
+  kept.run.history = std::move(record.history), kept.run.findings = std::move(record.findings);
+} catch (const std::runtime_error& error) {
+  throw UnwritableEvidence(error.what());
 }
 
-Failure investigate(const Case& one, const Run& run, const Config& config, const std::string& program, Evidence& evidence, const std::string& run_folder, const std::atomic<int>* stop) {
-  return Investigation(one, run, config, program, evidence, run_folder, stop).look();
+void write_account(const KeptRun& kept) {
+  write_script_and_verdicts(kept, nullptr);
+  write_page(kept);
+}
+
+Failure investigate(const KeptRun& kept) try {
+  return Investigation(kept).look();
+} catch (const std::runtime_error& error) {
+  throw UnwritableEvidence(error.what());
 }
 
 }  // namespace clio::gate

@@ -1,6 +1,5 @@
 #pragma once
 
-#include <atomic>
 #include <string>
 
 #include "src/gate/config.hpp"
@@ -10,17 +9,27 @@
 
 namespace clio::gate {
 
+/// A run that the gate keeps. All functions on it throw UnwritableEvidence.
+struct KeptRun {
+  const Case& one;
+  const Config& config;
+  Evidence& evidence;
+  Run run;
+  std::string folder;   ///< below the gate's
+  run::Site site = {};  ///< for further runs, with the same folder
+};
+
+/// Makes a run that was in memory again, for its files, history and findings.
+void make_again(KeptRun& kept);
+
 /// Looks into a run that failed (or, of a canary, was caught): makes it small, finds its minimal core, says what led to it, and writes all of
-/// that into the run's folder. Once `stop` is set, making it small ends where it is.
-[[nodiscard]] Failure investigate(const Case& one, const Run& run, const Config& config, const std::string& program, Evidence& evidence, const std::string& run_folder,
-                                  const std::atomic<int>* stop = nullptr);
+/// that into the run's folder. Once the site says stop, making it small ends where it is.
+[[nodiscard]] Failure investigate(const KeptRun& kept);
 
 /// Puts the counterexample into `failure`, in the words of `clio check`. Precondition: `failure.model` is the model that it violates.
 void explain_failure(const History& history, const Counterexample& counterexample, Failure& failure);
 
-/// Writes what every kept run has beside its history: result.json, the verdicts with their evidence (on `about`, else on what the case expects), and repro.sh.
-/// Called for runs that are not looked into; investigate() does so itself.
-void write_account(const Case& one, const Run& run, const Config& config, const std::string& program, Evidence& evidence, const std::string& run_folder,
-                   const Model* about = nullptr);
+/// Writes what a run that is not looked into has beside its history: result.json, repro.sh and report.html.
+void write_account(const KeptRun& kept);
 
 }  // namespace clio::gate

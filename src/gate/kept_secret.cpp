@@ -1,11 +1,9 @@
 // Tested by tests/cli/record_safety_test.cpp.
 #include "src/gate/kept_secret.hpp"
 
-#include <fstream>
 #include <nlohmann/json.hpp>
 
 #include "adapters/names/names.hpp"
-#include "src/gate/file_text.hpp"
 #include "src/text/secrets.hpp"
 
 namespace clio::gate {
@@ -30,14 +28,6 @@ std::string configuration_without_secrets(std::string_view configuration) {
     copied = end + 1;
   }
   return kept.append(configuration.substr(copied));
-}
-
-void hide_secrets_in_output(const std::filesystem::path& output, std::string_view command) {
-  const Secrets secrets(command);
-  std::error_code unknown;
-  if (secrets.empty() || !std::filesystem::is_regular_file(output, unknown)) return;
-  const std::string text = secrets.hidden_in(file_text(output));
-  std::ofstream(output, std::ios::binary | std::ios::trunc) << text;
 }
 
 }  // namespace clio::gate

@@ -1,6 +1,5 @@
 #pragma once
 
-#include <filesystem>
 #include <string>
 #include <string_view>
 
@@ -10,8 +9,5 @@ namespace clio::gate {
 
 /// The text of a configuration with *** for the passwords in its commands. Everything else stays on its line.
 [[nodiscard]] std::string configuration_without_secrets(std::string_view configuration);
-
-/// Rewrites what a command has printed, with *** wherever it repeats one of the command's passwords.
-void hide_secrets_in_output(const std::filesystem::path& output, std::string_view command);
 
 }  // namespace clio::gate

@@ -8,8 +8,8 @@
 #include <utility>
 #include <vector>
 
+#include "src/json/members.hpp"
 #include "src/maelstrom/test.hpp"
-#include "src/record/members.hpp"
 #include "src/text/commas.hpp"
 #include "src/text/joined.hpp"
 

@@ -4,7 +4,7 @@
 #include <string>
 #include <string_view>
 
-#include "src/record/runtime.hpp"
+#include "src/runtime/runtime.hpp"
 
 namespace clio::gate {
 

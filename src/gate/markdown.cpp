@@ -142,7 +142,7 @@ std::string markdown_report(const GateResult& result) {
   text += ".\n";
   std::vector<std::string> complaints, warnings;
   for (const CaseResult& one : result.cases) {
-    for (const std::string& warning : one.warnings) warnings.push_back("in " + one.name + ": " + warning);
+    for (const Warning& warning : one.warnings) warnings.push_back("in " + one.name + ": " + warning.text);
     for (const std::string& complaint : complaints_of(one)) complaints.push_back("in " + one.name + ": " + complaint);
   }
   text += markdown_list("Warnings", warnings_of(result)) + markdown_list("Weaker than the base", result.weakenings) + markdown_list("Why the gate fails", complaints) + markdown_list("When histories were read", warnings) + cases_markdown(result) +

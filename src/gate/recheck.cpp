@@ -16,12 +16,11 @@
 #include "src/gate/check_line.hpp"
 #include "src/gate/checks.hpp"
 #include "src/gate/evidence.hpp"
-#include "src/gate/external.hpp"
 #include "src/gate/gate.hpp"
 #include "src/gate/investigate.hpp"
-#include "src/record/members.hpp"
+#include "src/json/members.hpp"
 #include "src/report/commit.hpp"
-#include "src/text/secrets.hpp"
+#include "src/run/ending_json.hpp"
 #include "src/text/words.hpp"
 
 namespace clio::gate {
@@ -41,6 +40,7 @@ struct Kept {
   std::uint64_t seed = 0;
   std::optional<Grade> grade;  ///< when it was run; nothing: the gate ended before it was judged
   std::string what, output, hash;
+  std::optional<run::Ending> ending;
   std::string folder;   ///< relative
   std::string history;  ///< its path; empty: it has left none
 };
@@ -56,6 +56,7 @@ Kept kept_in(const fs::path& meta, const fs::path& folder) {
     kept.seed = static_cast<std::uint64_t>(members.number("seed", 0, std::numeric_limits<std::int64_t>::max()));
     kept.grade = grade_named(members.text("finding"));
     kept.what = members.text("what"), kept.output = members.text("output"), kept.hash = members.text("hash");
+    kept.ending = run::ending_in(json);
     if (name.empty()) throw WrongMember{"case is missing"};
     kept.name = name;
   } catch (const WrongMember& wrong) {
@@ -93,17 +94,17 @@ Run judged_again(const Kept& kept, const Case& one, const Config& config) {
   if (kept.history.empty()) {
     run.grade = Grade::not_run, run.what = "the run has left no history";
   } else {
-    Case reading = one;
+    run::Reading reading = one.runs->reading();
     if (!as_the_subject_wrote(kept)) {  // the native form has the final marks, and the bound of a real run
       reading.columns.clear(), reading.settled_after.clear();
-      if (!one.repeatable()) reading.expect.staleness.clear();
+      if (!one.runs->traits().repeats) reading.staleness.clear();
     }
-    run = judged_file(reading, kept.seed, kept.history, config);
+    run = judge_run(one.runs->stored(kept.history, reading), kept.seed, one, config);
     if (run.hash != 0 && !kept.hash.empty() && hex_text(run.hash) != kept.hash) run.grade = Grade::not_run, run.what = "its history is not the one that was judged when it was run";
   }
   const bool live = kept.grade && only_seen_live(*kept.grade) && *kept.grade != run.grade;
   if (live && (run.grade == Grade::passed || run.grade > *kept.grade || run.hash == 0)) run.grade = *kept.grade, run.what = kept.what;
-  if (run.grade == kept.grade) run.output = kept.output;
+  if (run.grade == kept.grade) run.output = kept.output, run.ending = kept.ending;
   return run;
 }
 
@@ -111,7 +112,7 @@ Run judged_again(const Kept& kept, const Case& one, const Config& config) {
 void keep_promises_as_they_were(Config& config, const GateResult& then) {
   for (Case& one : config.cases) {
     const auto before = std::find_if(then.cases.begin(), then.cases.end(), [&](const CaseResult& known) { return known.name == one.name(); });
-    if (one.command.empty() && before != then.cases.end() && !before->expect.asks_about(&kEventual)) std::erase(one.expect.keeps, &kEventual);
+    if (traits_of(one.source).included && before != then.cases.end() && !before->expect.asks_about(&kEventual)) std::erase(one.expect.keeps, &kEventual);
   }
 }
 
@@ -140,10 +141,7 @@ GateResult recheck(const fs::path& folder, unsigned jobs) {
   std::map<std::string, std::size_t> cases;
   for (const Case& one : config.cases) {
     cases[one.name()] = result.cases.size();
-    CaseResult& known = result.cases.emplace_back();
-    known.name = one.name(), known.subject = one.subject, known.workload = one.workload, known.faults = one.faults;
-    known.source = one.source, known.canary = one.canary, known.line = one.line, known.expect = one.expect, known.options = Secrets(one.command).command();
-    known.simulated_servers = one.simulated_servers;
+    result.cases.push_back(blank_result(one));
   }
   std::vector<Kept> kept = kept_below(folder);
   if (kept.empty()) throw UnwritableEvidence(folder.string() + " has no kept runs");
@@ -162,29 +160,25 @@ GateResult recheck(const fs::path& folder, unsigned jobs) {
       [&](const Run& run) {
         const Kept& from = kept[next++];
         CaseResult& known = result.cases[cases.at(from.name)];
-        ++result.runs, ++known.runs, ++known.grades[run.grade];
-        count_verdicts(known, run);
-        if (run.invalid && known.broken++ == 0) known.first_broken = run.seed;
-        ++known.strongest[std::string(!run.strength_known ? "undecided" : run.strongest == nullptr ? "none" : run.strongest->id)];
-        known.operations += run.operations, known.answered += run.ok, known.messages += run.messages;
+        ++result.runs;
+        count_run(known, run);
         for (const std::int64_t latency : run.latencies) known.latency.add(latency);
-        known.availability_least = std::min(known.availability_least, run.availability());
         if (run.grade == Grade::passed) return;
         Failure& failure = known.failures.emplace_back();
-        failure.seed = run.seed, failure.grade = run.grade, failure.what = run.what, failure.output = run.output, failure.folder = from.folder;
+        failure.seed = run.seed, failure.grade = run.grade, failure.what = run.what, failure.output = run.output, failure.ending = run.ending, failure.folder = from.folder;
         for (const Model* model : run.violated) {
           if (contains(known.expect.keeps, model)) failure.model = model;
         }
-        if (known.source == Source::maelstrom) failure.history = "history.edn";
+        if (known.is().validates) failure.history = "history.edn";
         if (failure.model != nullptr && run.history) {
           failure.history = fs::path(from.history).filename().string();
           const Verdict verdict = check(*run.history, *failure.model, check_options(config, true));
           if (verdict.counterexample) explain_failure(*run.history, *verdict.counterexample, failure);
         }
         const Case& one = config.cases[cases.at(from.name)];
-        CheckLine line{.history = shell_quoted(from.history.empty() ? (folder / from.folder).string() : from.history), .object = one.object_name, .as_the_subject_wrote = as_the_subject_wrote(from)};
+        CheckLine line{.history = shell_quoted(from.history.empty() ? (folder / from.folder).string() : from.history), .object = one.runs->reading().object_name, .as_the_subject_wrote = as_the_subject_wrote(from)};
         if (failure.model != nullptr) line.models = {failure.model};
-        const bool analyzed = one.source == Source::maelstrom && failure.model == nullptr;
+        const bool analyzed = known.is().validates && failure.model == nullptr;
         failure.command = "clio " + (analyzed ? "maelstrom analyze " + shell_quoted((folder / from.folder).string()) : check_arguments(one, line));
       });
   for (const Kept& one : lost) {

@@ -28,7 +28,7 @@ std::string numbered(const std::string& noun, const std::vector<std::uint64_t>& 
 std::string percent(double share) { return decimals(100 * share, 1) + "%"; }
 
 std::string messages_text(const CaseResult& one) {
-  const bool counted_them = one.messages > 0 || one.source == Source::simulated || one.source == Source::maelstrom;
+  const bool counted_them = one.messages > 0 || one.is().has_invariants || one.is().validates;
   return one.operations == 0 || !counted_them ? "-" : decimals(static_cast<double>(one.messages) / static_cast<double>(one.operations), 1);
 }
 
@@ -61,7 +61,7 @@ std::vector<std::string> stable_latencies(const GateResult& result) {
 std::vector<std::string> warnings_of(const GateResult& result) {
   std::vector<std::string> all = result.warnings;
   for (const CaseResult& one : result.cases) {
-    for (const std::string& remark : one.remarks) all.push_back(one.name + ": " + remark);
+    for (const Warning& remark : one.remarks) all.push_back(one.name + ": " + remark.text);
     if (one.losing == 0) continue;
     all.push_back(one.name + ": " + std::to_string(one.losing) + " of " + counted(one.runs, "run") +
                   " lost acknowledged writes against older ones (first: seed " + std::to_string(one.first_losing) +
@@ -84,7 +84,7 @@ std::string conclusion(const GateResult& result) {
   if (violated > 0) why.push_back(std::to_string(violated) + " of " + counted(result.cases.size(), "case") + " failed");
   if (open > 0) why.push_back(counted(open, "case") + " not judged");
   if (!result.weakenings.empty()) why.push_back(counted(result.weakenings.size(), "weakening") + " against the base");
-  const bool stopped_as_asked = result.interruption == "the first failure" && !why.empty();
+  const bool stopped_as_asked = result.interruption == kFirstFailure && !why.empty();
   if (result.interrupted && !stopped_as_asked) why.push_back("interrupted" + (result.interruption.empty() ? "" : " by " + result.interruption));
   return "FAILED: " + listed(why) + " (" + (violated > 0 ? counted(result.runs, "run") : all) + ")" + (stopped_as_asked ? "; stopped at the first failure" : "");
 }
@@ -211,9 +211,7 @@ std::vector<std::string> cause_paragraphs(const Failure& failure) {
   if (!failure.meanwhile.empty()) all.push_back("meanwhile: " + failure.meanwhile);
   if (!failure.remarks.empty()) all.push_back("note: " + joined(failure.remarks, " "));
   if (!failure.difference.empty()) all.push_back("not repeatable: " + failure.difference);
-  if (failure.cause.empty()) return all;
-  const bool unsaid = failure.asynchronous && !failure.cause.starts_with("Asynchronous replication");
-  all.push_back("simulator: " + failure.cause + (unsaid ? " [asynchronous replication is to blame: confirmed by replay]" : ""));
+  if (!failure.cause.empty()) all.push_back("simulator: " + failure.cause);
   return all;
 }
 

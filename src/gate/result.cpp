@@ -84,4 +84,27 @@ ExitStatus exit_status_of(const GateResult& result) {
   return outcome;
 }
 
+CaseResult blank_result(const Case& one) {
+  const run::Subject::Description described = one.runs->describe(std::nullopt);
+  return {.name = one.name(), .subject = one.subject, .workload = one.workload, .faults = one.faults, .source = one.source, .canary = one.canary, .line = one.line,
+          .options = described.command + described.options, .expect = one.expect, .simulated_servers = one.simulated_servers()};
+}
+
+std::string strength_of(const Run& run) { return std::string(!run.strength_known ? "undecided" : run.strongest == nullptr ? "none" : run.strongest->id); }
+
+void count_run(CaseResult& known, const Run& run) {
+  ++known.runs, ++known.grades[run.grade], ++known.strongest[strength_of(run)];
+  if (run.broken && known.broken++ == 0) known.first_broken = run.seed;
+  known.operations += run.operations, known.answered += run.ok, known.messages += run.messages, known.bytes += run.bytes;
+  known.availability_least = std::min(known.availability_least, run.availability());
+  for (const Model* model : run.judged) known.violated[std::string(model->id)];
+  for (const Model* model : run.violated) {
+    if (known.violated[std::string(model->id)]++ == 0) known.first_violated[std::string(model->id)] = run.seed;
+  }
+  for (const Model* model : run.undecided) ++known.undecided[std::string(model->id)];
+  known.stable.runs += run.stable.runs, known.stable.median_ms += run.stable.median_ms, known.stable.greatest_ms += run.stable.greatest_ms;
+  if (run.staleness) add_run(known.staleness, *run.staleness);
+  if (run.lost_writes > 0 && known.losing++ == 0) known.first_losing = run.seed;
+}
+
 }  // namespace clio::gate

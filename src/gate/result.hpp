@@ -75,8 +75,9 @@ struct Failure {
   std::size_t operations_before = 0, operations_after = 0;  ///< of the run, before and after shrinking it
   std::size_t faults_before = 0, faults_after = 0;
   std::string shrinking;                    ///< why it may not be the smallest; empty: it is, or there was nothing to shrink
-  std::vector<std::string> needed_faults = {};  ///< of simulated servers: the smallest run passes if any one of them is left out
+  std::vector<std::string> needed_faults = {};  ///< the smallest run passes if any one of them is left out
   std::string difference = {};              ///< where a second run of the same seed first differs; empty: nowhere, or there was none
+  std::optional<run::Ending> ending = {};   ///< as in Run
   bool operator==(const Failure&) const = default;
 };
 
@@ -108,16 +109,27 @@ struct CaseResult {
   [[nodiscard]] double availability() const { return operations == 0 ? 0 : static_cast<double>(answered) / static_cast<double>(operations); }
 
   std::vector<Failure> failures;                                     ///< the kept ones, in order of seeds; those that passed show what was caught
-  std::vector<std::string> warnings;                                 ///< what was left out or assumed when the history of a real run was read: of the first run where something was
+  std::vector<Warning> warnings;                                     ///< what was left out or assumed when the history of a real run was read: of the first run where something was
   std::vector<std::string> complaints;                               ///< why the case fails, in words; empty: it passes (see checks.hpp)
   bool simulated_servers = false;                                    ///< as in Case
-  std::vector<std::string> remarks = {};                             ///< what the simulator of servers refused or cannot repeat, each once
+  std::vector<Warning> remarks = {};                                 ///< what the simulator of servers refused or cannot repeat, each once
   StableLatencies stable = {};
   std::vector<RunFigures> figures = {};                              ///< of maelstrom: the first kRunFiguresMax runs
-  [[nodiscard]] bool repeatable() const { return source == Source::simulated || simulated_servers; }
+  [[nodiscard]] bool repeatable() const { return is().has_invariants || simulated_servers; }
+  [[nodiscard]] const SourceTraits& is() const { return traits_of(source); }
   [[nodiscard]] bool passed() const { return complaints.empty(); }
   bool operator==(const CaseResult&) const = default;
 };
+
+/// The result of a case that has no runs yet.
+[[nodiscard]] CaseResult blank_result(const Case& one);
+/// Counts a run: its finding, its verdicts and its figures, but not its latencies.
+void count_run(CaseResult& known, const Run& run);
+/// The key in CaseResult::strongest that a run counts for.
+[[nodiscard]] std::string strength_of(const Run& run);
+
+/// The value of GateResult::interruption for `"stop": "first"`.
+inline constexpr const char* kFirstFailure = "the first failure";
 
 /// What the gate came to.
 struct GateResult {

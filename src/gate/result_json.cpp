@@ -6,9 +6,11 @@
 #include <limits>
 
 #include "src/gate/checks.hpp"
+#include "src/gate/coded_texts.hpp"
 #include "src/gate/result.hpp"
-#include "src/record/members.hpp"
+#include "src/json/members.hpp"
 #include "src/report/json.hpp"
+#include "src/run/ending_json.hpp"
 
 namespace clio::gate {
 namespace {
@@ -68,6 +70,7 @@ Json failure_json(const Failure& failure) {
   if (!failure.remarks.empty()) json["remarks"] = failure.remarks;
   if (!failure.needed_faults.empty()) json["needed_faults"] = failure.needed_faults;
   if (!failure.difference.empty()) json["difference"] = failure.difference;
+  run::add_ending(json, failure.ending);
   return json;
 }
 
@@ -130,9 +133,9 @@ Json case_json(const CaseResult& one) {
   if (one.stable.runs > 0)
     json["stable_latencies"] = {{"runs", one.stable.runs}, {"median_ms_sum", one.stable.median_ms}, {"greatest_ms_sum", one.stable.greatest_ms}};
   for (const RunFigures& run : one.figures) json["figures"].push_back(run_figures_json(run));
-  if (!one.warnings.empty()) json["warnings"] = one.warnings;
+  add_coded_texts(json, "warning", one.warnings);
   if (one.simulated_servers) json["simulated_servers"] = true;
-  if (!one.remarks.empty()) json["remarks"] = one.remarks;
+  add_coded_texts(json, "remark", one.remarks);
   for (const auto& [grade, count] : one.grades) json["findings"][std::string(name_of(grade))] = count;
   for (const auto& [seed, model] : one.weaker) json["weaker"].push_back(Json::array({seed, model}));
   for (const Failure& failure : one.failures) json["failures"].push_back(failure_json(failure));
@@ -245,6 +248,7 @@ Failure read_failure(const Json& json, const std::string& where) {
   failure.shrinking = members.words("shrinking");
   failure.needed_faults = members.texts("needed_faults");
   failure.difference = members.text("difference");
+  failure.ending = run::ending_in(json);
   return failure;
 }
 
@@ -292,7 +296,7 @@ CaseResult read_case(const Json& json, const std::string& where) {
   one.faults = members.words("faults");
   one.source = members.choice<Source>("source", std::array{Source::simulated, Source::processes, Source::command, Source::client, Source::system, Source::server, Source::maelstrom});
   one.simulated_servers = members.truth("simulated_servers", false);
-  one.remarks = members.texts("remarks");
+  one.remarks = with_codes(members.texts("remarks"), members.texts("remark_codes"));
   one.canary = members.yes("canary");
   one.line = members.count("line");
   one.options = members.words("options");
@@ -340,7 +344,7 @@ CaseResult read_case(const Json& json, const std::string& where) {
   one.bytes = members.count("bytes");
   const Json& failures = members.array("failures");
   for (std::size_t i = 0; i < failures.size(); ++i) one.failures.push_back(read_failure(failures[i], place(members.path("failures"), i)));
-  if (members.find("warnings") != nullptr) one.warnings = members.list("warnings");
+  if (members.find("warnings") != nullptr) one.warnings = with_codes(members.list("warnings"), members.texts("warning_codes"));
   one.complaints = members.list("complaints");
   return one;
 }
@@ -370,7 +374,7 @@ std::string result_json(const GateResult& result) {
             {"cases", Json::array()},
             {"weakenings", result.weakenings},
             {"changes", result.changes}};
-  if (!result.warnings.empty()) json["warnings"] = result.warnings;
+  add_coded_texts(json, "warning", with_codes(result.warnings, std::vector<std::string>(result.warnings.size(), "no-effect")));
   if (result.seeds.budget) json["seeds"]["budget_ms"] = result.seeds.budget->count();
   for (const CaseResult& one : result.cases) json["cases"].push_back(case_json(one));
   return json_line(json) + "\n";

@@ -1,4 +1,4 @@
-// One run: made, judged, and what that means for its case.
+// One run: judged, and what that means for its case.
 //
 // Tested by tests/gate/run_test.cpp.
 
@@ -8,35 +8,16 @@
 #include <array>
 #include <cstdio>
 #include <span>
-#include <sstream>
 
-#include "adapters/formats/native/native.hpp"
 #include "adapters/moved_times.hpp"
-#include "checker/history/duration.hpp"
-#include "checker/history/parts.hpp"
 #include "checker/history/updates.hpp"
 #include "checker/measures/write_visibility.hpp"
-#include "checker/support/assert.hpp"
 #include "src/judgement/advice.hpp"
-#include "src/record/history_of_run.hpp"
 #include "src/text/joined.hpp"
 #include "src/text/words.hpp"
 
 namespace clio::gate {
 namespace {
-
-/// Availability and messages are those of the workload. Extra final reads are left out, so that results compare with bases that have none.
-void count(Run& run, const History& history) {
-  run.operations = run.store_run && run.store_run->before_extra_reads ? run.store_run->before_extra_reads->operations : history.size();
-  for (std::size_t i = 0; i < run.operations; ++i) {
-    const auto op = static_cast<OpId>(i);
-    switch (history.status(op)) {
-      case Status::ok: ++run.ok; break;
-      case Status::fail: ++run.failed; break;
-      case Status::unknown: ++run.unknown; break;
-    }
-  }
-}
 
 /// The weakest first, for that is what the evidence is about: its reason stands for the stronger ones too.
 std::string violated_text(std::span<const Model* const> strongest_first) {
@@ -57,19 +38,32 @@ std::string gate_advice(const History& history, const Case& one, std::vector<Ver
   return hard.empty() ? text : text + ". " + joined(hard, " ");
 }
 
-/// Worse findings come first: what is found of a run is the first that holds.
-void conclude(Run& run, const Case& one, std::string invariant, std::string unavailable, const std::string& inapplicable) {
+/// Worse findings come first: what is found of a run is the first that holds. `why_open` continues the names of undecided models.
+void conclude(Run& run, const run::RunRecord& record, const Case& one, const std::string& why_open) {
   std::vector<const Model*> broken;
   std::copy_if(run.violated.begin(), run.violated.end(), std::back_inserter(broken), [&](const Model* model) { return contains(one.expect.keeps, model); });
   std::vector<const Model*> open;
   std::copy_if(run.undecided.begin(), run.undecided.end(), std::back_inserter(open), [&](const Model* model) { return one.expect.asks_about(model); });
   const auto find = [&](Grade grade, std::string what) { run.grade = grade, run.what = std::move(what); };
+  const auto takes_own = [&](Grade grade) {
+    const run::Finding* const own = record.find(grade);
+    if (own != nullptr) find(grade, own->what), run.output = own->output, run.ending = own->ending;
+    return own != nullptr;
+  };
+  const bool validates = one.runs->traits().validates;
+  if (takes_own(Grade::server_exited)) {
+    if (!broken.empty() && !validates) find(Grade::violated, violated_text(broken) + "; " + run.what);
+    return;
+  }
+  run.broken = record.find(Grade::invariant_broken) != nullptr || record.find(Grade::invalid) != nullptr;
   if (!broken.empty()) return find(Grade::violated, violated_text(broken));
-  if (!invariant.empty() && one.expect.invariants) return find(Grade::invariant_broken, "an invariant broke " + invariant);
+  if (one.expect.invariants && (takes_own(Grade::invariant_broken) || takes_own(Grade::invalid))) return;
+  if (validates && (run.broken || takes_own(Grade::undecided) || (one.expect.keeps.empty() && one.expect.caught.empty()))) return;
+  if (!run.history) return find(Grade::not_run, "the models that the subject names cannot be judged: " + record.why_no_history.substr(0, record.why_no_history.find('\n')));
   if (run.ok > 0 && only_failed_updates(*run.history)) return find(Grade::nothing_done, "no write succeeded, so nothing is proved");
   if (run.ok == 0) return find(Grade::nothing_done, run.operations == 0 ? "the run has no operations" : "none of " + counted(run.operations, "operation") + " was answered");
-  if (!unavailable.empty() && one.expect.available) return find(Grade::not_available, "not available again: " + unavailable);
-  if (!open.empty()) return find(Grade::undecided, listed_ids(open) + (inapplicable.empty() ? " could not be decided within the limits" : " could not be judged: " + inapplicable));
+  if (one.expect.available && takes_own(Grade::not_available)) return;
+  if (!open.empty()) return find(Grade::undecided, listed_ids(open) + why_open);
 }
 
 /// Only a run that violates linearizable needs measuring. The answer never changes the run's finding.
@@ -85,13 +79,48 @@ std::optional<LeastBound> staleness_of_run(const Run& run, const Config& config)
   }
 }
 
-}  // namespace
-
-std::uint64_t hash_of(std::string_view bytes) {
-  std::uint64_t hash = 0xcbf29ce484222325u;
-  for (const char byte : bytes) hash = (hash ^ static_cast<unsigned char>(byte)) * 0x100000001b3u;
-  return hash;
+/// Returns what to say of the models that stay undecided.
+std::string decide_models(Run& run, const Case& one, const Config& config) {
+  const History& history = *run.history;
+  const std::span<const Model* const> table = history.transactional() ? transaction_models() : operation_models();
+  std::vector<const Model*>& models = run.judged;
+  models.assign(table.begin(), table.end());
+  for (const auto* asked : {&one.expect.keeps, &one.expect.caught}) {
+    for (const Model* model : *asked) {
+      if (!contains(models, model)) models.push_back(model);
+    }
+  }
+  if (!contains(models, &kEventual) && not_applicable(history, kEventual).empty()) models.push_back(&kEventual);
+  std::stable_sort(models.begin(), models.end(), [](const Model* a, const Model* b) { return weakness(a->id) < weakness(b->id); });
+  run.strength_known = !models.empty();
+  std::string inapplicable;  // why a model that the case speaks of is not for this history
+  std::vector<Verdict> verdicts = check(history, models, check_options(config, false));
+  for (const Verdict& verdict : verdicts) {
+    if (!verdict.applies) {
+      if (!one.expect.asks_about(verdict.model)) continue;
+      inapplicable = verdict.reason;
+    }
+    const bool ranked = verdict.model->change == Change::none;  // the others stand beside the chain of strengths
+    switch (verdict.answer) {
+      case Answer::violated: run.violated.push_back(verdict.model); break;
+      case Answer::unknown:
+        run.undecided.push_back(verdict.model);
+        if (ranked && run.strongest == nullptr) run.strength_known = false;
+        break;
+      case Answer::satisfied:
+        if (ranked && run.strongest == nullptr) run.strongest = verdict.model;
+        if (verdict.model == &kEventual && contains(one.expect.keeps, &kEventual) && history.object() == Object::register_) {
+          run.lost_writes = lost_writes(history).value_or(LostWrites{}).count;
+        }
+        break;
+    }
+  }
+  run.staleness = staleness_of_run(run, config);
+  if (std::none_of(run.undecided.begin(), run.undecided.end(), [&](const Model* model) { return one.expect.asks_about(model); })) return "";
+  return (inapplicable.empty() ? " could not be decided within the limits" : " could not be judged: " + inapplicable) + gate_advice(history, one, std::move(verdicts));
 }
+
+}  // namespace
 
 std::string hex_text(std::uint64_t hash) {
   char text[17];
@@ -117,86 +146,28 @@ std::size_t weakness(std::string_view id) {
   return static_cast<std::size_t>(std::find_if(kOrder.begin(), kOrder.end(), [&](const Model* model) { return model->id == id; }) - kOrder.begin());
 }
 
-History with_bound(History history, const Case& one) {
-  if (one.source != Source::simulated || one.expect.staleness.empty()) return history;
-  const Result<Time, std::string> bound = time_of(duration_of(one.expect.staleness).value(), history.header().time_unit);
-  return bound ? with_staleness(std::move(history), *bound) : std::move(history);  // without a bound the model is not judged
-}
-
-void set_bound(Run& run, const Case& one) {
-  if (!run.history || one.source != Source::simulated || one.expect.staleness.empty()) return;
-  run.history = std::make_shared<const History>(with_bound(sub_history(*run.history, all_operations(*run.history)).history, one));
-}
-
-void judge_run(Run& run, const Case& one, const Config& config) {
-  CLIO_ASSERT(run.history != nullptr);
-  set_bound(run, one);
-  const History& history = *run.history;
-  const std::span<const Model* const> table = history.transactional() ? transaction_models() : operation_models();
-  std::vector<const Model*>& models = run.judged;
-  models.assign(table.begin(), table.end());
-  for (const auto* asked : {&one.expect.keeps, &one.expect.caught}) {
-    for (const Model* model : *asked) {
-      if (!contains(models, model)) models.push_back(model);
-    }
+Run judge_run(const run::RunRecord& record, std::uint64_t seed, const Case& one, const Config& config) {
+  Run run;
+  run.seed = seed;
+  if (const run::Finding* const why = record.why_unfinished()) {
+    run.grade = why->grade, run.what = why->what, run.ending = why->ending;
+    return run;
   }
-  if (!contains(models, &kEventual) && not_applicable(history, kEventual).empty()) models.push_back(&kEventual);
-  std::stable_sort(models.begin(), models.end(), [](const Model* a, const Model* b) { return weakness(a->id) < weakness(b->id); });
-  count(run, history);
-  run.strength_known = !models.empty();
-  std::string inapplicable;  // why a model that the case speaks of is not for this history
-  std::vector<Verdict> verdicts = check(history, models, check_options(config, false));
-  for (const Verdict& verdict : verdicts) {
-    if (!verdict.applies) {
-      if (!one.expect.asks_about(verdict.model)) continue;
-      inapplicable = verdict.reason;
-    }
-    const bool ranked = verdict.model->change == Change::none;  // the others stand beside the chain of strengths
-    switch (verdict.answer) {
-      case Answer::violated: run.violated.push_back(verdict.model); break;
-      case Answer::unknown:
-        run.undecided.push_back(verdict.model);
-        if (ranked && run.strongest == nullptr) run.strength_known = false;
-        break;
-      case Answer::satisfied:
-        if (ranked && run.strongest == nullptr) run.strongest = verdict.model;
-        if (verdict.model == &kEventual && contains(one.expect.keeps, &kEventual) && history.object() == Object::register_) {
-          run.lost_writes = lost_writes(history).value_or(LostWrites{}).count;
-        }
-        break;
-    }
+  static_cast<run::Figures&>(run) = record.figures;
+  run.hash = record.hash, run.history = record.history, run.findings = record.findings;
+  if (!run.history) run.undecided = one.expect.keeps;
+  try {
+    conclude(run, record, one, run.history ? decide_models(run, one, config) : "");
+  } catch (const std::exception& failure) {  // such as that of an object's script
+    if (one.runs->traits().in_memory) throw;
+    return judge_run(run::RunRecord::unfinished(Grade::not_run, std::string("it cannot be judged: ") + failure.what()), seed, one, config);
   }
-  const store::RunResult* made = run.store_run.get();
-  conclude(run, one, made == nullptr ? "" : made->broken, made == nullptr ? "" : made->unavailable, inapplicable);
-  if (run.grade == Grade::undecided) run.what += gate_advice(history, one, std::move(verdicts));
-  run.staleness = staleness_of_run(run, config);
+  return run;
 }
 
 void mark_not_the_same(Run& run) {
   if (run.grade == Grade::passed || run.grade > Grade::not_the_same) run.grade = Grade::not_the_same, run.what.clear();
   run.what += (run.what.empty() ? "" : "; ") + std::string("the same seed gave another run");
-}
-
-Run simulated_run(const Case& one, std::uint64_t seed, bool trace) {
-  store::RunConfig run_config = one.config;
-  run_config.seed = seed;
-  run_config.trace = trace;
-  run_config.stop_when_broken = false;  // what clients make of it is what the models are judged on
-  Run run;
-  run.seed = seed;
-  auto made = std::make_shared<store::RunResult>(store::simulate(run_config));
-  run.history = std::make_shared<const History>(history_of(*made, run_config, header_of(run_config)));
-  std::ostringstream text;
-  CLIO_ASSERT(write_native(*run.history, text).empty());
-  run.hash = hash_of(text.view());
-  const store::RunResult::Count& of_workload = made->before_extra_reads ? made->before_extra_reads->count : made->count;
-  run.messages = of_workload.sent;
-  run.bytes = of_workload.bytes;
-  for (const store::Recorded& operation : made->operations) {
-    if (operation.status == store::Completed::Status::ok && !operation.final_read) run.latencies.push_back(operation.response - operation.call);
-  }
-  run.store_run = std::move(made);
-  return run;
 }
 
 }  // namespace clio::gate

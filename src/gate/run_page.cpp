@@ -29,15 +29,19 @@ Judgement classified(std::string path, const History& history, const Case& one, 
   return judgement;
 }
 
-void add_trace(PageExtras& extras, Result<Trace, InputError> trace) {
+void add_trace(PageExtras& extras, const std::filesystem::path& file, const Judgement& judgement) {
+  if (!std::filesystem::exists(file)) return;
+  Result<Trace, InputError> trace = trace_file(file.string(), judgement.history(), moments_of_violations(judgement, extras.promise));
   if (trace) extras.trace = std::move(trace).value();
   else extras.trace_problem = "line " + std::to_string(trace.error().line) + ": " + trace.error().message;
 }
 
 }  // namespace
 
-void write_page(const Case& one, const Run& run, const Config& config, Evidence& evidence, const std::string& run_folder, const Failure* failure, const SmallRun* small) {
-  if (!run.history || one.source == Source::maelstrom) return;  // that has the page of `clio maelstrom test`
+void write_page(const KeptRun& of, const Failure* failure, const History* smallest) {
+  const auto& [one, config, evidence, run, run_folder, site] = of;
+  const run::Subject::Traits& traits = one.runs->traits();
+  if (!run.history || traits.validates) return;
   const std::string name = one.name() + ", seed " + std::to_string(run.seed);
   std::ostringstream page;
   HtmlReport report(page);
@@ -46,12 +50,13 @@ void write_page(const Case& one, const Run& run, const Config& config, Evidence&
     if (failure != nullptr) extras.failed = failure->what, extras.promise = failure->model;
     return extras;
   };
-  if (small != nullptr) {
+  if (smallest != nullptr) {
     PageExtras extras = extras_of_failure();
     extras.title = name + ": the smallest run that fails like it";
-    extras.account = small->account;
-    const Judgement judgement = classified("smallest.jsonl", small->history, one, config);
-    if (!small->trace.empty()) add_trace(extras, read_trace(small->trace, small->history, moments_of_violations(judgement, extras.promise)));
+    extras.account = failure->chain;
+    if (!failure->cause.empty()) extras.account.insert(extras.account.begin(), failure->cause);
+    const Judgement judgement = classified(traits.smallest.history, *smallest, one, config);
+    add_trace(extras, site.folder / traits.smallest.trace, judgement);
     report.add(judgement, extras);
   }
   PageExtras extras = extras_of_failure();
@@ -59,12 +64,7 @@ void write_page(const Case& one, const Run& run, const Config& config, Evidence&
   if (failure != nullptr && !failure->difference.empty()) extras.account = {failure->difference};
   const History kept = as_kept(*run.history);
   const Judgement judgement = classified("history.jsonl", kept, one, config);
-  const std::vector<Time> moments = moments_of_violations(judgement, extras.promise);
-  if (run.store_run) {
-    if (!run.store_run->trace.empty()) add_trace(extras, read_trace(store::json_lines(run.store_run->trace), *run.history, moments));
-  } else if (const std::string beside = trace_beside((evidence.folder() / run_folder / "history.jsonl").string()); !beside.empty()) {
-    add_trace(extras, trace_file(beside, *run.history, moments));
-  }
+  add_trace(extras, trace_beside((site.folder / "history.jsonl").string()), judgement);
   extras.figures = figures_of(judgement, extras.trace);
   report.add(judgement, extras);
   report.finish();

@@ -13,6 +13,7 @@
 #include "src/gate/config.hpp"
 #include "src/record/settings.hpp"
 #include "src/store/catalogue/catalogue.hpp"
+#include "src/subjects/included_store.hpp"
 
 namespace clio::gate {
 namespace {
@@ -96,14 +97,17 @@ void set(store::RunConfig& config, const std::vector<Set>& settings) {
   for (const Set& one : settings) set(config, one.setting, one.value);
 }
 
-Case case_of(const store::Entry& protocol, const std::string& what) {
-  return {.subject = std::string(protocol.id) + ", " + what, .workload = {}, .faults = {}, .config = asked(protocol), .command = {}, .format = {}, .expect = {}};
+Case case_of(const store::RunConfig& config, const std::string& what) {
+  CLIO_ASSERT(!contradiction_in(config));
+  return {.subject = std::string(config.protocol->id) + ", " + what, .runs = std::make_shared<run::IncludedStore>(config)};
 }
 
-void promise(Case& one) {
-  const store::Promise said = one.config.protocol->promise(one.config.options, one.config.reads);
+Case promising(const store::RunConfig& config, const std::string& what) {
+  const store::Promise said = config.protocol->promise(config.protocol_options(), config.reads);
+  Case one = case_of(config, what);
   one.expect.keeps = models_called(said.keeps);
   one.expect.caught = models_called(said.caught);
+  return one;
 }
 
 /// What is rare under the usual conditions is caught under those of a variant.
@@ -118,30 +122,33 @@ Config self_test(std::uint64_t seeds) {
   config.keep_failing = 3, config.keep_sampled = 0;
   for (const store::Entry* protocol : store::protocols()) {
     for (const store::Reads reads : protocol->reads) {
-      Case one = case_of(*protocol, "reads " + std::string(name_of(reads)));
-      one.config.reads = reads;
-      promise(one);
+      store::RunConfig run = asked(*protocol);
+      run.reads = reads;
+      Case one = promising(run, "reads " + std::string(name_of(reads)));
       std::erase_if(one.expect.caught, [&](const Model* model) { return left_to_a_variant(*protocol, model->id); });
       config.cases.push_back(std::move(one));
     }
     for (const Variant& variant : variants()) {
       if (variant.protocol != protocol->id) continue;
-      Case one = case_of(*protocol, std::string(variant.name));
-      set(one.config, variant.settings);
-      promise(one);
+      store::RunConfig run = asked(*protocol);
+      set(run, variant.settings);
+      Case one = promising(run, std::string(variant.name));
       one.expect.caught = models_called(variant.caught);
       if (variant.name == "nobody fails") one.expect.keeps = {&kLinearizable};  // what the protocol's table of promises says of failures does not apply
       config.cases.push_back(std::move(one));
     }
     for (const store::Mutant& mutant : protocol->mutants) {
-      Case one = case_of(*protocol, std::string(mutant.name));
+      store::RunConfig run = asked(*protocol);
+      std::string condition;
       for (const Bringing& bringing : kBringingOut) {
         if (bringing.protocol != protocol->id || bringing.mutant != mutant.name) continue;
-        set(one.config, bringing.condition->settings);
-        one.faults = bringing.condition->name;
+        set(run, bringing.condition->settings);
+        condition = bringing.condition->name;
       }
-      one.config.reads = mutant.reads;
-      one.config.options.mutant = mutant.name;
+      run.reads = mutant.reads;
+      run.options.mutant = mutant.name;
+      Case one = case_of(run, std::string(mutant.name));
+      one.faults = condition;
       one.canary = true;
       one.expect.caught = {model_named(mutant.breaks)};
       one.expect.invariants = one.expect.available = false;

@@ -11,9 +11,11 @@
 #include "adapters/json/shallow_json.hpp"
 #include "checker/history/user_object.hpp"
 #include "checker/models/catalogue.hpp"
+#include "src/gate/coded_texts.hpp"
 #include "src/gate/evidence.hpp"
-#include "src/record/members.hpp"
+#include "src/json/members.hpp"
 #include "src/report/json.hpp"
+#include "src/run/ending_json.hpp"
 
 namespace clio::gate {
 namespace {
@@ -37,7 +39,9 @@ Made made_of(const Json& json, const Config& config) {
   Made made;
   made.which = json.at("case");
   const Case& one = config.cases.at(made.which);
-  made.twice = json.at("twice"), made.broken = json.at("broken"), made.warnings = json.at("warnings");
+  made.twice = json.at("twice"), made.run.broken = json.at("broken");
+  made.warnings = with_codes(json.at("warnings"), json.value("warning_codes", std::vector<std::string>()));
+  made.run.ending = run::ending_in(json);
   for (const Json& bucket : json.at("latency")) made.latency.add(bucket.at(0), bucket.at(1));
   Run& run = made.run;
   run.seed = json.at("seed");
@@ -53,13 +57,13 @@ Made made_of(const Json& json, const Config& config) {
   if (json.contains("staleness")) run.staleness = read_least_bound(json.at("staleness"), "staleness");
   if (json.contains("lost_writes")) run.lost_writes = json.at("lost_writes");
   if (json.contains("stable_ms")) run.stable = {.runs = 1, .median_ms = json["stable_ms"].at(0), .greatest_ms = json["stable_ms"].at(1)};
-  if (one.source != Source::simulated) made.elsewhere = json.at("folder").get<std::string>();
+  if (!one.runs->traits().in_memory) made.elsewhere = json.at("folder").get<std::string>();
   return made;
 }
 
 std::string hash_of_objects(const Config& config) {
   std::string scripts;
-  for (const Case& one : config.cases) scripts += one.object ? one.object->source() : "";
+  for (const Case& one : config.cases) scripts += one.runs->reading().object ? one.runs->reading().object->source() : "";
   return hex_text(hash_of(scripts));
 }
 
@@ -80,7 +84,7 @@ class DueRuns {
     if (none() || made.which != which() || made.run.seed != seed()) return false;
     Expectation& left = uncaught_[made.which];
     std::erase_if(left.caught, [&](const Model* model) { return contains(made.run.violated, model); });
-    left.breaks_invariant = left.breaks_invariant && !made.broken;
+    left.breaks_invariant = left.breaks_invariant && !made.run.broken;
     const Case& one = config_.cases[made.which];
     over_[made.which] = (one.canary && left.caught.empty() && !left.breaks_invariant) || ends_its_case(one, made.run);
     ++next_;
@@ -110,8 +114,9 @@ Seeds seeds_of(const Shard& shard, const Seeds& all) {
 
 std::string line_of(const Made& made, const Config& config) {
   const Run& run = made.run;
-  Json json{{"case", made.which}, {"seed", run.seed},    {"twice", made.twice}, {"broken", made.broken}, {"finding", name_of(run.grade)},
-            {"what", run.what},   {"output", run.output}};
+  Json json{
+      {"case", made.which}, {"seed", run.seed},    {"twice", made.twice}, {"broken", made.run.broken}, {"finding", name_of(run.grade)},
+      {"what", run.what},   {"output", run.output}};
   json.update({{"violated", ids_of(run.violated)},
                {"undecided", ids_of(run.undecided)},
                {"judged", ids_of(run.judged)},
@@ -127,10 +132,12 @@ std::string line_of(const Made& made, const Config& config) {
   if (run.staleness) json["staleness"] = least_bound_json(*run.staleness);
   if (run.lost_writes > 0) json["lost_writes"] = run.lost_writes;
   if (run.stable.runs > 0) json["stable_ms"] = Json::array({run.stable.median_ms, run.stable.greatest_ms});
-  json["warnings"] = made.warnings;
+  run::add_ending(json, run.ending);
+  json["warnings"] = Json::array();
+  add_coded_texts(json, "warning", made.warnings);
   json["latency"] = Json::array();
   for (const auto& [upper, count] : made.latency.buckets()) json["latency"].push_back(Json::array({upper, count}));
-  if (config.cases[made.which].source != Source::simulated) json["folder"] = made.folder;
+  if (!config.cases[made.which].runs->traits().in_memory) json["folder"] = made.folder;
   return json_line(json);
 }
 

@@ -20,13 +20,12 @@ namespace clio::gate {
 
 /// What the gate counts of a run. A shard's file has a line for each; whoever merges shards reads them as if it had made the runs itself.
 struct Made {
-  std::size_t which = 0;              ///< the case
-  bool skipped = false;               ///< its case needs no more runs
-  bool twice = false;                 ///< it was made again and compared
-  bool broken = false;                ///< an invariant broke
-  std::string folder;                 ///< of a real run: where its files are, below the gate's folder
-  std::filesystem::path elsewhere;    ///< or below a shard's
-  std::vector<std::string> warnings;  ///< of the history that a command wrote, or the remarks of the simulator
+  std::size_t which = 0;            ///< the case
+  bool skipped = false;             ///< its case needs no more runs
+  bool twice = false;               ///< it was made again and compared
+  std::string folder;               ///< of a real run: where its files are, below the gate's folder
+  std::filesystem::path elsewhere;  ///< or below a shard's
+  std::vector<Warning> warnings;    ///< of the history that a command wrote, or the remarks of the simulator
   Distribution latency;
   Run run;
 };
@@ -34,7 +33,7 @@ struct Made {
 /// Whether the run could not be simulated, or `clio maelstrom test` could not make it. Later seeds would only repeat the message, so its
 /// case ends with it.
 [[nodiscard]] inline bool ends_its_case(const Case& one, const Run& run) {
-  return (one.simulated_servers || one.source == Source::maelstrom) && run.grade == Grade::not_run;
+  return (one.simulated_servers() || one.runs->traits().validates) && run.grade == Grade::not_run;
 }
 
 /// A shard's file (FOLDER/shard.jsonl): a header, a line for each run, and an end.

@@ -13,7 +13,7 @@
 #include "checker/explain/describe.hpp"
 #include "checker/history/duration.hpp"
 #include "checker/measures/least_staleness.hpp"
-#include "src/record/members.hpp"
+#include "src/json/members.hpp"
 
 namespace clio::gate {
 namespace {

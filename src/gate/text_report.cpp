@@ -135,7 +135,7 @@ std::string text_report(const GateResult& result, std::size_t width, const Palet
   }
   std::vector<std::string> complaints, warnings;
   for (const CaseResult& one : result.cases) {
-    for (const std::string& warning : one.warnings) warnings.push_back(one.name + ": " + warning);
+    for (const Warning& warning : one.warnings) warnings.push_back(one.name + ": " + warning.text);
     for (const std::string& complaint : complaints_of(one)) complaints.push_back(one.name + ": " + complaint);
   }
   text += list("warnings:", warnings_of(result), width) + list("when histories were read:", warnings, width) + list("why the gate fails:", complaints, width) + list("weaker than the base:", result.weakenings, width) +

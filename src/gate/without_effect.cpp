@@ -2,41 +2,22 @@
 #include "src/gate/without_effect.hpp"
 
 #include <algorithm>
-#include <array>
 #include <map>
 #include <nlohmann/json.hpp>
 #include <string_view>
-#include <utility>
 
 #include "adapters/names/names.hpp"
-#include "src/gate/deployment.hpp"
-#include "src/record/client_run.hpp"
-#include "src/record/members.hpp"
-#include "src/record/system_run.hpp"
-#include "src/store/catalogue/catalogue.hpp"
+#include "src/json/members.hpp"
+#include "src/record/settings.hpp"
 
 namespace clio::gate {
 namespace {
 
-/// Settings that only one protocol looks at.
-constexpr std::array<std::pair<std::string_view, std::string_view>, 8> kSettingsOfOneProtocol{{{"read-quorum", "quorum"},
-                                                                                               {"write-quorum", "quorum"},
-                                                                                               {"when", "read-only-replicas"},
-                                                                                               {"what", "read-only-replicas"},
-                                                                                               {"time-to-live", "read-only-replicas"},
-                                                                                               {"concurrent", "causal"},
-                                                                                               {"approach", "paxos"},
-                                                                                               {"back-off", "paxos"}}};
-
-bool takes_setting(const Case& one, std::string_view setting) {
-  const auto is_it = [&](std::string_view name) { return names::plain_word(name) == names::plain_word(setting); };
-  const auto among = [&](const auto& settings) { return std::any_of(settings.begin(), settings.end(), is_it); };
-  if (asks_deployment(one) && setting == "reads") return true;
-  if (one.source == Source::client) return among(kClientSettings);
-  if (one.source == Source::server && is_it("reads")) return false;
-  if (one.has_servers()) return among(kClientSettings) || among(kServerSettings);
-  return std::all_of(kSettingsOfOneProtocol.begin(), kSettingsOfOneProtocol.end(),
-                     [&](const auto& entry) { return !is_it(entry.first) || entry.second == one.config.protocol->id; });
+/// The configuration may spell a setting in several ways.
+bool takes_setting(const Case& one, std::string_view name) {
+  return std::any_of(settings().begin(), settings().end(), [&](const Setting& setting) {
+    return names::plain_word(setting.name) == names::plain_word(name) && one.runs->takes(setting.name);
+  });
 }
 
 /// Finds a member in any spelling that the configuration's reader accepts.
@@ -66,7 +47,7 @@ std::vector<std::string> parts_without_effect(const nlohmann::ordered_json& conf
              "no subject gets it, so the gate says nothing about these faults (a command or a client never gets faults)");
   }
   for (const auto& workload : object_in(configuration, "workloads").items()) {
-    const auto runs_it = [&](const Case& one) { return one.source != Source::command && one.workload == workload.key(); };
+    const auto runs_it = [&](const Case& one) { return one.workload == workload.key(); };
     if (no_case(runs_it)) {
       report("workloads." + workload.key(),
              workload.value().is_string() ? "no maelstrom subject gets it" : "no subject gets it (a command never gets a workload)");
@@ -86,9 +67,9 @@ std::vector<std::string> parts_without_effect(const nlohmann::ordered_json& conf
     }
   }
 
-  const auto simulated = [](const Case& one) { return one.source == Source::simulated; };
+  const auto simulated = [](const Case& one) { return one.runs->traits().in_memory; };
   const auto& limits = object_in(configuration, "limits");
-  const bool none_repeats = no_case([](const Case& one) { return one.repeatable(); });
+  const bool none_repeats = no_case([](const Case& one) { return one.runs->traits().repeats; });
   if (none_repeats && Members(configuration, "").ratio("run_twice", 0) > 0) report("run_twice", "only simulated runs are repeated");
   if (none_repeats && member_in(limits, "shrink")) report("limits.shrink", "only simulated runs are shrunk");
   if (std::all_of(cases.begin(), cases.end(), simulated) && member_in(limits, "run"))

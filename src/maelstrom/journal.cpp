@@ -1,42 +1,13 @@
 #include "src/maelstrom/journal.hpp"
 
-#include "src/store/run/trace.hpp"
-
 namespace clio::maelstrom {
 namespace {
 
 /// Later messages are written without their bodies.
 constexpr std::uint64_t kTracedBodyBytesMax = std::uint64_t{1} << 30;
 
-struct TracedNumber {
-  std::string_view name;
-  std::uint64_t value;
-};
-/// An empty text is left out.
-struct TracedText {
-  std::string_view name, value;
-};
-struct TracedBody {
-  std::string_view json;
-  std::uint64_t& total;
-};
-
-std::string& begin_member(std::string& line, std::string_view name) { return line.append(",\"").append(name).append("\":"); }
-void add_member(std::string& line, const TracedNumber& number) { begin_member(line, number.name) += std::to_string(number.value); }
-void add_member(std::string& line, const TracedText& text) {
-  if (!text.value.empty()) begin_member(line, text.name) += store::json_string(text.value);
-}
-void add_member(std::string& line, const TracedBody& body) {
-  body.total += body.json.size();
-  if (body.total <= kTracedBodyBytesMax) begin_member(line, "body") += body.json;
-}
-void add_member(std::string& line, const Journal::Link& link) {
-  for (const TracedNumber& number : {TracedNumber{"from", link.from}, {"to", link.to}, {"number", link.number}}) add_member(line, number);
-}
-void add_member(std::string& line, const Journal::Operation& operation) {
-  add_member(line, TracedNumber{"session", operation.worker});
-  add_member(line, TracedNumber{"request", operation.number});
-}
+run::Token token_of(const Journal::Operation& operation) { return {run::session_at(operation.worker), operation.number}; }
+std::string type_or_none(std::string_view type) { return std::string(type.empty() ? "(no type)" : type); }
 
 }  // namespace
 
@@ -44,40 +15,36 @@ Journal::Journal(const Runtime& runtime, const std::filesystem::path& file) : ru
   if (wanted_) file_.open(file, std::ios::binary);
 }
 
-template <class... Members>
-void Journal::write(std::string_view event, const Members&... members) {
+void Journal::write(run::TraceEvent event, std::string_view body) {
   if (!wanted_) return;
-  line_.assign("{\"at\":").append(std::to_string(runtime_.now())).append(",\"event\":\"").append(event) += '"';
-  (add_member(line_, members), ...);
-  file_ << (line_ += "}\n");
+  event.at = runtime_.now();
+  if ((body_bytes_ += body.size()) <= kTracedBodyBytesMax) event.body = body;
+  file_ << json_of(event) << '\n';
 }
 
-void Journal::named(std::size_t node, std::string_view name) { write("named", TracedNumber{"node", node}, TracedText{"text", name}); }
-
-void Journal::sent(const Link& link, std::string_view type, std::string_view body) {
-  write("sent", link, TracedText{"message", type.empty() ? "(no type)" : type}, TracedBody{body, body_bytes_});
-}
-void Journal::delivered(const Link& link) { write("delivered", link); }
-void Journal::dropped(const Link& link, std::string_view because) { write("dropped", link, TracedText{"because", because}); }
-
-void Journal::invoked(const Operation& operation, std::string_view text) {
-  write("invoked", TracedNumber{"operation", operation.number}, operation, TracedText{"command", text});
-}
-void Journal::completed(const Operation& operation, std::string_view status) {
-  write("completed", TracedNumber{"operation", operation.number}, operation, TracedText{"status", status});
-}
-void Journal::asked(const Operation& operation, std::size_t node, std::string_view type, std::string_view body) {
-  write("asked", TracedNumber{"node", node}, operation, TracedText{"command", type}, TracedBody{body, body_bytes_});
-}
-void Journal::answered(const Operation& operation, std::size_t node, std::string_view type, std::string_view body) {
-  write("answered", TracedNumber{"node", node}, operation, TracedText{"answer", type.empty() ? "(no type)" : type},
-        TracedBody{body, body_bytes_});
+void Journal::of_node(What what, std::size_t node, std::string_view text) {
+  write({.what = what, .node = run::node_at(node), .text = std::string(text)});
 }
 
-void Journal::fault(std::string_view text, bool begins) { write(begins ? "fault" : "healed", TracedText{"fault", text}); }
-void Journal::started(std::size_t node) { write("started", TracedNumber{"node", node}); }
-void Journal::stopped(std::size_t node, std::string_view how) { write("stopped", TracedNumber{"node", node}, TracedText{"text", how}); }
-void Journal::logged(std::size_t node, std::string_view line) { write("logged", TracedNumber{"node", node}, TracedText{"text", line}); }
+void Journal::of_link(What what, const Link& link, std::string_view text, std::string_view body) {
+  const bool received = what == What::delivered;
+  write({.what = what,
+         .node = run::node_at(received ? link.to : link.from),
+         .peer = run::node_at(received ? link.from : link.to),
+         .message = link.number,
+         .text = received ? "" : type_or_none(text)},
+        body);
+}
+
+void Journal::of_operation(What what, const Operation& operation, std::string_view text) {
+  write({.what = what, .token = token_of(operation), .operation = operation.number, .text = std::string(text)});
+}
+
+void Journal::of_request(What what, const Operation& operation, std::size_t node, std::string_view type, std::string_view body) {
+  write({.what = what, .node = run::node_at(node), .token = token_of(operation), .text = type_or_none(type)}, body);
+}
+
+void Journal::fault(std::string_view text, bool begins) { write({.what = begins ? What::fault : What::healed, .text = std::string(text)}); }
 
 bool Journal::finish() { return !wanted_ || file_.flush().good(); }
 

@@ -2,6 +2,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -25,7 +26,8 @@ struct Mistake {
   /// What was found, what was expected and what to do. It follows the node's name: "wrote a line that is not JSON: ...". Further lines
   /// quote the node's output.
   std::string text;
-  std::size_t count = 1;  ///< how often the node made this kind of mistake
+  std::size_t count = 1;                   ///< how often the node made this kind of mistake
+  std::optional<run::Ending> ending = {};  ///< of a node that exited
 
   /// "n1, in line 3 of its output, wrote ...".
   [[nodiscard]] std::string sentence() const;

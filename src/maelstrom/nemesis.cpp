@@ -22,7 +22,7 @@ using NodePlaces = std::vector<std::size_t>;
 /// For each receiver, whether it hears each sender.
 using Hearing = std::vector<std::vector<bool>>;
 
-NodePlaces shuffled_nodes(std::size_t count, store::Random& random) {
+NodePlaces shuffled_nodes(std::size_t count, run::Random& random) {
   NodePlaces nodes(count);
   std::iota(nodes.begin(), nodes.end(), 0);
   for (std::size_t i = count; i > 1; --i) std::swap(nodes[i - 1], nodes[random.below(i)]);
@@ -40,7 +40,7 @@ Hearing two_sides(const NodePlaces& order, std::size_t apart) {
 
 /// Every node hears a majority. Up to five nodes hear their neighbours in a ring; with two or three, that makes links that work one way.
 /// More nodes are linked in pairs, those with the fewest links first.
-Hearing overlapping_majorities(const NodePlaces& order, store::Random& random) {
+Hearing overlapping_majorities(const NodePlaces& order, run::Random& random) {
   const std::size_t count = order.size(), majority = count / 2 + 1;
   Hearing hears(count, std::vector<bool>(count));
   if (count <= 5) {
@@ -62,28 +62,28 @@ Hearing overlapping_majorities(const NodePlaces& order, store::Random& random) {
   }
 }
 
-Fault drawn_fault(Nemesis kind, std::size_t count, store::Random& random) {
+Fault drawn_fault(Fault::Kind kind, std::size_t count, run::Random& random) {
   Fault fault{.kind = kind};
   const NodePlaces order = shuffled_nodes(count, random);
   const std::uint64_t shape = random.below(4);
-  if (kind == Nemesis::partition) {
+  if (kind == Fault::Kind::partition) {
     const std::size_t apart[] = {1, (count - 1) / 3, count / 2};
     const Hearing hears = shape < std::size(apart) ? two_sides(order, apart[shape]) : overlapping_majorities(order, random);
     for (std::size_t from = 0; from < count; ++from) {
       for (std::size_t to = 0; to < count; ++to) {
-        if (!hears[to][from]) fault.blocked.emplace_back(from, to);
+        if (!hears[to][from]) fault.blocked.emplace_back(run::node_at(from), run::node_at(to));
       }
     }
-  } else if (kind == Nemesis::loss || kind == Nemesis::duplication) {
+  } else if (kind == Fault::Kind::loss || kind == Fault::Kind::duplication) {
     constexpr double kRatios[] = {0.05, 0.1, 0.25, 0.5};
     fault.ratio = kRatios[shape];
   } else {
     const std::size_t hit[] = {1, std::max<std::size_t>(1, (count - 1) / 2), count / 2 + 1, count};
-    fault.nodes.assign(order.begin(), order.begin() + static_cast<std::ptrdiff_t>(hit[shape]));
+    for (std::size_t i = 0; i < hit[shape]; ++i) fault.nodes.push_back(run::node_at(order[i]));
     std::sort(fault.nodes.begin(), fault.nodes.end());
     // From 64 ms to about a minute; each doubling is as likely as the next.
     const Micros size = Micros{64} << random.below(10);
-    if (kind == Nemesis::clock) fault.jump = random.between(size, 2 * size) * kMillisecond * (random.chance(0.5) ? 1 : -1);
+    if (kind == Fault::Kind::clock) fault.amount = random.between(size, 2 * size) * kMillisecond * (random.chance(0.5) ? 1 : -1);
   }
   return fault;
 }
@@ -93,7 +93,8 @@ std::vector<NodePlaces> heard_nodes(const Fault& partition, std::size_t count) {
   std::vector<NodePlaces> heard(count);
   for (std::size_t to = 0; to < count; ++to) {
     for (std::size_t from = 0; from < count; ++from) {
-      if (!std::binary_search(partition.blocked.begin(), partition.blocked.end(), std::pair(from, to))) heard[to].push_back(from);
+      if (!std::binary_search(partition.blocked.begin(), partition.blocked.end(), std::pair(run::node_at(from), run::node_at(to))))
+        heard[to].push_back(from);
     }
   }
   return heard;
@@ -110,8 +111,9 @@ std::vector<NodePlaces> sides_of(const std::vector<NodePlaces>& heard) {
   return sides;
 }
 
-std::string node_names(const NodePlaces& nodes, const Test& test) {
-  return joined(nodes, " ", [&](std::size_t node) { return test.nodes[node]; });
+template <class Node>
+std::string node_names(const std::vector<Node>& nodes, const Test& test) {
+  return joined(nodes, " ", [&](Node node) { return test.nodes[static_cast<std::size_t>(node)]; });
 }
 
 std::string partition_text(const Fault& fault, const Test& test) {
@@ -131,7 +133,7 @@ std::string partition_text(const Fault& fault, const Test& test) {
 NemesisEvent partition_event(const Fault& fault, const Test& test) {
   const std::size_t count = test.nodes.size();
   std::vector<std::vector<std::string>> unheard(count);
-  for (const auto& [from, to] : fault.blocked) unheard[to].push_back(string_literal(test.nodes[from]));
+  for (const auto& [from, to] : fault.blocked) unheard[index(to)].push_back(string_literal(test.nodes[index(from)]));
   std::vector<std::string> grudges;
   for (std::size_t node = 0; node < count; ++node) {
     if (!unheard[node].empty()) grudges.push_back(string_literal(test.nodes[node]) + " #{" + joined(unheard[node], " ") + "}");
@@ -148,15 +150,15 @@ NemesisEvent partition_event(const Fault& fault, const Test& test) {
 }  // namespace
 
 std::vector<Fault> faults_of(const Test& test) {
-  if (test.scenario) return test.scenario->faults;
+  if (test.scenario) return *test.scenario->schedule;
   std::vector<Fault> faults;
   for (std::size_t number = 0; number < std::size(kNemesisNames); ++number) {
-    const auto kind = static_cast<Nemesis>(number);
+    const auto kind = kNemeses[number];
     if (std::find(test.nemeses.begin(), test.nemeses.end(), kind) == test.nemeses.end()) continue;
-    store::Random random = test.random(Test::Stream::faults).fork(number);
+    run::Random random = test.random(Test::Stream::faults).fork(number);
     const auto gap = [&] { return random.between(1, 2 * test.nemesis_interval); };
     // Maelstrom's first partition begins at once. The other faults would find nothing to break yet.
-    Micros at = kind == Nemesis::partition ? 0 : random.between(0, std::min(2 * test.nemesis_interval, test.time_limit / 2));
+    Micros at = kind == Fault::Kind::partition ? 0 : random.between(0, std::min(2 * test.nemesis_interval, test.time_limit / 2));
     while (at < test.time_limit) {
       Fault fault = drawn_fault(kind, test.nodes.size(), random);
       fault.at = at;
@@ -170,34 +172,33 @@ std::vector<Fault> faults_of(const Test& test) {
 }
 
 std::string text_of(const Fault& fault, const Test& test) {
-  const std::string kind(name_of(fault.kind));
+  const std::string kind(nemesis_name(fault.kind));
   switch (fault.kind) {
-    case Nemesis::partition: return partition_text(fault, test);
-    case Nemesis::loss:
-    case Nemesis::duplication: return kind + " of " + short_decimals(100 * fault.ratio, 2) + " % of the messages";
-    case Nemesis::clock:
-      return "clock of " + node_names(fault.nodes, test) + " " + duration_text(std::chrono::microseconds(std::abs(fault.jump))) +
-             (fault.jump < 0 ? " behind" : " ahead");
-    case Nemesis::kill:
-    case Nemesis::pause: break;
+    case Fault::Kind::partition: return partition_text(fault, test);
+    case Fault::Kind::loss:
+    case Fault::Kind::duplication: return kind + " of " + short_decimals(100 * fault.ratio, 2) + " % of the messages";
+    case Fault::Kind::clock:
+      return "clock of " + node_names(fault.nodes, test) + " " + duration_text(std::chrono::microseconds(std::abs(fault.amount))) +
+             (fault.amount < 0 ? " behind" : " ahead");
+    default: break;
   }
   return kind + " " + node_names(fault.nodes, test);
 }
 
 NemesisEvent event_of(const Fault& fault, bool begins, const Test& test) {
-  const std::string nodes = "[" + joined(fault.nodes, " ", [&](std::size_t node) { return string_literal(test.nodes[node]); }) + "]";
+  const std::string nodes = "[" + joined(fault.nodes, " ", [&](run::Node node) { return string_literal(test.nodes[index(node)]); }) + "]";
   const std::string ratio = begins ? short_decimals(fault.ratio, 4) : "nil";
   const auto alike = [](std::string_view f, const std::string& value) { return NemesisEvent{f, value, value}; };
   switch (fault.kind) {
-    case Nemesis::partition: return begins ? partition_event(fault, test) : NemesisEvent{"stop-partition", "nil", ":network-healed"};
-    case Nemesis::kill: return alike(begins ? "kill" : "start", nodes);
-    case Nemesis::pause: return alike(begins ? "pause" : "resume", nodes);
-    case Nemesis::loss: return alike(begins ? "start-loss" : "stop-loss", ratio);
-    case Nemesis::duplication: return alike(begins ? "start-duplication" : "stop-duplication", ratio);
-    case Nemesis::clock: break;
+    case Fault::Kind::partition: return begins ? partition_event(fault, test) : NemesisEvent{"stop-partition", "nil", ":network-healed"};
+    case Fault::Kind::crash: return alike(begins ? "kill" : "start", nodes);
+    case Fault::Kind::pause: return alike(begins ? "pause" : "resume", nodes);
+    case Fault::Kind::loss: return alike(begins ? "start-loss" : "stop-loss", ratio);
+    case Fault::Kind::duplication: return alike(begins ? "start-duplication" : "stop-duplication", ratio);
+    default: break;
   }
   if (!begins) return alike("reset-clock", nodes);
-  return alike("bump-clock", "{:nodes " + nodes + ", :ms " + std::to_string(fault.jump / kMillisecond) + "}");
+  return alike("bump-clock", "{:nodes " + nodes + ", :ms " + std::to_string(fault.amount / kMillisecond) + "}");
 }
 
 }  // namespace clio::maelstrom

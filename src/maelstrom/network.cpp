@@ -27,8 +27,8 @@ bool involves_client(const Network& network, const Message& message) {
 
 Network::Network(Runtime& runtime, const Test& test, Journal& journal, Echo echo)
     : runtime_(runtime), test_(test), journal_(journal), echo_(echo) {
-  for (const std::string& node : test.nodes) journal_.named(add(node, {}), node);
-  for (const std::string_view service : kServiceNames) journal_.named(add(std::string(service), {}), service);
+  for (const std::string& node : test.nodes) journal_.of_node(Journal::What::named, add(node, {}), node);
+  for (const std::string_view service : kServiceNames) journal_.of_node(Journal::What::named, add(std::string(service), {}), service);
 }
 
 Address Network::add(std::string name, Receiver receiver) {
@@ -73,20 +73,20 @@ std::string Network::commonest_type() const {
 void Network::carry(Message message, bool duplicate) {
   const Address writer = message.writer();
   Link& link = links_[{writer, message.to}];
-  store::Random random = test_.random(Test::Stream::network).fork(writer).fork(message.to).fork(++link.sent);
+  run::Random random = test_.random(Test::Stream::network).fork(writer).fork(message.to).fork(++link.sent);
   const bool of_client = involves_client(*this, message);
   const bool between_nodes = is_node(message.from) && is_node(message.to) && message.from != message.to;
 
   std::optional<Journal::Link> traced;
   if (!is_client(writer) && !is_client(message.to)) {
     traced = {.from = writer, .to = message.to, .number = link.sent};
-    journal_.sent(*traced, message.type, message.body);
+    journal_.of_link(Journal::What::sent, *traced, message.type, message.body);
   }
-  if (between_nodes && !duplicate && happens(Nemesis::loss, random.fork(1))) {
-    if (traced) journal_.dropped(*traced, "loss");
+  if (between_nodes && !duplicate && happens(Fault::Kind::loss, random.fork(1))) {
+    if (traced) journal_.of_link(Journal::What::dropped, *traced, "loss");
     return;
   }
-  const bool again = between_nodes && !duplicate && happens(Nemesis::duplication, random.fork(2));
+  const bool again = between_nodes && !duplicate && happens(Fault::Kind::duplication, random.fork(2));
 
   Micros due = runtime_.now() + (runtime_.kind() == RuntimeKind::sim ? random.between(kTransitMin, kTransitMax) : 0);
   if (!of_client) due += latency(random);
@@ -103,7 +103,7 @@ void Network::carry(Message message, bool duplicate) {
   runtime_.at(due, [this, message = std::move(message), traced] { arrive(message, traced); });
 }
 
-Micros Network::latency(store::Random& random) const {
+Micros Network::latency(run::Random& random) const {
   const Micros mean_ms = test_.latency / kMillisecond;
   switch (test_.latency_distribution) {
     case LatencyDistribution::constant: break;
@@ -114,26 +114,28 @@ Micros Network::latency(store::Random& random) const {
   return test_.latency;
 }
 
-bool Network::happens(Nemesis kind, store::Random random) const {
+bool Network::happens(Fault::Kind kind, run::Random random) const {
   return std::any_of(faults_.begin(), faults_.end(),
                      [&](const Fault* fault) { return fault->kind == kind && random.chance(fault->ratio); });
 }
 
 bool Network::blocked(const Message& message) const {
   return std::any_of(faults_.begin(), faults_.end(), [&](const Fault* fault) {
-    return std::binary_search(fault->blocked.begin(), fault->blocked.end(), std::pair(message.from, message.to));
+    return std::binary_search(fault->blocked.begin(), fault->blocked.end(),
+                              std::pair(run::node_at(message.from), run::node_at(message.to)));
   });
 }
 
 void Network::arrive(const Message& message, const std::optional<Journal::Link>& traced) {
   const Receiver& receiver = endpoints_[message.to].receiver;
   if (blocked(message) || !receiver) {
-    if (traced) journal_.dropped(*traced, receiver ? "partition" : "the node is down");
+    if (traced) journal_.of_link(Journal::What::dropped, *traced, receiver ? "partition" : "the node is down");
     return;
   }
   if (echo_.received != nullptr) *echo_.received << ":recv " << envelope(message) << '\n';
   const bool taken = receiver(message);
-  if (traced) taken ? journal_.delivered(*traced) : journal_.dropped(*traced, "the node is down");
+  if (traced)
+    taken ? journal_.of_link(Journal::What::delivered, *traced) : journal_.of_link(Journal::What::dropped, *traced, "the node is down");
   if (taken) ++(involves_client(*this, message) ? traffic_.clients : traffic_.servers).received;
 }
 

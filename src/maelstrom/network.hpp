@@ -14,6 +14,7 @@
 
 #include "src/maelstrom/journal.hpp"
 #include "src/maelstrom/test.hpp"
+#include "src/run/fault_runner.hpp"
 
 namespace clio::maelstrom {
 
@@ -41,7 +42,7 @@ struct Traffic {
 };
 
 /// Carries messages between nodes, services and clients. Faults touch only what goes from one node to another.
-class Network {
+class Network final : public run::FaultRunner::Links {
  public:
   /// False if nobody takes the message, because its node is down.
   using Receiver = std::function<bool(const Message&)>;
@@ -67,9 +68,9 @@ class Network {
   /// The line that a node reads, without its end.
   [[nodiscard]] std::string envelope(const Message& message) const;
 
-  /// Partitions, loss and duplication. The fault is borrowed until it ends.
-  void begin(const Fault& fault) { faults_.push_back(&fault); }
-  void end(const Fault& fault) { std::erase(faults_, &fault); }
+  /// Partitions, loss and duplication.
+  void begin(const Fault& fault) override { faults_.push_back(&fault); }
+  void end(const Fault& fault) override { std::erase(faults_, &fault); }
 
   [[nodiscard]] const Traffic& traffic() const { return traffic_; }
   /// ", 99 % of type "gossip"": the commonest among the messages without a client. Empty if there are none.
@@ -86,8 +87,8 @@ class Network {
   };
 
   Address add(std::string name, Receiver receiver);
-  [[nodiscard]] Micros latency(store::Random& random) const;
-  [[nodiscard]] bool happens(Nemesis kind, store::Random random) const;
+  [[nodiscard]] Micros latency(run::Random& random) const;
+  [[nodiscard]] bool happens(Fault::Kind kind, run::Random random) const;
   [[nodiscard]] bool blocked(const Message& message) const;
   void carry(Message message, bool duplicate);
   void arrive(const Message& message, const std::optional<Journal::Link>& traced);

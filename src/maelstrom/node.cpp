@@ -28,7 +28,7 @@ Node::Node(const Surroundings& surroundings, Address address)
       address_(address),
       log_(log_file_of(surroundings.outputs, name()),
            [this](const std::string& line) {
-             around_.journal.logged(address_, line);
+             around_.journal.of_node(Journal::What::logged, address_, line);
              if (around_.outputs.log_stderr != nullptr) *around_.outputs.log_stderr << name() << " stderr: " << line << '\n';
            }),
       init_alarm_(surroundings.runtime) {
@@ -57,12 +57,12 @@ std::optional<std::string> Node::start(std::function<void()> initialized) {
                              .node = address_,
                              .output = [this](std::string_view bytes) { take_output(bytes); },
                              .errors = [this](std::string_view bytes) { log_.take(bytes); },
-                             .ended = [this](const std::string& how) { ended(how); }});
+                             .ended = [this](const run::Ending& how) { ended(how); }});
   if (!started) return started.error();
   program_ = std::move(started).value();
   if (paused_) around_.runtime.set_paused(address_, true);
   holding_ = true;
-  around_.journal.started(address_);
+  around_.journal.of_node(Journal::What::started, address_);
   ask_init(std::move(initialized));
   return std::nullopt;
 }
@@ -207,17 +207,18 @@ void Node::check_destination(const Message& message, std::string_view line) {
   }
 }
 
-void Node::ended(const std::string& how) {
+void Node::ended(const run::Ending& ending) {
   if (probing_) return program_.reset();
   if (wrong_init_reply_ && init_ != Init::answered) note(*wrong_init_reply_);  // it may have choked on its own reply
-  const bool clean = how == "exited with status 0";
+  const std::string how = ending.text();
   const std::string errors = last_errors();
   note({.kind = "exited",
         .weight = Mistake::Weight::crash,
         .text = how + (lines_ == 0 ? " before it wrote a line" : " after line " + std::to_string(lines_) + " of its output") +
-                "; expected it to run until the test ends." + (clean ? " A node reads its input in a loop." : "") +
-                (errors.empty() ? " It wrote nothing to standard error." : errors)});
-  around_.journal.stopped(address_, how);
+                "; expected it to run until the test ends." + (ending.has_status(0) ? " A node reads its input in a loop." : "") +
+                (errors.empty() ? " It wrote nothing to standard error." : errors),
+        .ending = ending});
+  around_.journal.of_node(Journal::What::stopped, address_, how);
   log_.mark(how);
   forget_life();
 }
@@ -226,7 +227,7 @@ void Node::kill(const std::string& why) {
   if (!running()) return;
   program_->kill();
   if (init_ == Init::overdue) note_unanswered_init();
-  around_.journal.stopped(address_, "");
+  around_.journal.of_node(Journal::What::stopped, address_, "");
   log_.mark(why);
   forget_life();
 }

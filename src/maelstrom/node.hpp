@@ -10,8 +10,8 @@
 #include <vector>
 
 #include "src/maelstrom/run.hpp"
-#include "src/record/alarm.hpp"
-#include "src/record/server_log.hpp"
+#include "src/runtime/alarm.hpp"
+#include "src/runtime/server_log.hpp"
 
 namespace clio::maelstrom {
 
@@ -74,7 +74,7 @@ class Node {
   void take_output(std::string_view bytes);
   void take_line(std::string_view line);
   void check_destination(const Message& message, std::string_view line);
-  void ended(const std::string& how);
+  void ended(const run::Ending& ending);
   void forget_life();
   /// Further lines for a mistake; empty if this life has logged nothing.
   [[nodiscard]] std::string last_errors() const;

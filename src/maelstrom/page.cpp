@@ -192,4 +192,11 @@ void write_page(std::ostream& out, const Test& test, const std::vector<ShownRun>
   report.finish();
 }
 
+void store_page(const std::filesystem::path& folder, const Test& test, const JudgedRun& whole, const std::optional<JudgedRun>& smallest) {
+  std::vector<ShownRun> runs;
+  if (smallest) runs.push_back({"The smallest run that fails", smallest->run, smallest->analysis, folder / "smallest"});
+  runs.push_back({"The whole run", whole.run, whole.analysis, folder});
+  write_stored(folder / "report.html", [&](std::ostream& out) { write_page(out, test, runs); });
+}
+
 }  // namespace clio::maelstrom

@@ -4,7 +4,7 @@
 #include <iosfwd>
 #include <vector>
 
-#include "src/maelstrom/analysis.hpp"
+#include "src/maelstrom/store_folder.hpp"
 
 namespace clio::maelstrom {
 
@@ -18,5 +18,7 @@ struct ShownRun {
 
 /// Writes report.html. It opens with the first of `runs`.
 void write_page(std::ostream& out, const Test& test, const std::vector<ShownRun>& runs);
+/// Writes it into the folder of a run, with the smallest run first if there is one. Throws UnwritableStore.
+void store_page(const std::filesystem::path& folder, const Test& test, const JudgedRun& whole, const std::optional<JudgedRun>& smallest);
 
 }  // namespace clio::maelstrom

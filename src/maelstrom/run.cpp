@@ -7,7 +7,6 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <boost/algorithm/string/replace.hpp>
 #include <deque>
 #include <map>
 #include <ostream>
@@ -31,13 +30,7 @@ namespace fs = std::filesystem;
 /// Real time ends a storm of messages at the time limit. Virtual time hardly moves in one.
 constexpr std::uint64_t kServerMessagesMax = 5'000'000;
 
-/// The simulator's messages are worded for `clio record`.
-std::string with_our_option(std::string message) {
-  boost::algorithm::replace_first(message, "turn off busy polling (such as Redis's io-threads)", "use --runtime real");
-  return boost::algorithm::replace_all_copy(message, "--runtime tcp", "--runtime real");
-}
-
-class Conductor {
+class Conductor final : private run::FaultRunner::Nodes {
  public:
   Conductor(Runtime& runtime, const Test& test, const Outputs& outputs)
       : runtime_(runtime),
@@ -47,8 +40,7 @@ class Conductor {
         network_(runtime, test, journal_, {.sent = outputs.log_net_send, .received = outputs.log_net_recv}),
         services_(Services::start(runtime, test, network_, mistakes_)),
         workers_(Workers::make(runtime, test, network_, journal_, mistakes_)),
-        faults_(faults_of(test)),
-        active_(faults_.size()) {
+        faults_(faults_of(test)) {
     for (Address node = 0; node < test.nodes.size(); ++node)
       nodes_.emplace_back(Node::Surroundings{runtime, test, outputs, network_, journal_, mistakes_}, node);
   }
@@ -67,9 +59,10 @@ class Conductor {
       const auto explains_it = [&](const Mistake& other) { return other.node == silence.node && other.kind == cause; };
       return std::any_of(mistakes_.all().begin(), mistakes_.all().end(), explains_it);
     });
-    run_.scenario = {.duration = test_.duration(), .operations = workers_->invoked(), .faults = faults_};
+    run_.invoked = workers_->invoked();
+    run_.faults = faults_;
     run_.hints = services_->hints();
-    run_.remarks = runtime_.remarks();
+    for (Warning& remark : runtime_.remarks()) run_.remarks.push_back(std::move(remark.text));
     return std::move(run_);
   }
 
@@ -83,7 +76,7 @@ class Conductor {
     };
     if (std::optional<std::string> stopped = runtime_.run_until(over)) {
       run_.signal = runtime_.stop_signal();
-      abandon(with_our_option(*stopped));
+      abandon(*stopped);
     }
     if (storm()) {
       abandon("the nodes sent more than 5,000,000 messages" + network_.commonest_type() +
@@ -117,7 +110,7 @@ class Conductor {
 
   bool start_nodes() {
     for (Node& node : nodes_) {
-      if (const std::optional<std::string> refused = node.start([&node] { node.release(); })) return abandon(with_our_option(*refused));
+      if (const std::optional<std::string> refused = node.start([&node] { node.release(); })) return abandon(*refused);
     }
     if (!run_until([this] { return std::none_of(nodes_.begin(), nodes_.end(), std::mem_fn(&Node::initializing)); })) return false;
     return std::all_of(nodes_.begin(), nodes_.end(), std::mem_fn(&Node::initialized)) || abandon("not every node answered init");
@@ -134,15 +127,17 @@ class Conductor {
     run_.began = runtime_.now();
     for (std::size_t i = 0; i < faults_.size(); ++i) {
       if (faults_[i].at >= test_.duration()) continue;
-      runtime_.at(run_.began + faults_[i].at, [this, i] { set_fault(i, true); });
-      if (faults_[i].until < test_.duration()) runtime_.at(run_.began + faults_[i].until, [this, i] { set_fault(i, false); });
+      runtime_.at(run_.began + faults_[i].at, [this, i] {
+        if (run_.abandoned.empty()) fault_runner_.begin(i);
+      });
+      if (faults_[i].until < test_.duration()) runtime_.at(run_.began + faults_[i].until, [this, i] { fault_runner_.end(i); });
     }
     return await([this](std::function<void()> done) { workers_->run_main_phase(std::move(done)); });
   }
 
   void final_phase() {
     if (!workers_->has_final_phase()) return;
-    for (std::size_t i = 0; i < faults_.size(); ++i) set_fault(i, false);
+    fault_runner_.heal();
     if (await([this](std::function<void()> done) { runtime_.at(runtime_.now() + kRecovery, std::move(done)); }))
       await([this](std::function<void()> done) { workers_->run_final_phase(std::move(done)); });
   }
@@ -160,43 +155,39 @@ class Conductor {
 
   /// A scenario says itself who is asked, so it gets no warning.
   void warn_of_untested_restarts() {
-    const auto kill = std::find_if(faults_.begin(), faults_.end(), [](const Fault& fault) { return fault.kind == Nemesis::kill; });
+    const auto kill = std::find_if(faults_.begin(), faults_.end(), [](const Fault& fault) { return fault.kind == Fault::Kind::crash; });
     const auto grave = [](const Mistake& mistake) { return mistake.weight != Mistake::Weight::warning; };
     if (kill == faults_.end() || test_.scenario || !run_.abandoned.empty()) return;
     if (std::any_of(mistakes_.all().begin(), mistakes_.all().end(), grave)) return;
     if (std::any_of(nodes_.begin(), nodes_.end(), std::mem_fn(&Node::asked_after_restart))) return;
     mistakes_.add({.kind = "restart-untested",
-                   .node = test_.nodes[kill->nodes.front()],
+                   .node = test_.nodes[index(kill->node())],
                    .at = run_.began + kill->at,
                    .text = "was killed, but no client's request reached any node after a restart. So this run does not show what "
                            "survives a kill. A worker that asks a killed node waits for its timeout, usually 5 s: raise --time-limit or "
                            "--concurrency, or lower --nemesis-interval."});
   }
 
-  void set_fault(std::size_t number, bool begins) {
-    if (active_[number] == begins || (begins && !run_.abandoned.empty())) return;
-    active_[number] = begins;
-    const Fault& fault = faults_[number];
+  void announce(const Fault& fault, bool begins) override {
     const NemesisEvent event = event_of(fault, begins, test_);
     workers_->note_nemesis(event.f, event.asked, event.done);
     journal_.fault(text_of(fault, test_), begins);
-    begins ? network_.begin(fault) : network_.end(fault);
-    for (const std::size_t node : fault.nodes) {
-      const int hits = hits_[{fault.kind, node}] += begins ? 1 : -1;
-      if (fault.kind == Nemesis::clock) runtime_.move_clock(node, begins ? fault.jump : -fault.jump);
-      if (fault.kind == Nemesis::pause) nodes_[node].set_paused(hits > 0);
-      if (fault.kind == Nemesis::kill && begins) nodes_[node].kill("killed by the nemesis");
-      if (fault.kind == Nemesis::kill && hits == 0) restart(node);
-    }
   }
-
-  void restart(std::size_t node) {
+  void crash(run::Node node, const Fault& /*fault*/, std::size_t /*number*/) override {
+    ++kills_[node];
+    nodes_[index(node)].kill("killed by the nemesis");
+  }
+  void restart(run::Node which) override {
+    if (--kills_[which] > 0) return;
+    const std::size_t node = index(which);
     const auto release = [this, node] {
       if (nodes_[node].initialized()) nodes_[node].release();
     };
     if (const std::optional<std::string> refused = nodes_[node].start([this, node, release] { workers_->set_up_again(node, release); }))
       abandon(*refused);
   }
+  void set_paused(run::Node node, bool paused) override { nodes_[index(node)].set_paused((pauses_[node] += paused ? 1 : -1) > 0); }
+  void move_clock(run::Node node, Micros by) override { runtime_.move_clock(index(node), by); }
 
   Runtime& runtime_;
   const Test& test_;
@@ -209,18 +200,15 @@ class Conductor {
   std::unique_ptr<Services> services_;
   std::unique_ptr<Workers> workers_;
   const std::vector<Fault> faults_;
-  std::vector<bool> active_;
-  std::map<std::pair<Nemesis, std::size_t>, int> hits_;  ///< active faults by kind and node; in a scenario they may overlap
+  run::FaultRunner fault_runner_{faults_, network_, *this};
+  std::map<run::Node, int> kills_, pauses_;  ///< how many are going on; in a scenario they may overlap
   std::deque<Node> nodes_;
   Run run_;
 };
 
 Result<std::unique_ptr<Runtime>, std::string> runtime_for(const Test& test, const std::string& folder) {
   if (test.runtime != RuntimeKind::sim) return real_runtime(folder);
-  store::RunConfig config;
-  config.seed = test.seed;
-  config.options.nodes = test.nodes.size();
-  return simulated_runtime(folder, config);
+  return simulated_runtime(folder, {.seed = test.seed, .nodes = test.nodes.size()}, "--runtime real");
 }
 
 /// Copies the files that nodes wrote. Sockets, unreadable files and the like stay behind.
@@ -245,7 +233,7 @@ std::optional<std::string> why_no_simulator() {
     (void)tracer::Simulator::make({.data_folder = folder.path().string()});
     return std::nullopt;
   } catch (const std::runtime_error& error) {
-    return with_our_option(error.what());
+    return error.what();
   }
 }
 
@@ -255,7 +243,7 @@ Result<Run, std::string> run_test(const Test& test, const Outputs& outputs) {
     for (std::size_t node = 0; node < test.nodes.size(); ++node) fs::create_directory(data / ("n" + std::to_string(node)));
     if (!outputs.folder.empty()) fs::create_directories(outputs.folder / "node-logs");
     const Result<std::unique_ptr<Runtime>, std::string> runtime = runtime_for(test, data.path().string());
-    if (!runtime) return Unexpected(with_our_option(runtime.error()));
+    if (!runtime) return Unexpected(runtime.error());
     Run run = Conductor(*runtime.value(), test, outputs).run();
     if (!outputs.folder.empty()) keep_node_data(test, data.path(), outputs.folder / "node-data");
     return run;

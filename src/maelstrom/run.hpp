@@ -21,8 +21,9 @@ inline constexpr Micros kRecovery = 10 * kSecond;
 struct Run {
   std::string history;  ///< history.edn
   std::optional<Traffic> traffic = {};
-  std::vector<Mistake> mistakes = {};     ///< in the order in which they were noticed
-  Scenario scenario = {};                 ///< the main phase as it happened; with the same seed it gives the same run
+  std::vector<Mistake> mistakes = {};      ///< in the order in which they were noticed
+  std::vector<run::Invoked> invoked = {};  ///< Workers::invoked(); with `faults` and the same seed they give the same run
+  std::vector<Fault> faults = {};
   Micros began = 0;                       ///< when the main phase began, on the clock of the history
   std::vector<std::string> hints = {};    ///< Services::hints()
   std::vector<std::string> remarks = {};  ///< Runtime::remarks()

@@ -1,19 +1,18 @@
 // Scenario files (docs/formats/maelstrom-scenario.md). Tested by tests/maelstrom/scenario_file_test.cpp.
 
+#include "src/maelstrom/scenario_file.hpp"
+
 #include <algorithm>
 #include <cmath>
 
-#include "adapters/json/strict_json.hpp"
 #include "checker/support/sort_and_unique.hpp"
-#include "src/maelstrom/shrink.hpp"
-#include "src/record/members.hpp"
+#include "src/json/members.hpp"
 
 namespace clio::maelstrom {
 namespace {
 
 using ScenarioJson = nlohmann::ordered_json;
-using BlockedLinks = std::vector<std::pair<std::size_t, std::size_t>>;
-using NodeGroups = std::vector<std::vector<std::size_t>>;
+using NodeGroups = std::vector<std::vector<run::Node>>;
 
 constexpr std::string_view kScenarioFormat = "clio-maelstrom-scenario";
 constexpr Micros kScenarioTimeMax = 1'000'000'000 * kSecond;
@@ -26,13 +25,13 @@ std::string scenario_seconds(Micros time) {
   return time < 0 ? "-" + text : text;
 }
 
-BlockedLinks links_between_groups(const NodeGroups& groups) {
-  BlockedLinks links;
+Fault::Links links_between_groups(const NodeGroups& groups) {
+  Fault::Links links;
   for (const auto& senders : groups) {
     for (const auto& receivers : groups) {
       if (&senders == &receivers) continue;
-      for (const std::size_t from : senders) {
-        for (const std::size_t to : receivers) links.emplace_back(from, to);
+      for (const run::Node from : senders) {
+        for (const run::Node to : receivers) links.emplace_back(from, to);
       }
     }
   }
@@ -41,10 +40,11 @@ BlockedLinks links_between_groups(const NodeGroups& groups) {
 }
 
 /// Each node joins the first group whose first node it reaches. A ring has no groups, so the caller must check the result.
-NodeGroups guessed_groups(const BlockedLinks& blocked, std::size_t nodes) {
+NodeGroups guessed_groups(const Fault::Links& blocked, std::size_t nodes) {
   NodeGroups groups;
-  for (std::size_t node = 0; node < nodes; ++node) {
-    const auto reached = std::find_if(groups.begin(), groups.end(), [&](const std::vector<std::size_t>& group) {
+  for (std::size_t i = 0; i < nodes; ++i) {
+    const run::Node node = run::node_at(i);
+    const auto reached = std::find_if(groups.begin(), groups.end(), [&](const std::vector<run::Node>& group) {
       return !std::binary_search(blocked.begin(), blocked.end(), std::pair(node, group.front()));
     });
     (reached == groups.end() ? groups.emplace_back() : *reached).push_back(node);
@@ -53,20 +53,19 @@ NodeGroups guessed_groups(const BlockedLinks& blocked, std::size_t nodes) {
 }
 
 std::string scenario_fault_members(const Fault& fault, const Test& test) {
-  const auto names = [&](const std::vector<std::size_t>& nodes) {
-    return "[" + joined(nodes, ", ", [&](std::size_t node) { return Value(test.nodes[node]).to_json(); }) + "]";
+  const auto names = [&](const std::vector<run::Node>& nodes) {
+    return "[" + joined(nodes, ", ", [&](run::Node node) { return Value(test.nodes[index(node)]).to_json(); }) + "]";
   };
   switch (fault.kind) {
-    case Nemesis::partition:
+    case Fault::Kind::partition:
       if (const NodeGroups groups = guessed_groups(fault.blocked, test.nodes.size()); links_between_groups(groups) == fault.blocked) {
         return R"("groups": [)" + joined(groups, ", ", names) + "]";
       }
       return R"("blocked": [)" + joined(fault.blocked, ", ", [&](const auto& link) { return names({link.first, link.second}); }) + "]";
-    case Nemesis::loss:
-    case Nemesis::duplication: return R"("ratio": )" + Value(fault.ratio).to_json();
-    case Nemesis::clock: return R"("nodes": )" + names(fault.nodes) + R"(, "jump": )" + scenario_seconds(fault.jump);
-    case Nemesis::kill:
-    case Nemesis::pause: break;
+    case Fault::Kind::loss:
+    case Fault::Kind::duplication: return R"("ratio": )" + Value(fault.ratio).to_json();
+    case Fault::Kind::clock: return R"("nodes": )" + names(fault.nodes) + R"(, "jump": )" + scenario_seconds(fault.amount);
+    default: break;
   }
   return R"("nodes": )" + names(fault.nodes);
 }
@@ -79,18 +78,20 @@ class ScenarioFileReader {
   Scenario read(const ScenarioJson& json) {
     Members members(json, "", "the scenario");
     check_head(members);
-    Scenario scenario;
+    Scenario scenario = test_.as_scenario();
+    scenario.plan.emplace();
+    scenario.schedule.emplace();
     duration_ = scenario.duration = seconds(members, "duration", 0, kScenarioTimeMax);
     each(members.find("operations"), "operations", [&](const ScenarioJson& one, const std::string& where) {
-      scenario.operations.push_back(operation({one, where}));
+      scenario.plan->push_back(operation({one, where}));
     });
     each(members.find("faults"), "faults", [&](const ScenarioJson& one, const std::string& where) {
-      scenario.faults.push_back(fault({one, where}));
+      scenario.schedule->push_back(fault({one, where}));
     });
     members.nothing_else();
     const auto earlier = [](const auto& a, const auto& b) { return a.at < b.at; };
-    std::stable_sort(scenario.operations.begin(), scenario.operations.end(), earlier);
-    std::stable_sort(scenario.faults.begin(), scenario.faults.end(), earlier);
+    std::stable_sort(scenario.plan->begin(), scenario.plan->end(), earlier);
+    std::stable_sort(scenario.schedule->begin(), scenario.schedule->end(), earlier);
     return scenario;
   }
 
@@ -127,45 +128,42 @@ class ScenarioFileReader {
   }
   Micros beginning(Members& members) const { return seconds(members, "at", 0, duration_, ", the duration"); }
 
-  [[nodiscard]] Planned operation(Members members) const {
-    Planned planned;
-    planned.at = beginning(members);
+  [[nodiscard]] Call operation(Members members) const {
+    const Micros at = beginning(members);
     const ScenarioJson& worker = members.required("worker");
     if (!worker.is_number_unsigned() || worker.get<std::uint64_t>() >= test_.concurrency) {
       expected(members.path("worker"), worker, "a whole number below " + std::to_string(test_.concurrency) + ", the --concurrency");
     }
-    planned.worker = worker.get<std::size_t>();
     (void)members.required("f");
-    planned.f = members.text("f");
-    if (const ScenarioJson* const value = members.find("value")) {
-      const Result<Json, JsonFault> json = parse_json(value->dump());
-      if (!json) throw WrongMember{members.path("value") + ": " + json.error().message};
-      planned.value = to_value(*json);
-    }
+    Invocation invocation{.worker = worker.get<std::size_t>(), .f = members.text("f")};
+    if (const ScenarioJson* const value = members.find("value")) invocation.value = value_in(*value, members.path("value"));
     members.nothing_else();
-    return planned;
+    return call_of(at, std::move(invocation));
   }
 
   [[nodiscard]] Fault fault(Members members) const {
     Fault fault;
-    fault.kind = members.choice(
-        "fault", std::array{Nemesis::partition, Nemesis::kill, Nemesis::pause, Nemesis::loss, Nemesis::duplication, Nemesis::clock});
+    const ScenarioJson& name = members.required("fault");
+    const auto* const kind =
+        std::find_if(std::begin(kNemeses), std::end(kNemeses), [&](Fault::Kind one) { return name == std::string(nemesis_name(one)); });
+    if (kind == std::end(kNemeses)) expected(members.path("fault"), name, "one of " + joined(kNemesisNames, ", "));
+    fault.kind = *kind;
     fault.at = beginning(members);
     fault.until = seconds(members, "until", fault.at, kScenarioTimeMax);
-    if (fault.kind == Nemesis::partition) {
+    if (fault.kind == Fault::Kind::partition) {
       fault.blocked = partition(members);
-    } else if (fault.kind == Nemesis::loss || fault.kind == Nemesis::duplication) {
+    } else if (fault.kind == Fault::Kind::loss || fault.kind == Fault::Kind::duplication) {
       (void)members.required("ratio");
       fault.ratio = members.ratio("ratio", 0);
     } else {
       fault.nodes = nodes(members.required("nodes"), members.path("nodes"));
     }
-    if (fault.kind == Nemesis::clock) fault.jump = seconds(members, "jump", -kScenarioTimeMax, kScenarioTimeMax);
+    if (fault.kind == Fault::Kind::clock) fault.amount = seconds(members, "jump", -kScenarioTimeMax, kScenarioTimeMax);
     members.nothing_else();
     return fault;
   }
 
-  BlockedLinks partition(Members& members) const {
+  Fault::Links partition(Members& members) const {
     const ScenarioJson* const groups = members.find("groups");
     const ScenarioJson* const blocked = members.find("blocked");
     if ((groups == nullptr) == (blocked == nullptr))
@@ -173,18 +171,18 @@ class ScenarioFileReader {
     NodeGroups sides;
     std::vector<bool> placed(test_.nodes.size());
     each(groups, members.path("groups"), [&](const ScenarioJson& group, const std::string& where) {
-      for (const std::size_t node : sides.emplace_back(nodes(group, where))) {
-        if (placed[node]) throw WrongMember{where + " has " + test_.nodes[node] + ", which is in another group too"};
-        placed[node] = true;
+      for (const run::Node node : sides.emplace_back(nodes(group, where))) {
+        if (placed[index(node)]) throw WrongMember{where + " has " + test_.nodes[index(node)] + ", which is in another group too"};
+        placed[index(node)] = true;
       }
     });
     if (const auto left = std::find(placed.begin(), placed.end(), false); groups != nullptr && left != placed.end()) {
       const std::string& name = test_.nodes[static_cast<std::size_t>(left - placed.begin())];
       throw WrongMember{members.path("groups") + " leaves out " + name + "; expected every node in one group"};
     }
-    BlockedLinks links = links_between_groups(sides);
+    Fault::Links links = links_between_groups(sides);
     each(blocked, members.path("blocked"), [&](const ScenarioJson& link, const std::string& where) {
-      const std::vector<std::size_t> ends = nodes(link, where);
+      const std::vector<run::Node> ends = nodes(link, where);
       if (ends.size() != 2) expected(where, link, "a sender and a receiver");
       links.emplace_back(ends[0], ends[1]);
     });
@@ -192,14 +190,14 @@ class ScenarioFileReader {
     return links;
   }
 
-  [[nodiscard]] std::vector<std::size_t> nodes(const ScenarioJson& names, const std::string& where) const {
-    std::vector<std::size_t> places;
+  [[nodiscard]] std::vector<run::Node> nodes(const ScenarioJson& names, const std::string& where) const {
+    std::vector<run::Node> places;
     each(&names, where, [&](const ScenarioJson& name, const std::string& here) {
       const auto found = std::find_if(test_.nodes.begin(), test_.nodes.end(), [&](const std::string& node) { return name == node; });
       if (found == test_.nodes.end()) {
         expected(here, name, "one of the nodes " + joined(test_.nodes, ", ", [](const std::string& node) { return node; }));
       }
-      const auto place = static_cast<std::size_t>(found - test_.nodes.begin());
+      const run::Node place = run::node_at(static_cast<std::size_t>(found - test_.nodes.begin()));
       if (std::find(places.begin(), places.end(), place) != places.end()) throw WrongMember{where + " has " + *found + " twice"};
       places.push_back(place);
     });
@@ -217,17 +215,18 @@ std::string scenario_text(const Scenario& scenario, const Test& test) {
   const auto one_a_line = [](const auto& parts, const auto& members) {
     return parts.empty() ? "[]" : "[\n    {" + joined(parts, "},\n    {", members) + "}\n  ]";
   };
-  const auto operation = [](const Planned& planned) {
-    return R"("at": )" + scenario_seconds(planned.at) + R"(, "worker": )" + std::to_string(planned.worker) + R"(, "f": )" +
+  const auto operation = [](const Call& call) {
+    const Invocation planned = invocation_of(call);
+    return R"("at": )" + scenario_seconds(call.at) + R"(, "worker": )" + std::to_string(planned.worker) + R"(, "f": )" +
            Value(planned.f).to_json() + (planned.value.is_null() ? "" : R"(, "value": )" + planned.value.to_json());
   };
   const auto fault = [&](const Fault& one) {
     return R"("at": )" + scenario_seconds(one.at) + R"(, "until": )" + scenario_seconds(one.until) + R"(, "fault": ")" +
-           std::string(name_of(one.kind)) + "\", " + scenario_fault_members(one, test);
+           std::string(nemesis_name(one.kind)) + "\", " + scenario_fault_members(one, test);
   };
   return "{\n  \"format\": \"" + std::string(kScenarioFormat) + "\",\n  \"version\": 1,\n  \"workload\": \"" +
          std::string(name_of(test.workload)) + "\",\n  \"duration\": " + scenario_seconds(scenario.duration) +
-         ",\n  \"operations\": " + one_a_line(scenario.operations, operation) + ",\n  \"faults\": " + one_a_line(scenario.faults, fault) +
+         ",\n  \"operations\": " + one_a_line(*scenario.plan, operation) + ",\n  \"faults\": " + one_a_line(*scenario.schedule, fault) +
          "\n}\n";
 }
 

@@ -85,7 +85,7 @@ class LinKvService {
 
 class SeqKvService {
  public:
-  KvAnswer handle(const KvRequest& request, store::Random random, Micros now) {
+  KvAnswer handle(const KvRequest& request, run::Random random, Micros now) {
     ++answers_;
     Sender& sender = senders_[request.sender];
     sender.drawn += random.below(newest_ - sender.drawn + 1);
@@ -153,7 +153,7 @@ class SeqKvService {
 
 class LwwKvService {
  public:
-  KvAnswer handle(const KvRequest& request, store::Random random) {
+  KvAnswer handle(const KvRequest& request, run::Random random) {
     const std::size_t source = random.below(2);
     if (random.chance(0.5)) merge(replicas_[source], replicas_[1 - source]);
     Replica& replica = replicas_[random.below(2)];
@@ -230,12 +230,12 @@ class AllServices final : public Services {
     if (service == ServiceKind::lin_tso) return {.type = "ts_ok", .members = R"(,"ts":)" + std::to_string(next_timestamp_++)};
     const KvRequest request(message, fields);
     if (service == ServiceKind::lin_kv) return lin_kv_.handle(request);
-    const store::Random random = stream_of(service, request);
+    const run::Random random = stream_of(service, request);
     return service == ServiceKind::seq_kv ? seq_kv_.handle(request, random, runtime_.now()) : lww_kv_.handle(request, random);
   }
 
   /// Requests are numbered by service, sender, type and key, so leaving one out moves the draws of few others. Keys share a few counters.
-  store::Random stream_of(ServiceKind service, const KvRequest& request) {
+  run::Random stream_of(ServiceKind service, const KvRequest& request) {
     constexpr std::uint64_t kKeyCounters = 61;
     std::uint64_t keys = 0;
     for (const char byte : request.key) keys = (keys * 31 + static_cast<unsigned char>(byte)) % kKeyCounters;
@@ -270,7 +270,7 @@ class AllServices final : public Services {
   const Runtime& runtime_;
   Network& network_;
   Mistakes& mistakes_;
-  const store::Random random_;
+  const run::Random random_;
   std::map<std::tuple<ServiceKind, Address, unsigned char, std::uint64_t>, std::uint64_t> requests_;
   LinKvService lin_kv_;
   SeqKvService seq_kv_;

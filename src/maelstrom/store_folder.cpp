@@ -13,6 +13,10 @@
 #include <system_error>
 
 #include "adapters/json/configuration_text.hpp"
+#include "src/maelstrom/command_line/request.hpp"
+#include "src/maelstrom/scenario_file.hpp"
+#include "src/run/ending_json.hpp"
+#include "src/text/usage_error.hpp"
 
 namespace clio::maelstrom {
 namespace {
@@ -64,6 +68,7 @@ nlohmann::ordered_json run_file_of(const std::vector<std::string>& options, cons
                                 {"line", mistake.line},
                                 {"text", mistake.text},
                                 {"count", mistake.count}});
+    run::add_ending(json["mistakes"].back(), mistake.ending);
   }
   if (run.traffic) {
     json["clients"] = {{"sent", run.traffic->clients.sent}, {"received", run.traffic->clients.received}};
@@ -90,7 +95,8 @@ void read_run_file(const nlohmann::ordered_json& json, StoredRun& stored) {
                             .at = one.at("at"),
                             .line = one.at("line"),
                             .text = one.at("text"),
-                            .count = one.at("count")});
+                            .count = one.at("count"),
+                            .ending = run::ending_in(one)});
   }
   const auto count = [&](const char* name) { return Traffic::Count{json.at(name).at("sent"), json.at(name).at("received")}; };
   if (json.contains("clients")) run.traffic = Traffic{.clients = count("clients"), .servers = count("servers")};
@@ -154,15 +160,28 @@ void write_stored(const fs::path& file, std::string_view text) {
   write_stored(file, [&](std::ostream& out) { out << text; });
 }
 
-void store_run(const fs::path& folder, const std::vector<std::string>& options, const Run& run) {
-  write_stored(folder / "run.json", run_file_of(options, run).dump(1, ' ', false, nlohmann::ordered_json::error_handler_t::replace) + "\n");
-  write_stored(folder / "history.edn", run.history);
+Result<JudgedRun, std::string> stored_new_run(const Test& test, const Outputs& outputs) {
+  const fs::path& folder = outputs.folder;
+  Result<Run, std::string> made = run_test(test, outputs);
+  if (!made) return Unexpected(made.error());
+  JudgedRun judged{.run = std::move(made).value(), .analysis = {}};
+  const nlohmann::ordered_json run_file = run_file_of(cli::options_of(test), judged.run);
+  write_stored(folder / "run.json", run_file.dump(1, ' ', false, nlohmann::ordered_json::error_handler_t::replace) + "\n");
+  write_stored(folder / "history.edn", judged.run.history);
+  if (judged.run.signal != 0) return judged;
+  judged.analysis = analyze(test, judged.run, Depth::everything, (folder / "history.edn").string());
+  const auto ended = [](const std::string& text) { return text.ends_with('\n') ? text : text + "\n"; };
+  write_stored(folder / "results.edn", ended(judged.analysis.results_edn));
+  write_stored(folder / "results.json", ended(judged.analysis.results_json));
+  return judged;
 }
 
-void store_results(const fs::path& folder, const Analysis& analysis) {
-  const auto ended = [](const std::string& text) { return text.ends_with('\n') ? text : text + "\n"; };
-  write_stored(folder / "results.edn", ended(analysis.results_edn));
-  write_stored(folder / "results.json", ended(analysis.results_json));
+JudgedRun judged_again(const Test& test, Run run, const fs::path& folder) {
+  if (const Result<std::string, std::string> scenario = configuration_text((folder / "scenario.json").string()))
+    run.faults = *usable(read_scenario(*scenario, test), "scenario.json: ").schedule;
+  Analysis analysis =
+      analyze(test, run, Depth::everything, (folder / (run.printed_history.empty() ? "history.edn" : "history.txt")).string());
+  return {std::move(run), std::move(analysis)};
 }
 
 Result<StoredRun, std::string> read_stored_run(const fs::path& folder) {

@@ -31,15 +31,22 @@ void write_stored(const std::filesystem::path& file, std::string_view text);
 
 struct StoredRun {
   std::vector<std::string> options;  ///< of `maelstrom test`; empty if the folder does not tell them
-  Run run;                           ///< without its scenario
+  Run run;                           ///< without its calls and faults
   bool by_maelstrom = false;
 };
 
-/// Writes history.edn, and run.json with the rest of what a verdict depends on.
-void store_run(const std::filesystem::path& folder, const std::vector<std::string>& options, const Run& run);
-/// Writes results.edn and results.json.
-void store_results(const std::filesystem::path& folder, const Analysis& analysis);
 /// Reads a folder of Clio's or of Maelstrom's.
 [[nodiscard]] Result<StoredRun, std::string> read_stored_run(const std::filesystem::path& folder);
+
+/// A run and its analysis in full.
+struct JudgedRun {
+  Run run;
+  Analysis analysis;
+};
+/// Runs the test in `outputs.folder`, judges it, and stores both. A run that a signal has stopped is not judged. The error says why there
+/// is no run.
+[[nodiscard]] Result<JudgedRun, std::string> stored_new_run(const Test& test, const Outputs& outputs);
+/// Judges a stored run again. Its scenario, if it has one, says which faults it had. Throws UsageError if that cannot be read.
+[[nodiscard]] JudgedRun judged_again(const Test& test, Run run, const std::filesystem::path& folder);
 
 }  // namespace clio::maelstrom

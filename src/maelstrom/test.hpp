@@ -5,19 +5,19 @@
 #include <optional>
 #include <string>
 #include <string_view>
-#include <utility>
 #include <vector>
 
 #include "checker/history/value.hpp"
-#include "src/record/runtime.hpp"
-#include "src/store/sim/random.hpp"
+#include "src/run/random.hpp"
+#include "src/run/scenario.hpp"
+#include "src/runtime/runtime.hpp"
 
 /// Tests of programs that speak Maelstrom's protocol (docs/maelstrom.md).
 namespace clio::maelstrom {
 
-using store::kMillisecond, store::kSecond;
+using run::Call, run::Fault, run::kMillisecond, run::kSecond, run::Scenario;
 /// Microseconds.
-using Micros = store::Time;
+using Micros = run::Time;
 
 enum class Workload : std::uint8_t {
   echo,
@@ -31,7 +31,6 @@ enum class Workload : std::uint8_t {
   txn_rw_register,
   kafka
 };
-enum class Nemesis : std::uint8_t { partition, kill, pause, loss, duplication, clock };
 enum class LatencyDistribution : std::uint8_t { constant, uniform, exponential };
 enum class Topology : std::uint8_t { grid, line, total, tree, tree2, tree3, tree4 };
 
@@ -43,35 +42,22 @@ inline constexpr std::string_view kLatencyDistributionNames[] = {"constant", "un
 inline constexpr std::string_view kTopologyNames[] = {"grid", "line", "total", "tree", "tree2", "tree3", "tree4"};
 inline constexpr std::string_view kServiceNames[] = {"lin-kv", "seq-kv", "lww-kv", "lin-tso"};
 [[nodiscard]] inline std::string_view name_of(Workload workload) { return kWorkloadNames[static_cast<std::size_t>(workload)]; }
-[[nodiscard]] inline std::string_view name_of(Nemesis nemesis) { return kNemesisNames[static_cast<std::size_t>(nemesis)]; }
 
-/// One thing that goes wrong for a while. Times count from the beginning of the main phase. Nodes are places in Test::nodes.
-struct Fault {
-  Nemesis kind = Nemesis::partition;
-  Micros at = 0, until = 0;
-  std::vector<std::size_t> nodes = {};                            ///< kill, pause, clock
-  std::vector<std::pair<std::size_t, std::size_t>> blocked = {};  ///< partition: sender and receiver, sorted
-  double ratio = 0;                                               ///< loss, duplication: of the messages between nodes
-  Micros jump = 0;                                                ///< clock: how far the wall clocks are ahead; may be negative
-  friend bool operator==(const Fault&, const Fault&) = default;
-};
+/// The kinds of faults that nodes can get, in the order of kNemesisNames. Nodes are places in Test::nodes.
+inline constexpr Fault::Kind kNemeses[] = {Fault::Kind::partition, Fault::Kind::crash,       Fault::Kind::pause,
+                                           Fault::Kind::loss,      Fault::Kind::duplication, Fault::Kind::clock};
+[[nodiscard]] std::string_view nemesis_name(Fault::Kind kind);
 
-/// An operation of the main phase. It is invoked at `at`, or as soon after that as its worker is free.
-struct Planned {
-  Micros at = 0;  ///< from the beginning of the main phase
+/// An operation in Jepsen's words.
+struct Invocation {
   std::size_t worker = 0;
-  std::string f;  ///< as in the history: "broadcast", "cas", "txn"
-  Value value;    ///< of the invocation, with strings for keywords: [["append", 1, 2], ["r", 1, null]]
-  friend bool operator==(const Planned&, const Planned&) = default;
+  std::string f;     ///< as in the history: "broadcast", "cas", "txn"
+  Value value = {};  ///< with strings for keywords: [["append", 1, 2], ["r", 1, null]]
+  bool final = false;
 };
-
-/// The main phase as data, so that parts of it can be left out. The final phase follows as in any run.
-struct Scenario {
-  Micros duration = 0;
-  std::vector<Planned> operations;  ///< by time
-  std::vector<Fault> faults;        ///< by time
-  friend bool operator==(const Scenario&, const Scenario&) = default;
-};
+/// An operation of the main phase as a call of a scenario, and back. Its worker invokes it at `at`, or as soon after that as it is free.
+[[nodiscard]] Call call_of(Micros at, Invocation invocation);
+[[nodiscard]] Invocation invocation_of(const Call& call);
 
 /// Everything that decides a run. The defaults are Maelstrom's.
 struct Test {
@@ -84,7 +70,7 @@ struct Test {
   double rate = 5;
   Micros latency = 0;
   LatencyDistribution latency_distribution = LatencyDistribution::constant;
-  std::vector<Nemesis> nemeses = {};
+  std::vector<Fault::Kind> nemeses = {};
   Micros nemesis_interval = 10 * kSecond;
   Topology topology = Topology::grid;
   std::optional<double> availability = {};  ///< "total" is 1
@@ -93,13 +79,17 @@ struct Test {
 
   std::uint64_t seed = 1;
   RuntimeKind runtime = RuntimeKind::sim;
-  std::optional<Scenario> scenario = {};  ///< instead of the operations and faults that the seed draws, and of `time_limit`
+  /// Instead of the operations and faults that the seed draws, and of `time_limit`. It has a plan and a schedule, both by time. They are
+  /// those of the main phase, and the final phase follows as in any run.
+  std::optional<Scenario> scenario = {};
 
   [[nodiscard]] Micros duration() const { return scenario ? scenario->duration : time_limit; }
+  /// The given scenario with the test's seed, or else one that leaves calls and faults to the seed.
+  [[nodiscard]] Scenario as_scenario() const;
 
   /// What one part draws does not move what another draws.
   enum class Stream : std::uint8_t { operations = 101, faults, network, services };
-  [[nodiscard]] store::Random random(Stream stream) const { return store::Random(seed).fork(static_cast<std::uint64_t>(stream)); }
+  [[nodiscard]] run::Random random(Stream stream) const { return run::Random(seed).fork(static_cast<std::uint64_t>(stream)); }
 };
 
 }  // namespace clio::maelstrom

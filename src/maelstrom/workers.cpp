@@ -82,7 +82,7 @@ class WorkerPool final : public Workers {
   }
 
   [[nodiscard]] const std::string& history() const override { return history_.text(); }
-  [[nodiscard]] const std::vector<Planned>& invoked() const override { return invoked_; }
+  [[nodiscard]] const std::vector<run::Invoked>& invoked() const override { return invoked_; }
 
  private:
   struct Worker {
@@ -92,7 +92,7 @@ class WorkerPool final : public Workers {
     Invocation invocation;  // the last one, like the next two
     Shown shown;
     std::uint64_t number = 0;
-    std::deque<const Planned*> overdue;  // of the scenario
+    std::deque<std::size_t> overdue;  // places in the scenario's plan
     std::size_t final_steps = 0;
   };
 
@@ -126,7 +126,7 @@ class WorkerPool final : public Workers {
   /// When the next operation of the main phase is to be dispatched, if there is one.
   [[nodiscard]] std::optional<Micros> next_time() const {
     if (test_.scenario) {
-      const std::vector<Planned>& planned = test_.scenario->operations;
+      const run::Plan& planned = *test_.scenario->plan;
       return dispatched_ < planned.size() ? std::optional(planned[dispatched_].at) : std::nullopt;
     }
     const Micros at = std::max(next_drawn_, elapsed());
@@ -152,16 +152,16 @@ class WorkerPool final : public Workers {
 
   void dispatch(Micros at) {
     if (test_.scenario) {
-      const Planned& planned = test_.scenario->operations[dispatched_++];
-      if (workers_[planned.worker].busy) return workers_[planned.worker].overdue.push_back(&planned);
-      return invoke_planned(planned);
+      const Call& call = (*test_.scenario->plan)[dispatched_++];
+      if (workers_[call.session].busy) return workers_[call.session].overdue.push_back(dispatched_ - 1);
+      return invoke_planned(call, dispatched_ - 1);
     }
     const std::size_t worker = draw_worker();
     Invocation drawn = operations_->draw(worker, at, random_);
     ++dispatched_;
     const double gap = random_.fraction() * 2 * kSecond / test_.rate;
     next_drawn_ = at + std::llround(std::min(gap, static_cast<double>(test_.time_limit)));
-    invoke_planned({at, worker, std::move(drawn.f), std::move(drawn.value)});
+    invoke_planned(call_of(at, std::move(drawn)), invoked_.size());
   }
 
   /// Precondition: one is free.
@@ -176,11 +176,12 @@ class WorkerPool final : public Workers {
     }
   }
 
-  void invoke_planned(Planned planned) {
+  void invoke_planned(Call call, std::size_t place) {
     // Others may have overtaken an overdue operation, and invoked() must stay sorted.
-    if (!invoked_.empty()) planned.at = std::max(planned.at, invoked_.back().at);
-    invoked_.push_back(planned);
-    invoke({planned.worker, std::move(planned.f), std::move(planned.value)});
+    if (!invoked_.empty()) call.at = std::max(call.at, invoked_.back().call.at);
+    const Micros at = call.at;
+    invoked_.push_back({.call = std::move(call), .place = place, .id = history_.lines() + 1, .began = at});
+    invoke(invocation_of(invoked_.back().call));
   }
 
   void end_main_phase_if_over() {
@@ -210,7 +211,7 @@ class WorkerPool final : public Workers {
     worker.shown = operations_->shown(worker.invocation);
     worker.number = invocations_++;
     record(worker, "invoke", worker.shown.value, "");
-    around_.journal.invoked({index, worker.number}, worker.shown.command);
+    around_.journal.of_operation(Journal::What::invoked, {index, worker.number}, worker.shown.command);
     worker.client->begin({index, worker.number});
     performing_ = true;
     operations_->perform(worker.invocation, *worker.client, [this, index](Completion completion) {
@@ -226,17 +227,20 @@ class WorkerPool final : public Workers {
     const bool unknown = completion.type == Completion::Type::info;
     const std::string_view type = unknown ? "info" : completion.type == Completion::Type::ok ? "ok" : "fail";
     record(worker, type, completion.value ? *completion.value : worker.shown.value, completion.more);
-    around_.journal.completed({index, worker.number}, unknown ? "unknown" : type);
+    around_.journal.of_operation(Journal::What::completed, {index, worker.number}, unknown ? "unknown" : type);
     worker.busy = false;
     ++free_;
     if (unknown) worker.process += workers_.size();
     if (unknown && !habits_.keeps_client) open_client(index);
 
     if (worker.invocation.final) return take_final_step(index);
+    invoked_[worker.number].ended = elapsed();
+    invoked_[worker.number].outcome = completion.error.empty() ? std::string(unknown ? "unknown" : type) : completion.error;
+    invoked_[worker.number].completion = history_.text().size();
     if (!worker.overdue.empty()) {
-      const Planned& planned = *worker.overdue.front();
+      const std::size_t place = worker.overdue.front();
       worker.overdue.pop_front();
-      invoke_planned(planned);
+      invoke_planned((*test_.scenario->plan)[place], place);
     }
     advance();
     end_main_phase_if_over();
@@ -257,12 +261,12 @@ class WorkerPool final : public Workers {
   Surroundings around_;
   std::unique_ptr<Operations> operations_;
   Habits habits_;
-  store::Random random_;
+  run::Random random_;
   std::deque<Client> clients_;  // replaced ones stay for their late replies
   std::vector<Worker> workers_;
   std::size_t free_;
   HistoryText history_;
-  std::vector<Planned> invoked_;
+  std::vector<run::Invoked> invoked_;
   std::uint64_t invocations_ = 0;
   bool performing_ = false;
 
@@ -280,11 +284,12 @@ class WorkerPool final : public Workers {
 std::optional<std::string> scenario_refusal(const Test& test, const Scenario& scenario) {
   const std::unique_ptr<Operations> operations = Operations::of(test);
   Micros earliest = 0;
-  for (std::size_t i = 0; i < scenario.operations.size(); ++i) {
-    const Planned& planned = scenario.operations[i];
+  for (std::size_t i = 0; i < scenario.plan->size(); ++i) {
+    const Micros at = (*scenario.plan)[i].at;
+    const Invocation planned = invocation_of((*scenario.plan)[i]);
     const auto refused = [&](const std::string& why) { return "operation " + std::to_string(i + 1) + " of the scenario " + why; };
-    if (planned.at < earliest) return refused("is too early; expected operations in the order of their times, from 0 on");
-    earliest = planned.at;
+    if (at < earliest) return refused("is too early; expected operations in the order of their times, from 0 on");
+    earliest = at;
     if (planned.worker >= test.concurrency) {
       return refused("is for worker " + std::to_string(planned.worker) + ", but the last worker is " +
                      std::to_string(test.concurrency - 1) + "; give the --concurrency of the run that it came from");

@@ -14,6 +14,9 @@
 
 namespace clio::maelstrom {
 
+/// The outcome of a call that got no answer.
+inline constexpr const char* kTimeoutError = "net-timeout";
+
 /// The clients of a workload, and the history of what they saw. Times in the history are the runtime's, in nanoseconds. Each `done` is
 /// called once, perhaps at once.
 class Workers {
@@ -40,8 +43,8 @@ class Workers {
   virtual void note_nemesis(std::string_view f, std::string_view asked, std::string_view done) = 0;
   /// history.edn so far.
   [[nodiscard]] virtual const std::string& history() const = 0;
-  /// The main phase's invocations. The i-th is the i-th invocation of the history.
-  [[nodiscard]] virtual const std::vector<Planned>& invoked() const = 0;
+  /// The main phase's calls. The i-th is the i-th invocation of the history, and its id is its line there.
+  [[nodiscard]] virtual const std::vector<run::Invoked>& invoked() const = 0;
 };
 
 }  // namespace clio::maelstrom

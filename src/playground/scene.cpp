@@ -35,7 +35,7 @@ OrderedJson nodes_json(const Scene& scene, const store::RunConfig& config) {
       if (scene.position > 0 && (f >= node.facts_before.size() || node.facts_before[f] != node.facts[f])) changed.push_back(f);
     }
     list.push_back({{"name", store::node_name(store::node_at(i))},
-                    {"manager", i >= config.options.nodes},
+                    {"manager", i >= config.nodes},
                     {"up", node.up},
                     {"isolated", node.isolated},
                     {"facts", std::move(facts)},
@@ -81,7 +81,7 @@ OrderedJson clients_json(const Scene& scene, const store::RunConfig& config) {
   return list;
 }
 
-History history_so_far(const Scene& scene, const Scenario& scenario) {
+History history_so_far(const Scene& scene, const ScenarioFile& scenario) {
   Header header = scenario.steps ? header_by_hand(scenario.config) : header_of(scenario.config);
   if (!scenario.about.empty()) header.about = scenario.about;
   add_expectations(header, scenario);
@@ -109,7 +109,7 @@ std::string scene_outcome(const store::Recorded& operation, const store::RunConf
   return scene_request(command, config) + (operation.success ? ": chosen" : ": another value was chosen");
 }
 
-std::string scene_json(const Scene& scene, const Scenario& scenario) {
+std::string scene_json(const Scene& scene, const ScenarioFile& scenario) {
   OrderedJson json{{"position", scene.position},
                    {"length", scene.story.size()},
                    {"byHand", scenario.steps.has_value()},
@@ -129,7 +129,7 @@ std::string scene_json(const Scene& scene, const Scenario& scenario) {
   json["history"] = std::move(native).str();
   std::string text = json_line(json);
   text.pop_back();
-  return text + ",\"page\":" + playground_page(history, store::json_lines(scene.run.trace)) + "}";
+  return text + ",\"page\":" + playground_page(history, run::json_lines(scene.run.trace)) + "}";
 }
 
 }  // namespace clio

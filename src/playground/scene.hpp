@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "src/record/scenario.hpp"
+#include "src/record/scenario_file.hpp"
 
 namespace clio {
 
@@ -44,7 +44,7 @@ struct Scene {
   store::RunResult run;  ///< up to this position
 };
 
-[[nodiscard]] std::string scene_json(const Scene& scene, const Scenario& scenario);
+[[nodiscard]] std::string scene_json(const Scene& scene, const ScenarioFile& scenario);
 
 /// "c0".
 [[nodiscard]] std::string scene_client(store::Session session);

@@ -5,10 +5,10 @@
 #include <memory>
 
 #include "checker/support/assert.hpp"
+#include "src/json/members.hpp"
 #include "src/playground/goals.hpp"
 #include "src/playground/scene.hpp"
 #include "src/playground/story.hpp"
-#include "src/record/members.hpp"
 #include "src/report/json.hpp"
 #include "src/store/hand/hand_run.hpp"
 
@@ -110,7 +110,7 @@ std::string answer_about_store(std::string_view question) {
   const nlohmann::ordered_json json = parsed(question);
   Members members(json, "", "the question");
   const std::string text = members.required("scenario").dump();
-  const Result<Scenario, std::string> scenario = read_scenario(text);
+  const Result<ScenarioFile, std::string> scenario = read_scenario(text);
   if (!scenario) throw WrongMember{scenario.error()};
   const auto position_within = [&](std::size_t length) {
     const auto end = static_cast<std::int64_t>(length);

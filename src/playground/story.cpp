@@ -12,22 +12,22 @@
 #include <tuple>
 
 #include "src/record/history_of_run.hpp"
-#include "src/record/time_units.hpp"
+#include "src/run/time_units.hpp"
 #include "src/text/words.hpp"
 
 namespace clio {
 namespace {
 
-using EventKind = store::TraceEvent::What;
-using FaultKind = store::Fault::Kind;
+using EventKind = run::TraceEvent::What;
+using FaultKind = run::Fault::Kind;
 
 /// The fault that begins or heals with this event.
-const store::Fault& fault_of(const store::TraceEvent& event, const store::RunResult& run) {
-  return *std::find_if(run.schedule.begin(), run.schedule.end(), [&](const store::Fault& fault) { return text_of(fault) == event.text; });
+const run::Fault& fault_of(const run::TraceEvent& event, const store::RunResult& run) {
+  return *std::find_if(run.schedule.begin(), run.schedule.end(), [&](const run::Fault& fault) { return text_of(fault) == event.text; });
 }
 
 std::string story_node(store::Node node, const store::RunConfig& config) {
-  return store::index(node) < config.options.nodes ? store::node_name(node) : "the manager";
+  return store::index(node) < config.nodes ? store::node_name(node) : "the manager";
 }
 
 std::string story_nodes(store::NodeSet nodes, const store::RunConfig& config) {
@@ -42,13 +42,13 @@ std::string story_nodes(store::NodeSet nodes, const store::RunConfig& config) {
 }
 
 /// Empty where the node's own crash or restart says it all.
-std::string fault_sentence(const store::Fault& fault, bool begins, const store::RunConfig& config) {
-  const std::string node = story_node(fault.node, config), side = story_nodes(fault.side, config);
+std::string fault_sentence(const run::Fault& fault, bool begins, const store::RunConfig& config) {
+  const std::string node = story_node(fault.node(), config), side = story_nodes(fault.side, config);
   switch (fault.kind) {
     case FaultKind::partition:
       if (!begins) return "The partition heals";
-      return fault.cut == store::Cut::symmetric ? "A partition cuts off " + side
-                                                : "A partition (" + std::string(name_of(fault.cut)) + ") begins";
+      return fault.cut == run::Cut::symmetric ? "A partition cuts off " + side
+                                              : "A partition (" + std::string(name_of(fault.cut)) + ") begins";
     case FaultKind::hold:
       return (begins ? "Messages from " : "New messages from ") + node + " to " + side +
              (begins ? " now take " + milliseconds_text(fault.amount) + " longer" : " are quick again");
@@ -60,6 +60,8 @@ std::string fault_sentence(const store::Fault& fault, bool begins, const store::
     case FaultKind::replace: return begins ? node + " loses its disk" : "";
     case FaultKind::crash:
     case FaultKind::reset:
+    case FaultKind::loss:
+    case FaultKind::duplication:
     case FaultKind::clock: break;
   }
   return {};
@@ -76,13 +78,13 @@ store::Time broken_at(const std::string& broken) { return std::stoll(broken.subs
 
 StoreStory::StoreStory(const store::RunConfig& config) : config_(config), timeline_(timeline_of(config)) { tell(choose()); }
 
-const store::TraceEvent* StoreStory::event_of(std::size_t episode) const {
+const run::TraceEvent* StoreStory::event_of(std::size_t episode) const {
   const std::size_t event = timeline_.episodes[episode].event;
   return event == RunTimeline::kNone ? nullptr : &timeline_.run.trace[event];
 }
 
 bool StoreStory::is(std::size_t episode, EventKind what) const {
-  const store::TraceEvent* event = event_of(episode);
+  const run::TraceEvent* event = event_of(episode);
   return event != nullptr && event->what == what;
 }
 
@@ -102,7 +104,7 @@ std::vector<bool> StoreStory::choose() {
   }
   std::set<std::pair<store::Token, store::Node>> asked;
   for (std::size_t i = 0; i < episodes.size(); ++i) {
-    const store::TraceEvent* event = event_of(i);
+    const run::TraceEvent* event = event_of(i);
     if (event == nullptr || chosen[i]) continue;
     if (episodes[i].message != RunTimeline::kNone)
       chosen[i] = shown_[episodes[i].message];
@@ -145,11 +147,11 @@ void StoreStory::tell(const std::vector<bool>& chosen) {
 std::string StoreStory::sentence(std::size_t number) const {
   const RunTimeline::Episode& episode = timeline_.episodes[number];
   const std::vector<store::Recorded>& operations = timeline_.run.operations;
-  const store::TraceEvent* event = event_of(number);
+  const run::TraceEvent* event = event_of(number);
   const std::string node = story_node(event != nullptr ? event->node : episode.node, config_);
   const bool from_manager = episode.message != RunTimeline::kNone && timeline_.messages[episode.message].membership;
   if (event == nullptr || from_manager) {
-    const bool manager = store::index(episode.node) >= config_.options.nodes;
+    const bool manager = store::index(episode.node) >= config_.nodes;
     if (episode.view) return node + (manager ? " makes view " : " learns of view ") + std::to_string(*episode.view);
     if (episode.leads && from_manager) return node + " gets its lease and serves as primary";
     if (event == nullptr) return "A timer fires at " + node;
@@ -163,7 +165,7 @@ std::string StoreStory::sentence(std::size_t number) const {
       return "The message " + message_in_words(timeline_.messages[episode.message]) + " from " + node + " to " +
              story_node(event->peer, config_) + " is lost" + (event->text == "lost" ? "" : ": " + event->text);
     case EventKind::asked: {
-      const auto call = std::find_if(timeline_.run.trace.begin(), timeline_.run.trace.end(), [&](const store::TraceEvent& one) {
+      const auto call = std::find_if(timeline_.run.trace.begin(), timeline_.run.trace.end(), [&](const run::TraceEvent& one) {
         return one.what == EventKind::invoked && one.token == event->token;
       });
       return client + " asks " + node + " to " + scene_request(operations[call->operation].command, config_);
@@ -181,6 +183,7 @@ std::string StoreStory::sentence(std::size_t number) const {
     case EventKind::sent:
     case EventKind::answered:
     case EventKind::noted:
+    case EventKind::named:
     case EventKind::logged: break;
   }
   return {};
@@ -189,7 +192,7 @@ std::string StoreStory::sentence(std::size_t number) const {
 void StoreStory::replay(std::size_t number, Scene& scene) const {
   const RunTimeline::Episode& episode = timeline_.episodes[number];
   if (episode.facts) scene.nodes[store::index(episode.node)].facts = *episode.facts;
-  const store::TraceEvent* event = event_of(number);
+  const run::TraceEvent* event = event_of(number);
   if (event == nullptr) return;
   const EventKind what = event->what;
   if (what == EventKind::started || what == EventKind::stopped) scene.nodes[store::index(event->node)].up = what == EventKind::started;
@@ -197,10 +200,10 @@ void StoreStory::replay(std::size_t number, Scene& scene) const {
   if (what == EventKind::completed) scene.clients[store::index(event->token.session)] = {};
   if (what == EventKind::asked) scene.clients[store::index(event->token.session)].at = event->node;
   if ((what != EventKind::fault && what != EventKind::healed) || !config_.protocol->managed) return;
-  const store::Fault& fault = fault_of(*event, timeline_.run);
-  if (fault.kind != FaultKind::partition || fault.cut != store::Cut::symmetric) return;
-  const bool manager_side = fault.side.contains(store::node_at(config_.options.nodes));
-  for (const store::Node node : store::NodeSet::first(config_.options.nodes)) {
+  const run::Fault& fault = fault_of(*event, timeline_.run);
+  if (fault.kind != FaultKind::partition || fault.cut != run::Cut::symmetric) return;
+  const bool manager_side = fault.side.contains(store::node_at(config_.nodes));
+  for (const store::Node node : store::NodeSet::first(config_.nodes)) {
     if (fault.side.contains(node) != manager_side) scene.nodes[store::index(node)].isolated = what == EventKind::fault;
   }
 }
@@ -212,7 +215,7 @@ store::RunResult StoreStory::run_until(std::size_t episodes) const {
   const RunTimeline::Episode& last = timeline_.episodes[episodes - 1];
   run.ended = last.at;
   run.trace.assign(whole.trace.begin(), whole.trace.begin() + static_cast<std::ptrdiff_t>(last.traced));
-  for (const store::TraceEvent& event : run.trace) {
+  for (const run::TraceEvent& event : run.trace) {
     if (event.what != EventKind::invoked && event.what != EventKind::completed) continue;
     const store::Recorded& operation = whole.operations[event.operation];
     if (event.what == EventKind::completed)
@@ -222,7 +225,7 @@ store::RunResult StoreStory::run_until(std::size_t episodes) const {
           {.session = operation.session, .command = operation.command, .call = operation.call, .final_read = operation.final_read});
   }
   run.schedule = faults_begun(whole, config_);
-  std::erase_if(run.schedule, [&](const store::Fault& fault) { return fault.at > last.at; });
+  std::erase_if(run.schedule, [&](const run::Fault& fault) { return fault.at > last.at; });
   if (!whole.broken.empty() && broken_at(whole.broken) <= last.at) run.broken = whole.broken;
   return run;
 }

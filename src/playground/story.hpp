@@ -23,8 +23,8 @@ class StoreStory {
   [[nodiscard]] Scene scene(std::size_t position) const;
 
  private:
-  [[nodiscard]] const store::TraceEvent* event_of(std::size_t episode) const;
-  [[nodiscard]] bool is(std::size_t episode, store::TraceEvent::What what) const;
+  [[nodiscard]] const run::TraceEvent* event_of(std::size_t episode) const;
+  [[nodiscard]] bool is(std::size_t episode, run::TraceEvent::What what) const;
   /// Which episodes are worth a moment. Fills `shown_`.
   [[nodiscard]] std::vector<bool> choose();
   void tell(const std::vector<bool>& chosen);

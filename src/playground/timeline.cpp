@@ -16,7 +16,7 @@
 namespace clio {
 namespace {
 
-using EventKind = store::TraceEvent::What;
+using EventKind = run::TraceEvent::What;
 
 struct StepMark {
   store::Node node{};
@@ -42,17 +42,17 @@ class TimelineCutter {
   }
 
  private:
-  static bool causes_step(const store::TraceEvent& event) {
+  static bool causes_step(const run::TraceEvent& event) {
     return event.what == EventKind::delivered || event.what == EventKind::asked || event.what == EventKind::started;
   }
-  static bool is_effect(const store::TraceEvent& event) {
+  static bool is_effect(const run::TraceEvent& event) {
     return event.what == EventKind::sent || event.what == EventKind::dropped || event.what == EventKind::noted ||
            event.what == EventKind::answered;
   }
 
   void add_timer(const StepMark& mark) {
     const store::Time at = mark.traced == 0 ? 0 : trace_[mark.traced - 1].at;
-    const auto is_own = [&](const store::TraceEvent& event) { return is_effect(event) && event.node == mark.node && event.at == at; };
+    const auto is_own = [&](const run::TraceEvent& event) { return is_effect(event) && event.node == mark.node && event.at == at; };
     std::size_t begin = mark.traced;
     while (begin > next_ && is_own(trace_[begin - 1])) --begin;
     take_until(begin);
@@ -62,7 +62,7 @@ class TimelineCutter {
 
   void take_until(std::size_t end) {
     for (; next_ < end; ++next_) {
-      const store::TraceEvent& event = trace_[next_];
+      const run::TraceEvent& event = trace_[next_];
       if (event.what != EventKind::dropped && is_effect(event))
         add_effect(event, latest_.at(event.node));
       else
@@ -70,7 +70,7 @@ class TimelineCutter {
     }
   }
 
-  void add_effect(const store::TraceEvent& event, std::size_t of) {
+  void add_effect(const run::TraceEvent& event, std::size_t of) {
     RunTimeline::Episode& episode = timeline_.episodes[of];
     if (event.what == EventKind::answered && event.text.starts_with(name_of(store::Outcome::ok))) episode.answers = true;
     if (event.what == EventKind::noted && event.note.what == store::Note::What::view) episode.view = event.note.version;
@@ -86,7 +86,7 @@ class TimelineCutter {
     episode.sent.push_back(sent_++);
   }
 
-  void add_episode(const store::TraceEvent& event) {
+  void add_episode(const run::TraceEvent& event) {
     RunTimeline::Episode episode{.event = next_, .traced = next_ + 1, .at = event.at};
     if (event.what == EventKind::delivered) episode.message = by_link_.at({event.peer, event.node, event.message});
     if (event.what == EventKind::dropped) episode.message = by_link_.at({event.node, event.peer, event.message});
@@ -99,7 +99,7 @@ class TimelineCutter {
   }
 
   RunTimeline& timeline_;
-  const std::vector<store::TraceEvent>& trace_;
+  const std::vector<run::TraceEvent>& trace_;
   std::size_t next_ = 0, sent_ = 0;
   std::map<store::Node, std::size_t> latest_;  ///< each node's last step
   std::map<std::tuple<store::Node, store::Node, std::uint64_t>, std::size_t> by_link_;
@@ -111,7 +111,7 @@ RunTimeline timeline_of(store::RunConfig config) {
   RunTimeline timeline;
   std::vector<StepMark> marks;
   std::vector<std::vector<store::Fact>> known(store::node_count(config));
-  const std::unique_ptr<store::Protocol> reader = config.protocol->replica(store::node_at(0), config.options);
+  const std::unique_ptr<store::Protocol> reader = config.protocol->replica(store::node_at(0), config.protocol_options());
   config.trace = true;
   config.stop_when_broken = false;  // as in `clio record`
   config.watch_messages = [&](std::string_view bytes) {

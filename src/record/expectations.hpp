@@ -1,11 +1,11 @@
 #pragma once
 
 #include "checker/history/history.hpp"
-#include "src/record/scenario.hpp"
+#include "src/record/scenario_file.hpp"
 
 namespace clio {
 
 /// Puts the scenario's name and expectations into a history's header.
-void add_expectations(Header& header, const Scenario& scenario);
+void add_expectations(Header& header, const ScenarioFile& scenario);
 
 }  // namespace clio

@@ -5,12 +5,10 @@
 #include "src/record/history_of_run.hpp"
 
 #include <algorithm>
-#include <cstdlib>
 
-#include "checker/history/parts.hpp"
 #include "checker/support/assert.hpp"
 #include "src/record/settings.hpp"
-#include "src/record/time_units.hpp"
+#include "src/run/in_history.hpp"
 #include "src/store/hand/clients.hpp"
 #include "src/store/run/settling.hpp"
 
@@ -26,58 +24,21 @@ Status status_of(store::Completed::Status status) {
   return Status::unknown;
 }
 
-bool is_instant(const store::Fault& fault) { return fault.kind == store::Fault::Kind::join || fault.kind == store::Fault::Kind::reset; }
+}  // namespace
 
-/// "crash of n0", from its begin to its end.
-Annotation annotation_of(const store::Fault& fault) {
-  const bool instant = is_instant(fault);
-  const std::string text = text_of(fault);
-  Annotation annotation{.begin = fault.at, .end = instant ? fault.at : std::max(fault.at, fault.until), .text = text.substr(0, text.rfind(instant ? " at " : " from "))};
-  if (fault.kind == store::Fault::Kind::clock)
-    annotation.text.replace(annotation.text.rfind(' ') + 1, std::string::npos, milliseconds_text(std::abs(fault.amount)));
-  if (fault.kind != store::Fault::Kind::partition) annotation.node = Value("n" + std::to_string(store::index(fault.node)));
-  return annotation;
-}
-
-/// All faults heal when the planned operations are over, and the final reads begin `settle` later. Faults planned for later never begin.
 store::Time healed_at(const store::RunResult& run, const store::RunConfig& config) {
   const auto first = std::find_if(run.operations.begin(), run.operations.end(), [](const store::Recorded& one) { return one.final_read; });
   return std::min(config.duration, first == run.operations.end() ? run.ended : first->call - config.settle);
 }
 
-}  // namespace
-
-std::string fault_in_words(const store::Fault& fault) {
-  std::string what = annotation_of(fault).text;
-  if (fault.kind == store::Fault::Kind::hold) what.insert(what.find(" what "), " us");
-  if (is_instant(fault)) return what + " at " + milliseconds_text(fault.at);
-  return what + " from " + milliseconds_text(fault.at) + " to " + milliseconds_text(fault.until);
-}
-
-std::vector<store::Fault> faults_begun(const store::RunResult& run, const store::RunConfig& config) {
+std::vector<run::Fault> faults_begun(const store::RunResult& run, const store::RunConfig& config) {
   const store::Time healed = healed_at(run, config);
-  std::vector<store::Fault> begun;
-  for (store::Fault fault : run.schedule) {
+  std::vector<run::Fault> begun;
+  for (run::Fault fault : run.schedule) {
     fault.until = std::min(fault.until, healed);
     if (fault.at <= healed) begun.push_back(fault);
   }
   return begun;
-}
-
-History with_faults(History history, std::span<const store::Fault> faults) {
-  if (faults.empty() || !history.timed()) return history;
-  Header header = history.header();
-  for (const store::Fault& fault : faults) header.annotations.push_back(annotation_of(fault));
-  return copy_with_header(history, all_operations(history), std::move(header));
-}
-
-Kind kind_of(store::Operation operation) {
-  switch (operation) {
-    case store::Operation::read: return Kind::read;
-    case store::Operation::write: return Kind::write;
-    case store::Operation::cas: return Kind::cas;
-  }
-  return Kind::read;
 }
 
 Header header_of(const store::RunConfig& config) {
@@ -93,7 +54,7 @@ History history_of(const store::RunResult& run, const store::RunConfig& config, 
   HistoryBuilder builder(header);
   builder.set_timed(true);
   builder.reserve(run.operations.size());
-  for (const store::Fault& fault : faults_begun(run, config)) builder.header().annotations.push_back(annotation_of(fault));
+  for (const run::Fault& fault : faults_begun(run, config)) builder.header().annotations.push_back(annotation_of(fault));
   const bool settled = store::has_final_reads(config);
   // Where each key is decided once, every answer has version 1. Two decisions would then look like a failover.
   const bool has_versions = config.protocol == nullptr || store::storing_step(*config.protocol) != store::Step::What::propose;

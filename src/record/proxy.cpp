@@ -37,9 +37,9 @@ void Proxy::open(std::list<Through>::iterator through) {
 
 void Proxy::pass(std::list<Through>::iterator through, const store::Frame& frame) {
   if (frame.kind != store::FrameKind::message) return through->to->send(frame.kind, frame.payload);
-  const store::Network::Fate fate = ways_.fate();
+  const run::Network::Fate fate = ways_.fate();
   ways_.told(fate, frame.payload);
-  if (fate.loss != store::Network::Loss::none) return;
+  if (fate.loss != run::Network::Loss::none) return;
   for (const store::Time delay : {fate.delay, fate.second_delay}) {
     if (delay <= 0) continue;
     auto timer = std::make_shared<boost::asio::steady_timer>(io_, std::chrono::microseconds(delay));

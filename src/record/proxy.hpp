@@ -7,7 +7,7 @@
 #include <memory>
 
 #include "src/store/net/connection.hpp"
-#include "src/store/sim/network.hpp"
+#include "src/run/network.hpp"
 
 namespace clio {
 
@@ -16,8 +16,8 @@ class Proxy {
  public:
   struct Ways {
     std::function<std::uint16_t()> target;                         ///< the receiver's port now, 0 while it is down
-    std::function<store::Network::Fate()> fate;                    ///< of the next message
-    std::function<void(const store::Network::Fate&, const std::string& bytes)> told;  ///< for the trace
+    std::function<run::Network::Fate()> fate;                    ///< of the next message
+    std::function<void(const run::Network::Fate&, const std::string& bytes)> told;  ///< for the trace
   };
   Proxy(boost::asio::io_context& io, Ways ways);
   [[nodiscard]] std::uint16_t port() const { return acceptor_.local_endpoint().port(); }

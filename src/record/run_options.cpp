@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "adapters/text/shell_word.hpp"
-#include "src/record/server_faults.hpp"
 #include "src/record/settings.hpp"
+#include "src/servers/server_faults.hpp"
 #include "src/text/commas.hpp"
 #include "src/text/joined.hpp"
 #include "src/text/secrets.hpp"
@@ -17,16 +17,16 @@ namespace clio {
 namespace {
 
 /// Each as "loss=0.5".
-std::vector<std::string> members_set_in(const store::Faults& faults) { return split_at_commas(text_of(faults)); }
+std::vector<std::string> members_set_in(const run::Faults& faults) { return split_at_commas(text_of(faults)); }
 
 /// "partition,crash,loss=0.5": the names of kinds in place of the members that they set.
-std::string short_fault_list(const store::Faults& faults, RuntimeKind runtime) {
-  std::vector<std::string_view> kinds = store::fault_names();
+std::string short_fault_list(const run::Faults& faults, RuntimeKind runtime) {
+  std::vector<std::string_view> kinds = run::fault_names();
   kinds.insert(kinds.begin(), "all");
   kinds.emplace_back("reset");
   std::vector<std::string> names, members = members_set_in(faults);
   for (const std::string_view kind : kinds) {
-    const Result<store::Faults, std::string> of_kind = faults_of_servers(kind, runtime);
+    const Result<run::Faults, std::string> of_kind = faults_of_servers(kind, runtime);
     if (!of_kind) continue;
     const std::vector<std::string> set = members_set_in(*of_kind);
     const auto is_left = [&](const std::string& member) { return std::find(members.begin(), members.end(), member) != members.end(); };
@@ -51,7 +51,7 @@ bool takes_setting(const SystemRun& run, std::string_view setting) {
 store::RunConfig default_config(const SystemRun& run) { return starts_servers(run) ? default_system_config() : default_client_config(); }
 
 std::size_t operations_for_duration(const store::RunConfig& config) {
-  const store::Workload& workload = config.workload;
+  const run::Workload& workload = config.workload;
   const double pause = std::max(static_cast<double>(workload.think) * (1 - workload.bursts), static_cast<double>(store::kMillisecond));
   return workload.sessions * std::max<std::size_t>(1, static_cast<std::size_t>(static_cast<double>(config.duration) / pause));
 }
@@ -73,8 +73,6 @@ std::string options_of(const RunOptions& options, const store::RunConfig& config
   if (names_runtime) add("runtime", simulated ? "sim" : "tcp");
   if (!options.scenario.empty()) add("scenario", options.scenario);
   if (options.key_prefix) add("key-prefix", *options.key_prefix);
-  if (!run.object.empty()) add("object", run.object);
-  if (options.transaction_max > 1) add("transactions", std::to_string(options.transaction_max));
 
   for (const Setting& setting : settings()) {
     if (!takes_setting(run, setting.name)) continue;

@@ -5,7 +5,8 @@
 #include <string>
 #include <string_view>
 
-#include "src/record/system_run.hpp"
+#include "src/record/settings.hpp"
+#include "src/servers/system_run.hpp"
 
 namespace clio {
 
@@ -13,7 +14,6 @@ namespace clio {
 struct RunOptions {
   SystemRun run;  ///< with `client` alone, the client finds its servers itself; `folder` is an output
   std::optional<std::string> key_prefix = {};
-  std::size_t transaction_max = 1;
   std::string scenario = {};  ///< a path; empty: none
 };
 

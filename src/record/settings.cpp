@@ -10,7 +10,7 @@
 
 #include "checker/support/nearest.hpp"
 #include "checker/support/number_text.hpp"
-#include "src/record/time_units.hpp"
+#include "src/run/time_units.hpp"
 #include "src/store/catalogue/catalogue.hpp"
 #include "src/text/joined.hpp"
 
@@ -87,7 +87,13 @@ const Setting kSettings[] = {
        c.seed = seed;
        return std::nullopt;
      }},
-    {"nodes", "N", kCommon, "Number of replicas", CLIO_NUMBER(options.nodes, 1, store::kNodesMax - 1)},
+    {"object", "FILE|NAME", kAsked, "With --client or --system, the type of object at each key: a name from 'clio models', or a Lua script", [](const RunConfig& c) { return c.workload.object; },
+     [](RunConfig& c, std::string_view text) -> std::optional<std::string> {
+       c.workload.object = text;
+       return std::nullopt;
+     }},
+    {"transactions", "N", kAsked, "With --object, send transactions of up to N operations, at most 100", CLIO_NUMBER(workload.transaction_max, 1, 100)},
+    {"nodes", "N", kCommon, "Number of replicas", CLIO_NUMBER(nodes, 1, store::kNodesMax - 1)},
     {"clients", "N", kCommon, "Number of concurrent clients", CLIO_NUMBER(workload.sessions, 1, 10'000)},
     {"ops", "N", kCommon, "Number of operations of all clients together, not counting final reads", CLIO_NUMBER(workload.operations, 0, kMany)},
     {"keys", "N", kAsked, "Number of keys, named k0, k1, ...", CLIO_NUMBER(workload.keys, 1, 1'000'000)},
@@ -99,13 +105,13 @@ const Setting kSettings[] = {
     {"bursts", "RATIO", kAsked, "Fraction of operations sent without a pause", CLIO_NUMBER(workload.bursts, 0.0, 1.0)},
     {"final-reads", "yes|no", kAsked, "Read every key at the end, after all faults have healed", CLIO_CHOICE(workload.final_reads, kYesNo)},
     {"faults", "none|all|LIST", kCommon, "Faults to inject, separated by commas, such as crash,loss=0.05",
-     [](const RunConfig& c) { return store::text_of(c.faults); },
+     [](const RunConfig& c) { return run::text_of(c.faults); },
      [](RunConfig& c, std::string_view text) -> std::optional<std::string> {
        std::string unknown;
-       const std::optional<store::Faults> faults = store::faults_named(faults_in_microseconds(text), &unknown);
+       const std::optional<run::Faults> faults = run::faults_named(faults_in_microseconds(text), &unknown);
        if (!faults) {
          std::string expected = "none, all";
-         for (const std::string_view name : store::fault_names()) (expected += ", ") += name;
+         for (const std::string_view name : run::fault_names()) (expected += ", ") += name;
          return "one or more of " + expected + ", or MEMBER=VALUE" + (unknown == text ? "" : "; \"" + unknown + "\" is none of these");
        }
        c.faults = *faults;
@@ -135,7 +141,7 @@ const Setting kSettings[] = {
     {"election", "US", kTimers, "Start an election after the leader has been silent this long", CLIO_MICROSECONDS(options.timing.election, 1)},
     {"retry", "US", kTimers, "Resend an unanswered message after this time", CLIO_MICROSECONDS(options.timing.retry, 1)},
     {"attempt", "US", kLength, "A client retries a request after this time", CLIO_MICROSECONDS(policy.attempt, 1)},
-    {"deadline", "US", kLength, "A client gives up on an operation after this time", CLIO_MICROSECONDS(policy.deadline, 1)},
+    {"deadline", "US", kLength, "A client gives up on an operation after this time", CLIO_MICROSECONDS(deadline, 1)},
     {"duration", "US", kLength, "Stop injecting faults after this time, or when all operations are done", CLIO_MICROSECONDS(duration, 0)},
     {"settle", "US", kLength, "Pause between the last operation and the final reads", CLIO_MICROSECONDS(settle, 0)},
     {"liveness", "US", kLength, "Time allowed for all answers after faults have healed, and for a client's first answer", CLIO_MICROSECONDS(liveness, 1)},
@@ -160,6 +166,23 @@ RunConfig default_config(const store::Entry& protocol) {
   return config;
 }
 
+RunConfig default_client_config() {
+  RunConfig config;
+  config.deadline = 2 * store::kSecond;
+  config.liveness = 30 * store::kSecond;
+  return config;
+}
+
+RunConfig default_system_config() {
+  RunConfig config = default_client_config();
+  config.nodes = 3;
+  config.workload.operations = 2000;
+  config.workload.think = 20 * store::kMillisecond;
+  config.duration = 10 * store::kSecond;
+  config.settle = store::kSecond;
+  return config;
+}
+
 std::optional<std::string> contradiction_in(const RunConfig& config) {
   const store::Entry& protocol = *config.protocol;
   const std::string name(protocol.id);
@@ -174,21 +197,22 @@ std::optional<std::string> contradiction_in(const RunConfig& config) {
     if (!known) return name + " has no mutant \"" + config.options.mutant + "\"; " + (hint.empty() ? "it has " + joined(names, ", ") : hint);
   }
   if (config.workload.cas > 0 && !protocol.cas) return name + " takes no compare-and-set";
-  const store::Faults& faults = config.faults;
+  if (!config.workload.object.empty() || config.workload.transaction_max > 1) return "the included store holds registers, and takes no other object and no transactions";
+  const run::Faults& faults = config.faults;
   if (faults.reset_every != 0 || faults.clock_every != 0 || faults.clock_for != 0 || faults.clock_jump != 0 || faults.forgets != 0)
     return "the included store has no reset_every, clock_every, clock_for, clock_jump or forgets; these faults are for --server and --system";
   const std::size_t most = std::max({config.options.read_quorum, config.options.write_quorum, config.options.wait_for, config.options.members_min});
-  if (most > config.options.nodes) return "a quorum of " + std::to_string(most) + " is more than the " + std::to_string(config.options.nodes) + " nodes";
+  if (most > config.nodes) return "a quorum of " + std::to_string(most) + " is more than the " + std::to_string(config.nodes) + " nodes";
   return std::nullopt;
 }
 
-std::string options_of(const RunConfig& config) {
+std::string options_of(const RunConfig& config, Seed seed) {
   const RunConfig usual = default_config(*config.protocol);
   std::string text;
   for (const Setting& setting : settings()) {
     const std::string value = setting.get(config);
     if (value == setting.get(usual) && setting.name != "protocol" && setting.name != "seed") continue;
-    if (value.empty()) continue;
+    if (value.empty() || (setting.name == "seed" && seed == Seed::left_out)) continue;
     text += (text.empty() ? "--" : " --") + std::string(setting.name) + " " + value;
   }
   return text;

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <array>
 #include <functional>
 #include <optional>
 #include <span>
@@ -31,10 +32,24 @@ struct Setting {
 /// operations that it takes.
 [[nodiscard]] store::RunConfig default_config(const store::Entry& protocol);
 
+/// The settings that mean something to a run with clients of the user's; the others are about the included store.
+inline constexpr std::array<std::string_view, 15> kClientSettings{"object", "transactions", "clients", "ops", "keys", "read-ratio", "cas-ratio", "skew",    "think",
+                                                                  "bursts", "final-reads", "seed", "deadline", "settle", "liveness"};
+
+/// The workload that a client gets where nothing else is asked for. `protocol` is null.
+[[nodiscard]] store::RunConfig default_client_config();
+
+/// The settings that mean something to servers which are started for a run, beside kClientSettings.
+inline constexpr std::array<std::string_view, 4> kServerSettings{"nodes", "reads", "faults", "duration"};
+
+/// The workload and the times that a started system gets where nothing else is asked for: a failover takes seconds.
+[[nodiscard]] store::RunConfig default_system_config();
+
 /// What is wrong with a configuration as a whole (a mutant or read policy that the protocol has not, quorums above the number of nodes, ...).
 [[nodiscard]] std::optional<std::string> contradiction_in(const store::RunConfig& config);
 
-/// The settings that differ from the protocol's defaults, as options of `clio record`: "--protocol quorum --nodes 5 --seed 7". `--seed` is always there.
-[[nodiscard]] std::string options_of(const store::RunConfig& config);
+/// The settings that differ from the protocol's defaults, as options of `clio record`: "--protocol quorum --nodes 5 --seed 7".
+enum class Seed : std::uint8_t { given, left_out };
+[[nodiscard]] std::string options_of(const store::RunConfig& config, Seed seed = Seed::given);
 
 }  // namespace clio

@@ -27,7 +27,7 @@
 #include "src/store/client/driver.hpp"
 #include "src/store/net/node_process.hpp"
 #include "src/store/run/settling.hpp"
-#include "src/store/sim/fault_runner.hpp"
+#include "src/run/fault_runner.hpp"
 
 namespace clio {
 namespace {
@@ -35,6 +35,7 @@ namespace {
 namespace asio = boost::asio;
 using asio::ip::tcp;
 using namespace store;
+using run::Endpoint, run::FaultRunner, run::kNetwork, run::Network;
 
 constexpr auto kStartingMax = std::chrono::seconds(20);
 
@@ -42,10 +43,10 @@ class TcpRun final : private Driver::World, private FaultRunner::Nodes {
  public:
   TcpRun(const RunConfig& config, const TcpOptions& options)
       : config_(config), options_(options), nodes_(node_count(config)), run_(prepared(config)),
-        network_(config.faults, nodes_, config.options.nodes, config.workload.sessions, Random(config.seed).fork(kNetwork)), replicas_(nodes_),
+        network_(config.faults, nodes_, config.nodes, config.workload.sessions, Random(config.seed).fork(kNetwork)), replicas_(nodes_),
         sessions_(Driver::sessions_max(config)) {
     for (const Fault& fault : run_.schedule) {
-      if (fault.kind == Fault::Kind::join) replicas_[index(fault.node)].member = false;
+      if (fault.kind == Fault::Kind::join) replicas_[index(fault.node())].member = false;
     }
   }
 
@@ -143,7 +144,7 @@ class TcpRun final : private Driver::World, private FaultRunner::Nodes {
 
   [[nodiscard]] std::string describe(const std::string& bytes) {
     if (!config_.trace) return {};
-    if (!describer_) describer_ = config_.protocol->replica(node_at(0), config_.options);
+    if (!describer_) describer_ = config_.protocol->replica(node_at(0), config_.protocol_options());
     return describer_->describe(bytes);
   }
 
@@ -205,10 +206,10 @@ class TcpRun final : private Driver::World, private FaultRunner::Nodes {
   void announce(const Fault& fault, bool begins) override {
     trace({.at = now(), .what = begins ? TraceEvent::What::fault : TraceEvent::What::healed, .text = text_of(fault)});
   }
-  void crash(const Fault& fault, std::size_t) override {
-    kill(index(fault.node));
+  void crash(Node node, const Fault& fault, std::size_t) override {
+    kill(index(node));
     if (fault.kind != Fault::Kind::replace) return;
-    for (const char* extension : {".sqlite", ".sqlite-wal", ".sqlite-shm"}) std::filesystem::remove(file(index(fault.node), extension));
+    for (const char* extension : {".sqlite", ".sqlite-wal", ".sqlite-shm"}) std::filesystem::remove(file(index(node), extension));
   }
   void restart(Node node) override { start(index(node)); }
   void set_paused(Node node, bool paused) override { replicas_[index(node)].process.signal(paused ? SIGSTOP : SIGCONT); }

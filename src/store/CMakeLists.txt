@@ -6,7 +6,7 @@ find_package(SQLite3 REQUIRED)
 file(GLOB_RECURSE clio_store_sources CONFIGURE_DEPENDS *.cpp)
 list(FILTER clio_store_sources EXCLUDE REGEX "/src/store/net/")
 add_library(clio_store STATIC ${clio_store_sources})
-target_link_libraries(clio_store PRIVATE clio_checker clio_build_options)
+target_link_libraries(clio_store PUBLIC clio_run PRIVATE clio_build_options)
 target_include_directories(clio_store PUBLIC ${PROJECT_SOURCE_DIR})
 if(EMSCRIPTEN)  # the playground's runs are short, and its page should be small
   target_compile_options(clio_store PRIVATE ${clio_cold_code})

@@ -10,20 +10,21 @@
 #include "src/gate/run.hpp"
 #include "src/record/settings.hpp"
 #include "src/store/catalogue/catalogue.hpp"
+#include "src/subjects/included_store.hpp"
 
 namespace clio {
 namespace {
 
 /// 200 operations over 5 nodes with every fault.
-gate::Case asked(const store::Entry& protocol) {
-  gate::Case one{.subject = std::string(protocol.id), .workload = {}, .faults = "all", .config = default_config(protocol), .command = {}, .format = {}, .expect = {}};
-  one.config.options.nodes = 5;
-  one.config.faults = *store::faults_named("all");
-  return one;
+store::RunConfig asked(const store::Entry& protocol) {
+  store::RunConfig config = default_config(protocol);
+  config.nodes = 5;
+  config.faults = *run::faults_named("all");
+  return config;
 }
 
 void simulated(benchmark::State& state, const store::Entry* protocol) {
-  store::RunConfig config = asked(*protocol).config;
+  store::RunConfig config = asked(*protocol);
   config.seed = 0;
   double messages = 0, steps = 0;
   for (auto _ : state) {
@@ -36,12 +37,12 @@ void simulated(benchmark::State& state, const store::Entry* protocol) {
 }
 
 void judged(benchmark::State& state, const store::Entry* protocol) {
-  const gate::Case one = asked(*protocol);
+  const gate::Case one{.runs = std::make_shared<run::IncludedStore>(asked(*protocol))};
   const gate::Config config;
   std::uint64_t seed = 0;
   for (auto _ : state) {
-    gate::Run run = gate::simulated_run(one, ++seed);
-    gate::judge_run(run, one, config);
+    ++seed;
+    gate::Run run = gate::judge_run(one.runs->run(one.runs->draw(seed), {}), seed, one, config);
     benchmark::DoNotOptimize(run.strongest);
   }
   state.counters["runs/s"] = benchmark::Counter(static_cast<double>(seed), benchmark::Counter::kIsRate);

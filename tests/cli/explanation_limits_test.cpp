@@ -276,7 +276,7 @@ TEST_F(ExplanationLimits, HoldForTheSampleHistories) {
 /// The first run of the case that violates the model, as a file. Empty if there is none among the seeds of the nightly self-test.
 std::string first_caught(const gate::Case& one, const Model& model) {
   for (std::uint64_t seed = 1; seed <= 2000; ++seed) {
-    const gate::Run run = gate::simulated_run(one, seed);
+    const run::RunRecord run = one.runs->run(one.runs->draw(seed), {});
     if (check(*run.history, model, {.explain = false}).answer != Answer::violated) continue;
     std::ostringstream text;
     EXPECT_TRUE(write_native(*run.history, text).empty());

@@ -20,20 +20,25 @@ target_include_directories(clio_fuzzed SYSTEM PUBLIC ${CLIO_LUA_HEADERS})
 target_link_libraries(clio_fuzzed PUBLIC clio_build_options ${CLIO_LUA} simdjson::simdjson ZLIB::ZLIB zstd::libzstd_shared)
 target_compile_options(clio_fuzzed PUBLIC -fsanitize=fuzzer-no-link)
 
+file(GLOB clio_fuzzed_run_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/src/run/*.cpp)
+list(FILTER clio_fuzzed_run_sources EXCLUDE REGEX "/record_file\\.cpp$")
+add_library(clio_fuzzed_run STATIC ${clio_fuzzed_run_sources})
+target_link_libraries(clio_fuzzed_run PUBLIC clio_fuzzed)
+
 file(GLOB_RECURSE clio_fuzzed_store_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/src/store/*.cpp)
 list(FILTER clio_fuzzed_store_sources EXCLUDE REGEX "/src/store/net/")
 add_library(clio_fuzzed_store STATIC ${clio_fuzzed_store_sources} ${PROJECT_SOURCE_DIR}/src/store/net/frame.cpp store_properties.cpp)
 set_source_files_properties(store_properties.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)  # it uses the whole namespace
-target_link_libraries(clio_fuzzed_store PUBLIC clio_fuzzed)
+target_link_libraries(clio_fuzzed_store PUBLIC clio_fuzzed_run)
 
 file(GLOB clio_fuzzed_verify_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/src/verify/*.cpp)
 add_library(clio_fuzzed_verify STATIC ${clio_fuzzed_verify_sources} certificate_property.cpp)
 target_link_libraries(clio_fuzzed_verify PUBLIC clio_fuzzed)
 
 find_package(nlohmann_json REQUIRED)
-add_library(clio_fuzzed_scenario STATIC ${PROJECT_SOURCE_DIR}/src/maelstrom/scenario_file.cpp ${PROJECT_SOURCE_DIR}/src/record/members.cpp
-            maelstrom_scenario_property.cpp)
-target_link_libraries(clio_fuzzed_scenario PUBLIC clio_fuzzed PRIVATE nlohmann_json::nlohmann_json)
+add_library(clio_fuzzed_scenario STATIC ${PROJECT_SOURCE_DIR}/src/maelstrom/scenario_file.cpp ${PROJECT_SOURCE_DIR}/src/json/members.cpp
+            ${PROJECT_SOURCE_DIR}/src/maelstrom/test.cpp maelstrom_scenario_property.cpp)
+target_link_libraries(clio_fuzzed_scenario PUBLIC clio_fuzzed_run PRIVATE nlohmann_json::nlohmann_json)
 
 add_custom_target(clio_fuzzers)
 function(clio_add_fuzzer name library)

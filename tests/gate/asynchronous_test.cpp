@@ -11,6 +11,8 @@
 
 #include "checker/history/duration.hpp"
 #include "src/gate/gate.hpp"
+#include "src/record/settings.hpp"
+#include "src/store/catalogue/catalogue.hpp"
 #include "tests/gate/files.hpp"
 #include "tests/gate/made_result.hpp"
 #include "tests/support/paths.hpp"
@@ -178,12 +180,15 @@ TEST_F(AsynchronousGate, ShardsOfAnEarlierVersionDoNotPassForEventual) {
 TEST_F(AsynchronousGate, ExtraFinalReadsDoNotCountAgainstAnEarlierBase) {
   const GateResult result = gate(R"("protocol": "read-only-replicas", "settings": {"reads": "sticky", "clients": 1, "when": "pull"})", 1);
   const Case one = read_config(text_of(fs::path(result.folder) / "configuration.json")).value().cases[0];
-  const auto run = simulated_run(one, 1);
+  store::RunConfig config = default_config(*store::protocol_named("read-only-replicas"));
+  static_cast<run::Scenario&>(config) = one.runs->draw(1);
+  config.reads = store::Reads::sticky, config.options.when = store::When::pull;
+  const store::RunResult run = store::simulate(config);
   const auto of_workload = [](const store::Recorded& operation) { return store::index(operation.session) == 0; };
   EXPECT_EQ(result.cases[0].operations,
-            static_cast<std::uint64_t>(std::count_if(run.store_run->operations.begin(), run.store_run->operations.end(), of_workload)));
-  EXPECT_LT(result.cases[0].operations, run.history->size());
-  EXPECT_LT(result.cases[0].messages, run.store_run->count.sent);
+            static_cast<std::uint64_t>(std::count_if(run.operations.begin(), run.operations.end(), of_workload)));
+  EXPECT_LT(result.cases[0].operations, run.operations.size());
+  EXPECT_LT(result.cases[0].messages, run.count.sent);
 }
 
 TEST(AsynchronousConfig, NamesWhatIsMissing) {

@@ -1,5 +1,5 @@
 // Causes: what the trace says is what happened, and asynchronous replication is blamed exactly where a replay without it does not fail.
-#include "src/gate/cause.hpp"
+#include "src/subjects/store_cause.hpp"
 
 #include <gtest/gtest.h>
 
@@ -9,11 +9,12 @@
 #include "src/record/history_of_run.hpp"
 #include "src/record/settings.hpp"
 #include "src/store/catalogue/catalogue.hpp"
+#include "tests/gate/shrunk_store.hpp"
 
 namespace clio::gate {
 namespace {
 
-using store::RunConfig, store::RunResult;
+using run::Cause, run::Counterfactual, run::StillFails, store::RunConfig, store::RunResult;
 
 struct Asked {
   const char* protocol;
@@ -39,14 +40,15 @@ Cause cause(const Asked& asked) {
   const StillFails fails = [&](const RunConfig& config, const RunResult& run) { return check(history_of(run, config, header_of(config)), model, {.limits = {}, .explain = false}).answer == Answer::violated; };
   RunConfig config = config_of(asked);
   while (config.seed < 400 && !fails(config, simulate(config))) ++config.seed;
-  Shrunk shrunk = shrink_run(config, fails, std::chrono::minutes(1));
+  const run::Shrunk shrunk = shrunk_store(config, model);
   EXPECT_EQ(shrunk.unfinished, "") << asked.protocol << ' ' << asked.mutant;
-  shrunk.config.trace = true;
-  const RunResult run = simulate(shrunk.config);
-  const History history = history_of(run, shrunk.config, header_of(shrunk.config));
+  config = with_scenario(config, shrunk.smallest);
+  config.trace = true;
+  const RunResult run = simulate(config);
+  const History history = history_of(run, config, header_of(config));
   const Verdict verdict = check(history, model);
   EXPECT_TRUE(verdict.counterexample.has_value());
-  return cause_of(shrunk.config, run, history, model, *verdict.counterexample, fails);
+  return run::cause_of(config, run, history, model, *verdict.counterexample, fails);
 }
 
 TEST(GateCause, BlamesAsynchronousReplicationWhereWritesAreAcknowledgedEarly) {

@@ -7,8 +7,6 @@
 
 #include "checker/history/user_object.hpp"
 #include "checker/models/catalogue.hpp"
-#include "src/gate/external.hpp"
-#include "src/record/settings.hpp"
 
 namespace clio::gate {
 namespace {
@@ -47,13 +45,13 @@ TEST(GateConfiguration, MakesACaseOfEachSubjectWorkloadAndFaultSet) {
             "no fencing / few keys / crashes\n"
             "ours\n"
             "theirs / reads\n");
-  EXPECT_EQ(options_of(config->cases[1].config), "--protocol primary-backup --nodes 5 --ops 60 --keys 1 --faults loss=0.02,crash_every=500000 --seed 1");
+  EXPECT_EQ(config->cases[1].runs->describe(1).options, "--protocol primary-backup --nodes 5 --ops 60 --keys 1 --faults loss=0.02,crash_every=500000 --seed 1");
   EXPECT_EQ(config->seeds.from, 5u);
   EXPECT_EQ(config->seeds.count, 20u);
   EXPECT_EQ(config->timeout.count(), 3000);
   EXPECT_TRUE(config->stop_at_first);
   EXPECT_EQ(config->cases[3].line, 12u);
-  EXPECT_EQ(config->cases[7].columns, (std::map<std::string, std::string>{{"process", "who"}, {"write", "save\nstore"}}));
+  EXPECT_EQ(config->cases[7].runs->reading().columns, (std::map<std::string, std::string>{{"process", "who"}, {"write", "save\nstore"}}));
 }
 
 TEST(GateConfiguration, TakesTheObjectThatACommandOrClientIsAskedAbout) {
@@ -61,8 +59,9 @@ TEST(GateConfiguration, TakesTheObjectThatACommandOrClientIsAskedAbout) {
   json.replace(json.find("\"client\": "), 0, "\"object\": \"lease\", ");
   const Result<Config, std::string> config = read_config(json);
   ASSERT_TRUE(config.has_value()) << config.error();
-  EXPECT_EQ(config->cases.back().object->name(), "lease");
-  EXPECT_TRUE(command_of(config->cases.back(), 7, "clio", "out").starts_with("clio record --client 'python3 client.py' --object lease "));
+  EXPECT_EQ(config->cases.back().runs->reading().object->name(), "lease");
+  const std::string options = config->cases.back().runs->describe(7).options;
+  EXPECT_TRUE(options.starts_with("--client 'python3 client.py' --object lease ")) << options;
   json.replace(json.find("\"lease\""), 7, "\"leese\"");
   const Result<Config, std::string> wrong = read_config(json);
   ASSERT_FALSE(wrong.has_value());
@@ -77,7 +76,7 @@ TEST(GateConfiguration, TakesNamesOfMembersInWhateverLetters) {
   const Result<Config, std::string> config = read_config(json), clean = read_config(kConfiguration);
   ASSERT_TRUE(config.has_value()) << config.error();
   ASSERT_EQ(config->cases.size(), clean->cases.size());
-  EXPECT_EQ(options_of(config->cases[2].config), options_of(clean->cases[2].config));
+  EXPECT_EQ(config->cases[2].runs->describe(1).options, clean->cases[2].runs->describe(1).options);
 }
 
 TEST(GateConfiguration, TakesAProtocolsPromiseWhereNothingElseIsSaid) {
@@ -157,7 +156,6 @@ TEST(GateSelfTest, HasEveryProtocolUnderEveryReadPolicyAndEveryMutant) {
   const Config config = self_test(10);
   std::size_t canaries = 0;
   for (const Case& one : config.cases) {
-    EXPECT_FALSE(contradiction_in(one.config)) << one.name();
     canaries += one.canary;
     EXPECT_FALSE(one.expect.keeps.empty() && one.expect.caught.empty()) << one.name();
   }

@@ -49,7 +49,7 @@ Json described(const Setting& setting) {
   Json json{{"description", setting.about}};
   if (type == "yes|no") {
     json["oneOf"] = Json::parse(R"([{"type":"boolean"},{"enum":["yes","no"]}])");
-  } else if (type.find('|') != std::string_view::npos) {
+  } else if (type.find('|') != std::string_view::npos && !type.starts_with("FILE")) {
     json["enum"] = parts(type);
   } else if (type == "N" || type == "US" || type == "K") {
     json["oneOf"] = Json::parse(R"([{"type":"integer","minimum":0},{"type":"string"}])");

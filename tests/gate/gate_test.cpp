@@ -321,11 +321,12 @@ TEST_F(Gates, SayWhatWasLeftOutOfTheHistoryOfACommand) {
     "command": "printf 'client,op,value,colour,start,end\\n1,write,1,red,0,1\\n2,read,1,blue,2,3\\n' > {out}"}]})");
   EXPECT_EQ(exit_status_of(result), ExitStatus::holds);
   ASSERT_EQ(result.cases[0].warnings.size(), 1u);
-  EXPECT_NE(result.cases[0].warnings[0].find("the column 'colour' was left out"), std::string::npos);
+  EXPECT_NE(result.cases[0].warnings[0].text.find("the column 'colour' was left out"), std::string::npos);
   EXPECT_NE(text_report(result).find("when histories were read:\n  - x: the column 'colour'"), std::string::npos);
   const auto again = read_result(result_json(result));
   ASSERT_TRUE(again) << again.error();
-  EXPECT_EQ(again->cases[0].warnings, result.cases[0].warnings);
+  EXPECT_EQ(again->cases[0].warnings.at(0).code, "unknown-columns");
+  EXPECT_EQ(again->cases[0].warnings.at(0).text, result.cases[0].warnings.at(0).text);
 }
 
 TEST_F(Gates, ReadNoDevicesAndNoPipesAsHistories) {

@@ -2,7 +2,6 @@
 #include <gtest/gtest.h>
 
 #include <atomic>
-#include <memory>
 
 #include "src/gate/run.hpp"
 
@@ -15,16 +14,13 @@ TEST(InterruptedJudging, LeavesTheRunUndecided) {
   for (int p = 0; p < 8; ++p)
     builder.add({.kind = Kind::add, .process = builder.process(p), .key = builder.key("c"), .value = builder.value(1 << p)});
   builder.add({.kind = Kind::read, .process = builder.process(99), .key = builder.key("c"), .value = builder.value(85)});
-  const auto history = std::make_shared<const History>(std::move(builder).build().value());
-  Case one;
-  one.expect.keeps = {&kSequential};
+  const run::RunRecord record = run::record_of(std::move(builder).build().value());
+  const Case one{.runs = self_test(1).cases[0].runs, .expect = {.keeps = {&kSequential}}};
   for (const bool signalled : {false, true}) {
     const std::atomic<bool> interrupted{signalled};
     Config config;
     config.interrupted = &interrupted;
-    gate::Run run;
-    run.history = history;
-    judge_run(run, one, config);
+    const gate::Run run = judge_run(record, 1, one, config);
     EXPECT_EQ(run.grade == Grade::passed, !signalled);
     EXPECT_EQ(run.undecided.empty(), !signalled);
   }

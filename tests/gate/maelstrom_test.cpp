@@ -28,9 +28,9 @@ Result<Config, std::string> maelstrom_config(const std::string& subject, const s
 TEST(MaelstromSubject, GetsTheWorkloadsThatAreOptionsAndAllFaultSets) {
   const Config config = maelstrom_config(R"("maelstrom": "--bin ./n -- --seed 1")").value();
   ASSERT_EQ(config.cases.size(), 2U);
-  EXPECT_EQ(config.cases[0].command, "--rate 100 --bin ./n -- --seed 1");
+  EXPECT_EQ(config.cases[0].runs->describe(1).command, "--rate 100 --bin ./n -- --seed 1");
   EXPECT_EQ(config.cases[1].name(), "s / fast / some");
-  EXPECT_EQ(config.cases[1].command, "--rate 100 --nemesis kill,loss --bin ./n -- --seed 1");
+  EXPECT_EQ(config.cases[1].runs->describe(1).command, "--rate 100 --nemesis kill,loss --bin ./n -- --seed 1");
   ASSERT_EQ(config.warnings.size(), 1U);
   EXPECT_TRUE(config.warnings[0].starts_with("workloads.plain has no effect"));
 
@@ -174,8 +174,8 @@ TEST_F(GateOfMaelstrom, FailsAChangeThatBreaksWhatItsBaseKept) {
   project_ = root_.path() / "a project";
   write_node("node lin-kv");
   EXPECT_EQ(repro(), 2) << said();
-  EXPECT_TRUE(mentions(said(), "The replay of the smallest run is valid, and differs from the kept smallest/history.edn.")) << said();
-  EXPECT_TRUE(mentions(said(), "The replay of the whole run is valid, and differs from the kept history.edn.")) << said();
+  EXPECT_TRUE(mentions(said(), "The replay of the smallest run passes, and differs from the kept smallest/history.edn.")) << said();
+  EXPECT_TRUE(mentions(said(), "The replay of the whole run passes, and differs from the kept history.edn.")) << said();
   EXPECT_FALSE(mentions(said(), " differ: ")) << said();
 }
 
@@ -224,7 +224,7 @@ TEST_F(GateOfMaelstrom, HoldsAValidRunToTheModelsThatItKeeps) {
   subject()["staleness"] = "10ms";
   ASSERT_EQ(gate(), 1) << said();
   EXPECT_EQ(failure().grade, Grade::violated);
-  EXPECT_EQ(failure().history, "history.edn");
+  EXPECT_EQ(failure().history, "smallest/history.edn");
   EXPECT_EQ(repro(), 1) << said();
 }
 

@@ -104,11 +104,9 @@ TEST(Words, TellShrinkingAndWhyItMayNotBeTheSmallest) {
   EXPECT_EQ(shrinking_text(failure), "shrunk from 200 operations and 1 fault to 3 and 0; it may not be the smallest: the limit of 30 s was reached");
 }
 
-TEST(Words, BlameAsynchronousReplicationOnlyWhereTheReplayDid) {
+TEST(Words, GiveTheSimulatorsCauseLast) {
   Failure failure = test::made_violation();
-  EXPECT_TRUE(has(cause_paragraphs(failure).back(), "asynchronous replication is to blame"));
-  failure.asynchronous = false;
-  EXPECT_FALSE(has(cause_paragraphs(failure).back(), "asynchronous"));
+  EXPECT_EQ(cause_paragraphs(failure).back(), "simulator: " + failure.cause);
   failure.cause.clear();
   EXPECT_EQ(cause_paragraphs(failure), (std::vector<std::string>{"cause: " + failure.recorded_cause, "meanwhile: " + failure.meanwhile}));
 }

@@ -6,36 +6,37 @@
 #include "adapters/formats/native/native.hpp"
 #include "src/record/settings.hpp"
 #include "src/store/catalogue/catalogue.hpp"
+#include "src/subjects/included_store.hpp"
 #include "tests/support/histories.hpp"
+#include "tests/support/temporary_folder.hpp"
 
 namespace clio::gate {
 namespace {
 
 Case case_of(const char* protocol) {
-  Case one{.subject = protocol, .workload = {}, .faults = {}, .config = default_config(*store::protocol_named(protocol)), .command = {}, .format = {}, .expect = {}};
-  one.config.faults = *store::faults_named("all");
+  store::RunConfig config = default_config(*store::protocol_named(protocol));
+  config.faults = *run::faults_named("all");
+  Case one{.subject = protocol, .runs = std::make_shared<run::IncludedStore>(config)};
   one.expect.keeps = {model_named("linearizable")};
   return one;
 }
 
 TEST(GateRun, IsTheSameForTheSameSeedAndAnotherForAnother) {
   const Case one = case_of("quorum");
-  gate::Run a = simulated_run(one, 7);
-  judge_run(a, one, {});
-  const gate::Run b = simulated_run(one, 7, true), c = simulated_run(one, 8);
+  const clio::test::TemporaryFolder folder;
+  const gate::Run a = judge_run(one.runs->run(one.runs->draw(7), {}), 7, one, {});
+  const run::RunRecord b = one.runs->run(one.runs->draw(7), {.folder = folder.path(), .keep = run::Site::Keep::everything}), c = one.runs->run(one.runs->draw(8), {});
   EXPECT_EQ(a.hash, b.hash) << "whether a trace is kept changes nothing";
   EXPECT_NE(a.hash, c.hash);
   EXPECT_EQ(a.grade, Grade::passed);
   EXPECT_GT(a.operations, 0u);
-  EXPECT_FALSE(b.store_run->trace.empty());
+  EXPECT_GT(std::filesystem::file_size(folder / "trace.jsonl"), 0u);
 }
 
 TEST(GateRun, ARunOfTransactionsIsJudgedByTheirModels) {
   Case one = case_of("quorum");
   one.expect.keeps = {model_named("snapshot-isolation")};
-  gate::Run run;
-  run.history = std::make_shared<const History>(clio::test::history_of("P1: [R(x)- W(y)1]\nP2: [R(y)- W(x)1]"));
-  judge_run(run, one, {});
+  const gate::Run run = judge_run(run::record_of(clio::test::history_of("P1: [R(x)- W(y)1]\nP2: [R(y)- W(x)1]")), 1, one, {});
   EXPECT_EQ(run.grade, Grade::passed) << run.what;
   ASSERT_NE(run.strongest, nullptr);
   EXPECT_EQ(run.strongest->id, "snapshot-isolation");
@@ -60,9 +61,7 @@ TEST(GateRun, SaysTheWorstThatIsFound) {
   };
   for (const auto& [what, picture, grade, said] : kFound) {
     const Case one = case_of("quorum");
-    gate::Run run;
-    run.history = std::make_shared<const History>(clio::test::history_of(picture));
-    judge_run(run, one, {});
+    const gate::Run run = judge_run(run::record_of(clio::test::history_of(picture)), 1, one, {});
     EXPECT_EQ(run.grade, grade) << what;
     EXPECT_EQ(run.what, said) << what;
   }
@@ -76,9 +75,7 @@ TEST(GateRun, OperationsThatChangeNothingProveNothing) {
                                                {"register", R"("op":"cas","expected":null,"value":2,"success":true)", Grade::passed}}) {
     const std::string lines = std::string(R"({"clio":1,"object":")") + object + "\"}\n" + R"({"process":0,"key":"x","call":0,"return":1,)" + members + "}\n";
     const std::string padded = lines + std::string(kPaddingBytes, '\0');
-    gate::Run run;
-    run.history = std::make_shared<const History>(read_native(std::string_view(padded).substr(0, lines.size())).value());
-    judge_run(run, case_of("quorum"), {});
+    const gate::Run run = judge_run(run::record_of(read_native(std::string_view(padded).substr(0, lines.size())).value()), 1, case_of("quorum"), {});
     EXPECT_EQ(run.grade, grade) << lines;
   }
 }
@@ -88,23 +85,19 @@ TEST(GateRun, SaysWhichLimitToRaiseAndWhatIsHard) {
   one.expect.keeps = {model_named("causal")};
   std::string lanes = "# untimed\nP1:";
   for (int i = 0; i < 300; ++i) lanes += " W(x)1 R(x)1";
-  gate::Run run;
-  run.history = std::make_shared<const History>(clio::test::history_of(lanes));
   Config config;
   config.timeout = {};
-  judge_run(run, one, config);
+  const gate::Run run = judge_run(run::record_of(clio::test::history_of(lanes)), 1, one, config);
   EXPECT_TRUE(run.what.starts_with("causal could not be decided within the limits; to search longer, raise limits.timeout in the configuration. 300 of 300 reads")) << run.what;
 }
 
 TEST(GateRun, IsNotAvailableOrBreaksAnInvariantWhereTheStoreSaysSo) {
   const Case one = case_of("quorum");
-  const auto found = [&](const char* broken, const char* unavailable) {
-    gate::Run run;
-    run.history = std::make_shared<const History>(clio::test::history_of("P1: W(x)1\nP2:        R(x)1"));
-    auto made = std::make_shared<store::RunResult>();
-    made->broken = broken, made->unavailable = unavailable;
-    run.store_run = made;
-    judge_run(run, one, {});
+  const auto found = [&](const std::string& broken, const std::string& unavailable) {
+    run::RunRecord record = run::record_of(clio::test::history_of("P1: W(x)1\nP2:        R(x)1"));
+    if (!broken.empty()) record.findings.push_back({.grade = Grade::invariant_broken, .what = "an invariant broke " + broken});
+    if (!unavailable.empty()) record.findings.push_back({.grade = Grade::not_available, .what = unavailable});
+    const gate::Run run = judge_run(record, 1, one, {});
     return std::pair(run.grade, run.what);
   };
   EXPECT_EQ(found("at 5: two leaders", "").second, "an invariant broke at 5: two leaders");
@@ -115,9 +108,7 @@ TEST(GateRun, IsNotAvailableOrBreaksAnInvariantWhereTheStoreSaysSo) {
 
 TEST(GateRun, NamesTheStrongestModelThatHolds) {
   const Case one = case_of("quorum");
-  gate::Run run;
-  run.history = std::make_shared<const History>(clio::test::history_of("P1: W(x)1\nP2:        R(x)-"));
-  judge_run(run, one, {});
+  const gate::Run run = judge_run(run::record_of(clio::test::history_of("P1: W(x)1\nP2:        R(x)-")), 1, one, {});
   ASSERT_NE(run.strongest, nullptr);
   EXPECT_EQ(run.strongest->id, "sequential");
 }

@@ -1,17 +1,6 @@
-// The gate of the user's own servers, as the program runs it in a project's folder. The store is tests/gate/tiny_store.py.
-#include <gtest/gtest.h>
-#include <sys/wait.h>
-
-#include <cstdlib>
-#include <nlohmann/json.hpp>
-
-#include "adapters/text/shell_word.hpp"
-#include "src/gate/result.hpp"
-#include "src/tracer/simulator.hpp"
-#include "tests/gate/files.hpp"
+// The gate of the user's own servers, as the program runs it in a project's folder.
+#include "tests/gate/gate_of_servers.hpp"
 #include "tests/report/json_schema.hpp"
-#include "tests/support/paths.hpp"
-#include "tests/support/temporary_folder.hpp"
 
 namespace clio::gate {
 namespace {
@@ -19,61 +8,6 @@ namespace {
 namespace fs = std::filesystem;
 
 bool says(const std::string& text, std::string_view part) { return text.find(part) != std::string::npos; }
-
-class GateOfServers : public testing::Test {
- protected:
-  void SetUp() override {
-    if (!fs::exists("/usr/bin/python3")) GTEST_SKIP() << "/usr/bin/python3 is missing";
-    try {
-      (void)tracer::Simulator::make(
-          {.seed = 1, .data_folder = root_.path().string(), .fate = {}, .arrived = {}, .unlisted = {}, .call_log = {}});
-    } catch (const tracer::Error& error) {
-      GTEST_SKIP() << error.what();
-    }
-    root_.write("a project/tiny_store.py", text_of(clio::test::source_dir() + "/tests/gate/tiny_store.py"));
-  }
-
-  void set_flaws(const std::string& flaws) {
-    subject()["server"] = "exec /usr/bin/python3 -S tiny_store.py server {port} {folder} " + flaws;
-  }
-  nlohmann::json& subject() { return config_["subjects"][0]; }
-
-  /// Runs a command in the project. Its output goes to said().
-  int shell(const std::string& command) const {
-    const std::string line = "cd " + shell_quoted(project_.string()) + " && clio=" + shell_quoted(clio::test::clio_program()) + " && { " +
-                             command + "\n} >" + shell_quoted(root_ / "said") + " 2>&1";
-    const int status = std::system(line.c_str());
-    return WIFEXITED(status) ? WEXITSTATUS(status) : -1;
-  }
-  [[nodiscard]] std::string said() const { return text_of(root_.path() / "said"); }
-
-  int gate(const std::string& arguments = "gate.json") const {
-    root_.write("a project/gate.json", config_.dump());
-    return shell("\"$clio\" gate " + arguments);
-  }
-  [[nodiscard]] fs::path latest() const { return project_ / "clio-gate/latest"; }
-  [[nodiscard]] GateResult result() const { return read_result(text_of(latest() / "result.json")).value(); }
-  [[nodiscard]] Failure failure() const { return result().cases.at(0).failures.at(0); }
-
-  /// The result without its times and places.
-  [[nodiscard]] std::string findings() const {
-    GateResult all = result();
-    all.folder.clear(), all.elapsed_ms = 0;
-    for (CaseResult& one : all.cases) {
-      for (Failure& kept : one.failures) kept.command.clear();
-    }
-    return result_json(all);
-  }
-
-  clio::test::TemporaryFolder root_;
-  fs::path project_ = root_.path() / "a project";
-  nlohmann::json config_ = nlohmann::json::parse(R"({
-    "clio_gate": 1, "seeds": {"count": 1}, "run_twice": 0, "keep": {"failing": 1, "sampled": 0},
-    "workloads": {"w": {"ops": 20, "clients": 1, "keys": 2, "think": 200000}},
-    "subjects": [{"name": "tiny", "client": "exec /usr/bin/python3 -S tiny_store.py client {ports}", "nodes": 1,
-                  "keeps": ["linearizable"]}]})");
-  static constexpr const char* kCrashes = "crash,pause,delay,disk,crash_every=1000000,crash_for=300000,pause_for=300000";
-};
 
 TEST_F(GateOfServers, ShrinksALostWriteNamesItsFaultsAndReplaysItElsewhere) {
   set_flaws("no-fsync");
@@ -159,6 +93,7 @@ TEST_F(GateOfServers, ShrinksTheRunOfAServerThatExits) {
   const Failure found = failure();
   EXPECT_EQ(found.grade, Grade::server_exited);
   EXPECT_TRUE(found.what.starts_with("the server of n0 exited with status 1 at ")) << found.what;
+  EXPECT_EQ(found.ending, run::Ending{.number = 1});
   EXPECT_TRUE(found.output.ends_with("cannot write k1\n")) << found.output;
   EXPECT_EQ(found.operations_after, 1U);
   EXPECT_EQ(found.cause, "It fails without any fault.");
@@ -188,6 +123,7 @@ TEST_F(GateOfServers, WarnsOfFaultsThatTestedNothing) {
   config_["faults"]["f"] = "disk";
   ASSERT_EQ(gate(), 0) << said();
   EXPECT_TRUE(says(text_of(latest() / "summary.md"), "the fault disk loses nothing without a crash")) << said();
+  EXPECT_EQ(result().cases[0].remarks.at(0).code, "disk-without-crash");
 }
 
 TEST_F(GateOfServers, PassesOnTheVariablesThatACommandNames) {
@@ -227,12 +163,12 @@ TEST(ConfigurationOfServers, HasDefaultsAndRefusesWhatDoesNotFit) {
                        members + "}]}");
   };
   const Case server = read(R"("server": "s {id}", "client": "c", "nodes": 2, "settings": {"duration": 1000000})", "disk").value().cases[0];
-  EXPECT_TRUE(server.simulated_servers && server.expect.available);
-  EXPECT_EQ(server.config.options.nodes, 2U);
-  EXPECT_EQ(server.config.workload.operations, 250U);
-  EXPECT_TRUE(read(R"("server_file": "s.json")").value().cases[0].server_file);
-  EXPECT_FALSE(read(R"("system": "redis")").value().cases[0].simulated_servers);
-  EXPECT_TRUE(read(R"("system": "redis", "runtime": "sim")").value().cases[0].simulated_servers);
+  EXPECT_TRUE(server.simulated_servers() && server.expect.available);
+  EXPECT_EQ(server.runs->draw(1).nodes, 2U);
+  EXPECT_EQ(server.runs->draw(1).workload.operations, 250U);
+  EXPECT_TRUE(read(R"("server_file": "s.json")").value().cases[0].runs->describe(1).options.starts_with("--server-file s.json"));
+  EXPECT_FALSE(read(R"("system": "redis")").value().cases[0].simulated_servers());
+  EXPECT_TRUE(read(R"("system": "redis", "runtime": "sim")").value().cases[0].simulated_servers());
 
   EXPECT_EQ(read(R"("server": "s")").error(), "subjects[0].client is missing; expected the command of the server's client");
   EXPECT_EQ(read(R"("server": "s", "client": "c", "runtime": "tcp")", "disk").error(), "faults.f: the fault disk needs --runtime sim");

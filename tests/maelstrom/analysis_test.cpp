@@ -23,7 +23,7 @@ TEST(EchoVerdict, EveryRequestMustComeBackWithItsPayload) {
 TEST(EchoVerdict, OnlyAnOutageExcusesATimeoutAndNothingExcusesAnError) {
   const auto after = [](const std::string& fault) {
     WrittenRun written(Workload::echo);
-    written.test.nemeses = {Nemesis::kill, Nemesis::pause};
+    written.test.nemeses = {Fault::Kind::crash, Fault::Kind::pause};
     return written.ok(0, "echo", R"("a")", R"({:echo "a"})").nemesis(fault);
   };
   const auto unanswered_for = [](WrittenRun written, std::int64_t milliseconds) {

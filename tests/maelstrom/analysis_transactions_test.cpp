@@ -234,7 +234,7 @@ class ModelledRegisters {
   }
 
   Design design_;
-  store::Random random_;
+  run::Random random_;
   std::vector<std::map<int, std::vector<Version>>> copies_;
   std::vector<std::pair<std::size_t, Txn>> messages_;
   std::map<int, Txn> running_;

@@ -15,7 +15,7 @@
 #include <vector>
 
 #include "adapters/text/shell_word.hpp"
-#include "src/cli/maelstrom_request.hpp"
+#include "src/maelstrom/command_line/request.hpp"
 #include "src/maelstrom/store_folder.hpp"
 #include "tests/support/paths.hpp"
 #include "tests/support/simulation.hpp"
@@ -48,7 +48,7 @@ TEST(MaelstromOptions, TakeTheirValuesInEveryFormAndTheLastOneCounts) {
   EXPECT_EQ(test.workload, Workload::echo);
   EXPECT_EQ(test.rate, 2.5);
   EXPECT_EQ(test.concurrency, 6U);
-  EXPECT_EQ(test.nemeses, (std::vector{Nemesis::partition, Nemesis::kill}));
+  EXPECT_EQ(test.nemeses, (std::vector{Fault::Kind::partition, Fault::Kind::crash}));
   EXPECT_EQ(test.nemesis_interval, 250 * kMillisecond);
   EXPECT_TRUE(test.arguments.empty());
 }

@@ -12,7 +12,7 @@
 #include <utility>
 #include <vector>
 
-#include "src/record/runtime.hpp"
+#include "src/runtime/runtime.hpp"
 
 namespace clio::maelstrom {
 
@@ -20,9 +20,9 @@ namespace clio::maelstrom {
 class FakeRuntime final : public Runtime {
  public:
   [[nodiscard]] RuntimeKind kind() const override { return RuntimeKind::sim; }
-  [[nodiscard]] store::Time now() const override { return now_; }
+  [[nodiscard]] run::Time now() const override { return now_; }
 
-  void at(store::Time when, std::function<void()> then) override {
+  void at(run::Time when, std::function<void()> then) override {
     timers_set_.push_back(when);
     timers_.emplace(std::max(when, now_), std::move(then));
   }
@@ -37,14 +37,14 @@ class FakeRuntime final : public Runtime {
     return std::nullopt;
   }
 
-  void run_for(store::Time time) {
+  void run_for(run::Time time) {
     bool over = false;
     at(now_ + time, [&over] { over = true; });
     static_cast<void>(run_until([&over] { return over; }));
   }
 
   /// The argument of each call of at() so far.
-  [[nodiscard]] const std::vector<store::Time>& timers_set() const { return timers_set_; }
+  [[nodiscard]] const std::vector<run::Time>& timers_set() const { return timers_set_; }
 
   [[nodiscard]] Result<std::unique_ptr<Program>, std::string> start(Command /*command*/) override {
     return Unexpected(std::string("this runtime has no programs"));
@@ -59,13 +59,13 @@ class FakeRuntime final : public Runtime {
   void reset_connections(std::size_t /*node*/) override {}
   void forget_unsynced(std::size_t /*node*/, bool /*torn*/) override {}
   void adopt_files(std::size_t /*node*/) override {}
-  void move_clock(std::size_t /*node*/, store::Time /*by*/) override {}
-  [[nodiscard]] std::vector<std::string> remarks() const override { return {}; }
+  void move_clock(std::size_t /*node*/, run::Time /*by*/) override {}
+  [[nodiscard]] std::vector<Warning> remarks() const override { return {}; }
 
  private:
-  store::Time now_ = 0;
-  std::multimap<store::Time, std::function<void()>> timers_;
-  std::vector<store::Time> timers_set_;
+  run::Time now_ = 0;
+  std::multimap<run::Time, std::function<void()>> timers_;
+  std::vector<run::Time> timers_set_;
 };
 
 }  // namespace clio::maelstrom

@@ -10,6 +10,7 @@
 #include "src/maelstrom/fields.hpp"
 #include "src/maelstrom/output_line.hpp"
 #include "tests/maelstrom/fake_runtime.hpp"
+#include "tests/maelstrom/planned.hpp"
 
 namespace clio::maelstrom {
 namespace {
@@ -85,7 +86,7 @@ TEST_F(TwoNodes, SeeMessagesOvertakeWhereLatenciesVary) {
 }
 
 TEST_F(TwoNodes, AreCutOffInOneDirectionAndCountWhatWasDropped) {
-  const Fault cut{.blocked = {{0, 1}}};
+  const Fault cut{.blocked = {{kN0, kN1}}};
   network_.begin(cut);
   EXPECT_TRUE(burst(0, 1, 5).empty());
   EXPECT_EQ(burst(1, 0, 5).size(), 5U);
@@ -96,9 +97,9 @@ TEST_F(TwoNodes, AreCutOffInOneDirectionAndCountWhatWasDropped) {
 }
 
 TEST_F(TwoNodes, AloneSufferLossAndDuplication) {
-  for (const Fault& fault : {Fault{.kind = Nemesis::loss, .ratio = 0.25}, Fault{.kind = Nemesis::duplication, .ratio = 0.25}}) {
+  for (const Fault& fault : {Fault{.kind = Fault::Kind::loss, .ratio = 0.25}, Fault{.kind = Fault::Kind::duplication, .ratio = 0.25}}) {
     network_.begin(fault);
-    EXPECT_NEAR(static_cast<double>(burst(0, 1).size()), fault.kind == Nemesis::loss ? 1500 : 2500, 80);
+    EXPECT_NEAR(static_cast<double>(burst(0, 1).size()), fault.kind == Fault::Kind::loss ? 1500 : 2500, 80);
     for (const Address other : {Address{0}, kService, client_}) {
       EXPECT_EQ(burst(0, other, 100).size(), 100U);
       EXPECT_EQ(burst(other, 0, 100).size(), 100U);

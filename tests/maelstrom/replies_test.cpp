@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "tests/maelstrom/fake_cluster.hpp"
+#include "tests/maelstrom/planned.hpp"
 #include "tests/support/temporary_folder.hpp"
 
 namespace clio::maelstrom::fake {
@@ -19,7 +20,7 @@ struct Answered {
 
 Answered answered_with(Workload workload, const std::string& f, const Value& value, const std::string& body) {
   Cluster cluster(test_of(workload, 1, 0, 0));
-  cluster.test.scenario = {.duration = kSecond, .operations = {{0, 0, f, value}}};
+  cluster.test.scenario = scenario_of(cluster.test, kSecond, {{0, 0, f, value}});
   bool answered = false;
   cluster.misbehave = [&](const Request& request) {
     if (request.type == "topology" || std::exchange(answered, true)) return false;
@@ -188,7 +189,7 @@ TEST(MaelstromReplies, GossipAndSecondRepliesAreNoMistakes) {
 TEST(MaelstromReplies, ALateReplyIsTracedUnderItsOwnOperation) {
   const test::TemporaryFolder folder;
   Cluster cluster(test_of(Workload::unique_ids, 1, 0, 0), folder.path() / "trace.jsonl");
-  cluster.test.scenario = {.duration = kSecond, .operations = {{0, 1, "generate", {}}, {0, 1, "generate", {}}}};
+  cluster.test.scenario = scenario_of(cluster.test, kSecond, {{0, 1, "generate", {}}, {0, 1, "generate", {}}});
   cluster.misbehave = [&](const Request& request) {
     cluster.send(request, cluster.serve(request), cluster.requests.size() == 1 ? 6 * kSecond : 2 * kSecond);
     return true;

@@ -10,6 +10,7 @@
 #include <sstream>
 #include <string>
 
+#include "tests/maelstrom/planned.hpp"
 #include "tests/support/simulation.hpp"
 #include "tests/support/temporary_folder.hpp"
 
@@ -61,8 +62,8 @@ class ShellNodes : public testing::Test {
 
   /// Echoes at these times, in milliseconds.
   void plan(std::initializer_list<Micros> times, std::vector<Fault> faults, Micros duration = 3 * kSecond) {
-    test_.scenario = {.duration = duration, .operations = {}, .faults = std::move(faults)};
-    for (const Micros at : times) test_.scenario->operations.push_back({.at = at * kMillisecond, .f = "echo", .value = "hello"});
+    test_.scenario = scenario_of(test_, duration, {}, std::move(faults));
+    for (const Micros at : times) test_.scenario->plan->push_back(call_of(at * kMillisecond, {.f = "echo", .value = "hello"}));
   }
 
   test::TemporaryFolder folder_;
@@ -96,14 +97,15 @@ TEST_F(ShellNodes, BelowTheWorkingFolderDoNotLearnWhereThatIs) {
 TEST_F(ShellNodes, GiveTheSameBytesForASeedAndForItsScenario) {
   test_.nodes = {"a", "b"};
   test_.concurrency = 2;
-  test_.nemeses = {Nemesis::partition, Nemesis::kill, Nemesis::pause, Nemesis::loss, Nemesis::duplication, Nemesis::clock};
+  test_.nemeses = {Fault::Kind::partition, Fault::Kind::crash,       Fault::Kind::pause,
+                   Fault::Kind::loss,      Fault::Kind::duplication, Fault::Kind::clock};
   test_.nemesis_interval = 300 * kMillisecond;
   const std::string script = "take; reply init_ok; echoes";
   const maelstrom::Run first = run(script);
   const std::string trace = kept("trace.jsonl");
   EXPECT_EQ(run(script).history, first.history);
   EXPECT_EQ(kept("trace.jsonl"), trace);
-  test_.scenario = first.scenario;
+  test_.scenario = scenario_of(test_, test_.time_limit, planned_of(first.invoked), first.faults);
   EXPECT_EQ(run(script).history, first.history);
   test_.scenario.reset();
   test_.seed = 2;
@@ -149,7 +151,7 @@ TEST_F(ShellNodes, ThatSpinAreOfferedRealTime) {
   setenv("CLIO_SPIN_LIMIT", "100ms", 1);
   const maelstrom::Run made = run("while :; do :; done");
   unsetenv("CLIO_SPIN_LIMIT");
-  EXPECT_SAYS(made.abandoned, "yield there, or use --runtime real. ");
+  EXPECT_SAYS(made.abandoned, "; --runtime real runs the programs");
 }
 
 TEST_F(ShellNodes, ShowTheirProgressAndTheCommonestMessageWithoutChangingTheRun) {
@@ -163,7 +165,7 @@ TEST_F(ShellNodes, ShowTheirProgressAndTheCommonestMessageWithoutChangingTheRun)
 }
 
 TEST_F(ShellNodes, ThatAreNeverAskedAfterARestartGetAWarning) {
-  test_.nemeses = {Nemesis::kill};
+  test_.nemeses = {Fault::Kind::crash};
   test_.nemesis_interval = 500 * kMillisecond;
   test_.rate = 100;
   const std::string script = "take; reply init_ok; echoes";
@@ -181,7 +183,7 @@ TEST_F(ShellNodes, ThatExitAreReportedWithTheirLastWords) {
 }
 
 TEST_F(ShellNodes, KeepTheirFolderAndGetANewInitAfterAKill) {
-  plan({100, 2500}, {{.kind = Nemesis::kill, .at = kSecond, .until = 2 * kSecond, .nodes = {0}}});
+  plan({100, 2500}, {{.kind = Fault::Kind::crash, .at = kSecond, .until = 2 * kSecond, .nodes = {kN0}}});
   const maelstrom::Run made = run(R"(take; echo "$type" >>lives; reply init_ok; echoes)");
   EXPECT_TRUE(made.mistakes.empty());
   EXPECT_EQ(kept("node-data/n0/lives"), "\"init\"\n\"init\"\n");
@@ -190,20 +192,20 @@ TEST_F(ShellNodes, KeepTheirFolderAndGetANewInitAfterAKill) {
 }
 
 TEST_F(ShellNodes, ThatDoNotComeBackAfterAKillHaveCrashed) {
-  plan({100}, {{.kind = Nemesis::kill, .at = kSecond, .until = 2 * kSecond, .nodes = {0}}}, 15 * kSecond);
+  plan({100}, {{.kind = Fault::Kind::crash, .at = kSecond, .until = 2 * kSecond, .nodes = {kN0}}}, 15 * kSecond);
   const std::string script = "test -e lock && cat >/dev/null; : >lock; take; reply init_ok; echoes";
   EXPECT_SAYS(mistake(script, "init-failed", Weight::crash), "within 10 s of a restart");
 }
 
 TEST_F(ShellNodes, ThatWaitForAPeerForEverAfterAKillAreNamed) {
-  plan({100}, {{.kind = Nemesis::kill, .at = kSecond, .until = 2 * kSecond, .nodes = {0}}}, 15 * kSecond);
+  plan({100}, {{.kind = Fault::Kind::crash, .at = kSecond, .until = 2 * kSecond, .nodes = {kN0}}}, 15 * kSecond);
   const std::string script = "take; test -e lock && src=$me && reply hello && cat >/dev/null && exit; : >lock; reply init_ok; echoes";
   EXPECT_SAYS(mistake(script, "not-back", Weight::warning), "had not answered init when the run ended");
 }
 
 TEST_F(ShellNodes, GetOneInitInEachLife) {
-  plan({2500}, {{.kind = Nemesis::kill, .at = kSecond, .until = 2 * kSecond, .nodes = {0}},
-                {.kind = Nemesis::kill, .at = 2 * kSecond + 10, .until = 2 * kSecond + 20, .nodes = {0}}});
+  plan({2500}, {{.kind = Fault::Kind::crash, .at = kSecond, .until = 2 * kSecond, .nodes = {kN0}},
+                {.kind = Fault::Kind::crash, .at = 2 * kSecond + 10, .until = 2 * kSecond + 20, .nodes = {kN0}}});
   const maelstrom::Run made = run(R"(take; reply init_ok; take; echo "$type" >&2; reply echo_ok ',"echo":"hello"'; cat >/dev/null)");
   EXPECT_TRUE(made.mistakes.empty());
   EXPECT_TRUE(kept("node-logs/n0.log").ends_with("clio: started again\n\"echo\"\n")) << kept("node-logs/n0.log");
@@ -211,8 +213,8 @@ TEST_F(ShellNodes, GetOneInitInEachLife) {
 
 TEST_F(ShellNodes, StayPausedThroughAKillAndThenGetTheirFullTimeForInit) {
   plan({20'000},
-       {{.kind = Nemesis::pause, .at = kSecond, .until = 19 * kSecond, .nodes = {0}},
-        {.kind = Nemesis::kill, .at = 2 * kSecond, .until = 3 * kSecond, .nodes = {0}}},
+       {{.kind = Fault::Kind::pause, .at = kSecond, .until = 19 * kSecond, .nodes = {kN0}},
+        {.kind = Fault::Kind::crash, .at = 2 * kSecond, .until = 3 * kSecond, .nodes = {kN0}}},
        21 * kSecond);
   const maelstrom::Run made = run("take; reply init_ok; echoes");
   EXPECT_TRUE(made.mistakes.empty());
@@ -220,7 +222,7 @@ TEST_F(ShellNodes, StayPausedThroughAKillAndThenGetTheirFullTimeForInit) {
 }
 
 TEST_F(ShellNodes, GetNothingButInitUntilTheyHaveAnsweredIt) {
-  plan({2100}, {{.kind = Nemesis::kill, .at = kSecond, .until = 2 * kSecond, .nodes = {0}}});
+  plan({2100}, {{.kind = Fault::Kind::crash, .at = kSecond, .until = 2 * kSecond, .nodes = {kN0}}});
   const maelstrom::Run made = run("take; timeout 1 head -n 1 >&2; reply init_ok; echoes");
   EXPECT_EQ(kept("node-logs/n0.log").find("hello"), std::string::npos);
   EXPECT_SAYS(made.history, ":type :ok");
@@ -235,7 +237,7 @@ TEST_F(ShellNodes, MayWaitForEachOtherInARingBeforeTheyAnswerInit) {
 }
 
 TEST_F(ShellNodes, SeeTheirClockJumpAndComeBack) {
-  plan({500, 1500, 2500}, {{.kind = Nemesis::clock, .at = kSecond, .until = 2 * kSecond, .nodes = {0}, .jump = -60 * kSecond}});
+  plan({500, 1500, 2500}, {{.kind = Fault::Kind::clock, .at = kSecond, .until = 2 * kSecond, .nodes = {kN0}, .amount = -60 * kSecond}});
   run(R"(take; reply init_ok; while take; do date +%s >&2; reply echo_ok ',"echo":"hello"'; done)");
   long before = 0, during = 0, after = 0;
   std::istringstream(kept("node-logs/n0.log")) >> before >> during >> after;
@@ -244,7 +246,7 @@ TEST_F(ShellNodes, SeeTheirClockJumpAndComeBack) {
 }
 
 TEST_F(ShellNodes, AnswerOnlyAfterAPause) {
-  plan({1100}, {{.kind = Nemesis::pause, .at = kSecond, .until = 2 * kSecond, .nodes = {0}}});
+  plan({1100}, {{.kind = Fault::Kind::pause, .at = kSecond, .until = 2 * kSecond, .nodes = {kN0}}});
   run("take; reply init_ok; echoes");
   const std::string trace = kept("trace.jsonl");
   ASSERT_NE(trace.find(R"("answered")"), std::string::npos);
@@ -253,7 +255,7 @@ TEST_F(ShellNodes, AnswerOnlyAfterAPause) {
 
 TEST_F(ShellNodes, InRealTimeGetMessagesThatAreLargerThanAPipe) {
   test_.runtime = RuntimeKind::tcp;
-  test_.scenario = {.duration = 100 * kMillisecond, .operations = {{.f = "echo", .value = std::string(300'000, 'x')}}, .faults = {}};
+  test_.scenario = scenario_of(test_, 100 * kMillisecond, {{.f = "echo", .value = std::string(300'000, 'x')}});
   const maelstrom::Run made = run(R"(take; reply init_ok; head -n 1 >big; tr -cd x <big | wc -c >&2; tr -d x <big | echoes; cat)");
   EXPECT_EQ(kept("node-logs/n0.log"), "300000\n");
   EXPECT_SAYS(made.history, ":type :ok");

@@ -1,3 +1,5 @@
+#include "src/maelstrom/scenario_file.hpp"
+
 #include <gtest/gtest.h>
 
 #include <filesystem>
@@ -5,7 +7,7 @@
 
 #include "adapters/json/configuration_text.hpp"
 #include "src/maelstrom/nemesis.hpp"
-#include "src/maelstrom/shrink.hpp"
+#include "tests/maelstrom/planned.hpp"
 #include "tests/support/paths.hpp"
 
 namespace clio::maelstrom {
@@ -31,27 +33,28 @@ class ScenarioFile : public testing::Test {
 TEST_F(ScenarioFile, OfVersionOneIsReadAndWrittenAgainByteForByte) {
   const Result<Scenario, std::string> read = read_scenario(every_fault_, test_);
   ASSERT_TRUE(read) << read.error();
-  const Scenario expected{
-      .duration = 9'000'001,
-      .operations = {{.at = 0, .worker = 0, .f = "cas", .value = Value::Array{0, Value::Array{1, 2}}},
-                     {.at = 1'250'000, .worker = 5, .f = "read", .value = nullptr}},
-      .faults = {{.kind = Nemesis::partition, .at = 0, .until = kSecond, .blocked = {{0, 1}, {1, 0}, {1, 2}, {2, 1}}},
-                 {.kind = Nemesis::partition, .at = kSecond, .until = 2 * kSecond, .blocked = {{0, 1}, {2, 0}}},
-                 {.kind = Nemesis::kill, .at = 2 * kSecond, .until = 3 * kSecond, .nodes = {1}},
-                 {.kind = Nemesis::pause, .at = 3 * kSecond, .until = 4 * kSecond, .nodes = {0, 2}},
-                 {.kind = Nemesis::loss, .at = 4 * kSecond, .until = 5 * kSecond, .ratio = 0.05},
-                 {.kind = Nemesis::duplication, .at = 5 * kSecond, .until = 6 * kSecond, .ratio = 1},
-                 {.kind = Nemesis::clock, .at = 6 * kSecond, .until = 10 * kSecond, .nodes = {2}, .jump = -64 * kMillisecond}}};
+  const Scenario expected =
+      scenario_of(test_, 9'000'001,
+                  {{.at = 0, .worker = 0, .f = "cas", .value = Value::Array{0, Value::Array{1, 2}}},
+                   {.at = 1'250'000, .worker = 5, .f = "read", .value = nullptr}},
+                  {{.kind = Fault::Kind::partition, .at = 0, .until = kSecond, .blocked = {{kN0, kN1}, {kN1, kN0}, {kN1, kN2}, {kN2, kN1}}},
+                   {.kind = Fault::Kind::partition, .at = kSecond, .until = 2 * kSecond, .blocked = {{kN0, kN1}, {kN2, kN0}}},
+                   {.kind = Fault::Kind::crash, .at = 2 * kSecond, .until = 3 * kSecond, .nodes = {kN1}},
+                   {.kind = Fault::Kind::pause, .at = 3 * kSecond, .until = 4 * kSecond, .nodes = {kN0, kN2}},
+                   {.kind = Fault::Kind::loss, .at = 4 * kSecond, .until = 5 * kSecond, .ratio = 0.05},
+                   {.kind = Fault::Kind::duplication, .at = 5 * kSecond, .until = 6 * kSecond, .ratio = 1},
+                   {.kind = Fault::Kind::clock, .at = 6 * kSecond, .until = 10 * kSecond, .nodes = {kN2}, .amount = -64 * kMillisecond}});
   EXPECT_TRUE(*read == expected);
   EXPECT_EQ(scenario_text(expected, test_), every_fault_);
 }
 
 TEST_F(ScenarioFile, KeepsEveryFaultThatTheNemesisDraws) {
-  test_.nemeses = {Nemesis::partition, Nemesis::kill, Nemesis::pause, Nemesis::loss, Nemesis::duplication, Nemesis::clock};
+  test_.nemeses = {Fault::Kind::partition, Fault::Kind::crash,       Fault::Kind::pause,
+                   Fault::Kind::loss,      Fault::Kind::duplication, Fault::Kind::clock};
   test_.nemesis_interval = 2 * kSecond;
   for (test_.nodes.clear(); test_.nodes.size() < 8; ++test_.seed) {
     test_.nodes.push_back("n" + std::to_string(test_.nodes.size()));
-    const Scenario drawn{.duration = test_.time_limit, .operations = {}, .faults = faults_of(test_)};
+    const Scenario drawn = scenario_of(test_, test_.time_limit, {}, faults_of(test_));
     const Result<Scenario, std::string> read = read_scenario(scenario_text(drawn, test_), test_);
     ASSERT_TRUE(read) << read.error();
     EXPECT_TRUE(*read == drawn) << test_.nodes.size() << " nodes";
@@ -64,8 +67,8 @@ TEST_F(ScenarioFile, MayHaveAByteOrderMarkAndCarriageReturnsAndAnyOrder) {
       "\"operations\": [{\"at\": 2, \"worker\": 0, \"f\": \"read\"},\r\n{\"at\": 1e-1, \"worker\": 1, \"f\": \"read\"}]}\r\n",
       test_);
   ASSERT_TRUE(read) << read.error();
-  ASSERT_EQ(read->operations.size(), 2U);
-  EXPECT_EQ(read->operations[0].at, 100 * kMillisecond);
+  ASSERT_EQ(read->plan->size(), 2U);
+  EXPECT_EQ(read->plan->front().at, 100 * kMillisecond);
 }
 
 TEST_F(ScenarioFile, IsAsItsPageSays) {

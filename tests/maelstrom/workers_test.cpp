@@ -6,6 +6,7 @@
 
 #include "src/maelstrom/clients/topology.hpp"
 #include "tests/maelstrom/fake_cluster.hpp"
+#include "tests/maelstrom/planned.hpp"
 
 namespace clio::maelstrom::fake {
 namespace {
@@ -17,7 +18,7 @@ std::vector<Workload> all_workloads() {
 }
 
 double share_of(const Cluster& cluster, const std::string& f) {
-  const std::vector<Planned>& invoked = cluster.workers->invoked();
+  const std::vector<Planned> invoked = planned_of(cluster.workers->invoked());
   const auto count = std::count_if(invoked.begin(), invoked.end(), [&](const Planned& planned) { return planned.f == f; });
   return static_cast<double>(count) / static_cast<double>(invoked.size());
 }
@@ -47,11 +48,11 @@ TEST(MaelstromWorkers, EveryWorkloadWritesAHistoryThatClioReads) {
 
 TEST(MaelstromWorkers, EventsHaveMaelstromsFields) {
   Cluster cluster(test_of(Workload::lin_kv, 1, 5, kSecond));
-  cluster.test.scenario = {.duration = kSecond,
-                           .operations = {{0, 0, "read", Value::Array{7, nullptr}},
-                                          {1000, 1, "write", Value::Array{7, 1}},
-                                          {2000, 1, "cas", Value::Array{7, Value::Array{2, 3}}},
-                                          {3000, 0, "read", Value::Array{7, nullptr}}}};
+  cluster.test.scenario = scenario_of(cluster.test, kSecond,
+                                      {{0, 0, "read", Value::Array{7, nullptr}},
+                                       {1000, 1, "write", Value::Array{7, 1}},
+                                       {2000, 1, "cas", Value::Array{7, Value::Array{2, 3}}},
+                                       {3000, 0, "read", Value::Array{7, nullptr}}});
   cluster.workers->note_nemesis("stop-partition", "nil", ":network-healed");
   ASSERT_TRUE(cluster.run());
   EXPECT_TRUE(cluster.workers->history().starts_with(
@@ -69,7 +70,7 @@ TEST(MaelstromWorkers, EventsHaveMaelstromsFields) {
 TEST(MaelstromWorkers, GapsAreUniformAroundTheRateAndWorkersTakeTurns) {
   Cluster cluster(test_of(Workload::unique_ids, 2, 10, 200 * kSecond));
   ASSERT_TRUE(cluster.run());
-  const std::vector<Planned>& invoked = cluster.workers->invoked();
+  const std::vector<Planned> invoked = planned_of(cluster.workers->invoked());
   EXPECT_NEAR(static_cast<double>(invoked.size()), 2000, 100);
   EXPECT_EQ(invoked.front().at, 0);
   EXPECT_LT(invoked.back().at, 200 * kSecond);
@@ -127,7 +128,8 @@ TEST(MaelstromWorkers, SetsAddEachIntegerOnce) {
   ASSERT_TRUE(cluster.run());
   EXPECT_NEAR(share_of(cluster, "read"), 0.5, 0.08);
   std::int64_t next = 0;
-  for (const Planned& planned : cluster.workers->invoked()) ASSERT_EQ(planned.value, planned.f == "read" ? Value() : Value(next++));
+  for (const Planned& planned : planned_of(cluster.workers->invoked()))
+    ASSERT_EQ(planned.value, planned.f == "read" ? Value() : Value(next++));
 }
 
 TEST(MaelstromWorkers, CountersDrawMaelstromsDeltas) {
@@ -135,7 +137,7 @@ TEST(MaelstromWorkers, CountersDrawMaelstromsDeltas) {
     Cluster cluster(test_of(workload, 2, 1000, 2 * kSecond));
     ASSERT_TRUE(cluster.run());
     std::set<std::int64_t> deltas;
-    for (const Planned& planned : cluster.workers->invoked()) {
+    for (const Planned& planned : planned_of(cluster.workers->invoked())) {
       if (planned.f == "add") deltas.insert(*planned.value.as_int());
     }
     EXPECT_NEAR(share_of(cluster, "add"), workload == Workload::g_counter ? 1.0 / 3 : 0.5, 0.04);
@@ -151,7 +153,7 @@ TEST(MaelstromWorkers, EachGroupOfLinKvSharesAKeyAndHalfOfItReads) {
   ASSERT_TRUE(cluster.run());
   EXPECT_NEAR(share_of(cluster, "read"), 0.5, 0.04);
   EXPECT_NEAR(share_of(cluster, "cas"), 1.0 / 3, 0.04);
-  for (const Planned& planned : cluster.workers->invoked()) {
+  for (const Planned& planned : planned_of(cluster.workers->invoked())) {
     ASSERT_EQ(planned.value.as_array()->front(), Value(std::uint64_t{planned.worker / 6}));
     ASSERT_EQ(planned.f == "read", planned.worker % 6 < 3);
   }
@@ -181,7 +183,7 @@ TEST(MaelstromWorkers, TransactionsDrawKeysAsElleDoes) {
   std::map<std::int64_t, double> uses;
   std::set<std::size_t> lengths;
   double steps = 0, reads = 0;
-  for (const Planned& planned : cluster.workers->invoked()) {
+  for (const Planned& planned : planned_of(cluster.workers->invoked())) {
     lengths.insert(planned.value.as_array()->size());
     for (const Value& step : *planned.value.as_array()) {
       ++uses[*step.as_array()->at(1).as_int()];
@@ -203,7 +205,7 @@ TEST(MaelstromWorkers, AKeyIsRetiredAfterItsLastWrite) {
   Cluster cluster(test);
   ASSERT_TRUE(cluster.run());
   std::int64_t appends = 0;
-  for (const Planned& planned : cluster.workers->invoked()) {
+  for (const Planned& planned : planned_of(cluster.workers->invoked())) {
     for (const Value& step : *planned.value.as_array()) {
       if (step.as_array()->front() == "r") continue;
       ASSERT_EQ(step, Value(Value::Array{"append", appends / 3, appends % 3 + 1}));
@@ -229,15 +231,16 @@ Planned kafka_step(Micros at, const char* f, Value::Array step) { return {at, 0,
 maelstrom::Test kafka_sends(int messages) {
   maelstrom::Test test = test_of(Workload::kafka, 1, 0, kSecond);
   test.concurrency = 1;
-  test.scenario = {.duration = kSecond};
-  for (int message = 1; message <= messages; ++message) test.scenario->operations.push_back(kafka_step(0, "send", {"send", "a", message}));
+  test.scenario = scenario_of(test, kSecond, {});
+  for (int message = 1; message <= messages; ++message)
+    test.scenario->plan->push_back(kafka_step(0, "send", {"send", "a", message}).call());
   return test;
 }
 
 TEST(MaelstromWorkers, KafkasEventsSayWhatWasAskedAndCommitted) {
   Cluster cluster(kafka_sends(2));
   const Planned assign{0, 0, "assign", Value::Array{"a"}}, poll = kafka_step(0, "poll", {"poll"});
-  for (const Planned& planned : {assign, poll, poll, poll, assign, poll}) cluster.test.scenario->operations.push_back(planned);
+  for (const Planned& planned : {assign, poll, poll, poll, assign, poll}) cluster.test.scenario->plan->push_back(planned.call());
   bool refused = false;
   cluster.misbehave = [&](const Request& request) {
     if (request.type != "commit_offsets" || std::exchange(refused, true)) return false;
@@ -316,37 +319,37 @@ TEST(MaelstromWorkers, TheScenarioOfARunRepeatsItWithTheSameTimers) {
       make_sluggish(drawn);
       ASSERT_TRUE(drawn.run());
       maelstrom::Test test = test_of(workload, 2, 5, 60 * kSecond);
-      test.scenario = {.duration = 7 * kSecond, .operations = drawn.workers->invoked()};
+      test.scenario = scenario_of(test, 7 * kSecond, planned_of(drawn.workers->invoked()));
       ASSERT_EQ(Workers::refusal(test), std::nullopt);
       Cluster replayed(test);
       make_sluggish(replayed);
       ASSERT_TRUE(replayed.run());
       EXPECT_TRUE(replayed.workers->history() == drawn.workers->history());
       EXPECT_TRUE(replayed.runtime.timers_set() == drawn.runtime.timers_set());
-      EXPECT_TRUE(replayed.workers->invoked() == drawn.workers->invoked());
+      EXPECT_TRUE(planned_of(replayed.workers->invoked()) == planned_of(drawn.workers->invoked()));
 
       std::size_t number = 0;
-      std::erase_if(test.scenario->operations, [&](const Planned&) { return ++number % 3 == 0; });
+      std::erase_if(*test.scenario->plan, [&](const Call&) { return ++number % 3 == 0; });
       ASSERT_EQ(Workers::refusal(test), std::nullopt);
       Cluster part(test);
       make_sluggish(part);
       ASSERT_TRUE(part.run());
-      EXPECT_EQ(part.workers->invoked().size(), test.scenario->operations.size());
+      EXPECT_EQ(planned_of(part.workers->invoked()).size(), test.scenario->plan->size());
     }
   }
 }
 
 TEST(MaelstromWorkers, AnOperationWaitsOnlyForItsOwnWorker) {
   Cluster cluster(test_of(Workload::echo, 1, 0, 0));
-  cluster.test.scenario = {.duration = kSecond,
-                           .operations = {{0, 0, "echo", "lost"}, {10, 0, "echo", "waits"}, {20, 1, "echo", "overtakes"}}};
+  cluster.test.scenario =
+      scenario_of(cluster.test, kSecond, {{0, 0, "echo", "lost"}, {10, 0, "echo", "waits"}, {20, 1, "echo", "overtakes"}});
   cluster.misbehave = [](const Request& request) { return request.field("echo") == R"("lost")"; };
   ASSERT_TRUE(cluster.run());
   const std::vector<Event> invoked = cluster.events("invoke");
   ASSERT_EQ(invoked.size(), 3U);
   EXPECT_EQ(invoked[1].at, 20);
   EXPECT_EQ(invoked[2].at, 5 * kSecond);
-  EXPECT_EQ(cluster.workers->invoked().back(), (Planned{20, 0, "echo", "waits"}));
+  EXPECT_EQ(planned_of(cluster.workers->invoked()).back(), (Planned{20, 0, "echo", "waits"}));
 }
 
 TEST(MaelstromWorkers, LinKvRefusesTheDefaultConcurrency) {
@@ -356,9 +359,9 @@ TEST(MaelstromWorkers, LinKvRefusesTheDefaultConcurrency) {
 }
 
 TEST(MaelstromWorkers, AScenarioOfOtherOperationsIsRefused) {
-  const auto refusal = [](Workload workload, std::vector<Planned> operations) {
+  const auto refusal = [](Workload workload, const std::vector<Planned>& operations) {
     maelstrom::Test test = test_of(workload, 1, 0, 0);
-    test.scenario = {.duration = kSecond, .operations = std::move(operations)};
+    test.scenario = scenario_of(test, kSecond, operations);
     return Workers::refusal(test).value_or("");
   };
   EXPECT_EQ(

@@ -26,8 +26,8 @@ PERMITTED = (
     "src/tracer/",  # left out of the build
     "src/launcher/",  # left out of the build
     # These compile anywhere, and read /proc only for servers that Clio starts, which it refuses without Linux.
-    "src/record/process_tree.cpp",
-    "src/record/real_runtime.cpp",
+    "src/runtime/process_tree.cpp",
+    "src/runtime/real_runtime.cpp",
     "adapters/systems/postgres",
 )
 

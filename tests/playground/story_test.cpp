@@ -43,7 +43,7 @@ json moment_with(const std::string& name, const std::string& part) {
 class LectureStory : public testing::TestWithParam<std::string> {
  protected:
   const json file_ = lecture_scenario(GetParam());
-  const Scenario scenario_ = read_scenario(file_.dump()).value();
+  const ScenarioFile scenario_ = read_scenario(file_.dump()).value();
 };
 
 TEST_P(LectureStory, EndsWithTheHistoryOfTheSimulator) {

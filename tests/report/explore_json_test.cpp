@@ -7,7 +7,7 @@
 #include <sstream>
 
 #include "src/cli/program.hpp"
-#include "src/record/scenario.hpp"
+#include "src/record/scenario_file.hpp"
 #include "tests/report/json_schema.hpp"
 #include "tests/support/paths.hpp"
 

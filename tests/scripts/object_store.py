@@ -1,9 +1,9 @@
-"""A store of one node for scripts/compare_builds.py. It keeps nothing on disk, so a crash loses acknowledged updates.
+"""A store of one node. It keeps nothing on disk, so a crash loses acknowledged updates.
 
     python3 -S object_store.py server PORT [--collections]    with the option, a key starts as an empty list or set
     python3 -S object_store.py client PORT
 
-It has registers, lists, sets, and transactions on them. The client hands each request of docs/clients.md to the server.
+It has registers, lists, sets, locks and transactions. The client hands each request of docs/clients.md to the server.
 """
 import _socket
 import json
@@ -25,7 +25,11 @@ def apply(request):
         return {"success": request["value"] in values.get(key, [])}
     if name == "get":
         return {"result": values.get(key)}
-    if name in ("write", "put"):
+    if name in ("acquire", "release"):
+        if bool(values.get(key)) == (name == "acquire"):
+            return {"status": "fail"}
+        values[key] = name == "acquire"
+    elif name in ("write", "put"):
         values[key] = request["value"]
     elif name in ("append", "add"):
         values[key] = [*values.get(key, []), request["value"]]

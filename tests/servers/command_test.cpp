@@ -12,10 +12,11 @@
 #include <string>
 
 #include "adapters/text/shell_word.hpp"
-#include "src/record/own_output.hpp"
 #include "src/record/run_options.hpp"
-#include "src/record/scenario.hpp"
-#include "src/record/server_faults.hpp"
+#include "src/record/scenario_file.hpp"
+#include "src/record/settings.hpp"
+#include "src/runtime/own_output.hpp"
+#include "src/servers/server_faults.hpp"
 #include "tests/support/paths.hpp"
 #include "tests/support/temporary_folder.hpp"
 
@@ -24,17 +25,17 @@ namespace {
 
 TEST(ScenarioOfServers, ReadsBackAsTheSameRun) {
   for (const std::size_t nodes : {1U, 2U, 5U}) {
-    Scenario scenario;
+    ScenarioFile scenario;
     store::RunConfig& config = scenario.config;
     config = default_system_config();
-    config.options.nodes = nodes;
+    config.nodes = nodes;
     config.duration = 60 * store::kSecond;
     config.faults = faults_of_servers("all,replace", RuntimeKind::sim).value();
     config.schedule = schedule_of_servers(config);
     config.plan = plan_of_clients(config);
 
     const std::string json = scenario_json(scenario);
-    const Result<Scenario, std::string> read = read_scenario_of_servers(json, RuntimeKind::sim);
+    const Result<ScenarioFile, std::string> read = read_scenario_of_servers(json, RuntimeKind::sim);
     ASSERT_TRUE(read) << read.error();
     EXPECT_EQ(read->config.faults, config.faults);
     EXPECT_EQ(read->config.plan, config.plan);

@@ -1,9 +1,10 @@
-#include "src/record/faults_without_effect.hpp"
+#include "src/servers/faults_without_effect.hpp"
 
 #include <gtest/gtest.h>
 
-#include "src/record/server_faults.hpp"
-#include "src/record/system_run.hpp"
+#include "src/record/settings.hpp"
+#include "src/servers/server_faults.hpp"
+#include "src/servers/system_run.hpp"
 #include "src/text/joined.hpp"
 
 namespace clio::test {
@@ -18,7 +19,7 @@ store::RunConfig config_with_faults(const std::string& list) {
 }
 
 std::string remarks_on(const std::string& list, const Exposure& exposure = kFullExposure) {
-  return joined(faults_without_effect(config_with_faults(list), exposure), "\n");
+  return joined(faults_without_effect(config_with_faults(list), exposure), "\n", &Warning::text);
 }
 
 TEST(FaultsWithoutEffect, AreNotClaimedOfAnOrdinaryRun) {
@@ -40,14 +41,14 @@ TEST(FaultsWithoutEffect, AreNamedWithWhatToChange) {
 TEST(PartitionsOfServers, AlwaysCutSomething) {
   for (std::size_t nodes = 2; nodes <= 5; ++nodes) {
     store::RunConfig config = config_with_faults("partition");
-    config.options.nodes = nodes;
+    config.nodes = nodes;
     config.duration = 400 * store::kSecond;
-    for (const store::Fault& fault : schedule_of_servers(config)) {
-      store::Network network = network_of_servers(config);
+    for (const run::Fault& fault : schedule_of_servers(config)) {
+      run::Network network = network_of_servers(config);
       network.begin(fault);
       bool cuts = false;
-      for (store::Endpoint from = 0; from < nodes; ++from) {
-        for (store::Endpoint to = 0; to < nodes; ++to) cuts = cuts || network.fate(from, to, fault.at).loss == store::Network::Loss::cut;
+      for (run::Endpoint from = 0; from < nodes; ++from) {
+        for (run::Endpoint to = 0; to < nodes; ++to) cuts = cuts || network.fate(from, to, fault.at).loss == run::Network::Loss::cut;
       }
       EXPECT_TRUE(cuts) << text_of(fault) << " of " << nodes;
     }

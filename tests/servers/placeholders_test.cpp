@@ -1,12 +1,12 @@
 // Placeholders are filled in, other braces are left alone, and near misses are refused.
-#include "src/record/placeholders.hpp"
+#include "src/servers/placeholders.hpp"
 
 #include <gtest/gtest.h>
 
 #include <stdexcept>
 
-#include "src/record/reserved_ports.hpp"
-#include "src/record/runtime.hpp"
+#include "src/runtime/reserved_ports.hpp"
+#include "src/runtime/runtime.hpp"
 
 namespace clio {
 namespace {

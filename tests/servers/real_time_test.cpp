@@ -12,25 +12,27 @@
 
 #include "adapters/text/shell_word.hpp"
 #include "src/record/child.hpp"
-#include "src/record/process_tree.hpp"
-#include "src/record/system_run.hpp"
+#include "src/record/settings.hpp"
+#include "src/runtime/process_tree.hpp"
+#include "src/servers/system_run.hpp"
 #include "tests/support/paths.hpp"
 #include "tests/support/temporary_folder.hpp"
+#include "tests/systems/record_system.hpp"
 
 namespace clio {
 namespace {
 
 class RealTime : public testing::Test {
  protected:
-  using FaultKind = store::Fault::Kind;
-  using What = store::TraceEvent::What;
+  using FaultKind = run::Fault::Kind;
+  using What = run::TraceEvent::What;
   static constexpr store::Time kMs = store::kMillisecond;
 
   RealTime() {
-    config_.options.nodes = 1;
+    config_.nodes = 1;
     config_.workload = {.sessions = 1, .operations = 4, .keys = 1, .reads = 0, .think = 0};
     config_.settle = 0;
-    config_.policy.deadline = 60 * store::kSecond;
+    config_.deadline = 60 * store::kSecond;
     config_.trace = true;
   }
   void SetUp() override {
@@ -46,12 +48,12 @@ class RealTime : public testing::Test {
   }
   void schedule(FaultKind kind, std::size_t node, store::Time at, store::Time until) {
     if (!config_.schedule) config_.schedule.emplace();
-    config_.schedule->push_back({.kind = kind, .at = at, .until = until, .node = store::node_at(node)});
+    config_.schedule->push_back({.kind = kind, .at = at, .until = until, .nodes = {store::node_at(node)}});
   }
   /// One session that writes at these times.
   void plan_writes(const std::vector<store::Time>& times) {
-    config_.plan.emplace(1);
-    for (const store::Time at : times) config_.plan->front().push_back({.operation = store::Operation::write, .value = at + 1, .at = at});
+    config_.plan.emplace();
+    for (const store::Time at : times) config_.plan->push_back({.operation = store::Operation::write, .value = at + 1, .at = at});
   }
   void use_file(const std::string& json) {
     run_.server.clear();
@@ -63,7 +65,7 @@ class RealTime : public testing::Test {
   }
   [[nodiscard]] std::ptrdiff_t traced(What what, const std::string& text = "") const {
     return std::count_if(result_.trace.begin(), result_.trace.end(),
-                         [&](const store::TraceEvent& event) { return event.what == what && has(event.text, text); });
+                         [&](const run::TraceEvent& event) { return event.what == what && has(event.text, text); });
   }
   static testing::AssertionResult has(const std::string& text, const std::string& part) {
     return testing::AssertionResult(text.find(part) != std::string::npos) << text;
@@ -80,7 +82,7 @@ class RealTime : public testing::Test {
 };
 
 TEST_F(RealTime, ServersReachEachOtherThroughProxiesThatTellTheTrace) {
-  config_.options.nodes = 2;
+  config_.nodes = 2;
   ASSERT_EQ(record(), "");
   EXPECT_EQ(result_.ok, 5u);
   EXPECT_EQ(kept("n1/k0"), kept("n0/k0"));
@@ -95,7 +97,7 @@ TEST_F(RealTime, ACrashKeepsTheFolderWithOneServerAndWithTwo) {
   schedule(FaultKind::crash, 0, 0, 50 * kMs);
   plan_writes({});
   run_.server = "touch {folder}/life$(ls {folder} | wc -l); " + server_;
-  for (config_.options.nodes = 1; config_.options.nodes <= 2; ++config_.options.nodes) {
+  for (config_.nodes = 1; config_.nodes <= 2; ++config_.nodes) {
     ASSERT_EQ(record(), "");
     EXPECT_TRUE(has(kept("logs/n0-server.log"), "found ['life0']\nclio: crashed at "));
     EXPECT_EQ(traced(What::logged, "found ['life0', 'life1']"), 1);
@@ -189,8 +191,8 @@ TEST_F(RealTime, AServerThatKeepsEndingIsReportedOnceAndStartedAgain) {
   schedule(FaultKind::crash, 0, 0, 10 * kMs);
   ASSERT_EQ(record(), "");
   ASSERT_EQ(result_.exits.size(), 1u);
-  EXPECT_TRUE(has(result_.exits[0], "server of n0 exited with status 7 at "));
-  EXPECT_TRUE(has(result_.exits[0], "; it is started again (the first of 2 times)\n  corrupt"));
+  EXPECT_TRUE(has(result_.exits[0].text(), "server of n0 exited with status 7 at "));
+  EXPECT_TRUE(has(result_.exits[0].text(), "; it is started again (the first of 2 times)\n  corrupt"));
   EXPECT_EQ(traced(What::stopped, "exited with status 7"), 2);
   EXPECT_EQ(result_.unavailable, "");
 }
@@ -214,13 +216,13 @@ TEST_F(RealTime, OnlySigkillOfAFencedServerIsNoFailure) {
   schedule(FaultKind::crash, 0, 0, 10 * kMs);
   ASSERT_EQ(record(), "");
   ASSERT_EQ(result_.exits.size(), 1u);
-  EXPECT_TRUE(has(result_.exits[0], "server of n0 exited with status 7 at "));
+  EXPECT_TRUE(has(result_.exits[0].text(), "server of n0 exited with status 7 at "));
   EXPECT_TRUE(has(testing::PrintToString(result_.events), "server of n0 was fenced at "));
   EXPECT_EQ(traced(What::stopped, "signal"), 0);
 }
 
 TEST_F(RealTime, DatagramsAskForTheSimulator) {
-  config_.options.nodes = 2;
+  config_.nodes = 2;
   run_.server = python_ + R"( -c 'import socket; socket.socket(type=socket.SOCK_DGRAM).sendto(b"x", ("127.0.0.1", {ports[1]}))'; sleep 60)";
   EXPECT_TRUE(has(record(), "a UDP datagram was sent to n1, but --runtime tcp carries only TCP; use --runtime sim"));
 }
@@ -240,7 +242,7 @@ TEST_F(RealTime, OnlyWhatClioHasMadeInAFolderIsDeleted) {
   run_.server = "ls {folder} | wc -l; touch {folder}/old; false";
   files_.write("the run's folder/n1/precious", "kept");
   for (int run = 0; run < 2; ++run) EXPECT_TRUE(has(record(), "exited with status 1\n  0\n"));
-  config_.options.nodes = 2;
+  config_.nodes = 2;
   EXPECT_TRUE(has(record(), "it holds n1, which Clio did not make; remove that, or give another folder"));
   EXPECT_EQ(kept("n1/precious"), "kept");
 }

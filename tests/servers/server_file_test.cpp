@@ -6,9 +6,9 @@
 #include <random>
 
 #include "adapters/json/configuration_text.hpp"
-#include "src/record/launch.hpp"
-#include "src/record/placeholders.hpp"
-#include "src/record/runtime.hpp"
+#include "src/runtime/runtime.hpp"
+#include "src/servers/launch.hpp"
+#include "src/servers/placeholders.hpp"
 #include "tests/report/json_schema.hpp"
 #include "tests/support/paths.hpp"
 #include "tests/support/temporary_folder.hpp"

@@ -1,5 +1,5 @@
 // A server's output becomes lines, and its log stays within its bound.
-#include "src/record/server_log.hpp"
+#include "src/runtime/server_log.hpp"
 
 #include <gtest/gtest.h>
 

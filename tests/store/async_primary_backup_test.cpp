@@ -15,11 +15,11 @@ constexpr const char* kNobodyFails = "delay,loss,duplication,reordering,clock,di
 
 RunConfig config(Reads reads, const char* faults, std::size_t wait_for = 0, std::size_t nodes = 3) {
   RunConfig config{.protocol = &async_primary_backup_entry()};
-  config.options.nodes = nodes;
+  config.nodes = nodes;
   config.options.wait_for = wait_for;
   config.reads = reads;
   config.workload = {.sessions = 5, .operations = 150, .keys = 2, .cas = 0.1};
-  config.faults = *faults_named(faults);
+  config.faults = *run::faults_named(faults);
   return config;
 }
 
@@ -45,7 +45,7 @@ TEST(AsyncPrimaryBackup, IsCaughtLosingWhatItHasAnswered) {
 }
 
 TEST(AsyncPrimaryBackup, LosesNothingWhereWritesWaitForAllBackups) {
-  ASSERT_EQ(async_primary_backup_entry().promise({.nodes = 3, .wait_for = 2}, Reads::primary).keeps.size(), 1u);
+  ASSERT_EQ(async_primary_backup_entry().promise({{.wait_for = 2}, 3}, Reads::primary).keeps.size(), 1u);
   expect_kept(judging::judged(config(Reads::primary, "all", 2), 1, 150, {"linearizable"}));
 }
 

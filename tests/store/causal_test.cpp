@@ -13,7 +13,10 @@ namespace {
 using judging::complaint, judging::first_caught, judging::judged;
 
 RunConfig causal_config() {
-  return {.protocol = &causal_entry(), .reads = Reads::sticky, .workload = {.sessions = 5, .operations = 200, .keys = 3}, .faults = *faults_named("all")};
+  RunConfig config{.protocol = &causal_entry(), .reads = Reads::sticky};
+  config.workload = {.sessions = 5, .operations = 200, .keys = 3};
+  config.faults = *run::faults_named("all");
+  return config;
 }
 /// Replicas that are cut off from each other often and for a short time, while their clients go on: concurrent writes, and late ones.
 RunConfig apart() {
@@ -75,7 +78,7 @@ TEST(Causal, CatchesEveryMutant) {
 TEST(Causal, WritesAtEveryReplicaWhileTheOthersAreDown) {
   RunConfig alone = causal_config();
   alone.faults = {};
-  const auto down = [](std::size_t node) { return Fault{.kind = Fault::Kind::crash, .at = kMillisecond, .until = 1000 * kMillisecond, .node = node_at(node)}; };
+  const auto down = [](std::size_t node) { return Fault{.kind = Fault::Kind::crash, .at = kMillisecond, .until = 1000 * kMillisecond, .nodes = {node_at(node)}}; };
   alone.schedule = {down(1), down(2)};
   const RunResult run = simulate(alone);
   EXPECT_GT(std::count_if(run.operations.begin(), run.operations.end(), [](const Recorded& op) {

@@ -6,8 +6,9 @@
 
 #include "adapters/format.hpp"
 #include "adapters/objects/shipped.hpp"
-#include "src/record/client_run.hpp"
-#include "src/record/runtime.hpp"
+#include "src/clients/client_run.hpp"
+#include "src/record/settings.hpp"
+#include "src/runtime/runtime.hpp"
 #include "tests/support/temporary_folder.hpp"
 
 namespace clio {
@@ -57,7 +58,7 @@ class ScriptedRuntime final : public Runtime {
   void forget_unsynced(std::size_t, bool) override {}
   void adopt_files(std::size_t) override {}
   void move_clock(std::size_t, store::Time) override {}
-  std::vector<std::string> remarks() const override { return {}; }
+  std::vector<Warning> remarks() const override { return {}; }
 
  private:
   class Client final : public Program {
@@ -68,7 +69,7 @@ class ScriptedRuntime final : public Runtime {
       return true;
     }
     void close_input() override {
-      soon([](const Command& command) { command.ended("exited with status 0"); });
+      soon([](const Command& command) { command.ended({}); });
     }
     void ask_to_end() override { close_input(); }
     void kill() override { command_.reset(); }
@@ -95,7 +96,7 @@ class ClientPlans : public testing::Test {
     config_.workload.keys = 1;
     config_.settle = 50;
     config_.trace = true;
-    config_.plan = {{write(1)}, {}};
+    config_.plan = run::Plan{write(1)};
     hooks_.said = [](const std::string&) {};
     hooks_.healed = [this] {
       asked_to_heal_.push_back(clock_());
@@ -103,7 +104,7 @@ class ClientPlans : public testing::Test {
     };
   }
 
-  static store::Planned write(std::int64_t value, store::Time think = 0, store::Time at = 0) {
+  static run::Call write(std::int64_t value, store::Time think = 0, store::Time at = 0) {
     return {.operation = store::Operation::write, .value = value, .think = think, .at = at};
   }
 
@@ -131,11 +132,11 @@ class ClientPlans : public testing::Test {
 
   void expect_trace_to_name_operations() const {
     ASSERT_FALSE(result_.trace.empty());
-    for (const store::TraceEvent& event : result_.trace) {
+    for (const run::TraceEvent& event : result_.trace) {
       ASSERT_LT(event.operation, history_.size());
       const OpId op = id_at<OpId>(event.operation);
       EXPECT_EQ(history_.process_name(history_.process(op)), Value(static_cast<std::int64_t>(index(event.token.session))));
-      if (event.what == store::TraceEvent::What::invoked)
+      if (event.what == run::TraceEvent::What::invoked)
         EXPECT_EQ(event.at, history_.call(op));
       else
         EXPECT_EQ(event.text, name_of(history_.status(op)));
@@ -154,7 +155,7 @@ class ClientPlans : public testing::Test {
 };
 
 TEST_F(ClientPlans, AreFollowedWithTheirPausesAndTimes) {
-  config_.plan = {{write(1), write(2), write(3, 10), write(4, 10, 500), write(5, 10, 20)}, {}};
+  config_.plan = run::Plan{write(1), write(2), write(3, 10), write(4, 10, 500), write(5, 10, 20)};
   run();
   EXPECT_EQ(calls(), (std::vector<store::Time>{1, 2, 12, 500, 510, 561, 561})) << "the last two are the final reads";
   EXPECT_EQ(result_.trace.size(), 14U);
@@ -185,18 +186,18 @@ TEST_F(ClientPlans, WaitUntilTheServersHaveHealed) {
 }
 
 TEST_F(ClientPlans, GoOnWithANewClientAfterTheDeadline) {
-  config_.plan = {{write(1), write(2)}, {}};
+  config_.plan = run::Plan{write(1), write(2)};
   hooks_.command_of = [](std::size_t session) { return "client " + std::to_string(session); };
   runtime_.answer = [](const std::string& request) { return request.ends_with("\"value\":1}\n") ? "" : ScriptedRuntime::ok(request); };
   run();
   EXPECT_EQ(runtime_.commands, (std::vector<std::string>{"client 0", "client 1", "client 2"}));
-  EXPECT_EQ(calls().at(1), config_.policy.deadline + 2);
+  EXPECT_EQ(calls().at(1), config_.deadline + 2);
   EXPECT_EQ(result_.unknown, 1U);
   expect_trace_to_name_operations();
 }
 
 TEST_F(ClientPlans, ReplaceAClientThatWritesTooMuch) {
-  config_.plan = {{write(1), write(2)}, {}};
+  config_.plan = run::Plan{write(1), write(2)};
   runtime_.answer = [](const std::string& request) {
     if (request.ends_with("\"value\":2}\n")) return std::string(2'000'000, 'x');
     return ScriptedRuntime::ok(request) + (request.ends_with("\"value\":1}\n") ? "hello\nagain\n" : "");
@@ -223,9 +224,8 @@ TEST_F(ClientPlans, NameATransactionInTheTraceByItsFirstOperation) {
   ObjectWorkload workload(*object_named_or_built_in(object_));
   hooks_.workload = &workload;
   hooks_.built_in = true;
-  hooks_.transaction_max = 4;
   config_.plan.reset();
-  config_.workload = {.sessions = 2, .operations = 10, .reads = 0, .final_reads = false};
+  config_.workload = {.sessions = 2, .operations = 10, .reads = 0, .final_reads = false, .transaction_max = 4};
   run();
   EXPECT_EQ(result_.ok, 10U);
   EXPECT_GT(history_.size(), 15U);

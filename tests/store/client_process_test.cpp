@@ -1,5 +1,5 @@
 // A command of the user's ends with whoever started it, and so does all that it has started.
-#include "src/record/client_process.hpp"
+#include "src/runtime/client_process.hpp"
 
 #include <gtest/gtest.h>
 #include <sys/prctl.h>
@@ -29,7 +29,7 @@ ClientProcess started(const std::string& command, const ClientProcess::Environme
 std::string awaited_end(ClientProcess process) {
   while (!process.ended()) {
   }
-  return process.end();
+  return process.end().text();
 }
 
 /// A child in the command's group, and one that leaves the group and the session, as daemons do. Prints their numbers; then reads for ever.
@@ -46,7 +46,7 @@ TEST(ClientProcess, SaysHowItEnded) {
   EXPECT_EQ(awaited_end(started("exit 3")), "exited with status 3");
   EXPECT_EQ(awaited_end(started("kill -KILL $$")), "was killed by signal 9");
   EXPECT_EQ(awaited_end(started("/no/such/program 2>/dev/null")), "exited with status 127");
-  EXPECT_EQ(started("read never").end(), "was stopped");
+  EXPECT_EQ(started("read never").end().text(), "was stopped");
 }
 
 TEST(ClientProcess, LeavesWhatItWroteToStandardError) {
@@ -54,7 +54,7 @@ TEST(ClientProcess, LeavesWhatItWroteToStandardError) {
   ASSERT_TRUE(process.has_value());
   while (!process->ended()) {
   }
-  EXPECT_EQ(process->end(), "exited with status 1");
+  EXPECT_EQ(process->end(), run::Ending{.number = 1});
   EXPECT_EQ(line_from(process->errors()), "broken");
   EXPECT_EQ(started("exit 0").errors(), -1) << "else it goes where this process's goes";
 }

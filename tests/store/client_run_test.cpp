@@ -1,6 +1,6 @@
 // Clients of the user's: what they answer is recorded, what goes wrong with them is unknown and told, and nothing of a run is lost or left behind
 // when it is killed.
-#include "src/record/client_run.hpp"
+#include "src/clients/client_run.hpp"
 
 #include <fcntl.h>
 #include <gtest/gtest.h>
@@ -25,7 +25,8 @@
 #include "checker/check.hpp"
 #include "checker/history/final_reads.hpp"
 #include "src/record/child.hpp"
-#include "src/record/journal.hpp"
+#include "src/clients/journal.hpp"
+#include "src/record/settings.hpp"
 #include "tests/support/paths.hpp"
 #include "tests/support/temporary_folder.hpp"
 
@@ -57,7 +58,7 @@ class ClientRuns : public testing::Test {
       return journal->recorder();
     };
     said_.clear();
-    Result<ClientRunResult, std::string> result = run_clients(config_, command, {.record = record, .said = [this](const std::string& line) { said_.push_back(line); }, .workload = workload_.get(), .built_in = true, .transaction_max = transaction_max_, .keys_end = keys_end_});
+    Result<ClientRunResult, std::string> result = run_clients(config_, command, {.record = record, .said = [this](const std::string& line) { said_.push_back(line); }, .workload = workload_.get(), .built_in = true, .keys_end = keys_end_});
     history_ = History();
     EXPECT_EQ(journal != nullptr, result.has_value()) << "nothing is left of a run that could not begin";
     if (!journal) return result;
@@ -77,7 +78,6 @@ class ClientRuns : public testing::Test {
   store::RunConfig config_ = default_client_config();
   std::string object_, keys_end_;  ///< of another object than a register
   std::unique_ptr<ObjectWorkload> workload_;
-  std::size_t transaction_max_ = 1;
   History history_;
   std::vector<std::string> said_;  ///< by clients, to standard error
   test::TemporaryFolder folder_;
@@ -108,7 +108,7 @@ TEST_F(ClientRuns, AskForWhatTheTextOfAnObjectSays) {
 TEST_F(ClientRuns, AskForTransactions) {
   object_ = "list";
   workload_ = std::make_unique<ObjectWorkload>(*object_named_or_built_in("list"));
-  transaction_max_ = 3;
+  config_.workload.transaction_max = 3;
   // Only appends are asked for, so an answer needs as many members as the request has operations.
   const auto result = run("python3 -u -c 'import json, sys\n"
                           "for line in sys.stdin:\n"
@@ -154,7 +154,7 @@ TEST_F(ClientRuns, GoOnAsAnotherSessionWhereAClientEnds) {
 }
 
 TEST_F(ClientRuns, TakeASilentClientsOperationAsUnknown) {
-  config_.policy.deadline = 50 * store::kMillisecond;
+  config_.deadline = 50 * store::kMillisecond;
   config_.workload.sessions = 1;
   config_.workload.operations = 6;
   const auto result = run(writer("[ $n = 4 ] && sleep 1000;"));
@@ -283,7 +283,7 @@ TEST_F(ClientRuns, TakeWhatReplicasDisagreeAboutForAWriteUnderWay) {
 
 TEST_F(ClientRuns, AreNotCondemnedForWhatAnEarlierRunLeft) {
   config_.workload = {.sessions = 3, .operations = 60, .keys = 2, .cas = 0.3, .think = 0};
-  config_.policy.deadline = 60 * store::kSecond;
+  config_.deadline = 60 * store::kSecond;
   const std::string client = "python3 '" + test::source_dir() + "/docs/examples/client.py' '" + file("registers.json") + "'";
   std::set<std::int64_t> values;
   std::size_t writes = 0;

@@ -7,21 +7,42 @@
 #include <sstream>
 
 #include "src/compare/systems.hpp"
+#include "tests/search/made_up_subject.hpp"
 
 namespace clio {
 namespace {
 
+/// Makes the history of a run, or says why there is none.
+using MadeUp = std::function<Result<History, run::Finding>(std::uint64_t seed, const SystemWay& way)>;
+
+Table compare_made_up(std::uint64_t first_seed, std::size_t seeds, const MadeUp& made_up, std::vector<std::size_t> rows = {},
+                      bool keeps_files = false) {
+  const auto subject_of = [&](const SystemWay& way) {
+    return std::make_unique<test::MadeUpSubject>([&made_up, &way, keeps_files](const run::Scenario& scenario, const run::Site& site) {
+      Result<History, run::Finding> history = made_up(scenario.seed, way);
+      if (!history) return run::RunRecord{.findings = {history.error()}};
+      if (keeps_files) std::ofstream(site.folder / "history.jsonl") << "a history";
+      return run::record_of(std::move(history).value());
+    });
+  };
+  return compare_subjects(first_seed, seeds, subject_of, std::move(rows));
+}
+
+Unexpected<run::Finding> no_run(std::string why, std::string code = "") {
+  return Unexpected(run::Finding{.grade = run::Grade::not_run, .code = std::move(code), .what = std::move(why)});
+}
+
 TEST(ComparedSystems, CountAndNameTheRunsThatFailed) {
   constexpr std::uint64_t kFirstSeed = 900'001;  // the kept recordings of a user's runs have other names
-  const auto record = [](const store::RunConfig& config, const SystemRun& run, const std::string&) -> Result<RecordedRun, std::string> {
-    const bool first_row = run.system == "redis" && run.reads == "primary";
-    if (first_row && config.seed == kFirstSeed + 1) return Unexpected<std::string>("no server came up: port in use");
+  const auto record = [](std::uint64_t seed, const SystemWay& run) -> Result<History, run::Finding> {
+    const bool first_row = std::string_view(run.system) == "redis" && std::string_view(run.reads) == "primary";
+    if (first_row && seed == kFirstSeed + 1) return no_run("no server came up: port in use");
     HistoryBuilder builder;
-    const Status status = first_row && config.seed == kFirstSeed + 2 ? Status::unknown : Status::ok;
+    const Status status = first_row && seed == kFirstSeed + 2 ? Status::unknown : Status::ok;
     builder.add({.kind = Kind::write, .status = status, .process = builder.process(0), .key = builder.key("x"), .value = builder.value(1)});
-    return RecordedRun{.result = {}, .history = std::move(builder).build().value()};
+    return std::move(builder).build().value();
   };
-  const Table table = compare_recorded_systems(kFirstSeed, 3, record, {1, 2});
+  const Table table = compare_made_up(kFirstSeed, 3, record, {1, 2});
   EXPECT_EQ(table.at(0, "runs").text(), "1");
   EXPECT_EQ(table.at(0, "failed").text(), "2");
   EXPECT_EQ(table.at(1, "failed").text(), "0");
@@ -31,8 +52,8 @@ TEST(ComparedSystems, CountAndNameTheRunsThatFailed) {
 
 TEST(ComparedSystems, StateTheStalenessBoundThatHoldsInAllRuns) {
   constexpr std::uint64_t kFirstSeed = 900'011;
-  const auto record = [](const store::RunConfig& config, const SystemRun& run, const std::string&) -> Result<RecordedRun, std::string> {
-    const auto number = static_cast<Time>(config.seed - kFirstSeed);
+  const auto record = [](std::uint64_t seed, const SystemWay& run) -> Result<History, run::Finding> {
+    const auto number = static_cast<Time>(seed - kFirstSeed);
     Header header;
     header.time_unit.exponent = -6;
     HistoryBuilder builder(header);
@@ -40,13 +61,15 @@ TEST(ComparedSystems, StateTheStalenessBoundThatHoldsInAllRuns) {
     const ProcessId process = builder.process(0);
     const KeyId key = builder.key("x");
     builder.add({.kind = Kind::write, .process = process, .key = key, .value = builder.value(1), .call = 0, .response = 10});
-    const ValueId found = run.reads != "any" ? builder.value(1) : run.system == "etcd" && number == 1 ? builder.value(7) : kNull;
+    const ValueId found = std::string_view(run.reads) != "any"                    ? builder.value(1)
+                          : std::string_view(run.system) == "etcd" && number == 1 ? builder.value(7)
+                                                                                  : kNull;
     const Time call = 10 + 12'345 * (number + 1);
     builder.add(
         {.kind = Kind::read, .process = process, .key = key, .value = found, .call = call, .response = call + 1, .final = number == 0});
-    return RecordedRun{.result = {}, .history = std::move(builder).build().value()};
+    return std::move(builder).build().value();
   };
-  const Table table = compare_recorded_systems(kFirstSeed, 3, record);
+  const Table table = compare_made_up(kFirstSeed, 3, record);
   EXPECT_EQ(table.at(0, "staleness").text(), "0");
   EXPECT_EQ(table.at(2, "staleness").text(), "37.1ms");
   EXPECT_EQ(table.at(8, "staleness").text(), "no bound") << "one run read a value that nobody wrote";
@@ -60,7 +83,7 @@ struct TwoReads {
   bool recovered = true;  ///< the last read is final
 };
 
-RecordedRun run_with(const TwoReads& reads) {
+History run_with(const TwoReads& reads) {
   HistoryBuilder builder;
   builder.set_timed(true);
   Time now = 0;
@@ -78,16 +101,16 @@ RecordedRun run_with(const TwoReads& reads) {
   add(Kind::write, 2, false);
   add(Kind::read, reads.first, false);
   add(Kind::read, reads.last, reads.recovered);
-  return {.result = {}, .history = std::move(builder).build().value()};
+  return std::move(builder).build().value();
 }
 
 /// One row over these runs, which leave no recording.
 Table row_over(std::size_t row, const std::vector<TwoReads>& runs) {
   constexpr std::uint64_t kFirstSeed = 900'021;
-  const auto record = [&](const store::RunConfig& config, const SystemRun&, const std::string&) -> Result<RecordedRun, std::string> {
-    return run_with(runs[config.seed - kFirstSeed]);
+  const auto record = [&](std::uint64_t seed, const SystemWay&) -> Result<History, run::Finding> {
+    return run_with(runs[seed - kFirstSeed]);
   };
-  return compare_recorded_systems(kFirstSeed, runs.size(), record, {row});
+  return compare_made_up(kFirstSeed, runs.size(), record, {row});
 }
 
 std::string held_violated_unknown(const Table& table) {
@@ -129,12 +152,13 @@ TEST(ComparedSystems, CountUnknownNeitherAsHeldNorAsViolated) {
 
 TEST(ComparedSystems, KeepTheFirstViolationOfThePromiseBehindAnAllowedAnomaly) {
   constexpr std::uint64_t kFirstSeed = 900'031;
-  std::vector<std::string> recordings(3);
-  const auto record = [&](const store::RunConfig& config, const SystemRun&, const std::string& path) -> Result<RecordedRun, std::string> {
-    std::ofstream(recordings[config.seed - kFirstSeed] = path + ".rec") << "a recording";
-    return config.seed == kFirstSeed ? run_with({1, 2}) : run_with({2, 1});
+  std::vector<std::string> recordings;
+  for (std::uint64_t seed = kFirstSeed; seed < kFirstSeed + 3; ++seed)
+    recordings.push_back(std::filesystem::temp_directory_path() / ("clio-zookeeper-sticky-" + std::to_string(seed) + ".rec"));
+  const auto record = [&](std::uint64_t seed, const SystemWay&) -> Result<History, run::Finding> {
+    return seed == kFirstSeed ? run_with({1, 2}) : run_with({2, 1});
   };
-  const Table table = compare_recorded_systems(kFirstSeed, 3, record, {kRowOfZookeeperSticky});
+  const Table table = compare_made_up(kFirstSeed, 3, record, {kRowOfZookeeperSticky}, true);
   EXPECT_EQ(held_violated_unknown(table), "1 2 0");
   const std::string first = table.at(0, "promise_violation").text();
   EXPECT_TRUE(first.starts_with("sequential: ") && first.ends_with(", seed 900032")) << first;
@@ -147,12 +171,11 @@ TEST(ComparedSystems, KeepTheFirstViolationOfThePromiseBehindAnAllowedAnomaly) {
 TEST(ComparedSystems, RepeatARunOnlyIfItRecordedNothing) {
   for (const bool began : {false, true}) {
     int attempts = 0;
-    const auto record = [&](const store::RunConfig&, const SystemRun&, const std::string& path) -> Result<RecordedRun, std::string> {
+    const auto record = [&](std::uint64_t, const SystemWay&) -> Result<History, run::Finding> {
       if (++attempts > 1) return run_with({2, 2});
-      if (began) std::ofstream(path + ".rec") << "a recording";
-      return Unexpected<std::string>("too slow");
+      return no_run("too slow", began ? "" : run::kNotBegun);
     };
-    const Table table = compare_recorded_systems(900'051, 1, record, {kRowOfRedis});
+    const Table table = compare_made_up(900'051, 1, record, {kRowOfRedis});
     EXPECT_EQ(table.at(0, "failed").text(), began ? "1" : "0");
     EXPECT_EQ(table.settings.back(),
               std::string(began ? "warning: redis with reads primary was not judged" : "note: redis with reads primary was started twice") +
@@ -161,10 +184,8 @@ TEST(ComparedSystems, RepeatARunOnlyIfItRecordedNothing) {
 }
 
 TEST(ComparedSystems, FitATerminalAndAPage) {
-  const auto record = [](const store::RunConfig&, const SystemRun&, const std::string&) -> Result<RecordedRun, std::string> {
-    return run_with({1, 2});
-  };
-  const Table table = compare_recorded_systems(900'041, 1, record);
+  const auto record = [](std::uint64_t, const SystemWay&) -> Result<History, run::Finding> { return run_with({1, 2}); };
+  const Table table = compare_made_up(900'041, 1, record);
   std::istringstream text(text_of(table));
   for (std::string line; std::getline(text, line);) EXPECT_LE(line.size(), 120u) << line;
   EXPECT_NE(markdown_of(table).find("| row | system | reads | promise | runs | held | violated | unknown | failed |\n"

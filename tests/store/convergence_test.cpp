@@ -35,7 +35,7 @@ TEST(Convergence, FinalReadsCoverEveryKeyAtEveryReplica) {
     const FinalReads found = final_reads(history);
     std::set<std::pair<KeyId, NodeId>> read;
     for (const OpId op : found.reads) read.emplace(history.key(op), history.node(op));
-    EXPECT_EQ(read.size(), config.workload.keys * config.options.nodes) << config.seed;
+    EXPECT_EQ(read.size(), config.workload.keys * config.nodes) << config.seed;
     EXPECT_TRUE(found.early.empty()) << config.seed;
     EXPECT_EQ(history.header().time_unit.exponent, -6);
   }

@@ -1,5 +1,5 @@
 // Which program belongs to a store. Real servers are in tests/systems/.
-#include "src/record/launch.hpp"
+#include "src/servers/launch.hpp"
 
 #include <gtest/gtest.h>
 

@@ -15,7 +15,7 @@ namespace {
 RunConfig config_of(const char* protocol, Reads reads, const char* faults) {
   RunConfig config = default_config(*protocol_named(protocol));
   config.reads = reads;
-  config.faults = *faults_named(faults);
+  config.faults = *run::faults_named(faults);
   return config;
 }
 
@@ -45,7 +45,7 @@ TEST(Membership, PlannedLeavesReplacePrimaries) {
   config.trace = true;
   std::size_t replaced = 0;
   for (config.seed = 1; config.seed <= 20; ++config.seed) {
-    const std::vector<Node> list = primaries(simulate(config), config.options.nodes);
+    const std::vector<Node> list = primaries(simulate(config), config.nodes);
     for (std::size_t i = 1; i < list.size(); ++i) replaced += list[i] != list[i - 1];
   }
   EXPECT_GT(replaced, 10u);
@@ -53,8 +53,8 @@ TEST(Membership, PlannedLeavesReplacePrimaries) {
 
 TEST(Membership, ALeaverCanBeStoppedForGoodOnceItIsOut) {
   RunConfig config = config_of("async-primary-backup", Reads::primary, "none");
-  config.schedule = {{.kind = Fault::Kind::leave, .at = 200 * kMillisecond, .until = 1400 * kMillisecond, .node = node_at(0)},
-                     {.kind = Fault::Kind::crash, .at = 400 * kMillisecond, .until = 1300 * kMillisecond, .node = node_at(0)}};
+  config.schedule = {{.kind = Fault::Kind::leave, .at = 200 * kMillisecond, .until = 1400 * kMillisecond, .nodes = {node_at(0)}},
+                     {.kind = Fault::Kind::crash, .at = 400 * kMillisecond, .until = 1300 * kMillisecond, .nodes = {node_at(0)}}};
   EXPECT_EQ(judging::complaint(judging::judged(config, 1, 50, {"linearizable"})), "");
 }
 
@@ -62,7 +62,7 @@ TEST(Membership, ASpareIsNoMemberUntilItJoinsAndThenHoldsEverything) {
   RunConfig config = config_of("primary-backup", Reads::sticky, "none");
   config.policy.returns_home = true;
   config.trace = true;
-  config.schedule = {{.kind = Fault::Kind::join, .at = 300 * kMillisecond, .until = 300 * kMillisecond + 1, .node = node_at(2)}};
+  config.schedule = {{.kind = Fault::Kind::join, .at = 300 * kMillisecond, .until = 300 * kMillisecond + 1, .nodes = {node_at(2)}}};
   const RunResult run = simulate(config);
   const auto brought = std::find_if(run.trace.begin(), run.trace.end(), [](const TraceEvent& event) {
     return event.what == TraceEvent::What::noted && event.node == node_at(2) && event.note.what == Note::What::applied;
@@ -78,7 +78,7 @@ TEST(Membership, WhoIsNeededStaysAndTheGroupGoesOnServing) {
   RunConfig config = config_of("primary-backup", Reads::primary, "none");
   config.options.members_min = 3;
   config.trace = true;
-  config.schedule = {{.kind = Fault::Kind::leave, .at = 100 * kMillisecond, .until = 1300 * kMillisecond, .node = node_at(0)}};
+  config.schedule = {{.kind = Fault::Kind::leave, .at = 100 * kMillisecond, .until = 1300 * kMillisecond, .nodes = {node_at(0)}}};
   const RunResult run = simulate(config);
   EXPECT_EQ(primaries(run, 3), std::vector<Node>{node_at(0)});
   EXPECT_TRUE(std::all_of(run.operations.begin(), run.operations.end(), [](const Recorded& op) { return op.status == Completed::Status::ok; }));
@@ -89,7 +89,7 @@ TEST(Membership, WhoIsNeededStaysAndTheGroupGoesOnServing) {
 
 TEST(Membership, ASpareWhoseTimeDoesNotComeJoinsWhenEverythingHeals) {
   RunConfig config = config_of("primary-backup", Reads::sticky, "none");
-  config.schedule = {{.kind = Fault::Kind::join, .at = 3600 * kSecond, .until = 3600 * kSecond + 1, .node = node_at(1)}};
+  config.schedule = {{.kind = Fault::Kind::join, .at = 3600 * kSecond, .until = 3600 * kSecond + 1, .nodes = {node_at(1)}}};
   config.workload.operations = 20;
   const RunResult run = simulate(config);
   EXPECT_EQ(run.unavailable, "");

@@ -15,7 +15,10 @@ namespace {
 using judging::complaint, judging::first_caught, judging::judged;
 
 RunConfig multi_paxos_config() {
-  return {.protocol = &multi_paxos_entry(), .reads = Reads::quorum, .workload = {.sessions = 5, .operations = 200, .keys = 3, .cas = 0.3}, .faults = *faults_named("all")};
+  RunConfig config{.protocol = &multi_paxos_entry(), .reads = Reads::quorum};
+  config.workload = {.sessions = 5, .operations = 200, .keys = 3, .cas = 0.3};
+  config.faults = *run::faults_named("all");
+  return config;
 }
 /// Everything often: leaders are lost and cut off, answers are lost, the log is compacted all the time.
 RunConfig rough() {
@@ -47,7 +50,7 @@ TEST(MultiPaxos, IsLinearizableWithReadsByLease) {
 TEST(MultiPaxos, IsLinearizableWithFiveNodes) {
   const auto five = [] {
     RunConfig run = rough();
-    run.options.nodes = 5;
+    run.nodes = 5;
     return run;
   };
   EXPECT_EQ(complaint(judged(five(), 1, 60, {"linearizable"})), "");
@@ -81,8 +84,8 @@ TEST(MultiPaxos, CatchesTheUnsafeLeaseByAPartition) {
 TEST(MultiPaxos, GoesOnThroughALeaderCrashWithinAFewElections) {
   RunConfig run = multi_paxos_config();
   run.faults = {};
-  run.schedule = {{.kind = Fault::Kind::crash, .at = 300 * kMillisecond, .until = 1400 * kMillisecond, .node = node_at(0)},
-                  {.kind = Fault::Kind::crash, .at = 1400 * kMillisecond, .until = 1450 * kMillisecond, .node = node_at(1)}};
+  run.schedule = {{.kind = Fault::Kind::crash, .at = 300 * kMillisecond, .until = 1400 * kMillisecond, .nodes = {node_at(0)}},
+                  {.kind = Fault::Kind::crash, .at = 1400 * kMillisecond, .until = 1450 * kMillisecond, .nodes = {node_at(1)}}};
   run.workload.think = 20 * kMillisecond;
   const RunResult result = simulate(run);
   const auto late = [](const Recorded& op) { return op.call > 600 * kMillisecond && op.call < 1400 * kMillisecond; };

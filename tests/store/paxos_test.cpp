@@ -64,8 +64,9 @@ TEST(Paxos, DecidesUnderTheSameScheduleWhenLosersWait) {
 }
 
 RunConfig paxos_config() {
-  RunConfig config{.protocol = &paxos_entry(), .reads = Reads::quorum, .workload = {.sessions = 6, .operations = 200, .keys = 30, .cas = 1, .think = kMillisecond},
-                   .faults = *faults_named("all")};
+  RunConfig config{.protocol = &paxos_entry(), .reads = Reads::quorum};
+  config.workload = {.sessions = 6, .operations = 200, .keys = 30, .cas = 1, .think = kMillisecond};
+  config.faults = *run::faults_named("all");
   return config;
 }
 
@@ -74,7 +75,7 @@ TEST(Paxos, IsLinearizableUnderAllFaults) { EXPECT_EQ(complaint(judged(paxos_con
 TEST(Paxos, IsLinearizableWithFiveNodesThatCrashOften) {
   const auto crashing = [] {
     RunConfig run = paxos_config();
-    run.options.nodes = 5;
+    run.nodes = 5;
     run.faults.crash_every = 60 * kMillisecond;
     run.faults.loss = 0.2;
     return run;
@@ -119,7 +120,7 @@ TEST(Paxos, DecidesNothingWhileTheSingleAcceptorIsDown) {
   RunConfig run = paxos_config();
   run.faults = {};
   run.options.approach = Approach::single_acceptor;
-  run.schedule = {{.kind = Fault::Kind::crash, .at = 50 * kMillisecond, .until = 1400 * kMillisecond, .node = node_at(0)}};
+  run.schedule = {{.kind = Fault::Kind::crash, .at = 50 * kMillisecond, .until = 1400 * kMillisecond, .nodes = {node_at(0)}}};
   const auto answered = [](const RunResult& result) {
     return std::count_if(result.operations.begin(), result.operations.end(), [](const Recorded& op) {
       return op.call > 60 * kMillisecond && op.response < 1400 * kMillisecond && op.status == Completed::Status::ok && !op.final_read;

@@ -9,7 +9,7 @@
 
 #include "src/store/protocols/primary_backup.hpp"
 #include "src/store/run/run.hpp"
-#include "src/store/sim/random.hpp"
+#include "src/run/random.hpp"
 #include "tests/store/judged_runs.hpp"
 
 namespace clio::store {
@@ -20,10 +20,10 @@ namespace {
 
 RunConfig config(Reads reads, std::size_t nodes = 3) {
   RunConfig config{.protocol = &primary_backup_entry()};
-  config.options.nodes = nodes;
+  config.nodes = nodes;
   config.reads = reads;
   config.workload = {.sessions = 5, .operations = 150, .keys = 2, .cas = 0.1};
-  config.faults = *faults_named("all");
+  config.faults = *run::faults_named("all");
   return config;
 }
 
@@ -53,11 +53,11 @@ INSTANTIATE_TEST_SUITE_P(Policies, PrimaryBackupReads, testing::Values(Reads::pr
 TEST(PrimaryBackup, KeepsItsPromisesThroughRestartsOfTheManager) {
   const auto crash_the_manager_too = [](RunConfig& config) {
     const Random random = Random(config.seed).fork(1);
-    config.schedule = draw_schedule(config.faults, config.options.nodes, config.options.nodes + 1, true, config.duration, random.fork(1));
+    config.schedule = run::draw_schedule(config.faults, config.nodes, config.nodes + 1, true, config.duration, random.fork(1));
     Random crashes = random.fork(2);
     for (Time at = crashes.waiting(300 * kMillisecond); at < config.duration;) {
       const Time until = std::min(config.duration, at + 1 + crashes.waiting(100 * kMillisecond));
-      config.schedule->push_back({.kind = Fault::Kind::crash, .at = at, .until = until, .node = node_at(config.options.nodes)});
+      config.schedule->push_back({.kind = Fault::Kind::crash, .at = at, .until = until, .nodes = {node_at(config.nodes)}});
       at = until + 1 + crashes.waiting(300 * kMillisecond);
     }
     std::stable_sort(config.schedule->begin(), config.schedule->end(), [](const Fault& a, const Fault& b) { return a.at < b.at; });

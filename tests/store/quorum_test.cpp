@@ -13,7 +13,10 @@ namespace {
 using judging::complaint, judging::first_caught, judging::judged;
 
 RunConfig quorum_config() {
-  return {.protocol = &quorum_entry(), .reads = Reads::quorum, .workload = {.sessions = 5, .operations = 200, .keys = 3}, .faults = *faults_named("all")};
+  RunConfig config{.protocol = &quorum_entry(), .reads = Reads::quorum};
+  config.workload = {.sessions = 5, .operations = 200, .keys = 3};
+  config.faults = *run::faults_named("all");
+  return config;
 }
 
 /// Many readers and writers of one key, often cut off and often down: where two replicas miss what the third has.
@@ -30,7 +33,7 @@ TEST(Quorum, IsLinearizableOnOneContendedKey) { EXPECT_EQ(complaint(judged(conte
 TEST(Quorum, IsLinearizableWithFiveNodesThatCrashOften) {
   const auto crashing = [] {
     RunConfig run = quorum_config();
-    run.options.nodes = 5;
+    run.nodes = 5;
     run.faults.crash_every = 80 * kMillisecond;
     run.faults.loss = 0.15;
     return run;
@@ -42,7 +45,7 @@ TEST(Quorum, IsLinearizableWithAnyQuorumsThatMeet) {
   for (std::size_t read = 1; read <= 4; ++read) {
     const auto sized = [&] {
       RunConfig run = quorum_config();
-      run.options.nodes = 4;
+      run.nodes = 4;
       run.options.read_quorum = read;
       run.options.write_quorum = 5 - read;
       return run;
@@ -57,7 +60,7 @@ TEST(Quorum, PromisesNothingWhereQuorumsNeedNotMeetAndIsCaught) {
     run.options.read_quorum = 1;
     return run;
   };
-  const Promise promise = quorum_entry().promise(apart().options, Reads::quorum);
+  const Promise promise = quorum_entry().promise(apart().protocol_options(), Reads::quorum);
   EXPECT_TRUE(promise.keeps.empty());
   EXPECT_EQ(promise.caught, std::vector<std::string_view>{"linearizable"});
   EXPECT_NE(first_caught(apart(), 20, "linearizable"), 0u);
@@ -76,9 +79,9 @@ std::size_t answered(const RunResult& run, Time from, Time until) {
 /// "to handle f failure, we must have 2f + 1 replicas"
 TEST(Quorum, AnswersWithFOfTwoFPlusOneNodesDownAndNotWithOneMore) {
   RunConfig run = quorum_config();
-  run.options.nodes = 5;
+  run.nodes = 5;
   run.faults = {};
-  const auto down = [](std::size_t node) { return Fault{.kind = Fault::Kind::crash, .at = 20 * kMillisecond, .until = 1400 * kMillisecond, .node = node_at(node)}; };
+  const auto down = [](std::size_t node) { return Fault{.kind = Fault::Kind::crash, .at = 20 * kMillisecond, .until = 1400 * kMillisecond, .nodes = {node_at(node)}}; };
   run.schedule = {down(0), down(1)};
   EXPECT_GT(answered(simulate(run), 30 * kMillisecond, 1400 * kMillisecond), 80u);
   run.schedule = {down(0), down(1), down(2)};

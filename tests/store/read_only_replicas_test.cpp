@@ -9,7 +9,7 @@
 
 #include "src/store/protocols/read_only_replicas.hpp"
 #include "src/store/run/run.hpp"
-#include "src/store/sim/random.hpp"
+#include "src/run/random.hpp"
 #include "tests/store/judged_runs.hpp"
 
 namespace clio::store {
@@ -34,7 +34,7 @@ RunConfig config(Way way, Reads reads, const char* faults = "all") {
   config.options.what = way.what;
   config.reads = reads;
   config.workload = {.sessions = 5, .operations = 150, .keys = 2, .reads = 0.6, .cas = 0.1};
-  config.faults = *faults_named(faults);
+  config.faults = *run::faults_named(faults);
   return config;
 }
 
@@ -44,7 +44,7 @@ RunConfig plain_clients(Way way) {
   plain.workload.sessions = 8, plain.workload.operations = 300, plain.workload.reads = 0.7, plain.workload.cas = 0;
   plain.workload.think = kMillisecond;
   plain.policy.carries_context = false;
-  plain.policy.attempt = plain.policy.deadline = kSecond;
+  plain.policy.attempt = plain.deadline = kSecond;
   return plain;
 }
 

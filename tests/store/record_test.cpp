@@ -5,8 +5,9 @@
 
 #include "adapters/formats/native/native.hpp"
 #include "src/record/history_of_run.hpp"
-#include "src/record/scenario.hpp"
+#include "src/record/scenario_file.hpp"
 #include "src/record/settings.hpp"
+#include "src/run/in_history.hpp"
 #include "src/store/catalogue/catalogue.hpp"
 #include "tests/store/toy_protocol.hpp"
 
@@ -79,7 +80,7 @@ TEST(Settings, FindWhatDoesNotFitTogether) {
 TEST(RunHistory, HoldsWhatClientsSawAndReadsBackFromAFile) {
   store::RunConfig config = toy_config();
   config.workload.cas = 0.5;
-  config.faults = *store::faults_named("all");
+  config.faults = *run::faults_named("all");
   const store::RunResult run = simulate(config);
   const History history = history_of(run, config, header_of(config));
   ASSERT_EQ(history.size(), run.operations.size());
@@ -106,7 +107,7 @@ TEST(RunHistory, HoldsWhatClientsSawAndReadsBackFromAFile) {
 // Scenarios.
 
 std::string error_in(const std::string& json) {
-  const Result<Scenario, std::string> scenario = read_scenario(json);
+  const Result<ScenarioFile, std::string> scenario = read_scenario(json);
   return scenario ? "" : scenario.error();
 }
 
@@ -122,8 +123,8 @@ const char* const kScenario = R"({
 
 TEST(RunHistory, HasAnAnnotationForEachFaultThatBegan) {
   store::RunConfig config = toy_config();
-  const store::Fault crash{.kind = store::Fault::Kind::crash, .at = 100, .until = 200, .node = store::node_at(0)};
-  const store::Fault never{.kind = store::Fault::Kind::pause, .at = config.duration + 1, .until = config.duration + 2, .node = store::node_at(0)};
+  const run::Fault crash{.kind = run::Fault::Kind::crash, .at = 100, .until = 200, .nodes = {store::node_at(0)}};
+  const run::Fault never{.kind = run::Fault::Kind::pause, .at = config.duration + 1, .until = config.duration + 2, .nodes = {store::node_at(0)}};
   config.schedule = {crash, never};
   const History history = history_of(store::simulate(config), config, header_of(config));
   const Annotation expected{.begin = 100, .end = 200, .text = "crash of n0", .node = Value("n0")};
@@ -134,7 +135,7 @@ TEST(RunHistory, HasAnAnnotationForEachFaultThatBegan) {
 }
 
 TEST(Scenarios, SayWhoAsksWhatAndWhen) {
-  const Result<Scenario, std::string> scenario = read_scenario(kScenario);
+  const Result<ScenarioFile, std::string> scenario = read_scenario(kScenario);
   ASSERT_TRUE(scenario.has_value()) << scenario.error();
   EXPECT_EQ(scenario->name, "A write in peace");
   const store::RunResult run = simulate(scenario->config);
@@ -178,21 +179,21 @@ TEST(Scenarios, SayWhatIsWrongAndWhere) {
 TEST(Scenarios, AreWrittenSoThatTheSameRunIsRead) {
   for (const store::Entry* protocol : store::protocols()) {
     for (std::uint64_t seed = 1; seed <= 40; ++seed) {
-      Scenario scenario{.name = "drawn", .about = {}, .config = default_config(*protocol), .expect = {{"sequential", false}}, .available = false};
+      ScenarioFile scenario{.name = "drawn", .about = {}, .config = default_config(*protocol), .expect = {{"sequential", false}}, .available = false};
       scenario.config.seed = seed;
-      scenario.config.faults = *store::faults_named("all");
+      scenario.config.faults = *run::faults_named("all");
       scenario.config.workload.operations = 30;
       const store::RunResult run = simulate(scenario.config);
       scenario.config.plan = run.plan, scenario.config.schedule = run.schedule;
-      const Result<Scenario, std::string> read = read_scenario(scenario_json(scenario));
+      const Result<ScenarioFile, std::string> read = read_scenario(scenario_json(scenario));
       ASSERT_TRUE(read.has_value()) << protocol->id << " seed " << seed << ": " << read.error();
       EXPECT_EQ(options_of(read->config), options_of(scenario.config));
       EXPECT_EQ(read->config.plan, scenario.config.plan);
       EXPECT_EQ(read->expect, scenario.expect);
       EXPECT_FALSE(read->available);
       std::string before, after;
-      for (const store::Fault& fault : *scenario.config.schedule) before += text_of(fault) + "\n";
-      for (const store::Fault& fault : *read->config.schedule) after += text_of(fault) + "\n";
+      for (const run::Fault& fault : *scenario.config.schedule) before += text_of(fault) + "\n";
+      for (const run::Fault& fault : *read->config.schedule) after += text_of(fault) + "\n";
       EXPECT_EQ(before, after);
     }
   }

@@ -2,7 +2,7 @@
 #include <gtest/gtest.h>
 
 #include "src/record/by_hand.hpp"
-#include "src/record/scenario.hpp"
+#include "src/record/scenario_file.hpp"
 
 namespace clio {
 namespace {
@@ -12,7 +12,7 @@ std::string scenario_with_steps(const std::string& settings, const std::string& 
 }
 
 std::string fault_of_steps(const std::string& settings, const std::string& steps, const std::string& more = "") {
-  const Result<Scenario, std::string> read = read_scenario(scenario_with_steps(settings, steps, more));
+  const Result<ScenarioFile, std::string> read = read_scenario(scenario_with_steps(settings, steps, more));
   return read ? "no fault" : read.error();
 }
 
@@ -31,7 +31,7 @@ TEST(ScenarioSteps, AreWrittenOneALineWithTheSettingsThatMatter) {
   "expect": {"linearizable":true}
 }
 )";
-  const Result<Scenario, std::string> read = read_scenario(text);
+  const Result<ScenarioFile, std::string> read = read_scenario(text);
   ASSERT_TRUE(read) << read.error();
   EXPECT_EQ(scenario_json(*read), text);
   EXPECT_EQ(playground_fragment(read->config, read->steps.value()),
@@ -39,7 +39,7 @@ TEST(ScenarioSteps, AreWrittenOneALineWithTheSettingsThatMatter) {
 }
 
 TEST(ScenarioSteps, MayBeNoneAndStillMakeARunByHand) {
-  const Result<Scenario, std::string> read = read_scenario(scenario_with_steps(kPaxosByHand, "[]"));
+  const Result<ScenarioFile, std::string> read = read_scenario(scenario_with_steps(kPaxosByHand, "[]"));
   ASSERT_TRUE(read) << read.error();
   EXPECT_EQ(read_scenario(scenario_json(*read)).value().steps, std::vector<store::Step>());
 }

@@ -1,5 +1,5 @@
 // The names, the schedules and the network of faults for other people's servers.
-#include "src/record/server_faults.hpp"
+#include "src/servers/server_faults.hpp"
 
 #include <gtest/gtest.h>
 
@@ -14,22 +14,22 @@ namespace clio {
 namespace {
 
 std::string server_faults(std::string_view list, RuntimeKind runtime = RuntimeKind::tcp) {
-  const Result<store::Faults, std::string> read = faults_of_servers(list, runtime);
+  const Result<run::Faults, std::string> read = faults_of_servers(list, runtime);
   return read ? text_of(*read) : read.error();
 }
 
 store::RunConfig servers_with(std::size_t nodes, std::string_view faults) {
   store::RunConfig config;
-  config.options.nodes = nodes;
+  config.nodes = nodes;
   config.faults = *faults_of_servers(faults, RuntimeKind::sim);
   config.duration = 200 * store::kSecond;
   return config;
 }
 
-std::size_t most_faults_at_once(const std::vector<store::Fault>& schedule) {
+std::size_t most_faults_at_once(const std::vector<run::Fault>& schedule) {
   std::ptrdiff_t most = 0;
-  for (const store::Fault& fault : schedule) {
-    const auto under_way = [&](const store::Fault& other) { return other.at <= fault.at && fault.at < other.until; };
+  for (const run::Fault& fault : schedule) {
+    const auto under_way = [&](const run::Fault& other) { return other.at <= fault.at && fault.at < other.until; };
     most = std::max(most, std::count_if(schedule.begin(), schedule.end(), under_way));
   }
   return static_cast<std::size_t>(most);
@@ -84,19 +84,19 @@ TEST(ServerFaults, AreHeldAgainstTheRuntime) {
   EXPECT_EQ(beyond_runtime(servers_with(3, "crash,disk"), RuntimeKind::tcp), "the fault disk needs --runtime sim");
   store::RunConfig config = servers_with(3, "crash");
   EXPECT_EQ(beyond_runtime(config, RuntimeKind::tcp), std::nullopt);
-  config.schedule = {{.kind = store::Fault::Kind::clock}};
+  config.schedule = {{.kind = run::Fault::Kind::clock}};
   EXPECT_EQ(beyond_runtime(config, RuntimeKind::sim), std::nullopt);
   EXPECT_EQ(beyond_runtime(config, RuntimeKind::tcp), "the fault clock needs --runtime sim");
-  config.schedule = {{.kind = store::Fault::Kind::leave}};
+  config.schedule = {{.kind = run::Fault::Kind::leave}};
   EXPECT_EQ(beyond_runtime(config, RuntimeKind::sim), "only the included store has the fault leave");
 }
 
 TEST(ServerFaults, AreRefusedByTheIncludedStore) {
   store::RunConfig config = default_config(*store::protocol_named("quorum"));
-  config.faults = *store::faults_named("all");
+  config.faults = *run::faults_named("all");
   EXPECT_EQ(contradiction_in(config), std::nullopt);
   for (const std::string_view member : {"reset_every=5", "clock_every=5", "forgets=1"}) {
-    config.faults = *store::faults_named(member);
+    config.faults = *run::faults_named(member);
     EXPECT_NE(contradiction_in(config).value_or("").find("these faults are for --server"), std::string::npos) << member;
   }
 }
@@ -109,27 +109,25 @@ TEST(ServerSchedules, CrashAMinorityOrASingleNodeUnlessToldOtherwise) {
 
 TEST(ServerSchedules, AreTheIncludedStoresWithPartitionsThatMatter) {
   const store::RunConfig config = servers_with(3, "crash,pause,partition,clog");
-  std::vector<store::Fault> expected =
-      store::draw_schedule(config.faults, 3, 3, false, config.duration, store::Random(config.seed).fork(store::kSchedule));
-  for (store::Fault& fault : expected) {
-    if (fault.kind != store::Fault::Kind::partition) continue;
+  std::vector<run::Fault> expected =
+      run::draw_schedule(config.faults, 3, 3, false, config.duration, run::Random(config.seed).fork(run::kSchedule));
+  for (run::Fault& fault : expected) {
+    if (fault.kind != run::Fault::Kind::partition) continue;
     fault.amount *= 20;
-    const bool bridge_alone = fault.side.size() == (fault.side.contains(fault.node) ? 1U : 2U);
-    if (fault.cut == store::Cut::ring || (fault.cut == store::Cut::bridge && bridge_alone)) fault.cut = store::Cut::symmetric;
+    const bool bridge_alone = fault.side.size() == (fault.side.contains(fault.node()) ? 1U : 2U);
+    if (fault.cut == run::Cut::ring || (fault.cut == run::Cut::bridge && bridge_alone)) fault.cut = run::Cut::symmetric;
   }
   EXPECT_EQ(schedule_of_servers(config), expected);
 
-  std::vector<store::Fault> with_more = schedule_of_servers(servers_with(3, "crash,pause,partition,clog,reset,clock"));
-  const auto is_new = [](const store::Fault& one) {
-    return one.kind == store::Fault::Kind::reset || one.kind == store::Fault::Kind::clock;
-  };
+  std::vector<run::Fault> with_more = schedule_of_servers(servers_with(3, "crash,pause,partition,clog,reset,clock"));
+  const auto is_new = [](const run::Fault& one) { return one.kind == run::Fault::Kind::reset || one.kind == run::Fault::Kind::clock; };
   EXPECT_GT(std::erase_if(with_more, is_new), 0U);
   EXPECT_EQ(with_more, expected) << "further kinds move no other fault";
 }
 
 TEST(ServerSchedules, MoveClocksBySecondsBothWays) {
   std::set<bool> ahead;
-  for (const store::Fault& fault : schedule_of_servers(servers_with(3, "clock"))) {
+  for (const run::Fault& fault : schedule_of_servers(servers_with(3, "clock"))) {
     EXPECT_GE(std::max(fault.amount, -fault.amount), store::kSecond);
     ahead.insert(fault.amount > 0);
   }
@@ -137,22 +135,22 @@ TEST(ServerSchedules, MoveClocksBySecondsBothWays) {
 }
 
 TEST(ServerSchedules, AreToldInWords) {
-  store::Fault fault{.kind = store::Fault::Kind::clock, .at = 1000, .until = 5000, .node = store::node_at(1), .amount = -2'500'000};
+  run::Fault fault{.kind = run::Fault::Kind::clock, .at = 1000, .until = 5000, .nodes = {store::node_at(1)}, .amount = -2'500'000};
   EXPECT_EQ(fault_in_words(fault), "clock of n1 behind by 2500 ms from 1 ms to 5 ms");
-  fault.kind = store::Fault::Kind::reset;
+  fault.kind = run::Fault::Kind::reset;
   EXPECT_EQ(fault_in_words(fault), "reset of n1 at 1 ms");
 }
 
 TEST(ServerLinks, AreCutByEveryPartitionOfOneOrTwoNodes) {
   for (const std::size_t nodes : {1U, 2U}) {
     const store::RunConfig config = servers_with(nodes, "partition");
-    const std::vector<store::Fault> schedule = schedule_of_servers(config);
+    const std::vector<run::Fault> schedule = schedule_of_servers(config);
     ASSERT_GT(schedule.size(), 20U);
-    for (const store::Fault& fault : schedule) {
-      store::Network network = network_of_servers(config);
+    for (const run::Fault& fault : schedule) {
+      run::Network network = network_of_servers(config);
       const Runtime::Links links = links_of(network, config, [&] { return fault.at; });
       network.begin(fault);
-      const auto cut = [](const store::Network::Fate& fate) { return fate.loss == store::Network::Loss::cut; };
+      const auto cut = [](const run::Network::Fate& fate) { return fate.loss == run::Network::Loss::cut; };
       EXPECT_EQ(cut(links.client_fate(0, false)), nodes == 1) << text_of(fault);
       EXPECT_TRUE(nodes == 1 || cut(links.fate(0, 1)) || cut(links.fate(1, 0))) << text_of(fault);
     }
@@ -162,12 +160,12 @@ TEST(ServerLinks, AreCutByEveryPartitionOfOneOrTwoNodes) {
 TEST(ServerLinks, LoseNothingOfClientsUnlessThereIsOneNode) {
   for (const std::size_t nodes : {1U, 3U}) {
     const store::RunConfig config = servers_with(nodes, "loss=1");
-    store::Network network = network_of_servers(config);
+    run::Network network = network_of_servers(config);
     const Runtime::Links links = links_of(network, config, [] { return 0; });
     for (const bool to_node : {false, true}) {
-      const store::Network::Fate fate = links.client_fate(static_cast<store::Endpoint>(nodes - 1), to_node);
-      EXPECT_EQ(fate.loss, nodes == 1 ? store::Network::Loss::chance : store::Network::Loss::none);
-      EXPECT_GE(fate.delay, store::Faults().delay_min);
+      const run::Network::Fate fate = links.client_fate(static_cast<run::Endpoint>(nodes - 1), to_node);
+      EXPECT_EQ(fate.loss, nodes == 1 ? run::Network::Loss::chance : run::Network::Loss::none);
+      EXPECT_GE(fate.delay, run::Faults().delay_min);
     }
   }
 }

@@ -11,8 +11,10 @@ namespace clio::store {
 namespace {
 
 RunConfig config(std::uint64_t seed = 1, Faults faults = {}) {
-  return {.protocol = &testing_toy::toy(), .options = {.nodes = 3}, .workload = {.sessions = 4, .operations = 80, .keys = 2}, .faults = faults, .seed = seed,
-          .trace = true};
+  RunConfig config{.protocol = &testing_toy::toy()};
+  config.workload = {.sessions = 4, .operations = 80, .keys = 2};
+  config.faults = faults, config.seed = seed, config.trace = true;
+  return config;
 }
 
 std::string text(const RunResult& run) { return json_lines(run.trace); }
@@ -22,7 +24,7 @@ std::size_t count(const RunResult& run, TraceEvent::What what) {
 }
 
 TEST(Simulation, GivesTheSameRunForTheSameSeed) {
-  for (std::uint64_t seed = 1; seed <= 20; ++seed) ASSERT_EQ(text(simulate(config(seed, *faults_named("all")))), text(simulate(config(seed, *faults_named("all")))));
+  for (std::uint64_t seed = 1; seed <= 20; ++seed) ASSERT_EQ(text(simulate(config(seed, *run::faults_named("all")))), text(simulate(config(seed, *run::faults_named("all")))));
 }
 
 TEST(Simulation, GivesAnotherRunForAnotherSeed) { EXPECT_NE(text(simulate(config(1))), text(simulate(config(2)))); }
@@ -37,7 +39,7 @@ TEST(Simulation, AsksEveryPlannedOperationAndReadsEveryKeyAtTheEnd) {
 }
 
 TEST(Simulation, RecordsOperationsOfASessionOneAfterTheOther) {
-  const RunResult run = simulate(config(3, *faults_named("all")));
+  const RunResult run = simulate(config(3, *run::faults_named("all")));
   std::vector<Time> over(4, -1);
   for (const Recorded& op : run.operations) {
     EXPECT_GE(op.call, over[index(op.session)]);
@@ -47,7 +49,7 @@ TEST(Simulation, RecordsOperationsOfASessionOneAfterTheOther) {
 
 TEST(Simulation, KeepsWhatWasDurableThroughACrash) {
   RunConfig crashing = config();
-  crashing.schedule = {{.kind = Fault::Kind::crash, .at = 100 * kMillisecond, .until = 300 * kMillisecond, .node = node_at(0)}};
+  crashing.schedule = {{.kind = Fault::Kind::crash, .at = 100 * kMillisecond, .until = 300 * kMillisecond, .nodes = {node_at(0)}}};
   const RunResult run = simulate(crashing);
   Value written;
   for (const Recorded& op : run.operations) {
@@ -71,7 +73,7 @@ TEST(Simulation, LosesAnAnswerThatWasGivenBeforeItWasDurable) {
     early.options.mutant = "answers-before-durable";
     early.workload.think = kMillisecond;
     early.faults.sync = 5 * kMillisecond;
-    early.schedule = {{.kind = Fault::Kind::crash, .at = 50 * kMillisecond, .until = 60 * kMillisecond, .node = node_at(0)}};
+    early.schedule = {{.kind = Fault::Kind::crash, .at = 50 * kMillisecond, .until = 60 * kMillisecond, .nodes = {node_at(0)}}};
     const RunResult run = simulate(early);
     // The newest acknowledged write of key 0 before the crash is gone where the first read after it returns something that is older.
     std::int64_t newest = 0;
@@ -88,7 +90,7 @@ TEST(Simulation, LosesAnAnswerThatWasGivenBeforeItWasDurable) {
 
 TEST(Simulation, CallsUnansweredOperationsUnknownWhileTheirNodeIsDown) {
   RunConfig down = config();
-  down.schedule = {{.kind = Fault::Kind::crash, .at = 50 * kMillisecond, .until = 1400 * kMillisecond, .node = node_at(0)}};
+  down.schedule = {{.kind = Fault::Kind::crash, .at = 50 * kMillisecond, .until = 1400 * kMillisecond, .nodes = {node_at(0)}}};
   const RunResult run = simulate(down);
   std::set<Completed::Status> statuses;
   for (const Recorded& op : run.operations) statuses.insert(op.status);
@@ -121,7 +123,7 @@ TEST(Simulation, TakesLongerFromOnePlaceToAnother) {
 }
 
 TEST(Simulation, HandsEachMessageBetweenNodesToWhoMeasures) {
-  RunConfig watched = config(1, *faults_named("loss,duplication"));
+  RunConfig watched = config(1, *run::faults_named("loss,duplication"));
   std::size_t messages = 0, bytes = 0;
   watched.watch_messages = [&](std::string_view message) { ++messages, bytes += message.size(); };
   const RunResult run = simulate(watched);
@@ -131,7 +133,7 @@ TEST(Simulation, HandsEachMessageBetweenNodesToWhoMeasures) {
 
 TEST(Simulation, HoldsBackAPausedNodeAndLetsItGoOn) {
   RunConfig paused = config();
-  paused.schedule = {{.kind = Fault::Kind::pause, .at = 50 * kMillisecond, .until = 90 * kMillisecond, .node = node_at(0)}};
+  paused.schedule = {{.kind = Fault::Kind::pause, .at = 50 * kMillisecond, .until = 90 * kMillisecond, .nodes = {node_at(0)}}};
   const RunResult run = simulate(paused);
   const auto within = [](Time at) { return at > 50 * kMillisecond && at < 90 * kMillisecond; };
   EXPECT_TRUE(std::none_of(run.trace.begin(), run.trace.end(), [&](const TraceEvent& event) { return event.what == TraceEvent::What::answered && within(event.at); }));
@@ -141,8 +143,8 @@ TEST(Simulation, HoldsBackAPausedNodeAndLetsItGoOn) {
 TEST(Simulation, CutsWhatAPartitionCuts) {
   for (const Cut cut : {Cut::symmetric, Cut::one_way, Cut::bridge, Cut::ring, Cut::flapping}) {
     RunConfig parted = config();
-    parted.options.nodes = 5;
-    parted.schedule = {{.kind = Fault::Kind::partition, .at = 1, .until = 200 * kMillisecond, .node = node_at(4), .side = NodeSet::first(2), .cut = cut, .amount = 20 * kMillisecond}};
+    parted.nodes = 5;
+    parted.schedule = {{.kind = Fault::Kind::partition, .at = 1, .until = 200 * kMillisecond, .nodes = {node_at(4)}, .side = NodeSet::first(2), .cut = cut, .amount = 20 * kMillisecond}};
     const RunResult run = simulate(parted);
     std::set<std::pair<Node, Node>> lost;
     for (const TraceEvent& event : run.trace) {
@@ -162,7 +164,7 @@ TEST(Simulation, ReplacesANodeWithAnEmptyOne) {
   replaced.workload.keys = 40;
   replaced.workload.operations = 400;
   std::set<Key> written;
-  replaced.schedule = {{.kind = Fault::Kind::replace, .at = 100 * kMillisecond, .until = 110 * kMillisecond, .node = node_at(0)}};
+  replaced.schedule = {{.kind = Fault::Kind::replace, .at = 100 * kMillisecond, .until = 110 * kMillisecond, .nodes = {node_at(0)}}};
   const RunResult run = simulate(replaced);
   bool forgotten = false;
   for (const Recorded& op : run.operations) {
@@ -192,45 +194,45 @@ TEST(Simulation, LeavesTheRestOfARunAloneWhereOneMessageIsTreatedOtherwise) {
 }
 
 TEST(Faults, AreNamedInLists) {
-  EXPECT_EQ(faults_named("none"), Faults{});
-  EXPECT_GT(faults_named("loss,crash")->loss, 0);
-  EXPECT_GT(faults_named("loss,crash")->crash_every, 0);
-  EXPECT_EQ(faults_named("loss,crash")->pause_every, 0);
+  EXPECT_EQ(run::faults_named("none"), Faults{});
+  EXPECT_GT(run::faults_named("loss,crash")->loss, 0);
+  EXPECT_GT(run::faults_named("loss,crash")->crash_every, 0);
+  EXPECT_EQ(run::faults_named("loss,crash")->pause_every, 0);
   std::string unknown;
-  EXPECT_FALSE(faults_named("loss,fire", &unknown));
+  EXPECT_FALSE(run::faults_named("loss,fire", &unknown));
   EXPECT_EQ(unknown, "fire");
-  EXPECT_FALSE(faults_named("", &unknown));
-  EXPECT_FALSE(faults_named("loss,", &unknown));
+  EXPECT_FALSE(run::faults_named("", &unknown));
+  EXPECT_FALSE(run::faults_named("loss,", &unknown));
 }
 
 TEST(Faults, AreSetByMember) {
-  EXPECT_EQ(faults_named("loss=0.25")->loss, 0.25);
-  EXPECT_EQ(faults_named("crash,crash_for=7")->crash_for, 7);
-  for (const char* wrong : {"loss=", "loss=x", "loss=2", "loss=-1", "crash_for=1.5", "drift_ppm=-1", "fire=1"}) EXPECT_FALSE(faults_named(wrong)) << wrong;
+  EXPECT_EQ(run::faults_named("loss=0.25")->loss, 0.25);
+  EXPECT_EQ(run::faults_named("crash,crash_for=7")->crash_for, 7);
+  for (const char* wrong : {"loss=", "loss=x", "loss=2", "loss=-1", "crash_for=1.5", "drift_ppm=-1", "fire=1"}) EXPECT_FALSE(run::faults_named(wrong)) << wrong;
 }
 
 TEST(Faults, AreToldAsTheyAreNamed) {
-  for (const std::string_view name : fault_names()) {
-    const Faults faults = *faults_named(name);
-    EXPECT_EQ(faults_named(text_of(faults)), faults) << name;
+  for (const std::string_view name : run::fault_names()) {
+    const Faults faults = *run::faults_named(name);
+    EXPECT_EQ(run::faults_named(text_of(faults)), faults) << name;
     EXPECT_NE(faults, Faults{}) << name;
   }
   EXPECT_EQ(text_of(Faults{}), "none");
-  EXPECT_EQ(text_of(*faults_named("loss")), "loss=0.02");
+  EXPECT_EQ(text_of(*run::faults_named("loss")), "loss=0.02");
 }
 
 TEST(Faults, LeaveAMajorityOfReplicasRunning) {
   for (std::uint64_t seed = 1; seed <= 200; ++seed) {
-    Faults faults = *faults_named("all");
+    Faults faults = *run::faults_named("all");
     faults.crash_every = faults.replace_every = 50 * kMillisecond;
-    const std::vector<Fault> schedule = draw_schedule(faults, 5, 6, true, 2 * kSecond, Random(seed));
+    const std::vector<Fault> schedule = run::draw_schedule(faults, 5, 6, true, 2 * kSecond, Random(seed));
     for (const Fault& fault : schedule) {
       EXPECT_LE(fault.until, 2 * kSecond);
       EXPECT_LT(fault.at, fault.until);
       NodeSet down;
       for (const Fault& other : schedule) {
         const bool stops = other.kind == Fault::Kind::crash || other.kind == Fault::Kind::replace;
-        if (stops && other.at <= fault.at && fault.at < other.until) down.insert(other.node);
+        if (stops && other.at <= fault.at && fault.at < other.until) down.insert(other.node());
       }
       EXPECT_LE(down.size(), 2u);
     }
@@ -240,7 +242,7 @@ TEST(Faults, LeaveAMajorityOfReplicasRunning) {
 TEST(Faults, DoNotMoveWhenOthersAreTurnedOn) {
   const auto crashes = [](const char* names) {
     std::vector<Fault> found;
-    for (const Fault& fault : draw_schedule(*faults_named(names), 5, 5, false, 3 * kSecond, Random(9))) {
+    for (const Fault& fault : run::draw_schedule(*run::faults_named(names), 5, 5, false, 3 * kSecond, Random(9))) {
       if (fault.kind == Fault::Kind::crash) found.push_back(fault);
     }
     return found;

@@ -1,5 +1,5 @@
 // A proxy holds back what a cut network holds back, and nothing is lost or overtakes.
-#include "src/record/stream_proxy.hpp"
+#include "src/runtime/stream_proxy.hpp"
 
 #include <gtest/gtest.h>
 
@@ -11,7 +11,7 @@ namespace clio {
 namespace {
 
 using boost::asio::ip::tcp;
-using store::Network;
+using run::Network;
 
 class StreamProxies : public testing::Test {
  protected:
@@ -21,7 +21,7 @@ class StreamProxies : public testing::Test {
                      .node = 1,
                      .who = [this](std::uint16_t) { return who_; },
                      .fate =
-                         [this](store::Endpoint from, store::Endpoint to) {
+                         [this](run::Endpoint from, run::Endpoint to) {
                            passed_ += std::to_string(from) + ">" + std::to_string(to) + " ";
                            return Network::Fate{.loss = ++fates_ <= cut_for_ ? Network::Loss::cut : Network::Loss::none, .delay = 100};
                          }}),
@@ -43,7 +43,7 @@ class StreamProxies : public testing::Test {
 
   boost::asio::io_context io_;
   tcp::acceptor acceptor_;
-  std::optional<store::Endpoint> who_ = 0;
+  std::optional<run::Endpoint> who_ = 0;
   int cut_for_ = 0, fates_ = 0;
   std::string passed_;
   StreamProxy proxy_;

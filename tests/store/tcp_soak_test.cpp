@@ -63,7 +63,7 @@ std::vector<Soaked> ways_of(const std::string& protocol) {
       for (const auto& [name, value] : variant.settings) EXPECT_FALSE(setting_named(name)->set(soaked.config, value)) << name;
       soaked.config.reads = reads;
       soaked.config.workload.operations = 400;
-      soaked.config.faults = *store::faults_named("all,crash_every=250000");
+      soaked.config.faults = *run::faults_named("all,crash_every=250000");
       if (*variant.name != '\0') (soaked.name += '_') += variant.name;
       (soaked.name += "_reads_") += name_of(reads);
       list.push_back(std::move(soaked));
@@ -87,10 +87,10 @@ class TcpSoak : public testing::TestWithParam<std::string> {
     ASSERT_TRUE(run.has_value()) << run.error();
     ++count_.runs;
     for (const store::Recorded& operation : run->operations) ++count_.operations, count_.answered += operation.status == store::Completed::Status::ok;
-    for (const store::Fault& fault : run->schedule) count_.kills += fault.kind == store::Fault::Kind::crash || fault.kind == store::Fault::Kind::replace;
+    for (const run::Fault& fault : run->schedule) count_.kills += fault.kind == run::Fault::Kind::crash || fault.kind == run::Fault::Kind::replace;
     const History history = history_of(*run, config, header_of(config));
     std::string wrong = run->unavailable;
-    for (const std::string_view id : config.protocol->promise(config.options, config.reads).keeps) {
+    for (const std::string_view id : config.protocol->promise(config.protocol_options(), config.reads).keeps) {
       const Verdict verdict = check(history, *model_named(id));
       if (verdict.answer == Answer::satisfied) continue;
       wrong += std::string(id) + " is " + std::string(name_of(verdict.answer)) + ": " + (verdict.counterexample ? verdict.counterexample->explanation : verdict.reason);

@@ -1,5 +1,5 @@
 // etcd's serializable reads may be stale, its other ones may not.
-#include "src/record/server_faults.hpp"
+#include "src/servers/server_faults.hpp"
 #include "tests/systems/recorded_system.hpp"
 
 namespace clio {

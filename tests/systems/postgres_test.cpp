@@ -1,5 +1,5 @@
 // PostgreSQL's isolation levels and its standbys keep what its manual says, and no more.
-#include "src/record/server_faults.hpp"
+#include "src/servers/server_faults.hpp"
 #include "tests/systems/recorded_system.hpp"
 
 namespace clio {
@@ -7,7 +7,7 @@ namespace {
 
 class Postgres : public test::RecordedSystem {
  protected:
-  Postgres() : RecordedSystem("postgres", "command -v postgres || ls /usr/lib/postgresql/*/bin/postgres") { config_.options.nodes = 2; }
+  Postgres() : RecordedSystem("postgres", "command -v postgres || ls /usr/lib/postgresql/*/bin/postgres") { config_.nodes = 2; }
 };
 
 TEST_F(Postgres, IsLinearizableAtThePrimaryAndStaleAtAStandby) {
@@ -20,7 +20,7 @@ TEST_F(Postgres, IsLinearizableAtThePrimaryAndStaleAtAStandby) {
 }
 
 TEST_F(Postgres, IsRegularAtEveryStandbyIfCommitsWaitUntilTheyAreApplied) {
-  config_.options.nodes = 3;
+  config_.nodes = 3;
   config_.workload.keys = 1;
   config_.faults.delay_mean = kLag;
   run("--replication apply", "any");
@@ -28,11 +28,11 @@ TEST_F(Postgres, IsRegularAtEveryStandbyIfCommitsWaitUntilTheyAreApplied) {
 }
 
 TEST_F(Postgres, HasWriteSkewAtRepeatableReadButNotAtSerializable) {
-  config_.options.nodes = 1;
+  config_.nodes = 1;
   config_.workload.operations = 500;
   config_.workload.sessions = 10;
   config_.workload.think = 0;
-  transaction_max_ = 4;
+  config_.workload.transaction_max = 4;
   run("--isolation repeatable-read", "primary", "list");
   EXPECT_EQ(answer(kSnapshotIsolation), Answer::satisfied);
   EXPECT_EQ(answer(kSerializable), Answer::violated);
@@ -41,7 +41,7 @@ TEST_F(Postgres, HasWriteSkewAtRepeatableReadButNotAtSerializable) {
 }
 
 TEST_F(Postgres, KeepsWhatASynchronousStandbyHasWhenThePrimaryFails) {
-  config_.options.nodes = 3;
+  config_.nodes = 3;
   config_.workload.think = 40 * store::kMillisecond;
   config_.faults = *faults_of_servers("crash", RuntimeKind::tcp);
   config_.faults.crash_every = store::kSecond;

@@ -5,7 +5,8 @@
 #include <algorithm>
 #include <cstdlib>
 
-#include "src/record/process_tree.hpp"
+#include "src/record/settings.hpp"
+#include "src/runtime/process_tree.hpp"
 
 namespace clio::test {
 
@@ -30,9 +31,10 @@ void RecordedSystem::TearDown() { EXPECT_TRUE(children_of(getpid()).empty()) << 
 
 void RecordedSystem::run(const std::string& settings, const std::string& reads, const std::string& object) {
   static int runs = 0;
-  SystemRun asked{.system = system_ + " " + settings, .reads = reads, .object = object};
+  SystemRun asked{.system = system_ + " " + settings, .reads = reads};
+  config_.workload.object = object;
   asked.runtime = runtime_;
-  Result<RecordedRun, std::string> run = record_system(config_, asked, folder_ / std::to_string(++runs), transaction_max_);
+  Result<RecordedRun, std::string> run = record_system(config_, asked, folder_ / std::to_string(++runs));
   ASSERT_TRUE(run.has_value()) << run.error();
   result_ = std::move(run->result);
   history_ = std::move(run->history);

@@ -7,9 +7,9 @@
 #include <vector>
 
 #include "checker/check.hpp"
-#include "src/record/launch.hpp"
-#include "src/record/system_run.hpp"
+#include "src/servers/launch.hpp"
 #include "tests/support/temporary_folder.hpp"
+#include "tests/systems/record_system.hpp"
 
 namespace clio::test {
 
@@ -37,7 +37,6 @@ class RecordedSystem : public testing::Test {
 
   store::RunConfig config_;
   RuntimeKind runtime_ = RuntimeKind::tcp;
-  std::size_t transaction_max_ = 1;
   ClientRunResult result_;
   History history_;
 

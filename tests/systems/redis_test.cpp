@@ -24,7 +24,7 @@ TEST_F(Redis, ShowsStaleReadsAtReplicas) {
 }
 
 TEST_F(Redis, CountsAsUnknownWhatTooFewReplicasHold) {
-  config_.options.nodes = 2;
+  config_.nodes = 2;
   config_.workload.operations = 10;
   config_.workload.reads = 0;
   run("--wait 2 --timeout 200", "primary");

@@ -7,8 +7,8 @@
 #include <string>
 
 #include "adapters/text/shell_word.hpp"
-#include "src/record/run_folder.hpp"
-#include "src/record/servers.hpp"
+#include "src/servers/run_folder.hpp"
+#include "src/servers/servers.hpp"
 #include "tests/support/paths.hpp"
 #include "tests/systems/recorded_system.hpp"
 
@@ -22,7 +22,7 @@ class RunningPostgres : public test::RecordedSystem {
   void SetUp() override {
     RecordedSystem::SetUp();
     if (IsSkipped()) return;
-    config_.options.nodes = 1;
+    config_.nodes = 1;
     launch_ = *launch_of_system(*SystemProgram::named("postgres"), "", 1);
     servers_ = Servers::make(*runtime_, launch_, files_.path(), config_);
     ASSERT_EQ(servers_->start(), std::nullopt);

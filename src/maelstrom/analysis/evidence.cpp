@@ -29,9 +29,9 @@ std::size_t Evidence::node_of(std::int64_t process) const {
   return static_cast<std::size_t>(process) % std::max<std::size_t>(test_.concurrency, 1) % test_.nodes.size();
 }
 
-bool Evidence::suffered(Nemesis nemesis) const {
+bool Evidence::suffered(Fault::Kind nemesis) const {
   const auto is_it = [&](const Fault& fault) { return fault.kind == nemesis; };
-  return std::any_of(run_.scenario.faults.begin(), run_.scenario.faults.end(), is_it) ||
+  return std::any_of(run_.faults.begin(), run_.faults.end(), is_it) ||
          std::find(test_.nemeses.begin(), test_.nemeses.end(), nemesis) != test_.nemeses.end();
 }
 

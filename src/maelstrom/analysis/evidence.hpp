@@ -36,7 +36,7 @@ class Evidence {
   [[nodiscard]] std::size_t node_of(std::int64_t process) const;
   [[nodiscard]] const std::string& node_name(const Recorded& operation) const { return test_.nodes[node_of(operation.process)]; }
   /// Whether the nemesis may have done this to a node.
-  [[nodiscard]] bool suffered(Nemesis nemesis) const;
+  [[nodiscard]] bool suffered(Fault::Kind nemesis) const;
 
   /// A value for a sentence, shortened.
   [[nodiscard]] std::string shown(const jepsen::Span& span) const;

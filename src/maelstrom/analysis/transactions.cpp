@@ -223,7 +223,7 @@ std::optional<Counterexample> register_write_cycle(const Evidence& evidence, con
     if (process == nullptr) return std::nullopt;
     node_of.push_back(evidence.node_of(*process));
   }
-  return mixed_writes(history, node_of, evidence.test().nodes.size() == 1 && !evidence.suffered(Nemesis::kill));
+  return mixed_writes(history, node_of, evidence.test().nodes.size() == 1 && !evidence.suffered(Fault::Kind::crash));
 }
 
 /// Overrules read uncommitted or read committed if registers show G0, which the engines do not infer. A serial order or snapshots that

@@ -46,7 +46,7 @@ std::optional<std::int64_t> code_of_error(std::string_view name) {
 
 void Attendance::report(const Test& test, Mistakes& mistakes) const {
   // A fault can swallow a few requests of a correct node.
-  const bool faulty = test.scenario ? !test.scenario->faults.empty() : !test.nemeses.empty();
+  const bool faulty = test.scenario ? !test.scenario->schedule->empty() : !test.nemeses.empty();
   const std::size_t asked_min = faulty ? 5 : 1;
   for (const auto& [node, counts] : counts_) {
     const std::string& name = test.nodes[node];
@@ -91,7 +91,7 @@ void Client::ask(Request request, Then then) {
   std::string body = R"({"type":")";
   body.append(request_.type).append("\",").append(request_.members).append(request_.members.empty() ? "" : ",");
   body.append(R"("msg_id":)").append(std::to_string(asked_.size())).append("}");
-  if (operation_) around_.journal.asked(*operation_, node_, request_.type, body);
+  if (operation_) around_.journal.of_request(Journal::What::asked, *operation_, node_, request_.type, body);
   around_.network.send({.from = address_, .to = node_, .type = std::string(request_.type), .body = std::move(body)});
   if (!timeout_) return;
   deadline_ = around_.runtime.now() + *timeout_;
@@ -125,7 +125,7 @@ void Client::receive(const Message& message) {
   if (std::exchange(asked.answered, true)) receive_again(message, *id);
   asked.count->answered = true;
   asked.count->answered_later |= *id > 1;
-  if (asked.operation) around_.journal.answered(*asked.operation, message.writer(), message.type, message.body);
+  if (asked.operation) around_.journal.of_request(Journal::What::answered, *asked.operation, message.writer(), message.type, message.body);
   if (then_ && *id == std::ssize(asked_)) finish(reply_of(message, *body));
 }
 
@@ -170,6 +170,7 @@ Reply Client::reply_of(const Message& message, const Fields& body) {
     const KnownError error = error_with(body.integer("code"));
     reply.kind = Reply::Kind::error;
     reply.definite = error.definite;
+    reply.error = error.name;
     reply.why = "[:" + std::string(error.name) + " " + edn_of(body.text("text").value_or("null")) + "]";
   } else if (std::optional<Mismatch> mismatch = mismatch_of(request_, body)) {
     complain(message, std::move(mismatch->kind), mismatch->text);

@@ -30,6 +30,7 @@ struct Reply {
   std::string_view value = {};  ///< ok: the JSON of the reply's own field
   bool definite = false;        ///< error: the request did not take effect
   std::string why = {};         ///< error: EDN, as [:abort "text"]; malformed: what was found and what was expected
+  std::string_view error = {};  ///< error: its name, as "abort"
 };
 
 /// Counts what each node was asked and what it answered, to name the requests that it never answers properly.

@@ -26,6 +26,7 @@ class HistoryText {
   };
 
   void add(const Event& event);
+  [[nodiscard]] std::uint64_t lines() const { return events_; }
   [[nodiscard]] const std::string& text() const { return text_; }
 
  private:

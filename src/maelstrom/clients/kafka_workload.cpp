@@ -48,7 +48,7 @@ class KafkaOperations final : public Operations {
 
   [[nodiscard]] Habits habits() const override { return {.final_phase = true}; }
 
-  Invocation draw(std::size_t worker, Micros elapsed, store::Random& random) override {
+  Invocation draw(std::size_t worker, Micros elapsed, run::Random& random) override {
     if (elapsed >= next_crash_ && random.below(2) == 0) {
       next_crash_ = elapsed + random.between(0, 2 * kClientLifetime / static_cast<Micros>(consumers_.size()));
       return {worker, "crash"};
@@ -96,7 +96,7 @@ class KafkaOperations final : public Operations {
     return FinalStep{at, poll};
   }
 
-  std::optional<std::string> objection(const Planned& planned) override {
+  std::optional<std::string> objection(const Invocation& planned) override {
     if (is_new_operation(planned)) return std::nullopt;
     return R"(send with [["send", key, message]], poll with [["poll"]], assign with a list of keys or crash with null, )"
            "where keys are strings, messages are integers, and no key gets a message twice";
@@ -146,7 +146,7 @@ class KafkaOperations final : public Operations {
     std::size_t late_polls_left = 0;  // a correct node needs at most one for each message
   };
 
-  bool is_new_operation(const Planned& planned) {
+  bool is_new_operation(const Invocation& planned) {
     const auto is_key = [](const Value& key) { return key.as_string() != nullptr; };
     const Value::Array* const items = planned.value.as_array();
     if (planned.f == "crash") return planned.value.is_null();
@@ -228,7 +228,7 @@ class KafkaOperations final : public Operations {
   KeyPool keys_;
   std::optional<KeyPool::Step> postponed_;  // by an assign of its key
   Micros next_crash_ = 0;
-  store::Random final_random_;
+  run::Random final_random_;
   std::vector<Consumer> consumers_;  // by worker
   std::size_t sends_ = 0;
   Offsets highest_;                 // that was sent or polled

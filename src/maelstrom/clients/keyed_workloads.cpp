@@ -20,7 +20,7 @@ class RegisterOperations final : public SingleRequests {
     return {.team_size = test_.nodes.size(), .keeps_client = true, .timeout = std::max(10 * test_.latency, kSecond)};
   }
 
-  Invocation draw(std::size_t worker, Micros /*elapsed*/, store::Random& random) override {
+  Invocation draw(std::size_t worker, Micros /*elapsed*/, run::Random& random) override {
     // Every unknown outcome makes the key harder to check, so Jepsen lets only so many processes use it.
     constexpr std::size_t kProcessesPerKey = 20;
     Group& group = groups_[worker / group_size_];
@@ -31,7 +31,7 @@ class RegisterOperations final : public SingleRequests {
     return {worker, "cas", Value::Array{group.key, Value::Array{value, random.between(0, 4)}}};
   }
 
-  std::optional<std::string> objection(const Planned& planned) override {
+  std::optional<std::string> objection(const Invocation& planned) override {
     if (const Value::Array* const pair = tuple_of(planned.value, 2); pair != nullptr && pair->front().as_int() != nullptr) {
       const Value& value = pair->back();
       const Value::Array* const change = tuple_of(value, 2);
@@ -91,7 +91,7 @@ class TransactionOperations final : public SingleRequests {
 
   [[nodiscard]] Habits habits() const override { return {.keeps_client = true}; }
 
-  Invocation draw(std::size_t worker, Micros /*elapsed*/, store::Random& random) override {
+  Invocation draw(std::size_t worker, Micros /*elapsed*/, run::Random& random) override {
     Value::Array steps(1 + random.below(length_max_));
     for (Value& step : steps) {
       const KeyPool::Step drawn = keys_.draw(random);
@@ -100,7 +100,7 @@ class TransactionOperations final : public SingleRequests {
     return {worker, "txn", std::move(steps)};
   }
 
-  std::optional<std::string> objection(const Planned& planned) override {
+  std::optional<std::string> objection(const Invocation& planned) override {
     const Value::Array* const steps = planned.value.as_array();
     const auto fits = [this](const Value& step) { return is_new_step(step); };
     if (planned.f == "txn" && steps != nullptr && !steps->empty() && std::all_of(steps->begin(), steps->end(), fits)) return std::nullopt;

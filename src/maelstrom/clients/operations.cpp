@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "src/maelstrom/clients/history_text.hpp"
+#include "src/maelstrom/workers.hpp"
 
 namespace clio::maelstrom::clients {
 
@@ -17,7 +18,8 @@ Completion failure(const Reply& reply, Effect effect) {
                     ", :data {:type :malformed-rpc-response}}, :error " + string_literal("indeterminate: " + cause)};
   }
   return {.type = reply.definite || effect == Effect::none ? Completion::Type::fail : Completion::Type::info,
-          .more = ", :error " + (reply.kind == Reply::Kind::timeout ? ":net-timeout" : reply.why)};
+          .more = ", :error " + (reply.kind == Reply::Kind::timeout ? ":net-timeout" : reply.why),
+          .error = std::string(reply.kind == Reply::Kind::timeout ? kTimeoutError : reply.error)};
 }
 
 std::unique_ptr<Operations> Operations::of(const Test& test) {
@@ -72,7 +74,7 @@ KeyPool::KeyPool(const Test& test) : next_name_(static_cast<std::int64_t>(test.k
   for (std::int64_t rank = 0; rank < std::min(next_name_, kLikelyKeys); ++rank) keys_.push_back({.name = next_name_ - 1 - rank});
 }
 
-KeyPool::Step KeyPool::draw(store::Random& random) {
+KeyPool::Step KeyPool::draw(run::Random& random) {
   while (true) {
     const auto rank = static_cast<std::size_t>(std::countr_zero(random.next()));
     if (rank >= keys_.size()) continue;

@@ -13,13 +13,6 @@
 
 namespace clio::maelstrom::clients {
 
-struct Invocation {
-  std::size_t worker = 0;
-  std::string f;
-  Value value = {};  ///< as in Planned
-  bool final = false;
-};
-
 /// How the history and the trace show an invocation.
 struct Shown {
   std::string value;    ///< EDN
@@ -32,6 +25,7 @@ struct Completion {
   Type type = Type::ok;
   std::optional<std::string> value = {};  ///< EDN; nothing: that of the invocation
   std::string more = {};                  ///< further fields: ", :error :net-timeout"
+  std::string error = {};                 ///< a name for the reason, if a request did not succeed: "net-timeout", "abort"
 };
 
 /// Whether an operation can change anything. One that cannot has simply failed if its outcome is unknown.
@@ -65,11 +59,11 @@ class Operations {
 
   [[nodiscard]] virtual Habits habits() const = 0;
   /// The next operation of the main phase, which began `elapsed` ago.
-  [[nodiscard]] virtual Invocation draw(std::size_t worker, Micros elapsed, store::Random& random) = 0;
+  [[nodiscard]] virtual Invocation draw(std::size_t worker, Micros elapsed, run::Random& random) = 0;
   /// The next operation of a free worker in the final phase, in which it has completed `completed`. By default it reads once.
   [[nodiscard]] virtual std::optional<FinalStep> final_step(std::size_t worker, std::size_t completed, Micros elapsed);
   /// What was expected, if an operation of a scenario is not one of this workload. It remembers the values that must be unique.
-  [[nodiscard]] virtual std::optional<std::string> objection(const Planned& planned) = 0;
+  [[nodiscard]] virtual std::optional<std::string> objection(const Invocation& planned) = 0;
 
   [[nodiscard]] virtual Shown shown(const Invocation& invocation) const;
   /// Calls `done` once, perhaps at once. The invocation lasts until then.
@@ -107,7 +101,7 @@ class KeyPool {
   };
 
   explicit KeyPool(const Test& test);
-  [[nodiscard]] Step draw(store::Random& random);
+  [[nodiscard]] Step draw(run::Random& random);
 
  private:
   struct Key {

@@ -8,17 +8,17 @@
 namespace clio::maelstrom::clients {
 namespace {
 
-bool is_plain_read(const Planned& planned) { return planned.f == "read" && planned.value.is_null(); }
+bool is_plain_read(const Invocation& planned) { return planned.f == "read" && planned.value.is_null(); }
 
 class EchoOperations final : public SingleRequests {
  public:
   [[nodiscard]] Habits habits() const override { return {.team_size = 1}; }
 
-  Invocation draw(std::size_t worker, Micros /*elapsed*/, store::Random& random) override {
+  Invocation draw(std::size_t worker, Micros /*elapsed*/, run::Random& random) override {
     return {worker, "echo", "Please echo " + std::to_string(random.below(128))};
   }
 
-  std::optional<std::string> objection(const Planned& planned) override {
+  std::optional<std::string> objection(const Invocation& planned) override {
     if (planned.f == "echo" && planned.value.as_string() != nullptr) return std::nullopt;
     return "echo with a string";
   }
@@ -39,9 +39,9 @@ class IdOperations final : public SingleRequests {
  public:
   [[nodiscard]] Habits habits() const override { return {.keeps_client = true}; }
 
-  Invocation draw(std::size_t worker, Micros /*elapsed*/, store::Random& /*random*/) override { return {worker, "generate"}; }
+  Invocation draw(std::size_t worker, Micros /*elapsed*/, run::Random& /*random*/) override { return {worker, "generate"}; }
 
-  std::optional<std::string> objection(const Planned& planned) override {
+  std::optional<std::string> objection(const Invocation& planned) override {
     if (planned.f == "generate" && planned.value.is_null()) return std::nullopt;
     return "generate with null";
   }
@@ -61,12 +61,12 @@ class SetOperations final : public SingleRequests {
 
   [[nodiscard]] Habits habits() const override { return {.final_phase = true}; }
 
-  Invocation draw(std::size_t worker, Micros /*elapsed*/, store::Random& random) override {
+  Invocation draw(std::size_t worker, Micros /*elapsed*/, run::Random& random) override {
     if (random.below(2) == 0) return {worker, "read"};
     return {worker, std::string(words_.add), next_element_++};
   }
 
-  std::optional<std::string> objection(const Planned& planned) override {
+  std::optional<std::string> objection(const Invocation& planned) override {
     const std::int64_t* const element = planned.value.as_int();
     if (is_plain_read(planned) || (planned.f == words_.add && element != nullptr && planned_.insert(*element).second)) return std::nullopt;
     return "read with null, or " + std::string(words_.add) + " with an integer that no other operation has";
@@ -89,7 +89,7 @@ class CounterOperations final : public SingleRequests {
 
   [[nodiscard]] Habits habits() const override { return {.final_phase = true}; }
 
-  Invocation draw(std::size_t worker, Micros /*elapsed*/, store::Random& random) override {
+  Invocation draw(std::size_t worker, Micros /*elapsed*/, run::Random& random) override {
     while (random.below(2) != 0) {
       const std::int64_t delta = random.between(-5, 4);
       if (delta >= 0 || !only_grows_) return {worker, "add", delta};
@@ -97,7 +97,7 @@ class CounterOperations final : public SingleRequests {
     return {worker, "read"};
   }
 
-  std::optional<std::string> objection(const Planned& planned) override {
+  std::optional<std::string> objection(const Invocation& planned) override {
     constexpr std::int64_t kDeltaMax = 1'000'000'000;  // so that no sum overflows
     const std::int64_t delta_min = only_grows_ ? 0 : -kDeltaMax;
     const std::int64_t* const delta = planned.value.as_int();

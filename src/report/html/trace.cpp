@@ -5,7 +5,7 @@
 //
 // The text is read twice. The first pass learns the names, the invocations and the size of everything else; trace_selection.cpp then chooses what the second pass keeps.
 //
-// What a read missed follows the gate's argument (src/gate/cause.cpp): a write was acknowledged, a later read of its key was answered by a node that had not applied it. The message that matters is the one
+// What a read missed follows the gate's argument (src/subjects/store_cause.cpp): a write was acknowledged, a later read of its key was answered by a node that had not applied it. The message that matters is the one
 // that had reached the node last when it did apply the write; or, where it never did, the last one from the node that acknowledged the write that was lost on the way.
 //
 // Tested by tests/report/trace_test.cpp.
@@ -196,7 +196,8 @@ class Reader {
                                   .body = body(event), .line = line_, .session = event.session.value_or(0), .request = event.request.value_or(0)});
       return;
     }
-    trace_.notes.push_back({.node = *where, .at = at, .what = intern(what), .operation = about(event), .text = intern(detail(event)), .line = line_});
+    trace_.notes.push_back({.node = *where, .at = at, .what = intern(what), .operation = about(event), .text = intern(detail(event)), .line = line_,
+                            .leads = what == "view" && event.of ? std::int64_t{event.of == event.node} : Trace::kNone});
   }
 
   void message(const TraceEvent& event, Time at) {

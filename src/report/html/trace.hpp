@@ -46,6 +46,7 @@ struct Trace {
     std::int64_t operation = kNone;  ///< whose write it is about
     std::uint32_t text = 0;
     std::size_t line = 0;
+    std::int64_t leads = kNone;  ///< of a view: 1 if the node is its primary, 0 if another one is
   };
   struct Fault {
     Time from = 0, until = kNever;

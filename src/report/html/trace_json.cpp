@@ -67,7 +67,7 @@ std::string trace_json(const Trace& trace) {
     table.row(e.operation, e.node, e.at, e.answer, e.text, e.body, e.line, e.session, e.request);
   });
   add_trace_table(json, "notes", trace.notes,
-                  [](TraceTable& table, const Trace::Note& n) { table.row(n.node, n.at, n.what, n.operation, n.text, n.line); });
+                  [](TraceTable& table, const Trace::Note& n) { table.row(n.node, n.at, n.what, n.operation, n.text, n.line, n.leads); });
   add_trace_table(json, "faults", trace.faults, [](TraceTable& table, const Trace::Fault& f) { table.row(f.from, f.until, f.text); });
   add_trace_table(json, "gaps", trace.gaps,
                   [](TraceTable& table, const Trace::Gap& g) { table.row(g.part, g.from, g.until, g.first_line, g.last_line, g.count); });

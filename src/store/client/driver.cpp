@@ -20,7 +20,8 @@ namespace {
 SessionPolicy policy_of(const RunConfig& config) {
   SessionPolicy policy = config.policy;
   policy.reads = config.reads;
-  policy.nodes = config.options.nodes;
+  policy.nodes = config.nodes;
+  policy.deadline = config.deadline;
   policy.any_writer = config.protocol->any_writer;
   policy.writes_move = config.protocol->writes_move;
   return policy;
@@ -55,7 +56,6 @@ std::string_view name_of(Completed::Status status) {
 
 Driver::Driver(const RunConfig& config, RunResult& run, World& world)
     : config_(config), run_(run), world_(world), read_finally_at_(config.workload.keys), plans_(config, run.plan, *this) {
-  CLIO_ASSERT(run.plan.size() == config.workload.sessions);
   for (std::size_t i = 0; i < config.workload.sessions; ++i)
     clients_.push_back({.session = ClientSession(session_at(i), policy_of(config)), .seen = std::vector<Value>(config.workload.keys)});
 }
@@ -64,7 +64,7 @@ void Driver::start(Time now) { plans_.start(now); }
 
 void Driver::next_operation(Time now, Session session) { plans_.next(now, session); }
 
-void Driver::begin_planned(Time now, Session session, const Planned& planned) {
+void Driver::begin_planned(Time now, Session session, const Call& planned) {
   Client& client = clients_[index(session)];
   Command command{.operation = planned.operation, .key = planned.key};
   if (planned.operation != Operation::read) command.value = planned.value;
@@ -80,7 +80,7 @@ void Driver::heal(Time now) {
 bool Driver::begin_final_read(Time now, Session session, Key key, int tries) {
   Client& client = clients_[index(session)];
   if (tries > 0 && run_.operations[client.operation].status != Completed::Status::unknown) return false;
-  if (is_extra(session) && read_finally_at_[key].contains(node_at(index(session) % config_.options.nodes))) return false;
+  if (is_extra(session) && read_finally_at_[key].contains(node_at(index(session) % config_.nodes))) return false;
   begin(client, session, {.operation = Operation::read, .key = key}, now);
   return true;
 }
@@ -89,7 +89,7 @@ bool Driver::begin_final_read(Time now, Session session, Key key, int tries) {
 void Driver::all_ended(Time now) {
   if (!run_.unavailable.empty()) return;
   if (!reads_are_local(config_.reads) || !has_final_reads(config_)) return;
-  const auto read_everywhere = [&](NodeSet replicas) { return replicas.size() == config_.options.nodes; };
+  const auto read_everywhere = [&](NodeSet replicas) { return replicas.size() == config_.nodes; };
   if (std::all_of(read_finally_at_.begin(), read_finally_at_.end(), read_everywhere)) return;
   run_.before_extra_reads = RunResult::BeforeExtraReads{.operations = run_.operations.size(), .count = run_.count};
   SessionPolicy policy = policy_of(config_);

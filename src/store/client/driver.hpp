@@ -3,7 +3,7 @@
 #include <string>
 #include <vector>
 
-#include "src/store/client/plan_runner.hpp"
+#include "src/run/plan_runner.hpp"
 #include "src/store/run/run.hpp"
 
 namespace clio::store {
@@ -12,7 +12,7 @@ namespace clio::store {
 /// invocation first. The same for both runtimes, which bring time and messages.
 ///
 /// Where reads are local, extra sessions then read each key at each replica that has not answered a final read of it.
-class Driver final : private PlanRunner::Sessions {
+class Driver final : private run::PlanRunner::Sessions {
  public:
   /// What a runtime does for clients.
   class World {
@@ -34,7 +34,7 @@ class Driver final : private PlanRunner::Sessions {
   Driver(const RunConfig& config, RunResult& run, World& world);
 
   /// How many sessions may ask: those of the workload, then one extra session for each replica.
-  [[nodiscard]] static std::size_t sessions_max(const RunConfig& config) { return config.workload.sessions + config.options.nodes; }
+  [[nodiscard]] static std::size_t sessions_max(const RunConfig& config) { return config.workload.sessions + config.nodes; }
 
   void start(Time now);
   void next_operation(Time now, Session session);
@@ -53,7 +53,7 @@ class Driver final : private PlanRunner::Sessions {
   };
 
   void call_next_at(Session session, Time at) override { world_.begin_at(session, at); }
-  void begin_planned(Time now, Session session, const Planned& planned) override;
+  void begin_planned(Time now, Session session, const Call& planned) override;
   void heal(Time now) override;
   [[nodiscard]] bool begin_final_read(Time now, Session session, Key key, int tries) override;
   void all_ended(Time now) override;
@@ -69,7 +69,7 @@ class Driver final : private PlanRunner::Sessions {
   World& world_;
   std::vector<Client> clients_;
   std::vector<NodeSet> read_finally_at_;  ///< by key: the replicas that have answered a final read
-  PlanRunner plans_;
+  run::PlanRunner plans_;
   bool healed_ = false;
   Time healed_at_ = 0;
 };

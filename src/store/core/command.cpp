@@ -2,15 +2,6 @@
 
 namespace clio::store {
 
-std::string_view name_of(Operation operation) {
-  switch (operation) {
-    case Operation::read: return "read";
-    case Operation::write: return "write";
-    case Operation::cas: return "cas";
-  }
-  return "";
-}
-
 std::string_view name_of(Reads reads) {
   switch (reads) {
     case Reads::primary: return "primary";

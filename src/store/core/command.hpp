@@ -9,7 +9,6 @@
 
 namespace clio::store {
 
-enum class Operation : std::uint8_t { read, write, cas };
 inline constexpr Operation kLastOperation = Operation::cas;
 
 /// What a client wants of a key.
@@ -35,16 +34,6 @@ enum class Reads : std::uint8_t {
   lease     ///< by a leader from its own state, while its lease lasts
 };
 inline constexpr Reads kLastReads = Reads::lease;
-
-/// Who asks and for which time: an idempotence token. A session numbers its operations from 1; a retry keeps the number.
-struct Token {
-  Session session{};
-  std::uint64_t request = 0;
-
-  friend auto operator<=>(const Token&, const Token&) = default;
-  template <class Self, class Fields>
-  static void fields(Self& self, Fields& f) { f("session", self.session), f("request", self.request); }
-};
 
 /// What a session has seen and carries along from replica to replica: nothing, a version (one number), or a vector clock (one number a node).
 /// A replica that shows a session less than its context breaks what the session was shown before.
@@ -75,7 +64,6 @@ struct Answer {
   }
 };
 
-[[nodiscard]] std::string_view name_of(Operation operation);
 [[nodiscard]] std::string_view name_of(Reads reads);
 [[nodiscard]] std::string_view name_of(Outcome outcome);
 [[nodiscard]] std::optional<Reads> reads_named(std::string_view name);

@@ -42,9 +42,8 @@ struct Timing {
   Time poll = 50 * kMillisecond;
 };
 
-/// How a protocol runs: the same for every node of a run.
-struct Options {
-  std::size_t nodes = 3;           ///< replicas; the manager, where there is one, is one more node behind them
+/// The settings of the protocols.
+struct Tuning {
   std::size_t read_quorum = 0;     ///< quorum: 0 is a majority
   std::size_t write_quorum = 0;    ///< quorum: 0 is a majority
   std::size_t members_min = 0;     ///< the fewest members of a view (managed protocols): that many disks hold what is acknowledged; 0 is half of the nodes, rounded up
@@ -59,6 +58,11 @@ struct Options {
   std::string mutant;              ///< a deliberate bug by name (see the protocol's entry), empty: none
 
   [[nodiscard]] bool has(const char* name) const { return mutant == name; }
+};
+
+/// How a protocol runs: the same for every node of a run.
+struct Options : Tuning {
+  std::size_t nodes = 3;  ///< replicas; the manager, where there is one, is one more node behind them
 };
 
 }  // namespace clio::store

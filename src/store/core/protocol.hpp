@@ -8,6 +8,7 @@
 #include <variant>
 #include <vector>
 
+#include "src/run/trace.hpp"
 #include "src/store/core/command.hpp"
 #include "src/store/core/durable.hpp"
 #include "src/store/core/types.hpp"
@@ -111,29 +112,7 @@ struct Reply {
   template <class Self, class Fields>
   static void fields(Self& self, Fields& f) { f("token", self.token), f("answer", self.answer); }
 };
-/// Something that the trace of a run should tell; nothing depends on it.
-struct Note {
-  enum class What : std::uint8_t {
-    applied,       ///< a write became part of this node's state
-    acknowledged,  ///< the node told another that it holds a write
-    committed,     ///< as many hold a write as the protocol asks for
-    view,          ///< a view was installed here (number in version, primary in node)
-    leads,         ///< the node takes itself for primary or leader (its view or ballot in version)
-    steps_down,
-    invalidated,   ///< a cached key became unusable
-    waits,         ///< nothing can go on before something else happens (what in text)
-    rejected       ///< a message was refused (why in text)
-  };
-  What what = What::applied;
-  Token token;       ///< of a write: who wrote
-  Key key = 0;
-  Value value;
-  Version version = 0;
-  Node node = kNobody;
-  std::string text;
-};
-
-[[nodiscard]] std::string_view name_of(Note::What what);
+using run::Note;
 
 using Effect = std::variant<Persist, Forget, Send, SetTimer, CancelTimer, Reply, Note>;
 

@@ -72,7 +72,7 @@ std::string Cluster::Host::fingerprint(bool with_clock) const {
   return protocol ? bytes + protocol->fingerprint() : bytes;
 }
 
-Cluster::Cluster(const Entry& entry, const Options& options) : entry_(&entry), options_(&options) {
+Cluster::Cluster(const Entry& entry, const Options& options) : entry_(&entry), options_(std::make_shared<const Options>(options)) {
   CLIO_ASSERT(entry.by_hand);
   hosts_.resize(options.nodes + (entry.managed ? 1 : 0));
   for (auto& host : hosts_) host = std::make_shared<Host>();

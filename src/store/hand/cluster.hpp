@@ -42,7 +42,7 @@ class Cluster {
     [[nodiscard]] std::string fingerprint(bool with_clock) const;
   };
 
-  /// All nodes run, and the first view serves. `entry` and `options` must outlive the cluster and its copies.
+  /// All nodes run, and the first view serves. `entry` must outlive the cluster and its copies.
   Cluster(const Entry& entry, const Options& options);
 
   /// Hands a message or a client's request to a node that runs.
@@ -82,7 +82,7 @@ class Cluster {
   [[nodiscard]] Host& own(Node node);
 
   const Entry* entry_;
-  const Options* options_;
+  std::shared_ptr<const Options> options_;
   std::vector<std::shared_ptr<const Host>> hosts_;
 };
 

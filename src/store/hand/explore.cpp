@@ -51,7 +51,7 @@ class Search {
         bounds_(bounds),
         eager_(eager),
         acceptable_(acceptable),
-        transitions_(*config.protocol, config.options),
+        transitions_(*config.protocol, config.protocol_options()),
         size_(transitions_.first().size()) {
     const auto word = [](std::size_t bound) { return static_cast<std::uint32_t>(std::min(bound, kHandStepsMax)); };
     row_ = {number_of(HandClients(bounds.clients.size(), config.reads), 0),
@@ -125,7 +125,7 @@ class Search {
   void expand(std::uint32_t state) {
     const RowNumbers::Row row = states_[state];
     const Transitions::Hosts hosts = row.subspan(kHosts, size_);
-    const NodeSet replicas = NodeSet::first(config_.options.nodes);
+    const NodeSet replicas = NodeSet::first(config_.nodes);
     const auto at = [](Node node) { return static_cast<std::uint8_t>(index(node)); };
     for (const auto& [step, request] : pasts_[row[kPast]].requests) {
       for (const Node node : replicas) {

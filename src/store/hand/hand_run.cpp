@@ -44,17 +44,16 @@ std::string HandRun::refusal(const RunConfig& config) {
   const auto too_many = [](const char* what, std::size_t most, std::size_t found) {
     return "a run step by step has at most " + std::to_string(most) + ' ' + what + ", not " + std::to_string(found);
   };
-  if (config.options.nodes > kHandNodesMax) return too_many("nodes", kHandNodesMax, config.options.nodes);
+  if (config.nodes > kHandNodesMax) return too_many("nodes", kHandNodesMax, config.nodes);
   if (config.workload.sessions > kHandClientsMax) return too_many("clients", kHandClientsMax, config.workload.sessions);
-  if (config.protocol->managed && config.options.members_min > config.options.nodes)
-    return "a view cannot have more members than there are nodes";
+  if (config.protocol->managed && config.options.members_min > config.nodes) return "a view cannot have more members than there are nodes";
   return {};
 }
 
 HandRun::HandRun(RunConfig config)
     : config_(for_hand(std::move(config))),
-      cluster_(*config_.protocol, config_.options),
-      invariants_(config_.protocol->invariants(config_.options)),
+      cluster_(*config_.protocol, config_.protocol_options()),
+      invariants_(config_.protocol->invariants(config_.protocol_options())),
       sent_on_link_(cluster_.size() * cluster_.size()),
       clients_(config_.workload.sessions, config_.reads) {
   Recorder recorder(*this);

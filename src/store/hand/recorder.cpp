@@ -136,7 +136,7 @@ void HandRun::Recorder::stepped(Node node) {
 
 void HandRun::Recorder::crashed(Node node) {
   trace({.what = TraceEvent::What::stopped, .node = node});
-  run_.result_.schedule.push_back({.kind = Fault::Kind::crash, .at = now_, .until = now_, .node = node});
+  run_.result_.schedule.push_back({.kind = Fault::Kind::crash, .at = now_, .until = now_, .nodes = {node}});
 }
 
 void HandRun::Recorder::started(Node node) { trace({.what = TraceEvent::What::started, .node = node}); }
@@ -146,7 +146,7 @@ void HandRun::Recorder::finish() {
   result.operations = run_.clients_.operations();
   const Time ended_before = std::exchange(result.ended, now_ + kMillisecond);
   for (Fault& crash : result.schedule) {  // it lasts until the restart
-    if (crash.until == ended_before && !run_.cluster_.runs(crash.node)) crash.until = result.ended;
+    if (crash.until == ended_before && !run_.cluster_.runs(crash.node())) crash.until = result.ended;
   }
   if (!run_.steps_.empty()) run_.story_.push_back(story_);
 }

@@ -23,8 +23,8 @@
 #include "src/store/manager/manager.hpp"
 #include "src/store/net/connection.hpp"
 #include "src/store/net/disk.hpp"
-#include "src/store/run/trace.hpp"
-#include "src/store/sim/random.hpp"
+#include "src/run/trace.hpp"
+#include "src/run/random.hpp"
 
 namespace clio::store {
 namespace {
@@ -39,7 +39,7 @@ class NodeProcess {
  public:
   NodeProcess(const NodeConfig& config, std::unique_ptr<Disk> disk)
       : config_(config), disk_(std::move(disk)), acceptor_(io_), signals_(io_, SIGTERM, SIGINT), flush_(io_),
-        random_(Random(std::random_device{}()).fork(index(config.self))), peers_(config.peers.size()) {
+        random_(run::Random(std::random_device{}()).fork(index(config.self))), peers_(config.peers.size()) {
     for (const int signal : {kLeaveSignal, kJoinSignal}) signals_.add(signal);
     if (!config.trace.empty()) trace_.open(config.trace, std::ios::app);
     protocol_ = index(config.self) >= config.options.nodes ? make_manager(config.options) : config.protocol->replica(config.self, config.options);
@@ -137,7 +137,7 @@ class NodeProcess {
   void leave(std::list<Guest>::iterator guest, const std::string& why) {
     if (!why.empty()) {
       std::cerr << "n" << index(config_.self) << ": cut off a connection: " << why << '\n';
-      tell({.at = monotonic_now(), .what = TraceEvent::What::noted, .node = config_.self, .note = {.what = Note::What::rejected, .text = why}});
+      tell({.at = monotonic_now(), .what = run::TraceEvent::What::noted, .node = config_.self, .note = {.what = Note::What::rejected, .text = why}});
     }
     std::erase_if(clients_, [&](const auto& client) { return client.second == &*guest; });
     const std::shared_ptr<Connection> connection = std::move(guest->connection);
@@ -207,11 +207,11 @@ class NodeProcess {
       const auto client = clients_.find(static_cast<std::uint32_t>(index(reply->token.session)));
       if (client != clients_.end() && client->second->connection) client->second->connection->send(FrameKind::reply, wire::encode(*reply));
     } else if (const auto* note = std::get_if<Note>(&effect)) {
-      tell({.at = monotonic_now(), .what = TraceEvent::What::noted, .node = config_.self, .note = *note});
+      tell({.at = monotonic_now(), .what = run::TraceEvent::What::noted, .node = config_.self, .note = *note});
     }
   }
 
-  void tell(const TraceEvent& event) {
+  void tell(const run::TraceEvent& event) {
     if (trace_.is_open()) trace_ << json_of(event) + '\n' << std::flush;
   }
 
@@ -222,7 +222,7 @@ class NodeProcess {
   tcp::acceptor acceptor_;
   asio::signal_set signals_;
   asio::steady_timer flush_;
-  Random random_;
+  run::Random random_;
   std::vector<Peer> peers_;
   std::list<Guest> guests_;
   std::map<std::uint32_t, Guest*> clients_;  ///< by session, the newest connection

@@ -7,13 +7,14 @@
 #include <string_view>
 #include <vector>
 
+#include "src/run/scenario.hpp"
 #include "src/store/client/session.hpp"
-#include "src/store/client/workload.hpp"
 #include "src/store/core/entry.hpp"
-#include "src/store/run/trace.hpp"
-#include "src/store/sim/faults.hpp"
+#include "src/run/trace.hpp"
 
 namespace clio::store {
+
+using run::Call, run::Cut, run::Fault, run::Faults, run::Plan, run::Random, run::TraceEvent;
 
 /// What a replay does otherwise than the run that it repeats, all else being left to the same chance: how one finds what mattered.
 struct Replay {
@@ -31,25 +32,18 @@ struct Replay {
 };
 
 /// Everything that decides a simulated run. The same configuration gives the same run, byte for byte.
-struct RunConfig {
+struct RunConfig : run::Scenario {
   const Entry* protocol = nullptr;
-  Options options;
+  Tuning options;
   Reads reads = Reads::primary;
-  Workload workload;
-  Faults faults;
-  std::uint64_t seed = 1;
-  Time duration = 1500 * kMillisecond;  ///< faults end then, or earlier, when all planned operations are over
-  Time settle = 200 * kMillisecond;     ///< between the end of the plan and the final reads
-  Time liveness = 5 * kSecond;          ///< after faults have ended, everything must be answered within this
-  bool trace = false;                   ///< whether the trace is kept
   bool stop_when_broken = true;         ///< a broken invariant ends the run; else it goes on, to show what clients make of it
-  std::optional<Plan> plan;             ///< instead of one drawn from the seed
-  std::optional<std::vector<Fault>> schedule;  ///< instead of one drawn from the seed
   Replay replay;
-  SessionPolicy policy;                 ///< `reads`, `nodes`, and where writes go are set from the rest
+  SessionPolicy policy;                 ///< `reads`, `nodes`, `deadline`, and where writes go are set from the rest
   std::function<void(std::string_view)> watch_messages;  ///< the simulator hands it each message that a node sends to another, for who measures
   /// It is handed each node after each of its steps, and how many events the trace has then.
   std::function<void(Node, const Protocol&, std::size_t traced)> watch_nodes;
+
+  [[nodiscard]] Options protocol_options() const { return {options, nodes}; }
 };
 
 /// An operation as its client saw it. Times are virtual; ids are positions in order of invocation.
@@ -87,9 +81,6 @@ struct RunResult {
 
 /// How many nodes run: the replicas and, where the protocol has one, the manager.
 [[nodiscard]] std::size_t node_count(const RunConfig& config);
-
-/// Names of the streams of chance below a run's seed, for whoever runs it.
-enum Stream : std::uint64_t { kPlan = 1, kSchedule, kNetwork, kClocks, kTimers, kDisks };
 
 /// A run that has not begun: its plan and schedule, given or drawn from the seed. A seed gives the same ones in virtual time and over TCP.
 [[nodiscard]] RunResult prepared(const RunConfig& config);

@@ -14,7 +14,7 @@ namespace {
 Time catch_up_time(const RunConfig& config) {
   constexpr Time kWritesPerRetry = 64;
   const Faults& faults = config.faults;
-  const Workload& workload = config.workload;
+  const run::Workload& workload = config.workload;
   const Time usual_outage = std::max({faults.partition_every > 0 ? faults.partition_for : 0, faults.crash_every > 0 ? faults.crash_for : 0,
                                       faults.pause_every > 0 ? faults.pause_for : 0});
   const double long_outage = std::min(static_cast<double>(config.duration), 4 * static_cast<double>(usual_outage));
@@ -43,7 +43,7 @@ Time settling_time(const RunConfig& config) {
 bool has_final_reads(const RunConfig& config) { return config.workload.final_reads && config.settle >= settling_time(config); }
 
 Promise promise_of(const RunConfig& config) {
-  Promise promise = config.protocol->promise(config.options, config.reads);
+  Promise promise = config.protocol->promise(config.protocol_options(), config.reads);
   if (!has_final_reads(config)) std::erase(promise.keeps, "eventual");
   return promise;
 }

@@ -20,12 +20,12 @@
 namespace clio::store {
 Simulation::Simulation(const RunConfig& config)
     : config_(config), random_(config.seed), run_(prepared(config)),
-      network_(config.faults, node_count(config), config.options.nodes, config.workload.sessions, random_.fork(kNetwork)),
-      machines_(node_count(config)), protocols_(config.options.nodes, nullptr), invariants_(config.protocol->invariants(config.options)),
+      network_(config.faults, node_count(config), config.nodes, config.workload.sessions, random_.fork(run::kNetwork)),
+      machines_(node_count(config)), protocols_(config.nodes, nullptr), invariants_(config.protocol->invariants(config.protocol_options())),
       driver_(config, run_, *this) {
-  CLIO_ASSERT(config.options.nodes >= 1 && machines_.size() <= kNodesMax && config.workload.sessions >= 1 && config.workload.keys >= 1);
+  CLIO_ASSERT(config.nodes >= 1 && machines_.size() <= kNodesMax && config.workload.sessions >= 1 && config.workload.keys >= 1);
   for (const Fault& fault : run_.schedule) {
-    if (fault.kind == Fault::Kind::join) machines_[index(fault.node)].member = false;
+    if (fault.kind == Fault::Kind::join) machines_[index(fault.node())].member = false;
   }
   for (std::size_t i = 0; i < run_.schedule.size(); ++i) {
     events_.add({.at = run_.schedule[i].at, .kind = Event::Kind::fault_begins, .who = static_cast<std::uint32_t>(i)});
@@ -33,7 +33,7 @@ Simulation::Simulation(const RunConfig& config)
   }
   events_.add({.at = config.duration, .kind = Event::Kind::heal});
   for (std::size_t i = 0; i < machines_.size(); ++i) {
-    Random clock = random_.fork(kClocks).fork(i);
+    Random clock = random_.fork(run::kClocks).fork(i);
     machines_[i].skew = clock.between(0, config.faults.skew_max);
     machines_[i].drift_ppm = clock.between(-Time{config.faults.drift_ppm}, Time{config.faults.drift_ppm});
   }
@@ -112,22 +112,21 @@ void Simulation::work_off(Node node) {
 
 void Simulation::start(Node node) {
   Machine& machine = machines_[index(node)];
-  const bool manager = index(node) >= config_.options.nodes;
-  machine.protocol = manager ? make_manager(config_.options) : config_.protocol->replica(node, config_.options);
+  const bool manager = index(node) >= config_.nodes;
+  machine.protocol = manager ? make_manager(config_.protocol_options()) : config_.protocol->replica(node, config_.protocol_options());
   if (!manager) protocols_[index(node)] = machine.protocol.get();
   ++machine.life;
   if (config_.trace) trace({.at = now_, .what = TraceEvent::What::started, .node = node});
   step(node, Started{&machine.durable, machine.life, machine.member});
 }
 
-void Simulation::crash(const Fault& fault, std::size_t number) {
-  const Node node = fault.node;
+void Simulation::crash(Node node, const Fault& fault, std::size_t number) {
   const bool wipe = fault.kind == Fault::Kind::replace;
   Machine& machine = machines_[index(node)];
   if (machine.protocol == nullptr) return;
   if (config_.trace) trace({.at = now_, .what = TraceEvent::What::stopped, .node = node});
   if (fault.torn && !machine.unsynced.empty()) {  // a first part of what was being written is whole on the disk; the record behind it is torn, and so absent
-    Random disk = random_.fork(kDisks).fork(number);
+    Random disk = random_.fork(run::kDisks).fork(number);
     machine.unsynced.resize(disk.below(machine.unsynced.size() + 1));
     make_durable(machine);
   }
@@ -189,7 +188,7 @@ void Simulation::perform(Node node, std::vector<Effect>& effects, std::size_t fr
       --i;
       if (sync) {
         ++run_.count.syncs;
-        Random disk = random_.fork(kDisks).fork((static_cast<std::uint64_t>(who) << 32) + run_.count.syncs);
+        Random disk = random_.fork(run::kDisks).fork((static_cast<std::uint64_t>(who) << 32) + run_.count.syncs);
         const Time takes = disk.waiting(config_.faults.sync);
         if (takes == 0) {
           make_durable(machine);
@@ -205,12 +204,12 @@ void Simulation::perform(Node node, std::vector<Effect>& effects, std::size_t fr
         events_.add({.at = now_ + 50 * kMillisecond, .kind = Event::Kind::flush, .who = who, .life = machine.life});
       }
     } else if (auto* send = std::get_if<Send>(&effect)) {
-      if (index(send->to) < machines_.size()) transmit(who, static_cast<Endpoint>(index(send->to)), std::move(send->bytes));
+      if (index(send->to) < machines_.size()) transmit(who, static_cast<run::Endpoint>(index(send->to)), std::move(send->bytes));
     } else if (const auto* timer = std::get_if<SetTimer>(&effect)) {
       const std::uint64_t number = ++machine.timers_set & 0xFFFFFFFFu;
       machine.timers[static_cast<std::uint64_t>(timer->timer)] = number;
       Time delay = timer->delay;
-      if (timer->jitter > 0) delay += random_.fork(kTimers).fork((static_cast<std::uint64_t>(who) << 32) + machine.timers_set).between(0, timer->jitter);
+      if (timer->jitter > 0) delay += random_.fork(run::kTimers).fork((static_cast<std::uint64_t>(who) << 32) + machine.timers_set).between(0, timer->jitter);
       events_.add({.at = now_ + machine.real(std::max<Time>(0, delay)), .kind = Event::Kind::timer, .who = who,
                    .what = static_cast<std::uint64_t>(timer->timer), .life = (machine.life << 32) | number});
     } else if (const auto* cancel = std::get_if<CancelTimer>(&effect)) {
@@ -251,7 +250,7 @@ bool Simulation::everybody_holds(const Token& token) const {
     const auto got = has_got_.find({node, held->second.key});
     return held->second.version != 0 && got != has_got_.end() && got->second >= held->second.version;
   };
-  for (std::size_t i = 0; i < config_.options.nodes; ++i) {
+  for (std::size_t i = 0; i < config_.nodes; ++i) {
     if (machines_[i].protocol != nullptr && !holds(node_at(i))) return false;
   }
   return true;
@@ -267,7 +266,7 @@ void Simulation::release_answers() {
     held_answers_.erase(held_answers_.begin() + static_cast<std::ptrdiff_t>(i));
     if (machines_[index(node)].protocol == nullptr) continue;  // it crashed before it could say so
     if (config_.trace) trace({.at = now_, .what = TraceEvent::What::answered, .node = node, .token = reply.token, .text = text_of(reply.answer)});
-    transmit(static_cast<Endpoint>(index(node)), endpoint(reply.token.session), std::move(reply));
+    transmit(static_cast<run::Endpoint>(index(node)), endpoint(reply.token.session), std::move(reply));
   }
 }
 
@@ -285,8 +284,8 @@ void Simulation::make_durable(Machine& machine) {
 
 // Messages.
 
-void Simulation::transmit(Endpoint from, Endpoint to, std::variant<std::string, ClientRequest, Reply> content) {
-  Network::Fate fate{.delay = 1};
+void Simulation::transmit(run::Endpoint from, run::Endpoint to, std::variant<std::string, ClientRequest, Reply> content) {
+  run::Network::Fate fate{.delay = 1};
   if (from != to) fate = network_.fate(from, to, now_);
   if (!config_.replay.prompt.empty() && from < machines_.size() && to < machines_.size()) {
     const Replay::Link link{node_at(from), node_at(to), fate.number};
@@ -302,11 +301,11 @@ void Simulation::transmit(Endpoint from, Endpoint to, std::variant<std::string, 
              .text = machines_[from].protocol->describe(*bytes)});
     }
   }
-  if (fate.loss != Network::Loss::none) {
+  if (fate.loss != run::Network::Loss::none) {
     ++run_.count.lost;
     if (config_.trace && bytes != nullptr) {
       trace({.at = now_, .what = TraceEvent::What::dropped, .node = node_at(from), .peer = node_at(to), .message = fate.number,
-             .text = fate.loss == Network::Loss::cut ? "the network is cut" : "lost"});
+             .text = fate.loss == run::Network::Loss::cut ? "the network is cut" : "lost"});
     }
     return;
   }
@@ -361,7 +360,7 @@ void Simulation::arrive(const Event& event) {
 
 // Clients.
 
-void Simulation::ask(Session session, Node node, const ClientRequest& request) { transmit(endpoint(session), static_cast<Endpoint>(index(node)), request); }
+void Simulation::ask(Session session, Node node, const ClientRequest& request) { transmit(endpoint(session), static_cast<run::Endpoint>(index(node)), request); }
 
 void Simulation::wake(Session session, Time at, std::uint64_t number) {
   events_.add({.at = at, .kind = Event::Kind::wake_session, .who = static_cast<std::uint32_t>(index(session)), .life = number});

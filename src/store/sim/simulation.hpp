@@ -10,8 +10,8 @@
 #include "src/store/client/driver.hpp"
 #include "src/store/run/run.hpp"
 #include "src/store/sim/event_queue.hpp"
-#include "src/store/sim/fault_runner.hpp"
-#include "src/store/sim/network.hpp"
+#include "src/run/fault_runner.hpp"
+#include "src/run/network.hpp"
 
 namespace clio::store {
 
@@ -45,14 +45,14 @@ struct Machine {
 
 /// A message on its way; a place in the pool is used again once it has arrived.
 struct MessageUnderWay {
-  Endpoint from = 0, to = 0;
+  run::Endpoint from = 0, to = 0;
   std::uint64_t number = 0;  ///< on its link
   bool second = false;       ///< the duplicate
   std::variant<std::string, ClientRequest, Reply> content;
 };
 
 /// A run in the making (see simulate()).
-class Simulation final : private Driver::World, private FaultRunner::Nodes {
+class Simulation final : private Driver::World, private run::FaultRunner::Nodes {
  public:
   explicit Simulation(const RunConfig& config);
   [[nodiscard]] RunResult run();
@@ -64,7 +64,7 @@ class Simulation final : private Driver::World, private FaultRunner::Nodes {
 
   // Faults.
   void announce(const Fault& fault, bool begins) override;
-  void crash(const Fault& fault, std::size_t number) override;
+  void crash(Node node, const Fault& fault, std::size_t number) override;
   void restart(Node node) override;
   void set_paused(Node node, bool paused) override;
   void set_slow(Node node, Time step) override { machines_[index(node)].step_time = step; }
@@ -87,9 +87,9 @@ class Simulation final : private Driver::World, private FaultRunner::Nodes {
   void make_durable(Machine& machine);
   void work_off(Node node);
 
-  void transmit(Endpoint from, Endpoint to, std::variant<std::string, ClientRequest, Reply> content);
+  void transmit(run::Endpoint from, run::Endpoint to, std::variant<std::string, ClientRequest, Reply> content);
   void trace(TraceEvent event) { run_.trace.push_back(std::move(event)); }
-  [[nodiscard]] Endpoint endpoint(Session session) const { return static_cast<Endpoint>(machines_.size() + index(session)); }
+  [[nodiscard]] run::Endpoint endpoint(Session session) const { return static_cast<run::Endpoint>(machines_.size() + index(session)); }
   void check(Node stepped);
   // Replay::hold_answers.
   void note_held(Node node, const Note& note);
@@ -102,8 +102,8 @@ class Simulation final : private Driver::World, private FaultRunner::Nodes {
   RunResult run_;
   Time now_ = 0;
   EventQueue events_;
-  Network network_;
-  FaultRunner faults_{run_.schedule, network_, *this};
+  run::Network network_;
+  run::FaultRunner faults_{run_.schedule, network_, *this};
   std::vector<Machine> machines_;
   std::vector<const Protocol*> protocols_;  ///< of the replicas, for the invariants
   std::unique_ptr<Invariants> invariants_;

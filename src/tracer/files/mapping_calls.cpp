@@ -82,7 +82,7 @@ class Mappings {
       std::uint64_t word = 0;
       std::memcpy(&word, &kGetrandomCode[done], sizeof word);
       if (!call.thread().tracee.write_word(static_cast<Address>(address) + offset - first + done, word)) {
-        throw Error("cannot write to the code of a traced program; use --runtime tcp");
+        throw Error("cannot write to the code of a traced program");
       }
     }
     return answer(address);

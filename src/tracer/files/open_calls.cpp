@@ -46,7 +46,7 @@ Outcome open_text(FileSystem& files, Call& call, const OpenRequest& request, con
   if (request.has(O_DIRECTORY)) return fail(ENOTDIR);
   const long descriptor = create_memory_file(files, call, call.scratch("text"), request.has(O_CLOEXEC) ? MFD_CLOEXEC : 0);
   if (descriptor >= 0 && !(std::ofstream(call.path_of(static_cast<int>(descriptor)), std::ios::binary) << text << std::flush)) {
-    throw Error("cannot write to a program's file through /proc; use --runtime tcp");
+    throw Error("cannot write to a program's file through /proc");
   }
   return answer(descriptor);
 }

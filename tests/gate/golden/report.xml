@@ -29,7 +29,7 @@ least staleness bound: 0
 P2 found no value in k0 at n3, 80 us after n1 had acknowledged the write of 1.
 cause: n3 was one version behind (0 of 1).
 meanwhile: clog of n3, during the read
-simulator: n3 applied the write of 1 only 110 us after it had answered. [asynchronous replication is to blame: confirmed by replay]
+simulator: Asynchronous replication: n3 applied the write of 1 only 110 us after it had answered.
 
   P1: W(k0)1
   P2:           R(k0)-

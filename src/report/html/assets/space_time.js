@@ -23,7 +23,7 @@ class SpaceTime {
     const names = this.named ? this.texts : this.texts.map(messageName);
     this.messages = trace.messages.map(([from, to, number, sent, arrived, lost, text, because, body, line, arrivalLine], i) => ({ i, from: from + clients, to: to + clients, number, sent: at(sent), arrived: at(arrived), lost: lost === 1, text: this.texts[text], because: this.texts[because], name: names[text], body, line, arrivalLine, late: false, quiet: false, hidden: false }));
     this.exchanges = trace.exchanges.map(([operation, node, time, answer, text, body, line, session, request]) => ({ op: operation < 0 ? -1 : history.at(operation), node: node + clients, at: at(time), answer: answer === 1, text: this.texts[text], body, line, session, request }));
-    this.notes = trace.notes.map(([node, time, what, operation, text, line]) => ({ node: node + clients, line, at: at(time), what: this.texts[what], op: operation < 0 ? -1 : history.at(operation), text: this.texts[text] }));
+    this.notes = trace.notes.map(([node, time, what, operation, text, line, leads]) => ({ node: node + clients, line, leads, at: at(time), what: this.texts[what], op: operation < 0 ? -1 : history.at(operation), text: this.texts[text] }));
     this.faults = trace.faults.map(([from, until, text]) => ({ from: at(from), until: at(until), text: this.texts[text] }));
     this.gaps = trace.gaps.map(([part, from, until, firstLine, lastLine, count]) => ({ part: ["events", "bodies", "logs"][part], from: at(from), until: at(until), firstLine, lastLine, count }));
     this.eventGaps = this.gaps.filter((gap) => gap.part === "events");
@@ -153,9 +153,8 @@ class SpaceTime {
     for (const note of this.notes) {
       if (note.what === "stopped") stopped.set(note.node, note.at), stepDown(note.node, note.at);
       if (note.what === "started" && stopped.has(note.node)) this.down.push({ node: note.node, from: stopped.get(note.node), until: note.at }), stopped.delete(note.node);
-      const other = note.what === "view" && /primary n(\d+)/.exec(note.text);
-      if (note.what === "steps-down" || (other && Number(other[1]) !== note.node)) stepDown(note.node, note.at);
-      if ((note.what === "leads" || (other && Number(other[1]) === note.node)) && !leads.has(note.node)) leads.set(note.node, note);
+      if (note.what === "steps-down" || note.leads === 0) stepDown(note.node, note.at);
+      if ((note.what === "leads" || note.leads === 1) && !leads.has(note.node)) leads.set(note.node, note);
     }
     for (const [node, from] of stopped) this.down.push({ node, from, until: Infinity });
     for (const node of [...leads.keys()]) stepDown(node, Infinity);

@@ -1,0 +1,139 @@
+// Tested by tests/store/client_run_test.cpp.
+#include "src/clients/client_requests.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "src/run/in_history.hpp"
+
+namespace clio {
+namespace {
+
+/// A call with its answer. The answer is in "result", whatever the client named it.
+Value call_with_result(const Value& call, const Value::Members& answer) {
+  Value::Members all;
+  const Value::Array& given = std::get<Value::Array>(call.data());
+  for (std::size_t i = 0; i + 1 < given.size(); i += 2) {
+    if (*given[i].as_string() != "result") all.emplace_back(*given[i].as_string(), given[i + 1]);
+  }
+  for (const auto& [name, value] : answer) {
+    if (name != "result" && name != "value" && name != "success") continue;
+    all.emplace_back("result", value);
+    break;
+  }
+  return Value::object(std::move(all));
+}
+
+}  // namespace
+
+ClientRequests::ClientRequests(ClientSessions& sessions, const run::Scenario& config, const ClientRunHooks& hooks,
+                               std::int64_t values_after)
+    : sessions_(sessions),
+      config_(config),
+      hooks_(hooks),
+      values_after_(values_after),
+      of_plan_{run::Random(config.seed).fork(3)},
+      of_final_reads_{run::Random(config.seed).fork(3).fork(1)} {}
+
+std::optional<ClientRequestLine> ClientRequests::planned(run::Call& call) {
+  const bool reads = call.operation == run::Operation::read;
+  if (hooks_.workload == nullptr) {
+    ClientRequestLine request{.kind = kind_of(call.operation), .key = sessions_.name_of_key(call.key)};
+    if (!reads) request.value = Value(values_after_ + call.value);
+    return request;
+  }
+  if (call.request.is_null() && config_.workload.transaction_max > 1) {
+    call.request = transaction(call.session);
+  } else if (call.request.is_null()) {
+    call.request = drawn(call.session, call.key, reads, of_plan_);
+    call.value = of_plan_.values;
+    call.adapts = hooks_.workload->looks_at_session();
+  } else if (call.adapts) {
+    call.request = adapted(call);
+  }
+  std::optional<ClientRequestLine> request = request_of(call.request, call.key);
+  if (request) call.operation = updated_keys(*request, call.key).empty() ? run::Operation::read : run::Operation::write;
+  return request;
+}
+
+std::optional<ClientRequestLine> ClientRequests::read(std::size_t place, std::size_t key) {
+  if (hooks_.workload != nullptr) return request_of(drawn(place, key, true, of_final_reads_), key);
+  return ClientRequestLine{.kind = Kind::read, .key = sessions_.name_of_key(key)};
+}
+
+std::vector<std::size_t> ClientRequests::updated_keys(const ClientRequestLine& request, std::size_t key) const {
+  if (request.call.is_null()) return request.kind == Kind::read ? std::vector<std::size_t>() : std::vector{key};
+  std::vector<std::size_t> keys;
+  const Value* const steps = request.call.member("txn");
+  for (const Value& step : steps == nullptr ? Value::Array{request.call} : *steps->as_array()) {
+    if (!hooks_.workload->only_reads(step)) keys.push_back(sessions_.key_named(*step.member("key")).value_or(key));
+  }
+  return keys;
+}
+
+void ClientRequests::answered(std::size_t place, std::size_t key, const ClientRequestLine& request, const ClientAnswerLine& answer) {
+  Value& seen = sessions_.seen(place, key);
+  if (!request.call.is_null()) {
+    if (request.call.member("txn") == nullptr) seen = call_with_result(request.call, answer.answer);
+  } else if (request.kind == Kind::read) {
+    seen = answer.value;
+  } else if (answer.success) {
+    seen = request.value;
+  }
+}
+
+ObjectWorkload::Client ClientRequests::client(std::size_t place, std::size_t key, std::int64_t value, bool reads) const {
+  return {.process = static_cast<std::int64_t>(sessions_.name(place)),
+          .key = sessions_.name_of_key(key),
+          .value = value,
+          .reads = reads,
+          .last = sessions_.seen(place, key)};
+}
+
+Value ClientRequests::drawn(std::size_t place, std::size_t key, bool reads, Draws& draws) {
+  return hooks_.workload->next(client(place, key, ++draws.values, reads),
+                               [&draws](std::size_t count) { return static_cast<std::size_t>(draws.choices.below(count)); });
+}
+
+/// Goes through all that the object's text may choose now. Returns the call's request if that is among it, or else the first with the same
+/// operation, or else null.
+Value ClientRequests::adapted(const run::Call& call) {
+  constexpr int kChoicesMax = 1000;
+  Value alike;
+  for (const bool reads : {false, true}) {
+    std::vector<std::size_t> chosen, counts;  // like the digits of a number that counts up
+    const auto choose = [&](std::size_t count) {
+      counts.push_back(count);
+      chosen.resize(std::max(chosen.size(), counts.size()));
+      return chosen[counts.size() - 1] % count;
+    };
+    for (int tries = 0; tries == 0 || (!chosen.empty() && tries < kChoicesMax); ++tries) {
+      counts.clear();
+      Value one = hooks_.workload->next(client(call.session, call.key, call.value, reads), choose);
+      if (one == call.request) return one;
+      if (alike.is_null() && !one.is_null() && *one.member("op") == *call.request.member("op")) alike = std::move(one);
+      chosen.resize(counts.size());
+      while (!chosen.empty() && ++chosen.back() >= counts[chosen.size() - 1]) chosen.pop_back();
+    }
+  }
+  return alike;
+}
+
+/// A few operations on random keys.
+Value ClientRequests::transaction(std::size_t place) {
+  Value::Array operations;
+  for (std::uint64_t left = 1 + of_plan_.choices.below(config_.workload.transaction_max); left > 0; --left) {
+    const auto key = static_cast<std::size_t>(of_plan_.choices.below(config_.workload.keys));
+    Value one = drawn(place, key, of_plan_.choices.chance(config_.workload.reads), of_plan_);
+    if (!one.is_null()) operations.push_back(std::move(one));
+  }
+  return operations.empty() ? Value() : Value::object({{"op", "txn"}, {"txn", std::move(operations)}});
+}
+
+std::optional<ClientRequestLine> ClientRequests::request_of(const Value& call, std::size_t key) const {
+  if (call.is_null()) return std::nullopt;
+  const std::optional<Kind> kind = hooks_.built_in ? kind_named(*call.member("op")->as_string()) : std::nullopt;
+  return ClientRequestLine{.kind = kind.value_or(Kind::call), .key = sessions_.name_of_key(key), .call = call};
+}
+
+}  // namespace clio

@@ -1,0 +1,47 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <vector>
+
+#include "src/clients/client_sessions.hpp"
+
+namespace clio {
+
+/// Turns calls into requests. For other objects than registers, the object's text chooses the request, unless the call has one.
+class ClientRequests {
+ public:
+  /// All references are borrowed. Values written to registers are the planned ones plus `values_after`.
+  ClientRequests(ClientSessions& sessions, const run::Scenario& config, const ClientRunHooks& hooks, std::int64_t values_after);
+
+  /// Nothing if the object has no such operation now. What the object's text has chosen is written into `call`.
+  [[nodiscard]] std::optional<ClientRequestLine> planned(run::Call& call);
+  /// What the session asks to see a key. Some objects have only operations that also change it, such as dequeue.
+  [[nodiscard]] std::optional<ClientRequestLine> read(std::size_t place, std::size_t key);
+  /// The keys that the request may change. `key` stands for one that is not among k0, k1, ...
+  [[nodiscard]] std::vector<std::size_t> updated_keys(const ClientRequestLine& request, std::size_t key) const;
+  /// Updates what the session has seen of the key after the answer `ok`.
+  void answered(std::size_t place, std::size_t key, const ClientRequestLine& request, const ClientAnswerLine& answer);
+
+ private:
+  struct Draws {
+    run::Random choices;      ///< of the object's text and of transactions
+    std::int64_t values = 0;  ///< how many values the object's text has been given
+  };
+
+  [[nodiscard]] Value drawn(std::size_t place, std::size_t key, bool reads, Draws& draws);
+  [[nodiscard]] Value adapted(const run::Call& call);
+  [[nodiscard]] ObjectWorkload::Client client(std::size_t place, std::size_t key, std::int64_t value, bool reads) const;
+  [[nodiscard]] Value transaction(std::size_t place);
+  [[nodiscard]] std::optional<ClientRequestLine> request_of(const Value& call, std::size_t key) const;
+
+  ClientSessions& sessions_;
+  const run::Scenario& config_;
+  const ClientRunHooks& hooks_;
+  std::int64_t values_after_;
+  /// Final reads draw apart, so that they stay the same when a scenario holds the other requests.
+  Draws of_plan_, of_final_reads_;
+};
+
+}  // namespace clio

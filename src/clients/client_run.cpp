@@ -1,0 +1,279 @@
+// A run with the user's clients, in real or in virtual time. The sessions first probe their keys (opening_reads.hpp). Then the history
+// begins, and run::PlanRunner leads them through their plans and their closing reads.
+//
+// An invocation is in the recording before its request is in the pipe, and the time of a completion is taken after the answer was read.
+// So a recorded interval holds the real one. The recording's clock is the runtime's. The recorder waits until that clock has passed a
+// session's last completion; in virtual time it would wait for ever, so PlanRunner begins each operation at least a microsecond later.
+//
+// Tested by tests/store/client_run_test.cpp, client_plan_test.cpp and tests/cli/transcripts_test.cpp.
+#include "src/clients/client_run.hpp"
+
+#include <algorithm>
+#include <memory>
+#include <optional>
+#include <set>
+#include <system_error>
+#include <utility>
+
+#include "adapters/text/utf8.hpp"
+#include "src/clients/client_sessions.hpp"
+#include "src/clients/closing_reads.hpp"
+#include "src/clients/opening_reads.hpp"
+#include "src/clients/operation_log.hpp"
+#include "src/run/plan_runner.hpp"
+#include "src/run/time_units.hpp"
+
+namespace clio {
+namespace {
+
+constexpr run::Time kClientEndingMax = run::kSecond;  // after its input is closed
+
+/// What a plan may change.
+struct PlannedUpdates {
+  explicit PlannedUpdates(const run::Plan& plan) {
+    for (const run::Call& call : plan) {
+      if (call.operation == run::Operation::read) continue;
+      ++count;
+      value_max = std::max(value_max, call.value);
+      keys.insert(call.key);
+    }
+  }
+
+  std::size_t count = 0;
+  std::int64_t value_max = 0;
+  std::set<std::size_t> keys;
+};
+
+ClientRequestLine as_transaction(const ClientRequestLine& read) {
+  return {.kind = Kind::call, .key = read.key, .call = Value::object({{"op", "txn"}, {"txn", Value::Array{read.call}}})};
+}
+
+/// Precondition: `answer` is ok, and answers as_transaction().
+ClientAnswerLine answer_of_its_read(ClientAnswerLine answer) {
+  answer.value = *answer.answer.front().second.as_array()->front().member("value");
+  answer.answer = {{"value", answer.value}};
+  return answer;
+}
+
+/// The part of a run that is recorded. Its times count from its construction.
+class RecordedClients final : private run::PlanRunner::Sessions {
+ public:
+  RecordedClients(ClientSessions& sessions, Runtime& runtime, const run::Scenario& config, const ClientRunHooks& hooks,
+                  const run::Plan& plan, const FoundBefore& found, ClientRunResult& result)
+      : sessions_(sessions),
+        config_(config),
+        hooks_(hooks),
+        plan_(plan),
+        invoked_(result.invoked),
+        began_(runtime.now()),
+        now_([&runtime, began = began_] { return runtime.now() - began; }),
+        log_(hooks.record(initial_state(found), now_), now_, config, result),
+        requests_(sessions, config, hooks, result.values_after),
+        closing_(requests_, config, hooks.random_replicas,
+                 config.workload.transaction_max == 1 ? PlannedUpdates(plan).count : plan.size() * config.workload.transaction_max),
+        runner_(config, plan, *this),
+        healing_(runtime) {
+    sessions_.begin_history();
+    record_writes_under_way(found);
+    runner_.start(now_());
+  }
+
+  [[nodiscard]] bool finished() const { return runner_.finished(); }
+  /// Servers may listen and yet serve nobody. Empty if they have answered.
+  [[nodiscard]] std::string unavailable() const {
+    const std::optional<std::size_t> key = finished() ? closing_.silent_key() : std::nullopt;
+    if (!key) return "";
+    return "no read of " + sessions_.name_of_key(*key) + " was answered for " + milliseconds_text(config_.liveness) +
+           " after the faults had healed; if the servers need more time, raise --liveness";
+  }
+  [[nodiscard]] bool recovery_is_untested() const { return finished() && config_.workload.final_reads && closing_.could_not_ask(); }
+  /// Ends the history, and returns its length.
+  run::Time close() {
+    log_.close();
+    if (const std::optional<std::size_t> nodes = closing_.too_few_nodes(); nodes && hooks_.of_system && hooks_.warned) {
+      hooks_.warned(
+          {"few-final-readers", "only " + std::to_string(*nodes) + " of " + std::to_string(hooks_.random_replicas) +
+                                    " servers answered the final reads, so the history says nothing about whether the others converge"});
+    }
+    return now_();
+  }
+
+ private:
+  [[nodiscard]] Journal::Initial initial_state(const FoundBefore& found) const {
+    Journal::Initial initial;
+    for (const auto& [key, value] : found.initial()) initial.emplace_back(sessions_.name_of_key(key), recorded_value(value));
+    return initial;
+  }
+
+  void record_writes_under_way(const FoundBefore& found) {
+    for (const auto& [key, value] : found.under_way()) {
+      const std::size_t name = sessions_.new_name();
+      const ClientRequestLine write{.kind = Kind::write, .key = sessions_.name_of_key(key), .value = value};
+      (void)log_.invoke(name, write);
+      log_.complete(name, write, {.status = Status::unknown});
+      sessions_.note("before the run some sessions read " + shortened(value.to_json(), 40) + " of " + write.key +
+                     ", others did not: recorded as a write of session " + std::to_string(name) +
+                     ", of which nobody knows where it has arrived");
+    }
+  }
+
+  void call_next_at(run::Session session, run::Time at) override {
+    sessions_.alarm(index(session)).at(began_ + at, [this, session] { runner_.next(now_(), session); });
+  }
+
+  void begin_planned(run::Time now, run::Session session, const run::Call& planned) override {
+    run::Invoked invoked{.call = planned, .place = static_cast<std::size_t>(&planned - plan_.data())};
+    std::optional<ClientRequestLine> request = requests_.planned(invoked.call);
+    if (!request) return runner_.completed(now, session);
+    begin(std::move(invoked), std::move(*request), false);
+  }
+
+  void heal(run::Time now) override {
+    // A shrunk plan may end long before the faults that make its final reads fail.
+    run::Time faults_end = 0;
+    if (config_.schedule) {
+      for (const run::Fault& fault : *config_.schedule) faults_end = std::max(faults_end, std::min(fault.until, config_.duration));
+    }
+    if (now < faults_end) return healing_.at(began_ + faults_end, [this] { heal(now_()); });
+    if (hooks_.healed && !hooks_.healed()) return healing_.after(ClientSessions::kRetryAfter, [this] { heal(now_()); });
+    const bool marks_final = !hooks_.recovered || hooks_.recovered();
+    closing_.begin(now + config_.settle, marks_final);
+    if (marks_final && hooks_.recovered && has_answered_) closing_.await_answers(now + config_.settle + config_.liveness);
+    runner_.healed(now);
+  }
+
+  bool begin_final_read(run::Time now, run::Session session, run::Key key, int tries) override {
+    std::optional<ClosingReads::Read> read = closing_.next(now, index(session), key, tries);
+    if (!read) return false;
+    begin({.call = {.session = index(session), .key = key, .request = read->request.call}}, std::move(read->request), read->final);
+    return true;
+  }
+
+  void begin(run::Invoked invoked, ClientRequestLine request, bool final) {
+    const std::size_t place = invoked.call.session;
+    const run::Key key = invoked.call.key;
+    sessions_.when_ready(place, key, [this, place, key, final, invoked = std::move(invoked), request = std::move(request)]() mutable {
+      if (request.kind == Kind::cas && request.call.is_null()) request.expected = sessions_.seen(place, key);
+      const std::size_t name = sessions_.name(place), listed = invoked_.size();
+      invoked.began = now_();
+      invoked.id = log_.invoke(name, request);
+      // A client may know nothing but transactions. The history has the read itself, because only that can be marked final.
+      const bool wraps = !invoked.place && config_.workload.transaction_max > 1 && request.kind == Kind::read;
+      const ClientRequestLine sent = wraps ? as_transaction(request) : request;
+      if (wraps) invoked.call.request = sent.call;
+      if (hooks_.lists_calls) invoked_.push_back(std::move(invoked));
+      if (final) log_.mark_final(name);
+      sessions_.ask(place, sent,
+                    [this, place, key, final, name, listed, wraps, asked = std::move(request)](const ClientRequestLine&,
+                                                                                               const ClientAnswerLine& told) {
+                      const ClientAnswerLine answer = wraps && told.status == Status::ok ? answer_of_its_read(told) : told;
+                      log_.complete(name, asked, answer);
+                      if (hooks_.lists_calls) invoked_[listed].ended = now_(), invoked_[listed].outcome = name_of(answer.status);
+                      const bool ok = answer.status == Status::ok;
+                      if (ok) take_answer(run::session_at(place), key, final, asked, answer);
+                      const bool retries = !ok && runner_.reading_finally() && closing_.lacks_answer(key);
+                      runner_.completed(now_(), run::session_at(place), retries ? ClientSessions::kRetryAfter : 0);
+                    });
+    });
+  }
+
+  void take_answer(run::Session session, run::Key key, bool final, const ClientRequestLine& request, const ClientAnswerLine& answer) {
+    has_answered_ = true;
+    requests_.answered(index(session), key, request, answer);
+    if (!runner_.reading_finally()) {
+      for (const std::size_t updated : requests_.updated_keys(request, key)) closing_.updated(updated);
+    } else if (final) {
+      closing_.read(now_(), key, answer.node);
+    } else if (request.kind == Kind::dequeue) {
+      const Value* const taken = sessions_.seen(index(session), key).member("result");
+      if (closing_.dequeued(now_(), key, taken == nullptr ? Value() : *taken)) runner_.forget_tries(session);
+    }
+  }
+
+  ClientSessions& sessions_;
+  const run::Scenario& config_;
+  const ClientRunHooks& hooks_;
+  const run::Plan& plan_;
+  std::vector<run::Invoked>& invoked_;
+  run::Time began_;  ///< on the runtime's clock
+  Journal::Clock now_;
+  OperationLog log_;
+  ClientRequests requests_;
+  ClosingReads closing_;
+  run::PlanRunner runner_;
+  Alarm healing_;
+  bool has_answered_ = false;  ///< whether any operation was ok
+};
+
+/// Warns of keys that may hold somebody's data. Returns how long the user gets to interrupt the run.
+run::Time warn_of_overwriting(const ClientSessions& sessions, const ClientRunHooks& hooks, const FoundBefore& found,
+                              const PlannedUpdates& updates) {
+  if (hooks.workload != nullptr || !hooks.overwrites) return 0;  // other objects have new keys in each run
+  const Overwritten overwritten = overwritten_by_run(found, updates.keys, [&](std::size_t key) { return sessions.name_of_key(key); });
+  return overwritten.empty() ? 0 : hooks.overwrites(overwritten).count() * run::kSecond;
+}
+
+Result<ClientRunResult, std::string> probe_and_record(Runtime& runtime, const run::Scenario& config, const std::string& command,
+                                                      const ClientRunHooks& hooks) {
+  const run::Plan plan = plan_of_clients(config);
+  const PlannedUpdates updates(plan);
+  ClientRunResult result;
+  using Accepts = SessionClient::Accepts;
+  ClientSessions sessions(runtime, config, command, hooks, result,
+                          OpeningReads::need_values(config, plan, hooks) ? Accepts::answers : Accepts::any_line);
+  const auto reaches = [&](const std::function<bool()>& done) {
+    result.stopped = runtime.run_until([&] { return sessions.failure() || done(); }).value_or("");
+    return result.stopped.empty() && !sessions.failure();
+  };
+
+  OpeningReads opening(sessions, config, plan, hooks);
+  bool begins = reaches([&] { return opening.finished(); });
+  if (const run::Time wait = begins ? warn_of_overwriting(sessions, hooks, opening.found(), updates) : 0; wait > 0) {
+    bool waited = false;
+    Alarm alarm(runtime);
+    alarm.after(wait, [&waited] { waited = true; });
+    begins = reaches([&] { return waited; });
+  }
+  if (!begins) {
+    sessions.end(0);
+    if (const std::optional<std::string>& failure = sessions.failure()) return Unexpected(*failure);
+    return result;
+  }
+
+  result.found = opening.found().initial().size();
+  result.values_after = opening.found().fresh_after(static_cast<std::size_t>(updates.value_max));
+  {
+    RecordedClients clients(sessions, runtime, config, hooks, plan, opening.found(), result);
+    if (!reaches([&] { return clients.finished(); })) result.stopped = sessions.failure().value_or(result.stopped);
+    result.unavailable = clients.unavailable();
+    result.ended = clients.close();
+    if (clients.recovery_is_untested())
+      result.remarks.push_back(
+          {"recovery-untested", "the object has no read, so nothing shows that the servers answer again after the faults"});
+  }
+  sessions.end(kClientEndingMax);
+  return result;
+}
+
+}  // namespace
+
+run::Plan plan_of_clients(const run::Scenario& config) {
+  return config.plan ? *config.plan : draw_plan(config.workload, run::Random(config.seed).fork(2));
+}
+
+Result<ClientRunResult, std::string> run_clients(Runtime& runtime, const run::Scenario& config, const std::string& command,
+                                                 const ClientRunHooks& hooks) {
+  try {
+    return probe_and_record(runtime, config, command, hooks);
+  } catch (const std::system_error& error) {
+    ClientRunResult result;
+    result.stopped = std::string("the recording cannot be written: ") + error.what();
+    return result;
+  }
+}
+
+Result<ClientRunResult, std::string> run_clients(const run::Scenario& config, const std::string& command, const ClientRunHooks& hooks) {
+  return run_clients(*real_runtime(""), config, command, hooks);
+}
+
+}  // namespace clio

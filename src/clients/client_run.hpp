@@ -1,0 +1,119 @@
+#pragma once
+
+#include <chrono>
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "adapters/formats/recording/recorder.hpp"
+#include "adapters/objects/object_workload.hpp"
+#include "checker/support/result.hpp"
+#include "src/clients/journal.hpp"
+#include "src/clients/overwritten.hpp"
+#include "src/run/ending.hpp"
+#include "checker/history/warning.hpp"
+#include "src/run/scenario.hpp"
+#include "src/run/time_units.hpp"
+#include "src/run/trace.hpp"
+
+namespace clio {
+
+class Runtime;
+
+/// A server's process that ended by itself, and was started again.
+struct ServerExit {
+  std::string name, title;  ///< "server", and "server of n1"
+  run::Ending ending;
+  std::optional<run::Time> at;  ///< nothing: before the first operation
+  std::string last_lines;       ///< of its output, each after a line break
+  std::size_t times = 1;        ///< how often it ended; the rest is about the first time
+
+  /// "server of n1 exited with status 1 at 1250 ms".
+  [[nodiscard]] std::string headline() const {
+    return title + " " + ending.text() + (at ? " at " + milliseconds_text(*at) : " before the first operation");
+  }
+  [[nodiscard]] std::string text() const {
+    std::string text = headline() + "; it is started again" + (times == 1 ? "" : " (the first of " + std::to_string(times) + " times)");
+    for (const char c : last_lines) text += c == '\n' ? "\n  " : std::string(1, c);
+    return text;
+  }
+};
+
+/// What a run with clients came to; the operations are in the recording.
+struct ClientRunResult {
+  std::size_t ok = 0, failed = 0, unknown = 0;
+  std::size_t processes = 0;         ///< client processes started
+  std::size_t found = 0;             ///< keys that held something before the run
+  std::int64_t values_after = 0;     ///< the values written are greater than this
+  std::vector<std::string> notes;    ///< what went wrong with clients, in order; the first kNotesMax
+  std::size_t notes_left_out = 0;
+  std::vector<std::string> events;   ///< what happened to servers that were started for the run, faults included
+  std::vector<run::Fault> faults;  ///< those that the servers met, with the times at which they really began and ended
+  run::Time ended = 0;
+  std::string stopped;               ///< what ended the run early, in words; empty: it came to its end
+  std::vector<ServerExit> exits;     ///< the earliest first
+  std::string unavailable;           ///< why the servers did not all take part again after the faults; empty: they did
+  std::vector<Warning> remarks;  ///< of the runtime, and about faults that tested nothing
+  std::vector<run::Invoked> invoked;  ///< if the hooks ask for them
+  std::vector<run::TraceEvent> trace;  ///< if the configuration asks for it; times are those of the history
+  std::map<std::string, std::size_t> reasons;  ///< how often operations were not ok, by status and reason; the first kReasonsMax reasons
+
+  static constexpr std::size_t kReasonsMax = 1000;
+  static constexpr std::size_t kNotesMax = 20;
+};
+
+/// What a run with clients needs of its caller.
+struct ClientRunHooks {
+  /// Called once every client is ready and every key has been read, before the first operation: makes the recording, whose header has what keys held.
+  /// The history begins at this moment. The recording must take its times from `clock`.
+  std::function<Recorder&(Journal::Initial initial, Journal::Clock clock)> record;
+  /// A line that a client has written to standard error, as it is: for people, once it is made harmless.
+  std::function<void(const std::string& line)> said;
+  /// What clients ask of another object than a register; null: they read, write and compare-and-set.
+  ObjectWorkload* workload = nullptr;
+  bool built_in = false;  ///< whether its object is one that Clio knows, whose operations answer as in the native format
+  /// Ends the names of all keys: what an object held before a run cannot be read, so each run has keys of its own.
+  std::string keys_end = {};
+  /// Asked again and again once all sessions have done what was planned: whether the final reads may begin. With a given schedule it is
+  /// not asked before the last fault has ended or `duration` has come.
+  std::function<bool()> healed = {};
+  /// Begins the names of all keys.
+  std::string key_prefix = {};
+  /// Called before the first operation if the run will overwrite keys that may hold somebody's data. Returns how long the run waits, so that
+  /// the user can interrupt it.
+  std::function<std::chrono::seconds(const Overwritten&)> overwrites = {};
+  /// Asked once `healed` is true: whether the store is whole again. If it is not, the closing reads are not marked final.
+  std::function<bool()> recovered = {};
+  /// How many servers answer reads at random. Final reads are repeated until each of them has answered one for every key.
+  std::size_t random_replicas = 0;
+  /// If set, it replaces the run's command: gives the command of the client that runs as this session (CLIO_SESSION).
+  std::function<std::string(std::size_t session)> command_of = {};
+  /// Variables for the clients. Unlike their command, these may hold passwords.
+  std::vector<std::pair<std::string, std::string>> environment = {};
+  /// Whether the clients are a system's program. If one exits with status 2 before the history begins, it has said why no run can be made.
+  bool of_system = false;
+  /// Gets a warning about the run.
+  std::function<void(const Warning&)> warned = {};
+  /// Whether the result lists the calls.
+  bool lists_calls = false;
+};
+
+/// The plan that run_clients() follows: the given one, or else the one that the seed draws.
+[[nodiscard]] run::Plan plan_of_clients(const run::Scenario& config);
+
+/// Runs `command` once a session and has the sessions ask for `config`'s workload over the protocol of docs/clients.md; each operation is recorded
+/// before it is sent. Before the run each session reads each key that it will ask for; these reads are not recorded,
+/// and a client is ready once it has answered one. Of other objects nothing is read before; a client is then asked whether it is ready. A client that does not answer within the deadline, ends, or answers what cannot be
+/// understood leaves its operation unknown; it is killed and, once a new one is ready, that goes on as a session of its own. SIGINT and SIGTERM stop the run.
+/// However this ends, no process is left behind. The error says why there was no run: no client could be started, or a key could not be read. Then
+/// `record` has not been called. With `config.trace` the result's trace has the invoked and completed events.
+[[nodiscard]] Result<ClientRunResult, std::string> run_clients(Runtime& runtime, const run::Scenario& config, const std::string& command,
+                                                               const ClientRunHooks& hooks);
+/// The same in real time, for clients of servers that Clio does not start.
+[[nodiscard]] Result<ClientRunResult, std::string> run_clients(const run::Scenario& config, const std::string& command, const ClientRunHooks& hooks);
+
+}  // namespace clio

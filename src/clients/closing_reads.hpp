@@ -1,0 +1,65 @@
+#pragma once
+
+#include <cstddef>
+#include <optional>
+#include <vector>
+
+#include "src/clients/client_requests.hpp"
+
+namespace clio {
+
+/// Decides which reads end a run with clients. Each session reads each key once. It reads again while a key that was updated lacks a
+/// final read. A queue is drained first. A store that has recovered gets `liveness` to answer for each such key.
+class ClosingReads {
+ public:
+  struct Read {
+    ClientRequestLine request;
+    bool final = false;  ///< whether it is marked so in the history
+  };
+
+  /// `replicas` is how many different nodes shall answer for each key; 0: one answer is enough. The run has at most `updates` updates.
+  ClosingReads(ClientRequests& requests, const run::Scenario& config, std::size_t replicas, std::size_t updates);
+
+  /// An update of the key was acknowledged.
+  void updated(std::size_t key) { keys_[key].updated = true; }
+  /// The first reads are due `when`. Unless they may be marked final, none is repeated.
+  void begin(run::Time when, bool marks_final) { last_answer_ = when, marks_final_ = marks_final; }
+  /// Until then, the reads of an updated key are repeated as long as none is answered. If no key was updated, the first stands in.
+  void await_answers(run::Time until);
+  /// A key for which answers were awaited in vain.
+  [[nodiscard]] std::optional<std::size_t> silent_key() const;
+  /// Whether answers were awaited, but the object has no operation to ask with.
+  [[nodiscard]] bool could_not_ask() const;
+
+  /// The next read of a session that has read the key `tries` times. Nothing if it is done with the key.
+  [[nodiscard]] std::optional<Read> next(run::Time now, std::size_t place, std::size_t key, int tries);
+  /// A final read was answered.
+  void read(run::Time now, std::size_t key, const std::optional<Value>& node);
+  /// A dequeue of the drain was answered; null means that the queue was empty. True if the session's tries start anew.
+  [[nodiscard]] bool dequeued(run::Time now, std::size_t key, const Value& value);
+  /// The fewest different nodes that have answered the final reads of an updated key, if that is less than `replicas`.
+  [[nodiscard]] std::optional<std::size_t> too_few_nodes() const;
+  [[nodiscard]] bool lacks_answer(std::size_t key) const { return keys_[key].updated && !keys_[key].answered; }
+
+ private:
+  struct Key {
+    bool updated = false, answered = false, drained = false;
+    bool asked = false, heard = false;  ///< by any closing read or dequeue
+    std::vector<Value> nodes;           ///< those that have answered a final read
+  };
+
+  /// Whether another final read of the key would add evidence.
+  [[nodiscard]] bool is_incomplete(std::size_t key) const;
+
+  ClientRequests& requests_;
+  std::vector<Key> keys_;
+  std::size_t replicas_;
+  std::size_t dequeues_max_;  ///< a broken queue may never get empty
+  std::size_t dequeues_ = 0;
+  run::Time silence_max_;      ///< reads are not repeated once none was answered for so long
+  run::Time last_answer_ = 0;  ///< or else when the first read was due
+  std::optional<run::Time> awaited_until_;
+  bool marks_final_ = false;
+};
+
+}  // namespace clio

@@ -1,0 +1,89 @@
+// Tested by tests/gate/maelstrom_test.cpp.
+#include "src/maelstrom/stored_record.hpp"
+
+#include <fstream>
+#include <nlohmann/json.hpp>
+
+#include "adapters/asked_durations.hpp"
+#include "adapters/formats/jepsen/dialect.hpp"
+#include "adapters/formats/jepsen/read_maps.hpp"
+#include "checker/history/duration.hpp"
+#include "src/maelstrom/run_record.hpp"
+#include "src/maelstrom/store_folder.hpp"
+
+namespace clio::maelstrom {
+namespace {
+
+/// Throws if `results` is not what analyze() makes.
+std::vector<Finding> findings_in_results(const nlohmann::json& results) {
+  std::vector<Finding> findings;
+  for (const nlohmann::json& one : results.at("findings")) {
+    findings.push_back({.part = one.at("part"),
+                        .kind = one.at("kind"),
+                        .validity = one.at("valid") == false ? Validity::invalid : Validity::unknown,
+                        .text = one.at("text"),
+                        .stricter = one.at("stricter").is_string() ? one.at("stricter").get<std::string>() : ""});
+  }
+  const bool invalid = !findings.empty() && findings.front().validity == Validity::invalid;
+  if ((results.at("valid?") == true) != findings.empty() || (results.at("valid?") == false) != invalid)
+    throw std::runtime_error("its verdict does not fit its findings");
+  return findings;
+}
+
+/// As Maelstrom counts, so that availability and messages for each operation are its figures. It works for every workload.
+void count_as_maelstrom(const jepsen::Log& log, run::Figures& figures) {
+  for (const jepsen::Recorded& operation : log.operations) {
+    const bool ok = operation.outcome == jepsen::Outcome::ok;
+    figures.add(ok ? Status::ok : operation.outcome == jepsen::Outcome::fail ? Status::fail : Status::unknown);
+    if (ok && !operation.final) figures.latencies.push_back((operation.response - operation.call) / 1000);
+  }
+}
+
+/// Unlike `clio check`, this knows the unit of the times of a very short run. Echo has no history that the checkers read.
+void add_history(const std::string& edn, const std::string& staleness, run::RunRecord& record) {
+  const std::string padded = edn + std::string(kPaddingBytes, '\0');
+  const std::string_view text(padded.data(), edn.size());
+  ReadOptions options;
+  if (!staleness.empty()) options.staleness = duration_of(staleness).value();
+  Result<jepsen::Log, std::vector<InputError>> log = jepsen::read_maps(text, edn::Syntax::edn, options);
+  if (!log) {
+    record.why_no_history = log.error().front().message;
+    return;
+  }
+  count_as_maelstrom(*log, record.figures);
+  log->time_unit = TimeUnit{.exponent = -9};
+  HistoryOrErrors history = jepsen::history_of(std::move(log).value(), text, edn::Syntax::edn, jepsen::Dialect::maelstrom, options);
+  if (history) history = with_asked_durations(std::move(history).value(), format_named("maelstrom"), options);
+  if (history)
+    record.history = std::make_shared<const History>(std::move(history).value());
+  else
+    record.why_no_history = history.error().front().message;
+}
+
+}  // namespace
+
+run::RunRecord stored_record(const std::filesystem::path& folder, const std::string& staleness) {
+  const auto damaged = [] {
+    return run::RunRecord::unfinished(run::Grade::not_run, "its history.edn, run.json or results.json is missing or damaged");
+  };
+  const Result<StoredRun, std::string> stored = read_stored_run(folder);
+  if (!stored || stored->by_maelstrom) return damaged();
+  run::RunRecord record;
+  try {
+    const nlohmann::json results = nlohmann::json::parse(std::ifstream(folder / "results.json"));
+    record = record_of({}, stored->run, findings_in_results(results));
+    if (record.why_unfinished() != nullptr) return record;
+    if (const nlohmann::json& workload = results.at("workload"); workload.contains("stable-latencies")) {
+      const nlohmann::json& quantiles = workload["stable-latencies"];
+      record.figures.stable = {.runs = 1, .median_ms = quantiles.at("0.5"), .greatest_ms = quantiles.at("1")};
+    }
+  } catch (const std::exception&) {
+    return damaged();
+  }
+  record.hash = run::hash_of(stored->run.history);
+  record.figures.messages = stored->run.traffic ? stored->run.traffic->servers.sent : 0;
+  add_history(stored->run.history, staleness, record);
+  return record;
+}
+
+}  // namespace clio::maelstrom

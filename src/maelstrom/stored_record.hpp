@@ -1,0 +1,14 @@
+#pragma once
+
+#include <filesystem>
+#include <string>
+
+#include "src/run/record.hpp"
+
+namespace clio::maelstrom {
+
+/// What the folder of a run of Clio's tells, which is all but its calls and faults. Its validity is that of results.json. `staleness` is a
+/// bound for the history, as duration_of() reads it, or empty.
+[[nodiscard]] run::RunRecord stored_record(const std::filesystem::path& folder, const std::string& staleness);
+
+}  // namespace clio::maelstrom

@@ -1,0 +1,334 @@
+// Scenarios are JSON objects; every member is known, and every value is checked where it is read.
+//
+// Tested by tests/store/record_test.cpp, scenario_files_test.cpp and scenario_steps_test.cpp.
+
+#include "src/record/scenario_file.hpp"
+
+#include <algorithm>
+
+#include "checker/history/duration.hpp"
+#include "checker/models/catalogue.hpp"
+#include "src/record/by_hand.hpp"
+#include "src/json/members.hpp"
+#include "src/servers/server_faults.hpp"
+#include "src/record/settings.hpp"
+#include "src/store/hand/hand_run.hpp"
+
+namespace clio {
+namespace {
+
+using OrderedJson = nlohmann::ordered_json;
+
+constexpr std::int64_t kLongest = 3600 * store::kSecond;
+
+void read_settings(const OrderedJson& json, store::RunConfig& config) {
+  Members members(json, "settings");
+  // In the table's order: the protocol first, for it decides the defaults of the others.
+  for (const Setting& setting : settings()) {
+    const OrderedJson* value = members.find(std::string(setting.name));
+    const std::string where = members.path(std::string(setting.name));
+    if (value == nullptr && setting.name == "protocol") throw WrongMember{where + " is missing"};
+    if (value == nullptr) continue;
+    if (const auto wrong = setting.set(config, setting_text(*value, where))) expected(where, *value, *wrong);
+  }
+  members.nothing_else();
+  if (const auto wrong = contradiction_in(config)) throw WrongMember{"settings: " + *wrong};
+}
+
+bool means_something_to_servers(std::string_view setting) {
+  const auto among = [&](const auto& names) { return std::find(names.begin(), names.end(), setting) != names.end(); };
+  return among(kClientSettings) || among(kServerSettings);
+}
+
+void read_settings_of_servers(const OrderedJson& json, store::RunConfig& config, RuntimeKind runtime) {
+  Members members(json, "settings");
+  for (const Setting& setting : settings()) {
+    const OrderedJson* value = members.find(std::string(setting.name));
+    const std::string where = members.path(std::string(setting.name));
+    if (value == nullptr) continue;
+    if (!means_something_to_servers(setting.name)) throw WrongMember{where + " is about the included store, and means nothing with --server or --system"};
+    if (setting.name == "faults") {
+      const Result<run::Faults, std::string> faults = faults_of_servers(setting_text(*value, where), runtime);
+      if (!faults) throw WrongMember{where + ": " + faults.error()};
+      config.faults = *faults;
+    } else if (const auto wrong = setting.set(config, setting_text(*value, where))) {
+      expected(where, *value, *wrong);
+    }
+  }
+  members.nothing_else();
+}
+
+/// An operation in the clients' protocol. One without a key gets `key`.
+Value operation_in(OrderedJson json, const std::string& where, run::Key key) {
+  const bool named = json.is_object() && json.contains("op") && json["op"].is_string();
+  if (!named || json["op"] == "txn" || json["op"] == "ready" || json.contains("id") || json.contains("txn"))
+    expected(where, json, R"(an operation without an id, such as {"op": "append", "key": "k0", "value": 1})");
+  if (!json.contains("key")) json["key"] = "k" + std::to_string(key);
+  if (!json["key"].is_string()) expected(where + ".key", json["key"], "the name of a key, such as \"k0\"");
+  return value_in(json, where);
+}
+
+Value request_in(const OrderedJson& json, const std::string& where, run::Key key) {
+  if (!json.is_object() || json.value("op", OrderedJson()) != "txn") return operation_in(json, where, key);
+  Members members(json, where);
+  (void)members.find("op");
+  const OrderedJson& given = members.required("txn");
+  members.nothing_else();
+  if (!given.is_array() || given.empty()) expected(members.path("txn"), given, "an array of at least one operation");
+  Value::Array steps;
+  for (const OrderedJson& step : given) steps.push_back(operation_in(step, members.path("txn") + "[" + std::to_string(steps.size()) + "]", key));
+  return Value::object({{"op", "txn"}, {"txn", std::move(steps)}});
+}
+
+void read_plan(const OrderedJson& json, store::RunConfig& config) {
+  if (!json.is_array()) expected("plan", json, "an array of operations");
+  run::Plan& plan = config.plan.emplace();
+  std::int64_t most = 0;
+  for (std::size_t i = 0; i < json.size(); ++i) {
+    Members members(json[i], "plan[" + std::to_string(i) + "]");
+    run::Call& call = plan.emplace_back();
+    call.session = static_cast<std::size_t>(members.number("session", 0, static_cast<std::int64_t>(config.workload.sessions) - 1));
+    const OrderedJson* const request = config.protocol == nullptr ? members.find("request") : nullptr;
+    if (request != nullptr && members.find("op") != nullptr) throw WrongMember{members.path("op") + " and " + members.path("request") + " exclude each other"};
+    if (request == nullptr && !config.workload.object.empty() && members.find("op") == nullptr) throw WrongMember{members.path("request") + " is missing"};
+    call.operation = request != nullptr ? run::Operation::write : members.choice("op", std::array{run::Operation::read, run::Operation::write, run::Operation::cas});
+    call.key = static_cast<run::Key>(members.number("key", 0, static_cast<std::int64_t>(config.workload.keys) - 1, 0));
+    call.at = members.number("at", 0, kLongest, 0);
+    call.think = members.number("think", 0, kLongest, 0);
+    if (request != nullptr) {
+      call.request = request_in(*request, members.path("request"), call.key);
+      call.adapts = call.steps() == nullptr && members.truth("adapts", false);
+    }
+    if (request != nullptr ? call.adapts : call.operation != run::Operation::read) call.value = members.number("value", 1, std::numeric_limits<std::int64_t>::max(), most + 1);
+    most = std::max(most, call.value);
+    members.nothing_else();
+  }
+}
+
+store::NodeSet node_set(const OrderedJson& json, const std::string& where, std::size_t nodes) {
+  store::NodeSet set;
+  if (!json.is_array()) expected(where, json, "an array of nodes");
+  for (const OrderedJson& node : json) {
+    if (!node.is_number_integer() || node.get<std::int64_t>() < 0 || node.get<std::int64_t>() >= static_cast<std::int64_t>(nodes))
+      expected(where, node, "nodes from 0 to " + std::to_string(nodes - 1));
+    set.insert(store::node_at(node.get<std::size_t>()));
+  }
+  return set;
+}
+
+void read_schedule(const OrderedJson& json, store::RunConfig& config) {
+  const bool servers = config.protocol == nullptr;
+  if (!json.is_array()) expected("schedule", json, "an array of faults");
+  // A single server is cut off from its clients, which count as node 1.
+  const std::size_t reachable = config.nodes + ((servers ? config.nodes == 1 : config.protocol->managed) ? 1 : 0);
+  std::vector<run::Fault> schedule;
+  for (std::size_t i = 0; i < json.size(); ++i) {
+    using Kind = run::Fault::Kind;
+    using run::Cut;
+    const std::string where = "schedule[" + std::to_string(i) + "]";
+    Members members(json[i], where);
+    run::Fault fault;
+    constexpr std::array kOfStore{Kind::partition, Kind::clog, Kind::crash, Kind::pause, Kind::slow, Kind::replace, Kind::leave, Kind::join, Kind::hold};
+    constexpr std::array kOfServers{Kind::partition, Kind::clog, Kind::crash, Kind::pause, Kind::replace, Kind::hold, Kind::reset, Kind::clock};
+    fault.kind = servers ? members.choice("fault", kOfServers) : members.choice("fault", kOfStore);
+    fault.at = members.number("at", 0, kLongest);
+    if (fault.kind == Kind::reset) fault.until = members.number("until", fault.at, kLongest + 1, fault.at + 1);
+    else fault.until = fault.kind == Kind::join ? fault.at + 1 : members.number("until", fault.at + 1, kLongest);
+    if ((fault.kind == Kind::leave || fault.kind == Kind::join) && !config.protocol->managed) {
+      throw WrongMember{where + ".fault is \"" + std::string(name_of(fault.kind)) + "\", but " + std::string(config.protocol->id) + " has no manager to ask"};
+    }
+    const bool several = fault.kind == Kind::partition || fault.kind == Kind::hold;
+    if (fault.kind == Kind::partition) fault.cut = members.choice("cut", std::array{Cut::symmetric, Cut::one_way, Cut::bridge, Cut::ring, Cut::flapping}, std::optional(Cut::symmetric));
+    if (fault.kind != Kind::partition || fault.cut == Cut::bridge) {
+      const bool of_the_network = fault.kind == Kind::hold || fault.kind == Kind::clog || fault.kind == Kind::partition;
+      const auto last = static_cast<std::int64_t>(of_the_network ? reachable : config.nodes) - 1;
+      fault.nodes = {store::node_at(static_cast<std::size_t>(members.number("node", 0, last)))};
+    }
+    if (several && fault.cut != Cut::ring) {
+      const OrderedJson* side = members.find("side");
+      if (side == nullptr) throw WrongMember{where + ".side is missing"};
+      fault.side = node_set(*side, where + ".side", reachable);
+    }
+    if (fault.kind == Kind::clog || fault.kind == Kind::slow || fault.kind == Kind::hold || fault.cut == Cut::flapping) fault.amount = members.number("amount", 1, kLongest);
+    if (fault.kind == Kind::clock) fault.amount = members.number("amount", -kLongest, kLongest);
+    if (fault.kind == Kind::crash) fault.torn = members.truth("torn", false);
+    members.nothing_else();
+    schedule.push_back(fault);
+  }
+  std::stable_sort(schedule.begin(), schedule.end(), [](const run::Fault& a, const run::Fault& b) { return a.at < b.at; });
+  config.schedule = std::move(schedule);
+}
+
+std::string place_of_step(std::size_t i) { return "steps[" + std::to_string(i) + "]"; }
+
+std::vector<store::Step> steps_in(const OrderedJson& json) {
+  if (!json.is_array()) expected("steps", json, "an array of steps, such as \"read c0 n0\"");
+  if (json.size() > store::kHandStepsMax) throw WrongMember{"steps has " + std::to_string(json.size()) + " steps; expected at most " + std::to_string(store::kHandStepsMax)};
+  std::vector<store::Step> steps;
+  for (std::size_t i = 0; i < json.size(); ++i) {
+    const std::optional<store::Step> step = json[i].is_string() ? store::step_in(json[i].get<std::string>()) : std::nullopt;
+    if (!step) expected(place_of_step(i), json[i], "a step such as " + std::string(store::kStepForms));
+    steps.push_back(*step);
+  }
+  return steps;
+}
+
+/// Reads a run by hand, and tries each of its steps. The settings have been read.
+void read_steps(const OrderedJson& json, Members& members, ScenarioFile& scenario) {
+  store::RunConfig& config = scenario.config;
+  if (config.protocol == nullptr) throw WrongMember{"steps is about the included store, and means nothing with --server or --system"};
+  for (const std::string timed : {"plan", "schedule"}) {
+    if (members.find(timed) != nullptr) throw WrongMember{"steps and " + timed + " exclude each other: the steps say all that happens"};
+  }
+  Members given(members.required("settings"), "settings");
+  for (const Setting& setting : settings()) {
+    const std::string name(setting.name);
+    if (given.find(name) != nullptr && !means_something_by_hand(name))
+      throw WrongMember{given.path(name) + " means nothing with steps; a run by hand takes " + joined(kHandSettings, ", ")};
+  }
+  std::vector<store::Step> steps = steps_in(json);
+  if (given.find("clients") == nullptr) {
+    std::size_t clients = 3;
+    for (const store::Step& step : steps) clients = std::max<std::size_t>(clients, store::index(step.client) + 1);
+    config.workload.sessions = std::min(clients, store::kHandClientsMax);
+  }
+  config = for_run_by_hand(config);
+  if (const std::string wrong = store::HandRun::refusal(config); !wrong.empty()) throw WrongMember{"settings: " + wrong};
+  store::HandRun run(config);
+  for (std::size_t i = 0; i < steps.size(); ++i) {
+    if (const std::string wrong = run.take(steps[i]); !wrong.empty()) throw WrongMember{place_of_step(i) + " is " + shown(json[i]) + ", but " + wrong};
+  }
+  scenario.steps = std::move(steps);
+}
+
+void read_expectations(const OrderedJson& json, ScenarioFile& scenario) {
+  Members members(json, "expect");
+  for (const auto& [name, value] : json.items()) {
+    if (name == "available" || name == "invariants") continue;
+    if (model_named(name) == nullptr) throw WrongMember{"expect." + name + " is no model"};
+    scenario.expect.emplace_back(name, members.truth(name, true));
+  }
+  scenario.available = members.truth("available", true);
+  scenario.invariants = members.truth("invariants", true);
+  scenario.config.stop_when_broken = scenario.invariants;
+}
+
+void read_staleness(Members& members, ScenarioFile& scenario) {
+  scenario.staleness = members.text("staleness");
+  const bool needed = std::any_of(scenario.expect.begin(), scenario.expect.end(), [](const auto& one) { return one.first == kBoundedStaleness.id; });
+  if (scenario.staleness.empty() && needed) throw WrongMember{"staleness is missing; expected the bound of bounded-staleness, such as \"50ms\""};
+  const Result<Duration, std::string> bound = duration_of(scenario.staleness);
+  if (!scenario.staleness.empty() && !(bound && bound->in_seconds)) expected("staleness", scenario.staleness, "a duration with its unit, such as \"50ms\"");
+}
+
+void write_settings(const store::RunConfig& config, OrderedJson& json) {
+  const store::RunConfig usual = config.protocol != nullptr ? default_config(*config.protocol) : default_system_config();
+  for (const Setting& setting : settings()) {
+    if (config.protocol == nullptr && !means_something_to_servers(setting.name)) continue;
+    const std::string value = setting.get(config);
+    if (setting.name == "protocol" || setting.name == "seed" || value != setting.get(usual)) json["settings"][std::string(setting.name)] = value;
+  }
+}
+
+/// Laid out for people: one member a line, and one operation, fault or step a line.
+std::string lines_of(const OrderedJson& json) {
+  std::string text = "{";
+  const char* separator = "\n";
+  for (const auto& [name, value] : json.items()) {
+    text += separator + ("  " + OrderedJson(name).dump()) + ": ";
+    if (value.is_array() && !value.empty()) {
+      const char* comma = "[\n";
+      for (const OrderedJson& element : value) {
+        (text += comma) += "    " + element.dump(-1, ' ', false, OrderedJson::error_handler_t::replace);
+        comma = ",\n";
+      }
+      text += "\n  ]";
+    } else {
+      text += value.dump(-1, ' ', false, OrderedJson::error_handler_t::replace);
+    }
+    separator = ",\n";
+  }
+  return text + "\n}\n";
+}
+
+Result<ScenarioFile, std::string> scenario_in(std::string_view text, std::optional<RuntimeKind> servers) {
+  ScenarioFile scenario;
+  if (servers) scenario.config = default_system_config();
+  try {
+    const OrderedJson json = parsed(text);
+    Members members(json, "", "the scenario");
+    scenario.name = members.text("name");
+    scenario.about = members.text("about");
+    const OrderedJson* wanted = members.find("settings");
+    if (wanted == nullptr && !servers) throw WrongMember{"settings is missing"};
+    if (!servers) read_settings(*wanted, scenario.config);
+    else if (wanted != nullptr) read_settings_of_servers(*wanted, scenario.config, *servers);
+    if (const OrderedJson* steps = members.find("steps")) read_steps(*steps, members, scenario);
+    if (const OrderedJson* plan = members.find("plan")) read_plan(*plan, scenario.config);
+    if (const OrderedJson* schedule = members.find("schedule")) read_schedule(*schedule, scenario.config);
+    if (const auto wrong = servers ? beyond_runtime(scenario.config, *servers) : std::nullopt) throw WrongMember{"schedule: " + *wrong};
+    if (const OrderedJson* expect = members.find("expect")) read_expectations(*expect, scenario);
+    read_staleness(members, scenario);
+    members.nothing_else();
+  } catch (const WrongMember& wrong) {
+    return Unexpected(wrong.message);
+  }
+  return scenario;
+}
+
+}  // namespace
+
+Result<ScenarioFile, std::string> read_scenario(std::string_view text) { return scenario_in(text, std::nullopt); }
+
+Result<ScenarioFile, std::string> read_scenario_of_servers(std::string_view text, RuntimeKind runtime) { return scenario_in(text, runtime); }
+
+std::string scenario_json(const ScenarioFile& scenario) {
+  const store::RunConfig& config = scenario.config;
+  OrderedJson json;
+  if (!scenario.name.empty()) json["name"] = scenario.name;
+  if (!scenario.about.empty()) json["about"] = scenario.about;
+  if (scenario.steps) {
+    for (const auto& [name, value] : settings_by_hand(config)) json["settings"][name] = value;
+    json["steps"] = OrderedJson::array();
+    for (const store::Step& step : *scenario.steps) json["steps"].push_back(store::text_of(step));
+  } else {
+    write_settings(config, json);
+  }
+  if (config.plan) {
+    json["plan"] = OrderedJson::array();
+    for (const run::Call& call : *config.plan) {
+      OrderedJson one{{"session", call.session}};
+      if (call.request.is_null()) one["op"] = name_of(call.operation);
+      if (call.steps() == nullptr) one["key"] = call.key;
+      if (call.request.is_null() ? call.operation != run::Operation::read : call.adapts) one["value"] = call.value;
+      if (call.at != 0) one["at"] = call.at;
+      if (call.think != 0) one["think"] = call.think;
+      if (!call.request.is_null()) one["request"] = parsed(call.request.to_json());
+      if (call.adapts) one["adapts"] = true;
+      json["plan"].push_back(std::move(one));
+    }
+  }
+  if (config.schedule) {
+    json["schedule"] = OrderedJson::array();
+    for (const run::Fault& fault : *config.schedule) {
+      OrderedJson one{{"fault", name_of(fault.kind)}, {"at", fault.at}, {"until", fault.until}};
+      const bool partition = fault.kind == run::Fault::Kind::partition;
+      if (partition) one["cut"] = name_of(fault.cut);
+      if (!partition || fault.cut == run::Cut::bridge) one["node"] = store::index(fault.node());
+      if (!fault.side.empty() && !(partition && fault.cut == run::Cut::ring)) {
+        one["side"] = OrderedJson::array();
+        for (const store::Node node : fault.side) one["side"].push_back(store::index(node));
+      }
+      if ((fault.amount != 0 || fault.kind == run::Fault::Kind::clock) && (!partition || fault.cut == run::Cut::flapping)) one["amount"] = fault.amount;
+      if (fault.torn) one["torn"] = true;
+      json["schedule"].push_back(std::move(one));
+    }
+  }
+  if (!scenario.staleness.empty()) json["staleness"] = scenario.staleness;
+  for (const auto& [model, holds] : scenario.expect) json["expect"][model] = holds;
+  if (!scenario.available) json["expect"]["available"] = false;
+  if (!scenario.invariants) json["expect"]["invariants"] = false;
+  return lines_of(json);
+}
+
+}  // namespace clio

@@ -1,0 +1,88 @@
+// Faults in words. Tested by tests/store/simulation_test.cpp and record_test.cpp.
+#include "src/run/fault.hpp"
+
+#include <algorithm>
+#include <cstdlib>
+
+#include "src/run/time_units.hpp"
+
+namespace clio::run {
+namespace {
+
+std::string node_set_text(NodeSet set) {
+  std::string text = "{";
+  for (const Node node : set) text += (text.back() == '{' ? "" : ",") + node_name(node);
+  return text + "}";
+}
+
+/// `hold_unit` follows the delay of a hold, and `jump` says how far a clock moves.
+std::string fault_label(const Fault& fault, const char* hold_unit, const std::string& jump) {
+  std::string text(name_of(fault.kind));
+  const std::string node = node_name(fault.node());
+  if (fault.kind == Fault::Kind::partition) {
+    text += " (" + std::string(name_of(fault.cut)) + ")";
+    if (fault.cut != Cut::ring) text += " " + node_set_text(fault.side);
+    return fault.cut == Cut::bridge ? text + " around " + node : text;
+  }
+  if (fault.kind == Fault::Kind::hold)
+    return text + " by " + std::to_string(fault.amount) + hold_unit + " what " + node + " sends to " + node_set_text(fault.side);
+  text += " of " + node;
+  return fault.kind == Fault::Kind::clock ? text + (fault.amount < 0 ? " behind by " : " ahead by ") + jump : text;
+}
+
+}  // namespace
+
+std::string_view name_of(Fault::Kind kind) {
+  switch (kind) {
+    case Fault::Kind::partition: return "partition";
+    case Fault::Kind::clog: return "clog";
+    case Fault::Kind::crash: return "crash";
+    case Fault::Kind::pause: return "pause";
+    case Fault::Kind::slow: return "slow";
+    case Fault::Kind::replace: return "replace";
+    case Fault::Kind::leave: return "leave";
+    case Fault::Kind::join: return "join";
+    case Fault::Kind::hold: return "hold";
+    case Fault::Kind::reset: return "reset";
+    case Fault::Kind::clock: return "clock";
+    case Fault::Kind::loss: return "loss";
+    case Fault::Kind::duplication: return "duplication";
+  }
+  return "";
+}
+
+std::string_view name_of(Cut cut) {
+  switch (cut) {
+    case Cut::symmetric: return "symmetric";
+    case Cut::one_way: return "one-way";
+    case Cut::bridge: return "bridge";
+    case Cut::ring: return "ring";
+    case Cut::flapping: return "flapping";
+  }
+  return "";
+}
+
+std::string text_of(const Fault& fault) {
+  const std::string label = fault_label(fault, "", std::to_string(std::abs(fault.amount)));
+  if (fault.is_instant()) return label + " at " + std::to_string(fault.at);
+  return label + " from " + std::to_string(fault.at) + " to " + std::to_string(fault.until);
+}
+
+std::string label_of(const Fault& fault) { return fault_label(fault, "", milliseconds_text(std::abs(fault.amount))); }
+
+std::string fault_in_words(const Fault& fault) {
+  const std::string label = fault_label(fault, " us", milliseconds_text(std::abs(fault.amount)));
+  if (fault.is_instant()) return label + " at " + milliseconds_text(fault.at);
+  return label + " from " + milliseconds_text(fault.at) + " to " + milliseconds_text(fault.until);
+}
+
+Fault::Links links_of_node(Node node, std::size_t nodes) {
+  Fault::Links links;
+  for (std::size_t other = 0; other < nodes; ++other) {
+    if (node_at(other) != node) links.insert(links.end(), {{node, node_at(other)}, {node_at(other), node}});
+  }
+  std::sort(links.begin(), links.end());
+  return links;
+}
+
+}  // namespace clio::run

@@ -1,0 +1,71 @@
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "src/run/ids.hpp"
+
+namespace clio::run {
+
+/// How a partition cuts the network.
+enum class Cut : std::uint8_t {
+  symmetric,  ///< between `side` and the rest, both ways
+  one_way,    ///< what `side` sends to the rest is lost
+  bridge,     ///< between `side` and the rest, but the fault's node reaches everybody
+  ring,       ///< each node reaches only its nearest neighbours in a ring, as many as make a majority with itself
+  flapping    ///< symmetric, on and off
+};
+
+/// One thing that goes wrong for a while. No subject has all kinds; its reader of scenarios says which it has.
+struct Fault {
+  enum class Kind : std::uint8_t {
+    partition,
+    clog,
+    crash,
+    pause,
+    slow,
+    replace,     ///< a crash after which the disk is empty
+    leave,       ///< the node asks to leave, and to join again at `until`
+    join,        ///< the node is a spare from the run's beginning and asks to join at `at` (never drawn)
+    hold,        ///< what the node sends to `side` takes `amount` longer (never drawn: scenarios and replays use it)
+    reset,       ///< the node's connections are reset at `at`
+    clock,       ///< the node's wall clock is ahead by `amount`, which may be negative
+    loss,        ///< `ratio` of the messages between nodes are lost
+    duplication  ///< `ratio` of them arrive twice
+  };
+  /// Senders and receivers, sorted.
+  using Links = std::vector<std::pair<Node, Node>>;
+
+  Kind kind = Kind::crash;
+  Time at = 0, until = 0;        ///< `until` is when it heals, such as the restart of a crash
+  std::vector<Node> nodes = {};  ///< those that it hits; of a partition, the bridge
+  NodeSet side = {};             ///< of a partition; of hold, the receivers
+  Cut cut = Cut::symmetric;
+  Time amount = 0;     ///< of clog and hold, the delay; of slow, a step's time; of a flapping partition, the period
+  bool torn = false;   ///< of a crash: part of what was being written is there
+  Links blocked = {};  ///< of a partition of Maelstrom's nodes, instead of `side` and `cut`
+  double ratio = 0;
+
+  /// The first of `nodes`, or kNobody.
+  [[nodiscard]] Node node() const { return nodes.empty() ? kNobody : nodes.front(); }
+  /// Whether it happens at `at` and does not last.
+  [[nodiscard]] bool is_instant() const { return kind == Kind::join || kind == Kind::reset; }
+  friend bool operator==(const Fault&, const Fault&) = default;
+};
+
+[[nodiscard]] std::string_view name_of(Fault::Kind kind);
+[[nodiscard]] std::string_view name_of(Cut cut);
+/// For traces: "partition (one-way) {n0,n1} from 120000 to 270000".
+[[nodiscard]] std::string text_of(const Fault& fault);
+/// For annotations, without its times: "crash of n0".
+[[nodiscard]] std::string label_of(const Fault& fault);
+/// For people: "crash of n0 from 191 ms to 422 ms".
+[[nodiscard]] std::string fault_in_words(const Fault& fault);
+
+/// The links that cut one node off.
+[[nodiscard]] Fault::Links links_of_node(Node node, std::size_t nodes);
+
+}  // namespace clio::run

@@ -1,0 +1,52 @@
+#include "src/run/fault_runner.hpp"
+
+namespace clio::run {
+
+void FaultRunner::begin(std::size_t number) {
+  if (!healed_) carry_out(number, true);
+}
+
+void FaultRunner::end(std::size_t number) {
+  if (active_[number]) carry_out(number, false);
+}
+
+void FaultRunner::heal() {
+  for (std::size_t i = 0; i < active_.size(); ++i) end(i);
+  network_.heal();
+  healed_ = true;
+}
+
+void FaultRunner::carry_out(std::size_t number, bool begins) {
+  const Fault& fault = schedule_[number];
+  active_[number] = begins;
+  nodes_.announce(fault, begins);
+  const bool of_links = fault.kind == Fault::Kind::partition || fault.kind == Fault::Kind::clog || fault.kind == Fault::Kind::hold ||
+                        fault.kind == Fault::Kind::loss || fault.kind == Fault::Kind::duplication;
+  if (of_links) return begins ? network_.begin(fault) : network_.end(fault);
+  for (const Node node : fault.nodes) hit(node, number, begins);
+}
+
+void FaultRunner::hit(Node node, std::size_t number, bool begins) {
+  const Fault& fault = schedule_[number];
+  switch (fault.kind) {
+    case Fault::Kind::crash:
+    case Fault::Kind::replace: return begins ? nodes_.crash(node, fault, number) : nodes_.restart(node);
+    case Fault::Kind::pause: return nodes_.set_paused(node, begins);
+    case Fault::Kind::slow: return nodes_.set_slow(node, begins ? fault.amount : 0);
+    case Fault::Kind::leave: return nodes_.set_member(node, !begins);
+    case Fault::Kind::clock: return nodes_.move_clock(node, begins ? fault.amount : -fault.amount);
+    case Fault::Kind::join:
+      if (begins) nodes_.set_member(node, true);
+      return;
+    case Fault::Kind::reset:
+      if (begins) nodes_.reset_connections(node);
+      return;
+    case Fault::Kind::partition:
+    case Fault::Kind::clog:
+    case Fault::Kind::hold:
+    case Fault::Kind::loss:
+    case Fault::Kind::duplication: return;
+  }
+}
+
+}  // namespace clio::run

@@ -1,0 +1,69 @@
+#pragma once
+
+#include <cstddef>
+#include <vector>
+
+#include "src/run/fault.hpp"
+
+namespace clio::run {
+
+/// Carries out a schedule of faults. The caller keeps the time, and calls begin() and end() when they are due.
+class FaultRunner {
+ public:
+  /// What faults do to messages.
+  class Links {
+   public:
+    /// The fault is borrowed until it ends.
+    virtual void begin(const Fault& fault) = 0;
+    virtual void end(const Fault& fault) = 0;
+    /// Ends what happens to single messages by chance.
+    virtual void heal() {}
+
+   protected:
+    ~Links() = default;
+  };
+
+  /// What faults do to nodes.
+  class Nodes {
+   public:
+    /// Before a fault begins or ends.
+    virtual void announce(const Fault& fault, bool begins) = 0;
+    /// `number` is the fault's place in the schedule. Kind::replace also empties the disk.
+    virtual void crash(Node node, const Fault& fault, std::size_t number) = 0;
+    virtual void restart(Node node) = 0;
+    virtual void set_paused(Node node, bool paused) = 0;
+    /// Each step takes so long; 0 ends that. A real process cannot be slower than by standing still.
+    virtual void set_slow(Node node, Time step) { set_paused(node, step != 0); }
+    /// These are not drawn for nodes that lack them.
+    virtual void set_member(Node /*node*/, bool /*member*/) {}
+    virtual void reset_connections(Node /*node*/) {}
+    virtual void move_clock(Node /*node*/, Time /*by*/) {}
+
+   protected:
+    ~Nodes() = default;
+  };
+
+  /// All three are borrowed.
+  FaultRunner(const std::vector<Fault>& schedule, Links& network, Nodes& nodes)
+      : schedule_(schedule), network_(network), nodes_(nodes), active_(schedule.size()) {}
+
+  /// Does nothing once everything has healed.
+  void begin(std::size_t number);
+  /// Does nothing unless the fault is under way.
+  void end(std::size_t number);
+  /// Ends all faults for good, and those of single messages too.
+  void heal();
+  [[nodiscard]] bool healed() const { return healed_; }
+
+ private:
+  void carry_out(std::size_t number, bool begins);
+  void hit(Node node, std::size_t number, bool begins);
+
+  const std::vector<Fault>& schedule_;
+  Links& network_;
+  Nodes& nodes_;
+  std::vector<bool> active_;
+  bool healed_ = false;
+};
+
+}  // namespace clio::run

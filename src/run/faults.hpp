@@ -1,0 +1,63 @@
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "src/run/fault.hpp"
+#include "src/run/random.hpp"
+
+namespace clio::run {
+
+/// What goes wrong in a run, and how often: named ratios of messages, and mean intervals of what happens now and then (0: never).
+/// All times in microseconds.
+struct Faults {
+  // Every message.
+  Time delay_min = 200;         ///< the least that a message takes
+  Time delay_mean = 300;        ///< and on average as much more
+  Time far_min = 0, far_mean = 0;  ///< likewise, on top, for messages from one place to another: each node is a place, with the sessions beside it
+  double loss = 0;              ///< of messages between nodes, and between clients and nodes
+  double duplication = 0;
+  double reordering = 0;        ///< of messages that are held back by up to `reordering_max`
+  Time reordering_max = 20 * kMillisecond;
+  // The network, now and then.
+  Time partition_every = 0, partition_for = 150 * kMillisecond;
+  Time clog_every = 0, clog_for = 100 * kMillisecond;   ///< one node's links become slow
+  Time clog_delay = 40 * kMillisecond;                  ///< by up to this much
+  // Nodes.
+  Time crash_every = 0, crash_for = 150 * kMillisecond; ///< fail-stop, then a restart from what is durable
+  Time pause_every = 0, pause_for = 100 * kMillisecond; ///< the process stands still, then goes on
+  Time slow_every = 0, slow_for = 200 * kMillisecond;   ///< each step takes `slow_step`
+  Time slow_step = 2 * kMillisecond;
+  Time replace_every = 0, replace_for = 250 * kMillisecond;  ///< a node leaves and comes back with an empty disk (only where a manager lets it join)
+  Time leave_every = 0, leave_for = 300 * kMillisecond;      ///< a node asks to leave, and later to join again (only where there is a manager to ask)
+  Time skew_max = 0;            ///< clocks start up to this far apart
+  std::uint32_t drift_ppm = 0;  ///< and run up to this much fast or slow, parts per million
+  // Disks.
+  Time sync = 100;              ///< making a record durable takes about this long
+  double torn = 0;              ///< of crashes during a sync: part of what was being written is there; else none of it
+  // Only for other people's servers (src/servers/server_faults.hpp).
+  Time reset_every = 0;                        ///< a node's connections are reset
+  Time clock_every = 0, clock_for = 0;         ///< a node's wall clock jumps, and later jumps back
+  Time clock_jump = 0;                         ///< by up to this much, forward or back
+  std::uint32_t down_max = 0;                  ///< how many nodes may be down at a time; 0: a minority
+  std::uint32_t forgets = 0;                   ///< 1: a crash forgets what was written and not synced
+
+  friend bool operator==(const Faults&, const Faults&) = default;
+};
+
+/// The kinds of faults that `--faults` names.
+[[nodiscard]] std::vector<std::string_view> fault_names();
+/// "none", or items separated by commas: "all", the name of a kind, or a member and its value ("loss=0.05"). Without a value where an item is
+/// none of these (then `unknown` names it).
+[[nodiscard]] std::optional<Faults> faults_named(std::string_view list, std::string* unknown = nullptr);
+/// The members that differ from no faults, as faults_named() reads them: "loss=0.02,crash_every=600000".
+[[nodiscard]] std::string text_of(const Faults& faults);
+
+/// Draws what goes wrong from 0 to `duration`; everything has healed by then. `nodes` replicas may crash; `reachable` nodes (the manager
+/// included) may be cut off. Sorted by `at`. At most a minority of the replicas is down at a time, and at most a minority ever loses its disk.
+[[nodiscard]] std::vector<Fault> draw_schedule(const Faults& faults, std::size_t nodes, std::size_t reachable, bool managed, Time duration, Random random);
+
+}  // namespace clio::run

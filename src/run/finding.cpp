@@ -1,0 +1,35 @@
+// The names of findings: in results, reports and folders.
+//
+// Tested by tests/gate/result_test.cpp.
+
+#include "src/run/finding.hpp"
+
+namespace clio::run {
+
+std::string_view name_of(Grade grade) {
+  switch (grade) {
+    case Grade::passed: return "passed";
+    case Grade::violated: return "violated";
+    case Grade::invariant_broken: return "invariant-broken";
+    case Grade::server_exited: return "server-exited";
+    case Grade::invalid: return "invalid";
+    case Grade::not_available: return "not-available";
+    case Grade::undecided: return "undecided";
+    case Grade::nothing_done: return "nothing-done";
+    case Grade::not_the_same: return "not-the-same";
+    case Grade::cut_short: return "cut-short";
+    case Grade::not_run: return "not-run";
+  }
+  return {};
+}
+
+std::optional<Grade> grade_named(std::string_view name) {
+  for (const Grade grade :
+       {Grade::passed, Grade::violated, Grade::invariant_broken, Grade::server_exited, Grade::invalid, Grade::not_available,
+        Grade::undecided, Grade::nothing_done, Grade::not_the_same, Grade::cut_short, Grade::not_run}) {
+    if (name_of(grade) == name) return grade;
+  }
+  return std::nullopt;
+}
+
+}  // namespace clio::run

@@ -1,0 +1,58 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "src/run/ending.hpp"
+#include "src/run/ids.hpp"
+
+namespace clio::run {
+
+/// Why a run does not count as passed. Everything but `passed` fails the gate.
+enum class Grade : std::uint8_t {
+  passed,
+  violated,          ///< a model that the subject keeps is violated
+  invariant_broken,  ///< the protocol's own assertion failed
+  server_exited,     ///< a server that was started for the run ended by itself
+  invalid,           ///< `clio maelstrom test` finds the run invalid
+  not_available,     ///< not everything was answered once faults had healed
+  undecided,         ///< a model could not be decided within the limits
+  nothing_done,      ///< no operation succeeded, or only reads did
+  not_the_same,      ///< the same seed gave another run
+  cut_short,         ///< a command, client or process run past its limit
+  not_run,           ///< the command failed, or wrote nothing that can be read
+};
+[[nodiscard]] std::string_view name_of(Grade grade);
+/// The inverse; nothing where no finding is called so.
+[[nodiscard]] std::optional<Grade> grade_named(std::string_view name);
+
+/// One thing that is wrong with a run. Two runs fail alike if they have findings with the same grade and code.
+struct Finding {
+  /// What a smaller run must keep. Some findings are easy to get for a trivial reason: a lone cas never succeeds, and neither does a write
+  /// before the first election.
+  enum class Keeps : std::uint8_t {
+    nothing,
+    its_call,  ///< the only one of `calls`, with its time and its outcome
+    all_calls  ///< the finding is about a share of them
+  };
+
+  Grade grade = Grade::violated;
+  std::string code = {};                ///< of a violation, the model's id
+  std::string what = {};                ///< one sentence, without its full stop
+  std::string output = {};              ///< the last lines of the program in question, printable
+  std::optional<Ending> ending = {};    ///< of a server that exited
+  std::string model = {};               ///< the id of the model whose verdict it is, if there is one
+  std::string remark = {};              ///< a sentence that helps to read it
+  std::vector<std::size_t> calls = {};  ///< those that it is about, as places in RunRecord::invoked
+  std::optional<Time> at = {};          ///< when it showed; nothing if that is not known, or after the faults had healed
+  Keeps keeps = Keeps::nothing;
+};
+
+/// The code of a run that ended before its first call.
+inline constexpr const char* kNotBegun = "not-begun";
+
+}  // namespace clio::run

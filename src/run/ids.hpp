@@ -1,0 +1,97 @@
+#pragma once
+
+#include <bit>
+#include <compare>
+#include <cstddef>
+#include <cstdint>
+#include <limits>
+#include <string>
+#include <string_view>
+
+namespace clio::run {
+
+/// Microseconds. Absolute times count from the start of a run (simulator) or from an arbitrary point of a monotonic clock (TCP runtime).
+using Time = std::int64_t;
+inline constexpr Time kMillisecond = 1000, kSecond = 1'000'000;
+/// Before everything, on any clock (which may start below 0), with room to add intervals.
+inline constexpr Time kLongAgo = std::numeric_limits<Time>::min() / 4;
+
+/// A replica, or the manager; dense from 0. At most 64 take part in a run.
+enum class Node : std::uint32_t {};
+inline constexpr Node kNobody{0xFFFFFFFFu};
+inline constexpr std::size_t kNodesMax = 64;
+[[nodiscard]] constexpr std::size_t index(Node node) { return static_cast<std::size_t>(node); }
+[[nodiscard]] constexpr Node node_at(std::size_t index) { return static_cast<Node>(index); }
+[[nodiscard]] inline std::string node_name(Node node) { return "n" + std::to_string(index(node)); }
+
+/// A client that asks one thing after the other; dense from 0.
+enum class Session : std::uint32_t {};
+[[nodiscard]] constexpr std::size_t index(Session session) { return static_cast<std::size_t>(session); }
+[[nodiscard]] constexpr Session session_at(std::size_t index) { return static_cast<Session>(index); }
+
+using Key = std::uint32_t;
+
+/// What can be asked of a register.
+enum class Operation : std::uint8_t { read, write, cas };
+[[nodiscard]] constexpr std::string_view name_of(Operation operation) {
+  return operation == Operation::read ? "read" : operation == Operation::write ? "write" : "cas";
+}
+
+/// Who asks and for which time: an idempotence token. A session numbers its operations from 1; a retry keeps the number.
+struct Token {
+  Session session{};
+  std::uint64_t request = 0;
+
+  friend auto operator<=>(const Token&, const Token&) = default;
+  template <class Self, class Fields>
+  static void fields(Self& self, Fields& f) {
+    f("session", self.session), f("request", self.request);
+  }
+};
+
+/// A set of nodes as bits.
+class NodeSet {
+ public:
+  constexpr NodeSet() = default;
+  /// The nodes 0 to `count` - 1.
+  static constexpr NodeSet first(std::size_t count) { return NodeSet(count >= 64 ? ~std::uint64_t{0} : (std::uint64_t{1} << count) - 1); }
+  static constexpr NodeSet from_bits(std::uint64_t bits) { return NodeSet(bits); }
+
+  constexpr void insert(Node node) { bits_ |= bit(node); }
+  constexpr void erase(Node node) { bits_ &= ~bit(node); }
+  constexpr void clear() { bits_ = 0; }
+  [[nodiscard]] constexpr bool contains(Node node) const { return index(node) < kNodesMax && (bits_ & bit(node)) != 0; }
+  [[nodiscard]] constexpr std::size_t size() const { return static_cast<std::size_t>(std::popcount(bits_)); }
+  [[nodiscard]] constexpr bool empty() const { return bits_ == 0; }
+  [[nodiscard]] constexpr std::uint64_t bits() const { return bits_; }
+  [[nodiscard]] constexpr NodeSet without(Node node) const { return NodeSet(bits_ & ~bit(node)); }
+  [[nodiscard]] constexpr NodeSet with(Node node) const { return NodeSet(bits_ | bit(node)); }
+  [[nodiscard]] constexpr NodeSet intersected(NodeSet other) const { return NodeSet(bits_ & other.bits_); }
+  friend constexpr bool operator==(NodeSet, NodeSet) = default;
+
+  class Iterator {
+   public:
+    constexpr explicit Iterator(std::uint64_t bits) : bits_(bits) {}
+    constexpr Node operator*() const { return node_at(static_cast<std::size_t>(std::countr_zero(bits_))); }
+    constexpr Iterator& operator++() {
+      bits_ &= bits_ - 1;
+      return *this;
+    }
+    friend constexpr bool operator==(Iterator, Iterator) = default;
+
+   private:
+    std::uint64_t bits_;
+  };
+  [[nodiscard]] constexpr Iterator begin() const { return Iterator(bits_); }
+  [[nodiscard]] constexpr Iterator end() const { return Iterator(0); }
+
+ private:
+  constexpr explicit NodeSet(std::uint64_t bits) : bits_(bits) {}
+  static constexpr std::uint64_t bit(Node node) { return std::uint64_t{1} << (static_cast<std::uint32_t>(node) & 63u); }
+  std::uint64_t bits_ = 0;
+};
+
+/// How many of `nodes` are more than half of them.
+[[nodiscard]] constexpr std::size_t majority(std::size_t nodes) { return nodes / 2 + 1; }
+
+}  // namespace clio::run

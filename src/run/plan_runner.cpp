@@ -1,0 +1,69 @@
+// The sessions of the included store (driver.cpp) and the user's clients (src/clients/client_run.cpp) both follow this.
+//
+// Tested by tests/store/simulation_test.cpp and client_plan_test.cpp.
+#include "src/run/plan_runner.hpp"
+
+#include <algorithm>
+
+namespace clio::run {
+
+PlanRunner::PlanRunner(const Scenario& scenario, const Plan& plan, Sessions& sessions)
+    : scenario_(scenario), sessions_(sessions), positions_(scenario.workload.sessions) {
+  for (auto call = plan.rbegin(); call != plan.rend(); ++call) positions_.at(call->session).calls.push_back(&*call);
+}
+
+void PlanRunner::start(Time now) {
+  for (std::size_t i = 0; i < positions_.size(); ++i) completed(now, session_at(i));
+}
+
+const Call* PlanRunner::upcoming(Session session) const {
+  const std::vector<const Call*>& calls = positions_[index(session)].calls;
+  return calls.empty() ? nullptr : calls.back();
+}
+
+void PlanRunner::completed(Time now, Session session, Time pause) {
+  // Intervals are closed, so an operation that began right now would be concurrent with the one before it.
+  Time at = now + std::max<Time>(1, pause);
+  if (const Call* planned = upcoming(session)) at = std::max({at, now + planned->think, planned->at});
+  sessions_.call_next_at(session, at);
+}
+
+void PlanRunner::next(Time now, Session session) {
+  Position& position = positions_[index(session)];
+  if (position.ended) return;
+  if (const Call* planned = upcoming(session)) {
+    position.calls.pop_back();
+    return sessions_.begin_planned(now, session, *planned);
+  }
+  if (!reading_finally_) return end_plan(now);
+  for (; scenario_.workload.final_reads && position.key < scenario_.workload.keys; ++position.key, position.tries = 0) {
+    if (sessions_.begin_final_read(now, session, position.key, position.tries++)) return;
+  }
+  end(now, session);
+}
+
+void PlanRunner::abandon(Time now, Session session) {
+  end(now, session);
+  if (!reading_finally_) end_plan(now);
+}
+
+void PlanRunner::end_plan(Time now) {
+  if (++plans_over_ == scenario_.workload.sessions) sessions_.heal(now);
+}
+
+void PlanRunner::healed(Time now) {
+  reading_finally_ = true;
+  for (std::size_t i = 0; i < positions_.size(); ++i) sessions_.call_next_at(session_at(i), now + scenario_.settle);
+}
+
+void PlanRunner::end(Time now, Session session) {
+  positions_[index(session)].ended = true;
+  if (++ended_ == scenario_.workload.sessions) sessions_.all_ended(now);
+}
+
+void PlanRunner::add_session(Time now) {
+  positions_.emplace_back();
+  completed(now, session_at(positions_.size() - 1));
+}
+
+}  // namespace clio::run

@@ -1,0 +1,60 @@
+// Tested by tests/search/subject_test.cpp.
+#include "src/run/record.hpp"
+
+#include <algorithm>
+#include <sstream>
+
+#include "adapters/formats/native/native.hpp"
+
+namespace clio::run {
+
+const Finding* RunRecord::find(Grade grade) const {
+  const auto found = std::find_if(findings.begin(), findings.end(), [&](const Finding& finding) { return finding.grade == grade; });
+  return found == findings.end() ? nullptr : &*found;
+}
+
+const Finding* RunRecord::why_unfinished() const {
+  const Finding* const cut_short = find(Grade::cut_short);
+  return cut_short != nullptr ? cut_short : find(Grade::not_run);
+}
+
+void RunRecord::take_course_from(RunRecord told) {
+  invoked = std::move(told.invoked);
+  schedule = std::move(told.schedule);
+  healed_at = told.healed_at;
+  findings = std::move(told.findings);
+  remarks = std::move(told.remarks);
+}
+
+RunRecord record_of(History history) {
+  RunRecord record;
+  std::ostringstream text;
+  WriteOptions lossy;
+  lossy.lossy = true;
+  (void)write_native(history, text, lossy);
+  record.hash = hash_of(text.view());
+  for (std::size_t i = 0; i < history.size(); ++i) {
+    const auto op = static_cast<OpId>(i);
+    record.figures.add(history.status(op));
+    if (history.timed() && history.status(op) == Status::ok) record.figures.latencies.push_back(history.response(op) - history.call(op));
+  }
+  record.history = std::make_shared<const History>(std::move(history));
+  return record;
+}
+
+Scenario as_run(Scenario scenario, const RunRecord& record) {
+  Plan& plan = scenario.plan.emplace();
+  for (const Invoked& one : record.invoked) {
+    if (one.place) plan.push_back(one.call);
+  }
+  scenario.schedule = record.schedule;
+  return scenario;
+}
+
+std::uint64_t hash_of(std::string_view bytes) {
+  std::uint64_t hash = 0xcbf29ce484222325u;
+  for (const char byte : bytes) hash = (hash ^ static_cast<unsigned char>(byte)) * 0x100000001b3u;
+  return hash;
+}
+
+}  // namespace clio::run

@@ -1,0 +1,58 @@
+// A record as JSON, member by member. Tested by tests/search/subject_test.cpp.
+#include <fstream>
+#include <nlohmann/json.hpp>
+
+#include "adapters/json/strict_json.hpp"
+#include "src/run/record.hpp"
+
+namespace nlohmann {
+
+template <class T>
+struct adl_serializer<std::optional<T>> {
+  static void to_json(json& to, const std::optional<T>& value) { to = value ? json(*value) : json(); }
+  static void from_json(const json& from, std::optional<T>& value) { value = from.is_null() ? std::nullopt : std::optional(from.get<T>()); }
+};
+
+template <>
+struct adl_serializer<clio::Value> {
+  static void to_json(json& to, const clio::Value& value) { to = value.to_json(); }
+  static void from_json(const json& from, clio::Value& value) {
+    const auto& text = from.get_ref<const std::string&>();
+    const auto read = clio::parse_json(text);
+    if (!read) throw std::runtime_error(read.error().message);
+    value = clio::to_value(*read);
+  }
+};
+
+template <>
+struct adl_serializer<clio::run::NodeSet> {
+  static void to_json(json& to, clio::run::NodeSet nodes) { to = nodes.bits(); }
+  static void from_json(const json& from, clio::run::NodeSet& nodes) { nodes = clio::run::NodeSet::from_bits(from); }
+};
+
+}  // namespace nlohmann
+
+namespace clio {
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Warning, code, text)
+}  // namespace clio
+
+namespace clio::run {
+
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Call, session, operation, key, value, think, at, request, adapts)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Invoked, call, place, id, completion, began, ended, outcome)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Fault, kind, at, until, nodes, side, cut, amount, torn, blocked, ratio)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Ending, kind, number, why)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Finding, grade, code, what, output, ending, model, remark, calls, at, keeps)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(RunRecord, invoked, schedule, healed_at, findings, remarks)
+
+void write_record(const std::filesystem::path& file, const RunRecord& record) {
+  std::ofstream(file) << nlohmann::json(record).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
+}
+
+std::optional<RunRecord> read_record(const std::filesystem::path& file) try {
+  return nlohmann::json::parse(std::ifstream(file)).get<RunRecord>();
+} catch (const std::exception&) {
+  return std::nullopt;
+}
+
+}  // namespace clio::run

@@ -1,0 +1,73 @@
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "src/run/ids.hpp"
+
+namespace clio::run {
+
+/// Something that a protocol of the included store wants in the trace; nothing depends on it.
+struct Note {
+  enum class What : std::uint8_t {
+    applied,       ///< a write became part of this node's state
+    acknowledged,  ///< the node told another that it holds a write
+    committed,     ///< as many hold a write as the protocol asks for
+    view,          ///< a view was installed here (number in version, primary in node)
+    leads,         ///< the node takes itself for primary or leader (its view or ballot in version)
+    steps_down,
+    invalidated,   ///< a cached key became unusable
+    waits,         ///< nothing can go on before something else happens (what in text)
+    rejected       ///< a message was refused (why in text)
+  };
+  What what = What::applied;
+  Token token;       ///< of a write: who wrote
+  Key key = 0;
+  std::optional<std::int64_t> value;
+  std::uint64_t version = 0;
+  Node node = kNobody;
+  std::string text;
+};
+
+[[nodiscard]] std::string_view name_of(Note::What what);
+
+/// What happened in a run, in order: enough to say why a client was answered what it was.
+struct TraceEvent {
+  enum class What : std::uint8_t {
+    sent,       ///< node -> peer: message `message` of that link, `text`
+    delivered,  ///< at node, from peer
+    dropped,    ///< node -> peer: lost (text: by chance, cut, or the receiver was down)
+    asked,      ///< session -> node: an attempt of `request`
+    answered,   ///< node -> session: its answer, `text`
+    invoked,    ///< session: operation `operation` begins
+    completed,  ///< session: it ends (text: its status)
+    noted,      ///< node: `note`
+    fault,      ///< a fault begins (text)
+    healed,     ///< it ends (text)
+    started,    ///< node: runs, from what is durable
+    stopped,    ///< node: crashed
+    logged,     ///< node: a line of its output (text); only of other people's programs
+    named       ///< node: its name (text); only of Maelstrom's nodes and services
+  };
+  Time at = 0;
+  What what = What::noted;
+  Node node = kNobody, peer = kNobody;
+  std::uint64_t message = 0;           ///< number on the link from sender to receiver
+  Token token;                         ///< of asked, answered, invoked, completed
+  std::uint64_t operation = 0;         ///< of invoked and completed: its id in the history
+  std::string text;
+  Note note;                           ///< of noted
+  std::string body;                    ///< of a message in Maelstrom's protocol: JSON
+};
+
+[[nodiscard]] std::string_view name_of(TraceEvent::What what);
+/// One event as a JSON object without a line end (docs/formats/trace.md).
+[[nodiscard]] std::string json_of(const TraceEvent& event);
+/// A whole trace, one event a line.
+[[nodiscard]] std::string json_lines(const std::vector<TraceEvent>& trace);
+/// A string as JSON, quotes included.
+[[nodiscard]] std::string json_string(std::string_view text);
+
+}  // namespace clio::run

@@ -1,0 +1,31 @@
+#pragma once
+
+#include <cstdint>
+#include <string>
+
+#include "src/run/call.hpp"
+#include "src/run/random.hpp"
+
+namespace clio::run {
+
+/// What clients ask for.
+struct Workload {
+  std::size_t sessions = 5;
+  std::size_t operations = 200;      ///< of all sessions together, final reads not counted
+  std::size_t keys = 3;
+  double reads = 0.5;                ///< share of reads
+  double cas = 0;                    ///< share of the other operations that are compare-and-set, of what the session has read last
+  double skew = 0;                   ///< of the keys: the i-th is asked for as often as 1 / i^skew
+  Time think = 8 * kMillisecond;     ///< mean time between an answer and the next operation
+  double bursts = 0;                 ///< share of operations that follow at once
+  bool final_reads = true;           ///< once everything has healed, each session reads each key
+  std::string object = {};           ///< what keys hold: the name of an object, or the path of its script; empty: registers
+  std::size_t transaction_max = 1;   ///< the most steps of a transaction; 1: plain operations
+
+  friend bool operator==(const Workload&, const Workload&) = default;
+};
+
+/// Draws a plan. Precondition: at least one session and one key.
+[[nodiscard]] Plan draw_plan(const Workload& workload, Random random);
+
+}  // namespace clio::run

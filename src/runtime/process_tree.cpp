@@ -1,0 +1,88 @@
+// Tested by tests/store/process_tree_test.cpp.
+#include "src/runtime/process_tree.hpp"
+
+#include <array>
+#include <csignal>
+#include <cstdio>
+#include <filesystem>
+#include <fstream>
+#include <sstream>
+#include <string>
+#include <system_error>
+
+namespace clio {
+
+std::vector<pid_t> children_of(pid_t process) {
+  std::vector<pid_t> children;
+  std::error_code gone;
+  for (std::filesystem::directory_iterator thread("/proc/" + std::to_string(process) + "/task", gone), end; !gone && thread != end;
+       thread.increment(gone)) {
+    std::ifstream file(thread->path() / "children");
+    for (pid_t child = 0; file >> child;) children.push_back(child);
+  }
+  return children;
+}
+
+void signal_descendants(pid_t process, int number) {
+  for (const pid_t child : children_of(process)) {
+    kill(child, number);
+    signal_descendants(child, number);
+  }
+}
+
+std::uint64_t connection_between(std::uint16_t from, std::uint16_t to) {
+  const auto as_listed = [](std::uint16_t port) {
+    std::array<char, 8> text{};
+    std::snprintf(text.data(), text.size(), ":%04X ", port);
+    return std::string(text.data());
+  };
+  const std::string here = as_listed(from), there = as_listed(to);
+  for (const char* table : {"/proc/net/tcp", "/proc/net/tcp6"}) {
+    std::ifstream file(table);
+    std::string line;
+    while (std::getline(file, line)) {
+      // Number, both addresses as ADDRESS:PORT in hexadecimal, state, two queues, timer, retransmissions, user, time-out, inode. There are
+      // thousands of lines, since connections that have ended stay for a minute: so the others are not taken apart.
+      const std::size_t at = line.find(here);
+      if (at == std::string::npos || line.find(there, at + 1) == std::string::npos) continue;
+      std::istringstream fields(line);
+      std::string skipped;
+      for (int i = 0; i < 9; ++i) fields >> skipped;
+      std::uint64_t inode = 0;
+      if (fields >> inode) return inode;
+    }
+  }
+  return 0;
+}
+
+bool somebody_listens(std::uint16_t port) {
+  constexpr unsigned kListens = 0x0A;
+  for (const std::string table : {"tcp", "tcp6", "udp", "udp6"}) {
+    std::ifstream file("/proc/net/" + table);
+    std::string line;
+    std::getline(file, line);  // the heading
+    while (std::getline(file, line)) {
+      unsigned local = 0, state = 0;
+      if (std::sscanf(line.c_str(), "%*s %*[^:]:%x %*s %x", &local, &state) != 2) continue;
+      if (table.starts_with("tcp") && state != kListens) break;  // the kernel lists listening sockets first
+      if (local == port) return true;
+    }
+  }
+  return false;
+}
+
+bool descendant_holds(pid_t process, std::uint64_t connection) {
+  const std::string wanted = "socket:[" + std::to_string(connection) + "]";
+  for (const pid_t child : children_of(process)) {
+    std::error_code gone;
+    for (std::filesystem::directory_iterator file("/proc/" + std::to_string(child) + "/fd", gone), end; !gone && file != end;
+         file.increment(gone)) {
+      std::error_code closed;
+      if (std::filesystem::read_symlink(file->path(), closed) == wanted) return true;
+    }
+    if (descendant_holds(child, connection)) return true;
+  }
+  return false;
+}
+
+}  // namespace clio

@@ -1,0 +1,116 @@
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "checker/history/warning.hpp"
+#include "checker/support/result.hpp"
+#include "src/run/ending.hpp"
+#include "src/run/network.hpp"
+#include "src/run/scenario.hpp"
+#include "src/run/trace.hpp"
+
+namespace clio {
+
+enum class RuntimeKind : std::uint8_t {
+  tcp,  ///< real processes in real time, behind proxies
+  sim   ///< the same programs in the simulator (src/tracer)
+};
+
+/// Where other people's servers and clients run. Whatever drives a run is written against this, once for both kinds. One thread uses it.
+/// Callbacks run inside run_until(), never inside another member, and may call everything but run_until().
+class Runtime {
+ public:
+  /// A command for /bin/sh. When its first process ends, all that it started are killed.
+  struct Command {
+    std::string name;  ///< for messages: "server of n1"
+    std::string line;
+    std::vector<std::pair<std::string, std::string>> environment;
+    bool inherits_all = false;        ///< as in tracer::Command; real programs always do
+    std::optional<std::size_t> node;  ///< it pauses and is cut off with this node; nothing: a client
+    std::function<void(std::string_view bytes)> output, errors;
+    bool errors_with_output = false;                ///< both streams go to `output`, in the order in which they were written
+    std::function<void(const run::Ending&)> ended;  ///< after its last output
+  };
+
+  /// A command that runs. It must go before its runtime, and may go inside its own callbacks.
+  class Program {
+   public:
+    /// Kills all its processes. No callback comes any more.
+    virtual ~Program() = default;
+    /// Writes to its standard input without waiting, and without limit. False if it is known that nobody reads it.
+    virtual bool send(std::string_view bytes) = 0;
+    virtual void close_input() = 0;
+    /// SIGTERM to all its processes.
+    virtual void ask_to_end() = 0;
+    /// Kills all its processes. Only here do callbacks run inside a member: `output` and `errors` get what it had written.
+    virtual void kill() = 0;
+  };
+
+  /// What goes between nodes.
+  struct Links {
+    std::function<run::Network::Fate(run::Endpoint from, run::Endpoint to)> fate;
+    /// The same between a node and any client; empty: without faults.
+    std::function<run::Network::Fate(run::Endpoint node, bool to_node)> client_fate;
+    /// Gets sent, delivered and dropped for what goes between nodes, with `at` on the runtime's clock; may be empty.
+    std::function<void(run::TraceEvent)> trace;
+    /// Names of ports. In what is sent to such a port, a node's own address of that name becomes the one that leads there.
+    std::vector<std::string> translated;
+  };
+
+  virtual ~Runtime() = default;
+
+  [[nodiscard]] virtual RuntimeKind kind() const = 0;
+  /// Microseconds since the runtime was made.
+  [[nodiscard]] virtual run::Time now() const = 0;
+  /// Calls that are still due when their caller goes must be harmless: nothing is cancelled.
+  virtual void at(run::Time when, std::function<void()> then) = 0;
+  /// Runs until `done` holds. Otherwise it returns why it stopped: "stopped by signal 2", or what the simulator cannot go on with. Every
+  /// later call then returns the same at once.
+  [[nodiscard]] virtual std::optional<std::string> run_until(const std::function<bool()>& done) = 0;
+  /// The signal that has stopped run_until(), or 0.
+  [[nodiscard]] virtual int stop_signal() const { return 0; }
+  /// The error says why the system refuses another process.
+  [[nodiscard]] virtual Result<std::unique_ptr<Program>, std::string> start(Command command) = 0;
+
+  // Ports and folders of servers. `name` tells a node's ports apart.
+  /// Where the node listens.
+  [[nodiscard]] virtual std::uint16_t own_port(const std::string& name, std::size_t node) = 0;
+  /// What leads there through the network of the run.
+  [[nodiscard]] virtual std::uint16_t reached_port(const std::string& name, std::size_t node) = 0;
+  [[nodiscard]] virtual bool listening(std::uint16_t own_port) const = 0;
+  /// The folder that the runtime was made with, as programs see it. Node 1 keeps its data in "n1" below it.
+  [[nodiscard]] virtual std::string seen_folder() const = 0;
+  /// A program's text with real paths in place of those that programs see.
+  [[nodiscard]] virtual std::string with_real_paths(std::string_view text) const = 0;
+
+  // Faults. The last three are the simulator's alone.
+  /// Call it before the first server starts, and with empty functions before what they use goes.
+  virtual void set_links(Links links) = 0;
+  virtual void set_paused(std::size_t node, bool paused) = 0;
+  virtual void reset_connections(std::size_t node) = 0;
+  /// After the node's programs were killed. It does nothing unless the run has the fault `disk`.
+  virtual void forget_unsynced(std::size_t node, bool torn) = 0;
+  /// After Clio has written files into the node's folder.
+  virtual void adopt_files(std::size_t node) = 0;
+  /// Moves the node's wall clock, forward or back.
+  virtual void move_clock(std::size_t node, run::Time by) = 0;
+
+  /// What programs did that may keep the run from being repeated, or that was refused.
+  [[nodiscard]] virtual std::vector<Warning> remarks() const = 0;
+};
+
+/// `folder` is for the servers' data; it may be empty if there are no servers. SIGINT and SIGTERM stop the run.
+[[nodiscard]] std::unique_ptr<Runtime> real_runtime(const std::string& folder);
+/// The same in virtual time. Of `scenario` the seed, the number of nodes and the faults of clocks and disks count. The error says why this
+/// machine cannot simulate. Whenever the simulator gives up, its message offers `real_time_option`.
+[[nodiscard]] Result<std::unique_ptr<Runtime>, std::string> simulated_runtime(const std::string& folder, const run::Scenario& scenario,
+                                                                              const std::string& real_time_option = "--runtime tcp");
+
+}  // namespace clio

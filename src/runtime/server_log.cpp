@@ -1,0 +1,91 @@
+// Tested by tests/servers/server_log_test.cpp.
+#include "src/runtime/server_log.hpp"
+
+#include <algorithm>
+#include <cctype>
+#include <optional>
+#include <stdexcept>
+#include <utility>
+
+#include "adapters/text/shell_word.hpp"
+#include "adapters/text/utf8.hpp"
+#include "src/text/secrets.hpp"
+
+namespace clio {
+namespace {
+
+std::string as_valid_utf8(std::string text) {
+  for (std::size_t from = 0; const std::optional<std::size_t> bad = first_invalid_utf8(std::string_view(text).substr(from));) {
+    from += *bad;
+    text[from] = '?';
+  }
+  return text;
+}
+
+/// Only lines that speak of a password or the like are searched. A log's "token: 17" is a fencing token, which the reader needs.
+std::string log_line_without_passwords(const std::string& line) {
+  static constexpr std::string_view kSigns[] = {"passw",  "passphrase", "requirepass", "masterauth",   "secret",
+                                                "apikey", "api_key",    "api-key",     "authorization"};
+  std::string lower = line;
+  for (char& letter : lower) letter = static_cast<char>(std::tolower(static_cast<unsigned char>(letter)));
+  const auto has = [&](std::string_view sign) { return lower.find(sign) != std::string::npos; };
+  const bool suspect = std::any_of(std::begin(kSigns), std::end(kSigns), has) || (has("://") && has("@"));
+  return suspect ? Secrets(shell_quoted(line)).hidden_in(line) : line;
+}
+
+}  // namespace
+
+ServerLog::ServerLog(const std::filesystem::path& file, std::function<void(const std::string& line)> logged) : logged_(std::move(logged)) {
+  if (file.empty()) return;
+  file_.open(file, std::ios::binary);
+  if (!file_) throw std::runtime_error(file.string() + " cannot be written");
+}
+
+void ServerLog::take(std::string_view bytes) {
+  for (const char byte : bytes) {
+    if (byte == '\n' || line_.size() == kLineBytesMax) end_line();
+    if (byte != '\n') line_ += byte;
+  }
+  file_.flush();
+}
+
+void ServerLog::end_line() {
+  const std::string line = log_line_without_passwords(std::exchange(line_, {}));
+  const std::string text = as_valid_utf8(line.ends_with('\r') ? line.substr(0, line.size() - 1) : line);
+  const bool empty = text.find_first_not_of(" \t") == std::string::npos;
+  if (!empty) last_.push_back(text);
+  if (last_.size() > kLastLines) last_.pop_front();
+  if (written_ >= kBytesMax) {
+    left_out_ += empty ? 0 : 1;
+    return;
+  }
+  file_ << line << '\n';
+  written_ += line.size() + 1;
+  if (!logged_ || empty) return;
+  logged_(text);
+  if (written_ >= kBytesMax) logged_("clio: the log is full");
+}
+
+void ServerLog::mark(const std::string& text) {
+  end();
+  file_ << "clio: " << text << std::endl;
+}
+
+void ServerLog::end() {
+  if (!line_.empty()) end_line();
+  const std::size_t kept = std::min(left_out_, last_.size());
+  if (left_out_ > kept) file_ << "clio: the log is full; " << left_out_ - kept << " lines are left out\n";
+  for (std::size_t i = last_.size() - kept; i < last_.size(); ++i) file_ << last_[i] << '\n';
+  left_out_ = 0;
+}
+
+std::string ServerLog::last_lines(const std::string& indent) const {
+  constexpr std::size_t kShownMax = 500;
+  std::string text;
+  for (const std::string& line : last_) text += "\n" + indent + shortened(line, kShownMax);
+  if (!line_.empty()) text += "\n" + indent + shortened(as_valid_utf8(log_line_without_passwords(line_)), kShownMax);
+  std::replace(text.begin(), text.end(), '\t', ' ');
+  return text;
+}
+
+}  // namespace clio

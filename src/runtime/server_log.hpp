@@ -1,0 +1,44 @@
+#pragma once
+
+#include <cstddef>
+#include <deque>
+#include <filesystem>
+#include <fstream>
+#include <functional>
+#include <string>
+#include <string_view>
+
+namespace clio {
+
+/// The output of a process over all its restarts, line by line.
+class ServerLog {
+ public:
+  static constexpr std::size_t kBytesMax = std::size_t{16} << 20;  ///< then only Clio's marks and the last lines of each life are kept
+  static constexpr std::size_t kLineBytesMax = 4096;               ///< a longer line is split
+  static constexpr std::size_t kLastLines = 10;
+
+  /// Without a `file` only the last lines are kept. `logged` gets each line of the output that is written there, as valid UTF-8.
+  explicit ServerLog(const std::filesystem::path& file = {}, std::function<void(const std::string& line)> logged = {});
+
+  void take(std::string_view bytes);
+  /// Writes a line of Clio's own, after whatever the process has left unfinished.
+  void mark(const std::string& text);
+  /// Writes what is still held back: an unfinished line, and the last lines of a full log.
+  void end();
+  /// Forgets the last lines: the process starts again.
+  void begin_life() { last_.clear(); }
+  /// The last lines of this life that are not empty, each after a line break and two spaces.
+  [[nodiscard]] std::string last_lines(const std::string& indent = "  ") const;
+
+ private:
+  void end_line();
+
+  std::ofstream file_;
+  std::function<void(const std::string& line)> logged_;
+  std::string line_;
+  std::deque<std::string> last_;
+  std::size_t written_ = 0;
+  std::size_t left_out_ = 0;  ///< lines since the last mark
+};
+
+}  // namespace clio

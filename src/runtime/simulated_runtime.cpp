@@ -1,0 +1,282 @@
+// The runtime in virtual time: it translates between a run (nodes, microseconds, the store's network) and the simulator (hosts,
+// nanoseconds, packets). Node i is host i. Each client has the first free host after the nodes.
+//
+// Tested by tests/servers/.
+
+#include <algorithm>
+#include <csignal>
+#include <cstdlib>
+#include <filesystem>
+#include <utility>
+
+#include "checker/history/duration.hpp"
+#include "src/runtime/client_process.hpp"
+#include "src/runtime/own_output.hpp"
+#include "src/runtime/runtime.hpp"
+#include "src/runtime/stop_on_signal.hpp"
+#include "src/runtime/traffic_text.hpp"
+#include "src/tracer/simulator.hpp"
+
+namespace clio {
+namespace {
+
+using tracer::HostId;
+using tracer::Packet;
+
+/// "connect", "5 bytes: PING.", "datagram of 2 bytes: hi".
+std::string packet_text(const Packet& packet) {
+  switch (packet.kind) {
+    case Packet::Kind::connect: return "connect";
+    case Packet::Kind::accept: return "accept";
+    case Packet::Kind::close: return "close";
+    case Packet::Kind::reset: return "reset";
+    case Packet::Kind::data:
+    case Packet::Kind::datagram: break;
+  }
+  return (packet.kind == Packet::Kind::datagram ? "datagram of " : "") + traffic_text(packet.bytes);
+}
+
+/// Throws tracer::Error if CLIO_SPIN_LIMIT is no duration.
+void read_simulator_variables(tracer::Options& options) {
+  if (const char* path = std::getenv("CLIO_CALL_LOG")) options.call_log = path;
+  const char* limit = std::getenv("CLIO_SPIN_LIMIT");
+  if (limit == nullptr || *limit == '\0') return;
+  constexpr Time kDayMs = 86'400'000;
+  const Result<Duration, std::string> duration = duration_of(limit);
+  const Time ms = duration && duration->in_seconds ? time_of(*duration, {.exponent = -3}, Rounding::up).value() : 0;
+  if (ms <= 0) throw tracer::Error(std::string("CLIO_SPIN_LIMIT is \"") + limit + "\"; expected a duration with its unit, such as 30s");
+  options.spin_limit = std::chrono::milliseconds(std::min(ms, kDayMs));
+}
+
+class SimulatedRuntime final : public Runtime {
+ public:
+  SimulatedRuntime(const std::string& folder, const run::Scenario& config, tracer::Options options, std::string way_out)
+      : nodes_(config.nodes), way_out_(std::move(way_out)) {
+    options.seed = config.seed;
+    options.data_folder = folder.empty() ? folder : std::filesystem::absolute(folder).string();
+    options.fate = [this](const Packet& packet) { return fate_of(packet); };
+    options.arrived = [this](const Packet& packet, const tracer::Fate& fate) { trace_arrival(packet, fate); };
+    options.tracks_syncs = tracks_syncs_ = config.faults.forgets != 0;
+    options.sync_time = config.faults.sync * tracer::kMicrosecond;
+    options.unlisted = [call_log = options.call_log](std::string_view name) { return name == call_log || is_own_output(name); };
+    simulator_ = tracer::Simulator::make(std::move(options));
+
+    const run::Time drift_max = config.faults.drift_ppm;
+    for (HostId node = 0; node < nodes_; ++node) {
+      run::Random random = run::Random(config.seed).fork(run::kClocks).fork(node);
+      clock_offsets_.push_back(random.between(0, config.faults.skew_max));
+      simulator_->set_clock_offset(node, clock_offsets_.back() * tracer::kMicrosecond);
+      simulator_->set_drift(node, random.between(-drift_max, drift_max));
+    }
+  }
+
+  [[nodiscard]] RuntimeKind kind() const override { return RuntimeKind::sim; }
+  [[nodiscard]] run::Time now() const override { return simulator_->now() / tracer::kMicrosecond; }
+  void at(run::Time when, std::function<void()> then) override {
+    simulator_->at(std::max(when * tracer::kMicrosecond, simulator_->now()), std::move(then));
+  }
+
+  std::optional<std::string> run_until(const std::function<bool()>& done) override {
+    while (!stopped_ && !StopOnSignal::asked() && !done()) {
+      guarded([this] {
+        if (!simulator_->step()) throw tracer::Error("every simulated program waits, and nothing will wake one");
+      });
+    }
+    if (!stopped_ && StopOnSignal::asked()) {
+      stop_signal_ = StopOnSignal::number();
+      stopped_ = "stopped by signal " + std::to_string(stop_signal_);
+    }
+    return stopped_;
+  }
+  [[nodiscard]] int stop_signal() const override { return stop_signal_; }
+
+  Result<std::unique_ptr<Program>, std::string> start(Command command) override {
+    try {
+      return std::unique_ptr<Program>(std::make_unique<SimulatedProgram>(*this, std::move(command)));
+    } catch (const tracer::Error& error) {
+      return Unexpected(std::string(error.what()));
+    }
+  }
+
+  std::uint16_t own_port(const std::string& name, std::size_t node) override {
+    constexpr std::size_t kFirstSimulatedPort = 20'000, kPortsPerName = 100;
+    static_assert(run::kNodesMax <= kPortsPerName);
+    const auto order = static_cast<std::size_t>(std::find(port_names_.begin(), port_names_.end(), name) - port_names_.begin());
+    if (order == port_names_.size()) port_names_.push_back(name);
+    const auto port = static_cast<std::uint16_t>(kFirstSimulatedPort + order * kPortsPerName + node);
+    simulator_->assign_port(port, static_cast<HostId>(node));
+    return port;
+  }
+  std::uint16_t reached_port(const std::string& name, std::size_t node) override { return own_port(name, node); }
+  [[nodiscard]] bool listening(std::uint16_t port) const override { return simulator_->listening(port); }
+  [[nodiscard]] std::string seen_folder() const override { return std::string(tracer::kDataFolder); }
+  [[nodiscard]] std::string with_real_paths(std::string_view text) const override { return simulator_->with_real_paths(text); }
+
+  void set_links(Links links) override { links_ = std::move(links); }
+  void set_paused(std::size_t node, bool paused) override { simulator_->set_paused(static_cast<HostId>(node), paused); }
+  void reset_connections(std::size_t node) override { simulator_->reset_connections(static_cast<HostId>(node)); }
+  void forget_unsynced(std::size_t node, bool torn) override {
+    if (tracks_syncs_) guarded([&] { simulator_->forget_unsynced(static_cast<HostId>(node), torn); });
+  }
+  void adopt_files(std::size_t node) override { simulator_->adopt_files(static_cast<HostId>(node)); }
+  void move_clock(std::size_t node, run::Time by) override {
+    clock_offsets_[node] += by;
+    simulator_->set_clock_offset(static_cast<HostId>(node), clock_offsets_[node] * tracer::kMicrosecond);
+  }
+
+  [[nodiscard]] std::vector<Warning> remarks() const override {
+    std::vector<Warning> all;
+    for (std::string& text : simulator_->remarks()) all.push_back({"simulator", std::move(text)});
+    return all;
+  }
+
+ private:
+  class SimulatedProgram final : public Program {
+   public:
+    SimulatedProgram(SimulatedRuntime& runtime, Command command) : runtime_(runtime), state_(std::make_shared<State>()) {
+      host_ = command.node ? static_cast<HostId>(*command.node) : runtime_.free_client_host();
+      tracer::Command simulated{.host = host_,
+                                .name = std::move(command.name),
+                                .line = (command.errors_with_output ? "exec 2>&1; " : "") + command.line,
+                                .environment = std::move(command.environment),
+                                .inherits_all = command.inherits_all};
+      state_->output = std::move(command.output);
+      state_->errors = command.errors_with_output ? state_->output : std::move(command.errors);
+      state_->ended = std::move(command.ended);
+      simulated.output = [state = state_](std::string_view bytes) { call(state, &State::output, bytes); };
+      simulated.errors = [state = state_](std::string_view bytes) { call(state, &State::errors, bytes); };
+      simulated.ended = [state = state_](int wait_status) {
+        state->running = false;
+        call(state, &State::ended, ending_of(wait_status));
+      };
+      id_ = runtime_.simulator_->start(std::move(simulated));
+      if (host_ >= runtime_.nodes_) runtime_.client_hosts_.push_back(host_);
+    }
+    ~SimulatedProgram() override {
+      state_->wanted = false;
+      std::erase(runtime_.client_hosts_, host_);
+      kill();
+    }
+    SimulatedProgram(const SimulatedProgram&) = delete;
+    SimulatedProgram& operator=(const SimulatedProgram&) = delete;
+
+    bool send(std::string_view bytes) override { return state_->running && runtime_.simulator_->send(id_, bytes); }
+    void close_input() override {
+      if (state_->running) runtime_.simulator_->close_input(id_);
+    }
+    void ask_to_end() override {
+      if (state_->running) runtime_.guarded([this] { runtime_.simulator_->signal(id_, SIGTERM); });
+    }
+    void kill() override {
+      if (std::exchange(state_->running, false)) runtime_.guarded([this] { runtime_.simulator_->kill(id_); });
+    }
+
+   private:
+    /// The simulator's callbacks share it, because a program may go inside one of them.
+    struct State {
+      std::function<void(std::string_view)> output, errors;
+      std::function<void(const run::Ending&)> ended;
+      bool running = true, wanted = true;
+    };
+
+    template <class Callback, class Argument>
+    static void call(const std::shared_ptr<State>& shared, Callback State::*callback, const Argument& argument) {
+      const std::shared_ptr<State> state = shared;  // NOLINT(performance-unnecessary-copy-initialization): the callback may end `shared`
+      if (state->wanted && (*state).*callback) ((*state).*callback)(argument);
+    }
+
+    SimulatedRuntime& runtime_;
+    std::shared_ptr<State> state_;
+    HostId host_ = 0;
+    tracer::ProgramId id_ = 0;
+  };
+
+  /// An error of the simulator stops the run.
+  template <class Action>
+  void guarded(const Action& action) {
+    try {
+      action();
+    } catch (const tracer::Error& error) {
+      if (!stopped_ && !StopOnSignal::asked()) stopped_ = error.what() + way_out_;
+    }
+  }
+
+  [[nodiscard]] HostId free_client_host() const {
+    auto host = static_cast<HostId>(nodes_);
+    while (std::find(client_hosts_.begin(), client_hosts_.end(), host) != client_hosts_.end()) ++host;
+    return host;
+  }
+
+  tracer::Fate fate_of(const Packet& packet) {
+    const bool from_node = packet.from < nodes_, to_node = packet.to < nodes_;
+    run::Network::Fate fate;
+    if (from_node && to_node && links_.fate) {
+      fate = links_.fate(packet.from, packet.to);
+      if (links_.trace) trace_departure(packet, fate);
+    } else if (from_node != to_node && links_.client_fate) {
+      fate = links_.client_fate(to_node ? packet.to : packet.from, to_node);
+    } else {
+      return {};
+    }
+    return {.lost = fate.loss != run::Network::Loss::none,
+            .delay = fate.delay * tracer::kMicrosecond,
+            .second_delay = fate.second_delay * tracer::kMicrosecond,
+            .number = fate.number};
+  }
+
+  void trace_departure(const Packet& packet, const run::Network::Fate& fate) const {
+    run::TraceEvent event{.at = now(),
+                          .what = run::TraceEvent::What::sent,
+                          .node = run::node_at(packet.from),
+                          .peer = run::node_at(packet.to),
+                          .message = fate.number,
+                          .text = packet_text(packet)};
+    links_.trace(event);
+    if (fate.loss == run::Network::Loss::none) return;
+    event.what = run::TraceEvent::What::dropped;
+    event.text = fate.loss == run::Network::Loss::cut ? "the network is cut" : "lost";
+    links_.trace(std::move(event));
+  }
+
+  void trace_arrival(const Packet& packet, const tracer::Fate& fate) const {
+    if (!links_.trace || packet.from >= nodes_ || packet.to >= nodes_ || fate.number == 0) return;
+    links_.trace({.at = now(),
+                  .what = run::TraceEvent::What::delivered,
+                  .node = run::node_at(packet.to),
+                  .peer = run::node_at(packet.from),
+                  .message = fate.number,
+                  .text = packet_text(packet)});
+  }
+
+  const StopOnSignal signals_;
+  std::size_t nodes_;
+  std::string way_out_;  ///< ends the message of an error of the simulator
+  bool tracks_syncs_ = false;
+  Links links_;
+  std::vector<run::Time> clock_offsets_;  ///< by node
+  std::vector<std::string> port_names_;   ///< in the order of their first use
+  std::vector<HostId> client_hosts_;      ///< those in use
+  std::optional<std::string> stopped_;
+  int stop_signal_ = 0;
+  std::unique_ptr<tracer::Simulator> simulator_;  ///< last, because its callbacks use the other members
+};
+
+}  // namespace
+
+Result<std::unique_ptr<Runtime>, std::string> simulated_runtime(const std::string& folder, const run::Scenario& scenario,
+                                                                const std::string& real_time_option) {
+  const std::string way_out = "; " + real_time_option + " runs the programs in real time, without the simulator";
+  tracer::Options options;
+  try {
+    read_simulator_variables(options);
+  } catch (const tracer::Error& error) {
+    return Unexpected(std::string(error.what()));
+  }
+  try {
+    return std::unique_ptr<Runtime>(std::make_unique<SimulatedRuntime>(folder, scenario, std::move(options), way_out));
+  } catch (const tracer::Error& error) {
+    return Unexpected(error.what() + way_out);
+  }
+}
+
+}  // namespace clio

@@ -1,0 +1,187 @@
+// Tested by tests/search/shrink_test.cpp.
+
+#include "src/search/scenario_edits.hpp"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <string>
+#include <utility>
+
+#include "checker/support/sort_and_unique.hpp"
+
+namespace clio::run {
+namespace {
+
+/// As JSON. A step of a transaction is an object with a "key", or Maelstrom's [function, key, value].
+std::vector<std::string> keys_of_call(const Call& call) {
+  if (call.request.is_null()) return {std::to_string(call.key)};
+  std::vector<std::string> keys;
+  for (const Value& step : call.steps() != nullptr ? *call.steps() : Value::Array{call.request}) {
+    const Value::Array* const parts = step.as_array();
+    const Value* const key = parts != nullptr && parts->size() == 3 ? &(*parts)[1] : step.member("key");
+    if (key != nullptr) keys.push_back(key->to_json());
+  }
+  return keys;
+}
+
+/// For each call, whether it ended otherwise than the one before it in its session.
+std::vector<bool> turning_calls(std::span<const Invoked> invoked) {
+  std::vector<bool> turning;
+  std::map<std::size_t, std::string_view> before;
+  for (const Invoked& one : invoked)
+    turning.push_back(std::exchange(before.emplace(one.call.session, "ok").first->second, one.outcome) != one.outcome);
+  return turning;
+}
+
+/// Numbers what the calls have in `member` from 0, in the same order. Returns how many numbers there are.
+template <class Number>
+std::size_t renumber(Plan& plan, Number Call::*member, std::size_t count_max) {
+  std::map<Number, Number> numbers;
+  for (const Call& call : plan) numbers[call.*member];
+  std::size_t count = 0;
+  for (auto& [old, number] : numbers) number = static_cast<Number>(std::min(count++, count_max - 1));
+  for (Call& call : plan) call.*member = numbers[call.*member];
+  return std::clamp<std::size_t>(count, 1, count_max);
+}
+
+constexpr ChanceFault kChanceFaults[] = {
+    {"delay",
+     [](Scenario& scenario) {
+       scenario.faults.delay_min = std::min(scenario.faults.delay_min, Faults().delay_min);
+       scenario.faults.delay_mean = std::min(scenario.faults.delay_mean, Faults().delay_mean);
+     }},
+    {"loss", [](Scenario& scenario) { scenario.faults.loss = 0; }},
+    {"duplication", [](Scenario& scenario) { scenario.faults.duplication = 0; }},
+    {"reordering", [](Scenario& scenario) { scenario.faults.reordering = 0; }},
+    {"clock (skew and drift)", [](Scenario& scenario) { scenario.faults.skew_max = 0, scenario.faults.drift_ppm = 0; }},
+    {"disk",
+     [](Scenario& scenario) {
+       scenario.faults.forgets = 0, scenario.faults.torn = 0, scenario.faults.sync = Faults().sync;
+       for (Fault& fault : *scenario.schedule) fault.torn = false;
+     }},
+};
+
+/// A request names its keys itself, and may name its session. So these keep their numbers.
+bool has_requests(const Scenario& scenario) {
+  return std::any_of(scenario.plan->begin(), scenario.plan->end(), [](const Call& call) { return !call.request.is_null(); });
+}
+
+}  // namespace
+
+Scenario cut_at(Scenario scenario, Time end, std::span<const Invoked> invoked) {
+  std::vector<bool> kept(scenario.plan->size());
+  for (const Invoked& one : invoked) {
+    if (one.place) kept[*one.place] = one.began <= end;
+  }
+  std::size_t place = 0;
+  std::erase_if(*scenario.plan, [&](const Call&) { return !kept[place++]; });
+  std::erase_if(*scenario.schedule, [&](const Fault& fault) { return fault.at > end; });
+  return healed_by(std::move(scenario), std::max<Time>(end, 0) / kMillisecond * kMillisecond + kMillisecond);
+}
+
+Scenario starting_at(Scenario scenario, Time start) {
+  std::erase_if(*scenario.plan, [&](const Call& call) { return call.at < start; });
+  std::erase_if(*scenario.schedule, [&](const Fault& fault) { return fault.until <= start; });
+  // Most protocols elect a leader within two seconds.
+  return with_shorter_gaps(std::move(scenario), 2 * kSecond, 0, start);
+}
+
+Scenario healed_by(Scenario scenario, Time healed_at) {
+  scenario.duration = std::min(scenario.duration, healed_at);
+  std::erase_if(*scenario.schedule, [&](const Fault& fault) { return fault.at >= healed_at; });
+  for (Fault& fault : *scenario.schedule) fault.until = std::min(fault.until, healed_at);
+  return scenario;
+}
+
+Call pinned(const Invoked& invoked) {
+  Call call = invoked.call;
+  call.at = invoked.began;
+  call.think = 0;
+  return call;
+}
+
+Plan calls_around(std::span<const Invoked> invoked, const std::vector<std::size_t>& core, const Around& kept) {
+  std::set<std::string> keys;
+  std::map<std::size_t, std::size_t> last_of_session;
+  for (const std::size_t place : core) {
+    for (std::string& key : keys_of_call(invoked[place].call)) keys.insert(std::move(key));
+    last_of_session[invoked[place].call.session] = place;
+  }
+  const auto on_its_keys = [&](const Call& call) {
+    const std::vector<std::string> own = keys_of_call(call);
+    return keys.empty() || own.empty() || std::any_of(own.begin(), own.end(), [&](const std::string& key) { return keys.contains(key); });
+  };
+  const std::vector<bool> turning = turning_calls(invoked);
+  Plan plan;
+  std::size_t changes = 0, calls = 0;
+  for (std::size_t i = invoked.size(); i-- > 0;) {
+    const Call& call = invoked[i].call;
+    bool keeps = std::binary_search(core.begin(), core.end(), i);
+    if (!keeps && invoked[i].place) {
+      const bool near = on_its_keys(call), changing = near && call.operation != Operation::read;
+      const bool own = last_of_session.contains(call.session) && i < last_of_session[call.session];
+      keeps = (changing && changes < kept.changes) || (near && calls < kept.calls) || (own && near && kept.own_calls) ||
+              (own && turning[i] && kept.turning);
+      if (i < core.back()) changes += changing ? 1 : 0, calls += near ? 1 : 0;
+    }
+    if (keeps) plan.push_back(pinned(invoked[i]));
+  }
+  std::reverse(plan.begin(), plan.end());
+  return plan;
+}
+
+std::vector<Time> moments_of(const Scenario& scenario) {
+  std::vector<Time> moments{0, scenario.duration};
+  for (const Call& call : *scenario.plan) moments.push_back(call.at);
+  for (const Fault& fault : *scenario.schedule) moments.insert(moments.end(), {fault.at, fault.until});
+  sort_and_unique(moments);
+  return moments;
+}
+
+Scenario with_shorter_gaps(Scenario scenario, Time gap_max, Time from, Time to) {
+  const std::vector<Time> before = moments_of(scenario);
+  std::vector<Time> after{0};
+  for (std::size_t i = 0; i + 1 < before.size(); ++i) {
+    const Time gap = before[i + 1] - before[i];
+    after.push_back(after.back() + (before[i] >= from && before[i] <= to ? std::min(gap, gap_max) : gap));
+  }
+  const auto move = [&](Time& time) {
+    time = after[static_cast<std::size_t>(std::lower_bound(before.begin(), before.end(), time) - before.begin())];
+  };
+  move(scenario.duration);
+  for (Call& call : *scenario.plan) move(call.at);
+  for (Fault& fault : *scenario.schedule) move(fault.at), move(fault.until);
+  return scenario;
+}
+
+Scenario without_idle_sessions(Scenario scenario) {
+  if (!has_requests(scenario)) scenario.workload.sessions = renumber(*scenario.plan, &Call::session, scenario.workload.sessions);
+  return scenario;
+}
+
+Scenario with_fewer_keys(Scenario scenario, std::size_t keys_max) {
+  if (!has_requests(scenario)) scenario.workload.keys = renumber(*scenario.plan, &Call::key, keys_max);
+  return scenario;
+}
+
+std::span<const ChanceFault> chance_faults() { return kChanceFaults; }
+
+std::size_t fingerprint_of(const Scenario& scenario) {
+  std::string bytes = text_of(scenario.faults);
+  const auto add = [&bytes](const auto&... parts) { (bytes.append(reinterpret_cast<const char*>(&parts), sizeof parts), ...); };
+  add(scenario.duration, scenario.workload.sessions, scenario.workload.keys, scenario.workload.final_reads, scenario.plan->size());
+  for (const Call& call : *scenario.plan) {
+    add(call.session, call.operation, call.key, call.value, call.think, call.at);
+    if (!call.request.is_null()) bytes += call.request.to_json();
+  }
+  for (const Fault& fault : *scenario.schedule) {
+    add(fault.kind, fault.at, fault.until, fault.side, fault.cut, fault.amount, fault.torn, fault.ratio, fault.nodes.size(),
+        fault.blocked.size());
+    for (const Node node : fault.nodes) add(node);
+    for (const auto& [from, to] : fault.blocked) add(from, to);
+  }
+  return std::hash<std::string>()(bytes);
+}
+
+}  // namespace clio::run

@@ -1,0 +1,123 @@
+// Making a failing run small.
+//
+// A try is a whole run. It costs more the longer it lasts and the more calls it has, and with other people's programs there is time for
+// few. So the passes that may remove most come first: the run is cut after the failure, and the counterexample is tried alone or with a
+// little around it. Delta debugging (leave_out.hpp) then goes over faults and calls. A whole round without a change is the end. The clock
+// only ends the search.
+//
+// Chance comes from named streams (src/run/random.hpp), so a run with something less differs only by what follows from that. But nodes are
+// chaotic: with one call less they may elect another leader. So a large try is hardly more likely to fail than a small one, and many small
+// ones come before any large one. Final reads stay until the faults are few, because they show a lost write however a failover has moved.
+//
+// Cost: at most O(n^2) tries for n calls and faults, and usually some dozens.
+//
+// Tested by tests/search/shrink_test.cpp and tests/gate/shrink_test.cpp.
+
+#include "src/search/shrink.hpp"
+
+#include <initializer_list>
+
+#include "src/search/passes.hpp"
+#include "src/search/scenario_edits.hpp"
+#include "src/text/joined.hpp"
+
+namespace clio::run {
+namespace {
+
+bool any_changes(Shrinker& shrinker, std::initializer_list<bool (*)(Shrinker&)> all) {
+  bool changed = false;
+  for (const auto pass : all) changed |= !shrinker.late() && pass(shrinker);
+  return changed;
+}
+
+bool shrink_one_round(Shrinker& shrinker) {
+  using namespace passes;
+  return any_changes(shrinker, {focus, fewer_faults, calmer, focus, without_final_reads, less_idle_time, fewer_other_calls, cut}) ||
+         fewer_calls(shrinker) || any_changes(shrinker, {fewer_steps, fewer_sessions_and_keys, shorter_gaps, fewer_nodes, shorter_faults});
+}
+
+/// Runs the best scenario without each of its faults, unless that was done before. True if one could go: then the others must be tested
+/// again.
+bool name_faults(Shrinker& shrinker, Shrunk& shrunk) {
+  shrunk.needed.clear();
+  shrunk.untested.clear();
+  const auto can_go = [&](const std::string& name, const std::function<void(Scenario&)>& remove) {
+    Scenario without = shrinker.best();
+    remove(without);
+    if (without == shrinker.best()) return false;
+    if (shrinker.try_out(without)) return true;
+    (shrinker.is_known_to_pass(without) ? shrunk.needed : shrunk.untested).push_back(name);
+    return false;
+  };
+  for (std::size_t i = 0; i < shrinker.best().schedule->size(); ++i) {
+    const auto remove = [i](Scenario& scenario) { scenario.schedule->erase(scenario.schedule->begin() + static_cast<std::ptrdiff_t>(i)); };
+    if (can_go(shrinker.subject().fault_text((*shrinker.best().schedule)[i]), remove)) return true;
+  }
+  for (const ChanceFault& kind : chance_faults()) {
+    if (can_go(std::string(kind.name), kind.calm)) return true;
+  }
+  return false;
+}
+
+}  // namespace
+
+std::string Shrunk::needed_text() const {
+  if (needed.empty() && untested.empty()) return "It fails without any fault.";
+  std::vector<std::string> sentences;
+  if (needed.size() == 1) sentences.push_back("The smallest run does not fail without this fault: " + needed.front() + ".");
+  if (needed.size() > 1)
+    sentences.push_back("The smallest run does not fail if any one of these faults is left out: " + joined(needed, "; ") + ".");
+  if (!untested.empty()) sentences.push_back("No replay has shown whether it needs: " + joined(untested, "; ") + ".");
+  return joined(sentences, " ");
+}
+
+Shrunk shrink(const Subject& subject, const Scenario& scenario, Trial failing, const ShrinkOptions& options) {
+  const auto began = std::chrono::steady_clock::now();
+  const bool keeps_calls = failing.finding.keeps == Finding::Keeps::all_calls;
+  Shrinker shrinker(subject, scenario, std::move(failing), options);
+  Shrunk shrunk{.whole = shrinker.best()};
+
+  shrinker.set_deadline(began + options.limit / 5 * 4);  // the rest is for naming the faults of a run that could not be finished
+  const bool smaller = keeps_calls ? passes::fewer_faults(shrinker) : passes::pin_and_cut(shrinker);
+  shrunk.repeats = smaller || shrinker.late() || shrinker.fails_again() || options.site.stopped();
+  if (shrunk.repeats && !smaller && !keeps_calls) passes::cut(shrinker);
+  while (shrunk.repeats && !keeps_calls && !shrinker.late() && shrink_one_round(shrinker)) {
+  }
+  const bool late = shrinker.late();
+  shrinker.set_deadline(began + options.limit);
+  while (shrunk.repeats && name_faults(shrinker, shrunk)) {
+  }
+
+  if (keeps_calls) shrunk.unfinished = "the finding is about all operations of the run, so only faults were left out";
+  if (late) shrunk.unfinished = "the limit for shrinking was reached";
+  if (options.site.stopped()) shrunk.unfinished = "it was interrupted";
+  if (!shrunk.repeats) shrunk.unfinished = "the run does not fail again";
+  shrunk.smallest = shrinker.best();
+  shrunk.tried = shrinker.tried();
+  return shrunk;
+}
+
+std::optional<RunRecord> keep_smallest(const Subject& subject, const Scenario& smallest, const Finding& wanted,
+                                       const ShrinkOptions& options) {
+  namespace fs = std::filesystem;
+  const fs::path& folder = options.site.folder;
+  Site site = options.site;
+  site.folder = folder / "smallest";
+  site.keep = Site::Keep::everything;
+  site.wanted = &wanted;
+  site.stop = nullptr;  // what was found before a signal is kept
+  fs::create_directories(site.folder);
+  CheckOptions check = options.check;
+  check.explain = false;
+  Trial trial = trial_of(subject, subject.run(smallest, site), wanted, check);
+  const bool fails = trial.outcome == Trial::Outcome::fails;
+  const RunFiles &made = subject.traits().files, &kept = subject.traits().smallest;
+  const bool stays = fails && folder / kept.history == site.folder / made.history;
+  for (const auto file : {&RunFiles::history, &RunFiles::trace, &RunFiles::logs, &RunFiles::scenario}) {
+    if (fails && !stays && fs::exists(site.folder / (made.*file))) fs::rename(site.folder / (made.*file), folder / (kept.*file));
+  }
+  if (!stays) fs::remove_all(site.folder);
+  return fails ? std::optional(std::move(trial.record)) : std::nullopt;
+}
+
+}  // namespace clio::run

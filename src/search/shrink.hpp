@@ -1,0 +1,43 @@
+#pragma once
+
+#include <chrono>
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "src/search/trial.hpp"
+
+namespace clio::run {
+
+/// A failing run, made small.
+struct Shrunk {
+  Scenario whole;     ///< the run as it was, with its calls and faults written out
+  Scenario smallest;  ///< it fails in the same way
+  std::size_t tried = 0;
+  bool repeats = true;     ///< false: the run did not fail again, and `smallest` is `whole`
+  std::string unfinished;  ///< why it may not be the smallest; empty: no call and no fault can be left out
+  // The faults that are left, in words. Kinds that chance decides have their names, such as "disk".
+  std::vector<std::string> needed;    ///< a run of `smallest` without this one did not fail
+  std::vector<std::string> untested;  ///< there was no such run, or it could not be judged
+
+  /// A sentence or two on `needed` and `untested`.
+  [[nodiscard]] std::string needed_text() const;
+};
+
+struct ShrinkOptions {
+  Site site;  ///< for the tries, which get folders of their own; once it says stop, shrinking ends where it is
+  std::chrono::milliseconds limit = std::chrono::hours(1);
+  CheckOptions check = {};
+};
+
+/// Leaves out calls and faults for as long as the run fails in the same way, and finds which faults it needs. A search that ends within its
+/// limit always has the same result. Preconditions: the subject repeats, and `failing` is the trial of `scenario`, and fails.
+[[nodiscard]] Shrunk shrink(const Subject& subject, const Scenario& scenario, Trial failing, const ShrinkOptions& options);
+
+/// Makes the smallest run once more, and leaves its files beside those of the whole run in `options.site.folder`. If it does not show
+/// `wanted`, it leaves and returns nothing.
+[[nodiscard]] std::optional<RunRecord> keep_smallest(const Subject& subject, const Scenario& smallest, const Finding& wanted,
+                                                     const ShrinkOptions& options);
+
+}  // namespace clio::run

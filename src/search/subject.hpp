@@ -1,0 +1,133 @@
+#pragma once
+
+#include <chrono>
+#include <cstdint>
+#include <filesystem>
+#include <functional>
+#include <iosfwd>
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "checker/history/user_object.hpp"
+#include "checker/verdict.hpp"
+#include "src/run/record.hpp"
+#include "src/search/cause.hpp"
+
+namespace clio::run {
+
+/// Where a run is made, and what for. It borrows what it points to.
+struct Site {
+  enum class Keep : std::uint8_t {
+    nothing,    ///< only the record counts
+    history,    ///< and whatever else costs little
+    everything  ///< also the trace
+  };
+  std::filesystem::path folder = {};  ///< for the run's files; it exists. A subject that runs in memory needs it only for `everything`
+  Keep keep = Keep::history;
+  std::string program = "clio";                                       ///< Clio itself, for runs that are processes
+  std::chrono::milliseconds limit = std::chrono::minutes(2);          ///< of real time, for these
+  std::function<bool()> stop = {};                                    ///< once it says so, such a run is ended
+  std::vector<std::pair<std::string, std::string>> environment = {};  ///< further variables for them
+  /// Gets their standard output, and their standard error is this process's. Null: both go to kOutputFile, and the files are evidence that
+  /// may be published.
+  std::ostream* shown = nullptr;
+  std::string name = {};            ///< what files call the subject
+  const Finding* wanted = nullptr;  ///< what the run is expected to show
+
+  [[nodiscard]] bool stopped() const { return stop && stop(); }
+};
+
+/// The files of a run, relative to its folder.
+struct RunFiles {
+  std::string history = "history.jsonl", trace = "trace.jsonl", logs = "logs", scenario = "smallest.json";
+  bool trace_has_all_logs = false;  ///< else it lacks what was logged before the first call
+};
+/// What a run that is a process has printed.
+inline constexpr const char* kOutputFile = "output.txt";
+
+/// How a subject's histories are read.
+struct Reading {
+  std::string format = {};                          ///< empty: it is recognised
+  std::map<std::string, std::string> columns = {};  ///< as in ReadOptions
+  std::string object_name = {};                     ///< the path or name of `object`
+  std::shared_ptr<const UserObject> object = {};    ///< null: what the history says
+  std::string staleness = {}, settled_after = {};   ///< as duration_of() reads them; empty: none
+};
+
+/// What commands call Clio.
+inline constexpr std::string_view kClio = "\"$clio\"";
+
+/// A shell command that makes a run.
+struct Replay {
+  std::string command;  ///< with *** for passwords
+  bool hides_password = false;
+  RunFiles files = {};  ///< what it leaves
+  /// Branches of a shell's `case` that turn its $status into an exit status of `clio check`. Nothing if it is no verdict.
+  std::optional<std::string> statuses = "";
+};
+
+/// Something that can be run: the included store, servers, Maelstrom's nodes, or a command. Several threads may use it at once. Members
+/// throw std::runtime_error if files cannot be written.
+class Subject {
+ public:
+  struct Traits {
+    bool repeats = false;                      ///< a run depends on its scenario alone, so it can be compared with a second one, and shrunk
+    bool in_memory = false;                    ///< a run is no process, and making it again costs less than keeping its files
+    bool validates = false;                    ///< it judges its runs itself, and writes their reports
+    Time shortest_fault = 400 * kMillisecond;  ///< shrinking does not halve a fault that is shorter
+    RunFiles files = {};
+    RunFiles smallest = {"smallest.jsonl", "smallest-trace.jsonl", "smallest-logs",
+                         "smallest.json"};  ///< of the shrunk run, beside `files`
+  };
+  /// What reports say that it is, without passwords. Each member is empty if the subject has none.
+  struct Description {
+    std::string command = {}, client = {};
+    std::string options = {};  ///< of `clio record`, for the seed if one is given
+  };
+
+  Subject(Traits traits, Reading reading) : traits_(std::move(traits)), reading_(std::move(reading)) {}
+  virtual ~Subject() = default;
+  [[nodiscard]] const Traits& traits() const { return traits_; }
+  [[nodiscard]] const Reading& reading() const { return reading_; }
+
+  /// The scenario that a seed stands for. It leaves calls and faults to the run.
+  [[nodiscard]] virtual Scenario draw(std::uint64_t seed) const { return {.seed = seed}; }
+  /// Makes a run. One that fails, hangs or writes nonsense is a finding. If the scenario has a plan, its file is among those of the run.
+  [[nodiscard]] virtual RunRecord run(const Scenario& scenario, const Site& site) const = 0;
+  /// What the kept files of a run still tell. That is at least its history, or why there is none.
+  [[nodiscard]] virtual RunRecord stored(const std::filesystem::path& history, const Reading& reading) const;
+  /// The command that makes the run, in `folder` if that is given. `file` holds the scenario if it has a plan. Both are words of a shell.
+  [[nodiscard]] virtual Replay replay(const Scenario& scenario, const std::string& file, const std::string& folder) const = 0;
+
+  [[nodiscard]] virtual Description describe(std::optional<std::uint64_t> seed) const = 0;
+  /// Why no run can be made, if that is known beforehand.
+  [[nodiscard]] virtual std::optional<std::string> refusal(const Site& /*site*/) const { return std::nullopt; }
+  /// Whether a setting (src/record/settings.hpp) has an effect on its runs.
+  [[nodiscard]] virtual bool takes(std::string_view /*setting*/) const { return false; }
+
+  // For shrinking and explaining.
+  /// The place in `record.invoked` of the call that an operation of `record.history` belongs to.
+  [[nodiscard]] virtual std::optional<std::size_t> invocation_of(const RunRecord& record, OpId op) const;
+  [[nodiscard]] virtual std::string fault_text(const Fault& fault) const { return fault_in_words(fault); }
+  /// A stretch of a run starts other elections than the whole run did. These are the forms of it that are worth a try.
+  [[nodiscard]] virtual std::vector<Scenario> forms_of(const Scenario& stretch) const { return {stretch}; }
+  /// What the inside of a run adds to a counterexample in its history. `violates` judges the history of another run.
+  [[nodiscard]] virtual std::optional<Cause> cause(const Scenario& /*scenario*/, const History& /*history*/, const Model& /*model*/,
+                                                   const Counterexample& /*counterexample*/,
+                                                   const std::function<bool(const History&)>& /*violates*/) const {
+    return std::nullopt;
+  }
+  /// A subject that validates adds the smallest run to the report in `folder`.
+  virtual void report_smallest(const std::filesystem::path& /*folder*/, std::uint64_t /*seed*/) const {}
+
+ private:
+  Traits traits_;
+  Reading reading_;
+};
+
+}  // namespace clio::run

@@ -1,0 +1,28 @@
+#pragma once
+
+#include <cstdint>
+
+#include "checker/check.hpp"
+#include "src/search/subject.hpp"
+
+namespace clio::run {
+
+/// A run, held against the finding of another one.
+struct Trial {
+  enum class Outcome : std::uint8_t {
+    fails,   ///< in the same way
+    passes,  ///< it does not
+    unknown  ///< it could not be made or judged
+  };
+  Outcome outcome = Outcome::unknown;
+  RunRecord record = {};
+  Finding finding = {};  ///< as this run has it, if it fails
+};
+
+/// Looks for `wanted` in a run. A violation is looked for in its history, within `options`.
+[[nodiscard]] Trial trial_of(const Subject& subject, RunRecord record, const Finding& wanted, const CheckOptions& options);
+
+/// The finding that a model is violated.
+[[nodiscard]] Finding violation_of(const Model& model);
+
+}  // namespace clio::run

@@ -1,0 +1,70 @@
+// Tested by tests/servers/faults_without_effect_test.cpp.
+#include "src/servers/faults_without_effect.hpp"
+
+#include <algorithm>
+
+#include "src/run/time_units.hpp"
+
+namespace clio {
+namespace {
+
+/// A kind of fault that comes now and then.
+struct RecurringFault {
+  std::string name;
+  run::Time every = 0;
+  bool tuned = false;  ///< whether one of its other members is set
+};
+
+std::vector<RecurringFault> recurring_faults(const run::Faults& faults) {
+  const run::Faults usual;
+  // A member is not counted if its kind was turned off on purpose, as in all,crash_every=0.
+  constexpr run::Time kUsualLength = 3 * run::kSecond;
+  const auto is_set = [&](run::Time run::Faults::*length) { return faults.*length != usual.*length && faults.*length != kUsualLength; };
+  return {{"crash", faults.crash_every, is_set(&run::Faults::crash_for) || (faults.down_max != 0 && faults.replace_every == 0)},
+          {"pause", faults.pause_every, is_set(&run::Faults::pause_for)},
+          {"partition", faults.partition_every, is_set(&run::Faults::partition_for)},
+          {"clog", faults.clog_every, is_set(&run::Faults::clog_for) || faults.clog_delay != usual.clog_delay},
+          {"replace", faults.replace_every, is_set(&run::Faults::replace_for)},
+          {"reset", faults.reset_every},
+          {"clock", faults.clock_every, is_set(&run::Faults::clock_for)}};
+}
+
+}  // namespace
+
+std::vector<Warning> faults_without_effect(const run::Scenario& config, const Exposure& exposure) {
+  std::vector<Warning> found;
+  if (config.schedule) {
+    for (const run::Fault& fault : *config.schedule) {
+      const std::string what = fault_in_words(fault) + (fault.at >= config.duration ? " did not happen" : " ended early");
+      if (fault.until > config.duration) found.push_back({"no-fault-met", what + ", because the setting duration ends all faults"});
+    }
+    return found;
+  }
+  const run::Faults& faults = config.faults;
+  run::Time shortest_wait = 0;
+  for (const RecurringFault& kind : recurring_faults(faults)) {
+    if (kind.every == 0 && kind.tuned)
+      found.push_back({"fault-not-enabled", "the settings of " + kind.name + " have no effect: add the fault " + kind.name});
+    if (kind.every > 0) shortest_wait = shortest_wait == 0 ? kind.every : std::min(shortest_wait, kind.every);
+  }
+  // A longer run meets no fault only by chance.
+  if (exposure.faults_met == 0 && std::min(exposure.length, config.duration) < shortest_wait / 2) {
+    found.push_back(
+        {"no-fault-met", "a run was over before its first fault, which comes after about " + milliseconds_text(shortest_wait) + ": raise " +
+                             (config.duration <= exposure.length ? "--duration" : "--ops or --think") +
+                             (config.duration < run::kMillisecond ? ", which is in microseconds unless it has a unit, as in 10s" : "")});
+  }
+  if (faults.forgets != 0 && faults.crash_every == 0)
+    found.push_back({"disk-without-crash", "the fault disk loses nothing without a crash: add the fault crash"});
+  if (!exposure.has_data && ((faults.forgets != 0 && faults.crash_every > 0) || faults.replace_every > 0))
+    found.push_back({"no-data", "no server keeps a file in its {folder}, so the faults disk and replace take nothing away"});
+  if (config.nodes > 1 && !exposure.nodes_talked && (faults.partition_every > 0 || faults.clog_every > 0)) {
+    found.push_back(
+        {"no-traffic",
+         "no traffic between nodes went through Clio's network, so partitions and clogs hit nothing: nodes must reach each other at "
+         "{ports} or {peer_ports}"});
+  }
+  return found;
+}
+
+}  // namespace clio

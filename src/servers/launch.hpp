@@ -1,0 +1,64 @@
+#pragma once
+
+#include <cstddef>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "checker/support/result.hpp"
+
+namespace clio {
+
+/// What the set-up command is called in messages and in the name of its log.
+inline constexpr const char* kSetupName = "setup";
+/// How a runtime says that a command has succeeded.
+
+/// What it takes to start a store and to ask it (docs/formats/server-file.md). Its texts still hold their placeholders.
+struct Launch {
+  using Texts = std::vector<std::pair<std::string, std::string>>;  ///< by name
+
+  struct Process {
+    std::size_t node = 0;  ///< `nodes` stands for a process beside the nodes, which no fault hits
+    std::string name, command;
+    Texts files = {};     ///< written into the node's folder while that is new
+    bool fenced = false;  ///< a supervisor may end it with SIGKILL, which is then no failure
+  };
+  /// A placeholder that stands for one entry for each node.
+  struct List {
+    std::string name, each, separator;
+  };
+
+  std::size_t nodes = 0;
+  std::vector<Process> processes = {};
+  std::vector<std::string> ports = {};             ///< the names of further ports
+  std::vector<std::string> translated_ports = {};  ///< Runtime::Links::translated
+  std::vector<List> lists = {};
+  Texts environment = {};
+  std::string setup = {};  ///< runs for a node whose folder is new, before its processes
+  std::string ready = {};  ///< succeeds once all servers take part; empty: every node listens on its port
+  std::string client = {};
+};
+
+/// The program of a system as a shell calls it: "redis --wait 1" is clio-redis beside this program or on the PATH. What follows the name is
+/// left to `arguments`. The error says what was expected.
+struct SystemProgram {
+  std::string command;    ///< quoted for a shell
+  std::string arguments;  ///< the system's own settings
+
+  [[nodiscard]] static Result<SystemProgram, std::string> named(const std::string& system);
+  /// Whether it reads arguments from CLIO_ARGUMENT_1, ... as Clio's own programs do. It runs the program with --help.
+  [[nodiscard]] bool takes_hidden_arguments() const;
+  /// `action` is one of adapters/systems/system.hpp: servers, ready, client.
+  [[nodiscard]] std::string line(const std::string& action, const std::string& more) const {
+    return command + " " + action + " " + arguments + " " + more;
+  }
+};
+
+/// One process for each node, named "server". It has no client yet.
+[[nodiscard]] Launch launch_of_command(const std::string& server, std::size_t nodes);
+/// The error names the file and the member.
+[[nodiscard]] Result<Launch, std::string> launch_of_file(const std::string& path, std::size_t nodes);
+/// Asks the system's program, outside any runtime. All its actions are told `settings` and the number of nodes.
+[[nodiscard]] Result<Launch, std::string> launch_of_system(const SystemProgram& program, const std::string& settings, std::size_t nodes);
+
+}  // namespace clio

@@ -1,0 +1,53 @@
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "src/runtime/alarm.hpp"
+#include "src/runtime/runtime.hpp"
+#include "src/runtime/server_log.hpp"
+
+namespace clio {
+
+/// Finds out whether all servers take part: a command is run until it succeeds, or without one every node must listen on its port.
+class Readiness {
+ public:
+  Readiness(Runtime& runtime, std::size_t nodes, std::string command, run::Time timeout);
+
+  /// Begins to probe. Nothing is ready while `all_run` is false.
+  void await(std::function<bool()> all_run);
+  /// Stops probing.
+  void cancel();
+
+  /// False while it probes.
+  [[nodiscard]] bool decided() const { return !probing_; }
+  [[nodiscard]] bool ready() const { return ready_; }
+  /// What the last probe missed. The command's last lines follow on further lines.
+  [[nodiscard]] std::string missing() const;
+  /// What the user can do about that, after a line break.
+  [[nodiscard]] std::string advice() const;
+  /// The first node that does not listen on its port.
+  [[nodiscard]] std::optional<std::size_t> silent_node() const;
+
+ private:
+  void probe();
+  void probe_after(run::Time delay);
+  void succeed();
+
+  Runtime& runtime_;
+  std::vector<std::uint16_t> ports_;
+  const std::string command_;
+  const run::Time timeout_;
+  std::function<bool()> all_run_;
+  Alarm next_probe_{runtime_}, deadline_{runtime_};
+  std::unique_ptr<Runtime::Program> program_;
+  ServerLog output_;
+  std::string ending_;  ///< of the command's last run; empty: it has never ended
+  bool probing_ = false, ready_ = false;
+};
+
+}  // namespace clio

@@ -1,0 +1,78 @@
+// A file in the folder lists what Clio has made there. Only those entries are ever deleted.
+//
+// Tested by tests/servers/real_time_test.cpp.
+#include "src/servers/run_folder.hpp"
+
+#include <fcntl.h>
+#include <sys/file.h>
+#include <unistd.h>
+
+#include <cerrno>
+#include <fstream>
+#include <set>
+#include <stdexcept>
+#include <vector>
+
+namespace clio {
+namespace {
+
+constexpr const char* kMadeByClio = ".made-by-clio";
+
+bool names_data_or_logs(const std::string& name) {
+  return name == "logs" || (name.size() > 1 && name[0] == 'n' && name.find_first_not_of("0123456789", 1) == std::string::npos);
+}
+
+}  // namespace
+
+RunFolder::RunFolder(const std::string& given, std::size_t data_folders) {
+  try {
+    if (given.empty()) temporary_.emplace();
+    const std::filesystem::path asked = temporary_ ? temporary_->path() : std::filesystem::path(given);
+    std::filesystem::create_directories(asked);
+    path_ = std::filesystem::canonical(asked);
+    claim(data_folders);
+  } catch (const std::exception& error) {
+    if (lock_ >= 0) close(lock_);
+    const auto* const system = dynamic_cast<const std::system_error*>(&error);
+    const std::string why = system == nullptr ? error.what() : system->code().message();
+    throw std::runtime_error((given.empty() ? "no temporary folder: " : "--folder " + given + ": ") + why);
+  }
+}
+
+RunFolder::~RunFolder() { close(lock_); }
+
+void RunFolder::claim(std::size_t data_folders) {
+  lock_ = open(path_.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+  if (lock_ < 0) throw std::system_error(errno, std::generic_category());
+  if (flock(lock_, LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK) throw std::runtime_error("another run uses it; give another folder");
+
+  std::set<std::string> earlier;
+  std::ifstream list(path_ / kMadeByClio);
+  for (std::string name; std::getline(list, name);) {
+    if (names_data_or_logs(name)) earlier.insert(name);
+  }
+  std::vector<std::string> needed{"logs"};
+  for (std::size_t node = 0; node < data_folders; ++node) needed.push_back("n" + std::to_string(node));
+  for (const std::string& name : needed) {
+    if (!earlier.contains(name) && std::filesystem::exists(std::filesystem::symlink_status(path_ / name)))
+      throw std::runtime_error("it holds " + name + ", which Clio did not make; remove that, or give another folder");
+  }
+
+  for (const std::string& name : earlier) std::filesystem::remove_all(path_ / name);
+  std::ofstream made(path_ / kMadeByClio);
+  for (const std::string& name : needed) {
+    made << name << std::endl;
+    std::filesystem::create_directory(path_ / name);
+  }
+}
+
+std::string RunFolder::keep_logs() {
+  std::string logs = (path_ / "logs").string(), kept = path_.string() + "-logs";
+  if (!temporary_) return logs;
+  std::error_code failed;
+  std::filesystem::permissions(logs, std::filesystem::perms::owner_all, failed);  // as private as the temporary folder was
+  std::filesystem::rename(logs, kept, failed);
+  return failed ? "no folder (" + failed.message() + "); give --folder" : kept;
+}
+
+}  // namespace clio

@@ -1,0 +1,162 @@
+// Faults for other people's servers have the names and the schedule of the included store, at a slower pace.
+//
+// Tested by tests/store/server_faults_test.cpp.
+#include "src/servers/server_faults.hpp"
+
+#include <algorithm>
+#include <cstdlib>
+#include <utility>
+
+#include "src/run/time_units.hpp"
+#include "src/text/commas.hpp"
+#include "src/text/joined.hpp"
+
+namespace clio {
+namespace {
+
+enum class InRealTime : std::uint8_t { in_all, by_name, never };
+
+struct ServerFault {
+  std::string_view name;
+  std::string_view sets;     ///< what the name stands for
+  std::string_view members;  ///< the members of run::Faults that belong to it
+  InRealTime real_time;
+  bool in_all = true;
+};
+
+constexpr ServerFault kServerFaults[] = {
+    {"crash", "crash_every=4000000,crash_for=3000000", "crash_every,crash_for,down_max", InRealTime::in_all},
+    {"pause", "pause_every=4000000,pause_for=3000000", "pause_every,pause_for", InRealTime::in_all},
+    {"partition", "partition_every=4000000,partition_for=3000000", "partition_every,partition_for", InRealTime::in_all},
+    {"clog", "clog_every=4000000,clog_for=3000000", "clog_every,clog_for,clog_delay", InRealTime::in_all},
+    {"delay", "delay", "delay_min,delay_mean", InRealTime::in_all},
+    {"reset", "reset_every=4000000", "reset_every", InRealTime::by_name},
+    {"replace", "replace_every=8000000,replace_for=3000000", "replace_every,replace_for", InRealTime::by_name, false},
+    {"clock", "clock,clock_every=4000000,clock_for=3000000,clock_jump=10000000", "skew_max,drift_ppm,clock_every,clock_for,clock_jump",
+     InRealTime::never},
+    {"disk", "disk,forgets=1", "sync,torn,forgets", InRealTime::never},
+    {"loss", "loss", "loss", InRealTime::never},
+    {"duplication", "duplication", "duplication", InRealTime::never},
+    {"reordering", "reordering", "reordering,reordering_max", InRealTime::never},
+};
+
+/// The kind that an item names, or whose member it sets. Null if there is none.
+const ServerFault* server_fault_of(std::string_view item) {
+  const std::size_t equals = item.find('=');
+  for (const ServerFault& kind : kServerFaults) {
+    const std::vector<std::string> names = split_at_commas(equals == std::string_view::npos ? kind.name : kind.members);
+    if (std::find(names.begin(), names.end(), item.substr(0, equals)) != names.end()) return &kind;
+  }
+  return nullptr;
+}
+
+bool runtime_has(RuntimeKind runtime, const ServerFault& kind) {
+  return runtime == RuntimeKind::sim || kind.real_time != InRealTime::never;
+}
+
+std::string needs_simulator(std::string_view kind) { return "the fault " + std::string(kind) + " needs --runtime sim"; }
+
+std::string no_server_fault(std::string_view item, RuntimeKind runtime) {
+  std::vector<std::string_view> names;
+  for (const ServerFault& kind : kServerFaults) {
+    if (runtime_has(runtime, kind)) names.push_back(kind.name);
+  }
+  return "found \"" + std::string(item) + "\"; expected none, all, " + joined(names, ", ") +
+         ", or one of their members with a value, such as crash_for=2s";
+}
+
+/// The simulator counts nanoseconds in 64 bits, and its clocks must go forward. Precondition: a value in `item` is a number.
+std::optional<std::string> too_large_to_simulate(const std::string& item) {
+  constexpr double kDriftMax = 500'000, kYear = 365.0 * 24 * 3600 * run::kSecond;
+  const std::size_t equals = item.find('=');
+  const bool drift = item.starts_with("drift_ppm=");
+  if (equals == std::string::npos || std::strtod(item.c_str() + equals + 1, nullptr) <= (drift ? kDriftMax : kYear)) return std::nullopt;
+  return "found \"" + item + "\"; the simulator takes at most " + (drift ? "500000" : "a year");
+}
+
+/// Adapts a partition that was drawn for the included store.
+void fit_partition(run::Fault& fault, const run::Scenario& config) {
+  // TCP hides a cut of a few milliseconds, so the period of flapping grows with the length of partitions.
+  fault.amount *= std::max<run::Time>(1, config.faults.partition_for / run::Faults().partition_for);
+  // A ring of three cuts nothing, and neither does a bridge that is alone on its side.
+  const std::size_t nodes = config.nodes;
+  const bool alone = nodes <= 2 || (fault.side.contains(fault.node()) ? fault.side.size() : nodes - fault.side.size()) == 1;
+  if ((fault.cut == run::Cut::ring && nodes <= 3) || (fault.cut == run::Cut::bridge && alone)) fault.cut = run::Cut::symmetric;
+  if (nodes > 2) return;
+  fault.nodes.clear();
+  if (nodes == 1) fault.side = run::NodeSet::first(1);
+}
+
+/// The clients of a single node count as a second node of the network.
+std::size_t ends_of_network(const run::Scenario& config) { return std::max<std::size_t>(2, config.nodes); }
+
+}  // namespace
+
+Result<run::Faults, std::string> faults_of_servers(std::string_view list, RuntimeKind runtime) {
+  if (list == "none") return run::Faults();
+  std::vector<std::string> items;  // as the included store reads them
+  for (const std::string& item : split_at_commas(faults_in_microseconds(list))) {
+    if (item == "all") {
+      for (const ServerFault& kind : kServerFaults) {
+        if (runtime == RuntimeKind::sim ? kind.in_all : kind.real_time == InRealTime::in_all) items.emplace_back(kind.sets);
+      }
+      continue;
+    }
+    const ServerFault* kind = server_fault_of(item);
+    if (kind != nullptr) items.push_back(item.find('=') == std::string::npos ? std::string(kind->sets) : item);
+    if (kind == nullptr || !run::faults_named(items.back())) return Unexpected(no_server_fault(item, runtime));
+    if (!runtime_has(runtime, *kind)) return Unexpected(needs_simulator(kind->name));
+    if (const auto wrong = runtime == RuntimeKind::sim ? too_large_to_simulate(item) : std::nullopt) return Unexpected(*wrong);
+  }
+  const run::Faults faults = run::faults_named(joined(items, ",")).value_or(run::Faults());
+  if (faults.clock_every > 0 && faults.clock_jump == 0)
+    return Unexpected("clock_every needs a clock_jump; write clock,clock_every=" + std::to_string(faults.clock_every));
+  return faults;
+}
+
+std::optional<std::string> beyond_runtime(const run::Scenario& config, RuntimeKind runtime) {
+  if (const auto faults = faults_of_servers(text_of(config.faults), runtime); !faults) return faults.error();
+  if (!config.schedule) return std::nullopt;
+  for (const run::Fault& fault : *config.schedule) {
+    if (fault.kind == run::Fault::Kind::leave || fault.kind == run::Fault::Kind::join)
+      return "only the included store has the fault " + std::string(name_of(fault.kind));
+    if (runtime == RuntimeKind::sim) continue;
+    if (fault.kind == run::Fault::Kind::clock) return needs_simulator("clock");
+    if (fault.torn) return "a torn crash needs --runtime sim";
+  }
+  return std::nullopt;
+}
+
+std::vector<run::Fault> schedule_of_servers(const run::Scenario& config) {
+  if (config.schedule) return *config.schedule;
+  run::Faults faults = config.faults;
+  if (faults.down_max == 0 && config.nodes <= 2) faults.down_max = 1;  // a minority would be nobody
+  std::vector<run::Fault> schedule = run::draw_schedule(faults, config.nodes, ends_of_network(config), /*managed=*/true, config.duration,
+                                                        run::Random(config.seed).fork(run::kSchedule));
+  for (run::Fault& fault : schedule) {
+    if (fault.kind == run::Fault::Kind::partition) fit_partition(fault, config);
+  }
+  return schedule;
+}
+
+run::Network network_of_servers(const run::Scenario& config) {
+  const std::size_t ends = ends_of_network(config);
+  return {config.faults, ends, ends, 0, run::Random(config.seed).fork(run::kNetwork)};
+}
+
+Runtime::Links links_of(run::Network& network, const run::Scenario& config, std::function<run::Time()> now) {
+  Runtime::Links links;
+  links.fate = [&network, now = std::move(now)](run::Endpoint from, run::Endpoint to) { return network.fate(from, to, now()); };
+  const std::size_t nodes = config.nodes;
+  auto fate = links.fate;
+  if (nodes > 1) {
+    run::Network faultless(run::Faults(), nodes, nodes, 1, run::Random(config.seed).fork(run::kNetwork));
+    fate = [faultless](run::Endpoint from, run::Endpoint to) mutable { return faultless.fate(from, to, 0); };
+  }
+  links.client_fate = [fate, clients = static_cast<run::Endpoint>(nodes)](run::Endpoint node, bool to_node) {
+    return to_node ? fate(clients, node) : fate(node, clients);
+  };
+  return links;
+}
+
+}  // namespace clio

@@ -1,0 +1,40 @@
+#pragma once
+
+#include <cstddef>
+#include <filesystem>
+#include <memory>
+#include <optional>
+#include <string>
+
+#include "src/run/scenario.hpp"
+#include "src/servers/launch.hpp"
+
+namespace clio {
+
+class Runtime;
+struct ClientRunResult;
+
+/// The servers of a run: it starts them as the launch says, breaks them as the schedule says, and keeps their logs. Everything happens
+/// while somebody runs the runtime. No process outlives this object.
+class Servers {
+ public:
+  /// Borrows its arguments. `folder` is the real path of the runtime's folder, made by RunFolder. Of `config` the nodes, faults,
+  /// schedule, seed, duration, liveness and trace count. Throws std::runtime_error for a wrong placeholder.
+  [[nodiscard]] static std::unique_ptr<Servers> make(Runtime& runtime, const Launch& launch, const std::filesystem::path& folder,
+                                                     const run::Scenario& config);
+  virtual ~Servers();
+
+  /// Starts them and runs the runtime until they are ready. Otherwise it says why not, with the end of their output and advice.
+  [[nodiscard]] virtual std::optional<std::string> start() = 0;
+  [[nodiscard]] virtual std::string client_command(std::size_t session) = 0;
+  /// The history begins now, and with it the schedule.
+  virtual void begin() = 0;
+  /// Ends all faults when it is first asked. True once all servers take part again, or do not within `liveness`.
+  [[nodiscard]] virtual bool healed() = 0;
+  /// Whether all servers take part again. Call it once healed() is true.
+  [[nodiscard]] virtual bool recovered() const = 0;
+  /// Ends the servers. Adds their events, faults, exits and trace to the result, and whether they recovered.
+  virtual void finish(ClientRunResult& result) = 0;
+};
+
+}  // namespace clio

@@ -1,0 +1,128 @@
+// Tested by tests/servers/ and tests/systems/.
+#include "src/servers/system_run.hpp"
+
+#include <algorithm>
+#include <memory>
+#include <stdexcept>
+#include <utility>
+
+#include "adapters/text/shell_word.hpp"
+#include "checker/platform/platform.hpp"
+#include "src/servers/run_folder.hpp"
+#include "src/servers/server_faults.hpp"
+#include "src/servers/servers.hpp"
+#include "src/text/secrets.hpp"
+#include "src/text/server_urls.hpp"
+
+namespace clio {
+namespace {
+
+constexpr const char* kNotStarted = "the servers cannot be started: ";
+
+std::string settings_of_system(const SystemRun& run, const run::Scenario& config) {
+  const std::string& object = config.workload.object;
+  return (run.reads.empty() ? "" : " --reads " + run.reads) + (object.empty() ? "" : " --object " + shell_quoted(object));
+}
+
+/// Splits and expands $CLIO_SETTINGS as a command line, and exports each word. These are all built-in commands of the shell.
+constexpr const char* kExportArguments =
+    R"sh(eval "set -- $CLIO_SETTINGS"; clio_n=1; for clio_word do export "CLIO_ARGUMENT_$clio_n=$clio_word"; clio_n=$((clio_n + 1)); done; )sh"
+    R"sh(unset CLIO_SETTINGS "CLIO_ARGUMENT_$clio_n"; )sh";
+
+bool names_password(const std::string& settings) { return !Secrets(settings).empty() || settings.find("password=") != std::string::npos; }
+
+/// A run with servers that run already. Settings that may hold a password reach the program through its environment.
+Result<ClientRunResult, std::string> run_at(const run::Scenario& config, const SystemRun& run, ClientRunHooks hooks) {
+  const Result<SystemProgram, std::string> program = SystemProgram::named(run.system);
+  if (!program) return Unexpected(program.error());
+  hooks.of_system = true;
+  if (hooks.workload != nullptr) hooks.environment.emplace_back("CLIO_FIRST_KEY", hooks.key_prefix + "k0" + hooks.keys_end);
+  const std::string more = settings_of_system(run, config) + " --at " + shell_quoted(run.at), settings = program->arguments + " " + more;
+  const bool secret = names_password(settings), expands = program->arguments.find_first_of("$`") != std::string::npos;
+  if (!secret && !expands) return run_clients(config, "exec " + program->line("client", more), hooks);
+
+  hooks.environment.emplace_back("CLIO_SETTINGS", settings);
+  const std::string client = "exec " + program->command + " client";
+  if (program->takes_hidden_arguments()) return run_clients(config, kExportArguments + client, hooks);
+  if (secret && hooks.warned) {
+    hooks.warned({"password-visible",
+                  program->command + " takes the password only on its command line, where other users can see it (docs/deployments.md)"});
+  }
+  return run_clients(config, "eval " + shell_quoted(client) + " \"$CLIO_SETTINGS\"", hooks);
+}
+
+Result<Launch, std::string> launch_of_run(const SystemRun& run, const run::Scenario& config) {
+  const std::size_t nodes = config.nodes;
+  if (run.server.empty() && run.server_file.empty()) {
+    const Result<SystemProgram, std::string> program = SystemProgram::named(run.system);
+    if (!program) return Unexpected(program.error());
+    if (names_password(program->arguments) && program->takes_hidden_arguments())
+      return Unexpected(std::string("servers that Clio starts have no password; take it out of --system, or give --at"));
+    Result<Launch, std::string> launch = launch_of_system(*program, settings_of_system(run, config), nodes);
+    if (!launch) return Unexpected(kNotStarted + launch.error());
+    return launch;
+  }
+  Result<Launch, std::string> launch = run.server.empty() ? launch_of_file(run.server_file, nodes) : launch_of_command(run.server, nodes);
+  if (launch && !run.client.empty()) launch->client = run.client;
+  if (launch && launch->client.empty())
+    return Unexpected(std::string("the servers need a client: give --client COMMAND") +
+                      (run.server.empty() ? ", or \"client\" in the server file" : ""));
+  return launch;
+}
+
+/// Throws std::runtime_error if there is no folder or no port, or a placeholder is wrong.
+Result<ClientRunResult, std::string> run_with_servers(const run::Scenario& config, const SystemRun& run, const Launch& launch,
+                                                      ClientRunHooks hooks) {
+  std::size_t data_folders = 0;
+  for (const Launch::Process& process : launch.processes) data_folders = std::max(data_folders, process.node + 1);
+  RunFolder folder(run.folder, data_folders);
+  const Result<std::unique_ptr<Runtime>, std::string> made =
+      run.runtime == RuntimeKind::sim ? simulated_runtime(folder.path(), config) : real_runtime(folder.path());
+  if (!made) return Unexpected(made.error());
+  Runtime& runtime = **made;
+  const std::unique_ptr<Servers> servers = Servers::make(runtime, launch, folder.path(), config);
+
+  hooks.record = [&servers, record = std::move(hooks.record)](Journal::Initial initial, Journal::Clock clock) -> Recorder& {
+    servers->begin();
+    return record(std::move(initial), std::move(clock));
+  };
+  hooks.healed = [&servers] { return servers->healed(); };
+  hooks.recovered = [&servers] { return servers->recovered(); };
+  hooks.command_of = [&servers](std::size_t session) { return servers->client_command(session); };
+  const std::optional<std::string> failure = servers->start();
+  Result<ClientRunResult, std::string> ran =
+      failure ? Unexpected(kNotStarted + *failure) : run_clients(runtime, config, launch.client, hooks);
+
+  ClientRunResult result = ran ? std::move(*ran) : ClientRunResult();
+  servers->finish(result);
+  for (Warning& remark : runtime.remarks()) result.remarks.push_back(std::move(remark));
+  if (ran && result.exits.empty() && result.unavailable.empty() && result.stopped.empty()) return result;
+  const std::string logs = "the servers' logs are in " + folder.keep_logs();
+  if (ran) {
+    if (run.folder.empty()) result.events.push_back(logs);
+    return result;
+  }
+  std::string message = ran.error();
+  for (const ServerExit& exit : result.exits) message += "\n" + exit.text();
+  for (const Warning& remark : result.remarks) message += "\n" + remark.text;
+  return Unexpected(message + "\n" + logs);
+}
+
+}  // namespace
+
+Result<ClientRunResult, std::string> run_system(const run::Scenario& config, const SystemRun& run, ClientRunHooks hooks) {
+  if (run.reads == "any") hooks.random_replicas = run.at.empty() ? config.nodes : servers_in_urls(run.at);
+  if (!run.at.empty()) return run_at(config, run, std::move(hooks));
+  if (!platform::is_linux())
+    return Unexpected<std::string>("starting servers needs Linux; start them yourself, and use --system with --at, or --client alone");
+  if (const std::optional<std::string> why = beyond_runtime(config, run.runtime)) return Unexpected(*why);
+  const Result<Launch, std::string> launch = launch_of_run(run, config);
+  if (!launch) return Unexpected(launch.error());
+  try {
+    return run_with_servers(config, run, *launch, std::move(hooks));
+  } catch (const std::runtime_error& error) {
+    return Unexpected(std::string(error.what()));
+  }
+}
+
+}  // namespace clio

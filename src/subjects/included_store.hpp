@@ -1,0 +1,34 @@
+#pragma once
+
+#include <string>
+
+#include "src/runtime/runtime.hpp"
+#include "src/search/subject.hpp"
+#include "src/store/run/run.hpp"
+
+namespace clio::run {
+
+/// A protocol of the included store: in its own simulator, in memory, or as processes over TCP.
+class IncludedStore final : public Subject {
+ public:
+  /// Of `reading`, only the staleness bound counts.
+  explicit IncludedStore(store::RunConfig config, RuntimeKind runtime = RuntimeKind::sim, Reading reading = {});
+
+  [[nodiscard]] Scenario draw(std::uint64_t seed) const override;
+  [[nodiscard]] RunRecord run(const Scenario& scenario, const Site& site) const override;
+  [[nodiscard]] RunRecord stored(const std::filesystem::path& history, const Reading& reading) const override;
+  [[nodiscard]] Replay replay(const Scenario& scenario, const std::string& file, const std::string& folder) const override;
+  [[nodiscard]] Description describe(std::optional<std::uint64_t> seed) const override;
+  [[nodiscard]] bool takes(std::string_view setting) const override;
+  [[nodiscard]] std::optional<Cause> cause(const Scenario& scenario, const History& history, const Model& model,
+                                           const Counterexample& counterexample,
+                                           const std::function<bool(const History&)>& violates) const override;
+
+ private:
+  [[nodiscard]] store::RunConfig config_for(const Scenario& scenario) const;
+  [[nodiscard]] RunRecord simulated(const Scenario& scenario, const Site& site) const;
+
+  store::RunConfig config_;
+};
+
+}  // namespace clio::run

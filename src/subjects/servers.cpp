@@ -1,0 +1,123 @@
+// A simulated run is first made without a trace, because most runs pass. Whoever needs the trace makes the run again, which also shows
+// whether it can be repeated.
+//
+// Tested by tests/gate/servers_test.cpp and objects_test.cpp.
+#include "src/subjects/servers.hpp"
+
+#include "adapters/input/temporary.hpp"
+#include "adapters/json/configuration_text.hpp"
+#include "adapters/text/shell_word.hpp"
+#include "src/record/scenario_file.hpp"
+#include "src/search/file_text.hpp"
+#include "src/search/output_end.hpp"
+#include "src/subjects/shell_run.hpp"
+#include "src/text/secrets.hpp"
+
+namespace clio::run {
+
+namespace fs = std::filesystem;
+
+ServersSubject::ServersSubject(RunOptions options, store::RunConfig config, Reading reading, std::string deployment)
+    : Subject({.repeats = options.run.runtime == RuntimeKind::sim}, std::move(reading)),
+      options_(std::move(options)),
+      config_(std::move(config)),
+      deployment_(std::move(deployment)) {
+  const store::Reads usual = default_config(options_.run).reads;
+  if (!takes("reads")) config_.reads = usual;
+  if (config_.reads != usual) options_.run.reads = name_of(config_.reads);
+}
+
+Scenario ServersSubject::draw(std::uint64_t seed) const {
+  Scenario scenario = static_cast<const Scenario&>(config_);
+  scenario.seed = seed;
+  return scenario;
+}
+
+store::RunConfig ServersSubject::config_for(const Scenario& scenario) const {
+  store::RunConfig config = config_;
+  static_cast<Scenario&>(config) = scenario;
+  return config;
+}
+
+std::string ServersSubject::arguments(const RunOptions& options, const Scenario& scenario, const std::string& file) const {
+  const store::RunConfig config = config_for(scenario);
+  if (!file.empty()) return options_of(options, config, config) + " --scenario " + file;
+  const std::string settings = options_of(options, config, default_config(options.run));
+  return deployment_.empty() ? settings : deployment_ + (options.run.reads.empty() ? "" : " --reads " + options.run.reads) + " " + settings;
+}
+
+RunRecord ServersSubject::run(const Scenario& scenario, const Site& site) const {
+  const TemporaryFolder data;
+  const auto in_folder = [&](const std::string& name) { return shell_quoted((site.folder / name).string()); };
+  const RunFiles& files = traits().files;
+  if (scenario.plan) write_file(site.folder / files.scenario, scenario_json({.config = config_for(scenario)}));
+  std::string command = std::string(kClio) + " record " + arguments(options_, scenario, scenario.plan ? in_folder(files.scenario) : "") +
+                        " -o " + in_folder(files.history) + " --record " + shell_quoted(data / "record.json");
+  if (starts_servers(options_.run)) {
+    command += " --folder " + shell_quoted(data.path().string());
+    if (site.keep == Site::Keep::everything || (site.keep == Site::Keep::history && !traits().repeats))
+      command += " --trace " + in_folder(files.trace);
+  }
+  const Result<Ending, RunRecord> end = run_shell(command, site);
+  keep_output_and_logs(data.path(), site.folder);
+  if (!end) return end.error();
+
+  const std::optional<RunRecord> told = read_record(data / "record.json");
+  const Finding* const gave_up = told ? told->why_unfinished() : nullptr;
+  // The status is also 2 if no operation succeeded. In the simulator, other seeds need not share that.
+  const bool recorded = end->has_status(0) || end->has_status(1) || (end->has_status(2) && traits().repeats);
+  if (!told || gave_up != nullptr || !recorded) {
+    RunRecord failed = failed_command(*end);
+    if (gave_up != nullptr) failed.findings.front().code = gave_up->code;
+    if (told) failed.findings.front().remark = gave_up != nullptr ? gave_up->what : "no operation was answered";
+    return failed;
+  }
+  RunRecord record = stored(site.folder / files.history, reading());
+  if (record.why_unfinished() != nullptr) return record;
+  if (end->has_status(2) && record.figures.ok > 0) return failed_command(*end);
+  record.take_course_from(*told);
+  for (Finding& finding : record.findings) {
+    if (finding.output.empty()) finding.output = output_end(site.folder / kOutputFile);
+  }
+  return record;
+}
+
+void ServersSubject::keep_output_and_logs(const fs::path& data, const fs::path& folder) const {
+  // Reports quote the output, and must not depend on where a run was made.
+  std::string output = file_text(folder / kOutputFile);
+  replace_all(output, (data / "logs").string(), "logs/ in the run's folder");
+  for (const fs::path& place : {data, folder}) replace_all(output, place.string() + "/", "");
+  write_file(folder / kOutputFile, output);
+
+  if (!fs::is_directory(data / "logs")) return;
+  fs::copy(data / "logs", folder / traits().files.logs, fs::copy_options::recursive | fs::copy_options::overwrite_existing);
+  // `clio record` has hidden the passwords in its other outputs.
+  const SystemRun& run = options_.run;
+  const Result<std::string, std::string> commands = run.server_file.empty() ? run.server + run.system : configuration_text(run.server_file);
+  for (const fs::path& log : fs::directory_iterator(folder / traits().files.logs)) {
+    hide_secrets_in_output(log, commands ? *commands : "");
+    hide_secrets_in_output(log, run.client);
+  }
+}
+
+Replay ServersSubject::replay(const Scenario& scenario, const std::string& file, const std::string& folder) const {
+  const std::string shown = arguments(without_passwords(options_), scenario, file);
+  Replay replay{std::string(kClio) + " record " + shown, shown != arguments(options_, scenario, file)};
+  if (!folder.empty()) replay.command += " -o " + folder + "/" + replay.files.history;
+  if (!folder.empty() && traits().repeats) replay.command += " --trace " + folder + "/" + replay.files.trace + " --folder " + folder;
+  return replay;
+}
+
+Subject::Description ServersSubject::describe(std::optional<std::uint64_t> seed) const {
+  const RunOptions shown = without_passwords(options_);
+  const std::string servers = shown.run.system + shown.run.server + shown.run.server_file + deployment_;
+  return {.command = servers.empty() ? shown.run.client : servers,
+          .client = servers.empty() ? "" : shown.run.client,
+          .options = seed ? arguments(shown, draw(*seed), "") : ""};
+}
+
+bool ServersSubject::takes(std::string_view setting) const {
+  return takes_setting(options_.run, setting) || (!deployment_.empty() && setting == "reads");
+}
+
+}  // namespace clio::run

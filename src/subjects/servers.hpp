@@ -1,0 +1,35 @@
+#pragma once
+
+#include <string>
+
+#include "src/record/run_options.hpp"
+#include "src/search/subject.hpp"
+
+namespace clio::run {
+
+/// Other people's servers with their clients: the user's own or a known system, started for each run or running already. Each run is a
+/// `clio record` process.
+class ServersSubject final : public Subject {
+ public:
+  /// `deployment` holds the options of `clio record` that name a system which runs already, as words of a shell. `options` then has none.
+  ServersSubject(RunOptions options, store::RunConfig config, Reading reading = {}, std::string deployment = {});
+
+  [[nodiscard]] Scenario draw(std::uint64_t seed) const override;
+  /// Its files hold no password. The servers' data is removed. If `clio record` gave up, the finding has its message as the remark.
+  [[nodiscard]] RunRecord run(const Scenario& scenario, const Site& site) const override;
+  [[nodiscard]] Replay replay(const Scenario& scenario, const std::string& file, const std::string& folder) const override;
+  [[nodiscard]] Description describe(std::optional<std::uint64_t> seed) const override;
+  [[nodiscard]] bool takes(std::string_view setting) const override;
+
+ private:
+  [[nodiscard]] store::RunConfig config_for(const Scenario& scenario) const;
+  /// The options of `clio record`, without its outputs.
+  [[nodiscard]] std::string arguments(const RunOptions& options, const Scenario& scenario, const std::string& file) const;
+  void keep_output_and_logs(const std::filesystem::path& data, const std::filesystem::path& folder) const;
+
+  RunOptions options_;
+  store::RunConfig config_;
+  std::string deployment_;
+};
+
+}  // namespace clio::run

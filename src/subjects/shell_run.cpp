@@ -1,0 +1,69 @@
+// The command runs below a guard (src/runtime/client_process.hpp) that ends it and all that it has started.
+//
+// Tested by tests/gate/gate_test.cpp and tests/gate/servers_test.cpp.
+#include "src/subjects/shell_run.hpp"
+
+#include <poll.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <csignal>
+#include <ostream>
+
+#include "adapters/text/shell_word.hpp"
+#include "src/runtime/client_process.hpp"
+#include "src/search/file_text.hpp"
+#include "src/text/secrets.hpp"
+#include "src/text/words.hpp"
+
+namespace clio::run {
+namespace {
+
+/// False if the time is over or the site says stop first.
+bool wait_for_end(ClientProcess& process, const Site& site) {
+  const auto until = std::chrono::steady_clock::now() + site.limit;
+  char bytes[4096];
+  bool closed = false;  // its output is closed when it is about to end
+  while (!process.ended()) {
+    const auto left = std::chrono::duration_cast<std::chrono::milliseconds>(until - std::chrono::steady_clock::now()).count();
+    if (left <= 0 || site.stopped()) return false;
+    pollfd watched{.fd = process.output(), .events = POLLIN, .revents = 0};
+    const int ready = poll(&watched, closed ? 0 : 1, closed ? 1 : static_cast<int>(std::min<std::int64_t>(left, 100)));
+    const ssize_t size = ready > 0 ? read(process.output(), bytes, sizeof bytes) : 0;
+    closed = closed || (ready > 0 && size <= 0);
+    if (size > 0 && site.shown != nullptr) site.shown->write(bytes, size).flush();
+  }
+  return true;
+}
+
+}  // namespace
+
+Result<Ending, RunRecord> run_shell(const std::string& command, const Site& site) {
+  std::string line = command;
+  if (line.starts_with(kClio)) line.replace(0, kClio.size(), "exec " + shell_quoted(site.program));
+  line =
+      "( " + line + "\n) </dev/null" + (site.shown == nullptr ? " >" + shell_quoted((site.folder / kOutputFile).string()) + " 2>&1" : "");
+  Result<ClientProcess, std::string> process = ClientProcess::start(line, site.environment);
+  if (!process) return Unexpected(RunRecord::unfinished(Grade::not_run, "it cannot be started: " + process.error()));
+  if (wait_for_end(*process, site)) return process->end();
+  if (site.stopped()) {  // it gets a moment to remove its temporary files
+    process->signal(SIGTERM);
+    (void)wait_for_end(*process, {.limit = std::chrono::seconds(3)});
+  }
+  const std::string why = site.stopped() ? "it was interrupted" : "it was not over after " + duration_text(site.limit);
+  return Unexpected(RunRecord{.findings = {{.grade = Grade::cut_short, .what = why, .ending = Ending{.kind = Ending::Kind::stopped}}}});
+}
+
+RunRecord failed_command(const Ending& ending) {
+  return {.findings = {{.grade = Grade::not_run, .what = "the command " + ending.text(), .ending = ending}}};
+}
+
+void hide_secrets_in_output(const std::filesystem::path& output, std::string_view command) {
+  const Secrets secrets(command);
+  std::error_code unknown;
+  if (secrets.empty() || !std::filesystem::is_regular_file(output, unknown)) return;
+  const std::string text = secrets.hidden_in(file_text(output));
+  std::ofstream(output, std::ios::binary | std::ios::trunc) << text;
+}
+
+}  // namespace clio::run

@@ -1,0 +1,23 @@
+#pragma once
+
+#include <filesystem>
+#include <string>
+#include <string_view>
+
+#include "checker/support/result.hpp"
+#include "src/search/subject.hpp"
+
+// Runs that are processes.
+namespace clio::run {
+
+/// Runs a shell command within the site's limit. If it begins with kClio, that is the site's program. Nothing that it has started outlives
+/// this call, or this process. The error is the record of a run that could not be started or was cut short.
+[[nodiscard]] Result<Ending, RunRecord> run_shell(const std::string& command, const Site& site);
+
+/// The record of a run whose command ended as it should not have.
+[[nodiscard]] RunRecord failed_command(const Ending& ending);
+
+/// Rewrites what a command has printed, with *** wherever it repeats one of the command's passwords.
+void hide_secrets_in_output(const std::filesystem::path& output, std::string_view command);
+
+}  // namespace clio::run

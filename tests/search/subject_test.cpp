@@ -1,0 +1,122 @@
+// What every subject that repeats must do, tried on the included store, on servers and on Maelstrom's nodes.
+#include <gtest/gtest.h>
+
+#include "adapters/text/shell_word.hpp"
+#include "src/search/file_text.hpp"
+#include "src/search/second_run.hpp"
+#include "src/search/seeds.hpp"
+#include "src/servers/server_faults.hpp"
+#include "src/store/catalogue/catalogue.hpp"
+#include "src/subjects/included_store.hpp"
+#include "src/subjects/maelstrom_nodes.hpp"
+#include "src/subjects/servers.hpp"
+#include "tests/search/made_up_subject.hpp"
+#include "tests/support/paths.hpp"
+#include "tests/support/simulation.hpp"
+#include "tests/support/temporary_folder.hpp"
+
+namespace clio::run {
+namespace {
+
+std::unique_ptr<Subject> subject_called(const std::string& name) {
+  const std::string python = "/usr/bin/python3 -S " + shell_quoted(test::source_dir()) + "/tests/";
+  if (name == "store") {
+    store::RunConfig config = default_config(*store::protocol_named("quorum"));
+    config.faults = *faults_named("all");
+    return std::make_unique<IncludedStore>(config);
+  }
+  if (name == "nodes") {
+    return std::make_unique<MaelstromNodes>(
+        "-w txn-list-append --node-count 1 --time-limit 1 --rate 20 --nemesis pause --nemesis-interval 0.1 --bin /usr/bin/python3 -- -S " +
+            shell_quoted(test::source_dir()) + "/tests/maelstrom/nodes/node.py txn-list-append",
+        RuntimeKind::sim, Reading());
+  }
+  store::RunConfig config = default_system_config();
+  config.nodes = 1;
+  config.workload = {.sessions = 2, .operations = 20, .think = 50 * kMillisecond};
+  if (name != "registers") config.workload.object = "list";
+  if (name == "transactions") config.workload.transaction_max = 3;
+  config.faults = faults_of_servers("pause,pause_every=100ms,pause_for=20ms", RuntimeKind::sim).value();
+  const SystemRun servers{.server = python + "scripts/object_store.py server {port}" + (name == "registers" ? "" : " --collections"),
+                          .client = python + "scripts/object_store.py client {ports}",
+                          .runtime = RuntimeKind::sim};
+  return std::make_unique<ServersSubject>(RunOptions{.run = servers}, config);
+}
+
+class EverySubject : public testing::TestWithParam<std::string> {
+ protected:
+  void SetUp() override {
+    if (GetParam() != "store" && !test::why_no_simulator().empty()) GTEST_SKIP() << test::why_no_simulator();
+  }
+  [[nodiscard]] Site site(const std::string& name) const {
+    std::filesystem::create_directories(root_ / name);
+    return {.folder = root_ / name, .keep = Site::Keep::everything, .program = test::clio_program()};
+  }
+
+  test::TemporaryFolder root_;
+  std::unique_ptr<Subject> subject_ = subject_called(GetParam());
+};
+
+TEST_P(EverySubject, RepeatsASeedAndKeepsWhatItSays) {
+  const RunRecord record = subject_->run(subject_->draw(3), site("first"));
+  ASSERT_TRUE(record.findings.empty()) << record.findings.front().what << file_text(root_ / "first/output.txt");
+  EXPECT_GT(record.figures.ok, 5U);
+  EXPECT_EQ(run_again(*subject_, subject_->draw(3), site("first")).difference, "");
+  EXPECT_NE(run_again(*subject_, subject_->draw(4), site("first")).difference, "");
+  EXPECT_EQ(subject_->stored(site("first").folder / subject_->traits().files.history, {}).hash, record.hash);
+}
+
+TEST_P(EverySubject, KnowsTheCallOfEachOperation) {
+  const RunRecord record = subject_->run(subject_->draw(3), site("first"));
+  ASSERT_TRUE(record.history);
+  std::vector<std::size_t> operations(record.invoked.size());
+  for (std::size_t i = 0; i < record.history->size(); ++i) ++operations.at(subject_->invocation_of(record, static_cast<OpId>(i)).value());
+  for (std::size_t i = 0; i < operations.size(); ++i) {
+    const Value::Array* const steps = record.invoked[i].call.steps();
+    EXPECT_EQ(operations[i], steps == nullptr ? 1 : steps->size()) << i;
+  }
+}
+
+TEST_P(EverySubject, SendsTheSameRequestsAfterOneIsLeftOut) {
+  const RunRecord record = subject_->run(subject_->draw(3), site("first"));
+  Scenario less = as_run(subject_->draw(3), record);
+  ASSERT_GT(less.plan->size(), 5U);
+  ASSERT_FALSE(less.schedule->empty());
+  less.plan->erase(less.plan->begin());
+  std::size_t planned = 0;
+  for (const Invoked& one : subject_->run(less, site("less")).invoked) {
+    if (!one.place) continue;
+    ++planned;
+    const Call& call = less.plan->at(*one.place);
+    EXPECT_EQ(one.call.request.to_json(), call.request.to_json());
+    EXPECT_TRUE(one.call.session == call.session && (!call.request.is_null() || one.call == call));
+  }
+  EXPECT_EQ(planned, less.plan->size());
+}
+
+INSTANTIATE_TEST_SUITE_P(All, EverySubject, testing::Values("store", "registers", "lists", "transactions", "nodes"),
+                         [](const auto& tested) { return tested.param; });
+
+TEST(RecordFiles, AreNoRecordIfTheyAreMissingOrCutOff) {
+  const test::TemporaryFolder folder;
+  EXPECT_FALSE(read_record(folder / "record"));
+  write_record(folder / "record", {.findings = {{.grade = Grade::server_exited, .ending = Ending{Ending::Kind::killed, 9}, .at = 0}}});
+  EXPECT_EQ(read_record(folder / "record").value().findings.at(0).ending, (Ending{Ending::Kind::killed, 9}));
+  std::filesystem::resize_file(folder / "record", 40);
+  EXPECT_FALSE(read_record(folder / "record"));
+}
+
+TEST(TheLoopOverSeeds, GivesAllSubjectsASeedBeforeTheNextWithAnyNumberOfJobs) {
+  const test::MadeUpSubject subject({});
+  for (const unsigned jobs : {1U, 3U}) {
+    std::string taken;
+    for_each_seed<std::string>(
+        {&subject, &subject}, {.from = 7, .count = 3}, jobs, [] { return true; },
+        [](std::size_t which, const Scenario& scenario) { return std::to_string(scenario.seed) + "ab"[which]; },
+        [&](const std::string& made) { taken += made; });
+    EXPECT_EQ(taken, "7a7b8a8b9a9b");
+  }
+}
+
+}  // namespace
+}  // namespace clio::run
