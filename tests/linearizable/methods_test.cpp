@@ -17,8 +17,8 @@
 namespace clio::test {
 namespace {
 
-TEST(Methods, AreThoseOfTheTableInTheArchitecture) {
-  std::ifstream page(source_dir() + "/ARCHITECTURE.md");
+TEST(Methods, AreThoseOfTheTableInTheReadme) {
+  std::ifstream page(source_dir() + "/checker/engines/README.md");
   std::vector<std::string> shown;
   std::string line;
   while (std::getline(page, line) && !line.starts_with("| method |")) {
