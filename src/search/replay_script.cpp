@@ -61,7 +61,7 @@ class ReplayScriptWriter {
   }
 
   [[nodiscard]] std::string handing_over() const {
-    const std::string of_whole = "exec " + whole("").command + "\n";
+    std::string of_whole = "exec " + whole("").command + "\n";
     if (!has_smallest_) return of_whole;
     return "# \"repro.sh smallest\" replays the smallest run that fails like it.\nif [ \"$1\" = smallest ]; then\n  exec " +
            smallest("").command + "\nfi\n" + of_whole;
