@@ -49,7 +49,8 @@ class ReplayScriptWriter {
     text += "set -e\nCDPATH='' cd -- \"$(dirname -- \"$0\")\" || " + error + "\nclio=${CLIO:-" + shell_quoted(script_.program) + "}\n";
     text += subject_.traits().in_memory ? "here=$(pwd -P)\nproject=$here\n" : finding_the_project(script_.folder);
     if (!script_.judging) return text + "cd \"$project\" || " + error + "\n" + handing_over();
-    return text + "again=$(mktemp -d)\n" + (subject_.traits().repeats && script_.judging->has_history ? replaying() : another_run());
+    text += "again=$(mktemp -d)\nchmod go+x \"$again\"  # servers may run as another user\n";
+    return text + (subject_.traits().repeats && script_.judging->has_history ? replaying() : another_run());
   }
 
  private:
