@@ -126,14 +126,12 @@ std::string sample_rows(const FormatSample& sample) {
 
 /// The first byte that is not UTF-8 and the command that converts the file, a clause on each line.
 std::string encoding_rows(std::string_view text, const std::string& path) {
-  const std::optional<InputError> error = legacy_encoding(text, path);
-  if (!error) return {};
-  std::string rows = "line " + std::to_string(error->line) + ", " + error->message;
-  std::replace(rows.begin(), rows.end(), '\n', '?');  // in the path
-  for (const std::string_view clause : {" if it was", " iconv "}) {
-    if (const std::size_t at = rows.find(clause); at != std::string::npos) rows.insert(at, "\n   ");
-  }
-  return "\n  " + rows;
+  if (!legacy_encoding(text, path)) return {};
+  const InputError error = not_utf8(text).value();
+  std::string command = conversion_command(path);
+  std::replace(command.begin(), command.end(), '\n', '?');  // in the path
+  return "\n  line " + std::to_string(error.line) + ", " + error.message +
+         ";\n    if it was saved in an older encoding, Windows-1252 say, convert it:\n    " + command;
 }
 
 }  // namespace

@@ -87,13 +87,6 @@ void blank_fence(char* text, std::size_t size) {
   std::fill(text + begin, text + first, ' ');
 }
 
-std::string conversion(const std::string& path) {
-  std::string command = "iconv -f WINDOWS-1252 -t UTF-8";
-  if (path == "-") return command;
-  const std::size_t name = path.rfind('/') + 1;  // npos + 1 is 0
-  return command + " " + shell_quoted(path) + " > " + shell_quoted(path.substr(0, name) + "utf8-" + path.substr(name));
-}
-
 }  // namespace
 
 std::optional<WideEncoding> wide_encoding(std::string_view beginning) {
@@ -175,8 +168,15 @@ std::string_view tidied(char* text, std::size_t size) {
   return tidy;
 }
 
+std::string conversion_command(const std::string& path) {
+  std::string command = "iconv -f WINDOWS-1252 -t UTF-8";
+  if (path == "-") return command;
+  const std::size_t name = path.rfind('/') + 1;  // npos + 1 is 0
+  return command + " " + shell_quoted(path) + " > " + shell_quoted(path.substr(0, name) + "utf8-" + path.substr(name));
+}
+
 std::string conversion_advice(const std::string& path) {
-  return "; if it was saved in an older encoding, Windows-1252 say, convert it: " + conversion(path);
+  return "; if it was saved in an older encoding, Windows-1252 say, convert it: " + conversion_command(path);
 }
 
 std::optional<InputError> legacy_encoding(std::string_view text, const std::string& path) {

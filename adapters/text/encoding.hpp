@@ -40,6 +40,9 @@ void append_utf8(std::string& text, std::uint32_t character);
 /// line and the last character, unless the beginning has carriage returns alone.
 [[nodiscard]] std::string_view tidied(char* text, std::size_t size);
 
+/// The command that converts a file from Windows-1252 to UTF-8. `path` is the file's ("-": standard input).
+[[nodiscard]] std::string conversion_command(const std::string& path);
+
 /// What to type where a file is not UTF-8, for the end of a message. `path` is the file's ("-": standard input).
 [[nodiscard]] std::string conversion_advice(const std::string& path);
 

@@ -49,7 +49,7 @@ class ConvertCommand final : public Command {
     CLI::App& command = *program.add_subcommand("convert", "Convert a history to another format");
     command.add_option("IN", in_, "A history file, or - for standard input")->type_name("")->required();
     command.add_option("OUT", out_, "The file to write, or - for standard output")->type_name("")->required();
-    command.add_option("--from", from_, "The format of IN, from the list below")->default_str("detected")->type_name("FORMAT");
+    command.add_option("--from,--format", from_, "The format of IN, from the list below")->default_str("detected")->type_name("FORMAT");
     command.add_option("--to", to_, "The format of OUT")->default_str("by its extension")->type_name(written_formats())->option_text("FORMAT");
     command.add_flag("--lossy", lossy_, "Leave out what the format cannot hold, with a warning");
     input_.add_reading(command, InputOptions::FormatOption::absent);
@@ -67,10 +67,7 @@ class ConvertCommand final : public Command {
     progress.engine()->phase = "writing";
     progress.clear();
     if (!loaded) {
-      std::string message = error_text(in_, loaded.error().front());
-      constexpr std::string_view kSample = "\n    --format ";  // of the nearest formats; here that option is --from
-      for (std::size_t at = 0; (at = message.find(kSample, at)) != std::string::npos;) message.replace(at, kSample.size(), "\n      --from ");
-      console.err << message << '\n';
+      console.err << error_text(in_, loaded.error().front()) << '\n';
       return ExitStatus::unusable;
     }
     const std::vector<std::string> lost = to.write(loaded->history, out.stream(), {.lossy = lossy_});
