@@ -84,6 +84,21 @@ TEST_F(GateOfObjects, NeverShrinksToARequestOfAnotherProcess) {
   EXPECT_EQ(failure().needed_faults.size(), 1U) << said();
 }
 
+TEST_F(GateOfObjects, FinalReadsDoNotDependOnWhatThePlanHasChosen) {
+  root_.write("a project/two.lua", R"(reads = { "get" }
+    initial = {}
+    function put(state, op) state.value = op.value end
+    function get(state) return state.value end
+    function workload(client) return { op = client.reads and "get" or "put", tag = choose(1, 2, 3, 4, 5, 6, 7, 8, 9) } end)");
+  const auto last_tag = [&](int operations) {
+    EXPECT_EQ(shell("\"$clio\" record --runtime sim --nodes 1 --clients 1 --keys 1 --object two.lua --server '" + kServer + "' --client '" +
+                    kClient + "' -o h.jsonl --ops " + std::to_string(operations) + " >/dev/null && grep final h.jsonl | tail -n 1"),
+              0);
+    return nlohmann::json::parse(said())["tag"];
+  };
+  for (const int operations : {20, 30, 40}) EXPECT_EQ(last_tag(operations), last_tag(10));
+}
+
 TEST_F(GateOfObjects, MakesFinalReadsAfterTransactions) {
   workload().update({{"object", "list"}, {"transactions", 4}});
   subject()["keeps"] = {"strict-serializable"};

@@ -171,6 +171,11 @@ TEST_F(SimulatedMaelstromCommand, EndsWithTheMapAndMaelstromsLineAndRepeatsTheSe
   }
 }
 
+TEST_F(SimulatedMaelstromCommand, FailsAlsoIfItOnlyHandsOverItsRecord) {
+  EXPECT_EQ(shell("$echo --seed 1 --record record.json"), 0) << out_ << err_;
+  EXPECT_EQ(shell("$echo --seed 1 --record record.json wrong 1000"), 1) << out_ << err_;
+}
+
 TEST_F(SimulatedMaelstromCommand, BeginsWithTheFaultsTheNamesTheArgumentsAndWarnings) {
   ASSERT_EQ(shell(": >my.py; $echo -n 3 --nemesis partition kill my.py node"), 0) << out_ << err_;
   for (const char* part : {"\nFaults: partition.\nNames of the nodes: n0, 3.\nEach node runs: node kill my.py node\n",

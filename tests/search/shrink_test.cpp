@@ -172,6 +172,17 @@ TEST_F(ScenarioShrinking, KeepsTheCauseOfUnavailability) {
   EXPECT_EQ(result.smallest.schedule->front().kind, Fault::Kind::crash);
 }
 
+TEST_F(ScenarioShrinking, DoesNotCallAFaultNeededIfTheRunFailsOtherwiseWithoutIt) {
+  const Shrunk result = shrunk([](const Scenario& scenario, RunRecord& made) {
+    const std::optional<std::size_t> call = place(scenario, 200);
+    if (!call) return;
+    made.invoked[*call].outcome = scenario.schedule->empty() ? "crash" : "net-timeout";
+    made.findings = {{.grade = Grade::invalid, .code = "unavailable", .calls = {*call}, .keeps = Finding::Keeps::its_call}};
+  });
+  EXPECT_EQ(result.needed, std::vector<std::string>());
+  EXPECT_EQ(result.untested.size(), 1U);
+}
+
 TEST_F(ScenarioShrinking, SaysIfTheRunDoesNotFailAgain) {
   bool first = true;
   const Shrunk result = shrunk([&](const Scenario& scenario, RunRecord& made) {
