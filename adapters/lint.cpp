@@ -12,15 +12,14 @@
 #include <unordered_set>
 
 #include "adapters/formats/final_marks.hpp"
+#include "adapters/gaps.hpp"
 #include "adapters/lint_tally.hpp"
 #include "adapters/missing_answers.hpp"
 #include "adapters/text/blanks.hpp"
 #include "adapters/unwritten_reads.hpp"
-#include "checker/history/predicate_object.hpp"
 #include "checker/explain/short_values.hpp"
 #include "checker/history/duration.hpp"
 #include "checker/history/final_reads.hpp"
-#include "checker/history/updates.hpp"
 #include "checker/kafka/kafka.hpp"
 
 namespace clio {
@@ -38,9 +37,7 @@ class Linter {
   void look_for_the_end();
   void look_for_notes();
   void look_for_times();
-  void look_for_operations();
-  void look_for_reads();
-  void look_for_updates();
+  void look_for_gaps();
   void look_for_unused_initial();
   void look_for_similar_names();
   void look_at_failed_writes();
@@ -63,6 +60,8 @@ class Linter {
     const Value& name = history_.key_name(history_.key(op));
     return name.is_null() ? std::string() : " of key " + shortened(name).to_json();
   }
+  /// Clio records every timeout of its own as unknown, so only a user's client can have called one a failure.
+  [[nodiscard]] bool recorded_by_clio() const { return history_.header().about.starts_with("clio record "); }
   static std::string op_text(OpId op) { return "operation " + std::to_string(index(op)); }
   template <class Visit>
   void for_each_operation(Visit visit) const {
@@ -75,10 +74,6 @@ class Linter {
   std::vector<LintFinding> findings_;
   std::vector<OpId> too_early_;  // reads before any write of their value
 };
-
-bool answers_value(Kind kind) {
-  return kind == Kind::read || kind == Kind::cas || kind == Kind::contains || kind == Kind::dequeue || kind == Kind::pop;
-}
 
 void Linter::look_for_the_end() {
   const std::string& cut_off = history_.header().cut_off;
@@ -99,8 +94,11 @@ void Linter::look_for_times() {
          why + ", so the order in the file stands for real time");
 }
 
-void Linter::look_for_operations() {
-  if (history_.empty()) report("no-operations", {std::nullopt, 1}, "there are no operations: every model is satisfied, which says nothing");
+void Linter::look_for_gaps() {
+  Gaps gaps = gaps_of(history_, {});
+  const bool lacks_answers = gaps.codes.erase(std::string(needs::kAllAnswers.code)) != 0;  // that rule says more itself
+  if (const Need* const need = gaps.first()) report(need->code, {std::nullopt, 1}, warning_of(*need).text, std::string(need->lack) + ", so a model that holds says little");
+  if (lacks_answers) findings_.push_back(look_for_missing_answers(history_).value());
 }
 
 void Linter::look_for_unused_initial() {
@@ -111,21 +109,6 @@ void Linter::look_for_unused_initial() {
   if (!unused || history_.empty()) return;
   report("unused-initial", {std::nullopt, 1}, "`initial` was read as a value for each key that it names, but no operation has one of these keys; to give a key a table, write {\"KEY\":{...}}",
          "no operation has a key that `initial` names; for a table, write {\"KEY\":{...}}");
-}
-
-void Linter::look_for_reads() {
-  if (history_.empty() || history_.object() == Object::mutex || is_predicate(history_.header())) return;
-  if (history_.header().user && history_.header().user->name() == "ids") return;  // its answers are stored as arguments
-  bool some = false;
-  for_each_operation([&](OpId op) { some |= history_.status(op) == Status::ok && (answers_value(history_.kind(op)) || (history_.kind(op) == Kind::call && history_.success(op))); });
-  if (!some) report("no-reads", {std::nullopt, 1}, "no operation returned anything: nothing that could contradict a model was observed");
-  if (some) look_for_updates();
-}
-
-void Linter::look_for_updates() {
-  constexpr std::size_t kUpdatesMin = 10;  // small histories are written by hand, and mean it
-  const std::size_t tried = only_failed_updates(history_).value_or(0);
-  if (tried >= kUpdatesMin) report("no-updates", {std::nullopt, 1}, "none of " + std::to_string(tried) + " updates succeeded, so a model that holds says little");
 }
 
 void Linter::look_for_similar_names() {
@@ -197,14 +180,16 @@ void Linter::look_at_failed_writes() {
   }
   if (tally.count == 0) return;
   const std::string subject = counted(tally.count, "read", "reads");
+  const bool own = recorded_by_clio();
   report("failed-writes-observed", tally,
          subject + " returned a value that only a failed write wrote (first: " + op_text(*tally.first) + " that of " +
-             op_text(first_write) + "): this violates every model; was a timeout recorded as a failure? A timeout is \"unknown\"",
-         subject + " saw a failed write; if that timed out, record it as \"unknown\"");
+             op_text(first_write) + "): this violates every model; " +
+             (own ? "the answer \"fail\" promises that a write never takes effect" : "was a timeout recorded as a failure? A timeout is \"unknown\""),
+         subject + " saw a failed write" + (own ? "" : "; if that timed out, record it as \"unknown\""));
 }
 
 void Linter::look_at_slow_failures() {
-  if (!clocked_) return;
+  if (!clocked_ || recorded_by_clio()) return;
   std::vector<Time> durations;
   std::size_t failed = 0;
   for_each_operation([&](OpId op) {
@@ -444,9 +429,7 @@ std::vector<LintFinding> Linter::run() && {
   look_for_the_end();
   look_for_notes();
   look_for_times();
-  look_for_operations();
-  look_for_reads();
-  if (std::optional<LintFinding> missing = look_for_missing_answers(history_)) findings_.push_back(*std::move(missing));
+  look_for_gaps();
   look_for_unused_initial();
   look_for_similar_names();
   look_at_failed_writes();

@@ -33,13 +33,12 @@ type History interface {
 
 // input is a history as the program gets it.
 type input struct {
-	path           string                // of a file; or empty, and
-	write          func(io.Writer) error // writes the history for the program
-	keep           func(io.Writer) error // writes the same lines for people
-	flags          []string
-	model          *modelServer // nil unless the model is written in Go
-	mayLackAnswers bool         // its object is a script, which may be a lock
-	judged         []judgement  // what the program said of it, a history each
+	path   string                // of a file; or empty, and
+	write  func(io.Writer) error // writes the history for the program
+	keep   func(io.Writer) error // writes the same lines for people
+	flags  []string
+	model  *modelServer // nil unless the model is written in Go
+	judged []judgement  // what the program said of it, a history each
 }
 
 // File is a history in any format that Clio reads.
@@ -83,15 +82,16 @@ type TB interface {
 
 // Require ends the test as failed unless the history satisfies all these consistency models, which `clio models` lists.
 //
-// It also fails if the answer is unknown, if the history cannot be judged, and if no operation returned anything. It then keeps
-// the history in a temporary file, whose lines the explanation names. The check ends in time for the test's own timeout.
+// It also fails if the answer is unknown, if the history cannot be judged, and if it could not have shown a violation: for example,
+// if no read was answered or no write succeeded. It then keeps the history in a temporary file, whose lines the explanation names.
+// The check ends in time for the test's own timeout.
 func Require(t TB, history History, consistency string, more ...string) {
 	t.Helper()
 	Options{}.Require(t, history, consistency, more...)
 }
 
 // Check judges a history by one consistency model. The error says why it could not be judged.
-// Unlike Require, it accepts a history without answers: that is Satisfied, and the explanation has a warning.
+// Unlike Require, it accepts a history that could not have shown a violation: that is Satisfied, and the explanation has a warning.
 func Check(history History, consistency string) (Verdict, error) {
 	return Options{}.Check(history, consistency)
 }
@@ -108,8 +108,8 @@ func (o Options) Require(t TB, history History, consistency string, more ...stri
 		case verdict.Answer != Satisfied:
 			t.Fatalf("clio check -m %s: %s\n%s%s", name, verdict.Answer, verdict.Explanation, in.kept())
 			return
-		case in.provesNothing():
-			t.Fatalf("clio check -m %s: there is nothing to judge\n%s%s", name, verdict.Explanation, in.kept())
+		case in.lacksAFile():
+			t.Fatalf("clio check -m %s: a file has nothing to judge\n%s", name, verdict.Explanation)
 			return
 		}
 		t.Logf("%s", verdict.Explanation)
@@ -118,6 +118,7 @@ func (o Options) Require(t TB, history History, consistency string, more ...stri
 
 // Check is the function Check with these options.
 func (o Options) Check(history History, consistency string) (Verdict, error) {
+	o.Flags = append([]string{"--allow-untested"}, o.Flags...)
 	verdict, _, err := o.check(history, consistency)
 	return verdict, err
 }
@@ -163,10 +164,10 @@ func program() (string, error) {
 	return path, nil
 }
 
-// provesNothing is true for a history that satisfies every model. A test that passes would hide that.
-func (in *input) provesNothing() bool {
+// lacksAFile is true if one of several joined files is empty. A test that passes would hide that.
+func (in *input) lacksAFile() bool {
 	for _, one := range in.judged {
-		if one.Operations == 0 || one.warns("empty-file") || one.warns("missing-answers") || !in.mayLackAnswers && one.warns("no-reads") {
+		if one.warns("empty-file") {
 			return true
 		}
 	}

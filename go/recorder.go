@@ -210,7 +210,7 @@ func (r *Recorder) prepare(string) (*input, error) {
 	if err != nil {
 		return nil, err
 	}
-	in := &input{flags: []string{"--format=native"}, mayLackAnswers: !builtIn[r.Object]}
+	in := &input{flags: []string{"--format=native"}}
 	header := map[string]any{"clio": 1, "time_unit": "ns", "clock": map[string]any{"uncertainty": 0}}
 	if strings.ContainsAny(r.Object, "./") {
 		in.flags = append(in.flags, "--object="+r.Object)

@@ -387,8 +387,11 @@ class Verdict:
         return f"<{self}>"
 
 
+_UNTESTED = {"no-operations", "missing-answers", "no-reads", "no-updates", "no-update-seen"}
+
+
 class Verdicts(Dict[str, Verdict]):
-    """The verdicts on several models, by the models' ids. True if all are satisfied."""
+    """The verdicts on several models, by the models' ids. True if all are satisfied, and the history could have violated them."""
 
     def __init__(self, verdicts: Iterable[Verdict], strongest: List[str], warnings: List[str], warning_codes: Iterable[str] = ()) -> None:
         super().__init__((verdict.model, verdict) for verdict in verdicts)
@@ -408,7 +411,7 @@ class Verdicts(Dict[str, Verdict]):
         return "\n".join(str(verdict) for verdict in self.values() if not verdict)
 
     def __bool__(self) -> bool:
-        return all(self.values())
+        return all(self.values()) and not _UNTESTED.intersection(self.warning_codes)
 
     def __str__(self) -> str:
         return "\n".join(map(str, self.values()))

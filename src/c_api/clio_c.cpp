@@ -233,7 +233,7 @@ int clio_check(const clio_history* history, const char* models, const clio_optio
     question.models = models_of(models);
     question.options.limits = limits_of(options);
     question.options.witness = question.options.keep_witnesses = options != nullptr && options->witness != 0;
-    question.measure_staleness = true;
+    question.measure_staleness = question.refuses_untested = true;
     clio::Judgement judgement = clio::judge(history->path, history->history, question);
     clio::warn_of_unused_durations(judgement, history->reading);
     if (json != nullptr) {

@@ -56,7 +56,7 @@ constexpr const char* kCheckFooter = R"(Examples:
 Exit status (for several histories, the first of 4, 2, 1, 3, 0 that applies):
   0  every model named with -m holds; without -m, all were decided, even if some are violated
   1  a model named with -m is violated
-  2  bad usage, unreadable input, or a model named with -m does not apply to the history
+  2  bad usage, unreadable input, or a model named with -m does not apply or is not tested
   3  a model is undecided, because a limit was reached or the check was interrupted
   4  internal error)";
 
@@ -115,6 +115,7 @@ class CheckCommand final : public Command {
     command.add_option("--certificate", certificate_, "Write a certificate of one verdict, which 'clio verify' can check")->type_name("OUT")->group(kOutput);
     CLI::Option* json_file = command.add_option("--json-file", json_file_, "Write the verdicts as JSON, besides the usual output")->type_name("OUT")->group(kOutput);
     command.add_option("--junit", junit_, "Write the verdicts as JUnit XML")->type_name("OUT")->group(kOutput);
+    command.add_flag("--allow-untested", allow_untested_, "With -m, accept a history that could not have violated the model, such as one without reads");
     colour_.add(command);
     limits_.add(command);
     const auto search = std::chrono::duration_cast<std::chrono::seconds>(*limits_.limits_of_classifying().search_time);
@@ -243,6 +244,7 @@ class CheckCommand final : public Command {
     question.options.limits.explain_briefly = !proof_ && certificate_.empty();  // these need a small counterexample
     question.options.explain = !no_explain_;
     question.slice = slice_.slice();
+    question.refuses_untested = !allow_untested_ && shard_.empty();  // --merge looks at all shards together
     question.measure_staleness = json_ || !report_.empty();
     question.options.witness = witness_ || !certificate_.empty();
     question.options.keep_witnesses = question.options.witness || !report_.empty();
@@ -275,7 +277,7 @@ class CheckCommand final : public Command {
       if (!text) throw UsageError(error_text(path, text.error()));
       files.emplace_back(path, text->text());
     }
-    const MergedVerdicts merged = usable(merged_verdicts(files, {.proof = proof_}));
+    const MergedVerdicts merged = usable(merged_verdicts(files, {.proof = proof_, .refuses_untested = !allow_untested_}));
     console.out << (json_ ? merged.json + "\n" : merged.text);
     return merged.outcome;
   }
@@ -397,7 +399,7 @@ class CheckCommand final : public Command {
   ColourOption colour_;
   std::vector<std::string> models_;
   std::string shard_;
-  bool merge_ = false, join_ = false;
+  bool merge_ = false, join_ = false, allow_untested_ = false;
   std::string join_processes_, join_times_;
   JsonOptions json_options_;
   bool events_ = false, no_explain_ = false, proof_ = false;

@@ -38,7 +38,7 @@ Exit status:
   0  every line was checked, and the models hold
   1  a model is violated
   2  bad usage, or the recording is unreadable, malformed or was replaced
-  3  a model is undecided, lines remain unchecked, or the recording has no operation
+  3  a model is undecided, lines remain unchecked, or the recording could not have violated it
   4  internal error)";
 
 using Clock = std::chrono::steady_clock;
@@ -225,6 +225,9 @@ class WatchCommand final : public Command {
       tell_unknown(watch, console);
     } else if (const std::optional<ExitStatus> over = tell(watch, watch.finish(), console)) {
       return *over;
+    } else {
+      watch.doubt_untested();
+      tell_unknown(watch, console);
     }
     if (const std::optional<std::string> wrong = file.rewritten(out_of_time_)) throw UsageError(path_ + ": " + *wrong);
     return summary(watch, how, console);

@@ -6,6 +6,7 @@
 #include <exception>
 #include <new>
 
+#include "adapters/gaps.hpp"
 #include "adapters/lint.hpp"
 #include "checker/history/user_object.hpp"
 #include "checker/schedule.hpp"
@@ -117,15 +118,36 @@ void compare_with_elle(Judgement& judgement, const BaseRelations& relations, con
   }
 }
 
+Verdict untested(const Verdict& verdict, const Need& need) {
+  return {.model = verdict.model, .reason = untested_text(need), .applies = false, .spent = verdict.spent};
+}
+
 void answer(Judgement& judgement, const BaseRelations& relations, const Question& question) {
   judgement.classified = question.models.empty();
   CheckOptions options = question.options;
-  if (question.decided) options.decided = [&](const Verdict& verdict) { question.decided(judgement, verdict); };
+  const bool refuses = question.refuses_untested && !judgement.classified;
+  const Gaps gaps = refuses ? gaps_of(relations.history(), question.models) : Gaps();
+  const auto unmet_need = [&](const Verdict& verdict) {
+    return refuses && verdict.answer == Answer::satisfied ? gaps.first(verdict.model) : nullptr;
+  };
+  if (question.decided) {
+    options.decided = [&](const Verdict& verdict) {
+      const Need* const need = unmet_need(verdict);
+      need == nullptr ? question.decided(judgement, verdict) : question.decided(judgement, untested(verdict, *need));
+    };
+  }
   judgement.verdicts = judgement.classified ? classify(relations, options) : check(relations, question.models, options);
   if (judgement.verdicts.empty()) {  // judged by nothing, it must not count as judged
     judgement.error =
         InputError{.line = 0, .message = "no model applies: each is defined over single operations, and the history has transactions"};
     return;
+  }
+  for (Verdict& verdict : judgement.verdicts) {
+    const Need* const need = unmet_need(verdict);
+    if (need == nullptr) continue;
+    verdict = untested(verdict, *need);
+    if (need->concerns != nullptr && std::count(judgement.warnings.begin(), judgement.warnings.end(), warning_of(*need)) == 0)
+      judgement.warnings.push_back(warning_of(*need));  // lint has the others
   }
   judgement.strongest = strongest(relations, judgement.verdicts);
   judgement.weakest_violated = weakest_violated(relations, judgement.verdicts);

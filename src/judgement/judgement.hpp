@@ -22,6 +22,8 @@ struct Question {
   Slice slice;
   bool measure_staleness = false;
   bool warn = true;  ///< look for what makes the verdicts weaker than they look
+  /// A model of `models` that holds does not apply if the history could not have violated it (checker/models/needs.hpp).
+  bool refuses_untested = false;
 };
 
 /// Everything that a report says about one history: the verdicts with their evidence, or why there are none.

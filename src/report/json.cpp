@@ -3,6 +3,7 @@
 #include <cmath>
 #include <nlohmann/json.hpp>
 
+#include "adapters/gaps.hpp"
 #include "adapters/json/shallow_json.hpp"
 #include "checker/models/aliases.hpp"
 #include "checker/models/anomalies.hpp"
@@ -171,6 +172,7 @@ std::string judgement_json(const Judgement& judgement, const JsonOptions& option
   json["processes"] = history.process_count();
   json["keys"] = history.key_count();
   json["pending"] = pending_count(history);
+  if (!options.shard.empty()) json["gaps"] = gaps_of(history, std::array{&kBoundedStaleness});  // the only one of theirs with a need of its own
   json["strongest"] = OrderedJson::array();
   for (const Model* model : judgement.strongest) json["strongest"].push_back(model->id);
   json["weakest_violated"] = OrderedJson::array();

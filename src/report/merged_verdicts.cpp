@@ -8,6 +8,7 @@
 #include <optional>
 #include <set>
 
+#include "adapters/gaps.hpp"
 #include "adapters/json/shallow_json.hpp"
 #include "checker/support/name_list.hpp"
 #include "src/judgement/violations.hpp"
@@ -167,8 +168,12 @@ Result<MergedVerdicts, std::string> merged_verdicts(const std::vector<std::pair<
 
   MergedVerdicts merged;
   std::uint64_t operations = 0, pending = 0;
-  for (const Share& share : shares)
-    operations += share.json.at("operations").get<std::uint64_t>(), pending += share.json.at("pending").get<std::uint64_t>();
+  Gaps gaps;
+  for (const Share& share : shares) {
+    const Gaps none{.operations = share.json.at("operations")};  // shards of earlier versions do not say
+    operations += none.operations, pending += share.json.at("pending").get<std::uint64_t>();
+    gaps.add(share.json.value("gaps", none));
+  }
   OrderedJson json{{"schema", kJsonSchema}, {"history", shares.front().history()}, {"shards", shares.size()}, {"operations", operations},
                    {"pending", pending},    {"results", OrderedJson::array()}};
   std::string reasons;
@@ -180,9 +185,15 @@ Result<MergedVerdicts, std::string> merged_verdicts(const std::vector<std::pair<
     const auto worst = std::max_element(shares.begin(), shares.end(),
                                         [&](const Share& a, const Share& b) { return rank_of(result_of(a)) < rank_of(result_of(b)); });
     OrderedJson result = result_of(*worst);
+    const bool by_one = kAnswers.at(rank_of(result)) != Answer::satisfied;
+    if (by_one) result["shard"] = text_of(worst->shard);
+    const Need* const need = by_one || !options.refuses_untested ? nullptr : gaps.first(model_named(result.at("model").get<std::string>()));
+    if (need != nullptr) {
+      result = {{"model", result.at("model")}, {"verdict", name_of(Answer::unknown)}, {"reason", untested_text(*need)}};
+      merged.outcome = worse(merged.outcome, ExitStatus::unusable);
+    }
     const std::size_t rank = rank_of(result);
     const Answer answer = kAnswers.at(rank);
-    if (answer != Answer::satisfied) result["shard"] = text_of(worst->shard);
     const auto bounded = [&](const Share& share) { return share.json.at("operations") != 0 && result_of(share).contains("bound"); };
     if (const auto one = std::find_if(shares.begin(), shares.end(), bounded); one != shares.end())
       result["bound"] = result_of(*one).at("bound");
@@ -199,7 +210,7 @@ Result<MergedVerdicts, std::string> merged_verdicts(const std::vector<std::pair<
       if (std::any_of(shares.begin(), shares.end(), differs)) result.erase("implied_by");
     }
     merged.outcome = worse(merged.outcome, kOutcomes.at(rank));
-    const std::string model = result.at("model"), by_shard = answer == Answer::satisfied ? "" : ", by shard " + text_of(worst->shard);
+    const std::string model = result.at("model"), by_shard = by_one ? ", by shard " + text_of(worst->shard) : "";
     merged.text += "  " + Palette().sign(answer) + " " + model + "  " + std::string(name_of(answer)) + by_shard;
     if (result.contains("bound")) merged.text += ", bound " + result.at("bound").at("text").get<std::string>();
     merged.text += "\n";

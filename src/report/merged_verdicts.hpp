@@ -17,7 +17,8 @@ struct MergedVerdicts {
 };
 
 struct MergeOptions {
-  bool proof = false;  ///< the text has the steps of each violation
+  bool proof = false;             ///< the text has the steps of each violation
+  bool refuses_untested = false;  ///< as in Question
 };
 
 /// `files` are paths and what stands there: lines as `clio check --shard` prints them. The error names what is missing, there twice, no

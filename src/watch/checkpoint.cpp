@@ -41,6 +41,7 @@ void Watch::save(std::ostream& out, std::string_view digest) const {
                                     {"object", digest_of_script(settings_)},
                                     {"lines", lines_},
                                     {"operations", operations_},
+                                    {"gaps", gaps_},
                                     {"horizon", horizon_},
                                     {"ends_dropped", ends_dropped_},
                                     {"real_time_limited", real_time_limited_},
@@ -82,6 +83,7 @@ Result<Watch, std::string> Watch::resume(Settings settings, const std::string& c
     watch.saved_digest_ = head.value("digest", "");
     head.at("lines").get_to(watch.lines_);
     head.at("operations").get_to(watch.operations_);
+    watch.gaps_ = head.value("gaps", Gaps{.operations = watch.operations_});  // earlier versions do not say
     head.at("horizon").get_to(watch.horizon_);
     head.at("ends_dropped").get_to(watch.ends_dropped_);
     head.at("real_time_limited").get_to(watch.real_time_limited_);

@@ -91,6 +91,14 @@ void Watch::abandon(const std::string& why) {
   for (Standing& standing : standings_) make_unknown(standing, lines_ + 1, why);
 }
 
+void Watch::doubt_untested() {
+  gaps_.operations = operations_;  // many were judged more than once
+  for (Standing& standing : standings_) {
+    const Need* const need = standing.violations == 0 ? gaps_.first(standing.model) : nullptr;
+    if (need != nullptr) make_unknown(standing, 1, untested_text(*need) + "; " + std::string(need->advice));
+  }
+}
+
 void Watch::make_unknown(Standing& standing, std::uint64_t line, std::string why) {
   if (standing.unknown_from != 0) return;
   standing.unknown_from = line;
@@ -261,6 +269,7 @@ Result<std::vector<Violation>, InputError> Watch::judge(bool ended, Backlog back
     if (std::optional<InputError> refused = refusal(*history)) return Unexpected(std::move(*refused));
     Moment moment{.lines = judged, .next_call = next_call(*history, backlog), .ended = ended};
     if (ended) cut_off_ = history->header().cut_off;
+    if (gaps_.operations == 0 || !gaps_.codes.empty() || history->object() == Object::user) gaps_.add(gaps_of(*history, settings_.models));
 
     const std::vector<Standing*> broken = violated(*history, moment);
     if (broken.empty()) {

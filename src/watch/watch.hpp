@@ -13,6 +13,7 @@
 #include <unordered_set>
 #include <vector>
 
+#include "adapters/gaps.hpp"
 #include "checker/check.hpp"
 #include "checker/relations/base_relations.hpp"
 #include "src/judgement/judgement.hpp"
@@ -82,6 +83,8 @@ class Watch {
   [[nodiscard]] Result<std::vector<Violation>, InputError> finish();
   /// Makes every model unknown from the next line on, because the rest of the recording will not be judged.
   void abandon(const std::string& why);
+  /// Makes a model unknown if the recording could not have violated it. Call it after finish().
+  void doubt_untested();
   /// What finish() left out of a torn last line, in words; empty: nothing.
   [[nodiscard]] const std::string& cut_off() const { return cut_off_; }
 
@@ -138,6 +141,7 @@ class Watch {
   Settings settings_;
   std::vector<Standing> standings_;
   std::string saved_digest_, cut_off_;
+  Gaps gaps_;                                        ///< of all that was judged
   std::string partial_;                              ///< a line that has not ended
   RecordedText text_;                                ///< what is held
   std::size_t judged_lines_ = 0, judged_bytes_ = 0;  ///< of text_
