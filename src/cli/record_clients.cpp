@@ -23,6 +23,7 @@
 #include "src/run/in_history.hpp"
 #include "src/run/record.hpp"
 #include "src/run/time_units.hpp"
+#include "src/search/shortfalls.hpp"
 #include "src/text/secrets.hpp"
 #include "src/text/words.hpp"
 
@@ -93,11 +94,12 @@ class ClientRecording {
   ExitStatus run() {
     OutputFile* const out = request_.out.empty() ? nullptr : &outputs_.open({"-o", request_.out});
     OutputFile* const trace = config_.trace ? &outputs_.open({"--trace", request_.trace}) : nullptr;
+    OutputFile* const tested = request_.tested.empty() ? nullptr : &outputs_.open({"--tested", request_.tested});
     refuse_old_journal(request_.out);
     for (const std::string& warning : asked_.warnings) warn({"option-without-effect", warning});
     const ClientRunResult run = run_programs();
     if (trace != nullptr && journal_) write_trace(run, *trace);
-    if (!journal_ || !run.stopped.empty()) report_stop(run);
+    if (!journal_ || (!run.stopped.empty() && !run.misanswered)) report_stop(run);
 
     const History history = recorded_history(run);
     if (out != nullptr) {
@@ -105,14 +107,17 @@ class ClientRecording {
       out->commit();
     }
     journal_->remove();
+    if (run.misanswered) throw UsageError(run.stopped);
+    const run::Coverage coverage = coverage_of(run, history);
+    if (tested != nullptr) write_coverage(coverage, history, *tested);
 
-    std::ostream& told = request_.out == "-" || request_.trace == "-" ? console_.err : console_.out;
-    summarise(run, history, told);
+    std::ostream& told = request_.out == "-" || request_.trace == "-" || request_.tested == "-" ? console_.err : console_.out;
+    summarise(run, history, coverage, told);
     told << std::flush;
     for (const std::string& line :
          unanswered_warning(run, history, [this](std::string text) { return secrets_.hidden_in(std::move(text)); }))
       warn({"unanswered", line});
-    if (!request_.record.empty()) hand_over(run);
+    if (!request_.record.empty()) hand_over(run, coverage);
     const RunOutcome outcome{.intact = run.exits.empty(), .available = run.unavailable.empty()};
     const bool servers_failed = asked_.judges_servers() && !(outcome.intact && outcome.available);
     if (run.ok == 0 && !history.empty() && !servers_failed) {
@@ -162,14 +167,25 @@ class ClientRecording {
   }
 
   void warn(const Warning& warning) {
-    console_.err << "clio: warning: " << printable(secrets_.hidden_in(warning.text)) << '\n';
-    warnings_.push_back(warning);
+    console_.err << "clio: warning: " << printable_text(secrets_.hidden_in(warning.text)) << '\n' << std::flush;
+    if (warning.code != "unusable-answers") warnings_.push_back(warning);  // the coverage has those
+  }
+
+  [[nodiscard]] run::Coverage coverage_of(const ClientRunResult& run, const History& history) const {
+    std::vector<std::string> nodes;
+    for (std::size_t node = 0; node < config_.nodes; ++node) nodes.push_back(run::node_name(run::node_at(node)));
+    const auto contacts = [&](OpId op) { return index(op) < run.contacts.size() ? run.contacts[index(op)] : run::Contacts(); };
+    run::Coverage coverage = run::coverage_of(history, std::span(nodes).first(asked_.simulated() ? nodes.size() : 0), contacts);
+    run::Coverage beside = run.coverage;
+    for (const auto& [reason, times] : std::exchange(beside.unusable_answers, {})) beside.count_unusable(secrets_.hidden_in(reason), times);
+    coverage.add(beside);
+    return coverage;
   }
 
   /// Writes the record for the Clio that has started this one.
-  void hand_over(const ClientRunResult& made) const {
+  void hand_over(const ClientRunResult& made, const run::Coverage& coverage) const {
     const auto shown = [this](const std::string& text) { return printable_text(secrets_.hidden_in(text)); };
-    run::RunRecord record{.invoked = made.invoked, .schedule = made.faults};
+    run::RunRecord record{.invoked = made.invoked, .schedule = made.faults, .coverage = coverage};
     for (run::Fault& fault : record.schedule) fault.until = std::max(fault.until, fault.at + 1);
     for (const Warning& remark : starts_servers(asked_.options.run) ? made.remarks : warnings_)
       record.remarks.push_back({remark.code, shown(remark.text)});
@@ -222,6 +238,7 @@ class ClientRecording {
         .overwrites = [this](const Overwritten& overwritten) { return warn_of(overwritten); },
         .warned = [this](const Warning& warning) { warn(warning); },
         .lists_calls = !request_.record.empty(),
+        .script = object_.script.get(),
     };
     if (!system.at.empty()) name_keys(hooks);
     if (system.system.empty() && !starts_servers(system)) return usable(run_clients(config_, system.client, hooks));
@@ -249,7 +266,10 @@ class ClientRecording {
         load(journal_->path(), format_named("recording"), {.object = object_.built_in ? nullptr : object_.script});
     if (!loaded && config_.plan)
       throw UsageError("a request of the scenario cannot be judged: " + journal_->path() + ": " + loaded.error().front().message);
-    if (!loaded) throw std::runtime_error(journal_->path() + ": " + loaded.error().front().message);
+    if (!loaded) {
+      journal_->remove();  // nobody can read it
+      throw UsageError("an answer of the client cannot be judged: " + loaded.error().front().message);
+    }
     History history = with_faults(std::move(loaded->history), run.faults);
     if (request_.scenario.empty()) return history;
     Header header = history.header();
@@ -272,7 +292,7 @@ class ClientRecording {
     for (const Warning& remark : run.remarks) print_lines("note: " + remark.text, out);
   }
 
-  void summarise(const ClientRunResult& run, const History& history, std::ostream& out) const {
+  void summarise(const ClientRunResult& run, const History& history, const run::Coverage& coverage, std::ostream& out) const {
     if (!asked_.scenario.name.empty()) out << asked_.scenario.name << '\n';
     out << options_text(request_.scenario) << '\n';
     const std::string all =
@@ -288,6 +308,10 @@ class ClientRecording {
     for (const std::string& note : run.notes) print_lines(note, out);
     if (run.notes_left_out > 0) out << "  and " << counted(run.notes_left_out, "more such note") << '\n';
     print_troubles(run, out);
+    for (const Warning& shortfall : run::shortfalls(coverage)) {
+      if (shortfall.code != "unanswered" && shortfall.code != "unusable-answers")
+        print_lines("note: " + shortfall.text, out);  // those have warnings
+    }
     if (starts_servers(asked_.options.run)) advise(run, out);
   }
 

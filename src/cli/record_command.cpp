@@ -109,6 +109,7 @@ class RecordCommand final : public Command {
         ->group(kRunning);
     command.add_option("--folder", request_.folder, "Keep the servers' data in DIR/n0, ... and their logs in DIR/logs. The included store has data only with --runtime tcp")->type_name("DIR")->default_str("a temporary one")->group(kRunning);
     command.add_option("--trace", request_.trace, "Also write a trace of messages, faults and what the nodes did or logged")->type_name("OUT")->group(kRunning);
+    command.add_option("--tested", request_.tested, "Also write what the run has tested, as JSON")->type_name("OUT")->group(kRunning);
     for (const LoginOption& option : kLoginOptions) {
       command.add_option_function<std::string>(option.name, [this, name = option.name](const std::string& value) { login_.emplace_back(name, value); }, option.description)
           ->type_name(option.type)
@@ -126,11 +127,13 @@ class RecordCommand final : public Command {
     if (!request_.setting("object").empty()) throw UsageError("--object goes with --client or --system: the included store holds registers");
     if (request_.key_prefix) throw UsageError("--key-prefix goes with --client or --system: the included store starts empty");
     ScenarioFile scenario = asked();
+    if (scenario.steps && !request_.tested.empty()) throw UsageError("--tested does not go with a scenario that has steps");
     if (scenario.steps) return record_by_hand(request_, scenario, console);
     const store::RunConfig& config = scenario.config;
     Outputs outputs(console, {request_.scenario});
     OutputFile* const out = request_.out.empty() ? nullptr : &outputs.open({"-o", request_.out});
     OutputFile* const trace = config.trace ? &outputs.open({"--trace", request_.trace}) : nullptr;
+    OutputFile* const tested = request_.tested.empty() ? nullptr : &outputs.open({"--tested", request_.tested});
 
     Header header = header_of(config);
     if (request_.runtime == "tcp") header.about += " --runtime tcp";
@@ -144,11 +147,12 @@ class RecordCommand final : public Command {
       out->commit();
     }
     if (recorded) recorded->remove();
+    if (tested) write_coverage(coverage_of(run, config, history), history, *tested);
     if (trace) {
       for (const run::TraceEvent& event : run.trace) trace->stream() << json_of(event) << '\n';
       trace->commit();
     }
-    std::ostream& told = request_.out == "-" || request_.trace == "-" ? console.err : console.out;
+    std::ostream& told = request_.out == "-" || request_.trace == "-" || request_.tested == "-" ? console.err : console.out;
     summarise(scenario, run, told);
     if (!request_.scenario.empty()) return compare_with(scenario, {.intact = run.broken.empty(), .available = run.unavailable.empty()}, history, told);
     return run.broken.empty() && run.unavailable.empty() ? ExitStatus::holds : ExitStatus::violated;

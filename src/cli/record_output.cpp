@@ -8,6 +8,7 @@
 
 #include "checker/check.hpp"
 #include "checker/models/catalogue.hpp"
+#include "src/run/coverage_json.hpp"
 #include "src/text/words.hpp"
 
 namespace clio {
@@ -36,6 +37,12 @@ std::string statuses_of(const store::RunResult& run) {
     }
   }
   return statuses_text(ok, failed, unknown);
+}
+
+void write_coverage(run::Coverage coverage, const History& history, OutputFile& file) {
+  coverage.gaps = gaps_of(history, catalogue());
+  file.stream() << json_text(coverage);
+  file.commit();
 }
 
 void refuse_old_journal(const std::string& out) {

@@ -6,8 +6,10 @@
 #include <string>
 
 #include "src/cli/command.hpp"
+#include "src/cli/output_file.hpp"
 #include "src/clients/journal.hpp"
 #include "src/record/scenario_file.hpp"
+#include "src/run/coverage.hpp"
 
 namespace clio {
 
@@ -33,5 +35,8 @@ struct RunOutcome {
 };
 /// Prints what came out beside what the scenario expects.
 [[nodiscard]] ExitStatus compare_with(const ScenarioFile& scenario, RunOutcome outcome, const History& history, std::ostream& out);
+
+/// Writes the file of --tested, with the gaps for all models.
+void write_coverage(run::Coverage coverage, const History& history, OutputFile& file);
 
 }  // namespace clio

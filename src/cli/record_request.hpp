@@ -12,7 +12,7 @@ namespace clio {
 /// The command line of `clio record`, as it was typed. An empty text is an option that was not given.
 struct RecordRequest {
   std::string server, server_file, client, system, at, scenario, runtime;
-  std::string out, trace, folder;
+  std::string out, trace, tested, folder;
   std::string record;  ///< the file for run::write_record(), if another Clio has started this one
   std::optional<std::string> key_prefix;
   bool launch = false;

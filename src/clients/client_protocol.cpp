@@ -25,7 +25,8 @@ std::string_view answer_of(Kind kind) {
 }
 
 /// Takes from a transaction that is told again what its operations were answered. Answers what is wrong.
-std::string read_transaction(const Json& told, const Value::Array& asked, ClientAnswerLine& answer) {
+std::string read_transaction(const Json& told, const ClientRequestLine& request, ClientAnswerLine& answer) {
+  const Value::Array& asked = *request.call.member("txn")->as_array();
   if (told.type != Json::Type::array || told.items.size() != asked.size()) return "is " + told.description() + "; expected the " + std::to_string(asked.size()) + " operations again";
   Value::Array operations;
   for (std::size_t i = 0; i < asked.size(); ++i) {
@@ -38,6 +39,8 @@ std::string read_transaction(const Json& told, const Value::Array& asked, Client
     const Value::Array& given = std::get<Value::Array>(asked[i].data());
     for (std::size_t k = 0; k + 1 < given.size(); k += 2) members.emplace_back(*given[k].as_string(), given[k + 1]);
     if (found != nullptr) members.emplace_back(expected, to_value(*found));
+    const Json* const result = request.scripted && expected.empty() && told.items[i].type == Json::Type::object ? told.items[i].find("result") : nullptr;
+    if (result != nullptr) members.emplace_back("result", to_value(*result));
     operations.push_back(Value::object(std::move(members)));
   }
   answer.answer.emplace_back("txn", std::move(operations));
@@ -62,6 +65,12 @@ std::string described(const ClientRequestLine& request) {
   if (request.kind == Kind::cas) text += " " + shortened(request.expected.to_json(), 40) + " ->";
   if (request.kind != Kind::read) text += " " + request.value.to_json();
   return text;
+}
+
+bool claims_success(std::string_view line) {
+  const Result<Json, JsonFault> json = parse_json(line);
+  const Json* const status = json && json->type == Json::Type::object ? json->find("status") : nullptr;
+  return status != nullptr && status->scalar == Value("ok");
 }
 
 Result<ClientAnswerLine, std::string> read_answer(std::string_view line, const ClientRequestLine& request) {
@@ -90,7 +99,7 @@ Result<ClientAnswerLine, std::string> read_answer(std::string_view line, const C
     if (name == "id" || name == "status") continue;
     const bool other = !request.call.is_null() && name != "node" && name != "version" && name != "why";
     if (other && name == "txn" && request.call.member("txn") != nullptr) {
-      if (const std::string fault = read_transaction(member, *request.call.member("txn")->as_array(), answer); !fault.empty()) return wrong("\"txn\" " + fault);
+      if (const std::string fault = read_transaction(member, request, answer); !fault.empty()) return wrong("\"txn\" " + fault);
     } else if (other && request.kind == Kind::call) {
       answer.answer.emplace_back(name, to_value(member));
     } else if (name == "value" && expected == name) {

@@ -20,6 +20,7 @@ struct ClientRequestLine {
   Value value;     ///< of write and cas
   Value expected;  ///< of cas
   Value call;      ///< of another object than a register: all that is asked, with the operation's name as "op"; of a transaction "op" is "txn", and "txn" has its operations; else null
+  bool scripted = false;  ///< its object is a script, whose answers stand in "result"
 };
 /// With its line end: {"id":1,"op":"write","key":"k0","value":5}
 [[nodiscard]] std::string text_of(const ClientRequestLine& request);
@@ -39,5 +40,7 @@ struct ClientAnswerLine {
 /// Reads a client's line as the answer to `request`. The error says what was found and what was expected: another id, an unknown field, an answer
 /// that is missing or that this operation has not, ...
 [[nodiscard]] Result<ClientAnswerLine, std::string> read_answer(std::string_view line, const ClientRequestLine& request);
+/// Whether a line that read_answer() refuses has the status ok.
+[[nodiscard]] bool claims_success(std::string_view line);
 
 }  // namespace clio

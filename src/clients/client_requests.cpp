@@ -61,6 +61,19 @@ std::optional<ClientRequestLine> ClientRequests::read(std::size_t place, std::si
   return ClientRequestLine{.kind = Kind::read, .key = sessions_.name_of_key(key)};
 }
 
+std::optional<ClientRequestLine> ClientRequests::update(std::size_t place, std::size_t key, std::int64_t value) {
+  if (hooks_.workload == nullptr) {
+    // Some stores have no plain write.
+    const Kind kind = config_.workload.cas > 0 && of_final_reads_.choices.chance(config_.workload.cas) ? Kind::cas : Kind::write;
+    return ClientRequestLine{
+        .kind = kind, .key = sessions_.name_of_key(key), .value = values_after_ + value, .expected = sessions_.seen(place, key)};
+  }
+  of_final_reads_.values = std::max(of_final_reads_.values, std::max(of_plan_.values, value));
+  std::optional<ClientRequestLine> request = request_of(drawn(place, key, false, of_final_reads_), key);
+  if (!request || updated_keys(*request, key).empty() || request->kind == Kind::dequeue || request->kind == Kind::pop) return std::nullopt;
+  return config_.workload.transaction_max > 1 ? as_transaction(*request) : request;
+}
+
 std::vector<std::size_t> ClientRequests::updated_keys(const ClientRequestLine& request, std::size_t key) const {
   if (request.call.is_null()) return request.kind == Kind::read ? std::vector<std::size_t>() : std::vector{key};
   std::vector<std::size_t> keys;
@@ -133,7 +146,15 @@ Value ClientRequests::transaction(std::size_t place) {
 std::optional<ClientRequestLine> ClientRequests::request_of(const Value& call, std::size_t key) const {
   if (call.is_null()) return std::nullopt;
   const std::optional<Kind> kind = hooks_.built_in ? kind_named(*call.member("op")->as_string()) : std::nullopt;
-  return ClientRequestLine{.kind = kind.value_or(Kind::call), .key = sessions_.name_of_key(key), .call = call};
+  return ClientRequestLine{
+      .kind = kind.value_or(Kind::call), .key = sessions_.name_of_key(key), .call = call, .scripted = !hooks_.built_in};
+}
+
+ClientRequestLine as_transaction(const ClientRequestLine& request) {
+  return {.kind = Kind::call,
+          .key = request.key,
+          .call = Value::object({{"op", "txn"}, {"txn", Value::Array{request.call}}}),
+          .scripted = request.scripted};
 }
 
 }  // namespace clio

@@ -19,6 +19,8 @@ class ClientRequests {
   [[nodiscard]] std::optional<ClientRequestLine> planned(run::Call& call);
   /// What the session asks to see a key. Some objects have only operations that also change it, such as dequeue.
   [[nodiscard]] std::optional<ClientRequestLine> read(std::size_t place, std::size_t key);
+  /// An update with a value that the history lacks. Nothing if the object's text chooses something else.
+  [[nodiscard]] std::optional<ClientRequestLine> update(std::size_t place, std::size_t key, std::int64_t value);
   /// The keys that the request may change. `key` stands for one that is not among k0, k1, ...
   [[nodiscard]] std::vector<std::size_t> updated_keys(const ClientRequestLine& request, std::size_t key) const;
   /// Updates what the session has seen of the key after the answer `ok`.
@@ -43,5 +45,8 @@ class ClientRequests {
   /// Final reads draw apart, so that they stay the same when a scenario holds the other requests.
   Draws of_plan_, of_final_reads_;
 };
+
+/// The same request as a transaction of its own. Precondition: it is of another object than a plain register.
+[[nodiscard]] ClientRequestLine as_transaction(const ClientRequestLine& request);
 
 }  // namespace clio

@@ -18,6 +18,7 @@
 #include "adapters/text/utf8.hpp"
 #include "src/clients/client_sessions.hpp"
 #include "src/clients/closing_reads.hpp"
+#include "src/clients/closing_writes.hpp"
 #include "src/clients/opening_reads.hpp"
 #include "src/clients/operation_log.hpp"
 #include "src/run/plan_runner.hpp"
@@ -44,10 +45,6 @@ struct PlannedUpdates {
   std::set<std::size_t> keys;
 };
 
-ClientRequestLine as_transaction(const ClientRequestLine& read) {
-  return {.kind = Kind::call, .key = read.key, .call = Value::object({{"op", "txn"}, {"txn", Value::Array{read.call}}})};
-}
-
 /// Precondition: `answer` is ok, and answers as_transaction().
 ClientAnswerLine answer_of_its_read(ClientAnswerLine answer) {
   answer.value = *answer.answer.front().second.as_array()->front().member("value");
@@ -65,6 +62,7 @@ class RecordedClients final : private run::PlanRunner::Sessions {
         hooks_(hooks),
         plan_(plan),
         invoked_(result.invoked),
+        contacts_(result.contacts),
         began_(runtime.now()),
         now_([&runtime, began = began_] { return runtime.now() - began; }),
         log_(hooks.record(initial_state(found), now_), now_, config, result),
@@ -79,17 +77,21 @@ class RecordedClients final : private run::PlanRunner::Sessions {
   }
 
   [[nodiscard]] bool finished() const { return runner_.finished(); }
-  /// Servers may listen and yet serve nobody. Empty if they have answered.
-  [[nodiscard]] std::string unavailable() const {
-    const std::optional<std::size_t> key = finished() ? closing_.silent_key() : std::nullopt;
-    if (!key) return "";
-    return "no read of " + sessions_.name_of_key(*key) + " was answered for " + milliseconds_text(config_.liveness) +
-           " after the faults had healed; if the servers need more time, raise --liveness";
+  /// Servers may listen and yet serve nobody. Says what they have not answered; empty if there is nothing.
+  [[nodiscard]] std::string unanswered() const {
+    if (const std::optional<std::size_t> key = closing_.silent_key()) return "no read of " + sessions_.name_of_key(*key) + " was answered";
+    for (std::size_t place = 0; place < sessions_.size(); ++place) {
+      if (closing_.is_silent(place)) return "session " + std::to_string(sessions_.name(place)) + " got no answer";
+    }
+    return "";
   }
-  [[nodiscard]] bool recovery_is_untested() const { return finished() && config_.workload.final_reads && closing_.could_not_ask(); }
+  [[nodiscard]] bool awaits_recovery() const { return awaits_recovery_ && config_.workload.final_reads; }
+  [[nodiscard]] ClientRequests& requests() { return requests_; }
   /// Ends the history, and returns its length.
   run::Time close() {
+    healing_.cancel();
     log_.close();
+    sessions_.end_history();
     if (const std::optional<std::size_t> nodes = closing_.too_few_nodes(); nodes && hooks_.of_system && hooks_.warned) {
       hooks_.warned(
           {"few-final-readers", "only " + std::to_string(*nodes) + " of " + std::to_string(hooks_.random_replicas) +
@@ -138,7 +140,9 @@ class RecordedClients final : private run::PlanRunner::Sessions {
     if (hooks_.healed && !hooks_.healed()) return healing_.after(ClientSessions::kRetryAfter, [this] { heal(now_()); });
     const bool marks_final = !hooks_.recovered || hooks_.recovered();
     closing_.begin(now + config_.settle, marks_final);
-    if (marks_final && hooks_.recovered && has_answered_) closing_.await_answers(now + config_.settle + config_.liveness);
+    // If nothing was answered although nothing was broken, the client does not reach the servers.
+    awaits_recovery_ = marks_final && hooks_.recovered && (has_answered_ || config_.faults != run::Faults() || faults_end > 0);
+    if (awaits_recovery_) closing_.await_answers(now + config_.settle + config_.liveness);
     runner_.healed(now);
   }
 
@@ -161,17 +165,21 @@ class RecordedClients final : private run::PlanRunner::Sessions {
       const bool wraps = !invoked.place && config_.workload.transaction_max > 1 && request.kind == Kind::read;
       const ClientRequestLine sent = wraps ? as_transaction(request) : request;
       if (wraps) invoked.call.request = sent.call;
+      const std::uint64_t id = invoked.id;
       if (hooks_.lists_calls) invoked_.push_back(std::move(invoked));
       if (final) log_.mark_final(name);
       sessions_.ask(place, sent,
-                    [this, place, key, final, name, listed, wraps, asked = std::move(request)](const ClientRequestLine&,
-                                                                                               const ClientAnswerLine& told) {
+                    [this, place, key, final, name, listed, id, wraps, asked = std::move(request)](const ClientRequestLine&,
+                                                                                                   const ClientAnswerLine& told) {
                       const ClientAnswerLine answer = wraps && told.status == Status::ok ? answer_of_its_read(told) : told;
                       log_.complete(name, asked, answer);
                       if (hooks_.lists_calls) invoked_[listed].ended = now_(), invoked_[listed].outcome = name_of(answer.status);
+                      contacts_.resize(std::max<std::size_t>(contacts_.size(), id + 1));
+                      contacts_[id] = sessions_.contacts(place);
                       const bool ok = answer.status == Status::ok;
+                      if (runner_.reading_finally() && answer.status != Status::unknown) closing_.heard(place);
                       if (ok) take_answer(run::session_at(place), key, final, asked, answer);
-                      const bool retries = !ok && runner_.reading_finally() && closing_.lacks_answer(key);
+                      const bool retries = !ok && runner_.reading_finally() && (closing_.lacks_answer(key) || closing_.is_silent(place));
                       runner_.completed(now_(), run::session_at(place), retries ? ClientSessions::kRetryAfter : 0);
                     });
     });
@@ -195,6 +203,7 @@ class RecordedClients final : private run::PlanRunner::Sessions {
   const ClientRunHooks& hooks_;
   const run::Plan& plan_;
   std::vector<run::Invoked>& invoked_;
+  std::vector<run::Contacts>& contacts_;
   run::Time began_;  ///< on the runtime's clock
   Journal::Clock now_;
   OperationLog log_;
@@ -203,7 +212,22 @@ class RecordedClients final : private run::PlanRunner::Sessions {
   run::PlanRunner runner_;
   Alarm healing_;
   bool has_answered_ = false;  ///< whether any operation was ok
+  bool awaits_recovery_ = false;
 };
+
+/// What has not happened within `liveness`.
+std::string not_recovered(const run::Scenario& config, const std::string& what) {
+  return what + " for " + milliseconds_text(config.liveness) +
+         " after the faults had healed; if the servers need more time, raise --liveness";
+}
+
+void note_closing_writes(const ClosingWrites& writes, const run::Scenario& config, const ClientRunHooks& hooks, ClientRunResult& result) {
+  if (!writes.asked()) return;
+  result.coverage.write_after_faults = {1, writes.succeeded() ? 1U : 0U};
+  // A lock whose holder is gone stays held. The coverage tells of it, if that is so in every run.
+  if (writes.succeeded() || (writes.refused() && hooks.script != nullptr && is_like_a_lock(*hooks.script))) return;
+  result.unavailable = not_recovered(config, "no update succeeded") + " (the last one: " + writes.last_failure() + ")";
+}
 
 /// Warns of keys that may hold somebody's data. Returns how long the user gets to interrupt the run.
 run::Time warn_of_overwriting(const ClientSessions& sessions, const ClientRunHooks& hooks, const FoundBefore& found,
@@ -242,15 +266,17 @@ Result<ClientRunResult, std::string> probe_and_record(Runtime& runtime, const ru
 
   result.found = opening.found().initial().size();
   result.values_after = opening.found().fresh_after(static_cast<std::size_t>(updates.value_max));
-  {
-    RecordedClients clients(sessions, runtime, config, hooks, plan, opening.found(), result);
-    if (!reaches([&] { return clients.finished(); })) result.stopped = sessions.failure().value_or(result.stopped);
-    result.unavailable = clients.unavailable();
-    result.ended = clients.close();
-    if (clients.recovery_is_untested())
-      result.remarks.push_back(
-          {"recovery-untested", "the object has no read, so nothing shows that the servers answer again after the faults"});
+  RecordedClients clients(sessions, runtime, config, hooks, plan, opening.found(), result);
+  bool goes_on = reaches([&] { return clients.finished(); });
+  result.ended = clients.close();
+  if (goes_on && !clients.unanswered().empty()) result.unavailable = not_recovered(config, clients.unanswered());
+  std::optional<ClosingWrites> writes;
+  if (goes_on && result.unavailable.empty() && clients.awaits_recovery() && updates.count > 0) {
+    writes.emplace(sessions, clients.requests(), config, updates.value_max);
+    goes_on = reaches([&] { return writes->finished(); });
+    if (goes_on) note_closing_writes(*writes, config, hooks, result);
   }
+  if (!goes_on) result.stopped = sessions.failure().value_or(result.stopped);
   sessions.end(kClientEndingMax);
   return result;
 }

@@ -14,6 +14,7 @@
 #include "checker/support/result.hpp"
 #include "src/clients/journal.hpp"
 #include "src/clients/overwritten.hpp"
+#include "src/run/coverage.hpp"
 #include "src/run/ending.hpp"
 #include "checker/history/warning.hpp"
 #include "src/run/scenario.hpp"
@@ -61,6 +62,9 @@ struct ClientRunResult {
   std::vector<run::Invoked> invoked;  ///< if the hooks ask for them
   std::vector<run::TraceEvent> trace;  ///< if the configuration asks for it; times are those of the history
   std::map<std::string, std::size_t> reasons;  ///< how often operations were not ok, by status and reason; the first kReasonsMax reasons
+  bool misanswered = false;             ///< `stopped` names an answer that cannot be judged
+  run::Coverage coverage;               ///< what the history does not show: unusable answers, faults and the closing write
+  std::vector<run::Contacts> contacts;  ///< by the id of an operation in the history; it may be shorter
 
   static constexpr std::size_t kReasonsMax = 1000;
   static constexpr std::size_t kNotesMax = 20;
@@ -100,6 +104,8 @@ struct ClientRunHooks {
   std::function<void(const Warning&)> warned = {};
   /// Whether the result lists the calls.
   bool lists_calls = false;
+  /// The script that `workload` comes from.
+  const UserObject* script = nullptr;
 };
 
 /// The plan that run_clients() follows: the given one, or else the one that the seed draws.

@@ -5,13 +5,31 @@
 #include <charconv>
 #include <utility>
 
+#include "adapters/text/utf8.hpp"
 #include "src/run/time_units.hpp"
 
 namespace clio {
+namespace {
+
+/// The client's last request and answer, each on a line of its own.
+std::string exchange_of(const SessionClient& client) {
+  constexpr std::size_t kShownMax = 300;
+  const std::string request = text_of(client.request());
+  return "\n  request: " + shortened(request.substr(0, request.size() - 1), kShownMax) +
+         "\n  answer:  " + shortened(client.answered(), kShownMax);
+}
+
+}  // namespace
 
 ClientSessions::ClientSessions(Runtime& runtime, const run::Scenario& config, const std::string& command, const ClientRunHooks& hooks,
                                ClientRunResult& result, SessionClient::Accepts probes)
-    : runtime_(runtime), config_(config), command_(command), hooks_(hooks), result_(result), probes_(probes) {
+    : runtime_(runtime),
+      config_(config),
+      command_(command),
+      hooks_(hooks),
+      result_(result),
+      probes_(probes),
+      answer_check_(hooks.script, hooks.built_in) {
   for (std::size_t place = 0; place < config.workload.sessions; ++place) {
     const auto lost_while_idle = [this, place](const std::string& why) {
       if (recording_) rename(place, why);
@@ -19,7 +37,7 @@ ClientSessions::ClientSessions(Runtime& runtime, const run::Scenario& config, co
     sessions_.emplace_back(new Session{.client = SessionClient(runtime, hooks.said, lost_while_idle),
                                        .alarm = Alarm(runtime),
                                        .name = new_name(),
-                                       .seen = std::vector<Value>(config.workload.keys)});
+                                       .seen = std::vector<Value>(config.workload.keys + 1)});
   }
 }
 
@@ -63,7 +81,7 @@ void ClientSessions::probe(std::size_t place, std::size_t key, run::Time since, 
       return give_up("the run cannot begin, for the reason above");
     }
     // If no client has ever answered, or one misunderstands the protocol from the start, a new one would do no better.
-    const bool worth_another = some_client_answered_ && (recording_ || !reply.error().garbled);
+    const bool worth_another = some_client_answered_ && (recording_ || reply.error().garbled.empty());
     if (worth_another && now() - since < config_.liveness)
       return session.alarm.after(kRetryAfter, [this, place, key, since, then] { probe(place, key, since, then); });
     if (!failure_) session.client.show_errors();
@@ -86,12 +104,19 @@ void ClientSessions::ask(std::size_t place, ClientRequestLine request,
   SessionClient& client = sessions_[place]->client;
   const auto replied = [this, place, &client, then = std::move(then)](const SessionClient::Reply& reply) {
     const ClientRequestLine& asked = client.request();
+    if (history_is_over_) return then(asked, reply ? *reply : ClientAnswerLine{.why = "the client " + reply.error().why});
     if (!reply) {
+      if (!reply.error().garbled.empty()) note_garbled(client, reply.error().garbled);
       count_reason(Status::unknown, "the client " + reply.error().why);
       rename(place, reply.error().why + " (asked: " + described(asked) + ", now unknown)");
       return then(asked, ClientAnswerLine{});
     }
     if (reply->status != Status::ok) note_failure(place, asked, *reply);
+    if (const std::string objection = reply->status == Status::ok ? answer_check_.objection(asked, *reply) : ""; !objection.empty()) {
+      result_.misanswered = result_.misanswered || !failure_;
+      give_up("the client's answer cannot be judged: " + objection + exchange_of(client));
+      return then(asked, ClientAnswerLine{});
+    }
     then(asked, *reply);
   };
   client.ask(std::move(request), config_.deadline, SessionClient::Accepts::answers, replied);
@@ -106,6 +131,16 @@ void ClientSessions::note_failure(std::size_t place, const ClientRequestLine& re
     ++result_.notes_left_out;
   else
     note(place, described(request) + ": " + reason);
+}
+
+void ClientSessions::note_garbled(const SessionClient& client, const std::string& why) {
+  constexpr std::size_t kToldMax = 3;
+  run::Coverage& coverage = result_.coverage;
+  if (hooks_.warned && coverage.unusable_answers.size() < kToldMax && !coverage.unusable_answers.contains(why))
+    hooks_.warned(
+        {"unusable-answers", "an operation is unknown, because the client's answer cannot be used: " + why + exchange_of(client)});
+  coverage.count_unusable(why);
+  coverage.unusable_ok += claims_success(client.answered()) ? 1 : 0;
 }
 
 void ClientSessions::count_reason(Status status, const std::string& why) {

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "src/clients/answer_check.hpp"
 #include "src/clients/client_run.hpp"
 #include "src/clients/session_client.hpp"
 #include "src/runtime/alarm.hpp"
@@ -48,6 +49,10 @@ class ClientSessions {
 
   /// From now on the history is recorded, so a session gets a new name with each new client.
   void begin_history() { recording_ = true; }
+  /// From now on the outcomes of requests are not noted.
+  void end_history() { history_is_over_ = true; }
+  /// The nodes that the session's client has talked to for its last request.
+  [[nodiscard]] const run::Contacts& contacts(std::size_t place) const { return sessions_[place]->client.contacts(); }
   /// Closes the clients' input, and kills those that have not ended after `grace`.
   void end(run::Time grace);
 
@@ -62,11 +67,12 @@ class ClientSessions {
     SessionClient client;
     Alarm alarm;
     std::size_t name;
-    std::vector<Value> seen;  ///< by key
+    std::vector<Value> seen;  ///< by key, with one more for a key that the history lacks
   };
 
   [[nodiscard]] bool start_client(Session& session);
   void note_failure(std::size_t place, const ClientRequestLine& request, const ClientAnswerLine& answer);
+  void note_garbled(const SessionClient& client, const std::string& why);
   void count_reason(Status status, const std::string& why);
   void rename(std::size_t place, const std::string& why);
 
@@ -79,7 +85,8 @@ class ClientSessions {
   std::vector<std::unique_ptr<Session>> sessions_;
   std::set<std::string> noted_reasons_;
   std::size_t next_name_ = 0;
-  bool recording_ = false;
+  AnswerCheck answer_check_;
+  bool recording_ = false, history_is_over_ = false;
   bool some_client_answered_ = false;
   std::optional<std::string> failure_;
 };

@@ -15,6 +15,7 @@ constexpr int kSilenceShare = 6;      // of `liveness`
 ClosingReads::ClosingReads(ClientRequests& requests, const run::Scenario& config, std::size_t replicas, std::size_t updates)
     : requests_(requests),
       keys_(config.workload.keys),
+      sessions_(config.workload.sessions),
       replicas_(replicas),
       dequeues_max_(updates + config.workload.sessions * config.workload.keys),
       silence_max_(config.liveness / kSilenceShare) {}
@@ -25,14 +26,15 @@ bool ClosingReads::is_incomplete(std::size_t key) const {
 
 std::optional<ClosingReads::Read> ClosingReads::next(run::Time now, std::size_t place, std::size_t key, int tries) {
   Key& one = keys_[key];
-  const bool awaited = awaited_until_ && now < *awaited_until_ && one.updated && !one.heard;
+  const bool is_last = key + 1 == keys_.size();
+  const bool awaited = awaited_until_ && now < *awaited_until_ && ((one.updated && !one.heard) || (is_last && is_silent(place)));
   const bool needed = awaited || (marks_final_ && now - last_answer_ < silence_max_ && tries < kClosingTriesMax && is_incomplete(key));
   if (tries > 0 && !needed) return std::nullopt;
   std::optional<ClientRequestLine> request = requests_.read(place, key);
   if (!request) return std::nullopt;
   const bool drains = request->kind == Kind::dequeue && needed;
   if (!drains && !requests_.updated_keys(*request, key).empty()) return std::nullopt;
-  one.asked = true;
+  one.asked = sessions_[place].asked = true;
   return Read{.request = std::move(*request), .final = marks_final_ && (!drains || one.drained)};
 }
 
@@ -46,10 +48,6 @@ std::optional<std::size_t> ClosingReads::silent_key() const {
     if (keys_[key].updated && keys_[key].asked && !keys_[key].heard) return key;
   }
   return std::nullopt;
-}
-
-bool ClosingReads::could_not_ask() const {
-  return awaited_until_ && std::none_of(keys_.begin(), keys_.end(), [](const Key& key) { return key.asked; });
 }
 
 std::optional<std::size_t> ClosingReads::too_few_nodes() const {

@@ -9,7 +9,7 @@
 namespace clio {
 
 /// Decides which reads end a run with clients. Each session reads each key once. It reads again while a key that was updated lacks a
-/// final read. A queue is drained first. A store that has recovered gets `liveness` to answer for each such key.
+/// final read. A queue is drained first. A store that has recovered gets `liveness` to answer for each such key, and to each session.
 class ClosingReads {
  public:
   struct Read {
@@ -28,8 +28,10 @@ class ClosingReads {
   void await_answers(run::Time until);
   /// A key for which answers were awaited in vain.
   [[nodiscard]] std::optional<std::size_t> silent_key() const;
-  /// Whether answers were awaited, but the object has no operation to ask with.
-  [[nodiscard]] bool could_not_ask() const;
+  /// Whether answers are awaited, and all closing reads of the session have stayed unknown. `fail` is an answer.
+  [[nodiscard]] bool is_silent(std::size_t place) const { return awaited_until_ && sessions_[place].asked && !sessions_[place].heard; }
+  /// A closing read of the session got the answer `ok` or `fail`.
+  void heard(std::size_t place) { sessions_[place].heard = true; }
 
   /// The next read of a session that has read the key `tries` times. Nothing if it is done with the key.
   [[nodiscard]] std::optional<Read> next(run::Time now, std::size_t place, std::size_t key, int tries);
@@ -48,11 +50,16 @@ class ClosingReads {
     std::vector<Value> nodes;           ///< those that have answered a final read
   };
 
+  struct Session {
+    bool asked = false, heard = false;
+  };
+
   /// Whether another final read of the key would add evidence.
   [[nodiscard]] bool is_incomplete(std::size_t key) const;
 
   ClientRequests& requests_;
   std::vector<Key> keys_;
+  std::vector<Session> sessions_;
   std::size_t replicas_;
   std::size_t dequeues_max_;  ///< a broken queue may never get empty
   std::size_t dequeues_ = 0;

@@ -34,6 +34,7 @@ void SessionClient::ask(ClientRequestLine request, run::Time timeout, Accepts ac
   request_ = std::move(request);
   accepts_ = accepts;
   then_ = std::move(then);
+  (void)program_->take_contacts();
   deadline_.after(timeout, [this, timeout] { lose({.why = "did not answer within " + milliseconds_text(timeout), .late = true}); });
   // If the pipe refuses the request, the client has ended or will miss its deadline.
   (void)program_->send(text_of(request_));
@@ -53,15 +54,18 @@ void SessionClient::take_output(std::string_view bytes) {
 
 void SessionClient::take_line(const std::string& line) {
   if (!then_) return lose({.why = "wrote without being asked: " + Value(line.substr(0, 60)).to_json()});
+  answered_ = line;
   const Result<ClientAnswerLine, std::string> answer = read_answer(line, request_);
   if (!answer && accepts_ == Accepts::answers)
-    return lose({.why = "answered what cannot be understood: " + answer.error(), .garbled = true});
+    return lose({.why = "answered what cannot be understood: " + answer.error(), .garbled = answer.error()});
+  contacts_ = program_->take_contacts();
   deadline_.cancel();
   errors_.pass_on();
   std::exchange(then_, nullptr)(answer ? *answer : ClientAnswerLine{});
 }
 
 void SessionClient::lose(Loss loss) {
+  if (running()) contacts_ = program_->take_contacts();
   kill();
   if (then_)
     std::exchange(then_, nullptr)(Unexpected(std::move(loss)));

@@ -21,7 +21,7 @@ class SessionClient {
   /// Why a request got no answer. The client is gone.
   struct Loss {
     std::string why;                         ///< continues "the client ..."
-    bool garbled = false;                    ///< its answer could not be understood
+    std::string garbled = {};                ///< why its answer could not be understood; empty if that is not the reason
     bool late = false;                       ///< it missed its deadline
     std::optional<run::Ending> ending = {};  ///< it ended by itself
   };
@@ -41,6 +41,9 @@ class SessionClient {
   void ask(ClientRequestLine request, run::Time timeout, Accepts accepts, std::function<void(const Reply&)> then);
   /// The request in flight, or else the last one.
   [[nodiscard]] const ClientRequestLine& request() const { return request_; }
+  /// The last line that it has answered, and the nodes that it has talked to for the last request.
+  [[nodiscard]] const std::string& answered() const { return answered_; }
+  [[nodiscard]] const run::Contacts& contacts() const { return contacts_; }
 
   /// Standard error is held back until a client has answered. This shows it now.
   void show_errors() { errors_.pass_on(); }
@@ -59,6 +62,8 @@ class SessionClient {
   ClientErrors errors_;
   std::string line_;  ///< what it has written since the last line end
   ClientRequestLine request_;
+  std::string answered_;
+  run::Contacts contacts_;
   Accepts accepts_ = Accepts::answers;
   std::function<void(const Reply&)> then_;  ///< empty while no request is in flight
   std::uint64_t starts_ = 0;

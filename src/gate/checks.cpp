@@ -10,6 +10,7 @@
 
 #include <algorithm>
 
+#include "src/search/shortfalls.hpp"
 #include "src/text/words.hpp"
 
 namespace clio::gate {
@@ -49,7 +50,7 @@ class Checks {
     complete();
     can_be_run();
     of_finding("ends within its limit", Grade::cut_short, CheckStanding::not_judged, "the limit cut the run short");
-    of_finding("does something", Grade::nothing_done, CheckStanding::not_judged, "no write succeeded");
+    of_finding("does something", Grade::nothing_done, CheckStanding::not_judged, maelstrom() ? "nothing was tested" : "no write succeeded");
     decided();
     leftovers();
     complaints();
@@ -111,6 +112,8 @@ class Checks {
       kept(check, Grade::undecided);
     } else if (one_.runs > 0 && !judged()) {
       none_judged(check);
+    } else if (const std::optional<Warning> why = why_untested(one_.coverage, model); why && !one_.canary) {
+      check.standing = CheckStanding::not_judged, check.grade = Grade::nothing_done, check.message = why->text;
     }
   }
 
@@ -221,6 +224,10 @@ std::vector<std::string> complaints_of(const CaseResult& one) {
   return all;
 }
 
+std::vector<Warning> shortfalls_of(const CaseResult& one) {
+  return one.canary || !one.complete ? std::vector<Warning>() : shortfalls(one.coverage, one.expect.keeps);
+}
+
 ExitStatus exit_status_of(Grade grade) {
   switch (grade) {
     case Grade::passed: return ExitStatus::holds;
@@ -277,7 +284,7 @@ std::string_view meaning_of(Grade grade) {
     case Grade::invalid: return "the run is not valid";
     case Grade::not_available: return "not everything was answered once the faults had healed";
     case Grade::undecided: return "a model could not be decided";
-    case Grade::nothing_done: return "no write succeeded: there is nothing to judge";
+    case Grade::nothing_done: return "too little succeeded to show a violation";
     case Grade::not_the_same: return "the same seed gave another run";
     case Grade::cut_short: return "the run was cut short by its limit";
     case Grade::not_run: return "the run failed or left nothing that can be read";

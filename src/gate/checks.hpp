@@ -32,6 +32,9 @@ struct Check {
 /// Why the case fails: the messages of the checks that are not met. What CaseResult::complaints is to be set to.
 [[nodiscard]] std::vector<std::string> complaints_of(const CaseResult& one);
 
+/// Where the case tested less than its configuration suggests. That does not fail it. A canary has none, because it ends early.
+[[nodiscard]] std::vector<Warning> shortfalls_of(const CaseResult& one);
+
 /// How a run with this finding counts.
 [[nodiscard]] ExitStatus exit_status_of(Grade grade);
 /// How the case counts for the exit status.

@@ -20,6 +20,7 @@
 #include "src/gate/kept_secret.hpp"
 #include "src/report/commit.hpp"
 #include "src/report/json.hpp"
+#include "src/run/coverage_json.hpp"
 #include "src/run/ending_json.hpp"
 
 namespace clio::gate {
@@ -144,6 +145,7 @@ void Evidence::begins(const Case& one, std::uint64_t seed) {
 void Evidence::ran(const Case& one, const Run& run) {
   Json json{{"event", "judged"}, {"case", one.name()}, {"seed", run.seed}};
   json.update(judged(run));
+  if (run.coverage.runs > 0) json["tested"] = nlohmann::json(run.coverage);
   line(json_line(json));
 }
 

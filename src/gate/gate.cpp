@@ -13,6 +13,7 @@
 #include <csignal>
 #include <chrono>
 #include <fstream>
+#include <list>
 #include <memory>
 #include <mutex>
 
@@ -97,6 +98,7 @@ class Gate {
   GateResult conclude() {
     for (std::size_t i = 0; i < config_.cases.size(); ++i) {
       name_weaker_seeds(i);
+      if (excuse_quiet_runs(result_.cases[i])) drop_quiet_runs(i);
       const bool given_up = unusable_[i].load() && (config_.seeds.budget || result_.cases[i].runs < config_.seeds.count);
       if (given_up || (result_.interrupted && !caught_[i].load())) result_.cases[i].complete = false;
     }
@@ -210,8 +212,8 @@ class Gate {
     const bool catches = one.canary && everything_caught(known);
     if (catches) caught_[made.which].store(true);
     const bool failing = run.grade != Grade::passed;
-    if (failing) ++failing_;
-    if (failing && config_.stop_at_first) enough_.store(true);
+    if (failing && !run.is_quiet()) ++failing_;
+    if (failing && !run.is_quiet() && config_.stop_at_first) enough_.store(true);
     if (shard_ != nullptr) *shard_ << line_of(made, config_) << '\n';
     if (catches || (shard_ != nullptr && one.canary && catches_more(known, run)) || (failing && kept_[made.which][run.grade] < config_.keep_failing)) {
       if (failing && !catches) ++kept_[made.which][run.grade];
@@ -298,14 +300,23 @@ class Gate {
     else write_account(kept);
   }
 
+  void drop_quiet_runs(std::size_t which) {
+    open_.remove_if([&](const std::pair<std::size_t, KeptRun>& kept) {
+      const bool drops = kept.first == which && kept.second.run.is_quiet();
+      if (drops) evidence_.remove(kept.second.folder);
+      return drops;
+    });
+  }
+
   void look_into() {
+    std::vector<std::pair<std::size_t, KeptRun>> open(std::move_iterator(open_.begin()), std::move_iterator(open_.end()));
     std::size_t done = 0;
     in_order<Failure>(
-        open_.size(), options_.jobs,
-        [&](std::size_t i) { return investigate(open_[i].second); },
+        open.size(), options_.jobs,
+        [&](std::size_t i) { return investigate(open[i].second); },
         [&](Failure failure) {
-          result_.cases[open_[done].first].failures.push_back(std::move(failure));
-          open_[done].second.run = {};
+          result_.cases[open[done].first].failures.push_back(std::move(failure));
+          open[done].second.run = {};
           if (const int number = signal(); number != 0 && !result_.interrupted) interrupt(number == SIGINT ? "SIGINT" : "SIGTERM");
           ++done;
           if (options_.watch) options_.watch({.runs = result_.runs, .runs_max = runs_max(), .failing = failing_, .phase = "shrinking"});
@@ -324,7 +335,7 @@ class Gate {
   std::vector<std::map<Grade, std::size_t>> kept_ = decltype(kept_)(config_.cases.size());
   std::vector<std::size_t> sampled_ = std::vector<std::size_t>(config_.cases.size());
   std::vector<std::map<std::string, std::vector<std::uint64_t>, std::less<>>> strengths_ = decltype(strengths_)(config_.cases.size());
-  std::vector<std::pair<std::size_t, KeptRun>> open_;  ///< the runs to look into, with their cases
+  std::list<std::pair<std::size_t, KeptRun>> open_;  ///< the runs to look into, with their cases
   std::uint64_t failing_ = 0, elapsed_elsewhere_ = 0;
   std::ostream* shard_ = nullptr;  ///< the file of a shard, where this gate is one
   const Clock::time_point start_ = Clock::now();

@@ -7,6 +7,7 @@
 #include <algorithm>
 
 #include "adapters/text/utf8.hpp"
+#include "src/search/shortfalls.hpp"
 #include "src/text/joined.hpp"
 #include "src/text/words.hpp"
 
@@ -62,12 +63,21 @@ std::vector<std::string> warnings_of(const GateResult& result) {
   std::vector<std::string> all = result.warnings;
   for (const CaseResult& one : result.cases) {
     for (const Warning& remark : one.remarks) all.push_back(one.name + ": " + remark.text);
+    for (const Warning& shortfall : shortfalls_of(one)) all.push_back(one.name + ": " + shortfall.text);
     if (one.losing == 0) continue;
     all.push_back(one.name + ": " + std::to_string(one.losing) + " of " + counted(one.runs, "run") +
                   " lost acknowledged writes against older ones (first: seed " + std::to_string(one.first_losing) +
                   "), which eventual allows; to fail on that, keep bounded-staleness or regular");
   }
   return all;
+}
+
+std::vector<std::string> tested_lines(const GateResult& result) {
+  run::Coverage all;
+  for (const CaseResult& one : result.cases) {
+    if (!one.canary) all.add(one.coverage);
+  }
+  return exit_status_of(result) == ExitStatus::holds ? coverage_lines(all) : std::vector<std::string>();
 }
 
 std::string conclusion(const GateResult& result) {

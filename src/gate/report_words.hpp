@@ -36,6 +36,8 @@ namespace clio::gate {
 /// The warnings about the configuration, then for each case the simulator's remarks, and whether runs lost acknowledged writes although
 /// eventual holds.
 [[nodiscard]] std::vector<std::string> warnings_of(const GateResult& result);
+/// What a green gate has exercised. Empty for any other.
+[[nodiscard]] std::vector<std::string> tested_lines(const GateResult& result);
 
 /// Every line of the text as a terminal may have it, tabs too as escapes, with a newline behind the last.
 [[nodiscard]] std::string printable_lines(std::string_view text);

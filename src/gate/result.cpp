@@ -101,10 +101,21 @@ void count_run(CaseResult& known, const Run& run) {
   for (const Model* model : run.violated) {
     if (known.violated[std::string(model->id)]++ == 0) known.first_violated[std::string(model->id)] = run.seed;
   }
-  for (const Model* model : run.undecided) ++known.undecided[std::string(model->id)];
+  for (const Model* model : run.undecided) {
+    if (!run.is_quiet()) ++known.undecided[std::string(model->id)];
+  }
+  known.coverage.add(run.coverage);
   known.stable.runs += run.stable.runs, known.stable.median_ms += run.stable.median_ms, known.stable.greatest_ms += run.stable.greatest_ms;
   if (run.staleness) add_run(known.staleness, *run.staleness);
   if (run.lost_writes > 0 && known.losing++ == 0) known.first_losing = run.seed;
+}
+
+bool excuse_quiet_runs(CaseResult& known) {
+  const auto idle = known.grades.find(Grade::nothing_done);
+  if (idle == known.grades.end() || idle->second != known.coverage.quiet_runs || !known.grades.contains(Grade::passed)) return false;
+  known.grades[Grade::passed] += idle->second;
+  known.grades.erase(idle);
+  return true;
 }
 
 }  // namespace clio::gate

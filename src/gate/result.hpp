@@ -115,6 +115,7 @@ struct CaseResult {
   std::vector<Warning> remarks = {};                                 ///< what the simulator of servers refused or cannot repeat, each once
   StableLatencies stable = {};
   std::vector<RunFigures> figures = {};                              ///< of maelstrom: the first kRunFiguresMax runs
+  run::Coverage coverage = {};
   [[nodiscard]] bool repeatable() const { return is().has_invariants || simulated_servers; }
   [[nodiscard]] const SourceTraits& is() const { return traits_of(source); }
   [[nodiscard]] bool passed() const { return complaints.empty(); }
@@ -125,6 +126,8 @@ struct CaseResult {
 [[nodiscard]] CaseResult blank_result(const Case& one);
 /// Counts a run: its finding, its verdicts and its figures, but not its latencies.
 void count_run(CaseResult& known, const Run& run);
+/// Counts the quiet runs as passed if some other run has passed, and says whether it has done so. Call it once, after the last run.
+bool excuse_quiet_runs(CaseResult& known);
 /// The key in CaseResult::strongest that a run counts for.
 [[nodiscard]] std::string strength_of(const Run& run);
 

@@ -1,4 +1,4 @@
-// A gate's result as JSON and back. Members that follow from others (outcome, exit, passed, availability, percentiles) are written for
+// A gate's result as JSON and back. Members that follow from others (outcome, exit, passed, availability, percentiles, shortfalls) are written for
 // whoever reads with other tools, and not read.
 //
 // Tested by tests/gate/result_json_test.cpp.
@@ -10,6 +10,7 @@
 #include "src/gate/result.hpp"
 #include "src/json/members.hpp"
 #include "src/report/json.hpp"
+#include "src/run/coverage_json.hpp"
 #include "src/run/ending_json.hpp"
 
 namespace clio::gate {
@@ -136,6 +137,8 @@ Json case_json(const CaseResult& one) {
   add_coded_texts(json, "warning", one.warnings);
   if (one.simulated_servers) json["simulated_servers"] = true;
   add_coded_texts(json, "remark", one.remarks);
+  if (one.coverage.runs > 0) json["tested"] = nlohmann::json(one.coverage);
+  add_coded_texts(json, "shortfall", shortfalls_of(one));
   for (const auto& [grade, count] : one.grades) json["findings"][std::string(name_of(grade))] = count;
   for (const auto& [seed, model] : one.weaker) json["weaker"].push_back(Json::array({seed, model}));
   for (const Failure& failure : one.failures) json["failures"].push_back(failure_json(failure));
@@ -346,6 +349,13 @@ CaseResult read_case(const Json& json, const std::string& where) {
   for (std::size_t i = 0; i < failures.size(); ++i) one.failures.push_back(read_failure(failures[i], place(members.path("failures"), i)));
   if (members.find("warnings") != nullptr) one.warnings = with_codes(members.list("warnings"), members.texts("warning_codes"));
   one.complaints = members.list("complaints");
+  if (const Json* tested = members.find("tested")) {
+    try {
+      one.coverage = nlohmann::json(*tested);
+    } catch (const nlohmann::json::exception&) {
+      expected(members.path("tested"), *tested, "what the runs have tested");
+    }
+  }
   return one;
 }
 

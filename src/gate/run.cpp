@@ -58,7 +58,7 @@ void conclude(Run& run, const run::RunRecord& record, const Case& one, const std
   run.broken = record.find(Grade::invariant_broken) != nullptr || record.find(Grade::invalid) != nullptr;
   if (!broken.empty()) return find(Grade::violated, violated_text(broken));
   if (one.expect.invariants && (takes_own(Grade::invariant_broken) || takes_own(Grade::invalid))) return;
-  if (validates && (run.broken || takes_own(Grade::undecided) || (one.expect.keeps.empty() && one.expect.caught.empty()))) return;
+  if (validates && (run.broken || takes_own(Grade::undecided) || takes_own(Grade::nothing_done) || (one.expect.keeps.empty() && one.expect.caught.empty()))) return;
   if (!run.history) return find(Grade::not_run, "the models that the subject names cannot be judged: " + record.why_no_history.substr(0, record.why_no_history.find('\n')));
   if (run.ok > 0 && only_failed_updates(*run.history)) return find(Grade::nothing_done, "no write succeeded, so nothing is proved");
   if (run.ok == 0) return find(Grade::nothing_done, run.operations == 0 ? "the run has no operations" : "none of " + counted(run.operations, "operation") + " was answered");
@@ -154,10 +154,13 @@ Run judge_run(const run::RunRecord& record, std::uint64_t seed, const Case& one,
     return run;
   }
   static_cast<run::Figures&>(run) = record.figures;
-  run.hash = record.hash, run.history = record.history, run.findings = record.findings;
+  run.hash = record.hash, run.history = record.history, run.findings = record.findings, run.coverage = record.coverage;
   if (!run.history) run.undecided = one.expect.keeps;
   try {
     conclude(run, record, one, run.history ? decide_models(run, one, config) : "");
+    if (run.history) run.coverage.gaps = gaps_of(*run.history, one.expect.keeps);
+    const bool stays_broken = one.expect.available && record.find(Grade::not_available) != nullptr;
+    run.coverage.quiet_runs = run.grade == Grade::nothing_done && run.operations > 0 && !stays_broken ? 1 : 0;
   } catch (const std::exception& failure) {  // such as that of an object's script
     if (one.runs->traits().in_memory) throw;
     return judge_run(run::RunRecord::unfinished(Grade::not_run, std::string("it cannot be judged: ") + failure.what()), seed, one, config);

@@ -32,6 +32,10 @@ struct Run : run::Figures {
   std::uint64_t lost_writes = 0;               ///< acknowledged writes that lost against an older one; counted only where eventual is kept and holds
   bool broken = false;                         ///< an invariant broke; of maelstrom: the run is invalid, and no node has crashed
   std::uint64_t hash = 0;                      ///< as in RunRecord
+  run::Coverage coverage;
+
+  /// Whether it did nothing, which fails the case only if its other runs do not make up for that.
+  [[nodiscard]] bool is_quiet() const { return grade == Grade::nothing_done && coverage.quiet_runs > 0; }
 
   std::shared_ptr<const History> history;      ///< null once dropped
   std::vector<run::Finding> findings;          ///< the subject's own; a shard does not pass them on

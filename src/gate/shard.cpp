@@ -15,6 +15,7 @@
 #include "src/gate/evidence.hpp"
 #include "src/json/members.hpp"
 #include "src/report/json.hpp"
+#include "src/run/coverage_json.hpp"
 #include "src/run/ending_json.hpp"
 
 namespace clio::gate {
@@ -55,6 +56,7 @@ Made made_of(const Json& json, const Config& config) {
   run.unknown = json.at("unknown");
   run.messages = json.at("messages"), run.bytes = json.at("bytes");
   if (json.contains("staleness")) run.staleness = read_least_bound(json.at("staleness"), "staleness");
+  if (json.contains("tested")) run.coverage = nlohmann::json(json.at("tested"));
   if (json.contains("lost_writes")) run.lost_writes = json.at("lost_writes");
   if (json.contains("stable_ms")) run.stable = {.runs = 1, .median_ms = json["stable_ms"].at(0), .greatest_ms = json["stable_ms"].at(1)};
   if (!one.runs->traits().in_memory) made.elsewhere = json.at("folder").get<std::string>();
@@ -130,6 +132,7 @@ std::string line_of(const Made& made, const Config& config) {
                {"messages", run.messages},
                {"bytes", run.bytes}});
   if (run.staleness) json["staleness"] = least_bound_json(*run.staleness);
+  if (run.coverage.runs > 0) json["tested"] = nlohmann::json(run.coverage);
   if (run.lost_writes > 0) json["lost_writes"] = run.lost_writes;
   if (run.stable.runs > 0) json["stable_ms"] = Json::array({run.stable.median_ms, run.stable.greatest_ms});
   run::add_ending(json, run.ending);

@@ -139,7 +139,7 @@ std::string text_report(const GateResult& result, std::size_t width, const Palet
     for (const std::string& complaint : complaints_of(one)) complaints.push_back(one.name + ": " + complaint);
   }
   text += list("warnings:", warnings_of(result), width) + list("when histories were read:", warnings, width) + list("why the gate fails:", complaints, width) + list("weaker than the base:", result.weakenings, width) +
-          list("changed against the base:", result.changes, width);
+          list("changed against the base:", result.changes, width) + list("tested:", tested_lines(result), width);
   const ExitStatus outcome = exit_status_of(result);
   const std::string end = hanging(printable(conclusion(result)), width, 2);
   return text + "\n" + mark(outcome, palette) + " " + (outcome == ExitStatus::holds ? palette.good(end) : palette.bad(end)) + "\n";

@@ -11,6 +11,7 @@
 #include "adapters/formats/jepsen/values.hpp"
 #include "adapters/formats/jepsen_log/jepsen_log.hpp"
 #include "adapters/formats/maelstrom/maelstrom.hpp"
+#include "adapters/gaps.hpp"
 #include "src/maelstrom/analysis/error_text.hpp"
 #include "src/maelstrom/analysis/evidence.hpp"
 #include "src/maelstrom/analysis/results_text.hpp"
@@ -125,6 +126,17 @@ WorkloadResults judge_by_checker(const Evidence& evidence) {
   return judge_kafka_run(evidence);
 }
 
+/// The other workloads end with final reads that must show every update, or have no state.
+void doubt_untested_reads(const Evidence& evidence, WorkloadResults& results) {
+  const Workload workload = evidence.test().workload;
+  if (workload != Workload::lin_kv && workload != Workload::txn_list_append && workload != Workload::txn_rw_register) return;
+  const HistoryOrErrors history = evidence.read();
+  const Need* const need = history ? gaps_of(*history, std::array{&kSerializable}).first(&kSerializable) : nullptr;
+  if (need == nullptr) return;
+  results.findings.push_back(Evidence::doubt("nothing-tested", "The run shows nothing, because " + std::string(need->lack) + ".",
+                                             "Maelstrom does not ask whether a run could have shown a violation."));
+}
+
 WorkloadResults judge_workload(const Evidence& evidence) {
   if (evidence.operations().empty())
     return {.findings = {Evidence::doubt("nothing-tested", "The history has no operations, so the run shows nothing.")}};
@@ -140,6 +152,7 @@ WorkloadResults judge_workload(const Evidence& evidence) {
       results.findings.push_back(Evidence::doubt("nothing-tested", "No client wrote anything, so the run shows nothing.",
                                                  "Maelstrom passes a run without writes."));
     }
+    if (results.findings.empty()) doubt_untested_reads(evidence, results);
     return results;
   } catch (const jepsen::Unjudgeable& reason) {
     return {.findings = {Evidence::refusal({.line = 0, .message = reason.what()})}};
@@ -290,6 +303,8 @@ Analysis analyze(const Test& test, const Run& run, Depth depth, const std::strin
   std::vector<Finding>& findings = analysis.findings;
   findings.insert(findings.end(), workload.findings.begin(), workload.findings.end());
   const std::string outcomes = judging::judge_outcomes(evidence, complete, findings);
+  // Silence may follow from what else is wrong.
+  std::stable_partition(findings.begin(), findings.end(), [](const Finding& finding) { return finding.kind != kWentSilent; });
   std::stable_partition(findings.begin(), findings.end(), [](const Finding& finding) { return finding.validity == Validity::invalid; });
   analysis.validity = validity_of_part(findings);
   if (depth == Depth::findings) return analysis;

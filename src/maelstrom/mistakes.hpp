@@ -33,6 +33,9 @@ struct Mistake {
   [[nodiscard]] std::string sentence() const;
 };
 
+/// The kind of the mistake that a node no longer replies.
+inline constexpr std::string_view kWentSilent = "went-silent";
+
 /// Keeps the first mistake of each node, kind and weight, and counts the others.
 class Mistakes {
  public:

@@ -76,6 +76,7 @@ void Network::carry(Message message, bool duplicate) {
   run::Random random = test_.random(Test::Stream::network).fork(writer).fork(message.to).fork(++link.sent);
   const bool of_client = involves_client(*this, message);
   const bool between_nodes = is_node(message.from) && is_node(message.to) && message.from != message.to;
+  nodes_have_talked_ = nodes_have_talked_ || between_nodes;
 
   std::optional<Journal::Link> traced;
   if (!is_client(writer) && !is_client(message.to)) {
@@ -114,16 +115,20 @@ Micros Network::latency(run::Random& random) const {
   return test_.latency;
 }
 
-bool Network::happens(Fault::Kind kind, run::Random random) const {
-  return std::any_of(faults_.begin(), faults_.end(),
-                     [&](const Fault* fault) { return fault->kind == kind && random.chance(fault->ratio); });
+bool Network::happens(Fault::Kind kind, run::Random random) {
+  const auto found =
+      std::find_if(faults_.begin(), faults_.end(), [&](const Fault* fault) { return fault->kind == kind && random.chance(fault->ratio); });
+  if (found != faults_.end()) count_hit(**found);
+  return found != faults_.end();
 }
 
-bool Network::blocked(const Message& message) const {
-  return std::any_of(faults_.begin(), faults_.end(), [&](const Fault* fault) {
+bool Network::blocked(const Message& message) {
+  const auto found = std::find_if(faults_.begin(), faults_.end(), [&](const Fault* fault) {
     return std::binary_search(fault->blocked.begin(), fault->blocked.end(),
                               std::pair(run::node_at(message.from), run::node_at(message.to)));
   });
+  if (found != faults_.end()) count_hit(**found);
+  return found != faults_.end();
 }
 
 void Network::arrive(const Message& message, const std::optional<Journal::Link>& traced) {

@@ -73,6 +73,7 @@ class Network final : public run::FaultRunner::Links {
   void end(const Fault& fault) override { std::erase(faults_, &fault); }
 
   [[nodiscard]] const Traffic& traffic() const { return traffic_; }
+  [[nodiscard]] bool nodes_have_talked() const { return nodes_have_talked_; }
   /// ", 99 % of type "gossip"": the commonest among the messages without a client. Empty if there are none.
   [[nodiscard]] std::string commonest_type() const;
 
@@ -88,8 +89,8 @@ class Network final : public run::FaultRunner::Links {
 
   Address add(std::string name, Receiver receiver);
   [[nodiscard]] Micros latency(run::Random& random) const;
-  [[nodiscard]] bool happens(Fault::Kind kind, run::Random random) const;
-  [[nodiscard]] bool blocked(const Message& message) const;
+  [[nodiscard]] bool happens(Fault::Kind kind, run::Random random);
+  [[nodiscard]] bool blocked(const Message& message);
   void carry(Message message, bool duplicate);
   void arrive(const Message& message, const std::optional<Journal::Link>& traced);
 
@@ -103,6 +104,7 @@ class Network final : public run::FaultRunner::Links {
   std::vector<const Fault*> faults_;
   std::uint64_t next_id_ = 0;
   Traffic traffic_;
+  bool nodes_have_talked_ = false;
   std::map<std::string, std::uint64_t> sent_by_type_;  // of Traffic::servers
 };
 

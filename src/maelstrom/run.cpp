@@ -48,11 +48,14 @@ class Conductor final : private run::FaultRunner::Nodes {
   /// Throws std::runtime_error if the trace cannot be written.
   Run run() {
     if (start_nodes() && set_up() && main_phase()) final_phase();
-    end_nodes();
-    warn_of_untested_restarts();
-    if (!journal_.finish()) throw std::runtime_error("trace.jsonl cannot be written; is the disk full?");
     run_.history = workers_->history();
     run_.traffic = network_.traffic();
+    run_.fault_effects = fault_effects();
+    const bool restarts_were_tested = std::any_of(nodes_.begin(), nodes_.end(), std::mem_fn(&Node::asked_after_restart));
+    await_silent_nodes();
+    end_nodes();
+    if (!restarts_were_tested) warn_of_untested_restarts();
+    if (!journal_.finish()) throw std::runtime_error("trace.jsonl cannot be written; is the disk full?");
     run_.mistakes = mistakes_.all();
     std::erase_if(run_.mistakes, [this](const Mistake& silence) {
       const std::string_view cause = silence.kind == "never-answered" ? "wrong-dest" : silence.kind == "no-topology-ok" ? "exited" : "";
@@ -142,6 +145,31 @@ class Conductor final : private run::FaultRunner::Nodes {
       await([this](std::function<void()> done) { workers_->run_final_phase(std::move(done)); });
   }
 
+  [[nodiscard]] bool is_spoilt() const {
+    const auto grave = [](const Mistake& mistake) { return mistake.weight != Mistake::Weight::warning; };
+    return !run_.abandoned.empty() || std::any_of(mistakes_.all().begin(), mistakes_.all().end(), grave);
+  }
+
+  /// A node that stops replying gives no wrong answer, so no checker notices it.
+  void await_silent_nodes() {
+    const std::vector<std::size_t> silent = workers_->silent_nodes();
+    if (silent.empty() || is_spoilt()) return;
+    fault_runner_.heal();
+    const auto waiting = std::make_shared<std::size_t>(silent.size());
+    for (const std::size_t node : silent) workers_->await_reply(node, [waiting] { --*waiting; });
+    run_until([&] { return *waiting == 0; });
+  }
+
+  [[nodiscard]] run::FaultEffects fault_effects() const {
+    run::FaultEffects effects = fault_runner_.effects();
+    if (!test_.scenario) add_asked(test_.nemeses, effects);
+    // All messages go through this network. If the nodes send each other none, then its faults have missed nothing.
+    for (const Fault::Kind kind : {Fault::Kind::partition, Fault::Kind::loss, Fault::Kind::duplication}) {
+      if (!network_.nodes_have_talked()) effects.erase(std::string(name_of(kind)));
+    }
+    return effects;
+  }
+
   void end_nodes() {
     std::vector<const Node*> probed;
     for (Node& node : nodes_) {
@@ -156,10 +184,7 @@ class Conductor final : private run::FaultRunner::Nodes {
   /// A scenario says itself who is asked, so it gets no warning.
   void warn_of_untested_restarts() {
     const auto kill = std::find_if(faults_.begin(), faults_.end(), [](const Fault& fault) { return fault.kind == Fault::Kind::crash; });
-    const auto grave = [](const Mistake& mistake) { return mistake.weight != Mistake::Weight::warning; };
-    if (kill == faults_.end() || test_.scenario || !run_.abandoned.empty()) return;
-    if (std::any_of(mistakes_.all().begin(), mistakes_.all().end(), grave)) return;
-    if (std::any_of(nodes_.begin(), nodes_.end(), std::mem_fn(&Node::asked_after_restart))) return;
+    if (kill == faults_.end() || test_.scenario || is_spoilt()) return;
     mistakes_.add({.kind = "restart-untested",
                    .node = test_.nodes[index(kill->node())],
                    .at = run_.began + kill->at,

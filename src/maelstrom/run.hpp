@@ -32,6 +32,7 @@ struct Run {
   int signal = 0;  ///< that ended it early; 0: none
   /// history.txt of a kafka run of Maelstrom's. Its history.edn lacks what the final polls returned.
   std::string printed_history = {};
+  run::FaultEffects fault_effects = {};
 };
 
 /// What is kept of a run, and what is printed while it runs.

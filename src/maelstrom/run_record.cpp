@@ -68,7 +68,8 @@ std::optional<Micros> time_in_main_phase(const Test& test, const Run& run, std::
 
 run::Finding common_finding(const Test& test, const Run& run, const Finding& finding) {
   using Keeps = run::Finding::Keeps;
-  run::Finding common{.grade = finding.validity == Validity::invalid ? run::Grade::invalid : run::Grade::undecided,
+  const run::Grade doubt = finding.kind == "nothing-tested" ? run::Grade::nothing_done : run::Grade::undecided;
+  run::Finding common{.grade = finding.validity == Validity::invalid ? run::Grade::invalid : doubt,
                       .code = code_of(finding),
                       .what = headline_of(finding.text),
                       .model = model_named(finding.kind) != nullptr ? finding.kind : "",

@@ -15,6 +15,8 @@
 #include "adapters/json/configuration_text.hpp"
 #include "src/maelstrom/command_line/request.hpp"
 #include "src/maelstrom/scenario_file.hpp"
+#include "src/maelstrom/stored_record.hpp"
+#include "src/run/coverage_json.hpp"
 #include "src/run/ending_json.hpp"
 #include "src/text/usage_error.hpp"
 
@@ -173,6 +175,7 @@ Result<JudgedRun, std::string> stored_new_run(const Test& test, const Outputs& o
   const auto ended = [](const std::string& text) { return text.ends_with('\n') ? text : text + "\n"; };
   write_stored(folder / "results.edn", ended(judged.analysis.results_edn));
   write_stored(folder / "results.json", ended(judged.analysis.results_json));
+  write_stored(folder / "tested.json", json_text(coverage_of(test, judged.run)));
   return judged;
 }
 

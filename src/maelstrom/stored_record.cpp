@@ -10,6 +10,7 @@
 #include "checker/history/duration.hpp"
 #include "src/maelstrom/run_record.hpp"
 #include "src/maelstrom/store_folder.hpp"
+#include "src/run/coverage_json.hpp"
 
 namespace clio::maelstrom {
 namespace {
@@ -62,9 +63,34 @@ void add_history(const std::string& edn, const std::string& staleness, run::RunR
 
 }  // namespace
 
+run::Coverage coverage_of(const Test& test, const Run& run) {
+  run::RunRecord record;
+  add_history(run.history, "", record);
+  const auto node_of = [&](std::size_t process) { return process % test.concurrency % test.nodes.size(); };
+  run::Coverage coverage{.runs = 1};
+  if (const History* const history = record.history.get()) {
+    coverage = run::coverage_of(*history, test.nodes, [&](OpId op) {
+      const std::int64_t* const process = history->process_name(history->process(op)).as_int();
+      const bool is_known = process != nullptr && test.nodes.size() <= run::kNodesMax;
+      const run::NodeSet node = is_known ? run::NodeSet().with(run::node_at(node_of(static_cast<std::size_t>(*process)))) : run::NodeSet();
+      return run::Contacts{node, node};
+    });
+    coverage.gaps = gaps_of(*history, catalogue());
+  } else {
+    for (const run::Invoked& one : run.invoked) {
+      const run::Coverage::Names node{test.nodes[node_of(one.call.session)]};
+      coverage.count(invocation_of(one.call).f, one.outcome == "ok", node, node);
+    }
+  }
+  coverage.operations.erase("crash");  // kafka's replacement of a client never succeeds
+  coverage.faults = run.fault_effects;
+  coverage.exposed_us = test.duration();
+  return coverage;
+}
+
 run::RunRecord stored_record(const std::filesystem::path& folder, const std::string& staleness) {
   const auto damaged = [] {
-    return run::RunRecord::unfinished(run::Grade::not_run, "its history.edn, run.json or results.json is missing or damaged");
+    return run::RunRecord::unfinished(run::Grade::not_run, "its history.edn, run.json, results.json or tested.json is missing or damaged");
   };
   const Result<StoredRun, std::string> stored = read_stored_run(folder);
   if (!stored || stored->by_maelstrom) return damaged();
@@ -77,6 +103,8 @@ run::RunRecord stored_record(const std::filesystem::path& folder, const std::str
       const nlohmann::json& quantiles = workload["stable-latencies"];
       record.figures.stable = {.runs = 1, .median_ms = quantiles.at("0.5"), .greatest_ms = quantiles.at("1")};
     }
+    if (std::ifstream tested(folder / "tested.json"); tested)
+      record.coverage = nlohmann::json::parse(tested);  // earlier versions have none
   } catch (const std::exception&) {
     return damaged();
   }

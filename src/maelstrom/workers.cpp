@@ -75,6 +75,18 @@ class WorkerPool final : public Workers {
     for (std::size_t worker = 0; worker < workers_.size(); ++worker) take_final_step(worker);
   }
 
+  std::vector<std::size_t> silent_nodes() override {
+    std::vector<std::size_t> silent;
+    bool some_answered = false;
+    for (std::size_t node = 0; node < test_.nodes.size(); ++node) {
+      some_answered = some_answered || attendance_.latest(node).answered;
+      if (attendance_.latest(node).ignored) silent.push_back(node);
+    }
+    return some_answered ? silent : std::vector<std::size_t>();
+  }
+
+  void await_reply(std::size_t node, std::function<void()> done) override { repeat_request(node, runtime_.now(), std::move(done)); }
+
   void note_nemesis(std::string_view f, std::string_view asked, std::string_view done) override {
     for (const std::string_view value : {asked, done}) {
       history_.add({.at = runtime_.now(), .type = "info", .f = f, .process = ":nemesis", .value = value});
@@ -98,6 +110,23 @@ class WorkerPool final : public Workers {
 
   void open_client(std::size_t worker) {
     workers_[worker].client = &clients_.emplace_back(around_, worker % test_.nodes.size(), habits_.timeout);
+  }
+
+  void repeat_request(std::size_t node, Micros since, std::function<void()> done) {
+    const Attendance::Latest& latest = attendance_.latest(node);
+    const Request& request = latest.answered ? *latest.answered : *latest.ignored;
+    clients_.emplace_back(around_, node, habits_.timeout).ask(request, [=, this, type = request.type](const Reply& reply) {
+      if (reply.kind != Reply::Kind::timeout) return done();
+      if (runtime_.now() - since < kSilenceMax) return repeat_request(node, since, done);
+      around_.mistakes.add({.kind = std::string(kWentSilent),
+                            .weight = Mistake::Weight::invalid,
+                            .node = test_.nodes[node],
+                            .at = runtime_.now(),
+                            .text = "went silent: its last request timed out, and it did not reply to " + std::string(type) + " for " +
+                                    std::to_string(kSilenceMax / kSecond) +
+                                    " s after the run, without any fault; expected a reply or an error for each request."});
+      done();
+    });
   }
 
   bool accepted_topology(std::size_t node, const Reply& reply) {

@@ -16,6 +16,8 @@ namespace clio::maelstrom {
 
 /// The outcome of a call that got no answer.
 inline constexpr const char* kTimeoutError = "net-timeout";
+/// How long a node may take to reply again once the faults have healed.
+inline constexpr Micros kSilenceMax = 30 * kSecond;
 
 /// The clients of a workload, and the history of what they saw. Times in the history are the runtime's, in nanoseconds. Each `done` is
 /// called once, perhaps at once.
@@ -38,6 +40,11 @@ class Workers {
   [[nodiscard]] virtual bool has_final_phase() const = 0;
   /// The final operations. The caller has healed all faults and waited.
   virtual void run_final_phase(std::function<void()> done) = 0;
+  /// The nodes whose last request timed out, if any node has answered one.
+  [[nodiscard]] virtual std::vector<std::size_t> silent_nodes() = 0;
+  /// Repeats a request to such a node until it replies, outside the history. After kSilenceMax, that is the mistake "went-silent".
+  /// The caller has healed all faults.
+  virtual void await_reply(std::size_t node, std::function<void()> done) = 0;
 
   /// Adds the two :info events of the nemesis. `f` is a keyword's name; the values are EDN.
   virtual void note_nemesis(std::string_view f, std::string_view asked, std::string_view done) = 0;

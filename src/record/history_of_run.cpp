@@ -41,6 +41,13 @@ std::vector<run::Fault> faults_begun(const store::RunResult& run, const store::R
   return begun;
 }
 
+run::Coverage coverage_of(const store::RunResult& run, const store::RunConfig& config, const History& history) {
+  run::Coverage coverage = run::coverage_of(history);
+  coverage.faults = run.fault_effects;
+  coverage.exposed_us = healed_at(run, config);
+  return coverage;
+}
+
 Header header_of(const store::RunConfig& config) {
   Header header;
   header.name = std::string(config.protocol->id) + ", seed " + std::to_string(config.seed);

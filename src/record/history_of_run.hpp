@@ -2,6 +2,7 @@
 
 #include "adapters/formats/recording/recorder.hpp"
 #include "checker/history/history.hpp"
+#include "src/run/coverage.hpp"
 #include "src/store/run/run.hpp"
 
 namespace clio {
@@ -21,5 +22,8 @@ void record_completion(Recorder& recorder, Recorder::Operation& operation, const
 [[nodiscard]] store::Time healed_at(const store::RunResult& run, const store::RunConfig& config);
 /// The faults of the schedule that began, each until it healed.
 [[nodiscard]] std::vector<run::Fault> faults_begun(const store::RunResult& run, const store::RunConfig& config);
+
+/// What the run has tested. `history` is its history.
+[[nodiscard]] run::Coverage coverage_of(const store::RunResult& run, const store::RunConfig& config, const History& history);
 
 }  // namespace clio

@@ -1,6 +1,23 @@
 #include "src/run/fault_runner.hpp"
 
 namespace clio::run {
+namespace {
+
+bool is_of_links(const Fault& fault) {
+  return fault.kind == Fault::Kind::partition || fault.kind == Fault::Kind::clog || fault.kind == Fault::Kind::hold ||
+         fault.kind == Fault::Kind::loss || fault.kind == Fault::Kind::duplication;
+}
+
+}  // namespace
+
+FaultEffects FaultRunner::effects() const {
+  FaultEffects all;
+  for (std::size_t i = 0; i < begun_.size(); ++i) {
+    const Fault& fault = schedule_[i];
+    if (begun_[i]) all[std::string(name_of(fault.kind))].count(is_of_links(fault) ? network_.hits(fault) : fault.nodes.size());
+  }
+  return all;
+}
 
 void FaultRunner::begin(std::size_t number) {
   if (!healed_) carry_out(number, true);
@@ -19,10 +36,9 @@ void FaultRunner::heal() {
 void FaultRunner::carry_out(std::size_t number, bool begins) {
   const Fault& fault = schedule_[number];
   active_[number] = begins;
+  begun_[number] = true;
   nodes_.announce(fault, begins);
-  const bool of_links = fault.kind == Fault::Kind::partition || fault.kind == Fault::Kind::clog || fault.kind == Fault::Kind::hold ||
-                        fault.kind == Fault::Kind::loss || fault.kind == Fault::Kind::duplication;
-  if (of_links) return begins ? network_.begin(fault) : network_.end(fault);
+  if (is_of_links(fault)) return begins ? network_.begin(fault) : network_.end(fault);
   for (const Node node : fault.nodes) hit(node, number, begins);
 }
 

@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "src/run/fault.hpp"
+#include "src/run/fault_effects.hpp"
 
 namespace clio::run {
 
@@ -18,9 +19,15 @@ class FaultRunner {
     virtual void end(const Fault& fault) = 0;
     /// Ends what happens to single messages by chance.
     virtual void heal() {}
+    /// How many messages the fault has dropped, delayed or doubled.
+    [[nodiscard]] std::uint64_t hits(const Fault& fault) const { return hits_.contains(&fault) ? hits_.at(&fault) : 0; }
 
    protected:
     ~Links() = default;
+    void count_hit(const Fault& fault) { ++hits_[&fault]; }
+
+   private:
+    std::map<const Fault*, std::uint64_t> hits_;
   };
 
   /// What faults do to nodes.
@@ -45,7 +52,7 @@ class FaultRunner {
 
   /// All three are borrowed.
   FaultRunner(const std::vector<Fault>& schedule, Links& network, Nodes& nodes)
-      : schedule_(schedule), network_(network), nodes_(nodes), active_(schedule.size()) {}
+      : schedule_(schedule), network_(network), nodes_(nodes), active_(schedule.size()), begun_(schedule.size()) {}
 
   /// Does nothing once everything has healed.
   void begin(std::size_t number);
@@ -54,6 +61,8 @@ class FaultRunner {
   /// Ends all faults for good, and those of single messages too.
   void heal();
   [[nodiscard]] bool healed() const { return healed_; }
+  /// What the faults have done so far.
+  [[nodiscard]] FaultEffects effects() const;
 
  private:
   void carry_out(std::size_t number, bool begins);
@@ -62,7 +71,7 @@ class FaultRunner {
   const std::vector<Fault>& schedule_;
   Links& network_;
   Nodes& nodes_;
-  std::vector<bool> active_;
+  std::vector<bool> active_, begun_;  ///< by place in the schedule
   bool healed_ = false;
 };
 

@@ -151,6 +151,17 @@ std::string text_of(const Faults& faults) {
   return text.empty() ? "none" : text;
 }
 
+std::vector<Fault::Kind> recurring_kinds(const Faults& faults, bool managed) {
+  using Kind = Fault::Kind;
+  std::vector<Kind> kinds;
+  for (const auto& [kind, every] : {std::pair{Kind::partition, faults.partition_every}, {Kind::clog, faults.clog_every}, {Kind::crash, faults.crash_every},
+                                    {Kind::pause, faults.pause_every}, {Kind::slow, faults.slow_every}, {Kind::reset, faults.reset_every}, {Kind::clock, faults.clock_every},
+                                    {Kind::replace, managed ? faults.replace_every : 0}, {Kind::leave, managed ? faults.leave_every : 0}}) {
+    if (every > 0) kinds.push_back(kind);
+  }
+  return kinds;
+}
+
 std::vector<Fault> draw_schedule(const Faults& faults, std::size_t nodes, std::size_t reachable, bool managed, Time duration, Random random) {
   std::vector<Fault> schedule;
   using Kind = Fault::Kind;

@@ -56,6 +56,9 @@ struct Faults {
 /// The members that differ from no faults, as faults_named() reads them: "loss=0.02,crash_every=600000".
 [[nodiscard]] std::string text_of(const Faults& faults);
 
+/// The kinds that draw_schedule() is asked for.
+[[nodiscard]] std::vector<Fault::Kind> recurring_kinds(const Faults& faults, bool managed);
+
 /// Draws what goes wrong from 0 to `duration`; everything has healed by then. `nodes` replicas may crash; `reachable` nodes (the manager
 /// included) may be cut off. Sorted by `at`. At most a minority of the replicas is down at a time, and at most a minority ever loses its disk.
 [[nodiscard]] std::vector<Fault> draw_schedule(const Faults& faults, std::size_t nodes, std::size_t reachable, bool managed, Time duration, Random random);

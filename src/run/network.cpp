@@ -24,23 +24,26 @@ Node Network::shares_links_of(Endpoint endpoint) const {
   return node(endpoint) || (endpoint - nodes_) % 2 == 1 ? place(endpoint) : kNobody;
 }
 
-bool Network::cut(Node from, Node to, Time now) const {
-  if (from == to || from == kNobody || to == kNobody) return false;
-  return std::any_of(active_.begin(), active_.end(), [&](const Fault* fault) {
-    if (fault->kind != Fault::Kind::partition) return false;
-    const bool across = fault->side.contains(from) != fault->side.contains(to);
-    switch (fault->cut) {
-      case Cut::symmetric: return across;
-      case Cut::one_way: return across && fault->side.contains(from);
-      case Cut::bridge: return across && from != fault->node() && to != fault->node();
-      case Cut::flapping: return across && ((now - fault->at) / std::max<Time>(1, fault->amount)) % 2 == 0;
-      case Cut::ring: {
-        const std::size_t apart = index(from) > index(to) ? index(from) - index(to) : index(to) - index(from);
-        return std::min(apart, nodes_ - apart) > majority(nodes_) / 2;
-      }
+bool Network::cuts(const Fault& fault, Node from, Node to, Time now) const {
+  if (fault.kind != Fault::Kind::partition || from == to || from == kNobody || to == kNobody) return false;
+  const bool across = fault.side.contains(from) != fault.side.contains(to);
+  switch (fault.cut) {
+    case Cut::symmetric: return across;
+    case Cut::one_way: return across && fault.side.contains(from);
+    case Cut::bridge: return across && from != fault.node() && to != fault.node();
+    case Cut::flapping: return across && ((now - fault.at) / std::max<Time>(1, fault.amount)) % 2 == 0;
+    case Cut::ring: {
+      const std::size_t apart = index(from) > index(to) ? index(from) - index(to) : index(to) - index(from);
+      return std::min(apart, nodes_ - apart) > majority(nodes_) / 2;
     }
-    return false;
-  });
+  }
+  return false;
+}
+
+void Network::add_effects(FaultEffects& effects) const {
+  if (faults_.loss > 0) effects["loss"].count(lost_);
+  if (faults_.duplication > 0) effects["duplication"].count(duplicated_);
+  if (faults_.reordering > 0) effects["reordering"].count(reordered_);
 }
 
 void Network::end(const Fault& fault) { std::erase(active_, &fault); }
@@ -53,20 +56,20 @@ Network::Fate Network::fate(Endpoint from, Endpoint to, Time now) {
   fate.delay = faults_.delay_min + draw.waiting(faults_.delay_mean);
   if (place(from) != place(to)) fate.delay += faults_.far_min + draw.waiting(faults_.far_mean);
   if (healed_) return fate;
-  if (cut(shares_links_of(from), shares_links_of(to), now)) {
-    fate.loss = Loss::cut;
-    return fate;
-  }
   for (const Fault* fault : active_) {
-    if (fault->kind == Fault::Kind::hold && node(from) && node(to) && index(fault->node()) == from && fault->side.contains(node_at(to))) fate.delay += fault->amount;
-    if (fault->kind == Fault::Kind::clog && (index(fault->node()) == from || index(fault->node()) == to)) fate.delay += draw.between(0, fault->amount);
+    if (cuts(*fault, shares_links_of(from), shares_links_of(to), now)) fate.loss = Loss::cut, count_hit(*fault);
+  }
+  if (fate.loss == Loss::cut) return fate;
+  for (const Fault* fault : active_) {
+    if (fault->kind == Fault::Kind::hold && node(from) && node(to) && index(fault->node()) == from && fault->side.contains(node_at(to))) fate.delay += fault->amount, count_hit(*fault);
+    if (fault->kind == Fault::Kind::clog && (index(fault->node()) == from || index(fault->node()) == to)) fate.delay += draw.between(0, fault->amount), count_hit(*fault);
   }
   if (chance < faults_.loss) {
-    fate.loss = Loss::chance;
+    fate.loss = Loss::chance, ++lost_;
   } else if (node(from) && node(to)) {
     const double rest = chance - faults_.loss;
-    if (rest < faults_.duplication) fate.second_delay = fate.delay + 1 + draw.waiting(faults_.delay_mean * 4);
-    else if (rest < faults_.duplication + faults_.reordering) fate.delay += draw.between(0, faults_.reordering_max);
+    if (rest < faults_.duplication) fate.second_delay = fate.delay + 1 + draw.waiting(faults_.delay_mean * 4), ++duplicated_;
+    else if (rest < faults_.duplication + faults_.reordering) fate.delay += draw.between(0, faults_.reordering_max), ++reordered_;
   }
   return fate;
 }

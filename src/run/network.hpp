@@ -33,6 +33,8 @@ class Network final : public FaultRunner::Links {
   void end(const Fault& fault) override;
   /// No message is lost, duplicated or held back any more, and nothing is cut.
   void heal() override { healed_ = true, active_.clear(); }
+  /// Adds what has happened to single messages by chance.
+  void add_effects(FaultEffects& effects) const;
 
  private:
   [[nodiscard]] bool node(Endpoint endpoint) const { return endpoint < nodes_; }
@@ -41,12 +43,13 @@ class Network final : public FaultRunner::Links {
   /// The node whose links an endpoint shares, so that it is cut off with it; kNobody: it reaches everybody.
   [[nodiscard]] Node shares_links_of(Endpoint endpoint) const;
   [[nodiscard]] std::size_t link_of(Endpoint from, Endpoint to) const;
-  [[nodiscard]] bool cut(Node from, Node to, Time now) const;
+  [[nodiscard]] bool cuts(const Fault& fault, Node from, Node to, Time now) const;
 
   Faults faults_;
   std::size_t nodes_, homes_, endpoints_;
   Random random_;
   bool healed_ = false;
+  std::uint64_t lost_ = 0, duplicated_ = 0, reordered_ = 0;
   std::vector<const Fault*> active_;     // partitions and clogs, borrowed
   std::vector<std::uint32_t> sent_;      // by link
 };

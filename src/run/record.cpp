@@ -24,6 +24,7 @@ void RunRecord::take_course_from(RunRecord told) {
   healed_at = told.healed_at;
   findings = std::move(told.findings);
   remarks = std::move(told.remarks);
+  if (told.coverage.runs > 0) coverage = std::move(told.coverage);
 }
 
 RunRecord record_of(History history) {

@@ -12,6 +12,7 @@
 
 #include "checker/history/history.hpp"
 #include "checker/history/warning.hpp"
+#include "src/run/coverage.hpp"
 #include "src/run/finding.hpp"
 #include "src/run/scenario.hpp"
 
@@ -49,6 +50,7 @@ struct RunRecord {
   std::string why_no_history = {};
   std::uint64_t hash = 0;  ///< of the history's text; 0 if there is none
   Figures figures = {};
+  Coverage coverage = {};  ///< without its gaps, which depend on the models
 
   /// A run that could not be made, or not to its end. `grade` is not_run or cut_short.
   [[nodiscard]] static RunRecord unfinished(Grade grade, std::string what) {

@@ -3,6 +3,7 @@
 #include <nlohmann/json.hpp>
 
 #include "adapters/json/strict_json.hpp"
+#include "src/run/coverage_json.hpp"
 #include "src/run/record.hpp"
 
 namespace nlohmann {
@@ -43,7 +44,7 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Invoked, call, place, id, completion, began, 
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Fault, kind, at, until, nodes, side, cut, amount, torn, blocked, ratio)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Ending, kind, number, why)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Finding, grade, code, what, output, ending, model, remark, calls, at, keeps)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(RunRecord, invoked, schedule, healed_at, findings, remarks)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(RunRecord, invoked, schedule, healed_at, findings, remarks, coverage)
 
 void write_record(const std::filesystem::path& file, const RunRecord& record) {
   std::ofstream(file) << nlohmann::json(record).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);

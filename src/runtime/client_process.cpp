@@ -150,7 +150,7 @@ void ClientProcess::signal(int number) const {
   if (guard_ > 0) signal_descendants(guard_, number);
 }
 
-bool ClientProcess::holds(std::uint64_t connection) const { return guard_ > 0 && descendant_holds(guard_, connection); }
+std::vector<std::uint64_t> ClientProcess::sockets() const { return guard_ > 0 ? sockets_of_descendants(guard_) : std::vector<std::uint64_t>(); }
 
 void ClientProcess::close_input() {
   if (input_ >= 0) close(std::exchange(input_, -1));

@@ -38,8 +38,8 @@ class ClientProcess {
   void close_input();
   /// Sends a signal to all that the command has started, and itself.
   void signal(int number) const;
-  /// Whether any of these holds a connection (src/runtime/process_tree.hpp).
-  [[nodiscard]] bool holds(std::uint64_t connection) const;
+  /// The sockets that these hold (src/runtime/process_tree.hpp).
+  [[nodiscard]] std::vector<std::uint64_t> sockets() const;
 
   /// Whether it has ended by itself.
   [[nodiscard]] bool ended();

@@ -2,6 +2,7 @@
 #include "src/runtime/process_tree.hpp"
 
 #include <array>
+#include <cinttypes>
 #include <csignal>
 #include <cstdio>
 #include <filesystem>
@@ -11,6 +12,11 @@
 #include <system_error>
 
 namespace clio {
+namespace {
+
+constexpr unsigned kListens = 0x0A;  // a state in /proc/net/tcp
+
+}  // namespace
 
 std::vector<pid_t> children_of(pid_t process) {
   std::vector<pid_t> children;
@@ -56,7 +62,6 @@ std::uint64_t connection_between(std::uint16_t from, std::uint16_t to) {
 }
 
 bool somebody_listens(std::uint16_t port) {
-  constexpr unsigned kListens = 0x0A;
   for (const std::string table : {"tcp", "tcp6", "udp", "udp6"}) {
     std::ifstream file("/proc/net/" + table);
     std::string line;
@@ -71,18 +76,43 @@ bool somebody_listens(std::uint16_t port) {
   return false;
 }
 
-bool descendant_holds(pid_t process, std::uint64_t connection) {
-  const std::string wanted = "socket:[" + std::to_string(connection) + "]";
+std::vector<std::uint64_t> sockets_of_descendants(pid_t process) {
+  std::vector<std::uint64_t> sockets;
   for (const pid_t child : children_of(process)) {
     std::error_code gone;
     for (std::filesystem::directory_iterator file("/proc/" + std::to_string(child) + "/fd", gone), end; !gone && file != end;
          file.increment(gone)) {
       std::error_code closed;
-      if (std::filesystem::read_symlink(file->path(), closed) == wanted) return true;
+      std::uint64_t inode = 0;
+      if (std::sscanf(std::filesystem::read_symlink(file->path(), closed).c_str(), "socket:[%" SCNu64, &inode) == 1)
+        sockets.push_back(inode);
     }
-    if (descendant_holds(child, connection)) return true;
+    const std::vector<std::uint64_t> further = sockets_of_descendants(child);
+    sockets.insert(sockets.end(), further.begin(), further.end());
   }
-  return false;
+  return sockets;
+}
+
+std::vector<Crossing> crossings(const std::map<std::uint64_t, std::size_t>& groups) {
+  std::map<unsigned, std::size_t> listeners;  // by port
+  std::vector<Crossing> found;
+  for (const char* table : {"/proc/net/tcp", "/proc/net/tcp6"}) {
+    std::ifstream file(table);
+    for (std::string line; std::getline(file, line);) {
+      unsigned local = 0, remote = 0, state = 0;
+      std::uint64_t inode = 0;
+      const int read =
+          std::sscanf(line.c_str(), "%*s %*[^:]:%x %*[^:]:%x %x %*s %*s %*s %*s %*s %" SCNu64, &local, &remote, &state, &inode);
+      if (read != 4 || !groups.contains(inode)) continue;
+      if (state == kListens)
+        listeners[local] = groups.at(inode);
+      else
+        found.push_back({.from = groups.at(inode), .port = static_cast<std::uint16_t>(remote)});
+    }
+  }
+  for (Crossing& one : found) one.to = listeners.contains(one.port) ? listeners.at(one.port) : one.from;
+  std::erase_if(found, [](const Crossing& one) { return one.from == one.to; });
+  return found;
 }
 
 }  // namespace clio

@@ -2,7 +2,9 @@
 
 #include <sys/types.h>
 
+#include <cstddef>
 #include <cstdint>
+#include <map>
 #include <vector>
 
 namespace clio {
@@ -19,7 +21,15 @@ void signal_descendants(pid_t process, int number);
 [[nodiscard]] std::uint64_t connection_between(std::uint16_t from, std::uint16_t to);
 /// Whether a TCP socket listens on the port, or a UDP socket is bound to it.
 [[nodiscard]] bool somebody_listens(std::uint16_t port);
-/// Whether anything that a process has started holds that connection.
-[[nodiscard]] bool descendant_holds(pid_t process, std::uint64_t connection);
+/// The sockets that anything holds which a process has started, named as by connection_between().
+[[nodiscard]] std::vector<std::uint64_t> sockets_of_descendants(pid_t process);
+
+/// A program of one group has connected to a port on which a program of another group listens.
+struct Crossing {
+  std::size_t from = 0, to = 0;
+  std::uint16_t port = 0;
+};
+/// The TCP connections that are open now between groups. `groups` says to which group each socket belongs.
+[[nodiscard]] std::vector<Crossing> crossings(const std::map<std::uint64_t, std::size_t>& groups);
 
 }  // namespace clio

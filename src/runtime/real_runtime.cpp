@@ -161,6 +161,16 @@ class RealProcess : public std::enable_shared_from_this<RealProcess> {
   bool over_ = false;
 };
 
+Warning bypass_warning(const std::optional<std::string>& port, std::size_t from, std::size_t to) {
+  const std::string prefix = !port ? "NAME_" : port->empty() ? "" : *port + "_", other = "n" + std::to_string(to);
+  return {"bypassed-proxy", "n" + std::to_string(from) + " connects directly to " +
+                                (port ? other + "'s own {" + prefix + "port}" : "a port of " + other + " that Clio does not know") +
+                                ", so partitions and delays miss that traffic. " +
+                                (port ? "" : "Name the port under \"ports\" in the server file. ") +
+                                "Where a node tells others its address, give it {advertised_" + prefix + "address} or {advertised_" +
+                                prefix + "port}. If the server has no option for that, use --runtime sim"};
+}
+
 class RealRuntime final : public Runtime {
  public:
   explicit RealRuntime(std::string folder) : folder_(std::move(folder)), signals_(io_, SIGINT, SIGTERM) {
@@ -230,7 +240,10 @@ class RealRuntime final : public Runtime {
     return real;
   }
 
-  void set_links(Links links) override { links_ = std::move(links); }
+  void set_links(Links links) override {
+    links_ = std::move(links);
+    look_for_bypasses();
+  }
 
   void set_paused(std::size_t node, bool paused) override {
     if (!platform::is_linux()) return stop("pausing a program needs Linux; leave out the fault pause");
@@ -246,11 +259,15 @@ class RealRuntime final : public Runtime {
     for (const auto& [port, front] : fronts_) front->proxy.reset_connections(static_cast<run::Endpoint>(node));
   }
 
-  void forget_unsynced(std::size_t, bool) override {}
+  std::uint64_t forget_unsynced(std::size_t, bool) override { return 0; }
   void adopt_files(std::size_t) override {}
   void move_clock(std::size_t, run::Time) override {}
 
-  std::vector<Warning> remarks() const override { return {}; }
+  std::vector<Warning> remarks() const override {
+    std::vector<Warning> all;
+    for (const auto& [name, nodes] : bypasses_) all.push_back(bypass_warning(name, nodes.first, nodes.second));
+    return all;
+  }
 
  private:
   using Clock = std::chrono::steady_clock;
@@ -352,9 +369,27 @@ class RealRuntime final : public Runtime {
     if (connection == 0 && node_count() > 1) return StreamProxy::kUnknown;
     for (const RealProcess* running : processes_) {
       const std::optional<std::size_t> node = running->node();
-      if (node && running->process.holds(connection)) return static_cast<run::Endpoint>(*node);
+      const std::vector<std::uint64_t> sockets = node ? running->process.sockets() : std::vector<std::uint64_t>();
+      if (std::find(sockets.begin(), sockets.end(), connection) != sockets.end()) return static_cast<run::Endpoint>(*node);
     }
     return std::nullopt;
+  }
+
+  /// Looks now and then, so it may miss connections that last only a moment.
+  void look_for_bypasses() {
+    if (!links_.has_faults) return;
+    std::map<std::uint64_t, std::size_t> nodes;  // by socket
+    for (const RealProcess* running : processes_) {
+      if (!running->node()) continue;
+      for (const std::uint64_t socket : running->process.sockets()) nodes[socket] = *running->node();
+    }
+    for (const Crossing& crossing : crossings(nodes)) {
+      const auto own = std::find_if(own_ports_.begin(), own_ports_.end(), [&](const auto& port) { return port.second == crossing.port; });
+      const std::pair between(crossing.from, crossing.to);
+      auto& known = bypasses_.try_emplace(own == own_ports_.end() ? std::nullopt : std::optional(own->first.first), between).first->second;
+      known = std::min(known, between);  // so that runs say the same
+    }
+    at(now() + 250 * run::kMillisecond, [this] { look_for_bypasses(); });
   }
 
   void signal_node(std::size_t node, int number) {
@@ -404,6 +439,8 @@ class RealRuntime final : public Runtime {
   std::map<PortName, std::unique_ptr<Front>> fronts_;
   std::vector<RealProcess*> processes_;
   std::map<std::size_t, bool> paused_;
+  /// By the name of a port, or nothing for one that Clio does not know: a node that has connected to it directly, and the port's node.
+  std::map<std::optional<std::string>, std::pair<std::size_t, std::size_t>> bypasses_;
   std::optional<std::string> stopped_;
   int stop_signal_ = 0;
 };

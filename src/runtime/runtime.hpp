@@ -51,6 +51,8 @@ class Runtime {
     virtual void ask_to_end() = 0;
     /// Kills all its processes. Only here do callbacks run inside a member: `output` and `errors` get what it had written.
     virtual void kill() = 0;
+    /// Of a client: the nodes that it has talked to since the last call. Only the simulator knows.
+    [[nodiscard]] virtual run::Contacts take_contacts() { return {}; }
   };
 
   /// What goes between nodes.
@@ -62,6 +64,8 @@ class Runtime {
     std::function<void(run::TraceEvent)> trace;
     /// Names of ports. In what is sent to such a port, a node's own address of that name becomes the one that leads there.
     std::vector<std::string> translated;
+    /// Whether faults act on the links, so that remarks() shall name traffic which goes past them.
+    bool has_faults = false;
   };
 
   virtual ~Runtime() = default;
@@ -95,14 +99,14 @@ class Runtime {
   virtual void set_links(Links links) = 0;
   virtual void set_paused(std::size_t node, bool paused) = 0;
   virtual void reset_connections(std::size_t node) = 0;
-  /// After the node's programs were killed. It does nothing unless the run has the fault `disk`.
-  virtual void forget_unsynced(std::size_t node, bool torn) = 0;
+  /// After the node's programs were killed. It does nothing unless the run has the fault `disk`. Returns the bytes that are lost.
+  virtual std::uint64_t forget_unsynced(std::size_t node, bool torn) = 0;
   /// After Clio has written files into the node's folder.
   virtual void adopt_files(std::size_t node) = 0;
   /// Moves the node's wall clock, forward or back.
   virtual void move_clock(std::size_t node, run::Time by) = 0;
 
-  /// What programs did that may keep the run from being repeated, or that was refused.
+  /// What programs did that may keep the run from being repeated, that was refused, or that faults missed.
   [[nodiscard]] virtual std::vector<Warning> remarks() const = 0;
 };
 

@@ -7,6 +7,7 @@
 #include <csignal>
 #include <cstdlib>
 #include <filesystem>
+#include <map>
 #include <utility>
 
 #include "checker/history/duration.hpp"
@@ -115,8 +116,10 @@ class SimulatedRuntime final : public Runtime {
   void set_links(Links links) override { links_ = std::move(links); }
   void set_paused(std::size_t node, bool paused) override { simulator_->set_paused(static_cast<HostId>(node), paused); }
   void reset_connections(std::size_t node) override { simulator_->reset_connections(static_cast<HostId>(node)); }
-  void forget_unsynced(std::size_t node, bool torn) override {
-    if (tracks_syncs_) guarded([&] { simulator_->forget_unsynced(static_cast<HostId>(node), torn); });
+  std::uint64_t forget_unsynced(std::size_t node, bool torn) override {
+    std::uint64_t lost = 0;
+    if (tracks_syncs_) guarded([&] { lost = simulator_->forget_unsynced(static_cast<HostId>(node), torn); });
+    return lost;
   }
   void adopt_files(std::size_t node) override { simulator_->adopt_files(static_cast<HostId>(node)); }
   void move_clock(std::size_t node, run::Time by) override {
@@ -170,6 +173,7 @@ class SimulatedRuntime final : public Runtime {
     void kill() override {
       if (std::exchange(state_->running, false)) runtime_.guarded([this] { runtime_.simulator_->kill(id_); });
     }
+    run::Contacts take_contacts() override { return std::exchange(runtime_.contacts_[host_], {}); }
 
    private:
     /// The simulator's callbacks share it, because a program may go inside one of them.
@@ -209,6 +213,7 @@ class SimulatedRuntime final : public Runtime {
 
   tracer::Fate fate_of(const Packet& packet) {
     const bool from_node = packet.from < nodes_, to_node = packet.to < nodes_;
+    if (from_node != to_node) note_contact(packet, to_node);
     run::Network::Fate fate;
     if (from_node && to_node && links_.fate) {
       fate = links_.fate(packet.from, packet.to);
@@ -222,6 +227,14 @@ class SimulatedRuntime final : public Runtime {
             .delay = fate.delay * tracer::kMicrosecond,
             .second_delay = fate.second_delay * tracer::kMicrosecond,
             .number = fate.number};
+  }
+
+  void note_contact(const Packet& packet, bool to_node) {
+    const bool has_bytes = packet.kind == Packet::Kind::data || packet.kind == Packet::Kind::datagram;
+    if (!has_bytes && packet.kind != Packet::Kind::connect) return;
+    run::Contacts& contacts = contacts_[to_node ? packet.from : packet.to];
+    contacts.asked.insert(run::node_at(to_node ? packet.to : packet.from));
+    if (has_bytes && !to_node) contacts.heard.insert(run::node_at(packet.from));
   }
 
   void trace_departure(const Packet& packet, const run::Network::Fate& fate) const {
@@ -253,9 +266,10 @@ class SimulatedRuntime final : public Runtime {
   std::string way_out_;  ///< ends the message of an error of the simulator
   bool tracks_syncs_ = false;
   Links links_;
-  std::vector<run::Time> clock_offsets_;  ///< by node
-  std::vector<std::string> port_names_;   ///< in the order of their first use
-  std::vector<HostId> client_hosts_;      ///< those in use
+  std::vector<run::Time> clock_offsets_;      ///< by node
+  std::vector<std::string> port_names_;       ///< in the order of their first use
+  std::vector<HostId> client_hosts_;          ///< those in use
+  std::map<HostId, run::Contacts> contacts_;  ///< of clients
   std::optional<std::string> stopped_;
   int stop_signal_ = 0;
   std::unique_ptr<tracer::Simulator> simulator_;  ///< last, because its callbacks use the other members

@@ -20,7 +20,11 @@ RunRecord Subject::stored(const std::filesystem::path& history, const Reading& r
   if (!reading.settled_after.empty()) options.settled_after = duration_of(reading.settled_after).value();
   try {
     auto loaded = load(history.string(), reading.format.empty() ? nullptr : format_named(reading.format), options);
-    if (loaded) return record_of(std::move(loaded->history));
+    if (loaded) {
+      RunRecord record = record_of(std::move(loaded->history));
+      record.coverage = coverage_of(*record.history);
+      return record;
+    }
     const InputError& error = loaded.error().front();
     return unreadable("its history cannot be read: " + (error.line > 0 ? "line " + std::to_string(error.line) + ": " : "") +
                       error.message.substr(0, error.message.find('\n')));

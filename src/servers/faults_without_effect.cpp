@@ -1,10 +1,6 @@
 // Tested by tests/servers/faults_without_effect_test.cpp.
 #include "src/servers/faults_without_effect.hpp"
 
-#include <algorithm>
-
-#include "src/run/time_units.hpp"
-
 namespace clio {
 namespace {
 
@@ -31,7 +27,7 @@ std::vector<RecurringFault> recurring_faults(const run::Faults& faults) {
 
 }  // namespace
 
-std::vector<Warning> faults_without_effect(const run::Scenario& config, const Exposure& exposure) {
+std::vector<Warning> faults_without_effect(const run::Scenario& config, bool has_data) {
   std::vector<Warning> found;
   if (config.schedule) {
     for (const run::Fault& fault : *config.schedule) {
@@ -41,29 +37,14 @@ std::vector<Warning> faults_without_effect(const run::Scenario& config, const Ex
     return found;
   }
   const run::Faults& faults = config.faults;
-  run::Time shortest_wait = 0;
   for (const RecurringFault& kind : recurring_faults(faults)) {
     if (kind.every == 0 && kind.tuned)
       found.push_back({"fault-not-enabled", "the settings of " + kind.name + " have no effect: add the fault " + kind.name});
-    if (kind.every > 0) shortest_wait = shortest_wait == 0 ? kind.every : std::min(shortest_wait, kind.every);
-  }
-  // A longer run meets no fault only by chance.
-  if (exposure.faults_met == 0 && std::min(exposure.length, config.duration) < shortest_wait / 2) {
-    found.push_back(
-        {"no-fault-met", "a run was over before its first fault, which comes after about " + milliseconds_text(shortest_wait) + ": raise " +
-                             (config.duration <= exposure.length ? "--duration" : "--ops or --think") +
-                             (config.duration < run::kMillisecond ? ", which is in microseconds unless it has a unit, as in 10s" : "")});
   }
   if (faults.forgets != 0 && faults.crash_every == 0)
     found.push_back({"disk-without-crash", "the fault disk loses nothing without a crash: add the fault crash"});
-  if (!exposure.has_data && ((faults.forgets != 0 && faults.crash_every > 0) || faults.replace_every > 0))
+  if (!has_data && ((faults.forgets != 0 && faults.crash_every > 0) || faults.replace_every > 0))
     found.push_back({"no-data", "no server keeps a file in its {folder}, so the faults disk and replace take nothing away"});
-  if (config.nodes > 1 && !exposure.nodes_talked && (faults.partition_every > 0 || faults.clog_every > 0)) {
-    found.push_back(
-        {"no-traffic",
-         "no traffic between nodes went through Clio's network, so partitions and clogs hit nothing: nodes must reach each other at "
-         "{ports} or {peer_ports}"});
-  }
   return found;
 }
 

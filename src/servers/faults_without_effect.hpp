@@ -1,6 +1,5 @@
 #pragma once
 
-#include <cstddef>
 #include <vector>
 
 #include "checker/history/warning.hpp"
@@ -8,16 +7,8 @@
 
 namespace clio {
 
-/// What a run of servers gave its faults to act on.
-struct Exposure {
-  run::Time length = 0;  ///< until the faults were healed
-  std::size_t faults_met = 0;
-  bool nodes_talked = false;  ///< through Clio's network
-  bool has_data = false;      ///< in some node's {folder}
-};
-
-/// A remark for each reason why faults that were asked for tested nothing. The sentences do not depend on the seed, so the gate shows
-/// each once. With a given schedule, they name the faults that did not happen in full.
-[[nodiscard]] std::vector<Warning> faults_without_effect(const run::Scenario& config, const Exposure& exposure);
+/// A remark for each reason why faults that were asked for cannot test anything, whatever the seed. With a given schedule, they name the
+/// faults that did not happen in full. `has_data` says whether some node's {folder} holds a file.
+[[nodiscard]] std::vector<Warning> faults_without_effect(const run::Scenario& config, bool has_data);
 
 }  // namespace clio

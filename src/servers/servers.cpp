@@ -49,10 +49,10 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     for (const Launch::Process& process : launch.processes) add(process, folder);
     (void)client_command(0);  // refuses a wrong placeholder before anything starts
     Runtime::Links links = links_of(network_, config, [this] { return now(); });
-    links.fate = [this, fate = std::move(links.fate)](run::Endpoint from, run::Endpoint to) {
-      nodes_talked_ = true;
-      return fate(from, to);
+    const auto acts_on_links = [](const run::Fault& fault) {
+      return fault.kind == run::Fault::Kind::partition || fault.kind == run::Fault::Kind::clog;
     };
+    links.has_faults = std::any_of(schedule_.begin(), schedule_.end(), acts_on_links);
     links.translated = launch.translated_ports;
     if (config.trace) links.trace = [this](run::TraceEvent event) { trace(std::move(event)); };
     runtime.set_links(std::move(links));
@@ -113,9 +113,11 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     }
     result.events = events_;
     if (!unavailable_.empty()) result.unavailable = unavailable_;
-    for (Warning& remark : healed_at_ ? faults_without_effect(config_, exposure()) : std::vector<Warning>())
+    for (Warning& remark : healed_at_ ? faults_without_effect(config_, has_data()) : std::vector<Warning>())
       result.remarks.push_back(std::move(remark));
     result.exits = exits_;
+    result.coverage.faults = fault_effects();
+    result.coverage.exposed_us = std::min(healed_at_.value_or(now()), config_.duration);
     std::vector<run::TraceEvent> merged;
     std::merge(std::move_iterator(trace_.begin()), std::move_iterator(trace_.end()), std::move_iterator(result.trace.begin()),
                std::move_iterator(result.trace.end()), std::back_inserter(merged),
@@ -322,15 +324,19 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
 
   // Faults.
 
-  [[nodiscard]] Exposure exposure() const {
-    const auto has_data = [](const Node& node) {
+  [[nodiscard]] bool has_data() const {
+    return std::any_of(nodes_.begin(), nodes_.end(), [](const Node& node) {
       std::error_code unknown;
       return !std::filesystem::is_empty(node.folder, unknown);
-    };
-    return {.length = healed_at_.value_or(0),
-            .faults_met = met_.size(),
-            .nodes_talked = nodes_talked_,
-            .has_data = std::any_of(nodes_.begin(), nodes_.end(), has_data)};
+    });
+  }
+
+  [[nodiscard]] run::FaultEffects fault_effects() const {
+    run::FaultEffects effects = faults_.effects();
+    network_.add_effects(effects);
+    if (config_.faults.forgets != 0 && forgotten_.came > 0) effects["disk"] = forgotten_;
+    if (!config_.schedule) add_asked(recurring_kinds(config_.faults, /*managed=*/true), effects);
+    return effects;
   }
 
   void announce(const run::Fault& fault, bool begins) override {
@@ -351,7 +357,7 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     const bool replaced = fault.kind == run::Fault::Kind::replace;
     if (node.down++ == 0) {
       kill(node, (replaced ? "replaced" : "crashed") + at_time());
-      runtime_.forget_unsynced(node.number, fault.torn);
+      forgotten_.count(runtime_.forget_unsynced(node.number, fault.torn));
       trace_stop(node, "");
     }
     if (replaced) node.set_up = false;
@@ -408,7 +414,7 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
   std::optional<run::Time> began_;      ///< on the runtime's clock
   std::optional<std::string> failure_;  ///< why they did not start
   std::optional<run::Time> healed_at_;
-  bool nodes_talked_ = false;
+  run::FaultEffect forgotten_;  ///< by crashes
   bool started_ = false, told_recovery_ = false, ending_ = false;
   std::vector<Met> met_;
   std::vector<ServerExit> exits_;

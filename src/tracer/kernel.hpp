@@ -36,7 +36,7 @@ class Kernel final : public Simulator {
   void set_paused(HostId id, bool paused) override;
   void set_drift(HostId id, std::int64_t parts_per_million) override { host(id).drift_ppm = parts_per_million; }
   void set_clock_offset(HostId id, Nanos offset) override;
-  void forget_unsynced(HostId id, bool torn) override { files_->forget_unsynced(host(id), torn); }
+  std::uint64_t forget_unsynced(HostId id, bool torn) override { return files_->forget_unsynced(host(id), torn); }
   void adopt_files(HostId id) override { files_->adopt_files(id); }
   void reset_connections(HostId id) override { network_->reset_connections(id); }
   void assign_port(std::uint16_t port, HostId id) override { network_->assign_port(port, id); }

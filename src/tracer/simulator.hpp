@@ -106,7 +106,7 @@ class Simulator {
   /// Sets how far the host's wall clock is ahead. Its monotonic clock never jumps.
   virtual void set_clock_offset(HostId host, Nanos offset) = 0;
   /// A power failure, after the host's programs were killed: its folder loses what was not synced, or only the end of that if `torn`.
-  virtual void forget_unsynced(HostId host, bool torn) = 0;
+  virtual std::uint64_t forget_unsynced(HostId host, bool torn) = 0;
   /// Call it after you have written the host's folder yourself. Its files count as new and synced.
   virtual void adopt_files(HostId host) = 0;
   /// Resets the host's open connections to other hosts, at both ends.

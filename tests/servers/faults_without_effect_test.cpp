@@ -10,32 +10,25 @@
 namespace clio::test {
 namespace {
 
-constexpr Exposure kFullExposure{.length = 10 * store::kSecond, .faults_met = 1, .nodes_talked = true, .has_data = true};
-
 store::RunConfig config_with_faults(const std::string& list) {
   store::RunConfig config = default_system_config();
   config.faults = faults_of_servers(list, RuntimeKind::sim).value();
   return config;
 }
 
-std::string remarks_on(const std::string& list, const Exposure& exposure = kFullExposure) {
-  return joined(faults_without_effect(config_with_faults(list), exposure), "\n", &Warning::text);
+std::string remarks_on(const std::string& list, bool has_data = true) {
+  return joined(faults_without_effect(config_with_faults(list), has_data), "\n", &Warning::text);
 }
 
 TEST(FaultsWithoutEffect, AreNotClaimedOfAnOrdinaryRun) {
   for (const char* list : {"all", "all,replace,down_max=3", "all,pause_every=0", "crash,crash_for=1000"}) EXPECT_EQ(remarks_on(list), "");
-  EXPECT_EQ(remarks_on("none", {}), "");
-  Exposure lucky = kFullExposure;
-  lucky.faults_met = 0;
-  EXPECT_EQ(remarks_on("crash", lucky), "");
+  EXPECT_EQ(remarks_on("none", false), "");
 }
 
 TEST(FaultsWithoutEffect, AreNamedWithWhatToChange) {
   EXPECT_EQ(remarks_on("crash_for=1000"), "the settings of crash have no effect: add the fault crash");
   EXPECT_TRUE(remarks_on("disk,pause").ends_with("add the fault crash"));
-  EXPECT_TRUE(remarks_on("crash", {.length = store::kSecond}).ends_with("after about 4000 ms: raise --ops or --think"));
-  EXPECT_TRUE(remarks_on("crash,disk", {.faults_met = 1}).starts_with("no server keeps a file"));
-  EXPECT_TRUE(remarks_on("partition", {.faults_met = 1}).starts_with("no traffic between nodes"));
+  EXPECT_TRUE(remarks_on("crash,disk", false).starts_with("no server keeps a file"));
 }
 
 TEST(PartitionsOfServers, AlwaysCutSomething) {

@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
 #include <csignal>
@@ -48,9 +49,10 @@ TEST(ProcessTree, TellsWhoHoldsAConnection) {
   const std::uint16_t from = opener.local_endpoint().port(), to = acceptor.local_endpoint().port();
   const std::uint64_t connection = connection_between(from, to);
   EXPECT_NE(connection, 0u);
-  EXPECT_TRUE(descendant_holds(getppid(), connection)) << "this process does, and its parent has started it";
+  const auto holds = [&](const std::vector<std::uint64_t>& sockets) { return std::count(sockets.begin(), sockets.end(), connection) > 0; };
+  EXPECT_TRUE(holds(sockets_of_descendants(getppid()))) << "this process does, and its parent has started it";
   const ClientProcess other = std::move(ClientProcess::start("sleep 60", {})).value();
-  while (other.holds(connection)) std::this_thread::yield();  // until it has become a program of its own
+  while (holds(other.sockets())) std::this_thread::yield();  // until it has become a program of its own
   EXPECT_EQ(connection_between(to, to), 0u);
 }
 

@@ -111,7 +111,13 @@ void Client::watch_deadline() {
   });
 }
 
-void Client::finish(const Reply& reply) { std::exchange(then_, nullptr)(reply); }
+void Client::finish(const Reply& reply) {
+  if (Attendance::Latest& latest = around_.attendance.latest(node_); operation_ && reply.kind == Reply::Kind::timeout)
+    latest.ignored = request_;
+  else if (operation_)
+    latest = {.answered = request_, .ignored = {}};
+  std::exchange(then_, nullptr)(reply);
+}
 
 void Client::receive(const Message& message) {
   const Result<Fields, std::string> body = Fields::of(message.body);

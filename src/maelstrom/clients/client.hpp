@@ -45,12 +45,20 @@ class Attendance {
     std::optional<Mistake> repeated_id;
   };
 
+  /// How a node has dealt with the requests of operations.
+  struct Latest {
+    std::optional<Request> answered;  ///< the last one that got a reply
+    std::optional<Request> ignored;   ///< the last one, if it timed out
+  };
+
+  [[nodiscard]] Latest& latest(std::size_t node) { return latest_[node]; }
   [[nodiscard]] Count& of(std::size_t node, std::string_view type) { return counts_[node][type]; }
   /// Call it when the run is over.
   void report(const Test& test, Mistakes& mistakes) const;
 
  private:
   std::map<std::size_t, std::map<std::string_view, Count>> counts_;
+  std::map<std::size_t, Latest> latest_;
 };
 
 /// What the clients of a run share.

@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "src/run/fault_effects.hpp"
 #include "src/run/scenario.hpp"
 #include "src/store/client/session.hpp"
 #include "src/store/core/entry.hpp"
@@ -70,6 +71,7 @@ struct RunResult {
   struct Count {
     std::uint64_t steps = 0, sent = 0, delivered = 0, lost = 0, bytes = 0, syncs = 0;
   } count;
+  run::FaultEffects fault_effects;  ///< known only in the simulator
   Time ended = 0;
   /// How far the run had come when extra sessions began their final reads (driver.hpp); nothing if it has none.
   struct BeforeExtraReads {

@@ -49,6 +49,9 @@ RunResult Simulation::run() {
     handle(event);
   }
   run_.ended = now_;
+  run_.fault_effects = faults_.effects();
+  network_.add_effects(run_.fault_effects);
+  if (!config_.schedule) add_asked(recurring_kinds(config_.faults, config_.protocol->managed), run_.fault_effects);
   return std::move(run_);
 }
 

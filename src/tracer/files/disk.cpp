@@ -124,7 +124,7 @@ void Disk::end_sync_of_host(HostId host, std::uint64_t mark) {
   }
 }
 
-void Disk::forget_unsynced(const std::string& folder, Host& host, bool torn) {
+std::uint64_t Disk::forget_unsynced(const std::string& folder, Host& host, bool torn) {
   namespace fs = std::filesystem;
   std::vector<std::string> paths;
   std::error_code error;
@@ -133,18 +133,21 @@ void Disk::forget_unsynced(const std::string& folder, Host& host, bool torn) {
     paths.push_back(entry->path().string());
   }
   std::sort(paths.begin(), paths.end());
+  std::uint64_t lost = 0;
   for (const std::string& path : paths) {
     FileStatus status{};
     if (::lstat(path.c_str(), &status) != 0 || !S_ISREG(status.st_mode)) continue;
     const auto log = logs_.extract(key_of(status));
-    if (log && !log.mapped().changes.empty()) undo(path, log.mapped(), host, torn);
+    if (log && !log.mapped().changes.empty()) lost += undo(path, log.mapped(), host, torn);
   }
+  return lost;
 }
 
-void Disk::undo(const std::string& path, const Log& log, Host& host, bool torn) {
+std::uint64_t Disk::undo(const std::string& path, const Log& log, Host& host, bool torn) {
   const std::size_t first_lost = torn ? host.random() % log.changes.size() : 0;
   const off_t bytes_kept = torn ? log.changes[first_lost].bytes_before_tear(host) : 0;
   const BorrowedFile file(path);
+  std::uint64_t lost = 0;
   for (std::size_t index = log.changes.size(); index-- > first_lost;) {
     const Change& change = log.changes[index];
     const off_t kept = index == first_lost ? bytes_kept : 0;
@@ -152,7 +155,9 @@ void Disk::undo(const std::string& path, const Log& log, Host& host, bool torn) 
     file.resize(kept == 0 ? change.old_size : std::max(change.old_size, std::min(change.offset + kept, file.size())));
     const std::string_view old_bytes = change.old_bytes;
     file.write(change.offset + kept, old_bytes.substr(std::min(static_cast<std::size_t>(kept), old_bytes.size())));
+    lost += static_cast<std::uint64_t>(change.length - kept);
   }
+  return lost;
 }
 
 }  // namespace clio::tracer

@@ -34,7 +34,8 @@ class Disk {
   void drop(const FileKey& file) { logs_.erase(file); }
 
   /// Undoes the unsynced changes of the files below `folder`. If `torn`, each file keeps them up to a random point.
-  void forget_unsynced(const std::string& folder, Host& host, bool torn);
+  /// Returns how many written bytes are lost.
+  std::uint64_t forget_unsynced(const std::string& folder, Host& host, bool torn);
 
  private:
   struct Change {
@@ -55,7 +56,7 @@ class Disk {
   };
 
   void add(const Target& file, off_t offset, off_t length, off_t end_of_old_bytes);
-  static void undo(const std::string& path, const Log& log, Host& host, bool torn);
+  static std::uint64_t undo(const std::string& path, const Log& log, Host& host, bool torn);
 
   std::map<FileKey, Log> logs_;
   std::uint64_t serial_ = 0, last_mark_ = 0;

@@ -49,8 +49,8 @@ class SimulatedFiles final : public Files {
 
   [[nodiscard]] std::string with_real_paths(std::string_view text) const override { return files_.paths.with_real_paths(text); }
 
-  void forget_unsynced(Host& host, bool torn) override {
-    files_.disk.forget_unsynced(files_.paths.data() + "/n" + std::to_string(host.id), host, torn);
+  std::uint64_t forget_unsynced(Host& host, bool torn) override {
+    return files_.disk.forget_unsynced(files_.paths.data() + "/n" + std::to_string(host.id), host, torn);
   }
 
   /// The kernel may have given these files the inode numbers of deleted ones, so what is known under those numbers must go.

@@ -28,7 +28,7 @@ class Files {
   virtual void created(const Call& call, const struct stat& status) = 0;
   // As in Simulator.
   [[nodiscard]] virtual std::string with_real_paths(std::string_view text) const = 0;
-  virtual void forget_unsynced(Host& host, bool torn) = 0;
+  virtual std::uint64_t forget_unsynced(Host& host, bool torn) = 0;
   virtual void adopt_files(HostId host) = 0;
 };
 

@@ -1,0 +1,48 @@
+// Tested by tests/gate/gallery_test.cpp.
+#include "src/clients/closing_writes.hpp"
+
+#include <utility>
+
+#include "adapters/text/utf8.hpp"
+
+namespace clio {
+
+ClosingWrites::ClosingWrites(ClientSessions& sessions, ClientRequests& requests, const run::Scenario& config, std::int64_t value_max)
+    : sessions_(sessions), requests_(requests), config_(config), began_(sessions.now()), value_(value_max) {
+  ask(0);
+}
+
+void ClosingWrites::ask(std::size_t place) {
+  if (succeeded_) return;
+  // A key may rightly take no more updates: a lock is held, or a value is decided. But some servers know only the keys of the run.
+  constexpr int kKnownKeysShare = 6;  // of `liveness`
+  const bool tries_new_key = refused_ && sessions_.now() - began_ > config_.liveness / kKnownKeysShare && tries_ % 2 == 1;
+  const std::size_t key = tries_new_key ? config_.workload.keys : tries_ / 2 % config_.workload.keys;
+  ++tries_;
+  sessions_.when_ready(place, 0, [this, place, key] {
+    std::optional<ClientRequestLine> request = requests_.update(place, key, ++value_);
+    if (!request) return ask_again(place);
+    sessions_.ask(place, *std::move(request), [this, place](const ClientRequestLine& asked, const ClientAnswerLine& answer) {
+      succeeded_ = succeeded_ || answer.status == Status::ok;
+      refused_ = refused_ || answer.status == Status::fail;
+      last_failure_ = described(asked) + ": " + std::string(name_of(answer.status)) +
+                      (answer.why.empty() ? "" : ", " + Value(shortened(answer.why, 100)).to_json());
+      ask_again(place);
+    });
+  });
+}
+
+void ClosingWrites::ask_again(std::size_t place) {
+  constexpr std::size_t kDrawsMax = 100;  // without an update among them
+  if (succeeded_ || sessions_.now() - began_ >= config_.liveness || (!asked() && tries_ >= kDrawsMax)) {
+    --asking_;
+    return;
+  }
+  const run::Time pause = asked() ? ClientSessions::kRetryAfter : 1;
+  sessions_.alarm(place).after(pause, [this, place] { ask(place); });
+  if (!asked() || std::exchange(all_ask_, true)) return;
+  asking_ = sessions_.size();
+  for (std::size_t other = 1; other < sessions_.size(); ++other) sessions_.alarm(other).after(1, [this, other] { ask(other); });
+}
+
+}  // namespace clio

@@ -1,0 +1,109 @@
+// Tested by tests/gate/coverage_test.cpp.
+#include "src/run/coverage.hpp"
+
+#include <algorithm>
+
+#include "checker/history/final_reads.hpp"
+
+namespace clio::run {
+namespace {
+
+/// Clients choose the names of nodes and the reasons, so their number needs a limit.
+constexpr std::size_t kReasonsKeptMax = 20;
+
+template <class Value>
+Value& entry_for(Coverage::ByName<Value>& map, std::string_view name, std::size_t size_max = SIZE_MAX) {
+  if (const auto found = map.find(name); found != map.end()) return found->second;
+  return map[std::string(map.size() < size_max ? name : "others")];
+}
+
+std::string plain_name(const Value& name) { return name.as_string() != nullptr ? *name.as_string() : name.to_json(); }
+
+void add_final_reads(const History& history, const std::function<Coverage::Names(OpId)>& answering, Coverage& coverage) {
+  std::map<KeyId, Coverage::Names> written;
+  for (std::size_t i = 0; i < history.size(); ++i) {
+    const OpId op = id_at<OpId>(i);
+    if (history.status(op) == Status::ok && !is_read(history, op) && !history.marked_final(op)) written[history.key(op)];
+  }
+  for (std::size_t i = 0; i < history.size(); ++i) {
+    const OpId op = id_at<OpId>(i);
+    if (history.status(op) != Status::ok || !history.marked_final(op) || !written.contains(history.key(op))) continue;
+    Coverage::Names &known = written[history.key(op)], nodes = answering(op);
+    if (nodes.empty()) nodes = {"?"};
+    for (std::string& node : nodes) {
+      if (std::find(known.begin(), known.end(), node) == known.end()) known.push_back(std::move(node));
+    }
+  }
+  for (auto& [key, nodes] : written) {
+    coverage.written_keys.add({1, nodes.empty() ? 0U : 1U});
+    std::sort(nodes.begin(), nodes.end());
+    coverage.final_reads[plain_name(history.key_name(key))] = std::move(nodes);
+  }
+}
+
+}  // namespace
+
+void Coverage::count(std::string_view kind, bool ok, const Names& asked, const Names& answering, bool final) {
+  entry_for(operations, kind).add({1, ok ? 1U : 0U});
+  for (const std::string& name : asked) {
+    const bool served = ok && std::find(answering.begin(), answering.end(), name) != answering.end();
+    OfNode& node = entry_for(nodes, name, kNodesMax);
+    entry_for(node.operations, kind).add({1, served ? 1U : 0U});
+    node.final_reads += served && final ? 1 : 0;
+    node.at_end = {1, served || node.final_reads > 0 ? 1U : 0U};
+  }
+}
+
+void Coverage::count_unusable(const std::string& reason, std::uint64_t times) {
+  entry_for(unusable_answers, reason, kReasonsKeptMax) += times;
+}
+
+void Coverage::add(const Coverage& other) {
+  runs += other.runs, quiet_runs += other.quiet_runs, unusable_ok += other.unusable_ok, exposed_us += other.exposed_us;
+  for (const auto& [kind, share] : other.operations) operations[kind].add(share);
+  for (const auto& [name, theirs] : other.nodes) {
+    OfNode& node = entry_for(nodes, name, kNodesMax);
+    for (const auto& [kind, share] : theirs.operations) node.operations[kind].add(share);
+    node.at_end.add(theirs.at_end);
+    node.final_reads += theirs.final_reads;
+  }
+  for (const auto& [reason, times] : other.unusable_answers) count_unusable(reason, times);
+  for (const auto& [kind, theirs] : other.faults) {
+    FaultEffect& effect = faults[kind];
+    effect.came += theirs.came, effect.had_effect += theirs.had_effect, effect.amount += theirs.amount;
+  }
+  write_after_faults.add(other.write_after_faults);
+  written_keys.add(other.written_keys);
+  gaps.add(other.gaps);
+}
+
+Coverage::Share Coverage::all_operations() const {
+  Share all;
+  for (const auto& [kind, share] : operations) all.add(share);
+  return all;
+}
+
+Coverage coverage_of(const History& history, std::span<const std::string> nodes, const std::function<Contacts(OpId)>& contacts) {
+  const auto names = [&](OpId op, NodeSet Contacts::*which) {
+    const Contacts seen = contacts ? contacts(op) : Contacts();
+    Coverage::Names all;
+    for (const Node node : seen.*which) all.push_back(nodes[index(node)]);
+    if (seen.asked.empty() && history.node(op) != kNoNode) all.push_back(plain_name(history.node_name(history.node(op))));
+    return all;
+  };
+  Coverage coverage{.runs = 1};
+  for (std::size_t i = 0; i < history.transaction_count(); ++i) {
+    const OpId op = history.first_of(id_at<TxnId>(i));
+    coverage.count(history.length_of(id_at<TxnId>(i)) > 1 ? "txn" : operation_name(history, op), history.status(op) == Status::ok,
+                   names(op, &Contacts::asked), names(op, &Contacts::heard), history.marked_final(op));
+  }
+  const auto is_known = [&](const std::string& node) { return coverage.nodes.contains(node); };
+  if (std::any_of(nodes.begin(), nodes.end(), is_known)) {
+    for (const std::string& node : nodes) coverage.nodes[node];
+  }
+  add_final_reads(
+      history, [&](OpId op) { return names(op, &Contacts::heard); }, coverage);
+  return coverage;
+}
+
+}  // namespace clio::run

@@ -1,0 +1,61 @@
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "adapters/gaps.hpp"
+#include "src/run/fault_effects.hpp"
+
+namespace clio::run {
+
+/// What runs have tested (docs/tested.md). That of several runs is the sum of theirs.
+struct Coverage {
+  template <class Value>
+  using ByName = std::map<std::string, Value, std::less<>>;
+  using Names = std::vector<std::string>;
+  struct Share {
+    std::uint64_t asked = 0, answered = 0;
+
+    void add(const Share& other) { asked += other.asked, answered += other.answered; }
+    friend bool operator==(const Share&, const Share&) = default;
+  };
+  struct OfNode {
+    ByName<Share> operations = {};  ///< by kind. An operation counts for each node that took part in it
+    Share at_end = {};              ///< the runs in which it was asked, and those in which it answered its last request or a final read
+    std::uint64_t final_reads = 0;  ///< that it answered
+
+    friend bool operator==(const OfNode&, const OfNode&) = default;
+  };
+
+  std::uint64_t runs = 0;                       ///< 0: nothing is known, as in the results of earlier versions
+  std::uint64_t quiet_runs = 0;                 ///< no update succeeded in them, but nothing shows that the store stayed broken
+  ByName<Share> operations = {};                ///< by kind; a transaction of several operations is one "txn"
+  ByName<OfNode> nodes = {};                    ///< empty where nobody knows who answered
+  ByName<std::uint64_t> unusable_answers = {};  ///< by reason
+  std::uint64_t unusable_ok = 0;                ///< those of them that had the status ok, and so may hide a violation
+  FaultEffects faults = {};
+  Time exposed_us = 0;             ///< how long faults could come
+  Share write_after_faults = {};   ///< the runs in which one was tried, and those in which it succeeded
+  Share written_keys = {};         ///< all, and those that have a final read
+  ByName<Names> final_reads = {};  ///< of a single run: for each written key, the nodes that answered one ("?": an unknown node)
+  Gaps gaps = {};
+
+  /// Counts an operation of a single run. `answering` are those of `asked` that replied.
+  void count(std::string_view kind, bool ok, const Names& asked, const Names& answering, bool final = false);
+  void count_unusable(const std::string& reason, std::uint64_t times = 1);
+  void add(const Coverage& other);
+  [[nodiscard]] Share all_operations() const;
+  friend bool operator==(const Coverage&, const Coverage&) = default;
+};
+
+/// What the history of a run shows, but for `gaps`. `contacts` tells which of `nodes` took part in an operation. If it names none, the
+/// history may.
+[[nodiscard]] Coverage coverage_of(const History& history, std::span<const std::string> nodes = {},
+                                   const std::function<Contacts(OpId)>& contacts = {});
+
+}  // namespace clio::run

@@ -1,0 +1,21 @@
+#pragma once
+
+#include <nlohmann/json.hpp>
+
+#include "src/run/coverage.hpp"
+
+// A coverage as JSON, member by member (docs/tested.md). Files keep it, so its members may be added to, but not renamed.
+namespace clio::run {
+
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Coverage::Share, asked, answered)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Coverage::OfNode, operations, at_end, final_reads)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(FaultEffect, came, had_effect, amount)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Coverage, runs, quiet_runs, operations, nodes, unusable_answers, unusable_ok, faults,
+                                                exposed_us, write_after_faults, written_keys, final_reads, gaps)
+
+/// The text of a file such as tested.json.
+[[nodiscard]] inline std::string json_text(const Coverage& coverage) {
+  return nlohmann::json(coverage).dump(1, ' ', false, nlohmann::json::error_handler_t::replace) + "\n";
+}
+
+}  // namespace clio::run

@@ -1,0 +1,163 @@
+// What a coverage means, in words. Every rule is about all runs together, so one unlucky run changes nothing.
+//
+// Tested by tests/gate/coverage_test.cpp and gallery_test.cpp.
+#include "src/search/shortfalls.hpp"
+
+#include <algorithm>
+
+#include "src/run/time_units.hpp"
+#include "src/text/joined.hpp"
+#include "src/text/words.hpp"
+
+namespace clio::run {
+namespace {
+
+template <class Value, class Predicate>
+std::vector<std::string> names_where(const Coverage::ByName<Value>& all, Predicate holds) {
+  std::vector<std::string> names;
+  for (const auto& [name, value] : all) {
+    if (holds(value)) names.push_back(name);
+  }
+  return names;
+}
+
+/// "1,412".
+std::string with_commas(std::uint64_t number) {
+  std::string text = std::to_string(number);
+  for (std::size_t end = text.size(); end > 3; end -= 3) text.insert(end - 3, ",");
+  return text;
+}
+
+/// "1,412 crashes".
+std::string many(std::uint64_t count, std::string_view one, std::string_view several = {}) {
+  return with_commas(count) + " " + (count == 1 ? std::string(one) : several.empty() ? std::string(one) + "s" : std::string(several));
+}
+
+/// Rounds down, so 100 % means all.
+std::string percentage(const Coverage::Share& share) { return std::to_string(100 * share.answered / share.asked) + " %"; }
+
+std::string unusable_text(const Coverage& coverage) {
+  const auto& all = coverage.unusable_answers;
+  std::uint64_t count = 0;
+  for (const auto& [reason, times] : all) count += times;
+  const auto commonest = std::max_element(all.begin(), all.end(), [](const auto& a, const auto& b) { return a.second < b.second; });
+  return many(count, "answer") + " of clients could not be used" + (all.empty() ? "" : " (" + commonest->first + ")");
+}
+
+void add_shortfalls_of_operations(const Coverage& coverage, std::vector<Warning>& found) {
+  const Coverage::Share all = coverage.all_operations();
+  const auto never = names_where(coverage.operations, [](const Coverage::Share& share) { return share.answered == 0; });
+  if (all.answered * 2 < all.asked) {
+    found.push_back(
+        {"unanswered", "only " + percentage(all) + " of the operations were answered; if faults are the cause, try fewer or shorter ones"});
+  } else if (coverage.quiet_runs * 2 > coverage.runs) {
+    found.push_back({"unanswered", "no update succeeded in " + with_commas(coverage.quiet_runs) + " of " + many(coverage.runs, "run")});
+  }
+  if (!never.empty() && all.answered > 0) found.push_back({"kind-unanswered", "no " + listed(never, "or") + " ever succeeded"});
+  if (!coverage.unusable_answers.empty() && coverage.unusable_ok == 0) found.push_back({"unusable-answers", unusable_text(coverage)});
+}
+
+void add_shortfalls_of_nodes(const Coverage& coverage, bool compares_replicas, std::vector<Warning>& found) {
+  const auto silent =
+      names_where(coverage.nodes, [](const Coverage::OfNode& node) { return node.at_end.asked > 0 && node.at_end.answered == 0; });
+  if (!silent.empty() && coverage.all_operations().answered > 0) {
+    found.push_back({"silent-node", listed(silent) + " did not serve at the end of " + (coverage.runs == 1 ? "the run" : "any run") +
+                                        ": the last requests there failed or got no answer"});
+  }
+  const auto unread = names_where(coverage.nodes, [](const Coverage::OfNode& node) { return node.final_reads == 0; });
+  if (compares_replicas && !unread.empty() && unread.size() < coverage.nodes.size()) {
+    found.push_back({"few-final-readers",
+                     "no final read came from " + listed(unread, "or") + ", so eventual says nothing of that; let clients ask every node"});
+  }
+  const Coverage::Share& writes = coverage.write_after_faults;
+  if (writes.asked > 0 && writes.answered == 0)
+    found.push_back({"recovery-untested", "no update succeeded after the faults had healed, so nothing shows that the servers recover"});
+}
+
+void add_shortfalls_of_faults(const Coverage& coverage, std::vector<Warning>& found) {
+  if (const auto absent = names_where(coverage.faults, [](const FaultEffect& effect) { return effect.came == 0; }); !absent.empty()) {
+    const std::string length = milliseconds_text(coverage.exposed_us / static_cast<Time>(coverage.runs));
+    found.push_back({"no-fault-met", "no " + listed(absent, "or") + " came in the " + length +
+                                         (coverage.runs == 1 ? " that the run" : " that an average run") +
+                                         " was open to faults; raise ops, think or duration, or let faults come more often"});
+  }
+  auto idle = names_where(coverage.faults, [](const FaultEffect& effect) { return effect.came > 0 && effect.had_effect == 0; });
+  std::erase(idle, "disk");  // a server that syncs everything rightly loses nothing
+  if (!idle.empty()) {
+    found.push_back({"no-traffic", "no message was hit by " + listed(idle, "or") +
+                                       "; nodes must reach each other at {ports} or {peer_ports}, and runs must be long enough"});
+  }
+}
+
+std::string faults_line(const FaultEffects& faults) {
+  struct Words {
+    std::string_view kind, one, several;
+    bool by_amount = false;
+  };
+  static constexpr Words kWords[] = {{"crash", "crash", "crashes"},
+                                     {"slow", "slowdown"},
+                                     {"replace", "replaced disk"},
+                                     {"leave", "departure"},
+                                     {"clock", "clock jump"},
+                                     {"disk", "unsynced byte lost", "unsynced bytes lost", true},
+                                     {"loss", "lost message", "", true},
+                                     {"duplication", "duplicated message", "", true},
+                                     {"reordering", "reordered message", "", true}};
+  std::vector<std::string> events, amounts;
+  for (const auto& [kind, effect] : faults) {
+    const auto* known =
+        std::find_if(std::begin(kWords), std::end(kWords), [&, &name = kind](const Words& one) { return one.kind == name; });
+    const Words words = known == std::end(kWords) ? Words{kind, kind} : *known;
+    if (effect.had_effect > 0)
+      (words.by_amount ? amounts : events).push_back(many(words.by_amount ? effect.amount : effect.had_effect, words.one, words.several));
+  }
+  events.insert(events.end(), amounts.begin(), amounts.end());
+  return joined(events, ", ");
+}
+
+}  // namespace
+
+std::optional<Warning> why_untested(const Coverage& coverage, const Model& model) {
+  if (coverage.runs == 0) return std::nullopt;
+  if (coverage.unusable_ok > 0)
+    return Warning{"unusable-answers", unusable_text(coverage) + ", and a violation may hide in them; mend the server or its client"};
+  const Need* const need = coverage.gaps.first(&model);
+  if (need == nullptr) return std::nullopt;
+  Warning warning = warning_of(*need);
+  warning.text.insert(0, (need->concerns == nullptr ? "no model" : std::string(model.id)) +
+                             (need->concerns == nullptr ? " could" : " could not") + " have been violated: ");
+  return warning;
+}
+
+std::vector<Warning> shortfalls(const Coverage& coverage, std::span<const Model* const> keeps) {
+  std::vector<Warning> found;
+  if (coverage.runs == 0) return found;
+  const auto is_kept = [&](const Model& model) { return std::find(keeps.begin(), keeps.end(), &model) != keeps.end(); };
+  add_shortfalls_of_operations(coverage, found);
+  add_shortfalls_of_nodes(coverage, is_kept(kEventual) && !is_kept(kLinearizable), found);
+  add_shortfalls_of_faults(coverage, found);
+  return found;
+}
+
+std::vector<std::string> coverage_lines(const Coverage& coverage) {
+  const Coverage::Share all = coverage.all_operations();
+  if (all.asked == 0) return {};
+  const std::string faults = faults_line(coverage.faults);
+  std::vector<std::string> lines{faults.empty() ? "no fault that Clio made" : faults,
+                                 percentage(all) + " of " + many(all.asked, "operation") + " answered"};
+  const auto serves = [](const Coverage::OfNode& node) {
+    return std::any_of(node.operations.begin(), node.operations.end(), [](const auto& kind) { return kind.second.answered > 0; });
+  };
+  if (const std::size_t serving = names_where(coverage.nodes, serves).size(); coverage.nodes.size() > 1)
+    lines.back() +=
+        ", by " + (serving == coverage.nodes.size() ? "all " : with_commas(serving) + " of ") + many(coverage.nodes.size(), "node");
+  std::vector<std::string> at_end;
+  if (const Coverage::Share& keys = coverage.written_keys; keys.answered > 0)
+    at_end.push_back("a final read of " + with_commas(keys.answered) + " of " + many(keys.asked, "written key"));
+  if (const Coverage::Share& writes = coverage.write_after_faults; writes.asked > 0)
+    at_end.push_back("a successful write in " + with_commas(writes.answered) + " of " + many(writes.asked, "run"));
+  if (!at_end.empty()) lines.push_back("at the end, " + listed(at_end));
+  return lines;
+}
+
+}  // namespace clio::run

@@ -1,0 +1,21 @@
+#pragma once
+
+#include <optional>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "src/run/coverage.hpp"
+
+namespace clio::run {
+
+/// Why the runs could not have shown a violation of the model, and what to change. Nothing if they could, or if nothing is known of them.
+[[nodiscard]] std::optional<Warning> why_untested(const Coverage& coverage, const Model& model);
+
+/// Where the runs tested less than their configuration suggests. `keeps` are the models that they were held to.
+[[nodiscard]] std::vector<Warning> shortfalls(const Coverage& coverage, std::span<const Model* const> keeps = {});
+
+/// Up to three lines on what the runs have exercised: faults, operations, and recovery.
+[[nodiscard]] std::vector<std::string> coverage_lines(const Coverage& coverage);
+
+}  // namespace clio::run
