@@ -1,5 +1,7 @@
 // Some unknown transactions need never be tried: an enqueue, push or append whose value no answer shows. If it took effect, then at the far
-// end, or an unknown dequeue or pop took it away again, and both can be left out. Tested by tests/sequential/object_agreement_test.cpp.
+// end, or an unknown dequeue or pop took it away again, and both can be left out. That fails if the dequeue or pop is part of a longer
+// transaction, whose other operations may be needed. Tested by tests/sequential/object_agreement_test.cpp and
+// tests/oracle/long_runs_test.cpp.
 #include "checker/engines/order_units.hpp"
 
 #include <algorithm>
@@ -19,8 +21,10 @@ class ShownValues {
     if (!applies_) return;
     for (const KeyId key : keys) {
       for (const OpId op : relations.on_key(key)) {
+        const bool takes = history_.kind(op) == Kind::dequeue || history_.kind(op) == Kind::pop;
+        if (takes && relations.optional(op) && history_.length_of(history_.transaction(op)) > 1) applies_ = false;
         if (relations.optional(op)) continue;
-        if (history_.kind(op) == Kind::dequeue || history_.kind(op) == Kind::pop) add(key, history_.value(op));
+        if (takes) add(key, history_.value(op));
         if (history_.kind(op) != Kind::read) continue;
         const Value list = history_.value_at(history_.value(op));
         if (list.as_array() == nullptr) continue;

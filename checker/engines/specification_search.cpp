@@ -165,9 +165,10 @@ bool SpecificationSearch::known() {
   return !seen_.insert(state_);
 }
 
-/// Whether it could come now and is the first of those that are alike.
+/// Whether it could come now and is the first such one among those that are alike. One that could come stays so and precedes nothing, so
+/// any of them will do. One that has to wait, for its session or for real time, cannot stand in for the others.
 bool SpecificationSearch::worth_trying(const Optional& optional) const {
-  const auto open = [&](const Optional& o) { return !o.used && sessions_[o.session].next >= o.after; };
+  const auto open = [&](const Optional& o) { return !o.used && sessions_[o.session].next >= o.after && in_time(o.unit); };
   if (!open(optional)) return false;
   for (std::uint32_t other = optional.alike; other != kNone; other = optionals_[other].alike) {
     if (open(optionals_[other])) return false;
