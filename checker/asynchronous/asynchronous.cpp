@@ -52,6 +52,9 @@ std::string why_not_eventual(const History& history) {
   if (finals.reads.empty() && !finals.early.empty()) {
     return "no read is final: each marked one was called before an ok update of its key had returned";
   }
+  if (finals.reads.empty() && !finals.unread.empty()) {
+    return "the drain broke off before the queue was empty: repeat the marked dequeue until it finds nothing";
+  }
   if (finals.reads.empty() && first_operation(history, [&](OpId op) { return history.marked_final(op); }) != kNoOp) {
     return "none of the final reads was answered";
   }

@@ -58,6 +58,28 @@ void drop_partly_read(const History& history, const std::vector<OpId>& finals, s
   }
 }
 
+/// By key: whether the drain of a queue broke off. Its last dequeue failed or timed out, none found the queue empty, and some
+/// acknowledged element has not come out. That element may still be in the queue, so the drain's dequeues are no final reads.
+std::vector<bool> broken_drains(const History& history) {
+  std::vector<OpId> last(history.key_count(), kNoOp);
+  std::vector<bool> emptied(history.key_count()), broken(history.key_count());
+  std::map<std::pair<KeyId, ValueId>, std::int64_t> left;
+  for (std::size_t i = 0; i < history.size() && history.object() == Object::queue; ++i) {
+    const OpId op = id_at<OpId>(i);
+    const std::size_t key = index(history.key(op));
+    const bool ok = history.status(op) == Status::ok;
+    if (ok) left[{history.key(op), history.value(op)}] += history.kind(op) == Kind::enqueue ? 1 : -1;
+    if (!history.marked_final(op)) continue;
+    if (ok && history.value(op) == kNull) emptied[key] = true;
+    if (last[key] == kNoOp || !history.timed() || history.call(last[key]) <= history.call(op)) last[key] = op;
+  }
+  for (const auto& [element, count] : left) {
+    const std::size_t key = index(element.first);
+    if (count > 0 && !emptied[key] && last[key] != kNoOp && history.status(last[key]) != Status::ok) broken[key] = true;
+  }
+  return broken;
+}
+
 }  // namespace
 
 bool is_read(const History& history, OpId op) {
@@ -85,10 +107,11 @@ FinalReads final_reads(const History& history) {
   };
   FinalReads result;
   std::vector<bool> has_final(history.key_count());
+  const std::vector<bool> broken = broken_drains(history);
   for (const OpId read : marked) {
     if (const OpId update = blamed_for(read); update != kNoOp) {
       result.early.push_back({read, update});
-    } else {
+    } else if (!broken[index(history.key(read))]) {
       result.reads.push_back(read);
       has_final[index(history.key(read))] = true;
     }

@@ -8,7 +8,7 @@ mutant(NAME failed_cas_delays_final_reads FILE checker/history/final_reads.cpp
   FIND "(kind != Kind::cas || history.success(op))" REPLACE "true"
   CAUGHT_BY "${random}/Registers")
 mutant(NAME keys_need_no_final_read FILE checker/asynchronous/asynchronous.cpp
-  FIND "!finals.unread.empty()" REPLACE "false"
+  FIND "Answer::satisfied && !finals.unread.empty()" REPLACE "Answer::satisfied && false"
   CAUGHT_BY "${random}/Registers" FEW)
 mutant(NAME linearizable_queues_lose_nothing FILE checker/asynchronous/asynchronous.cpp
   FIND "history.object() != Object::queue" REPLACE "true"

@@ -81,6 +81,14 @@ TEST(EventualByDefinition, AsksADrainedQueueForEveryElementInAnyOrder) {
   EXPECT_EQ(eventual_of("queue", "P1: Q(q)1 E(q)1 Q(q)null:final"), "no");
 }
 
+TEST(EventualByDefinition, SaysNothingOfWhatIsLeftAfterADrainThatBrokeOff) {
+  EXPECT_EQ(eventual_of("queue", "P1: E(q)1 E(q)2 Q(q)1:final Q(q):final!"), "does not apply");
+  EXPECT_EQ(eventual_of("queue", "P1: E(q)1 E(q)2 E(q)3 Q(q)1:final Q(q):final?"), "does not apply");
+  EXPECT_EQ(eventual_of("queue", "P1: E(q)1 Q(q)1:final Q(q):final!"), "yes");
+  EXPECT_EQ(eventual_of("queue", "P1: E(q)1 E(q)2 Q(q):final! Q(q)1:final"), "no");
+  EXPECT_EQ(eventual_of("queue", "P1: E(q)1 Q(q)null:final Q(q):final!"), "no");
+}
+
 TEST(RegularByDefinition, JudgesEachReadAloneWithAllUpdates) {
   EXPECT_EQ(regular_of("register", "P1: W(x)1------------\nP2:     R(x)1 R(x)-"), "yes");
   EXPECT_EQ(regular_of("register", "P1: W(x)1 R(x)-"), "no");

@@ -183,12 +183,25 @@ bool object_has_reads(const History& h) {
 }  // namespace
 
 std::vector<OpId> final_by_definition(const History& h) {
+  const auto drain_broke_off = [&](KeyId key) {
+    const auto count = [&](Kind kind, ValueId value) {
+      const auto fits = [&](OpId op) { return h.key(op) == key && h.kind(op) == kind && h.value(op) == value; };
+      return operations_where(h, [&](OpId op) { return fits(op) && h.status(op) == Status::ok; }).size();
+    };
+    OpList drain = operations_where(h, [&](OpId op) { return h.key(op) == key && h.marked_final(op); });
+    if (h.timed()) std::stable_sort(drain.begin(), drain.end(), [&](OpId a, OpId b) { return h.call(a) < h.call(b); });
+    const auto found_empty = [&](OpId op) { return h.status(op) == Status::ok && h.value(op) == kNull; };
+    const auto missing = [&](OpId op) { return count(Kind::enqueue, h.value(op)) > count(Kind::dequeue, h.value(op)); };
+    return h.object() == Object::queue && h.status(drain.back()) != Status::ok && std::none_of(drain.begin(), drain.end(), found_empty) &&
+           !operations_where(h, missing).empty();
+  };
   return operations_where(h, [&](OpId read) {
     const auto comes_too_late = [&](OpId op) {
       if (!is_ok_write(h, op) || h.key(op) != h.key(read)) return false;
       return h.timed() ? !returns_before(h, op, read) : h.process(op) == h.process(read) && op > read;
     };
-    return h.marked_final(read) && h.status(read) == Status::ok && operations_where(h, comes_too_late).empty();
+    return h.marked_final(read) && h.status(read) == Status::ok && operations_where(h, comes_too_late).empty() &&
+           !drain_broke_off(h.key(read));
   });
 }
 
