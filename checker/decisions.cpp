@@ -25,11 +25,13 @@
 #include "checker/speculation.hpp"
 #include "checker/support/assert.hpp"
 #include "checker/validate/validate.hpp"
+#include "checker/views/process_views.hpp"
 
 namespace clio {
 namespace {
 
-constexpr std::size_t kSideBySideMax = 4'000'000;  // participants; larger histories get one model at a time, since each needs memory
+constexpr std::size_t kSideBySideMax = 4'000'000;      // participants; larger histories get one model at a time, since each needs memory
+constexpr std::size_t kUnaskedViewStepsMax = 250'000;  // processes times operations, for views that only serve validation
 
 /// How long a stage takes at most if it needs no search. Until then speculation would be in vain, as most models follow from others.
 std::chrono::nanoseconds delay_of_speculation(const BaseRelations& relations) {
@@ -226,7 +228,7 @@ class Decisions {
         const Stopwatch stopwatch(verdict);
         inference.derive_witness(*by.model, finding, model, follows);
       }
-      if (ordered && follows.witness.empty()) {
+      if (follows.answer == Answer::satisfied && follows.witness.empty()) {
         verdict.answer = Answer::satisfied;
         verdict.reason.clear();
         verdict.limit.reset();
@@ -279,7 +281,7 @@ class Decisions {
     const Stopwatch stopwatch(verdict);
     const Model& model = *verdict.model;
     if (finding.answer == Answer::satisfied) {
-      if (model.agreed_by == Agreement::everyone) validate(verdict, finding, limits);
+      validate(verdict, finding, limits);
     } else if (options_.explain) {
       if (model == kLinearizable && history_.object() == Object::register_ && !history_.transactional()) {
         finding.core = earliest_core(history_, std::move(finding.core), decide_by_schedule, limits);
@@ -288,7 +290,7 @@ class Decisions {
           explain(history_, model, finding.core, decide_by_schedule, limits, relations_.history(), finding.first_wrong, verdict.spent);
       finding.core = verdict.counterexample->operations;
     } else {
-      verdict.counterexample = Counterexample{.operations = finding.core, .degraded = "not explained and not validated, as was asked"};
+      verdict.counterexample = unexplained_core(history_, model, finding.core, limits);
     }
     verdict.answer = finding.answer;
     verdict.reason.clear();
@@ -304,6 +306,11 @@ class Decisions {
   /// Sets `unchecked` and `snapshots`. A wrong witness is our own bug.
   void validate(Verdict& verdict, const Finding& finding, const Limits& limits) const {
     if (relations_.participant_count() == 0) return;  // there is nothing to order
+    if (verdict.model->agreed_by != Agreement::everyone) {
+      const std::size_t steps_max = options_.witness ? kViewStepsMax : kUnaskedViewStepsMax;
+      verdict.unchecked = validate_by_views(relations_, *verdict.model, finding.sources, limits, steps_max);
+      return;
+    }
     Budget budget(limits);
     WitnessCheck check = check_witness(history_, *verdict.model, finding.witness, finding.sources, limits.jobs, &budget);
     if (!check.wrong.empty() && !finding.witness.empty()) assertion_failed("witness is valid: " + check.wrong, __FILE__, __LINE__);

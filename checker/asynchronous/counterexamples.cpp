@@ -117,7 +117,7 @@ class Explainer {
     } else if (many_additions && reads.size() == 1) {
       sum_only_ = true;
       result_ = {.operations = core, .degraded = "not minimal: a sum depends on all its additions"};
-      result_.validated = validate::confirm_impossible_sum(view_, reads[0]) == Confirmation::confirmed;
+      result_.validated = unless_refuted(validate::confirm_impossible_sum(view_, reads[0]), model) == Confirmation::confirmed;
       if (!result_.validated) {
         result_.degraded += "; not validated: too many operations to try every case";
         result_.unvalidated = Counterexample::Unvalidated::too_large;

@@ -27,8 +27,10 @@
 #include "checker/explain/words.hpp"
 #include "checker/explain/wrong_count.hpp"
 #include "checker/history/bare_part.hpp"
+#include "checker/history/parts.hpp"
 #include "checker/history/user_object.hpp"
 #include "checker/judged_as.hpp"
+#include "checker/support/assert.hpp"
 #include "checker/support/limit_reached.hpp"
 #include "checker/support/listed.hpp"
 #include "checker/validate/validate.hpp"
@@ -58,25 +60,21 @@ void leave_unvalidated(Counterexample& counterexample, Budget& budget) {
   }
 }
 
-void dispute(Counterexample& counterexample, const std::string& why) {
-  counterexample.disputed = true;
-  degrade(counterexample, why + " (a bug of Clio: please report it)");
-}
-
 void confirm(const History& history, const History& judged, const Model& model, Counterexample& counterexample, const Budget& budget) {
   const std::optional<std::chrono::nanoseconds> left = budget.time_left();
   Budget own(budget.limits(), left ? std::optional(std::max(*left, ExplainingTime::kStepMin)) : std::nullopt);
-  switch (validate_counterexample(history, model, counterexample.operations, kValidatingStepsMax, &own)) {
+  switch (unless_refuted(validate_counterexample(history, model, counterexample.operations, kValidatingStepsMax, &own), model)) {
     case Confirmation::confirmed: counterexample.validated = true; break;
     case Confirmation::confirmed_on_built_in:
       counterexample.unvalidated = Counterexample::Unvalidated::only_as_built_in;
       degrade(counterexample, "not validated on the script itself, only on the built-in " + std::string(name_of(judged.object())) + " that it was recognised as");
       break;
-    case Confirmation::refuted: dispute(counterexample, "the validator does not see a violation in these operations"); break;
+    case Confirmation::refuted:
     case Confirmation::too_large: leave_unvalidated(counterexample, own); break;
   }
   if (const std::string wrong = validate_cycle(history, model, counterexample); !wrong.empty()) {
-    dispute(counterexample, "no cycle: the validator found that " + wrong);
+    counterexample.disputed = true;
+    degrade(counterexample, "no cycle: the validator found that " + wrong + " (a bug of Clio: please report it)");
     counterexample.cycle.clear();
   }
 }
@@ -286,6 +284,21 @@ void tell_last_answer(const History& history, const Model& model, const Limits& 
 }
 
 }  // namespace
+
+Confirmation unless_refuted(Confirmation confirmation, const Model& model) {
+  if (confirmation != Confirmation::refuted) return confirmation;
+  assertion_failed("the validator accepts the counterexample of " + std::string(model.id), __FILE__, __LINE__);
+}
+
+Counterexample unexplained_core(const History& history, const Model& model, std::vector<OpId> core, const Limits& limits) {
+  constexpr std::uint64_t kStepsMax = 2'000;
+  if (core.size() <= kSmallHistoryMax) {  // on their own, because a check of the rest would pass over the whole history
+    const SubHistory part = bare_part(history, core);
+    Budget budget(limits);
+    unless_refuted(validate_counterexample(part.history, model, all_operations(part.history), kStepsMax, &budget), model);
+  }
+  return {.operations = std::move(core), .degraded = "not explained and not validated, as was asked"};
+}
 
 Counterexample explain(const History& history, const Model& model, std::span<const OpId> core, const Decide& decide, const Limits& limits, const History& judged,
                        OpId first_wrong, std::chrono::nanoseconds verdict_time) {

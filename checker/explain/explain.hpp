@@ -6,12 +6,19 @@
 #include "checker/engines/engine.hpp"
 #include "checker/history/history.hpp"
 #include "checker/limits.hpp"
+#include "checker/validate/validate.hpp"
 #include "checker/verdict.hpp"
 
 namespace clio {
 
 /// Decides one model; handed in so that explaining depends on no engine.
 using Decide = std::function<Finding(const History&, const Model&, Budget&)>;
+
+/// Ends the program with an internal error if the validator has refuted a counterexample: an engine is wrong, so there is no verdict.
+Confirmation unless_refuted(Confirmation confirmation, const Model& model);
+
+/// The counterexample of a caller that wants no explanation. The validator gets a short turn to refute it.
+[[nodiscard]] Counterexample unexplained_core(const History& history, const Model& model, std::vector<OpId> core, const Limits& limits);
 
 /// Shrinks a violating core to a minimal one (delta debugging over operations, closed under possible sources), finds the shortest cycle in it, names
 /// the anomaly, says it in a sentence ("A before B, because ...; but B before A, because ...: a contradiction"), and has it validated.

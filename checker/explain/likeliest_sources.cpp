@@ -71,7 +71,7 @@ bool may_have_matched(const BaseRelations& relations, OpId cas) {
   const History& history = relations.history();
   OpId last = kNoOp;
   for (const OpId op : relations.on_key(history.key(cas))) {
-    if (history.status(op) != Status::ok || is_failed_cas(history, op) || in_real_time_order(history, cas, op)) continue;
+    if (history.status(op) != Status::ok || is_failed_cas(history, op) || history.response(cas) < history.call(op)) continue;
     if (!in_real_time_order(history, op, cas)) {
       if (history.value(op) == history.expected(cas)) return true;
     } else if (last == kNoOp || history.response(last) < history.response(op)) {

@@ -10,14 +10,14 @@
 //   set: without an add, a value is absent more often, so only who saw the value could tell; without a remove, only who missed it, and nobody if
 //     no add of the value stays either;
 //   queue, stack: all operations with one value go together: what remains of the order is again first-in first-out (last-in first-out); an unknown dequeue that had taken one of
-//     them can be taken as having had no effect (not over transactions, where other operations may need its transaction's effect: then nothing goes). An unknown dequeue may go where
+//     them can be taken as having had no effect (not in a history with transactions, where other operations may need its transaction's effect: then nothing goes). An unknown dequeue may go where
 //     every value that stays was taken by somebody else: it took none of these;
 //   list: an append of a value that no read that stays contains stands behind all of these reads;
 //   text: a read depends only on the last write before it, whose value it begins with, and on the appends since, whose values it contains. (Rows of real time
 //     do without this rule.)
 //   mutex: an acquire goes with the next ok operation of its process if that is the release, and the other way round; the unknown operations of the process
 //     in between can then be taken as having had no effect. (Where ok operations of the process touch, real time does not order them: then they go together.)
-//     The unknown operations go only with all ok operations of their process. (Over transactions, where an unknown operation's effect is that of others too, all operations of the
+//     The unknown operations go only with all ok operations of their process. (In a history with transactions, where an unknown operation's effect is that of others too, all operations of the
 //     process on the key go together;)
 // and all operations of a key may go, since the objects of different keys are independent. Here too one operation that put a value in has to stay with
 // whoever found it, if there is one.
@@ -130,8 +130,7 @@ class ObjectPart {
       case Object::queue:
       case Object::stack: {
         const bool takes_unknown = history_.status(gone) == Status::unknown && (history_.kind(gone) == Kind::dequeue || history_.kind(gone) == Kind::pop);
-        const bool over_transactions = judged_over_transactions(model_, history_);
-        if (over_transactions && (unknown_take_stays_ || takes_unknown)) return true;
+        if (history_.transactional() && (unknown_take_stays_ || takes_unknown)) return true;
         return takes_unknown ? std::any_of(left_.begin(), left_.end(), [](const auto& of) { return of.second > 0; }) : values_.contains(value);
       }
       case Object::list: return found(observer, value);
@@ -153,7 +152,7 @@ class ObjectPart {
     std::vector<OpId> certain;
     std::copy_if(session.begin(), session.end(), std::back_inserter(certain), [&](OpId op) { return history_.status(op) == Status::ok; });
     const auto touch = [&](OpId a, OpId b) { return !certainly_before(a, b); };
-    if (judged_over_transactions(model_, history_)) return std::any_of(session.begin(), session.end(), [&](OpId op) { return kept_.contains(op); });
+    if (history_.transactional()) return std::any_of(session.begin(), session.end(), [&](OpId op) { return kept_.contains(op); });
     if (history_.status(gone) == Status::unknown || std::adjacent_find(certain.begin(), certain.end(), touch) != certain.end()) {
       return std::any_of(certain.begin(), certain.end(), [&](OpId op) { return kept_.contains(op); });
     }
@@ -261,6 +260,9 @@ bool Excluded::holds(OpId write, OpId reading) const {
 std::string not_closed(const History& history, const Model& model, std::span<const OpId> operations, Budget* budget) {
   const Object object = history.object();
   const bool versioned = judged_over_transactions(model, history) && (object == Object::set || object == Object::list);
+  // A serial order of plain operations is one of the object's specification, so the rules of this file will do, too.
+  const bool serial = !history.transactional() && model.sees == Visibility::arbitrated_before;
+  if (versioned && serial && object_not_closed(history, model, operations, budget).empty()) return {};
   return object == Object::register_ || versioned ? reads_not_closed(history, model, operations, budget) : object_not_closed(history, model, operations, budget);
 }
 

@@ -119,4 +119,30 @@ ProcessViews process_views(const BaseRelations& relations, const Verdict& verdic
   }
 }
 
+std::string validate_by_views(const BaseRelations& relations, const Model& model, std::span<const OpId> sources, const Limits& limits,
+                              std::size_t steps_max) {
+  const History& history = relations.history();
+  if (!has_ok_operation(history)) return {};
+  if (history.object() != Object::register_ || history.transactional()) return "only possible for registers without transactions";
+  const std::string too_large = steps_max < kViewStepsMax ? "too large; --witness tries longer" : "too large";
+  const std::size_t attempts_max = steps_max / history.size();
+  if (attempts_max < relations.session_count()) return too_large;
+  Budget budget(limits);
+  ProcessViews views{.model = &model};
+  views.witness.sources.assign(sources.begin(), sources.end());
+  try {
+    if (sources.empty()) {
+      causal::CertainSources certain = causal::certain_sources(causal::Candidates(relations, model));
+      if (certain.open != 0) return "the engine gave no sources";
+      views.witness.sources = causal::as_in_finding(std::move(certain.of));
+    }
+    views.witness.views = build_views(relations, model, views.witness, attempts_max, budget);
+  } catch (const LimitReached&) {
+    return budget.reason();
+  }
+  if (views.witness.views.empty()) return too_large;
+  validate_views(history, views, limits);
+  return views.unchecked;
+}
+
 }  // namespace clio

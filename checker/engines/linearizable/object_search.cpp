@@ -90,6 +90,25 @@ std::vector<OpId> core_by_time(const ObjectProblem& problem, const Timeline& tim
   return core;
 }
 
+/// Of a set or list. A core keeps one source of each element that its reads found, also if that came too late (validate/closed.cpp).
+std::vector<OpId> with_late_sources(const ObjectProblem& problem, std::vector<OpId> core) {
+  const History& history = problem.relations->history();
+  const auto puts = [&](OpId op) { return history.kind(op) == Kind::add || history.kind(op) == Kind::append; };
+  std::set<Value> lacking;
+  for (const OpId op : core) {
+    const Value value = history.value_at(history.value(op));
+    if (history.kind(op) == Kind::contains && history.success(op)) lacking.insert(value);
+    if (history.kind(op) == Kind::read && value.as_array() != nullptr) lacking.insert(value.as_array()->begin(), value.as_array()->end());
+  }
+  for (const OpId op : core) {
+    if (puts(op)) lacking.erase(history.value_at(history.value(op)));
+  }
+  for (const ObjectProblem::Item& item : problem.items) {
+    if (puts(item.op) && lacking.erase(history.value_at(history.value(item.op))) != 0) core.push_back(item.op);
+  }
+  return core;
+}
+
 std::vector<OpId> core_of(const ObjectProblem& problem, const Timeline& times, const SearchResult& result, Budget& budget) {
   std::vector<OpId> core;
   switch (problem.relations->history().object()) {
@@ -100,9 +119,9 @@ std::vector<OpId> core_of(const ObjectProblem& problem, const Timeline& times, c
       });
       break;
     case Object::counter:
+    case Object::text: core = core_by_time(problem, times, result); break;
     case Object::set:
-    case Object::text:
-    case Object::list: core = core_by_time(problem, times, result); break;
+    case Object::list: core = with_late_sources(problem, core_by_time(problem, times, result)); break;
     case Object::user:  // whatever it is asked may tell what came before
     case Object::register_:
     case Object::mutex: {
