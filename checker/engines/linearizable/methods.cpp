@@ -108,8 +108,8 @@ constexpr Method kMethods[] = {
 };
 // clang-format on
 
-KeyFinding first_answer(Object object, Question question) try {
-  for (const Method& method : kMethods) {
+KeyFinding first_answer(Object object, Question question, std::size_t skipped = 0) try {
+  for (const Method& method : std::span(kMethods).subspan(skipped)) {
     if (method.attempt == nullptr || !method.takes(object, question.path)) continue;
     Attempt finding = method.attempt(question);
     if (!finding) continue;
@@ -133,8 +133,8 @@ bool goes_to_zones(const BaseRelations& relations, KeyId key, Path path) {
   return kMethods[0].takes(relations.history().object(), path) && zones_apply(relations, key);
 }
 
-KeyFinding decide_key(const BaseRelations& relations, KeyId key, Budget& budget, Path path) {
-  return first_answer(relations.history().object(), Question(relations, key, budget, path));
+KeyFinding decide_key(const BaseRelations& relations, KeyId key, Budget& budget, Path path, std::size_t skipped) {
+  return first_answer(relations.history().object(), Question(relations, key, budget, path), skipped);
 }
 
 KeyFinding decide_register(const RegisterProblem& problem, Budget& budget, Path path) {

@@ -17,8 +17,8 @@ namespace clio::linearizable {
 
 /// Whether the first method, zones, takes the key. The caller hands all such keys to zones() at once.
 [[nodiscard]] bool goes_to_zones(const BaseRelations& relations, KeyId key, Path path);
-/// Decides any other key. The finding names the methods that decided.
-[[nodiscard]] KeyFinding decide_key(const BaseRelations& relations, KeyId key, Budget& budget, Path path);
+/// Decides any other key. The finding names the methods that decided. Tests skip the first `skipped` methods to reach the later ones.
+[[nodiscard]] KeyFinding decide_key(const BaseRelations& relations, KeyId key, Budget& budget, Path path, std::size_t skipped = 0);
 /// The same for a register that another object was reduced to.
 [[nodiscard]] KeyFinding decide_register(const RegisterProblem& problem, Budget& budget, Path path);
 
