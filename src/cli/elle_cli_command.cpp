@@ -294,7 +294,20 @@ class ElleCliCommand final : public Command {
     return judged;
   }
 
+  /// Models without sessions get a history of their own. The evidence is that of the worse answer.
   [[nodiscard]] Judged judge_history(const std::string& file, History history, const ElleChecker& checker) const {
+    std::vector<ElleModel> models = models_for(history), sessionless = models;
+    std::erase_if(models, [](const ElleModel& model) { return !model.sessions; });
+    std::erase_if(sessionless, [](const ElleModel& model) { return model.sessions; });
+    if (sessionless.empty()) return judge_models(file, std::move(history), checker, models);
+    Judged judged = judge_models(file, without_sessions(history), checker, sessionless);
+    if (models.empty() || judged.answer == Answer::violated || !judged.judgement.judged()) return judged;
+    Judged other = judge_models(file, std::move(history), checker, models);
+    return other.answer == Answer::satisfied ? std::move(judged) : std::move(other);
+  }
+
+  [[nodiscard]] Judged judge_models(const std::string& file, History history, const ElleChecker& checker,
+                                    const std::vector<ElleModel>& models) const {
     Judged judged;
     if (history.object() != checker.object && !reads_nothing(history)) {
       judged.judgement.path = file;
@@ -304,7 +317,6 @@ class ElleCliCommand final : public Command {
       return judged;
     }
     Question question;
-    const std::vector<ElleModel> models = models_for(history);
     question.models = checker.of_elle ? rows_of(models) : std::vector{&kLinearizable};
     question.options.limits = limits_.limits();
     question.options.explain = question.options.keep_witnesses = verbose_ || !directory_.empty();
@@ -347,6 +359,7 @@ class ElleCliCommand final : public Command {
 
   static Answer answer_for(const ElleModel& model, const Judgement& judgement, const ElleDependencies& dependencies) {
     const Answer answer = answer_by_rows(model, judgement.verdicts);
+    if (answer == Answer::unknown && forbids_lost_updates(model) && has_lost_update(judgement.history())) return Answer::violated;
     return answer == Answer::satisfied && !dependencies.exist_in(*model.holds_with) ? Answer::unknown : answer;
   }
 

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "checker/explain/describe.hpp"
+#include "checker/history/parts.hpp"
 
 namespace clio {
 namespace {
@@ -258,6 +259,36 @@ History write_orders_alone(const History& history) {
   for (std::size_t i = 0; i < reads.size(); ++i) writes.push_back(id_at<OpId>(history.size() + i));
   const std::string note = "they show the order of the transactions in the longest read of each list, and the other reads are left out";
   return sub_history(with_implied(history, reads, {.kind = Kind::read}, note), writes).history;
+}
+
+History without_sessions(const History& history) {
+  Header header = history.header();
+  header.notes.emplace_back("each transaction has a process of its own here, because the model keeps no session order");
+  std::size_t op = 0;
+  return retold(history, all_operations(history), std::move(header),
+                [&](Operation& row, HistoryBuilder& builder) {
+                  row.process = builder.process(Value("T" + std::to_string(index(history.transaction(id_at<OpId>(op++))))));
+                  row.value = builder.value(history.value_at(row.value));
+                  row.expected = builder.value(history.value_at(row.expected));
+                })
+      .history;
+}
+
+bool has_lost_update(const History& history) {
+  std::unordered_map<std::uint64_t, std::size_t> sources, updaters;  // by key and value
+  for (std::size_t key = 0; key < history.key_count(); ++key) ++sources[packed(id_at<KeyId>(key), history.initial(id_at<KeyId>(key)))];
+  for (const OpId op : possible_writes(history)) ++sources[packed(history.key(op), history.value(op))];
+  std::unordered_map<std::size_t, OpId> first_read;  // by key, in the current transaction; kNoOp once that has written the key
+  for (std::size_t i = 0; i < history.size(); ++i) {
+    const OpId op = id_at<OpId>(i);
+    if (op == history.first_of(history.transaction(op))) first_read.clear();
+    if (history.status(op) != Status::ok || history.kind(op) == Kind::cas) continue;
+    OpId& read = first_read.try_emplace(index(history.key(op)), writes_data(history.kind(op)) ? kNoOp : op).first->second;
+    if (!writes_data(history.kind(op)) || read == kNoOp) continue;
+    const std::uint64_t version = packed(history.key(op), history.value(std::exchange(read, kNoOp)));
+    if (++updaters[version] > 1 && (history.object() == Object::list || sources[version] <= 1)) return true;
+  }
+  return false;
 }
 
 History mutex_as_register(const History& mutexes) {

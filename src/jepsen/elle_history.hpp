@@ -27,6 +27,13 @@ namespace clio {
 /// Whether a value is appended twice to one list by transactions that did not fail. Then reads do not show who appended it.
 [[nodiscard]] bool appends_twice(const History& history);
 
+/// The same history with a process of its own for each transaction.
+[[nodiscard]] History without_sessions(const History& history);
+
+/// Whether two ok transactions read the same version of a key and then both write the key (lost-update-cases in elle.txn). A value of a
+/// register that was written twice does not count, because it may be two versions.
+[[nodiscard]] bool has_lost_update(const History& history);
+
 /// Knossos's mutex as a register: whoever holds it, anybody may release it. Acquiring is a compare-and-set from free to held, releasing the
 /// opposite. All locks are one. Precondition: a history of mutexes.
 [[nodiscard]] History mutex_as_register(const History& mutexes);

@@ -53,7 +53,19 @@ constexpr ElleModel kMeantByElle[] = {
     {"PL-1", &kReadUncommitted, &kReadUncommitted},
     {"forward-consistent-view", &kAdyaSnapshotIsolation, &kAdyaReadCommitted},
     {"PL-FCV", &kAdyaSnapshotIsolation, &kAdyaReadCommitted},
+    // Cerone, Bernardi and Gotsman (2015) have no sessions, and Elle adds none.
+    {"read-atomic", &kReadAtomic, &kReadAtomic, false},
+    {"causal-cerone", &kCausalConvergent, &kCausalConvergent, false},
+    {"prefix", &kPrefix, &kPrefix, false},
+    {"update-atomic", &kAdyaSnapshotIsolation, &kReadAtomic, false},
 };
+
+/// Cursor stability, update atomicity, and what implies them (direct-proscribed-anomalies in elle.consistency-model).
+constexpr std::string_view kWithoutLostUpdates[] = {"cursor-stability",        "PL-CS",
+                                                    "consistent-view",         "PL-2+",
+                                                    "forward-consistent-view", "PL-FCV",
+                                                    "update-serializable",     "PL-3U",
+                                                    "update-atomic",           "parallel-snapshot-isolation"};
 
 }  // namespace
 
@@ -61,6 +73,10 @@ bool implies_for_elle(const Model& stronger, const Model& weaker) {
   if (stronger == weaker) return true;
   return implies(stronger == kStrongSnapshotIsolation ? kSnapshotIsolation : stronger,
                  weaker == kStrongSnapshotIsolation ? kStrictSerializable : weaker);
+}
+
+bool forbids_lost_updates(const ElleModel& model) {
+  return std::find(std::begin(kWithoutLostUpdates), std::end(kWithoutLostUpdates), model.name) != std::end(kWithoutLostUpdates);
 }
 
 std::vector<ElleModel> elle_models() {

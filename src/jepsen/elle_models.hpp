@@ -23,7 +23,11 @@ struct ElleModel {
   std::string_view name;
   const Model* holds_with;
   const Model* violated_with;
+  bool sessions = true;  ///< false: the rows keep session order and this model does not, so they judge without_sessions()
 };
+
+/// Whether Elle forbids lost updates under this model, although `violated_with` allows them.
+[[nodiscard]] bool forbids_lost_updates(const ElleModel& model);
 
 /// All names. If a name has two meanings, the first is Elle's.
 [[nodiscard]] std::vector<ElleModel> elle_models();

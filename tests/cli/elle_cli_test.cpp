@@ -55,6 +55,9 @@ const std::string kOwnAppendMissed = kAppended + txn(0, "[[:r :x nil]]", "[[:r :
 std::string txn(int process, const std::string& answered) { return txn(process, answered, answered); }
 const std::string kSeededLostUpdate = txn(0, "[[:r :x 100] [:w :x 1]]") + txn(1, "[[:r :x 100] [:w :x 2]]") + txn(2, "[[:r :x 2]]");
 const std::string kWritten = txn(8, "[[:w :z 1]]") + txn(9, "[[:r :z 1]]");
+const std::string kFractured = txn(5, "[[:w :a 1] [:w :b 1]]") + txn(6, "[[:r :b nil] [:r :a 1]]");
+const std::string kForked =
+    txn(0, "[[:w :x 1]]") + txn(1, "[[:w :y 1]]") + txn(2, "[[:r :x 1] [:r :y nil]]") + txn(3, "[[:r :x nil] [:r :y 1]]");
 const std::string kLocked = done(0, ":acquire", "nil", "nil");
 
 const std::vector<ElleCliCase> kElleCliCases{
@@ -82,7 +85,22 @@ const std::vector<ElleCliCase> kElleCliCases{
      0},
     {"LostUpdateOnASeededRow", {"-m", "rw-register", "-c", "snapshot-isolation"}, kSeededLostUpdate, "false", 1},
     {"LostUpdateOnASeededRowIsNotSerializable", {"-m", "rw-register", "-c", "serializable"}, kSeededLostUpdate, "false", 1},
-    {"CursorStabilityForbidsItToo", {"-m", "rw-register", "-c", "cursor-stability"}, kSeededLostUpdate, "unknown", 3},
+    {"CursorStabilityForbidsItToo", {"-m", "rw-register", "-c", "cursor-stability"}, kSeededLostUpdate, "false", 1},
+    {"CursorStabilityForbidsTwoAppendsToWhatBothRead",
+     {"-m", "list-append", "-c", "cursor-stability", "-a", "lost-update"},
+     txn(0, "[[:r :x []] [:append :x 1]]") + txn(1, "[[:r :x []] [:append :x 2]]"),
+     "false",
+     1},
+    {"AValueThatWasWrittenTwiceShowsNoLostUpdate",
+     {"-m", "rw-register", "-c", "cursor-stability"},
+     txn(0, "[[:w :x 1]]") + txn(1, "[[:r :x 1] [:w :x 2]]") + txn(0, "[[:w :x 1]]") + txn(1, "[[:r :x 1] [:w :x 3]]") + kFractured,
+     "unknown",
+     3},
+    {"ReadAtomicForbidsFracturedReads", {"-m", "rw-register", "-c", "read-atomic"}, kFractured, "false", 1},
+    {"CeronesModelsKeepNoSessions", {"-m", "list-append", "-c", "read-atomic,causal-cerone,prefix"}, kOwnAppendMissed, "true", 0},
+    {"OthersBesideThemDo", {"-m", "list-append", "-c", "prefix,strong-session-serializable"}, kOwnAppendMissed, "false", 1},
+    {"CausalCeroneAllowsALongFork", {"-m", "rw-register", "-c", "causal-cerone"}, kForked, "true", 0},
+    {"PrefixForbidsIt", {"-m", "rw-register", "-c", "prefix"}, kForked, "false", 1},
     {"ReadCommittedAllowsIt", {"-m", "rw-register", "-c", "read-committed"}, kSeededLostUpdate, "true", 0},
     {"SeededRowsThatAreUpdatedInTurn",
      {"-m", "rw-register"},
