@@ -18,6 +18,8 @@
 #include "adapters/input/input_text.hpp"
 #include "adapters/input/other_files.hpp"
 #include "adapters/session_files.hpp"
+#include "adapters/table/skipped_lines.hpp"
+#include "adapters/text/plain_text.hpp"
 
 namespace clio {
 namespace {
@@ -171,6 +173,30 @@ class Sorter {
 };
 
 }  // namespace
+
+std::optional<InputError> may_hold_operations(const std::string& file) {
+  for (const std::string_view ending : {".md", ".html", ".xml", ".svg", ".png", ".pdf", ".dot", ".lua", ".sh", ".py"}) {
+    if (file.ends_with(ending)) return std::nullopt;
+  }
+  const Result<InputText, InputError> input = InputText::file(file);
+  if (!input) return input.error();
+  const std::string_view beginning = input->text().substr(0, kBeginningBytes);
+  if (is_report(beginning) || is_finding(beginning)) return std::nullopt;
+  const names::Names known({});
+  const auto telling = [&](std::string_view word) {
+    return word.find_first_of("0123456789") != std::string_view::npos || known.operation(word);
+  };
+  std::size_t number = 0;
+  for (const std::string_view line : lines_of(input->text())) {
+    ++number;
+    const std::vector<std::string_view> words = table::words_in_line(line);
+    if (std::count_if(words.begin(), words.end(), telling) < 2) continue;
+    return InputError{number, "found " + table::shown(line) +
+                                  " in a file of no known format; expected a history, since --join judges all files together. If this "
+                                  "file holds no operations, name the others instead of their folder"};
+  }
+  return std::nullopt;
+}
 
 Result<FolderContents, InputError> contents_at(const std::string& path, const Format* format) {
   if (path == "-" || !is_folder(path)) {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -20,5 +21,9 @@ struct FolderContents {
 /// something else: what Clio, a checker or a server wrote. Of a run of Jepsen's it is the best of the texts that tell its events. Where a
 /// format is given the histories are those of histories_at(). Cost: the beginning of every file.
 [[nodiscard]] Result<FolderContents, InputError> contents_at(const std::string& path, const Format* format = nullptr);
+
+/// For --join: the refusal of a file that is no history but may hold operations in some unknown format. Only Clio's reports, documents,
+/// pictures, and texts whose lines have at most one number or word for an operation certainly hold none.
+[[nodiscard]] std::optional<InputError> may_hold_operations(const std::string& file);
 
 }  // namespace clio

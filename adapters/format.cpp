@@ -34,6 +34,7 @@
 #include "adapters/objects/shipped.hpp"
 #include "adapters/session_files.hpp"
 #include "adapters/text/encoding.hpp"
+#include "adapters/text/plain_text.hpp"
 
 namespace clio {
 namespace {
@@ -200,6 +201,23 @@ bool was_wrong_guess(const Format& format, std::string_view text, const InputErr
   return (is_binary_data(text) && !begins_as_utf8(beginning.substr(0, beginning.find('\0')))) || (format.id == "csv" && is_printed_objects(text));
 }
 
+/// The first line of prose, if the text is a document that shows operations as samples; otherwise 0. A document has sentences or headings
+/// at the margin, and sets its samples off by a fence or an indent, or has more sentences than operations.
+std::size_t line_of_prose(std::string_view text, const History& history) {
+  std::size_t number = 0, first = 0, sentences = 0;
+  bool set_off = false;
+  for (const std::string_view line : lines_of(text.substr(0, std::size_t{1} << 16))) {
+    ++number;
+    set_off = set_off || line.starts_with("```") || (number == history.line(OpId{}) && (line.starts_with("  ") || line.starts_with('\t')));
+    const bool capital = line.size() > 2 && line[0] >= 'A' && line[0] <= 'Z' && (line[1] >= 'a' || line[1] == ' ');
+    const std::string_view words = trimmed(line);
+    const bool sentence = capital && std::count(line.begin(), line.end(), ' ') >= 3 && !words.ends_with("..") && (words.ends_with('.') || words.ends_with(':'));
+    sentences += sentence ? 1 : 0;
+    if (first == 0 && (sentence || line.starts_with("# ") || line.starts_with("## "))) first = number;
+  }
+  return set_off || sentences > history.size() ? first : 0;
+}
+
 Unexpected<std::vector<InputError>> unknown_format(std::string_view text, const std::string& path) {
   return Unexpected(std::vector<InputError>{{0, about_unrecognised(text, path), InputError::Kind::unknown_format}});
 }
@@ -243,6 +261,11 @@ Result<Loaded, std::vector<InputError>> load_input(const std::string& path, Resu
     history = format->read(text, with_owner);
   }
   if (!history && !given && options.columns.empty() && was_wrong_guess(*format, text, history.error().front())) return unknown_format(text, path);
+  const bool skips_lines = format->id == "json" || format->id == "jepsen-log";
+  if (const std::size_t line = history && !history->empty() && !given && skips_lines ? line_of_prose(text, *history) : 0; line != 0) {
+    const std::string message = "found a text with samples of operations, as in a manual; expected a history. If this is a log, add --format ";
+    return Unexpected(std::vector<InputError>{{line, message + std::string(format->id)}});
+  }
   if (history) history = with_asked_durations(*std::move(history), format, options);
   if (!history) return Unexpected(naming_the_encoding(std::move(history).error(), path));
   if (options.wanted_key) return Loaded{only_wanted(*std::move(history), options), format, std::move(read_as)};

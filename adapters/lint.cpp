@@ -149,10 +149,7 @@ void Linter::look_for_similar_names() {
 }
 
 void Linter::look_at_failed_writes() {
-  OpsByValue failed;
-  for_each_operation([&](OpId op) {
-    if (history_.status(op) == Status::fail && puts_in(history_.kind(op))) failed.add({history_.key(op), history_.value(op)}, op);
-  });
+  const FailedPuts failed(history_);
   if (failed.empty()) return;
   OpsByValue put;
   if (!is_register()) {
@@ -163,7 +160,7 @@ void Linter::look_at_failed_writes() {
   Tally tally;
   OpId first_write{};
   const auto look = [&](OpId op, ValueId value) {
-    const OpId write = failed.find({history_.key(op), value});
+    const OpId write = failed.seen_by(op, value);
     if (write != kNoOp && tally.add(op)) first_write = write;
   };
   if (is_register()) {
@@ -375,7 +372,7 @@ void Linter::look_at_final_reads() {
                ", before " + op_text(update) + "): eventual takes such a read for an ordinary one; stop the updates before the final reads",
            subject + " marked final too early; stop the updates before the final reads");
   }
-  if (finals.reads.empty() && finals.early.empty() && !history_.transactional() && has_final_marks(history_)) {
+  if (finals.reads.empty() && finals.early.empty() && finals.unread.empty() && !history_.transactional() && has_final_marks(history_)) {
     report("no-final-read", {std::nullopt, 1}, "every read that is marked final failed or timed out, so eventual does not apply; repeat final reads until they are answered",
            "no final read was answered, so eventual does not apply");
   }

@@ -1,10 +1,13 @@
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
+#include "checker/explain/small.hpp"
 #include "checker/history/history.hpp"
 #include "checker/objects/intern_table.hpp"
 
@@ -68,6 +71,29 @@ class OpsByValue {
   return kind == Kind::write || kind == Kind::cas || kind == Kind::add || kind == Kind::enqueue || kind == Kind::push ||
          kind == Kind::append;
 }
+
+/// The failed operations that put a value in: of each key and value the one that was called first.
+class FailedPuts {
+ public:
+  explicit FailedPuts(const History& history) : history_(history) {
+    std::vector<OpId> failed;
+    for (std::size_t i = 0; i < history.size(); ++i) {
+      if (history.status(id_at<OpId>(i)) == Status::fail && puts_in(history.kind(id_at<OpId>(i)))) failed.push_back(id_at<OpId>(i));
+    }
+    if (history.timed()) std::stable_sort(failed.begin(), failed.end(), [&](OpId a, OpId b) { return history.call(a) < history.call(b); });
+    for (const OpId op : failed) first_.add({history.key(op), history.value(op)}, op);
+  }
+  [[nodiscard]] bool empty() const { return first_.empty(); }
+  /// The one whose value the read may have seen, or kNoOp. A read cannot have seen what was called after it had returned.
+  [[nodiscard]] OpId seen_by(OpId read, ValueId value) const {
+    const OpId put = first_.find({history_.key(read), value});
+    return put == kNoOp || in_real_time_order(history_, read, put) || in_session_order(history_, read, put) ? kNoOp : put;
+  }
+
+ private:
+  const History& history_;
+  OpsByValue first_;
+};
 
 /// Calls visit(op, value) for every value that an ok operation took out of an object that is not a register, or found in it.
 template <class Visit>

@@ -111,9 +111,7 @@ class Detective {
     }
     if (unwritten.empty() && early.empty()) return;
     note_puts();
-    std::erase_if(unwritten, [&](OpId op) {
-      return failed_.contains({history_.key(op), history_.kind(op) == Kind::cas ? history_.expected(op) : history_.value(op)});
-    });
+    std::erase_if(unwritten, [&](OpId op) { return failed_->seen_by(op, observed_value(history_, op)) != kNoOp; });
     Tally tally;
     for (const OpId op : unwritten) tally.add(op);
     report_unwritten(tally);
@@ -186,7 +184,7 @@ class Detective {
     for_each_taken(history_, [&](OpId op, const Value& value) {
       ValueId id = kNull;
       const bool known = history_.values().find(value, id);
-      if (known && (put_.contains({history_.key(op), id}) || failed_.contains({history_.key(op), id}))) {
+      if (known && (put_.contains({history_.key(op), id}) || failed_->seen_by(op, id) != kNoOp)) {
         known_in = op;
         return;
       }
@@ -235,16 +233,12 @@ class Detective {
   // ---- what was put where
 
   void note_puts() {
+    failed_.emplace(history_);
     for (std::size_t i = 0; i < history_.size(); ++i) {
       const OpId op = id_at<OpId>(i);
       if (!puts_in(history_.kind(op)) || (history_.kind(op) == Kind::cas && !history_.success(op) && history_.status(op) == Status::ok))
         continue;
-      const KeyValue what{history_.key(op), history_.value(op)};
-      if (history_.status(op) == Status::fail) {
-        failed_.add(what, op);
-      } else {
-        put_.add(what, op);
-      }
+      if (history_.status(op) != Status::fail) put_.add({history_.key(op), history_.value(op)}, op);
     }
   }
   /// Of each value a key that it was put into.
@@ -352,7 +346,8 @@ class Detective {
   const History& history_;
   std::unordered_map<std::uint32_t, Time> begun_;                // by cell of several writers: when the first was called
   std::unordered_map<std::uint32_t, FirstWrites> first_writes_;  // by key
-  OpsByValue put_, failed_;
+  OpsByValue put_;
+  std::optional<FailedPuts> failed_;
   std::unordered_map<std::uint32_t, Place> places_;  // by value: a key that it was put into
   Tally converted_, elsewhere_;
   std::string conversion_, other_key_;

@@ -153,7 +153,20 @@ std::string TableReader::read_outcome(Operation& row) {
     by_text = by_text || !columns_[column].levels;
     if (std::string wrong = read_error(row, column); !wrong.empty()) return wrong;
   }
-  return told || row.status != Status::ok ? std::string() : read_message(row);
+  if (row.status != Status::ok) return {};
+  if (std::string wrong = row.kind == Kind::cas ? look_for_success() : ""; !wrong.empty()) return wrong;
+  return told ? std::string() : read_message(row);
+}
+
+/// A compare-and-set counts as successful unless a column says otherwise, so one that Clio does not know must not say false.
+std::string TableReader::look_for_success() const {
+  for (const std::size_t column : unknown_) {
+    if (columns_.has(Field::success) || column >= cells_.size() || names::plain_word(cells_[column].text) != "false") continue;
+    return "found " + shown(cells_[column].text) + " beside a cas in the column " + shown(columns_[column].name) +
+           ", which Clio does not know. If it says whether the cas succeeded, type: " + type("success", columns_[column].name) +
+           " ; if it does not matter: " + type("ignore", columns_[column].name);
+  }
+  return {};
 }
 
 /// A cell in a column of errors or of a log's levels.

@@ -33,6 +33,11 @@ std::string TableReader::read_row() {
   ++position_;
   if (says_nothing()) {
     if (rows_left_out_++ == 0) first_left_out_ = source_.line();
+    std::string text;
+    for (std::size_t c = 0; c < cells_.size(); ++c) {
+      if (!cells_[c].text.empty()) text += columns_[c].name + "=" + std::string(cells_[c].text) + " ";
+    }
+    skipped_.add(source_.line(), text);
     return {};
   }
   if (std::string wrong = see_names(); !wrong.empty()) return wrong;

@@ -58,8 +58,14 @@ HistoryOrErrors TableReader::read() {
 }
 
 HistoryOrErrors TableReader::finish() {
-  if (errors_.empty()) return std::move(builder_).build(options_.errors_max);
-  return Unexpected(std::move(errors_));
+  if (!errors_.empty()) return Unexpected(std::move(errors_));
+  HistoryOrErrors history = std::move(builder_).build(options_.errors_max);
+  if (!history) return history;
+  for (const auto& [line, text] : source_.skipped) skipped_.add(line, text);
+  std::optional<InputError> doubt = skipped_.refusal(*history);
+  if (!doubt) doubt = spellings_.similar_names(*history);
+  if (doubt) return Unexpected(std::vector<InputError>{*std::move(doubt)});
+  return history;
 }
 
 std::string TableReader::prepare() {
@@ -133,8 +139,8 @@ void TableReader::group_spellings() {
   add(Group::processes, Field::process);
   add(Group::values, Field::result);
   for (const auto& [name, column] : members_) spellings_.add(Group::values, column);
-  if (calls_) return;
   add(Group::keys, Field::key);
+  if (calls_) return;
   add(Group::values, Field::value);
   add(Group::values, Field::expected);
 }

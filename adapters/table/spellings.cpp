@@ -45,6 +45,13 @@ std::optional<std::string> without_quotes(const Cell& cell, bool name) {
   return text && !text->empty() && read(*text) == value ? std::optional(*text) : std::nullopt;
 }
 
+/// The integer that a text of digits spells, also with leading zeros or in quotes.
+std::optional<std::string> integer_spelled(std::string_view text) {
+  if (text.size() > 2 && text.front() == '"' && text.back() == '"') text = text.substr(1, text.size() - 2);
+  std::int64_t integer = 0;
+  return !text.empty() && is_integer(text, integer) ? std::optional(std::to_string(integer)) : std::nullopt;
+}
+
 /// The usual spelling of what a bare cell may stand for, if the cell has another.
 std::optional<std::string> usual_spelling(const Cell& cell, Spellings::Group group) {
   const bool name = group != Spellings::Group::values;  // a name is an integer or a string
@@ -81,6 +88,7 @@ void Spellings::apply(std::vector<Cell>& cells) {
     if (decided.column >= cells.size()) continue;
     Cell& cell = cells[decided.column];
     std::optional<std::string> usual = usual_spelling(cell, decided.group);
+    if (!usual && !decided.exact && decided.group != Group::values) usual = integer_spelled(cell.text);
     if (!usual) continue;
     if (!decided.exact) {
       decided.text = *std::move(usual);
@@ -99,6 +107,28 @@ std::string Spellings::typed_for(Group group, const std::string& word) const {
     if (!names_.spelling_of(columns_[column].name)) mapping.emplace_back(word, columns_[column].name);
   }
   return command(options_, mapping);
+}
+
+std::optional<InputError> Spellings::similar_names(const History& history) const {
+  for (const Group group : {Group::keys, Group::processes}) {
+    const std::vector<std::size_t>& columns = groups_[static_cast<std::size_t>(group)].columns;
+    if (columns.empty() || names_.spelling_of(columns_[columns.front()].name)) continue;
+    const bool keys = group == Group::keys;
+    const auto name = [&](std::size_t i) { return keys ? history.key_name(id_at<KeyId>(i)) : history.process_name(id_at<ProcessId>(i)); };
+    std::unordered_map<std::string, std::size_t> first;
+    for (std::size_t i = 0; i < (keys ? history.key_count() : history.process_count()); ++i) {
+      const std::optional<std::string> integer = integer_spelled(name(i).to_json());
+      const std::size_t other = integer ? first.try_emplace(*integer, i).first->second : i;
+      if (other == i) continue;
+      std::size_t op = 0;
+      while (op + 1 < history.size() && (keys ? index(history.key(id_at<OpId>(op))) : index(history.process(id_at<OpId>(op)))) != i) ++op;
+      return InputError{history.line(id_at<OpId>(op)), "found " + name(i).to_json() + " and " + name(other).to_json() + " in the column " +
+                                                           shown(columns_[columns.front()].name) +
+                                                           "; expected one spelling. If they differ, type: " + typed_for(group, "exact") +
+                                                           " ; if they are the same: " + typed_for(group, "loose")};
+    }
+  }
+  return std::nullopt;
 }
 
 std::string Spellings::compare(Group group, std::size_t column, const Cell& cell, std::size_t line, Use use) {

@@ -34,6 +34,8 @@ class Spellings {
     const bool plain = !groups_[static_cast<std::size_t>(group)].compared && !is_blank(cell);
     return plain || cell.type != Cell::Type::bare ? std::string() : compare(group, column, cell, line, use);
   }
+  /// Refuses two keys or two processes that spell one integer, such as 1, "1" and 01. A violation between them would go unnoticed.
+  [[nodiscard]] std::optional<InputError> similar_names(const History& history) const;
 
  private:
   struct Seen {

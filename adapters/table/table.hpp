@@ -53,6 +53,9 @@ class Source {
   [[nodiscard]] virtual std::size_t names_line() const { return 0; }
   /// What is wrong with the row read last, or an empty string. Behind a fault that is final, next() answers false.
   [[nodiscard]] virtual const std::string& fault() const = 0;
+
+  /// The lines of the file that are no rows, with their numbers. The reader refuses one that may be an operation.
+  std::vector<std::pair<std::size_t, std::string_view>> skipped;
 };
 
 /// Reads a history from rows: each an operation, or an event of one (its call, its answer). What the columns mean follows from the mapping,

@@ -15,6 +15,7 @@
 #include "adapters/objects/call_rows.hpp"
 #include "adapters/table/cells.hpp"
 #include "adapters/table/columns.hpp"
+#include "adapters/table/skipped_lines.hpp"
 #include "adapters/table/spellings.hpp"
 #include "adapters/table/times.hpp"
 
@@ -105,6 +106,7 @@ class TableReader {
   std::string read_outcome(Operation& row);
   std::string read_error(Operation& row, std::size_t column);
   std::string read_message(Operation& row);
+  [[nodiscard]] std::string look_for_success() const;
   std::string read_result_outcome(const Operation& row, std::optional<Outcome>& said);
   std::optional<Outcome> outcome_in_result(bool read);
   [[nodiscard]] Field field_of_answer() const;
@@ -185,6 +187,7 @@ class TableReader {
   Names names_;
   Columns columns_;
   Spellings spellings_;
+  SkippedLines skipped_{options_};
   Times times_;
   HistoryBuilder builder_;
   std::vector<Cell> cells_;

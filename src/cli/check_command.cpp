@@ -15,6 +15,7 @@
 #include "src/cli/certificate_limits.hpp"
 #include "src/cli/command.hpp"
 #include "src/cli/options.hpp"
+#include "adapters/folder_contents.hpp"
 #include "adapters/input/input_text.hpp"
 #include "checker/history/user_object.hpp"
 #include "checker/models/catalogue.hpp"
@@ -134,7 +135,8 @@ class CheckCommand final : public Command {
 
   ExitStatus run(Console& console) override {
     if (merge_) return merge(console);
-    const std::vector<Input> inputs = input_.inputs(console);
+    std::vector<Input> inputs = input_.inputs(console);
+    if (join_) add_unread_files(inputs);
     json_ = json_ || events_ || !shard_.empty();
     Question question = asked();
     const Format* format = input_.format();
@@ -234,6 +236,17 @@ class CheckCommand final : public Command {
     for (const Input& input : inputs) files.push_back(input.path);
     files.insert(files.end(), {trace_, input_.columns()});
     return files;
+  }
+
+  /// A file that a folder leaves out may be the log of one client, and hold the violation.
+  void add_unread_files(std::vector<Input>& inputs) const {
+    for (const std::string& path : input_.given()) {
+      const Result<FolderContents, InputError> found = contents_at(path, input_.format());
+      for (const std::string& file : found ? found->others : std::vector<std::string>()) {
+        if (file == input_.columns()) continue;
+        if (std::optional<InputError> error = may_hold_operations(file)) inputs.push_back({.path = file, .error = std::move(error)});
+      }
+    }
   }
 
   [[nodiscard]] Question asked() const {

@@ -450,6 +450,7 @@ HistoryOrErrors jepsen::read_history(std::string_view text, Syntax syntax, Diale
 }
 
 HistoryOrErrors jepsen::history_of(Log log, std::string_view text, Syntax syntax, Dialect dialect, const ReadOptions& options) {
+  vet_guessed_unit(log, options);
   if (options.object ? kafka::is_kafka({.user = options.object}) : is_kafka_log(log, text, syntax)) {
     if (!options.object && options.read_as != nullptr) options.read_as->clear();  // a poll was taken for a dequeue
     return kafka_history(std::move(log), text, syntax, dialect, options);

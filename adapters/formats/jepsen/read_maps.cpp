@@ -29,8 +29,8 @@ using edn::Token;
 constexpr std::size_t kFieldsMax = 256;  // of one event
 constexpr std::size_t kUnknownMax = 8;   // members that a note names
 
-enum class Field : std::uint8_t { type, f, process, value, time, index, key, error, node, result, final, further, other };
-constexpr std::size_t kFieldCount = 13;
+enum class Field : std::uint8_t { type, f, process, value, time, index, key, error, node, result, success, final, further, other };
+constexpr std::size_t kFieldCount = 14;
 
 Field field_named(std::string_view name) {
   switch (name.empty() ? '\0' : name.front()) {
@@ -59,6 +59,7 @@ Field field_of(names::Field field) {
     case names::Field::error: return Field::error;
     case names::Field::node: return Field::node;
     case names::Field::result: return Field::result;
+    case names::Field::success: return Field::success;
     default: return Field::other;
   }
 }
@@ -130,6 +131,7 @@ class MapReader {
   bool counts(const Place& place, const std::string& name);
   void note_unknown(std::string_view name);
   void take_result();
+  void take_success();
   [[nodiscard]] bool is_remark_of_logger() const;
   void read_time();
   [[nodiscard]] std::optional<TimeUnit> time_unit() const;
@@ -165,7 +167,8 @@ class MapReader {
     std::string name;  ///< where it is not Jepsen's
   };
   std::array<Member, kFieldCount> members_;  ///< of the event, by field
-  Span result_;
+  Span result_, success_;
+  std::string denial_;                  ///< a member of the event that is not known and says false
   std::string further_name_;            ///< of the member at hand, where its field is `further`
   std::vector<FurtherMember> further_;  ///< of all events
   std::vector<std::string> unknown_;    ///< members that may have had a meaning
@@ -293,7 +296,8 @@ bool MapReader::read_event() {
   known_fields_ = 0;
   other_fields_.clear();
   for (Member& member : members_) member.weight = 0;
-  result_ = {};
+  result_ = success_ = {};
+  denial_.clear();
   const std::size_t errors_before = log_.error_count();
   const std::size_t inside = lexer_.depth();
   while (true) {
@@ -313,9 +317,12 @@ bool MapReader::read_event() {
       return false;
     }
     const Token value = lexer_.next();
+    const bool unknown = place.field == Field::other && std::find(unknown_.begin(), unknown_.end(), name) != unknown_.end();
+    if (unknown && value == Token::boolean && !lexer_.truth()) denial_ = name;
     if (value == Token::fault || !read_field(counts(place, name) ? place.field : Field::other)) return fault();
   }
   take_result();
+  take_success();
   if (is_remark_of_logger()) {
     log_.pass();
     return true;
@@ -364,6 +371,23 @@ void MapReader::take_result() {
   }
 }
 
+/// An :ok that says false in a further member. Of a cas that is a mismatch, if the member is known to hold the success.
+void MapReader::take_success() {
+  const bool denied = success_.of(text_) == "false", cas = event_.function == Function::cas;
+  if (event_.type != Type::ok || options_.object) return;
+  if (denied && cas) {
+    event_.type = Type::fail;
+    event_.error = Error::mismatch;
+    event_.error_is_code = false;
+  } else if (denied || (cas && success_.absent() && !denial_.empty())) {
+    const std::string& name = denied ? members_[static_cast<std::size_t>(Field::success)].name : denial_;
+    error("found " + field_text(name) + " false beside " + field_text("ok") + "; expected " + field_text("fail") +
+          " if the operation did not happen. " +
+          (cas ? "If it says whether the cas succeeded, type: " + table::command(options_, {{"success", name}}) + " ; if" : "If") +
+          " it does not matter: " + table::command(options_, {{"ignore", name}}));
+  }
+}
+
 /// Reads the value of a field, whose first token is there; false at a fault.
 bool MapReader::read_field(Field field) {
   const std::size_t begin = lexer_.begin();
@@ -402,6 +426,7 @@ bool MapReader::read_field(Field field) {
     case Field::key: return span(event_.key);
     case Field::node: return span(event_.node);
     case Field::result: return span(result_);
+    case Field::success: return span(success_);
     case Field::further: return span(further_.emplace_back(FurtherMember{log_.positions() + 1, further_name_, {}}).value);
     case Field::other: return lexer_.skip();
   }

@@ -110,8 +110,8 @@ std::string why_positions(const Log& log, const std::string& field) {
 /// Jepsen counts nanoseconds, but files in its format are also typed by hand or written with other clocks. If those were taken for
 /// nanoseconds, a bound such as 500ms would allow anything. So the times must be those of this century, or look like a run of Jepsen:
 /// numbered events, times that count from the start, a run of a second or more, and operations that mostly take 50 microseconds or more.
-bool counts_nanoseconds(const Log& log) {
-  constexpr Time kSecond = 1'000'000'000, kOperationMin = 50'000;
+bool counts_nanoseconds(const Log& log, Time operation_min = 50'000) {
+  constexpr Time kSecond = 1'000'000'000;
   constexpr Time kYear2008 = 1'200'000'000 * kSecond, kYear2039 = 2'200'000'000 * kSecond, kStartMax = 1'000 * kSecond;
   if (log.earliest >= kYear2008 && log.latest < kYear2039) return true;
   if (!log.indexed || log.earliest < 0 || log.earliest > kStartMax || log.latest - log.earliest < kSecond) return false;
@@ -119,7 +119,7 @@ bool counts_nanoseconds(const Log& log) {
   for (const Recorded& recorded : log.operations) {
     if (!recorded.called || recorded.outcome != Outcome::ok) continue;
     ++answered;
-    slow += recorded.response - recorded.call >= kOperationMin ? 1 : 0;
+    slow += recorded.response - recorded.call >= operation_min ? 1 : 0;
   }
   return slow > answered / 2;
 }
@@ -143,6 +143,17 @@ std::string hand_out_times(Log& log, const std::string& field, Time& moved) {
     if (!give(log, moments, false, moved)) give(log, moments, true, moved);
   }
   return why;
+}
+
+void vet_guessed_unit(Log& log, const ReadOptions& options) {
+  constexpr Time kSureOperation = 500'000;  // half a second in microseconds, which most operations of a test do not take
+  const auto has_unit = [](const std::optional<Duration>& duration) { return duration && duration->in_seconds; };
+  if (log.time_unit || !(has_unit(options.staleness) || has_unit(options.settled_after))) return;
+  if (!counts_nanoseconds(log, kSureOperation)) {
+    log.time_unit = TimeUnit{};
+  } else if (!counts_nanoseconds(log, kNever)) {  // they do not count from 1970
+    add_note(log, {"assumed-unit", "times were taken for nanoseconds, as Jepsen's are; --columns time_ns=time confirms that"});
+  }
 }
 
 void settle_times(Log& log, edn::Syntax syntax, Header& header) {

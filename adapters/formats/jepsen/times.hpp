@@ -2,6 +2,7 @@
 
 #include <string>
 
+#include "adapters/format.hpp"
 #include "adapters/formats/jepsen/dialect.hpp"
 #include "adapters/formats/jepsen/log.hpp"
 
@@ -20,7 +21,11 @@ namespace clio::jepsen {
   return hand_out_times(log, field, moved);
 }
 
-/// The same with what the header says of it, of the nemesis, and whatever else is to be noted of the log.
+/// A duration with a unit allows a thousand times too much if microseconds are taken for nanoseconds. So if the options have one, a
+/// doubtful guess leaves the unit unknown, and any other gets a note. Call it before settle_times().
+void vet_guessed_unit(Log& log, const ReadOptions& options);
+
+/// As hand_out_times(), with what the header says of it, of the nemesis, and whatever else is to be noted of the log.
 void settle_times(Log& log, edn::Syntax syntax, Header& header);
 
 /// Who did it, and when. Precondition: row.status is known, and settle_times() has been called.

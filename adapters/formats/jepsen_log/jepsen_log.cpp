@@ -29,6 +29,12 @@ bool is_ornament(std::string_view line) {
   return std::none_of(line.begin(), line.end(), [](unsigned char c) { return c >= 0x80 || std::isalnum(c) != 0; });
 }
 
+/// Whether a type and a function stand in the line as Jepsen prints them. Its other messages show operations as maps.
+bool has_printed_event(std::string_view line) {
+  const auto has = [&](std::string_view type) { return line.find(type) != std::string_view::npos; };
+  return has(":invoke\t:") || has(":ok\t:") || has(":fail\t:");
+}
+
 bool has_event(std::string_view text) {
   for (std::size_t begin = 0; begin < text.size();) {
     const std::size_t end = std::min(text.find('\n', begin), text.size());
@@ -55,6 +61,9 @@ class LogReader {
       begin = end + 1;
     }
     if (log_.error_count() == 0 && !events_ && !is_blank(text_)) {
+      if (text_.find("jepsen.core") != std::string_view::npos) {
+        return Unexpected(std::vector<InputError>{{0, "found no operation in this log of Jepsen; did the run end before its clients began?"}});
+      }
       return Unexpected(std::vector<InputError>{{0, "found no operation; " + std::string(kExpected), InputError::Kind::no_operation}});
     }
     auto log = std::move(log_).finish();
@@ -77,6 +86,8 @@ class LogReader {
       log_.pass();
       if (std::string wrong = jepsen::almost_an_event(line); !wrong.empty()) {
         log_.error(number, std::move(wrong));
+      } else if (has_printed_event(line)) {
+        log_.error(number, "found what may be an event among other text; " + std::string(kExpected) + " (mend or remove this line)");
       } else if (without_value_ && line.find_first_of(" \t") == 0 && !is_ornament(line)) {
         log_.error(number, "found what may be the end of the event above; expected each event in one line (was it copied from a terminal or a mail?)");
       } else if (events_ && !console_ && !remark_ && !is_ornament(line)) {

@@ -100,6 +100,7 @@ std::optional<Printed> json_of_printed(std::string_view text) {
     if (!before.empty()) add_words(json, before);
     if (json.empty() && printed.first_pairs == 0 && notation_of_log(line, names) == LogNotation::pairs) printed.first_pairs = number;
     if (json.empty() && line.find_first_not_of(" \t\r") != std::string_view::npos && printed.others++ == 0) printed.first_other = number;
+    if (json.empty()) printed.skipped.emplace_back(number, line);
     if (printed.before.empty()) printed.before = before;
     if (number > 1) printed.json += '\n';
     printed.json += json;

@@ -18,6 +18,7 @@ struct Printed {
   std::size_t others = 0;       ///< lines without an operation
   std::size_t first_other = 0;  ///< the line of the first of them, 1-based
   std::size_t first_pairs = 0;  ///< the first line that has an operation as pairs, or 0
+  std::vector<std::pair<std::size_t, std::string_view>> skipped = {};  ///< the lines without an operation, with their numbers
 };
 
 /// How a log writes its operations.

@@ -443,6 +443,7 @@ HistoryOrErrors read_json(std::string_view text, const ReadOptions& options) {
   if (std::vector<InputError> errors = describe(source, header, object_known); !errors.empty())
     return refused(std::move(errors), options.errors_max);
   if (printed) note_left_out(*printed, header.notes);
+  if (printed) source.skipped = printed->skipped;
   source.restart();
   return table::read_table(source, options, std::move(header), object_known);
 }

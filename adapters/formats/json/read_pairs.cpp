@@ -37,6 +37,7 @@ class PairsSource : public table::Source {
         return true;
       }
       if (line.find_first_not_of(" \t\r") != std::string_view::npos && left_out_.others++ == 0) left_out_.first_other = line_;
+      if (skipped.empty() || skipped.back().first < line_) skipped.emplace_back(line_, line);  // in the first pass
     }
     return false;
   }

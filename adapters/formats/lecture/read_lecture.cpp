@@ -2,6 +2,7 @@
 #include <limits>
 #include <utility>
 
+#include "adapters/formats/lecture/call_lines.hpp"
 #include "adapters/formats/lecture/diagram.hpp"
 #include "adapters/formats/lecture/lecture.hpp"
 #include "adapters/formats/lecture/marks.hpp"
@@ -87,6 +88,7 @@ class LectureReader {
   void read_staleness(std::string_view content);
   void finish_headers();
   void read_row(std::string_view line);
+  void read_call_line(std::string_view line);
   void finish_diagram();
   void add(const lecture::Entry& entry);
 
@@ -97,6 +99,7 @@ class LectureReader {
   std::vector<OperationPlace>* places_;  // null: nobody asks
   HistoryBuilder builder_;
   lecture::Diagram diagram_;
+  std::map<std::size_t, lecture::CallLine> call_lines_;
   std::vector<OpId> open_reads_;
   std::string initial_spelling_;
   std::vector<InputError> errors_;
@@ -111,6 +114,7 @@ class LectureReader {
 
 HistoryOrErrors LectureReader::read(std::string_view text) {
   if (text.substr(0, kByteOrderMark.size()) == kByteOrderMark) text.remove_prefix(kByteOrderMark.size());
+  if (!diagram_.program) call_lines_ = lecture::call_lines(text);
   while (!text.empty() && !full()) {
     ++line_number_;
     const std::size_t end = std::min(text.find('\n'), text.size());
@@ -142,7 +146,23 @@ void LectureReader::read_line(std::string_view line) {
     diagram_.plain = false;
     return read_header("initial", *initial);
   }
-  if (object_known_) read_row(line);
+  if (object_known_) call_lines_.empty() ? read_row(line) : read_call_line(line);
+}
+
+/// Where calls and answers have lines of their own, the lines are the time.
+void LectureReader::read_call_line(std::string_view line) {
+  const auto call = call_lines_.find(line_number_);
+  if (call != call_lines_.end() && call->second.row.empty()) return;
+  const std::size_t entries = diagram_.entries.size(), errors = errors_.size();
+  read_row(call == call_lines_.end() ? line : call->second.row);
+  diagram_.plain = false;
+  if (call != call_lines_.end() && diagram_.entries.size() == entries + 1) {
+    diagram_.entries.back().call = static_cast<Time>(line_number_);
+    diagram_.entries.back().response = static_cast<Time>(call->second.answered_in);
+  } else if (call != call_lines_.end() || diagram_.entries.size() != entries || errors_.size() != errors) {
+    errors_.resize(errors);
+    fail("found \"" + shortened(trimmed(line), 40) + "\"; expected a call such as \"P: x.write(4)\", or the answer to an open one, such as \"P: x:void\"");
+  }
 }
 
 void LectureReader::read_comment(std::string_view line) {
@@ -309,7 +329,8 @@ void LectureReader::finish_diagram() {
   header.coded_notes = std::move(diagram_.coded_notes);
   initial_spelling_ = lecture::resolve_initial_values(diagram_, header, initial_given_);
   if (builder_.timed()) {
-    const lecture::Timing timing = lecture::assign_times(diagram_);
+    const lecture::Timing by_lines{.columns = false, .note = "real time was read from the order of the calls and answers"};
+    const lecture::Timing timing = call_lines_.empty() ? lecture::assign_times(diagram_) : by_lines;
     builder_.set_timed(timing.timed);
     if (!timing.note.empty()) header.notes.push_back(timing.note);
     if (header.staleness && !timing.columns) errors_.push_back({0, "found \"# staleness:\", which counts columns; expected a diagram whose columns are time"});

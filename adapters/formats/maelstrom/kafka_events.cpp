@@ -20,11 +20,17 @@
 namespace clio::jepsen {
 namespace {
 
-/// The only step of a transaction, if it has this function; else null.
-const Value::Array* only_kafka_step(const Value& transaction, const Value& function) {
+/// The first step of a transaction, if it has this function; else null.
+const Value::Array* first_kafka_step(const Value& transaction, const Value& function) {
   const Value::Array* const steps = transaction.as_array();
-  const Value::Array* const step = steps != nullptr && steps->size() == 1 ? steps->front().as_array() : nullptr;
+  const Value::Array* const step = steps != nullptr && !steps->empty() ? steps->front().as_array() : nullptr;
   return step != nullptr && !step->empty() && step->front() == function ? step : nullptr;
+}
+
+/// The same, if there is no other step.
+const Value::Array* only_kafka_step(const Value& transaction, const Value& function) {
+  const Value::Array* const step = first_kafka_step(transaction, function);
+  return step != nullptr && transaction.as_array()->size() == 1 ? step : nullptr;
 }
 
 class KafkaReader {
@@ -134,6 +140,10 @@ class KafkaReader {
   void add(const Recorded& recorded) {
     const Value function = form(recorded.name);
     const std::string name = function.as_string() != nullptr ? *function.as_string() : std::string();
+    if (const Value steps = form(recorded.asked); first_kafka_step(steps, function) != only_kafka_step(steps, function)) {
+      wrong(recorded.line, recorded.asked, "one " + name + " at a time; Clio does not judge several in one operation");
+      return;
+    }
     std::optional<Asked> asked = name == "send"     ? send(recorded)
                                  : name == "poll"   ? poll(recorded)
                                  : name == "assign" ? assign(recorded)
@@ -173,7 +183,7 @@ bool is_kafka_log(const Log& log, std::string_view text, edn::Syntax syntax) {
   for (const Recorded& recorded : log.operations) {
     const Value function = plain_value(recorded.name, text, lexer);
     if (function == Value("send") || function == Value("poll")) {
-      return only_kafka_step(plain_value(recorded.asked, text, lexer), function) != nullptr;
+      return first_kafka_step(plain_value(recorded.asked, text, lexer), function) != nullptr;
     }
     const bool assigns = (function == Value("assign") || function == Value("subscribe")) && recorded.function == Function::other;
     if (!assigns && function != Value("crash")) return false;

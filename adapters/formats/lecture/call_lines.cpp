@@ -1,0 +1,42 @@
+// Tested by tests/adapters/lecture_spellings_test.cpp.
+#include "adapters/formats/lecture/call_lines.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "adapters/text/plain_text.hpp"
+
+namespace clio::lecture {
+
+std::map<std::size_t, CallLine> call_lines(std::string_view text) {
+  std::map<std::size_t, CallLine> lines;
+  std::map<std::pair<std::string_view, std::string_view>, std::size_t> open;  // by process and key: the line of the call
+  std::size_t number = 0;
+  bool answered = false;
+  for (std::string_view line : lines_of(text)) {
+    ++number;
+    line = trimmed(line.substr(0, line.find_first_of("#\r")));
+    const std::size_t behind_process = std::min(line.find_first_of(": \t"), line.size());
+    const std::string_view rest = trimmed(line.substr(std::min(behind_process + 1, line.size())));
+    const std::size_t sign = rest.find_first_of(".:(");
+    if (sign == std::string_view::npos) continue;
+    const std::pair who(line.substr(0, behind_process), trimmed(rest.substr(0, sign)));
+    if (rest[sign] == '.' && rest.find(')') == rest.size() - 1) {
+      open[who] = number;
+      lines[number] = {.row = std::string(line) + "?", .answered_in = 0};
+    } else if (const auto call = open.find(who); rest[sign] == ':' && call != open.end()) {
+      std::string& row = lines[call->second].row;
+      std::string_view answer = trimmed(rest.substr(sign + 1));
+      const bool takes = row.find(".deq") != std::string::npos || row.find(".pop") != std::string::npos;
+      if (takes && (answer == "empty" || answer.starts_with("Empty"))) answer = "null";  // also EmptyException
+      row.replace(row.size() - 1, 1, " -> " + std::string(answer));
+      lines[call->second].answered_in = number;
+      lines[number] = {};
+      open.erase(call);
+      answered = true;
+    }
+  }
+  return answered ? lines : decltype(lines)();
+}
+
+}  // namespace clio::lecture
