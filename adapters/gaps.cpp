@@ -1,4 +1,4 @@
-// Each need has a search that stops at the first operation which meets it. Tested by tests/adapters/gaps_test.cpp.
+// Each need has a search that stops at the first operation which meets it. Tested by tests/cli/untested_test.cpp.
 #include "adapters/gaps.hpp"
 
 #include <algorithm>
@@ -32,6 +32,16 @@ class GapFinder {
     if (&need == &needs::kSecondRead) return reads_after([this](OpId op) { return answers(op); });
     if (&need == &needs::kLateRead) return reads_late();
     return !history_.empty();
+  }
+
+  [[nodiscard]] bool tries_to_read() const {
+    for (std::size_t i = 0; i < history_.size(); ++i) {
+      const Kind kind = history_.kind(id_at<OpId>(i));
+      if (status_answers_ || kind == Kind::call || kind == Kind::read || kind == Kind::contains || kind == Kind::dequeue ||
+          kind == Kind::pop)
+        return true;
+    }
+    return false;
   }
 
  private:
@@ -98,10 +108,17 @@ class GapFinder {
     return true;
   }
 
-  /// Also true if nobody tried one.
+  /// One of several operations, with an update if any such was tried. Also true if nobody tried a transaction.
   [[nodiscard]] bool commits_a_transaction() const {
-    return history_.transaction_count() == history_.size() ||
-           any_ok([this](OpId op) { return history_.length_of(history_.transaction(op)) > 1; });
+    if (history_.transaction_count() == history_.size()) return true;
+    bool tried = false;
+    for (std::size_t i = 0; i < history_.size(); ++i) {
+      const OpId op = id_at<OpId>(i);
+      if (is_read(history_, op) || history_.length_of(history_.transaction(op)) == 1) continue;
+      if (history_.status(op) == Status::ok) return true;
+      tried = true;
+    }
+    return !tried && any_ok([this](OpId op) { return history_.length_of(history_.transaction(op)) > 1; });
   }
 
   /// Whether a process got an answer about a key after it had done such an operation on it.
@@ -141,6 +158,7 @@ void Gaps::add(const Gaps& other) {
   if (other.operations == 0) return;
   if (operations == 0) codes = other.codes;
   operations += other.operations;
+  tried_to_read = tried_to_read || other.tried_to_read;
   std::erase_if(codes, [&](const std::string& code) { return !other.codes.contains(code) && code != needs::kAllAnswers.code; });
   if (other.codes.contains(needs::kAllAnswers.code)) codes.emplace(needs::kAllAnswers.code);
 }
@@ -154,9 +172,16 @@ const Need* Gaps::first(const Model* model) const {
   return nullptr;
 }
 
+const Need* Gaps::refusal(const Model& model) const {
+  const Need* const need = first(&model);
+  if (need != &needs::kAnswer) return need;
+  if (operations < kExampleOperations) return nullptr;
+  return tried_to_read ? need : codes.contains(needs::kUpdate.code) ? &needs::kUpdate : nullptr;
+}
+
 Gaps gaps_of(const History& history, std::span<const Model* const> models) {
   const GapFinder finder(history);
-  Gaps gaps{.operations = history.size()};
+  Gaps gaps{.operations = history.size(), .tried_to_read = finder.tries_to_read()};
   for (const Need* need : needs::kAll) {
     const auto concerns = [need](const Model* model) { return need->concerns(*model); };
     if ((need->concerns == nullptr || std::any_of(models.begin(), models.end(), concerns)) && !finder.meets(*need))

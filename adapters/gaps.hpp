@@ -14,12 +14,15 @@ namespace clio {
 /// The needs (checker/models/needs.hpp) that some histories do not meet, taken together.
 struct Gaps {
   std::uint64_t operations = 0;
+  bool tried_to_read = false;  ///< whatever came of it
   std::set<std::string, std::less<>> codes = {};
 
   /// A need is met if either side meets it. Missing answers stay missing.
   void add(const Gaps& other);
   /// Why the histories could not have shown a violation of the model, or null if they could. Without a model: of any model.
   [[nodiscard]] const Need* first(const Model* model = nullptr) const;
+  /// The same for a history that a user hands in. It may lack reads if it is an example, or if nobody tried one: that gets a warning.
+  [[nodiscard]] const Need* refusal(const Model& model) const;
   friend bool operator==(const Gaps&, const Gaps&) = default;
 };
 
@@ -37,11 +40,12 @@ struct Gaps {
 // For nlohmann/json.
 template <class Json>
 void to_json(Json& json, const Gaps& gaps) {
-  json = {{"operations", gaps.operations}, {"codes", gaps.codes}};
+  json = {{"operations", gaps.operations}, {"tried_to_read", gaps.tried_to_read}, {"codes", gaps.codes}};
 }
 template <class Json>
 void from_json(const Json& json, Gaps& gaps) {
   json.at("operations").get_to(gaps.operations);
+  json.at("tried_to_read").get_to(gaps.tried_to_read);
   json.at("codes").get_to(gaps.codes);
 }
 

@@ -108,8 +108,8 @@ func (o Options) Require(t TB, history History, consistency string, more ...stri
 		case verdict.Answer != Satisfied:
 			t.Fatalf("clio check -m %s: %s\n%s%s", name, verdict.Answer, verdict.Explanation, in.kept())
 			return
-		case in.lacksAFile():
-			t.Fatalf("clio check -m %s: a file has nothing to judge\n%s", name, verdict.Explanation)
+		case in.provesNothing():
+			t.Fatalf("clio check -m %s: there is nothing to judge\n%s%s", name, verdict.Explanation, in.kept())
 			return
 		}
 		t.Logf("%s", verdict.Explanation)
@@ -164,10 +164,11 @@ func program() (string, error) {
 	return path, nil
 }
 
-// lacksAFile is true if one of several joined files is empty. A test that passes would hide that.
-func (in *input) lacksAFile() bool {
+// provesNothing is true for what the program only warns of: a history of updates alone, or an empty one among joined files.
+// Its earlier versions also passed a history without operations, or without answers.
+func (in *input) provesNothing() bool {
 	for _, one := range in.judged {
-		if one.warns("empty-file") {
+		if one.Operations == 0 || one.warns("empty-file") || one.warns("missing-answers") || one.warns("no-reads") {
 			return true
 		}
 	}

@@ -177,7 +177,7 @@ func TestMistakesFailTheCheck(t *testing.T) {
 }
 
 func TestAHistoryThatProvesNothingFails(t *testing.T) {
-	expectFailure(t, clio.File(os.DevNull), "linearizable", "nothing to judge")
+	expectFailure(t, clio.File(os.DevNull), "linearizable", "no operations")
 	var unanswered clio.Recorder
 	unanswered.Invoke(0, "write", "x", 1).Ok()
 	unanswered.Invoke(0, "read", "x")
@@ -185,7 +185,13 @@ func TestAHistoryThatProvesNothingFails(t *testing.T) {
 	lease := clio.Recorder{Object: "../docs/examples/lease.lua"}
 	lease.Invoke("a", "acquire", "backup").Ok(1)
 	lease.Invoke("b", "acquire", "backup").Ok()
-	expectFailure(t, &lease, "linearizable", "nothing to judge")
+	expectFailure(t, &lease, "linearizable", "some answers were not recorded")
+	var refused clio.Recorder
+	for i := 0; i < 20; i++ {
+		refused.Invoke(0, "write", "x", i).Fail()
+		refused.Invoke(0, "read", "x").Ok(nil)
+	}
+	expectFailure(t, &refused, "linearizable", "no update succeeded")
 	for _, flag := range []string{"--help", "--shard=1/2", "--shard=2/2"} {
 		if verdict, _ := (clio.Options{Flags: []string{flag}}).Check(staleRead(), "linearizable"); verdict.Answer == clio.Satisfied {
 			t.Errorf("%s: %v", flag, verdict)

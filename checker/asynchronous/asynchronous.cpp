@@ -127,6 +127,8 @@ class Decision {
 bool follows_from_linearizable(const History& history) { return history.object() != Object::queue; }
 
 std::string without_final_read(const History& history, std::span<const KeyId> keys) {
+  if (history.object() == Object::user && history.key_name(keys.front()).is_null())
+    return "a key was written, but no final read asks for it; the other keys show no violation";
   return "key " + describe(history.key_name(keys.front())) + " was written, but has no final read" +
          (history.object() == Object::set ? " of all its elements" : "") +
          (keys.size() > 1 ? " (" + std::to_string(keys.size()) + " such keys)" : "") + "; the other keys show no violation";

@@ -39,13 +39,21 @@ bool precedes_in_time(const History& history, OpId a, OpId b) {
          time_between(history.response(a), history.call(b)) > static_cast<std::uint64_t>(history.header().clock_uncertainty);
 }
 
-/// A `contains` shows one element only. Takes `has_final` from the sets whose final reads leave out an element that was written.
+/// The part of its object that an operation names: an element of a set, or the `key` in the request to a user's object. Null: all of it.
+Value part_named_by(const History& history, OpId op) {
+  if (history.object() == Object::set)
+    return history.kind(op) == Kind::read ? Value() : Value(static_cast<std::int64_t>(history.value(op)));
+  const Value* const key = history.kind(op) == Kind::call ? history.values().entry(history.expected(op)).member("key") : nullptr;
+  return key == nullptr ? Value() : *key;
+}
+
+/// Takes `has_final` from the objects whose final reads leave out a part that was written.
 void drop_partly_read(const History& history, const std::vector<OpId>& finals, std::vector<bool>& has_final) {
   std::vector<bool> whole(history.key_count());
-  std::set<std::pair<KeyId, ValueId>> asked;
+  std::set<std::pair<KeyId, Value>> asked;
   for (const OpId read : finals) {
-    if (history.kind(read) == Kind::contains) {
-      asked.emplace(history.key(read), history.value(read));
+    if (Value part = part_named_by(history, read); !part.is_null()) {
+      asked.emplace(history.key(read), std::move(part));
     } else {
       whole[index(history.key(read))] = true;
     }
@@ -53,8 +61,8 @@ void drop_partly_read(const History& history, const std::vector<OpId>& finals, s
   for (std::size_t i = 0; i < history.size() && !asked.empty(); ++i) {
     const OpId op = id_at<OpId>(i);
     const KeyId key = history.key(op);
-    if (!whole[index(key)] && is_acknowledged_write(history, op) && !asked.contains({key, history.value(op)}))
-      has_final[index(key)] = false;
+    if (whole[index(key)] || !is_acknowledged_write(history, op)) continue;
+    if (const Value part = part_named_by(history, op); !part.is_null() && !asked.contains({key, part})) has_final[index(key)] = false;
   }
 }
 

@@ -56,6 +56,12 @@ class Examiner {
     for (const Call& call : calls_) {
       for (const auto& [key, offset] : call.committed) check_committed(call.op, key, offset);
     }
+    for (const Call& call : calls_) {  // the final polls owe these too
+      if (!call.offset || lacks_answers_) continue;
+      Log& log = logs_[call.key];
+      if (!log.stalls.empty() && *call.offset > log.highest_final && log.messages[call.message].polled)
+        log.unpolled.emplace(*call.offset, Sighting{*call.offset, &call.message, call.op});
+    }
     for (const auto& [key, log] : logs_) check_unpolled(key, log);
     Report report{.faults = {}, .doubt = doubt()};
     const auto is_known_to_maelstrom = [](const auto& entry) { return entry.second.example.stricter.empty(); };
@@ -283,6 +289,7 @@ class Examiner {
       if (top.offset < current.offset) top = current;
     }
     may_commit(log, poll, top.offset);
+    if (client.rewind != kNoOp) log.highest_final = std::max(log.highest_final, top.offset);
     position.emptied = false;
     if (highest && top.offset <= highest->offset) return;  // a client never goes back
     const Offset next = top.offset == kOffsetMax ? kOffsetMax : top.offset + 1;
@@ -348,9 +355,12 @@ class Examiner {
           latest = &stall->second;
         }
       }
-      if (log.highest_polled && sent.offset <= log.highest_polled->offset && !log.blind) {
+      const bool missed = latest != nullptr && (!history_.timed() || precedes(sent.op, latest->poll));
+      if (log.messages.at(*sent.message).polled) {
+        if (missed && vanished_.empty()) vanished_ = told(sent) + of(key);
+      } else if (log.highest_polled && sent.offset <= log.highest_polled->offset && !log.blind) {
         report_lost(key, sent, *log.highest_polled, kNoOp);
-      } else if (latest != nullptr && (!history_.timed() || precedes(sent.op, latest->poll))) {
+      } else if (missed) {
         report(Fault::unseen, key, {sent.op, latest->assign, latest->poll}, {}, [&] {
           return told(sent) + of(key) + ". No poll returned it, and the last final poll of " + who(latest->poll) + " asked for offset " +
                  std::to_string(latest->asked) + " and got nothing";
@@ -366,7 +376,9 @@ class Examiner {
       return "the history lacks what some ok polls returned. Maelstrom writes the final polls only to history.txt: check that file, or "
              "the run's folder";
     }
-    if (doubtful_ == 0) return {};
+    if (doubtful_ == 0) {
+      return vanished_.empty() ? "" : vanished_ + ", and a poll returned it. But the final polls asked for it in vain, so it may be gone";
+    }
     return "no poll shows " + std::to_string(doubtful_) + " acknowledged " + (doubtful_ == 1 ? "message (" : "messages (first: ") +
            first_doubtful_ + "), and no final poll got that far";
   }
@@ -379,6 +391,7 @@ class Examiner {
   bool lacks_answers_ = false;  // of ok polls, which may have returned any message
   std::size_t doubtful_ = 0;
   std::string first_doubtful_;
+  std::string vanished_;  // the first message that only polls before the final ones returned
 };
 
 }  // namespace

@@ -30,6 +30,7 @@ struct Log {
   std::map<Value, Message> messages;
   std::multimap<Offset, Sighting> unpolled;  ///< acknowledged messages; a lost one leaves when it is reported
   std::optional<Sighting> highest_polled;
+  Offset highest_final = -1;  ///< that a final poll returned
   /// The polls that raised the highest offset that may be committed, with that offset. A blind poll raises it to kOffsetMax.
   std::vector<std::pair<OpId, Offset>> commits;
   bool blind = false;

@@ -11,8 +11,10 @@
 #include "src/cli/maelstrom_replay.hpp"
 #include "src/maelstrom/page.hpp"
 #include "src/maelstrom/run_record.hpp"
+#include "src/maelstrom/stored_record.hpp"
 #include "src/runtime/stop_on_signal.hpp"
 #include "src/search/replay_script.hpp"
+#include "src/search/shortfalls.hpp"
 #include "src/search/shrink.hpp"
 #include "src/subjects/maelstrom_nodes.hpp"
 #include "src/text/joined.hpp"
@@ -197,6 +199,8 @@ void SeedRun::finish() {
   }
   say("\n");
   say_findings(whole_);
+  const std::vector<Warning> shortfalls = status() == kValid ? run::shortfalls(coverage_of(test_, whole_.run)) : std::vector<Warning>();
+  for (const Warning& shortfall : shortfalls) say("!" + wrapped(printable(shortfall.text), 100, "  ").substr(1) + "\n");
   const run::MaelstromNodes nodes(options_for_any_seed(request_), test_);
   const std::optional<JudgedRun> smallest = find_smallest(nodes);
   store_page(folder_, test_, whole_, smallest);
@@ -208,7 +212,7 @@ void SeedRun::finish() {
   if (!log_) throw UnwritableStore(folder_ / "jepsen.log", std::strerror(errno));
   out_ << "\n" << last_lines(whole_.analysis) << std::flush;
   if (screen_.terminal == nullptr) return;
-  if (!request_.warnings.empty() || (status() == kValid && !whole_.run.mistakes.empty()))
+  if (!request_.warnings.empty() || !shortfalls.empty() || (status() == kValid && !whole_.run.mistakes.empty()))
     *screen_.terminal << "\nSee the warnings (!) above the map." << std::endl;
   if (status() == kValid) return;
   *screen_.terminal << "\n" << summary() << "\nThe explanation and the replay command are above the map. Report: " << report << std::endl;

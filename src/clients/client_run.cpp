@@ -224,8 +224,9 @@ std::string not_recovered(const run::Scenario& config, const std::string& what) 
 void note_closing_writes(const ClosingWrites& writes, const run::Scenario& config, const ClientRunHooks& hooks, ClientRunResult& result) {
   if (!writes.asked()) return;
   result.coverage.write_after_faults = {1, writes.succeeded() ? 1U : 0U};
-  // A lock whose holder is gone stays held. The coverage tells of it, if that is so in every run.
-  if (writes.succeeded() || (writes.refused() && hooks.script != nullptr && is_like_a_lock(*hooks.script))) return;
+  // A lock whose holder is gone stays held, and a decided value stays. The coverage tells of it, if that is so in every run.
+  if (writes.succeeded() || writes.new_key_took_one() || (writes.refused() && hooks.script != nullptr && is_like_a_lock(*hooks.script)))
+    return;
   result.unavailable = not_recovered(config, "no update succeeded") + " (the last one: " + writes.last_failure() + ")";
 }
 
@@ -276,6 +277,8 @@ Result<ClientRunResult, std::string> probe_and_record(Runtime& runtime, const ru
     goes_on = reaches([&] { return writes->finished(); });
     if (goes_on) note_closing_writes(*writes, config, hooks, result);
   }
+  if (!config.workload.final_reads && hooks.recovered && config.faults != run::Faults())
+    result.remarks.push_back({"recovery-untested", "final reads are off, so nothing shows that the servers recover from the faults"});
   if (!goes_on) result.stopped = sessions.failure().value_or(result.stopped);
   sessions.end(kClientEndingMax);
   return result;

@@ -16,14 +16,17 @@ void ClosingWrites::ask(std::size_t place) {
   if (succeeded_) return;
   // A key may rightly take no more updates: a lock is held, or a value is decided. But some servers know only the keys of the run.
   constexpr int kKnownKeysShare = 6;  // of `liveness`
-  const bool tries_new_key = refused_ && sessions_.now() - began_ > config_.liveness / kKnownKeysShare && tries_ % 2 == 1;
+  const bool tries_new_key =
+      refused_ && !new_key_took_one_ && sessions_.now() - began_ > config_.liveness / kKnownKeysShare && tries_ % 2 == 1;
   const std::size_t key = tries_new_key ? config_.workload.keys : tries_ / 2 % config_.workload.keys;
   ++tries_;
   sessions_.when_ready(place, 0, [this, place, key] {
     std::optional<ClientRequestLine> request = requests_.update(place, key, ++value_);
     if (!request) return ask_again(place);
-    sessions_.ask(place, *std::move(request), [this, place](const ClientRequestLine& asked, const ClientAnswerLine& answer) {
-      succeeded_ = succeeded_ || answer.status == Status::ok;
+    sessions_.ask(place, *std::move(request), [this, place, key](const ClientRequestLine& asked, const ClientAnswerLine& answer) {
+      const bool is_new_register =
+          key == config_.workload.keys && (config_.workload.object.empty() || config_.workload.object == "register");
+      if (answer.status == Status::ok) (is_new_register ? new_key_took_one_ : succeeded_) = true;
       refused_ = refused_ || answer.status == Status::fail;
       last_failure_ = described(asked) + ": " + std::string(name_of(answer.status)) +
                       (answer.why.empty() ? "" : ", " + Value(shortened(answer.why, 100)).to_json());

@@ -19,6 +19,8 @@ class ClosingWrites {
   /// False if the object has no update.
   [[nodiscard]] bool asked() const { return !last_failure_.empty() || succeeded_; }
   [[nodiscard]] bool succeeded() const { return succeeded_; }
+  /// Whether a key that the run has not used took an update, although the run's keys may not.
+  [[nodiscard]] bool new_key_took_one() const { return new_key_took_one_; }
   /// Whether some request got the definite answer `fail`.
   [[nodiscard]] bool refused() const { return refused_; }
   /// The last request and its outcome.
@@ -34,7 +36,7 @@ class ClosingWrites {
   const run::Time began_;
   std::int64_t value_;
   std::size_t tries_ = 0, asking_ = 1;
-  bool all_ask_ = false, succeeded_ = false, refused_ = false;
+  bool all_ask_ = false, succeeded_ = false, refused_ = false, new_key_took_one_ = false;
   std::string last_failure_;
 };
 

@@ -128,7 +128,7 @@ void answer(Judgement& judgement, const BaseRelations& relations, const Question
   const bool refuses = question.refuses_untested && !judgement.classified;
   const Gaps gaps = refuses ? gaps_of(relations.history(), question.models) : Gaps();
   const auto unmet_need = [&](const Verdict& verdict) {
-    return refuses && verdict.answer == Answer::satisfied ? gaps.first(verdict.model) : nullptr;
+    return refuses && verdict.answer == Answer::satisfied ? gaps.refusal(*verdict.model) : nullptr;
   };
   if (question.decided) {
     options.decided = [&](const Verdict& verdict) {

@@ -130,28 +130,28 @@ std::vector<ProcessViews> views_of(const Judgement& judgement, const Limits& lim
 }
 
 void add_views(nlohmann::ordered_json& verdict, const History& history, const ProcessViews& views) {
-  using Json = nlohmann::ordered_json;
+  using Node = nlohmann::ordered_json;
   if (!views.missing.empty()) {
     verdict["views"]["missing"] = views.missing;
     return;
   }
-  const auto id = [&](OpId op) { return op == kNoOp ? Json() : Json(index(history.id_in_file(op))); };
+  const auto id = [&](OpId op) { return op == kNoOp ? Node() : Node(index(history.id_in_file(op))); };
   const auto ids = [&](const std::vector<OpId>& operations) {
-    Json list = Json::array();
+    Node list = Node::array();
     for (const OpId op : operations) list.push_back(id(op));
     return list;
   };
-  Json orders = Json::array();
+  Node orders = Node::array();
   for (const ProcessView& view : views.witness.views) {
-    Json order{
+    Node order{
         {"process", json_of(history.process_name(view.process))}, {"serial", view.serial}, {"order", {}}, {"reads", {}}, {"sources", {}}};
     order["order"] = ids(view.order);
     order["reads"] = ids(view.reads);
-    Json& sources = order["sources"] = Json::array();
+    Node& sources = order["sources"] = Node::array();
     for (const OpId read : view.reads) sources.push_back(id(views.witness.sources[index(read)]));
     orders.push_back(std::move(order));
   }
-  Json& json = verdict["views"];
+  Node& json = verdict["views"];
   if (!views.unchecked.empty()) json["unchecked"] = views.unchecked;
   if (*views.model == kCausalConvergent) json["agreed"] = ids(views.witness.agreed);
   json["orders"] = std::move(orders);

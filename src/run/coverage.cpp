@@ -91,14 +91,18 @@ Coverage coverage_of(const History& history, std::span<const std::string> nodes,
     if (seen.asked.empty() && history.node(op) != kNoNode) all.push_back(plain_name(history.node_name(history.node(op))));
     return all;
   };
+  const UserObject* const script = history.header().user.get();
+  const bool refusals_answer = history.object() == Object::mutex || (script != nullptr && is_like_a_lock(*script));  // "it is held"
   Coverage coverage{.runs = 1};
   for (std::size_t i = 0; i < history.transaction_count(); ++i) {
     const OpId op = history.first_of(id_at<TxnId>(i));
-    coverage.count(history.length_of(id_at<TxnId>(i)) > 1 ? "txn" : operation_name(history, op), history.status(op) == Status::ok,
-                   names(op, &Contacts::asked), names(op, &Contacts::heard), history.marked_final(op));
+    const bool final = history.marked_final(op);
+    const bool answered = history.status(op) == Status::ok || (refusals_answer && history.status(op) == Status::fail);
+    const std::string_view kind = final ? "final read" : history.length_of(id_at<TxnId>(i)) > 1 ? "txn" : operation_name(history, op);
+    coverage.count(kind, answered, names(op, &Contacts::asked), names(op, &Contacts::heard), final);
   }
   const auto is_known = [&](const std::string& node) { return coverage.nodes.contains(node); };
-  if (std::any_of(nodes.begin(), nodes.end(), is_known)) {
+  if (coverage.nodes.empty() || std::any_of(nodes.begin(), nodes.end(), is_known)) {
     for (const std::string& node : nodes) coverage.nodes[node];
   }
   add_final_reads(

@@ -64,6 +64,9 @@ void add_shortfalls_of_nodes(const Coverage& coverage, bool compares_replicas, s
     found.push_back({"silent-node", listed(silent) + " did not serve at the end of " + (coverage.runs == 1 ? "the run" : "any run") +
                                         ": the last requests there failed or got no answer"});
   }
+  const auto asked = names_where(coverage.nodes, [](const Coverage::OfNode& node) { return !node.operations.empty(); });
+  if (asked.empty() && !coverage.nodes.empty() && coverage.all_operations().answered > 0)
+    found.push_back({"no-node-asked", "no client sent anything to a node's port, so the answers may not come from the servers"});
   const auto unread = names_where(coverage.nodes, [](const Coverage::OfNode& node) { return node.final_reads == 0; });
   if (compares_replicas && !unread.empty() && unread.size() < coverage.nodes.size()) {
     found.push_back({"few-final-readers",
@@ -71,15 +74,18 @@ void add_shortfalls_of_nodes(const Coverage& coverage, bool compares_replicas, s
   }
   const Coverage::Share& writes = coverage.write_after_faults;
   if (writes.asked > 0 && writes.answered == 0)
-    found.push_back({"recovery-untested", "no update succeeded after the faults had healed, so nothing shows that the servers recover"});
+    found.push_back(
+        {"recovery-untested", "no key of the run took an update after the faults had healed, so nothing shows that the servers recover"});
 }
 
 void add_shortfalls_of_faults(const Coverage& coverage, std::vector<Warning>& found) {
   if (const auto absent = names_where(coverage.faults, [](const FaultEffect& effect) { return effect.came == 0; }); !absent.empty()) {
-    const std::string length = milliseconds_text(coverage.exposed_us / static_cast<Time>(coverage.runs));
-    found.push_back({"no-fault-met", "no " + listed(absent, "or") + " came in the " + length +
-                                         (coverage.runs == 1 ? " that the run" : " that an average run") +
-                                         " was open to faults; raise ops, think or duration, or let faults come more often"});
+    const Time exposed = coverage.exposed_us / static_cast<Time>(coverage.runs);
+    found.push_back(
+        {"no-fault-met", "no " + listed(absent, "or") + " came in the " + milliseconds_text(exposed) +
+                             (coverage.runs == 1 ? " that the run" : " that an average run") +
+                             " was open to faults; let faults come more often, or raise ops or think; duration only cuts a run short" +
+                             (exposed < run::kMillisecond ? ". A duration is in microseconds unless it has a unit, as in 10s" : "")});
   }
   auto idle = names_where(coverage.faults, [](const FaultEffect& effect) { return effect.came > 0 && effect.had_effect == 0; });
   std::erase(idle, "disk");  // a server that syncs everything rightly loses nothing
@@ -143,7 +149,9 @@ std::vector<std::string> coverage_lines(const Coverage& coverage) {
   const Coverage::Share all = coverage.all_operations();
   if (all.asked == 0) return {};
   const std::string faults = faults_line(coverage.faults);
-  std::vector<std::string> lines{faults.empty() ? "no fault that Clio made" : faults,
+  std::vector<std::string> lines{!faults.empty()           ? faults
+                                 : coverage.faults.empty() ? "no fault that Clio made"
+                                                           : "no fault had an effect",
                                  percentage(all) + " of " + many(all.asked, "operation") + " answered"};
   const auto serves = [](const Coverage::OfNode& node) {
     return std::any_of(node.operations.begin(), node.operations.end(), [](const auto& kind) { return kind.second.answered > 0; });

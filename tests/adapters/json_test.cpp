@@ -86,8 +86,8 @@ TEST(Json, PairsEventsWithOtherNamesThanJepsens) {
 TEST(Json, KeepsTheTypesOfValues) {
   EXPECT_EQ(
       written_native(json(
-          R"([{"client":"1","op":"put","key":5.0,"value":"1"},{"client":1,"op":"get","key":5,"value":NaN},{"client":1,"op":"get","key":5,"value":"NaN"},{"client":1,"op":"get","key":5,"value":"\u00e4\n"}])")),
-      "{\"clio\":1}\n{\"process\":\"1\",\"op\":\"write\",\"key\":5,\"value\":\"1\"}\n{\"process\":1,\"op\":\"read\",\"key\":5,\"value\":"
+          R"([{"client":"2","op":"put","key":5.0,"value":"1"},{"client":1,"op":"get","key":5,"value":NaN},{"client":1,"op":"get","key":5,"value":"NaN"},{"client":1,"op":"get","key":5,"value":"\u00e4\n"}])")),
+      "{\"clio\":1}\n{\"process\":\"2\",\"op\":\"write\",\"key\":5,\"value\":\"1\"}\n{\"process\":1,\"op\":\"read\",\"key\":5,\"value\":"
       "null}\n{\"process\":1,\"op\":\"read\",\"key\":5,\"value\":\"NaN\"}\n"
       "{\"process\":1,\"op\":\"read\",\"key\":5,\"value\":\"\u00e4\\n\"}\n");
 }

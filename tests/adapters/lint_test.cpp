@@ -91,8 +91,9 @@ TEST(Lint, FailuresThatTookMuchLongerAreSuspectedTimeouts) {
   const auto history = std::move(builder).build();
   ASSERT_TRUE(history);
   const std::vector<LintFinding> findings = lint(*history);
-  ASSERT_EQ(findings.size(), 1u);
-  EXPECT_EQ(findings[0].message,
+  ASSERT_EQ(findings.size(), 2u);
+  EXPECT_TRUE(findings[0].message.starts_with("no update succeeded")) << findings[0].message;
+  EXPECT_EQ(findings[1].message,
             "2 failed operations took more than ten times as long as half of the ok ones, and longer than 99 of 100 (first: operation 41, 5000): was a timeout "
             "recorded as a failure? That hides writes that took effect; a timeout is \"unknown\"");
 }

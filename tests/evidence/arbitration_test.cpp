@@ -171,6 +171,7 @@ TEST(Verdicts, OfRowsWithOneOrderForEveryoneAreCheckedOnRandomHistories) {
     const oracle::Plan plan = oracle::random_plan(dice, {.object = kObjects[i % std::size(kObjects)], .steps_min = 3, .steps_max = 8});
     const History history = oracle::history_of(plan);
     for (const Verdict& verdict : classify(history)) {
+      if (verdict.model->agreed_by != Agreement::everyone && history.object() != Object::register_) continue;  // it has no views
       ASSERT_EQ(verdict.unchecked, "") << verdict.model->id << "\n" << show(plan);
       satisfied += verdict.answer == Answer::satisfied ? 1 : 0;
     }

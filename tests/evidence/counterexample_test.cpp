@@ -33,6 +33,12 @@ TEST_P(Counterexamples, OfAllOperationsAreConfirmedExactlyWhenTheReferenceSeesAV
   EXPECT_GT(refuted, 100u);
 }
 
+TEST(CounterexampleOfCausality, IsNoneOfReadYourWrites) {
+  const History history = history_of("P1: W(x)1 W(y)1\nP2:             R(y)1 R(x)-");
+  EXPECT_EQ(validate_counterexample(history, kCausal, participants_of(history)), Confirmation::confirmed);
+  EXPECT_EQ(validate_counterexample(history, kReadYourWrites, participants_of(history)), Confirmation::refuted);
+}
+
 TEST_P(Counterexamples, OfSomeOperationsAreConfirmedOnlyWhereTheWholeHistoryIsViolated) {
   oracle::Dice dice(random_seed(13 + static_cast<std::uint64_t>(GetParam())));
   std::size_t confirmed = 0, not_closed = 0;

@@ -138,14 +138,15 @@ class PlantedFaultsWithoutAModel : public PlantedFaults {};
 
 TEST_P(PlantedFaultsWithoutAModel, AreNamedAndBlamedInOneBlock) {
   const std::size_t count = std::min(random_count(100), kHistoriesMax);
-  // The limits cut off the few long searches of weaker models.
-  const Limits limits{.search_time = std::chrono::milliseconds(50), .explain_time = std::chrono::seconds(1)};
+  // Each step of a search adds to its tables. So this limit cuts off the few long searches of weaker models alike on every machine.
+  const auto judge_within = [](const History& history, std::size_t bytes) {
+    return judge("planted", history, {.options = {.limits = {.search_memory = bytes, .explain_time = std::nullopt}}, .warn = false});
+  };
   std::size_t told_twice = 0;
   for (std::size_t i = 0; i < count; ++i) {
     const FaultyHistory faulty = next_history();
-    Judgement judgement = judge("planted", faulty.history, {.options = {.limits = limits}, .warn = false});
-    if (telling_violations(judgement).empty())  // a slow machine needs more for some
-      judgement = judge("planted", faulty.history, {.options = {.limits = {.search_time = std::chrono::seconds(2)}}, .warn = false});
+    Judgement judgement = judge_within(faulty.history, 256 << 10);
+    if (telling_violations(judgement).empty()) judgement = judge_within(faulty.history, 4 << 20);
     const std::vector<TellingViolation> told = telling_violations(judgement);
     ASSERT_FALSE(told.empty());
     if (told.size() > 1) ++told_twice;

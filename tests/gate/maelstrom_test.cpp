@@ -265,7 +265,7 @@ TEST_F(GateOfMaelstrom, DoesNotPassAnUnknownVerdict) {
   write_node("node echo");
   set_options("-w echo --node-count 1 --rate 0");
   ASSERT_EQ(gate(), 3) << said();
-  EXPECT_EQ(failure().grade, Grade::undecided);
+  EXPECT_EQ(failure().grade, Grade::nothing_done);
   EXPECT_EQ(repro(), 3) << said();
 }
 

@@ -68,7 +68,7 @@ TEST_F(GateOfObjects, NeverShrinksToAReleaseWithoutItsAcquisition) {
   const nlohmann::json plan = smallest_plan();
   ASSERT_EQ(plan.size(), 2U) << plan;
   for (const nlohmann::json& call : plan) EXPECT_EQ(call["request"]["op"], "acquire");
-  EXPECT_NE(text_of(latest() / "result.json").find("recovery-untested"), std::string::npos);
+  EXPECT_GT(result().cases.at(0).coverage.write_after_faults.asked, 0U) << "a lock has no read that could show its recovery";
 }
 
 TEST_F(GateOfObjects, NeverShrinksToARequestOfAnotherProcess) {
@@ -89,7 +89,7 @@ TEST_F(GateOfObjects, FinalReadsDoNotDependOnWhatThePlanHasChosen) {
     initial = {}
     function put(state, op) state.value = op.value end
     function get(state) return state.value end
-    function workload(client) return { op = client.reads and "get" or "put", tag = choose(1, 2, 3, 4, 5, 6, 7, 8, 9) } end)");
+    function workload(client) return { op = client.reads and "get" or "put", value = 1, tag = choose(1, 2, 3, 4, 5, 6, 7, 8, 9) } end)");
   const auto last_tag = [&](int operations) {
     EXPECT_EQ(shell("\"$clio\" record --runtime sim --nodes 1 --clients 1 --keys 1 --object two.lua --server '" + kServer + "' --client '" +
                     kClient + "' -o h.jsonl --ops " + std::to_string(operations) + " >/dev/null && grep final h.jsonl | tail -n 1"),

@@ -106,6 +106,12 @@ TEST(GateRun, IsNotAvailableOrBreaksAnInvariantWhereTheStoreSaysSo) {
   EXPECT_EQ(found("", "").first, Grade::passed);
 }
 
+TEST(GateRun, FailsIfAServerExits) {
+  run::RunRecord record = run::record_of(clio::test::history_of("P1: W(x)1\nP2:        R(x)1"));
+  record.findings.push_back({.grade = Grade::server_exited, .what = "n0 exited"});
+  EXPECT_EQ(judge_run(record, 1, case_of("quorum"), {}).grade, Grade::server_exited);
+}
+
 TEST(GateRun, NamesTheStrongestModelThatHolds) {
   const Case one = case_of("quorum");
   const gate::Run run = judge_run(run::record_of(clio::test::history_of("P1: W(x)1\nP2:        R(x)-")), 1, one, {});

@@ -129,6 +129,8 @@ TEST(KafkaModel, AMessageThatNobodyPolledIsLostUnseenOrInDoubt) {
   EXPECT_EQ(story({sent(1, 0), sent(2, 1), assigned(), polled({{0, 1}}), polled({})}), doubt) << "the polls are not final";
   EXPECT_EQ(story({sent(1, 0), rewound(), polled({{0, 1}}), polled({}), sent(2, 1)}), doubt) << "they are too early";
   EXPECT_EQ(story({sent(2, 1), rewound(), polled({}, "info")}), doubt);
+  EXPECT_EQ(story({sent(1, 0), assigned(), polled({{0, 1}}), rewound(), polled({})}),
+            "process 0 sent 1 at offset 0 of key a, and a poll returned it. But the final polls asked for it in vain, so it may be gone");
 }
 
 TEST(KafkaModel, IsTheOnlyModelOfItsObjectAndOfNoOther) {

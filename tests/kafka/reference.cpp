@@ -144,7 +144,6 @@ class Definitions {
     const auto polled = [&](const auto& wanted) {
       return some(seen_, [&](const Seen& seen) { return seen.key == send.key && seen.by->f == "poll" && wanted(seen); });
     };
-    if (polled([&](const Seen& seen) { return seen.message == send.message; })) return;
     const bool overtaken = polled([&](const Seen& seen) { return seen.offset >= send.offset; });
     const bool hidden = some(steps_, [&](const Step& step) { return is_blind(step) && standing(step, send.key).assigned; });
     const auto misses_it = [&](const Step& poll) {
@@ -154,7 +153,10 @@ class Definitions {
       return before.rewound && before.asked && *before.asked <= send.offset && !some(steps_, is_later) &&
              !some(seen_, [&](const Seen& seen) { return seen.by == &poll; });
     };
-    if (passed_over_.contains({send.key, send.offset}) || (overtaken && !hidden)) {
+    if (polled([&](const Seen& seen) { return seen.message == send.message; })) {
+      const bool at_the_end = polled([&](const Seen& seen) { return seen.offset >= send.offset && standing(*seen.by, seen.key).rewound; });
+      add_if(!at_the_end && some(steps_, misses_it), "doubt");
+    } else if (passed_over_.contains({send.key, send.offset}) || (overtaken && !hidden)) {
       faults_.insert("lost-write");
     } else {
       faults_.insert(some(steps_, misses_it) ? "unseen" : "doubt");

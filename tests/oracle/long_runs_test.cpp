@@ -47,6 +47,7 @@ class LongRuns : public testing::Test {
       ++compared_[{run.object, model->id}][*holds ? 1 : 0];
       expected_[model] = *holds ? Answer::satisfied : Answer::violated;
       for (const Path path : {Path::fast, Path::guess, Path::search, Path::complete}) compare_path(relations, *model, path);
+      if (*model == kSequential && run.object == Object::queue) compare_path(relations, *model, Path::automatic);
       if (*model == kLinearizable && run.keys == 1) compare_later_methods(relations);
     }
     // check() has its evidence validated. Alone a model has helpers, and together the models settle each other.
@@ -150,6 +151,15 @@ TEST_F(LongRuns, AreJudgedAsByAPlainSearchAndReachEveryMethod) {
       compare(run, seed);
       ASSERT_FALSE(HasFailure()) << native_text(run);
     }
+  }
+  // Earlier methods decide most queues. So look further for one that is left to the order of dequeues.
+  for (std::uint64_t seed = first + count; seed < first + count + 20'000 && !reached_.contains("order of dequeues"); ++seed) {
+    const LongRun run = long_run(Object::queue, seed);
+    const History history = history_of(run);
+    Budget whole{Limits{}};
+    Budget turn(whole, kEngineStepsMax);
+    if (!run.transactions && decide_sequential(BaseRelations(history), turn, Path::automatic).engine == "order of dequeues")
+      compare(run, seed);
   }
   std::vector<std::string_view> methods = linearizable::method_names();
   methods.insert(methods.end(), std::begin(kOrderMethods), std::end(kOrderMethods));

@@ -347,6 +347,14 @@ class JudgingTest(ClioTest):
             self.assertTrue(clio.check(STALE, ["sequential", "causal"]))
             self.assertGreater(len(clio.check(STALE)), 5)
 
+    def test_a_history_that_could_not_have_failed_is_not_true(self):
+        refused = [{"process": 0, "op": "write", "key": "x", "value": i, "status": "fail", "call": 4 * i, "return": 4 * i + 1}
+                   for i in range(20)]
+        for clio in self.ways.values():
+            verdict = clio.check(refused, "linearizable")
+            self.assertEqual((bool(verdict), verdict.answer), (False, "unknown"))
+            self.assertFalse(clio.check(refused))
+
     def test_a_violation_has_its_cause_and_the_blamed_operation(self):
         history = [{"annotation": "crash of n1", "begin": 7, "end": 8}, {**STALE[0], "node": "n0", "version": 1}, {**STALE[1], "node": "n1", "version": 0}]
         for clio in self.ways.values():

@@ -28,10 +28,15 @@ SHARE_JUDGED_MIN = 0.5
 NEVER_REFUSED = ("native.jsonl", "recording.rec", "C interface", "Python", "watch")
 
 
+def holds(answer, reason):
+    """Whether a history was tested enough depends on how its object is written. That is no difference between roads."""
+    return "satisfied" if answer == "unknown" and "it could not have been violated" in reason else answer
+
+
 def verdicts(judged):
     if "error" in judged:
         return f"{REFUSED}: {judged['error']['message']}"
-    return {result["model"]: result["verdict"] for result in judged["results"]}
+    return {result["model"]: holds(result["verdict"], result.get("reason", "")) for result in judged["results"]}
 
 
 class Roads:
@@ -65,7 +70,9 @@ class Roads:
 
     def watch(self, history):
         run = self.run("watch", "--json", "--idle", "0", *self.flags, self.path(history, "recording.rec"))
-        return {"linearizable": {0: "satisfied", 1: "violated", 3: "unknown"}[run.returncode]} if run.returncode != 2 else f"{REFUSED}: {run.stderr}"
+        if run.returncode == 2:
+            return f"{REFUSED}: {run.stderr}"
+        return {"linearizable": holds({0: "satisfied", 1: "violated", 3: "unknown"}[run.returncode], run.stdout)}
 
     def shards(self, history):
         parts = [self.folder / f"shard-{k}.json" for k in (1, 2)]
@@ -95,7 +102,7 @@ class Roads:
             judged = clio.check(list(map(json.loads, notations.native(history).splitlines())), MODELS, object=self.script)
         except clio.Error as error:
             return f"{REFUSED}: {error}"
-        return {model: verdict.answer for model, verdict in judged.items()}
+        return {model: holds(verdict.answer, verdict.explanation) for model, verdict in judged.items()}
 
     def all(self, made):
         """(road, history, verdicts)"""

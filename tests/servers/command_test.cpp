@@ -150,7 +150,7 @@ TEST_F(RecordServers, SaysWhenTheOperationsEndALongRunEarly) {
 
 TEST_F(RecordServers, SaysThatADurationWithoutUnitIsInMicroseconds) {
   ASSERT_EQ(record(kStore, std::string(kShort) + " --ops 3 --faults crash --duration 10 -o run.jsonl"), 0) << printed_;
-  EXPECT_TRUE(printed("raise --duration, which is in microseconds")) << printed_;
+  EXPECT_TRUE(printed("A duration is in microseconds unless it has a unit")) << printed_;
 }
 
 TEST_F(RecordServers, PrintsWhenAFaultReallyEnded) {

@@ -86,11 +86,29 @@ TEST_F(RealTime, ServersReachEachOtherThroughProxiesThatTellTheTrace) {
   ASSERT_EQ(record(), "");
   EXPECT_EQ(result_.ok, 5u);
   EXPECT_EQ(kept("n1/k0"), kept("n0/k0"));
-  EXPECT_EQ(traced(What::delivered, "bytes: {"), 8) << "each write, and its answer after the half-close";
+  EXPECT_EQ(traced(What::delivered, "bytes: {"), 10) << "each write, also the closing one, and its answer after the half-close";
   EXPECT_EQ(traced(What::invoked), 5);
   EXPECT_TRUE(
       std::is_sorted(result_.trace.begin(), result_.trace.end(), [](const auto& one, const auto& other) { return one.at < other.at; }));
   EXPECT_EQ(kept("logs/n1-server.log"), "clio: started\nfound []\nclio: the run is over\n");
+}
+
+TEST_F(RealTime, ANodeThatGoesRoundTheProxyIsNamed) {
+  const auto bypasses = [&] {
+    EXPECT_EQ(record(), "");
+    std::string told;
+    for (const Warning& remark : result_.remarks) told += remark.code == "bypassed-proxy" ? remark.text : "";
+    return told;
+  };
+  config_.nodes = 2;
+  schedule(FaultKind::partition, 0, 0, 50 * kMs);
+  plan_writes({600 * kMs});
+  EXPECT_EQ(bypasses(), "");
+  ASSERT_EQ(mkfifo((files_ / "pipe").c_str(), 0600), 0);
+  run_.server = "TELLS_ITS_OWN_PORT=" + shell_quoted(files_ / "pipe") + " " + server_;
+  const std::string told = bypasses();
+  EXPECT_TRUE(has(told, "n1 connects directly to n0's own {port}"));
+  EXPECT_TRUE(has(told, "{advertised_port}"));
 }
 
 TEST_F(RealTime, ACrashKeepsTheFolderWithOneServerAndWithTwo) {

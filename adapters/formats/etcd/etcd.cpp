@@ -95,9 +95,9 @@ bool recognises_etcd(std::string_view beginning) {
 }
 
 bool is_etcd_client_file(std::string_view name) {
-  constexpr std::string_view kPrefix = "client-";
-  const std::size_t end = name.find_first_not_of("0123456789", kPrefix.size());
-  return name.starts_with(kPrefix) && end > kPrefix.size() && end != std::string_view::npos && name.substr(end) == ".json";
+  constexpr std::string_view kClientFolder = "client-";
+  const std::size_t end = name.find_first_not_of("0123456789", kClientFolder.size());
+  return name.starts_with(kClientFolder) && end > kClientFolder.size() && end != std::string_view::npos && name.substr(end) == ".json";
 }
 
 }  // namespace clio
