@@ -29,6 +29,9 @@ string(JOIN ":" clio_slow_tests
   "Comparisons.*" "Formats/Hostile.*" "PlantedChange.FailsInTheLayoutThatTheDocumentsShow"
   "Registers/AllHistories.AreJudgedAsDefined/4Operations*")
 
+# Mutants of a header compile these again, and leave their objects out.
+set_source_files_properties(causal/session_guarantees_test.cpp linearizable/methods_test.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+
 file(GLOB clio_test_folders CONFIGURE_DEPENDS LIST_DIRECTORIES true RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} *)
 foreach(folder IN LISTS clio_test_folders)
   file(GLOB sources CONFIGURE_DEPENDS ${folder}/*_test.cpp)

@@ -36,7 +36,7 @@ mutant(NAME edges_of_write_order_are_called_reads_from TESTS clio_evidence_tests
   CAUGHT_BY "Contradictions.AreTheShortestWayToSayIt" FEW)
 mutant(NAME anti_dependencies_go_the_wrong_way TESTS clio_evidence_tests FILE checker/explain/inquiry.cpp
   FIND "between(Relation::anti_dependency, read.by, writer," REPLACE "between(Relation::anti_dependency, writer, read.by,"
-  CAUGHT_BY "Contradictions.*:${transcript}")
+  CAUGHT_BY "${transcript}")
 mutant(NAME one_way_to_match_reads_is_enough TESTS clio_evidence_tests FILE checker/explain/contradiction.cpp
   FIND "if (whatever_it_read) break;" REPLACE "break;"
   CAUGHT_BY "Contradictions.AreLookedForInEveryWayToMatchReadsWithWrites")

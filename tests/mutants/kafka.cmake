@@ -18,5 +18,5 @@ mutant(NAME kafka_blames_a_commit_of_the_next_offset TESTS clio_kafka_tests FILE
   FIND "passed->first >= committed" REPLACE "passed->first > committed"
   CAUGHT_BY "${kafka_tests}")
 mutant(NAME kafka_forgets_messages_in_doubt TESTS clio_kafka_tests FILE ${kafka_file}
-  FIND "if (doubtful_ == 0) return {};" REPLACE "if (true) return {};"
+  FIND "if (doubtful_ == 0) {" REPLACE "if (true) {"
   CAUGHT_BY "${kafka_tests}")

@@ -8,7 +8,7 @@ mutant(NAME zones_let_reads_come_before_their_write FILE ${file}
   FIND " && cluster.first_settled >= cluster.write_called);" REPLACE ");"
   CAUGHT_BY "${timed}" FEW)
 mutant(NAME zones_ignore_backward_ones FILE ${file}
-  FIND "if (!cluster.counts()) continue;" REPLACE "if (!cluster.counts() || (cell != initial && cluster.write != kNoOp && !cluster.forward())) continue;"
+  FIND "if (last != nullptr) {" REPLACE "if (last != nullptr && cluster.forward()) {"
   CAUGHT_BY "${timed}")
 mutant(NAME zones_forget_the_initial_value FILE ${file}
   FIND "clusters_[index(relations_.initial_cell(key))].first_settled = kBeforeAllTime;" REPLACE ";"

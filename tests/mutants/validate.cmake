@@ -31,7 +31,7 @@ mutant(NAME validator_believes_failed_cas TESTS clio_evidence_tests FILE ${repla
   FIND "return current != history_.expected(op);" REPLACE "return true;"
   CAUGHT_BY "${witnesses}")
 mutant(NAME validator_forgets_what_reads_bring FILE checker/validate/causality.cpp
-  FIND "clock[s] = std::max(clock[s], other[s]);" REPLACE "(void)other;"
+  FIND "clock[s] = std::max(clock[s], other[s]);" REPLACE "if (s == order_.process(source)) clock[s] = std::max(clock[s], other[s]);"
   CAUGHT_BY "Validator.AcceptsExactlyTheOrdersThatProveARow")
 mutant(NAME validator_leaves_out_sources_of_failed_cas TESTS clio_evidence_tests FILE checker/validate/closed_reads.cpp
   FIND "if (wanted.second != write->second) visit(reader, wanted);" REPLACE ""
@@ -79,7 +79,7 @@ mutant(NAME definition_sees_sessions_only TESTS clio_evidence_tests FILE ${defin
   CAUGHT_BY "${whole}")
 mutant(NAME definition_read_your_writes_sees_causes TESTS clio_evidence_tests FILE ${definition}
   FIND "case Visibility::session: return so_.has(t2, r.by);" REPLACE "case Visibility::session: return causal_.has(t2, r.by);"
-  CAUGHT_BY "${whole}")
+  CAUGHT_BY "CounterexampleOfCausality.*")
 mutant(NAME definition_monotonic_reads_of_everybody TESTS clio_evidence_tests FILE ${definition}
   FIND "return wr_.has(t2, t) && so_.has(t, r.by); });" REPLACE "return wr_.has(t2, t); });"
   CAUGHT_BY "${whole}")
@@ -146,8 +146,8 @@ set(given "Arbitration.WithSourcesThatAreWrongIsToldWhy")
 mutant(NAME overwritten_sources_are_believed TESTS clio_evidence_tests FILE ${causality}
   FIND "if (last == source) return {};" REPLACE "if (source != kNoPlace || last == source) return {};"
   CAUGHT_BY "${given}")
-mutant(NAME later_sources_are_believed TESTS clio_evidence_tests FILE checker/validate/transactions.cpp
-  FIND "if (source > place) return" REPLACE "if (false) return"
+mutant(NAME later_sources_count_as_initial TESTS clio_evidence_tests FILE checker/validate/transactions.cpp
+  FIND "if (source > place) return" REPLACE "if (source > place) source = kNoPlace; else if (false) return"
   CAUGHT_BY "${given}")
 mutant(NAME initial_values_are_believed TESTS clio_evidence_tests FILE ${causality}
   FIND "if (last == source) return {};" REPLACE "if (source == kNoPlace || last == source) return {};"
