@@ -78,7 +78,8 @@ mutant(NAME definition_sees_sessions_only TESTS clio_evidence_tests FILE ${defin
   FIND "case Visibility::causal: return causal_.has(t2, r.by);" REPLACE "case Visibility::causal: return so_.has(t2, r.by);"
   CAUGHT_BY "${whole}")
 mutant(NAME definition_read_your_writes_sees_causes TESTS clio_evidence_tests FILE ${definition}
-  FIND "case Visibility::session: return so_.has(t2, r.by);" REPLACE "case Visibility::session: return causal_.has(t2, r.by);"
+  FIND "case Visibility::session: return so_.has(t2, r.by);"
+  REPLACE "case Visibility::session: return any([&](std::size_t t) { return so_.has(t2, t) && (t == r.by || reaches_by_read(t, r.by)); });"
   CAUGHT_BY "CounterexampleOfCausality.*")
 mutant(NAME definition_monotonic_reads_of_everybody TESTS clio_evidence_tests FILE ${definition}
   FIND "return wr_.has(t2, t) && so_.has(t, r.by); });" REPLACE "return wr_.has(t2, t); });"
