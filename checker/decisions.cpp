@@ -30,8 +30,8 @@
 namespace clio {
 namespace {
 
-constexpr std::size_t kSideBySideMax = 4'000'000;      // participants; larger histories get one model at a time, since each needs memory
-constexpr std::size_t kUnaskedViewStepsMax = 50'000;   // processes times operations, for views that only serve validation
+constexpr std::size_t kSideBySideMax = 4'000'000;     // participants; larger histories get one model at a time, since each needs memory
+constexpr std::size_t kUnaskedViewStepsMax = 50'000;  // processes times operations, for views that only serve validation
 
 /// How long a stage takes at most if it needs no search. Until then speculation would be in vain, as most models follow from others.
 std::chrono::nanoseconds delay_of_speculation(const BaseRelations& relations) {

@@ -112,7 +112,7 @@ class WorkerPool final : public Workers {
     workers_[worker].client = &clients_.emplace_back(around_, worker % test_.nodes.size(), habits_.timeout);
   }
 
-  void repeat_request(std::size_t node, Micros since, std::function<void()> done) {
+  void repeat_request(std::size_t node, Micros since, const std::function<void()>& done) {
     const Attendance::Latest& latest = attendance_.latest(node);
     const Request& request = latest.answered ? *latest.answered : *latest.ignored;
     clients_.emplace_back(around_, node, habits_.timeout).ask(request, [=, this, type = request.type](const Reply& reply) {

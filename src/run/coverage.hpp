@@ -13,24 +13,29 @@
 
 namespace clio::run {
 
+// These two are not nested in Coverage, where clang would find them not default-constructible.
+struct AnsweredShare {
+  std::uint64_t asked = 0, answered = 0;
+
+  void add(const AnsweredShare& other) { asked += other.asked, answered += other.answered; }
+  friend bool operator==(const AnsweredShare&, const AnsweredShare&) = default;
+};
+
+struct NodeCoverage {
+  std::map<std::string, AnsweredShare, std::less<>> operations = {};  ///< by kind. An operation counts for each node that took part in it
+  AnsweredShare at_end = {};      ///< the runs in which it was asked, and those in which it answered its last request or a final read
+  std::uint64_t final_reads = 0;  ///< that it answered
+
+  friend bool operator==(const NodeCoverage&, const NodeCoverage&) = default;
+};
+
 /// What runs have tested (docs/tested.md). That of several runs is the sum of theirs.
 struct Coverage {
   template <class Value>
   using ByName = std::map<std::string, Value, std::less<>>;
   using Names = std::vector<std::string>;
-  struct Share {
-    std::uint64_t asked = 0, answered = 0;
-
-    void add(const Share& other) { asked += other.asked, answered += other.answered; }
-    friend bool operator==(const Share&, const Share&) = default;
-  };
-  struct OfNode {
-    ByName<Share> operations = {};  ///< by kind. An operation counts for each node that took part in it
-    Share at_end = {};              ///< the runs in which it was asked, and those in which it answered its last request or a final read
-    std::uint64_t final_reads = 0;  ///< that it answered
-
-    friend bool operator==(const OfNode&, const OfNode&) = default;
-  };
+  using Share = AnsweredShare;
+  using OfNode = NodeCoverage;
 
   std::uint64_t runs = 0;                       ///< 0: nothing is known, as in the results of earlier versions
   std::uint64_t quiet_runs = 0;                 ///< no update succeeded in them, but nothing shows that the store stayed broken
