@@ -85,7 +85,7 @@ class WorkerPool final : public Workers {
     return some_answered ? silent : std::vector<std::size_t>();
   }
 
-  void await_reply(std::size_t node, std::function<void()> done) override { repeat_request(node, runtime_.now(), std::move(done)); }
+  void await_reply(std::size_t node, std::function<void()> done) override { repeat_request(node, runtime_.now(), done); }
 
   void note_nemesis(std::string_view f, std::string_view asked, std::string_view done) override {
     for (const std::string_view value : {asked, done}) {
