@@ -17,16 +17,14 @@ namespace {
 class GapFinder {
  public:
   explicit GapFinder(const History& history)
-      : history_(history),
-        object_(history.header().user.get()),
-        status_answers_(history.object() == Object::mutex || is_predicate(history.header()) ||
-                        (object_ != nullptr && is_like_a_lock(*object_))) {}
+      : history_(history), object_(history.header().user.get()), status_answers_(is_lock(history) || is_predicate(history.header())) {}
 
   [[nodiscard]] bool meets(const Need& need) const {
     if (&need == &needs::kAllAnswers) return !look_for_missing_answers(history_);
     if (&need == &needs::kAnswer) return any_ok([this](OpId op) { return answers(op); });
     if (&need == &needs::kUpdate) return !only_failed_updates(history_) || sees_an_update();  // one that timed out may have taken effect
     if (&need == &needs::kSeenUpdate) return sees_an_update();
+    if (&need == &needs::kContention) return !is_lock(history_) || shares_a_key();
     if (&need == &needs::kTransaction) return commits_a_transaction();
     if (&need == &needs::kOwnRead) return reads_after([this](OpId op) { return !is_read(history_, op); });
     if (&need == &needs::kSecondRead) return reads_after([this](OpId op) { return answers(op); });
@@ -106,6 +104,15 @@ class GapFinder {
     return !changes && !only_failed_updates(history_);
   } catch (const UserObjectError&) {  // the script takes that operation only in another state
     return true;
+  }
+
+  [[nodiscard]] bool shares_a_key() const {
+    std::map<KeyId, ProcessId> first;
+    for (std::size_t i = 0; i < history_.size(); ++i) {
+      const OpId op = id_at<OpId>(i);
+      if (first.try_emplace(history_.key(op), history_.process(op)).first->second != history_.process(op)) return true;
+    }
+    return false;
   }
 
   /// One of several operations, with an update if any such was tried. Also true if nobody tried a transaction.
@@ -198,6 +205,11 @@ bool is_like_a_lock(const UserObject& object) {
   const auto reads = [&](const std::string& operation) { return object.only_reads(operation); };
   return object.source().find("blocked") != std::string::npos &&
          std::none_of(object.operations().begin(), object.operations().end(), reads);
+}
+
+bool is_lock(const History& history) {
+  const UserObject* const script = history.header().user.get();
+  return history.object() == Object::mutex || (script != nullptr && is_like_a_lock(*script));
 }
 
 }  // namespace clio

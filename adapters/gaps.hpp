@@ -36,6 +36,8 @@ struct Gaps {
 
 /// Whether the object has no read, and its operations may have to wait. Then `ok` is an answer in itself, and `fail` may be right.
 [[nodiscard]] bool is_like_a_lock(const UserObject& object);
+/// Whether the history is of a mutex, or of such an object.
+[[nodiscard]] bool is_lock(const History& history);
 
 // For nlohmann/json.
 template <class Json>

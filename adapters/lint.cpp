@@ -98,6 +98,11 @@ void Linter::look_for_gaps() {
   Gaps gaps = gaps_of(history_, {});
   const bool lacks_answers = gaps.codes.erase(std::string(needs::kAllAnswers.code)) != 0;  // that rule says more itself
   if (const Need* const need = gaps.first()) report(need->code, {std::nullopt, 1}, warning_of(*need).text, std::string(need->lack) + ", so a model that holds says little");
+  std::size_t succeeded = 0;
+  for_each_operation([&](OpId op) { succeeded += history_.status(op) == Status::ok ? 1 : 0; });
+  if (gaps.first() == nullptr && succeeded * 10 < history_.size() && !is_lock(history_))
+    report("unanswered", {std::nullopt, history_.size() - succeeded},
+           "only " + std::to_string(succeeded) + " of " + counted(history_.size(), "operation", "operations") + " succeeded, so a model that holds says little");
   if (lacks_answers) findings_.push_back(look_for_missing_answers(history_).value());
 }
 

@@ -30,6 +30,7 @@ inline constexpr Need kAnswer{"no-reads", "no operation returned anything", "add
 inline constexpr Need kUpdate{"no-updates", "no update succeeded", "add updates, or find out why they fail"};
 inline constexpr Need kSeenUpdate{"no-update-seen", "no answer shows the effect of an update",
                                   "read the keys that are written, or find out why reads see nothing"};
+inline constexpr Need kContention{"no-contention", "no two processes asked for the same lock", "use several clients, and fewer keys"};
 inline constexpr Need kTransaction{"no-transaction", "no transaction of several operations committed", "find out why they abort",
                                    [](const Model& model) { return model.unit == Unit::transaction; }};
 inline constexpr Need kOwnRead{"no-own-read", "no process read a key after updating it", "let the same clients write and read",
@@ -41,8 +42,8 @@ inline constexpr Need kLateRead{"no-late-read", "no read came later after an upd
                                 [](const Model& model) { return model.change == Change::reads_earlier; }};
 
 /// Causes come before their consequences. The final reads that `eventual` needs are part of its definition.
-inline constexpr std::array kAll{&kOperation,   &kAllAnswers, &kAnswer,     &kUpdate,  &kSeenUpdate,
-                                 &kTransaction, &kOwnRead,    &kSecondRead, &kLateRead};
+inline constexpr std::array kAll{&kOperation,  &kAllAnswers,  &kAnswer,  &kUpdate,     &kSeenUpdate,
+                                 &kContention, &kTransaction, &kOwnRead, &kSecondRead, &kLateRead};
 
 }  // namespace needs
 }  // namespace clio

@@ -161,7 +161,7 @@ int analyze_stored_run(const Words& words, Console& console) {
   OutputFile* report = words.has("--report") ? &outputs.open({"--report", words.values("--report").back(), Derived::page}) : nullptr;
 
   const Test test = test_to_analyze(words, stored, folder, console.out);
-  const auto [run, analysis] = judged_again(test, std::move(stored.run), folder);
+  const auto [run, analysis, coverage] = judged_again(test, std::move(stored.run), folder);
   console.out << std::endl;
   print_findings(console.out, analysis, run, screen.coloured);
   if (report != nullptr) {

@@ -11,7 +11,6 @@
 #include "src/cli/maelstrom_replay.hpp"
 #include "src/maelstrom/page.hpp"
 #include "src/maelstrom/run_record.hpp"
-#include "src/maelstrom/stored_record.hpp"
 #include "src/runtime/stop_on_signal.hpp"
 #include "src/search/replay_script.hpp"
 #include "src/search/shortfalls.hpp"
@@ -123,7 +122,7 @@ void SeedRun::open_log() {
 int SeedRun::status() const { return whole_.run.signal != 0 ? kSignalled + whole_.run.signal : status_of(whole_.run, whole_.analysis); }
 
 std::string SeedRun::summary() const {
-  const auto& [run, analysis] = whole_;
+  const auto& [run, analysis, coverage] = whole_;
   const std::string seed = "Seed " + std::to_string(test_.seed);
   if (run.signal != 0) return seed + " was interrupted.";
   if (status() == kValid) return seed + " is valid.";
@@ -199,7 +198,7 @@ void SeedRun::finish() {
   }
   say("\n");
   say_findings(whole_);
-  const std::vector<Warning> shortfalls = status() == kValid ? run::shortfalls(coverage_of(test_, whole_.run)) : std::vector<Warning>();
+  const std::vector<Warning> shortfalls = status() == kValid ? run::shortfalls(whole_.coverage) : std::vector<Warning>();
   for (const Warning& shortfall : shortfalls) say("!" + wrapped(printable(shortfall.text), 100, "  ").substr(1) + "\n");
   const run::MaelstromNodes nodes(options_for_any_seed(request_), test_);
   const std::optional<JudgedRun> smallest = find_smallest(nodes);

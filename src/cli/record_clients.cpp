@@ -173,9 +173,10 @@ class ClientRecording {
 
   [[nodiscard]] run::Coverage coverage_of(const ClientRunResult& run, const History& history) const {
     std::vector<std::string> nodes;
-    for (std::size_t node = 0; node < config_.nodes; ++node) nodes.push_back(run::node_name(run::node_at(node)));
+    for (std::size_t node = 0; starts_servers(asked_.options.run) && node < config_.nodes; ++node)
+      nodes.push_back(run::node_name(run::node_at(node)));
     const auto contacts = [&](OpId op) { return index(op) < run.contacts.size() ? run.contacts[index(op)] : run::Contacts(); };
-    run::Coverage coverage = run::coverage_of(history, std::span(nodes).first(asked_.simulated() ? nodes.size() : 0), contacts);
+    run::Coverage coverage = asked_.simulated() ? run::coverage_of(history, nodes, contacts) : run::coverage_of(history, nodes);
     run::Coverage beside = run.coverage;
     for (const auto& [reason, times] : std::exchange(beside.unusable_answers, {})) beside.count_unusable(secrets_.hidden_in(reason), times);
     coverage.add(beside);

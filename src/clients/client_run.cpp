@@ -218,7 +218,7 @@ class RecordedClients final : private run::PlanRunner::Sessions {
 /// What has not happened within `liveness`.
 std::string not_recovered(const run::Scenario& config, const std::string& what) {
   return what + " for " + milliseconds_text(config.liveness) +
-         " after the faults had healed; if the servers need more time, raise --liveness";
+         " after the faults had healed; if the servers need more time, raise --liveness, or \"liveness\" in a gate";
 }
 
 void note_closing_writes(const ClosingWrites& writes, const run::Scenario& config, const ClientRunHooks& hooks, ClientRunResult& result) {

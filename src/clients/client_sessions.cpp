@@ -107,6 +107,7 @@ void ClientSessions::ask(std::size_t place, ClientRequestLine request,
     if (history_is_over_) return then(asked, reply ? *reply : ClientAnswerLine{.why = "the client " + reply.error().why});
     if (!reply) {
       if (!reply.error().garbled.empty()) note_garbled(client, reply.error().garbled);
+      if (reply.error().ending) result_.coverage.count_unusable("the client " + reply.error().why);
       count_reason(Status::unknown, "the client " + reply.error().why);
       rename(place, reply.error().why + " (asked: " + described(asked) + ", now unknown)");
       return then(asked, ClientAnswerLine{});

@@ -6,6 +6,15 @@
 #include "adapters/text/utf8.hpp"
 
 namespace clio {
+namespace {
+
+/// Not so a lock, which may be held, or a user's object, of which nothing is known.
+bool always_takes_updates(const std::string& object) {
+  const std::optional<Object> built_in = object.empty() ? Object::register_ : object_named(object);
+  return built_in && built_in != Object::mutex && built_in != Object::user;
+}
+
+}  // namespace
 
 ClosingWrites::ClosingWrites(ClientSessions& sessions, ClientRequests& requests, const run::Scenario& config, std::int64_t value_max)
     : sessions_(sessions), requests_(requests), config_(config), began_(sessions.now()), value_(value_max) {
@@ -24,9 +33,8 @@ void ClosingWrites::ask(std::size_t place) {
     std::optional<ClientRequestLine> request = requests_.update(place, key, ++value_);
     if (!request) return ask_again(place);
     sessions_.ask(place, *std::move(request), [this, place, key](const ClientRequestLine& asked, const ClientAnswerLine& answer) {
-      const bool is_new_register =
-          key == config_.workload.keys && (config_.workload.object.empty() || config_.workload.object == "register");
-      if (answer.status == Status::ok) (is_new_register ? new_key_took_one_ : succeeded_) = true;
+      const bool evades = key == config_.workload.keys && always_takes_updates(config_.workload.object);
+      if (answer.status == Status::ok) (evades ? new_key_took_one_ : succeeded_) = true;
       refused_ = refused_ || answer.status == Status::fail;
       last_failure_ = described(asked) + ": " + std::string(name_of(answer.status)) +
                       (answer.why.empty() ? "" : ", " + Value(shortened(answer.why, 100)).to_json());

@@ -175,7 +175,8 @@ Result<JudgedRun, std::string> stored_new_run(const Test& test, const Outputs& o
   const auto ended = [](const std::string& text) { return text.ends_with('\n') ? text : text + "\n"; };
   write_stored(folder / "results.edn", ended(judged.analysis.results_edn));
   write_stored(folder / "results.json", ended(judged.analysis.results_json));
-  write_stored(folder / "tested.json", json_text(coverage_of(test, judged.run)));
+  judged.coverage = coverage_of(test, judged.run);
+  write_stored(folder / "tested.json", json_text(judged.coverage));
   return judged;
 }
 

@@ -10,6 +10,7 @@
 
 #include "checker/support/result.hpp"
 #include "src/maelstrom/analysis.hpp"
+#include "src/run/coverage.hpp"
 
 // The store: a folder STORE/WORKLOAD/TIMESTAMP for each run (docs/maelstrom.md). Whatever writes throws UnwritableStore.
 namespace clio::maelstrom {
@@ -42,6 +43,7 @@ struct StoredRun {
 struct JudgedRun {
   Run run;
   Analysis analysis;
+  run::Coverage coverage = {};  ///< only of a new run
 };
 /// Runs the test in `outputs.folder`, judges it, and stores both. A run that a signal has stopped is not judged. The error says why there
 /// is no run.

@@ -8,6 +8,7 @@
 #include "adapters/formats/jepsen/dialect.hpp"
 #include "adapters/formats/jepsen/read_maps.hpp"
 #include "checker/history/duration.hpp"
+#include "checker/history/final_reads.hpp"
 #include "src/maelstrom/run_record.hpp"
 #include "src/maelstrom/store_folder.hpp"
 #include "src/run/coverage_json.hpp"
@@ -61,6 +62,19 @@ void add_history(const std::string& edn, const std::string& staleness, run::RunR
     record.why_no_history = history.error().front().message;
 }
 
+/// Whether one of the last updates succeeded. Nothing is asked if there are too few to tell.
+run::AnsweredShare last_updates(const History& history) {
+  constexpr std::size_t kLast = 20;
+  std::size_t failed = 0;
+  for (std::size_t i = history.size(); i-- > 0 && failed < kLast;) {
+    const OpId op = id_at<OpId>(i);
+    if (is_read(history, op)) continue;
+    if (history.status(op) == Status::ok) return {1, 1};
+    ++failed;
+  }
+  return {failed == kLast ? 1U : 0U, 0};
+}
+
 }  // namespace
 
 run::Coverage coverage_of(const Test& test, const Run& run) {
@@ -76,6 +90,7 @@ run::Coverage coverage_of(const Test& test, const Run& run) {
       return run::Contacts{node, node};
     });
     coverage.gaps = gaps_of(*history, catalogue());
+    if (run.faults.empty()) coverage.write_after_faults = last_updates(*history);  // faults may last until the final reads
   } else {
     for (const run::Invoked& one : run.invoked) {
       const run::Coverage::Names node{test.nodes[node_of(one.call.session)]};

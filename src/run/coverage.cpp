@@ -19,6 +19,20 @@ Value& entry_for(Coverage::ByName<Value>& map, std::string_view name, std::size_
 
 std::string plain_name(const Value& name) { return name.as_string() != nullptr ? *name.as_string() : name.to_json(); }
 
+/// `op` is the first of its transaction.
+std::string_view kind_of(const History& history, OpId op) {
+  if (history.marked_final(op)) return "final read";
+  if (history.length_of(history.transaction(op)) > 1) return "txn";
+  const bool mismatch = history.kind(op) == Kind::cas && history.status(op) == Status::ok && !history.success(op);
+  return mismatch ? "cas mismatch" : operation_name(history, op);
+}
+
+/// A client may name a node by its number.
+std::string node_named(const Value& name, std::span<const std::string> nodes) {
+  const std::string text = plain_name(name);
+  return std::find(nodes.begin(), nodes.end(), "n" + text) != nodes.end() ? "n" + text : text;
+}
+
 void add_final_reads(const History& history, const std::function<Coverage::Names(OpId)>& answering, Coverage& coverage) {
   std::map<KeyId, Coverage::Names> written;
   for (std::size_t i = 0; i < history.size(); ++i) {
@@ -88,25 +102,24 @@ Coverage coverage_of(const History& history, std::span<const std::string> nodes,
     const Contacts seen = contacts ? contacts(op) : Contacts();
     Coverage::Names all;
     for (const Node node : seen.*which) all.push_back(nodes[index(node)]);
-    if (seen.asked.empty() && history.node(op) != kNoNode) all.push_back(plain_name(history.node_name(history.node(op))));
+    if (seen.asked.empty() && history.node(op) != kNoNode) all.push_back(node_named(history.node_name(history.node(op)), nodes));
     return all;
   };
-  const UserObject* const script = history.header().user.get();
-  const bool refusals_answer = history.object() == Object::mutex || (script != nullptr && is_like_a_lock(*script));  // "it is held"
+  const bool refusals_answer = is_lock(history);  // "it is held"
   Coverage coverage{.runs = 1};
   for (std::size_t i = 0; i < history.transaction_count(); ++i) {
     const OpId op = history.first_of(id_at<TxnId>(i));
     const bool final = history.marked_final(op);
     const bool answered = history.status(op) == Status::ok || (refusals_answer && history.status(op) == Status::fail);
-    const std::string_view kind = final ? "final read" : history.length_of(id_at<TxnId>(i)) > 1 ? "txn" : operation_name(history, op);
-    coverage.count(kind, answered, names(op, &Contacts::asked), names(op, &Contacts::heard), final);
+    coverage.count(kind_of(history, op), answered, names(op, &Contacts::asked), names(op, &Contacts::heard), final);
   }
   const auto is_known = [&](const std::string& node) { return coverage.nodes.contains(node); };
-  if (coverage.nodes.empty() || std::any_of(nodes.begin(), nodes.end(), is_known)) {
+  if ((coverage.nodes.empty() && contacts) || std::any_of(nodes.begin(), nodes.end(), is_known)) {
     for (const std::string& node : nodes) coverage.nodes[node];
   }
-  add_final_reads(
-      history, [&](OpId op) { return names(op, &Contacts::heard); }, coverage);
+  const auto answering = [&](OpId op) { return names(op, &Contacts::heard); };
+  if (const UserObject* const script = history.header().user.get(); script == nullptr || script->name() != "ids")  // the id is the key
+    add_final_reads(history, answering, coverage);
   return coverage;
 }
 

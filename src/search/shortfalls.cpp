@@ -36,6 +36,10 @@ std::string many(std::uint64_t count, std::string_view one, std::string_view sev
 /// Rounds down, so 100 % means all.
 std::string percentage(const Coverage::Share& share) { return std::to_string(100 * share.answered / share.asked) + " %"; }
 
+bool serves(const Coverage::OfNode& node) {
+  return std::any_of(node.operations.begin(), node.operations.end(), [](const auto& kind) { return kind.second.answered > 0; });
+}
+
 std::string unusable_text(const Coverage& coverage) {
   const auto& all = coverage.unusable_answers;
   std::uint64_t count = 0;
@@ -64,18 +68,21 @@ void add_shortfalls_of_nodes(const Coverage& coverage, bool compares_replicas, s
     found.push_back({"silent-node", listed(silent) + " did not serve at the end of " + (coverage.runs == 1 ? "the run" : "any run") +
                                         ": the last requests there failed or got no answer"});
   }
+  const auto idle = names_where(coverage.nodes, [](const Coverage::OfNode& node) { return !serves(node); });
+  if (silent.empty() && !idle.empty() && idle.size() < coverage.nodes.size())
+    found.push_back({"idle-node", "no answer came from " + listed(idle, "or") + "; let clients ask every node, or make the others fail"});
   const auto asked = names_where(coverage.nodes, [](const Coverage::OfNode& node) { return !node.operations.empty(); });
   if (asked.empty() && !coverage.nodes.empty() && coverage.all_operations().answered > 0)
     found.push_back({"no-node-asked", "no client sent anything to a node's port, so the answers may not come from the servers"});
   const auto unread = names_where(coverage.nodes, [](const Coverage::OfNode& node) { return node.final_reads == 0; });
-  if (compares_replicas && !unread.empty() && unread.size() < coverage.nodes.size()) {
+  if (compares_replicas && unread != idle && !unread.empty() && unread.size() < coverage.nodes.size()) {
     found.push_back({"few-final-readers",
                      "no final read came from " + listed(unread, "or") + ", so eventual says nothing of that; let clients ask every node"});
   }
   const Coverage::Share& writes = coverage.write_after_faults;
   if (writes.asked > 0 && writes.answered == 0)
-    found.push_back(
-        {"recovery-untested", "no key of the run took an update after the faults had healed, so nothing shows that the servers recover"});
+    found.push_back({"recovery-untested",
+                     "no key of the run took an update at the end, when no fault was left, so nothing shows that the servers recover"});
 }
 
 void add_shortfalls_of_faults(const Coverage& coverage, std::vector<Warning>& found) {
@@ -128,7 +135,11 @@ std::optional<Warning> why_untested(const Coverage& coverage, const Model& model
   if (coverage.unusable_ok > 0)
     return Warning{"unusable-answers", unusable_text(coverage) + ", and a violation may hide in them; mend the server or its client"};
   const Need* const need = coverage.gaps.first(&model);
-  if (need == nullptr) return std::nullopt;
+  if (need == nullptr) {
+    const auto reads = coverage.operations.find("read");
+    if (reads == coverage.operations.end() || reads->second.answered > 0 || &model == &kEventual) return std::nullopt;
+    return Warning{std::string(needs::kAnswer.code), "no read was answered while the runs went on; find out why they get no answer"};
+  }
   Warning warning = warning_of(*need);
   warning.text.insert(0, (need->concerns == nullptr ? "no model" : std::string(model.id)) +
                              (need->concerns == nullptr ? " could" : " could not") + " have been violated: ");
@@ -153,9 +164,6 @@ std::vector<std::string> coverage_lines(const Coverage& coverage) {
                                  : coverage.faults.empty() ? "no fault that Clio made"
                                                            : "no fault had an effect",
                                  percentage(all) + " of " + many(all.asked, "operation") + " answered"};
-  const auto serves = [](const Coverage::OfNode& node) {
-    return std::any_of(node.operations.begin(), node.operations.end(), [](const auto& kind) { return kind.second.answered > 0; });
-  };
   if (const std::size_t serving = names_where(coverage.nodes, serves).size(); coverage.nodes.size() > 1)
     lines.back() +=
         ", by " + (serving == coverage.nodes.size() ? "all " : with_commas(serving) + " of ") + many(coverage.nodes.size(), "node");

@@ -65,6 +65,23 @@ TEST_F(Untested, SomeModelsNeedMore) {
   expect_refusal(needs::kTransaction, {"-m", "serializable", rounds({kWrite, kRead, aborted})});
 }
 
+TEST_F(Untested, ALockNeedsTwoWhoAskForIt) {
+  const auto taken_by = [&](const std::string& process) {
+    const std::string who = "\"process\":" + process;
+    return rounds({who + R"(,"op":"acquire","key":"l")", who + R"(,"op":"release","key":"l")"});
+  };
+  expect_refusal(needs::kContention, {"-m", "linearizable", "--object", "mutex", taken_by("0")});
+  EXPECT_EQ(test::run_clio({"check", "-m", "linearizable", "--object", "mutex", taken_by("#")}).status, 0);
+}
+
+TEST_F(Untested, FewAnswersAmongManyFailuresGetAWarning) {
+  std::vector<std::string> operations(20, R"("process":2,"op":"read","key":"x","status":"fail")");
+  operations.insert(operations.end(), {kWrite, kRead});
+  const test::Said said = test::run_clio({"check", "--json", "-m", "linearizable", rounds(operations, "h.jsonl", 1)});
+  EXPECT_EQ(said.status, 0);
+  EXPECT_NE(said.text.find("\"unanswered\""), std::string::npos) << said.text;
+}
+
 TEST_F(Untested, AViolationCountsAllTheSame) { EXPECT_EQ(status("linearizable", rounds({kWrite, kReadOfNothing})), 1); }
 
 TEST_F(Untested, AnExampleAndAHistoryWithoutReadsGetOnlyAWarning) {

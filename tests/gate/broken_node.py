@@ -21,6 +21,8 @@ def reply_to(body, count):
         return None
     if flaw == f"refuses-{name}" or flaw == "refuses-long-transactions" and len(body["txn"]) > 1:
         return {"type": "error", "code": 11}
+    if flaw == "turns-read-only" and count > 60 and name == "broadcast":
+        return {"type": "error", "code": 11}
     if name == "txn":
         return {"txn": [step(*one) for one in body["txn"]]}
     if name == "broadcast":

@@ -13,6 +13,7 @@ role, flaw, ports = sys.argv[1], sys.argv[2], [int(port) for port in sys.argv[3]
 SILENCE = None
 values = {}
 served = 0
+last_write = 0.0
 
 
 def call(node, request, timeout):
@@ -40,7 +41,7 @@ def apply(request):
         return {"success": False}
     if name in ("write", "cas"):
         values[key] = request["value"]
-    if name == "acquire":
+    if name == "acquire" and flaw == "lease-in-value":
         return {"value": 1}
     return {"success": True} if name == "cas" else {}
 
@@ -54,12 +55,15 @@ def of_primary(request, disk, restarted):
         "old-keys-read-only": name == "write" and restarted and request.get("key") in ("k0", "k1"),
         "read-only-in-the-end": name == "write" and served > 30,
         "cas-fails": name == "cas",
+        "cas-never-swaps": name == "cas" and values.get(request["key"]) == request["expected"],
+        "takes-one-write": name == "write" and request["key"] in values,
         "writing-transactions-abort": len(steps := request.get("txn", [])) > 1 and any(step["op"] != "read" for step in steps),
         "transactions-abort": len(request.get("txn", [])) > 1,
     }
     ignores = {
         "writes-time-out": name == "write",
         "reads-time-out": name == "read" and running,
+        "reads-starve": name == "read" and running and time.monotonic() - last_write < 3,
         "one-key-unreadable": name == "read" and running and request.get("key") == "k1",
         "mostly-silent": running and served % 4 != 0,
         "hangs-after-restart": restarted,
@@ -82,7 +86,7 @@ def of_primary(request, disk, restarted):
 
 
 def serve(node, folder):
-    global served
+    global served, last_write
     path = os.path.join(folder, "log")
     restarted = os.path.exists(path) and os.path.getsize(path) > 0
     with open(path, "a+") as disk:
@@ -100,6 +104,7 @@ def serve(node, folder):
                 if line := connection.recv(1 << 16):
                     served += 1
                     request = json.loads(line)
+                    last_write = time.monotonic() if request["op"] == "write" else last_write
                     if flaw == "two-nodes-die" and node > 0 and served > 5:
                         time.sleep(1e6)
                     answer = call(0, request, 0.2) if node > 0 else of_primary(request, disk, restarted)
@@ -117,6 +122,8 @@ def ask():
         answer = {"status": "ok", **apply(request)} if flaw == "client-answers-itself" else call(node, request, 0.5)
         if flaw == "client-forgets-values" and request["id"] > 4:
             answer.pop("value", None)
+        if flaw == "client-exits" and request["id"] == 9:
+            sys.exit("cannot parse the reply")
         wrong = flaw == "client-mixes-up-ids" and request["id"] % 5 == 0
         print(json.dumps({"id": request["id"] + wrong, **answer}), flush=True)
 

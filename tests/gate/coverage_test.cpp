@@ -1,6 +1,7 @@
 // What runs say that they have tested, and what a case makes of its quiet runs. gallery_test.cpp has the servers that test too little.
 #include "src/run/coverage.hpp"
 
+#include "adapters/formats/native/native.hpp"
 #include "src/gate/checks.hpp"
 #include "src/run/coverage_json.hpp"
 #include "src/search/shortfalls.hpp"
@@ -29,6 +30,33 @@ TEST_F(GateOfServers, SaysWhatItsRunsHaveTested) {
             0);
   const run::Coverage of_one = nlohmann::json::parse(said());
   EXPECT_EQ(of_one.final_reads.at("k1"), run::Coverage::Names{"n0"});
+}
+
+TEST_F(GateOfServers, WarnsThatNothingShowsRecoveryWithoutFinalReads) {
+  set_flaws("");
+  config_["faults"]["f"] = "crash,crash_every=1000000,crash_for=100000";
+  config_["workloads"]["w"]["final-reads"] = "no";
+  ASSERT_EQ(gate(), 0) << said();
+  EXPECT_NE(said().find("final reads are off"), std::string::npos) << said();
+}
+
+TEST_F(GateOfServers, MaelstromPrintsTheWarningsOfAGate) {
+  root_.write("a project/node.py", text_of(clio::test::source_dir() + "/tests/gate/broken_node.py"));
+  EXPECT_EQ(shell("\"$clio\" maelstrom test -w broadcast --bin /usr/bin/python3 --node-count 1 --time-limit 10 --rate 20 -- "
+                  "-S \"$PWD/node.py\" turns-read-only"),
+            0);
+  EXPECT_NE(said().find("no key of the run took an update"), std::string::npos) << said();
+}
+
+TEST(Coverage, ANodeThatSaysALockIsHeldServes) {
+  const std::string text = R"({"clio":1,"object":"mutex"}
+{"process":0,"op":"acquire","node":0,"call":0,"return":1}
+{"process":1,"op":"acquire","node":1,"call":2,"return":3,"status":"fail"}
+)";
+  const std::string padded = text + std::string(kPaddingBytes, '\0');
+  const History history = read_native(std::string_view(padded).substr(0, text.size())).value();
+  const std::vector<std::string> nodes{"n0", "n1", "n2"};
+  EXPECT_EQ(coverage_lines(run::coverage_of(history, nodes)).at(1), "100 % of 2 operations answered, by 2 of 3 nodes");
 }
 
 TEST(Coverage, AGapOfOneRunIsClosedByAnother) {
