@@ -1,7 +1,8 @@
 #!/usr/bin/env python3
 """Runs the rows of tests/maelstrom/nodes/cases.txt with many seeds, and prints a table.
 
-A correct node must be valid under every seed. A bug must be caught by one seed at least, with the finding of its row.
+A correct node must be valid under every seed, without a warning.
+A bug must be caught by one seed at least, with the finding of its row.
 The exit status is 1 if a row fails. The output of a correct node's failure goes to standard error.
 """
 import argparse
@@ -66,9 +67,10 @@ def main():
             begin = time.monotonic()
             if bug == "-":
                 done, _ = run(given.clio, options, arguments, given.first, given.seeds)
-                passed, result = done.returncode == 0, f"{given.seeds} seeds are valid"
+                warned = any(line.startswith("!") for line in done.stdout.splitlines())
+                passed, result = done.returncode == 0 and not warned, f"{given.seeds} seeds are valid"
                 if not passed:
-                    result = "a seed is not valid"
+                    result = "a seed has a warning" if done.returncode == 0 else "a seed is not valid"
                     print(done.stdout + done.stderr, file=sys.stderr)
             else:
                 tried = caught = 0
