@@ -60,7 +60,7 @@ class Linter {
     const Value& name = history_.key_name(history_.key(op));
     return name.is_null() ? std::string() : " of key " + shortened(name).to_json();
   }
-  /// Clio records every timeout of its own as unknown, so only a user's client can have called one a failure.
+  /// Clio records every timeout of its own as unknown and goes on with the process, so it needs no advice about either.
   [[nodiscard]] bool recorded_by_clio() const { return history_.header().about.starts_with("clio record "); }
   static std::string op_text(OpId op) { return "operation " + std::to_string(index(op)); }
   template <class Visit>
@@ -341,7 +341,7 @@ void Linter::look_at_sessions() {
                "): in real time they are concurrent, so that linearizable does not keep the order of the process",
            subject + " concurrent with the process's previous one; a coarse clock?");
   }
-  if (abandoned.count != 0) {
+  if (abandoned.count != 0 && !recorded_by_clio()) {
     report("abandoned-operations", abandoned,
            counted(abandoned.count, "unknown operation is", "unknown operations are") + " followed by others of the same process (first: " + op_text(*abandoned.first) +
                "): an unknown operation may take effect at any later time or never, and precedes nothing",

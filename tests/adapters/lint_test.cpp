@@ -120,6 +120,15 @@ TEST(Lint, SeveralNodesAreFineWhereOneClockStampedEverything) {
   }
 }
 
+TEST(Lint, GivesNoAdviceAboutHowClioRecords) {
+  for (const std::string about : {"my test", "clio record --protocol quorum"}) {
+    const History history = native(R"({"clio":1,"about":")" + about + "\"}\n" +
+                                   "{\"process\":0,\"op\":\"write\",\"key\":\"x\",\"value\":1,\"call\":0,\"status\":\"unknown\"}\n"
+                                   "{\"process\":0,\"op\":\"read\",\"key\":\"x\",\"value\":1,\"call\":3,\"return\":4}\n");
+    EXPECT_EQ(rules_of(history), about == "my test" ? "abandoned-operations at 0 x1\n" : "");
+  }
+}
+
 TEST(Lint, IsSilentOnClocksWhereTheOrderOfEventsStandsForTimes) {
   for (const char* why : {"", "no event has a :time"}) {
     HistoryBuilder builder;
