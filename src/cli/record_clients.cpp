@@ -193,7 +193,7 @@ class ClientRecording {
     if (asked_.judges_servers() && !made.exits.empty()) {
       const ServerExit& exit = made.exits.front();
       record.findings.push_back({.grade = run::Grade::server_exited,
-                                 .code = exit.name + " " + exit.ending.text(),
+                                 .code = exit.name + " " + exit.ending.text() + (exit.reason.empty() ? "" : ": " + shown(exit.reason_code)),
                                  .what = "the " + shown(exit.headline()),
                                  .output = exit.last_lines.empty() ? "" : shown(exit.last_lines.substr(1)) + "\n",
                                  .ending = exit.ending,
@@ -243,7 +243,9 @@ class ClientRecording {
     };
     if (!system.at.empty()) name_keys(hooks);
     if (system.system.empty() && !starts_servers(system)) return usable(run_clients(config_, system.client, hooks));
-    return usable(run_system(config_, system, hooks));
+    SystemRun asked = system;
+    asked.stops_at_exit = request_.stops_at_exit;
+    return usable(run_system(config_, asked, hooks));
   }
 
   void write_trace(const ClientRunResult& run, OutputFile& file) const {
@@ -258,7 +260,7 @@ class ClientRecording {
   [[noreturn]] void report_stop(const ClientRunResult& run) const {
     for (const std::string& event : run.events) print_lines(event, console_.err);
     print_troubles(run, console_.err);
-    if (!journal_) throw UsageError(run.stopped + " before anything was recorded");
+    if (!journal_) throw UsageError(run.stopped + "; nothing was recorded");
     throw UsageError(run.stopped + "; " + journal_->path() + " holds what was recorded until then");
   }
 
@@ -272,9 +274,10 @@ class ClientRecording {
       throw UsageError("an answer of the client cannot be judged: " + loaded.error().front().message);
     }
     History history = with_faults(std::move(loaded->history), run.faults);
-    if (request_.scenario.empty()) return history;
+    if (request_.scenario.empty() && run.losses.empty()) return history;
     Header header = history.header();
-    add_expectations(header, asked_.scenario);
+    header.annotations.insert(header.annotations.end(), run.losses.begin(), run.losses.end());
+    if (!request_.scenario.empty()) add_expectations(header, asked_.scenario);
     return copy_with_header(history, all_operations(history), std::move(header));
   }
 

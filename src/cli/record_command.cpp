@@ -94,7 +94,7 @@ class RecordCommand final : public Command {
     }
     CLI::Option* faults = command.get_option("--faults");
     faults->description(faults->get_description() + ". The kinds are " + listed(run::fault_names()) +
-                        ". Servers that Clio starts also have reset, but neither slow nor leave");
+                        ". Servers that Clio starts also have reset, split, corrupt, io-error and full, but neither slow nor leave");
     CLI::Option* duration = command.get_option("--duration");
     duration->description(duration->get_description() + ". With --server it also sets --ops, unless that is given");
     command.add_option("--scenario", request_.scenario, "A scripted run with expected results: of the included store, or with --server or --launch of those servers (docs/formats/scenario.md)")->type_name("FILE")->group(source);
@@ -104,6 +104,7 @@ class RecordCommand final : public Command {
         ->group(workload);
     command.get_option("--object")->default_str("register");
     command.add_option("--record", request_.record)->group("");
+    command.add_flag("--stop-at-exit", request_.stops_at_exit)->group("");
     add_choice(command, "--runtime", request_.runtime, {"sim", "tcp"}, "Run the servers in virtual time, where a seed repeats a run exactly, or in real time")
         ->default_str("sim; tcp with --launch")
         ->group(kRunning);

@@ -13,7 +13,8 @@ namespace clio {
 struct RecordRequest {
   std::string server, server_file, client, system, at, scenario, runtime;
   std::string out, trace, tested, folder;
-  std::string record;  ///< the file for run::write_record(), if another Clio has started this one
+  std::string record;          ///< the file for run::write_record(), if another Clio has started this one
+  bool stops_at_exit = false;  ///< as in SystemRun; such a Clio asks for it while it shrinks
   std::optional<std::string> key_prefix;
   bool launch = false;
   std::map<std::string, std::string, std::less<>> settings;  ///< by name; all of src/record/settings.hpp are there

@@ -268,7 +268,8 @@ Result<ClientRunResult, std::string> probe_and_record(Runtime& runtime, const ru
   result.found = opening.found().initial().size();
   result.values_after = opening.found().fresh_after(static_cast<std::size_t>(updates.value_max));
   RecordedClients clients(sessions, runtime, config, hooks, plan, opening.found(), result);
-  bool goes_on = reaches([&] { return clients.finished(); });
+  const auto has_enough = [&] { return hooks.enough && hooks.enough(); };
+  bool goes_on = reaches([&] { return clients.finished() || has_enough(); }) && !has_enough();
   result.ended = clients.close();
   if (goes_on && !clients.unanswered().empty()) result.unavailable = not_recovered(config, clients.unanswered());
   std::optional<ClosingWrites> writes;

@@ -11,6 +11,7 @@
 
 #include "adapters/formats/recording/recorder.hpp"
 #include "adapters/objects/object_workload.hpp"
+#include "checker/history/history.hpp"
 #include "checker/support/result.hpp"
 #include "src/clients/journal.hpp"
 #include "src/clients/overwritten.hpp"
@@ -30,12 +31,13 @@ struct ServerExit {
   std::string name, title;  ///< "server", and "server of n1"
   run::Ending ending;
   std::optional<run::Time> at;  ///< nothing: before the first operation
-  std::string last_lines;       ///< of its output, each after a line break
+  std::string last_lines;       ///< of its output, or those about its reason; each after a line break
+  std::string reason = {}, reason_code = {};  ///< as CrashReason has them; empty: it gave none
   std::size_t times = 1;        ///< how often it ended; the rest is about the first time
 
   /// "server of n1 exited with status 1 at 1250 ms".
   [[nodiscard]] std::string headline() const {
-    return title + " " + ending.text() + (at ? " at " + milliseconds_text(*at) : " before the first operation");
+    return title + " " + ending.text() + (at ? " at " + milliseconds_text(*at) : " before the first operation") + (reason.empty() ? "" : ": " + reason);
   }
   [[nodiscard]] std::string text() const {
     std::string text = headline() + "; it is started again" + (times == 1 ? "" : " (the first of " + std::to_string(times) + " times)");
@@ -52,6 +54,7 @@ struct ClientRunResult {
   std::int64_t values_after = 0;     ///< the values written are greater than this
   std::vector<std::string> notes;    ///< what went wrong with clients, in order; the first kNotesMax
   std::size_t notes_left_out = 0;
+  std::vector<Annotation> losses;    ///< what power failures have taken
   std::vector<std::string> events;   ///< what happened to servers that were started for the run, faults included
   std::vector<run::Fault> faults;  ///< those that the servers met, with the times at which they really began and ended
   run::Time ended = 0;
@@ -92,6 +95,8 @@ struct ClientRunHooks {
   std::function<std::chrono::seconds(const Overwritten&)> overwrites = {};
   /// Asked once `healed` is true: whether the store is whole again. If it is not, the closing reads are not marked final.
   std::function<bool()> recovered = {};
+  /// Once it says so, the history ends at once, without final reads.
+  std::function<bool()> enough = {};
   /// How many servers answer reads at random. Final reads are repeated until each of them has answered one for every key.
   std::size_t random_replicas = 0;
   /// If set, it replaces the run's command: gives the command of the client that runs as this session (CLIO_SESSION).

@@ -104,6 +104,7 @@ void ClientSessions::ask(std::size_t place, ClientRequestLine request,
   SessionClient& client = sessions_[place]->client;
   const auto replied = [this, place, &client, then = std::move(then)](const SessionClient::Reply& reply) {
     const ClientRequestLine& asked = client.request();
+    runtime_.operation_ended();
     if (history_is_over_) return then(asked, reply ? *reply : ClientAnswerLine{.why = "the client " + reply.error().why});
     if (!reply) {
       if (!reply.error().garbled.empty()) note_garbled(client, reply.error().garbled);

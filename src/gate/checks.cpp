@@ -11,6 +11,7 @@
 #include <algorithm>
 
 #include "src/search/shortfalls.hpp"
+#include "src/text/joined.hpp"
 #include "src/text/words.hpp"
 
 namespace clio::gate {
@@ -144,6 +145,9 @@ class Checks {
 
   void servers_run() {
     of_finding("keeps its servers running", Grade::server_exited, CheckStanding::failed, maelstrom() ? "a node crashed" : "a server ended by itself");
+    if (runs(Grade::server_exited) == 0 || one_.crashes.size() < 2) return;
+    const auto with_its_runs = [](const Crash& crash) { return crash.reason + " (" + counted(crash.runs, "run") + ", first under seed " + std::to_string(crash.first_seed) + ")"; };
+    checks_.back().message += "; the reasons: " + joined(one_.crashes, "; ", with_its_runs);
   }
 
   /// Only who had all its seeds has survived them.

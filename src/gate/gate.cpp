@@ -215,7 +215,9 @@ class Gate {
     if (failing && !run.is_quiet()) ++failing_;
     if (failing && !run.is_quiet() && config_.stop_at_first) enough_.store(true);
     if (shard_ != nullptr) *shard_ << line_of(made, config_) << '\n';
-    if (catches || (shard_ != nullptr && one.canary && catches_more(known, run)) || (failing && kept_[made.which][run.grade] < config_.keep_failing)) {
+    const auto is_its_first = [&](const Crash& crash) { return crash.first_seed == run.seed; };
+    const bool crashes_anew = std::any_of(known.crashes.begin(), known.crashes.end(), is_its_first);
+    if (catches || crashes_anew || (shard_ != nullptr && one.canary && catches_more(known, run)) || (failing && kept_[made.which][run.grade] < config_.keep_failing)) {
       if (failing && !catches) ++kept_[made.which][run.grade];
       keep(catches ? "caught" : "failing", made, true);
     } else if (!failing && !one.canary && sampled_[made.which] < config_.keep_sampled) {

@@ -146,6 +146,7 @@ class Investigation {
   void repeat_and_shrink(bool of_model) {
     const run::Scenario scenario = subject_.draw(run_.seed);
     run::Site site = kept_.site;
+    site.environment.emplace_back("CLIO_INPUTS", std::filesystem::absolute(site.folder / run::kInputsFile).string());
     site.wanted = of_model ? nullptr : own_finding(run_, run_.findings);
     std::optional<run::RunRecord> record = repeated(scenario, site);
     const run::Finding* const own = record ? own_finding(run_, record->findings) : nullptr;

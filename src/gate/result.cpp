@@ -105,6 +105,9 @@ void count_run(CaseResult& known, const Run& run) {
     if (!run.is_quiet()) ++known.undecided[std::string(model->id)];
   }
   known.coverage.add(run.coverage);
+  const auto alike = std::find_if(known.crashes.begin(), known.crashes.end(), [&](const Crash& one) { return one.reason == run.crash; });
+  if (alike != known.crashes.end()) ++alike->runs;
+  else if (!run.crash.empty() && known.crashes.size() < kCrashesMax) known.crashes.push_back({run.crash, 1, run.seed});
   known.stable.runs += run.stable.runs, known.stable.median_ms += run.stable.median_ms, known.stable.greatest_ms += run.stable.greatest_ms;
   if (run.staleness) add_run(known.staleness, *run.staleness);
   if (run.lost_writes > 0 && known.losing++ == 0) known.first_losing = run.seed;

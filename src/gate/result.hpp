@@ -81,6 +81,14 @@ struct Failure {
   bool operator==(const Failure&) const = default;
 };
 
+/// The runs in which a server ended by itself for one reason.
+struct Crash {
+  std::string reason;  ///< as Run::crash
+  std::uint64_t runs = 0, first_seed = 0;
+  bool operator==(const Crash&) const = default;
+};
+inline constexpr std::size_t kCrashesMax = 10;
+
 /// What a case came to over all its seeds.
 struct CaseResult {
   std::string name, subject, workload, faults;
@@ -116,6 +124,7 @@ struct CaseResult {
   StableLatencies stable = {};
   std::vector<RunFigures> figures = {};                              ///< of maelstrom: the first kRunFiguresMax runs
   run::Coverage coverage = {};
+  std::vector<Crash> crashes = {};                                   ///< the first kCrashesMax reasons, in order of appearance
   [[nodiscard]] bool repeatable() const { return is().has_invariants || simulated_servers; }
   [[nodiscard]] const SourceTraits& is() const { return traits_of(source); }
   [[nodiscard]] bool passed() const { return complaints.empty(); }

@@ -131,6 +131,7 @@ Json case_json(const CaseResult& one) {
   if (!one.expect.staleness.empty()) json["expect"]["staleness"] = one.expect.staleness;
   if (one.staleness) json["staleness"] = least_bound_json(*one.staleness);
   if (one.losing > 0) json["lost_writes"] = {{"runs", one.losing}, {"first_seed", one.first_losing}};
+  for (const Crash& crash : one.crashes) json["crashes"].push_back({{"reason", crash.reason}, {"runs", crash.runs}, {"first_seed", crash.first_seed}});
   if (one.stable.runs > 0)
     json["stable_latencies"] = {{"runs", one.stable.runs}, {"median_ms_sum", one.stable.median_ms}, {"greatest_ms_sum", one.stable.greatest_ms}};
   for (const RunFigures& run : one.figures) json["figures"].push_back(run_figures_json(run));
@@ -330,6 +331,12 @@ CaseResult read_case(const Json& json, const std::string& where) {
     Required losses(*lost, members.path("lost_writes"));
     one.losing = losses.count("runs");
     one.first_losing = losses.count("first_seed");
+  }
+  if (const Json* crashes = members.find("crashes")) {
+    for (const Json& crash : *crashes) {
+      Required of_crash(crash, members.path("crashes"));
+      one.crashes.push_back({of_crash.text("reason"), of_crash.count("runs"), of_crash.count("first_seed")});
+    }
   }
   if (const Json* stable = members.find("stable_latencies")) {
     Required sums(*stable, members.path("stable_latencies"));

@@ -52,6 +52,7 @@ void conclude(Run& run, const run::RunRecord& record, const Case& one, const std
   };
   const bool validates = one.runs->traits().validates;
   if (takes_own(Grade::server_exited)) {
+    run.crash = record.find(Grade::server_exited)->code;
     if (!broken.empty() && !validates) find(Grade::violated, violated_text(broken) + "; " + run.what);
     return;
   }

@@ -23,6 +23,7 @@ struct Run : run::Figures {
   std::string what;                            ///< the finding in one sentence; empty: passed
   std::string output;                          ///< of a real system that could not be judged: the end of what it said, printable
   std::optional<run::Ending> ending;           ///< of the server or command that the finding is about
+  std::string crash;                           ///< if a server ended by itself: the same for all runs in which it did so for the same reason
   std::vector<const Model*> violated;          ///< of all models that were judged, in table order
   std::vector<const Model*> undecided;
   const Model* strongest = nullptr;            ///< the first satisfied model in table order, if any; never one of asynchronous_models()

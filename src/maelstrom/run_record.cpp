@@ -98,7 +98,7 @@ run::RunRecord record_of(const Test& test, const Run& run, const std::vector<Fin
       const std::string sentence = mistake.sentence();
       const std::size_t end = sentence.find('\n');
       record.findings.push_back({.grade = run::Grade::server_exited,
-                                 .code = mistake.kind,
+                                 .code = mistake.kind + (mistake.reason.empty() ? "" : ": " + printable(mistake.reason)),
                                  .what = headline_of(sentence),
                                  .output = end == std::string::npos ? "" : printable_text(sentence.substr(end + 1)),
                                  .ending = mistake.ending,

@@ -71,6 +71,7 @@ nlohmann::ordered_json run_file_of(const std::vector<std::string>& options, cons
                                 {"text", mistake.text},
                                 {"count", mistake.count}});
     run::add_ending(json["mistakes"].back(), mistake.ending);
+    if (!mistake.reason.empty()) json["mistakes"].back()["reason"] = mistake.reason;
   }
   if (run.traffic) {
     json["clients"] = {{"sent", run.traffic->clients.sent}, {"received", run.traffic->clients.received}};
@@ -98,7 +99,8 @@ void read_run_file(const nlohmann::ordered_json& json, StoredRun& stored) {
                             .line = one.at("line"),
                             .text = one.at("text"),
                             .count = one.at("count"),
-                            .ending = run::ending_in(one)});
+                            .ending = run::ending_in(one),
+                            .reason = one.value("reason", "")});
   }
   const auto count = [&](const char* name) { return Traffic::Count{json.at(name).at("sent"), json.at(name).at("received")}; };
   if (json.contains("clients")) run.traffic = Traffic{.clients = count("clients"), .servers = count("servers")};

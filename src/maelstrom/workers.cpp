@@ -252,6 +252,7 @@ class WorkerPool final : public Workers {
   }
 
   void complete(std::size_t index, const Completion& completion) {
+    runtime_.operation_ended();
     Worker& worker = workers_[index];
     const bool unknown = completion.type == Completion::Type::info;
     const std::string_view type = unknown ? "info" : completion.type == Completion::Type::ok ? "ok" : "fail";

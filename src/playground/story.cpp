@@ -62,6 +62,9 @@ std::string fault_sentence(const run::Fault& fault, bool begins, const store::Ru
     case FaultKind::reset:
     case FaultKind::loss:
     case FaultKind::duplication:
+    case FaultKind::corrupt:
+    case FaultKind::io_error:
+    case FaultKind::full:
     case FaultKind::clock: break;
   }
   return {};

@@ -23,7 +23,7 @@ std::vector<std::string> members_set_in(const run::Faults& faults) { return spli
 std::string short_fault_list(const run::Faults& faults, RuntimeKind runtime) {
   std::vector<std::string_view> kinds = run::fault_names();
   kinds.insert(kinds.begin(), "all");
-  kinds.emplace_back("reset");
+  kinds.insert(kinds.end(), {"reset", "split", "corrupt", "io-error", "full"});
   std::vector<std::string> names, members = members_set_in(faults);
   for (const std::string_view kind : kinds) {
     const Result<run::Faults, std::string> of_kind = faults_of_servers(kind, runtime);

@@ -129,7 +129,8 @@ void read_schedule(const OrderedJson& json, store::RunConfig& config) {
     Members members(json[i], where);
     run::Fault fault;
     constexpr std::array kOfStore{Kind::partition, Kind::clog, Kind::crash, Kind::pause, Kind::slow, Kind::replace, Kind::leave, Kind::join, Kind::hold};
-    constexpr std::array kOfServers{Kind::partition, Kind::clog, Kind::crash, Kind::pause, Kind::replace, Kind::hold, Kind::reset, Kind::clock};
+    constexpr std::array kOfServers{Kind::partition, Kind::clog, Kind::crash, Kind::pause, Kind::replace, Kind::hold, Kind::reset, Kind::clock,
+                                    Kind::corrupt, Kind::io_error, Kind::full};
     fault.kind = servers ? members.choice("fault", kOfServers) : members.choice("fault", kOfStore);
     fault.at = members.number("at", 0, kLongest);
     if (fault.kind == Kind::reset) fault.until = members.number("until", fault.at, kLongest + 1, fault.at + 1);
@@ -152,6 +153,9 @@ void read_schedule(const OrderedJson& json, store::RunConfig& config) {
     if (fault.kind == Kind::clog || fault.kind == Kind::slow || fault.kind == Kind::hold || fault.cut == Cut::flapping) fault.amount = members.number("amount", 1, kLongest);
     if (fault.kind == Kind::clock) fault.amount = members.number("amount", -kLongest, kLongest);
     if (fault.kind == Kind::crash) fault.torn = members.truth("torn", false);
+    if (fault.kind == Kind::crash && servers) fault.kill = members.truth("kill", false), fault.in_sync = members.truth("in_sync", false);
+    if (fault.kill && fault.torn) throw WrongMember{where + " has both kill and torn; only a power failure tears writes"};
+    if (fault.kind == Kind::corrupt) fault.sector = members.truth("sector", false);
     members.nothing_else();
     schedule.push_back(fault);
   }
@@ -320,7 +324,9 @@ std::string scenario_json(const ScenarioFile& scenario) {
         for (const store::Node node : fault.side) one["side"].push_back(store::index(node));
       }
       if ((fault.amount != 0 || fault.kind == run::Fault::Kind::clock) && (!partition || fault.cut == run::Cut::flapping)) one["amount"] = fault.amount;
-      if (fault.torn) one["torn"] = true;
+      for (const auto& [name, is_set] : {std::pair{"torn", fault.torn}, {"kill", fault.kill}, {"in_sync", fault.in_sync}, {"sector", fault.sector}}) {
+        if (is_set) one[name] = true;
+      }
       json["schedule"].push_back(std::move(one));
     }
   }

@@ -198,9 +198,8 @@ std::optional<std::string> contradiction_in(const RunConfig& config) {
   }
   if (config.workload.cas > 0 && !protocol.cas) return name + " takes no compare-and-set";
   if (!config.workload.object.empty() || config.workload.transaction_max > 1) return "the included store holds registers, and takes no other object and no transactions";
-  const run::Faults& faults = config.faults;
-  if (faults.reset_every != 0 || faults.clock_every != 0 || faults.clock_for != 0 || faults.clock_jump != 0 || faults.forgets != 0)
-    return "the included store has no reset_every, clock_every, clock_for, clock_jump or forgets; these faults are for --server and --system";
+  if (const std::string_view member = run::member_only_for_servers(config.faults); !member.empty())
+    return "the included store has no " + std::string(member) + "; that is for --server and --system";
   const std::size_t most = std::max({config.options.read_quorum, config.options.write_quorum, config.options.wait_for, config.options.members_min});
   if (most > config.nodes) return "a quorum of " + std::to_string(most) + " is more than the " + std::to_string(config.nodes) + " nodes";
   return std::nullopt;

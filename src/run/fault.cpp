@@ -26,7 +26,8 @@ std::string fault_label(const Fault& fault, const char* hold_unit, const std::st
   }
   if (fault.kind == Fault::Kind::hold)
     return text + " by " + std::to_string(fault.amount) + hold_unit + " what " + node + " sends to " + node_set_text(fault.side);
-  text += " of " + node;
+  if (fault.is_of_disk()) return text + (fault.kind == Fault::Kind::io_error ? " on " : " disk of ") + node;
+  text += (fault.kill ? " (kill) of " : " of ") + node + (fault.in_sync ? " at a sync" : "");
   return fault.kind == Fault::Kind::clock ? text + (fault.amount < 0 ? " behind by " : " ahead by ") + jump : text;
 }
 
@@ -47,6 +48,9 @@ std::string_view name_of(Fault::Kind kind) {
     case Fault::Kind::clock: return "clock";
     case Fault::Kind::loss: return "loss";
     case Fault::Kind::duplication: return "duplication";
+    case Fault::Kind::corrupt: return "corrupt";
+    case Fault::Kind::io_error: return "io-error";
+    case Fault::Kind::full: return "full";
   }
   return "";
 }

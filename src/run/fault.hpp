@@ -27,14 +27,17 @@ struct Fault {
     crash,
     pause,
     slow,
-    replace,     ///< a crash after which the disk is empty
-    leave,       ///< the node asks to leave, and to join again at `until`
-    join,        ///< the node is a spare from the run's beginning and asks to join at `at` (never drawn)
-    hold,        ///< what the node sends to `side` takes `amount` longer (never drawn: scenarios and replays use it)
-    reset,       ///< the node's connections are reset at `at`
-    clock,       ///< the node's wall clock is ahead by `amount`, which may be negative
-    loss,        ///< `ratio` of the messages between nodes are lost
-    duplication  ///< `ratio` of them arrive twice
+    replace,      ///< a crash after which the disk is empty
+    leave,        ///< the node asks to leave, and to join again at `until`
+    join,         ///< the node is a spare from the run's beginning and asks to join at `at` (never drawn)
+    hold,         ///< what the node sends to `side` takes `amount` longer (never drawn: scenarios and replays use it)
+    reset,        ///< the node's connections are reset at `at`
+    clock,        ///< the node's wall clock is ahead by `amount`, which may be negative
+    loss,         ///< `ratio` of the messages between nodes are lost
+    duplication,  ///< `ratio` of them arrive twice
+    corrupt,      ///< a file of the node is damaged, and the node is started again
+    io_error,     ///< some of the node's writes and syncs fail
+    full          ///< the node's files cannot grow
   };
   /// Senders and receivers, sorted.
   using Links = std::vector<std::pair<Node, Node>>;
@@ -48,11 +51,15 @@ struct Fault {
   bool torn = false;   ///< of a crash: part of what was being written is there
   Links blocked = {};  ///< of a partition of Maelstrom's nodes, instead of `side` and `cut`
   double ratio = 0;
+  bool kill = false;     ///< of a crash under the fault disk: it is no power failure, so nothing is lost
+  bool in_sync = false;  ///< of a crash: it waits for a sync, but at most half of its time
+  bool sector = false;   ///< of corrupt: a sector is damaged, not a bit
 
   /// The first of `nodes`, or kNobody.
   [[nodiscard]] Node node() const { return nodes.empty() ? kNobody : nodes.front(); }
   /// Whether it happens at `at` and does not last.
   [[nodiscard]] bool is_instant() const { return kind == Kind::join || kind == Kind::reset; }
+  [[nodiscard]] bool is_of_disk() const { return kind == Kind::corrupt || kind == Kind::io_error || kind == Kind::full; }
   friend bool operator==(const Fault&, const Fault&) = default;
 };
 

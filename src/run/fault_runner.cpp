@@ -51,6 +51,9 @@ void FaultRunner::hit(Node node, std::size_t number, bool begins) {
     case Fault::Kind::slow: return nodes_.set_slow(node, begins ? fault.amount : 0);
     case Fault::Kind::leave: return nodes_.set_member(node, !begins);
     case Fault::Kind::clock: return nodes_.move_clock(node, begins ? fault.amount : -fault.amount);
+    case Fault::Kind::corrupt:
+    case Fault::Kind::io_error:
+    case Fault::Kind::full: return nodes_.break_disk(node, fault, begins);
     case Fault::Kind::join:
       if (begins) nodes_.set_member(node, true);
       return;

@@ -45,6 +45,7 @@ class FaultRunner {
     virtual void set_member(Node /*node*/, bool /*member*/) {}
     virtual void reset_connections(Node /*node*/) {}
     virtual void move_clock(Node /*node*/, Time /*by*/) {}
+    virtual void break_disk(Node /*node*/, const Fault& /*fault*/, bool /*begins*/) {}
 
    protected:
     ~Nodes() = default;

@@ -35,6 +35,7 @@ constexpr std::array kNamed{
 struct Member {
   std::string_view name;
   std::variant<Time Faults::*, double Faults::*, std::uint32_t Faults::*> member;
+  bool only_for_servers = false;
 };
 constexpr std::array kMembers{
     Member{"delay_min", &Faults::delay_min},
@@ -65,12 +66,21 @@ constexpr std::array kMembers{
     Member{"drift_ppm", &Faults::drift_ppm},
     Member{"sync", &Faults::sync},
     Member{"torn", &Faults::torn},
-    Member{"reset_every", &Faults::reset_every},
-    Member{"clock_every", &Faults::clock_every},
-    Member{"clock_for", &Faults::clock_for},
-    Member{"clock_jump", &Faults::clock_jump},
+    Member{"reset_every", &Faults::reset_every, true},
+    Member{"clock_every", &Faults::clock_every, true},
+    Member{"clock_for", &Faults::clock_for, true},
+    Member{"clock_jump", &Faults::clock_jump, true},
     Member{"down_max", &Faults::down_max},
-    Member{"forgets", &Faults::forgets},
+    Member{"forgets", &Faults::forgets, true},
+    Member{"kills", &Faults::kills, true},
+    Member{"in_sync", &Faults::in_sync, true},
+    Member{"split", &Faults::split, true},
+    Member{"corrupt_every", &Faults::corrupt_every, true},
+    Member{"corrupt_for", &Faults::corrupt_for, true},
+    Member{"io_error_every", &Faults::io_error_every, true},
+    Member{"io_error_for", &Faults::io_error_for, true},
+    Member{"full_every", &Faults::full_every, true},
+    Member{"full_for", &Faults::full_for, true},
 };
 
 /// "name=value": sets a member. False where there is no such member, the value is no number of its type, negative, or a ratio above 1.
@@ -151,12 +161,20 @@ std::string text_of(const Faults& faults) {
   return text.empty() ? "none" : text;
 }
 
+std::string_view member_only_for_servers(const Faults& faults) {
+  for (const Member& one : kMembers) {
+    if (one.only_for_servers && std::visit([&](auto pointer) { return faults.*pointer != 0; }, one.member)) return one.name;
+  }
+  return {};
+}
+
 std::vector<Fault::Kind> recurring_kinds(const Faults& faults, bool managed) {
   using Kind = Fault::Kind;
   std::vector<Kind> kinds;
   for (const auto& [kind, every] : {std::pair{Kind::partition, faults.partition_every}, {Kind::clog, faults.clog_every}, {Kind::crash, faults.crash_every},
                                     {Kind::pause, faults.pause_every}, {Kind::slow, faults.slow_every}, {Kind::reset, faults.reset_every}, {Kind::clock, faults.clock_every},
-                                    {Kind::replace, managed ? faults.replace_every : 0}, {Kind::leave, managed ? faults.leave_every : 0}}) {
+                                    {Kind::replace, managed ? faults.replace_every : 0}, {Kind::leave, managed ? faults.leave_every : 0},
+                                    {Kind::corrupt, faults.corrupt_every}, {Kind::io_error, faults.io_error_every}, {Kind::full, faults.full_every}}) {
     if (every > 0) kinds.push_back(kind);
   }
   return kinds;
@@ -169,7 +187,8 @@ std::vector<Fault> draw_schedule(const Faults& faults, std::size_t nodes, std::s
 
   // Each kind draws from a stream of its own: turning one kind on or off does not move the others.
   Random partitions = random.fork(1), clogs = random.fork(2), crashes = random.fork(3), pauses = random.fork(4), slows = random.fork(5),
-         replacements = random.fork(6), leaves = random.fork(7), resets = random.fork(8), jumps = random.fork(9);
+         replacements = random.fork(6), leaves = random.fork(7), resets = random.fork(8), jumps = random.fork(9), outages = random.fork(10),
+         damages = random.fork(11), errors = random.fork(12), fills = random.fork(13);
   now_and_then(faults.partition_every, duration, partitions, [&](Time at) {
     if (reachable < 2) return;
     Fault fault{.kind = Kind::partition, .at = at, .until = end_of(at, faults.partition_for, duration, partitions)};
@@ -198,6 +217,18 @@ std::vector<Fault> draw_schedule(const Faults& faults, std::size_t nodes, std::s
     schedule.push_back(fault);
   });
 
+  const std::size_t first_damaged = damages.below(nodes), minority = std::max<std::size_t>((nodes - 1) / 2, 1);
+  now_and_then(faults.corrupt_every, duration, damages, [&](Time at) {
+    schedule.push_back({.kind = Kind::corrupt, .at = at, .until = end_of(at, faults.corrupt_for, duration, damages),
+                        .nodes = {node_at((first_damaged + damages.below(minority)) % nodes)}, .sector = damages.chance(0.5)});
+  });
+  now_and_then(faults.io_error_every, duration, errors, [&](Time at) {
+    schedule.push_back({.kind = Kind::io_error, .at = at, .until = end_of(at, faults.io_error_for, duration, errors), .nodes = {some_node(errors)}});
+  });
+  now_and_then(faults.full_every, duration, fills, [&](Time at) {
+    schedule.push_back({.kind = Kind::full, .at = at, .until = end_of(at, faults.full_for, duration, fills), .nodes = {some_node(fills)}});
+  });
+
   if (managed) {  // one at a time
     Time over = 0;
     now_and_then(faults.leave_every, duration, leaves, [&](Time at) {
@@ -213,7 +244,8 @@ std::vector<Fault> draw_schedule(const Faults& faults, std::size_t nodes, std::s
   std::vector<Fault> down;
   now_and_then(faults.crash_every, duration, crashes, [&](Time at) {
     down.push_back({.kind = Kind::crash, .at = at, .until = end_of(at, faults.crash_for, duration, crashes), .nodes = {some_node(crashes)},
-                    .torn = crashes.chance(faults.torn)});
+                    .torn = crashes.chance(faults.torn), .kill = outages.chance(faults.kills), .in_sync = outages.chance(faults.in_sync)});
+    down.back().torn = !down.back().kill && (down.back().torn || down.back().in_sync);
   });
   if (managed) {
     now_and_then(faults.replace_every, duration, replacements, [&](Time at) {

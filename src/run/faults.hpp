@@ -43,10 +43,19 @@ struct Faults {
   Time clock_every = 0, clock_for = 0;         ///< a node's wall clock jumps, and later jumps back
   Time clock_jump = 0;                         ///< by up to this much, forward or back
   std::uint32_t down_max = 0;                  ///< how many nodes may be down at a time; 0: a minority
-  std::uint32_t forgets = 0;                   ///< 1: a crash forgets what was written and not synced
+  std::uint32_t forgets = 0;                   ///< 1: a crash is a power failure, which forgets what was written and not synced
+  double kills = 0;                            ///< of such crashes, those that are only a kill
+  double in_sync = 0;                          ///< of all crashes, those that wait for a sync
+  double split = 0;                            ///< of what connections carry to nodes, the packets that arrive in pieces
+  Time corrupt_every = 0, corrupt_for = 0;     ///< a file is damaged, always on the same minority of the nodes
+  Time io_error_every = 0, io_error_for = 0;   ///< some writes and syncs of a node fail
+  Time full_every = 0, full_for = 0;           ///< a node's disk is full
 
   friend bool operator==(const Faults&, const Faults&) = default;
 };
+
+/// The name of a member that is set although only other people's servers have it; empty if there is none.
+[[nodiscard]] std::string_view member_only_for_servers(const Faults& faults);
 
 /// The kinds of faults that `--faults` names.
 [[nodiscard]] std::vector<std::string_view> fault_names();

@@ -44,18 +44,26 @@ void Network::add_effects(FaultEffects& effects) const {
   if (faults_.loss > 0) effects["loss"].count(lost_);
   if (faults_.duplication > 0) effects["duplication"].count(duplicated_);
   if (faults_.reordering > 0) effects["reordering"].count(reordered_);
+  if (faults_.split > 0) effects["split"].count(split_);
 }
 
 void Network::end(const Fault& fault) { std::erase(active_, &fault); }
+
+std::size_t Network::split_at(Endpoint from, Endpoint to, const Fate& fate, std::size_t bytes) {
+  Random draw = random_.fork(from).fork(to).fork(fate.number);
+  if (healed_ || dormant_ || fate.loss != Loss::none || bytes < 2 || !draw.chance(faults_.split)) return 0;
+  ++split_;
+  return 1 + draw.below(bytes - 1);
+}
 
 Network::Fate Network::fate(Endpoint from, Endpoint to, Time now) {
   const std::size_t link = link_of(from, to);
   Fate fate{.number = ++sent_[link]};
   Random draw = random_.fork((static_cast<std::uint64_t>(link) << 32) | fate.number);
   const double chance = draw.fraction();  // one draw decides between loss, duplication and reordering
-  fate.delay = faults_.delay_min + draw.waiting(faults_.delay_mean);
+  fate.delay = dormant_ ? Faults().delay_min + draw.waiting(Faults().delay_mean) : faults_.delay_min + draw.waiting(faults_.delay_mean);
   if (place(from) != place(to)) fate.delay += faults_.far_min + draw.waiting(faults_.far_mean);
-  if (healed_) return fate;
+  if (healed_ || dormant_) return fate;
   for (const Fault* fault : active_) {
     if (cuts(*fault, shares_links_of(from), shares_links_of(to), now)) fate.loss = Loss::cut, count_hit(*fault);
   }

@@ -29,6 +29,11 @@ class Network final : public FaultRunner::Links {
   };
   [[nodiscard]] Fate fate(Endpoint from, Endpoint to, Time now);
 
+  /// After how many of its bytes a packet with this fate is split; 0: not at all. Any client counts as an endpoint of its own.
+  [[nodiscard]] std::size_t split_at(Endpoint from, Endpoint to, const Fate& fate, std::size_t bytes);
+
+  /// While it is dormant, it has no faults at all, and the usual delays.
+  void set_dormant(bool dormant) { dormant_ = dormant; }
   void begin(const Fault& fault) override { active_.push_back(&fault); }
   void end(const Fault& fault) override;
   /// No message is lost, duplicated or held back any more, and nothing is cut.
@@ -48,8 +53,8 @@ class Network final : public FaultRunner::Links {
   Faults faults_;
   std::size_t nodes_, homes_, endpoints_;
   Random random_;
-  bool healed_ = false;
-  std::uint64_t lost_ = 0, duplicated_ = 0, reordered_ = 0;
+  bool healed_ = false, dormant_ = false;
+  std::uint64_t lost_ = 0, duplicated_ = 0, reordered_ = 0, split_ = 0;
   std::vector<const Fault*> active_;     // partitions and clogs, borrowed
   std::vector<std::uint32_t> sent_;      // by link
 };

@@ -259,8 +259,6 @@ class RealRuntime final : public Runtime {
     for (const auto& [port, front] : fronts_) front->proxy.reset_connections(static_cast<run::Endpoint>(node));
   }
 
-  std::uint64_t forget_unsynced(std::size_t, bool) override { return 0; }
-  void adopt_files(std::size_t) override {}
   void move_clock(std::size_t, run::Time) override {}
 
   std::vector<Warning> remarks() const override {

@@ -15,6 +15,7 @@
 #include "src/run/network.hpp"
 #include "src/run/scenario.hpp"
 #include "src/run/trace.hpp"
+#include "src/tracer/machines.hpp"
 
 namespace clio {
 
@@ -60,6 +61,8 @@ class Runtime {
     std::function<run::Network::Fate(run::Endpoint from, run::Endpoint to)> fate;
     /// The same between a node and any client; empty: without faults.
     std::function<run::Network::Fate(run::Endpoint node, bool to_node)> client_fate;
+    /// As Network::split_at(), for what a connection carries to a node; may be empty.
+    std::function<std::size_t(run::Endpoint from, run::Endpoint to, const run::Network::Fate& fate, std::size_t bytes)> split;
     /// Gets sent, delivered and dropped for what goes between nodes, with `at` on the runtime's clock; may be empty.
     std::function<void(run::TraceEvent)> trace;
     /// Names of ports. In what is sent to such a port, a node's own address of that name becomes the one that leads there.
@@ -78,6 +81,8 @@ class Runtime {
   /// Runs until `done` holds. Otherwise it returns why it stopped: "stopped by signal 2", or what the simulator cannot go on with. Every
   /// later call then returns the same at once.
   [[nodiscard]] virtual std::optional<std::string> run_until(const std::function<bool()>& done) = 0;
+  /// Call it whenever an operation has ended. The simulator stops a run with far more messages than its operations account for.
+  virtual void operation_ended() {}
   /// The signal that has stopped run_until(), or 0.
   [[nodiscard]] virtual int stop_signal() const { return 0; }
   /// The error says why the system refuses another process.
@@ -94,17 +99,15 @@ class Runtime {
   /// A program's text with real paths in place of those that programs see.
   [[nodiscard]] virtual std::string with_real_paths(std::string_view text) const = 0;
 
-  // Faults. The last three are the simulator's alone.
+  // Faults. The last two are the simulator's alone.
   /// Call it before the first server starts, and with empty functions before what they use goes.
   virtual void set_links(Links links) = 0;
   virtual void set_paused(std::size_t node, bool paused) = 0;
   virtual void reset_connections(std::size_t node) = 0;
-  /// After the node's programs were killed. It does nothing unless the run has the fault `disk`. Returns the bytes that are lost.
-  virtual std::uint64_t forget_unsynced(std::size_t node, bool torn) = 0;
-  /// After Clio has written files into the node's folder.
-  virtual void adopt_files(std::size_t node) = 0;
   /// Moves the node's wall clock, forward or back.
   virtual void move_clock(std::size_t node, run::Time by) = 0;
+  /// Null in real time.
+  [[nodiscard]] virtual tracer::Machines* machines() { return nullptr; }
 
   /// What programs did that may keep the run from being repeated, that was refused, or that faults missed.
   [[nodiscard]] virtual std::vector<Warning> remarks() const = 0;

@@ -33,6 +33,14 @@ std::string log_line_without_passwords(const std::string& line) {
   return suspect ? Secrets(shell_quoted(line)).hidden_in(line) : line;
 }
 
+std::string quoted_lines(const std::vector<std::string>& lines, const std::string& indent) {
+  constexpr std::size_t kShownMax = 500;
+  std::string text;
+  for (const std::string& line : lines) text += "\n" + indent + shortened(line, kShownMax);
+  std::replace(text.begin(), text.end(), '\t', ' ');
+  return text;
+}
+
 }  // namespace
 
 ServerLog::ServerLog(const std::filesystem::path& file, std::function<void(const std::string& line)> logged) : logged_(std::move(logged)) {
@@ -53,7 +61,7 @@ void ServerLog::end_line() {
   const std::string line = log_line_without_passwords(std::exchange(line_, {}));
   const std::string text = as_valid_utf8(line.ends_with('\r') ? line.substr(0, line.size() - 1) : line);
   const bool empty = text.find_first_not_of(" \t") == std::string::npos;
-  if (!empty) last_.push_back(text);
+  if (!empty) last_.push_back(text), crash_.take(text);
   if (last_.size() > kLastLines) last_.pop_front();
   if (written_ >= kBytesMax) {
     left_out_ += empty ? 0 : 1;
@@ -80,12 +88,14 @@ void ServerLog::end() {
 }
 
 std::string ServerLog::last_lines(const std::string& indent) const {
-  constexpr std::size_t kShownMax = 500;
-  std::string text;
-  for (const std::string& line : last_) text += "\n" + indent + shortened(line, kShownMax);
-  if (!line_.empty()) text += "\n" + indent + shortened(as_valid_utf8(log_line_without_passwords(line_)), kShownMax);
-  std::replace(text.begin(), text.end(), '\t', ' ');
-  return text;
+  std::vector<std::string> lines(last_.begin(), last_.end());
+  if (!line_.empty()) lines.push_back(as_valid_utf8(log_line_without_passwords(line_)));
+  return quoted_lines(lines, indent);
+}
+
+std::string ServerLog::lines_of_end(const std::string& indent) const {
+  const std::optional<CrashReason> reason = crash_reason();
+  return reason ? quoted_lines(reason->lines, indent) : last_lines(indent);
 }
 
 }  // namespace clio

@@ -8,6 +8,8 @@
 #include <string>
 #include <string_view>
 
+#include "src/runtime/crash_reason.hpp"
+
 namespace clio {
 
 /// The output of a process over all its restarts, line by line.
@@ -26,9 +28,13 @@ class ServerLog {
   /// Writes what is still held back: an unfinished line, and the last lines of a full log.
   void end();
   /// Forgets the last lines: the process starts again.
-  void begin_life() { last_.clear(); }
+  void begin_life() { last_.clear(), crash_ = {}; }
   /// The last lines of this life that are not empty, each after a line break and two spaces.
   [[nodiscard]] std::string last_lines(const std::string& indent = "  ") const;
+  /// What this life has said of a crash, if anything.
+  [[nodiscard]] std::optional<CrashReason> crash_reason() const { return crash_.reason(); }
+  /// As last_lines(), but those of that reason if there is one.
+  [[nodiscard]] std::string lines_of_end(const std::string& indent = "  ") const;
 
  private:
   void end_line();
@@ -37,6 +43,7 @@ class ServerLog {
   std::function<void(const std::string& line)> logged_;
   std::string line_;
   std::deque<std::string> last_;
+  CrashFinder crash_;
   std::size_t written_ = 0;
   std::size_t left_out_ = 0;  ///< lines since the last mark
 };

@@ -11,7 +11,10 @@
 #include <utility>
 
 #include "checker/history/duration.hpp"
+#include "checker/support/number_text.hpp"
 #include "src/runtime/client_process.hpp"
+#include "src/runtime/flood.hpp"
+#include "src/runtime/inputs_file.hpp"
 #include "src/runtime/own_output.hpp"
 #include "src/runtime/runtime.hpp"
 #include "src/runtime/stop_on_signal.hpp"
@@ -49,17 +52,38 @@ void read_simulator_variables(tracer::Options& options) {
   options.spin_limit = std::chrono::milliseconds(std::min(ms, kDayMs));
 }
 
+/// Throws tracer::Error if CLIO_MESSAGE_LIMIT is no number.
+std::int64_t message_limit() {
+  const char* text = std::getenv("CLIO_MESSAGE_LIMIT");
+  std::int64_t limit = Flood::kUsualLimit;
+  if (text == nullptr || *text == '\0' || (read_number_text(text, limit) && limit > 0)) return limit;
+  throw tracer::Error(std::string("CLIO_MESSAGE_LIMIT is \"") + text + "\"; expected a number, such as 1000000");
+}
+
+bool hits_disks(const run::Scenario& config) {
+  const run::Faults& faults = config.faults;
+  if (faults.forgets != 0) return true;
+  if (config.schedule) return std::any_of(config.schedule->begin(), config.schedule->end(), std::mem_fn(&run::Fault::is_of_disk));
+  return faults.corrupt_every > 0 || faults.io_error_every > 0 || faults.full_every > 0;
+}
+
 class SimulatedRuntime final : public Runtime {
  public:
   SimulatedRuntime(const std::string& folder, const run::Scenario& config, tracer::Options options, std::string way_out)
-      : nodes_(config.nodes), way_out_(std::move(way_out)) {
+      : nodes_(config.nodes), way_out_(std::move(way_out)), flood_(message_limit()) {
     options.seed = config.seed;
     options.data_folder = folder.empty() ? folder : std::filesystem::absolute(folder).string();
     options.fate = [this](const Packet& packet) { return fate_of(packet); };
     options.arrived = [this](const Packet& packet, const tracer::Fate& fate) { trace_arrival(packet, fate); };
-    options.tracks_syncs = tracks_syncs_ = config.faults.forgets != 0;
+    options.stays = [this](const Packet& packet) {
+      flood_.count(
+          now(), [&] { return name_of(packet.from) + " sends to itself"; }, packet.bytes);
+    };
+    options.tracks_syncs = hits_disks(config);
+    options.interrupted = [] { return StopOnSignal::asked().load(); };
     options.sync_time = config.faults.sync * tracer::kMicrosecond;
     options.unlisted = [call_log = options.call_log](std::string_view name) { return name == call_log || is_own_output(name); };
+    inputs_.apply_to(options);
     simulator_ = tracer::Simulator::make(std::move(options));
 
     const run::Time drift_max = config.faults.drift_ppm;
@@ -81,6 +105,7 @@ class SimulatedRuntime final : public Runtime {
     while (!stopped_ && !StopOnSignal::asked() && !done()) {
       guarded([this] {
         if (!simulator_->step()) throw tracer::Error("every simulated program waits, and nothing will wake one");
+        if (flood_.complaint()) throw tracer::Error(*flood_.complaint());
       });
     }
     if (!stopped_ && StopOnSignal::asked()) {
@@ -89,6 +114,7 @@ class SimulatedRuntime final : public Runtime {
     }
     return stopped_;
   }
+  void operation_ended() override { flood_.operation_ended(); }
   [[nodiscard]] int stop_signal() const override { return stop_signal_; }
 
   Result<std::unique_ptr<Program>, std::string> start(Command command) override {
@@ -116,12 +142,7 @@ class SimulatedRuntime final : public Runtime {
   void set_links(Links links) override { links_ = std::move(links); }
   void set_paused(std::size_t node, bool paused) override { simulator_->set_paused(static_cast<HostId>(node), paused); }
   void reset_connections(std::size_t node) override { simulator_->reset_connections(static_cast<HostId>(node)); }
-  std::uint64_t forget_unsynced(std::size_t node, bool torn) override {
-    std::uint64_t lost = 0;
-    if (tracks_syncs_) guarded([&] { lost = simulator_->forget_unsynced(static_cast<HostId>(node), torn); });
-    return lost;
-  }
-  void adopt_files(std::size_t node) override { simulator_->adopt_files(static_cast<HostId>(node)); }
+  [[nodiscard]] tracer::Machines* machines() override { return simulator_.get(); }
   void move_clock(std::size_t node, run::Time by) override {
     clock_offsets_[node] += by;
     simulator_->set_clock_offset(static_cast<HostId>(node), clock_offsets_[node] * tracer::kMicrosecond);
@@ -146,8 +167,17 @@ class SimulatedRuntime final : public Runtime {
       state_->output = std::move(command.output);
       state_->errors = command.errors_with_output ? state_->output : std::move(command.errors);
       state_->ended = std::move(command.ended);
-      simulated.output = [state = state_](std::string_view bytes) { call(state, &State::output, bytes); };
-      simulated.errors = [state = state_](std::string_view bytes) { call(state, &State::errors, bytes); };
+      const auto stream = [&](auto State::*callback) {
+        return [&runtime, callback, state = state_, name = simulated.name, pieces = 0U](std::string_view bytes) mutable {
+          constexpr unsigned kPiecesOfLineMax = 16;  // an unbuffered print makes a write for each word
+          if (bytes.find('\n') != std::string_view::npos || ++pieces % kPiecesOfLineMax == 0)
+            runtime.flood_.count(
+                runtime.now(), [&] { return "the " + name + " writes"; }, bytes);
+          call(state, callback, bytes);
+        };
+      };
+      simulated.output = stream(&State::output);
+      simulated.errors = stream(&State::errors);
       simulated.ended = [state = state_](int wait_status) {
         state->running = false;
         call(state, &State::ended, ending_of(wait_status));
@@ -211,9 +241,13 @@ class SimulatedRuntime final : public Runtime {
     return host;
   }
 
+  [[nodiscard]] std::string name_of(HostId host) const { return host < nodes_ ? run::node_name(run::node_at(host)) : "a client"; }
+
   tracer::Fate fate_of(const Packet& packet) {
     const bool from_node = packet.from < nodes_, to_node = packet.to < nodes_;
     if (from_node != to_node) note_contact(packet, to_node);
+    flood_.count(
+        now(), [&] { return name_of(packet.from) + " sends to " + name_of(packet.to); }, packet.bytes);
     run::Network::Fate fate;
     if (from_node && to_node && links_.fate) {
       fate = links_.fate(packet.from, packet.to);
@@ -226,6 +260,9 @@ class SimulatedRuntime final : public Runtime {
     return {.lost = fate.loss != run::Network::Loss::none,
             .delay = fate.delay * tracer::kMicrosecond,
             .second_delay = fate.second_delay * tracer::kMicrosecond,
+            .split_at = to_node && packet.kind == Packet::Kind::data && links_.split
+                            ? links_.split(packet.from, packet.to, fate, packet.bytes.size())
+                            : 0,
             .number = fate.number};
   }
 
@@ -264,7 +301,8 @@ class SimulatedRuntime final : public Runtime {
   const StopOnSignal signals_;
   std::size_t nodes_;
   std::string way_out_;  ///< ends the message of an error of the simulator
-  bool tracks_syncs_ = false;
+  Flood flood_;
+  InputsFile inputs_;
   Links links_;
   std::vector<run::Time> clock_offsets_;      ///< by node
   std::vector<std::string> port_names_;       ///< in the order of their first use
@@ -283,6 +321,7 @@ Result<std::unique_ptr<Runtime>, std::string> simulated_runtime(const std::strin
   tracer::Options options;
   try {
     read_simulator_variables(options);
+    (void)message_limit();
   } catch (const tracer::Error& error) {
     return Unexpected(std::string(error.what()));
   }

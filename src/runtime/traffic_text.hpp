@@ -7,10 +7,9 @@
 namespace clio {
 
 /// Bytes between servers as the trace shows them: "14 bytes: *1..$4..PING..". A dot stands for what is not printable ASCII.
-[[nodiscard]] inline std::string traffic_text(std::string_view bytes) {
-  constexpr std::size_t kShownMax = 60;
+[[nodiscard]] inline std::string traffic_text(std::string_view bytes, std::size_t shown_max = 60) {
   std::string text = std::to_string(bytes.size()) + (bytes.size() == 1 ? " byte: " : " bytes: ");
-  for (const char byte : bytes.substr(0, kShownMax)) text += byte >= ' ' && byte <= '~' ? byte : '.';
+  for (const char byte : bytes.substr(0, shown_max)) text += byte >= ' ' && byte <= '~' ? byte : '.';
   return text;
 }
 

@@ -28,6 +28,7 @@ verdict() { case $status in 0) echo passes ;; 1) echo fails ;; 3) echo 'is undec
 
 constexpr const char* kAfterComparing = R"sh(if [ -n "$differences" ]; then
   printf "\n$differences"
+  sed -n 's/^ *note: \(.* the kept run\), so this one may differ$/A likely cause: \1./p' "$again"/said | sort -u
   echo 'That is expected if you have changed what is tested. Run the gate again to test it with all seeds.'
   echo 'The exit status is 2, because the kept run was not reproduced.'
   exit 2
@@ -48,6 +49,7 @@ class ReplayScriptWriter {
       text += "echo 'This script holds no password: put it in place of *** and remove this line.' >&2; " + error + "\n";
     text += "set -e\nCDPATH='' cd -- \"$(dirname -- \"$0\")\" || " + error + "\nclio=${CLIO:-" + shell_quoted(script_.program) + "}\n";
     text += subject_.traits().in_memory ? "here=$(pwd -P)\nproject=$here\n" : finding_the_project(script_.folder);
+    if (fs::exists(script_.folder / kInputsFile)) text += "export CLIO_INPUTS=\"$here\"/" + std::string(kInputsFile) + "\n";
     if (!script_.judging) return text + "cd \"$project\" || " + error + "\n" + handing_over();
     text += "again=$(mktemp -d)\nchmod go+x \"$again\"  # servers may run as another user\n";
     return text + (subject_.traits().repeats && script_.judging->has_history ? replaying() : another_run());
@@ -69,9 +71,9 @@ class ReplayScriptWriter {
   }
 
   /// Runs the command, and sets $status.
-  static std::string running(const Replay& replay) {
+  static std::string running(const Replay& replay, const std::string& redirection = "") {
     const std::string statuses = replay.statuses.value_or("*) status=0 ;;");
-    return "status=0\n(cd \"$project\" || exit 2\n" + replay.command + "\n) || status=$?\n" +
+    return "status=0\n(cd \"$project\" || exit 2\n" + replay.command + "\n)" + redirection + " || status=$?\n" +
            (statuses.empty() ? "" : "case $status in " + statuses + " esac\n");
   }
 
@@ -82,7 +84,7 @@ class ReplayScriptWriter {
 
   /// Adds a line to $differences if the replay in `folder` is not the kept run.
   [[nodiscard]] std::string compared(const std::string& name, const Replay& replay, const std::string& folder, const RunFiles& kept) const {
-    std::string text = "mkdir -p " + folder + "\n" + running(replay) + "differs=\n";
+    std::string text = "mkdir -p " + folder + "\n" + running(replay, " >\"$again\"/said") + "cat \"$again\"/said\ndiffers=\n";
     for (const auto file : {&RunFiles::history, &RunFiles::trace, &RunFiles::logs}) {
       if (fs::exists(script_.folder / (kept.*file))) text += "same " + kept.*file + " " + folder + "/" + replay.files.*file + "\n";
     }

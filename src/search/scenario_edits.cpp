@@ -54,11 +54,13 @@ constexpr ChanceFault kChanceFaults[] = {
     {"loss", [](Scenario& scenario) { scenario.faults.loss = 0; }},
     {"duplication", [](Scenario& scenario) { scenario.faults.duplication = 0; }},
     {"reordering", [](Scenario& scenario) { scenario.faults.reordering = 0; }},
+    {"split", [](Scenario& scenario) { scenario.faults.split = 0; }},
     {"clock (skew and drift)", [](Scenario& scenario) { scenario.faults.skew_max = 0, scenario.faults.drift_ppm = 0; }},
     {"disk",
      [](Scenario& scenario) {
        scenario.faults.forgets = 0, scenario.faults.torn = 0, scenario.faults.sync = Faults().sync;
-       for (Fault& fault : *scenario.schedule) fault.torn = false;
+       scenario.faults.kills = scenario.faults.in_sync = 0;
+       for (Fault& fault : *scenario.schedule) fault.torn = fault.kill = fault.in_sync = false;
      }},
 };
 
@@ -176,8 +178,8 @@ std::size_t fingerprint_of(const Scenario& scenario) {
     if (!call.request.is_null()) bytes += call.request.to_json();
   }
   for (const Fault& fault : *scenario.schedule) {
-    add(fault.kind, fault.at, fault.until, fault.side, fault.cut, fault.amount, fault.torn, fault.ratio, fault.nodes.size(),
-        fault.blocked.size());
+    add(fault.kind, fault.at, fault.until, fault.side, fault.cut, fault.amount, fault.torn, fault.kill, fault.in_sync, fault.sector,
+        fault.ratio, fault.nodes.size(), fault.blocked.size());
     for (const Node node : fault.nodes) add(node);
     for (const auto& [from, to] : fault.blocked) add(from, to);
   }

@@ -96,6 +96,12 @@ void add_shortfalls_of_faults(const Coverage& coverage, std::vector<Warning>& fo
   }
   auto idle = names_where(coverage.faults, [](const FaultEffect& effect) { return effect.came > 0 && effect.had_effect == 0; });
   std::erase(idle, "disk");  // a server that syncs everything rightly loses nothing
+  const auto of_files = std::stable_partition(
+      idle.begin(), idle.end(), [](const std::string& kind) { return kind != "corrupt" && kind != "io-error" && kind != "full"; });
+  if (of_files != idle.end())
+    found.push_back({"no-data", "no file was hit by " + listed(std::vector(of_files, idle.end()), "or") +
+                                    "; servers must write to {folder}, and runs must be long enough"});
+  idle.erase(of_files, idle.end());
   if (!idle.empty()) {
     found.push_back({"no-traffic", "no message was hit by " + listed(idle, "or") +
                                        "; nodes must reach each other at {ports} or {peer_ports}, and runs must be long enough"});
@@ -112,7 +118,11 @@ std::string faults_line(const FaultEffects& faults) {
                                      {"replace", "replaced disk"},
                                      {"leave", "departure"},
                                      {"clock", "clock jump"},
-                                     {"disk", "unsynced byte lost", "unsynced bytes lost", true},
+                                     {"disk", "power failure that lost data", "power failures that lost data"},
+                                     {"corrupt", "damaged file"},
+                                     {"io-error", "failed write or sync", "failed writes and syncs", true},
+                                     {"full", "write to a full disk", "writes to a full disk", true},
+                                     {"split", "split packet", "", true},
                                      {"loss", "lost message", "", true},
                                      {"duplication", "duplicated message", "", true},
                                      {"reordering", "reordered message", "", true}};

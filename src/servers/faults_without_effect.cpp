@@ -21,6 +21,9 @@ std::vector<RecurringFault> recurring_faults(const run::Faults& faults) {
           {"partition", faults.partition_every, is_set(&run::Faults::partition_for)},
           {"clog", faults.clog_every, is_set(&run::Faults::clog_for) || faults.clog_delay != usual.clog_delay},
           {"replace", faults.replace_every, is_set(&run::Faults::replace_for)},
+          {"corrupt", faults.corrupt_every, is_set(&run::Faults::corrupt_for)},
+          {"io-error", faults.io_error_every, is_set(&run::Faults::io_error_for)},
+          {"full", faults.full_every, is_set(&run::Faults::full_for)},
           {"reset", faults.reset_every},
           {"clock", faults.clock_every, is_set(&run::Faults::clock_for)}};
 }
@@ -41,6 +44,8 @@ std::vector<Warning> faults_without_effect(const run::Scenario& config, bool has
     if (kind.every == 0 && kind.tuned)
       found.push_back({"fault-not-enabled", "the settings of " + kind.name + " have no effect: add the fault " + kind.name});
   }
+  if (faults.forgets == 0 && (faults.kills > 0 || faults.torn > 0))
+    found.push_back({"fault-not-enabled", "the settings of disk have no effect: add the fault disk"});
   if (faults.forgets != 0 && faults.crash_every == 0)
     found.push_back({"disk-without-crash", "the fault disk loses nothing without a crash: add the fault crash"});
   if (!has_data && ((faults.forgets != 0 && faults.crash_every > 0) || faults.replace_every > 0))

@@ -78,6 +78,7 @@ Launch::Texts files_of_process(Members& process) {
 void add_processes(Launch& launch, Members members) {
   Launch::Process process{.name = members.find("name") == nullptr ? "server" : members.text("name"), .files = files_of_process(members)};
   process.fenced = members.truth("fenced", false);
+  process.first_start = members.text("first_start");
   expect_plain_name(process.name, members.path("name"));
   if (process.name == kSetupName) expected(members.path("name"), process.name, "another name, since the set-up command has this one");
   const std::string command = required_text(members, "command"), first_command = members.text("first_command");
@@ -106,6 +107,7 @@ Launch launch_in(Members& file, std::size_t nodes) {
                 .ports = file.texts("ports"),
                 .translated_ports = file.texts("translated_ports"),
                 .setup = file.text("setup"),
+                .init = file.text("init"),
                 .ready = file.text("ready"),
                 .client = file.text("client")};
   (void)file.text("$schema");

@@ -11,7 +11,6 @@ namespace clio {
 
 /// What the set-up command is called in messages and in the name of its log.
 inline constexpr const char* kSetupName = "setup";
-/// How a runtime says that a command has succeeded.
 
 /// What it takes to start a store and to ask it (docs/formats/server-file.md). Its texts still hold their placeholders.
 struct Launch {
@@ -20,8 +19,9 @@ struct Launch {
   struct Process {
     std::size_t node = 0;  ///< `nodes` stands for a process beside the nodes, which no fault hits
     std::string name, command;
-    Texts files = {};     ///< written into the node's folder while that is new
-    bool fenced = false;  ///< a supervisor may end it with SIGKILL, which is then no failure
+    Texts files = {};              ///< written into the node's folder while that is new
+    bool fenced = false;           ///< a supervisor may end it with SIGKILL, which is then no failure
+    std::string first_start = {};  ///< replaces `command` when it is started for the first time
   };
   /// A placeholder that stands for one entry for each node.
   struct List {
@@ -35,6 +35,7 @@ struct Launch {
   std::vector<List> lists = {};
   Texts environment = {};
   std::string setup = {};  ///< runs for a node whose folder is new, before its processes
+  std::string init = {};   ///< is repeated until it has succeeded once, as soon as every node listens
   std::string ready = {};  ///< succeeds once all servers take part; empty: every node listens on its port
   std::string client = {};
 };

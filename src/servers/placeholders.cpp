@@ -104,7 +104,7 @@ class PlaceholderFiller {
     if (advertised) name.remove_prefix(kAdvertised.size());
     for (const std::string& prefix : port_prefixes(launch_)) {
       if (name != prefix + "port" && name != prefix + "address") continue;
-      if (node >= launch_.nodes) throw std::runtime_error("a process beside the nodes has no {" + std::string(name) + "}; use a list");
+      if (node >= launch_.nodes) throw NoOwnPort("a process beside the nodes has no {" + std::string(name) + "}; use a list");
       const std::string port = prefix.substr(0, prefix.size() - 1);
       const bool own = !advertised && view_.at_home == node;
       return (name.ends_with("port") ? "" : "127.0.0.1:") +

@@ -2,6 +2,7 @@
 
 #include <cstddef>
 #include <optional>
+#include <stdexcept>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -9,6 +10,11 @@
 #include "src/servers/launch.hpp"
 
 namespace clio {
+
+/// A text names a node's own port, but is filled in for a process beside the nodes.
+struct NoOwnPort : std::runtime_error {
+  using std::runtime_error::runtime_error;
+};
 
 class Runtime;
 

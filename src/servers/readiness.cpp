@@ -10,8 +10,8 @@ constexpr run::Time kProbePortsEvery = 10 * run::kMillisecond, kRunReadyEvery = 
 
 }  // namespace
 
-Readiness::Readiness(Runtime& runtime, std::size_t nodes, std::string command, run::Time timeout)
-    : runtime_(runtime), command_(std::move(command)), timeout_(timeout) {
+Readiness::Readiness(Runtime& runtime, std::size_t nodes, const std::string& name, std::string command, run::Time timeout)
+    : runtime_(runtime), title_(name + " command"), command_(std::move(command)), timeout_(timeout) {
   for (std::size_t node = 0; node < nodes; ++node) ports_.push_back(runtime.own_port("", node));
 }
 
@@ -50,7 +50,7 @@ void Readiness::probe() {
     program_.reset();
     probe_after(kRunReadyEvery);
   };
-  auto program = runtime_.start({.name = "ready command", .line = command_, .output = take, .errors_with_output = true, .ended = ended});
+  auto program = runtime_.start({.name = title_, .line = command_, .output = take, .errors_with_output = true, .ended = ended});
   if (!program) return ended(run::Ending::lost("could not be started (" + program.error() + ")"));
   program_ = std::move(program).value();
   program_->close_input();
@@ -68,7 +68,7 @@ std::optional<std::size_t> Readiness::silent_node() const {
 }
 
 std::string Readiness::missing() const {
-  if (!command_.empty()) return "the ready command " + (ending_.empty() ? "has not ended" : ending_) + output_.last_lines();
+  if (!command_.empty()) return "the " + title_ + " " + (ending_.empty() ? "has not ended" : ending_) + output_.last_lines();
   const std::optional<std::size_t> node = silent_node();
   return node ? "n" + std::to_string(*node) + " does not listen on its port " + std::to_string(ports_[*node]) : "not all nodes listened";
 }

@@ -16,7 +16,8 @@ namespace clio {
 /// Finds out whether all servers take part: a command is run until it succeeds, or without one every node must listen on its port.
 class Readiness {
  public:
-  Readiness(Runtime& runtime, std::size_t nodes, std::string command, run::Time timeout);
+  /// `name` is the command's in a server file.
+  Readiness(Runtime& runtime, std::size_t nodes, const std::string& name, std::string command, run::Time timeout);
 
   /// Begins to probe. Nothing is ready while `all_run` is false.
   void await(std::function<bool()> all_run);
@@ -40,7 +41,7 @@ class Readiness {
 
   Runtime& runtime_;
   std::vector<std::uint16_t> ports_;
-  const std::string command_;
+  const std::string title_, command_;
   const run::Time timeout_;
   std::function<bool()> all_run_;
   Alarm next_probe_{runtime_}, deadline_{runtime_};

@@ -31,6 +31,7 @@ RunFolder::RunFolder(const std::string& given, std::size_t data_folders) {
     std::filesystem::create_directories(asked);
     path_ = std::filesystem::canonical(asked);
     claim(data_folders);
+    let_other_users_through();
   } catch (const std::exception& error) {
     if (lock_ >= 0) close(lock_);
     const auto* const system = dynamic_cast<const std::system_error*>(&error);
@@ -64,6 +65,14 @@ void RunFolder::claim(std::size_t data_folders) {
     made << name << std::endl;
     std::filesystem::create_directory(path_ / name);
   }
+}
+
+/// A server may change its user. It can then reach its folder, but cannot list the run's, nor read the logs in a private one.
+void RunFolder::let_other_users_through() const {
+  namespace fs = std::filesystem;
+  if (geteuid() != 0 || (fs::status(path_).permissions() & fs::perms::others_exec) != fs::perms::none) return;
+  fs::permissions(path_ / "logs", fs::perms::owner_all);
+  fs::permissions(path_, fs::perms::group_exec | fs::perms::others_exec, fs::perm_options::add);
 }
 
 std::string RunFolder::keep_logs() {

@@ -26,6 +26,7 @@ class RunFolder {
 
  private:
   void claim(std::size_t data_folders);
+  void let_other_users_through() const;
 
   std::optional<TemporaryFolder> temporary_;
   std::filesystem::path path_;

@@ -34,7 +34,11 @@ constexpr ServerFault kServerFaults[] = {
     {"replace", "replace_every=8000000,replace_for=3000000", "replace_every,replace_for", InRealTime::by_name, false},
     {"clock", "clock,clock_every=4000000,clock_for=3000000,clock_jump=10000000", "skew_max,drift_ppm,clock_every,clock_for,clock_jump",
      InRealTime::never},
-    {"disk", "disk,forgets=1", "sync,torn,forgets", InRealTime::never},
+    {"disk", "disk,forgets=1,kills=0.3,in_sync=0.5", "sync,torn,forgets,kills,in_sync", InRealTime::never},
+    {"corrupt", "corrupt_every=4000000,corrupt_for=3000000", "corrupt_every,corrupt_for", InRealTime::never, false},
+    {"io-error", "io_error_every=4000000,io_error_for=3000000", "io_error_every,io_error_for", InRealTime::never, false},
+    {"full", "full_every=4000000,full_for=3000000", "full_every,full_for", InRealTime::never, false},
+    {"split", "split=0.05", "split", InRealTime::never},
     {"loss", "loss", "loss", InRealTime::never},
     {"duplication", "duplication", "duplication", InRealTime::never},
     {"reordering", "reordering", "reordering,reordering_max", InRealTime::never},
@@ -57,6 +61,15 @@ bool runtime_has(RuntimeKind runtime, const ServerFault& kind) {
 std::string needs_simulator(std::string_view kind) { return "the fault " + std::string(kind) + " needs --runtime sim"; }
 
 std::string no_server_fault(std::string_view item, RuntimeKind runtime) {
+  const std::size_t equals = item.find('=');
+  std::string member(item.substr(0, equals));
+  std::replace(member.begin(), member.end(), '-', '_');
+  if (equals != std::string_view::npos && server_fault_of(member + "=") != nullptr) {
+    const char* const value = run::faults_named(member + "=0.5")                        ? "a share from 0 to 1"
+                              : faults_in_microseconds(member + "=1s").ends_with("=1s") ? "a whole number"
+                                                                                        : "a time such as 2s";
+    return "found \"" + std::string(item) + "\"; expected " + member + "= and " + value;
+  }
   std::vector<std::string_view> names;
   for (const ServerFault& kind : kServerFaults) {
     if (runtime_has(runtime, kind)) names.push_back(kind.name);
@@ -121,8 +134,9 @@ std::optional<std::string> beyond_runtime(const run::Scenario& config, RuntimeKi
     if (fault.kind == run::Fault::Kind::leave || fault.kind == run::Fault::Kind::join)
       return "only the included store has the fault " + std::string(name_of(fault.kind));
     if (runtime == RuntimeKind::sim) continue;
-    if (fault.kind == run::Fault::Kind::clock) return needs_simulator("clock");
+    if (fault.kind == run::Fault::Kind::clock || fault.is_of_disk()) return needs_simulator(name_of(fault.kind));
     if (fault.torn) return "a torn crash needs --runtime sim";
+    if (fault.in_sync) return "a crash in a sync needs --runtime sim";
   }
   return std::nullopt;
 }
@@ -147,6 +161,7 @@ run::Network network_of_servers(const run::Scenario& config) {
 Runtime::Links links_of(run::Network& network, const run::Scenario& config, std::function<run::Time()> now) {
   Runtime::Links links;
   links.fate = [&network, now = std::move(now)](run::Endpoint from, run::Endpoint to) { return network.fate(from, to, now()); };
+  links.split = std::bind_front(&run::Network::split_at, &network);
   const std::size_t nodes = config.nodes;
   auto fate = links.fate;
   if (nodes > 1) {

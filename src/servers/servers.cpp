@@ -14,12 +14,14 @@
 #include <stdexcept>
 #include <utility>
 
+#include "adapters/text/utf8.hpp"
 #include "src/clients/client_run.hpp"
 #include "src/run/fault_runner.hpp"
 #include "src/run/time_units.hpp"
 #include "src/runtime/runtime.hpp"
 #include "src/runtime/server_log.hpp"
 #include "src/servers/faults_without_effect.hpp"
+#include "src/servers/node_disks.hpp"
 #include "src/servers/placeholders.hpp"
 #include "src/servers/readiness.hpp"
 #include "src/servers/server_faults.hpp"
@@ -45,7 +47,10 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
         schedule_(schedule_of_servers(config)),
         network_(network_of_servers(config)),
         faults_(schedule_, network_, *this),
-        readiness_(runtime, launch.nodes, filled_in(launch.ready, launch, runtime, {}), config.liveness) {
+        readiness_(runtime, launch.nodes, "ready", filled_in(launch.ready, launch, runtime, {}), config.liveness),
+        init_(runtime, launch.nodes, "init", filled_in(launch.init, launch, runtime, {}), config.liveness),
+        disks_(runtime.machines(), config) {
+    network_.set_dormant(true);
     for (const Launch::Process& process : launch.processes) add(process, folder);
     (void)client_command(0);  // refuses a wrong placeholder before anything starts
     Runtime::Links links = links_of(network_, config, [this] { return now(); });
@@ -66,12 +71,10 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
 
   std::optional<std::string> start() override {
     for (Node& node : nodes_) run_node(node);
-    readiness_.await([this] { return all_run(); });
-    const std::optional<std::string> stopped = runtime_.run_until([this] { return failure_ || readiness_.decided(); });
-    if (stopped || failure_) return stopped ? stopped : failure_;
-    if (!readiness_.ready()) return why_not_ready() + readiness_.advice();
-    started_ = true;
-    return std::nullopt;
+    std::optional<std::string> why_not = launch_.init.empty() ? std::nullopt : form_cluster();
+    if (!why_not) why_not = await(readiness_);
+    started_ = !why_not;
+    return why_not;
   }
 
   std::string client_command(std::size_t session) override {
@@ -80,6 +83,8 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
 
   void begin() override {
     began_ = runtime_.now();
+    network_.set_dormant(false);
+    disks_.make_durable();
     for (std::size_t node = 0; node < launch_.nodes; ++node) trace({.what = What::started, .node = run::node_at(node)});
     run::Time faults_end = config_.duration;  // a scenario's faults may last longer
     for (std::size_t i = 0; i < schedule_.size(); ++i) {
@@ -98,12 +103,14 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     }
     if (!readiness_.decided()) return false;
     if (std::exchange(told_recovery_, true)) return true;
-    if (!readiness_.ready()) unavailable_ = why_not_ready();
+    if (!readiness_.ready()) unavailable_ = why_not_ready(readiness_);
     if (readiness_.ready() && !met_.empty()) events_.push_back("all servers take part again" + at_time());
     return true;
   }
 
   bool recovered() const override { return readiness_.ready(); }
+
+  bool has_exits() const override { return !exits_.empty(); }
 
   void finish(ClientRunResult& result) override {
     for (const Met& met : met_) {
@@ -115,7 +122,9 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     if (!unavailable_.empty()) result.unavailable = unavailable_;
     for (Warning& remark : healed_at_ ? faults_without_effect(config_, has_data()) : std::vector<Warning>())
       result.remarks.push_back(std::move(remark));
+    if (has_excused_) result.remarks.push_back({"stopped-by-disk", "a server exited because its disk was broken, which is no failure"});
     result.exits = exits_;
+    result.losses = losses_;
     result.coverage.faults = fault_effects();
     result.coverage.exposed_us = std::min(healed_at_.value_or(now()), config_.duration);
     std::vector<run::TraceEvent> merged;
@@ -130,10 +139,12 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
   using What = run::TraceEvent::What;
   static constexpr run::Time kRestartAfter = 200 * run::kMillisecond;  // of a process that has ended by itself
   static constexpr std::size_t kQuickRestarts = 5;                     // later ones come once a second
+  static constexpr std::size_t kReasonMax = 300;
   static constexpr run::Time kEndingMax = 2 * run::kSecond;
 
   struct Process {
     std::string name, title, command;
+    std::string first_start = {};  ///< empty once it is used
     ServerLog log;
     bool is_setup = false, fenced = false;
     std::unique_ptr<Runtime::Program> program = {};  ///< null while it does not run
@@ -147,6 +158,7 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     int down = 0, paused = 0;       ///< how many faults say so
     bool set_up = false;            ///< false while its folder is new
     bool traced_as_running = true;
+    const run::Fault* aimed = nullptr;  ///< a crash that waits for a sync
   };
   /// A fault that has begun, with the times at which it really began and ended.
   struct Met {
@@ -155,6 +167,22 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     std::size_t event;  ///< its place in `events_`, which finish() fills in
     bool over = false;
   };
+
+  // The start.
+
+  /// Says why it has not succeeded.
+  std::optional<std::string> await(Readiness& step) {
+    step.await([this] { return all_run(); });
+    const std::optional<std::string> stopped = runtime_.run_until([&] { return failure_ || step.decided(); });
+    if (stopped || failure_) return stopped ? stopped : failure_;
+    return step.ready() ? std::nullopt : std::optional(why_not_ready(step) + step.advice());
+  }
+
+  std::optional<std::string> form_cluster() {
+    Readiness listening(runtime_, launch_.nodes, "", "", config_.liveness);
+    const std::optional<std::string> why_not = await(listening);
+    return why_not ? why_not : await(init_);
+  }
 
   // Processes.
 
@@ -180,7 +208,12 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     if (node.processes.empty()) {
       node.number = process.node;
       node.folder = folder / name;
-      for (const auto& [variable, value] : launch_.environment) node.environment.emplace_back(variable, fill(value));
+      for (const auto& [variable, value] : launch_.environment) {
+        try {
+          node.environment.emplace_back(variable, fill(value));
+        } catch (const NoOwnPort&) {  // the variable is for the nodes
+        }
+      }
       const auto is_buffering = [](const auto& variable) { return variable.first == "PYTHONUNBUFFERED"; };
       if (std::none_of(node.environment.begin(), node.environment.end(), is_buffering))
         node.environment.emplace_back("PYTHONUNBUFFERED", "1");  // or what a server prints is lost in a crash
@@ -190,6 +223,7 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     }
     add_process(process.name, process.command);
     node.processes.back().fenced = process.fenced;
+    node.processes.back().first_start = fill(process.first_start);
     for (const auto& [file, text] : process.files) node.files.emplace_back(file, fill(text));
   }
 
@@ -199,7 +233,7 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     Process& first = node.processes.front();
     if (!node.set_up && !first.program) {
       if (const std::optional<std::string> why = renew_folder(node)) return ended(node, first, run::Ending::lost("has no folder: " + *why));
-      runtime_.adopt_files(node.number);
+      disks_.adopt_files(node.number);
       node.set_up = !first.is_setup;
     }
     if (node.set_up && !std::exchange(node.traced_as_running, true)) trace({.what = What::started, .node = run::node_at(node.number)});
@@ -226,7 +260,7 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     process.log.mark("started" + at_time());
     process.log.begin_life();
     auto program = runtime_.start({.name = process.title,
-                                   .line = process.command,
+                                   .line = process.first_start.empty() ? process.command : std::exchange(process.first_start, {}),
                                    .environment = node.environment,
                                    .node = node.number < launch_.nodes ? std::optional(node.number) : std::nullopt,
                                    .output = [&process](std::string_view bytes) { process.log.take(bytes); },
@@ -246,22 +280,28 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
       node.set_up = true;
       return run_node(node);
     }
-    const std::string last_lines = runtime_.with_real_paths(process.log.last_lines());
+    const std::string last_lines = runtime_.with_real_paths(process.log.lines_of_end());
     if (!started_) {
       if (!failure_) failure_ = process.title + " " + how.text() + last_lines + advice_on_early_end(how, last_lines);
       return;
     }
-    if (process.fenced && how == run::Ending{run::Ending::Kind::killed, SIGKILL}) {
-      events_.push_back(process.title + " was fenced" + at_time());
+    const bool fenced = process.fenced && how == run::Ending{run::Ending::Kind::killed, SIGKILL};
+    if (fenced || disks_.excuses_exit(node.number, how)) {
+      events_.push_back(process.title + (fenced ? " was fenced" + at_time() : " " + how.text() + at_time() + ", as its disk was broken"));
+      has_excused_ = has_excused_ || !fenced;
       if (node.number < launch_.nodes) trace_stop(node, "");
-      return at(runtime_.now() + kRestartAfter, [this, &node] { run_node(node); });
+      return at(runtime_.now() + (fenced ? kRestartAfter : run::kSecond), [this, &node] { run_node(node); });
     }
     if (process.exit) {
       ++exits_[*process.exit].times;
     } else {
       process.exit = exits_.size();
       exits_.push_back({process.name, process.title, how, began_ ? std::optional(now()) : std::nullopt,
-                        runtime_.with_real_paths(process.log.last_lines(""))});
+                        runtime_.with_real_paths(process.log.lines_of_end(""))});
+      if (const std::optional<CrashReason> reason = process.log.crash_reason()) {
+        exits_.back().reason = shortened(reason->text(), kReasonMax);
+        exits_.back().reason_code = shortened(reason->code(), kReasonMax);
+      }
     }
     if (node.number < launch_.nodes) trace_stop(node, node.processes.size() > 1 ? process.name + " " + how.text() : how.text());
     at(runtime_.now() + (exits_[*process.exit].times <= kQuickRestarts ? kRestartAfter : run::kSecond), [this, &node] { run_node(node); });
@@ -274,17 +314,17 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
   }
 
   /// With the last lines of the node that is in question.
-  [[nodiscard]] std::string why_not_ready() const {
+  [[nodiscard]] std::string why_not_ready(const Readiness& step) const {
     std::string why = "the servers are not ready after " + milliseconds_text(config_.liveness);
     for (const Node& node : nodes_) {
       for (const Process& process : node.processes) {
         if (process.is_setup ? node.set_up : process.program != nullptr) continue;
         why += ": " + process.title + (process.is_setup ? " has not succeeded" : " keeps ending");
-        return why + runtime_.with_real_paths(process.log.last_lines());
+        return why + runtime_.with_real_paths(process.log.lines_of_end());
       }
     }
-    why += ": " + readiness_.missing();
-    for (const Process& process : nodes_[readiness_.silent_node().value_or(0)].processes) {
+    why += ": " + step.missing();
+    for (const Process& process : nodes_[step.silent_node().value_or(0)].processes) {
       const std::string last_lines = process.log.last_lines();
       if (!last_lines.empty() && !process.is_setup) why += "\n" + process.title + " wrote:" + last_lines;
     }
@@ -295,6 +335,7 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
   void end_all() {
     ending_ = true;
     readiness_.cancel();
+    init_.cancel();
     if (runtime_.kind() == RuntimeKind::tcp) {
       for (Node& node : nodes_) {
         if (node.paused > 0) runtime_.set_paused(node.number, false);
@@ -334,7 +375,7 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
   [[nodiscard]] run::FaultEffects fault_effects() const {
     run::FaultEffects effects = faults_.effects();
     network_.add_effects(effects);
-    if (config_.faults.forgets != 0 && forgotten_.came > 0) effects["disk"] = forgotten_;
+    disks_.add_effects(effects);
     if (!config_.schedule) add_asked(recurring_kinds(config_.faults, /*managed=*/true), effects);
     return effects;
   }
@@ -354,18 +395,48 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
 
   void crash(run::Node which, const run::Fault& fault, std::size_t) override {
     Node& node = nodes_.at(index(which));
-    const bool replaced = fault.kind == run::Fault::Kind::replace;
-    if (node.down++ == 0) {
-      kill(node, (replaced ? "replaced" : "crashed") + at_time());
-      forgotten_.count(runtime_.forget_unsynced(node.number, fault.torn));
-      trace_stop(node, "");
+    strike(node);
+    node.aimed = &fault;
+    if (!fault.in_sync || node.down > 0) return strike(node);
+    const auto strikes = [this, &node, &fault] {
+      if (node.aimed == &fault) strike(node);
+    };
+    runtime_.machines()->during_sync(static_cast<tracer::HostId>(node.number), guarded(strikes));
+    at(runtime_.now() + (fault.until - fault.at) / 2, strikes);
+  }
+
+  /// Carries out the crash that is aimed at the node, if there is one.
+  void strike(Node& node) {
+    const run::Fault* const fault = std::exchange(node.aimed, nullptr);
+    if (fault == nullptr) return;
+    const bool replaced = fault->kind == run::Fault::Kind::replace;
+    const char* const what = replaced ? "replaced" : disks_.loses_power(*fault) ? "lost power" : "crashed";
+    const std::string lost = disks_.crash(node.number, *fault, [&] { kill(node, what + at_time()); });
+    if (const std::string name = run::node_name(fault->node()); !lost.empty() && !replaced) {
+      losses_.push_back({now(), now(), name + " lost " + lost, clio::Value(name)});
+      events_.push_back(name + " lost power" + at_time() + ", and with it " + lost);
+      for (Process& process : node.processes) process.log.mark("the disk lost " + lost);
     }
+    if (node.down++ == 0) trace_stop(node, "");
     if (replaced) node.set_up = false;
   }
 
   void restart(run::Node which) override {
     Node& node = nodes_.at(index(which));
+    strike(node);
     --node.down;
+    run_node(node);
+  }
+
+  void break_disk(run::Node which, const run::Fault& fault, bool begins) override {
+    Node& node = nodes_.at(index(which));
+    const auto stop = [&] {
+      kill(node, "killed, to read its disk again" + at_time());
+      if (node.traced_as_running) trace_stop(node, "");
+    };
+    if (!begins) disks_.end(fault, stop);
+    if (const std::string damage = begins ? disks_.begin(fault, stop) : ""; !damage.empty())
+      events_.push_back(damage + " on " + run::node_name(which) + " was damaged" + at_time());
     run_node(node);
   }
 
@@ -385,11 +456,13 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
   [[nodiscard]] run::Time now() const { return began_ ? runtime_.now() - *began_ : 0; }
   [[nodiscard]] std::string at_time() const { return began_ ? " at " + milliseconds_text(now()) : ""; }
 
-  void at(run::Time when, std::function<void()> then) {
-    runtime_.at(when, [this, alive = std::weak_ptr(alive_), then = std::move(then)] {
+  /// It does nothing once the run is over.
+  std::function<void()> guarded(std::function<void()> then) {
+    return [this, alive = std::weak_ptr(alive_), then = std::move(then)] {
       if (!alive.expired() && !ending_) then();
-    });
+    };
   }
+  void at(run::Time when, std::function<void()> then) { runtime_.at(when, guarded(std::move(then))); }
 
   void trace(run::TraceEvent event) {
     if (!config_.trace || !began_ || ending_) return;
@@ -408,15 +481,17 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
   const std::vector<run::Fault> schedule_;
   run::Network network_;
   run::FaultRunner faults_;
-  Readiness readiness_;
+  Readiness readiness_, init_;
+  NodeDisks disks_;
   std::deque<Node> nodes_;
   const std::shared_ptr<bool> alive_ = std::make_shared<bool>();
   std::optional<run::Time> began_;      ///< on the runtime's clock
   std::optional<std::string> failure_;  ///< why they did not start
   std::optional<run::Time> healed_at_;
-  run::FaultEffect forgotten_;  ///< by crashes
+  bool has_excused_ = false;  ///< an exit, by a broken disk
   bool started_ = false, told_recovery_ = false, ending_ = false;
   std::vector<Met> met_;
+  std::vector<Annotation> losses_;
   std::vector<ServerExit> exits_;
   std::vector<std::string> events_;
   std::string unavailable_;

@@ -33,6 +33,8 @@ class Servers {
   [[nodiscard]] virtual bool healed() = 0;
   /// Whether all servers take part again. Call it once healed() is true.
   [[nodiscard]] virtual bool recovered() const = 0;
+  /// Whether a server has ended by itself.
+  [[nodiscard]] virtual bool has_exits() const = 0;
   /// Ends the servers. Adds their events, faults, exits and trace to the result, and whether they recovered.
   virtual void finish(ClientRunResult& result) = 0;
 };

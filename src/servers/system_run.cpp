@@ -88,6 +88,7 @@ Result<ClientRunResult, std::string> run_with_servers(const run::Scenario& confi
   };
   hooks.healed = [&servers] { return servers->healed(); };
   hooks.recovered = [&servers] { return servers->recovered(); };
+  if (run.stops_at_exit) hooks.enough = [&servers] { return servers->has_exits(); };
   hooks.command_of = [&servers](std::size_t session) { return servers->client_command(session); };
   const std::optional<std::string> failure = servers->start();
   Result<ClientRunResult, std::string> ran =

@@ -19,7 +19,8 @@ struct SystemRun {
   std::string client = {};
   // Of servers that are started for the run.
   RuntimeKind runtime = RuntimeKind::tcp;
-  std::string folder = {};  ///< for their data ("n0", ...) and logs ("logs"); empty: a temporary one
+  std::string folder = {};     ///< for their data ("n0", ...) and logs ("logs"); empty: a temporary one
+  bool stops_at_exit = false;  ///< the run ends when a server has ended by itself
 };
 
 /// run_clients() with the system's own client. Servers that it started are gone when this returns. The error also says why these could not

@@ -55,6 +55,8 @@ RunRecord ServersSubject::run(const Scenario& scenario, const Site& site) const 
                         " -o " + in_folder(files.history) + " --record " + shell_quoted(data / "record.json");
   if (starts_servers(options_.run)) {
     command += " --folder " + shell_quoted(data.path().string());
+    if (site.keep == Site::Keep::nothing && site.wanted != nullptr && site.wanted->grade == Grade::server_exited)
+      command += " --stop-at-exit";
     if (site.keep == Site::Keep::everything || (site.keep == Site::Keep::history && !traits().repeats))
       command += " --trace " + in_folder(files.trace);
   }

@@ -92,6 +92,10 @@ std::size_t Call::scatter(const Buffers& into, std::size_t skip, std::string_vie
   return done;
 }
 
+Buffers single_buffer(Address address, std::size_t size) {
+  return {{reinterpret_cast<void*>(address), size}};  // NOLINT(performance-no-int-to-ptr): it points into another process
+}
+
 std::size_t size_of(const Buffers& buffers) {
   std::size_t size = 0;
   for (const iovec& buffer : buffers) size += buffer.iov_len;

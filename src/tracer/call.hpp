@@ -149,6 +149,7 @@ class Call {
   bool has_waited_ = false;
 };
 
+[[nodiscard]] Buffers single_buffer(Address address, std::size_t size);
 [[nodiscard]] std::size_t size_of(const Buffers& buffers);
 
 /// Who handles which system call. A call that is not here fails with ENOSYS, and the user is told its name.

@@ -40,11 +40,14 @@ class Description : public std::enable_shared_from_this<Description> {
   [[nodiscard]] virtual mode_t type() const { return 0; }
   /// For FIONREAD.
   [[nodiscard]] virtual std::size_t unread() const { return 0; }
+  /// For SIOCOUTQ.
+  [[nodiscard]] virtual std::size_t unsent() const { return 0; }
 
   [[nodiscard]] bool blocks() const { return (flags & O_NONBLOCK) == 0; }
   [[nodiscard]] bool is_real() const { return type() == S_IFREG || type() == S_IFDIR; }
 
   int flags = O_RDWR;  ///< of F_GETFL
+  ino_t number = 0;    ///< of its inode; 0 until a program asks
   WaitList watchers;   ///< wake it whenever the kernel would wake the file's wait queue: edge-triggered epoll relies on that
 };
 

@@ -29,9 +29,7 @@ Nanos Host::reading(clockid_t clock, Nanos now) const {
     case CLOCK_REALTIME_COARSE:
     case CLOCK_REALTIME_ALARM:
     case CLOCK_TAI: return kEpoch + wall_offset + passed;
-    case CLOCK_PROCESS_CPUTIME_ID:
-    case CLOCK_THREAD_CPUTIME_ID: return passed;
-    default: return clock < 0 ? passed : kUptime + passed;  // negative ids are the CPU clocks of processes and threads
+    default: return kUptime + passed;
   }
 }
 

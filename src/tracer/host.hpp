@@ -17,7 +17,7 @@ struct Host {
 
   Host(HostId number, std::uint64_t seed);
 
-  /// What a clock of clock_gettime(2) shows at a virtual time.
+  /// What a clock of clock_gettime(2) shows at a virtual time. It has no clocks of CPU time.
   [[nodiscard]] Nanos reading(clockid_t clock, Nanos now) const;
   /// The virtual time at which so much will have passed on this host's clocks; kNever from kLongest on.
   [[nodiscard]] Nanos after(Nanos duration, Nanos now) const;

@@ -1,36 +1,19 @@
 // Tested by tests/tracer/.
 #include "src/tracer/kernel.hpp"
 
-#include <sys/prctl.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <cstdlib>
 
 #include "src/tracer/calls/families.hpp"
+#include "src/tracer/counter_trap.hpp"
 
 namespace clio::tracer {
 namespace {
 
-constexpr std::size_t kRemarksMax = 20;
+constexpr std::size_t kRemarksMax = 20, kChangedInputsMax = 5;
 constexpr int kRoundsOfStep = 256;
-
-/// Programs may not read the time stamp counter. While this lives, the tracer may not either, nor any real clock. In a virtual machine a
-/// stop then costs a third less, because no switch between them has to change a control register. Sanitizers read the clock.
-class CounterTrap {
- public:
-  CounterTrap() { set(PR_TSC_SIGSEGV); }
-  ~CounterTrap() { set(PR_TSC_ENABLE); }
-  CounterTrap(const CounterTrap&) = delete;
-  CounterTrap& operator=(const CounterTrap&) = delete;
-
- private:
-  static void set([[maybe_unused]] int mode) {
-#ifndef CLIO_SANITIZED
-    prctl(PR_SET_TSC, mode);
-#endif
-  }
-};
 
 /// What programs need to find their runtimes and libraries. Other variables differ between shells and jobs, and would move a program's
 /// memory, and with it the order of its hash tables.
@@ -71,11 +54,11 @@ std::unique_ptr<Simulator> Simulator::make(Options options) {
 Kernel::Kernel(Options options)
     : options_(std::move(options)),
       network_(Network::make(agenda_, options_)),
-      files_(Files::make(options_)),
+      files_(Files::make(agenda_, options_)),
       calls_(all_calls()),
-      watchdog_(options_.spin_limit),
       spawner_(calls_, watchdog_),
       scheduler_(*this, options_) {
+  if (options_.inputs != nullptr) hold_to_inputs();
   if (!Spawner::fixes_addresses()) {
     remarks_.emplace_back(
         "address randomization cannot be turned off here, so runs may differ; a container needs --security-opt seccomp=unconfined");
@@ -87,6 +70,19 @@ Kernel::~Kernel() {
   programs_.clear();
   processes_.sweep();
   agenda_.clear();
+}
+
+void Kernel::hold_to_inputs() {
+  std::vector<std::string> changes;
+  for (const char* name : kInheritedVariables) {
+    const char* const value = std::getenv(name);
+    const std::string present = value == nullptr ? "not set" : '"' + files_->with_seen_paths(value) + '"';
+    const std::string& kept = options_.inputs->variables.try_emplace(name, present).first->second;
+    if (kept != present) changes.push_back(std::string("the variable ") + name + " was " + files_->with_real_paths(kept) + " in");
+  }
+  for (const std::string& path : files_->changed_inputs()) changes.push_back(path + " has changed since");
+  changes.resize(std::min(changes.size(), kChangedInputsMax));
+  for (const std::string& change : changes) remarks_.push_back(change + " the kept run, so this one may differ");
 }
 
 void Kernel::try_tracing() {
@@ -114,9 +110,10 @@ bool Kernel::step() {
   {
     std::optional<CounterTrap> trap;
     for (int rounds = 0; rounds < kRoundsOfStep && !due_callback_; ++rounds) {
+      if (options_.interrupted && options_.interrupted()) return true;
       processes_.sweep();
       if (scheduler_.has_work() && agenda_.next() > agenda_.now()) {
-        if (!trap) trap.emplace();
+        if (!trap) trap.emplace(true);
         scheduler_.run_turn();
       } else if (agenda_.next() == kNever) {
         return rounds > 0;
@@ -133,6 +130,7 @@ std::vector<std::string> Kernel::environment_of(const Command& command) const {
   std::map<std::string, std::string> variables{
       {"TZ", "UTC"},
       {"PYTHONDONTWRITEBYTECODE", "1"},                     // a second run would load what the first one compiled
+      {"LSAN_OPTIONS", "detect_leaks=0"},                   // LeakSanitizer would have to trace the program itself
       {"OPENSSL_ia32cap", "~0x4000000000000000:~0x40000"},  // without RDRAND and RDSEED
   };
   for (const char* name : kInheritedVariables) {
@@ -152,6 +150,7 @@ std::vector<std::string> Kernel::environment_of(const Command& command) const {
 }
 
 ProgramId Kernel::start(Command command) {
+  network_->set_silent(command.host, false);
   const Tracee shell = spawner_.spawn(command.line, files_->real_path(command.folder), environment_of(command));
   InputEnds input = input_pipe();
   const auto program = std::make_shared<Program>(Program{++started_, std::move(command), shell.id(), std::move(input.writer), {}});
@@ -168,11 +167,14 @@ std::shared_ptr<Program> Kernel::program_with(ProgramId id) const {
 
 std::shared_ptr<Description> Kernel::output_of(Program& program, bool errors) {
   return output_pipe([this, errors, id = program.id](std::string_view bytes) {
-    const std::shared_ptr<Program> writer = program_with(id);
-    if (!writer) return;
-    if (writer->undelivered.empty()) at(now(), [this, id] { deliver_output(id); });
-    writer->undelivered.push_back({errors, std::string(bytes)});
+    if (const std::shared_ptr<Program> writer = program_with(id)) add_output(*writer, {errors, std::string(bytes)});
   });
+}
+
+void Kernel::add_output(Program& program, Program::Output output) {
+  if (output.bytes.empty()) return;
+  if (program.undelivered.empty()) at(now(), [this, id = program.id] { deliver_output(id); });
+  program.undelivered.push_back(std::move(output));
 }
 
 void Kernel::deliver_output(ProgramId id) {
@@ -226,6 +228,10 @@ void Kernel::set_paused(HostId id, bool paused) {
   for (const Process* process : processes_.of(host(id))) {
     for (const std::unique_ptr<Thread>& thread : process->threads) scheduler_.reconsider(*thread);
   }
+}
+
+void Kernel::during_sync(HostId id, std::function<void()> then) {
+  files_->disk_of(id).await_sync([this, then = std::move(then)] { at(now() + options_.sync_time / 2, then); });
 }
 
 void Kernel::set_clock_offset(HostId id, Nanos offset) {

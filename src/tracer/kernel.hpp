@@ -36,7 +36,14 @@ class Kernel final : public Simulator {
   void set_paused(HostId id, bool paused) override;
   void set_drift(HostId id, std::int64_t parts_per_million) override { host(id).drift_ppm = parts_per_million; }
   void set_clock_offset(HostId id, Nanos offset) override;
-  std::uint64_t forget_unsynced(HostId id, bool torn) override { return files_->forget_unsynced(host(id), torn); }
+  void go_silent(HostId id) override { network_->set_silent(id, true); }
+  std::vector<Loss> forget_unsynced(HostId id, bool torn) override { return on_disk(id, &Disk::forget_unsynced, torn); }
+  void during_sync(HostId id, std::function<void()> then) override;
+  void sync_disk(HostId id) override { on_disk(id, &Disk::end_sync_of_all, UINT64_MAX); }
+  std::uint64_t set_disk_trouble(HostId id, DiskTrouble trouble) override { return files_->disk_of(id).set_trouble(trouble); }
+  std::string corrupt_file(HostId id, bool whole_sector) override { return on_disk(id, &Disk::corrupt, whole_sector); }
+  bool is_damaged(HostId id) override { return on_disk(id, &Disk::is_damaged); }
+  void repair_files(HostId id) override { on_disk(id, &Disk::repair); }
   void adopt_files(HostId id) override { files_->adopt_files(id); }
   void reset_connections(HostId id) override { network_->reset_connections(id); }
   void assign_port(std::uint16_t port, HostId id) override { network_->assign_port(port, id); }
@@ -60,10 +67,20 @@ class Kernel final : public Simulator {
   [[nodiscard]] ProcessTable& processes() { return processes_; }
   /// `what` is told once, of the first program that does it.
   void remark(const Program& program, const std::string& what);
+  void add_output(Program& program, Program::Output output);
   /// Its first process has ended.
   void program_ended(const Program& program, int status);
 
  private:
+  template <class Result, class... Parameters, class... Arguments>
+  Result on_disk(HostId id, Result (Disk::*act)(Parameters...), Arguments... arguments) try {
+    return (files_->disk_of(id).*act)(arguments...);
+  } catch (const Error& error) {
+    agenda_.at(now(), [why = std::string(error.what())] { throw Error(why); });
+    return Result();
+  }
+  /// Notes the inherited variables, and remarks on what is not as in Options::inputs.
+  void hold_to_inputs();
   [[nodiscard]] CallTable all_calls() const;
   [[nodiscard]] std::vector<std::string> environment_of(const Command& command) const;
   [[nodiscard]] std::shared_ptr<Program> program_with(ProgramId id) const;

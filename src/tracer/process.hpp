@@ -11,6 +11,7 @@
 
 #include "src/tracer/call.hpp"
 #include "src/tracer/calls/pipes.hpp"
+#include "src/tracer/idleness.hpp"
 #include "src/tracer/tracee.hpp"
 
 namespace clio::tracer {
@@ -59,7 +60,8 @@ struct Thread {
   Address cleared_at_exit = 0;          ///< set_tid_address(2)
   std::optional<siginfo_t> delivering;  ///< really sent, and about to stop the thread
   long last_call = -1;
-  int idleness = 0;  ///< grows with each call since it last waited
+  Idleness idleness;
+  Address robust_list = 0;  ///< set_robust_list(2)
 };
 
 struct PendingSignal {
@@ -79,6 +81,8 @@ struct SignalTimer {
   Nanos due = kNever, interval = 0;
 };
 
+struct AioContext;
+
 struct Process : std::enable_shared_from_this<Process> {
   /// The first members of the kernel's struct sigaction.
   struct Action {
@@ -95,7 +99,7 @@ struct Process : std::enable_shared_from_this<Process> {
   Host& host;
   pid_t real_id = 0;
   int id = 0, group = 0, session = 0;
-  Process* parent = nullptr;  ///< null for a program's first process, and for an orphan
+  Process* parent = nullptr;  ///< null for a program's first process, and for an orphan that nobody has adopted
   std::vector<std::unique_ptr<Thread>> threads;
   std::shared_ptr<Descriptors> descriptors = std::make_shared<Descriptors>();
 
@@ -105,6 +109,10 @@ struct Process : std::enable_shared_from_this<Process> {
   int exit_signal = SIGCHLD, parent_death_signal = 0;
   WaitList signals, children;  ///< woken when a signal comes; when a child ends, or gives its memory back
 
+  std::map<Address, std::shared_ptr<AioContext>> aio_contexts;
+  Nanos cpu_time = 0;  ///< what its calls and its reads of the clock have taken
+
+  bool adopts_orphans = false;  ///< PR_SET_CHILD_SUBREAPER
   bool fresh = false;           ///< it has made no call since execve(2)
   bool borrows_memory = false;  ///< after vfork(2)
   bool blocks_in_io = false;    ///< a thread has waited in a call such as read(2)

@@ -73,10 +73,11 @@ Thread& ProcessTable::add_clone(Thread& parent, pid_t real_id, std::uint64_t fla
 void ProcessTable::executed(Thread& thread) {
   Process& process = thread.process;
   while (process.threads.size() > 1) retire(*process.threads[process.threads.front().get() == &thread ? 1 : 0]);
-  thread.id = process.id, thread.cleared_at_exit = 0, thread.tracee.has_siblings = false;
+  thread.id = process.id, thread.cleared_at_exit = thread.robust_list = 0, thread.tracee.has_siblings = false;
   thread.tracee.load_registers();
   ClockPage::prepare(thread.tracee, process.host);
   process.fresh = true, process.blocks_in_io = false;
+  process.aio_contexts.clear();
   process.descriptors = std::make_shared<Descriptors>(*process.descriptors);
   std::erase_if(*process.descriptors, [](const auto& entry) { return entry.second.close_on_exec; });
   std::erase_if(process.timers, [](const auto& entry) { return entry.first != Process::kAlarm; });
@@ -100,6 +101,7 @@ void ProcessTable::retire(Thread& thread) {
 
 void ProcessTable::exit(Thread& thread, int code) {
   Process& process = thread.process;
+  release_robust_locks(kernel_, thread);
   const auto runs = [&](const std::unique_ptr<Thread>& other) { return other.get() != &thread && other->state != Thread::State::parked; };
   if (std::none_of(process.threads.begin(), process.threads.end(), runs))
     thread.tracee.execute(SYS_exit_group, {static_cast<std::uint64_t>(code)});
@@ -124,6 +126,7 @@ void ProcessTable::died(Thread& thread, int status) {
 }
 
 void ProcessTable::kill(Process& process) {
+  release_robust_locks(kernel_, process);
   bury(process, end_really(process, nullptr));
   tell_relatives(process);
 }
@@ -131,6 +134,7 @@ void ProcessTable::kill(Process& process) {
 void ProcessTable::kill_all(const Program& program) {
   for (Process* process : of(kernel_.host(program.command.host))) {
     if (process->program.get() != &program) continue;
+    release_robust_locks(kernel_, *process);
     if (!process->status) bury(*process, end_really(*process, nullptr));
     remove(*process);
   }
@@ -148,14 +152,20 @@ void ProcessTable::bury(Process& process, int status) {
 
 void ProcessTable::tell_relatives(Process& process) {
   if (process.real_id == process.program->group) return kernel_.program_ended(*process.program, *process.status);
+  Process* adopter = process.parent;
+  while (adopter != nullptr && !adopter->adopts_orphans) adopter = adopter->parent;
   for (Process* child : of(process.host)) {
     if (child->parent != &process) continue;
-    child->parent = nullptr;
+    child->parent = adopter;
     if (child->status)
-      remove(*child);
+      tell_parent(*child);
     else
       kernel_.signals().send(*child, signal_from(process.id, child->parent_death_signal, SI_USER));
   }
+  tell_parent(process);
+}
+
+void ProcessTable::tell_parent(Process& process) {
   Process* const parent = process.parent;
   if (parent == nullptr) return remove(process);
   const Process::Action& action = parent->actions[SIGCHLD];

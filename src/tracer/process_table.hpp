@@ -43,6 +43,7 @@ class ProcessTable {
   void retire(Thread& thread);
   void bury(Process& process, int status);
   void tell_relatives(Process& process);
+  void tell_parent(Process& process);
 
   Kernel& kernel_;
   std::vector<std::shared_ptr<Process>> processes_, removed_;

@@ -1,5 +1,4 @@
-// Computing takes no virtual time; a system call takes a microsecond. So a thread that polls without ever waiting would make a run crawl,
-// and is made to rest for longer and longer.
+// Tested by tests/tracer/scheduler_test.cpp and spin_test.cpp.
 #include "src/tracer/scheduler.hpp"
 
 #include <sys/ptrace.h>
@@ -10,6 +9,8 @@
 #include <cerrno>
 #include <cinttypes>
 
+#include "src/tracer/calls/futex.hpp"
+#include "src/tracer/crash_stack.hpp"
 #include "src/tracer/kernel.hpp"
 
 namespace clio::tracer {
@@ -17,37 +18,7 @@ namespace {
 
 constexpr std::uint64_t kCallsOfTurnMax = 64;
 constexpr Nanos kCallTakes = kMicrosecond;
-constexpr int kIdlenessOfPoll = 256;                                   // any other call counts 1
-constexpr int kIdlenessAllowed = 32 * kIdlenessOfPoll;                 // without a rest
-constexpr int kIdlenessMax = kIdlenessAllowed + 44 * kIdlenessOfPoll;  // with rests of 2 ms
-
-/// Whether the call only found that there is nothing to do yet.
-bool is_empty_poll(long number, long result) {
-  switch (number) {
-    case SYS_poll:
-    case SYS_ppoll:
-    case SYS_select:
-    case SYS_pselect6:
-    case SYS_epoll_wait:
-    case SYS_epoll_pwait:
-    case SYS_epoll_pwait2:
-    case SYS_wait4:
-    case SYS_waitid:
-    case SYS_sched_yield:
-    case SYS_clock_gettime:
-    case SYS_gettimeofday: return result == 0;
-    case SYS_time: return true;
-    default: return result == -EAGAIN || result == -ETIMEDOUT;
-  }
-}
-
-/// How long the thread rests now; mostly not at all.
-Nanos rest_after(Thread& thread, int idleness) {
-  const int before = std::exchange(thread.idleness, thread.idleness + idleness);
-  if (thread.idleness <= kIdlenessAllowed || before / kIdlenessOfPoll == thread.idleness / kIdlenessOfPoll) return 0;
-  thread.idleness = std::min(thread.idleness, kIdlenessMax);
-  return kMicrosecond << ((thread.idleness - kIdlenessAllowed) / kIdlenessOfPoll / 4);
-}
+constexpr std::size_t kStepsForEachNudge = 16;  // probes get longer and rarer, and cost a thread that only computes some percent
 
 /// The length of the instruction rdtsc or rdtscp at which the thread stands; 0 for any other.
 std::uint64_t counter_read_at(const Tracee& tracee) {
@@ -56,14 +27,21 @@ std::uint64_t counter_read_at(const Tracee& tracee) {
   return code[1] == 0x31 ? 2 : code[1] == 0x01 && code[2] == 0xf9 ? 3 : 0;
 }
 
-std::string stuck_message(const Thread& thread, Watchdog::Finding finding, std::chrono::milliseconds spin_limit) {
-  const std::string who = "a thread of the " + thread.process.program->command.name;
-  const std::string call = thread.last_call < 0 ? "its start" : name_of_call(thread.last_call);
-  if (finding == Watchdog::Finding::hangs)
-    return who + " waits in the real kernel, in or after " + call + "; the simulator cannot end that wait";
-  return who + " has used " + std::to_string(spin_limit.count()) + " ms of CPU time since " + call +
-         ", without a system call that lets others run. If it waits in a loop, let it sleep or yield there, or turn off busy polling " +
-         "(such as Redis's io-threads). If it only computes, raise CLIO_SPIN_LIMIT, as in CLIO_SPIN_LIMIT=60s";
+std::string thread_in_words(const Thread& thread) { return "a thread of the " + thread.process.program->command.name; }
+std::string last_call_of(const Thread& thread) { return name_of_call(thread.last_call < 0 ? SYS_execve : thread.last_call); }
+
+/// Whether the thread takes a signal at which it has stopped. It gets those that the simulator has sent and those of its own faults.
+bool takes_signal(Thread& thread, const siginfo_t& info) {
+  const int signal = info.si_signo;
+  if (thread.delivering && thread.delivering->si_signo == signal && info.si_code == SI_TKILL) {
+    thread.tracee.set_stopping_signal(*std::exchange(thread.delivering, std::nullopt));
+    return true;
+  }
+  if (signal == SIGXFSZ && info.si_code == SI_USER) {  // of its own write
+    thread.tracee.set_stopping_signal(signal_from(thread.process.id, signal, SI_USER));
+    return true;
+  }
+  return info.si_code > 0 && (signal == SIGSEGV || signal == SIGBUS || signal == SIGFPE || signal == SIGILL || signal == SIGTRAP);
 }
 
 }  // namespace
@@ -108,7 +86,8 @@ void Scheduler::run_turn() {
   } catch (const Tracee::Died& died) {
     kernel_.processes().died(thread, died.status);
   } catch (const Tracee::Stuck&) {
-    throw Error(stuck_message(thread, kernel_.watchdog().finding(), kernel_.options().spin_limit));
+    throw Error(thread_in_words(thread) + " waits in the real kernel, in or after " + last_call_of(thread) +
+                "; the simulator cannot end that wait");
   }
 }
 
@@ -119,17 +98,17 @@ bool Scheduler::finish_call(Thread& thread) {
   log(call, outcome);
   if (thread.state != Thread::State::ready) return false;  // it has ended
   if (outcome.kind == Outcome::Kind::waits && !kernel_.signals().interrupt(call)) {
-    if (call.number() != SYS_sched_yield) thread.idleness = 0;
+    (void)thread.idleness.after_call(call.number(), outcome);
     if (call.signals_ == Call::Signals::restart && call.number() != SYS_futex) thread.process.blocks_in_io = true;
     call.has_waited_ = true;
     suspend(thread, call.deadline_.value_or(kNever));
     return false;
   }
-  const bool answered = outcome.kind == Outcome::Kind::answered;
-  if (answered) thread.tracee.set_result(outcome.value);
+  if (outcome.kind == Outcome::Kind::answered) thread.tracee.set_result(outcome.value);
   const bool changes_mask = call.number() == SYS_rt_sigprocmask || call.number() == SYS_rt_sigreturn;
   if (outcome.kind == Outcome::Kind::passed && changes_mask && !thread.process.pending.empty()) thread.tracee.finish_call();
-  const Nanos rest = answered ? rest_after(thread, is_empty_poll(call.number(), outcome.value) ? kIdlenessOfPoll : 1) : 0;
+  const Nanos rest = thread.idleness.after_call(call.number(), outcome);
+  if (thread.idleness.is_due_for_a_look()) look_at_cpu_time(thread);
   thread.call.reset();
   thread.futex.reset();
   if (rest > 0 && !thread.delivering) suspend(thread, kernel_.agenda().now() + rest);
@@ -158,41 +137,63 @@ Outcome Scheduler::handle(Call& call) {
 void Scheduler::run_to_next_call(Thread& thread) {
   Agenda& agenda = kernel_.agenda();
   const Host& host = thread.process.host;
-  for (int signal = 0;;) {
-    kernel_.clock_page().show(host, agenda.now());
-    const int status = thread.tracee.run(signal);
-    agenda.advance(host.after(kernel_.clock_page().passed(), agenda.now()) - agenda.now());
-    if (!WIFSTOPPED(status)) return kernel_.processes().died(thread, status);
-    if (status >> 16 == PTRACE_EVENT_SECCOMP) {
-      agenda.advance(kCallTakes);
-      thread.last_call = thread.call.emplace(kernel_, thread).number();
-      return;
-    }
-    signal = WSTOPSIG(status);
-    if (!goes_on_after_signal(thread, signal)) return;
-  }
+  kernel_.clock_page().show(host, agenda.now());
+  const Probed stop = run_to_stop(thread);
+  agenda.advance(host.after(kernel_.clock_page().passed(), agenda.now()) - agenda.now());
+  if (stop.cycle != 0) return suspend(thread, agenda.now() + thread.idleness.after_spin(stop.cycle));
+  if (!WIFSTOPPED(*stop.status)) return kernel_.processes().died(thread, *stop.status);
+  agenda.advance(kCallTakes);
+  thread.process.cpu_time += kernel_.clock_page().passed() + kCallTakes;
+  if (*stop.status >> 16 != PTRACE_EVENT_SECCOMP) return read_counter(thread);
+  thread.last_call = thread.call.emplace(kernel_, thread).number();
 }
 
-/// The thread has stopped at a real signal. It gets those that the simulator has sent and those of its own faults; `signal` is set to 0
-/// for any other.
-bool Scheduler::goes_on_after_signal(Thread& thread, int& signal) {
-  const siginfo_t info = thread.tracee.stopping_signal();
-  if (thread.delivering && thread.delivering->si_signo == signal && info.si_code == SI_TKILL) {
-    thread.tracee.set_stopping_signal(*std::exchange(thread.delivering, std::nullopt));
-    return true;
+/// Until the thread makes a system call, reads the time stamp counter, ends, or is found to spin. Nothing that depends on real time may
+/// change what it does.
+Probed Scheduler::run_to_stop(Thread& thread) {
+  Tracee& tracee = thread.tracee;
+  const std::size_t known_cycle = thread.delivering ? 0 : thread.idleness.cycle();
+  Probed stop = known_cycle == 0 ? Probed() : probe_for_spin(tracee, 2 * known_cycle);
+  std::size_t nudges = 0, next_probe = 1;
+  for (int signal = 0; stop.cycle == 0;) {
+    const int status = stop.status ? *stop.status : tracee.run(signal, /*nudged=*/!thread.delivering);
+    if (!WIFSTOPPED(status) || status >> 16 == PTRACE_EVENT_SECCOMP) return {.status = status};
+    const siginfo_t info = tracee.stopping_signal();
+    if (info.si_signo == SIGSEGV && info.si_code == SI_KERNEL && counter_read_at(tracee) != 0) return {.status = status};
+    signal = takes_signal(thread, info) ? info.si_signo : 0;
+    if (signal != 0 && thread.process.actions[signal].handler == Process::Action::kDefault) {
+      release_robust_locks(kernel_, thread.process);
+      kernel_.add_output(*thread.process.program, {.errors = true, .bytes = crash_report(tracee.id(), signal)});
+    }
+    stop = {};
+    if (info.si_signo != SIGSTOP || thread.delivering) continue;
+    look_at_cpu_time(thread);
+    if (++nudges < next_probe) continue;
+    stop = probe_for_spin(tracee, (nudges + 2) * kStepsForEachNudge);
+    next_probe *= 4;
   }
-  const bool fault =
-      info.si_code > 0 && (signal == SIGSEGV || signal == SIGBUS || signal == SIGFPE || signal == SIGILL || signal == SIGTRAP);
-  if (!fault) signal = 0;
-  const std::uint64_t length = signal == SIGSEGV && info.si_code == SI_KERNEL ? counter_read_at(thread.tracee) : 0;
-  if (length == 0) return true;
-  kernel_.agenda().advance(kCallTakes);
+  return stop;
+}
+
+void Scheduler::read_counter(Thread& thread) {
+  const std::uint64_t length = counter_read_at(thread.tracee);
   const auto ticks = static_cast<std::uint64_t>(thread.process.host.reading(CLOCK_MONOTONIC, kernel_.agenda().now()));
   user_regs_struct& registers = thread.tracee.changed_registers();
   registers.rax = ticks & 0xffffffffU, registers.rdx = ticks >> 32, registers.rip += length;
   if (length == 3) registers.rcx = 0;  // the core
-  if (const Nanos rest = rest_after(thread, 1); rest > 0) suspend(thread, kernel_.agenda().now() + rest);
-  return false;
+  if (const Nanos rest = thread.idleness.after_reading_counter(); rest > 0) suspend(thread, kernel_.agenda().now() + rest);
+}
+
+/// Throws Error if the run should end here.
+void Scheduler::look_at_cpu_time(Thread& thread) {
+  const Options& options = kernel_.options();
+  if (options.interrupted && options.interrupted()) throw Error("the run was interrupted");
+  if (!thread.idleness.has_used_up(options.spin_limit, cpu_time_of(thread.tracee.id()), kernel_.agenda().now())) return;
+  throw Error(
+      thread_in_words(thread) + " has used " + std::to_string(options.spin_limit.count()) +
+      " ms of CPU time without waiting for anything; its last system call was " + last_call_of(thread) +
+      ". If it waits in a loop that counts its rounds, let it sleep or yield there, or turn off busy polling. If it only computes, " +
+      "raise CLIO_SPIN_LIMIT, as in CLIO_SPIN_LIMIT=60s");
 }
 
 void Scheduler::log(const Call& call, Outcome outcome) const {

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "src/tracer/process.hpp"
+#include "src/tracer/spin_probe.hpp"
 
 namespace clio::tracer {
 
@@ -27,7 +28,9 @@ class Scheduler {
   bool finish_call(Thread& thread);
   Outcome handle(Call& call);
   void run_to_next_call(Thread& thread);
-  bool goes_on_after_signal(Thread& thread, int& signal);
+  Probed run_to_stop(Thread& thread);
+  void read_counter(Thread& thread);
+  void look_at_cpu_time(Thread& thread);
   void suspend(Thread& thread, Nanos until);
   void log(const Call& call, Outcome outcome) const;
 

@@ -3,6 +3,7 @@
 #include <chrono>
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <memory>
 #include <stdexcept>
 #include <string>
@@ -10,15 +11,16 @@
 #include <utility>
 #include <vector>
 
+#include "src/tracer/machines.hpp"
+
 namespace clio::tracer {
 
-// Runs unmodified programs in virtual time, one thread at a time (docs/simulator.md). This header is all that users of the library see.
+// Runs unmodified programs in virtual time, one thread at a time (docs/simulator.md). This header and machines.hpp are all that users of
+// the library see.
 
 using Nanos = std::int64_t;
 inline constexpr Nanos kMicrosecond = 1'000, kMillisecond = 1'000'000, kSecond = 1'000'000'000;
 
-/// A simulated machine, numbered from 0. It exists once something names it. All hosts share the ports of one loopback address.
-using HostId = std::uint32_t;
 using ProgramId = std::uint32_t;
 
 /// Where programs see Options::data_folder. Each host has the folder "n<host>" in it.
@@ -38,7 +40,16 @@ struct Fate {
   bool lost = false;
   Nanos delay = 100 * kMicrosecond;
   Nanos second_delay = 0;    ///< of a datagram's duplicate; 0: none
+  std::size_t split_at = 0;  ///< if a connection's data has more bytes than this, the rest is a packet of its own; 0: never
   std::uint64_t number = 0;  ///< the caller's name for the packet, for Options::arrived
+};
+
+/// What a run has read outside its data folder, by the paths that programs see.
+struct Inputs {
+  using Listing = std::map<std::string, unsigned char>;  ///< names, with their types as in readdir(3)
+  std::map<std::string, Listing> folders;
+  std::map<std::string, std::string> files;      ///< with a fingerprint, which is empty for one that was missing
+  std::map<std::string, std::string> variables;  ///< those that every program inherits, which hold no secrets
 };
 
 struct Options {
@@ -48,12 +59,17 @@ struct Options {
   /// thread or process, or call the simulator, except now().
   std::function<Fate(const Packet&)> fate;
   std::function<void(const Packet&, const Fate&)> arrived;
-  bool tracks_syncs = false;  ///< needed by forget_unsynced()
+  std::function<void(const Packet&)> stays = {};  ///< likewise told of data that a host sends to itself
+  bool tracks_syncs = false;                      ///< needed by all faults of disks
   Nanos sync_time = 100 * kMicrosecond;
   /// Names that listings of the working folder leave out, so that the caller's own output does not change the next run.
   std::function<bool(std::string_view name)> unlisted;
-  std::chrono::milliseconds spin_limit{10'000};  ///< the CPU time that a thread may use between two system calls
-  std::string call_log;                          ///< a file for every traced call and its answer; empty: none
+  std::chrono::milliseconds spin_limit{10'000};  ///< the CPU time that a thread may use without waiting or any input or output
+  std::function<bool()> interrupted;             ///< once it says so, a step() that takes long throws Error
+  /// Borrowed; may be null. The run fills it, unless it `replays`: then folders are listed as they were, and remarks name changed files.
+  Inputs* inputs = nullptr;
+  bool replays = false;
+  std::string call_log;  ///< a file for every traced call and its answer; empty: none
 };
 
 /// A command for /bin/sh. Its standard streams are pipes to the caller. When its first process ends, all that it started are killed.
@@ -77,7 +93,7 @@ class Error : public std::runtime_error {
 
 /// The same seed, files and calls give the same run. Use it from the thread that made it. Callbacks run inside step(), between two system
 /// calls, and may call everything but step(). No process outlives this object or this process.
-class Simulator {
+class Simulator : public Machines {
  public:
   /// Throws Error where this machine or this build cannot trace programs.
   [[nodiscard]] static std::unique_ptr<Simulator> make(Options options);
@@ -105,10 +121,6 @@ class Simulator {
   virtual void set_drift(HostId host, std::int64_t parts_per_million) = 0;
   /// Sets how far the host's wall clock is ahead. Its monotonic clock never jumps.
   virtual void set_clock_offset(HostId host, Nanos offset) = 0;
-  /// A power failure, after the host's programs were killed: its folder loses what was not synced, or only the end of that if `torn`.
-  virtual std::uint64_t forget_unsynced(HostId host, bool torn) = 0;
-  /// Call it after you have written the host's folder yourself. Its files count as new and synced.
-  virtual void adopt_files(HostId host) = 0;
   /// Resets the host's open connections to other hosts, at both ends.
   virtual void reset_connections(HostId host) = 0;
 

@@ -65,11 +65,11 @@ void Tracee::await_birth() {
   load_registers();
 }
 
-int Tracee::resume(int request, int signal) {
+int Tracee::resume(int request, int signal, bool nudged) {
   ptrace(static_cast<__ptrace_request>(request), id_, nullptr, static_cast<long>(signal));
   // The end of a leader, or an execve, is reported only after the other threads were reaped. Waiting for a group is slower.
   const pid_t awaited = has_siblings && (id_ == process_ || executes_) ? -group_ : id_;
-  watchdog_.expect(id_);
+  watchdog_.expect(id_, process_, nudged);
   int status = 0;
   for (pid_t who = 0; who != id_;) {
     who = waitpid(awaited, &status, __WALL);
@@ -77,13 +77,22 @@ int Tracee::resume(int request, int signal) {
     if (who == process_ && status >> 16 == PTRACE_EVENT_EXEC) id_ = process_;  // it takes the leader's place
   }
   watchdog_.expect(0);
-  if (watchdog_.finding() != Watchdog::Finding::none) throw Stuck{};
+  if (watchdog_.has_found_a_hang()) throw Stuck{};
   return status;
 }
 
-int Tracee::run(int signal) {
+int Tracee::run(int signal, bool nudged) { return go(PTRACE_CONT, signal, nudged); }
+int Tracee::step() { return go(PTRACE_SINGLESTEP, 0, false); }
+
+std::string Tracee::vector_registers() const {
+  user_fpregs_struct all{};
+  ptrace(PTRACE_GETFPREGS, id_, nullptr, &all);
+  return {reinterpret_cast<const char*>(&all), offsetof(user_fpregs_struct, padding)};
+}
+
+int Tracee::go(int request, int signal, bool nudged) {
   if (changed_) ptrace(PTRACE_SETREGS, id_, nullptr, &registers_);
-  const int status = resume(PTRACE_CONT, signal);
+  const int status = resume(request, signal, nudged);
   before_call_ = status >> 16 == PTRACE_EVENT_SECCOMP;
   if (WIFSTOPPED(status)) load_registers();
   return status;

@@ -6,6 +6,7 @@
 #include <array>
 #include <csignal>
 #include <cstdint>
+#include <string>
 
 #include "src/tracer/watchdog.hpp"
 
@@ -15,7 +16,7 @@ namespace clio::tracer {
 class Tracee {
  public:
   using Arguments = std::array<std::uint64_t, 6>;
-  /// Thrown where the watchdog has stopped the thread.
+  /// Thrown where the thread sleeps in the real kernel.
   struct Stuck {};
   /// Thrown where the thread has died in a call that the tracer made in it.
   struct Died {
@@ -42,8 +43,13 @@ class Tracee {
 
   /// Waits for the first stop of a thread that was just made.
   void await_birth();
-  /// Lets it run, with a signal if it stands at one, until it stops or ends. Returns the status of waitpid(2).
-  int run(int signal);
+  /// Lets it run, with a signal if it stands at one, until it stops or ends. Returns the status of waitpid(2). If it is
+  /// `nudged`, the watchdog may stop it with SIGSTOP.
+  int run(int signal, bool nudged = false);
+  /// The same for one instruction.
+  int step();
+  /// Those of the x87 and of SSE.
+  [[nodiscard]] std::string vector_registers() const;
   [[nodiscard]] siginfo_t stopping_signal() const;
   void set_stopping_signal(const siginfo_t& signal) const;
 
@@ -61,7 +67,8 @@ class Tracee {
   bool has_siblings = false;  ///< whether its process has other threads
 
  private:
-  int resume(int request, int signal);
+  int go(int request, int signal, bool nudged);
+  int resume(int request, int signal, bool nudged = false);
   void await_call_stops(int count);
 
   Watchdog& watchdog_;

@@ -7,15 +7,18 @@
 #include <fstream>
 #include <sstream>
 #include <string>
+#include <utility>
 
 namespace clio::tracer {
 namespace {
 
-constexpr auto kWatchEvery = std::chrono::milliseconds(100);
-constexpr int kLooksAsleepMax = 100;
+constexpr auto kWatchEvery = std::chrono::milliseconds(5);
+constexpr int kLooksAsleepMax = 2'000;
+constexpr unsigned kBitsOfId = 22;  // PID_MAX_LIMIT
+constexpr std::uint64_t kIdMask = (1U << kBitsOfId) - 1;
 
 struct ThreadUsage {
-  bool asleep = false;  ///< in a wait that only an event can end; not for a disk, and not for a CPU
+  char state = 0;  ///< R: it runs, or waits for a CPU. S: it is in a wait that only an event can end
   std::chrono::milliseconds cpu{0};
 };
 
@@ -30,7 +33,7 @@ ThreadUsage usage_of(pid_t thread) {
   fields >> state;
   for (int field = 4; field < 14; ++field) fields >> word;
   fields >> user >> system;
-  return {state == 'S', std::chrono::milliseconds((user + system) * 1000 / sysconf(_SC_CLK_TCK))};
+  return {state, std::chrono::milliseconds((user + system) * 1000 / sysconf(_SC_CLK_TCK))};
 }
 
 }  // namespace
@@ -44,23 +47,28 @@ Watchdog::~Watchdog() {
   thread_.join();
 }
 
+void Watchdog::expect(pid_t thread, pid_t process, bool nudged) {
+  const std::uint64_t wait = ++waits_ << 1 | (nudged ? 1U : 0U);
+  awaited_.store((wait << kBitsOfId | static_cast<unsigned>(process)) << kBitsOfId | static_cast<unsigned>(thread),
+                 std::memory_order_relaxed);
+}
+
 void Watchdog::watch() {
   std::unique_lock lock(mutex_);
   std::uint64_t seen = 0;
-  std::chrono::milliseconds cpu_then{0};
   int looks_asleep = 0;
   while (!wake_.wait_for(lock, kWatchEvery, [this] { return over_; })) {
     const std::uint64_t awaited = awaited_.load(std::memory_order_relaxed);
-    const auto thread = static_cast<pid_t>(awaited & 0xffffffffU);
-    if (thread == 0) continue;
-    const ThreadUsage usage = usage_of(thread);
-    if (awaited != seen) seen = awaited, cpu_then = usage.cpu, looks_asleep = 0;
-    looks_asleep = usage.asleep ? looks_asleep + 1 : 0;
-    if (usage.cpu - cpu_then < spin_limit_ && looks_asleep < kLooksAsleepMax) continue;
-    finding_ = usage.asleep ? Finding::hangs : Finding::spins;
-    syscall(SYS_tkill, thread, SIGSTOP);  // the stop wakes the tracer
-    return;
+    const auto thread = static_cast<pid_t>(awaited & kIdMask), process = static_cast<pid_t>(awaited >> kBitsOfId & kIdMask);
+    const bool lasts = std::exchange(seen, awaited) == awaited && thread != 0, nudged = (awaited >> 2 * kBitsOfId & 1U) != 0;
+    const char state = lasts ? usage_of(thread).state : '\0';
+    looks_asleep = state == 'S' ? looks_asleep + 1 : 0;
+    if (looks_asleep == kLooksAsleepMax) hang_ = true;
+    if (looks_asleep == kLooksAsleepMax || (nudged && state == 'R' && awaited_.load() == awaited))
+      syscall(SYS_tgkill, process, thread, SIGSTOP);
   }
 }
+
+std::chrono::milliseconds cpu_time_of(pid_t thread) { return usage_of(thread).cpu; }
 
 }  // namespace clio::tracer

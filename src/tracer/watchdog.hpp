@@ -11,31 +11,32 @@
 
 namespace clio::tracer {
 
-/// Stops a thread that does not come back to the tracer. It counts the thread's CPU time, so a loaded machine does not alarm it.
+/// Sends SIGSTOP to a thread that does not come back to the tracer: every few milliseconds if it computes, and once if it has slept in the
+/// real kernel for ten seconds.
 class Watchdog {
  public:
-  enum class Finding : std::uint8_t { none, spins, hangs };
-
-  explicit Watchdog(std::chrono::milliseconds spin_limit) : spin_limit_(spin_limit), thread_([this] { watch(); }) {}
+  Watchdog() : thread_([this] { watch(); }) {}
   ~Watchdog();
   Watchdog(const Watchdog&) = delete;
   Watchdog& operator=(const Watchdog&) = delete;
 
-  /// The tracer waits for this thread from now on; 0: for none.
-  void expect(pid_t thread) { awaited_.store(++waits_ << 32 | static_cast<std::uint32_t>(thread), std::memory_order_relaxed); }
-  [[nodiscard]] Finding finding() const { return finding_.load(); }
+  /// The tracer waits for this thread from now on; 0: for none. Unless it is `nudged`, it may compute undisturbed.
+  void expect(pid_t thread, pid_t process = 0, bool nudged = false);
+  [[nodiscard]] bool has_found_a_hang() const { return hang_.load(); }
 
  private:
   void watch();
 
-  const std::chrono::milliseconds spin_limit_;
   std::uint64_t waits_ = 0;
-  std::atomic<std::uint64_t> awaited_ = 0;  ///< the number of the wait, and the thread
-  std::atomic<Finding> finding_ = Finding::none;
+  std::atomic<std::uint64_t> awaited_ = 0;  ///< the number of the wait, and the arguments of expect()
+  std::atomic<bool> hang_ = false;
   std::mutex mutex_;
   std::condition_variable wake_;
   bool over_ = false;
   std::thread thread_;
 };
+
+/// What a real thread has used so far. Unlike the time on a clock, it does not grow with the machine's load.
+[[nodiscard]] std::chrono::milliseconds cpu_time_of(pid_t thread);
 
 }  // namespace clio::tracer

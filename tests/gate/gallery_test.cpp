@@ -27,7 +27,8 @@ class Gallery : public GateOfServers, public testing::WithParamInterface<Exhibit
     root_.write("a project/" + name, text_of(clio::test::source_dir() + "/tests/gate/" + name));
   }
 
-  void expect_its_report() const {
+  void expect_its_report() {
+    config_["limits"] = {{"shrink", 1}};
     EXPECT_EQ(gate(), GetParam().exit_status) << said();
     std::string report;  // without its line breaks and indents
     for (const char c : said()) {

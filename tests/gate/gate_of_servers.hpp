@@ -22,7 +22,7 @@ class GateOfServers : public testing::Test {
     if (!std::filesystem::exists("/usr/bin/python3")) GTEST_SKIP() << "/usr/bin/python3 is missing";
     try {
       (void)tracer::Simulator::make(
-          {.seed = 1, .data_folder = root_.path().string(), .fate = {}, .arrived = {}, .unlisted = {}, .call_log = {}});
+          {.seed = 1, .data_folder = root_.path().string(), .fate = {}, .arrived = {}, .unlisted = {}, .interrupted = {}, .call_log = {}});
     } catch (const tracer::Error& error) {
       GTEST_SKIP() << error.what();
     }

@@ -23,10 +23,12 @@ def count():
 
 
 def serve():
-    disk = open("/dev/null" if "forgets" in flaws else os.path.join(sys.argv[3], "log"), "a+")
+    disk = open("/dev/null" if "forgets" in flaws else os.path.join(sys.argv[3], "log"), "a+", encoding="latin-1")
     os.fsync(os.open(sys.argv[3], os.O_RDONLY))
     disk.seek(0)
-    registers = dict(line.split() for line in disk if line.endswith("\n") and len(line.split()) == 2)
+    registers = dict(line.split() for line in disk if line.endswith("\n") and len(line.split()) == 2 and line.split()[1].isdecimal())
+    if disk.tell() > 0:
+        print(" torn", file=disk, flush=True)  # ends what a power failure has left of a line
     listener = _socket.socket()
     if "sigio" in flaws:
         fcntl.fcntl(listener, fcntl.F_SETFL, os.O_ASYNC)

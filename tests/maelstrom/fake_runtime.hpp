@@ -57,8 +57,6 @@ class FakeRuntime final : public Runtime {
   void set_links(Links /*links*/) override {}
   void set_paused(std::size_t /*node*/, bool /*paused*/) override {}
   void reset_connections(std::size_t /*node*/) override {}
-  std::uint64_t forget_unsynced(std::size_t /*node*/, bool /*torn*/) override { return 0; }
-  void adopt_files(std::size_t /*node*/) override {}
   void move_clock(std::size_t /*node*/, run::Time /*by*/) override {}
   [[nodiscard]] std::vector<Warning> remarks() const override { return {}; }
 

@@ -55,8 +55,6 @@ class ScriptedRuntime final : public Runtime {
   void set_links(Links) override {}
   void set_paused(std::size_t, bool) override {}
   void reset_connections(std::size_t) override {}
-  std::uint64_t forget_unsynced(std::size_t, bool) override { return 0; }
-  void adopt_files(std::size_t) override {}
   void move_clock(std::size_t, store::Time) override {}
   std::vector<Warning> remarks() const override { return {}; }
 

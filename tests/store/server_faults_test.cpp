@@ -44,7 +44,7 @@ TEST(ServerFaults, ComeMoreSlowlyThanInTheIncludedStore) {
 TEST(ServerFaults, AllIsWhatTheRuntimeHasButReplace) {
   EXPECT_EQ(server_faults("all"), server_faults("crash,pause,partition,clog,delay"));
   EXPECT_EQ(server_faults("all", RuntimeKind::sim),
-            server_faults("crash,pause,partition,clog,delay,reset,clock,disk,loss,duplication,reordering", RuntimeKind::sim));
+            server_faults("crash,pause,partition,clog,delay,reset,clock,disk,split,loss,duplication,reordering", RuntimeKind::sim));
 }
 
 TEST(ServerFaults, ReadBackFromTheirText) {
@@ -71,8 +71,11 @@ TEST(ServerFaults, AreRefusedWithWhatToType) {
   const std::string expected =
       "; expected none, all, crash, pause, partition, clog, delay, reset, replace, or one of their members with a value, such as "
       "crash_for=2s";
-  for (const std::string wrong : {"slow", "leave_every=5", "crash_for=soon", "down_max=2s", "crash_for", ""})
+  for (const std::string wrong : {"slow", "leave_every=5", "crash_for", ""})
     EXPECT_EQ(server_faults(wrong), "found \"" + wrong + "\"" + expected);
+  EXPECT_EQ(server_faults("crash_for=soon"), "found \"crash_for=soon\"; expected crash_for= and a time such as 2s");
+  EXPECT_EQ(server_faults("down_max=2s"), "found \"down_max=2s\"; expected down_max= and a whole number");
+  EXPECT_EQ(server_faults("in-sync=30"), "found \"in-sync=30\"; expected in_sync= and a share from 0 to 1");
   for (const std::string kind : {"clock", "disk", "loss", "duplication", "reordering"})
     EXPECT_EQ(server_faults("crash," + kind), "the fault " + kind + " needs --runtime sim");
   EXPECT_EQ(server_faults("torn=0.5"), "the fault disk needs --runtime sim");
@@ -95,9 +98,9 @@ TEST(ServerFaults, AreRefusedByTheIncludedStore) {
   store::RunConfig config = default_config(*store::protocol_named("quorum"));
   config.faults = *run::faults_named("all");
   EXPECT_EQ(contradiction_in(config), std::nullopt);
-  for (const std::string_view member : {"reset_every=5", "clock_every=5", "forgets=1"}) {
+  for (const std::string_view member : {"reset_every=5", "clock_every=5", "forgets=1", "split=0.1", "full_every=5"}) {
     config.faults = *run::faults_named(member);
-    EXPECT_NE(contradiction_in(config).value_or("").find("these faults are for --server"), std::string::npos) << member;
+    EXPECT_NE(contradiction_in(config).value_or("").find("that is for --server"), std::string::npos) << member;
   }
 }
 

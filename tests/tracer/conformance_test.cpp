@@ -29,19 +29,17 @@ TEST_P(Conformance, PrintsTheSameNativelyAndSimulated) {
   // Each seed runs the threads in another order.
   for (std::uint64_t seed = 1; seed <= 3 && !HasFailure(); ++seed) {
     SCOPED_TRACE("seed " + std::to_string(seed));
-    const bool tracks_syncs = seed == 2;
-    Simulated simulated({.seed = seed, .tracks_syncs = tracks_syncs});
+    Simulated simulated({.seed = seed, .tracks_syncs = seed == 2});
     const SimulatedProgram& program = simulated.run(line);
     EXPECT_EQ(native.output, program.output);
     EXPECT_EQ(program.status, 0);
-    const std::size_t about_mmap = tracks_syncs && GetParam() == "files" ? 1 : 0;
-    EXPECT_EQ(simulated.remarks().size(), about_mmap) << testing::PrintToString(simulated.remarks());
+    EXPECT_EQ(simulated.remarks(), std::vector<std::string>{});
   }
 }
 
 INSTANTIATE_TEST_SUITE_P(Sections, Conformance,
                          testing::Values("tcp4", "tcp6", "udp4", "udp6", "unix", "names", "pipes", "descriptors", "poll", "epoll", "timers",
-                                         "signals", "threads", "processes", "files"),
+                                         "signals", "threads", "processes", "files", "machine"),
                          [](const testing::TestParamInfo<std::string>& section) { return section.param; });
 
 }  // namespace

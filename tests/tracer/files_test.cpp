@@ -46,9 +46,6 @@ std::string told_in(const std::string& folder, const std::string& line, tracer::
   return told_by(simulated, line);
 }
 
-/// A command that runs Python statements. They must not contain a double quote.
-std::string python_with_os(const std::string& statements) { return "/usr/bin/python3 -S -c \"from os import *\n" + statements + "\""; }
-
 class FilesInSimulator : public SimulatorTest {
  protected:
   void SetUp() override {
@@ -192,92 +189,6 @@ TEST_F(FilesInSimulator, ANamedPipeIsRefusedByName) {
   EXPECT_EQ(simulated.remarks(),
             (std::vector<std::string>{"the program 1 creates a named pipe (FIFO) or a device, which the simulator does not have",
                                       "the program 2 opens a named pipe (FIFO), which the simulator does not have"}));
-}
-
-TEST_F(FilesInSimulator, ASyncTakesVirtualTime) {
-  const std::string line = python_with_os(R"(import time
-f, g = open('f', O_WRONLY | O_CREAT), open('g', O_WRONLY | O_CREAT | O_DSYNC)
-for act in (lambda: write(f, b'a'), lambda: fsync(f), lambda: fdatasync(f), sync, lambda: write(g, b'a')):
-    start = time.monotonic()
-    act()
-    print(round(time.monotonic() - start), end=' '))");
-  EXPECT_EQ(Simulated({.sync_time = 3 * tracer::kSecond}).run(line).output, "0 3 3 3 3 ");
-}
-
-struct PowerFailure {
-  const char* name;
-  const char* statements;  ///< `f` is a descriptor of the file "f", which holds "old" from before the run
-  const char* left;        ///< in "f"
-};
-std::ostream& operator<<(std::ostream& out, const PowerFailure& failure) { return out << failure.name; }
-
-std::string left_after_power_failure(const std::string& statements) {
-  const TemporaryFolder data;
-  (void)data.write("n0/f", "old");
-  Simulated simulated({.data_folder = data.path(), .tracks_syncs = true, .sync_time = tracer::kSecond});
-  const SimulatedProgram& program = simulated.run(python_with_os("f = open('f', O_RDWR)\n" + statements));
-  EXPECT_EQ(program.status, 0) << program.errors;
-  simulated.simulator().forget_unsynced(0, false);
-  return simulated.run("tr '\\0' . <f").output;
-}
-
-class SimulatedDisk : public FilesInSimulator, public testing::WithParamInterface<PowerFailure> {};
-
-TEST_P(SimulatedDisk, KeepsOnlyWhatWasSynced) { EXPECT_EQ(left_after_power_failure(GetParam().statements), GetParam().left); }
-
-const PowerFailure kPowerFailures[] = {
-    {"Overwrite", "write(f, b'N'); write(f, b'EWER'); pwrite(f, b'x', 1); close(f)", "old"},
-    {"SyncedOverwrite", "write(f, b'N'); fsync(f); writev(f, [b'E', b'W']); pwritev(f, [b'y'], 0)", "Nld"},
-    {"Append", "g = open('f', O_WRONLY | O_APPEND); write(g, b'1'); fdatasync(g); write(g, b'2'); pwrite(g, b'3', 0)", "old1"},
-    {"PositionAfterRead", "read(f, 2); write(dup(f), b'D')", "old"},
-    {"Truncation", "ftruncate(f, 1); pwrite(f, b'x', 5); truncate('f', 0)", "old"},
-    {"TruncationByOpen", "write(open('f', O_WRONLY | O_TRUNC), b'newer')", "old"},
-    {"Extension", "ftruncate(f, 5); fsync(f); posix_fallocate(f, 0, 9); pwrite(f, b'x', 3)", "old.."},
-    {"SyncOfAnotherDescriptor", "write(f, b'new'); fsync(open('f', O_RDONLY))", "new"},
-    {"SyncOfAnotherFile", "write(f, b'new'); fsync(open('g', O_WRONLY | O_CREAT)); fsync(open('.', O_RDONLY))", "old"},
-    {"SyncOfEverything", "write(f, b'new'); sync()", "new"},
-    {"SynchronousWrite", "g = open('f', O_WRONLY | O_SYNC); write(g, b'n'); pwrite(g, b'w', 2)", "nlw"},
-    {"RenameWithoutSync", "write(open('g', O_WRONLY | O_CREAT), b'new'); rename('g', 'f')", ""},
-    {"RenameAfterSync", "write(f, b'x'); g = open('g', O_WRONLY | O_CREAT); write(g, b'new'); fsync(g); rename('g', 'f')", "new"},
-    {"ReusedInode", "write(f, b'x'); close(f); unlink('f'); open('f', O_WRONLY | O_CREAT)", ""},
-    {"WriteDuringSync", "import time\nlseek(f, 3, 0); write(f, b'1')\nif fork(): fsync(f)\nelse: time.sleep(0.5); write(f, b'2')", "old1"},
-    {"UnfinishedSync", "import time\nwrite(f, b'new')\nif fork(): time.sleep(0.5)\nelse: fsync(f)", "old"},
-    {"SharedMapping", "import mmap; ftruncate(f, 4); mmap.mmap(f, 4)[:] = b'maps'", "maps"},
-};
-INSTANTIATE_TEST_SUITE_P(Each, SimulatedDisk, testing::ValuesIn(kPowerFailures), testing::PrintToStringParamName());
-
-TEST_F(FilesInSimulator, ATornDiskKeepsABeginningOfTheWrites) {
-  Simulated simulated({.tracks_syncs = true});
-  constexpr int kFiles = 60;
-  const std::string each = "for f in $(seq " + std::to_string(kFiles) + "); do ";
-  ASSERT_EQ(simulated.run(each + "printf old >$f; done; sync; " + each + "printf AB 1<>$f; printf CD >>$f; done").status, 0);
-  simulated.simulator().forget_unsynced(0, true);
-  EXPECT_EQ(simulated.run(each + "read -r text <$f; echo $text; done | LC_ALL=C sort -u").output, "ABd\nABdC\nABdCD\nold\n");
-}
-
-TEST_F(FilesInSimulator, ATornDiskOverwritesWholeSectors) {
-  Simulated simulated({.tracks_syncs = true});
-  const std::string each = "for f in [open(str(name), O_RDWR | O_CREAT) for name in range(30)]: ";
-  ASSERT_EQ(simulated.run(python_with_os(each + "ftruncate(f, 2000); fsync(f); pwrite(f, b'x' * 1400, 100)")).status, 0);
-  simulated.simulator().forget_unsynced(0, true);
-  EXPECT_EQ(simulated.run(python_with_os("ends = set()\n" + each + "ends.add(read(f, 2000).rfind(b'x') + 1)\nprint(sorted(ends))")).output,
-            "[0, 512, 1024]\n");
-}
-
-TEST_F(FilesInSimulator, TheDiskRefusesAChangeThatItCannotRemember) {
-  Simulated simulated({.tracks_syncs = true});
-  EXPECT_THROW(simulated.run("truncate -s 3G sparse; : >sparse"), tracer::Error);
-}
-
-TEST_F(FilesInSimulator, APowerFailureStrikesOneHostOnce) {
-  Simulated simulated({.tracks_syncs = true});
-  for (const tracer::HostId host : {0U, 1U}) ASSERT_EQ(simulated.run("mkdir d; printf a >d/f; chmod 400 d/f", host).status, 0);
-  simulated.simulator().forget_unsynced(0, false);
-  EXPECT_EQ(simulated.run("cat d/f", 0).output, "");
-  EXPECT_EQ(simulated.run("cat d/f", 1).output, "a");
-  ASSERT_EQ(simulated.run("chmod 600 d/f; printf b >>d/f; sync d/f").status, 0);
-  simulated.simulator().forget_unsynced(0, false);
-  EXPECT_EQ(simulated.run("cat d/f").output, "b");
 }
 
 }  // namespace

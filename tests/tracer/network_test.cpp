@@ -341,5 +341,36 @@ TEST(SimulatedAddress, OnlyLoopbackAndWildcardsExistInARun) {
   EXPECT_THROW(static_cast<void>(tracer::Endpoint::parse(std::string_view("\2\0\0\0", 4))), tracer::Failure);
 }
 
+TEST_F(SimulatedNetworkTest, AWriteCanArriveInPieces) {
+  fate = [](const Packet&) { return Fate{.split_at = 3}; };
+  const SimulatedProgram& reader = server("s = accept(listener()); print(list(iter(lambda: s.recv(100), b'')))");
+  client("connected().send(b'abcdefgh')");
+  EXPECT_EQ(printed(reader), "[b'abc', b'def', b'gh']\n");
+}
+
+TEST_F(SimulatedNetworkTest, AHostWithoutPowerIsSilentUntilItIsBack) {
+  const SimulatedProgram& victim = server("l = listener(); all = [accept(l) for _ in range(4)]; time.sleep(1000)");
+  const SimulatedProgram& peer = client(R"(
+idle, talking, probing, tardy = connected(), connected(), connected(), connected()
+for name, value in ((TCP_KEEPIDLE, 5), (TCP_KEEPINTVL, 1), (TCP_KEEPCNT, 2)): probing.setsockopt(IPPROTO_TCP, name, value)
+probing.setsockopt(SOL_SOCKET, SO_KEEPALIVE, 1)
+print(attempt(probing.recv, 1), seconds())
+for name, value in ((TCP_KEEPIDLE, 1), (TCP_KEEPINTVL, 1), (TCP_KEEPCNT, 1)): tardy.setsockopt(IPPROTO_TCP, name, value)
+tardy.setsockopt(SOL_SOCKET, SO_KEEPALIVE, 1)
+print(attempt(tardy.recv, 1), seconds())
+late = socket(); late.settimeout(2)
+try: late.connect(HERE)
+except TimeoutError: print('no answer')
+talking.send(b'x')
+print(attempt(talking.recv, 1), seconds() >= 20, select.select([idle], [], [], 100)[0])
+)");
+  run->run_for(kSecond);
+  simulator().go_silent(0);
+  simulator().kill(victim.id);
+  run->run_for(19 * kSecond);
+  run->run("true");
+  EXPECT_EQ(printed(peer), "ETIMEDOUT 8\nETIMEDOUT 10\nno answer\nECONNRESET True []\n");
+}
+
 }  // namespace
 }  // namespace clio::test

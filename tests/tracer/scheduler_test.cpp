@@ -23,15 +23,6 @@ class Scheduler : public SimulatorTest {};
 
 std::string in_python(const std::string& code) { return "python3 -S -c '" + code + "'"; }
 
-std::string error_of(Simulated& simulated, const std::string& line) {
-  try {
-    simulated.run(line);
-  } catch (const tracer::Error& error) {
-    return error.what();
-  }
-  return "";
-}
-
 TEST_F(Scheduler, ADayPassesAtOnce) {
   Simulated simulated;
   const SimulatedProgram& program = simulated.start("date +%F; sleep 86400; date +%F");
@@ -85,22 +76,6 @@ TEST_F(Scheduler, APausedHostStandsStillWhileItsClockGoesOn) {
   EXPECT_EQ(program.output, "");
   simulated.simulator().set_paused(0, false);
   EXPECT_EQ(simulated.finish(program).output, "1700000010\n");
-}
-
-TEST_F(Scheduler, LoopsThatPollLetTimePass) {
-  const std::string begin = "import select, time\nend = time.time() + 1\nwhile time.time() < end: ";
-  for (const char* body : {"pass", "select.select([0], [], [], 0)"}) {
-    Simulated simulated;
-    EXPECT_EQ(simulated.run(in_python(begin + body)).status, 0);
-    EXPECT_LT(simulated.simulator().now(), 1100 * kMillisecond);
-  }
-}
-
-TEST_F(Scheduler, AThreadThatSpinsIsEndedWithAdvice) {
-  Simulated simulated({.spin_limit = std::chrono::milliseconds(200)});
-  const std::string error = error_of(simulated, "while :; do :; done");
-  EXPECT_TRUE(error.starts_with("a thread of the program 1 has used 200 ms of CPU time")) << error;
-  EXPECT_NE(error.find("CLIO_SPIN_LIMIT"), std::string::npos);
 }
 
 TEST_F(Scheduler, AnUnknownCallFailsAndIsNamedOnce) {

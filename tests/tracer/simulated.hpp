@@ -21,6 +21,11 @@ class SimulatorTest : public testing::Test {
   }
 };
 
+/// A command that runs Python statements. They must not contain a double quote.
+inline std::string python_with_os(const std::string& statements) {
+  return "/usr/bin/python3 -S -c \"from os import *\n" + statements + "\"";
+}
+
 /// What a simulated command has done so far.
 struct SimulatedProgram {
   tracer::ProgramId id = 0;

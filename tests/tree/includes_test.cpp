@@ -39,7 +39,7 @@ const std::vector<std::pair<std::string, Folders>> kLayers{
     {"store", {"checker", "run"}},
     {"runtime", {"checker", "adapters", "text", "run", "tracer"}},
     {"clients", {"checker", "adapters", "text", "run", "runtime"}},
-    {"servers", {"checker", "adapters", "text", "json", "run", "runtime", "clients"}},
+    {"servers", {"checker", "adapters", "text", "json", "tracer", "run", "runtime", "clients"}},
     {"record", {"checker", "adapters", "text", "json", "run", "runtime", "servers", "store"}},
     {"maelstrom", {"checker", "adapters", "text", "json", "judgement", "report", "jepsen", "tracer", "run", "runtime"}},
     {"search", {"checker", "adapters", "text", "run"}},

@@ -11,6 +11,7 @@
 
 #include "src/tracer/calls/families.hpp"
 #include "src/tracer/calls/pipes.hpp"
+#include "src/tracer/kernel.hpp"
 #include "src/tracer/network/interfaces.hpp"
 
 namespace clio::tracer {
@@ -60,7 +61,17 @@ Outcome change_status_flags(Call& call, int which, int to) {
   const std::shared_ptr<Description>& file = call.file();
   if ((which & to & O_ASYNC) != 0) call.remark("asks for SIGIO, which the simulator never sends");
   if (file) file->flags = (file->flags & ~which) | (to & which);
-  return is_simulated_file(file) ? answer(0) : pass();
+  if (is_simulated_file(file)) return answer(0);
+  // What the real file system makes of O_DIRECT differs between machines.
+  return (to & O_DIRECT) == 0 ? pass()
+                              : answer(call.execute(SYS_fcntl, {call.argument(0), F_SETFL, call.argument(2) & ~std::uint64_t{O_DIRECT}}));
+}
+
+Outcome tell_status_flags(Call& call) {
+  const std::shared_ptr<Description>& file = call.file();
+  if (is_simulated_file(file)) return answer(file->flags);
+  const int not_real = file ? file->flags & (O_SYNC | O_DIRECT) : 0;
+  return not_real == 0 ? pass() : answer(call.execute() | not_real);
 }
 
 /// Locks are the kernel's, but nobody may sleep there: the call is made without waiting, again and again in virtual time.
@@ -86,7 +97,11 @@ Outcome find_file_lock(Call& call) {
   const long result = call.execute();
   if (result < 0) return answer(result);
   const auto lock = call.get<struct flock>(call.argument(2));
-  if (lock.l_type != F_UNLCK && lock.l_pid > 0) call.put<pid_t>(call.argument(2) + offsetof(struct flock, l_pid), 0);
+  if (lock.l_type == F_UNLCK || lock.l_pid <= 0) return answer(result);
+  pid_t holder = 0;
+  for (const Process* process : call.kernel().processes().of(call.host()))
+    holder = process->real_id == lock.l_pid && !process->status ? process->id : holder;
+  call.put(call.argument(2) + offsetof(struct flock, l_pid), holder);
   return answer(result);
 }
 
@@ -96,7 +111,7 @@ Outcome control_descriptor(Call& call) {
     case F_DUPFD:
     case F_DUPFD_CLOEXEC: return file ? duplicate_descriptor(call, command == F_DUPFD_CLOEXEC) : pass();
     case F_SETFD: return set_close_on_exec(call, (call.integer(2) & FD_CLOEXEC) != 0);
-    case F_GETFL: return is_simulated_file(file) ? answer(file->flags) : pass();
+    case F_GETFL: return tell_status_flags(call);
     case F_SETFL: return change_status_flags(call, O_APPEND | O_NONBLOCK | O_ASYNC | O_DIRECT | O_NOATIME, call.integer(2));
     case F_GETPIPE_SZ:
     case F_SETPIPE_SZ: return control_pipe_size(call);
@@ -139,6 +154,8 @@ Outcome control_device(Call& call) {
     default: break;
   }
   if (!is_open(call, call.integer(0))) return fail(EBADF);
+  if (request == SIOCOUTQ && call.file() && call.file()->type() == S_IFSOCK)
+    return call.put(call.argument(2), static_cast<int>(call.file()->unsent())), answer(0);
   // Nothing is a terminal, and no file system has extras such as clones. Programs expect both answers.
   if (_IOC_TYPE(request) == _IOC_TYPE(TCGETS) || !is_simulated_file(call.file())) return fail(ENOTTY);
   if (call.file()->type() == S_IFSOCK && request >= SIOCGIFNAME && request <= SIOCGIFTXQLEN) return control_interface(call);

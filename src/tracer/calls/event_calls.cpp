@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <cerrno>
 
+#include "src/tracer/calls/event_counter.hpp"
 #include "src/tracer/calls/families.hpp"
 
 namespace clio::tracer {
@@ -23,41 +24,6 @@ Outcome wait_for_count(Call& call, Description& file) {
 Outcome deliver_count(const Call& call, const Buffers& into, std::uint64_t count) {
   return answer(static_cast<long>(call.scatter(into, 0, {reinterpret_cast<const char*>(&count), kCountSize})));
 }
-
-class EventCounter final : public Description {
- public:
-  EventCounter(std::uint64_t count, int options) : count_(count), is_semaphore_((options & EFD_SEMAPHORE) != 0) {
-    flags |= options & EFD_NONBLOCK;
-  }
-
-  [[nodiscard]] unsigned events() const override { return (count_ > 0 ? POLLIN : 0U) | (count_ < kMost ? POLLOUT : 0U); }
-
-  [[nodiscard]] Outcome read(Call& call, const Buffers& into) override {
-    if (size_of(into) < kCountSize) return fail(EINVAL);
-    if (count_ == 0) return wait_for_count(call, *this);
-    const std::uint64_t taken = is_semaphore_ ? 1 : count_;
-    count_ -= taken;
-    watchers.wake(POLLOUT);
-    return deliver_count(call, into, taken);
-  }
-
-  [[nodiscard]] Outcome write(Call& call, const Buffers& from) override {
-    if (size_of(from) < kCountSize) return fail(EINVAL);
-    std::uint64_t added = 0;
-    std::memcpy(&added, call.gather(from, 0, kCountSize).data(), kCountSize);
-    if (added > kMost) return fail(EINVAL);
-    if (added > kMost - count_) return wait_for_count(call, *this);
-    count_ += added;
-    watchers.wake(POLLIN);
-    return answer(kCountSize);
-  }
-
- private:
-  static constexpr std::uint64_t kMost = UINT64_MAX - 1;
-
-  std::uint64_t count_;
-  bool is_semaphore_;
-};
 
 /// Once set, it runs on the host's monotonic clock. As in Linux, a periodic timer that nobody reads costs nothing: reading counts the
 /// periods that have passed.
@@ -157,6 +123,34 @@ Outcome get_timer_counter(Call& call) {
 }
 
 }  // namespace
+
+EventCounter::EventCounter(std::uint64_t count, int options) : count_(count), is_semaphore_((options & EFD_SEMAPHORE) != 0) {
+  flags |= options & EFD_NONBLOCK;
+}
+
+Outcome EventCounter::read(Call& call, const Buffers& into) {
+  if (size_of(into) < kCountSize) return fail(EINVAL);
+  if (count_ == 0) return wait_for_count(call, *this);
+  const std::uint64_t taken = is_semaphore_ ? 1 : count_;
+  count_ -= taken;
+  watchers.wake(POLLOUT);
+  return deliver_count(call, into, taken);
+}
+
+Outcome EventCounter::write(Call& call, const Buffers& from) {
+  if (size_of(from) < kCountSize) return fail(EINVAL);
+  std::uint64_t added = 0;
+  std::memcpy(&added, call.gather(from, 0, kCountSize).data(), kCountSize);
+  if (added > kMost) return fail(EINVAL);
+  if (added > kMost - count_) return wait_for_count(call, *this);
+  add(added);
+  return answer(kCountSize);
+}
+
+void EventCounter::add(std::uint64_t count) {
+  count_ += std::min(count, kMost - count_);
+  watchers.wake(POLLIN);
+}
 
 void add_event_calls(CallTable& table) {
   table.handle({SYS_eventfd}, [](Call& call) { return make_event_counter(call, 0); });

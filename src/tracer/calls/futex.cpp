@@ -1,4 +1,4 @@
-// futex(2), without priority inheritance.
+// futex(2), without priority inheritance, and set_robust_list(2).
 #include "src/tracer/calls/futex.hpp"
 
 #include <linux/futex.h>
@@ -21,14 +21,13 @@ void wake_waiter(Kernel& kernel, Thread& thread) {
 }
 
 /// Another process may map the word at another address, but at the same place in its page. To wake too many threads is allowed.
-int wake_other_processes(Call& call, Address address) {
+int wake_other_processes(Kernel& kernel, const Process& waker, Address address) {
   int woken = 0;
-  for (const Process* process : call.kernel().processes().of(call.host())) {
-    if (process == &call.process()) continue;
+  for (const Process* process : kernel.processes().of(waker.host)) {
+    if (process == &waker) continue;
     for (const std::unique_ptr<Thread>& thread : process->threads) {
       const std::optional<FutexWait>& wait = thread->futex;
-      if (wait && wait->shared && !wait->woken && ((wait->address ^ address) & kOffsetInPage) == 0)
-        wake_waiter(call.kernel(), *thread), ++woken;
+      if (wait && wait->shared && !wait->woken && ((wait->address ^ address) & kOffsetInPage) == 0) wake_waiter(kernel, *thread), ++woken;
     }
   }
   return woken;
@@ -36,7 +35,7 @@ int wake_other_processes(Call& call, Address address) {
 
 int wake_everywhere(Call& call, const FutexWait& like, int count) {
   const int here = wake_futex(call.kernel(), call.process(), like, count);
-  return like.shared && here < count ? std::min(count, here + wake_other_processes(call, like.address)) : here;
+  return like.shared && here < count ? std::min(count, here + wake_other_processes(call.kernel(), call.process(), like.address)) : here;
 }
 
 Outcome wait_on_futex(Call& call, const FutexWait& wait, bool absolute) {
@@ -72,7 +71,43 @@ Outcome futex_call(Call& call) {
   }
 }
 
+/// The kernel cannot do this itself, because the word holds the id that programs see.
+void mark_owner_as_dead(Kernel& kernel, Thread& thread, Address address) {
+  std::uint32_t word = 0;
+  if (!thread.tracee.read(address, &word, sizeof word) || (word != 0 && (word & FUTEX_TID_MASK) != static_cast<std::uint32_t>(thread.id)))
+    return;
+  if (word != 0) {  // else it has unlocked, and may not have woken anybody yet
+    word = (word & FUTEX_WAITERS) | FUTEX_OWNER_DIED;
+    (void)thread.tracee.write(address, &word, sizeof word);
+  }
+  wake_futex(kernel, thread.process, {.address = address}, INT_MAX);
+  wake_other_processes(kernel, thread.process, address);
+}
+
+Outcome set_robust_list_call(Call& call) {
+  if (call.argument(1) != sizeof(robust_list_head)) return fail(EINVAL);
+  return call.thread().robust_list = call.argument(0), answer(0);
+}
+
 }  // namespace
+
+void release_robust_locks(Kernel& kernel, Thread& thread) {
+  struct {
+    Address first, offset, pending;
+  } head{};  // as robust_list_head; the lowest bit of a pointer is a flag
+  const Address list = std::exchange(thread.robust_list, 0);
+  if (list == 0 || !thread.tracee.read(list, &head, sizeof head)) return;
+  Address entry = head.first & ~1ULL;
+  for (int seen = 0; entry != list && seen < ROBUST_LIST_LIMIT; ++seen, entry &= ~1ULL) {
+    mark_owner_as_dead(kernel, thread, entry + head.offset);
+    if (!thread.tracee.read(entry, &entry, sizeof entry)) break;
+  }
+  if (head.pending != 0) mark_owner_as_dead(kernel, thread, (head.pending & ~1ULL) + head.offset);
+}
+
+void release_robust_locks(Kernel& kernel, Process& process) {
+  for (const std::unique_ptr<Thread>& thread : process.threads) release_robust_locks(kernel, *thread);
+}
 
 int wake_futex(Kernel& kernel, Process& process, const FutexWait& like, int count) {
   for (int woken = 0;; ++woken) {
@@ -89,7 +124,8 @@ int wake_futex(Kernel& kernel, Process& process, const FutexWait& like, int coun
 
 void add_futex_calls(CallTable& table) {
   table.handle({SYS_futex}, futex_call);
-  table.leave_untraced({SYS_set_robust_list, SYS_membarrier});
+  table.handle({SYS_set_robust_list}, set_robust_list_call);
+  table.leave_untraced({SYS_membarrier});
 }
 
 }  // namespace clio::tracer

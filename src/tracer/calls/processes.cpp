@@ -8,6 +8,7 @@
 #include <fstream>
 
 #include "src/tracer/calls/families.hpp"
+#include "src/tracer/calls/futex.hpp"
 #include "src/tracer/kernel.hpp"
 
 namespace clio::tracer {
@@ -42,7 +43,7 @@ std::vector<std::string> interpreter_of(const std::string& file) {
 /// The kernel would name a script by its real path. Starting the interpreter here lets it keep the name by which it was called.
 void start_interpreter_instead(Call& call, const std::string& script, std::array<std::uint64_t, 6>& arguments) {
   constexpr std::size_t kArgumentsMax = 512;  // more would not fit into the scratch space
-  const Files& files = call.kernel().files();
+  Files& files = call.kernel().files();
   const std::vector<std::string> interpreter = interpreter_of(files.real_path(script));
   if (interpreter.empty() || arguments[1] == 0 || call.get<Address>(arguments[1]) == 0) return;
   std::vector<Address> words;
@@ -74,8 +75,8 @@ Outcome control_process(Call& call) {
       return call.process().parent_death_signal = call.integer(1), answer(0);
     case PR_GET_PDEATHSIG: return call.put(call.argument(1), call.process().parent_death_signal), answer(0);
     case PR_SET_DUMPABLE:  // the tracer could no longer read its memory
-    case PR_SET_PTRACER:
-    case PR_SET_CHILD_SUBREAPER: return answer(0);
+    case PR_SET_PTRACER: return answer(0);
+    case PR_SET_CHILD_SUBREAPER: return call.process().adopts_orphans = call.argument(1) != 0, pass();
     case PR_SET_TSC:
     case PR_SET_SECCOMP:
     case PR_SET_SYSCALL_USER_DISPATCH:
@@ -109,7 +110,7 @@ void add_process_calls(CallTable& table) {
 
   table.handle({SYS_execve, SYS_execveat}, execute_program);
   table.handle({SYS_exit}, [](Call& call) { return call.kernel().processes().exit(call.thread(), call.integer(0)), answer(0); });
-  table.handle({SYS_exit_group}, [](Call&) { return pass(); });
+  table.handle({SYS_exit_group}, [](Call& call) { return release_robust_locks(call.kernel(), call.process()), pass(); });
   table.handle({SYS_prctl}, control_process);
   table.handle({SYS_arch_prctl}, [](Call&) { return pass(); });  // traced, so that a new program gets its clock before it can read it
 }

@@ -11,11 +11,13 @@ namespace clio::tracer {
 namespace {
 
 constexpr Nanos kShortestSleep = 100 * kMicrosecond, kSchedulerTick = 4 * kMillisecond;
-constexpr Nanos kYieldTakes = 5 * kMicrosecond;
+constexpr Nanos kYieldTakes = kMicrosecond;
 
 Nanos clock_of(const Call& call, clockid_t clock) {
   if (clock > CLOCK_TAI) throw Failure{EINVAL};
-  return call.host().reading(clock, call.now());
+  // Negative ids are the CPU clocks of processes and threads.
+  const bool of_cpu = clock < 0 || clock == CLOCK_PROCESS_CPUTIME_ID || clock == CLOCK_THREAD_CPUTIME_ID;
+  return of_cpu ? call.process().cpu_time : call.host().reading(clock, call.now());
 }
 
 template <class Time>

@@ -12,10 +12,6 @@
 namespace clio::tracer {
 namespace {
 
-Buffers single_buffer(Address address, std::size_t size) {
-  return {{reinterpret_cast<void*>(address), size}};  // NOLINT(performance-no-int-to-ptr): it points into another process
-}
-
 Buffers buffers_to_transfer(const Call& call) {
   if (call.number() == SYS_read || call.number() == SYS_write) return single_buffer(call.argument(1), call.argument(2));
   if (call.argument(2) > UIO_MAXIOV) throw Failure{EINVAL};

@@ -1,65 +1,98 @@
 #pragma once
 
 #include <cstdint>
-#include <deque>
+#include <functional>
 #include <map>
+#include <optional>
+#include <random>
 #include <string>
+#include <vector>
 
-#include "src/tracer/files/inodes.hpp"
+#include "src/tracer/files/name_journal.hpp"
+#include "src/tracer/files/undo_log.hpp"
 
 namespace clio::tracer {
 
-/// Remembers how to undo what programs have written and not synced. Programs write to the real files at once.
+/// The disk below one host's data folder: what is not durable yet, and what is wrong with it.
 class Disk {
  public:
-  /// A file that is about to change.
-  struct Target {
-    HostId host;
-    const std::string& path;  ///< leads the tracer to it
-    const FileStatus& status;
-  };
+  /// `bin` is as for NameJournal.
+  Disk(Agenda& agenda, std::uint64_t seed, std::string folder, std::string bin);
 
-  void before_write(const Target& file, off_t offset, off_t length);
-  void before_resize(const Target& file, off_t size);
+  /// Whether a real path without links lies on it.
+  [[nodiscard]] bool holds(const std::string& path) const { return is_within(path, folder_); }
+
+  // What programs do. The first two throw Failure if the disk is in trouble.
+  /// Returns how many of the bytes it takes.
+  [[nodiscard]] off_t before_write(const FoundFile& file, off_t offset, off_t length);
+  void before_allocation(const FoundFile& file, off_t size);
+  void before_resize(const FoundFile& file, off_t size);
+  /// As UndoLog::follow_mapping().
+  [[nodiscard]] bool follow_mapping(const FoundFile& file);
+  void made(const std::string& path);
+  /// As NameJournal::change().
+  long change_name(NameJournal::Change change, const std::function<long()>& act);
+  /// The file's key now names a new file.
+  void drop(const FileKey& file);
+  [[nodiscard]] nlink_t kept_links(const FileKey& file) const { return names_.kept_links(file); }
 
   /// A sync covers only the changes that were made before it began. Returns the mark to end it with.
-  [[nodiscard]] std::uint64_t begin_sync() { return last_mark_ = ++serial_; }
-  void end_sync(const FileKey& file, std::uint64_t mark);
-  void end_sync_of_host(HostId host, std::uint64_t mark);
+  Serial begin_sync();
+  /// Of a file or a folder. Returns 0, or a negative errno.
+  [[nodiscard]] int end_sync(const FileKey& file, Serial mark);
+  [[nodiscard]] int sync_range(const FileKey& file, off_t offset, off_t length);
+  void end_sync_of_all(Serial mark);
+  void commit_names() { commit(serial_); }
+  /// The file with this inode number that a program has mapped; its name may be gone.
+  [[nodiscard]] std::optional<FileKey> mapped_file(ino_t number) const;
 
-  /// From now on the file loses nothing.
-  void exempt(const FileKey& file) { logs_[file] = {.exempt = true}; }
-  [[nodiscard]] bool knows(const FileKey& file) const { return logs_.contains(file); }
-  /// For a file that was deleted, or whose key now names a new file.
-  void drop(const FileKey& file) { logs_.erase(file); }
-
-  /// Undoes the unsynced changes of the files below `folder`. If `torn`, each file keeps them up to a random point.
-  /// Returns how many written bytes are lost.
-  std::uint64_t forget_unsynced(const std::string& folder, Host& host, bool torn);
+  // As in Simulator.
+  std::vector<Loss> forget_unsynced(bool torn);
+  /// `then` runs when one of the next few syncs begins.
+  void await_sync(std::function<void()> then);
+  std::uint64_t set_trouble(DiskTrouble trouble);
+  std::string corrupt(bool whole_sector);
+  bool is_damaged();
+  void repair();
+  /// Somebody has replaced its files by new and durable ones.
+  void renew();
+  [[nodiscard]] bool is_full() const { return trouble_ == DiskTrouble::full; }
 
  private:
-  struct Change {
-    std::uint64_t serial = 0;
-    off_t offset = 0, length = 0;  ///< of the write; a change of size has no length
-    off_t old_size = 0;
-    std::string old_bytes;  ///< from `offset` on
-
-    [[nodiscard]] off_t bytes_before_tear(Host& host) const;
-  };
   struct Log {
-    HostId host = 0;
-    bool exempt = false;
-    std::deque<Change> changes;
-    std::size_t memory = 0;
-
-    void drop_oldest();
+    UndoLog undo;
+    Nanos dirty_since = 0;
+  };
+  struct Damage {
+    FileKey file;
+    off_t offset;
+    std::string sound, damaged;
   };
 
-  void add(const Target& file, off_t offset, off_t length, off_t end_of_old_bytes);
-  static std::uint64_t undo(const std::string& path, const Log& log, Host& host, bool torn);
+  [[nodiscard]] UndoLog& log_to_change(const FoundFile& file);
+  [[nodiscard]] Serial next_name_change();
+  void commit(Serial last);
+  [[nodiscard]] Serial draw_end_of_journal(bool torn);
+  /// The path of a file that still holds the damage, or "".
+  [[nodiscard]] static std::string holder_of(const Damage& damage, const std::vector<FoundFile>& files);
+  [[nodiscard]] bool fails();
+  void plan_write_back();
+  void write_back();
 
+  Agenda& agenda_;
+  std::mt19937_64 random_;
+  const std::string folder_;
   std::map<FileKey, Log> logs_;
-  std::uint64_t serial_ = 0, last_mark_ = 0;
+  NameJournal names_;
+  Serial serial_ = 0, last_sync_ = 0, committed_ = 0;
+  std::function<void()> at_sync_;
+  std::uint64_t syncs_to_skip_ = 0;
+  Timer write_back_;
+  bool write_back_is_planned_ = false;
+  Nanos names_dirty_since_ = 0;
+  DiskTrouble trouble_ = DiskTrouble::none;
+  std::uint64_t refusals_ = 0;  ///< since the trouble began
+  std::vector<Damage> damage_;
 };
 
 }  // namespace clio::tracer

@@ -1,13 +1,17 @@
 #pragma once
 
+#include <cerrno>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "src/tracer/call.hpp"
 #include "src/tracer/files/disk.hpp"
 #include "src/tracer/files/inodes.hpp"
+#include "src/tracer/files/input_watch.hpp"
 #include "src/tracer/files/paths.hpp"
 
 namespace clio::tracer {
@@ -16,22 +20,30 @@ inline constexpr std::string_view kSharedMemoryFolder = "/dev/shm";
 
 /// What the handlers of this folder share.
 struct FileSystem {
-  explicit FileSystem(Options given);
+  FileSystem(Agenda& agenda, Options given);
   ~FileSystem();
   FileSystem(const FileSystem&) = delete;
   FileSystem& operator=(const FileSystem&) = delete;
 
   /// Call it for every file that a program creates: the kernel may have given it the key of a deleted one.
-  void created(const Call& call, const FileStatus& status);
-  /// Whether a power failure can undo changes of the file that the tracer finds at this path.
-  [[nodiscard]] bool tracks(const std::string& path) const;
+  void created(const FileStatus& status, Nanos wall);
+  /// Call it for every name that a program makes or removes, with the absolute path.
+  void named(const Call& call, const std::string& path);
+  [[nodiscard]] std::string folder_of(HostId host) const { return paths.data() + "/n" + std::to_string(host); }
+  [[nodiscard]] Disk& disk_of(HostId host);
+  /// The caller's disk, if faults can hit the file that the tracer finds at this path; else null.
+  [[nodiscard]] Disk* disk_with(const Call& call, const std::string& path);
   /// The real path for one in /dev/shm. Each host has its own such folder, which this makes if it is missing.
-  [[nodiscard]] std::string in_shared_memory(HostId host, std::string_view seen) const;
+  [[nodiscard]] std::string in_shared_memory(HostId host, std::string_view seen);
 
   const Options options;
   Paths paths;
   Inodes inodes;
-  Disk disk;
+  InputWatch inputs{options, paths, inodes};
+
+ private:
+  Agenda& agenda_;
+  std::map<HostId, Disk> disks_;
 };
 
 [[nodiscard]] inline Nanos wall_time(const Call& call) { return call.host().reading(CLOCK_REALTIME, call.now()); }
@@ -43,13 +55,15 @@ struct PathArgument {
   int path = 0;        ///< the index of the path
 };
 
+enum class Links : std::uint8_t { follow, keep };
+
 /// What a path or a descriptor of a program leads to.
 struct Place {
   enum class Kind : std::uint8_t {
     real,
     level,      ///< a real folder that stands for /clio or an "up"
-    process,    ///< a real entry of /proc/self
-    invented,   ///< a fixed text, or a folder above one
+    process,    ///< a real entry of a process in /proc
+    invented,   ///< a text or a folder that the simulator makes up
     simulated,  ///< a descriptor that exists only in the tracer
     hidden      ///< programs must not see it, or create it
   };
@@ -60,13 +74,19 @@ struct Place {
   int error = 0;           ///< of looking at it
   FileStatus status{};     ///< the real one, unless the place is invented or simulated
   std::string text;
+  std::vector<std::string> names;  ///< in an invented folder, whose `path` is the one that programs see
   std::shared_ptr<Description> description;
+
+  [[nodiscard]] static Place hidden() { return {.kind = Kind::hidden, .error = ENOENT}; }
+  [[nodiscard]] static Place simulated(std::shared_ptr<Description> description);
+  [[nodiscard]] static Place invented_folder(std::vector<std::string> names);
+  /// Sets `error` and `status` by what is at `outside`.
+  void look(Links links);
+  [[nodiscard]] FoundFile file() const { return {outside, status}; }
 };
 
-enum class Links : std::uint8_t { follow, keep };
-
 /// Translates the path and looks at the file. An empty path is an error unless `flags` have AT_EMPTY_PATH.
-[[nodiscard]] Place find_place(const FileSystem& files, const Call& call, PathArgument argument, Links links, int flags = 0);
+[[nodiscard]] Place find_place(FileSystem& files, const Call& call, PathArgument argument, Links links, int flags = 0);
 [[nodiscard]] Place place_of_descriptor(const Call& call, int descriptor);
 /// The call's arguments, with the place's path.
 [[nodiscard]] std::array<std::uint64_t, 6> arguments_for(Call& call, PathArgument argument, const Place& place);
@@ -79,20 +99,38 @@ enum class Links : std::uint8_t { follow, keep };
 /// The whole content of a real file; empty if it cannot be read.
 [[nodiscard]] std::string content_of(const std::string& path);
 
-/// The text that programs read in place of a file of /proc, /sys or /etc (system_texts.cpp).
-[[nodiscard]] std::optional<std::string> system_text(const FileSystem& files, const Call& call, std::string_view path);
+/// True for the real /proc and /sys.
+[[nodiscard]] bool is_kernel_device(dev_t device);
 
-/// For an open folder (listing.cpp).
-[[nodiscard]] std::shared_ptr<Description> folder_description();
-/// For a file that is open for writing, if it is tracked or its writes are synchronous (disk_calls.cpp).
-[[nodiscard]] std::shared_ptr<Description> written_file_description(FileSystem& files, bool tracked, bool synchronous);
-[[nodiscard]] bool is_tracked_descriptor(const Call& call, int descriptor);
+/// The text that programs read in place of a file of /proc, /sys or /etc (system_texts.cpp).
+[[nodiscard]] std::optional<std::string> system_text(FileSystem& files, const Call& call, std::string_view path);
+/// For a path below /proc that is no such text (process_place.cpp).
+[[nodiscard]] Place place_in_proc(FileSystem& files, const Call& call, std::string_view path, Links links);
+
+// process_texts.cpp
+/// A line of the real /proc/PID/maps.
+struct Mapping {
+  Address begin = 0, end = 0, offset = 0;
+  ino_t inode = 0;
+  std::string permissions, name;
+};
+[[nodiscard]] std::vector<Mapping> mappings_of(const Thread& thread);
+[[nodiscard]] std::optional<std::string> process_text(FileSystem& files, const Call& call, const Process& process, std::string_view entry);
+/// /proc/net/tcp and the like.
+[[nodiscard]] std::string sockets_text(FileSystem& files, const Call& call, int family, bool streams);
+
+// listing.cpp
+/// For an open folder. An invented one has a real descriptor too, of any folder.
+[[nodiscard]] std::shared_ptr<Description> folder_description(const Place& place);
+/// Null unless the descriptor is that of an invented folder.
+[[nodiscard]] const std::string* path_of_invented_folder(const Call& call, int descriptor);
 
 void add_open_calls(CallTable& table, FileSystem& files);
 void add_status_calls(CallTable& table, FileSystem& files);
 void add_name_calls(CallTable& table, FileSystem& files);
 void add_listing_calls(CallTable& table, FileSystem& files);
 void add_disk_calls(CallTable& table, FileSystem& files);
+void add_aio_calls(CallTable& table, FileSystem& files);
 void add_mapping_calls(CallTable& table, FileSystem& files);
 
 }  // namespace clio::tracer

@@ -9,7 +9,7 @@ namespace {
 
 class SimulatedFiles final : public Files {
  public:
-  explicit SimulatedFiles(const Options& options) : files_(options) {}
+  SimulatedFiles(Agenda& agenda, const Options& options) : files_(agenda, options) {}
 
   void add_calls(CallTable& table) override {
     add_open_calls(table, files_);
@@ -17,13 +17,15 @@ class SimulatedFiles final : public Files {
     add_name_calls(table, files_);
     add_listing_calls(table, files_);
     add_disk_calls(table, files_);
+    add_aio_calls(table, files_);
     add_mapping_calls(table, files_);
   }
 
   [[nodiscard]] std::string real_path(std::string_view seen) const override { return files_.paths.real(seen); }
 
-  [[nodiscard]] std::string path_to_execute(Call& call, std::string_view seen) const override {
+  [[nodiscard]] std::string path_to_execute(Call& call, std::string_view seen) override {
     std::string real = files_.paths.real(seen);
+    files_.inputs.reads(real.starts_with('/') ? real : call.path_of(AT_FDCWD) + "/" + real);
     if (real == seen) return real;
     // A relative path shows nothing real if it is the same between the seen paths as between the real ones.
     const std::string folder = link_target(call.path_of(AT_FDCWD));
@@ -45,64 +47,70 @@ class SimulatedFiles final : public Files {
     return result + files_.paths.seen_if_inside(list);
   }
 
-  void created(const Call& call, const FileStatus& status) override { files_.created(call, status); }
+  void created(const Call& call, const FileStatus& status) override { files_.created(status, wall_time(call)); }
 
   [[nodiscard]] std::string with_real_paths(std::string_view text) const override { return files_.paths.with_real_paths(text); }
 
-  std::uint64_t forget_unsynced(Host& host, bool torn) override {
-    return files_.disk.forget_unsynced(files_.paths.data() + "/n" + std::to_string(host.id), host, torn);
-  }
+  [[nodiscard]] std::vector<std::string> changed_inputs() const override { return files_.inputs.changed(); }
+  [[nodiscard]] Disk& disk_of(HostId host) override { return files_.disk_of(host); }
 
   /// The kernel may have given these files the inode numbers of deleted ones, so what is known under those numbers must go.
   void adopt_files(HostId host) override {
-    std::error_code error;
-    for (std::filesystem::recursive_directory_iterator entry(files_.paths.data() + "/n" + std::to_string(host), error), end; entry != end;
-         entry.increment(error)) {
-      FileStatus status{};
-      if (::lstat(entry->path().c_str(), &status) != 0) continue;
-      files_.inodes.created(status, kNever);
-      files_.disk.drop(key_of(status));
-    }
+    files_.disk_of(host).renew();
+    for (const FoundFile& file : files_below(files_.folder_of(host))) files_.created(file.status, kNever);
   }
 
  private:
   FileSystem files_;
 };
 
-/// It holds the /dev/shm of each host.
-std::string shared_memory_root(const Paths& paths) { return paths.data() + "/.clio-shm"; }
+/// It holds the files that programs have removed, for as long as a power failure can bring them back.
+std::string bin_root(const Paths& paths) { return paths.data() + "/.clio-removed"; }
 
-void remove_shared_memory(const Paths& paths) {
+void remove_own_folders(const Paths& paths) {
   std::error_code ignored;
-  std::filesystem::remove_all(shared_memory_root(paths), ignored);
+  std::filesystem::remove_all(paths.shared_memory(), ignored);
+  std::filesystem::remove_all(bin_root(paths), ignored);
 }
 
 }  // namespace
 
-FileSystem::FileSystem(Options given) : options(std::move(given)), paths(options.data_folder), inodes(paths) {
-  remove_shared_memory(paths);  // of a run that was killed
+FileSystem::FileSystem(Agenda& agenda, Options given)
+    : options(std::move(given)), paths(options.data_folder), inodes(paths), agenda_(agenda) {
+  remove_own_folders(paths);  // of a run that was killed
 }
 
-FileSystem::~FileSystem() { remove_shared_memory(paths); }
+FileSystem::~FileSystem() { remove_own_folders(paths); }
 
-std::string FileSystem::in_shared_memory(HostId host, std::string_view seen) const {
-  const std::string root = shared_memory_root(paths), folder = root + "/" + std::to_string(host);
+std::string FileSystem::in_shared_memory(HostId host, std::string_view seen) {
+  const std::string root = paths.shared_memory(), folder = root + "/" + std::to_string(host);
   if (::mkdir(root.c_str(), 0) == 0) ::chmod(root.c_str(), 0711);
-  if (::mkdir(folder.c_str(), 0) == 0) ::chmod(folder.c_str(), 01777);
+  // It may get the inode number of a file that was deleted.
+  if (FileStatus made{}; ::mkdir(folder.c_str(), 0) == 0 && ::chmod(folder.c_str(), 01777) == 0 && ::stat(folder.c_str(), &made) == 0)
+    created(made, kNever);
   return folder + std::string(seen.substr(kSharedMemoryFolder.size()));
 }
 
-void FileSystem::created(const Call& call, const FileStatus& status) {
-  inodes.created(status, wall_time(call));
-  disk.drop(key_of(status));
+void FileSystem::created(const FileStatus& status, Nanos wall) {
+  inodes.created(key_of(status), wall);
+  for (auto& [host, disk] : disks_) disk.drop(key_of(status));
 }
 
-bool FileSystem::tracks(const std::string& path) const {
-  if (!options.tracks_syncs) return false;
-  const std::string resolved = resolved_path(path);
-  return is_within(resolved, paths.data()) && !is_within(resolved, shared_memory_root(paths));
+void FileSystem::named(const Call& call, const std::string& path) {
+  if (FileStatus folder{}; ::stat(path.substr(0, path.rfind('/') + 1).c_str(), &folder) == 0)
+    inodes.set_modified(key_of(folder), wall_time(call));
 }
 
-std::unique_ptr<Files> Files::make(const Options& options) { return std::make_unique<SimulatedFiles>(options); }
+Disk& FileSystem::disk_of(HostId host) {
+  if (const auto found = disks_.find(host); found != disks_.end()) return found->second;
+  const std::uint64_t seed = Host(host, ~options.seed).random();
+  return disks_.try_emplace(host, agenda_, seed, folder_of(host), bin_root(paths) + "/" + std::to_string(host)).first->second;
+}
+
+Disk* FileSystem::disk_with(const Call& call, const std::string& path) {
+  return options.tracks_syncs && is_within(resolved_path(path), folder_of(call.host().id)) ? &disk_of(call.host().id) : nullptr;
+}
+
+std::unique_ptr<Files> Files::make(Agenda& agenda, const Options& options) { return std::make_unique<SimulatedFiles>(agenda, options); }
 
 }  // namespace clio::tracer

@@ -7,6 +7,7 @@
 #include <string_view>
 
 #include "src/tracer/call.hpp"
+#include "src/tracer/files/disk.hpp"
 
 namespace clio::tracer {
 
@@ -14,21 +15,23 @@ namespace clio::tracer {
 /// working folder. It outlives every Description.
 class Files {
  public:
-  [[nodiscard]] static std::unique_ptr<Files> make(const Options& options);
+  [[nodiscard]] static std::unique_ptr<Files> make(Agenda& agenda, const Options& options);
   virtual ~Files() = default;
 
   virtual void add_calls(CallTable& table) = 0;
   /// The real path for one that a program names. A relative path stays as it is.
   [[nodiscard]] virtual std::string real_path(std::string_view seen) const = 0;
   /// What to give the kernel for a program that is executed. The new program sees this path, on its stack and as a script's name.
-  [[nodiscard]] virtual std::string path_to_execute(Call& call, std::string_view seen) const = 0;
+  [[nodiscard]] virtual std::string path_to_execute(Call& call, std::string_view seen) = 0;
   /// The value of a variable such as PATH, with the paths that programs see in place of real ones.
   [[nodiscard]] virtual std::string with_seen_paths(std::string_view list) const = 0;
   /// Call it with the real status of a file that another part has created for a program.
   virtual void created(const Call& call, const struct stat& status) = 0;
+  [[nodiscard]] virtual Disk& disk_of(HostId host) = 0;
+  /// As InputWatch::changed().
+  [[nodiscard]] virtual std::vector<std::string> changed_inputs() const = 0;
   // As in Simulator.
   [[nodiscard]] virtual std::string with_real_paths(std::string_view text) const = 0;
-  virtual std::uint64_t forget_unsynced(Host& host, bool torn) = 0;
   virtual void adopt_files(HostId host) = 0;
 };
 

@@ -16,18 +16,17 @@ Inodes::Inodes(const Paths& paths) : paths_(paths) {
   real_start_ = nanos_of(now);
 }
 
-FileStatus Inodes::seen(const FileStatus& real, const std::string& path, Nanos wall) {
+FileStatus Inodes::seen(const FileStatus& real, const std::string& path) {
   off_t size = S_ISDIR(real.st_mode) ? kFileBlock : real.st_size;
   if (S_ISLNK(real.st_mode)) size = static_cast<off_t>(paths_.seen_if_inside(link_target(path)).size());
   Inode& inode = inodes_[key_of(real)];
-  if (inode.modified == kNever) {
-    const bool installed = S_ISREG(real.st_mode) && real.st_mtim.tv_sec * kSecond + real.st_mtim.tv_nsec < real_start_ &&
-                           !paths_.moves_with_run(resolved_path(path));
-    inode.modified = installed ? real.st_mtim.tv_sec * kSecond + real.st_mtim.tv_nsec : kTimeOfOldFiles;
-  } else if (inode.size != size && S_ISREG(real.st_mode)) {
-    inode.modified = wall;
+  if (inode.device == 0) {
+    const std::string resolved = resolved_path(path);
+    inode.device = is_within(resolved, paths_.shared_memory()) ? kSharedMemory : kDisk;
+    const bool installed =
+        S_ISREG(real.st_mode) && real.st_mtim.tv_sec * kSecond + real.st_mtim.tv_nsec < real_start_ && !paths_.moves_with_run(resolved);
+    if (!inode.modified) inode.modified = installed ? real.st_mtim : timespec_of(kTimeOfOldFiles);
   }
-  inode.size = size;
 
   FileStatus status = invented(real.st_mode, size);
   status.st_ino = number(key_of(real));
@@ -35,7 +34,10 @@ FileStatus Inodes::seen(const FileStatus& real, const std::string& path, Nanos w
   status.st_gid = real.st_gid;
   status.st_rdev = real.st_rdev;
   if (!S_ISDIR(real.st_mode)) status.st_nlink = real.st_nlink;
-  status.st_atim = status.st_mtim = status.st_ctim = timespec_of(inode.modified);
+  status.st_dev = inode.device;
+  status.st_mtim = *inode.modified;
+  status.st_atim = inode.accessed.value_or(status.st_mtim);
+  status.st_ctim = inode.changed.value_or(status.st_mtim);
   return status;
 }
 
@@ -43,7 +45,8 @@ FileStatus Inodes::invented(mode_t mode, off_t size) {
   static const uid_t user = ::geteuid();
   static const gid_t group = ::getegid();
   FileStatus status{};
-  status.st_dev = status.st_ino = status.st_nlink = 1;
+  status.st_dev = kDisk;
+  status.st_ino = status.st_nlink = 1;
   status.st_mode = mode;
   status.st_uid = user;
   status.st_gid = group;
@@ -56,16 +59,32 @@ FileStatus Inodes::invented(mode_t mode, off_t size) {
 
 ino_t Inodes::number(const FileKey& key) {
   Inode& inode = inodes_[key];
-  if (inode.number == 0) inode.number = ++numbers_given_;
+  if (inode.number == 0) inode.number = new_number();
   return inode.number;
 }
 
-void Inodes::created(const FileStatus& real, Nanos wall) { inodes_[key_of(real)] = {.modified = wall, .size = real.st_size}; }
+ino_t Inodes::number(Description& simulated) {
+  if (simulated.number == 0) simulated.number = new_number();
+  return simulated.number;
+}
 
-void Inodes::set_modified(const FileStatus& real, Nanos wall) {
-  Inode& inode = inodes_[key_of(real)];
-  inode.modified = wall;
-  inode.size = real.st_size;
+bool Inodes::has_changed(const FileKey& file) const {
+  const auto found = inodes_.find(file);
+  return found != inodes_.end() && (found->second.accessed || found->second.changed);
+}
+
+void Inodes::created(const FileKey& file, Nanos wall) {
+  const timespec time = timespec_of(wall == kNever ? kTimeOfOldFiles : wall);
+  inodes_[file] = {.accessed = time, .modified = time};
+}
+
+void Inodes::set_modified(const FileKey& file, Nanos wall) { set_times(file, std::nullopt, timespec_of(wall), wall); }
+
+void Inodes::set_times(const FileKey& file, std::optional<timespec> accessed, std::optional<timespec> modified, Nanos wall) {
+  Inode& inode = inodes_[file];
+  if (accessed) inode.accessed = accessed;
+  if (modified) inode.modified = modified;
+  inode.changed = timespec_of(wall);
 }
 
 }  // namespace clio::tracer

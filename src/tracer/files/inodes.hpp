@@ -3,9 +3,11 @@
 #include <sys/stat.h>
 
 #include <map>
+#include <optional>
 #include <string>
 #include <utility>
 
+#include "src/tracer/description.hpp"
 #include "src/tracer/files/paths.hpp"
 #include "src/tracer/host.hpp"
 
@@ -21,22 +23,32 @@ using FileKey = std::pair<dev_t, ino_t>;
 /// change, because caches such as .pyc files are checked against it. Other files have a fixed time until the run changes them.
 class Inodes {
  public:
+  static constexpr dev_t kDisk = 1, kSharedMemory = 2;
+
   explicit Inodes(const Paths& paths);
 
-  /// `path` leads the tracer to the file. `wall` is the time on the caller's wall clock, here and below.
-  [[nodiscard]] FileStatus seen(const FileStatus& real, const std::string& path, Nanos wall);
+  /// `path` leads the tracer to the file.
+  [[nodiscard]] FileStatus seen(const FileStatus& real, const std::string& path);
   /// The status of something that is no real file.
   [[nodiscard]] static FileStatus invented(mode_t mode, off_t size = 0);
   [[nodiscard]] ino_t number(const FileKey& key);
+  [[nodiscard]] ino_t number(Description& simulated);
+  [[nodiscard]] ino_t new_number() { return ++numbers_given_; }
 
-  void created(const FileStatus& real, Nanos wall);
-  void set_modified(const FileStatus& real, Nanos wall);
+  /// Whether the run has made or changed the file.
+  [[nodiscard]] bool has_changed(const FileKey& file) const;
+
+  /// `wall` is a time on the caller's wall clock; kNever makes it an old file.
+  void created(const FileKey& file, Nanos wall);
+  void set_modified(const FileKey& file, Nanos wall);
+  /// For utime(2). A time that is left out stays.
+  void set_times(const FileKey& file, std::optional<timespec> accessed, std::optional<timespec> modified, Nanos wall);
 
  private:
   struct Inode {
-    ino_t number = 0;         ///< 0 until a program asks
-    Nanos modified = kNever;  ///< kNever until a program asks
-    off_t size = 0;           ///< at that time. Writes are not traced, so a change shows only in the size.
+    ino_t number = 0;                                                    ///< 0 until a program asks
+    dev_t device = 0;                                                    ///< likewise
+    std::optional<timespec> accessed = {}, modified = {}, changed = {};  ///< reading a file does not change the first
   };
 
   const Paths& paths_;

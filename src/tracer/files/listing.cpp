@@ -16,13 +16,17 @@ namespace {
 
 class OpenFolder final : public Description {
  public:
+  explicit OpenFolder(const Place& place) : invented_path(place.kind == Place::Kind::invented ? place.path : "") {
+    for (const std::string& name : place.names) entries_.push_back({name});
+  }
+
   [[nodiscard]] unsigned events() const override { return POLLIN | POLLOUT; }
   [[nodiscard]] mode_t type() const override { return S_IFDIR; }
   [[nodiscard]] Outcome read(Call& /*call*/, const Buffers& /*into*/) override { return fail(EISDIR); }
   [[nodiscard]] Outcome write(Call& /*call*/, const Buffers& /*from*/) override { return fail(EBADF); }
 
   [[nodiscard]] Outcome list(FileSystem& files, Call& call) {
-    if (position_ == 0 || entries_.empty()) load(files, place_of_descriptor(call, call.integer(0)));
+    if (invented_path.empty() && (position_ == 0 || entries_.empty())) load(files, call, place_of_descriptor(call, call.integer(0)));
     const auto room = static_cast<unsigned>(call.argument(2));
     std::string records;
     std::size_t next = position_;
@@ -44,6 +48,8 @@ class OpenFolder final : public Description {
     return answer(offset);
   }
 
+  const std::string invented_path;  ///< empty for a real folder
+
  private:
   struct Entry {
     std::string name;
@@ -63,19 +69,28 @@ class OpenFolder final : public Description {
     return record;
   }
 
-  void load(FileSystem& files, const Place& folder) {
+  void load(FileSystem& files, const Call& call, const Place& folder) {
     const std::unique_ptr<DIR, int (*)(DIR*)> stream(::opendir(folder.outside.c_str()), ::closedir);
     if (!stream) throw Failure{errno};
     const std::string path = link_target(folder.outside);
     const bool hides_output = files.options.unlisted && path == files.paths.working(), hides_bytecode = files.paths.moves_with_run(path);
-    std::map<std::string, std::pair<unsigned char, ino_t>> found;
-    while (const dirent64* entry = ::readdir64(stream.get())) found[entry->d_name] = {entry->d_type, entry->d_ino};
-    entries_ = {{".", DT_DIR}, {"..", DT_DIR}};
-    for (const auto& [name, real] : found) {
+    Inputs::Listing listing;
+    std::map<std::string, ino_t> real_numbers;
+    while (const dirent64* entry = ::readdir64(stream.get())) {
+      const std::string name = entry->d_name;
       if (name == "." || name == ".." || (hides_bytecode && name == "__pycache__") || (hides_output && files.options.unlisted(name)))
         continue;
-      entries_.push_back({name, real.first});
-      if (folder.kind == Place::Kind::real) entries_.back().number = files.inodes.number({folder.status.st_dev, real.second});
+      listing[name] = entry->d_type, real_numbers[name] = entry->d_ino;
+    }
+    if (const std::string other = folder.kind == Place::Kind::real ? files.inputs.lists(path, listing) : ""; !other.empty())
+      call.remark("sees " + path + " with the names of the kept run, although " + other + " has come or gone since");
+    entries_ = {{".", DT_DIR}, {"..", DT_DIR}};
+    for (const auto& [name, type] : listing) {
+      entries_.push_back({name, type});
+      if (folder.kind != Place::Kind::real) continue;
+      const auto real = real_numbers.find(name);
+      entries_.back().number =
+          real == real_numbers.end() ? files.inodes.new_number() : files.inodes.number({folder.status.st_dev, real->second});
     }
   }
 
@@ -98,7 +113,12 @@ Outcome seek_descriptor(Call& call) {
 
 }  // namespace
 
-std::shared_ptr<Description> folder_description() { return std::make_shared<OpenFolder>(); }
+std::shared_ptr<Description> folder_description(const Place& place) { return std::make_shared<OpenFolder>(place); }
+
+const std::string* path_of_invented_folder(const Call& call, int descriptor) {
+  const auto* const folder = dynamic_cast<const OpenFolder*>(call.description(descriptor).get());
+  return folder == nullptr || folder->invented_path.empty() ? nullptr : &folder->invented_path;
+}
 
 void add_listing_calls(CallTable& table, FileSystem& files) {
   table.handle({SYS_getdents64}, [&files](Call& call) { return list_folder(files, call); });

@@ -1,4 +1,4 @@
-// mmap(2) of files. Two kinds of mapping need a look: shared ones that a power failure cannot undo, and the code of libstdc++.
+// mmap(2) of files. Two kinds of mapping need a look: shared ones, through which programs write, and the code of libstdc++.
 //
 // std::random_device reads the processor's generator (RDSEED, RDRAND) without a system call. Most machines cannot hide these instructions
 // from a program. So when the loader maps libstdc++, the function that returns the numbers is replaced by a call of getrandom(2).
@@ -7,7 +7,7 @@
 #include <sys/mman.h>
 #include <sys/syscall.h>
 
-#include "src/tracer/files/file_system.hpp"
+#include "src/tracer/files/written_file.hpp"
 #include "src/tracer/process.hpp"
 
 namespace clio::tracer {
@@ -55,16 +55,13 @@ std::uint64_t find_random_device(std::string_view file) {
 
 class Mappings {
  public:
-  explicit Mappings(FileSystem& files) : files_(files) {}
-
   Outcome operator()(Call& call) {
     const int protection = call.integer(2), flags = call.integer(3);
     if ((flags & MAP_ANONYMOUS) != 0) return pass();
     if ((flags & MAP_SHARED) == 0) return (protection & PROT_EXEC) != 0 ? map_code(call) : pass();
-    if ((protection & PROT_WRITE) != 0 && is_tracked_descriptor(call, call.integer(4))) {
-      files_.disk.exempt(key_of(place_of_descriptor(call, call.integer(4)).status));
-      call.remark("writes to a file through shared memory (mmap), so the fault disk takes nothing from that file");
-    }
+    const WrittenFile* const file = (protection & PROT_WRITE) != 0 ? WrittenFile::at(call, call.integer(4)) : nullptr;
+    if (file != nullptr && file->disk != nullptr && !file->disk->follow_mapping(place_of_descriptor(call, call.integer(4)).file()))
+      call.remark("writes to a file of more than 256 MiB through shared memory (mmap), so a power failure takes nothing from that file");
     return pass();
   }
 
@@ -88,7 +85,6 @@ class Mappings {
     return answer(address);
   }
 
-  FileSystem& files_;
   std::map<std::string, std::uint64_t> offsets_;  ///< of the function, by library
 };
 
@@ -96,7 +92,7 @@ class Mappings {
 
 void add_mapping_calls(CallTable& table, FileSystem& files) {
   // Only glibc's loader sets MAP_DENYWRITE, so the many mappings of allocators stay untraced.
-  table.handle_if(SYS_mmap, 3, MAP_DENYWRITE | (files.options.tracks_syncs ? MAP_SHARED : 0), Mappings(files));
+  table.handle_if(SYS_mmap, 3, MAP_DENYWRITE | (files.options.tracks_syncs ? MAP_SHARED : 0), Mappings());
 }
 
 }  // namespace clio::tracer

@@ -1,13 +1,35 @@
-// Calls that create, rename and remove names. The simulated disk makes each of them durable at once.
+// Calls that create, rename and remove names.
 
 #include <sys/syscall.h>
 
 #include <cerrno>
+#include <cstdio>
 
 #include "src/tracer/files/file_system.hpp"
 
 namespace clio::tracer {
 namespace {
+
+/// The absolute path of the name itself, whether or not something has it.
+std::string absolute_name(const Place& place) {
+  std::string path = place.outside;
+  path.erase(path.find_last_not_of('/') + 1);
+  const std::size_t slash = path.rfind('/');
+  return slash == std::string::npos ? "/" : resolved_path(path.substr(0, slash + 1)) + path.substr(slash);
+}
+
+/// Makes the call, and tells the disk and the folders what it has changed.
+Outcome change_names(FileSystem& files, Call& call, const std::array<std::uint64_t, 6>& arguments, const NameJournal::Change& change) {
+  const auto act = [&] { return call.execute(call.number(), arguments); };
+  Disk& disk = files.disk_of(call.host().id);
+  const bool tracked = files.options.tracks_syncs && disk.holds(change.path) && (change.from.empty() || disk.holds(change.from));
+  const long result = tracked ? disk.change_name(change, act) : act();
+  if (result < 0) return answer(result);
+  if (!tracked && (disk.holds(change.path) || disk.holds(change.from))) disk.commit_names();  // a move over the border is not taken back
+  files.named(call, change.path);
+  if (!change.from.empty()) files.named(call, change.from);
+  return answer(result);
+}
 
 Outcome create_name(FileSystem& files, Call& call, PathArgument argument, const std::optional<std::string>& link_text = std::nullopt) {
   const Place place = find_place(files, call, argument, Links::keep);
@@ -16,9 +38,9 @@ Outcome create_name(FileSystem& files, Call& call, PathArgument argument, const 
   std::array<std::uint64_t, 6> arguments = arguments_for(call, argument, place);
   // The kernel follows links without the tracer, so they must hold real paths.
   if (link_text) arguments[0] = call.scratch(files.paths.real(*link_text));
-  const long result = call.execute(call.number(), arguments);
-  if (FileStatus status{}; result == 0 && ::lstat(place.outside.c_str(), &status) == 0) files.created(call, status);
-  return answer(result);
+  const Outcome outcome = change_names(files, call, arguments, {absolute_name(place)});
+  if (FileStatus status{}; outcome.value == 0 && ::lstat(place.outside.c_str(), &status) == 0) files.created(status, wall_time(call));
+  return outcome;
 }
 
 Outcome create_node(FileSystem& files, Call& call, PathArgument argument) {
@@ -27,30 +49,24 @@ Outcome create_node(FileSystem& files, Call& call, PathArgument argument) {
   return call.refuse(EPERM, "creates a named pipe (FIFO) or a device, which the simulator does not have");
 }
 
-/// Frees the undo log of a file that a call has left without a name.
-void drop_if_gone(FileSystem& files, const Place& place, long result) {
-  if (result == 0 && place.error == 0 && place.status.st_nlink == 1) files.disk.drop(key_of(place.status));
-}
-
 Outcome remove_name(FileSystem& files, Call& call, PathArgument argument) {
   const Place place = find_place(files, call, argument, Links::keep);
   if (place.kind == Place::Kind::level) return fail(EBUSY);
-  if (place.kind != Place::Kind::real || !files.disk.knows(key_of(place.status))) return forward_to(call, argument, place);
-  const long result = call.execute(call.number(), arguments_for(call, argument, place));
-  drop_if_gone(files, place, result);
-  return answer(result);
+  if (place.kind != Place::Kind::real || place.error != 0) return forward_to(call, argument, place);
+  return change_names(files, call, arguments_for(call, argument, place), {absolute_name(place)});
 }
 
-/// link(2) and rename(2). `replaces` says that a file at the new name goes.
-Outcome give_second_name(FileSystem& files, Call& call, PathArgument old_name, PathArgument new_name, bool replaces) {
+/// link(2) and rename(2).
+Outcome give_second_name(FileSystem& files, Call& call, PathArgument old_name, PathArgument new_name) {
   const Place from = find_place(files, call, old_name, Links::keep), to = find_place(files, call, new_name, Links::keep);
   if (from.kind == Place::Kind::hidden) return fail(ENOENT);
   if ((from.kind != Place::Kind::real && from.kind != Place::Kind::process) || to.kind != Place::Kind::real) return fail(EACCES);
   std::array<std::uint64_t, 6> arguments = arguments_for(call, old_name, from);
   if (to.rewritten) arguments[static_cast<std::size_t>(new_name.path)] = call.scratch(to.path);
-  const long result = call.execute(call.number(), arguments);
-  if (replaces && key_of(from.status) != key_of(to.status)) drop_if_gone(files, to, result);
-  return answer(result);
+  if (from.error == 0 && to.error == 0 && key_of(from.status) == key_of(to.status)) return answer(call.execute(call.number(), arguments));
+  const bool links = call.number() == SYS_link || call.number() == SYS_linkat;
+  const bool exchanges = call.number() == SYS_renameat2 && (call.integer(4) & RENAME_EXCHANGE) != 0;
+  return change_names(files, call, arguments, {absolute_name(to), links ? "" : absolute_name(from), exchanges});
 }
 
 }  // namespace
@@ -65,12 +81,9 @@ void add_name_calls(CallTable& table, FileSystem& files) {
   table.handle({SYS_symlinkat}, [&files](Call& call) { return create_name(files, call, {1, 2}, call.text(call.argument(0))); });
   table.handle({SYS_unlink, SYS_rmdir}, [=, &files](Call& call) { return remove_name(files, call, kFirst); });
   table.handle({SYS_unlinkat}, [=, &files](Call& call) { return remove_name(files, call, kFirstAt); });
-  table.handle({SYS_link, SYS_rename},
-               [=, &files](Call& call) { return give_second_name(files, call, kFirst, kSecondPath, call.number() == SYS_rename); });
-  table.handle({SYS_linkat, SYS_renameat, SYS_renameat2}, [=, &files](Call& call) {
-    const bool replaces = call.number() == SYS_renameat || (call.number() == SYS_renameat2 && call.integer(4) == 0);
-    return give_second_name(files, call, kFirstAt, kSecondAt, replaces);
-  });
+  table.handle({SYS_link, SYS_rename}, [=, &files](Call& call) { return give_second_name(files, call, kFirst, kSecondPath); });
+  table.handle({SYS_linkat, SYS_renameat, SYS_renameat2},
+               [=, &files](Call& call) { return give_second_name(files, call, kFirstAt, kSecondAt); });
   table.handle({SYS_chdir}, [=, &files](Call& call) { return forward_to(call, kFirst, find_place(files, call, kFirst, Links::follow)); });
   table.leave_untraced({SYS_fchdir});
 }

@@ -9,7 +9,7 @@
 #include <cerrno>
 #include <fstream>
 
-#include "src/tracer/files/file_system.hpp"
+#include "src/tracer/files/written_file.hpp"
 
 namespace clio::tracer {
 namespace {
@@ -36,16 +36,23 @@ struct OpenRequest {
 
 long create_memory_file(FileSystem& files, Call& call, Address name, std::uint64_t flags) {
   const long descriptor = call.execute(SYS_memfd_create, {name, flags});
-  if (descriptor >= 0) files.created(call, place_of_descriptor(call, static_cast<int>(descriptor)).status);
+  if (descriptor >= 0) files.created(place_of_descriptor(call, static_cast<int>(descriptor)).status, wall_time(call));
   return descriptor;
 }
 
-/// The text becomes a real file in memory, so that the program can seek in it and map it.
-Outcome open_text(FileSystem& files, Call& call, const OpenRequest& request, const std::string& text) {
-  if (request.writes()) return fail(EACCES);
+Outcome open_invented_folder(Call& call, const OpenRequest& request, const Place& place) {
+  if (request.writes()) return fail(EISDIR);
+  const long descriptor = call.execute(SYS_open, {call.scratch("/"), static_cast<std::uint64_t>(request.flags)});
+  if (descriptor >= 0) call.descriptors()[static_cast<int>(descriptor)] = {folder_description(place), request.has(O_CLOEXEC)};
+  return answer(descriptor);
+}
+
+/// The text becomes a real file in memory, so that the program can seek in it and map it. What it writes there has no effect.
+Outcome open_text(FileSystem& files, Call& call, const OpenRequest& request, const Place& place) {
+  if (request.writes() && (place.status.st_mode & S_IWUSR) == 0) return fail(EACCES);
   if (request.has(O_DIRECTORY)) return fail(ENOTDIR);
   const long descriptor = create_memory_file(files, call, call.scratch("text"), request.has(O_CLOEXEC) ? MFD_CLOEXEC : 0);
-  if (descriptor >= 0 && !(std::ofstream(call.path_of(static_cast<int>(descriptor)), std::ios::binary) << text << std::flush)) {
+  if (descriptor >= 0 && !(std::ofstream(call.path_of(static_cast<int>(descriptor)), std::ios::binary) << place.text << std::flush)) {
     throw Error("cannot write to a program's file through /proc");
   }
   return answer(descriptor);
@@ -68,30 +75,34 @@ Outcome open_real(FileSystem& files, Call& call, const OpenRequest& request, con
   const bool truncates = !creates && request.has(O_TRUNC) && S_ISREG(place.status.st_mode);
   const bool folder = !creates && S_ISDIR(place.status.st_mode);
   const int flags = request.flags & ~(O_SYNC | O_DSYNC | O_DIRECT);
-  if (!creates && !truncates && !folder && flags == request.flags && !(request.writes() && files.options.tracks_syncs)) {
+  if (!creates && !truncates && !folder && flags == request.flags && !request.writes()) {
     return forward_to(call, request.argument, place);
   }
 
-  if (truncates && files.tracks(place.outside)) {
-    files.disk.before_resize({call.host().id, place.outside, place.status}, 0);
-  }
+  if (Disk* const disk = truncates ? files.disk_with(call, place.outside) : nullptr) disk->before_resize(place.file(), 0);
   const auto start = request.argument.folder == PathArgument::kNone ? static_cast<std::uint64_t>(AT_FDCWD) : call.argument(0);
   const Address path = arguments_for(call, request.argument, place)[static_cast<std::size_t>(request.argument.path)];
   const long result = call.execute(SYS_openat, {start, path, static_cast<std::uint64_t>(flags), request.mode});
   if (result < 0) return answer(result);
 
   const int descriptor = static_cast<int>(result);
-  if (creates) files.created(call, place_of_descriptor(call, descriptor).status);
-  if (truncates) files.inodes.set_modified(place_of_descriptor(call, descriptor).status, wall_time(call));
+  const Place opened = creates ? place_of_descriptor(call, descriptor) : place;
+  Disk* const disk = folder ? nullptr : files.disk_with(call, opened.outside);
+  if (creates) files.created(opened.status, wall_time(call));
+  if (place.error != 0) {
+    const std::string name = link_target(opened.outside);
+    files.named(call, name);
+    if (disk != nullptr) disk->made(name);
+  }
+  if (truncates) files.inodes.set_modified(key_of(opened.status), wall_time(call));
   std::shared_ptr<Description> description;
   if (folder) {
-    description = folder_description();
+    description = folder_description(place);
   } else if (request.writes()) {
-    const bool tracked = files.tracks(call.path_of(descriptor));
-    if (tracked || request.has(O_DSYNC)) description = written_file_description(files, tracked, request.has(O_DSYNC));
+    description = std::make_shared<WrittenFile>(files, key_of(opened.status), disk);
   }
   if (description) {
-    description->flags = flags & (O_ACCMODE | O_APPEND | O_NONBLOCK);
+    description->flags = request.flags & (O_ACCMODE | O_APPEND | O_NONBLOCK | O_SYNC | O_DIRECT);
     call.descriptors()[descriptor] = {std::move(description), request.has(O_CLOEXEC)};
   }
   return answer(result);
@@ -106,12 +117,14 @@ Outcome open_path(FileSystem& files, Call& call, const OpenRequest& request) {
   }
   const mode_t mode = place.status.st_mode;
   if (exclusive) return fail(EEXIST);
-  if (place.kind == Place::Kind::invented) return S_ISDIR(mode) ? fail(EACCES) : open_text(files, call, request, place.text);
+  if (place.kind == Place::Kind::invented)
+    return S_ISDIR(mode) ? open_invented_folder(call, request, place) : open_text(files, call, request, place);
   if (request.has(O_DIRECTORY) && !S_ISDIR(mode) && !S_ISLNK(mode)) return fail(ENOTDIR);
   if (place.kind == Place::Kind::simulated) return answer(call.install(place.description, request.has(O_CLOEXEC)));
   if (request.has(O_PATH)) return forward_to(call, request.argument, place);
   if (S_ISFIFO(mode)) return call.refuse(ENXIO, "opens a named pipe (FIFO), which the simulator does not have");
   if (S_ISCHR(mode) || S_ISBLK(mode)) return open_device(call, request, place);
+  if (!request.writes()) files.inputs.reads(place.outside);
   return open_real(files, call, request, place);
 }
 

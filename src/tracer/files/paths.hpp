@@ -27,6 +27,8 @@ class Paths {
   explicit Paths(const std::string& data_folder);
 
   [[nodiscard]] const std::string& data() const { return data_; }
+  /// It holds the /dev/shm of each host.
+  [[nodiscard]] std::string shared_memory() const { return data_ + "/.clio-shm"; }
   [[nodiscard]] const std::string& working() const { return levels_.back(); }
 
   /// A path outside /clio stays as it is.

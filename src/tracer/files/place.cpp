@@ -3,7 +3,6 @@
 #include <unistd.h>
 
 #include <cerrno>
-#include <charconv>
 #include <filesystem>
 
 #include "src/tracer/files/file_system.hpp"
@@ -17,21 +16,6 @@ constexpr std::string_view kOwnProcess = "/proc/self", kOwnDescriptors = "/proc/
 bool is_kernel_path(std::string_view path) { return is_within(path, "/proc") || is_within(path, "/sys"); }
 bool is_system_path(std::string_view path) { return is_kernel_path(path) || is_within(path, "/dev") || is_within(path, "/etc"); }
 
-bool is_kernel_device(dev_t device) {
-  const auto device_of = [](const char* path) {
-    FileStatus status{};
-    return ::stat(path, &status) == 0 ? status.st_dev : 0;
-  };
-  static const dev_t proc = device_of("/proc/self"), sys = device_of("/sys/kernel");
-  return device == proc || device == sys;
-}
-
-Place hidden_place() { return {.kind = Place::Kind::hidden, .error = ENOENT}; }
-
-void look_at(Place& place, Links links) {
-  place.error = ::fstatat(AT_FDCWD, place.outside.c_str(), &place.status, links == Links::keep ? AT_SYMLINK_NOFOLLOW : 0) == 0 ? 0 : errno;
-}
-
 /// One spelling for each of the program's own entries.
 std::string usual_system_path(const Call& call, const std::string& given) {
   std::string path = std::filesystem::path(given).lexically_normal().string();
@@ -39,44 +23,30 @@ std::string usual_system_path(const Call& call, const std::string& given) {
   if (const std::string by_id = "/proc/" + std::to_string(call.process().id); is_within(path, by_id))
     path.replace(0, by_id.size(), kOwnProcess);
   using Alias = std::pair<std::string_view, std::string_view>;
-  static constexpr Alias kAliases[] = {{"/dev/stdin", "/proc/self/fd/0"},     {"/dev/stdout", "/proc/self/fd/1"},
-                                       {"/dev/stderr", "/proc/self/fd/2"},    {"/dev/fd", kOwnDescriptors},
-                                       {"/proc/thread-self", kOwnProcess},    {"/proc/self/net", "/proc/net"},
-                                       {"/proc/self/mounts", "/proc/mounts"}, {"/etc/mtab", "/proc/mounts"}};
+  static constexpr Alias kAliases[] = {{"/dev/stdin", "/proc/self/fd/0"},  {"/dev/stdout", "/proc/self/fd/1"},
+                                       {"/dev/stderr", "/proc/self/fd/2"}, {"/dev/fd", kOwnDescriptors},
+                                       {"/proc/self/net", "/proc/net"},    {"/proc/self/mounts", "/proc/mounts"},
+                                       {"/etc/mtab", "/proc/mounts"}};
   for (const auto& [alias, usual] : kAliases) {
     if (is_within(path, alias)) return path.replace(0, alias.size(), usual);
   }
   return path;
 }
 
-Place process_place(const Call& call, const std::string& path, Links links) {
-  const std::string_view entry = std::string_view(path).substr(kOwnProcess.size() + 1);
-  if (entry != "exe" && !is_within(entry, "cwd") && !is_within(entry, "fd")) return hidden_place();
-  if (entry.starts_with("fd/")) {
-    int descriptor = -1;
-    const char* const end = entry.data() + entry.size();
-    if (std::from_chars(entry.data() + 3, end, descriptor).ptr == end && simulated_description(call, descriptor)) {
-      return place_of_descriptor(call, descriptor);
-    }
-  }
-  Place place{.path = path, .rewritten = true, .outside = process_entry(call, entry)};
-  look_at(place, links);
-  if (place.error == 0 && is_kernel_device(place.status.st_dev)) place.kind = Place::Kind::process;
-  return place;
-}
-
-std::optional<Place> system_place(const FileSystem& files, const Call& call, const std::string& given, Links links) {
+std::optional<Place> system_place(FileSystem& files, const Call& call, const std::string& given, Links links) {
   const std::string path = usual_system_path(call, given);
   if (std::optional<std::string> text = system_text(files, call, path)) {
     const off_t size = is_kernel_path(path) ? 0 : static_cast<off_t>(text->size());
     return Place{.kind = Place::Kind::invented, .status = Inodes::invented(S_IFREG | 0444, size), .text = std::move(*text)};
   }
-  if (path == "/proc" || path == "/sys" || path == kOwnProcess) {
-    return Place{.kind = Place::Kind::invented, .status = Inodes::invented(S_IFDIR | 0555)};
-  }
-  if (is_within(path, kOwnProcess)) return process_place(call, path, links);
-  if (is_kernel_path(path)) return hidden_place();
-  return std::nullopt;
+  if (!is_kernel_path(path)) return std::nullopt;
+  constexpr std::string_view kProc = "/proc/";
+  Place place = is_within(path, "/proc")
+                    ? place_in_proc(files, call, std::string_view(path).substr(std::min(kProc.size(), path.size())), links)
+                : path == "/sys" ? Place::invented_folder({})
+                                 : Place::hidden();
+  if (place.kind == Place::Kind::invented) place.path = path;
+  return place;
 }
 
 /// Python checks its cache by a source's time and size. The user's sources have a fixed time here, so a stale cache would pass the check.
@@ -96,7 +66,7 @@ bool names_shared_memory(const std::string& path) {
   return path.size() <= name || !std::filesystem::is_directory(path.substr(0, path.find('/', name)), missing);
 }
 
-Place place_of_path(const FileSystem& files, const Call& call, int folder, const std::string& seen, Links links) {
+Place place_of_path(FileSystem& files, const Call& call, int folder, const std::string& seen, Links links) {
   if (is_system_path(seen)) {
     if (std::optional<Place> place = system_place(files, call, seen, links)) return std::move(*place);
   }
@@ -107,41 +77,63 @@ Place place_of_path(const FileSystem& files, const Call& call, int folder, const
   if (names_shared_memory(seen)) place.path = files.in_shared_memory(call.host().id, seen);
   place.rewritten = place.path != seen;
   place.outside = place.path.starts_with('/') ? place.path : call.path_of(folder) + "/" + place.path;
-  if (is_users_bytecode(place) || is_jvm_counters(seen)) return hidden_place();
+  if (is_users_bytecode(place) || is_jvm_counters(seen)) return Place::hidden();
 
-  look_at(place, Links::keep);
+  place.look(Links::keep);
   if (place.error == 0 && S_ISLNK(place.status.st_mode) && links == Links::follow) {
     // A log file may be a link to /dev/stdout, which means something else to the tracer.
     if (const std::string target = link_target(place.outside); is_system_path(target)) {
       if (std::optional<Place> linked = system_place(files, call, target, links)) return std::move(*linked);
     }
-    look_at(place, Links::follow);
+    place.look(Links::follow);
   }
-  if (place.error == 0 && is_kernel_device(place.status.st_dev)) return hidden_place();
+  if (place.error == 0 && is_kernel_device(place.status.st_dev)) return Place::hidden();
   if (place.error == ENOENT && !seen.starts_with('/') && folder != AT_FDCWD && place_of_descriptor(call, folder).error != 0) {
     place.error = EBADF;
   }
+  if (place.error == ENOENT) files.inputs.misses(place.outside);
   return place;
 }
 
 }  // namespace
 
-Place find_place(const FileSystem& files, const Call& call, PathArgument argument, Links links, int flags) {
+Place Place::simulated(std::shared_ptr<Description> description) {
+  const FileStatus status = Inodes::invented(description->type() | S_IRUSR | S_IWUSR);
+  return {.kind = Kind::simulated, .status = status, .description = std::move(description)};
+}
+
+Place Place::invented_folder(std::vector<std::string> names) {
+  return {.kind = Kind::invented, .status = Inodes::invented(S_IFDIR | 0555), .names = std::move(names)};
+}
+
+void Place::look(Links links) {
+  error = ::fstatat(AT_FDCWD, outside.c_str(), &status, links == Links::keep ? AT_SYMLINK_NOFOLLOW : 0) == 0 ? 0 : errno;
+}
+
+bool is_kernel_device(dev_t device) {
+  const auto device_of = [](const char* path) {
+    FileStatus status{};
+    return ::stat(path, &status) == 0 ? status.st_dev : 0;
+  };
+  static const dev_t proc = device_of("/proc/self"), sys = device_of("/sys/kernel");
+  return device == proc || device == sys;
+}
+
+Place find_place(FileSystem& files, const Call& call, PathArgument argument, Links links, int flags) {
   const int folder = argument.folder == PathArgument::kNone ? AT_FDCWD : call.integer(static_cast<std::size_t>(argument.folder));
   const Address address = call.argument(static_cast<std::size_t>(argument.path));
   const bool may_be_empty = (flags & AT_EMPTY_PATH) != 0;
   const std::string seen = may_be_empty && address == 0 ? "" : call.text(address);
+  const std::string* const above = seen.starts_with('/') ? nullptr : path_of_invented_folder(call, folder);
+  if (above != nullptr) return place_of_path(files, call, AT_FDCWD, *above + "/" + seen, links);
   if (!seen.empty()) return place_of_path(files, call, folder, seen, links);
   return may_be_empty ? place_of_descriptor(call, folder) : Place{.error = ENOENT};
 }
 
 Place place_of_descriptor(const Call& call, int descriptor) {
-  if (std::shared_ptr<Description> description = simulated_description(call, descriptor)) {
-    const FileStatus status = Inodes::invented(description->type() | S_IRUSR | S_IWUSR);
-    return {.kind = Place::Kind::simulated, .status = status, .description = std::move(description)};
-  }
+  if (std::shared_ptr<Description> description = simulated_description(call, descriptor)) return Place::simulated(std::move(description));
   Place place{.outside = call.path_of(descriptor)};
-  look_at(place, Links::follow);
+  place.look(Links::follow);
   if (place.error != 0) {
     place.error = EBADF;
   } else if (is_kernel_device(place.status.st_dev)) {

@@ -4,7 +4,6 @@
 #include <sys/statfs.h>
 #include <sys/syscall.h>
 #include <unistd.h>
-#include <utime.h>
 
 #include <cerrno>
 
@@ -21,28 +20,33 @@ Outcome tell_status(FileSystem& files, Call& call, const Place& place, Address t
   if (place.error != 0) return fail(place.error);
   if (to == 0) return fail(EFAULT);
   FileStatus status = place.status;
-  if (place.kind == Place::Kind::real) status = files.inodes.seen(place.status, place.outside, wall_time(call));
+  if (place.kind == Place::Kind::real && files.options.tracks_syncs)
+    status.st_nlink -= files.disk_of(call.host().id).kept_links(key_of(status));
+  if (place.kind == Place::Kind::real) status = files.inodes.seen(status, place.outside);
+  if (place.kind == Place::Kind::simulated) status.st_ino = files.inodes.number(*place.description);
   if (place.kind == Place::Kind::level) status = Inodes::invented(S_IFDIR | 0755);
   if (place.kind == Place::Kind::process) status = Inodes::invented(place.status.st_mode);
   call.put(to, status);
   return answer(0);
 }
 
-/// An ext4 of 256 GiB that stays half empty.
-Outcome tell_file_system(Call& call, const Place& place) {
+/// An ext4 of 256 GiB that stays half empty, unless a fault fills it.
+Outcome tell_file_system(FileSystem& files, Call& call, const Place& place) {
   if (place.error != 0) return fail(place.error);
   struct statfs status {};
-  status.f_type = EXT4_SUPER_MAGIC;
+  status.f_type = is_within(resolved_path(place.outside), files.paths.shared_memory()) ? TMPFS_MAGIC : EXT4_SUPER_MAGIC;
   status.f_bsize = status.f_frsize = 4096;
   status.f_blocks = status.f_files = std::uint64_t{1} << 26;
   status.f_bfree = status.f_bavail = status.f_ffree = status.f_blocks / 2;
+  if (const Disk* const disk = files.disk_with(call, place.outside); disk != nullptr && disk->is_full())
+    status.f_bfree = status.f_bavail = 0;
   status.f_namelen = 255;
   status.f_flags = 0x20;  // ST_VALID; without it glibc reads /proc/mounts
   call.put(call.argument(1), status);
   return answer(0);
 }
 
-Outcome check_access(const FileSystem& files, Call& call, PathArgument argument, int mode, int flags) {
+Outcome check_access(FileSystem& files, Call& call, PathArgument argument, int mode, int flags) {
   const Place place = find_place(files, call, argument, links_for(flags), flags);
   if (place.error != 0) return fail(place.error);
   const bool readable_only = place.kind == Place::Kind::invented && (mode & W_OK) == 0;
@@ -50,7 +54,7 @@ Outcome check_access(const FileSystem& files, Call& call, PathArgument argument,
   return forward_to(call, argument, place);
 }
 
-Outcome read_link(const FileSystem& files, Call& call, PathArgument argument) {
+Outcome read_link(FileSystem& files, Call& call, PathArgument argument) {
   const auto first = static_cast<std::size_t>(argument.path);
   const int room = call.integer(first + 2);
   if (room <= 0) return fail(EINVAL);
@@ -59,7 +63,11 @@ Outcome read_link(const FileSystem& files, Call& call, PathArgument argument) {
   std::string target;
   if (place.kind == Place::Kind::simulated) {
     const mode_t type = place.description->type();
-    target = type == S_IFSOCK ? "socket:[1]" : type == S_IFIFO ? "pipe:[1]" : type == S_IFCHR ? "/dev/urandom" : "anon_inode:[simulated]";
+    const std::string number = ":[" + std::to_string(files.inodes.number(*place.description)) + "]";
+    target = type == S_IFSOCK  ? "socket" + number
+             : type == S_IFIFO ? "pipe" + number
+             : type == S_IFCHR ? "/dev/urandom"
+                               : "anon_inode:[simulated]";
   } else if (!S_ISLNK(place.status.st_mode)) {
     return fail(EINVAL);
   } else if (place.kind == Place::Kind::process) {
@@ -73,7 +81,7 @@ Outcome read_link(const FileSystem& files, Call& call, PathArgument argument) {
   return answer(static_cast<long>(target.size()));
 }
 
-Outcome tell_working_folder(const FileSystem& files, Call& call) {
+Outcome tell_working_folder(FileSystem& files, Call& call) {
   const Place place = place_of_descriptor(call, AT_FDCWD);
   if (place.error != 0 || place.status.st_nlink == 0) return fail(ENOENT);
   const std::string path = files.paths.seen(link_target(place.outside)) + '\0';
@@ -82,29 +90,31 @@ Outcome tell_working_folder(const FileSystem& files, Call& call) {
   return answer(static_cast<long>(path.size()));
 }
 
-/// The time of change that a call of the utime family asks for; kNever if it stays.
-Nanos asked_time_of_change(const Call& call, Address times) {
-  if (times == 0) return wall_time(call);
-  if (call.number() == SYS_utime) return nanos_of(timespec{call.get<utimbuf>(times).modtime, 0});
-  if (call.number() != SYS_utimensat) return nanos_of(call.get<timeval>(times + sizeof(timeval)));
-  const auto time = call.get<timespec>(times + sizeof(timespec));
-  return time.tv_nsec == UTIME_NOW ? wall_time(call) : time.tv_nsec == UTIME_OMIT ? kNever : nanos_of(time);
+/// One of the two times that a call of the utime family asks for; nothing if it stays.
+std::optional<timespec> asked_time(const Call& call, Address times, std::size_t which) {
+  if (times == 0) return timespec_of(wall_time(call));
+  if (call.number() == SYS_utime) return timespec{call.get<time_t>(times + which * sizeof(time_t)), 0};
+  const Nanos unit = call.number() == SYS_utimensat ? 1 : kMicrosecond;  // a timeval is laid out like a timespec
+  const auto time = call.get<timespec>(times + which * sizeof(timespec));
+  if (unit == 1 && time.tv_nsec == UTIME_OMIT) return std::nullopt;
+  if (unit == 1 && time.tv_nsec == UTIME_NOW) return timespec_of(wall_time(call));
+  if (time.tv_nsec < 0 || time.tv_nsec >= kSecond / unit) throw Failure{EINVAL};
+  return timespec{time.tv_sec, time.tv_nsec * unit};
 }
 
-/// Only the time that programs see changes.
+/// Only the times that programs see change.
 Outcome set_file_times(FileSystem& files, Call& call, PathArgument argument, int flags) {
   const auto path = static_cast<std::size_t>(argument.path);
   const bool by_descriptor = argument.folder != PathArgument::kNone && call.argument(path) == 0;
   const Place place = find_place(files, call, argument, links_for(flags), by_descriptor ? AT_EMPTY_PATH : flags);
   if (place.error != 0) return fail(place.error);
-  const Nanos time = asked_time_of_change(call, call.argument(path + 1));
-  if (time < 0) return fail(EINVAL);
-  if (time != kNever && place.kind == Place::Kind::real) files.inodes.set_modified(place.status, time);
+  const auto accessed = asked_time(call, call.argument(path + 1), 0), modified = asked_time(call, call.argument(path + 1), 1);
+  if (place.kind == Place::Kind::real) files.inodes.set_times(key_of(place.status), accessed, modified, wall_time(call));
   return answer(0);
 }
 
 /// A simulated descriptor's placeholder must not be changed.
-Outcome change_attribute(const FileSystem& files, Call& call, PathArgument argument, int flags) {
+Outcome change_attribute(FileSystem& files, Call& call, PathArgument argument, int flags) {
   const Place place = find_place(files, call, argument, links_for(flags), flags);
   return place.kind == Place::Kind::simulated ? answer(0) : forward_to(call, argument, place);
 }
@@ -120,8 +130,8 @@ void add_status_calls(CallTable& table, FileSystem& files) {
   table.handle({SYS_newfstatat}, [&files](Call& call) {
     return tell_status(files, call, find_place(files, call, {0, 1}, links_for(call.integer(3)), call.integer(3)), call.argument(2));
   });
-  table.handle({SYS_statfs}, [&files](Call& call) { return tell_file_system(call, find_place(files, call, {}, Links::follow)); });
-  table.handle({SYS_fstatfs}, [](Call& call) { return tell_file_system(call, place_of_descriptor(call, call.integer(0))); });
+  table.handle({SYS_statfs}, [&files](Call& call) { return tell_file_system(files, call, find_place(files, call, {}, Links::follow)); });
+  table.handle({SYS_fstatfs}, [&files](Call& call) { return tell_file_system(files, call, place_of_descriptor(call, call.integer(0))); });
   table.handle({SYS_access}, [&files](Call& call) { return check_access(files, call, {}, call.integer(1), 0); });
   table.handle({SYS_faccessat}, [&files](Call& call) { return check_access(files, call, {0, 1}, call.integer(2), 0); });
   table.handle({SYS_faccessat2}, [&files](Call& call) { return check_access(files, call, {0, 1}, call.integer(2), call.integer(3)); });

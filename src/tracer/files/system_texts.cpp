@@ -1,7 +1,8 @@
 // What programs read about their machine: one processor, 8 GiB of memory, and no name but localhost. The formats are those of proc(5).
 
+#include <sys/socket.h>
+
 #include <algorithm>
-#include <sstream>
 
 #include "src/tracer/files/file_system.hpp"
 #include "src/tracer/process.hpp"
@@ -24,13 +25,14 @@ const std::map<std::string_view, std::string_view>& fixed_system_texts() {
       {"/proc/meminfo",
        "MemTotal:        8388608 kB\nMemFree:         6291456 kB\nMemAvailable:    6291456 kB\nBuffers:               0 kB\n"
        "Cached:                0 kB\nSwapTotal:             0 kB\nSwapFree:              0 kB\n"},
-      {"/proc/mounts", "/dev/root / ext4 rw 0 0\n"},
+      {"/proc/mounts", "/dev/root / ext4 rw 0 0\ntmpfs /dev/shm tmpfs rw 0 0\n"},
       {"/proc/net/if_inet6", "00000000000000000000000000000001 01 80 10 80       lo\n"},
-      {"/proc/self/statm", "65536 8192 2048 256 0 16384 0\n"},
       {"/proc/stat",
        "cpu  0 0 0 0 0 0 0 0 0 0\ncpu0 0 0 0 0 0 0 0 0 0 0\nintr 0\nctxt 0\nbtime 1699999000\nprocesses 1\nprocs_running 1\n"
        "procs_blocked 0\n"},
       {"/proc/sys/kernel/hostname", "localhost\n"},
+      {"/proc/sys/kernel/osrelease", "6.1.0\n"},
+      {"/proc/sys/kernel/pid_max", "4194304\n"},
       {"/proc/sys/net/core/somaxconn", "4096\n"},
       {"/proc/sys/vm/max_map_count", "65530\n"},
       {"/proc/sys/vm/overcommit_memory", "1\n"},
@@ -49,33 +51,12 @@ std::string uuid_text(std::mt19937_64& random) {
   return text;
 }
 
-/// The real mappings, without devices, inode numbers and real paths. glibc and the JVM find their stack in it.
-std::string mappings_text(const FileSystem& files, const Call& call) {
-  std::istringstream lines(content_of(process_entry(call, "maps")));
-  std::string text;
-  for (std::string line; std::getline(lines, line);) {
-    std::istringstream fields(line);
-    std::string range, permissions, offset, device, inode, name;
-    std::getline(fields >> range >> permissions >> offset >> device >> inode >> std::ws, name);
-    text += range + " " + permissions + " " + offset + " 00:00 0 " + (name.ends_with(" (deleted)") ? "" : files.paths.seen(name)) + "\n";
-  }
-  return text;
-}
-
-std::string process_status_line(const Process& process) {
-  std::string text =
-      std::to_string(process.id) + " (program) R 1 1 1 0 -1 0 0 0 0 0 0 0 0 0 20 0 1 0 100000 268435456 8192 18446744073709551615";
-  for (int field = 26; field <= 52; ++field) text += " 0";
-  return text + "\n";
-}
-
 }  // namespace
 
-std::optional<std::string> system_text(const FileSystem& files, const Call& call, std::string_view path) {
+std::optional<std::string> system_text(FileSystem& files, const Call& call, std::string_view path) {
   if (const auto fixed = fixed_system_texts().find(path); fixed != fixed_system_texts().end()) return std::string(fixed->second);
-  if (path == "/proc/self/maps") return mappings_text(files, call);
-  if (path == "/proc/self/cmdline") return content_of(process_entry(call, "cmdline"));
-  if (path == "/proc/self/stat") return process_status_line(call.process());
+  if (path == "/proc/net/tcp" || path == "/proc/net/udp" || path == "/proc/net/tcp6" || path == "/proc/net/udp6")
+    return sockets_text(files, call, path.ends_with('6') ? AF_INET6 : AF_INET, path.starts_with("/proc/net/tcp"));
   if (path == "/proc/uptime") return std::to_string(call.host().reading(CLOCK_MONOTONIC, call.now()) / kSecond) + ".00 0.00\n";
   if (path == "/proc/sys/kernel/random/uuid") return uuid_text(call.host().random);
   if (path == "/proc/sys/kernel/random/boot_id") {

@@ -15,6 +15,7 @@ namespace clio::tracer {
 namespace {
 
 constexpr std::size_t kLargestSegment = 65'536;
+constexpr Nanos kBetweenPieces = 200 * kMicrosecond;  // long enough for the receiver to read the first
 constexpr Nanos kFirstBackoff = 200 * kMillisecond, kFirstSynBackoff = kSecond;
 constexpr Nanos kLongestBackoff = 2 * kSecond;  // Linux goes up to 120 s, which would hide for long that a link has healed
 // The times that tcp(7) gives for tcp_syn_retries and tcp_retries2.
@@ -92,6 +93,30 @@ void Connection::reset_if_of(HostId host) {
   for (End& end : ends_) take_reset(end);
 }
 
+void Connection::forget_if_of(HostId host) {
+  for (End& end : ends_) {
+    const bool exists = &end == &client() || end.state != State::connecting;
+    if (end.host != host || !exists) continue;
+    kill(end, 0);
+    end.sent_reset = false;
+    peer_of(end).lost_peer = peer_of(end).host != host;
+    keep_alive(peer_of(end));
+  }
+}
+
+/// A probe is a packet without bytes. Probes of a peer that lives would change nothing, so they are left out.
+void Connection::keep_alive(End& end) {
+  const int round = ++end.probe_round;
+  if (!end.lost_peer || end.probes_after == kNever) return;
+  const Nanos first = wire_.agenda.now() + end.probes_after;
+  wire_.agenda.at(first, [self = shared_from_this(), &end, round] {
+    if (round == end.probe_round && end.state == State::open && end.unsent.empty()) self->send(end, Packet::Kind::data);
+  });
+  wire_.agenda.at(first + end.probes_for, [self = shared_from_this(), &end, round] {
+    if (round == end.probe_round && end.state == State::open) self->kill(end, ETIMEDOUT);
+  });
+}
+
 Packet Connection::packet(const End& from, const Segment& segment) {
   const End& to = peer_of(from);
   return {segment.kind, from.host, to.host, from.address.port, to.address.port, segment.bytes};
@@ -124,6 +149,7 @@ void Connection::transmit(End& from) {
     if (from.host == to.host) {
       const Segment prompt = std::move(segment);
       from.unsent.pop_front();
+      if (prompt.kind == Packet::Kind::data) wire_.stays(packet(from, prompt));
       deliver(from, prompt);
       continue;
     }
@@ -131,9 +157,15 @@ void Connection::transmit(End& from) {
     if (segment.fate.lost) return retry_later(from);
     if (!is_syn) from.backoff = 0;  // a full backlog may still drop a SYN
     from.last_arrival = std::max(from.last_arrival, wire_.agenda.now() + segment.fate.delay);
+    wire_.agenda.at(from.last_arrival, [self = shared_from_this(), &from] { self->arrive(from); });
+    if (const std::size_t first = segment.fate.split_at; first > 0 && first < segment.bytes.size()) {
+      from.under_way.push_back({segment.kind, segment.bytes.substr(0, first), segment.fate});
+      segment.bytes.erase(0, first);
+      from.last_arrival += kBetweenPieces;
+      continue;
+    }
     from.under_way.push_back(std::move(segment));
     from.unsent.pop_front();
-    wire_.agenda.at(from.last_arrival, [self = shared_from_this(), &from] { self->arrive(from); });
   }
 }
 

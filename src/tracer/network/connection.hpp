@@ -38,8 +38,10 @@ class Connection : public std::enable_shared_from_this<Connection> {
     const WaitList* watchers = nullptr;
     std::size_t send_buffer = kSendBuffer, receive_buffer = kReceiveBuffer;
     Nanos user_timeout = 0;
+    Nanos probes_after = kNever, probes_for = 0;  ///< of SO_KEEPALIVE
 
     [[nodiscard]] std::string_view unread() const { return std::string_view(received).substr(consumed); }
+    [[nodiscard]] std::size_t not_delivered() const { return undelivered; }
 
    private:
     friend class Connection;
@@ -53,6 +55,8 @@ class Connection : public std::enable_shared_from_this<Connection> {
     bool waits_to_send = false;         ///< the agenda will call transmit()
     bool needs_room = false;
     bool sent_reset = false;
+    bool lost_peer = false;  ///< by forget_if_of()
+    int probe_round = 0;     ///< only the timers of the latest count
   };
 
   explicit Connection(Wire& wire) : wire_(wire) {}
@@ -77,6 +81,10 @@ class Connection : public std::enable_shared_from_this<Connection> {
   void close(End& end, bool abortive);
   /// Resets both ends at once, if it is established between this host and another.
   void reset_if_of(HostId host);
+  /// Ends this host's end without a packet. The peer finds out when it sends something, or by its keepalive.
+  void forget_if_of(HostId host);
+  /// Call it when the end's keepalive has changed.
+  void keep_alive(End& end);
 
  private:
   [[nodiscard]] Packet packet(const End& from, const Segment& segment);

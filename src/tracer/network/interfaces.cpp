@@ -12,9 +12,6 @@
 namespace clio::tracer {
 namespace {
 
-constexpr std::string_view kLoopbackName = "lo";
-constexpr int kLoopbackIndex = 1, kLoopbackMtu = 65'536;
-
 sockaddr address_of_interface(in_addr_t address) {
   return from_raw_bytes<sockaddr>(raw_bytes(sockaddr_in{.sin_family = AF_INET, .sin_addr = {htonl(address)}}));
 }
@@ -48,6 +45,7 @@ Outcome control_interface(const Call& call) {
     case SIOCGIFBRDADDR: entry.ifr_addr = address_of_interface(INADDR_ANY); break;
     case SIOCGIFNETMASK: entry.ifr_addr = address_of_interface(IN_CLASSA_NET); break;
     case SIOCGIFMTU: entry.ifr_mtu = kLoopbackMtu; break;
+    case SIOCGIFTXQLEN: entry.ifr_qlen = 1000; break;
     case SIOCGIFHWADDR: entry.ifr_hwaddr.sa_family = ARPHRD_LOOPBACK; break;
     default: return call.refuse(EPERM, "uses request " + std::to_string(request) + " of ioctl, which the simulator does not have");
   }

@@ -5,6 +5,7 @@
 #include <climits>
 #include <cstddef>
 
+#include "src/tracer/network/passed_file.hpp"
 #include "src/tracer/network/raw_bytes.hpp"
 #include "src/tracer/network/socket_calls.hpp"
 
@@ -53,11 +54,8 @@ std::vector<std::shared_ptr<Description>> rights_to_send(const Call& call, const
       refuse_in_message(call,
                         "a control message of level " + std::to_string(part.cmsg_level) + " and type " + std::to_string(part.cmsg_type));
     }
-    for (std::size_t at = sizeof part; at + sizeof(int) <= part.cmsg_len; at += sizeof(int)) {
-      const std::shared_ptr<Description> passed = call.description(from_raw_bytes<int>(rest.substr(at)));
-      if (!passed || passed->is_real()) refuse_in_message(call, "an open file over a socket");
-      rights.push_back(passed);
-    }
+    for (std::size_t at = sizeof part; at + sizeof(int) <= part.cmsg_len; at += sizeof(int))
+      rights.push_back(right_to_pass(call, from_raw_bytes<int>(rest.substr(at))));
     rest.remove_prefix(std::min<std::size_t>(rest.size(), CMSG_ALIGN(part.cmsg_len)));
   }
   return rights;
@@ -81,7 +79,7 @@ void put_received_rights(Call& call, msghdr& header, const SocketMessage& messag
       header.msg_flags |= MSG_CTRUNC;
       break;
     }
-    numbers += raw_bytes(call.install(passed, (message.flags & MSG_CMSG_CLOEXEC) != 0));
+    numbers += raw_bytes(install_right(call, passed, (message.flags & MSG_CMSG_CLOEXEC) != 0));
   }
   header.msg_controllen = numbers.empty() ? 0 : std::min<std::size_t>(room, CMSG_SPACE(numbers.size()));
   if (numbers.empty()) return;

@@ -1,5 +1,7 @@
 #include "src/tracer/network/network.hpp"
 
+#include <set>
+
 #include "src/tracer/network/connection.hpp"
 #include "src/tracer/network/socket_calls.hpp"
 
@@ -8,9 +10,15 @@ namespace {
 
 class SimulatedNetwork final : public Network {
  public:
-  SimulatedNetwork(Agenda& agenda, const Options& options) : wire_{agenda, options.fate, options.arrived} {
-    if (!wire_.fate) wire_.fate = [](const Packet&) { return Fate{}; };
+  SimulatedNetwork(Agenda& agenda, const Options& options) : wire_{agenda, {}, options.arrived, options.stays} {
+    wire_.fate = [this, of_network = options.fate](const Packet& packet) {
+      if (silent_.contains(packet.from)) return Fate{.lost = true};
+      Fate fate = of_network ? of_network(packet) : Fate{};
+      fate.lost = fate.lost || silent_.contains(packet.to);
+      return fate;
+    };
     if (!wire_.arrived) wire_.arrived = [](const Packet&, const Fate&) {};
+    if (!wire_.stays) wire_.stays = [](const Packet&) {};
   }
 
   void add_calls(CallTable& table) override {
@@ -33,7 +41,16 @@ class SimulatedNetwork final : public Network {
     }
   }
 
+  void set_silent(HostId host, bool silent) override {
+    if (!silent) return void(silent_.erase(host));
+    silent_.insert(host);
+    for (const std::weak_ptr<Connection>& one : wire_.connections) {
+      if (const std::shared_ptr<Connection> connection = one.lock()) connection->forget_if_of(host);
+    }
+  }
+
  private:
+  std::set<HostId> silent_;
   Wire wire_;
 };
 

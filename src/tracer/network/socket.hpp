@@ -54,6 +54,7 @@ class Socket : public Description {
   /// Empty if it never had a peer.
   [[nodiscard]] virtual std::string peer_name() const = 0;
   [[nodiscard]] virtual bool connected() const = 0;
+  [[nodiscard]] virtual bool listens() const { return false; }
   /// Each transfers what it can after the first `done` bytes of the buffers, and returns how much. `done` is 0 except in a stream.
   [[nodiscard]] virtual long try_send(Call& call, SocketMessage& message, std::size_t done) = 0;
   [[nodiscard]] virtual long try_receive(Call& call, SocketMessage& message, std::size_t done) = 0;
@@ -69,7 +70,6 @@ class Socket : public Description {
   static constexpr int kLongestBacklog = 4'096;
 
   [[nodiscard]] bool may_wait(int message_flags) const { return blocks() && (message_flags & MSG_DONTWAIT) == 0; }
-  [[nodiscard]] virtual bool listens() const { return false; }
   /// Returns SO_ERROR and clears it.
   [[nodiscard]] virtual int take_error() = 0;
   /// How many connections may wait for accept(2).
@@ -87,6 +87,7 @@ class Socket : public Description {
 
 [[nodiscard]] std::shared_ptr<Socket> tcp_socket(Wire& wire, HostId host, int domain);
 [[nodiscard]] std::shared_ptr<Socket> udp_socket(Wire& wire, HostId host, int domain);
+[[nodiscard]] std::shared_ptr<Socket> route_socket(Wire& wire, int style, int process);
 [[nodiscard]] std::shared_ptr<Socket> unix_socket(Wire& wire, int style, int process);
 [[nodiscard]] std::array<std::shared_ptr<Socket>, 2> unix_socket_pair(Wire& wire, int style, int process);
 

@@ -1,6 +1,8 @@
 #include "src/tracer/network/socket_calls.hpp"
 
+#include <linux/netlink.h>
 #include <netinet/in.h>
+#include <poll.h>
 #include <sys/syscall.h>
 
 #include <algorithm>
@@ -29,9 +31,10 @@ int unix_style(const Call& call) {
 Outcome make_socket(Call& call, Wire& wire) {
   const int domain = call.integer(0), flags = call.integer(1), style = flags & ~kSocketFlags, protocol = call.integer(2);
   if (domain == AF_UNIX) return answer(install_socket(call, unix_socket(wire, unix_style(call), call.process().id), flags));
-  // Libraries ask netlink for the interfaces and Go tries multipath TCP. They go on without them.
-  if (domain == AF_NETLINK) return fail(EAFNOSUPPORT);
-  if (protocol == kMultipathTcp) return fail(EPROTONOSUPPORT);
+  if (domain == AF_NETLINK && protocol == NETLINK_ROUTE)
+    return answer(install_socket(call, route_socket(wire, style, call.process().id), flags));
+  // ss asks netlink for the sockets, and Go tries multipath TCP. They go on without them.
+  if (domain == AF_NETLINK || protocol == kMultipathTcp) return fail(EPROTONOSUPPORT);
   if (domain != AF_INET && domain != AF_INET6) {
     return call.refuse(EAFNOSUPPORT,
                        "asks for a socket of family " + std::to_string(domain) + "; the simulator has IPv4, IPv6 and AF_UNIX");
@@ -73,10 +76,15 @@ Outcome accept_connection(Call& call) {
   const int flags = call.number() == SYS_accept4 ? call.integer(3) : 0;
   if ((flags & ~kSocketFlags) != 0) return fail(EINVAL);
   Socket& listener = socket_of(call);
+  // The descriptor comes first, because after EMFILE the connection must still wait.
+  const bool one_waits = listener.listens() && (listener.events() & POLLIN) != 0;
+  const int number = one_waits ? call.install(call.file(), (flags & SOCK_CLOEXEC) != 0) : -1;
   const std::shared_ptr<Socket> accepted = listener.accept();
   if (!accepted) return listener.wait_or(call, 0, SO_RCVTIMEO, -EAGAIN);
+  if ((flags & SOCK_NONBLOCK) != 0) accepted->flags |= O_NONBLOCK;
+  call.descriptors().at(number).description = accepted;
   put_socket_name(call, call.argument(1), call.argument(2), accepted->peer_name());
-  return answer(install_socket(call, accepted, flags));
+  return answer(number);
 }
 
 Outcome shut_socket_down(Call& call) {

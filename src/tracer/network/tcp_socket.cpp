@@ -39,6 +39,7 @@ class TcpSocket final : public InternetSocket {
     return bits;
   }
   [[nodiscard]] std::size_t unread() const override { return end_ == nullptr ? 0 : end_->unread().size(); }
+  [[nodiscard]] std::size_t unsent() const override { return end_ == nullptr ? 0 : end_->not_delivered(); }
 
   int connect(Call& call, std::string_view name) override {
     if (family_of(name) == AF_UNSPEC) {
@@ -128,7 +129,10 @@ class TcpSocket final : public InternetSocket {
 
   bool set_option(int level, int name, std::string_view value) override {
     if (!InternetSocket::set_option(level, name, value)) return false;
-    if (end_ != nullptr) configure(*end_);
+    if (end_ == nullptr) return true;
+    const std::pair probes(end_->probes_after, end_->probes_for);
+    configure(*end_);
+    if (probes != std::pair(end_->probes_after, end_->probes_for)) connection_->keep_alive(*end_);
     return true;
   }
 
@@ -136,6 +140,8 @@ class TcpSocket final : public InternetSocket {
     if (level != IPPROTO_TCP || name != TCP_INFO) return InternetSocket::option(level, name);
     tcp_info info{};
     info.tcpi_state = static_cast<std::uint8_t>(tcp_state());
+    info.tcpi_snd_mss = info.tcpi_rcv_mss = static_cast<std::uint32_t>(options_.number(IPPROTO_TCP, TCP_MAXSEG));
+    info.tcpi_snd_cwnd = 10, info.tcpi_rtt = 200, info.tcpi_rto = 200'000;  // segments, and microseconds
     return raw_bytes(info);
   }
 
@@ -164,6 +170,8 @@ class TcpSocket final : public InternetSocket {
     end.send_buffer = static_cast<std::size_t>(options_.number(SOL_SOCKET, SO_SNDBUF));
     end.receive_buffer = static_cast<std::size_t>(options_.number(SOL_SOCKET, SO_RCVBUF));
     end.user_timeout = options_.number(IPPROTO_TCP, TCP_USER_TIMEOUT) * kMillisecond;
+    end.probes_after = options_.number(SOL_SOCKET, SO_KEEPALIVE) != 0 ? options_.number(IPPROTO_TCP, TCP_KEEPIDLE) * kSecond : kNever;
+    end.probes_for = options_.number(IPPROTO_TCP, TCP_KEEPINTVL) * kSecond * std::min(options_.number(IPPROTO_TCP, TCP_KEEPCNT), 127);
   }
 
   void attach(const std::shared_ptr<Connection>& connection, Connection::End& end) {

@@ -15,7 +15,7 @@ constexpr std::size_t kDatagramOverhead = 832;  // Linux counts its own bookkeep
 
 /// Calls `arrive` for each copy of the packet that gets through.
 void carry_datagram(Wire& wire, const Packet& packet, const std::function<void(std::string_view bytes)>& arrive) {
-  if (packet.from == packet.to) return arrive(packet.bytes);
+  if (packet.from == packet.to) return wire.stays(packet), arrive(packet.bytes);
   const Fate fate = wire.fate(packet);
   if (fate.lost) return;
   const auto deliver = [&wire, packet, fate, arrive, bytes = std::string(packet.bytes)] {

@@ -15,8 +15,9 @@ class Connection;
 /// What all sockets of a run share.
 struct Wire {
   Agenda& agenda;
-  std::function<Fate(const Packet&)> fate;  ///< of Options, but never empty; so is `arrived`
+  std::function<Fate(const Packet&)> fate;  ///< of Options, but never empty; so are the next two
   std::function<void(const Packet&, const Fate&)> arrived;
+  std::function<void(const Packet&)> stays;
   Ports tcp_ports, udp_ports;
   std::vector<std::weak_ptr<Connection>> connections;  ///< oldest first
   UnixNames unix_names;

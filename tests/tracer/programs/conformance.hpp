@@ -42,6 +42,7 @@ Cases signal_cases();
 Cases thread_cases();
 Cases process_cases();
 Cases file_cases();
+Cases machine_cases();
 
 // Printing.
 void say(const std::string& line);

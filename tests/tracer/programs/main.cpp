@@ -32,7 +32,7 @@ int run_section(const std::string& name, const std::string& only) {
       {"tcp4", tcp_cases(AF_INET)},   {"tcp6", tcp_cases(AF_INET6)}, {"udp4", udp_cases(AF_INET)}, {"udp6", udp_cases(AF_INET6)},
       {"unix", unix_socket_cases()},  {"names", name_cases()},       {"pipes", pipe_cases()},      {"descriptors", descriptor_cases()},
       {"poll", poll_cases()},         {"epoll", epoll_cases()},      {"timers", timer_cases()},    {"signals", signal_cases()},
-      {"processes", process_cases()}, {"threads", thread_cases()},   {"files", file_cases()}};
+      {"processes", process_cases()}, {"threads", thread_cases()},   {"files", file_cases()},      {"machine", machine_cases()}};
   if (!sections.contains(name)) {
     for (const auto& section : sections) say(section.first);
     return 2;

@@ -173,6 +173,14 @@ void passing_descriptors() {
   SHOW(put(out, "handed over"));
   close(out);
   SHOW(read_to_end(pipe.in));
+
+  const int file = must(open("passed", O_RDWR | O_CREAT, 0600)), copy = must(dup(file));
+  put(file, "one");
+  const int arrived = hand_over(pair, file);
+  SHOW(arrived == file);
+  put(arrived, "two");
+  SHOW(lseek(copy, 0, SEEK_CUR));
+  SHOW(get(hand_over(pair, must(open("passed", O_RDONLY)))));
 }
 
 void resolving_localhost() {

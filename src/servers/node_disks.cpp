@@ -1,0 +1,118 @@
+// Tested by tests/gate/harsh_machine_test.cpp.
+#include "src/servers/node_disks.hpp"
+
+#include <csignal>
+#include <utility>
+
+#include "src/text/joined.hpp"
+#include "src/text/words.hpp"
+
+namespace clio {
+namespace {
+
+tracer::HostId host_of_node(std::size_t node) { return static_cast<tracer::HostId>(node); }
+
+std::string loss_in_words(const tracer::Loss& loss) {
+  switch (loss.kind) {
+    case tracer::Loss::Kind::creation: return "the creation of " + loss.file;
+    case tracer::Loss::Kind::rename: return "the rename of " + loss.old_name + " to " + loss.file;
+    case tracer::Loss::Kind::removal: return "the removal of " + loss.file;
+    case tracer::Loss::Kind::truncation: return "the truncation of " + loss.file;
+    case tracer::Loss::Kind::bytes: break;
+  }
+  return counted(loss.bytes, "byte") + " of " + loss.file;
+}
+
+/// A shell exits with 128 and the number of the signal that has ended its command.
+bool is_memory_fault(const run::Ending& how) {
+  const int signal = how.kind == run::Ending::Kind::killed ? how.number : how.number - 128;
+  return signal == SIGSEGV || signal == SIGBUS || signal == SIGILL || signal == SIGFPE;
+}
+
+}  // namespace
+
+void NodeDisks::adopt_files(std::size_t node) {
+  if (machines_ != nullptr) machines_->adopt_files(host_of_node(node));
+  if (node < nodes_.size()) nodes_[node].damaged = false;
+}
+
+void NodeDisks::make_durable() {
+  for (std::size_t node = 0; machines_ != nullptr && node < nodes_.size(); ++node) machines_->sync_disk(host_of_node(node));
+}
+
+std::string NodeDisks::crash(std::size_t node, const run::Fault& fault, const Kill& kill) {
+  constexpr std::size_t kNamedMax = 3;
+  if (!loses_power(fault)) return kill(), "";
+  machines_->go_silent(host_of_node(node));
+  kill();
+  std::vector<tracer::Loss> losses = machines_->forget_unsynced(host_of_node(node), fault.torn);
+  run::FaultEffect& effect = effects_["disk"];
+  ++effect.came;
+  effect.had_effect += losses.empty() ? 0 : 1;
+  for (const tracer::Loss& loss : losses) effect.amount += loss.bytes;
+  const std::string more = losses.size() > kNamedMax ? " and " + std::to_string(losses.size() - kNamedMax) + " more" : "";
+  losses.resize(std::min(losses.size(), kNamedMax));
+  return printable(joined(losses, ", ", loss_in_words)) + more;
+}
+
+std::string NodeDisks::begin(const run::Fault& fault, const Kill& kill) {
+  const std::size_t node = index(fault.node());
+  OfNode& state = nodes_.at(node);
+  if (fault.kind != run::Fault::Kind::corrupt) {
+    state.troubles.push_back(&fault);
+    set_trouble(node);
+    return "";
+  }
+  kill();
+  std::string damage = machines_->corrupt_file(host_of_node(node), fault.sector);
+  ++state.corruptions;
+  state.damaged = state.damaged || !damage.empty();
+  effects_["corrupt"].count(damage.empty() ? 0 : 1);
+  return damage;
+}
+
+void NodeDisks::end(const run::Fault& fault, const Kill& kill) {
+  const std::size_t node = index(fault.node());
+  OfNode& state = nodes_.at(node);
+  if (fault.kind == run::Fault::Kind::corrupt) {
+    if (--state.corruptions > 0) return;
+    state.damaged = false;
+    if (!state.has_refused) return;
+    kill();
+    return repair(node);
+  }
+  std::erase(state.troubles, &fault);
+  set_trouble(node);
+  if (state.hits > 0) kill();
+  effects_[std::string(name_of(fault.kind))].count(std::exchange(state.hits, 0));
+}
+
+void NodeDisks::set_trouble(std::size_t node) {
+  using tracer::DiskTrouble;
+  OfNode& state = nodes_[node];
+  const DiskTrouble trouble = state.troubles.empty()                                  ? DiskTrouble::none
+                              : state.troubles.back()->kind == run::Fault::Kind::full ? DiskTrouble::full
+                                                                                      : DiskTrouble::errors;
+  state.hits += machines_->set_disk_trouble(host_of_node(node), trouble);
+}
+
+void NodeDisks::repair(std::size_t node) {
+  machines_->repair_files(host_of_node(node));
+  nodes_[node].damaged = nodes_[node].has_refused = false;
+}
+
+bool NodeDisks::excuses_exit(std::size_t node, const run::Ending& how) {
+  if (machines_ == nullptr || node >= nodes_.size() || is_memory_fault(how)) return false;
+  OfNode& state = nodes_[node];
+  if (!state.troubles.empty()) set_trouble(node);
+  if (!state.damaged && !machines_->is_damaged(host_of_node(node))) return state.hits > 0;
+  state.has_refused = true;
+  if (state.corruptions == 0) repair(node);
+  return true;
+}
+
+void NodeDisks::add_effects(run::FaultEffects& effects) const {
+  for (const auto& [kind, effect] : effects_) effects[kind] = effect;
+}
+
+}  // namespace clio

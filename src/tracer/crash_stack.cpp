@@ -1,0 +1,117 @@
+// elfutils' libdw unwinds the stack. It is loaded at the first crash, so Clio starts as fast, and runs where it is missing.
+//
+// Tested by tests/gate/crashes_test.cpp.
+#include "src/tracer/crash_stack.hpp"
+
+#if __has_include(<elfutils/libdwfl.h>)
+
+#include <cxxabi.h>
+#include <dlfcn.h>
+#include <elfutils/libdwfl.h>
+
+#include <algorithm>
+#include <csignal>
+#include <cstdlib>
+#include <cstring>
+#include <filesystem>
+#include <memory>
+#include <vector>
+
+#include "src/tracer/counter_trap.hpp"
+
+/// A function of libdw, with its declared type.
+#define CLIO_LIBDW(name) reinterpret_cast<decltype(&(name))>(dlsym(libdw(), #name))
+
+namespace clio::tracer {
+namespace {
+
+constexpr std::size_t kFramesWalkedMax = 32, kFramesShownMax = 6;
+
+void* libdw() {
+  static void* const library = dlopen("libdw.so.1", RTLD_NOW | RTLD_LOCAL);
+  return library;
+}
+
+bool is_signal_of_crash(int signal) {
+  return signal == SIGSEGV || signal == SIGBUS || signal == SIGFPE || signal == SIGILL || signal == SIGABRT || signal == SIGTRAP;
+}
+
+struct StackFrame {
+  std::string function, module, line;  ///< the last is "store.c:12", or empty without debug information
+
+  /// abort() and the like are no part of the reason.
+  [[nodiscard]] bool is_of_runtime() const {
+    return function == "_start" || module.starts_with("libc.so") || module.starts_with("libstdc++.so");
+  }
+};
+
+std::string name_of_file(const char* path) { return path == nullptr ? "?" : std::filesystem::path(path).filename().string(); }
+
+/// Without its parameters.
+std::string name_of_function(const char* symbol) {
+  if (symbol == nullptr) return "an unnamed function";
+  const std::unique_ptr<char, void (*)(void*)> demangled(
+      std::strncmp(symbol, "_Z", 2) == 0 ? abi::__cxa_demangle(symbol, nullptr, nullptr, nullptr) : nullptr, std::free);
+  std::string name = demangled ? demangled.get() : symbol;
+  constexpr std::string_view kAnonymous = "(anonymous namespace)::";
+  for (std::size_t at = name.find(kAnonymous); at != std::string::npos; at = name.find(kAnonymous)) name.erase(at, kAnonymous.size());
+  return name.substr(0, name.find('('));
+}
+
+StackFrame frame_at(Dwfl* session, Dwarf_Addr address) {
+  Dwfl_Module* const module = CLIO_LIBDW(dwfl_addrmodule)(session, address);
+  if (module == nullptr) return {name_of_function(nullptr), "?", ""};
+  Dwfl_Line* const line = CLIO_LIBDW(dwfl_module_getsrc)(module, address);
+  int number = 0;
+  const char* const source = line == nullptr ? nullptr : CLIO_LIBDW(dwfl_lineinfo)(line, nullptr, &number, nullptr, nullptr, nullptr);
+  return {name_of_function(CLIO_LIBDW(dwfl_module_addrname)(module, address)),
+          name_of_file(CLIO_LIBDW(dwfl_module_info)(module, nullptr, nullptr, nullptr, nullptr, nullptr, nullptr, nullptr)),
+          source == nullptr ? "" : name_of_file(source) + ":" + std::to_string(number)};
+}
+
+int note_address(Dwfl_Frame* frame, void* list) {
+  auto& addresses = *static_cast<std::vector<Dwarf_Addr>*>(list);
+  Dwarf_Addr address = 0;
+  bool is_innermost = false;
+  if (!CLIO_LIBDW(dwfl_frame_pc)(frame, &address, &is_innermost)) return DWARF_CB_ABORT;
+  addresses.push_back(is_innermost ? address : address - 1);  // a return address lies after the call
+  return addresses.size() < kFramesWalkedMax ? DWARF_CB_OK : DWARF_CB_ABORT;
+}
+
+std::vector<StackFrame> frames_of(pid_t thread) {
+  // Only what the program's own files hold: the usual search for debug information may ask a server.
+  const Dwfl_Callbacks callbacks{CLIO_LIBDW(dwfl_linux_proc_find_elf), [](auto...) { return -1; }, nullptr, nullptr};
+  const std::unique_ptr<Dwfl, void (*)(Dwfl*)> session(CLIO_LIBDW(dwfl_begin)(&callbacks), CLIO_LIBDW(dwfl_end));
+  std::vector<Dwarf_Addr> addresses;
+  if (session && CLIO_LIBDW(dwfl_linux_proc_report)(session.get(), thread) == 0 &&
+      CLIO_LIBDW(dwfl_report_end)(session.get(), nullptr, nullptr) == 0 &&
+      CLIO_LIBDW(dwfl_linux_proc_attach)(session.get(), thread, /*assume_ptrace_stopped=*/true) == 0)
+    CLIO_LIBDW(dwfl_getthread_frames)(session.get(), thread, note_address, &addresses);
+  std::vector<StackFrame> frames;
+  frames.reserve(addresses.size());
+  for (const Dwarf_Addr address : addresses) frames.push_back(frame_at(session.get(), address));
+  return frames;
+}
+
+}  // namespace
+
+std::string crash_report(pid_t thread, int signal) {
+  if (!is_signal_of_crash(signal)) return "";
+  const CounterTrap lifted(false);  // libraries may read a clock
+  std::vector<StackFrame> frames = libdw() == nullptr ? std::vector<StackFrame>() : frames_of(thread);
+  std::erase_if(frames, std::mem_fn(&StackFrame::is_of_runtime));
+  if (frames.empty()) return "";
+  frames.resize(std::min(frames.size(), kFramesShownMax));
+  std::string report = std::string("\n") + strsignal(signal) + " in " + frames.front().function + "\n";
+  for (const StackFrame& frame : frames)
+    report += "    at " + frame.function + " (" + (frame.line.empty() ? frame.module : frame.line) + ")\n";
+  return report;
+}
+
+}  // namespace clio::tracer
+
+#else
+
+std::string clio::tracer::crash_report(pid_t /*thread*/, int /*signal*/) { return ""; }
+
+#endif

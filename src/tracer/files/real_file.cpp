@@ -1,0 +1,73 @@
+#include "src/tracer/files/real_file.hpp"
+
+#include <fcntl.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <cstring>
+#include <filesystem>
+
+namespace clio::tracer {
+
+RealFile::RealFile(std::string path) : path_(std::move(path)), descriptor_(::open(path_.c_str(), O_RDWR | O_CLOEXEC)) {
+  FileStatus status{};
+  if (descriptor_ < 0 && errno == EACCES && ::stat(path_.c_str(), &status) == 0 && ::chmod(path_.c_str(), S_IRUSR | S_IWUSR) == 0) {
+    descriptor_ = ::open(path_.c_str(), O_RDWR | O_CLOEXEC);
+    ::chmod(path_.c_str(), status.st_mode);
+  }
+  require(descriptor_ >= 0);
+}
+
+RealFile::~RealFile() { ::close(descriptor_); }
+
+FileStatus RealFile::status() const {
+  FileStatus status{};
+  require(::fstat(descriptor_, &status) == 0);
+  return status;
+}
+
+void RealFile::resize(off_t size) const { require(::ftruncate(descriptor_, size) == 0); }
+
+std::string RealFile::read(off_t offset, off_t length) const {
+  constexpr off_t kLongestRead = off_t{2} << 30;  // a sparse file can be far larger than the memory
+  if (length > kLongestRead) give_up_on_disk(path_, "a call overwrites or cuts off more than 2 GiB of it");
+  std::string bytes(static_cast<std::size_t>(length), '\0');
+  for (off_t done = 0; done < length;) {
+    const ssize_t count = ::pread(descriptor_, bytes.data() + done, static_cast<std::size_t>(length - done), offset + done);
+    require(count > 0);
+    done += count;
+  }
+  return bytes;
+}
+
+void RealFile::write(off_t offset, std::string_view bytes) const {
+  while (!bytes.empty()) {
+    const ssize_t count = ::pwrite(descriptor_, bytes.data(), bytes.size(), offset);
+    require(count > 0);
+    offset += count;
+    bytes.remove_prefix(static_cast<std::size_t>(count));
+  }
+}
+
+void RealFile::require(bool done) const {
+  if (!done) give_up_on_disk(path_, std::strerror(errno));
+}
+
+std::vector<FoundFile> files_below(const std::string& folder) {
+  namespace fs = std::filesystem;
+  std::vector<FoundFile> files;
+  std::error_code error;
+  for (fs::recursive_directory_iterator entry(folder, fs::directory_options::skip_permission_denied, error), end; entry != end;
+       entry.increment(error)) {
+    if (FileStatus status{}; ::lstat(entry->path().c_str(), &status) == 0) files.push_back({entry->path().string(), status});
+  }
+  std::sort(files.begin(), files.end(), [](const FoundFile& one, const FoundFile& other) { return one.path < other.path; });
+  return files;
+}
+
+void give_up_on_disk(const std::string& path, const std::string& why) {
+  throw Error("cannot simulate the disk for " + path + ": " + why + "; run without the faults of the disk");
+}
+
+}  // namespace clio::tracer

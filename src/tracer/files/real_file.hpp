@@ -1,0 +1,43 @@
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "src/tracer/files/inodes.hpp"
+
+namespace clio::tracer {
+
+/// The tracer's own descriptor for a program's file, whatever its permissions are. Every member throws Error.
+class RealFile {
+ public:
+  explicit RealFile(std::string path);
+  ~RealFile();
+  RealFile(const RealFile&) = delete;
+  RealFile& operator=(const RealFile&) = delete;
+
+  [[nodiscard]] FileStatus status() const;
+  [[nodiscard]] off_t size() const { return status().st_size; }
+  void resize(off_t size) const;
+  /// Precondition: the file has these bytes.
+  [[nodiscard]] std::string read(off_t offset, off_t length) const;
+  void write(off_t offset, std::string_view bytes) const;
+
+ private:
+  void require(bool done) const;
+
+  std::string path_;
+  int descriptor_;
+};
+
+struct FoundFile {
+  std::string path;
+  FileStatus status;
+};
+/// Everything below a folder, sorted by path, which is an order that does not depend on inode numbers. Links are not followed.
+[[nodiscard]] std::vector<FoundFile> files_below(const std::string& folder);
+
+/// Throws Error.
+[[noreturn]] void give_up_on_disk(const std::string& path, const std::string& why);
+
+}  // namespace clio::tracer

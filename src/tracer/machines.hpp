@@ -1,0 +1,54 @@
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <string>
+#include <vector>
+
+namespace clio::tracer {
+
+/// A simulated machine, numbered from 0. It exists once something names it. All hosts share the ports of one loopback address.
+using HostId = std::uint32_t;
+
+enum class DiskTrouble : std::uint8_t {
+  none,
+  errors,  ///< some writes and syncs fail with EIO
+  full     ///< files cannot grow
+};
+
+/// Something that a power failure has taken back. Names are relative to the host's folder.
+struct Loss {
+  enum class Kind : std::uint8_t { creation, rename, removal, truncation, bytes };
+  Kind kind = Kind::bytes;
+  std::string file;
+  std::string old_name = {};  ///< of a rename
+  std::uint64_t bytes = 0;
+};
+
+/// The power and the disks of simulated hosts. A fault that cannot be carried out makes the next Simulator::step() throw Error.
+class Machines {
+ public:
+  /// A power failure begins with this, before the host's programs are killed. Its peers hear nothing, until a program starts there again.
+  virtual void go_silent(HostId host) = 0;
+  /// It ends with this: the host's folder loses what was not synced, or only a part of that if `torn`.
+  virtual std::vector<Loss> forget_unsynced(HostId host, bool torn) = 0;
+  /// As Simulator::at(), in the middle of one of the host's next few syncs. It replaces such a call that is still to come.
+  virtual void during_sync(HostId host, std::function<void()> then) = 0;
+  /// Makes everything in the host's folder durable.
+  virtual void sync_disk(HostId host) = 0;
+  /// Returns how many calls the trouble until now has hit.
+  virtual std::uint64_t set_disk_trouble(HostId host, DiskTrouble trouble) = 0;
+  /// Damages one bit, or a sector, of a file in the host's folder. Says where; empty if no file holds anything.
+  virtual std::string corrupt_file(HostId host, bool whole_sector) = 0;
+  /// Whether a file still holds such damage.
+  virtual bool is_damaged(HostId host) = 0;
+  /// Puts back what corrupt_file() has damaged, unless programs have replaced it.
+  virtual void repair_files(HostId host) = 0;
+  /// Call it after you have written the host's folder yourself. Its files count as new and synced.
+  virtual void adopt_files(HostId host) = 0;
+
+ protected:
+  ~Machines() = default;
+};
+
+}  // namespace clio::tracer

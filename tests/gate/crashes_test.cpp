@@ -1,0 +1,82 @@
+// A crash is reported by its reason, and runs are grouped by that.
+#include <algorithm>
+
+#include "tests/gate/gate_of_servers.hpp"
+
+namespace clio::gate {
+namespace {
+
+constexpr const char* kCrashingProgram = R"(#include <stdio.h>
+#include <stdlib.h>
+#include <sys/random.h>
+#include <unistd.h>
+static int read_entry(const int* entry) { return *entry; }
+static void give_up(void) { fputs("the log is damaged\n", stderr); abort(); }
+int main(void) {
+  unsigned char coin = 0;
+  sleep(3);
+  if (getrandom(&coin, 1, 0) == 1 && coin % 2 == 0) give_up();
+  return read_entry(NULL);
+}
+)";
+
+TEST_F(GateOfServers, GroupsCrashesByTheirSignalsAndFrames) {
+  root_.write("a project/crash.c", kCrashingProgram);
+  ASSERT_EQ(shell("cc -g -o crash crash.c"), 0) << said();
+  set_flaws("& exec ./crash");
+  config_.update({{"seeds", {{"count", 8}}}, {"faults", {{"f", "none"}}}, {"limits", {{"shrink", 5}}}});
+  ASSERT_EQ(gate(), 1) << said();
+
+  const CaseResult one = result().cases.at(0);
+  ASSERT_EQ(one.crashes.size(), 2U) << said();
+  EXPECT_EQ(one.crashes[0].runs + one.crashes[1].runs, 8U);
+  ASSERT_EQ(one.failures.size(), 2U) << "one run is kept for each reason";
+  const bool aborts_first = one.failures[0].ending->number == SIGABRT;
+  const Failure &aborted = one.failures[aborts_first ? 0 : 1], &faulted = one.failures[aborts_first ? 1 : 0];
+  EXPECT_TRUE(aborted.what.ends_with(": Aborted in give_up (crash.c:6)")) << aborted.what;
+  EXPECT_NE(aborted.output.find("the log is damaged\n"), std::string::npos) << aborted.output;
+  EXPECT_TRUE(faulted.what.ends_with(": Segmentation fault in read_entry (crash.c:5)")) << faulted.what;
+  EXPECT_NE(faulted.output.find("at main (crash.c:11)"), std::string::npos) << faulted.output;
+}
+
+TEST_F(GateOfServers, ExcusesAnExitOnlyWhileTheDiskIsBroken) {
+  root_.write("a project/damage.json", R"({"settings": {"nodes": 1, "clients": 1, "ops": 30, "think": 200000},
+                                           "schedule": [{"fault": "corrupt", "node": 0, "at": 1000, "until": 2000}]})");
+  const auto status_with = [&](const std::string& rewriting, const std::string& end) {
+    const std::string server = "[ -e {folder}/pid ] && again=1; [ $again ] && " + rewriting + " || echo $$ >{folder}/pid; " +
+                               "/usr/bin/python3 -S tiny_store.py server {port} {folder} forgets & sleep 3; [ $again ] && mkdir ended && " +
+                               end + "; wait";
+    return shell("rm -rf ended; \"$clio\" record --scenario damage.json -o run.jsonl --server " + shell_quoted(server) + " --client " +
+                 shell_quoted(subject()["client"].get<std::string>()));
+  };
+  EXPECT_EQ(status_with("true", "exit 1"), 0) << said();
+  EXPECT_NE(said().find("a server exited because its disk was broken"), std::string::npos) << said();
+  EXPECT_EQ(status_with("true", "kill -SEGV $$"), 1) << said();
+  EXPECT_EQ(status_with("false", "exit 1"), 1) << said();
+}
+
+TEST_F(GateOfServers, StopsANodeThatSendsToItselfForEver) {
+  root_.write("a project/loop.py",
+              "from socket import *\ns = socket(type=SOCK_DGRAM); s.bind(('127.0.0.1', 9000))\n"
+              "while s.sendto(b'again', s.getsockname()): s.recv(9)\n");
+  EXPECT_EQ(shell("CLIO_MESSAGE_LIMIT=2000 \"$clio\" record --nodes 1 --server '/usr/bin/python3 -S loop.py' --client true -o run.jsonl"),
+            2);
+  EXPECT_NE(said().find("n0 sends to itself (5 bytes: again)"), std::string::npos) << said();
+}
+
+TEST_F(GateOfServers, StopsARunAtTheCrashWhileItShrinks) {
+  const auto lines_with = [&](const std::string& option) {
+    EXPECT_EQ(shell("\"$clio\" record --nodes 1 --clients 1 --keys 2 --ops 40 -o run.jsonl " + option +
+                    " --server '/usr/bin/python3 -S tiny_store.py server {port} {folder} exits' --client " +
+                    shell_quoted(subject()["client"].get<std::string>())),
+              1)
+        << said();
+    const std::string history = text_of(project_ / "run.jsonl");
+    return std::count(history.begin(), history.end(), '\n');
+  };
+  EXPECT_GT(lines_with(""), 40);
+  EXPECT_LT(lines_with("--stop-at-exit"), 20);
+}
+
+}  // namespace
+}  // namespace clio::gate

@@ -1,0 +1,68 @@
+#include "src/runtime/crash_reason.hpp"
+
+#include <gtest/gtest.h>
+
+#include "src/runtime/server_log.hpp"
+
+namespace clio {
+namespace {
+
+std::optional<CrashReason> reason_in(const std::string& output) {
+  ServerLog log;
+  log.take("started\n" + output);
+  return log.crash_reason();
+}
+
+std::string go_panic(const std::string& index, const std::string& place) {
+  std::string text = "panic: runtime error: index out of range [" + index + "]\n\ngoroutine 7 [running]:\npanic({0x4a, 0xc0})\n" +
+                     "\t/usr/lib/go/src/runtime/panic.go:884 +0x212\nmain.apply(...)\n\t/src/" + place + " +0x1d\n";
+  for (int other = 0; other < 500; ++other) text += "goroutine 9 [select]:\nmain.wait()\n\t/src/wait.go:3 +0x1\n";
+  return text;
+}
+
+TEST(CrashReason, IsThePanicAndNotTheEndOfTheDump) {
+  const CrashReason reason = reason_in(go_panic("3", "raft.go:212")).value();
+  EXPECT_EQ(reason.text(), "panic: runtime error: index out of range [3] (raft.go:212)");
+  EXPECT_EQ(reason.lines.size(), 10U);
+  EXPECT_EQ(reason.lines.at(4), "main.apply(...)");
+}
+
+TEST(CrashReason, IsTheSameForOtherNumbersButNotForAnotherPlace) {
+  const std::string code = reason_in(go_panic("3", "raft.go:212"))->code();
+  EXPECT_EQ(reason_in(go_panic("41", "raft.go:212"))->code(), code);
+  EXPECT_NE(reason_in(go_panic("3", "raft.go:300"))->code(), code);
+}
+
+TEST(CrashReason, IsFoundInWhatOtherLanguagesWrite) {
+  const std::pair<const char*, const char*> cases[] = {
+      {"Traceback (most recent call last):\n  File \"/a/node.py\", line 9, in <module>\n    main()\n  File \"/a/log.py\", line 4, in "
+       "main\n    d[k]\nKeyError: 'k1'\n",
+       "KeyError: 'k1' (log.py:4)"},
+      {"Exception in thread \"main\" java.lang.IllegalStateException: no leader\n\tat a.Node.run(Node.java:17)\n",
+       "Exception in thread \"main\" java.lang.IllegalStateException: no leader (Node.java:17)"},
+      {"TypeError: x is not a function\n    at apply (file:///a/store.mjs:3:9)\n\nNode.js v18.19.0\n",
+       "TypeError: x is not a function (store.mjs:3)"},
+      {"thread 'main' panicked at src/main.rs:4:5:\nno leader\n", "thread 'main' panicked at src/main.rs:4:5:"},
+      {"store: log.c:12: append: Assertion `n > 0' failed.\nmysqld got signal 6 ;\n",
+       "store: log.c:12: append: Assertion `n > 0' failed."}};
+  for (const auto& [output, text] : cases) EXPECT_EQ(reason_in(output).value_or(CrashReason()).text(), text);
+}
+
+TEST(CrashReason, IsInTheUsersCodeWhereALibraryRaises) {
+  const auto raised = [](const std::string& key) {
+    std::string text = "Traceback (most recent call last):\n  File \"/a/node.py\", line 9, in load\n    json.load(f)\n";
+    for (int frame = 0; frame < 9; ++frame) text += "  File \"/usr/lib/python3.11/json/decoder.py\", line 3, in decode\n    go()\n";
+    return reason_in(text + "KeyError: '" + key + "'\n").value();
+  };
+  EXPECT_EQ(raised("a").text(), "KeyError: 'a' (node.py:9)");
+  EXPECT_EQ(raised("a").lines.size(), 4U);
+  EXPECT_EQ(raised("a").code(), raised("b").code());
+}
+
+TEST(CrashReason, IsNoExceptionThatTheProgramHasSurvived) {
+  EXPECT_FALSE(reason_in("listening on 127.0.0.1:80\nout of memory\n"));
+  EXPECT_FALSE(reason_in("java.io.IOException: reset\n\tat a.B.c(B.java:1)\none\ntwo\nthree\nfour\nfive\n"));
+}
+
+}  // namespace
+}  // namespace clio
