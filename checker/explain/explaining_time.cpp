@@ -29,6 +29,8 @@ ExplainingTime::ExplainingTime(const History& history, const Model& model, const
   if (brief_) whole_ = std::min(*whole_, telling_);
   sweeping_ = limits.explain_briefly ? std::min(sweeping_, most) : most;
   telling_ = limits.explain_briefly ? std::min(telling_, most) : most;
+  // Shrinking may use up a timeout. The story and the validation must fit into a second one.
+  if (limits.explain_briefly && limits.time && *limits.time <= most) telling_ = std::min(telling_, std::max(most / 2, kStepMin));
 }
 
 }  // namespace clio
