@@ -45,8 +45,9 @@ class Slots:
 
     def __init__(self):
         self.files = [opened(str(key), NUMBER.size) for key in range(KEYS)]
-        if WAY == "sync-in-recovery" and RIGHT:
-            os.sync()
+        if RIGHT or WAY != "sync-in-recovery":
+            for key in range(KEYS):  # a sync alone would miss what an earlier sync has failed to write
+                self.write(key, self.read(key))
 
     def read(self, key):
         return number_at(self.files[key], 0)
