@@ -12,6 +12,7 @@ import select
 import socket
 import sys
 import time
+import zlib
 from typing import Any
 
 ID, FOLDER, PORTS = int(sys.argv[1]), sys.argv[2], [int(port) for port in sys.argv[3].split(",")]
@@ -28,15 +29,17 @@ class Replica:
         self.log = open(os.path.join(FOLDER, "log"), "a+b")
         self.log.seek(0)
         for line in self.log:
-            with contextlib.suppress(ValueError):  # a crash may have torn the line
-                self.state = json.loads(line)
+            checksum, text = line[:8], line[8:].rstrip(b"\n")
+            if checksum == b"%08x" % zlib.crc32(text):  # a power failure may have torn the line
+                self.state = json.loads(text)
         self.save(self.state)
         os.fsync(os.open(FOLDER, os.O_RDONLY))
         self.granted_until = time.monotonic() + LEASE + MARGIN  # it may have granted a lease just before a crash
 
     def save(self, state: Message) -> None:
         self.state = state
-        self.log.write(b"\n" + json.dumps(state).encode())
+        text = json.dumps(state).encode()
+        self.log.write(b"\n%08x%s\n" % (zlib.crc32(text), text))  # a torn line must not run into the one before or after it
         self.log.flush()
         if BUG != "no-fsync":
             os.fsync(self.log)
