@@ -160,7 +160,9 @@ TEST_F(DiskInSimulator, ASyncThatHasFailedIsNotMadeUpForByTheNext) {
   EXPECT_NE(simulated.run("while sync f; do until printf new 1<>f; do :; done; done").errors.find("Input/output error"), std::string::npos);
   EXPECT_GT(simulated.simulator().set_disk_trouble(0, tracer::DiskTrouble::none), 0U);
   EXPECT_EQ(simulated.run("sync f && cat f").output, "new");
-  EXPECT_EQ(simulated.simulator().forget_unsynced(0, false).at(0).bytes, 3U);
+  const std::vector<tracer::Loss> lost = simulated.simulator().forget_unsynced(0, false);
+  ASSERT_EQ(lost.size(), 1U);
+  EXPECT_EQ(lost.front().bytes, 3U);
 }
 
 TEST_F(DiskInSimulator, AFullDiskCutsAWriteShortAndTakesOverwrites) {
