@@ -372,5 +372,18 @@ print(attempt(talking.recv, 1), seconds() >= 20, select.select([idle], [], [], 1
   EXPECT_EQ(printed(peer), "ETIMEDOUT 8\nETIMEDOUT 10\nno answer\nECONNRESET True []\n");
 }
 
+TEST_F(SimulatedNetworkTest, AConnectEndsAlthoughItsPeerLosesPowerTwice) {
+  fate = [](const Packet& /*packet*/) { return Fate{.delay = 2 * kSecond}; };
+  const SimulatedProgram& victim = server("l = listener(); time.sleep(1000)");
+  const SimulatedProgram& peer = client("print(attempt(connected), seconds() < 20)");
+  run->run_for(kSecond);  // the SYN is on its way
+  simulator().go_silent(0);
+  simulator().kill(victim.id);
+  run->run_for(3 * kSecond);
+  simulator().go_silent(0);
+  run->run("true");
+  EXPECT_EQ(printed(peer), "ECONNREFUSED True\n");
+}
+
 }  // namespace
 }  // namespace clio::test

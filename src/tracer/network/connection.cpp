@@ -101,6 +101,8 @@ void Connection::forget_if_of(HostId host) {
     end.sent_reset = false;
     peer_of(end).lost_peer = peer_of(end).host != host;
     keep_alive(peer_of(end));
+    // The client would repeat its SYN, and be refused once the host is back.
+    if (&end == &server() && client().state == State::connecting && end.under_way.empty()) send_reset(end);
   }
 }
 
