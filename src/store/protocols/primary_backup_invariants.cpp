@@ -7,6 +7,7 @@
 
 #include <array>
 #include <map>
+#include <optional>
 #include <vector>
 
 #include "src/store/protocols/primary_backup.hpp"
@@ -36,10 +37,6 @@ class PrimaryBackupInvariants final : public Invariants {
   struct Before {
     Version applied = 0;
   };
-  struct Place {
-    std::uint64_t view;
-    Token token;
-  };
 
   static const PrimaryBackup* replica(std::span<const Protocol* const> nodes, Node node) {
     return index(node) < nodes.size() ? dynamic_cast<const PrimaryBackup*>(unwrapped(nodes[index(node)])) : nullptr;
@@ -55,10 +52,12 @@ class PrimaryBackupInvariants final : public Invariants {
   std::string state_is_a_prefix_of_the_order(const PrimaryBackup& node, Node stepped) {
     for (Version version = before_[index(stepped)].applied + 1; version <= node.applied(); ++version) {
       const LogEntry* entry = node.entry(version);
-      if (entry == nullptr) continue;  // came with a snapshot
+      // A primary may commit entries and compact them in one step. Other nodes got them with a snapshot.
+      if (entry == nullptr && node.view().primary == stepped && version > order_.size()) order_.emplace_back();
+      if (entry == nullptr) continue;
       if (version > order_.size() + 1) return node_name(stepped) + " has carried out write " + std::to_string(version) + " before one that precedes it";
-      if (version == order_.size() + 1) order_.push_back({entry->view, entry->token});
-      else if (order_[version - 1].token != entry->token) return node_name(stepped) + " has carried out another write " + std::to_string(version) + " than was committed";
+      if (version == order_.size() + 1) order_.emplace_back(entry->token);
+      else if (order_[version - 1].value_or(entry->token) != entry->token) return node_name(stepped) + " has carried out another write " + std::to_string(version) + " than was committed";
     }
     if (node.applied() > order_.size()) return node_name(stepped) + " shows more than was ever committed";
     return {};
@@ -71,7 +70,7 @@ class PrimaryBackupInvariants final : public Invariants {
       if (backup == nullptr || backup->view().number != primary.view().number || !backup->takes_part()) continue;
       const LogEntry* held = backup->entry(primary.applied());
       const bool in_state = backup->applied() >= primary.applied();
-      if (!in_state && (held == nullptr || held->token != order_[primary.applied() - 1].token)) {
+      if (!in_state && (held == nullptr || held->token != order_[primary.applied() - 1].value_or(held->token))) {
         return node_name(stepped) + " has committed write " + std::to_string(primary.applied()) + ", which " + node_name(member) + " does not hold";
       }
     }
@@ -80,7 +79,7 @@ class PrimaryBackupInvariants final : public Invariants {
 
   std::array<Before, kNodesMax> before_{};
   std::map<std::uint64_t, View> views_;
-  std::vector<Place> order_;
+  std::vector<std::optional<Token>> order_;  ///< nothing: it was compacted before it could be seen
 };
 
 }  // namespace
