@@ -354,7 +354,7 @@ TEST_F(RunningRedisCluster, FollowsAMigrationAndAFailover) {
   await(replica_, "info keyspace", "keys=3");
   servers_.erase(second_);
   tell(replica_, "cluster failover takeover");
-  await(first_, "cluster nodes | grep " + id(replica_), "master");
+  await(first_, "cluster nodes | grep ^" + id(replica_), ".-16383");  // it may be called a master before its slots are known
   const nlohmann::json read = session.read("a");
   EXPECT_EQ(read["node"], at(replica_)) << read;
   EXPECT_EQ(read["value"], 5) << read;
