@@ -10,6 +10,7 @@
 #include "src/cli/record_output.hpp"
 #include "src/record/settings.hpp"
 #include "src/servers/server_faults.hpp"
+#include "src/subjects/servers.hpp"
 
 namespace clio {
 namespace {
@@ -74,6 +75,7 @@ void check_combination(const RecordRequest& request) {
   if (!request.scenario.empty()) throw needs_started_servers(request, "--scenario with " + source_option(request));
   if (!request.folder.empty()) throw needs_started_servers(request, "--folder");
   if (!request.trace.empty()) throw needs_started_servers(request, "--trace");
+  if (!request.fail_on.empty()) throw needs_started_servers(request, "--fail-on");
 }
 
 /// These command lines have always been accepted, so they are not refused.
@@ -104,7 +106,8 @@ RunOptions run_options_of(const RecordRequest& request) {
                              .server_file = request.server_file,
                              .client = request.client,
                              .runtime = simulated ? RuntimeKind::sim : RuntimeKind::tcp,
-                             .folder = request.folder},
+                             .folder = request.folder,
+                             .fail_on = request.fail_on},
                      .key_prefix = request.key_prefix,
                      .scenario = request.scenario};
   if (!options.key_prefix && !request.at.empty()) options.key_prefix = kOwnKeyPrefix;
@@ -113,7 +116,8 @@ RunOptions run_options_of(const RecordRequest& request) {
 
 void read_asked_scenario(const RecordRequest& request, AskedRun& asked) {
   SystemRun& run = asked.options.run;
-  asked.scenario = usable(read_scenario_of_servers(usable(configuration_text(request.scenario)), run.runtime), request.scenario + ": ");
+  const std::string text = usable(configuration_text(request.scenario));
+  asked.scenario = usable(read_scenario_of_servers(text, run.runtime, own_faults_of(run)), request.scenario + ": ");
   if (asked.scenario.config.reads == default_system_config().reads) return;
   if (run.system.empty())
     throw UsageError(request.scenario + ": settings.reads goes with --system; your client chooses the server that it reads from");
@@ -138,7 +142,7 @@ AskedRun asked_run(const RecordRequest& request) {
     if (!takes_setting(run, setting.name)) refuse_setting(request, setting.name);
     if (!request.scenario.empty()) refuse_change_of_scenario(setting.name);
     if (setting.name == "faults") {
-      config.faults = usable(faults_of_servers(value, run.runtime), "--faults: ");
+      config.faults = usable(faults_of_servers(value, run.runtime, own_faults_of(run)), "--faults: ");
     } else {
       set_asked(config, setting, value);
     }
@@ -146,6 +150,12 @@ AskedRun asked_run(const RecordRequest& request) {
   const bool other_duration = config.duration != asked.usual.duration;
   if (asked.judges_servers() && other_duration && request.setting("ops").empty() && !config.plan)
     config.workload.operations = operations_for_duration(config);
+  if (config.faults.swarm) {
+    if (!request.scenario.empty()) throw UsageError("--faults swarm does not go with --scenario, which is one run");
+    RunOptions surveyed = asked.options;
+    surveyed.run.folder.clear();
+    config = world_of(run::ServersSubject(surveyed, config, {}, {}, {request.given_settings()}), config.seed);
+  }
   config.trace = !request.trace.empty();
   return asked;
 }

@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <csignal>
 #include <filesystem>
+#include <fstream>
 
 #include "src/cli/help.hpp"
 #include "src/cli/known_words.hpp"
@@ -16,6 +17,7 @@
 #include "src/cli/output_file.hpp"
 #include "src/maelstrom/page.hpp"
 #include "src/maelstrom/store_folder.hpp"
+#include "src/maelstrom/swarm.hpp"
 #include "src/text/words.hpp"
 
 namespace clio::maelstrom::cli {
@@ -188,8 +190,16 @@ int run_subcommand(std::span<const std::string> all, Console& console) {
   if (words.has("--help")) return print_maelstrom_help(name, console);
   if (name == "analyze") return analyze_stored_run(words, console);
   const Screen screen = maelstrom_screen(words, console);
-  const Request request = request_of(words);
-  return words.has("--dry-run") ? 0 : run_seeds(request, screen);
+  Request request = request_of(words);
+  if (words.has("--dry-run")) return 0;
+  Test& test = request.test;
+  if (test.swarm && test.swarm->scale == 0) {
+    test.swarm->scale = time_scale_of(test);
+    test = with_seed(test, test.seed);
+  }
+  if (!words.has("--write-scale")) return run_seeds(request, screen);
+  std::ofstream(*words.value("--write-scale")) << (test.swarm ? test.swarm->scale : 0);
+  return 0;
 }
 
 /// A failed assertion has printed what is wrong.

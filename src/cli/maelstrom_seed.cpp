@@ -11,6 +11,8 @@
 #include "src/cli/maelstrom_replay.hpp"
 #include "src/maelstrom/page.hpp"
 #include "src/maelstrom/run_record.hpp"
+#include "src/maelstrom/swarm.hpp"
+#include "src/run/time_units.hpp"
 #include "src/runtime/stop_on_signal.hpp"
 #include "src/search/replay_script.hpp"
 #include "src/search/shortfalls.hpp"
@@ -73,8 +75,14 @@ std::string first_lines(const Request& request, std::uint64_t seed, std::size_t 
   text += count == 1 ? "seed " + std::to_string(seed) : "seeds " + std::to_string(seed) + " to " + std::to_string(seed + count - 1);
   text += test.runtime == RuntimeKind::sim ? ".\nTime is simulated, so --seed repeats a run.\n"
                                            : ".\nTime is real, so --seed does not repeat a run exactly: " + request.why_real + ".\n";
-  const std::string faults = joined(test.nemeses, ", ", nemesis_name);
+  const std::string faults = test.swarm ? test.swarm->list + ", at a time scale of " + milliseconds_text(test.swarm->scale)
+                                        : joined(test.nemeses, ", ", nemesis_name);
   text += "Faults: " + (test.scenario ? "those of the scenario" : faults.empty() ? "none" : faults) + ".\n";
+  if (test.swarm && count == 1) {
+    Test drawn = with_seed(test, seed);
+    drawn.given.insert(std::begin(kDrawnOptions), std::end(kDrawnOptions));
+    text += "With what the seed has drawn: " + Secrets(joined(options_of(drawn), " ")).command() + "\n";
+  }
   if (!has_usual_names(test)) text += "Names of the nodes: " + joined(test.nodes, ", ") + ".\n";
   if (!test.arguments.empty()) {
     const auto quoted = [](const std::string& word) { return shell_quoted(word); };
@@ -85,8 +93,7 @@ std::string first_lines(const Request& request, std::uint64_t seed, std::size_t 
 }
 
 SeedRun::SeedRun(const Request& request, std::uint64_t seed, std::filesystem::path folder, Screen screen)
-    : request_(request), test_(request.test), folder_(std::move(folder)), screen_(screen) {
-  test_.seed = seed;
+    : request_(request), test_(with_seed(request.test, seed)), folder_(std::move(folder)), screen_(screen) {
   open_log();
   if (test_.scenario) write_stored(folder_ / "scenario.json", request.scenario_file);  // its path may lead through a link that has moved
 
@@ -103,8 +110,7 @@ SeedRun::SeedRun(const Request& request, std::uint64_t seed, std::filesystem::pa
 }
 
 SeedRun::SeedRun(const Request& request, std::uint64_t seed, std::filesystem::path folder, Screen screen, const run::RunRecord& record)
-    : request_(request), test_(request.test), folder_(std::move(folder)), screen_(screen) {
-  test_.seed = seed;
+    : request_(request), test_(with_seed(request.test, seed)), folder_(std::move(folder)), screen_(screen) {
   open_log();
   Result<StoredRun, std::string> stored = read_stored_run(folder_);
   if (!stored) throw NoRun(stored.error());

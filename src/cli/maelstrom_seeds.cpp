@@ -41,13 +41,11 @@ std::optional<MadeSeed> run_until_one_fails(const Request& request, std::ostream
   const auto make = [&](std::size_t /*which*/, const Scenario& scenario) {
     MadeSeed made{.seed = scenario.seed,
                   .folder = (std::lock_guard(making_folders), make_run_folder(request.store, request.test.workload))};
-    Test test = request.test;
-    test.seed = scenario.seed;
-    made.record = nodes.run(test.as_scenario(), {.folder = made.folder,
-                                                 .program = platform::own_program().string(),
-                                                 .limit = std::chrono::years(1),
-                                                 .stop = [&] { return over || StopOnSignal::asked(); },
-                                                 .shown = &out});
+    made.record = nodes.run(scenario, {.folder = made.folder,
+                                       .program = platform::own_program().string(),
+                                       .limit = std::chrono::years(1),
+                                       .stop = [&] { return over || StopOnSignal::asked(); },
+                                       .shown = &out});
     return made;
   };
   const auto take = [&](MadeSeed made) {

@@ -118,8 +118,9 @@ class ClientRecording {
          unanswered_warning(run, history, [this](std::string text) { return secrets_.hidden_in(std::move(text)); }))
       warn({"unanswered", line});
     if (!request_.record.empty()) hand_over(run, coverage);
-    const RunOutcome outcome{.intact = run.exits.empty(), .available = run.unavailable.empty()};
-    const bool servers_failed = asked_.judges_servers() && !(outcome.intact && outcome.available);
+    const RunOutcome outcome{.intact = run.exits.empty() && !run.assertion, .available = run.unavailable.empty()};
+    const bool servers_failed =
+        run.assertion || run.majority_stalled || (asked_.judges_servers() && !(outcome.intact && outcome.available));
     if (run.ok == 0 && !history.empty() && !servers_failed) {
       console_.err << "clio: no operation succeeded, so there is nothing to judge; was the store reached?\n";
       if (request_.has_own_servers())
@@ -179,6 +180,7 @@ class ClientRecording {
     run::Coverage coverage = asked_.simulated() ? run::coverage_of(history, nodes, contacts) : run::coverage_of(history, nodes);
     run::Coverage beside = run.coverage;
     for (const auto& [reason, times] : std::exchange(beside.unusable_answers, {})) beside.count_unusable(secrets_.hidden_in(reason), times);
+    for (const auto& [goal, times] : std::exchange(beside.goals, {})) beside.goals[printable(secrets_.hidden_in(goal))] = times;
     coverage.add(beside);
     return coverage;
   }
@@ -186,7 +188,7 @@ class ClientRecording {
   /// Writes the record for the Clio that has started this one.
   void hand_over(const ClientRunResult& made, const run::Coverage& coverage) const {
     const auto shown = [this](const std::string& text) { return printable_text(secrets_.hidden_in(text)); };
-    run::RunRecord record{.invoked = made.invoked, .schedule = made.faults, .coverage = coverage};
+    run::RunRecord record{.invoked = made.invoked, .schedule = made.faults, .choices = made.choices, .coverage = coverage};
     for (run::Fault& fault : record.schedule) fault.until = std::max(fault.until, fault.at + 1);
     for (const Warning& remark : starts_servers(asked_.options.run) ? made.remarks : warnings_)
       record.remarks.push_back({remark.code, shown(remark.text)});
@@ -198,8 +200,18 @@ class ClientRecording {
                                  .output = exit.last_lines.empty() ? "" : shown(exit.last_lines.substr(1)) + "\n",
                                  .ending = exit.ending,
                                  .at = exit.at.value_or(0)});
+    } else if (made.majority_stalled) {
+      record.findings.push_back({.grade = run::Grade::not_available, .code = "the majority does not serve", .what = made.unavailable});
     } else if (asked_.judges_servers() && !made.unavailable.empty()) {
       record.findings.push_back({.grade = run::Grade::not_available, .what = "the servers did not recover once faults had healed"});
+    }
+    if (const std::optional<FailedAssertion>& failed = made.assertion) {
+      const run::Finding finding{.grade = run::Grade::assertion_failed,
+                                 .code = shown(failed->code),
+                                 .what = "the " + shown(failed->headline()),
+                                 .at = failed->at.value_or(0)};
+      const bool is_first = record.findings.empty() || finding.at <= record.findings.front().at.value_or(*finding.at);
+      record.findings.insert(is_first ? record.findings.begin() : record.findings.end(), finding);
     }
     write_record(request_.record, record);
   }
@@ -292,7 +304,9 @@ class ClientRecording {
 
   void print_troubles(const ClientRunResult& run, std::ostream& out) const {
     for (const ServerExit& exit : run.exits) print_lines(exit.text(), out);
-    if (!run.unavailable.empty()) print_lines("not available again: " + run.unavailable, out);
+    if (run.assertion) print_lines(run.assertion->headline(), out);
+    if (!run.unavailable.empty())
+      print_lines((run.majority_stalled ? "the majority does not serve: " : "not available again: ") + run.unavailable, out);
     for (const Warning& remark : run.remarks) print_lines("note: " + remark.text, out);
   }
 
@@ -308,11 +322,13 @@ class ClientRecording {
       if (run.values_after > 0) out << "; it wrote " << run.values_after + 1 << " and on";
       out << '\n';
     }
+    for (const auto& [name, value] : run.choices.value_or(run::Choices())) print_lines("{" + name + "} is " + value, out);
     for (const std::string& event : run.events) print_lines(event, out);
     for (const std::string& note : run.notes) print_lines(note, out);
     if (run.notes_left_out > 0) out << "  and " << counted(run.notes_left_out, "more such note") << '\n';
     print_troubles(run, out);
     for (const Warning& shortfall : run::shortfalls(coverage)) {
+      if (shortfall.code == "no-fault-met" && config_.faults.swarm) continue;  // each world leaves some out
       if (shortfall.code != "unanswered" && shortfall.code != "unusable-answers")
         print_lines("note: " + shortfall.text, out);  // those have warnings
     }
@@ -320,13 +336,14 @@ class ClientRecording {
   }
 
   void advise(const ClientRunResult& run, std::ostream& out) const {
-    const bool long_run_asked = config_.duration != asked_.usual.duration && !config_.plan;
+    const bool long_run_asked = config_.duration != asked_.usual.duration && !config_.plan && !config_.faults.swarm;
     if (long_run_asked && run.ended < config_.duration) {
       out << "  the operations ran out before --duration was over; --ops " << operations_for_duration(config_) << " would last that long\n";
     }
     if (!request_.folder.empty()) {
       print_lines("the servers' logs are in " + (std::filesystem::path(request_.folder) / "logs").string(), out);
-    } else if (asked_.judges_servers() && run.exits.empty() && run.unavailable.empty()) {  // else run_system() has kept them
+    } else if (asked_.judges_servers() && run.exits.empty() && !run.assertion &&
+               run.unavailable.empty()) {  // else run_system() has kept them
       out << "  --folder DIR keeps the servers' logs and data\n";
     }
     if (!asked_.judges_servers()) return;

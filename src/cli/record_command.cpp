@@ -24,6 +24,7 @@
 #include "src/record/tcp_run.hpp"
 #include "src/run/time_units.hpp"
 #include "src/store/run/settling.hpp"
+#include "src/subjects/included_store.hpp"
 #include "src/text/server_urls.hpp"
 #include "src/text/words.hpp"
 
@@ -41,7 +42,7 @@ Times are microseconds, or have a unit: --think 200ms, --faults crash,crash_for=
 
 Examples:
   clio record --server 'python3 node.py {id} {folder} {ports}' --nodes 3 \
-              --client 'python3 client.py {ports}' --faults crash,partition --seed 7 -o run.jsonl
+              --client 'python3 client.py {ports}' --faults swarm --seed 7 -o run.jsonl
   clio record --system etcd --launch --runtime sim --faults all --duration 60s -o run.jsonl
   clio record --client 'python3 client.py' --clients 8 --ops 2000 -o run.jsonl
   clio record --system redis --launch --reads any --faults crash,pause -o run.jsonl
@@ -51,9 +52,9 @@ Examples:
 
 Exit status:
   0  the run was recorded; 'clio check' says whether it is consistent
-  1  the included store broke an invariant, a server ended by itself, the servers did not recover
-     (not with --system in real time), or a scenario did not go as expected; the history is still
-     written
+  1  the included store broke an invariant, a server broke an assertion, a server ended by itself
+     or the servers did not recover (these two not with --system in real time), or a scenario did
+     not go as expected; the history is still written
   2  bad usage, the run could not be made, or no operation of a client succeeded
   3  a model that a scenario expects is undecided
   4  internal error)";
@@ -109,6 +110,7 @@ class RecordCommand final : public Command {
         ->default_str("sim; tcp with --launch")
         ->group(kRunning);
     command.add_option("--folder", request_.folder, "Keep the servers' data in DIR/n0, ... and their logs in DIR/logs. The included store has data only with --runtime tcp")->type_name("DIR")->default_str("a temporary one")->group(kRunning);
+    command.add_option("--fail-on", request_.fail_on, "Fail the run if a server logs a line with this text, or with this /regular expression/. It may be repeated")->type_name("TEXT")->allow_extra_args(false)->multi_option_policy(CLI::MultiOptionPolicy::TakeAll)->group(kRunning);
     command.add_option("--trace", request_.trace, "Also write a trace of messages, faults and what the nodes did or logged")->type_name("OUT")->group(kRunning);
     command.add_option("--tested", request_.tested, "Also write what the run has tested, as JSON")->type_name("OUT")->group(kRunning);
     for (const LoginOption& option : kLoginOptions) {
@@ -127,6 +129,7 @@ class RecordCommand final : public Command {
     if (request_.launch || !request_.at.empty()) throw UsageError("--launch and --at need --system: redis, postgres, etcd or zookeeper. Only redis://, rediss:// and postgresql:// name theirs");
     if (!request_.setting("object").empty()) throw UsageError("--object goes with --client or --system: the included store holds registers");
     if (request_.key_prefix) throw UsageError("--key-prefix goes with --client or --system: the included store starts empty");
+    if (!request_.fail_on.empty()) throw UsageError("--fail-on goes with --server or --launch: the included store has no log");
     ScenarioFile scenario = asked();
     if (scenario.steps && !request_.tested.empty()) throw UsageError("--tested does not go with a scenario that has steps");
     if (scenario.steps) return record_by_hand(request_, scenario, console);
@@ -185,9 +188,16 @@ class RecordCommand final : public Command {
       const std::string& value = request_.setting(setting.name);
       if (value.empty() || setting.name == "transactions") continue;  // released versions ignore it here
       if (!request_.scenario.empty()) refuse_change_of_scenario(setting.name);
-      set_asked(scenario.config, setting, value);
+      if (setting.name == "faults" && run::names_swarm(value)) {
+        if (!request_.scenario.empty()) throw UsageError("--faults swarm does not go with --scenario, which is one run");
+        scenario.config.faults = usable(run::swarm_of_store(faults_in_microseconds(value), request_.runtime != "tcp"), "--faults: ");
+      } else {
+        set_asked(scenario.config, setting, value);
+      }
     }
     if (const std::optional<std::string> wrong = contradiction_in(scenario.config)) throw UsageError(*wrong);
+    if (scenario.config.faults.swarm)
+      scenario.config = world_of(run::IncludedStore(scenario.config, RuntimeKind::sim, {}, {request_.given_settings()}), scenario.config.seed);
     scenario.config.trace = !request_.trace.empty();
     scenario.config.stop_when_broken = false;  // what clients see of it is what the history is for
     return scenario;

@@ -150,6 +150,11 @@ std::optional<ClientRequestLine> ClientRequests::request_of(const Value& call, s
       .kind = kind.value_or(Kind::call), .key = sessions_.name_of_key(key), .call = call, .scripted = !hooks_.built_in};
 }
 
+bool always_takes_updates(const std::string& object) {
+  const std::optional<Object> built_in = object.empty() ? Object::register_ : object_named(object);
+  return built_in && built_in != Object::mutex && built_in != Object::user;
+}
+
 ClientRequestLine as_transaction(const ClientRequestLine& request) {
   return {.kind = Kind::call,
           .key = request.key,

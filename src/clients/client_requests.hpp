@@ -46,6 +46,9 @@ class ClientRequests {
   Draws of_plan_, of_final_reads_;
 };
 
+/// Not so a lock, which may be held, or a user's object, of which nothing is known.
+[[nodiscard]] bool always_takes_updates(const std::string& object);
+
 /// The same request as a transaction of its own. Precondition: it is of another object than a plain register.
 [[nodiscard]] ClientRequestLine as_transaction(const ClientRequestLine& request);
 

@@ -19,10 +19,12 @@
 #include "src/clients/client_sessions.hpp"
 #include "src/clients/closing_reads.hpp"
 #include "src/clients/closing_writes.hpp"
+#include "src/clients/majority_calls.hpp"
 #include "src/clients/opening_reads.hpp"
 #include "src/clients/operation_log.hpp"
 #include "src/run/plan_runner.hpp"
 #include "src/run/time_units.hpp"
+#include "src/text/joined.hpp"
 
 namespace clio {
 namespace {
@@ -86,6 +88,7 @@ class RecordedClients final : private run::PlanRunner::Sessions {
     return "";
   }
   [[nodiscard]] bool awaits_recovery() const { return awaits_recovery_ && config_.workload.final_reads; }
+  [[nodiscard]] const std::optional<MajorityCalls>& majority() const { return majority_; }
   [[nodiscard]] ClientRequests& requests() { return requests_; }
   /// Ends the history, and returns its length.
   run::Time close() {
@@ -130,6 +133,12 @@ class RecordedClients final : private run::PlanRunner::Sessions {
     begin(std::move(invoked), std::move(*request), false);
   }
 
+  bool begin_unplanned(run::Time /*now*/, run::Session session) override {
+    auto next = majority_ ? majority_->next(index(session)) : std::nullopt;
+    if (next) closing_.allow_update(), begin({.call = std::move(next->first)}, std::move(next->second), false);
+    return next.has_value();
+  }
+
   void heal(run::Time now) override {
     // A shrunk plan may end long before the faults that make its final reads fail.
     run::Time faults_end = 0;
@@ -137,6 +146,12 @@ class RecordedClients final : private run::PlanRunner::Sessions {
       for (const run::Fault& fault : *config_.schedule) faults_end = std::max(faults_end, std::min(fault.until, config_.duration));
     }
     if (now < faults_end) return healing_.at(began_ + faults_end, [this] { heal(now_()); });
+    if (config_.majority_serves && hooks_.cut_minority && !majority_) {
+      const std::optional<run::NodeSet> minority = hooks_.cut_minority();
+      if (!minority) return healing_.after(ClientSessions::kRetryAfter, [this] { heal(now_()); });
+      majority_.emplace(sessions_, requests_, config_, *minority, PlannedUpdates(plan_).value_max);
+      return runner_.go_on(now);
+    }
     if (hooks_.healed && !hooks_.healed()) return healing_.after(ClientSessions::kRetryAfter, [this] { heal(now_()); });
     const bool marks_final = !hooks_.recovered || hooks_.recovered();
     closing_.begin(now + config_.settle, marks_final);
@@ -179,7 +194,8 @@ class RecordedClients final : private run::PlanRunner::Sessions {
                       const bool ok = answer.status == Status::ok;
                       if (runner_.reading_finally() && answer.status != Status::unknown) closing_.heard(place);
                       if (ok) take_answer(run::session_at(place), key, final, asked, answer);
-                      const bool retries = !ok && runner_.reading_finally() && (closing_.lacks_answer(key) || closing_.is_silent(place));
+                      const bool retries = !ok && (runner_.reading_finally() ? closing_.lacks_answer(key) || closing_.is_silent(place)
+                                                                             : majority_.has_value());
                       runner_.completed(now_(), run::session_at(place), retries ? ClientSessions::kRetryAfter : 0);
                     });
     });
@@ -187,8 +203,10 @@ class RecordedClients final : private run::PlanRunner::Sessions {
 
   void take_answer(run::Session session, run::Key key, bool final, const ClientRequestLine& request, const ClientAnswerLine& answer) {
     has_answered_ = true;
+    if (hooks_.served) hooks_.served(!requests_.updated_keys(request, key).empty());
     requests_.answered(index(session), key, request, answer);
     if (!runner_.reading_finally()) {
+      if (majority_) majority_->succeeded();
       for (const std::size_t updated : requests_.updated_keys(request, key)) closing_.updated(updated);
     } else if (final) {
       closing_.read(now_(), key, answer.node);
@@ -209,6 +227,7 @@ class RecordedClients final : private run::PlanRunner::Sessions {
   OperationLog log_;
   ClientRequests requests_;
   ClosingReads closing_;
+  std::optional<MajorityCalls> majority_;
   run::PlanRunner runner_;
   Alarm healing_;
   bool has_answered_ = false;  ///< whether any operation was ok
@@ -228,6 +247,14 @@ void note_closing_writes(const ClosingWrites& writes, const run::Scenario& confi
   if (writes.succeeded() || writes.new_key_took_one() || (writes.refused() && hooks.script != nullptr && is_like_a_lock(*hooks.script)))
     return;
   result.unavailable = not_recovered(config, "no update succeeded") + " (the last one: " + writes.last_failure() + ")";
+}
+
+void note_majority(const MajorityCalls& calls, const run::Scenario& config, ClientRunResult& result) {
+  result.coverage.majority_served = {1, calls.served() ? 1U : 0U};
+  if (!calls.stalled() || !result.unavailable.empty()) return;
+  result.majority_stalled = true;
+  result.unavailable = "no update succeeded for " + milliseconds_text(config.liveness) + " while only " +
+                       joined(calls.minority(), " and ", run::node_name) + " stayed cut off";
 }
 
 /// Warns of keys that may hold somebody's data. Returns how long the user gets to interrupt the run.
@@ -272,6 +299,7 @@ Result<ClientRunResult, std::string> probe_and_record(Runtime& runtime, const ru
   bool goes_on = reaches([&] { return clients.finished() || has_enough(); }) && !has_enough();
   result.ended = clients.close();
   if (goes_on && !clients.unanswered().empty()) result.unavailable = not_recovered(config, clients.unanswered());
+  if (goes_on && clients.majority()) note_majority(*clients.majority(), config, result);
   std::optional<ClosingWrites> writes;
   if (goes_on && result.unavailable.empty() && clients.awaits_recovery() && updates.count > 0) {
     writes.emplace(sessions, clients.requests(), config, updates.value_max);

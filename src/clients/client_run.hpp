@@ -46,6 +46,17 @@ struct ServerExit {
   }
 };
 
+/// A server has said that something is wrong.
+struct FailedAssertion {
+  std::string title;            ///< "server of n1"
+  std::string text, code;       ///< the code is the same for two texts that differ only in numbers
+  std::optional<run::Time> at;  ///< nothing: before the first operation
+
+  [[nodiscard]] std::string headline() const {
+    return title + " broke an assertion" + (at ? " at " + milliseconds_text(*at) : " before the first operation") + ": " + text;
+  }
+};
+
 /// What a run with clients came to; the operations are in the recording.
 struct ClientRunResult {
   std::size_t ok = 0, failed = 0, unknown = 0;
@@ -54,12 +65,15 @@ struct ClientRunResult {
   std::int64_t values_after = 0;     ///< the values written are greater than this
   std::vector<std::string> notes;    ///< what went wrong with clients, in order; the first kNotesMax
   std::size_t notes_left_out = 0;
-  std::vector<Annotation> losses;    ///< what power failures have taken
+  std::vector<Annotation> losses;    ///< what power failures have taken, and the lasting cut of a minority
   std::vector<std::string> events;   ///< what happened to servers that were started for the run, faults included
   std::vector<run::Fault> faults;  ///< those that the servers met, with the times at which they really began and ended
   run::Time ended = 0;
   std::string stopped;               ///< what ended the run early, in words; empty: it came to its end
   std::vector<ServerExit> exits;     ///< the earliest first
+  std::optional<FailedAssertion> assertion;  ///< the first one
+  std::optional<run::Choices> choices;       ///< of the server file, if it has any
+  bool majority_stalled = false;     ///< `unavailable` is about the time in which a minority was cut off
   std::string unavailable;           ///< why the servers did not all take part again after the faults; empty: they did
   std::vector<Warning> remarks;  ///< of the runtime, and about faults that tested nothing
   std::vector<run::Invoked> invoked;  ///< if the hooks ask for them
@@ -95,6 +109,11 @@ struct ClientRunHooks {
   std::function<std::chrono::seconds(const Overwritten&)> overwrites = {};
   /// Asked once `healed` is true: whether the store is whole again. If it is not, the closing reads are not marked final.
   std::function<bool()> recovered = {};
+  /// With Scenario::majority_serves it is asked before `healed`, again and again: ends the faults, and cuts a minority off from the other
+  /// nodes and from the clients. Returns that minority once the others are whole.
+  std::function<std::optional<run::NodeSet>()> cut_minority = {};
+  /// Told whenever an operation of the history has succeeded.
+  std::function<void(bool is_update)> served = {};
   /// Once it says so, the history ends at once, without final reads.
   std::function<bool()> enough = {};
   /// How many servers answer reads at random. Final reads are repeated until each of them has answered one for every key.

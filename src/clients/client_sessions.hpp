@@ -32,6 +32,8 @@ class ClientSessions {
   /// The inverse; nothing if no key of the run is called so.
   [[nodiscard]] std::optional<std::size_t> key_named(const Value& name) const;
   [[nodiscard]] std::size_t name(std::size_t place) const { return sessions_[place]->name; }
+  /// The node that {port} means to the session's client.
+  [[nodiscard]] run::Node home(std::size_t place) const { return run::node_at(name(place) % config_.nodes); }
   /// A name that no session has had.
   [[nodiscard]] std::size_t new_name() { return next_name_++; }
   /// What the session has last read or written of the key. For other objects than registers, its last operation with the answer.

@@ -20,6 +20,8 @@ class ClosingReads {
   /// `replicas` is how many different nodes shall answer for each key; 0: one answer is enough. The run has at most `updates` updates.
   ClosingReads(ClientRequests& requests, const run::Scenario& config, std::size_t replicas, std::size_t updates);
 
+  /// The run has one more update than that.
+  void allow_update() { ++dequeues_max_; }
   /// An update of the key was acknowledged.
   void updated(std::size_t key) { keys_[key].updated = true; }
   /// The first reads are due `when`. Unless they may be marked final, none is repeated.

@@ -6,15 +6,6 @@
 #include "adapters/text/utf8.hpp"
 
 namespace clio {
-namespace {
-
-/// Not so a lock, which may be held, or a user's object, of which nothing is known.
-bool always_takes_updates(const std::string& object) {
-  const std::optional<Object> built_in = object.empty() ? Object::register_ : object_named(object);
-  return built_in && built_in != Object::mutex && built_in != Object::user;
-}
-
-}  // namespace
 
 ClosingWrites::ClosingWrites(ClientSessions& sessions, ClientRequests& requests, const run::Scenario& config, std::int64_t value_max)
     : sessions_(sessions), requests_(requests), config_(config), began_(sessions.now()), value_(value_max) {

@@ -11,7 +11,6 @@
 #include <algorithm>
 
 #include "src/search/shortfalls.hpp"
-#include "src/text/joined.hpp"
 #include "src/text/words.hpp"
 
 namespace clio::gate {
@@ -42,10 +41,11 @@ class Checks {
     if (!one_.expect.breaks_invariant && (runs(Grade::invariant_broken) > 0 || (one_.expect.invariants && simulated)))
       of_finding("keeps its invariants", Grade::invariant_broken, CheckStanding::failed, "an invariant of the protocol is broken");
     if (maelstrom()) valid();
-    if (one_.source == Source::server || one_.simulated_servers || maelstrom()) servers_run();
+    if (one_.source == Source::server || one_.simulated_servers || maelstrom() || runs(Grade::assertion_failed) > 0) servers_run();
     if (one_.expect.available || runs(Grade::not_available) > 0)
       of_finding("answers everything once healed", Grade::not_available, CheckStanding::failed,
-                 "not everything was answered once the faults had healed");
+                 one_.expect.majority ? "a majority did not serve by itself, or not everything was answered once the faults had healed"
+                                      : "not everything was answered once the faults had healed");
     if (one_.repeatable() || runs(Grade::not_the_same) > 0)
       of_finding("runs the same under the same seed", Grade::not_the_same, CheckStanding::failed, "the same seed gave another run");
     complete();
@@ -127,7 +127,7 @@ class Checks {
   void breaks() {
     Check& check = add("is caught at " + std::string(invariant_name(one_)));
     if (one_.runs == 0 || one_.broken > 0) return;
-    not_caught(check, maelstrom() ? "no run was invalid" : "no invariant was ever broken");
+    not_caught(check, maelstrom() ? "no run was invalid" : one_.is().starts_servers ? "no assertion was ever broken" : "no invariant was ever broken");
   }
 
   /// An invalid run may have another finding, such as the model that it violates.
@@ -145,9 +145,8 @@ class Checks {
 
   void servers_run() {
     of_finding("keeps its servers running", Grade::server_exited, CheckStanding::failed, maelstrom() ? "a node crashed" : "a server ended by itself");
-    if (runs(Grade::server_exited) == 0 || one_.crashes.size() < 2) return;
-    const auto with_its_runs = [](const Crash& crash) { return crash.reason + " (" + counted(crash.runs, "run") + ", first under seed " + std::to_string(crash.first_seed) + ")"; };
-    checks_.back().message += "; the reasons: " + joined(one_.crashes, "; ", with_its_runs);
+    if (runs(Grade::assertion_failed) > 0)
+      of_finding("keeps its assertions", Grade::assertion_failed, CheckStanding::failed, "a server broke an assertion");
   }
 
   /// Only who had all its seeds has survived them.
@@ -237,6 +236,7 @@ ExitStatus exit_status_of(Grade grade) {
     case Grade::passed: return ExitStatus::holds;
     case Grade::violated:
     case Grade::invariant_broken:
+    case Grade::assertion_failed:
     case Grade::server_exited:
     case Grade::invalid:
     case Grade::not_available:
@@ -277,13 +277,14 @@ std::uint64_t seeds_until_caught(const CaseResult& one, const Seeds& seeds) {
   return until;
 }
 
-std::string_view invariant_name(const CaseResult& one) { return one.is().validates ? "validity" : "an invariant"; }
+std::string_view invariant_name(const CaseResult& one) { return one.is().validates ? "validity" : one.is().starts_servers ? "an assertion" : "an invariant"; }
 
 std::string_view meaning_of(Grade grade) {
   switch (grade) {
     case Grade::passed: return "nothing is wrong";
     case Grade::violated: return "a model that the subject has to keep is violated";
     case Grade::invariant_broken: return "an invariant of the protocol is broken";
+    case Grade::assertion_failed: return "a server broke an assertion";
     case Grade::server_exited: return "a server ended by itself";
     case Grade::invalid: return "the run is not valid";
     case Grade::not_available: return "not everything was answered once the faults had healed";

@@ -190,6 +190,8 @@ class Comparison {
     flag(before.expect.invariants, now.expect.invariants, now.expect.breaks_invariant, before.is().validates || now.is().validates ? "be valid" : "keep its invariants");
     flag(before.expect.breaks_invariant, now.expect.breaks_invariant, now.expect.invariants, "be caught at " + std::string(invariant_name(now)));
     flag(before.expect.available, now.expect.available, false, "answer everything once healed");
+    flag(before.expect.majority, now.expect.majority, false, "serve with a majority alone");
+    for (const std::string& text : before.expect.fail_on) flag(true, std::ranges::count(now.expect.fail_on, text) > 0, false, "fail on \"" + text + "\"");
   }
 
   void canary(const CaseResult& before, const CaseResult& now) {

@@ -14,6 +14,7 @@
 #include "adapters/formats/csv/csv.hpp"
 #include "adapters/names/names.hpp"
 #include "adapters/objects/shipped.hpp"
+#include "adapters/text/shell_word.hpp"
 #include "checker/history/duration.hpp"
 #include "checker/models/catalogue.hpp"
 #include "checker/support/nearest.hpp"
@@ -25,6 +26,8 @@
 #include "src/json/members.hpp"
 #include "src/record/run_options.hpp"
 #include "src/record/settings.hpp"
+#include "src/run/time_units.hpp"
+#include "src/runtime/line_patterns.hpp"
 #include "src/store/run/settling.hpp"
 #include "src/subjects/command.hpp"
 #include "src/subjects/included_store.hpp"
@@ -47,6 +50,7 @@ struct Draft : Case {
   std::string deployment;  ///< the options of `clio record` that name a system which runs already
   std::string command;     ///< of a command; of maelstrom: its options, with those of the workload and the faults
   run::Reading reading;
+  run::GivenSettings given;
 
   [[nodiscard]] const SourceTraits& is() const { return traits_of(source); }
   [[nodiscard]] bool simulated() const { return options.run.runtime == RuntimeKind::sim; }
@@ -54,10 +58,10 @@ struct Draft : Case {
 
 std::shared_ptr<const run::Subject> subject_of(const Draft& one) {
   const RuntimeKind runtime = one.options.run.runtime;
-  if (one.is().included) return std::make_shared<run::IncludedStore>(one.config, runtime, one.reading);
+  if (one.is().included) return std::make_shared<run::IncludedStore>(one.config, runtime, one.reading, one.given);
   if (one.is().validates) return std::make_shared<run::MaelstromNodes>(one.command, runtime, one.reading);
   if (!one.is().takes_workloads) return std::make_shared<run::CommandSubject>(one.command, one.reading);
-  return std::make_shared<run::ServersSubject>(one.options, one.config, one.reading, one.deployment);
+  return std::make_shared<run::ServersSubject>(one.options, one.config, one.reading, one.deployment, one.given);
 }
 
 /// Named groups of settings: the workloads.
@@ -107,17 +111,48 @@ std::map<std::string, std::string> columns_of(const Json& json, const std::strin
   return std::move(columns).value();
 }
 
+/// Sets one value, or the first of a list from which each seed takes one.
+void set_one(const Setting& setting, const Json& value, const std::string& where, Draft& one) {
+  const std::string name(setting.name);
+  const bool varies = value.is_array() && may_be_list(name);
+  if (varies && value.empty()) expected(where, value, "at least one value");
+  std::vector<std::string> texts;
+  for (const Json& each : varies ? value : Json::array({value})) {
+    texts.push_back(setting_text(each, where));
+    if (const auto wrong = setting.set(one.config, texts.back())) expected(where, each, *wrong);
+    if (varies && name == "object" && !object_named(texts.back()) && !shipped_object(texts.back()))
+      expected("an entry of " + where, each, "a name from 'clio models'; a script needs a subject of its own");
+  }
+  (void)setting.set(one.config, texts.front());
+  one.given.fixed.insert(name);
+  std::erase_if(one.given.lists, [&](const auto& list) { return list.first == name; });
+  if (varies) one.given.lists.emplace_back(name, std::move(texts));
+}
+
 /// Settings in the table's order: the protocol comes first, for it decides the defaults of the others.
-void set(const Json& json, const std::string& where, const std::set<std::string_view>& elsewhere, store::RunConfig& config) {
+void set(const Json& json, const std::string& where, const std::set<std::string_view>& elsewhere, Draft& one) {
   Members members(json, where);
   for (const Setting& setting : settings()) {
     const std::string name(setting.name);
     if (elsewhere.contains(setting.name)) continue;
-    if (const Json* value = members.find(name)) {
-      if (const auto wrong = setting.set(config, setting_text(*value, members.path(name)))) expected(members.path(name), *value, *wrong);
-    }
+    if (const Json* value = members.find(name)) set_one(setting, *value, members.path(name), one);
   }
   members.nothing_else();
+}
+
+/// Whatever a seed takes from the lists must make sense, and leave a protocol's promise as it is.
+void check_settings(const Draft& one, const std::string& where) {
+  constexpr std::uint64_t kSeedsTried = 200;
+  const run::Worlds worlds(one.config, one.given);
+  const store::RunConfig first = worlds.of_seed(1);
+  for (std::uint64_t seed = 1; seed <= (one.given.lists.empty() ? 1 : kSeedsTried); ++seed) {
+    const store::RunConfig config = worlds.of_seed(seed);
+    if (const auto wrong = one.is().included ? contradiction_in(config) : std::nullopt) throw WrongMember{where + ": " + *wrong};
+    if (one.is().included && store::promise_of(config).keeps != store::promise_of(first).keeps)
+      throw WrongMember{where + ": the protocol's promise depends on a value of a list; give each a subject of its own"};
+    if (config.workload.transaction_max > 1 && config.workload.object.empty()) throw WrongMember{where + " has transactions, but no object; expected one such as \"object\": \"list\""};
+    if (const auto need = one.is().starts_servers ? need_of_majority(config) : std::nullopt) throw WrongMember{where + " promises that a majority serves; expected " + *need};
+  }
 }
 
 RuntimeKind runtime_of(Members& subject, RuntimeKind usual) {
@@ -137,23 +172,28 @@ void set_object(const std::string& name, const std::string& where, Draft& one) {
 }
 
 /// Sets the number of nodes, and the number of operations if only a duration is given. Call it after the settings.
-void set_servers(Members& subject, const Json* workload, Draft& one) {
-  const auto sets = [](const Json* settings, const char* name) { return settings != nullptr && Members(*settings, "").find(name) != nullptr; };
-  const Json* own = subject.find("settings");
+void set_nodes(Members& subject, Draft& one) {
   if (const Json* nodes = subject.find("nodes")) {
     const std::string where = subject.path("nodes");
-    if (sets(own, "nodes")) throw WrongMember{where + " and " + subject.path("settings") + ".nodes say the same; expected one of them"};
-    if (const auto wrong = setting_named("nodes")->set(one.config, setting_text(*nodes, where))) expected(where, *nodes, *wrong);
+    const Json* own = subject.find("settings");
+    if (own != nullptr && Members(*own, "").find("nodes") != nullptr) throw WrongMember{where + " and " + subject.path("settings") + ".nodes say the same; expected one of them"};
+    set_one(*setting_named("nodes"), *nodes, where, one);
   }
-  if (one.source == Source::system && !one.simulated()) return;  // released configurations keep their runs
-  const auto given = [&](const char* name) { return sets(own, name) || sets(workload, name); };
-  if (given("duration") && !given("ops")) one.config.workload.operations = operations_for_duration(one.config);
+  if (one.is().included || (one.source == Source::system && !one.simulated())) return;  // released configurations keep their runs
+  one.given.fills_duration = one.given.fixed.contains("duration") && !one.given.fixed.contains("ops");
+}
+
+std::vector<std::string> fail_on(Members& subject) {
+  std::vector<std::string> patterns = subject.texts("fail_on");
+  if (const auto read = LinePatterns::of(patterns); !read) throw WrongMember{subject.path("fail_on") + ": " + read.error()};
+  return patterns;
 }
 
 void set_faults(const Json& json, const std::string& where, Draft& one) {
-  if (!json.is_string()) expected(where, json, "a list as --faults takes it");
-  if (one.is().starts_servers) {
-    const Result<run::Faults, std::string> faults = faults_of_servers(json.get<std::string>(), one.options.run.runtime);
+  if (!json.is_string()) expected(where, json, "a list as --faults takes it, in one string");
+  if (const std::string list = json.get<std::string>(); one.is().starts_servers || run::names_swarm(list)) {
+    const Result<run::Faults, std::string> faults = one.is().included ? run::swarm_of_store(faults_in_microseconds(list), one.simulated())
+                                                                      : faults_of_servers(list, one.options.run.runtime, own_faults_of(one.options.run));
     if (!faults) throw WrongMember{where + ": " + faults.error()};
     one.config.faults = *faults;
   } else if (const auto wrong = setting_named("faults")->set(one.config, json.get<std::string>())) {
@@ -199,7 +239,7 @@ Expectation expectation(Members& subject, const Draft& one) {
   if (promise && keeps != nullptr && !included) expected(subject.path("keeps"), *keeps, "models: only an included protocol has a promise");
   if (promise && included) {
     if (one.config.options.mutant.empty()) {
-      const store::Promise said = store::promise_of(one.config);
+      const store::Promise said = store::promise_of(run::Worlds(one.config, one.given).of_seed(1));
       expect.keeps = models_called(said.keeps);
       if (keeps != nullptr) expect.caught = models_called(said.caught);
       // Nobody has named eventual, so it must not fail a gate whose final reads may be missing, or too early on a busy machine.
@@ -213,10 +253,11 @@ Expectation expectation(Members& subject, const Draft& one) {
   if (expect.asks_about(&kEventual) && one.is().takes_workloads && !maelstrom) {
     const std::string lacking = "\"" + one.name() + "\" asks about eventual, but its runs have no final reads; set ";
     if (!one.config.workload.final_reads) throw WrongMember{lacking + "\"final-reads\" to true"};
-    if (included && !store::has_final_reads(one.config)) throw WrongMember{lacking + "\"settle\" to at least " + std::to_string(store::settling_time(one.config)) + " (microseconds)"};
+    if (included && !one.config.faults.swarm && !store::has_final_reads(one.config)) throw WrongMember{lacking + "\"settle\" to at least " + std::to_string(store::settling_time(one.config)) + " (microseconds)"};
   }
   const Json* invariants = subject.find("invariants");
-  if (invariants != nullptr && !included) expected(subject.path("invariants"), *invariants, "an included protocol: only those have invariants that are watched");
+  const bool asserts = invariants != nullptr && *invariants == "broken" && one.is().starts_servers;
+  if (invariants != nullptr && !included && !asserts) expected(subject.path("invariants"), *invariants, "an included protocol: only those have invariants that are watched");
   if (invariants != nullptr && *invariants == "broken") {
     expect.invariants = false, expect.breaks_invariant = true;
   } else if (invariants != nullptr) {
@@ -229,8 +270,12 @@ Expectation expectation(Members& subject, const Draft& one) {
   if (available != nullptr && maelstrom) expected(subject.path("available"), *available, "none: add --availability to " + subject.path("maelstrom"));
   const bool watched = included || one.source == Source::server || (one.simulated() && !maelstrom);
   if (available != nullptr && !watched) expected(subject.path("available"), *available, "an included protocol: of others nobody knows when faults have healed");
-  if (invariants != nullptr && !one.is().has_invariants) expected(subject.path("invariants"), *invariants, "runtime sim: of processes nobody sees all states at once");
-  expect.available = subject.truth("available", watched);
+  if (invariants != nullptr && !one.is().has_invariants && !asserts) expected(subject.path("invariants"), *invariants, "runtime sim: of processes nobody sees all states at once");
+  if (available != nullptr && !available->is_boolean() && !(*available == "majority" && one.config.majority_serves))
+    expected(subject.path("available"), *available, included ? "true or false" : "true, false or \"majority\"");
+  expect.available = one.config.majority_serves || subject.truth("available", watched);
+  expect.majority = one.config.majority_serves && one.is().starts_servers;
+  expect.fail_on = one.options.run.fail_on;
   if (!one.is().has_invariants) expect.invariants = maelstrom && !one.canary;
   if (maelstrom) expect.breaks_invariant = one.canary && expect.caught.empty();
   for (const Model* model : expect.keeps) {
@@ -329,6 +374,7 @@ class Reader {
     base.canary = subject.truth("canary", false);
     if (!maelstrom.empty()) return read_maelstrom(subject, where, std::move(base));
     std::string object;
+    const Json* object_list = nullptr;
     if (!protocol.empty()) {
       if (const auto wrong = setting_named("protocol")->set(base.config, protocol)) expected(subject.path("protocol"), protocol, *wrong);
       base.options.run.runtime = runtime_of(subject, RuntimeKind::sim);
@@ -340,7 +386,10 @@ class Reader {
       base.config = default_config(base.options.run);
       if (base.is().starts_servers) base.options.run.runtime = runtime_of(subject, served ? RuntimeKind::sim : RuntimeKind::tcp);
       if (!command.empty() && command.find("{out}") == std::string::npos) expected(subject.path("command"), Secrets(command).command(), "a command that says where the history goes: {out}");
-      set_object(object = subject.text("object"), subject.path("object"), base);
+      if (base.is().starts_servers) base.options.run.fail_on = fail_on(subject);
+      const Json* const objects = subject.find("object");
+      if (objects != nullptr && objects->is_array() && base.is().takes_workloads) object_list = objects;
+      else set_object(object = subject.text("object"), subject.path("object"), base);
       if (const std::string prefix = base.source == Source::client ? subject.text("key_prefix") : ""; !prefix.empty()) base.options.key_prefix = prefix;
       base.reading.format = subject.text("format");
       if (!base.reading.format.empty() && format_named(base.reading.format) == nullptr) expected(subject.path("format"), base.reading.format, "a format that clio check knows");
@@ -353,7 +402,7 @@ class Reader {
     const bool workload_applies = base.is().takes_workloads, faults_apply = base.is().takes_faults;
     const Json* own = subject.find("settings");
     if (own != nullptr && !workload_applies) expected(subject.path("settings"), *own, "none: a command decides for itself");
-    if (own != nullptr && !object.empty() && own->contains("object"))
+    if (own != nullptr && (!object.empty() || object_list != nullptr) && own->contains("object"))
       throw WrongMember{subject.path("object") + " and " + subject.path("settings") + ".object say the same; expected one of them"};
     for (const char* group : {"workloads", "faults"}) {
       const Json* named_here = subject.find(group);
@@ -366,10 +415,12 @@ class Reader {
         Draft one = base;
         if (!workloads.empty()) {
           one.workload = workloads[w].first;
-          set(workloads[w].second, "workloads." + one.workload, {"protocol", "seed", "faults", "mutant"}, one.config);
+          set(workloads[w].second, "workloads." + one.workload, {"protocol", "seed", "faults", "mutant"}, one);
         }
-        if (own != nullptr) set(*own, subject.path("settings"), {"protocol", "seed", "faults"}, one.config);
-        if (one.is().starts_servers) set_servers(subject, workloads.empty() ? nullptr : &workloads[w].second, one);
+        if (own != nullptr) set(*own, subject.path("settings"), {"protocol", "seed", "faults"}, one);
+        if (one.is().starts_servers || one.is().included) set_nodes(subject, one);
+        if (object_list != nullptr) set_one(*setting_named("object"), *object_list, subject.path("object"), one);
+        if (const Json* available = subject.find("available"); available != nullptr && *available == "majority" && one.is().starts_servers) one.config.majority_serves = true;
         if (!faults.empty()) {
           one.faults = faults[f].first;
           set_faults(faults[f].second, "faults." + one.faults, one);
@@ -377,9 +428,10 @@ class Reader {
         const std::string with = where + (one.workload.empty() ? "" : " with workload " + one.workload);
         if (const auto wrong = one.is().included ? contradiction_in(one.config) : std::nullopt) throw WrongMember{with + ": " + *wrong};
         run::Workload& asked = one.config.workload;
-        if (!object.empty()) asked.object = object;
-        else set_object(asked.object, "the object of " + with, one);
-        if (asked.transaction_max > 1 && asked.object.empty()) throw WrongMember{with + " has transactions, but no object; expected one such as \"object\": \"list\""};
+        const auto lists_objects = [](const auto& list) { return list.first == "object"; };
+        if (!object.empty()) asked.object = object, std::erase_if(one.given.lists, lists_objects);
+        else if (std::ranges::none_of(one.given.lists, lists_objects)) set_object(asked.object, "the object of " + with, one);
+        check_settings(one, with);
         add_case(subject, where, std::move(one));
       }
     }
@@ -391,6 +443,9 @@ class Reader {
     base.reading.format = "maelstrom";
     base.options.run.runtime = runtime_of(subject, RuntimeKind::sim);
     const MaelstromOptions own{subject.text("maelstrom"), subject.path("maelstrom")};
+    std::string patterns;
+    base.options.run.fail_on = fail_on(subject);
+    for (const std::string& pattern : base.options.run.fail_on) patterns += "--fail-on=" + shell_quoted(pattern) + " ";
     Named workloads = chosen_workloads(subject, base.source, workloads_);
     if (workloads.empty()) workloads.emplace_back("", "");
     for (const auto& [workload, text] : workloads) {
@@ -405,7 +460,7 @@ class Reader {
         if (has_nemesis && !faults.empty()) throw WrongMember{subject.path("faults") + " names fault sets, but the options have --nemesis; expected one of them"};
         Draft one = base;
         one.workload = workload, one.faults = faults;
-        one.command = options_of_case(own, shared, nemesis_option(list.get<std::string>(), one.options.run.runtime, member));
+        one.command = patterns + options_of_case(own, shared, nemesis_option(list.get<std::string>(), one.options.run.runtime, member));
         add_case(subject, where, std::move(one));
       }
     }
@@ -415,6 +470,8 @@ class Reader {
   void add_case(Members& subject, const std::string& where, Draft one) {
     one.expect = expectation(subject, one);
     one.reading.staleness = one.expect.staleness;
+    const auto judges_cas = [](const Model* model) { return model == &kLinearizable || model == &kSequential; };
+    if (!one.is().included && !(std::ranges::all_of(one.expect.keeps, judges_cas) && std::ranges::all_of(one.expect.caught, judges_cas))) one.given.fixed.insert("cas-ratio");
     one.runs = subject_of(one);
     if (!cases_.insert(one.name()).second) throw WrongMember{where + " makes the case \"" + one.name() + "\", which another subject has made"};
     if (one.canary && one.expect.caught.empty() && !one.expect.breaks_invariant) throw WrongMember{where + " is a canary; expected what it is caught at: caught, or invariants \"broken\""};

@@ -47,6 +47,8 @@ struct Expectation {
   bool breaks_invariant = false;     ///< instead: some run must break one; of maelstrom: some run must be invalid
   bool available = true;             ///< once faults have healed, everything must be answered
   std::string staleness = {};        ///< the bound of bounded-staleness, as duration_of() reads it; empty unless that model is asked about
+  bool majority = false;             ///< a majority must serve while the others stay cut off
+  std::vector<std::string> fail_on = {};  ///< no server may log one of these
   /// Whether the model is to be kept or caught.
   [[nodiscard]] bool asks_about(const Model* model) const;
   bool operator==(const Expectation&) const = default;

@@ -53,7 +53,9 @@ class Gate {
     result_.folder = evidence_.folder().string();
     result_.seeds = config.seeds;
     result_.warnings = config.warnings;
-    for (const Case& one : config.cases) result_.cases.push_back(blank_result(one));
+    in_order<CaseResult>(
+        config.cases.size(), options.jobs, [&](std::size_t i) { return prepared(config.cases[i]); },
+        [&](CaseResult blank) { result_.cases.push_back(std::move(blank)); });
   }
 
   GateResult run() {
@@ -87,6 +89,15 @@ class Gate {
   [[nodiscard]] const std::filesystem::path& folder() const { return evidence_.folder(); }
 
  private:
+  [[nodiscard]] CaseResult prepared(const Case& one) const {
+    std::unique_lock alone(one_at_a_time, std::defer_lock);
+    if (!one.runs->traits().repeats) alone.lock();
+    run::Site site = site_for(one, 1, "");
+    site.stop = [this] { return signal() != 0; };
+    one.runs->prepare(site);
+    return blank_result(one);
+  }
+
   void make_runs() {
     std::vector<const run::Subject*> subjects;
     for (const Case& one : config_.cases) subjects.push_back(one.runs.get());
@@ -215,9 +226,8 @@ class Gate {
     if (failing && !run.is_quiet()) ++failing_;
     if (failing && !run.is_quiet() && config_.stop_at_first) enough_.store(true);
     if (shard_ != nullptr) *shard_ << line_of(made, config_) << '\n';
-    const auto is_its_first = [&](const Crash& crash) { return crash.first_seed == run.seed; };
-    const bool crashes_anew = std::any_of(known.crashes.begin(), known.crashes.end(), is_its_first);
-    if (catches || crashes_anew || (shard_ != nullptr && one.canary && catches_more(known, run)) || (failing && kept_[made.which][run.grade] < config_.keep_failing)) {
+    const bool is_new_bug = std::any_of(known.bugs.begin(), known.bugs.end(), [&](const Bug& bug) { return bug.first_seed == run.seed; });
+    if (catches || is_new_bug || (shard_ != nullptr && one.canary && catches_more(known, run)) || (failing && kept_[made.which][run.grade] < config_.keep_failing)) {
       if (failing && !catches) ++kept_[made.which][run.grade];
       keep(catches ? "caught" : "failing", made, true);
     } else if (!failing && !one.canary && sampled_[made.which] < config_.keep_sampled) {
@@ -296,6 +306,9 @@ class Gate {
     if (kept.folder.empty()) kept.folder = evidence_.run_folder(kind, one, kept.run.seed);
     kept.site = site_for(one, kept.run.seed, kept.folder);
     kept.site.stop = [this] { return signal() != 0; };
+    for (const Bug& bug : result_.cases[made.which].bugs) {
+      if (bug.reason == kept.run.bug && bug.first_seed != kept.run.seed) kept.shrunk_under = bug.first_seed;
+    }
     if (made.folder.empty()) make_again(kept);
     evidence_.keep(kept.folder, one, kept.run);
     if (look_into) open_.emplace_back(made.which, std::move(kept));

@@ -48,7 +48,7 @@ const Model* subject_of(const Case& one, const Run& run) {
 /// The subject's own finding that the run is kept for, or null.
 const run::Finding* own_finding(const Run& run, const std::vector<run::Finding>& findings) {
   const auto found = std::find_if(findings.begin(), findings.end(), [&](const run::Finding& one) {
-    return one.grade == run.grade || (run.broken && run.grade != Grade::not_available && (one.grade == Grade::invariant_broken || one.grade == Grade::invalid));
+    return one.grade == run.grade || (run.broken && run.grade != Grade::not_available && (one.grade == Grade::invariant_broken || one.grade == Grade::assertion_failed || one.grade == Grade::invalid));
   });
   return found == findings.end() ? nullptr : &*found;
 }
@@ -70,7 +70,7 @@ std::string history_file(const Case& one) { return one.runs->traits().validates 
 
 /// Writes repro.sh and result.json. They judge `about`, or else what the case expects.
 void write_script_and_verdicts(const KeptRun& kept, const Model* about) {
-  const auto& [one, config, evidence, run, folder, site] = kept;
+  const auto& [one, config, evidence, run, folder, site, shrunk_under] = kept;
   const run::Subject& subject = *one.runs;
   std::vector<const Model*> models = about != nullptr ? std::vector{about} : one.expect.keeps;
   for (const Model* model : about != nullptr ? std::vector<const Model*>() : one.expect.caught) {
@@ -84,7 +84,7 @@ void write_script_and_verdicts(const KeptRun& kept, const Model* about) {
     }
     return line.models.empty() && subject.traits().validates ? "" : check_arguments(kept.one, line);
   };
-  const bool seen_by_subject = run.grade == Grade::invariant_broken || run.grade == Grade::server_exited || run.grade == Grade::not_available;
+  const bool seen_by_subject = run.grade == Grade::invariant_broken || run.grade == Grade::assertion_failed || run.grade == Grade::server_exited || run.grade == Grade::not_available;
   if (seen_by_subject || (subject.traits().validates && run.broken)) judging.own = {run.what.empty() ? "the run is invalid" : run.what, 1};
   else if (run.grade == Grade::nothing_done || (subject.traits().validates && run.grade == Grade::undecided)) judging.own = {run.what, 3};
   const std::string title = one.name() + ", seed " + std::to_string(run.seed) + (run.what.empty() ? "" : ": " + run.what);
@@ -104,7 +104,7 @@ class Investigation {
 
   Failure look() {
     failure_.seed = run_.seed, failure_.grade = run_.grade, failure_.what = run_.what, failure_.output = run_.output, failure_.ending = run_.ending;
-    failure_.folder = kept_.folder, failure_.history = history_file(case_);
+    failure_.bug = run_.bug, failure_.folder = kept_.folder, failure_.history = history_file(case_);
     if (subject_.traits().validates && run_.grade == Grade::server_exited) about_ = nullptr;
     if (failure_.what.empty() && about_ != nullptr) failure_.what = run::violation_of(*about_).what;
     const bool of_model = about_ != nullptr;
@@ -151,6 +151,10 @@ class Investigation {
     std::optional<run::RunRecord> record = repeated(scenario, site);
     const run::Finding* const own = record ? own_finding(run_, record->findings) : nullptr;
     if (!record || (!of_model && (own == nullptr || own->grade == Grade::undecided))) return;
+    if (kept_.shrunk_under) {
+      failure_.shrinking = "it fails like seed " + std::to_string(*kept_.shrunk_under) + ", which is shrunk instead";
+      return;
+    }
     const run::Finding wanted = of_model ? run::violation_of(*about_) : *own;
     const run::ShrinkOptions options{.site = kept_.site,
                                      .limit = subject_.traits().in_memory ? kept_.config.shrink_limit : kept_.config.server_shrink_limit,

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <optional>
 #include <string>
 
 #include "src/gate/config.hpp"
@@ -17,6 +18,7 @@ struct KeptRun {
   Run run;
   std::string folder;   ///< below the gate's
   run::Site site = {};  ///< for further runs, with the same folder
+  std::optional<std::uint64_t> shrunk_under = {};  ///< an earlier seed that shows the same bug
 };
 
 /// Makes a run that was in memory again, for its files, history and findings.

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "src/json/members.hpp"
+#include "src/maelstrom/swarm.hpp"
 #include "src/maelstrom/test.hpp"
 #include "src/text/commas.hpp"
 #include "src/text/joined.hpp"
@@ -79,6 +80,11 @@ std::optional<std::string> MaelstromOptions::value(std::string_view option) cons
 
 std::string nemesis_option(std::string_view faults, RuntimeKind runtime, const std::string& where) {
   if (faults == "none") return {};
+  if (run::names_swarm(faults)) {
+    const Result<run::Swarm, std::string> swarm = maelstrom::swarm_of_nodes(faults);
+    if (!swarm) throw WrongMember{where + ", which a maelstrom subject gets: " + swarm.error()};
+    return "--nemesis " + swarm->text();
+  }
   std::vector<std::string> names = split_at_commas(faults == "all" ? joined(maelstrom::kNemesisNames, ",") : std::string(faults));
   if (faults == "all" && runtime != RuntimeKind::sim) std::erase(names, "clock");
   std::replace(names.begin(), names.end(), std::string("crash"), std::string("kill"));
@@ -86,7 +92,8 @@ std::string nemesis_option(std::string_view faults, RuntimeKind runtime, const s
     return std::find(std::begin(maelstrom::kNemesisNames), std::end(maelstrom::kNemesisNames), name) != std::end(maelstrom::kNemesisNames);
   };
   if (!std::all_of(names.begin(), names.end(), known))
-    expected(where, faults, "none, all, or some of " + joined(maelstrom::kNemesisNames, ", ") + ", because a maelstrom subject gets it");
+    expected(where, faults,
+             "none, all, swarm, or some of " + joined(maelstrom::kNemesisNames, ", ") + ", because a maelstrom subject gets it");
   return "--nemesis " + joined(names, ",");
 }
 

@@ -79,7 +79,7 @@ std::vector<Kept> kept_below(const fs::path& folder) {
 
 /// What a history cannot show: it was found when the run was made, and stays.
 bool only_seen_live(Grade grade) {
-  return grade == Grade::invariant_broken || grade == Grade::server_exited || grade == Grade::not_available || grade == Grade::not_the_same || grade == Grade::cut_short || grade == Grade::not_run;
+  return grade == Grade::invariant_broken || grade == Grade::assertion_failed || grade == Grade::server_exited || grade == Grade::not_available || grade == Grade::not_the_same || grade == Grade::cut_short || grade == Grade::not_run;
 }
 
 /// Whether the history is the subject's own file. The gate replaces a history.jsonl that it could read by its native form.
@@ -202,6 +202,7 @@ GateResult recheck(const fs::path& folder, unsigned jobs) {
         if (!failure.folder.empty() && !there.contains(failure.folder)) not_judged(known, result, failure.folder, failure.seed, "the kept run " + failure.folder + " is gone, or its meta.json is");
       }
       if (known.runs == 0 && !before.complaints.empty()) known.runs = before.runs, known.grades = before.grades;
+      if (known.canary && !known.is().validates) known.broken = before.broken, known.first_broken = before.first_broken;
       if (known.canary) continue;  // the run that was caught is kept, and must be caught again
       for (const auto& [model, runs] : before.violated) {
         const bool asked = std::any_of(known.expect.caught.begin(), known.expect.caught.end(), [&, &id = model](const Model* one) { return one->id == id; });

@@ -5,8 +5,10 @@
 #include "src/gate/report_words.hpp"
 
 #include <algorithm>
+#include <set>
 
 #include "adapters/text/utf8.hpp"
+#include "src/run/time_units.hpp"
 #include "src/search/shortfalls.hpp"
 #include "src/text/joined.hpp"
 #include "src/text/words.hpp"
@@ -77,7 +79,13 @@ std::vector<std::string> tested_lines(const GateResult& result) {
   for (const CaseResult& one : result.cases) {
     if (!one.canary) all.add(one.coverage);
   }
-  return exit_status_of(result) == ExitStatus::holds ? coverage_lines(all) : std::vector<std::string>();
+  std::vector<std::string> lines = coverage_lines(all);
+  std::set<std::uint64_t> scales;
+  for (const CaseResult& one : result.cases) {
+    if (!one.canary && one.scale_us != 0) scales.insert(one.scale_us);
+  }
+  if (!scales.empty()) lines.push_back("swarms at a time scale of " + joined(scales, ", ", [](std::uint64_t scale) { return milliseconds_text(static_cast<run::Time>(scale)); }));
+  return exit_status_of(result) == ExitStatus::holds ? lines : std::vector<std::string>();
 }
 
 std::string conclusion(const GateResult& result) {
@@ -166,6 +174,27 @@ std::vector<const Failure*> failures_of(const CaseResult& one) {
     if (failure.grade != Grade::passed) all.push_back(&failure);
   }
   return all;
+}
+
+std::vector<const Failure*> distinct_failures_of(const CaseResult& one) {
+  std::vector<const Failure*> all = failures_of(one);
+  std::set<std::string> seen;
+  std::erase_if(all, [&](const Failure* failure) { return !failure->bug.empty() && !seen.insert(failure->bug).second; });
+  return all;
+}
+
+std::vector<std::string> bug_lines(const GateResult& result) {
+  std::vector<std::string> lines;
+  for (const CaseResult& one : result.cases) {
+    for (const Bug& bug : one.bugs) {
+      const auto shrunk = std::find_if(one.failures.begin(), one.failures.end(), [&](const Failure& failure) { return failure.bug == bug.reason; });
+      const bool renamed = shrunk != one.failures.end() && shrunk->grade == Grade::violated && !shrunk->title.empty() && shrunk->title != bug.reason;
+      lines.push_back(one.name + ": " + bug.reason + (renamed ? " (once shrunk, " + shrunk->title.substr(shrunk->title.find(": ") == std::string::npos ? 0 : shrunk->title.find(": ") + 2) + ")" : "") + "; in " + std::to_string(bug.runs) + " of " + counted(one.runs, "run") + ", first under seed " + std::to_string(bug.first_seed) +
+                      "; " + counted(bug.clean_runs(one.runs), "clean run") + " would make a fix 99 % credible");
+    }
+    if (one.bugs.size() == kBugsMax) lines.push_back(one.name + ": there may be more; only the first " + std::to_string(kBugsMax) + " are told apart");
+  }
+  return lines;
 }
 
 std::string folder_of(const GateResult& result, const Failure& failure) {

@@ -43,6 +43,10 @@ namespace clio::gate {
 [[nodiscard]] std::string printable_lines(std::string_view text);
 /// The runs that failed, without those that were kept because they were caught as they had to be.
 [[nodiscard]] std::vector<const Failure*> failures_of(const CaseResult& one);
+/// The same with only the first run of each bug.
+[[nodiscard]] std::vector<const Failure*> distinct_failures_of(const CaseResult& one);
+/// For each bug how often it showed, and how many runs it takes to trust a fix.
+[[nodiscard]] std::vector<std::string> bug_lines(const GateResult& result);
 /// The path of a kept run's folder below the gate's; empty: it is not kept.
 [[nodiscard]] std::string folder_of(const GateResult& result, const Failure& failure);
 /// What was violated: "linearizable is violated (stale-read): key x, operations 2 and 5 of runs/17/history.jsonl (lines 3 and 6)".

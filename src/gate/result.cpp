@@ -76,6 +76,14 @@ std::array<std::uint64_t, 3> usual_percentiles(const Distribution& values) {
   return {at(0.50), at(0.95), at(0.99)};
 }
 
+// Its rate is known only roughly, most of all after one find. By Laplace's rule, the next run is clean with the chance
+// (clean runs + 1) / (runs + 2). The product of these chances is that of a clean series.
+std::uint64_t Bug::clean_runs(std::uint64_t all) const {
+  std::uint64_t more = 0;
+  for (double chance = 1; chance > 0.01 && runs > 0 && runs <= all; ++more) chance *= static_cast<double>(all - runs + more + 1) / static_cast<double>(all + more + 2);
+  return more;
+}
+
 ExitStatus exit_status_of(const GateResult& result) {
   if (result.cases.empty()) return ExitStatus::unusable;
   ExitStatus outcome = result.interrupted ? ExitStatus::undecided : ExitStatus::holds;
@@ -87,7 +95,8 @@ ExitStatus exit_status_of(const GateResult& result) {
 CaseResult blank_result(const Case& one) {
   const run::Subject::Description described = one.runs->describe(std::nullopt);
   return {.name = one.name(), .subject = one.subject, .workload = one.workload, .faults = one.faults, .source = one.source, .canary = one.canary, .line = one.line,
-          .options = described.command + described.options, .expect = one.expect, .simulated_servers = one.simulated_servers()};
+          .options = described.command + described.options, .expect = one.expect, .simulated_servers = one.simulated_servers(),
+          .scale_us = static_cast<std::uint64_t>(described.scale)};
 }
 
 std::string strength_of(const Run& run) { return std::string(!run.strength_known ? "undecided" : run.strongest == nullptr ? "none" : run.strongest->id); }
@@ -105,9 +114,9 @@ void count_run(CaseResult& known, const Run& run) {
     if (!run.is_quiet()) ++known.undecided[std::string(model->id)];
   }
   known.coverage.add(run.coverage);
-  const auto alike = std::find_if(known.crashes.begin(), known.crashes.end(), [&](const Crash& one) { return one.reason == run.crash; });
-  if (alike != known.crashes.end()) ++alike->runs;
-  else if (!run.crash.empty() && known.crashes.size() < kCrashesMax) known.crashes.push_back({run.crash, 1, run.seed});
+  const auto alike = std::find_if(known.bugs.begin(), known.bugs.end(), [&](const Bug& one) { return one.reason == run.bug; });
+  if (alike != known.bugs.end()) ++alike->runs;
+  else if (!run.bug.empty() && known.bugs.size() < kBugsMax) known.bugs.push_back({run.bug, 1, run.seed});
   known.stable.runs += run.stable.runs, known.stable.median_ms += run.stable.median_ms, known.stable.greatest_ms += run.stable.greatest_ms;
   if (run.staleness) add_run(known.staleness, *run.staleness);
   if (run.lost_writes > 0 && known.losing++ == 0) known.first_losing = run.seed;

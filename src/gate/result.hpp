@@ -78,16 +78,19 @@ struct Failure {
   std::vector<std::string> needed_faults = {};  ///< the smallest run passes if any one of them is left out
   std::string difference = {};              ///< where a second run of the same seed first differs; empty: nowhere, or there was none
   std::optional<run::Ending> ending = {};   ///< as in Run
+  std::string bug = {};                     ///< as in Run
   bool operator==(const Failure&) const = default;
 };
 
-/// The runs in which a server ended by itself for one reason.
-struct Crash {
-  std::string reason;  ///< as Run::crash
+/// The runs that fail in one way.
+struct Bug {
+  std::string reason;  ///< as Run::bug
   std::uint64_t runs = 0, first_seed = 0;
-  bool operator==(const Crash&) const = default;
+  /// After so many further runs without it, the chance is 1 % that it has only been missed. `all` runs were made.
+  [[nodiscard]] std::uint64_t clean_runs(std::uint64_t all) const;
+  bool operator==(const Bug&) const = default;
 };
-inline constexpr std::size_t kCrashesMax = 10;
+inline constexpr std::size_t kBugsMax = 20;
 
 /// What a case came to over all its seeds.
 struct CaseResult {
@@ -124,7 +127,8 @@ struct CaseResult {
   StableLatencies stable = {};
   std::vector<RunFigures> figures = {};                              ///< of maelstrom: the first kRunFiguresMax runs
   run::Coverage coverage = {};
-  std::vector<Crash> crashes = {};                                   ///< the first kCrashesMax reasons, in order of appearance
+  std::vector<Bug> bugs = {};                                        ///< the first kBugsMax, in order of appearance
+  std::uint64_t scale_us = 0;                                        ///< of its swarm
   [[nodiscard]] bool repeatable() const { return is().has_invariants || simulated_servers; }
   [[nodiscard]] const SourceTraits& is() const { return traits_of(source); }
   [[nodiscard]] bool passed() const { return complaints.empty(); }

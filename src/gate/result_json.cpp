@@ -71,6 +71,7 @@ Json failure_json(const Failure& failure) {
   if (!failure.remarks.empty()) json["remarks"] = failure.remarks;
   if (!failure.needed_faults.empty()) json["needed_faults"] = failure.needed_faults;
   if (!failure.difference.empty()) json["difference"] = failure.difference;
+  if (!failure.bug.empty()) json["bug"] = failure.bug;
   run::add_ending(json, failure.ending);
   return json;
 }
@@ -131,7 +132,11 @@ Json case_json(const CaseResult& one) {
   if (!one.expect.staleness.empty()) json["expect"]["staleness"] = one.expect.staleness;
   if (one.staleness) json["staleness"] = least_bound_json(*one.staleness);
   if (one.losing > 0) json["lost_writes"] = {{"runs", one.losing}, {"first_seed", one.first_losing}};
-  for (const Crash& crash : one.crashes) json["crashes"].push_back({{"reason", crash.reason}, {"runs", crash.runs}, {"first_seed", crash.first_seed}});
+  if (one.expect.majority) json["expect"]["majority"] = true;
+  if (!one.expect.fail_on.empty()) json["expect"]["fail_on"] = one.expect.fail_on;
+  for (const Bug& bug : one.bugs)
+    json["bugs"].push_back({{"reason", bug.reason}, {"runs", bug.runs}, {"first_seed", bug.first_seed}, {"clean_runs", bug.clean_runs(one.runs)}});
+  if (one.scale_us != 0) json["scale_us"] = one.scale_us;
   if (one.stable.runs > 0)
     json["stable_latencies"] = {{"runs", one.stable.runs}, {"median_ms_sum", one.stable.median_ms}, {"greatest_ms_sum", one.stable.greatest_ms}};
   for (const RunFigures& run : one.figures) json["figures"].push_back(run_figures_json(run));
@@ -252,6 +257,7 @@ Failure read_failure(const Json& json, const std::string& where) {
   failure.shrinking = members.words("shrinking");
   failure.needed_faults = members.texts("needed_faults");
   failure.difference = members.text("difference");
+  failure.bug = members.text("bug");
   failure.ending = run::ending_in(json);
   return failure;
 }
@@ -279,7 +285,9 @@ Expectation read_expectation(const Json& json, const std::string& where) {
           .invariants = members.yes("invariants"),
           .breaks_invariant = members.yes("breaks_invariant"),
           .available = members.yes("available"),
-          .staleness = bound == nullptr ? "" : read_duration(*bound, members.path("staleness"))};
+          .staleness = bound == nullptr ? "" : read_duration(*bound, members.path("staleness")),
+          .majority = members.find("majority") != nullptr && members.yes("majority"),
+          .fail_on = members.find("fail_on") == nullptr ? std::vector<std::string>() : members.texts("fail_on")};
 }
 
 RunFigures read_run_figures(const Json& json, const std::string& where) {
@@ -332,10 +340,11 @@ CaseResult read_case(const Json& json, const std::string& where) {
     one.losing = losses.count("runs");
     one.first_losing = losses.count("first_seed");
   }
-  if (const Json* crashes = members.find("crashes")) {
-    for (const Json& crash : *crashes) {
-      Required of_crash(crash, members.path("crashes"));
-      one.crashes.push_back({of_crash.text("reason"), of_crash.count("runs"), of_crash.count("first_seed")});
+  if (members.find("scale_us") != nullptr) one.scale_us = members.count("scale_us");
+  if (const Json* bugs = members.find("bugs")) {
+    for (const Json& bug : *bugs) {
+      Required of_bug(bug, members.path("bugs"));
+      one.bugs.push_back({of_bug.text("reason"), of_bug.count("runs"), of_bug.count("first_seed")});
     }
   }
   if (const Json* stable = members.find("stable_latencies")) {

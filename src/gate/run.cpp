@@ -12,7 +12,10 @@
 #include "adapters/moved_times.hpp"
 #include "checker/history/updates.hpp"
 #include "checker/measures/write_visibility.hpp"
+#include "src/gate/checks.hpp"
 #include "src/judgement/advice.hpp"
+#include "src/judgement/violations.hpp"
+#include "src/runtime/crash_reason.hpp"
 #include "src/text/joined.hpp"
 #include "src/text/words.hpp"
 
@@ -47,16 +50,19 @@ void conclude(Run& run, const run::RunRecord& record, const Case& one, const std
   const auto find = [&](Grade grade, std::string what) { run.grade = grade, run.what = std::move(what); };
   const auto takes_own = [&](Grade grade) {
     const run::Finding* const own = record.find(grade);
-    if (own != nullptr) find(grade, own->what), run.output = own->output, run.ending = own->ending;
+    if (own != nullptr) find(grade, own->what), run.output = own->output, run.ending = own->ending, run.bug = own->code;
     return own != nullptr;
   };
   const bool validates = one.runs->traits().validates;
-  if (takes_own(Grade::server_exited)) {
-    run.crash = record.find(Grade::server_exited)->code;
+  const bool asserts = record.find(Grade::assertion_failed) != nullptr;
+  run.broken = asserts;
+  // Of an assertion and an exit, the earlier one counts. A server that is to break an assertion may well end over it.
+  const bool asserts_first = asserts && record.findings.front().grade == Grade::assertion_failed;
+  if (asserts_first ? !one.expect.breaks_invariant && takes_own(Grade::assertion_failed) : takes_own(Grade::server_exited)) {
     if (!broken.empty() && !validates) find(Grade::violated, violated_text(broken) + "; " + run.what);
     return;
   }
-  run.broken = record.find(Grade::invariant_broken) != nullptr || record.find(Grade::invalid) != nullptr;
+  run.broken = asserts || record.find(Grade::invariant_broken) != nullptr || record.find(Grade::invalid) != nullptr;
   if (!broken.empty()) return find(Grade::violated, violated_text(broken));
   if (one.expect.invariants && (takes_own(Grade::invariant_broken) || takes_own(Grade::invalid))) return;
   if (validates && (run.broken || takes_own(Grade::undecided) || takes_own(Grade::nothing_done) || (one.expect.keeps.empty() && one.expect.caught.empty()))) return;
@@ -65,6 +71,17 @@ void conclude(Run& run, const run::RunRecord& record, const Case& one, const std
   if (run.ok == 0) return find(Grade::nothing_done, run.operations == 0 ? "the run has no operations" : "none of " + counted(run.operations, "operation") + " was answered");
   if (one.expect.available && takes_own(Grade::not_available)) return;
   if (!open.empty()) return find(Grade::undecided, listed_ids(open) + why_open);
+}
+
+/// What tells the run's failure from others. `run.bug` holds the code of the subject's own finding, if it has one.
+std::string bug_of(const Run& run, const Case& one, const Config& config) {
+  if (one.canary || exit_status_of(run.grade) != ExitStatus::violated) return "";
+  if (const std::size_t colon = run.what.find(": "); run.grade == Grade::invariant_broken && colon != std::string::npos)
+    return CrashReason{.line = run.what.substr(colon + 2), .lines = {}}.code();
+  if (run.grade != Grade::violated) return run.bug.empty() ? std::string(meaning_of(run.grade)) : run.bug;
+  const Model* const weakest = *std::find_if(run.violated.rbegin(), run.violated.rend(), [&](const Model* model) { return contains(one.expect.keeps, model); });
+  const Verdict verdict = check(*run.history, *weakest, check_options(config, true));
+  return verdict.counterexample ? violation_title(*run.history, *weakest, *verdict.counterexample) : std::string(weakest->id) + " is violated";
 }
 
 /// Only a run that violates linearizable needs measuring. The answer never changes the run's finding.
@@ -159,6 +176,7 @@ Run judge_run(const run::RunRecord& record, std::uint64_t seed, const Case& one,
   if (!run.history) run.undecided = one.expect.keeps;
   try {
     conclude(run, record, one, run.history ? decide_models(run, one, config) : "");
+    run.bug = bug_of(run, one, config);
     if (run.history) run.coverage.gaps = gaps_of(*run.history, one.expect.keeps);
     const bool stays_broken = one.expect.available && record.find(Grade::not_available) != nullptr;
     run.coverage.quiet_runs = run.grade == Grade::nothing_done && run.operations > 0 && !stays_broken ? 1 : 0;

@@ -23,7 +23,7 @@ struct Run : run::Figures {
   std::string what;                            ///< the finding in one sentence; empty: passed
   std::string output;                          ///< of a real system that could not be judged: the end of what it said, printable
   std::optional<run::Ending> ending;           ///< of the server or command that the finding is about
-  std::string crash;                           ///< if a server ended by itself: the same for all runs in which it did so for the same reason
+  std::string bug;                             ///< the same for all runs that fail in the same way; empty: it shows none
   std::vector<const Model*> violated;          ///< of all models that were judged, in table order
   std::vector<const Model*> undecided;
   const Model* strongest = nullptr;            ///< the first satisfied model in table order, if any; never one of asynchronous_models()
@@ -31,7 +31,7 @@ struct Run : run::Figures {
   bool strength_known = false;                 ///< no model before `strongest` is undecided
   std::optional<LeastBound> staleness;         ///< nothing where bounded-staleness does not apply
   std::uint64_t lost_writes = 0;               ///< acknowledged writes that lost against an older one; counted only where eventual is kept and holds
-  bool broken = false;                         ///< an invariant broke; of maelstrom: the run is invalid, and no node has crashed
+  bool broken = false;                         ///< an invariant or an assertion broke; of maelstrom: the run is invalid, and no node has crashed
   std::uint64_t hash = 0;                      ///< as in RunRecord
   run::Coverage coverage;
 

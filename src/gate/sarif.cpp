@@ -60,6 +60,7 @@ const std::vector<Rule>& rules() {
     add("not-judged", "A case was not judged", "The gate ended before the case had its runs. That is no pass.");
     add("weakened", "Weaker than the base", "Against the result of another commit over the same seeds, the subject promises or does less.");
     add(std::string(name_of(Grade::server_exited)), "A server ended by itself", "The run's folder has the logs of all servers.");
+    add(std::string(name_of(Grade::assertion_failed)), "A server broke an assertion", "The run's folder has the logs of all servers.");
     add(std::string(name_of(Grade::invalid)), "A run is not valid", "clio maelstrom test rejects the run. Its folder has report.html.");
     return all;
   }();

@@ -43,7 +43,7 @@ Made made_of(const Json& json, const Config& config) {
   made.twice = json.at("twice"), made.run.broken = json.at("broken");
   made.warnings = with_codes(json.at("warnings"), json.value("warning_codes", std::vector<std::string>()));
   made.run.ending = run::ending_in(json);
-  made.run.crash = json.value("crash", "");
+  made.run.bug = json.value("bug", "");
   for (const Json& bucket : json.at("latency")) made.latency.add(bucket.at(0), bucket.at(1));
   Run& run = made.run;
   run.seed = json.at("seed");
@@ -137,7 +137,7 @@ std::string line_of(const Made& made, const Config& config) {
   if (run.lost_writes > 0) json["lost_writes"] = run.lost_writes;
   if (run.stable.runs > 0) json["stable_ms"] = Json::array({run.stable.median_ms, run.stable.greatest_ms});
   run::add_ending(json, run.ending);
-  if (!run.crash.empty()) json["crash"] = run.crash;
+  if (!run.bug.empty()) json["bug"] = run.bug;
   json["warnings"] = Json::array();
   add_coded_texts(json, "warning", made.warnings);
   json["latency"] = Json::array();

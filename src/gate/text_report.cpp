@@ -131,14 +131,14 @@ std::string text_report(const GateResult& result, std::size_t width, const Palet
           list("stable latencies, as means over the runs:", stable_latencies(result), width) +
           list("least staleness bound, and the read that needs it:", stalest_reads(result), width);
   for (const CaseResult& one : result.cases) {
-    for (const Failure* failure : failures_of(one)) text += failure_text(result, one, *failure, width, palette);
+    for (const Failure* failure : distinct_failures_of(one)) text += failure_text(result, one, *failure, width, palette);
   }
   std::vector<std::string> complaints, warnings;
   for (const CaseResult& one : result.cases) {
     for (const Warning& warning : one.warnings) warnings.push_back(one.name + ": " + warning.text);
     for (const std::string& complaint : complaints_of(one)) complaints.push_back(one.name + ": " + complaint);
   }
-  text += list("warnings:", warnings_of(result), width) + list("when histories were read:", warnings, width) + list("why the gate fails:", complaints, width) + list("weaker than the base:", result.weakenings, width) +
+  text += list("warnings:", warnings_of(result), width) + list("when histories were read:", warnings, width) + list("bugs:", bug_lines(result), width) + list("why the gate fails:", complaints, width) + list("weaker than the base:", result.weakenings, width) +
           list("changed against the base:", result.changes, width) + list("tested:", tested_lines(result), width);
   const ExitStatus outcome = exit_status_of(result);
   const std::string end = hanging(printable(conclusion(result)), width, 2);

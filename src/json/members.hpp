@@ -37,6 +37,7 @@ class Members {
   /// A member of this name, or of one that differs in its letters' case or its separators only: "runTwice" is "run_twice".
   [[nodiscard]] const nlohmann::ordered_json* find(const std::string& name);
   [[nodiscard]] const nlohmann::ordered_json& required(const std::string& name);
+  [[nodiscard]] const nlohmann::ordered_json& json() const { return object_; }
   [[nodiscard]] std::string path(const std::string& name) const { return where_.empty() ? name : where_ + "." + name; }
 
   [[nodiscard]] std::string text(const std::string& name);

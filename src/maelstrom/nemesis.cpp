@@ -12,6 +12,7 @@
 
 #include "src/maelstrom/fields.hpp"
 #include "src/maelstrom/run.hpp"
+#include "src/maelstrom/swarm.hpp"
 #include "src/text/joined.hpp"
 #include "src/text/words.hpp"
 
@@ -151,6 +152,8 @@ NemesisEvent partition_event(const Fault& fault, const Test& test) {
 
 std::vector<Fault> faults_of(const Test& test) {
   if (test.scenario) return *test.scenario->schedule;
+  if (test.faults) return *test.faults;
+  if (test.swarm) return schedule_of(world_of(test));
   std::vector<Fault> faults;
   for (std::size_t number = 0; number < std::size(kNemesisNames); ++number) {
     const auto kind = kNemeses[number];

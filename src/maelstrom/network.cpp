@@ -23,6 +23,10 @@ bool involves_client(const Network& network, const Message& message) {
   return network.is_client(message.from) || network.is_client(message.to);
 }
 
+bool blocks(const Fault& fault, const Message& message) {
+  return std::binary_search(fault.blocked.begin(), fault.blocked.end(), std::pair(run::node_at(message.from), run::node_at(message.to)));
+}
+
 }  // namespace
 
 Network::Network(Runtime& runtime, const Test& test, Journal& journal, Echo echo)
@@ -59,6 +63,9 @@ void Network::send(Message message) {
   ++(of_client ? traffic_.clients : traffic_.servers).sent;
   if (!of_client) ++sent_by_type_[message.type];
   if (echo_.sent != nullptr) *echo_.sent << ":send " << envelope(message) << '\n';
+  const auto stops = [&](const Fault* fault) { return blocks(*fault, message); };
+  const bool goes_out = is_node(message.writer()) && message.writer() != message.to && (is_node(message.to) || is_client(message.to));
+  if (watcher_ && goes_out && std::none_of(faults_.begin(), faults_.end(), stops)) watcher_(message);
   carry(std::move(message), false);
 }
 
@@ -123,10 +130,7 @@ bool Network::happens(Fault::Kind kind, run::Random random) {
 }
 
 bool Network::blocked(const Message& message) {
-  const auto found = std::find_if(faults_.begin(), faults_.end(), [&](const Fault* fault) {
-    return std::binary_search(fault->blocked.begin(), fault->blocked.end(),
-                              std::pair(run::node_at(message.from), run::node_at(message.to)));
-  });
+  const auto found = std::find_if(faults_.begin(), faults_.end(), [&](const Fault* fault) { return blocks(*fault, message); });
   if (found != faults_.end()) count_hit(**found);
   return found != faults_.end();
 }

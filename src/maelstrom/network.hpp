@@ -10,6 +10,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "src/maelstrom/journal.hpp"
@@ -54,6 +55,8 @@ class Network final : public run::FaultRunner::Links {
   /// It borrows all that it is given.
   Network(Runtime& runtime, const Test& test, Journal& journal, Echo echo);
 
+  /// `watcher` is told of each message that a node sends to another node or to a client, unless a partition stops it.
+  void watch(std::function<void(const Message&)> watcher) { watcher_ = std::move(watcher); }
   /// For nodes and services.
   void listen(Address address, Receiver receiver);
   /// Opens the next client: c0, c1, ... It stays open, so its receiver also gets late replies.
@@ -98,6 +101,7 @@ class Network final : public run::FaultRunner::Links {
   const Test& test_;
   Journal& journal_;
   Echo echo_;
+  std::function<void(const Message&)> watcher_;
   std::deque<Endpoint> endpoints_;  // a receiver may open a client
   std::map<std::string, Address, std::less<>> addresses_;
   std::map<std::pair<Address, Address>, Link> links_;

@@ -7,6 +7,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "src/maelstrom/run.hpp"
@@ -33,6 +34,8 @@ class Node {
   Node(const Node&) = delete;
   Node& operator=(const Node&) = delete;
 
+  /// As ServerLog::watch(), of its standard error.
+  void watch_log(ServerLog::Watcher watcher) { log_.watch(std::move(watcher)); }
   /// Starts the program and sends `init`. Once that is answered, `initialized` is called, and should lead to release(). Until then the node
   /// gets only init and topology, and the messages of peers or services once it has written to one. The error says why there is no process.
   [[nodiscard]] std::optional<std::string> start(std::function<void()> initialized);

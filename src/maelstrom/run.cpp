@@ -18,7 +18,10 @@
 #include "src/maelstrom/nemesis.hpp"
 #include "src/maelstrom/node.hpp"
 #include "src/maelstrom/services.hpp"
+#include "src/maelstrom/swarm.hpp"
 #include "src/maelstrom/workers.hpp"
+#include "src/run/aimer.hpp"
+#include "src/runtime/line_patterns.hpp"
 #include "src/text/words.hpp"
 #include "src/tracer/simulator.hpp"
 
@@ -40,9 +43,22 @@ class Conductor final : private run::FaultRunner::Nodes {
         network_(runtime, test, journal_, {.sent = outputs.log_net_send, .received = outputs.log_net_recv}),
         services_(Services::start(runtime, test, network_, mistakes_)),
         workers_(Workers::make(runtime, test, network_, journal_, mistakes_)),
-        faults_(faults_of(test)) {
-    for (Address node = 0; node < test.nodes.size(); ++node)
+        fault_runner_(faults_of(test), network_, *this),
+        aimer_(world_, world_.nodes, fault_runner_, std::bind_front(&Conductor::due, this),
+               [this](Fault& fault) { list_blocked_links(fault, world_.nodes); }) {
+    for (Address node = 0; node < test.nodes.size(); ++node) {
       nodes_.emplace_back(Node::Surroundings{runtime, test, outputs, network_, journal_, mistakes_}, node);
+      nodes_.back().watch_log(std::bind_front(&Conductor::logged, this, node));
+    }
+    if (!aimer_.watches()) return;
+    network_.watch([this](const Message& message) {
+      const run::Node from = run::node_at(message.writer());
+      const Micros now = runtime_.now() - run_.began;
+      if (!has_begun_) return;
+      if (!network_.is_client(message.to)) return aimer_.sent(now, from, message.body.size());
+      aimer_.replied(now, from);
+      if (message.type != "error") aimer_.served(now, message.type != "read_ok");
+    });
   }
 
   /// Throws std::runtime_error if the trace cannot be written.
@@ -63,7 +79,7 @@ class Conductor final : private run::FaultRunner::Nodes {
       return std::any_of(mistakes_.all().begin(), mistakes_.all().end(), explains_it);
     });
     run_.invoked = workers_->invoked();
-    run_.faults = faults_;
+    run_.faults = fault_runner_.as_run();
     run_.hints = services_->hints();
     for (Warning& remark : runtime_.remarks()) run_.remarks.push_back(std::move(remark.text));
     return std::move(run_);
@@ -128,14 +144,33 @@ class Conductor final : private run::FaultRunner::Nodes {
   /// A fault that lasts until the time limit goes on until the last operation has completed, as in Maelstrom.
   bool main_phase() {
     run_.began = runtime_.now();
-    for (std::size_t i = 0; i < faults_.size(); ++i) {
-      if (faults_[i].at >= test_.duration()) continue;
-      runtime_.at(run_.began + faults_[i].at, [this, i] {
-        if (run_.abandoned.empty()) fault_runner_.begin(i);
-      });
-      if (faults_[i].until < test_.duration()) runtime_.at(run_.began + faults_[i].until, [this, i] { fault_runner_.end(i); });
+    has_begun_ = true;
+    for (std::size_t i = 0; i < fault_runner_.schedule().size(); ++i) {
+      due(fault_runner_.schedule()[i].at, i, true);
+      due(fault_runner_.schedule()[i].until, i, false);
     }
     return await([this](std::function<void()> done) { workers_->run_main_phase(std::move(done)); });
+  }
+
+  void due(Micros at, std::size_t fault, bool begins) {
+    if (at >= test_.duration()) return;
+    runtime_.at(run_.began + at, [this, fault, begins] {
+      if (!begins) return fault_runner_.end(fault);
+      if (run_.abandoned.empty()) fault_runner_.begin(fault);
+    });
+  }
+  void see(run::Moment moment, run::Node node, std::string_view what = {}) {
+    if (has_begun_) aimer_.see(runtime_.now() - run_.began, moment, node, what);
+  }
+
+  void logged(Address node, const std::string& written, const std::string& line) {
+    see(run::Moment::log, run::node_at(node), line);
+    if (!fail_on_.match(written)) return;
+    mistakes_.add({.kind = "assertion-failed",
+                   .weight = Mistake::Weight::invalid,
+                   .node = test_.nodes[node],
+                   .at = runtime_.now(),
+                   .text = "broke an assertion: " + excerpt(line)});
   }
 
   void final_phase() {
@@ -162,7 +197,7 @@ class Conductor final : private run::FaultRunner::Nodes {
 
   [[nodiscard]] run::FaultEffects fault_effects() const {
     run::FaultEffects effects = fault_runner_.effects();
-    if (!test_.scenario) add_asked(test_.nemeses, effects);
+    if (!test_.scenario) add_asked(test_.nemeses, effects), add_asked(world_.faults, /*managed=*/false, effects);
     // All messages go through this network. If the nodes send each other none, then its faults have missed nothing.
     for (const Fault::Kind kind : {Fault::Kind::partition, Fault::Kind::loss, Fault::Kind::duplication}) {
       if (!network_.nodes_have_talked()) effects.erase(std::string(name_of(kind)));
@@ -183,8 +218,9 @@ class Conductor final : private run::FaultRunner::Nodes {
 
   /// A scenario says itself who is asked, so it gets no warning.
   void warn_of_untested_restarts() {
-    const auto kill = std::find_if(faults_.begin(), faults_.end(), [](const Fault& fault) { return fault.kind == Fault::Kind::crash; });
-    if (kill == faults_.end() || test_.scenario || is_spoilt()) return;
+    const std::deque<Fault>& faults = fault_runner_.schedule();
+    const auto kill = std::find_if(faults.begin(), faults.end(), [](const Fault& fault) { return fault.kind == Fault::Kind::crash; });
+    if (kill == faults.end() || test_.scenario || test_.swarm || is_spoilt()) return;
     mistakes_.add({.kind = "restart-untested",
                    .node = test_.nodes[index(kill->node())],
                    .at = run_.began + kill->at,
@@ -204,6 +240,7 @@ class Conductor final : private run::FaultRunner::Nodes {
   }
   void restart(run::Node which) override {
     if (--kills_[which] > 0) return;
+    see(run::Moment::restart, which);
     const std::size_t node = index(which);
     const auto release = [this, node] {
       if (nodes_[node].initialized()) nodes_[node].release();
@@ -224,8 +261,11 @@ class Conductor final : private run::FaultRunner::Nodes {
   Network network_;
   std::unique_ptr<Services> services_;
   std::unique_ptr<Workers> workers_;
-  const std::vector<Fault> faults_;
-  run::FaultRunner fault_runner_{faults_, network_, *this};
+  const LinePatterns fail_on_ = LinePatterns::of(test_.fail_on).value();
+  const Scenario world_ = world_of(test_);
+  run::FaultRunner fault_runner_;
+  run::Aimer aimer_;
+  bool has_begun_ = false;                   ///< the main phase
   std::map<run::Node, int> kills_, pauses_;  ///< how many are going on; in a scenario they may overlap
   std::deque<Node> nodes_;
   Run run_;

@@ -10,6 +10,7 @@
 #include "checker/history/value.hpp"
 #include "src/run/random.hpp"
 #include "src/run/scenario.hpp"
+#include "src/run/world.hpp"
 #include "src/runtime/runtime.hpp"
 
 /// Tests of programs that speak Maelstrom's protocol (docs/maelstrom.md).
@@ -77,7 +78,14 @@ struct Test {
   std::vector<std::string> consistency_models = {"strict-serializable"};
   std::size_t key_count = 10, max_txn_length = 4, max_writes_per_key = 16;
 
-  std::uint64_t seed = 1;
+  std::vector<std::string> fail_on = {};  ///< as LinePatterns takes them
+
+  /// Instead of `nemeses`. It draws the faults, and the workload's and the network's options that are not `given` (swarm.hpp).
+  std::optional<run::Swarm> swarm = {};
+  run::SettingNames given = {};                   ///< options, with their dashes
+  std::optional<std::vector<Fault>> faults = {};  ///< instead of those that the seed draws
+
+  std::uint64_t seed = 1;  ///< set it with with_seed()
   RuntimeKind runtime = RuntimeKind::sim;
   /// Instead of the operations and faults that the seed draws, and of `time_limit`. It has a plan and a schedule, both by time. They are
   /// those of the main phase, and the final phase follows as in any run.

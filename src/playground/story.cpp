@@ -59,6 +59,7 @@ std::string fault_sentence(const run::Fault& fault, bool begins, const store::Ru
     case FaultKind::join: return begins ? node + " asks to join" : "";
     case FaultKind::replace: return begins ? node + " loses its disk" : "";
     case FaultKind::crash:
+    case FaultKind::command:
     case FaultKind::reset:
     case FaultKind::loss:
     case FaultKind::duplication:

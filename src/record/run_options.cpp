@@ -7,7 +7,7 @@
 
 #include "adapters/text/shell_word.hpp"
 #include "src/record/settings.hpp"
-#include "src/servers/server_faults.hpp"
+#include "src/servers/launch.hpp"
 #include "src/text/commas.hpp"
 #include "src/text/joined.hpp"
 #include "src/text/secrets.hpp"
@@ -20,13 +20,14 @@ namespace {
 std::vector<std::string> members_set_in(const run::Faults& faults) { return split_at_commas(text_of(faults)); }
 
 /// "partition,crash,loss=0.5": the names of kinds in place of the members that they set.
-std::string short_fault_list(const run::Faults& faults, RuntimeKind runtime) {
+std::string short_fault_list(const run::Faults& faults, RuntimeKind runtime, const OwnFaultNames& own) {
+  if (faults.swarm) return text_of(faults);
   std::vector<std::string_view> kinds = run::fault_names();
-  kinds.insert(kinds.begin(), "all");
+  if (own.value_or(faults.commands) == faults.commands) kinds.insert(kinds.begin(), "all");
   kinds.insert(kinds.end(), {"reset", "split", "corrupt", "io-error", "full"});
   std::vector<std::string> names, members = members_set_in(faults);
   for (const std::string_view kind : kinds) {
-    const Result<run::Faults, std::string> of_kind = faults_of_servers(kind, runtime);
+    const Result<run::Faults, std::string> of_kind = faults_of_servers(kind, runtime, faults.commands);
     if (!of_kind) continue;
     const std::vector<std::string> set = members_set_in(*of_kind);
     const auto is_left = [&](const std::string& member) { return std::find(members.begin(), members.end(), member) != members.end(); };
@@ -47,6 +48,8 @@ bool takes_setting(const SystemRun& run, std::string_view setting) {
   if (setting == "reads") return !run.system.empty();
   return among(kClientSettings) || (starts_servers(run) && among(kServerSettings));
 }
+
+OwnFaultNames own_faults_of(const SystemRun& run) { return run.server_file.empty() ? kNoOwnFaults : own_faults_of_file(run.server_file); }
 
 store::RunConfig default_config(const SystemRun& run) { return starts_servers(run) ? default_system_config() : default_client_config(); }
 
@@ -72,18 +75,20 @@ std::string options_of(const RunOptions& options, const store::RunConfig& config
   const bool names_runtime = starts_servers(run) && (simulated || run.system.empty());
   if (names_runtime) add("runtime", simulated ? "sim" : "tcp");
   if (!options.scenario.empty()) add("scenario", options.scenario);
+  for (const std::string& pattern : run.fail_on) add("fail-on", pattern);
   if (options.key_prefix) add("key-prefix", *options.key_prefix);
 
   for (const Setting& setting : settings()) {
     if (!takes_setting(run, setting.name)) continue;
-    bool needed = setting.name == "seed" || setting.get(config) != setting.get(usual);
+    bool needed =
+        setting.name == "seed" || setting.get(config) != setting.get(usual) || (is_drawn(config, setting.name) && !usual.faults.swarm);
     if (setting.name == "reads") needed = needed || !run.reads.empty();
     // Without --ops, a --duration would choose the number of operations.
     if (setting.name == "ops") needed = needed || (config.duration != usual.duration && !config.plan);
     if (!needed) continue;
     std::string value = setting.get(config);
     if (setting.name == "reads" && !run.reads.empty()) value = run.reads;
-    if (setting.name == "faults" && names_runtime) value = short_fault_list(config.faults, run.runtime);
+    if (setting.name == "faults" && names_runtime) value = short_fault_list(config.faults, run.runtime, own_faults_of(run));
     add(setting.name, value);
   }
   return text;

@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "src/record/settings.hpp"
+#include "src/servers/server_faults.hpp"
 #include "src/servers/system_run.hpp"
 
 namespace clio {
@@ -21,6 +22,8 @@ struct RunOptions {
 [[nodiscard]] bool starts_servers(const SystemRun& run);
 /// Whether a setting (src/record/settings.hpp) means something to the run.
 [[nodiscard]] bool takes_setting(const SystemRun& run, std::string_view setting);
+/// The faults of its server file.
+[[nodiscard]] OwnFaultNames own_faults_of(const SystemRun& run);
 /// The settings of such a run where nothing else is asked for.
 [[nodiscard]] store::RunConfig default_config(const SystemRun& run);
 /// How many operations keep the clients busy for all of `config.duration`.

@@ -10,7 +10,6 @@
 #include "checker/models/catalogue.hpp"
 #include "src/record/by_hand.hpp"
 #include "src/json/members.hpp"
-#include "src/servers/server_faults.hpp"
 #include "src/record/settings.hpp"
 #include "src/store/hand/hand_run.hpp"
 
@@ -21,6 +20,10 @@ using OrderedJson = nlohmann::ordered_json;
 
 constexpr std::int64_t kLongest = 3600 * store::kSecond;
 
+void refuse_swarm(const Setting& setting, const OrderedJson& value, const std::string& where) {
+  if (setting.name == "faults" && run::names_swarm(setting_text(value, where))) expected(where, value, "faults without swarm, because a scenario is one run");
+}
+
 void read_settings(const OrderedJson& json, store::RunConfig& config) {
   Members members(json, "settings");
   // In the table's order: the protocol first, for it decides the defaults of the others.
@@ -29,6 +32,7 @@ void read_settings(const OrderedJson& json, store::RunConfig& config) {
     const std::string where = members.path(std::string(setting.name));
     if (value == nullptr && setting.name == "protocol") throw WrongMember{where + " is missing"};
     if (value == nullptr) continue;
+    refuse_swarm(setting, *value, where);
     if (const auto wrong = setting.set(config, setting_text(*value, where))) expected(where, *value, *wrong);
   }
   members.nothing_else();
@@ -40,15 +44,16 @@ bool means_something_to_servers(std::string_view setting) {
   return among(kClientSettings) || among(kServerSettings);
 }
 
-void read_settings_of_servers(const OrderedJson& json, store::RunConfig& config, RuntimeKind runtime) {
+void read_settings_of_servers(const OrderedJson& json, store::RunConfig& config, RuntimeKind runtime, const OwnFaultNames& own) {
   Members members(json, "settings");
   for (const Setting& setting : settings()) {
     const OrderedJson* value = members.find(std::string(setting.name));
     const std::string where = members.path(std::string(setting.name));
     if (value == nullptr) continue;
     if (!means_something_to_servers(setting.name)) throw WrongMember{where + " is about the included store, and means nothing with --server or --system"};
+    refuse_swarm(setting, *value, where);
     if (setting.name == "faults") {
-      const Result<run::Faults, std::string> faults = faults_of_servers(setting_text(*value, where), runtime);
+      const Result<run::Faults, std::string> faults = faults_of_servers(setting_text(*value, where), runtime, own);
       if (!faults) throw WrongMember{where + ": " + faults.error()};
       config.faults = *faults;
     } else if (const auto wrong = setting.set(config, setting_text(*value, where))) {
@@ -130,7 +135,7 @@ void read_schedule(const OrderedJson& json, store::RunConfig& config) {
     run::Fault fault;
     constexpr std::array kOfStore{Kind::partition, Kind::clog, Kind::crash, Kind::pause, Kind::slow, Kind::replace, Kind::leave, Kind::join, Kind::hold};
     constexpr std::array kOfServers{Kind::partition, Kind::clog, Kind::crash, Kind::pause, Kind::replace, Kind::hold, Kind::reset, Kind::clock,
-                                    Kind::corrupt, Kind::io_error, Kind::full};
+                                    Kind::corrupt, Kind::io_error, Kind::full, Kind::command};
     fault.kind = servers ? members.choice("fault", kOfServers) : members.choice("fault", kOfStore);
     fault.at = members.number("at", 0, kLongest);
     if (fault.kind == Kind::reset) fault.until = members.number("until", fault.at, kLongest + 1, fault.at + 1);
@@ -155,12 +160,22 @@ void read_schedule(const OrderedJson& json, store::RunConfig& config) {
     if (fault.kind == Kind::crash) fault.torn = members.truth("torn", false);
     if (fault.kind == Kind::crash && servers) fault.kill = members.truth("kill", false), fault.in_sync = members.truth("in_sync", false);
     if (fault.kill && fault.torn) throw WrongMember{where + " has both kill and torn; only a power failure tears writes"};
+    if (fault.kind == Kind::partition && servers) fault.with_clients = members.truth("with_clients", false);
+    if (fault.kind == Kind::command) fault.name = members.text("name");
+    if (fault.kind == Kind::command && fault.name.empty()) throw WrongMember{where + ".name is missing; expected that of a fault in the server file"};
     if (fault.kind == Kind::corrupt) fault.sector = members.truth("sector", false);
     members.nothing_else();
     schedule.push_back(fault);
   }
   std::stable_sort(schedule.begin(), schedule.end(), [](const run::Fault& a, const run::Fault& b) { return a.at < b.at; });
   config.schedule = std::move(schedule);
+}
+
+run::Choices choices_in(const OrderedJson& json) {
+  if (!json.is_object()) expected("choices", json, "an object with values for the choices of the server file");
+  run::Choices choices;
+  for (const auto& [name, value] : json.items()) choices[name] = value.is_boolean() ? value.dump() : setting_text(value, "choices." + name);
+  return choices;
 }
 
 std::string place_of_step(std::size_t i) { return "steps[" + std::to_string(i) + "]"; }
@@ -255,7 +270,7 @@ std::string lines_of(const OrderedJson& json) {
   return text + "\n}\n";
 }
 
-Result<ScenarioFile, std::string> scenario_in(std::string_view text, std::optional<RuntimeKind> servers) {
+Result<ScenarioFile, std::string> scenario_in(std::string_view text, std::optional<RuntimeKind> servers, const OwnFaultNames& own = kNoOwnFaults) {
   ScenarioFile scenario;
   if (servers) scenario.config = default_system_config();
   try {
@@ -266,7 +281,8 @@ Result<ScenarioFile, std::string> scenario_in(std::string_view text, std::option
     const OrderedJson* wanted = members.find("settings");
     if (wanted == nullptr && !servers) throw WrongMember{"settings is missing"};
     if (!servers) read_settings(*wanted, scenario.config);
-    else if (wanted != nullptr) read_settings_of_servers(*wanted, scenario.config, *servers);
+    else if (wanted != nullptr) read_settings_of_servers(*wanted, scenario.config, *servers, own);
+    if (const OrderedJson* choices = servers ? members.find("choices") : nullptr) scenario.config.choices = choices_in(*choices);
     if (const OrderedJson* steps = members.find("steps")) read_steps(*steps, members, scenario);
     if (const OrderedJson* plan = members.find("plan")) read_plan(*plan, scenario.config);
     if (const OrderedJson* schedule = members.find("schedule")) read_schedule(*schedule, scenario.config);
@@ -284,7 +300,7 @@ Result<ScenarioFile, std::string> scenario_in(std::string_view text, std::option
 
 Result<ScenarioFile, std::string> read_scenario(std::string_view text) { return scenario_in(text, std::nullopt); }
 
-Result<ScenarioFile, std::string> read_scenario_of_servers(std::string_view text, RuntimeKind runtime) { return scenario_in(text, runtime); }
+Result<ScenarioFile, std::string> read_scenario_of_servers(std::string_view text, RuntimeKind runtime, const OwnFaultNames& own) { return scenario_in(text, runtime, own); }
 
 std::string scenario_json(const ScenarioFile& scenario) {
   const store::RunConfig& config = scenario.config;
@@ -298,6 +314,7 @@ std::string scenario_json(const ScenarioFile& scenario) {
   } else {
     write_settings(config, json);
   }
+  if (config.choices) json["choices"] = *config.choices;
   if (config.plan) {
     json["plan"] = OrderedJson::array();
     for (const run::Call& call : *config.plan) {
@@ -317,6 +334,7 @@ std::string scenario_json(const ScenarioFile& scenario) {
     for (const run::Fault& fault : *config.schedule) {
       OrderedJson one{{"fault", name_of(fault.kind)}, {"at", fault.at}, {"until", fault.until}};
       const bool partition = fault.kind == run::Fault::Kind::partition;
+      if (!fault.name.empty()) one["name"] = fault.name;
       if (partition) one["cut"] = name_of(fault.cut);
       if (!partition || fault.cut == run::Cut::bridge) one["node"] = store::index(fault.node());
       if (!fault.side.empty() && !(partition && fault.cut == run::Cut::ring)) {
@@ -324,7 +342,7 @@ std::string scenario_json(const ScenarioFile& scenario) {
         for (const store::Node node : fault.side) one["side"].push_back(store::index(node));
       }
       if ((fault.amount != 0 || fault.kind == run::Fault::Kind::clock) && (!partition || fault.cut == run::Cut::flapping)) one["amount"] = fault.amount;
-      for (const auto& [name, is_set] : {std::pair{"torn", fault.torn}, {"kill", fault.kill}, {"in_sync", fault.in_sync}, {"sector", fault.sector}}) {
+      for (const auto& [name, is_set] : {std::pair{"torn", fault.torn}, {"kill", fault.kill}, {"in_sync", fault.in_sync}, {"sector", fault.sector}, {"with_clients", fault.with_clients}}) {
         if (is_set) one[name] = true;
       }
       json["schedule"].push_back(std::move(one));

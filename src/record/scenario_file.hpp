@@ -8,6 +8,7 @@
 
 #include "checker/support/result.hpp"
 #include "src/runtime/runtime.hpp"
+#include "src/servers/server_faults.hpp"
 #include "src/store/hand/step.hpp"
 #include "src/store/run/run.hpp"
 
@@ -30,7 +31,7 @@ struct ScenarioFile {
 [[nodiscard]] Result<ScenarioFile, std::string> read_scenario(std::string_view json);
 /// The same for servers that Clio starts (--server, --system --launch). Such a scenario has no protocol and no commands. Its settings start
 /// from default_system_config(), and it may have only the faults that `runtime` has.
-[[nodiscard]] Result<ScenarioFile, std::string> read_scenario_of_servers(std::string_view json, RuntimeKind runtime);
+[[nodiscard]] Result<ScenarioFile, std::string> read_scenario_of_servers(std::string_view json, RuntimeKind runtime, const OwnFaultNames& own = kNoOwnFaults);
 
 /// The scenario as JSON: reading it gives the same run. If `config.protocol` is null, it is one for read_scenario_of_servers().
 [[nodiscard]] std::string scenario_json(const ScenarioFile& scenario);

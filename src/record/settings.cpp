@@ -11,6 +11,7 @@
 #include "checker/support/nearest.hpp"
 #include "checker/support/number_text.hpp"
 #include "src/run/time_units.hpp"
+#include "src/run/world.hpp"
 #include "src/store/catalogue/catalogue.hpp"
 #include "src/text/joined.hpp"
 
@@ -101,16 +102,18 @@ const Setting kSettings[] = {
     {"read-ratio", "RATIO", kAsked, "Fraction of operations that are reads", CLIO_NUMBER(workload.reads, 0.0, 1.0)},
     {"cas-ratio", "RATIO", kAsked, "Fraction of the other operations that are compare-and-set", CLIO_NUMBER(workload.cas, 0.0, 1.0)},
     {"skew", "S", kAsked, "Choose the i-th key with weight 1 / i^S; 0 is uniform", CLIO_NUMBER(workload.skew, 0.0, 10.0)},
+    {"rotate-keys", "yes|no", kAsked, "Instead, updates take the keys in turn, and reads prefer recent ones. Lost writes then show more often", CLIO_CHOICE(workload.rotates, kYesNo)},
     {"think", "US", kAsked, "Mean pause before a client's next operation", CLIO_MICROSECONDS(workload.think, 0)},
     {"bursts", "RATIO", kAsked, "Fraction of operations sent without a pause", CLIO_NUMBER(workload.bursts, 0.0, 1.0)},
     {"final-reads", "yes|no", kAsked, "Read every key at the end, after all faults have healed", CLIO_CHOICE(workload.final_reads, kYesNo)},
-    {"faults", "none|all|LIST", kCommon, "Faults to inject, separated by commas, such as crash,loss=0.05",
+    {"majority-serves", "yes|no", kAsked, "With --server or --launch, a majority must take an update while the other nodes stay cut off", CLIO_CHOICE(majority_serves, kYesNo)},
+    {"faults", "none|all|swarm|LIST", kCommon, "Faults to inject, separated by commas, such as crash,loss=0.05. With swarm, the seed draws the faults and the workload (docs/swarm.md)",
      [](const RunConfig& c) { return run::text_of(c.faults); },
      [](RunConfig& c, std::string_view text) -> std::optional<std::string> {
        std::string unknown;
        const std::optional<run::Faults> faults = run::faults_named(faults_in_microseconds(text), &unknown);
        if (!faults) {
-         std::string expected = "none, all";
+         std::string expected = "none, all, swarm";
          for (const std::string_view name : run::fault_names()) (expected += ", ") += name;
          return "one or more of " + expected + ", or MEMBER=VALUE" + (unknown == text ? "" : "; \"" + unknown + "\" is none of these");
        }
@@ -132,7 +135,7 @@ const Setting kSettings[] = {
     {"concurrent", "last-writer|arrival", kHow, "For causal, which of two concurrent writes wins", CLIO_CHOICE(options.last_writer_wins, kConcurrent)},
     {"approach", "paxos|single-acceptor|accept-first|accept-every", kHow, "For paxos, how a value is chosen; all but paxos are broken on purpose", CLIO_CHOICE(options.approach, kApproach)},
     {"back-off", "yes|no", kHow, "For paxos, whether a proposer waits a random time after losing", CLIO_CHOICE(options.back_off, kYesNo)},
-    {"snapshot-every", "N", kHow, "For multi-paxos and causal, the number of log entries between snapshots", CLIO_NUMBER(options.snapshot_every, 1, kMany)},
+    {"snapshot-every", "N", kHow, "The number of log entries between snapshots", CLIO_NUMBER(options.snapshot_every, 1, kMany)},
     {"time-to-live", "US", kTimers, "For read-only-replicas, how long a pulled value is cached", CLIO_MICROSECONDS(options.timing.time_to_live, 0)},
     {"poll", "US", kTimers, "For read-only-replicas, the time between polls", CLIO_MICROSECONDS(options.timing.poll, 1)},
     {"heartbeat", "US", kTimers, "Time between heartbeats", CLIO_MICROSECONDS(options.timing.heartbeat, 1)},
@@ -200,9 +203,19 @@ std::optional<std::string> contradiction_in(const RunConfig& config) {
   if (!config.workload.object.empty() || config.workload.transaction_max > 1) return "the included store holds registers, and takes no other object and no transactions";
   if (const std::string_view member = run::member_only_for_servers(config.faults); !member.empty())
     return "the included store has no " + std::string(member) + "; that is for --server and --system";
+  if (config.majority_serves) return "the included store has no majority-serves; that is for --server and --system";
   const std::size_t most = std::max({config.options.read_quorum, config.options.write_quorum, config.options.wait_for, config.options.members_min});
   if (most > config.nodes) return "a quorum of " + std::to_string(most) + " is more than the " + std::to_string(config.nodes) + " nodes";
   return std::nullopt;
+}
+
+bool may_be_list(std::string_view setting) {
+  return setting == "nodes" || (setting != "final-reads" && std::find(kClientSettings.begin(), kClientSettings.end(), setting) != kClientSettings.end());
+}
+
+bool is_drawn(const RunConfig& config, std::string_view setting) {
+  if (!config.faults.swarm) return false;
+  return setting == "snapshot-every" || std::find(std::begin(run::kDrawnSettings), std::end(run::kDrawnSettings), setting) != std::end(run::kDrawnSettings);
 }
 
 std::string options_of(const RunConfig& config, Seed seed) {
@@ -210,7 +223,8 @@ std::string options_of(const RunConfig& config, Seed seed) {
   std::string text;
   for (const Setting& setting : settings()) {
     const std::string value = setting.get(config);
-    if (value == setting.get(usual) && setting.name != "protocol" && setting.name != "seed") continue;
+    const bool drawn = seed == Seed::given && is_drawn(config, setting.name);
+    if (value == setting.get(usual) && setting.name != "protocol" && setting.name != "seed" && !drawn) continue;
     if (value.empty() || (setting.name == "seed" && seed == Seed::left_out)) continue;
     text += (text.empty() ? "--" : " --") + std::string(setting.name) + " " + value;
   }

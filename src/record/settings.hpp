@@ -33,20 +33,25 @@ struct Setting {
 [[nodiscard]] store::RunConfig default_config(const store::Entry& protocol);
 
 /// The settings that mean something to a run with clients of the user's; the others are about the included store.
-inline constexpr std::array<std::string_view, 15> kClientSettings{"object", "transactions", "clients", "ops", "keys", "read-ratio", "cas-ratio", "skew",    "think",
+inline constexpr std::array<std::string_view, 16> kClientSettings{"object", "transactions", "clients", "ops", "keys", "read-ratio", "cas-ratio", "skew", "rotate-keys", "think",
                                                                   "bursts", "final-reads", "seed", "deadline", "settle", "liveness"};
 
 /// The workload that a client gets where nothing else is asked for. `protocol` is null.
 [[nodiscard]] store::RunConfig default_client_config();
 
 /// The settings that mean something to servers which are started for a run, beside kClientSettings.
-inline constexpr std::array<std::string_view, 4> kServerSettings{"nodes", "reads", "faults", "duration"};
+inline constexpr std::array<std::string_view, 5> kServerSettings{"nodes", "reads", "faults", "duration", "majority-serves"};
 
 /// The workload and the times that a started system gets where nothing else is asked for: a failover takes seconds.
 [[nodiscard]] store::RunConfig default_system_config();
 
 /// What is wrong with a configuration as a whole (a mutant or read policy that the protocol has not, quorums above the number of nodes, ...).
 [[nodiscard]] std::optional<std::string> contradiction_in(const store::RunConfig& config);
+
+/// Whether a gate may give the setting a list of values, from which each seed takes one.
+[[nodiscard]] bool may_be_list(std::string_view setting);
+/// Whether the run's swarm draws the setting unless it is given. So options that repeat the run must name it.
+[[nodiscard]] bool is_drawn(const store::RunConfig& config, std::string_view setting);
 
 /// The settings that differ from the protocol's defaults, as options of `clio record`: "--protocol quorum --nodes 5 --seed 7".
 enum class Seed : std::uint8_t { given, left_out };

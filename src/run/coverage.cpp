@@ -89,6 +89,8 @@ void Coverage::add(const Coverage& other) {
   write_after_faults.add(other.write_after_faults);
   written_keys.add(other.written_keys);
   gaps.add(other.gaps);
+  for (const auto& [goal, times] : other.goals) goals[goal] += times;
+  majority_served.add(other.majority_served);
 }
 
 Coverage::Share Coverage::all_operations() const {

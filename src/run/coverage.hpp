@@ -49,6 +49,8 @@ struct Coverage {
   Share written_keys = {};         ///< all, and those that have a final read
   ByName<Names> final_reads = {};  ///< of a single run: for each written key, the nodes that answered one ("?": an unknown node)
   Gaps gaps = {};
+  ByName<std::uint64_t> goals = {};  ///< what the servers' assertions say must happen sometimes, and in how many runs it did
+  Share majority_served = {};        ///< the runs in which a minority stayed cut off, and those in which the rest took an update
 
   /// Counts an operation of a single run. `answering` are those of `asked` that replied.
   void count(std::string_view kind, bool ok, const Names& asked, const Names& answering, bool final = false);

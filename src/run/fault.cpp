@@ -17,13 +17,14 @@ std::string node_set_text(NodeSet set) {
 
 /// `hold_unit` follows the delay of a hold, and `jump` says how far a clock moves.
 std::string fault_label(const Fault& fault, const char* hold_unit, const std::string& jump) {
-  std::string text(name_of(fault.kind));
+  std::string text = name_of(fault);
   const std::string node = node_name(fault.node());
   if (fault.kind == Fault::Kind::partition) {
     text += " (" + std::string(name_of(fault.cut)) + ")";
     if (fault.cut != Cut::ring) text += " " + node_set_text(fault.side);
-    return fault.cut == Cut::bridge ? text + " around " + node : text;
+    return text + (fault.with_clients ? " with clients" : "") + (fault.cut == Cut::bridge ? " around " + node : "");
   }
+  if (fault.kind == Fault::Kind::command) return text + " on " + node;
   if (fault.kind == Fault::Kind::hold)
     return text + " by " + std::to_string(fault.amount) + hold_unit + " what " + node + " sends to " + node_set_text(fault.side);
   if (fault.is_of_disk()) return text + (fault.kind == Fault::Kind::io_error ? " on " : " disk of ") + node;
@@ -51,6 +52,7 @@ std::string_view name_of(Fault::Kind kind) {
     case Fault::Kind::corrupt: return "corrupt";
     case Fault::Kind::io_error: return "io-error";
     case Fault::Kind::full: return "full";
+    case Fault::Kind::command: return "command";
   }
   return "";
 }
@@ -65,6 +67,8 @@ std::string_view name_of(Cut cut) {
   }
   return "";
 }
+
+std::string name_of(const Fault& fault) { return fault.kind == Fault::Kind::command ? fault.name : std::string(name_of(fault.kind)); }
 
 std::string text_of(const Fault& fault) {
   const std::string label = fault_label(fault, "", std::to_string(std::abs(fault.amount)));

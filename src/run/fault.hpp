@@ -30,14 +30,15 @@ struct Fault {
     replace,      ///< a crash after which the disk is empty
     leave,        ///< the node asks to leave, and to join again at `until`
     join,         ///< the node is a spare from the run's beginning and asks to join at `at` (never drawn)
-    hold,         ///< what the node sends to `side` takes `amount` longer (never drawn: scenarios and replays use it)
+    hold,         ///< what the node sends to `side` takes `amount` longer
     reset,        ///< the node's connections are reset at `at`
     clock,        ///< the node's wall clock is ahead by `amount`, which may be negative
     loss,         ///< `ratio` of the messages between nodes are lost
     duplication,  ///< `ratio` of them arrive twice
     corrupt,      ///< a file of the node is damaged, and the node is started again
     io_error,     ///< some of the node's writes and syncs fail
-    full          ///< the node's files cannot grow
+    full,         ///< the node's files cannot grow
+    command       ///< the user's command `name` runs for the node, and is undone at `until`
   };
   /// Senders and receivers, sorted.
   using Links = std::vector<std::pair<Node, Node>>;
@@ -51,9 +52,11 @@ struct Fault {
   bool torn = false;   ///< of a crash: part of what was being written is there
   Links blocked = {};  ///< of a partition of Maelstrom's nodes, instead of `side` and `cut`
   double ratio = 0;
-  bool kill = false;     ///< of a crash under the fault disk: it is no power failure, so nothing is lost
-  bool in_sync = false;  ///< of a crash: it waits for a sync, but at most half of its time
-  bool sector = false;   ///< of corrupt: a sector is damaged, not a bit
+  bool kill = false;          ///< of a crash under the fault disk: it is no power failure, so nothing is lost
+  bool in_sync = false;       ///< of a crash: it waits for a sync, but at most half of its time
+  bool sector = false;        ///< of corrupt: a sector is damaged, not a bit
+  bool with_clients = false;  ///< of a partition: each client is on the side of its own node
+  std::string name = {};      ///< of a command
 
   /// The first of `nodes`, or kNobody.
   [[nodiscard]] Node node() const { return nodes.empty() ? kNobody : nodes.front(); }
@@ -65,6 +68,8 @@ struct Fault {
 
 [[nodiscard]] std::string_view name_of(Fault::Kind kind);
 [[nodiscard]] std::string_view name_of(Cut cut);
+/// The name of its kind, or of its command.
+[[nodiscard]] std::string name_of(const Fault& fault);
 /// For traces: "partition (one-way) {n0,n1} from 120000 to 270000".
 [[nodiscard]] std::string text_of(const Fault& fault);
 /// For annotations, without its times: "crash of n0".

@@ -1,5 +1,8 @@
 #include "src/run/fault_runner.hpp"
 
+#include <algorithm>
+#include <utility>
+
 namespace clio::run {
 namespace {
 
@@ -14,9 +17,25 @@ FaultEffects FaultRunner::effects() const {
   FaultEffects all;
   for (std::size_t i = 0; i < begun_.size(); ++i) {
     const Fault& fault = schedule_[i];
-    if (begun_[i]) all[std::string(name_of(fault.kind))].count(is_of_links(fault) ? network_.hits(fault) : fault.nodes.size());
+    if (begun_[i]) all[name_of(fault)].count(is_of_links(fault) ? network_.hits(fault) : fault.nodes.size());
   }
   return all;
+}
+
+std::vector<Fault> FaultRunner::as_run() const {
+  std::vector<Fault> all;
+  for (std::size_t i = 0; i < schedule_.size(); ++i) {
+    if (i < planned_ || begun_[i]) all.push_back(schedule_[i]);
+  }
+  std::stable_sort(all.begin(), all.end(), [](const Fault& a, const Fault& b) { return a.at < b.at; });
+  return all;
+}
+
+std::size_t FaultRunner::add(Fault fault) {
+  schedule_.push_back(std::move(fault));
+  active_.push_back(false);
+  begun_.push_back(false);
+  return schedule_.size() - 1;
 }
 
 void FaultRunner::begin(std::size_t number) {
@@ -37,6 +56,7 @@ void FaultRunner::carry_out(std::size_t number, bool begins) {
   const Fault& fault = schedule_[number];
   active_[number] = begins;
   begun_[number] = true;
+  begun_count_ += begins ? 1 : 0;
   nodes_.announce(fault, begins);
   if (is_of_links(fault)) return begins ? network_.begin(fault) : network_.end(fault);
   for (const Node node : fault.nodes) hit(node, number, begins);
@@ -46,7 +66,7 @@ void FaultRunner::hit(Node node, std::size_t number, bool begins) {
   const Fault& fault = schedule_[number];
   switch (fault.kind) {
     case Fault::Kind::crash:
-    case Fault::Kind::replace: return begins ? nodes_.crash(node, fault, number) : nodes_.restart(node);
+    case Fault::Kind::replace: return begins ? nodes_.crash(node, fault, begun_count_ - 1) : nodes_.restart(node);
     case Fault::Kind::pause: return nodes_.set_paused(node, begins);
     case Fault::Kind::slow: return nodes_.set_slow(node, begins ? fault.amount : 0);
     case Fault::Kind::leave: return nodes_.set_member(node, !begins);
@@ -54,6 +74,7 @@ void FaultRunner::hit(Node node, std::size_t number, bool begins) {
     case Fault::Kind::corrupt:
     case Fault::Kind::io_error:
     case Fault::Kind::full: return nodes_.break_disk(node, fault, begins);
+    case Fault::Kind::command: return nodes_.run_command(fault, begins);
     case Fault::Kind::join:
       if (begins) nodes_.set_member(node, true);
       return;

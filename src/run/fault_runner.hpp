@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstddef>
+#include <deque>
 #include <vector>
 
 #include "src/run/fault.hpp"
@@ -35,7 +36,7 @@ class FaultRunner {
    public:
     /// Before a fault begins or ends.
     virtual void announce(const Fault& fault, bool begins) = 0;
-    /// `number` is the fault's place in the schedule. Kind::replace also empties the disk.
+    /// `number` is the fault's place in as_run(). Kind::replace also empties the disk.
     virtual void crash(Node node, const Fault& fault, std::size_t number) = 0;
     virtual void restart(Node node) = 0;
     virtual void set_paused(Node node, bool paused) = 0;
@@ -46,14 +47,23 @@ class FaultRunner {
     virtual void reset_connections(Node /*node*/) {}
     virtual void move_clock(Node /*node*/, Time /*by*/) {}
     virtual void break_disk(Node /*node*/, const Fault& /*fault*/, bool /*begins*/) {}
+    virtual void run_command(const Fault& /*fault*/, bool /*begins*/) {}
 
    protected:
     ~Nodes() = default;
   };
 
-  /// All three are borrowed.
+  /// It borrows the network and the nodes.
   FaultRunner(const std::vector<Fault>& schedule, Links& network, Nodes& nodes)
-      : schedule_(schedule), network_(network), nodes_(nodes), active_(schedule.size()), begun_(schedule.size()) {}
+      : schedule_(schedule.begin(), schedule.end()), network_(network), nodes_(nodes), active_(schedule.size()), begun_(schedule.size()) {}
+
+  /// With the faults that were added. Their addresses stay the same.
+  [[nodiscard]] const std::deque<Fault>& schedule() const { return schedule_; }
+  /// The same by time, without those that were added and have not begun.
+  [[nodiscard]] std::vector<Fault> as_run() const;
+  /// Returns its number.
+  std::size_t add(Fault fault);
+  void shorten(std::size_t number, Time until) { schedule_[number].until = until; }
 
   /// Does nothing once everything has healed.
   void begin(std::size_t number);
@@ -69,7 +79,9 @@ class FaultRunner {
   void carry_out(std::size_t number, bool begins);
   void hit(Node node, std::size_t number, bool begins);
 
-  const std::vector<Fault>& schedule_;
+  std::deque<Fault> schedule_;
+  const std::size_t planned_ = schedule_.size();
+  std::size_t begun_count_ = 0;
   Links& network_;
   Nodes& nodes_;
   std::vector<bool> active_, begun_;  ///< by place in the schedule

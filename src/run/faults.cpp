@@ -6,6 +6,8 @@
 #include <variant>
 
 #include "checker/support/number_text.hpp"
+#include "src/text/commas.hpp"
+#include "src/text/joined.hpp"
 
 namespace clio::run {
 namespace {
@@ -42,6 +44,7 @@ constexpr std::array kMembers{
     Member{"delay_mean", &Faults::delay_mean},
     Member{"far_min", &Faults::far_min},
     Member{"far_mean", &Faults::far_mean},
+    Member{"lag", &Faults::lag},
     Member{"loss", &Faults::loss},
     Member{"duplication", &Faults::duplication},
     Member{"reordering", &Faults::reordering},
@@ -65,6 +68,7 @@ constexpr std::array kMembers{
     Member{"skew_max", &Faults::skew_max},
     Member{"drift_ppm", &Faults::drift_ppm},
     Member{"sync", &Faults::sync},
+    Member{"slow_sync", &Faults::slow_sync},
     Member{"torn", &Faults::torn},
     Member{"reset_every", &Faults::reset_every, true},
     Member{"clock_every", &Faults::clock_every, true},
@@ -81,6 +85,8 @@ constexpr std::array kMembers{
     Member{"io_error_for", &Faults::io_error_for, true},
     Member{"full_every", &Faults::full_every, true},
     Member{"full_for", &Faults::full_for, true},
+    Member{"command_every", &Faults::command_every, true},
+    Member{"command_for", &Faults::command_for, true},
 };
 
 /// "name=value": sets a member. False where there is no such member, the value is no number of its type, negative, or a ratio above 1.
@@ -127,11 +133,8 @@ std::vector<std::string_view> fault_names() {
   return names;
 }
 
-std::optional<Faults> faults_named(std::string_view list, std::string* unknown) {
-  Faults faults;
-  if (list == "none") return faults;
-  while (true) {
-    const std::string_view name = list.substr(0, list.find(','));
+bool set_faults(Faults& faults, std::string_view list, std::string* unknown) {
+  for (const std::string& name : split_at_commas(list)) {
     const auto named = std::find_if(kNamed.begin(), kNamed.end(), [&](const Named& one) { return one.name == name; });
     if (name == "all") {
       for (const Named& one : kNamed) one.turn_on(faults);
@@ -139,16 +142,38 @@ std::optional<Faults> faults_named(std::string_view list, std::string* unknown) 
       named->turn_on(faults);
     } else if (!set_member(faults, name)) {
       if (unknown != nullptr) *unknown = name;
-      return std::nullopt;
+      return false;
     }
-    if (name.size() == list.size()) return faults;
-    list.remove_prefix(name.size() + 1);
   }
+  return true;
+}
+
+std::optional<Faults> faults_named(std::string_view list, std::string* unknown) {
+  Faults faults;
+  return list == "none" || set_faults(faults, list, unknown) ? std::optional(faults) : std::nullopt;
+}
+
+Result<Faults, std::string> swarm_of_store(std::string_view list, bool simulated) {
+  std::vector<Swarm::Kind> kinds;
+  for (const Named& named : kNamed) kinds.push_back({std::string(named.name), std::string(named.name)});
+  Result<Swarm, std::string> swarm = swarm_named(list, simulated ? with_aims(kinds) : kinds);
+  if (!swarm) return Unexpected(swarm.error());
+  Faults faults;
+  if (std::string unknown; !swarm->fixed.empty() && !set_faults(faults, swarm->fixed, &unknown))
+    return Unexpected("found \"" + unknown + "\"; expected a member with a value, such as down_max=1");
+  faults.swarm = std::move(swarm).value();
+  return faults;
+}
+
+Time slow_sync_of(const Faults& faults, std::uint64_t seed, Node node) {
+  if (faults.slow_sync == 0) return faults.sync;
+  return std::max(faults.sync, Random(seed).fork(kWorld).fork(index(node)).across(1 + faults.slow_sync / 4, faults.slow_sync));
 }
 
 std::string text_of(const Faults& faults) {
+  if (faults.swarm) return faults.swarm->text();
   const Faults usual;
-  std::string text;
+  std::string text = joined(faults.commands, ",");
   for (const Member& one : kMembers) {
     std::visit(
         [&](auto pointer) {
@@ -163,7 +188,7 @@ std::string text_of(const Faults& faults) {
 
 std::string_view member_only_for_servers(const Faults& faults) {
   for (const Member& one : kMembers) {
-    if (one.only_for_servers && std::visit([&](auto pointer) { return faults.*pointer != 0; }, one.member)) return one.name;
+    if (one.only_for_servers && std::visit([&](auto pointer) { return faults.*pointer != Faults().*pointer; }, one.member)) return one.name;
   }
   return {};
 }
@@ -228,6 +253,16 @@ std::vector<Fault> draw_schedule(const Faults& faults, std::size_t nodes, std::s
   now_and_then(faults.full_every, duration, fills, [&](Time at) {
     schedule.push_back({.kind = Kind::full, .at = at, .until = end_of(at, faults.full_for, duration, fills), .nodes = {some_node(fills)}});
   });
+
+  for (const std::string& name : faults.commands) {  // the same one never overlaps itself
+    Random commands = random.fork(hash_of(name));
+    Time over = 0;
+    now_and_then(faults.command_every, duration, commands, [&](Time at) {
+      if (at < over) return;
+      over = end_of(at, faults.command_for, duration, commands);
+      schedule.push_back({.kind = Kind::command, .at = at, .until = over, .nodes = {some_node(commands)}, .name = name});
+    });
+  }
 
   if (managed) {  // one at a time
     Time over = 0;

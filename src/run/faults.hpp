@@ -6,8 +6,10 @@
 #include <string_view>
 #include <vector>
 
+#include "src/run/aims.hpp"
 #include "src/run/fault.hpp"
 #include "src/run/random.hpp"
+#include "src/run/swarm.hpp"
 
 namespace clio::run {
 
@@ -18,6 +20,7 @@ struct Faults {
   Time delay_min = 200;         ///< the least that a message takes
   Time delay_mean = 300;        ///< and on average as much more
   Time far_min = 0, far_mean = 0;  ///< likewise, on top, for messages from one place to another: each node is a place, with the sessions beside it
+  Time lag = 0;                 ///< on average as much more again, until the faults heal
   double loss = 0;              ///< of messages between nodes, and between clients and nodes
   double duplication = 0;
   double reordering = 0;        ///< of messages that are held back by up to `reordering_max`
@@ -37,6 +40,7 @@ struct Faults {
   std::uint32_t drift_ppm = 0;  ///< and run up to this much fast or slow, parts per million
   // Disks.
   Time sync = 100;              ///< making a record durable takes about this long
+  Time slow_sync = 0;           ///< or up to this long until the faults heal; each node has its own speed
   double torn = 0;              ///< of crashes during a sync: part of what was being written is there; else none of it
   // Only for other people's servers (src/servers/server_faults.hpp).
   Time reset_every = 0;                        ///< a node's connections are reset
@@ -50,6 +54,11 @@ struct Faults {
   Time corrupt_every = 0, corrupt_for = 0;     ///< a file is damaged, always on the same minority of the nodes
   Time io_error_every = 0, io_error_for = 0;   ///< some writes and syncs of a node fail
   Time full_every = 0, full_for = 0;           ///< a node's disk is full
+  std::vector<std::string> commands = {};      ///< the names of the user's own faults
+  Time command_every = 4 * kSecond, command_for = 3 * kSecond;  ///< of each of them
+
+  std::optional<Swarm> swarm = {};  ///< if it is there, draw_world() decides all other members
+  Aims aims = {};
 
   friend bool operator==(const Faults&, const Faults&) = default;
 };
@@ -62,7 +71,13 @@ struct Faults {
 /// "none", or items separated by commas: "all", the name of a kind, or a member and its value ("loss=0.05"). Without a value where an item is
 /// none of these (then `unknown` names it).
 [[nodiscard]] std::optional<Faults> faults_named(std::string_view list, std::string* unknown = nullptr);
-/// The members that differ from no faults, as faults_named() reads them: "loss=0.02,crash_every=600000".
+/// Adds such a list to `faults`. False if an item is unknown.
+[[nodiscard]] bool set_faults(Faults& faults, std::string_view list, std::string* unknown = nullptr);
+/// Reads a list with "swarm" for the included store, which aims faults only in its simulator. The error says what was expected.
+[[nodiscard]] Result<Faults, std::string> swarm_of_store(std::string_view list, bool simulated);
+/// How long a sync of the node takes until the faults heal.
+[[nodiscard]] Time slow_sync_of(const Faults& faults, std::uint64_t seed, Node node);
+/// The list of a swarm, or else the commands and the members that differ from no faults: "loss=0.02,crash_every=600000".
 [[nodiscard]] std::string text_of(const Faults& faults);
 
 /// The kinds that draw_schedule() is asked for.

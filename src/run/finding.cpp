@@ -11,6 +11,7 @@ std::string_view name_of(Grade grade) {
     case Grade::passed: return "passed";
     case Grade::violated: return "violated";
     case Grade::invariant_broken: return "invariant-broken";
+    case Grade::assertion_failed: return "assertion-failed";
     case Grade::server_exited: return "server-exited";
     case Grade::invalid: return "invalid";
     case Grade::not_available: return "not-available";
@@ -25,8 +26,8 @@ std::string_view name_of(Grade grade) {
 
 std::optional<Grade> grade_named(std::string_view name) {
   for (const Grade grade :
-       {Grade::passed, Grade::violated, Grade::invariant_broken, Grade::server_exited, Grade::invalid, Grade::not_available,
-        Grade::undecided, Grade::nothing_done, Grade::not_the_same, Grade::cut_short, Grade::not_run}) {
+       {Grade::passed, Grade::violated, Grade::invariant_broken, Grade::assertion_failed, Grade::server_exited, Grade::invalid,
+        Grade::not_available, Grade::undecided, Grade::nothing_done, Grade::not_the_same, Grade::cut_short, Grade::not_run}) {
     if (name_of(grade) == name) return grade;
   }
   return std::nullopt;

@@ -17,6 +17,7 @@ enum class Grade : std::uint8_t {
   passed,
   violated,          ///< a model that the subject keeps is violated
   invariant_broken,  ///< the protocol's own assertion failed
+  assertion_failed,  ///< a server has said that something is wrong
   server_exited,     ///< a server that was started for the run ended by itself
   invalid,           ///< `clio maelstrom test` finds the run invalid
   not_available,     ///< not everything was answered once faults had healed

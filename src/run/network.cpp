@@ -24,7 +24,7 @@ Node Network::shares_links_of(Endpoint endpoint) const {
   return node(endpoint) || (endpoint - nodes_) % 2 == 1 ? place(endpoint) : kNobody;
 }
 
-bool Network::cuts(const Fault& fault, Node from, Node to, Time now) const {
+bool cuts(const Fault& fault, std::size_t nodes, Node from, Node to, Time now) {
   if (fault.kind != Fault::Kind::partition || from == to || from == kNobody || to == kNobody) return false;
   const bool across = fault.side.contains(from) != fault.side.contains(to);
   switch (fault.cut) {
@@ -34,10 +34,16 @@ bool Network::cuts(const Fault& fault, Node from, Node to, Time now) const {
     case Cut::flapping: return across && ((now - fault.at) / std::max<Time>(1, fault.amount)) % 2 == 0;
     case Cut::ring: {
       const std::size_t apart = index(from) > index(to) ? index(from) - index(to) : index(to) - index(from);
-      return std::min(apart, nodes_ - apart) > majority(nodes_) / 2;
+      return std::min(apart, nodes - apart) > majority(nodes) / 2;
     }
   }
   return false;
+}
+
+bool Network::cuts_client(Node from, Node to, Time now) {
+  const auto found = std::find_if(active_.begin(), active_.end(), [&](const Fault* fault) { return fault->with_clients && cuts(*fault, nodes_, from, to, now); });
+  if (found != active_.end()) count_hit(**found);
+  return found != active_.end();
 }
 
 void Network::add_effects(FaultEffects& effects) const {
@@ -63,11 +69,12 @@ Network::Fate Network::fate(Endpoint from, Endpoint to, Time now) {
   const double chance = draw.fraction();  // one draw decides between loss, duplication and reordering
   fate.delay = dormant_ ? Faults().delay_min + draw.waiting(Faults().delay_mean) : faults_.delay_min + draw.waiting(faults_.delay_mean);
   if (place(from) != place(to)) fate.delay += faults_.far_min + draw.waiting(faults_.far_mean);
-  if (healed_ || dormant_) return fate;
+  if (dormant_) return fate;
   for (const Fault* fault : active_) {
-    if (cuts(*fault, shares_links_of(from), shares_links_of(to), now)) fate.loss = Loss::cut, count_hit(*fault);
+    if (cuts(*fault, nodes_, shares_links_of(from), shares_links_of(to), now)) fate.loss = Loss::cut, count_hit(*fault);
   }
-  if (fate.loss == Loss::cut) return fate;
+  if (fate.loss == Loss::cut || healed_) return fate;
+  fate.delay += draw.waiting(faults_.lag);
   for (const Fault* fault : active_) {
     if (fault->kind == Fault::Kind::hold && node(from) && node(to) && index(fault->node()) == from && fault->side.contains(node_at(to))) fate.delay += fault->amount, count_hit(*fault);
     if (fault->kind == Fault::Kind::clog && (index(fault->node()) == from || index(fault->node()) == to)) fate.delay += draw.between(0, fault->amount), count_hit(*fault);

@@ -9,6 +9,9 @@
 
 namespace clio::run {
 
+/// Whether the fault is a partition of these many nodes that stops what one sends to another at that time.
+[[nodiscard]] bool cuts(const Fault& fault, std::size_t nodes, Node from, Node to, Time now);
+
 /// Where messages come from and go to: the nodes, then the sessions.
 using Endpoint = std::uint32_t;
 
@@ -29,6 +32,9 @@ class Network final : public FaultRunner::Links {
   };
   [[nodiscard]] Fate fate(Endpoint from, Endpoint to, Time now);
 
+  /// Whether a partition with clients cuts what goes this way between a node and a client beside another one.
+  [[nodiscard]] bool cuts_client(Node from, Node to, Time now);
+
   /// After how many of its bytes a packet with this fate is split; 0: not at all. Any client counts as an endpoint of its own.
   [[nodiscard]] std::size_t split_at(Endpoint from, Endpoint to, const Fate& fate, std::size_t bytes);
 
@@ -36,7 +42,7 @@ class Network final : public FaultRunner::Links {
   void set_dormant(bool dormant) { dormant_ = dormant; }
   void begin(const Fault& fault) override { active_.push_back(&fault); }
   void end(const Fault& fault) override;
-  /// No message is lost, duplicated or held back any more, and nothing is cut.
+  /// No message is lost, duplicated or held back any more, and nothing is cut but by faults that begin later.
   void heal() override { healed_ = true, active_.clear(); }
   /// Adds what has happened to single messages by chance.
   void add_effects(FaultEffects& effects) const;
@@ -48,7 +54,6 @@ class Network final : public FaultRunner::Links {
   /// The node whose links an endpoint shares, so that it is cut off with it; kNobody: it reaches everybody.
   [[nodiscard]] Node shares_links_of(Endpoint endpoint) const;
   [[nodiscard]] std::size_t link_of(Endpoint from, Endpoint to) const;
-  [[nodiscard]] bool cuts(const Fault& fault, Node from, Node to, Time now) const;
 
   Faults faults_;
   std::size_t nodes_, homes_, endpoints_;

@@ -35,7 +35,7 @@ void PlanRunner::next(Time now, Session session) {
     position.calls.pop_back();
     return sessions_.begin_planned(now, session, *planned);
   }
-  if (!reading_finally_) return end_plan(now);
+  if (!reading_finally_) return sessions_.begin_unplanned(now, session) ? void() : end_plan(now);
   for (; scenario_.workload.final_reads && position.key < scenario_.workload.keys; ++position.key, position.tries = 0) {
     if (sessions_.begin_final_read(now, session, position.key, position.tries++)) return;
   }
@@ -49,6 +49,11 @@ void PlanRunner::abandon(Time now, Session session) {
 
 void PlanRunner::end_plan(Time now) {
   if (++plans_over_ == scenario_.workload.sessions) sessions_.heal(now);
+}
+
+void PlanRunner::go_on(Time now) {
+  plans_over_ = ended_;
+  start(now);
 }
 
 void PlanRunner::healed(Time now) {

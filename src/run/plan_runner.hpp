@@ -18,6 +18,8 @@ class PlanRunner {
     /// Call next() then.
     virtual void call_next_at(Session session, Time at) = 0;
     virtual void begin_planned(Time now, Session session, const Call& call) = 0;
+    /// The session's plan is over. Returns whether it has begun a further call.
+    [[nodiscard]] virtual bool begin_unplanned(Time /*now*/, Session /*session*/) { return false; }
     /// All plans are over. End the faults, and call healed(), at once or later.
     virtual void heal(Time now) = 0;
     /// Begins a final read, or returns false if the session is done with this key. It has read the key `tries` times.
@@ -38,6 +40,8 @@ class PlanRunner {
   void completed(Time now, Session session, Time pause = 0);
   /// The session asks for nothing more.
   void abandon(Time now, Session session);
+  /// Instead of healed(): all sessions go on with unplanned calls, and heal() is called again when these are over.
+  void go_on(Time now);
   void healed(Time now);
   /// Adds a session that only does final reads.
   void add_session(Time now);

@@ -1,8 +1,10 @@
 #pragma once
 
+#include <bit>
 #include <cmath>
 #include <cstdint>
 #include <span>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -27,6 +29,11 @@ class Random {
   bool chance(double ratio) { return ratio > 0 && fraction() < ratio; }
   /// Uniform in [from, to]. Precondition: from <= to.
   Time between(Time from, Time to) { return from + static_cast<Time>(below(static_cast<std::uint64_t>(to - from) + 1)); }
+  /// In [from, to]; each doubling is about as likely as the next. Precondition: 0 < from.
+  Time across(Time from, Time to);
+  /// Precondition: there is one.
+  template <class Item>
+  const Item& one_of(const std::vector<Item>& items) { return items[below(items.size())]; }
   /// Geometric, the discrete sibling of the exponential distribution, by halving: exact in integers, and so alike everywhere. Mean about
   /// `mean`, at least 0, at most 12 times `mean`.
   Time waiting(Time mean);
@@ -51,8 +58,24 @@ inline Time Random::waiting(Time mean) {
   return halves * half_life + between(0, half_life);
 }
 
+inline Time Random::across(Time from, Time to) {
+  if (to <= from) return from;
+  const auto doublings = static_cast<std::uint64_t>(std::bit_width(static_cast<std::uint64_t>(to / from)));
+  while (true) {
+    const Time least = from << below(doublings), drawn = between(least, 2 * least - 1);
+    if (drawn <= to) return drawn;
+  }
+}
+
 /// The streams below a run's seed.
-enum Stream : std::uint64_t { kPlan = 1, kSchedule, kNetwork, kClocks, kTimers, kDisks };
+enum Stream : std::uint64_t { kPlan = 1, kSchedule, kNetwork, kClocks, kTimers, kDisks, kWorld, kAims, kChoices, kMinority };
+
+/// FNV-1a over the bytes. It names runs and streams, and is no protection against forgery.
+[[nodiscard]] inline std::uint64_t hash_of(std::string_view bytes) {
+  std::uint64_t hash = 0xcbf29ce484222325u;
+  for (const char byte : bytes) hash = (hash ^ static_cast<unsigned char>(byte)) * 0x100000001b3u;
+  return hash;
+}
 
 /// Numbers from 0 to n - 1, the i-th as likely as 1 / (i + 1)^skew; skew 0 is uniform.
 class Zipf {

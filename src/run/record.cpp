@@ -5,6 +5,7 @@
 #include <sstream>
 
 #include "adapters/formats/native/native.hpp"
+#include "src/run/world.hpp"
 
 namespace clio::run {
 
@@ -21,6 +22,7 @@ const Finding* RunRecord::why_unfinished() const {
 void RunRecord::take_course_from(RunRecord told) {
   invoked = std::move(told.invoked);
   schedule = std::move(told.schedule);
+  choices = std::move(told.choices);
   healed_at = told.healed_at;
   findings = std::move(told.findings);
   remarks = std::move(told.remarks);
@@ -49,13 +51,10 @@ Scenario as_run(Scenario scenario, const RunRecord& record) {
     if (one.place) plan.push_back(one.call);
   }
   scenario.schedule = record.schedule;
+  scenario.choices = record.choices;
+  if (scenario.faults.swarm) scenario.faults = lasting_faults(scenario.faults);
+  scenario.faults.commands.clear();
   return scenario;
-}
-
-std::uint64_t hash_of(std::string_view bytes) {
-  std::uint64_t hash = 0xcbf29ce484222325u;
-  for (const char byte : bytes) hash = (hash ^ static_cast<unsigned char>(byte)) * 0x100000001b3u;
-  return hash;
 }
 
 }  // namespace clio::run

@@ -39,8 +39,9 @@ struct Figures {
 
 /// What a run came to. Its history is not judged yet.
 struct RunRecord {
-  std::vector<Invoked> invoked = {};  ///< in the order in which they began
-  std::vector<Fault> schedule = {};   ///< with `invoked`, it makes the run again
+  std::vector<Invoked> invoked = {};    ///< in the order in which they began
+  std::vector<Fault> schedule = {};     ///< with `invoked`, it makes the run again
+  std::optional<Choices> choices = {};  ///< nothing if the subject has none
   /// When the faults that still lasted were ended, because all calls were over.
   Time healed_at = std::numeric_limits<Time>::max();
   std::vector<Finding> findings = {};  ///< what the subject itself sees wrong, the most telling first
@@ -70,9 +71,6 @@ struct RunRecord {
 /// `scenario` with the run's calls and faults written out, so that nothing is drawn any more. The i-th call is the i-th planned one of
 /// `record.invoked`.
 [[nodiscard]] Scenario as_run(Scenario scenario, const RunRecord& record);
-
-/// FNV-1a over the bytes. It names runs, and is no protection against forgery.
-[[nodiscard]] std::uint64_t hash_of(std::string_view bytes);
 
 /// How a process that has made a run hands its record to the Clio that started it. It holds all but the history, its hash and the figures.
 /// Both ends are the same program, so the file has no version. A file that cannot be written is noticed by its reader.

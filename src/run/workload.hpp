@@ -16,6 +16,7 @@ struct Workload {
   double reads = 0.5;                ///< share of reads
   double cas = 0;                    ///< share of the other operations that are compare-and-set, of what the session has read last
   double skew = 0;                   ///< of the keys: the i-th is asked for as often as 1 / i^skew
+  bool rotates = false;              ///< instead, updates take the keys in turn, and reads prefer those of recent updates
   Time think = 8 * kMillisecond;     ///< mean time between an answer and the next operation
   double bursts = 0;                 ///< share of operations that follow at once
   bool final_reads = true;           ///< once everything has healed, each session reads each key

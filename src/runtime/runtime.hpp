@@ -33,8 +33,9 @@ class Runtime {
     std::string name;  ///< for messages: "server of n1"
     std::string line;
     std::vector<std::pair<std::string, std::string>> environment;
-    bool inherits_all = false;        ///< as in tracer::Command; real programs always do
-    std::optional<std::size_t> node;  ///< it pauses and is cut off with this node; nothing: a client
+    bool inherits_all = false;          ///< as in tracer::Command; real programs always do
+    std::optional<std::size_t> node;    ///< it pauses and is cut off with this node; nothing: a client
+    std::optional<std::size_t> beside;  ///< of a client: its own node
     std::function<void(std::string_view bytes)> output, errors;
     bool errors_with_output = false;                ///< both streams go to `output`, in the order in which they were written
     std::function<void(const run::Ending&)> ended;  ///< after its last output
@@ -59,8 +60,12 @@ class Runtime {
   /// What goes between nodes.
   struct Links {
     std::function<run::Network::Fate(run::Endpoint from, run::Endpoint to)> fate;
-    /// The same between a node and any client; empty: without faults.
-    std::function<run::Network::Fate(run::Endpoint node, bool to_node)> client_fate;
+    /// The same between a node and a client; empty: without faults. Only the simulator knows Command::beside.
+    std::function<run::Network::Fate(run::Endpoint node, bool to_node, std::optional<std::size_t> beside)> client_fate;
+    /// Told of data that a node sends, unless it is lost; may be empty.
+    std::function<void(run::Node from, bool to_client, std::size_t bytes)> carries;
+    /// Told when a node begins a sync in the simulator. It says how long that takes; may be empty.
+    std::function<run::Time(run::Node node, std::string_view file)> syncs;
     /// As Network::split_at(), for what a connection carries to a node; may be empty.
     std::function<std::size_t(run::Endpoint from, run::Endpoint to, const run::Network::Fate& fate, std::size_t bytes)> split;
     /// Gets sent, delivered and dropped for what goes between nodes, with `at` on the runtime's clock; may be empty.

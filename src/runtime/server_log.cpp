@@ -58,11 +58,15 @@ void ServerLog::take(std::string_view bytes) {
 }
 
 void ServerLog::end_line() {
+  constexpr std::size_t kOverlap = 512;
+  const std::string written =
+      std::exchange(piece_before_, line_.size() == kLineBytesMax ? line_.substr(kLineBytesMax - kOverlap) : "") + line_;
   const std::string line = log_line_without_passwords(std::exchange(line_, {}));
   const std::string text = as_valid_utf8(line.ends_with('\r') ? line.substr(0, line.size() - 1) : line);
   const bool empty = text.find_first_not_of(" \t") == std::string::npos;
   if (!empty) last_.push_back(text), crash_.take(text);
   if (last_.size() > kLastLines) last_.pop_front();
+  if (!empty && watcher_) watcher_(written.ends_with('\r') ? written.substr(0, written.size() - 1) : written, text);
   if (written_ >= kBytesMax) {
     left_out_ += empty ? 0 : 1;
     return;

@@ -7,6 +7,7 @@
 #include <functional>
 #include <string>
 #include <string_view>
+#include <utility>
 
 #include "src/runtime/crash_reason.hpp"
 
@@ -21,6 +22,11 @@ class ServerLog {
 
   /// Without a `file` only the last lines are kept. `logged` gets each line of the output that is written there, as valid UTF-8.
   explicit ServerLog(const std::filesystem::path& file = {}, std::function<void(const std::string& line)> logged = {});
+
+  /// Gets each line, also once the log is full. `written` is for searching: it has its passwords, and a piece of a long line begins with
+  /// the end of the one before. `shown` is as `logged` gets it.
+  using Watcher = std::function<void(const std::string& written, const std::string& shown)>;
+  void watch(Watcher watcher) { watcher_ = std::move(watcher); }
 
   void take(std::string_view bytes);
   /// Writes a line of Clio's own, after whatever the process has left unfinished.
@@ -41,7 +47,8 @@ class ServerLog {
 
   std::ofstream file_;
   std::function<void(const std::string& line)> logged_;
-  std::string line_;
+  Watcher watcher_;
+  std::string line_, piece_before_;
   std::deque<std::string> last_;
   CrashFinder crash_;
   std::size_t written_ = 0;

@@ -82,6 +82,9 @@ class SimulatedRuntime final : public Runtime {
     options.tracks_syncs = hits_disks(config);
     options.interrupted = [] { return StopOnSignal::asked().load(); };
     options.sync_time = config.faults.sync * tracer::kMicrosecond;
+    options.syncs = [this, usual = options.sync_time](HostId host, std::string_view file) {
+      return host < nodes_ && links_.syncs ? links_.syncs(run::node_at(host), file) * tracer::kMicrosecond : usual;
+    };
     options.unlisted = [call_log = options.call_log](std::string_view name) { return name == call_log || is_own_output(name); };
     inputs_.apply_to(options);
     simulator_ = tracer::Simulator::make(std::move(options));
@@ -183,11 +186,11 @@ class SimulatedRuntime final : public Runtime {
         call(state, &State::ended, ending_of(wait_status));
       };
       id_ = runtime_.simulator_->start(std::move(simulated));
-      if (host_ >= runtime_.nodes_) runtime_.client_hosts_.push_back(host_);
+      if (host_ >= runtime_.nodes_) runtime_.client_hosts_[host_] = command.beside;
     }
     ~SimulatedProgram() override {
       state_->wanted = false;
-      std::erase(runtime_.client_hosts_, host_);
+      runtime_.client_hosts_.erase(host_);
       kill();
     }
     SimulatedProgram(const SimulatedProgram&) = delete;
@@ -237,7 +240,7 @@ class SimulatedRuntime final : public Runtime {
 
   [[nodiscard]] HostId free_client_host() const {
     auto host = static_cast<HostId>(nodes_);
-    while (std::find(client_hosts_.begin(), client_hosts_.end(), host) != client_hosts_.end()) ++host;
+    while (client_hosts_.contains(host)) ++host;
     return host;
   }
 
@@ -253,10 +256,13 @@ class SimulatedRuntime final : public Runtime {
       fate = links_.fate(packet.from, packet.to);
       if (links_.trace) trace_departure(packet, fate);
     } else if (from_node != to_node && links_.client_fate) {
-      fate = links_.client_fate(to_node ? packet.to : packet.from, to_node);
+      const auto client = client_hosts_.find(to_node ? packet.from : packet.to);
+      fate = links_.client_fate(to_node ? packet.to : packet.from, to_node, client == client_hosts_.end() ? std::nullopt : client->second);
     } else {
       return {};
     }
+    if (from_node && links_.carries && !packet.bytes.empty() && fate.loss == run::Network::Loss::none)
+      links_.carries(run::node_at(packet.from), !to_node, packet.bytes.size());
     return {.lost = fate.loss != run::Network::Loss::none,
             .delay = fate.delay * tracer::kMicrosecond,
             .second_delay = fate.second_delay * tracer::kMicrosecond,
@@ -304,10 +310,10 @@ class SimulatedRuntime final : public Runtime {
   Flood flood_;
   InputsFile inputs_;
   Links links_;
-  std::vector<run::Time> clock_offsets_;      ///< by node
-  std::vector<std::string> port_names_;       ///< in the order of their first use
-  std::vector<HostId> client_hosts_;          ///< those in use
-  std::map<HostId, run::Contacts> contacts_;  ///< of clients
+  std::vector<run::Time> clock_offsets_;                       ///< by node
+  std::vector<std::string> port_names_;                        ///< in the order of their first use
+  std::map<HostId, std::optional<std::size_t>> client_hosts_;  ///< those in use, with Command::beside
+  std::map<HostId, run::Contacts> contacts_;                   ///< of clients
   std::optional<std::string> stopped_;
   int stop_signal_ = 0;
   std::unique_ptr<tracer::Simulator> simulator_;  ///< last, because its callbacks use the other members

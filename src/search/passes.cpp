@@ -139,6 +139,17 @@ bool calmer(Shrinker& shrinker) {
   return changed;
 }
 
+bool plainer_world(Shrinker& shrinker) {
+  bool changed = false;
+  for (const std::size_t nodes : shrinker.subject().cluster_sizes())
+    changed |= nodes < shrinker.best().nodes && shrinker.try_out(on_fewer_nodes(shrinker.best(), nodes));
+  for (const auto& choice : shrinker.best().choices.value_or(Choices()))
+    changed |= shrinker.try_change([&](Scenario& scenario) { scenario.choices->erase(choice.first); });
+  for (std::size_t i = 0; i < shrinker.best().schedule->size(); ++i)
+    changed |= try_fault(shrinker, i, [](Fault& fault) { fault.with_clients = false; });
+  return changed;
+}
+
 bool without_final_reads(Shrinker& shrinker) {
   if (!shrinker.best().workload.final_reads) return false;
   const std::vector<Invoked>& invoked = shrinker.record().invoked;

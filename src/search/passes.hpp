@@ -16,6 +16,8 @@ bool focus(Shrinker& shrinker);
 bool fewer_faults(Shrinker& shrinker);
 /// Turns off the faults that chance decides.
 bool calmer(Shrinker& shrinker);
+/// A smaller cluster, the first values of choices, and clients that no partition cuts off.
+bool plainer_world(Shrinker& shrinker);
 /// The final reads that the failure needs become planned calls.
 bool without_final_reads(Shrinker& shrinker);
 /// Shortens all gaps at once. With few calls these tries are cheap, and make later ones cheaper.

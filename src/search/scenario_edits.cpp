@@ -50,7 +50,9 @@ constexpr ChanceFault kChanceFaults[] = {
      [](Scenario& scenario) {
        scenario.faults.delay_min = std::min(scenario.faults.delay_min, Faults().delay_min);
        scenario.faults.delay_mean = std::min(scenario.faults.delay_mean, Faults().delay_mean);
+       scenario.faults.lag = 0;
      }},
+    {"slow syncs", [](Scenario& scenario) { scenario.faults.slow_sync = 0; }},
     {"loss", [](Scenario& scenario) { scenario.faults.loss = 0; }},
     {"duplication", [](Scenario& scenario) { scenario.faults.duplication = 0; }},
     {"reordering", [](Scenario& scenario) { scenario.faults.reordering = 0; }},
@@ -167,19 +169,34 @@ Scenario with_fewer_keys(Scenario scenario, std::size_t keys_max) {
   return scenario;
 }
 
+Scenario on_fewer_nodes(Scenario scenario, std::size_t nodes) {
+  const NodeSet kept = NodeSet::first(nodes);
+  for (Fault& fault : *scenario.schedule) fault.side = fault.side.intersected(kept);
+  std::erase_if(*scenario.schedule, [&](const Fault& fault) {
+    const bool needs_side = fault.kind == Fault::Kind::hold || (fault.kind == Fault::Kind::partition && fault.cut != Cut::ring);
+    return (needs_side && fault.side.empty()) ||
+           std::any_of(fault.nodes.begin(), fault.nodes.end(), [&](Node node) { return !kept.contains(node); });
+  });
+  scenario.nodes = nodes;
+  return scenario;
+}
+
 std::span<const ChanceFault> chance_faults() { return kChanceFaults; }
 
 std::size_t fingerprint_of(const Scenario& scenario) {
   std::string bytes = text_of(scenario.faults);
   const auto add = [&bytes](const auto&... parts) { (bytes.append(reinterpret_cast<const char*>(&parts), sizeof parts), ...); };
-  add(scenario.duration, scenario.workload.sessions, scenario.workload.keys, scenario.workload.final_reads, scenario.plan->size());
+  add(scenario.duration, scenario.workload.sessions, scenario.workload.keys, scenario.workload.final_reads, scenario.plan->size(),
+      scenario.nodes);
+  for (const auto& [name, value] : scenario.choices.value_or(Choices())) bytes += name + "=" + value + "\n";
   for (const Call& call : *scenario.plan) {
     add(call.session, call.operation, call.key, call.value, call.think, call.at);
     if (!call.request.is_null()) bytes += call.request.to_json();
   }
   for (const Fault& fault : *scenario.schedule) {
     add(fault.kind, fault.at, fault.until, fault.side, fault.cut, fault.amount, fault.torn, fault.kill, fault.in_sync, fault.sector,
-        fault.ratio, fault.nodes.size(), fault.blocked.size());
+        fault.ratio, fault.with_clients, fault.nodes.size(), fault.blocked.size());
+    bytes += fault.name;
     for (const Node node : fault.nodes) add(node);
     for (const auto& [from, to] : fault.blocked) add(from, to);
   }

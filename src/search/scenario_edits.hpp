@@ -40,6 +40,9 @@ struct Around {
 /// Likewise the keys of registers. Those from the `keys_max`-th on become one.
 [[nodiscard]] Scenario with_fewer_keys(Scenario scenario, std::size_t keys_max);
 
+/// Without the nodes from this number on, and without the faults that hit them.
+[[nodiscard]] Scenario on_fewer_nodes(Scenario scenario, std::size_t nodes);
+
 /// A kind of fault that is in no schedule, and how it is turned off.
 struct ChanceFault {
   std::string_view name;

@@ -91,11 +91,21 @@ void add_shortfalls_of_faults(const Coverage& coverage, std::vector<Warning>& fo
     found.push_back(
         {"no-fault-met", "no " + listed(absent, "or") + " came in the " + milliseconds_text(exposed) +
                              (coverage.runs == 1 ? " that the run" : " that an average run") +
-                             " was open to faults; let faults come more often, or raise ops or think; duration only cuts a run short" +
+                             " was open to faults; let faults come more often, or raise ops or think, or the seeds of a swarm; duration "
+                             "only cuts a run short" +
                              (exposed < run::kMillisecond ? ". A duration is in microseconds unless it has a unit, as in 10s" : "")});
   }
   auto idle = names_where(coverage.faults, [](const FaultEffect& effect) { return effect.came > 0 && effect.had_effect == 0; });
   std::erase(idle, "disk");  // a server that syncs everything rightly loses nothing
+  constexpr std::string_view kOfClio[] = {"corrupt", "io-error",    "full",       "partition", "clog",
+                                          "hold",    "duplication", "reordering", "loss",      "split"};
+  const auto own =
+      std::stable_partition(idle.begin(), idle.end(), [&](const std::string& kind) { return std::ranges::count(kOfClio, kind) > 0; });
+  if (own != idle.end()) {
+    found.push_back({"command-failed", "the command of " + listed(std::vector(own, idle.end())) +
+                                           " never succeeded; its output is beside the servers' logs"});
+  }
+  idle.erase(own, idle.end());
   const auto of_files = std::stable_partition(
       idle.begin(), idle.end(), [](const std::string& kind) { return kind != "corrupt" && kind != "io-error" && kind != "full"; });
   if (of_files != idle.end())
@@ -108,6 +118,17 @@ void add_shortfalls_of_faults(const Coverage& coverage, std::vector<Warning>& fo
   }
 }
 
+void add_shortfalls_of_assertions(const Coverage& coverage, std::vector<Warning>& found) {
+  constexpr std::size_t kNamedMax = 20;
+  std::vector<std::string> unmet = names_where(coverage.goals, [](std::uint64_t runs) { return runs == 0; });
+  const std::size_t count = unmet.size();
+  unmet.resize(std::min(count, kNamedMax));
+  if (count == 0) return;
+  found.push_back({"not-reached", "not tested: no run met " + many(count, "assertion") + " of the servers: " +
+                                      joined(unmet, ", ", [](const std::string& goal) { return "\"" + goal + "\""; }) +
+                                      (count > kNamedMax ? ", and more (result.json and --tested have all)" : "")});
+}
+
 std::string faults_line(const FaultEffects& faults) {
   struct Words {
     std::string_view kind, one, several;
@@ -115,6 +136,7 @@ std::string faults_line(const FaultEffects& faults) {
   };
   static constexpr Words kWords[] = {{"crash", "crash", "crashes"},
                                      {"slow", "slowdown"},
+                                     {"hold", "held connection"},
                                      {"replace", "replaced disk"},
                                      {"leave", "departure"},
                                      {"clock", "clock jump"},
@@ -163,6 +185,9 @@ std::vector<Warning> shortfalls(const Coverage& coverage, std::span<const Model*
   add_shortfalls_of_operations(coverage, found);
   add_shortfalls_of_nodes(coverage, is_kept(kEventual) && !is_kept(kLinearizable), found);
   add_shortfalls_of_faults(coverage, found);
+  add_shortfalls_of_assertions(coverage, found);
+  if (coverage.majority_served.asked > 0 && coverage.majority_served.answered == 0)
+    found.push_back({"majority-untested", "no update succeeded while a minority was cut off"});
   return found;
 }
 
@@ -183,6 +208,12 @@ std::vector<std::string> coverage_lines(const Coverage& coverage) {
   if (const Coverage::Share& writes = coverage.write_after_faults; writes.asked > 0)
     at_end.push_back("a successful write in " + with_commas(writes.answered) + " of " + many(writes.asked, "run"));
   if (!at_end.empty()) lines.push_back("at the end, " + listed(at_end));
+  if (const Coverage::Share& served = coverage.majority_served; served.asked > 0)
+    lines.push_back("with a minority cut off, a successful update in " + with_commas(served.answered) + " of " + many(served.asked, "run"));
+  if (!coverage.goals.empty()) {
+    const std::size_t met = names_where(coverage.goals, [](std::uint64_t runs) { return runs > 0; }).size();
+    lines.push_back(with_commas(met) + " of " + many(coverage.goals.size(), "assertion") + " of the servers met");
+  }
   return lines;
 }
 

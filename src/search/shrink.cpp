@@ -32,7 +32,8 @@ bool any_changes(Shrinker& shrinker, std::initializer_list<bool (*)(Shrinker&)> 
 
 bool shrink_one_round(Shrinker& shrinker) {
   using namespace passes;
-  return any_changes(shrinker, {focus, fewer_faults, calmer, focus, without_final_reads, less_idle_time, fewer_other_calls, cut}) ||
+  return any_changes(shrinker,
+                     {focus, fewer_faults, calmer, plainer_world, focus, without_final_reads, less_idle_time, fewer_other_calls, cut}) ||
          fewer_calls(shrinker) || any_changes(shrinker, {fewer_steps, fewer_sessions_and_keys, shorter_gaps, fewer_nodes, shorter_faults});
 }
 
@@ -56,13 +57,18 @@ bool name_faults(Shrinker& shrinker, Shrunk& shrunk) {
   for (const ChanceFault& kind : chance_faults()) {
     if (can_go(std::string(kind.name), kind.calm)) return true;
   }
+  for (const auto& choice : shrinker.best().choices.value_or(Choices())) {
+    if (can_go("{" + choice.first + "} = " + choice.second, [&](Scenario& scenario) { scenario.choices->erase(choice.first); }))
+      return true;
+  }
   return false;
 }
 
 }  // namespace
 
 std::string Shrunk::needed_text() const {
-  if (needed.empty() && untested.empty()) return "It fails without any fault.";
+  if (needed.empty() && untested.empty())
+    return smallest.majority_serves ? "It needs no fault but the minority that is cut off." : "It fails without any fault.";
   std::vector<std::string> sentences;
   if (needed.size() == 1) sentences.push_back("The smallest run does not fail without this fault: " + needed.front() + ".");
   if (needed.size() > 1)

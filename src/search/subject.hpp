@@ -91,6 +91,7 @@ class Subject {
   struct Description {
     std::string command = {}, client = {};
     std::string options = {};  ///< of `clio record`, for the seed if one is given
+    Time scale = 0;            ///< of its swarm
   };
 
   Subject(Traits traits, Reading reading) : traits_(std::move(traits)), reading_(std::move(reading)) {}
@@ -98,6 +99,8 @@ class Subject {
   [[nodiscard]] const Traits& traits() const { return traits_; }
   [[nodiscard]] const Reading& reading() const { return reading_; }
 
+  /// Call it before the first draw(), and before threads share the subject. It may make a few runs.
+  virtual void prepare(const Site& /*site*/) const {}
   /// The scenario that a seed stands for. It leaves calls and faults to the run.
   [[nodiscard]] virtual Scenario draw(std::uint64_t seed) const { return {.seed = seed}; }
   /// Makes a run. One that fails, hangs or writes nonsense is a finding. If the scenario has a plan, its file is among those of the run.
@@ -117,6 +120,8 @@ class Subject {
   /// The place in `record.invoked` of the call that an operation of `record.history` belongs to.
   [[nodiscard]] virtual std::optional<std::size_t> invocation_of(const RunRecord& record, OpId op) const;
   [[nodiscard]] virtual std::string fault_text(const Fault& fault) const { return fault_in_words(fault); }
+  /// The numbers of nodes that it can be run with, in ascending order, if there is a choice.
+  [[nodiscard]] virtual std::vector<std::size_t> cluster_sizes() const { return {}; }
   /// A stretch of a run starts other elections than the whole run did. These are the forms of it that are worth a try.
   [[nodiscard]] virtual std::vector<Scenario> forms_of(const Scenario& stretch) const { return {stretch}; }
   /// What the inside of a run adds to a counterexample in its history. `violates` judges the history of another run.

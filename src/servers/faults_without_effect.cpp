@@ -40,6 +40,9 @@ std::vector<Warning> faults_without_effect(const run::Scenario& config, bool has
     return found;
   }
   const run::Faults& faults = config.faults;
+  const Warning no_data{"no-data", "no server keeps a file in its {folder}, so the faults disk and replace take nothing away"};
+  if (faults.swarm)
+    return has_data || faults.swarm->find("crash") == nullptr || faults.swarm->find("disk") == nullptr ? found : std::vector{no_data};
   for (const RecurringFault& kind : recurring_faults(faults)) {
     if (kind.every == 0 && kind.tuned)
       found.push_back({"fault-not-enabled", "the settings of " + kind.name + " have no effect: add the fault " + kind.name});
@@ -48,8 +51,7 @@ std::vector<Warning> faults_without_effect(const run::Scenario& config, bool has
     found.push_back({"fault-not-enabled", "the settings of disk have no effect: add the fault disk"});
   if (faults.forgets != 0 && faults.crash_every == 0)
     found.push_back({"disk-without-crash", "the fault disk loses nothing without a crash: add the fault crash"});
-  if (!has_data && ((faults.forgets != 0 && faults.crash_every > 0) || faults.replace_every > 0))
-    found.push_back({"no-data", "no server keeps a file in its {folder}, so the faults disk and replace take nothing away"});
+  if (!has_data && ((faults.forgets != 0 && faults.crash_every > 0) || faults.replace_every > 0)) found.push_back(no_data);
   return found;
 }
 

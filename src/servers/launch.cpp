@@ -14,8 +14,10 @@
 #include "adapters/text/shell_word.hpp"
 #include "checker/platform/platform.hpp"
 #include "src/json/members.hpp"
+#include "src/runtime/line_patterns.hpp"
 #include "src/runtime/runtime.hpp"
 #include "src/servers/placeholders.hpp"
+#include "src/servers/server_faults.hpp"
 
 namespace clio {
 namespace {
@@ -100,6 +102,44 @@ void add_processes(Launch& launch, Members members) {
   }
 }
 
+std::vector<Launch::OwnFault> own_faults_in(Members& file) {
+  std::vector<Launch::OwnFault> faults;
+  const LaunchJson entries = named_entries(file, "faults");
+  for (const auto& [name, value] : entries.items()) {
+    if (name.empty() || name.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789_-") != std::string::npos || name[0] < 'a')
+      expected("a name in faults", name, "a name of small letters, digits, - and _ that begins with a letter");
+    if (is_name_of_fault(name)) expected("a name in faults", name, "one that no fault of Clio's has");
+    if (!value.is_string() && !value.is_object()) expected("faults." + name, value, "a command, or an object with command and undo");
+    const LaunchJson object = value.is_string() ? LaunchJson{{"command", value}} : value;
+    Members fault(object, "faults." + name);
+    faults.push_back({name, required_text(fault, "command"), fault.text("undo")});
+    fault.nothing_else();
+  }
+  return faults;
+}
+
+void expect_free_placeholder(const Launch& launch, const std::string& name, const std::string& where) {
+  expect_plain_name(name, where);
+  const std::vector<std::string> taken = placeholder_names(launch);
+  if (std::find(taken.begin(), taken.end(), name) != taken.end()) expected(where, name, "one that no placeholder has");
+}
+
+void add_choices(Launch& launch, Members& file) {
+  const LaunchJson entries = named_entries(file, "choices");
+  for (const auto& [name, values] : entries.items()) {
+    expect_free_placeholder(launch, name, "a name in choices");
+    if (!values.is_array() || values.empty()) expected("choices." + name, values, "an array of at least one value");
+    if (file.json().dump().find("{" + name + "}") == std::string::npos)
+      throw WrongMember{"choices." + name + " has no effect; write {" + name + "} where its value belongs"};
+    Launch::Choice choice{name, {}};
+    for (const LaunchJson& value : values) {
+      if (value.is_structured() || value.is_null()) expected("an entry of choices." + name, value, "a string, a number, true or false");
+      choice.values.push_back(value.is_string() ? value.get<std::string>() : value.dump());
+    }
+    launch.choices.push_back(std::move(choice));
+  }
+}
+
 Launch launch_in(Members& file, std::size_t nodes) {
   if (const LaunchJson* const version = file.find("clio_servers"); version != nullptr && *version != 1)
     expected("clio_servers", *version, "1, the only version that this Clio reads");
@@ -109,7 +149,10 @@ Launch launch_in(Members& file, std::size_t nodes) {
                 .setup = file.text("setup"),
                 .init = file.text("init"),
                 .ready = file.text("ready"),
-                .client = file.text("client")};
+                .client = file.text("client"),
+                .faults = own_faults_in(file),
+                .fail_on = file.texts("fail_on")};
+  if (const auto patterns = LinePatterns::of(launch.fail_on); !patterns) throw WrongMember{"fail_on: " + patterns.error()};
   (void)file.text("$schema");
   for (const std::string& port : launch.ports) expect_plain_name(port, "an entry of ports");
   for (const std::string& port : launch.translated_ports) {
@@ -126,13 +169,13 @@ Launch launch_in(Members& file, std::size_t nodes) {
 
   const LaunchJson lists = named_entries(file, "lists");
   for (const auto& [name, value] : lists.items()) {
-    expect_plain_name(name, "a name in lists");
-    const std::vector<std::string> taken = placeholder_names(launch);
-    if (std::find(taken.begin(), taken.end(), name) != taken.end()) expected("a name in lists", name, "one that no placeholder has");
+    expect_free_placeholder(launch, name, "a name in lists");
     Members list(value, "lists." + name);
     launch.lists.push_back({name, required_text(list, "each"), list.find("separator") == nullptr ? "," : list.text("separator")});
     list.nothing_else();
   }
+
+  add_choices(launch, file);
 
   const LaunchJson* const processes = file.find("processes");
   file.nothing_else();
@@ -148,6 +191,21 @@ Launch launch_in(Members& file, std::size_t nodes) {
 }
 
 }  // namespace
+
+Result<run::Choices, std::string> Launch::choose(const run::Scenario& scenario) {
+  run::Choices asked = scenario.choices.value_or(run::Choices()), unusual;
+  for (Choice& choice : choices) {
+    run::Random random = run::Random(scenario.seed).fork(run::kChoices).fork(run::hash_of(choice.name));
+    choice.chosen = scenario.choices ? 0 : random.below(choice.values.size());
+    if (auto given = asked.extract(choice.name)) {  // it need not be among those of the file
+      choice.chosen = choice.values.size();
+      choice.values.push_back(std::move(given.mapped()));
+    }
+    if (choice.values[choice.chosen] != choice.values.front()) unusual[choice.name] = choice.values[choice.chosen];
+  }
+  if (!asked.empty()) return Unexpected("the scenario has the choice " + asked.begin()->first + ", which the server file lacks");
+  return unusual;
+}
 
 Result<SystemProgram, std::string> SystemProgram::named(const std::string& system) {
   const std::string name = system.substr(0, system.find(' '));
@@ -182,6 +240,18 @@ Result<Launch, std::string> launch_of_file(const std::string& path, std::size_t 
   } catch (const WrongMember& wrong) {
     return Unexpected(path + ": " + wrong.message);
   }
+}
+
+std::optional<std::vector<std::string>> own_faults_of_file(const std::string& path) try {
+  const Result<std::string, std::string> text = configuration_text(path);
+  if (!text) return std::nullopt;
+  const LaunchJson json = parsed(*text);
+  Members file(json, "");
+  std::vector<std::string> names;
+  for (Launch::OwnFault& fault : own_faults_in(file)) names.push_back(std::move(fault.name));
+  return names;
+} catch (const WrongMember&) {
+  return std::nullopt;
 }
 
 Result<Launch, std::string> launch_of_system(const SystemProgram& program, const std::string& settings, std::size_t nodes) {

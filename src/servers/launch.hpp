@@ -1,11 +1,13 @@
 #pragma once
 
 #include <cstddef>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include "checker/support/result.hpp"
+#include "src/run/scenario.hpp"
 
 namespace clio {
 
@@ -28,6 +30,18 @@ struct Launch {
     std::string name, each, separator;
   };
 
+  /// A fault of the user's.
+  struct OwnFault {
+    std::string name, command;
+    std::string undo = {};  ///< is repeated until it succeeds, once the fault's time is over
+  };
+  /// A placeholder whose value each run draws.
+  struct Choice {
+    std::string name;
+    std::vector<std::string> values;
+    std::size_t chosen = 0;
+  };
+
   std::size_t nodes = 0;
   std::vector<Process> processes = {};
   std::vector<std::string> ports = {};             ///< the names of further ports
@@ -38,6 +52,12 @@ struct Launch {
   std::string init = {};   ///< is repeated until it has succeeded once, as soon as every node listens
   std::string ready = {};  ///< succeeds once all servers take part; empty: every node listens on its port
   std::string client = {};
+  std::vector<OwnFault> faults = {};
+  std::vector<Choice> choices = {};
+  std::vector<std::string> fail_on = {};  ///< as LinePatterns takes them
+
+  /// Takes the scenario's choices, or draws them. Returns those that have not their first value. The error names one that it lacks.
+  [[nodiscard]] Result<run::Choices, std::string> choose(const run::Scenario& scenario);
 };
 
 /// The program of a system as a shell calls it: "redis --wait 1" is clio-redis beside this program or on the PATH. What follows the name is
@@ -59,6 +79,8 @@ struct SystemProgram {
 [[nodiscard]] Launch launch_of_command(const std::string& server, std::size_t nodes);
 /// The error names the file and the member.
 [[nodiscard]] Result<Launch, std::string> launch_of_file(const std::string& path, std::size_t nodes);
+/// The names of the file's faults. Nothing if it cannot be read; launch_of_file() says why.
+[[nodiscard]] std::optional<std::vector<std::string>> own_faults_of_file(const std::string& path);
 /// Asks the system's program, outside any runtime. All its actions are told `settings` and the number of nodes.
 [[nodiscard]] Result<Launch, std::string> launch_of_system(const SystemProgram& program, const std::string& settings, std::size_t nodes);
 

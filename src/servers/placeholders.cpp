@@ -100,6 +100,9 @@ class PlaceholderFiller {
     if (name == "id") return std::to_string(view_.id);
     if (name == "nodes") return std::to_string(launch_.nodes);
     if (name == "folder") return runtime_.seen_folder() + "/n" + std::to_string(node);
+    for (const Launch::Choice& choice : launch_.choices) {
+      if (choice.name == name) return choice.values[choice.chosen];
+    }
     const bool advertised = name.starts_with(kAdvertised);
     if (advertised) name.remove_prefix(kAdvertised.size());
     for (const std::string& prefix : port_prefixes(launch_)) {
@@ -148,6 +151,7 @@ std::vector<std::string> placeholder_names(const Launch& launch) {
     for (const std::string_view form : kPortForms) names.push_back(prefix + std::string(form));
   }
   for (const Launch::List& list : launch.lists) names.push_back(list.name);
+  for (const Launch::Choice& choice : launch.choices) names.push_back(choice.name);
   return names;
 }
 

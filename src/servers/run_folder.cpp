@@ -19,7 +19,8 @@ namespace {
 constexpr const char* kMadeByClio = ".made-by-clio";
 
 bool names_data_or_logs(const std::string& name) {
-  return name == "logs" || (name.size() > 1 && name[0] == 'n' && name.find_first_not_of("0123456789", 1) == std::string::npos);
+  return name == "logs" || name == RunFolder::kAssertions ||
+         (name.size() > 1 && name[0] == 'n' && name.find_first_not_of("0123456789", 1) == std::string::npos);
 }
 
 }  // namespace
@@ -52,7 +53,7 @@ void RunFolder::claim(std::size_t data_folders) {
   for (std::string name; std::getline(list, name);) {
     if (names_data_or_logs(name)) earlier.insert(name);
   }
-  std::vector<std::string> needed{"logs"};
+  std::vector<std::string> needed{"logs", kAssertions};
   for (std::size_t node = 0; node < data_folders; ++node) needed.push_back("n" + std::to_string(node));
   for (const std::string& name : needed) {
     if (!earlier.contains(name) && std::filesystem::exists(std::filesystem::symlink_status(path_ / name)))
@@ -65,6 +66,9 @@ void RunFolder::claim(std::size_t data_folders) {
     made << name << std::endl;
     std::filesystem::create_directory(path_ / name);
   }
+  using std::filesystem::perms;
+  if (geteuid() == 0)  // a server may change its user
+    std::filesystem::permissions(path_ / kAssertions, perms::owner_all | perms::others_write | perms::others_exec | perms::sticky_bit);
 }
 
 /// A server may change its user. It can then reach its folder, but cannot list the run's, nor read the logs in a private one.

@@ -12,6 +12,9 @@ namespace clio {
 /// Where the servers of a run keep their data ("n0", "n1", ...) and Clio keeps their logs ("logs").
 class RunFolder {
  public:
+  /// The folder in it to which the Antithesis SDK writes.
+  static constexpr const char* kAssertions = ".clio-assertions";
+
   /// Makes these folders, empty. What an earlier run of Clio made in `given` is deleted; nothing else is. Without `given` the folder is
   /// temporary. Throws std::runtime_error if something is in the way, or if another run uses the folder.
   RunFolder(const std::string& given, std::size_t data_folders);

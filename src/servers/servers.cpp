@@ -9,22 +9,28 @@
 #include <algorithm>
 #include <csignal>
 #include <deque>
-#include <fstream>
 #include <iterator>
 #include <stdexcept>
 #include <utility>
 
 #include "adapters/text/utf8.hpp"
 #include "src/clients/client_run.hpp"
+#include "src/run/aimer.hpp"
 #include "src/run/fault_runner.hpp"
+#include "src/run/in_history.hpp"
 #include "src/run/time_units.hpp"
+#include "src/run/world.hpp"
 #include "src/runtime/runtime.hpp"
 #include "src/runtime/server_log.hpp"
+#include "src/servers/assertions.hpp"
 #include "src/servers/faults_without_effect.hpp"
 #include "src/servers/node_disks.hpp"
+#include "src/servers/own_faults.hpp"
 #include "src/servers/placeholders.hpp"
 #include "src/servers/readiness.hpp"
+#include "src/servers/run_folder.hpp"
 #include "src/servers/server_faults.hpp"
+#include "src/servers/server_nodes.hpp"
 
 namespace clio {
 namespace {
@@ -44,23 +50,23 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
       : runtime_(runtime),
         launch_(launch),
         config_(config),
-        schedule_(schedule_of_servers(config)),
         network_(network_of_servers(config)),
-        faults_(schedule_, network_, *this),
+        faults_(schedule_of_servers(config), network_, *this),
+        aimer_(config, ends_of_network(config), faults_,
+               [this](run::Time when, std::size_t fault, bool begins) { due(when, fault, begins); }),
         readiness_(runtime, launch.nodes, "ready", filled_in(launch.ready, launch, runtime, {}), config.liveness),
         init_(runtime, launch.nodes, "init", filled_in(launch.init, launch, runtime, {}), config.liveness),
-        disks_(runtime.machines(), config) {
+        disks_(runtime.machines(), config),
+        own_faults_(runtime, launch, folder / "logs", faults_.as_run(), std::bind_front(&StartedServers::trace_line, this)),
+        assertions_(launch.fail_on, folder / RunFolder::kAssertions, runtime.seen_folder() + "/" + RunFolder::kAssertions,
+                    [this] { return began_ ? std::optional(now()) : std::nullopt; }) {
     network_.set_dormant(true);
-    for (const Launch::Process& process : launch.processes) add(process, folder);
+    nodes_ = nodes_of_launch(launch, runtime, folder, config.faults, std::bind_front(&StartedServers::trace_line, this));
+    for (Node& node : nodes_) {
+      for (Process& process : node.processes) watch_log(node, process);
+    }
     (void)client_command(0);  // refuses a wrong placeholder before anything starts
-    Runtime::Links links = links_of(network_, config, [this] { return now(); });
-    const auto acts_on_links = [](const run::Fault& fault) {
-      return fault.kind == run::Fault::Kind::partition || fault.kind == run::Fault::Kind::clog;
-    };
-    links.has_faults = std::any_of(schedule_.begin(), schedule_.end(), acts_on_links);
-    links.translated = launch.translated_ports;
-    if (config.trace) links.trace = [this](run::TraceEvent event) { trace(std::move(event)); };
-    runtime.set_links(std::move(links));
+    runtime.set_links(links());
   }
   ~StartedServers() override {
     nodes_.clear();
@@ -87,21 +93,36 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     disks_.make_durable();
     for (std::size_t node = 0; node < launch_.nodes; ++node) trace({.what = What::started, .node = run::node_at(node)});
     run::Time faults_end = config_.duration;  // a scenario's faults may last longer
-    for (std::size_t i = 0; i < schedule_.size(); ++i) {
-      faults_end = std::max({faults_end, schedule_[i].at, schedule_[i].until});
-      at(*began_ + schedule_[i].at, [this, i] { faults_.begin(i); });
-      at(*began_ + std::max(schedule_[i].at, schedule_[i].until), [this, i] { faults_.end(i); });
+    for (std::size_t i = 0; i < faults_.schedule().size(); ++i) {
+      const run::Fault& fault = faults_.schedule()[i];
+      faults_end = std::max({faults_end, fault.at, fault.until});
+      due(fault.at, i, true);
+      due(std::max(fault.at, fault.until), i, false);
     }
-    at(*began_ + faults_end, [this] { network_.heal(); });  // ends loss, duplication and reordering
+    slow_until_ = faults_end;
+    at(*began_ + faults_end, [this] {
+      if (!faults_.healed()) network_.heal();  // ends loss, duplication and reordering
+    });
+    look_for_assertions();
+  }
+
+  void served(bool is_update) override { aimer_.served(now(), is_update); }
+
+  std::optional<run::NodeSet> cut_minority() override {
+    if (!faults_are_over()) return std::nullopt;
+    lasting_cut_ = {.kind = run::Fault::Kind::partition, .at = now(), .side = minority_to_cut(config_, faults_.as_run())};
+    trace({.what = What::fault, .text = label_of(*lasting_cut_) + ", until the others serve"});
+    network_.begin(*lasting_cut_);
+    return lasting_cut_->side;
   }
 
   bool healed() override {
-    if (!faults_.healed()) {
-      healed_at_ = now();
-      faults_.heal();
+    if (!faults_are_over()) return false;
+    if (!std::exchange(awaits_recovery_, true)) {
+      if (lasting_cut_) end_lasting_cut();
       readiness_.await([this] { return all_run(); });
     }
-    if (!readiness_.decided()) return false;
+    if (!readiness_.decided() || now() < held_until_) return false;
     if (std::exchange(told_recovery_, true)) return true;
     if (!readiness_.ready()) unavailable_ = why_not_ready(readiness_);
     if (readiness_.ready() && !met_.empty()) events_.push_back("all servers take part again" + at_time());
@@ -110,16 +131,20 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
 
   bool recovered() const override { return readiness_.ready(); }
 
-  bool has_exits() const override { return !exits_.empty(); }
+  bool has_failed() const override { return !exits_.empty() || assertions_.failed(); }
 
   void finish(ClientRunResult& result) override {
+    for (Node& node : nodes_) {
+      for (Process& process : node.processes) process.log.end();
+    }
     for (const Met& met : met_) {
       result.faults.push_back(met.fault);
       if (!met.over) result.faults.back().until = now();
       events_[met.event] = fault_in_words(result.faults.back());
     }
     result.events = events_;
-    if (!unavailable_.empty()) result.unavailable = unavailable_;
+    if (!unavailable_.empty()) result.unavailable = unavailable_, result.majority_stalled = false;
+    result.remarks.insert(result.remarks.end(), remarks_.begin(), remarks_.end());
     for (Warning& remark : healed_at_ ? faults_without_effect(config_, has_data()) : std::vector<Warning>())
       result.remarks.push_back(std::move(remark));
     if (has_excused_) result.remarks.push_back({"stopped-by-disk", "a server exited because its disk was broken, which is no failure"});
@@ -133,6 +158,9 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
                [](const auto& one, const auto& other) { return one.at < other.at; });
     result.trace = std::move(merged);
     end_all();
+    assertions_.look();
+    result.assertion = assertions_.failed();
+    result.coverage.goals = assertions_.goals();
   }
 
  private:
@@ -141,25 +169,11 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
   static constexpr std::size_t kQuickRestarts = 5;                     // later ones come once a second
   static constexpr std::size_t kReasonMax = 300;
   static constexpr run::Time kEndingMax = 2 * run::kSecond;
+  static constexpr run::Time kLookEvery = 100 * run::kMillisecond;
 
-  struct Process {
-    std::string name, title, command;
-    std::string first_start = {};  ///< empty once it is used
-    ServerLog log;
-    bool is_setup = false, fenced = false;
-    std::unique_ptr<Runtime::Program> program = {};  ///< null while it does not run
-    std::optional<std::size_t> exit = {};            ///< its place in `exits_`
-  };
-  struct Node {
-    std::size_t number = 0;
-    std::filesystem::path folder;
-    Launch::Texts environment, files;
-    std::deque<Process> processes;  ///< the set-up command comes first, if there is one
-    int down = 0, paused = 0;       ///< how many faults say so
-    bool set_up = false;            ///< false while its folder is new
-    bool traced_as_running = true;
-    const run::Fault* aimed = nullptr;  ///< a crash that waits for a sync
-  };
+  using Process = ServerProcess;
+  using Node = ServerNode;
+
   /// A fault that has begun, with the times at which it really began and ended.
   struct Met {
     const run::Fault* planned;
@@ -169,6 +183,31 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
   };
 
   // The start.
+
+  [[nodiscard]] Runtime::Links links() {
+    Runtime::Links links = links_of(network_, config_, [this] { return now(); });
+    const auto acts_on_links = [](const run::Fault& fault) {
+      return fault.kind == run::Fault::Kind::partition || fault.kind == run::Fault::Kind::clog;
+    };
+    links.has_faults = config_.faults.swarm || std::any_of(faults_.schedule().begin(), faults_.schedule().end(), acts_on_links);
+    links.client_fate = [this, usual = links.client_fate](run::Endpoint node, bool to_node, std::optional<std::size_t> beside) {
+      run::Network::Fate fate = usual(node, to_node, beside);
+      // No client reaches the minority, so that every answer comes from the others.
+      if (lasting_cut_ && lasting_cut_->side.contains(run::node_at(node))) fate.loss = run::Network::Loss::cut;
+      return fate;
+    };
+    links.translated = launch_.translated_ports;
+    if (config_.trace) links.trace = [this](run::TraceEvent event) { trace(std::move(event)); };
+    links.carries = [this](run::Node from, bool to_client, std::size_t bytes) {
+      if (began_) to_client ? aimer_.replied(now(), from) : aimer_.sent(now(), from, bytes);
+    };
+    links.syncs = [this](run::Node node, std::string_view file) {
+      const run::Time takes = now() < slow_until_ ? slow_sync_of(config_.faults, config_.seed, node) : config_.faults.sync;
+      if (began_) aimer_.see(now(), run::Moment::sync, node, file, takes);
+      return takes;
+    };
+    return links;
+  }
 
   /// Says why it has not succeeded.
   std::optional<std::string> await(Readiness& step) {
@@ -186,45 +225,11 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
 
   // Processes.
 
-  void add(const Launch::Process& process, const std::filesystem::path& folder) {
-    const std::string name = "n" + std::to_string(process.node);
-    const bool beside = process.node == launch_.nodes;
-    const auto fill = [&](const std::string& text) {
-      return filled_in(text, launch_, runtime_, {.id = process.node, .node = process.node, .at_home = process.node});
-    };
-    if (nodes_.size() <= process.node) nodes_.resize(process.node + 1);
-    Node& node = nodes_[process.node];
-    const auto add_process = [&](const std::string& its_name, const std::string& command) {
-      const auto logged = [this, &node, its_name](const std::string& line) {
-        const std::string prefix = node.processes.size() > 1 ? its_name + ": " : "";
-        if (node.number < launch_.nodes) trace({.what = What::logged, .node = run::node_at(node.number), .text = prefix + line});
-      };
-      node.processes.push_back({.name = its_name,
-                                .title = beside ? its_name : its_name + " of " + name,
-                                .command = fill(command),
-                                .log = ServerLog(folder / "logs" / (name + "-" + its_name + ".log"), logged),
-                                .is_setup = its_name == kSetupName});
-    };
-    if (node.processes.empty()) {
-      node.number = process.node;
-      node.folder = folder / name;
-      for (const auto& [variable, value] : launch_.environment) {
-        try {
-          node.environment.emplace_back(variable, fill(value));
-        } catch (const NoOwnPort&) {  // the variable is for the nodes
-        }
-      }
-      const auto is_buffering = [](const auto& variable) { return variable.first == "PYTHONUNBUFFERED"; };
-      if (std::none_of(node.environment.begin(), node.environment.end(), is_buffering))
-        node.environment.emplace_back("PYTHONUNBUFFERED", "1");  // or what a server prints is lost in a crash
-      // What the set-up leaves must survive the first power failure.
-      if (!launch_.setup.empty() && !beside)
-        add_process(kSetupName, config_.faults.forgets != 0 ? "(" + launch_.setup + "\n) && sync" : launch_.setup);
-    }
-    add_process(process.name, process.command);
-    node.processes.back().fenced = process.fenced;
-    node.processes.back().first_start = fill(process.first_start);
-    for (const auto& [file, text] : process.files) node.files.emplace_back(file, fill(text));
+  void watch_log(const Node& node, Process& process) {
+    process.log.watch([this, &node, &process](const std::string& written, const std::string& shown) {
+      if (!ending_) assertions_.logged(process.title, written, shown);  // servers may well complain when they are ended
+      if (began_) aimer_.see(now(), run::Moment::log, run::node_at(node.number), shown);
+    });
   }
 
   /// Starts what should run and does not.
@@ -232,36 +237,28 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     if (node.down > 0 || node.paused > 0 || ending_) return;
     Process& first = node.processes.front();
     if (!node.set_up && !first.program) {
-      if (const std::optional<std::string> why = renew_folder(node)) return ended(node, first, run::Ending::lost("has no folder: " + *why));
+      if (const std::optional<std::string> why = node.renew_folder())
+        return ended(node, first, run::Ending::lost("has no folder: " + *why));
       disks_.adopt_files(node.number);
       node.set_up = !first.is_setup;
     }
-    if (node.set_up && !std::exchange(node.traced_as_running, true)) trace({.what = What::started, .node = run::node_at(node.number)});
+    if (node.set_up && !std::exchange(node.traced_as_running, true)) {
+      trace({.what = What::started, .node = run::node_at(node.number)});
+      if (began_) aimer_.see(now(), run::Moment::restart, run::node_at(node.number));
+    }
     for (Process& process : node.processes) {
       if (!process.program && process.is_setup != node.set_up) run_process(node, process);
-    }
-  }
-
-  static std::optional<std::string> renew_folder(const Node& node) {
-    try {
-      const std::vector<std::filesystem::path> old(std::filesystem::directory_iterator(node.folder), {});
-      for (const std::filesystem::path& entry : old) std::filesystem::remove_all(entry);
-      for (const auto& [name, text] : node.files) {
-        std::filesystem::create_directories((node.folder / name).parent_path());
-        if (!(std::ofstream(node.folder / name, std::ios::binary) << text << std::flush)) return name + " cannot be written";
-      }
-      return std::nullopt;
-    } catch (const std::filesystem::filesystem_error& error) {
-      return error.code().message();
     }
   }
 
   void run_process(Node& node, Process& process) {
     process.log.mark("started" + at_time());
     process.log.begin_life();
+    Launch::Texts environment = node.environment;
+    environment.emplace_back(kSdkOutputVariable, assertions_.prepare(process.title));
     auto program = runtime_.start({.name = process.title,
                                    .line = process.first_start.empty() ? process.command : std::exchange(process.first_start, {}),
-                                   .environment = node.environment,
+                                   .environment = std::move(environment),
                                    .node = node.number < launch_.nodes ? std::optional(node.number) : std::nullopt,
                                    .output = [&process](std::string_view bytes) { process.log.take(bytes); },
                                    .errors_with_output = true,
@@ -276,6 +273,7 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     process.program.reset();
     if (ending_) return process.log.mark("the run is over");
     process.log.mark(how.text() + at_time());
+    assertions_.look();
     if (process.is_setup && how.has_status(0)) {
       node.set_up = true;
       return run_node(node);
@@ -307,6 +305,11 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     at(runtime_.now() + (exits_[*process.exit].times <= kQuickRestarts ? kRestartAfter : run::kSecond), [this, &node] { run_node(node); });
   }
 
+  void look_for_assertions() {
+    assertions_.look();
+    at(runtime_.now() + kLookEvery, [this] { look_for_assertions(); });
+  }
+
   [[nodiscard]] bool all_run() const {
     return std::all_of(nodes_.begin(), nodes_.end(), [](const Node& node) {
       return std::all_of(node.processes.begin(), node.processes.end(), [](const Process& one) { return one.is_setup || one.program; });
@@ -336,6 +339,7 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     ending_ = true;
     readiness_.cancel();
     init_.cancel();
+    (void)own_faults_.give_up();
     if (runtime_.kind() == RuntimeKind::tcp) {
       for (Node& node : nodes_) {
         if (node.paused > 0) runtime_.set_paused(node.number, false);
@@ -351,19 +355,36 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
       const auto over = [&] { return runtime_.now() >= deadline || std::none_of(nodes_.begin(), nodes_.end(), runs); };
       if (runtime_.run_until(over)) return nodes_.clear();  // after Ctrl-C the runtime waits for them
     }
-    for (Node& node : nodes_) kill(node, "the run is over");
-  }
-
-  static void kill(Node& node, const std::string& why) {
-    for (Process& process : node.processes) {
-      if (!process.program) continue;
-      process.program->kill();
-      process.program.reset();
-      process.log.mark(why);
-    }
+    for (Node& node : nodes_) node.kill("the run is over");
   }
 
   // Faults.
+
+  void due(run::Time when, std::size_t fault, bool begins) {
+    at(*began_ + when, [this, fault, begins] { begins ? faults_.begin(fault) : faults_.end(fault); });
+  }
+
+  /// Ends them when it is first asked. The user's own get `liveness` to be undone.
+  bool faults_are_over() {
+    if (!faults_.healed()) {
+      healed_at_ = now();
+      slow_until_ = 0;
+      faults_.heal();
+    }
+    if (now() >= *healed_at_ + config_.liveness) {
+      for (Warning& remark : own_faults_.give_up()) remarks_.push_back(std::move(remark));
+    }
+    return own_faults_.idle();
+  }
+
+  void end_lasting_cut() {
+    lasting_cut_->until = now();
+    network_.end(*lasting_cut_);
+    trace({.what = What::healed, .text = label_of(*lasting_cut_)});
+    losses_.push_back(run::annotation_of(*lasting_cut_));
+    events_.push_back(fault_in_words(*lasting_cut_) + ", when all other faults had healed");
+    lasting_cut_.reset();
+  }
 
   [[nodiscard]] bool has_data() const {
     return std::any_of(nodes_.begin(), nodes_.end(), [](const Node& node) {
@@ -376,7 +397,8 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     run::FaultEffects effects = faults_.effects();
     network_.add_effects(effects);
     disks_.add_effects(effects);
-    if (!config_.schedule) add_asked(recurring_kinds(config_.faults, /*managed=*/true), effects);
+    own_faults_.set_effects(effects);
+    if (!config_.schedule) add_asked(config_.faults, /*managed=*/true, effects);
     return effects;
   }
 
@@ -385,13 +407,18 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     if (begins) {
       met_.push_back({&fault, fault, events_.size()});
       events_.emplace_back();
-      met_.back().fault.at = now();
+      met_.back().fault.at = really(fault.at);
       return;
     }
     Met& met = *std::find_if(met_.begin(), met_.end(), [&](const Met& one) { return one.planned == &fault; });
-    met.fault.until = fault.until > fault.at ? now() : met.fault.at;
+    met.fault.until = fault.until > fault.at ? really(fault.until) : met.fault.at;
     met.over = true;
+    const bool delays_long = fault.kind == run::Fault::Kind::clog && fault.amount > run::Faults().clog_delay;
+    if (delays_long || fault.kind == run::Fault::Kind::hold) held_until_ = std::max(held_until_, met.fault.until + fault.amount);
   }
+
+  /// When something happens that was due then. The simulator may be a little late too, but it is just as late in a replay.
+  [[nodiscard]] run::Time really(run::Time due) const { return runtime_.kind() == RuntimeKind::sim ? std::min(due, now()) : now(); }
 
   void crash(run::Node which, const run::Fault& fault, std::size_t) override {
     Node& node = nodes_.at(index(which));
@@ -411,7 +438,7 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     if (fault == nullptr) return;
     const bool replaced = fault->kind == run::Fault::Kind::replace;
     const char* const what = replaced ? "replaced" : disks_.loses_power(*fault) ? "lost power" : "crashed";
-    const std::string lost = disks_.crash(node.number, *fault, [&] { kill(node, what + at_time()); });
+    const std::string lost = disks_.crash(node.number, *fault, [&] { node.kill(what + at_time()); });
     if (const std::string name = run::node_name(fault->node()); !lost.empty() && !replaced) {
       losses_.push_back({now(), now(), name + " lost " + lost, clio::Value(name)});
       events_.push_back(name + " lost power" + at_time() + ", and with it " + lost);
@@ -431,7 +458,7 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
   void break_disk(run::Node which, const run::Fault& fault, bool begins) override {
     Node& node = nodes_.at(index(which));
     const auto stop = [&] {
-      kill(node, "killed, to read its disk again" + at_time());
+      node.kill("killed, to read its disk again" + at_time());
       if (node.traced_as_running) trace_stop(node, "");
     };
     if (!begins) disks_.end(fault, stop);
@@ -447,6 +474,7 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     run_node(node);
   }
 
+  void run_command(const run::Fault& fault, bool begins) override { begins ? own_faults_.begin(fault) : own_faults_.end(fault); }
   void reset_connections(run::Node node) override { runtime_.reset_connections(index(node)); }
   void move_clock(run::Node node, run::Time by) override { runtime_.move_clock(index(node), by); }
 
@@ -470,6 +498,8 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     trace_.push_back(std::move(event));
   }
 
+  void trace_line(run::Node node, const std::string& line) { trace({.what = What::logged, .node = node, .text = line}); }
+
   void trace_stop(Node& node, std::string how) {
     node.traced_as_running = false;
     trace({.what = What::stopped, .node = run::node_at(node.number), .text = std::move(how)});
@@ -478,22 +508,28 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
   Runtime& runtime_;
   const Launch& launch_;
   const run::Scenario& config_;
-  const std::vector<run::Fault> schedule_;
   run::Network network_;
   run::FaultRunner faults_;
+  run::Aimer aimer_;
   Readiness readiness_, init_;
   NodeDisks disks_;
+  OwnFaults own_faults_;
+  Assertions assertions_;
   std::deque<Node> nodes_;
   const std::shared_ptr<bool> alive_ = std::make_shared<bool>();
   std::optional<run::Time> began_;      ///< on the runtime's clock
   std::optional<std::string> failure_;  ///< why they did not start
   std::optional<run::Time> healed_at_;
+  run::Time slow_until_ = 0;  ///< of syncs
+  run::Time held_until_ = 0;  ///< the last held packet has arrived by then
+  std::optional<run::Fault> lasting_cut_;
   bool has_excused_ = false;  ///< an exit, by a broken disk
-  bool started_ = false, told_recovery_ = false, ending_ = false;
+  bool started_ = false, awaits_recovery_ = false, told_recovery_ = false, ending_ = false;
   std::vector<Met> met_;
   std::vector<Annotation> losses_;
   std::vector<ServerExit> exits_;
   std::vector<std::string> events_;
+  std::vector<Warning> remarks_;
   std::string unavailable_;
   std::vector<run::TraceEvent> trace_;
 };

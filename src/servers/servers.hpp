@@ -29,12 +29,16 @@ class Servers {
   [[nodiscard]] virtual std::string client_command(std::size_t session) = 0;
   /// The history begins now, and with it the schedule.
   virtual void begin() = 0;
+  /// An operation has succeeded.
+  virtual void served(bool is_update) = 0;
+  /// As ClientRunHooks::cut_minority. The cut lasts until healed() is asked.
+  [[nodiscard]] virtual std::optional<run::NodeSet> cut_minority() = 0;
   /// Ends all faults when it is first asked. True once all servers take part again, or do not within `liveness`.
   [[nodiscard]] virtual bool healed() = 0;
   /// Whether all servers take part again. Call it once healed() is true.
   [[nodiscard]] virtual bool recovered() const = 0;
-  /// Whether a server has ended by itself.
-  [[nodiscard]] virtual bool has_exits() const = 0;
+  /// Whether a server has ended by itself, or broken an assertion.
+  [[nodiscard]] virtual bool has_failed() const = 0;
   /// Ends the servers. Adds their events, faults, exits and trace to the result, and whether they recovered.
   virtual void finish(ClientRunResult& result) = 0;
 };

@@ -87,8 +87,10 @@ Result<ClientRunResult, std::string> run_with_servers(const run::Scenario& confi
     return record(std::move(initial), std::move(clock));
   };
   hooks.healed = [&servers] { return servers->healed(); };
+  hooks.served = [&servers](bool is_update) { servers->served(is_update); };
   hooks.recovered = [&servers] { return servers->recovered(); };
-  if (run.stops_at_exit) hooks.enough = [&servers] { return servers->has_exits(); };
+  if (run.stops_at_exit) hooks.enough = [&servers] { return servers->has_failed(); };
+  hooks.cut_minority = [&servers] { return servers->cut_minority(); };
   hooks.command_of = [&servers](std::size_t session) { return servers->client_command(session); };
   const std::optional<std::string> failure = servers->start();
   Result<ClientRunResult, std::string> ran =
@@ -97,7 +99,7 @@ Result<ClientRunResult, std::string> run_with_servers(const run::Scenario& confi
   ClientRunResult result = ran ? std::move(*ran) : ClientRunResult();
   servers->finish(result);
   for (Warning& remark : runtime.remarks()) result.remarks.push_back(std::move(remark));
-  if (ran && result.exits.empty() && result.unavailable.empty() && result.stopped.empty()) return result;
+  if (ran && result.exits.empty() && !result.assertion && result.unavailable.empty() && result.stopped.empty()) return result;
   const std::string logs = "the servers' logs are in " + folder.keep_logs();
   if (ran) {
     if (run.folder.empty()) result.events.push_back(logs);
@@ -105,6 +107,7 @@ Result<ClientRunResult, std::string> run_with_servers(const run::Scenario& confi
   }
   std::string message = ran.error();
   for (const ServerExit& exit : result.exits) message += "\n" + exit.text();
+  if (result.assertion) message += "\n" + result.assertion->headline();
   for (const Warning& remark : result.remarks) message += "\n" + remark.text;
   return Unexpected(message + "\n" + logs);
 }
@@ -117,10 +120,17 @@ Result<ClientRunResult, std::string> run_system(const run::Scenario& config, con
   if (!platform::is_linux())
     return Unexpected<std::string>("starting servers needs Linux; start them yourself, and use --system with --at, or --client alone");
   if (const std::optional<std::string> why = beyond_runtime(config, run.runtime)) return Unexpected(*why);
-  const Result<Launch, std::string> launch = launch_of_run(run, config);
+  if (const std::optional<std::string> need = config.plan ? std::nullopt : need_of_majority(config))
+    return Unexpected("--majority-serves needs " + *need);
+  Result<Launch, std::string> launch = launch_of_run(run, config);
   if (!launch) return Unexpected(launch.error());
+  launch->fail_on.insert(launch->fail_on.end(), run.fail_on.begin(), run.fail_on.end());
+  const Result<run::Choices, std::string> choices = launch->choose(config);
+  if (!choices) return Unexpected(choices.error());
   try {
-    return run_with_servers(config, run, *launch, std::move(hooks));
+    Result<ClientRunResult, std::string> result = run_with_servers(config, run, *launch, std::move(hooks));
+    if (result && !launch->choices.empty()) result->choices = *choices;
+    return result;
   } catch (const std::runtime_error& error) {
     return Unexpected(std::string(error.what()));
   }

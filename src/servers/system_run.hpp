@@ -1,6 +1,7 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 #include "checker/support/result.hpp"
 #include "src/clients/client_run.hpp"
@@ -19,8 +20,9 @@ struct SystemRun {
   std::string client = {};
   // Of servers that are started for the run.
   RuntimeKind runtime = RuntimeKind::tcp;
-  std::string folder = {};     ///< for their data ("n0", ...) and logs ("logs"); empty: a temporary one
-  bool stops_at_exit = false;  ///< the run ends when a server has ended by itself
+  std::string folder = {};                ///< for their data ("n0", ...) and logs ("logs"); empty: a temporary one
+  bool stops_at_exit = false;             ///< the run ends when a server has ended by itself, or broken an assertion
+  std::vector<std::string> fail_on = {};  ///< beside those of the server file
 };
 
 /// run_clients() with the system's own client. Servers that it started are gone when this returns. The error also says why these could not

@@ -67,26 +67,25 @@ void add_calls(const store::RunConfig& config, const store::RunResult& made, Run
   }
 }
 
-}  // namespace
-
-IncludedStore::IncludedStore(store::RunConfig config, RuntimeKind runtime, Reading reading)
-    : Subject({.repeats = runtime == RuntimeKind::sim, .in_memory = runtime == RuntimeKind::sim, .shortest_fault = 2 * kMillisecond},
-              std::move(reading)),
-      config_(std::move(config)) {
-  config_.stop_when_broken = false;  // what clients make of it is what the models are judged on
-}
-
-Scenario IncludedStore::draw(std::uint64_t seed) const {
-  Scenario scenario = static_cast<const Scenario&>(config_);
-  scenario.seed = seed;
-  return scenario;
-}
-
-store::RunConfig IncludedStore::config_for(const Scenario& scenario) const {
-  store::RunConfig config = config_;
-  static_cast<Scenario&>(config) = scenario;
+/// What clients make of a broken invariant is what the models are judged on.
+store::RunConfig going_on_when_broken(store::RunConfig config) {
+  config.stop_when_broken = false;
   return config;
 }
+
+}  // namespace
+
+IncludedStore::IncludedStore(store::RunConfig config, RuntimeKind runtime, Reading reading, GivenSettings given)
+    : Subject({.repeats = runtime == RuntimeKind::sim, .in_memory = runtime == RuntimeKind::sim, .shortest_fault = 2 * kMillisecond},
+              std::move(reading)),
+      worlds_(going_on_when_broken(std::move(config)), std::move(given)) {}
+
+void IncludedStore::prepare(const Site& site) const {
+  if (traits().in_memory) return worlds_.survey(*this, site, false);
+  worlds_.survey(IncludedStore(worlds_.config()), site, false);
+}
+
+Scenario IncludedStore::draw(std::uint64_t seed) const { return static_cast<Scenario&&>(worlds_.of_seed(seed)); }
 
 RunRecord IncludedStore::run(const Scenario& scenario, const Site& site) const {
   if (traits().in_memory) return simulated(scenario, site);
@@ -99,7 +98,7 @@ RunRecord IncludedStore::run(const Scenario& scenario, const Site& site) const {
 }
 
 RunRecord IncludedStore::simulated(const Scenario& scenario, const Site& site) const {
-  store::RunConfig config = config_for(scenario);
+  store::RunConfig config = worlds_.of(scenario);
   config.trace = site.keep == Site::Keep::everything;
   const store::RunResult made = store::simulate(config);
   Header header = header_of(config);
@@ -140,7 +139,7 @@ RunRecord IncludedStore::stored(const std::filesystem::path& history, const Read
 }
 
 Replay IncludedStore::replay(const Scenario& scenario, const std::string& file, const std::string& folder) const {
-  const std::string options = file.empty() ? options_of(config_for(scenario)) : "--scenario " + file;
+  const std::string options = file.empty() ? options_of(worlds_.of(scenario)) : "--scenario " + file;
   const std::string outputs =
       folder.empty() ? "" : " -o " + folder + "/" + traits().files.history + " --trace " + folder + "/" + traits().files.trace;
   Replay replay{.command = std::string(kClio) + " record " + options + (traits().in_memory ? "" : " --runtime tcp") + outputs};
@@ -149,17 +148,17 @@ Replay IncludedStore::replay(const Scenario& scenario, const std::string& file, 
 }
 
 Subject::Description IncludedStore::describe(std::optional<std::uint64_t> seed) const {
-  return {.options = options_of(config_for(draw(seed.value_or(1))), seed ? Seed::given : Seed::left_out)};
+  return {.options = seed ? options_of(worlds_.of_seed(*seed)) : options_of(worlds_.config(), Seed::left_out), .scale = worlds_.scale()};
 }
 
 bool IncludedStore::takes(std::string_view setting) const {
   return std::all_of(kSettingsOfOneProtocol.begin(), kSettingsOfOneProtocol.end(),
-                     [&](const auto& entry) { return entry.first != setting || entry.second == config_.protocol->id; });
+                     [&](const auto& entry) { return entry.first != setting || entry.second == worlds_.config().protocol->id; });
 }
 
 std::optional<Cause> IncludedStore::cause(const Scenario& scenario, const History& history, const Model& model,
                                           const Counterexample& counterexample, const std::function<bool(const History&)>& violates) const {
-  store::RunConfig config = config_for(scenario);
+  store::RunConfig config = worlds_.of(scenario);
   config.trace = true;
   return cause_of(config, store::simulate(config), history, model, counterexample,
                   [&](const store::RunConfig& changed, const store::RunResult& made) {

@@ -5,6 +5,7 @@
 #include "src/runtime/runtime.hpp"
 #include "src/search/subject.hpp"
 #include "src/store/run/run.hpp"
+#include "src/subjects/worlds.hpp"
 
 namespace clio::run {
 
@@ -12,23 +13,26 @@ namespace clio::run {
 class IncludedStore final : public Subject {
  public:
   /// Of `reading`, only the staleness bound counts.
-  explicit IncludedStore(store::RunConfig config, RuntimeKind runtime = RuntimeKind::sim, Reading reading = {});
+  explicit IncludedStore(store::RunConfig config, RuntimeKind runtime = RuntimeKind::sim, Reading reading = {}, GivenSettings given = {});
 
+  [[nodiscard]] const Worlds& worlds() const { return worlds_; }
+
+  void prepare(const Site& site) const override;
   [[nodiscard]] Scenario draw(std::uint64_t seed) const override;
   [[nodiscard]] RunRecord run(const Scenario& scenario, const Site& site) const override;
   [[nodiscard]] RunRecord stored(const std::filesystem::path& history, const Reading& reading) const override;
   [[nodiscard]] Replay replay(const Scenario& scenario, const std::string& file, const std::string& folder) const override;
   [[nodiscard]] Description describe(std::optional<std::uint64_t> seed) const override;
   [[nodiscard]] bool takes(std::string_view setting) const override;
+  [[nodiscard]] std::vector<std::size_t> cluster_sizes() const override { return worlds_.cluster_sizes(); }
   [[nodiscard]] std::optional<Cause> cause(const Scenario& scenario, const History& history, const Model& model,
                                            const Counterexample& counterexample,
                                            const std::function<bool(const History&)>& violates) const override;
 
  private:
-  [[nodiscard]] store::RunConfig config_for(const Scenario& scenario) const;
   [[nodiscard]] RunRecord simulated(const Scenario& scenario, const Site& site) const;
 
-  store::RunConfig config_;
+  Worlds worlds_;
 };
 
 }  // namespace clio::run

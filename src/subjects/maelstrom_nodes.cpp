@@ -4,6 +4,7 @@
 #include "src/subjects/maelstrom_nodes.hpp"
 
 #include <algorithm>
+#include <fstream>
 #include <sstream>
 
 #include "adapters/input/temporary.hpp"
@@ -13,6 +14,8 @@
 #include "src/maelstrom/run_record.hpp"
 #include "src/maelstrom/scenario_file.hpp"
 #include "src/maelstrom/stored_record.hpp"
+#include "src/maelstrom/swarm.hpp"
+#include "src/run/time_scale.hpp"
 #include "src/search/file_text.hpp"
 #include "src/search/output_end.hpp"
 #include "src/subjects/shell_run.hpp"
@@ -61,15 +64,21 @@ const maelstrom::Test& MaelstromNodes::test() const {
   return test_;
 }
 
-Scenario MaelstromNodes::draw(std::uint64_t seed) const {
-  Scenario scenario = test().as_scenario();
-  scenario.seed = seed;
-  return scenario;
+Scenario MaelstromNodes::draw(std::uint64_t seed) const { return with_seed(test(), seed).as_scenario(); }
+
+void MaelstromNodes::prepare(const Site& site) const {
+  if (here_ || !test().swarm || test().swarm->scale != 0) return;
+  const TemporaryFolder folder;
+  Site survey = site;
+  survey.folder = folder.path();
+  (void)run_shell(command(1, " --write-scale " + shell_quoted(folder / "scale"), options_), survey);
+  if (!(std::ifstream(folder / "scale") >> test_.swarm->scale)) test_.swarm->scale = kUsualScale;
+  scale_option_ = " --scale " + std::to_string(test_.swarm->scale);
 }
 
 std::string MaelstromNodes::command(std::uint64_t seed, const std::string& more, const std::string& options) const {
   return std::string(kClio) + " maelstrom test --seed " + std::to_string(seed) + " --runtime " + (traits().repeats ? "sim" : "real") +
-         more + " " + options;
+         scale_option_ + more + " " + options;
 }
 
 RunRecord MaelstromNodes::run(const Scenario& scenario, const Site& site) const {
@@ -79,8 +88,7 @@ RunRecord MaelstromNodes::run(const Scenario& scenario, const Site& site) const 
 }
 
 RunRecord MaelstromNodes::run_here(const Scenario& scenario, const Site& site) const {
-  maelstrom::Test test = test_;
-  test.seed = scenario.seed;
+  maelstrom::Test test = with_seed(test_, scenario.seed);
   if (scenario.plan) test.scenario = scenario;
   if (site.keep != Site::Keep::nothing) {
     const Result<maelstrom::JudgedRun, std::string> judged = maelstrom::stored_new_run(test, {.folder = site.folder});
@@ -138,7 +146,7 @@ Replay MaelstromNodes::replay(const Scenario& scenario, const std::string& file,
 }
 
 Subject::Description MaelstromNodes::describe(std::optional<std::uint64_t> /*seed*/) const {
-  return {.command = Secrets(options_).command()};
+  return {.command = Secrets(options_).command(), .scale = test_.swarm ? test_.swarm->scale : 0};
 }
 
 std::optional<std::string> MaelstromNodes::refusal(const Site& site) const {
@@ -180,16 +188,15 @@ std::vector<Scenario> MaelstromNodes::forms_of(const Scenario& stretch) const {
       std::sort(fault.nodes.begin(), fault.nodes.end());
       std::sort(fault.blocked.begin(), fault.blocked.end());
     }
-    const auto has_worker = [&](const Call& call) { return call.session < test().concurrency; };
+    const auto has_worker = [&](const Call& call) { return call.session < stretch.workload.sessions; };
     if (std::all_of(turned.plan->begin(), turned.plan->end(), has_worker)) forms.push_back(std::move(turned));
   }
   return forms;
 }
 
 void MaelstromNodes::report_smallest(const fs::path& folder, std::uint64_t seed) const {
-  const auto judged = [&](const fs::path& of) { return judged_again(test(), usable(maelstrom::read_stored_run(of)).run, of); };
-  maelstrom::Test shown = test();
-  shown.seed = seed;
+  const maelstrom::Test shown = with_seed(test(), seed);
+  const auto judged = [&](const fs::path& of) { return judged_again(shown, usable(maelstrom::read_stored_run(of)).run, of); };
   store_page(folder, shown, judged(folder), judged(folder / "smallest"));
   hide_secrets_in_output(folder / "report.html", options_);
   for (const char* file : {kOutputFile, "jepsen.log", "report.html"}) fs::remove(folder / "smallest" / file);

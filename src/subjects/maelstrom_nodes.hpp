@@ -18,6 +18,7 @@ class MaelstromNodes final : public Subject {
   /// Its runs are made in this process, one at a time, and have no history or figures in their records.
   MaelstromNodes(std::string options, const maelstrom::Test& test);
 
+  void prepare(const Site& site) const override;
   [[nodiscard]] Scenario draw(std::uint64_t seed) const override;
   [[nodiscard]] RunRecord run(const Scenario& scenario, const Site& site) const override;
   [[nodiscard]] RunRecord stored(const std::filesystem::path& history, const Reading& reading) const override;
@@ -42,6 +43,7 @@ class MaelstromNodes final : public Subject {
   bool here_ = false;
   mutable std::once_flag reading_options_;
   mutable maelstrom::Test test_;
+  mutable std::string scale_option_;  ///< saves each run from measuring the scale again
 };
 
 }  // namespace clio::run

@@ -17,30 +17,23 @@ namespace clio::run {
 
 namespace fs = std::filesystem;
 
-ServersSubject::ServersSubject(RunOptions options, store::RunConfig config, Reading reading, std::string deployment)
+ServersSubject::ServersSubject(RunOptions options, store::RunConfig config, Reading reading, std::string deployment, GivenSettings given)
     : Subject({.repeats = options.run.runtime == RuntimeKind::sim}, std::move(reading)),
       options_(std::move(options)),
-      config_(std::move(config)),
-      deployment_(std::move(deployment)) {
-  const store::Reads usual = default_config(options_.run).reads;
-  if (!takes("reads")) config_.reads = usual;
-  if (config_.reads != usual) options_.run.reads = name_of(config_.reads);
+      deployment_(std::move(deployment)),
+      worlds_(as_taken(std::move(config)), std::move(given)) {
+  if (const store::Reads reads = worlds_.config().reads; reads != default_config(options_.run).reads) options_.run.reads = name_of(reads);
 }
 
-Scenario ServersSubject::draw(std::uint64_t seed) const {
-  Scenario scenario = static_cast<const Scenario&>(config_);
-  scenario.seed = seed;
-  return scenario;
-}
-
-store::RunConfig ServersSubject::config_for(const Scenario& scenario) const {
-  store::RunConfig config = config_;
-  static_cast<Scenario&>(config) = scenario;
+store::RunConfig ServersSubject::as_taken(store::RunConfig config) const {
+  if (!ServersSubject::takes("reads")) config.reads = default_config(options_.run).reads;
   return config;
 }
 
+Scenario ServersSubject::draw(std::uint64_t seed) const { return static_cast<Scenario&&>(worlds_.of_seed(seed)); }
+
 std::string ServersSubject::arguments(const RunOptions& options, const Scenario& scenario, const std::string& file) const {
-  const store::RunConfig config = config_for(scenario);
+  const store::RunConfig config = worlds_.of(scenario);
   if (!file.empty()) return options_of(options, config, config) + " --scenario " + file;
   const std::string settings = options_of(options, config, default_config(options.run));
   return deployment_.empty() ? settings : deployment_ + (options.run.reads.empty() ? "" : " --reads " + options.run.reads) + " " + settings;
@@ -50,12 +43,13 @@ RunRecord ServersSubject::run(const Scenario& scenario, const Site& site) const 
   const TemporaryFolder data;
   const auto in_folder = [&](const std::string& name) { return shell_quoted((site.folder / name).string()); };
   const RunFiles& files = traits().files;
-  if (scenario.plan) write_file(site.folder / files.scenario, scenario_json({.config = config_for(scenario)}));
+  if (scenario.plan) write_file(site.folder / files.scenario, scenario_json({.config = worlds_.of(scenario)}));
   std::string command = std::string(kClio) + " record " + arguments(options_, scenario, scenario.plan ? in_folder(files.scenario) : "") +
                         " -o " + in_folder(files.history) + " --record " + shell_quoted(data / "record.json");
   if (starts_servers(options_.run)) {
     command += " --folder " + shell_quoted(data.path().string());
-    if (site.keep == Site::Keep::nothing && site.wanted != nullptr && site.wanted->grade == Grade::server_exited)
+    if (site.keep == Site::Keep::nothing && site.wanted != nullptr &&
+        (site.wanted->grade == Grade::server_exited || site.wanted->grade == Grade::assertion_failed))
       command += " --stop-at-exit";
     if (site.keep == Site::Keep::everything || (site.keep == Site::Keep::history && !traits().repeats))
       command += " --trace " + in_folder(files.trace);
@@ -79,7 +73,8 @@ RunRecord ServersSubject::run(const Scenario& scenario, const Site& site) const 
   if (end->has_status(2) && record.figures.ok > 0) return failed_command(*end);
   record.take_course_from(*told);
   for (Finding& finding : record.findings) {
-    if (finding.output.empty()) finding.output = output_end(site.folder / kOutputFile);
+    const bool says_it_all = finding.grade != Grade::server_exited && !finding.code.empty();
+    if (finding.output.empty() && !says_it_all) finding.output = output_end(site.folder / kOutputFile);
   }
   return record;
 }
@@ -115,7 +110,8 @@ Subject::Description ServersSubject::describe(std::optional<std::uint64_t> seed)
   const std::string servers = shown.run.system + shown.run.server + shown.run.server_file + deployment_;
   return {.command = servers.empty() ? shown.run.client : servers,
           .client = servers.empty() ? "" : shown.run.client,
-          .options = seed ? arguments(shown, draw(*seed), "") : ""};
+          .options = seed ? arguments(shown, draw(*seed), "") : "",
+          .scale = worlds_.scale()};
 }
 
 bool ServersSubject::takes(std::string_view setting) const {

@@ -4,6 +4,7 @@
 
 #include "src/record/run_options.hpp"
 #include "src/search/subject.hpp"
+#include "src/subjects/worlds.hpp"
 
 namespace clio::run {
 
@@ -12,24 +13,29 @@ namespace clio::run {
 class ServersSubject final : public Subject {
  public:
   /// `deployment` holds the options of `clio record` that name a system which runs already, as words of a shell. `options` then has none.
-  ServersSubject(RunOptions options, store::RunConfig config, Reading reading = {}, std::string deployment = {});
+  ServersSubject(RunOptions options, store::RunConfig config, Reading reading = {}, std::string deployment = {}, GivenSettings given = {});
 
+  [[nodiscard]] const Worlds& worlds() const { return worlds_; }
+
+  void prepare(const Site& site) const override { worlds_.survey(*this, site, !traits().repeats); }
   [[nodiscard]] Scenario draw(std::uint64_t seed) const override;
   /// Its files hold no password. The servers' data is removed. If `clio record` gave up, the finding has its message as the remark.
   [[nodiscard]] RunRecord run(const Scenario& scenario, const Site& site) const override;
   [[nodiscard]] Replay replay(const Scenario& scenario, const std::string& file, const std::string& folder) const override;
   [[nodiscard]] Description describe(std::optional<std::uint64_t> seed) const override;
   [[nodiscard]] bool takes(std::string_view setting) const override;
+  [[nodiscard]] std::vector<std::size_t> cluster_sizes() const override { return worlds_.cluster_sizes(); }
 
  private:
-  [[nodiscard]] store::RunConfig config_for(const Scenario& scenario) const;
+  /// Without a read policy that its runs do not take.
+  [[nodiscard]] store::RunConfig as_taken(store::RunConfig config) const;
   /// The options of `clio record`, without its outputs.
   [[nodiscard]] std::string arguments(const RunOptions& options, const Scenario& scenario, const std::string& file) const;
   void keep_output_and_logs(const std::filesystem::path& data, const std::filesystem::path& folder) const;
 
   RunOptions options_;
-  store::RunConfig config_;
   std::string deployment_;
+  Worlds worlds_;
 };
 
 }  // namespace clio::run

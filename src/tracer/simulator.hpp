@@ -56,12 +56,14 @@ struct Options {
   std::uint64_t seed = 1;
   std::string data_folder;  ///< an absolute path; it must exist
   /// Asked whenever a packet leaves for another host, also when it is sent again. Neither callback may read a real clock, start a
-  /// thread or process, or call the simulator, except now().
+  /// thread or process, or call the simulator, except now() and at().
   std::function<Fate(const Packet&)> fate;
   std::function<void(const Packet&, const Fate&)> arrived;
   std::function<void(const Packet&)> stays = {};  ///< likewise told of data that a host sends to itself
   bool tracks_syncs = false;                      ///< needed by all faults of disks
   Nanos sync_time = 100 * kMicrosecond;
+  /// Told when a sync begins, with the same limits. It says how long the sync takes, instead of `sync_time`. `file` has no folder.
+  std::function<Nanos(HostId, std::string_view file)> syncs = {};
   /// Names that listings of the working folder leave out, so that the caller's own output does not change the next run.
   std::function<bool(std::string_view name)> unlisted;
   std::chrono::milliseconds spin_limit{10'000};  ///< the CPU time that a thread may use without waiting or any input or output

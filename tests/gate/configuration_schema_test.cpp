@@ -58,6 +58,9 @@ Json described(const Setting& setting) {
   } else {
     json["type"] = "string";
   }
+  if (!may_be_list(setting.name)) return json;
+  if (!json.contains("oneOf")) json["oneOf"] = Json::parse(R"([{"type":"string"}])"), json.erase("type");
+  json["oneOf"].push_back({{"$ref", "#/$defs/list"}});
   return json;
 }
 

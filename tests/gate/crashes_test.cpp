@@ -28,8 +28,8 @@ TEST_F(GateOfServers, GroupsCrashesByTheirSignalsAndFrames) {
   ASSERT_EQ(gate(), 1) << said();
 
   const CaseResult one = result().cases.at(0);
-  ASSERT_EQ(one.crashes.size(), 2U) << said();
-  EXPECT_EQ(one.crashes[0].runs + one.crashes[1].runs, 8U);
+  ASSERT_EQ(one.bugs.size(), 2U) << said();
+  EXPECT_EQ(one.bugs[0].runs + one.bugs[1].runs, 8U);
   ASSERT_EQ(one.failures.size(), 2U) << "one run is kept for each reason";
   const bool aborts_first = one.failures[0].ending->number == SIGABRT;
   const Failure &aborted = one.failures[aborts_first ? 0 : 1], &faulted = one.failures[aborts_first ? 1 : 0];

@@ -65,7 +65,7 @@ TEST(MaelstromSubject, IsRefusedWithTheReason) {
   }
   const auto ratio = read_config(R"({"clio_gate": 1, "faults": {"f": "loss=0.1"}, "subjects": [{"name": "s", "maelstrom": "--bin n"}]})");
   ASSERT_FALSE(ratio);
-  EXPECT_TRUE(mentions(ratio.error(), "faults.f is \"loss=0.1\"; expected none, all, or some of partition, kill")) << ratio.error();
+  EXPECT_TRUE(mentions(ratio.error(), "faults.f is \"loss=0.1\"; expected none, all, swarm, or some of partition, kill")) << ratio.error();
 }
 
 class GateOfMaelstrom : public testing::Test {

@@ -112,6 +112,14 @@ TEST(GateRun, FailsIfAServerExits) {
   EXPECT_EQ(judge_run(record, 1, case_of("quorum"), {}).grade, Grade::server_exited);
 }
 
+TEST(GateRun, FailsIfAServerBreaksAnAssertion) {
+  run::RunRecord record = run::record_of(clio::test::history_of("P1: W(x)1\nP2:        R(x)1"));
+  record.findings = {{.grade = Grade::assertion_failed, .code = "two leaders"}, {.grade = Grade::server_exited, .code = "aborted"}};
+  const gate::Run run = judge_run(record, 1, case_of("quorum"), {});
+  EXPECT_EQ(run.grade, Grade::assertion_failed);
+  EXPECT_EQ(run.bug, "two leaders");
+}
+
 TEST(GateRun, NamesTheStrongestModelThatHolds) {
   const Case one = case_of("quorum");
   const gate::Run run = judge_run(run::record_of(clio::test::history_of("P1: W(x)1\nP2:        R(x)-")), 1, one, {});

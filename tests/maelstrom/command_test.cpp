@@ -171,6 +171,19 @@ TEST_F(SimulatedMaelstromCommand, EndsWithTheMapAndMaelstromsLineAndRepeatsTheSe
   }
 }
 
+TEST_F(SimulatedMaelstromCommand, FailsOnALineOfStandardError) {
+  ASSERT_EQ(shell("$echo --seed 1 --shrink-limit 0 --fail-on panic --fail-on '/o[mn]e/' one"), 1) << out_ << err_;
+  EXPECT_TRUE(printed("n0 broke an assertion: [one]")) << out_;
+  EXPECT_EQ(shell("$echo --seed 1 --fail-on panic one"), 0) << out_ << err_;
+}
+
+TEST_F(SimulatedMaelstromCommand, ShrinksAFailureOfASwarmAndReplaysIt) {
+  ASSERT_EQ(shell("$echo --seed 1 --rate 10 --nemesis swarm,-kill --shrink-limit 1h wrong 64"), 1) << out_ << err_;
+  EXPECT_TRUE(printed("Faults: swarm,-kill, at a time scale of ")) << out_;
+  const std::size_t command = out_.rfind("clio maelstrom test ");
+  EXPECT_EQ(shell(out_.substr(command, out_.find('\n', command) - command)), 1) << out_ << err_;
+}
+
 TEST_F(SimulatedMaelstromCommand, FailsAlsoIfItOnlyHandsOverItsRecord) {
   EXPECT_EQ(shell("$echo --seed 1 --record record.json"), 0) << out_ << err_;
   EXPECT_EQ(shell("$echo --seed 1 --record record.json wrong 1000"), 1) << out_ << err_;

@@ -9,7 +9,7 @@ mutant(NAME gate_passes_servers_that_stay_down TESTS clio_gate_tests FILE src/ga
   FIND "if (one.expect.available && takes_own(Grade::not_available)) return;" REPLACE ""
   CAUGHT_BY "GateRun.IsNotAvailableOrBreaksAnInvariantWhereTheStoreSaysSo")
 mutant(NAME gate_passes_a_server_that_exits TESTS clio_gate_tests FILE src/gate/run.cpp
-  FIND "if (takes_own(Grade::server_exited)) {" REPLACE "if (false) {"
+  FIND ": takes_own(Grade::server_exited)) {" REPLACE ": false) {"
   CAUGHT_BY "GateRun.FailsIfAServerExits")
 mutant(NAME gate_passes_an_undecided_model TESTS clio_gate_tests FILE src/gate/run.cpp
   FIND "if (!open.empty()) return find(" REPLACE "if (false) return find("

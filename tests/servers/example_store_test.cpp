@@ -40,14 +40,15 @@ class ExampleStore : public testing::Test {
 
 TEST_F(ExampleStore, IsLinearizableUnderTheFaultsThatCatchItsBugs) {
   nlohmann::json config = configuration("gate.json");
-  for (const char* member : {"workloads", "faults"}) EXPECT_EQ(config[member], configuration("bugs.json")[member]);
+  EXPECT_EQ(config["faults"], configuration("bugs.json")["faults"]);
   config["seeds"]["count"] = 3;
   expect_green(config);
 }
 
-// Another build of Python makes other runs of the same seeds. So each bug has up to 100 seeds, and only the faults that show it soonest.
+// Another build of Python makes other runs of the same seeds. So each bug gets only the faults that show it soonest.
 TEST_F(ExampleStore, EachBugIsCaught) {
   nlohmann::json config = configuration("bugs.json");
+  config["workloads"] = {{"mixed", {{"ops", 250}, {"clients", 3}, {"read-ratio", 0.7}, {"think", "100ms"}, {"settle", "3s"}}}};
   config["faults"] = {
       {"0", "crash,down_max=3,crash_every=1000000"}, {"1", "crash,disk,down_max=3,crash_every=700000"}, {"2", "clock,clock_every=700000"}};
   ASSERT_EQ(config["subjects"].size(), 3U);

@@ -40,7 +40,8 @@ TEST(Settings, ChangeWhatTheyName) {
       {"mutant", "x"},      {"seed", "99"},          {"wait-for", "2"},     {"members-min", "2"},     {"read-quorum", "1"},    {"write-quorum", "3"},     {"when", "poll"},
       {"what", "operation"}, {"concurrent", "arrival"}, {"approach", "accept-every"}, {"back-off", "no"}, {"snapshot-every", "5"}, {"time-to-live", "3"},     {"poll", "4"},
       {"heartbeat", "5"},   {"suspect-after", "6"},  {"lease", "7"},        {"election", "8"},       {"retry", "9"},            {"attempt", "10"},
-      {"deadline", "11"},   {"duration", "12"},      {"settle", "13"},      {"liveness", "14"},     {"object", "list"},        {"transactions", "3"}};
+      {"deadline", "11"},   {"duration", "12"},      {"settle", "13"},      {"liveness", "14"},     {"object", "list"},        {"transactions", "3"},
+      {"rotate-keys", "yes"}, {"majority-serves", "yes"}};
   for (const auto& [name, value] : kOther) {
     store::RunConfig config = toy_config();
     const Setting* setting = setting_named(name);
@@ -59,7 +60,7 @@ TEST(Settings, SayWhatTheyExpect) {
   EXPECT_EQ(wrong("read-ratio", "1.5"), "a number from 0 to 1");
   EXPECT_EQ(wrong("ops", "-1"), "a number of at least 0");
   EXPECT_EQ(wrong("reads", "all"), "one of primary, sticky, any, quorum, lease");
-  EXPECT_TRUE(wrong("faults", "fire").starts_with("one or more of none, all, delay, loss"));
+  EXPECT_TRUE(wrong("faults", "fire").starts_with("one or more of none, all, swarm, delay, loss"));
   EXPECT_EQ(wrong("faults", "loss,fire"), wrong("faults", "fire") + "; \"fire\" is none of these");
   EXPECT_NE(wrong("protocol", "raft").find("one of "), std::string::npos);
 }

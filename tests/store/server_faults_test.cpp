@@ -69,7 +69,7 @@ TEST(ServerFaults, TakeTimesWithUnits) {
 
 TEST(ServerFaults, AreRefusedWithWhatToType) {
   const std::string expected =
-      "; expected none, all, crash, pause, partition, clog, delay, reset, replace, or one of their members with a value, such as "
+      "; expected none, all, swarm, crash, pause, partition, clog, delay, reset, replace, or one of their members with a value, such as "
       "crash_for=2s";
   for (const std::string wrong : {"slow", "leave_every=5", "crash_for", ""})
     EXPECT_EQ(server_faults(wrong), "found \"" + wrong + "\"" + expected);
@@ -154,7 +154,7 @@ TEST(ServerLinks, AreCutByEveryPartitionOfOneOrTwoNodes) {
       const Runtime::Links links = links_of(network, config, [&] { return fault.at; });
       network.begin(fault);
       const auto cut = [](const run::Network::Fate& fate) { return fate.loss == run::Network::Loss::cut; };
-      EXPECT_EQ(cut(links.client_fate(0, false)), nodes == 1) << text_of(fault);
+      EXPECT_EQ(cut(links.client_fate(0, false, std::nullopt)), nodes == 1) << text_of(fault);
       EXPECT_TRUE(nodes == 1 || cut(links.fate(0, 1)) || cut(links.fate(1, 0))) << text_of(fault);
     }
   }
@@ -166,7 +166,7 @@ TEST(ServerLinks, LoseNothingOfClientsUnlessThereIsOneNode) {
     run::Network network = network_of_servers(config);
     const Runtime::Links links = links_of(network, config, [] { return 0; });
     for (const bool to_node : {false, true}) {
-      const run::Network::Fate fate = links.client_fate(static_cast<run::Endpoint>(nodes - 1), to_node);
+      const run::Network::Fate fate = links.client_fate(static_cast<run::Endpoint>(nodes - 1), to_node, std::nullopt);
       EXPECT_EQ(fate.loss, nodes == 1 ? run::Network::Loss::chance : run::Network::Loss::none);
       EXPECT_GE(fate.delay, run::Faults().delay_min);
     }

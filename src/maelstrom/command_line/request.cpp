@@ -18,7 +18,9 @@
 #include "src/maelstrom/bin_refusal.hpp"
 #include "src/maelstrom/run.hpp"
 #include "src/maelstrom/scenario_file.hpp"
+#include "src/maelstrom/swarm.hpp"
 #include "src/maelstrom/workers.hpp"
+#include "src/runtime/line_patterns.hpp"
 #include "src/text/commas.hpp"
 #include "src/text/joined.hpp"
 #include "src/text/usage_error.hpp"
@@ -159,6 +161,17 @@ std::vector<Fault::Kind> nemeses_of(const Words& words) {
   return nemeses;
 }
 
+void read_swarm(const Words& words, const std::string& list, Test& test) {
+  if (words.has("--nemesis-interval")) throw UsageError("--nemesis-interval does not go with swarm, which draws the times of its faults");
+  if (words.has("--scenario") && !words.has("--seed")) throw UsageError("with swarm, --scenario needs the --seed of its run");
+  if (test.nodes.size() > run::kNodesMax) throw UsageError("swarm takes at most " + std::to_string(run::kNodesMax) + " nodes");
+  test.swarm = usable(swarm_of_nodes(list), "--nemesis: ");
+  if (const auto scale = whole_option(words, "--scale", kMillisecond, 60 * kSecond)) test.swarm->scale = static_cast<Micros>(*scale);
+  for (const std::string_view option : kDrawnOptions) {
+    if (words.has(std::string(option))) test.given.emplace(option);
+  }
+}
+
 std::chrono::milliseconds shrink_limit_of(const Words& words) {
   const std::optional<std::string> text = words.value("--shrink-limit");
   if (!text) return words.has("--scenario") ? std::chrono::seconds(0) : kUsualShrinkLimit;
@@ -220,7 +233,13 @@ Test test_of(const Words& words) {
 
   test.latency = static_cast<Micros>(whole_option(words, "--latency", 0, kLatencyMsMax).value_or(0)) * kMillisecond;
   read_choice(words, "--latency-dist", kLatencyDistributionNames, test.latency_distribution);
-  test.nemeses = nemeses_of(words);
+  if (const std::string list = joined(list_items(words.value("--nemesis").value_or("")), ","); run::names_swarm(list)) {
+    read_swarm(words, list, test);
+  } else {
+    test.nemeses = nemeses_of(words);
+  }
+  test.fail_on = words.values("--fail-on");
+  (void)usable(LinePatterns::of(test.fail_on), "--fail-on: ");
   if (const auto seconds = real_option(words, "--nemesis-interval", 0.001, kTimeLimitMax)) {
     test.nemesis_interval = std::llround(*seconds * kSecond);
   }
@@ -236,7 +255,7 @@ Test test_of(const Words& words) {
   const std::string runtime = words.value("--runtime").value_or("sim");
   if (runtime != "sim" && runtime != "real" && runtime != "tcp") refuse_value("--runtime", runtime, "expected sim or real");
   test.runtime = runtime == "sim" ? RuntimeKind::sim : RuntimeKind::tcp;
-  return test;
+  return with_seed(test, test.seed);
 }
 
 Request request_of(const Words& words) {
@@ -267,7 +286,7 @@ Request request_of(const Words& words) {
   choose_runtime(words, request);
   request.warnings = warnings_about(words, test);
 
-  if (!words.has("--seed")) test.seed = std::random_device()() % kDrawnSeedMax + 1;
+  if (!words.has("--seed")) test = with_seed(test, std::random_device()() % kDrawnSeedMax + 1);
   const std::uint64_t usual_jobs = test.runtime == RuntimeKind::sim ? std::thread::hardware_concurrency() : 1;
   const bool logs = request.log_stderr || request.log_net_send || request.log_net_recv;  // the lines of several runs would mix
   request.jobs = logs ? 1 : jobs.value_or(std::clamp<std::uint64_t>(usual_jobs, 1, kJobsMax));
@@ -278,7 +297,8 @@ std::vector<std::string> options_of(const Test& test) {
   const Test usual;
   std::vector<std::string> words{"-w", std::string(name_of(test.workload)), "--bin", test.bin};
   const auto add = [&](bool differs, const char* name, std::string_view value) {
-    if (differs) words.insert(words.end(), {name, std::string(value)});
+    const bool is_drawn = test.swarm && std::count(std::begin(kDrawnOptions), std::end(kDrawnOptions), name) > 0;
+    if (is_drawn ? test.given.contains(name) : differs) words.insert(words.end(), {name, std::string(value)});
   };
   const std::size_t nodes = test.nodes.size();
   const bool numbered = test.nodes == numbered_nodes(nodes);
@@ -296,6 +316,8 @@ std::vector<std::string> options_of(const Test& test) {
   add(test.latency_distribution != usual.latency_distribution, "--latency-dist",
       kLatencyDistributionNames[static_cast<std::size_t>(test.latency_distribution)]);
   add(!test.nemeses.empty(), "--nemesis", joined(test.nemeses, ",", nemesis_name));
+  if (test.swarm) add(true, "--nemesis", test.swarm->text());
+  for (const std::string& pattern : test.fail_on) add(true, "--fail-on", pattern);
   add(test.nemesis_interval != usual.nemesis_interval, "--nemesis-interval",
       exact_text(static_cast<double>(test.nemesis_interval) / kSecond));
   add(test.availability.has_value(), "--availability", test.availability == 1.0 ? "total" : exact_text(test.availability.value_or(0)));

@@ -37,6 +37,7 @@ Time settling_time(const RunConfig& config) {
   if (config.protocol->any_writer) timer += catch_up_time(config);
   const Faults& faults = config.faults;
   const Time slow_message = faults.delay_min + faults.far_min + 4 * (faults.delay_mean + faults.far_mean);
+  if (faults.swarm) timer += 8 * faults.swarm->scale;  // a message may be held back, and a slow replica far behind
   return timer + 3 * slow_message;
 }
 

@@ -19,11 +19,13 @@ struct Event {
   std::uint64_t life = 0;   ///< of a node, of a timer, of a session's wake-up: void if it is no longer that one
 };
 
-/// Events by time, then by when they were scheduled.
+/// Events by time, then faults first, then by when they were scheduled.
 class EventQueue {
  public:
   void add(Event event) {
-    event.order = ++scheduled_;
+    // An aimed fault is scheduled late. It must come in the same order as in a scenario that lists it from the start.
+    const bool is_fault = event.kind == Event::Kind::fault_begins || event.kind == Event::Kind::fault_ends;
+    event.order = ++scheduled_ + (is_fault ? 0 : std::uint64_t{1} << 62);
     heap_.push_back(event);
     std::push_heap(heap_.begin(), heap_.end(), later);
   }

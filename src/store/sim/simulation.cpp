@@ -15,6 +15,7 @@
 #include <algorithm>
 
 #include "checker/support/assert.hpp"
+#include "src/run/world.hpp"
 #include "src/store/manager/manager.hpp"
 
 namespace clio::store {
@@ -28,8 +29,8 @@ Simulation::Simulation(const RunConfig& config)
     if (fault.kind == Fault::Kind::join) machines_[index(fault.node())].member = false;
   }
   for (std::size_t i = 0; i < run_.schedule.size(); ++i) {
-    events_.add({.at = run_.schedule[i].at, .kind = Event::Kind::fault_begins, .who = static_cast<std::uint32_t>(i)});
-    events_.add({.at = run_.schedule[i].until, .kind = Event::Kind::fault_ends, .who = static_cast<std::uint32_t>(i)});
+    due(run_.schedule[i].at, i, true);
+    due(run_.schedule[i].until, i, false);
   }
   events_.add({.at = config.duration, .kind = Event::Kind::heal});
   for (std::size_t i = 0; i < machines_.size(); ++i) {
@@ -51,7 +52,8 @@ RunResult Simulation::run() {
   run_.ended = now_;
   run_.fault_effects = faults_.effects();
   network_.add_effects(run_.fault_effects);
-  if (!config_.schedule) add_asked(recurring_kinds(config_.faults, config_.protocol->managed), run_.fault_effects);
+  if (config_.faults.swarm) run_.schedule = faults_.as_run();
+  if (!config_.schedule) add_asked(config_.faults, config_.protocol->managed, run_.fault_effects);
   return std::move(run_);
 }
 
@@ -128,6 +130,10 @@ void Simulation::crash(Node node, const Fault& fault, std::size_t number) {
   Machine& machine = machines_[index(node)];
   if (machine.protocol == nullptr) return;
   if (config_.trace) trace({.at = now_, .what = TraceEvent::What::stopped, .node = node});
+  // A node that is a quorum by itself decides before its sync is over. The invariants have seen a decision that may now be undone,
+  // although nobody has heard of it. So from here on only the history judges the run.
+  const std::size_t members_min = config_.options.members_min != 0 ? config_.options.members_min : (config_.nodes + 1) / 2;
+  if (machine.syncing && (config_.nodes == 1 || (config_.protocol->managed && members_min == 1))) invariants_.reset();
   if (fault.torn && !machine.unsynced.empty()) {  // a first part of what was being written is whole on the disk; the record behind it is torn, and so absent
     Random disk = random_.fork(run::kDisks).fork(number);
     machine.unsynced.resize(disk.below(machine.unsynced.size() + 1));
@@ -192,7 +198,8 @@ void Simulation::perform(Node node, std::vector<Effect>& effects, std::size_t fr
       if (sync) {
         ++run_.count.syncs;
         Random disk = random_.fork(run::kDisks).fork((static_cast<std::uint64_t>(who) << 32) + run_.count.syncs);
-        const Time takes = disk.waiting(config_.faults.sync);
+        const Time takes = disk.waiting(faults_.healed() ? config_.faults.sync : slow_sync_of(config_.faults, config_.seed, node));
+        aimer_.see(now_, run::Moment::sync, node, {}, takes);
         if (takes == 0) {
           make_durable(machine);
           continue;
@@ -224,8 +231,10 @@ void Simulation::perform(Node node, std::vector<Effect>& effects, std::size_t fr
         continue;
       }
       if (config_.trace) trace({.at = now_, .what = TraceEvent::What::answered, .node = node, .token = reply->token, .text = text_of(reply->answer)});
+      aimer_.replied(now_, node);
       transmit(who, endpoint(reply->token.session), std::move(*reply));
     } else if (auto* note = std::get_if<Note>(&effect)) {
+      if (aimer_.watches()) aimer_.see(now_, run::Moment::log, node, name_of(note->what));
       if (config_.replay.hold_answers) note_held(node, *note);
       if (config_.trace) trace({.at = now_, .what = TraceEvent::What::noted, .node = node, .note = std::move(*note)});
     }
@@ -312,6 +321,7 @@ void Simulation::transmit(run::Endpoint from, run::Endpoint to, std::variant<std
     }
     return;
   }
+  if (bytes != nullptr && from != to) aimer_.sent(now_, node_at(from), bytes->size());
   const auto put = [&](MessageUnderWay message, Time delay) {
     std::uint64_t place = pool_.size();
     if (free_.empty()) {
@@ -379,18 +389,26 @@ void Simulation::invoked(std::size_t operation, const Token& token) {
 }
 
 void Simulation::completed(std::size_t operation, const Token& token) {
+  const Recorded& done = run_.operations[operation];
+  if (done.status == Completed::Status::ok) aimer_.served(now_, done.command.operation != Operation::read);
   if (!config_.trace) return;
   trace({.at = now_, .what = TraceEvent::What::completed, .token = token, .operation = operation, .text = std::string(name_of(run_.operations[operation].status))});
 }
 
 // Faults.
 
+void Simulation::due(Time at, std::size_t fault, bool begins) {
+  events_.add({.at = at, .kind = begins ? Event::Kind::fault_begins : Event::Kind::fault_ends, .who = static_cast<std::uint32_t>(fault)});
+}
+
 void Simulation::announce(const Fault& fault, bool begins) {
   if (config_.trace) trace({.at = now_, .what = begins ? TraceEvent::What::fault : TraceEvent::What::healed, .text = text_of(fault)});
 }
 
 void Simulation::restart(Node node) {
-  if (!machines_[index(node)].protocol) start(node);
+  if (machines_[index(node)].protocol) return;
+  start(node);
+  aimer_.see(now_, run::Moment::restart, node);
 }
 
 void Simulation::set_paused(Node node, bool paused) {

@@ -87,7 +87,7 @@ void submit(FileSystem& files, Call& call, Address address) {
   const bool syncs = event.res >= 0 && asks_for_sync(call, request);
   Disk* const disk = syncs ? files.disk_with(call, file.outside) : nullptr;
   const Serial mark = disk == nullptr ? 0 : disk->begin_sync();
-  call.agenda().at(call.now() + (syncs ? files.options.sync_time : kRequestTakes),
+  call.agenda().at(call.now() + (syncs ? files.time_of_sync(call, static_cast<int>(request.aio_fildes)) : kRequestTakes),
                    [=, context = context_of(call), key = key_of(file.status)] {
                      context->completed.push_back(event);
                      if (const int error = disk == nullptr ? 0 : disk->end_sync(key, mark); error != 0)

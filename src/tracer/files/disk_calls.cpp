@@ -12,9 +12,10 @@ namespace clio::tracer {
 namespace {
 
 /// True once the sync that this call began has taken its time. Call::progress keeps the sync's mark meanwhile.
-bool sync_is_over(FileSystem& files, Call& call) {
-  if (!call.has_waited()) call.progress = files.disk_of(call.host().id).begin_sync();
-  return call.times_out_after(files.options.sync_time);
+bool sync_is_over(FileSystem& files, Call& call, int descriptor = -1) {
+  if (call.has_waited()) return call.times_out_after(0);
+  call.progress = files.disk_of(call.host().id).begin_sync();
+  return call.times_out_after(files.time_of_sync(call, descriptor));
 }
 
 Outcome write_at_offset(Call& call) {
@@ -59,7 +60,7 @@ Outcome sync_descriptor(FileSystem& files, Call& call) {
   const Place file = place_of_descriptor(call, call.integer(0));
   if (file.error != 0) return fail(file.error);
   if (!S_ISREG(file.status.st_mode) && !S_ISDIR(file.status.st_mode)) return fail(EINVAL);
-  if (!sync_is_over(files, call)) return call.wait(Call::Signals::stay);
+  if (!sync_is_over(files, call, call.integer(0))) return call.wait(Call::Signals::stay);
   // sync_file_range(2) promises no durability.
   Disk* const disk = call.number() == SYS_sync_file_range ? nullptr : files.disk_with(call, file.outside);
   return answer(disk == nullptr ? 0 : disk->end_sync(key_of(file.status), call.progress));

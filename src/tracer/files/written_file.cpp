@@ -66,7 +66,7 @@ Outcome WrittenFile::write_at(Call& call, std::optional<off_t> offset, const Buf
     call.progress = static_cast<std::size_t>(written);
     if (disk != nullptr) disk->begin_sync();
   }
-  if (!call.times_out_after(files_.options.sync_time)) return call.wait(Call::Signals::stay);
+  if (!call.times_out_after(call.has_waited() ? 0 : files_.time_of_sync(call, call.integer(0)))) return call.wait(Call::Signals::stay);
   const int error = disk == nullptr ? 0 : disk->end_sync(key, UINT64_MAX);
   return answer(error != 0 ? error : static_cast<long>(call.progress));
 }

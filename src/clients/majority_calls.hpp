@@ -1,0 +1,66 @@
+#pragma once
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <utility>
+
+#include "src/clients/client_requests.hpp"
+
+namespace clio {
+
+/// Finds out whether a majority serves while the other nodes stay cut off. All sessions ask for updates until one succeeds or
+/// `liveness` is over. These are operations of the history. Tested by tests/gate/majority_test.cpp.
+class MajorityCalls {
+ public:
+  /// All references are borrowed. The plan's values end at `value_max`.
+  MajorityCalls(const ClientSessions& sessions, ClientRequests& requests, const run::Scenario& config, run::NodeSet minority,
+                std::int64_t value_max)
+      : sessions_(sessions),
+        requests_(requests),
+        config_(config),
+        minority_(minority),
+        until_(sessions.now() + config.liveness),
+        value_(std::max(value_max, kValuesAfter)) {}
+
+  /// Nothing once the outcome is known.
+  [[nodiscard]] std::optional<std::pair<run::Call, ClientRequestLine>> next(std::size_t place) {
+    constexpr int kDrawsMax = 100;
+    for (int draws = 0; draws < kDrawsMax && !served_ && sessions_.now() < until_; ++draws) {
+      const auto key = static_cast<run::Key>(++value_ % static_cast<std::int64_t>(config_.workload.keys));
+      // An object that may rightly refuse every update serves if it answers anything.
+      const bool reads = !always_takes_updates(config_.workload.object) && value_ % 2 == 0;
+      std::optional<ClientRequestLine> request = reads ? requests_.read(place, key) : requests_.update(place, key, value_);
+      if (!request) continue;
+      if (!minority_.contains(sessions_.home(place)) && sessions_.now() + config_.deadline >= until_ - config_.liveness / 2)
+        reaches_ = true;
+      const run::Operation operation = reads                        ? run::Operation::read
+                                       : request->kind == Kind::cas ? run::Operation::cas
+                                                                    : run::Operation::write;
+      return std::pair{run::Call{.session = place, .operation = operation, .key = key, .value = value_, .request = request->call},
+                       *request};
+    }
+    return std::nullopt;
+  }
+  void succeeded() { served_ = true; }
+
+  [[nodiscard]] run::NodeSet minority() const { return minority_; }
+  [[nodiscard]] bool served() const { return served_; }
+  /// A client whose own node is cut off may know no other, and so shows nothing.
+  [[nodiscard]] bool stalled() const { return !served_ && reaches_; }
+
+ private:
+  static constexpr std::int64_t kValuesAfter = 1'000'000;  // objects count their values apart from the plan
+
+  const ClientSessions& sessions_;
+  ClientRequests& requests_;
+  const run::Scenario& config_;
+  const run::NodeSet minority_;
+  const run::Time until_;
+  std::int64_t value_;
+  bool served_ = false;
+  bool reaches_ = false;  ///< whether a client beside the majority has asked in the second half of the time
+};
+
+}  // namespace clio

@@ -1,0 +1,67 @@
+// Tested by tests/search/swarm_test.cpp.
+#include "src/run/swarm.hpp"
+
+#include <algorithm>
+#include <set>
+
+#include "checker/support/number_text.hpp"
+#include "src/text/commas.hpp"
+#include "src/text/joined.hpp"
+
+namespace clio::run {
+namespace {
+
+constexpr Time kScaleMin = kMillisecond, kScaleMax = 60 * kSecond;
+
+const Swarm::Kind* kind_named(const std::vector<Swarm::Kind>& kinds, std::string_view name) {
+  const auto found = std::find_if(kinds.begin(), kinds.end(), [&](const Swarm::Kind& kind) { return kind.name == name; });
+  return found == kinds.end() ? nullptr : &*found;
+}
+
+}  // namespace
+
+const Swarm::Kind* Swarm::find(std::string_view name) const { return kind_named(kinds, name); }
+
+bool names_swarm(std::string_view list) {
+  const std::vector<std::string> items = split_at_commas(list);
+  return std::find(items.begin(), items.end(), "swarm") != items.end();
+}
+
+std::vector<Swarm::Kind> with_aims(std::vector<Swarm::Kind> kinds) {
+  for (const char* name : {"hold", "at-leader", "at-election", "at-sync", "at-reply", "at-restart", "at-log"}) kinds.push_back({name});
+  return kinds;
+}
+
+Result<Swarm, std::string> swarm_named(std::string_view list, const std::vector<Swarm::Kind>& offered) {
+  Swarm swarm;
+  std::vector<std::string> said, fixed;
+  std::set<std::string> added, left_out;
+  for (std::string item : split_at_commas(list)) {
+    std::erase(item, ' ');
+    if (constexpr std::string_view kScale = "scale="; item.starts_with(kScale)) {
+      if (!read_number_text(item.substr(kScale.size()), swarm.scale) || swarm.scale < kScaleMin || swarm.scale > kScaleMax)
+        return Unexpected("found \"" + item + "\"; expected scale= and a time from 1ms to 60s");
+      continue;
+    }
+    said.push_back(item);
+    const std::string name = item.substr(item.starts_with('-') ? 1 : 0);
+    if (item.find('=') != std::string::npos) {
+      fixed.push_back(item);
+    } else if (kind_named(offered, name) != nullptr) {
+      (name == item ? added : left_out).insert(name);
+    } else if (item != "swarm") {
+      return Unexpected("found \"" + item + "\" beside swarm; expected one of " + joined(offered, ", ", &Swarm::Kind::name) +
+                        ", with - in front to leave it out, or a member with a value, such as down_max=1");
+    }
+  }
+  for (const Swarm::Kind& kind : offered) {
+    if (added.contains(kind.name) && left_out.contains(kind.name))
+      return Unexpected("found both " + kind.name + " and -" + kind.name + "; expected one of them");
+    if ((!kind.by_name || added.contains(kind.name)) && !left_out.contains(kind.name)) swarm.kinds.push_back(kind);
+  }
+  swarm.list = joined(said, ",");
+  swarm.fixed = joined(fixed, ",");
+  return swarm;
+}
+
+}  // namespace clio::run

@@ -1,0 +1,46 @@
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "checker/support/result.hpp"
+#include "src/run/ids.hpp"
+
+namespace clio::run {
+
+/// What `--faults swarm,...` asks for: each seed draws a world of its own (docs/swarm.md).
+struct Swarm {
+  /// A kind of fault, or a way to aim faults, that a subject has.
+  struct Kind {
+    std::string name;
+    std::string usual = {};  ///< what the name sets outside a swarm, as faults_named() reads it
+    bool by_name = false;    ///< a store must be made for it, so the list must name it
+    bool own = false;        ///< a command of the user's
+
+    friend bool operator==(const Kind&, const Kind&) = default;
+  };
+
+  std::string list;         ///< as it was given, without the scale
+  std::vector<Kind> kinds;  ///< those that a world may have
+  std::string fixed = {};   ///< members with values, which every world has
+  Time scale = 0;           ///< about how long service stops after a crash; 0: it is not measured yet
+
+  [[nodiscard]] const Kind* find(std::string_view name) const;
+  [[nodiscard]] std::string text() const { return scale == 0 ? list : list + ",scale=" + std::to_string(scale); }
+  friend bool operator==(const Swarm&, const Swarm&) = default;
+};
+
+/// Whether a list of faults has the item "swarm".
+[[nodiscard]] bool names_swarm(std::string_view list);
+
+/// The ways to aim faults. Every subject has them, beside its own kinds.
+[[nodiscard]] std::vector<Swarm::Kind> with_aims(std::vector<Swarm::Kind> kinds);
+
+/// Reads such a list, whose times are in microseconds. Members with values go into `fixed` unchecked. The error says what was expected.
+[[nodiscard]] Result<Swarm, std::string> swarm_named(std::string_view list, const std::vector<Swarm::Kind>& offered);
+
+}  // namespace clio::run

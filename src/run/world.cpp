@@ -1,0 +1,264 @@
+// Swarm testing (Groce et al., ISSTA 2012). A run with every fault at one rate hides many bugs, because one fault undoes what another has
+// prepared. So each seed leaves some kinds out, and draws the rates of the others over orders of magnitude. All times are multiples of the
+// swarm's scale.
+//
+// Each kind draws from a stream of its own, so leaving one out changes little else.
+//
+// Tested by tests/search/swarm_test.cpp.
+#include "src/run/world.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <optional>
+
+#include "checker/support/assert.hpp"
+
+namespace clio::run {
+namespace {
+
+constexpr double kShareOfAll = 0.1, kShareUnaimed = 0.15;
+constexpr Time kLongestSetting = 3600 * kSecond;
+
+double hundredths(double ratio) { return std::round(100 * ratio) / 100; }
+double ratio_between(Random& random, double from, double to) { return hundredths(from + (to - from) * random.fraction()); }
+
+/// A kind that comes now and then.
+struct Recurring {
+  std::string_view name;
+  Time Faults::*every;
+  Time Faults::*length;
+  std::optional<Fault::Kind> aimed = {};
+};
+constexpr Recurring kRecurring[] = {
+    {"crash", &Faults::crash_every, &Faults::crash_for, Fault::Kind::crash},
+    {"partition", &Faults::partition_every, &Faults::partition_for, Fault::Kind::partition},
+    {"pause", &Faults::pause_every, &Faults::pause_for, Fault::Kind::pause},
+    {"clog", &Faults::clog_every, &Faults::clog_for, Fault::Kind::clog},
+    {"slow", &Faults::slow_every, &Faults::slow_for},
+    {"reset", &Faults::reset_every, nullptr},
+    {"replace", &Faults::replace_every, &Faults::replace_for},
+    {"leave", &Faults::leave_every, &Faults::leave_for},
+    {"corrupt", &Faults::corrupt_every, &Faults::corrupt_for},
+    {"io-error", &Faults::io_error_every, &Faults::io_error_for},
+    {"full", &Faults::full_every, &Faults::full_for},
+};
+
+class WorldDraw {
+ public:
+  explicit WorldDraw(const Scenario& scenario)
+      : swarm_(*scenario.faults.swarm), scale_(swarm_.scale), nodes_(scenario.nodes), random_(Random(scenario.seed).fork(kWorld)) {}
+
+  /// Whether this is the world of `--faults all`.
+  [[nodiscard]] bool is_all() const { return stream("all").chance(kShareOfAll); }
+
+  [[nodiscard]] Faults faults() {
+    if (is_all()) {
+      faults_ = all_faults_of(swarm_);
+    } else {
+      draw_network();
+      draw_disks_and_clocks();
+      draw_recurring();
+      draw_commands();
+      if (!faults_.aims.kinds.empty()) draw_aims();
+    }
+    set(swarm_.fixed);
+    faults_.swarm = swarm_;
+    return faults_;
+  }
+
+  void draw_workload(Scenario& scenario, const SettingNames& fixed, std::int64_t operations_max) const {
+    Random random = stream("workload");
+    const auto draw = [&](std::string_view name, auto& setting, auto value) {
+      if (!fixed.contains(name)) setting = value;
+    };
+    Workload& workload = scenario.workload;
+    draw("clients", workload.sessions, std::max(static_cast<std::size_t>(random.across(3, 8)), majority(nodes_)));
+    draw("rotate-keys", workload.rotates, random.chance(0.6) && !fixed.contains("skew"));
+    // Each client reads each key before and after the run.
+    const Time keys = workload.rotates ? random.across(4, 64 / static_cast<Time>(workload.sessions)) : random.across(1, 4);
+    draw("keys", workload.keys, static_cast<std::size_t>(keys));
+    draw("read-ratio", workload.reads, ratio_between(random, 0.2, 0.8));
+    draw("cas-ratio", workload.cas, std::max(0.0, ratio_between(random, -0.6, 0.6)));
+    draw("skew", workload.skew, std::max(0.0, ratio_between(random, -4, 2)));
+    draw("bursts", workload.bursts, std::max(0.0, ratio_between(random, -1, 0.6)));
+
+    // The operations are spread over the run's length.
+    const auto length = static_cast<double>(fixed.contains("duration") || is_all() ? scenario.duration : calm_length());
+    const double pausing = std::max(0.05, 1 - workload.bursts) / static_cast<double>(workload.sessions);
+    const double to_fill_it = length / pausing / static_cast<double>(std::max(workload.think, kMillisecond));
+    const Time operations = random.across(100, operations_max);
+    draw("ops", workload.operations,
+         static_cast<std::size_t>(fixed.contains("think") ? std::clamp(to_fill_it, 20.0, fixed.contains("duration") ? 1e6 : 1e3)
+                                                          : static_cast<double>(operations)));
+    const double pauses = pausing * static_cast<double>(std::max<std::size_t>(1, workload.operations));
+    draw("think", workload.think, std::min(kLongestSetting, static_cast<Time>(length / pauses)));
+    // Operations that wait for faults make a run longer.
+    const double expected = std::max(length, pauses * static_cast<double>(workload.think));
+    draw("duration", scenario.duration, static_cast<Time>(std::min<double>(kLongestSetting, 3 * expected)));
+    draw("settle", scenario.settle, std::max(scenario.settle, 2 * scale_));
+    draw("liveness", scenario.liveness, std::max(scenario.liveness, 30 * scale_));
+  }
+
+ private:
+  [[nodiscard]] Random stream(std::string_view name) const { return random_.fork(hash_of(name)); }
+
+  /// How long the operations take if no fault holds them up.
+  [[nodiscard]] Time calm_length() const { return stream("length").across(8 * scale_, 48 * scale_); }
+
+  /// The kind's stream, if this world has the kind.
+  [[nodiscard]] std::optional<Random> having(std::string_view name, double share) const {
+    Random random = stream(name);
+    return swarm_.find(name) != nullptr && random.chance(share) ? std::optional(random) : std::nullopt;
+  }
+
+  /// A kind whose times are given is not aimed, because that would draw others.
+  [[nodiscard]] bool has_fixed_pace(std::string_view kind) const { return swarm_.fixed.find(std::string(kind) + "_") != std::string::npos; }
+
+  void set(std::string_view members) {
+    if (!members.empty()) CLIO_ASSERT(set_faults(faults_, members));
+  }
+
+  void draw_network() {
+    if (auto random = having("delay", 0.5)) faults_.lag = random->across(1 + scale_ / 500, scale_ / 8);
+    if (auto random = having("loss", 0.25)) faults_.loss = static_cast<double>(random->across(2, 100)) / 1000;
+    if (auto random = having("duplication", 0.3)) faults_.duplication = static_cast<double>(random->across(5, 200)) / 1000;
+    if (auto random = having("split", 0.25)) faults_.split = static_cast<double>(random->across(5, 200)) / 1000;
+    if (auto random = having("reordering", 0.3)) {
+      faults_.reordering = static_cast<double>(random->across(5, 200)) / 1000;
+      faults_.reordering_max = random->across(1 + scale_ / 50, scale_);
+    }
+  }
+
+  /// What the subject's disks and clocks can do at all shows in what their names set.
+  void draw_disks_and_clocks() {
+    if (auto random = having("disk", 0.9)) {
+      set(swarm_.find("disk")->usual);
+      if (random->chance(0.8)) faults_.slow_sync = random->across(scale_ / 200, scale_ / 4);
+      faults_.torn = ratio_between(*random, 0, 1);
+      if (faults_.kills > 0) faults_.kills = std::max(0.0, ratio_between(*random, -0.4, 0.6));
+    }
+    if (auto random = having("clock", 0.3)) {
+      set(swarm_.find("clock")->usual);
+      faults_.skew_max = random->across(1 + scale_ / 10, 30 * scale_);
+      if (faults_.clock_every == 0) return;
+      faults_.clock_every = random->across(scale_, 10 * scale_);
+      faults_.clock_for = random->across(scale_, 10 * scale_);
+      faults_.clock_jump = random->across(scale_, 30 * scale_);
+    }
+  }
+
+  void draw_recurring() {
+    // A world has at least one of the faults that can depose a leader.
+    std::vector<std::string_view> deposing;
+    for (const Recurring& kind : kRecurring) {
+      if (kind.aimed && swarm_.find(kind.name) != nullptr) deposing.push_back(kind.name);
+    }
+    const std::string_view certain = deposing.empty() ? "" : stream("certain").one_of(deposing);
+    const auto is_aim = [](const Swarm::Kind& kind) { return kind.name.starts_with("at-"); };
+    const bool aims = std::any_of(swarm_.kinds.begin(), swarm_.kinds.end(), is_aim) && !stream("unaimed").chance(kShareUnaimed);
+    for (const Recurring& kind : kRecurring) {
+      std::optional<Random> random = having(kind.name, kind.name == certain ? 1 : kind.aimed ? 0.5 : 0.25);
+      if (!random) continue;
+      if (kind.aimed && aims && !has_fixed_pace(kind.name)) {
+        faults_.aims.kinds.push_back(*kind.aimed);
+        continue;
+      }
+      const Time every = faults_.*kind.every = random->across(scale_, 8 * scale_);
+      if (kind.length != nullptr) faults_.*kind.length = random->across(1 + every / 10, every);
+      if (kind.name == "clog") faults_.clog_delay = random->across(1 + scale_ / 20, 2 * scale_);
+      if (kind.name == "slow") faults_.slow_step = random->across(1 + scale_ / 500, 1 + scale_ / 30);
+    }
+    if (aims && having("hold", 0.3) && nodes_ > 1) faults_.aims.kinds.push_back(Fault::Kind::hold);
+    // Data that only a minority has lost can be had again. So lost disks never come with the crash of a majority.
+    if (faults_.replace_every == 0 && stream("down").chance(0.85)) faults_.down_max = static_cast<std::uint32_t>(nodes_);
+  }
+
+  void draw_commands() {
+    for (const Swarm::Kind& kind : swarm_.kinds) {
+      if (kind.own && having(kind.name, 0.5)) faults_.commands.push_back(kind.name);
+    }
+    if (faults_.commands.empty()) return;
+    Random random = stream("own commands");
+    faults_.command_every = random.across(scale_, 10 * scale_);
+    faults_.command_for = random.across(1 + scale_ / 4, 4 * scale_);
+    if (!faults_.aims.kinds.empty() && random.chance(0.5) && !has_fixed_pace("command")) faults_.aims.kinds.push_back(Fault::Kind::command);
+  }
+
+  void draw_aims() {
+    Aims& aims = faults_.aims;
+    for (const auto& [name, moment] : {std::pair{"at-election", Moment::election},
+                                       {"at-sync", Moment::sync},
+                                       {"at-reply", Moment::reply},
+                                       {"at-restart", Moment::restart},
+                                       {"at-log", Moment::log}}) {
+      if (having(name, 0.5)) aims.moments.push_back(moment);
+    }
+    if (auto random = having("at-leader", 0.7)) aims.at_leader = 0.8 * random->fraction();
+    if (auto random = having("with-clients", 0.5)) aims.with_clients = 0.3 + 0.7 * random->fraction();
+    Random random = stream("aims");
+    aims.at_other = (1 - aims.at_leader) * 0.6 * random.fraction();
+    aims.focus = static_cast<double>(random.across(20, 100)) / 100;
+    aims.opening_every = random.across(scale_ / 4, 2 * scale_);
+    aims.every = random.across(1 + scale_ / 4, 3 * scale_);
+    aims.chance = 0.3 + 0.7 * random.fraction();
+    const Time step = faults_.delay_min + faults_.delay_mean + faults_.lag + std::max(faults_.sync, faults_.slow_sync);
+    aims.delay = random.across(step, 6 * step);
+    aims.length = random.across(scale_ / 2, 3 * scale_);
+    aims.together = std::clamp(2 * random.fraction() - 0.6, 0.0, 0.9);
+    aims.at_once = 1 + random.below(nodes_ / 2 + 2);
+    aims.replaces = random.chance(0.5);
+    aims.storm = static_cast<std::size_t>(random.across(1, 12));
+    aims.rest = static_cast<std::size_t>(random.across(1, 12));
+    aims.rest_max = 8 * scale_;
+  }
+
+  const Swarm swarm_;
+  const Time scale_;
+  const std::size_t nodes_;
+  const Random random_;
+  Faults faults_;
+};
+
+}  // namespace
+
+void draw_world(Scenario& scenario, const SettingNames& fixed, std::int64_t operations_max) {
+  WorldDraw draw(scenario);
+  draw.draw_workload(scenario, fixed, operations_max);
+  scenario.faults = draw.faults();
+}
+
+Faults all_faults_of(const Swarm& swarm) {
+  Faults faults;
+  for (const Swarm::Kind& kind : swarm.kinds) {
+    CLIO_ASSERT(kind.usual.empty() || set_faults(faults, kind.usual));
+    if (kind.own) faults.commands.push_back(kind.name);
+  }
+  CLIO_ASSERT(swarm.fixed.empty() || set_faults(faults, swarm.fixed));
+  return faults;
+}
+
+void add_asked(const Faults& faults, bool managed, FaultEffects& effects) {
+  const Faults all = faults.swarm ? all_faults_of(*faults.swarm) : faults;
+  add_asked(recurring_kinds(all, managed), effects);
+  for (const std::string& name : all.commands) effects.try_emplace(name);
+}
+
+Faults lasting_faults(const Faults& faults) {
+  return {.delay_min = faults.delay_min,
+          .delay_mean = faults.delay_mean,
+          .far_min = faults.far_min,
+          .far_mean = faults.far_mean,
+          .lag = faults.lag,
+          .loss = faults.loss,
+          .duplication = faults.duplication,
+          .reordering = faults.reordering,
+          .reordering_max = faults.reordering_max,
+          .skew_max = faults.skew_max,
+          .drift_ppm = faults.drift_ppm,
+          .sync = faults.sync,
+          .slow_sync = faults.slow_sync,
+          .forgets = faults.forgets,
+          .split = faults.split};
+}
+
+}  // namespace clio::run

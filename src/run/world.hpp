@@ -1,0 +1,33 @@
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <set>
+#include <string>
+#include <string_view>
+
+#include "src/run/fault_effects.hpp"
+#include "src/run/scenario.hpp"
+
+namespace clio::run {
+
+/// Names of settings, as `clio record` has them.
+using SettingNames = std::set<std::string, std::less<>>;
+
+/// The settings that draw_world() may change, beside the faults.
+inline constexpr std::string_view kDrawnSettings[] = {"clients",     "ops",   "keys",   "read-ratio", "cas-ratio", "skew",
+                                                      "rotate-keys", "think", "bursts", "duration",   "settle",    "liveness"};
+
+/// Draws the faults and the workload from the scenario's seed, but no setting that is `fixed`. The swarm stays among the faults, and
+/// drawing again gives the same faults. Precondition: the faults have a swarm with a scale.
+void draw_world(Scenario& scenario, const SettingNames& fixed, std::int64_t operations_max = 300);
+
+/// Every kind of the swarm, each at its usual pace.
+[[nodiscard]] Faults all_faults_of(const Swarm& swarm);
+/// Gives an entry to each kind that comes now and then, in this run or in other worlds of its swarm. `managed` is as for draw_schedule().
+void add_asked(const Faults& faults, bool managed, FaultEffects& effects);
+
+/// The faults of a world for a scenario that lists its schedule: only what happens to every message, clock and disk.
+[[nodiscard]] Faults lasting_faults(const Faults& faults);
+
+}  // namespace clio::run

@@ -1,0 +1,70 @@
+// Tested by tests/gate/assertions_test.cpp.
+#include "src/runtime/line_patterns.hpp"
+
+#include <regex.h>
+
+#include <algorithm>
+#include <array>
+#include <memory>
+#include <string_view>
+
+namespace clio {
+namespace {
+
+/// As plain text such a pattern would match nothing, and every run would pass.
+bool looks_like_expression(const std::string& pattern) {
+  constexpr std::string_view kSigns[] = {".*", ".+", "|", "\\", "[0-9", "[a-z", "[A-Z", "[^", "(?"};
+  return pattern.starts_with('^') || pattern.ends_with('$') || pattern.starts_with('*') || pattern.ends_with('*') ||
+         std::any_of(std::begin(kSigns), std::end(kSigns), [&](std::string_view sign) { return pattern.find(sign) != std::string::npos; });
+}
+
+bool has_flags(const std::string& pattern) {
+  const std::size_t last = pattern.rfind('/');
+  return pattern.starts_with('/') && last > 0 && pattern.find_first_not_of("gimsuxy", last + 1) == std::string::npos;
+}
+
+Result<std::shared_ptr<regex_t>, std::string> compiled_expression(const std::string& expression) {
+  for (std::size_t at = 0; at + 1 < expression.size(); ++at) {
+    if (expression[at] == '\\' && expression[++at] == 'd') return Unexpected<std::string>("write [0-9] for \\d");
+  }
+  auto compiled = std::make_unique<regex_t>();
+  if (const int error = regcomp(compiled.get(), expression.c_str(), REG_EXTENDED); error != 0) {
+    std::array<char, 200> why{};
+    regerror(error, compiled.get(), why.data(), why.size());
+    return Unexpected<std::string>(why.data());
+  }
+  return std::shared_ptr<regex_t>(compiled.release(), [](regex_t* done) { regfree(done), delete done; });
+}
+
+}  // namespace
+
+Result<LinePatterns, std::string> LinePatterns::of(const std::vector<std::string>& patterns) {
+  LinePatterns all;
+  for (const std::string& pattern : patterns) {
+    const std::string found = "found \"" + pattern + "\"; expected ";
+    if (pattern.empty() || pattern.find_first_of(std::string_view("\n\r\0", 3)) != std::string::npos)
+      return Unexpected(found + "a part of one line");
+    if (pattern.size() > 2 && pattern.starts_with('/') && pattern.ends_with('/')) {
+      const auto compiled = compiled_expression(pattern.substr(1, pattern.size() - 2));
+      if (!compiled) return Unexpected(found + "a regular expression as grep -E takes it (" + compiled.error() + ")");
+      all.searches_.emplace_back([expression = *compiled](std::string line) {
+        std::replace(line.begin(), line.end(), '\0', ' ');
+        regmatch_t match{};
+        return regexec(expression.get(), line.c_str(), 1, &match, 0) == 0 ? static_cast<std::size_t>(match.rm_so) : std::string::npos;
+      });
+    } else if (looks_like_expression(pattern) || has_flags(pattern)) {
+      return Unexpected(found + "plain text, or a regular expression between slashes without flags, such as \"/panic|FATAL/\"");
+    } else {
+      all.searches_.emplace_back([pattern](const std::string& line) { return line.find(pattern); });
+    }
+  }
+  return all;
+}
+
+std::optional<std::string> LinePatterns::match(const std::string& line) const {
+  std::size_t first = std::string::npos;
+  for (const auto& search : searches_) first = std::min(first, search(line));
+  return first == std::string::npos ? std::nullopt : std::optional(line.substr(first));
+}
+
+}  // namespace clio

@@ -1,0 +1,27 @@
+#pragma once
+
+#include <functional>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "checker/support/result.hpp"
+
+namespace clio {
+
+/// The patterns of "fail_on". Each is plain text, or an extended regular expression between slashes.
+class LinePatterns {
+ public:
+  /// Matches nothing.
+  LinePatterns() = default;
+  /// The error names the pattern, and says what was expected.
+  [[nodiscard]] static Result<LinePatterns, std::string> of(const std::vector<std::string>& patterns);
+
+  /// The line from its first match on, if there is one.
+  [[nodiscard]] std::optional<std::string> match(const std::string& line) const;
+
+ private:
+  std::vector<std::function<std::size_t(const std::string&)>> searches_;  ///< each returns a place in the line, or npos
+};
+
+}  // namespace clio

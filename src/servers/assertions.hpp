@@ -1,0 +1,47 @@
+#pragma once
+
+#include <filesystem>
+#include <functional>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "src/clients/client_run.hpp"
+#include "src/runtime/line_patterns.hpp"
+#include "src/servers/sdk_output.hpp"
+
+namespace clio {
+
+/// What the servers of a run assert, in their logs and through the Antithesis SDK. A process is known by its title.
+class Assertions {
+ public:
+  /// Gives nothing before the history has begun.
+  using Clock = std::function<std::optional<run::Time>()>;
+
+  /// The SDK's files are in `folder`, which programs see as `seen_folder`. Throws std::runtime_error for a wrong pattern.
+  Assertions(const std::vector<std::string>& fail_on, std::filesystem::path folder, std::string seen_folder, Clock now);
+
+  /// Call it before each start of a process. Returns the value of kSdkOutputVariable for it.
+  [[nodiscard]] std::string prepare(const std::string& title);
+  /// As ServerLog::Watcher.
+  void logged(const std::string& title, const std::string& written, const std::string& shown);
+  /// Reads what the SDK has written meanwhile.
+  void look();
+
+  /// The first one that has failed.
+  [[nodiscard]] const std::optional<FailedAssertion>& failed() const { return failed_; }
+  /// As in run::Coverage.
+  [[nodiscard]] const run::Coverage::ByName<std::uint64_t>& goals() const { return goals_; }
+
+ private:
+  const LinePatterns patterns_;
+  const std::filesystem::path folder_;
+  const std::string seen_folder_;
+  const Clock now_;
+  std::map<std::string, SdkOutput> outputs_;  ///< by title
+  std::optional<FailedAssertion> failed_;
+  run::Coverage::ByName<std::uint64_t> goals_;
+};
+
+}  // namespace clio

@@ -1,0 +1,50 @@
+#pragma once
+
+#include <cstddef>
+#include <deque>
+#include <filesystem>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+
+#include "src/runtime/runtime.hpp"
+#include "src/runtime/server_log.hpp"
+#include "src/servers/launch.hpp"
+
+namespace clio {
+
+/// One of a node's commands, with its placeholders filled in.
+struct ServerProcess {
+  std::string name, title, command;
+  std::string first_start = {};  ///< empty once it is used
+  ServerLog log;
+  bool is_setup = false, fenced = false;
+  std::unique_ptr<Runtime::Program> program = {};  ///< null while it does not run
+  std::optional<std::size_t> exit = {};            ///< its place among the run's exits
+};
+
+/// A node of a run, or what runs beside the nodes.
+struct ServerNode {
+  std::size_t number = 0;
+  std::filesystem::path folder;
+  Launch::Texts environment, files;
+  std::deque<ServerProcess> processes;  ///< the set-up command comes first, if there is one
+  int down = 0, paused = 0;             ///< how many faults say so
+  bool set_up = false;                  ///< false while its folder is new
+  bool traced_as_running = true;
+  const run::Fault* aimed = nullptr;  ///< a crash that waits for a sync
+
+  /// Empties its folder, and writes its files there. Says why that has failed.
+  [[nodiscard]] std::optional<std::string> renew_folder() const;
+  /// `why` goes into the logs.
+  void kill(const std::string& why);
+};
+
+/// The nodes of a launch, none of which runs yet. `logged` gets what their logs keep, with the process's name if a node has several.
+/// Throws std::runtime_error for a wrong placeholder.
+[[nodiscard]] std::deque<ServerNode> nodes_of_launch(const Launch& launch, Runtime& runtime, const std::filesystem::path& folder,
+                                                     const run::Faults& faults,
+                                                     const std::function<void(run::Node, const std::string& line)>& logged);
+
+}  // namespace clio

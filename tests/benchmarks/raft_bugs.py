@@ -1,0 +1,75 @@
+#!/usr/bin/env python3
+"""Prints how many CPU seconds a swarm needs to find each bug of a small Raft, without and with fail_on.
+
+usage: raft_bugs.py --clio build/bin/clio --data FOLDER [BUG...]
+
+FOLDER has raftkv.cpp and its Makefile. The gate names only the commands, three or five nodes, and the faults.
+Each figure is the median over the ranges of seeds. It includes measuring the time scale, and one second of shrinking.
+"""
+import argparse
+import concurrent.futures
+import json
+import math
+import os
+import pathlib
+import shutil
+import statistics
+import subprocess
+import sys
+import tempfile
+
+SEEDS_OF_RANGE = 100_000
+
+
+def search(options, folder, bug, first_seed, fail_on):
+    """The CPU seconds until the gate fails, or infinity, and the finding."""
+    subject = {"name": bug, "server": f"exec ./raftkv node {{id}} {{folder}} {{ports}} {bug}", "client": "exec ./raftkv client {id} {ports}",
+               "nodes": [3, 5], "keeps": ["linearizable"], "fail_on": fail_on}
+    config = {"clio_gate": 1, "seeds": {"from": first_seed, "seconds": options.seconds}, "stop": "first", "limits": {"shrink": 1},
+              "faults": {"swarm": options.faults}, "subjects": [subject]}
+    with tempfile.TemporaryDirectory() as out:
+        path = pathlib.Path(out, "gate.json")
+        path.write_text(json.dumps(config))
+        gate = subprocess.Popen([options.clio, "gate", path, "--jobs", "1", "--out", out], cwd=folder, stdout=subprocess.DEVNULL)
+        _, status, usage = os.wait4(gate.pid, 0)
+        gate.returncode = os.waitstatus_to_exitcode(status)
+        case = json.loads(pathlib.Path(out, "latest/result.json").read_text())["cases"][0]
+    if gate.returncode not in (0, 1):
+        sys.exit(f"{bug}: {case['complaints']}")
+    found = case["failures"][0]["finding"] if gate.returncode == 1 else "nothing"
+    seconds = usage.ru_utime + usage.ru_stime
+    print(f"{bug} from seed {first_seed}{' with fail_on' if fail_on else ''}: {found} after {case['runs']} runs, {seconds:.0f} s", file=sys.stderr)
+    return (seconds if gate.returncode == 1 else math.inf), found
+
+
+def both_searches(options, folder, bug, first_seed):
+    """The runs are the same in both, so the second is needed only if an assertion has ended the first."""
+    seconds, found = search(options, folder, bug, first_seed, ["assertion failed"])
+    return (search(options, folder, bug, first_seed, [])[0] if found == "assertion-failed" else seconds), seconds
+
+
+def main():
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("--clio", type=os.path.abspath, required=True)
+    parser.add_argument("--data", type=pathlib.Path, required=True)
+    parser.add_argument("--seconds", type=int, default=200)
+    parser.add_argument("--ranges", type=int, default=3)
+    parser.add_argument("--faults", default="swarm")
+    parser.add_argument("--jobs", type=int, default=os.cpu_count())
+    parser.add_argument("bugs", nargs="*")
+    options = parser.parse_args()
+    with tempfile.TemporaryDirectory() as folder, concurrent.futures.ThreadPoolExecutor(options.jobs) as pool:
+        for name in ("raftkv.cpp", "Makefile"):
+            shutil.copy(options.data / name, folder)
+        subprocess.run(["make", "-s"], cwd=folder, check=True)
+        bugs = options.bugs or subprocess.run(["./raftkv", "bugs"], cwd=folder, check=True, capture_output=True, text=True).stdout.split()[1:]
+        searches = {bug: [pool.submit(both_searches, options, folder, bug, (1 + i) * SEEDS_OF_RANGE) for i in range(options.ranges)]
+                    for bug in bugs}
+        print("| bug | without `fail_on` | with it |\n| --- | ---: | ---: |")
+        for bug, ranges in searches.items():
+            medians = map(statistics.median, zip(*(one.result() for one in ranges)))
+            print(f"| `{bug}` | " + " | ".join("not found" if math.isinf(one) else f"{one:.0f} s" for one in medians) + " |", flush=True)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,58 @@
+#include "src/maelstrom/swarm.hpp"
+
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <set>
+
+#include "src/maelstrom/command_line/request.hpp"
+#include "src/maelstrom/nemesis.hpp"
+#include "src/maelstrom/scenario_file.hpp"
+#include "src/maelstrom/workers.hpp"
+#include "src/text/usage_error.hpp"
+
+namespace clio::maelstrom {
+namespace {
+
+maelstrom::Test swarm_typed_as(const std::vector<std::string>& words) { return cli::test_of(cli::Words(cli::Subcommand::test, words)); }
+
+TEST(MaelstromSwarm, DrawsTheOptionsThatAreNotGiven) {
+  const maelstrom::Test typed = swarm_typed_as({"--nemesis", "swarm,-kill", "--rate", "5"});
+  std::set<Micros> latencies;
+  std::set<Fault::Kind> kinds;
+  for (std::uint64_t seed = 1; seed <= 100; ++seed) {
+    const maelstrom::Test test = with_seed(typed, seed);
+    EXPECT_EQ(test.rate, 5);
+    EXPECT_EQ(Workers::refusal(test), std::nullopt);
+    latencies.insert(test.latency);
+    for (const Fault& fault : faults_of(test)) {
+      kinds.insert(fault.kind);
+      EXPECT_LE(fault.until, test.time_limit / 3 * 2);
+    }
+    EXPECT_EQ(std::ranges::count(world_of(test).faults.aims.kinds, Fault::Kind::crash), 0);
+  }
+  EXPECT_GT(latencies.size(), 10U);
+  EXPECT_EQ(kinds.size(), std::size(kNemeses) - 1);
+  EXPECT_FALSE(kinds.contains(Fault::Kind::crash));
+}
+
+TEST(MaelstromSwarm, IsRepeatedByItsOptionsAndItsScenario) {
+  for (std::uint64_t seed = 1; seed <= 30; ++seed) {
+    const maelstrom::Test test = with_seed(swarm_typed_as({"--bin", "node", "--nemesis", "swarm,scale=300ms", "--rate", "5"}), seed);
+    const maelstrom::Test again = swarm_typed_as(cli::options_of(test));
+    EXPECT_EQ(std::tie(again.rate, again.latency, again.concurrency, again.time_limit),
+              std::tie(test.rate, test.latency, test.concurrency, test.time_limit));
+    Scenario scenario = test.as_scenario();
+    scenario.plan.emplace(), scenario.schedule = faults_of(test);
+    EXPECT_EQ(read_scenario(scenario_text(scenario, test), test).value().schedule, faults_of(again)) << seed;
+  }
+}
+
+TEST(MaelstromSwarm, RefusesWhatItWouldIgnore) {
+  EXPECT_THROW((void)swarm_typed_as({"--nemesis", "swarm", "--nemesis-interval", "2"}), UsageError);
+  EXPECT_THROW((void)swarm_typed_as({"--nemesis", "swarm,loss=0.5"}), UsageError);
+  EXPECT_THROW((void)swarm_typed_as({"--nemesis", "swarm,-disk"}), UsageError);
+}
+
+}  // namespace
+}  // namespace clio::maelstrom

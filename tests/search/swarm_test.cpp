@@ -1,0 +1,154 @@
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <set>
+
+#include "src/run/time_scale.hpp"
+#include "src/servers/server_faults.hpp"
+#include "src/store/catalogue/catalogue.hpp"
+#include "src/subjects/included_store.hpp"
+
+namespace clio::run {
+namespace {
+
+/// The worlds of servers under the first 300 seeds.
+std::vector<store::RunConfig> worlds_of(const std::string& list, const GivenSettings& given = {}, const OwnFaultNames& own = kNoOwnFaults) {
+  store::RunConfig config = default_system_config();
+  config.faults = faults_of_servers(list, RuntimeKind::sim, own).value();
+  const Worlds worlds(config, given);
+  std::vector<store::RunConfig> all;
+  for (std::uint64_t seed = 1; seed <= 300; ++seed) all.push_back(worlds.of_seed(seed));
+  return all;
+}
+
+bool world_crashes(const store::RunConfig& world) {
+  return world.faults.crash_every > 0 || std::ranges::count(world.faults.aims.kinds, Fault::Kind::crash) > 0;
+}
+
+TEST(Swarm, LeavesKindsOutAndDrawsRatesOverOrdersOfMagnitude) {
+  const std::vector<store::RunConfig> worlds = worlds_of("swarm");
+  const auto crashing = std::ranges::count_if(worlds, world_crashes);
+  EXPECT_GT(crashing, 100);
+  EXPECT_LT(crashing, 270);
+  std::set<Time> syncs;
+  for (const store::RunConfig& world : worlds) syncs.insert(world.faults.slow_sync);
+  syncs.erase(0);
+  EXPECT_GT(*syncs.rbegin(), 30 * *syncs.begin());
+  EXPECT_TRUE(std::ranges::any_of(worlds, [](const auto& world) { return world.faults.down_max == world.nodes; }));
+}
+
+TEST(Swarm, HasAllAsOneOfItsWorlds) {
+  const Faults all = faults_of_servers("all", RuntimeKind::sim).value();
+  const auto is_all = [&](store::RunConfig world) { return world.faults.swarm.reset(), world.faults == all; };
+  const auto count = std::ranges::count_if(worlds_of("swarm"), is_all);
+  EXPECT_GT(count, 10);
+  EXPECT_LT(count, 60);
+}
+
+TEST(Swarm, HasOnlyTheKindsThatItIsAskedFor) {
+  for (const store::RunConfig& world : worlds_of("swarm,-clock,-crash,down_max=1")) {
+    EXPECT_FALSE(world_crashes(world));
+    EXPECT_EQ(world.faults.skew_max + world.faults.clock_every + world.faults.replace_every + world.faults.corrupt_every, 0);
+    EXPECT_EQ(world.faults.down_max, 1U);
+  }
+  for (const store::RunConfig& world : worlds_of("swarm,crash_every=0")) EXPECT_FALSE(world_crashes(world));
+  const std::vector<store::RunConfig> worlds = worlds_of("swarm,replace", {}, {{"compact"}});
+  EXPECT_TRUE(std::ranges::any_of(worlds, [](const auto& world) { return world.faults.replace_every > 0; }));
+  EXPECT_TRUE(std::ranges::any_of(worlds, [](const auto& world) { return !world.faults.commands.empty(); }));
+  for (const store::RunConfig& world : worlds) EXPECT_TRUE(world.faults.replace_every == 0 || world.faults.down_max == 0);
+}
+
+TEST(Swarm, RefusesWhatItDoesNotKnow) {
+  const auto error_of = [](const char* list, RuntimeKind runtime = RuntimeKind::sim) { return faults_of_servers(list, runtime).error(); };
+  EXPECT_TRUE(error_of("swarm,-clocks").starts_with("found \"-clocks\" beside swarm; expected one of crash, "));
+  EXPECT_EQ(error_of("swarm,disk,-disk"), "found both disk and -disk; expected one of them");
+  EXPECT_EQ(error_of("swarm,scale=1"), "found \"scale=1\"; expected scale= and a time from 1ms to 60s");
+  EXPECT_EQ(error_of("swarm,loss=2"), "found \"loss=2\"; expected loss= and a share from 0 to 1");
+  EXPECT_EQ(error_of("swarm,loss=0.1", RuntimeKind::tcp), "the fault loss needs --runtime sim");
+}
+
+TEST(Swarm, DrawsTheSettingsThatAreNotFixed) {
+  std::set<std::size_t> clients, nodes;
+  for (const store::RunConfig& world : worlds_of("swarm", {.fixed = {"keys", "think", "nodes"}, .lists = {{"nodes", {"3", "5"}}}})) {
+    EXPECT_EQ(world.workload.keys, default_system_config().workload.keys);
+    EXPECT_EQ(world.workload.think, default_system_config().workload.think);
+    clients.insert(world.workload.sessions), nodes.insert(world.nodes);
+  }
+  EXPECT_GT(clients.size(), 4U);
+  EXPECT_EQ(nodes, (std::set<std::size_t>{3, 5}));
+}
+
+TEST(Swarm, StretchesItsFaultsWithTheScale) {
+  const std::vector<store::RunConfig> quick = worlds_of("swarm,scale=100ms"), slow = worlds_of("swarm,scale=10s");
+  Time of_quick = 0, of_slow = 0;
+  for (std::size_t i = 0; i < quick.size(); ++i) of_quick += quick[i].faults.aims.length, of_slow += slow[i].faults.aims.length;
+  EXPECT_NEAR(static_cast<double>(of_slow) / static_cast<double>(of_quick), 100, 20);
+}
+
+TEST(Swarm, RotatesKeysSoThatNoUpdateIsSoonOverwritten) {
+  const Plan plan = draw_plan({.operations = 400, .keys = 16, .rotates = true}, Random(1));
+  std::int64_t updates = 0, of_newest = 0;
+  for (const Call& call : plan) {
+    updates += call.operation == Operation::read ? 0 : 1;
+    EXPECT_TRUE(call.operation == Operation::read || call.key == updates % 16);
+    of_newest += call.operation == Operation::read && call.key == updates % 16 ? 1 : 0;
+  }
+  EXPECT_GT(of_newest, 25);
+}
+
+/// A store whose node 1 leads. Updates stop for `failover` when it is away, but no longer than until 300 ms after its return.
+Time scale_of_store_with(Time failover) {
+  return time_scale_of(3, Fault::Kind::crash, [&](const Outages& outages) {
+    std::vector<Invoked> calls;
+    for (Time at = 0; at < outages.duration; at += outages.between_calls) {
+      const auto stops = [&](const Fault& fault) {
+        return index(fault.node()) == 1 && at >= fault.at && at < std::min(fault.at + failover, fault.until + 300 * kMillisecond);
+      };
+      calls.push_back({.call = {.operation = Operation::write}, .began = at, .ended = at + 1});
+      if (std::ranges::none_of(outages.schedule, stops)) calls.back().outcome = "ok";
+    }
+    return calls;
+  });
+}
+
+TEST(TimeScale, IsHowLongUpdatesStop) {
+  EXPECT_EQ(scale_of_store_with(0), 100 * kMillisecond);
+  EXPECT_EQ(scale_of_store_with(300 * kMillisecond), 300 * kMillisecond);
+  EXPECT_EQ(scale_of_store_with(10 * kSecond), 10 * kSecond);
+  EXPECT_EQ(scale_of_store_with(1000 * kSecond), 500 * kMillisecond) << "without a failover it is the time of a restart";
+  EXPECT_EQ(time_scale_of(3, Fault::Kind::crash, [](const Outages&) { return std::vector<Invoked>(); }), kUsualScale);
+}
+
+store::RunConfig swarm_of_protocol(std::string_view protocol) {
+  store::RunConfig config = default_config(*store::protocol_named(protocol));
+  config.faults = swarm_of_store("swarm", true).value();
+  return config;
+}
+
+TEST(TimeScale, FollowsTheElectionTimeoutOfAStore) {
+  store::RunConfig config = swarm_of_protocol("multi-paxos");
+  const IncludedStore quick(config);
+  config.options.timing.election = 3 * kSecond;
+  const IncludedStore slow(config);
+  quick.prepare({}), slow.prepare({});
+  EXPECT_LE(quick.worlds().scale(), 300 * kMillisecond);
+  EXPECT_GE(slow.worlds().scale(), 3 * kSecond);
+  EXPECT_LE(slow.worlds().scale(), 7 * kSecond);
+}
+
+TEST(Swarm, WritesAimedFaultsIntoAScenarioThatRepeatsTheRun) {
+  const IncludedStore subject(swarm_of_protocol("multi-paxos"));
+  subject.prepare({});
+  std::size_t aimed = 0;
+  for (std::uint64_t seed = 1; seed <= 40; ++seed) {
+    const Scenario world = subject.draw(seed);
+    const RunRecord first = subject.run(world, {}), again = subject.run(as_run(world, first), {});
+    aimed += world.faults.aims.kinds.empty() ? 0 : first.schedule.size();
+    ASSERT_EQ(first.invoked.size(), again.invoked.size()) << seed;
+    for (std::size_t i = 0; i < first.invoked.size(); ++i) ASSERT_EQ(first.invoked[i].ended, again.invoked[i].ended) << seed;
+  }
+  EXPECT_GT(aimed, 200U);
+}
+
+}  // namespace
+}  // namespace clio::run
