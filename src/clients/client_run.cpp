@@ -203,7 +203,7 @@ class RecordedClients final : private run::PlanRunner::Sessions {
 
   void take_answer(run::Session session, run::Key key, bool final, const ClientRequestLine& request, const ClientAnswerLine& answer) {
     has_answered_ = true;
-    if (hooks_.served) hooks_.served(!requests_.updated_keys(request, key).empty());
+    if (hooks_.served) hooks_.served();
     requests_.answered(index(session), key, request, answer);
     if (!runner_.reading_finally()) {
       if (majority_) majority_->succeeded();

@@ -113,7 +113,7 @@ struct ClientRunHooks {
   /// nodes and from the clients. Returns that minority once the others are whole.
   std::function<std::optional<run::NodeSet>()> cut_minority = {};
   /// Told whenever an operation of the history has succeeded.
-  std::function<void(bool is_update)> served = {};
+  std::function<void()> served = {};
   /// Once it says so, the history ends at once, without final reads.
   std::function<bool()> enough = {};
   /// How many servers answer reads at random. Final reads are repeated until each of them has answered one for every key.

@@ -57,7 +57,7 @@ class Conductor final : private run::FaultRunner::Nodes {
       if (!has_begun_) return;
       if (!network_.is_client(message.to)) return aimer_.sent(now, from, message.body.size());
       aimer_.replied(now, from);
-      if (message.type != "error") aimer_.served(now, message.type != "read_ok");
+      if (message.type != "error") aimer_.served(now);
     });
   }
 
@@ -240,7 +240,6 @@ class Conductor final : private run::FaultRunner::Nodes {
   }
   void restart(run::Node which) override {
     if (--kills_[which] > 0) return;
-    see(run::Moment::restart, which);
     const std::size_t node = index(which);
     const auto release = [this, node] {
       if (nodes_[node].initialized()) nodes_[node].release();

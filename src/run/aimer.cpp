@@ -44,18 +44,17 @@ Aimer::Aimer(const Scenario& scenario, std::size_t reachable, FaultRunner& runne
 
 void Aimer::sent(Time now, Node from, std::size_t bytes) {
   if (!watches() || index(from) >= scenario_.nodes) return;
+  nodes_have_talked_ = true;
   if (followed_.changes_with(from, bytes)) see(now, Moment::election, followed_.node());
   see(now, Moment::packet, from);
 }
 
 void Aimer::replied(Time now, Node node) {
-  replier_ = node;
-  if (scenario_.nodes == 1) see(now, Moment::packet, node);  // it sends no other packets
+  if (!nodes_have_talked_) see(now, Moment::packet, node);
 }
 
-void Aimer::served(Time now, bool is_update) {
+void Aimer::served(Time now) {
   if (awaited_ > 0 && now >= quiet_until_) --awaited_;
-  if (is_update) see(now, Moment::reply, replier_);
 }
 
 void Aimer::see(Time now, Moment moment, Node node, std::string_view what, Time takes) {

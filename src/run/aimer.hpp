@@ -31,7 +31,7 @@ class Aimer {
   /// Data is on its way from a node to a client.
   void replied(Time now, Node node);
   /// An operation has succeeded.
-  void served(Time now, bool is_update);
+  void served(Time now);
   /// `what` is the file or the line, and its numbers do not count. A sync `takes` some time.
   void see(Time now, Moment moment, Node node, std::string_view what = {}, Time takes = 0);
 
@@ -55,7 +55,7 @@ class Aimer {
   FollowedNode followed_;
   std::unordered_map<std::uint64_t, Time> last_seen_;  ///< by the hash of a moment and its words
   std::deque<std::vector<std::size_t>> blows_;         ///< those that are under way, as places in the schedule; the oldest first
-  Node replier_ = kNobody;
+  bool nodes_have_talked_ = false;
   std::size_t in_storm_ = 0;
   Time quiet_until_ = 0;
   std::size_t awaited_ = aims_.rest;  ///< operations, before the rest is over

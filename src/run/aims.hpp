@@ -9,11 +9,9 @@ namespace clio::run {
 
 /// Something that Clio sees a node do, without the node's help.
 enum class Moment : std::uint8_t {
-  packet,    ///< it sends anything to another node
+  packet,    ///< it sends anything to another node; to a client, if the nodes do not talk
   election,  ///< the others have begun to follow it
   sync,      ///< it begins to sync a file
-  reply,     ///< a client has its acknowledgement of an update
-  restart,   ///< it starts again
   log        ///< it writes a line
 };
 

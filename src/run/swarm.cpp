@@ -28,7 +28,7 @@ bool names_swarm(std::string_view list) {
 }
 
 std::vector<Swarm::Kind> with_aims(std::vector<Swarm::Kind> kinds) {
-  for (const char* name : {"hold", "at-leader", "at-election", "at-sync", "at-reply", "at-restart", "at-log"}) kinds.push_back({name});
+  for (const char* name : {"hold", "at-leader", "at-election", "at-sync", "at-log"}) kinds.push_back({name});
   return kinds;
 }
 

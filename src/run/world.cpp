@@ -186,11 +186,7 @@ class WorldDraw {
 
   void draw_aims() {
     Aims& aims = faults_.aims;
-    for (const auto& [name, moment] : {std::pair{"at-election", Moment::election},
-                                       {"at-sync", Moment::sync},
-                                       {"at-reply", Moment::reply},
-                                       {"at-restart", Moment::restart},
-                                       {"at-log", Moment::log}}) {
+    for (const auto& [name, moment] : {std::pair{"at-election", Moment::election}, {"at-sync", Moment::sync}, {"at-log", Moment::log}}) {
       if (having(name, 0.5)) aims.moments.push_back(moment);
     }
     if (auto random = having("at-leader", 0.7)) aims.at_leader = 0.8 * random->fraction();

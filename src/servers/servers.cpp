@@ -106,7 +106,7 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     look_for_assertions();
   }
 
-  void served(bool is_update) override { aimer_.served(now(), is_update); }
+  void served() override { aimer_.served(now()); }
 
   std::optional<run::NodeSet> cut_minority() override {
     if (!faults_are_over()) return std::nullopt;
@@ -244,7 +244,6 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     }
     if (node.set_up && !std::exchange(node.traced_as_running, true)) {
       trace({.what = What::started, .node = run::node_at(node.number)});
-      if (began_) aimer_.see(now(), run::Moment::restart, run::node_at(node.number));
     }
     for (Process& process : node.processes) {
       if (!process.program && process.is_setup != node.set_up) run_process(node, process);

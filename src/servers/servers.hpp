@@ -30,7 +30,7 @@ class Servers {
   /// The history begins now, and with it the schedule.
   virtual void begin() = 0;
   /// An operation has succeeded.
-  virtual void served(bool is_update) = 0;
+  virtual void served() = 0;
   /// As ClientRunHooks::cut_minority. The cut lasts until healed() is asked.
   [[nodiscard]] virtual std::optional<run::NodeSet> cut_minority() = 0;
   /// Ends all faults when it is first asked. True once all servers take part again, or do not within `liveness`.

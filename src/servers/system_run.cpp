@@ -87,7 +87,7 @@ Result<ClientRunResult, std::string> run_with_servers(const run::Scenario& confi
     return record(std::move(initial), std::move(clock));
   };
   hooks.healed = [&servers] { return servers->healed(); };
-  hooks.served = [&servers](bool is_update) { servers->served(is_update); };
+  hooks.served = [&servers] { servers->served(); };
   hooks.recovered = [&servers] { return servers->recovered(); };
   if (run.stops_at_exit) hooks.enough = [&servers] { return servers->has_failed(); };
   hooks.cut_minority = [&servers] { return servers->cut_minority(); };

@@ -52,10 +52,10 @@ TEST_F(Aiming, HitsTheNodeThatTheOthersBeginToFollow) {
 }
 
 TEST_F(Aiming, HitsTheLeaderAtTheMomentOfAnotherNode) {
-  aims_.moments = {Moment::restart};
+  aims_.moments = {Moment::sync};
   aims_.at_leader = 1;
   replicate(kSecond, 2);
-  aimer_.see(2 * kSecond, Moment::restart, node_at(4));
+  aimer_.see(2 * kSecond, Moment::sync, node_at(4));
   ASSERT_EQ(faults().size(), 1U);
   EXPECT_EQ(faults()[0].node(), node_at(2));
 }
@@ -80,27 +80,27 @@ TEST_F(Aiming, PrefersRareLinesWhateverTheirNumbers) {
 }
 
 TEST_F(Aiming, RestsUntilOperationsHaveSucceeded) {
-  aims_.moments = {Moment::restart};
+  aims_.moments = {Moment::sync};
   aims_.storm = 1, aims_.rest = 2, aims_.rest_max = 10 * kSecond;
   const auto count_after_restart_at = [&](Time seconds) {
-    return aimer_.see(seconds * kSecond, Moment::restart, node_at(0)), faults().size();
+    return aimer_.see(seconds * kSecond, Moment::sync, node_at(0)), faults().size();
   };
   EXPECT_EQ(count_after_restart_at(2), 1U);
-  aimer_.served(3 * kSecond, false);
+  aimer_.served(3 * kSecond);
   EXPECT_EQ(count_after_restart_at(4), 1U);
-  aimer_.served(5 * kSecond, false);
+  aimer_.served(5 * kSecond);
   EXPECT_EQ(count_after_restart_at(6), 2U);
   EXPECT_EQ(count_after_restart_at(20), 3U) << "a store that serves no more gets faults all the same";
 }
 
 TEST_F(Aiming, CrashesNoMoreNodesThanAllowed) {
-  aims_.moments = {Moment::restart}, aims_.kinds = {Fault::Kind::crash};
+  aims_.moments = {Moment::sync}, aims_.kinds = {Fault::Kind::crash};
   aims_.together = 1;
   const auto most_at_once = [&](Time from) {
     std::size_t most = 0;
     for (Time at = from; at < from + 40 * kSecond; at += 2 * kSecond) {
       const std::size_t before = faults().size();
-      aimer_.see(at, Moment::restart, node_at(0));
+      aimer_.see(at, Moment::sync, node_at(0));
       most = std::max(most, faults().size() - before);
     }
     return most;
@@ -111,9 +111,9 @@ TEST_F(Aiming, CrashesNoMoreNodesThanAllowed) {
 }
 
 TEST_F(Aiming, LeavesAGivenScheduleAlone) {
-  aims_.moments = {Moment::restart};
+  aims_.moments = {Moment::sync};
   scenario_.schedule.emplace();
-  aimer_.see(2 * kSecond, Moment::restart, node_at(0));
+  aimer_.see(2 * kSecond, Moment::sync, node_at(0));
   EXPECT_TRUE(faults().empty());
 }
 

@@ -390,7 +390,7 @@ void Simulation::invoked(std::size_t operation, const Token& token) {
 
 void Simulation::completed(std::size_t operation, const Token& token) {
   const Recorded& done = run_.operations[operation];
-  if (done.status == Completed::Status::ok) aimer_.served(now_, done.command.operation != Operation::read);
+  if (done.status == Completed::Status::ok) aimer_.served(now_);
   if (!config_.trace) return;
   trace({.at = now_, .what = TraceEvent::What::completed, .token = token, .operation = operation, .text = std::string(name_of(run_.operations[operation].status))});
 }
@@ -408,7 +408,6 @@ void Simulation::announce(const Fault& fault, bool begins) {
 void Simulation::restart(Node node) {
   if (machines_[index(node)].protocol) return;
   start(node);
-  aimer_.see(now_, run::Moment::restart, node);
 }
 
 void Simulation::set_paused(Node node, bool paused) {
