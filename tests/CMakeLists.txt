@@ -8,10 +8,10 @@ target_link_libraries(clio_test_support PUBLIC clio_adapters clio_checker GTest:
 set_property(SOURCE support/paths.cpp PROPERTY COMPILE_DEFINITIONS
   CLIO_SOURCE_DIR="${PROJECT_SOURCE_DIR}" CLIO_BINARY_DIR="${PROJECT_BINARY_DIR}" CLIO_PROGRAM="$<TARGET_FILE:clio>" CLIO_PLANTED="$<TARGET_FILE:clio_planted>")
 
-# Tests are compiled more often than they are run: a third of their compile time is optimisation that only the reference evaluators and their random histories need.
-set(clio_test_options $<$<CONFIG:Release>:-O1> $<$<CONFIG:Debug>:-O0>)
+# Tests are compiled more often than they are run: half of their compile time at -O3 is optimisation that only the reference evaluators and their random histories need.
+set(clio_test_options $<$<CONFIG:Release>:-Og> $<$<CONFIG:Debug>:-O0>)
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
-  list(APPEND clio_test_options -Wno-maybe-uninitialized)  # at -O1 GCC 12 does not see that a variant's value is read only where it is set
+  list(APPEND clio_test_options -Wno-maybe-uninitialized)  # below -O2 GCC 12 does not see that a variant's value is read only where it is set
 endif()
 
 # The reference evaluators and their histories, which several folders use.
