@@ -14,7 +14,7 @@ for wanted in "$@"; do
     --fuzz) packages+=(clang llvm libclang-rt-dev) ;;
     --valgrind) packages+=(valgrind) ;;
     --clients) packages+=("${clients[@]}") ;;  # the stores' client libraries, without the servers
-    --systems) packages+=("${clients[@]}" redis-server postgresql etcd-server zookeeper openssl golang-go nodejs) ;;
+    --systems) packages+=("${clients[@]}" redis-server postgresql etcd-server zookeeper openssl golang-go nodejs gdb) ;;
     --templates) packages+=(curl python3-kubernetes python3-yaml shellcheck) ;;  # for the tests of the CI templates
     --playground) packages+=(emscripten) ;;
     --browser) browser=(chromium chromium-driver) ;;

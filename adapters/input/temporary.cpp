@@ -12,8 +12,11 @@ namespace {
 
 namespace fs = std::filesystem;
 
-/// What mkdtemp() and mkstemps() make a name of.
-std::string pattern(const std::string& suffix) { return (fs::temp_directory_path() / "clio-").string() + std::string(6, 'X') + suffix; }
+/// What mkdtemp() and mkstemps() make a name of. src/runtime/scratch.cpp sets the variable.
+std::string pattern(const std::string& suffix) {
+  const char* const scratch = ::getenv("CLIO_TMPDIR");
+  return ((scratch != nullptr ? fs::path(scratch) : fs::temp_directory_path()) / "clio-").string() + std::string(6, 'X') + suffix;
+}
 
 [[noreturn]] void fail(const std::string& path) { throw std::system_error(errno, std::generic_category(), path); }
 

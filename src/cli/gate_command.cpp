@@ -6,6 +6,7 @@
 #include <csignal>
 #include <ctime>
 #include <filesystem>
+#include <functional>
 #include <limits>
 #include <nlohmann/json.hpp>
 #include <ostream>
@@ -15,9 +16,12 @@
 #include "src/cli/command.hpp"
 #include "src/cli/grace_after_signal.hpp"
 #include "src/cli/options.hpp"
+#include "src/cli/work_progress.hpp"
+#include "src/runtime/scratch.hpp"
 #include "src/runtime/stop_on_signal.hpp"
 #include "src/gate/evidence.hpp"
 #include "src/gate/gate.hpp"
+#include "src/text/words.hpp"
 
 namespace clio {
 namespace {
@@ -36,39 +40,13 @@ Exit status (the first of 4, 2, 1, 3, 0 that applies):
   3  a run is undecided, or the gate was interrupted
   4  internal error)";
 
-/// One line on a terminal: how many runs, how fast, how long still.
-class GateProgress {
- public:
-  explicit GateProgress(Console& console) : console_(console) {}
-  ~GateProgress() {
-    if (shown_) console_.raw->err << "\r\033[K" << std::flush;
+std::string standing_text(const gate::Standing& standing, double seconds) {
+  if (const std::optional<run::ShrinkStanding>& small = standing.shrinking) {
+    return "shrinking, " + counted(small->calls, "operation") + " and " + counted(small->faults, "fault") + " after " + counted(small->tried, "attempt");
   }
-  GateProgress(const GateProgress&) = delete;
-  GateProgress& operator=(const GateProgress&) = delete;
-
-  void show(const gate::Standing& standing) {
-    if (!console_.err_is_terminal) return;
-    const auto now = Clock::now();
-    if (now - begin_ < std::chrono::seconds(1) || now - last_ < std::chrono::milliseconds(200)) return;
-    last_ = now;
-    shown_ = true;
-    const double seconds = std::chrono::duration<double>(now - begin_).count();
-    const auto rate = static_cast<std::uint64_t>(static_cast<double>(standing.runs) / seconds);
-    console_.raw->err << "\r\033[K" << static_cast<std::uint64_t>(seconds) << " s  " << standing.phase << "  " << standing.runs;
-    if (standing.runs_max > 0) console_.raw->err << " of " << standing.runs_max;
-    console_.raw->err << " runs, " << rate << " a second";
-    if (standing.failing > 0) console_.raw->err << ", " << standing.failing << " failing";
-    if (standing.runs_max > standing.runs && rate > 0) console_.raw->err << ", " << (standing.runs_max - standing.runs) / rate << " s left";
-    console_.raw->err << std::flush;
-  }
-
- private:
-  using Clock = std::chrono::steady_clock;
-  Console& console_;
-  const Clock::time_point begin_ = Clock::now();
-  Clock::time_point last_{};
-  bool shown_ = false;
-};
+  return runs_text(seconds, standing.runs, standing.runs_max, standing.seconds_max) +
+         (standing.failing == 0 ? "" : "; " + std::to_string(standing.failing) + " failing") + (standing.bugs == 0 ? "" : ", " + counted(standing.bugs, "bug"));
+}
 
 class GateCommand final : public Command {
  public:
@@ -163,11 +141,12 @@ class GateCommand final : public Command {
   /// Calls run(options) where signals stop a gate and a terminal shows how far it is.
   template <class Run>
   auto running(Console& console, const gate::GateResult* base, const Run& run) {
+    const Scratch scratch;
     const StopOnSignal stop;
     const GraceAfterSignal grace(out_of_time_);
-    GateProgress progress(console);
+    WorkProgress progress(console);
     const gate::GateOptions options{.folder = out_, .program = platform::own_program(), .jobs = limits_.jobs(), .stop = &StopOnSignal::number(), .base = base,
-                                    .watch = [&](const gate::Standing& standing) { progress.show(standing); }};
+                                    .watch = [&](const gate::Standing& standing) { progress.show(std::bind_front(standing_text, standing)); }};
     try {
       return run(options);
     } catch (const gate::UnwritableEvidence& unwritable) {

@@ -2,9 +2,11 @@
 #include "src/cli/maelstrom_replay.hpp"
 
 #include <algorithm>
+#include <nlohmann/json.hpp>
 
 #include "adapters/text/shell_word.hpp"
 #include "src/maelstrom/run.hpp"
+#include "src/maelstrom/store_folder.hpp"
 #include "src/text/joined.hpp"
 #include "src/text/secrets.hpp"
 #include "src/text/words.hpp"
@@ -34,6 +36,18 @@ std::string options_for_any_seed(const Request& request) {
   std::vector<std::string> words = options_of(test);
   words.resize(words.size() - 2);  // the seed comes last
   return quoted_words(words) + store_and_arguments(request);
+}
+
+void store_for_debugging(const Request& request, std::uint64_t seed, const std::filesystem::path& folder) {
+  using Json = nlohmann::ordered_json;
+  Request plain = request;
+  plain.store = kUsualStore;
+  const Json subject{{"name", "nodes"}, {"maelstrom", Secrets(options_for_any_seed(plain)).command()}};
+  const auto store = [&](const char* name, const Json& json) {
+    write_stored(folder / name, json.dump(2, ' ', false, Json::error_handler_t::replace) + "\n");
+  };
+  store("configuration.json", {{"clio_gate", 1}, {"subjects", Json::array({subject})}});
+  store("meta.json", {{"case", "nodes"}, {"seed", seed}, {"source", "maelstrom"}, {"simulated_servers", true}});
 }
 
 std::string replay_command(const Request& request, const Test& test, const std::filesystem::path& scenario) {

@@ -195,6 +195,9 @@ void SeedRun::tell_how_to_replay(const run::Subject& nodes, const std::optional<
                   ignored);
   say("\nTo run " + seed + " again:\n  " + replay_command(request_, test_, test_.scenario ? folder_ / "scenario.json" : "") + "\n");
   if (smallest) say("To replay the smallest run:\n  " + replay_command(request_, test_, folder_ / "smallest" / "scenario.json") + "\n");
+  if (test_.runtime != RuntimeKind::sim) return;
+  store_for_debugging(request_, test_.seed, folder_);
+  say("To look inside it:\n  clio debug " + shell_quoted(folder_.string()) + " --when\n");
 }
 
 void SeedRun::finish() {

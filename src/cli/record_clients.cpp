@@ -15,6 +15,7 @@
 #include "adapters/text/utf8.hpp"
 #include "checker/history/parts.hpp"
 #include "src/cli/asked_run.hpp"
+#include "src/cli/order_taker.hpp"
 #include "src/cli/output_file.hpp"
 #include "src/cli/record_output.hpp"
 #include "src/cli/unanswered.hpp"
@@ -82,17 +83,18 @@ class RunSecrets {
 
 class ClientRecording {
  public:
-  ClientRecording(const RecordRequest& request, const std::vector<std::string>& commands, const RunSecrets& secrets, Console& console)
-      : request_(request),
+  ClientRecording(RecordRequest request, const std::vector<std::string>& commands, const RunSecrets& secrets, Console& console)
+      : request_(std::move(request)),
         secrets_(secrets),
         console_(console),
-        asked_(asked_run(request)),
+        asked_(asked_run(request_)),
         config_(asked_.scenario.config),
         object_(key_object_of(config_)),
         outputs_(console, named_files(commands)) {}
 
   ExitStatus run() {
-    OutputFile* const out = request_.out.empty() ? nullptr : &outputs_.open({"-o", request_.out});
+    const auto open_history = [this] { return request_.out.empty() ? nullptr : &outputs_.open({"-o", request_.out}); };
+    OutputFile* out = request_.orders.empty() ? open_history() : nullptr;  // each branch needs a file of its own
     OutputFile* const trace = config_.trace ? &outputs_.open({"--trace", request_.trace}) : nullptr;
     OutputFile* const tested = request_.tested.empty() ? nullptr : &outputs_.open({"--tested", request_.tested});
     refuse_old_journal(request_.out);
@@ -102,6 +104,7 @@ class ClientRecording {
     if (!journal_ || (!run.stopped.empty() && !run.misanswered)) report_stop(run);
 
     const History history = recorded_history(run);
+    if (!request_.orders.empty()) out = open_history();
     if (out != nullptr) {
       CLIO_ASSERT(write_native(history, out->stream()).empty());
       out->commit();
@@ -257,6 +260,8 @@ class ClientRecording {
     if (system.system.empty() && !starts_servers(system)) return usable(run_clients(config_, system.client, hooks));
     SystemRun asked = system;
     asked.stops_at_exit = request_.stops_at_exit;
+    OrderTaker orders(request_, asked_);
+    if (!request_.orders.empty() && asked_.simulated()) asked.at_moment = std::bind_front(&OrderTaker::at_moment, &orders);
     return usable(run_system(config_, asked, hooks));
   }
 
@@ -351,10 +356,10 @@ class ClientRecording {
                                : "  a run in real time cannot be repeated exactly; one with --runtime sim can\n");
   }
 
-  const RecordRequest& request_;
+  RecordRequest request_;
   const RunSecrets& secrets_;
   Console& console_;
-  const AskedRun asked_;
+  AskedRun asked_;
   const store::RunConfig& config_;
   const KeyObject object_;
   Outputs outputs_;

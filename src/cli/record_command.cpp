@@ -105,6 +105,7 @@ class RecordCommand final : public Command {
         ->group(workload);
     command.get_option("--object")->default_str("register");
     command.add_option("--record", request_.record)->group("");
+    command.add_option("--orders", request_.orders)->group("");
     command.add_flag("--stop-at-exit", request_.stops_at_exit)->group("");
     add_choice(command, "--runtime", request_.runtime, {"sim", "tcp"}, "Run the servers in virtual time, where a seed repeats a run exactly, or in real time")
         ->default_str("sim; tcp with --launch")

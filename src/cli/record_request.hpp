@@ -19,6 +19,7 @@ struct RecordRequest {
   std::string out, trace, tested, folder;
   std::string record;          ///< the file for run::write_record(), if another Clio has started this one
   bool stops_at_exit = false;  ///< as in SystemRun; such a Clio asks for it while it shrinks
+  std::string orders;          ///< the file of src/record/order.hpp, if it asks for many runs
   std::optional<std::string> key_prefix;
   std::vector<std::string> fail_on;
   bool launch = false;

@@ -57,27 +57,35 @@ ClientAnswerLine answer_of_its_read(ClientAnswerLine answer) {
 /// The part of a run that is recorded. Its times count from its construction.
 class RecordedClients final : private run::PlanRunner::Sessions {
  public:
-  RecordedClients(ClientSessions& sessions, Runtime& runtime, const run::Scenario& config, const ClientRunHooks& hooks,
-                  const run::Plan& plan, const FoundBefore& found, ClientRunResult& result)
+  RecordedClients(ClientSessions& sessions, Runtime& runtime, const run::Scenario& config, const ClientRunHooks& hooks, run::Plan plan,
+                  const FoundBefore& found, ClientRunResult& result)
       : sessions_(sessions),
         config_(config),
         hooks_(hooks),
-        plan_(plan),
+        plan_(std::move(plan)),
+        begun_(sessions.size()),
         invoked_(result.invoked),
         contacts_(result.contacts),
         began_(runtime.now()),
         now_([&runtime, began = began_] { return runtime.now() - began; }),
         log_(hooks.record(initial_state(found), now_), now_, config, result),
         requests_(sessions, config, hooks, result.values_after),
-        closing_(requests_, config, hooks.random_replicas,
-                 config.workload.transaction_max == 1 ? PlannedUpdates(plan).count : plan.size() * config.workload.transaction_max),
-        runner_(config, plan, *this),
+        closing_(requests_, config, hooks.random_replicas),
+        runner_(config, plan_, *this),
         healing_(runtime) {
     sessions_.begin_history();
     record_writes_under_way(found);
     runner_.start(now_());
   }
 
+  [[nodiscard]] run::Time began() const { return began_; }
+  [[nodiscard]] const run::Plan& plan() const { return plan_; }
+  /// Takes the scenario's plan, which may have changed in what is still to come.
+  void replan() {
+    if (!config_.plan || *config_.plan == plan_) return;
+    plan_ = *config_.plan;
+    runner_.replan(plan_);
+  }
   [[nodiscard]] bool finished() const { return runner_.finished(); }
   /// Servers may listen and yet serve nobody. Says what they have not answered; empty if there is nothing.
   [[nodiscard]] std::string unanswered() const {
@@ -94,6 +102,7 @@ class RecordedClients final : private run::PlanRunner::Sessions {
   run::Time close() {
     healing_.cancel();
     log_.close();
+    find_places_in_plan();
     sessions_.end_history();
     if (const std::optional<std::size_t> nodes = closing_.too_few_nodes(); nodes && hooks_.of_system && hooks_.warned) {
       hooks_.warned(
@@ -104,6 +113,15 @@ class RecordedClients final : private run::PlanRunner::Sessions {
   }
 
  private:
+  /// Until now a call's place has counted only its own session's calls, because the plan may change.
+  void find_places_in_plan() {
+    std::vector<std::vector<std::size_t>> places(sessions_.size());
+    for (std::size_t place = 0; place < plan_.size(); ++place) places[plan_[place].session].push_back(place);
+    for (run::Invoked& one : invoked_) {
+      if (one.place) one.place = places[one.call.session][*one.place];
+    }
+  }
+
   [[nodiscard]] Journal::Initial initial_state(const FoundBefore& found) const {
     Journal::Initial initial;
     for (const auto& [key, value] : found.initial()) initial.emplace_back(sessions_.name_of_key(key), recorded_value(value));
@@ -123,11 +141,12 @@ class RecordedClients final : private run::PlanRunner::Sessions {
   }
 
   void call_next_at(run::Session session, run::Time at) override {
-    sessions_.alarm(index(session)).at(began_ + at, [this, session] { runner_.next(now_(), session); });
+    const std::uint32_t rank = kRanksOfSessions + static_cast<std::uint32_t>(index(session));
+    sessions_.alarm(index(session)).planned_at(began_ + at, rank, [this, session] { runner_.next(now_(), session); });
   }
 
   void begin_planned(run::Time now, run::Session session, const run::Call& planned) override {
-    run::Invoked invoked{.call = planned, .place = static_cast<std::size_t>(&planned - plan_.data())};
+    run::Invoked invoked{.call = planned, .place = begun_[index(session)]++};
     std::optional<ClientRequestLine> request = requests_.planned(invoked.call);
     if (!request) return runner_.completed(now, session);
     begin(std::move(invoked), std::move(*request), false);
@@ -135,7 +154,7 @@ class RecordedClients final : private run::PlanRunner::Sessions {
 
   bool begin_unplanned(run::Time /*now*/, run::Session session) override {
     auto next = majority_ ? majority_->next(index(session)) : std::nullopt;
-    if (next) closing_.allow_update(), begin({.call = std::move(next->first)}, std::move(next->second), false);
+    if (next) closing_.allow_updates(1), begin({.call = std::move(next->first)}, std::move(next->second), false);
     return next.has_value();
   }
 
@@ -154,6 +173,8 @@ class RecordedClients final : private run::PlanRunner::Sessions {
     }
     if (hooks_.healed && !hooks_.healed()) return healing_.after(ClientSessions::kRetryAfter, [this] { heal(now_()); });
     const bool marks_final = !hooks_.recovered || hooks_.recovered();
+    const std::size_t steps = config_.workload.transaction_max;
+    closing_.allow_updates(steps == 1 ? PlannedUpdates(plan_).count : plan_.size() * steps);
     closing_.begin(now + config_.settle, marks_final);
     // If nothing was answered although nothing was broken, the client does not reach the servers.
     awaits_recovery_ = marks_final && hooks_.recovered && (has_answered_ || config_.faults != run::Faults() || faults_end > 0);
@@ -219,7 +240,8 @@ class RecordedClients final : private run::PlanRunner::Sessions {
   ClientSessions& sessions_;
   const run::Scenario& config_;
   const ClientRunHooks& hooks_;
-  const run::Plan& plan_;
+  run::Plan plan_;
+  std::vector<std::size_t> begun_;  ///< how many planned calls, by session
   std::vector<run::Invoked>& invoked_;
   std::vector<run::Contacts>& contacts_;
   run::Time began_;  ///< on the runtime's clock
@@ -267,8 +289,7 @@ run::Time warn_of_overwriting(const ClientSessions& sessions, const ClientRunHoo
 
 Result<ClientRunResult, std::string> probe_and_record(Runtime& runtime, const run::Scenario& config, const std::string& command,
                                                       const ClientRunHooks& hooks) {
-  const run::Plan plan = plan_of_clients(config);
-  const PlannedUpdates updates(plan);
+  run::Plan plan = plan_of_clients(config);
   ClientRunResult result;
   using Accepts = SessionClient::Accepts;
   ClientSessions sessions(runtime, config, command, hooks, result,
@@ -280,11 +301,13 @@ Result<ClientRunResult, std::string> probe_and_record(Runtime& runtime, const ru
 
   OpeningReads opening(sessions, config, plan, hooks);
   bool begins = reaches([&] { return opening.finished(); });
-  if (const run::Time wait = begins ? warn_of_overwriting(sessions, hooks, opening.found(), updates) : 0; wait > 0) {
-    bool waited = false;
-    Alarm alarm(runtime);
-    alarm.after(wait, [&waited] { waited = true; });
-    begins = reaches([&] { return waited; });
+  run::Time moment = 0;  // none
+  if (begins && hooks.at_moment) moment = hooks.at_moment(std::nullopt).value_or(0), plan = plan_of_clients(config);
+  bool is_due = false;
+  Alarm alarm(runtime);
+  if (const run::Time wait = begins ? warn_of_overwriting(sessions, hooks, opening.found(), PlannedUpdates(plan)) : 0; wait > 0) {
+    alarm.after(wait, [&is_due] { is_due = true; });
+    begins = reaches([&] { return is_due; });
   }
   if (!begins) {
     sessions.end(0);
@@ -293,11 +316,19 @@ Result<ClientRunResult, std::string> probe_and_record(Runtime& runtime, const ru
   }
 
   result.found = opening.found().initial().size();
-  result.values_after = opening.found().fresh_after(static_cast<std::size_t>(updates.value_max));
-  RecordedClients clients(sessions, runtime, config, hooks, plan, opening.found(), result);
+  result.values_after = opening.found().fresh_after(static_cast<std::size_t>(PlannedUpdates(plan).value_max));
+  if (result.values_after != 0) moment = 0;  // the values then depend on the whole plan
+  RecordedClients clients(sessions, runtime, config, hooks, std::move(plan), opening.found(), result);
   const auto has_enough = [&] { return hooks.enough && hooks.enough(); };
-  bool goes_on = reaches([&] { return clients.finished() || has_enough(); }) && !has_enough();
+  bool goes_on = true;
+  do {
+    is_due = false;
+    if (moment > 0) alarm.at(clients.began() + moment, [&is_due] { is_due = true; });
+    goes_on = reaches([&] { return is_due || clients.finished() || has_enough(); }) && !has_enough();
+    if (goes_on && is_due) moment = hooks.at_moment(runtime.now() - clients.began()).value_or(0), clients.replan();
+  } while (goes_on && is_due);
   result.ended = clients.close();
+  const PlannedUpdates updates(clients.plan());
   if (goes_on && !clients.unanswered().empty()) result.unavailable = not_recovered(config, clients.unanswered());
   if (goes_on && clients.majority()) note_majority(*clients.majority(), config, result);
   std::optional<ClosingWrites> writes;

@@ -130,6 +130,11 @@ struct ClientRunHooks {
   bool lists_calls = false;
   /// The script that `workload` comes from.
   const UserObject* script = nullptr;
+  /// Whether each session reads each key before the history, whatever its plan is.
+  bool reads_all_keys = false;
+  /// Called right before the history, without a time, and then at the times that it returns. It may change the scenario, as far as
+  /// src/run/same_past.hpp allows.
+  std::function<std::optional<run::Time>(std::optional<run::Time> now)> at_moment = {};
 };
 
 /// The plan that run_clients() follows: the given one, or else the one that the seed draws.

@@ -54,7 +54,7 @@ bool ClientSessions::start_client(Session& session) {
   const std::string name = std::to_string(session.name);
   Runtime::Command command{.name = "client of session " + name,
                            .line = hooks_.command_of ? hooks_.command_of(session.name) : command_,
-                           .environment = {{"CLIO_SESSION", name}, {"CLIO_SEED", std::to_string(config_.seed)}},
+                           .environment = {{"CLIO_SESSION", name}, {"CLIO_SEED", std::to_string(config_.seed_of_start())}},
                            .beside = session.name % config_.nodes};
   command.environment.insert(command.environment.end(), hooks_.environment.begin(), hooks_.environment.end());
   const std::optional<std::string> refused = session.client.start(std::move(command));

@@ -12,12 +12,12 @@ constexpr int kSilenceShare = 6;      // of `liveness`
 
 }  // namespace
 
-ClosingReads::ClosingReads(ClientRequests& requests, const run::Scenario& config, std::size_t replicas, std::size_t updates)
+ClosingReads::ClosingReads(ClientRequests& requests, const run::Scenario& config, std::size_t replicas)
     : requests_(requests),
       keys_(config.workload.keys),
       sessions_(config.workload.sessions),
       replicas_(replicas),
-      dequeues_max_(updates + config.workload.sessions * config.workload.keys),
+      dequeues_max_(config.workload.sessions * config.workload.keys),
       silence_max_(config.liveness / kSilenceShare) {}
 
 bool ClosingReads::is_incomplete(std::size_t key) const {

@@ -17,11 +17,11 @@ class ClosingReads {
     bool final = false;  ///< whether it is marked so in the history
   };
 
-  /// `replicas` is how many different nodes shall answer for each key; 0: one answer is enough. The run has at most `updates` updates.
-  ClosingReads(ClientRequests& requests, const run::Scenario& config, std::size_t replicas, std::size_t updates);
+  /// `replicas` is how many different nodes shall answer for each key; 0: one answer is enough.
+  ClosingReads(ClientRequests& requests, const run::Scenario& config, std::size_t replicas);
 
-  /// The run has one more update than that.
-  void allow_update() { ++dequeues_max_; }
+  /// The run has up to so many further updates.
+  void allow_updates(std::size_t count) { dequeues_max_ += count; }
   /// An update of the key was acknowledged.
   void updated(std::size_t key) { keys_[key].updated = true; }
   /// The first reads are due `when`. Unless they may be marked final, none is repeated.

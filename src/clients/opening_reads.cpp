@@ -31,7 +31,7 @@ OpeningReads::OpeningReads(ClientSessions& sessions, const run::Scenario& config
   std::vector<std::set<run::Key>> planned(readers_.size());
   for (const run::Call& call : plan) planned[call.session].insert(call.key);
   for (std::size_t place = 0; place < readers_.size(); ++place) {
-    std::vector<bool> asked(config.workload.keys, config.workload.final_reads);
+    std::vector<bool> asked(config.workload.keys, config.workload.final_reads || (hooks.reads_all_keys && need_values_));
     for (const run::Key key : planned[place]) asked[key] = true;
     if (hooks.workload != nullptr) asked = {true};  // one request shows that the client is ready
     for (std::size_t key = 0; key < asked.size(); ++key) {

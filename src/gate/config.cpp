@@ -183,6 +183,14 @@ void set_nodes(Members& subject, Draft& one) {
   one.given.fills_duration = one.given.fixed.contains("duration") && !one.given.fixed.contains("ops");
 }
 
+/// Call it after the faults are set.
+void set_seeds_per_start(Members& subject, Draft& one) {
+  constexpr std::int64_t kOfSwarm = 8, kMost = 1'000'000;
+  const std::int64_t seeds = subject.number("seeds_per_start", 1, kMost, one.simulated() && one.config.faults.swarm ? kOfSwarm : 1);
+  if (seeds > 1 && !one.simulated()) expected(subject.path("seeds_per_start"), seeds, "1, or \"runtime\": \"sim\": only a simulated start can be shared");
+  one.given.seeds_per_start = static_cast<std::uint64_t>(seeds);
+}
+
 std::vector<std::string> fail_on(Members& subject) {
   std::vector<std::string> patterns = subject.texts("fail_on");
   if (const auto read = LinePatterns::of(patterns); !read) throw WrongMember{subject.path("fail_on") + ": " + read.error()};
@@ -415,9 +423,9 @@ class Reader {
         Draft one = base;
         if (!workloads.empty()) {
           one.workload = workloads[w].first;
-          set(workloads[w].second, "workloads." + one.workload, {"protocol", "seed", "faults", "mutant"}, one);
+          set(workloads[w].second, "workloads." + one.workload, {"protocol", "seed", "start-seed", "faults", "mutant"}, one);
         }
-        if (own != nullptr) set(*own, subject.path("settings"), {"protocol", "seed", "faults"}, one);
+        if (own != nullptr) set(*own, subject.path("settings"), {"protocol", "seed", "start-seed", "faults"}, one);
         if (one.is().starts_servers || one.is().included) set_nodes(subject, one);
         if (object_list != nullptr) set_one(*setting_named("object"), *object_list, subject.path("object"), one);
         if (const Json* available = subject.find("available"); available != nullptr && *available == "majority" && one.is().starts_servers) one.config.majority_serves = true;
@@ -431,6 +439,7 @@ class Reader {
         const auto lists_objects = [](const auto& list) { return list.first == "object"; };
         if (!object.empty()) asked.object = object, std::erase_if(one.given.lists, lists_objects);
         else if (std::ranges::none_of(one.given.lists, lists_objects)) set_object(asked.object, "the object of " + with, one);
+        if (one.is().starts_servers) set_seeds_per_start(subject, one);
         check_settings(one, with);
         add_case(subject, where, std::move(one));
       }

@@ -100,15 +100,20 @@ class Gate {
 
   void make_runs() {
     std::vector<const run::Subject*> subjects;
-    for (const Case& one : config_.cases) subjects.push_back(one.runs.get());
+    for (const Case& one : config_.cases) {
+      subjects.push_back(one.runs.get());
+      starts_.push_back(one.runs->shares_starts() ? one.runs->snapshots(options_.jobs) : nullptr);
+    }
     run::for_each_seed<Made>(
         subjects, config_.seeds, options_.jobs, [&] { return wants_more(); }, [&](std::size_t which, const run::Scenario& scenario) { return make(which, scenario); },
         [&](Made made) { take(std::move(made)); });
+    starts_.clear();
   }
 
   GateResult conclude() {
     for (std::size_t i = 0; i < config_.cases.size(); ++i) {
       name_weaker_seeds(i);
+      name_untried_sizes(i);
       if (excuse_quiet_runs(result_.cases[i])) drop_quiet_runs(i);
       const bool given_up = unusable_[i].load() && (config_.seeds.budget || result_.cases[i].runs < config_.seeds.count);
       if (given_up || (result_.interrupted && !caught_[i].load())) result_.cases[i].complete = false;
@@ -175,7 +180,8 @@ class Gate {
     run::Site site = site_for(one, seed, made.folder);
     made.twice = subject.traits().repeats && chosen(config_.run_twice, seed, one.name());
     std::optional<TemporaryFolder> scratch;
-    if (made.twice) site.keep = run::Site::Keep::everything;
+    site.snapshots = starts_[which].get();
+    if (made.twice && site.snapshots == nullptr) site.keep = run::Site::Keep::everything;
     if (made.twice && made.folder.empty()) site.folder = scratch.emplace().path();
 
     std::unique_lock alone(one_at_a_time, std::defer_lock);
@@ -236,7 +242,15 @@ class Gate {
     } else if (!made.folder.empty()) {
       evidence_.remove(made.folder);
     }
-    if (options_.watch) options_.watch({.runs = result_.runs, .runs_max = runs_max(), .failing = failing_});
+    bugs_ += is_new_bug ? 1 : 0;
+    tell(std::nullopt);
+  }
+
+  void tell(std::optional<run::ShrinkStanding> shrinking) {
+    if (!options_.watch) return;
+    const std::lock_guard lock(telling_);
+    const std::chrono::duration<double> budget = config_.seeds.budget.value_or(std::chrono::milliseconds(0));
+    options_.watch({result_.runs, runs_max(), failing_, bugs_, budget.count(), shrinking});
   }
 
   /// Collects the remarks of the simulator. A run that cannot be simulated ends its case, and its message is shown once.
@@ -287,6 +301,16 @@ class Gate {
     std::sort(weaker.begin(), weaker.end());
   }
 
+  /// Seeds that share a start have the same number of nodes.
+  void name_untried_sizes(std::size_t which) {
+    const run::Subject& subject = *config_.cases[which].runs;
+    CaseResult& known = result_.cases[which];
+    if (!subject.shares_starts() || known.canary || known.runs == 0 || enough_.load()) return;
+    std::vector<std::size_t> left = subject.cluster_sizes();
+    for (std::uint64_t i = 0; i < known.runs && !left.empty(); ++i) std::erase(left, subject.draw(config_.seeds.from + i).nodes);
+    for (const std::size_t size : left) known.remarks.push_back({"size-not-tried", "no run had " + counted(size, "node") + "; give more seeds, or lower seeds_per_start"});
+  }
+
   /// Fetches what a shard has kept of a real run.
   void fetch(Made& made, const Case& one) {
     made.folder = evidence_.run_folder("runs", one, made.run.seed);
@@ -306,6 +330,7 @@ class Gate {
     if (kept.folder.empty()) kept.folder = evidence_.run_folder(kind, one, kept.run.seed);
     kept.site = site_for(one, kept.run.seed, kept.folder);
     kept.site.stop = [this] { return signal() != 0; };
+    kept.watch = [this](const run::ShrinkStanding& standing) { tell(standing); };
     for (const Bug& bug : result_.cases[made.which].bugs) {
       if (bug.reason == kept.run.bug && bug.first_seed != kept.run.seed) kept.shrunk_under = bug.first_seed;
     }
@@ -334,7 +359,6 @@ class Gate {
           open[done].second.run = {};
           if (const int number = signal(); number != 0 && !result_.interrupted) interrupt(number == SIGINT ? "SIGINT" : "SIGTERM");
           ++done;
-          if (options_.watch) options_.watch({.runs = result_.runs, .runs_max = runs_max(), .failing = failing_, .phase = "shrinking"});
         });
   }
 
@@ -351,6 +375,9 @@ class Gate {
   std::vector<std::size_t> sampled_ = std::vector<std::size_t>(config_.cases.size());
   std::vector<std::map<std::string, std::vector<std::uint64_t>, std::less<>>> strengths_ = decltype(strengths_)(config_.cases.size());
   std::list<std::pair<std::size_t, KeptRun>> open_;  ///< the runs to look into, with their cases
+  std::vector<std::unique_ptr<run::KeptSnapshots>> starts_;  ///< by case, while the runs are made
+  std::mutex telling_;
+  std::size_t bugs_ = 0;
   std::uint64_t failing_ = 0, elapsed_elsewhere_ = 0;
   std::ostream* shard_ = nullptr;  ///< the file of a shard, where this gate is one
   const Clock::time_point start_ = Clock::now();

@@ -10,6 +10,7 @@
 #include "src/gate/config.hpp"
 #include "src/gate/result.hpp"
 #include "src/gate/shard.hpp"
+#include "src/search/shrink.hpp"
 
 namespace clio::gate {
 
@@ -18,7 +19,9 @@ struct Standing {
   std::uint64_t runs = 0;          ///< judged so far
   std::uint64_t runs_max = 0;      ///< as many as there will be at the most; 0: as many as the budget allows
   std::uint64_t failing = 0;
-  const char* phase = "running";   ///< then "shrinking"
+  std::size_t bugs = 0;            ///< distinct ones among these
+  double seconds_max = 0;          ///< the budget; 0: there is none
+  std::optional<run::ShrinkStanding> shrinking = {};  ///< once all runs are made
 };
 
 /// How a gate is run.
@@ -28,7 +31,7 @@ struct GateOptions {
   unsigned jobs = 1;
   const std::atomic<int>* stop = nullptr;      ///< set to a signal's number: what runs is finished, what is known is written
   const GateResult* base = nullptr;            ///< an earlier result to set this one against, borrowed
-  std::function<void(const Standing&)> watch;  ///< called after every run, on the calling thread
+  std::function<void(const Standing&)> watch;  ///< called after every run and before every try of shrinking, by one thread at a time
 };
 
 /// Runs every case under every seed, judges each run, keeps the evidence, makes failing runs small, and says what came of it. With several

@@ -68,9 +68,18 @@ std::string object_file(const Case& one) { return one.runs->reading().object ? f
 /// The file that the gate has judged.
 std::string history_file(const Case& one) { return one.runs->traits().validates ? one.runs->traits().files.history : "history.jsonl"; }
 
+/// A signal ends all judging after a second. But a run of servers takes longer than that, and its smallest form so far is to be explained.
+CheckOptions options_to_explain(const KeptRun& kept) {
+  CheckOptions options = check_options(kept.config, true);
+  if (!kept.one.simulated_servers() || !kept.site.stopped()) return options;
+  options.limits.interrupted = nullptr;
+  options.limits.time = options.limits.explain_time = std::min<std::chrono::milliseconds>(kept.config.timeout, std::chrono::seconds(1));
+  return options;
+}
+
 /// Writes repro.sh and result.json. They judge `about`, or else what the case expects.
 void write_script_and_verdicts(const KeptRun& kept, const Model* about) {
-  const auto& [one, config, evidence, run, folder, site, shrunk_under] = kept;
+  const auto& [one, config, evidence, run, folder, site, shrunk_under, watch] = kept;
   const run::Subject& subject = *one.runs;
   std::vector<const Model*> models = about != nullptr ? std::vector{about} : one.expect.keeps;
   for (const Model* model : about != nullptr ? std::vector<const Model*>() : one.expect.caught) {
@@ -94,7 +103,7 @@ void write_script_and_verdicts(const KeptRun& kept, const Model* about) {
   if (!run.history || subject.traits().validates) return;
   Question question;
   question.models = models;
-  question.options = check_options(config, true);
+  question.options = options_to_explain(kept);
   evidence.write(folder + "/result.json", judgement_json(judge("history.jsonl", as_kept(*run.history), question)) + "\n");
 }
 
@@ -140,6 +149,7 @@ class Investigation {
     }
     if (second.difference.empty()) return std::move(second.record);
     failure_.difference = second.difference + " The run is not shrunk.";
+    if (subject_.shares_starts()) failure_.difference += " If only shared starts differ, set \"seeds_per_start\" to 1.";
     return std::nullopt;
   }
 
@@ -156,15 +166,18 @@ class Investigation {
       return;
     }
     const run::Finding wanted = of_model ? run::violation_of(*about_) : *own;
-    const run::ShrinkOptions options{.site = kept_.site,
-                                     .limit = subject_.traits().in_memory ? kept_.config.shrink_limit : kept_.config.server_shrink_limit,
-                                     .check = check_options(kept_.config, true)};
+    run::ShrinkOptions options{.site = kept_.site,
+                               .limit = subject_.traits().in_memory ? kept_.config.shrink_limit : kept_.config.server_shrink_limit,
+                               .check = check_options(kept_.config, true),
+                               .watch = kept_.watch};
     run::Trial failing = trial_of(subject_, *std::move(record), wanted, options.check);
     if (failing.outcome != run::Trial::Outcome::fails) {
       failure_.shrinking = site.stopped() ? "it was interrupted" : "no counterexample was found within limits.timeout";
       return;
     }
     const run::Shrunk shrunk = shrink(subject_, scenario, std::move(failing), options);
+    options.check = options_to_explain(kept_);
+    if (!shrunk.why_slow.empty()) failure_.remarks.push_back("Shrinking: " + shrunk.why_slow + ".");
     const std::optional<run::RunRecord> smallest = shrunk.repeats ? keep_smallest(subject_, shrunk.smallest, wanted, options) : std::nullopt;
     failure_.shrinking = shrunk.repeats && !smallest ? "the shrunk run did not fail again" : shrunk.unfinished;
     if (smallest) take_smallest(shrunk, *smallest);
@@ -194,7 +207,7 @@ class Investigation {
 
   void find_core() {
     history_ = small_history_ ? small_history_ : with_lines(run_.history);
-    const Verdict verdict = check(*history_, *about_, check_options(kept_.config, true));
+    const Verdict verdict = check(*history_, *about_, options_to_explain(kept_));
     if (!verdict.counterexample) return;
     explain_failure(*history_, *verdict.counterexample, failure_);
     core_ = verdict.counterexample->operations;
@@ -263,6 +276,13 @@ void explain_failure(const History& history, const Counterexample& counterexampl
   failure.remarks.insert(failure.remarks.end(), counterexample.remarks.begin(), counterexample.remarks.end());
   failure.key = joined(keys, ", ");
   failure.core = draw_lecture(sub_history(history, counterexample.operations).history);
+}
+
+std::optional<run::Finding> finding_of(const Case& one, const Run& run) {
+  const bool has_crashed = one.runs->traits().validates && run.grade == Grade::server_exited;
+  if (const Model* const about = has_crashed ? nullptr : subject_of(one, run)) return run::violation_of(*about);
+  const run::Finding* const own = own_finding(run, run.findings);
+  return own == nullptr || own->grade == Grade::undecided ? std::nullopt : std::optional(*own);
 }
 
 void make_again(KeptRun& kept) try {

@@ -7,6 +7,7 @@
 #include "src/gate/evidence.hpp"
 #include "src/gate/result.hpp"
 #include "src/gate/run.hpp"
+#include "src/search/shrink.hpp"
 
 namespace clio::gate {
 
@@ -19,7 +20,11 @@ struct KeptRun {
   std::string folder;   ///< below the gate's
   run::Site site = {};  ///< for further runs, with the same folder
   std::optional<std::uint64_t> shrunk_under = {};  ///< an earlier seed that shows the same bug
+  std::function<void(const run::ShrinkStanding&)> watch = {};
 };
+
+/// What a run fails by, or nothing.
+[[nodiscard]] std::optional<run::Finding> finding_of(const Case& one, const Run& run);
 
 /// Makes a run that was in memory again, for its files, history and findings.
 void make_again(KeptRun& kept);

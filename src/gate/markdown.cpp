@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "src/gate/report_words.hpp"
+#include "src/text/joined.hpp"
 #include "src/text/words.hpp"
 
 namespace clio::gate {
@@ -122,6 +123,7 @@ std::string failure_section(const GateResult& result, const CaseResult& one, con
   if (!failure.chain.empty()) text += "\n";
   for (std::size_t i = 0; i < failure.chain.size(); ++i) text += std::to_string(i + 1) + ". " + item(failure.chain[i]) + "\n";
   if (!failure.command.empty()) text += "\n" + fenced(failure.command, "sh");
+  if (can_be_debugged(one, failure)) text += "\nTo look inside:\n\n" + fenced(joined(debug_commands(folder_of(result, failure)), "\n"), "sh");
   return text;
 }
 

@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <set>
 
+#include "adapters/text/shell_word.hpp"
 #include "adapters/text/utf8.hpp"
 #include "src/run/time_units.hpp"
 #include "src/search/shortfalls.hpp"
@@ -255,6 +256,15 @@ std::vector<std::string> cause_paragraphs(const Failure& failure) {
 }
 
 const std::string& picture_text(const Failure& failure) { return failure.title.empty() ? failure.core : failure.picture; }
+
+std::vector<std::string> debug_commands(const std::string& folder) {
+  const std::string debug = "clio debug " + shell_quoted(folder), there = debug + " --at violation ";
+  return {debug + " --when", there + "--node N --run COMMAND", there + "--files DIR", there + "--node N --gdb"};
+}
+
+bool can_be_debugged(const CaseResult& one, const Failure& failure) {
+  return one.simulated_servers && !failure.folder.empty() && failure.difference.empty() && failure.faults_before + failure.operations_before > 0;
+}
 
 std::string place_text(const GateResult& result, const Failure& failure) {
   if (failure.explanation.empty() || failure.model == nullptr) return violation_text(result, failure);

@@ -49,6 +49,10 @@ namespace clio::gate {
 [[nodiscard]] std::vector<std::string> bug_lines(const GateResult& result);
 /// The path of a kept run's folder below the gate's; empty: it is not kept.
 [[nodiscard]] std::string folder_of(const GateResult& result, const Failure& failure);
+/// The commands of `clio debug` for a run in this folder: the one that needs no editing comes first.
+[[nodiscard]] std::vector<std::string> debug_commands(const std::string& folder);
+/// Whether `clio debug` can go to the failure.
+[[nodiscard]] bool can_be_debugged(const CaseResult& one, const Failure& failure);
 /// What was violated: "linearizable is violated (stale-read): key x, operations 2 and 5 of runs/17/history.jsonl (lines 3 and 6)".
 [[nodiscard]] std::string violation_text(const GateResult& result, const Failure& failure);
 /// "shrunk from 200 operations and 5 faults to 3 and 1", with why it may not be the smallest; empty: nothing was shrunk.

@@ -8,8 +8,10 @@
 
 #include <sstream>
 
+#include "src/gate/report_words.hpp"
 #include "src/judgement/judgement.hpp"
 #include "src/report/html/page.hpp"
+#include "src/text/joined.hpp"
 
 namespace clio::gate {
 namespace {
@@ -39,7 +41,7 @@ void add_trace(PageExtras& extras, const std::filesystem::path& file, const Judg
 }  // namespace
 
 void write_page(const KeptRun& of, const Failure* failure, const History* smallest) {
-  const auto& [one, config, evidence, run, run_folder, site, shrunk_under] = of;
+  const auto& [one, config, evidence, run, run_folder, site, shrunk_under, watch] = of;
   const run::Subject::Traits& traits = one.runs->traits();
   if (!run.history || traits.validates) return;
   const std::string name = one.name() + ", seed " + std::to_string(run.seed);
@@ -55,6 +57,7 @@ void write_page(const KeptRun& of, const Failure* failure, const History* smalle
     extras.title = name + ": the smallest run that fails like it";
     extras.account = failure->chain;
     if (!failure->cause.empty()) extras.account.insert(extras.account.begin(), failure->cause);
+    if (one.simulated_servers()) extras.account.push_back("To look inside, in this page's folder: " + joined(debug_commands("."), "; "));
     const Judgement judgement = classified(traits.smallest.history, *smallest, one, config);
     add_trace(extras, site.folder / traits.smallest.trace, judgement);
     report.add(judgement, extras);

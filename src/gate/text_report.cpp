@@ -109,6 +109,9 @@ std::string failure_text(const GateResult& result, const CaseResult& one, const 
   const bool spaced = !picture.empty() && static_cast<std::size_t>(std::count(block.begin(), block.end(), '\n')) + 2 <= kViolationLinesMax;
   text += story + (spaced ? "\n" + picture + "\n" : picture) + below;
   if (!failure.command.empty()) text += indent + "replay: " + printable(failure.command) + "\n";
+  if (!can_be_debugged(one, failure)) return text;
+  text += indent + "debug: " + printable(debug_commands(folder_of(result, failure)).front()) + "\n";
+  text += indent + "       or --at violation with --node N --run COMMAND, --files DIR or --node N --gdb\n";
   return text;
 }
 

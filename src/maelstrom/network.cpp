@@ -80,7 +80,7 @@ std::string Network::commonest_type() const {
 void Network::carry(Message message, bool duplicate) {
   const Address writer = message.writer();
   Link& link = links_[{writer, message.to}];
-  run::Random random = test_.random(Test::Stream::network).fork(writer).fork(message.to).fork(++link.sent);
+  run::Random random = chance_.fork(writer).fork(message.to).fork(++link.sent);
   const bool of_client = involves_client(*this, message);
   const bool between_nodes = is_node(message.from) && is_node(message.to) && message.from != message.to;
   nodes_have_talked_ = nodes_have_talked_ || between_nodes;

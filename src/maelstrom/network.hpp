@@ -75,6 +75,9 @@ class Network final : public run::FaultRunner::Links {
   void begin(const Fault& fault) override { faults_.push_back(&fault); }
   void end(const Fault& fault) override { std::erase(faults_, &fault); }
 
+  /// From now on this seed decides the fate of messages.
+  void reseed(std::uint64_t seed) { chance_ = run::Random(seed); }
+
   [[nodiscard]] const Traffic& traffic() const { return traffic_; }
   [[nodiscard]] bool nodes_have_talked() const { return nodes_have_talked_; }
   /// ", 99 % of type "gossip"": the commonest among the messages without a client. Empty if there are none.
@@ -101,6 +104,7 @@ class Network final : public run::FaultRunner::Links {
   const Test& test_;
   Journal& journal_;
   Echo echo_;
+  run::Random chance_ = test_.random(Test::Stream::network);
   std::function<void(const Message&)> watcher_;
   std::deque<Endpoint> endpoints_;  // a receiver may open a client
   std::map<std::string, Address, std::less<>> addresses_;

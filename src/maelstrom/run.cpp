@@ -15,6 +15,7 @@
 #include <utility>
 
 #include "adapters/input/temporary.hpp"
+#include "adapters/text/shell_word.hpp"
 #include "src/maelstrom/nemesis.hpp"
 #include "src/maelstrom/node.hpp"
 #include "src/maelstrom/services.hpp"
@@ -22,6 +23,8 @@
 #include "src/maelstrom/workers.hpp"
 #include "src/run/aimer.hpp"
 #include "src/runtime/line_patterns.hpp"
+#include "src/runtime/visit.hpp"
+#include "src/text/replace_all.hpp"
 #include "src/text/words.hpp"
 #include "src/tracer/simulator.hpp"
 
@@ -145,6 +148,12 @@ class Conductor final : private run::FaultRunner::Nodes {
   bool main_phase() {
     run_.began = runtime_.now();
     has_begun_ = true;
+    if (const std::optional<run::Reseed> reseed = test_.scenario ? test_.scenario->reseed : std::nullopt) {
+      runtime_.planned_at(run_.began + reseed->at, kRankOfReseed, [this, seed = reseed->seed] {
+        network_.reseed(seed);
+        if (tracer::Snapshots* const simulator = runtime_.snapshots()) simulator->reseed(seed);
+      });
+    }
     for (std::size_t i = 0; i < fault_runner_.schedule().size(); ++i) {
       due(fault_runner_.schedule()[i].at, i, true);
       due(fault_runner_.schedule()[i].until, i, false);
@@ -154,17 +163,14 @@ class Conductor final : private run::FaultRunner::Nodes {
 
   void due(Micros at, std::size_t fault, bool begins) {
     if (at >= test_.duration()) return;
-    runtime_.at(run_.began + at, [this, fault, begins] {
+    runtime_.planned_at(run_.began + at, static_cast<std::uint32_t>(kRanksOfFaults + 2 * fault + (begins ? 0 : 1)), [this, fault, begins] {
       if (!begins) return fault_runner_.end(fault);
       if (run_.abandoned.empty()) fault_runner_.begin(fault);
     });
   }
-  void see(run::Moment moment, run::Node node, std::string_view what = {}) {
-    if (has_begun_) aimer_.see(runtime_.now() - run_.began, moment, node, what);
-  }
 
   void logged(Address node, const std::string& written, const std::string& line) {
-    see(run::Moment::log, run::node_at(node), line);
+    if (has_begun_) aimer_.see(runtime_.now() - run_.began, run::Moment::log, run::node_at(node), line);
     if (!fail_on_.match(written)) return;
     mistakes_.add({.kind = "assertion-failed",
                    .weight = Mistake::Weight::invalid,
@@ -308,6 +314,12 @@ Result<Run, std::string> run_test(const Test& test, const Outputs& outputs) {
     if (!outputs.folder.empty()) fs::create_directories(outputs.folder / "node-logs");
     const Result<std::unique_ptr<Runtime>, std::string> runtime = runtime_for(test, data.path().string());
     if (!runtime) return Unexpected(runtime.error());
+    const auto fill = [&](std::string command, std::size_t node) {
+      replace_all(command, "{id}", test.nodes[node]);
+      replace_all(command, "{folder}", shell_quoted(runtime.value()->seen_folder() + "/n" + std::to_string(node)));
+      return command;
+    };
+    plan_asked_visit({*runtime.value(), 0, test.nodes, data.path(), fill});
     Run run = Conductor(*runtime.value(), test, outputs).run();
     if (!outputs.folder.empty()) keep_node_data(test, data.path(), outputs.folder / "node-data");
     return run;

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <limits>
 
 #include "checker/support/sort_and_unique.hpp"
 #include "src/json/members.hpp"
@@ -82,6 +83,12 @@ class ScenarioFileReader {
     scenario.plan.emplace();
     scenario.schedule.emplace();
     duration_ = scenario.duration = seconds(members, "duration", 0, kScenarioTimeMax);
+    if (const ScenarioJson* const found = members.find("reseed")) {
+      Members reseed(*found, "reseed");
+      scenario.reseed = {seconds(reseed, "at", 0, kScenarioTimeMax),
+                         static_cast<std::uint64_t>(reseed.number("seed", 0, std::numeric_limits<std::int64_t>::max()))};
+      reseed.nothing_else();
+    }
     each(members.find("operations"), "operations", [&](const ScenarioJson& one, const std::string& where) {
       scenario.plan->push_back(operation({one, where}));
     });
@@ -224,8 +231,11 @@ std::string scenario_text(const Scenario& scenario, const Test& test) {
     return R"("at": )" + scenario_seconds(one.at) + R"(, "until": )" + scenario_seconds(one.until) + R"(, "fault": ")" +
            std::string(nemesis_name(one.kind)) + "\", " + scenario_fault_members(one, test);
   };
+  const std::string reseed = !scenario.reseed ? ""
+                                              : ",\n  \"reseed\": {\"at\": " + scenario_seconds(scenario.reseed->at) +
+                                                    ", \"seed\": " + std::to_string(scenario.reseed->seed) + "}";
   return "{\n  \"format\": \"" + std::string(kScenarioFormat) + "\",\n  \"version\": 1,\n  \"workload\": \"" +
-         std::string(name_of(test.workload)) + "\",\n  \"duration\": " + scenario_seconds(scenario.duration) +
+         std::string(name_of(test.workload)) + "\",\n  \"duration\": " + scenario_seconds(scenario.duration) + reseed +
          ",\n  \"operations\": " + one_a_line(*scenario.plan, operation) + ",\n  \"faults\": " + one_a_line(*scenario.schedule, fault) +
          "\n}\n";
 }

@@ -171,7 +171,7 @@ class WorkerPool final : public Workers {
         continue;
       }
       timer_set_ = true;
-      runtime_.at(began_ + *at, [this, due = *at] {
+      runtime_.planned_at(began_ + *at, kRanksOfSessions, [this, due = *at] {
         timer_set_ = false;
         dispatch(due);
         advance();

@@ -39,6 +39,8 @@ std::string short_fault_list(const run::Faults& faults, RuntimeKind runtime, con
   return joined(names, ",");
 }
 
+bool names_runtime(const SystemRun& run) { return starts_servers(run) && (run.runtime == RuntimeKind::sim || run.system.empty()); }
+
 }  // namespace
 
 bool starts_servers(const SystemRun& run) { return run.system.empty() ? !run.server.empty() || !run.server_file.empty() : run.at.empty(); }
@@ -59,6 +61,24 @@ std::size_t operations_for_duration(const store::RunConfig& config) {
   return workload.sessions * std::max<std::size_t>(1, static_cast<std::size_t>(static_cast<double>(config.duration) / pause));
 }
 
+SettingTexts settings_of(const SystemRun& run, const store::RunConfig& config, const store::RunConfig& usual) {
+  SettingTexts texts;
+  for (const Setting& setting : settings()) {
+    if (!takes_setting(run, setting.name)) continue;
+    bool needed =
+        setting.name == "seed" || setting.get(config) != setting.get(usual) || (is_drawn(config, setting.name) && !usual.faults.swarm);
+    if (setting.name == "reads") needed = needed || !run.reads.empty();
+    // Without --ops, a --duration would choose the number of operations.
+    if (setting.name == "ops") needed = needed || (config.duration != usual.duration && !config.plan);
+    if (!needed) continue;
+    std::string value = setting.get(config);
+    if (setting.name == "reads" && !run.reads.empty()) value = run.reads;
+    if (setting.name == "faults" && names_runtime(run)) value = short_fault_list(config.faults, run.runtime, own_faults_of(run));
+    texts.emplace_back(setting.name, value);
+  }
+  return texts;
+}
+
 std::string options_of(const RunOptions& options, const store::RunConfig& config, const store::RunConfig& usual) {
   const SystemRun& run = options.run;
   std::string text;
@@ -71,26 +91,12 @@ std::string options_of(const RunOptions& options, const store::RunConfig& config
   if (!run.system.empty()) add("system", run.system);
   if (!run.at.empty()) add("at", run.at);
   if (!run.system.empty() && run.at.empty()) text += " --launch";
-  const bool simulated = run.runtime == RuntimeKind::sim;
-  const bool names_runtime = starts_servers(run) && (simulated || run.system.empty());
-  if (names_runtime) add("runtime", simulated ? "sim" : "tcp");
+  if (names_runtime(run)) add("runtime", run.runtime == RuntimeKind::sim ? "sim" : "tcp");
   if (!options.scenario.empty()) add("scenario", options.scenario);
   for (const std::string& pattern : run.fail_on) add("fail-on", pattern);
   if (options.key_prefix) add("key-prefix", *options.key_prefix);
 
-  for (const Setting& setting : settings()) {
-    if (!takes_setting(run, setting.name)) continue;
-    bool needed =
-        setting.name == "seed" || setting.get(config) != setting.get(usual) || (is_drawn(config, setting.name) && !usual.faults.swarm);
-    if (setting.name == "reads") needed = needed || !run.reads.empty();
-    // Without --ops, a --duration would choose the number of operations.
-    if (setting.name == "ops") needed = needed || (config.duration != usual.duration && !config.plan);
-    if (!needed) continue;
-    std::string value = setting.get(config);
-    if (setting.name == "reads" && !run.reads.empty()) value = run.reads;
-    if (setting.name == "faults" && names_runtime) value = short_fault_list(config.faults, run.runtime, own_faults_of(run));
-    add(setting.name, value);
-  }
+  for (const auto& [name, value] : settings_of(run, config, usual)) add(name, value);
   return text;
 }
 

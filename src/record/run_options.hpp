@@ -29,6 +29,9 @@ struct RunOptions {
 /// How many operations keep the clients busy for all of `config.duration`.
 [[nodiscard]] std::size_t operations_for_duration(const store::RunConfig& config);
 
+/// The settings that options_of() names, with their values.
+using SettingTexts = std::vector<std::pair<std::string, std::string>>;
+[[nodiscard]] SettingTexts settings_of(const SystemRun& run, const store::RunConfig& config, const store::RunConfig& usual);
 /// The options of `clio record` that repeat the run, quoted for a shell: "--server 'node {id}' --client ./client --runtime sim --seed 7".
 /// They hold the seed and the settings that differ from `usual`: default_config(), or the settings of the scenario. Passwords stay.
 [[nodiscard]] std::string options_of(const RunOptions& options, const store::RunConfig& config, const store::RunConfig& usual);

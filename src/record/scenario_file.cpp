@@ -178,6 +178,13 @@ run::Choices choices_in(const OrderedJson& json) {
   return choices;
 }
 
+run::Reseed reseed_in(const OrderedJson& json) {
+  Members members(json, "reseed");
+  const run::Reseed reseed{members.number("at", 0, kLongest), static_cast<std::uint64_t>(members.number("seed", 0, std::numeric_limits<std::int64_t>::max()))};
+  members.nothing_else();
+  return reseed;
+}
+
 std::string place_of_step(std::size_t i) { return "steps[" + std::to_string(i) + "]"; }
 
 std::vector<store::Step> steps_in(const OrderedJson& json) {
@@ -283,6 +290,7 @@ Result<ScenarioFile, std::string> scenario_in(std::string_view text, std::option
     if (!servers) read_settings(*wanted, scenario.config);
     else if (wanted != nullptr) read_settings_of_servers(*wanted, scenario.config, *servers, own);
     if (const OrderedJson* choices = servers ? members.find("choices") : nullptr) scenario.config.choices = choices_in(*choices);
+    if (const OrderedJson* reseed = servers ? members.find("reseed") : nullptr) scenario.config.reseed = reseed_in(*reseed);
     if (const OrderedJson* steps = members.find("steps")) read_steps(*steps, members, scenario);
     if (const OrderedJson* plan = members.find("plan")) read_plan(*plan, scenario.config);
     if (const OrderedJson* schedule = members.find("schedule")) read_schedule(*schedule, scenario.config);
@@ -315,6 +323,7 @@ std::string scenario_json(const ScenarioFile& scenario) {
     write_settings(config, json);
   }
   if (config.choices) json["choices"] = *config.choices;
+  if (config.reseed) json["reseed"] = {{"at", config.reseed->at}, {"seed", config.reseed->seed}};
   if (config.plan) {
     json["plan"] = OrderedJson::array();
     for (const run::Call& call : *config.plan) {

@@ -126,6 +126,9 @@ const Setting kSettings[] = {
        return std::nullopt;
      }},
     {"seed", "S", kCommon, "Seed for all random choices", CLIO_NUMBER(seed, 0, std::numeric_limits<std::uint64_t>::max())},
+    {"start-seed", "S", kLength, "With --server or --launch, start the servers and clients as this seed does. A gate's runs use it to share a start",
+     [](const RunConfig& c) { return c.start_seed ? number_as_text(*c.start_seed) : std::string(); },
+     [](RunConfig& c, std::string_view text) { return read_number<std::uint64_t>(text, c.start_seed.emplace(), 0, std::numeric_limits<std::uint64_t>::max()); }},
     {"members-min", "N", kHow, "For primary-backup, the fewest members of a view; 0 means half of the nodes, rounded up", CLIO_NUMBER(options.members_min, 0, store::kNodesMax)},
     {"wait-for", "K", kHow, "For async-primary-backup, how many backups must have a write before it is acknowledged", CLIO_NUMBER(options.wait_for, 0, store::kNodesMax)},
     {"read-quorum", "N", kHow, "For quorum, how many replicas a read asks; 0 means a majority", CLIO_NUMBER(options.read_quorum, 0, store::kNodesMax)},
@@ -204,6 +207,7 @@ std::optional<std::string> contradiction_in(const RunConfig& config) {
   if (const std::string_view member = run::member_only_for_servers(config.faults); !member.empty())
     return "the included store has no " + std::string(member) + "; that is for --server and --system";
   if (config.majority_serves) return "the included store has no majority-serves; that is for --server and --system";
+  if (config.start_seed) return "the included store has no start-seed; that is for --server and --system";
   const std::size_t most = std::max({config.options.read_quorum, config.options.write_quorum, config.options.wait_for, config.options.members_min});
   if (most > config.nodes) return "a quorum of " + std::to_string(most) + " is more than the " + std::to_string(config.nodes) + " nodes";
   return std::nullopt;

@@ -31,6 +31,12 @@ std::vector<Fault> FaultRunner::as_run() const {
   return all;
 }
 
+void FaultRunner::reschedule(const std::vector<Fault>& schedule) {
+  planned_ = schedule.size();
+  schedule_.resize(planned_), active_.resize(planned_), begun_.resize(planned_);
+  std::copy(schedule.begin(), schedule.end(), schedule_.begin());
+}
+
 std::size_t FaultRunner::add(Fault fault) {
   schedule_.push_back(std::move(fault));
   active_.push_back(false);

@@ -61,6 +61,10 @@ class FaultRunner {
   [[nodiscard]] const std::deque<Fault>& schedule() const { return schedule_; }
   /// The same by time, without those that were added and have not begun.
   [[nodiscard]] std::vector<Fault> as_run() const;
+  /// Takes another schedule, which differs only in what has not happened yet. Precondition: none was added.
+  void reschedule(const std::vector<Fault>& schedule);
+  [[nodiscard]] bool has_begun(std::size_t number) const { return begun_[number]; }
+  [[nodiscard]] bool has_ended(std::size_t number) const { return begun_[number] && !active_[number]; }
   /// Returns its number.
   std::size_t add(Fault fault);
   void shorten(std::size_t number, Time until) { schedule_[number].until = until; }
@@ -80,7 +84,7 @@ class FaultRunner {
   void hit(Node node, std::size_t number, bool begins);
 
   std::deque<Fault> schedule_;
-  const std::size_t planned_ = schedule_.size();
+  std::size_t planned_ = schedule_.size();
   std::size_t begun_count_ = 0;
   Links& network_;
   Nodes& nodes_;

@@ -55,5 +55,7 @@ struct Finding {
 
 /// The code of a run that ended before its first call.
 inline constexpr const char* kNotBegun = "not-begun";
+/// The code of the remark that servers allow no snapshot.
+inline constexpr const char* kNoSnapshot = "no-snapshot";
 
 }  // namespace clio::run

@@ -40,6 +40,8 @@ class Network final : public FaultRunner::Links {
 
   /// While it is dormant, it has no faults at all, and the usual delays.
   void set_dormant(bool dormant) { dormant_ = dormant; }
+  /// Later messages get these faults, and their fate from this stream.
+  void set_chance(const Faults& faults, Random random) { faults_ = faults, random_ = random; }
   void begin(const Fault& fault) override { active_.push_back(&fault); }
   void end(const Fault& fault) override;
   /// No message is lost, duplicated or held back any more, and nothing is cut but by faults that begin later.

@@ -9,7 +9,21 @@ namespace clio::run {
 
 PlanRunner::PlanRunner(const Scenario& scenario, const Plan& plan, Sessions& sessions)
     : scenario_(scenario), sessions_(sessions), positions_(scenario.workload.sessions) {
+  take_calls(plan);
+}
+
+void PlanRunner::take_calls(const Plan& plan) {
+  for (Position& position : positions_) position.calls.clear();
   for (auto call = plan.rbegin(); call != plan.rend(); ++call) positions_.at(call->session).calls.push_back(&*call);
+  for (Position& position : positions_) position.calls.resize(position.calls.size() - position.begun);
+}
+
+void PlanRunner::replan(const Plan& plan) {
+  take_calls(plan);
+  plans_over_ = 0;  // those sessions are idle, and are counted again
+  for (std::size_t i = 0; i < positions_.size(); ++i) {
+    if (const std::optional<Time> since = positions_[i].idle_since) completed(*since, session_at(i));
+  }
 }
 
 void PlanRunner::start(Time now) {
@@ -22,6 +36,7 @@ const Call* PlanRunner::upcoming(Session session) const {
 }
 
 void PlanRunner::completed(Time now, Session session, Time pause) {
+  positions_[index(session)].idle_since = now;
   // Intervals are closed, so an operation that began right now would be concurrent with the one before it.
   Time at = now + std::max<Time>(1, pause);
   if (const Call* planned = upcoming(session)) at = std::max({at, now + planned->think, planned->at});
@@ -33,6 +48,7 @@ void PlanRunner::next(Time now, Session session) {
   if (position.ended) return;
   if (const Call* planned = upcoming(session)) {
     position.calls.pop_back();
+    ++position.begun, position.idle_since.reset();
     return sessions_.begin_planned(now, session, *planned);
   }
   if (!reading_finally_) return sessions_.begin_unplanned(now, session) ? void() : end_plan(now);

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstddef>
+#include <optional>
 #include <vector>
 
 #include "src/run/scenario.hpp"
@@ -35,6 +36,8 @@ class PlanRunner {
   PlanRunner(const Scenario& scenario, const Plan& plan, Sessions& sessions);
 
   void start(Time now);
+  /// Takes another plan, which is borrowed. Preconditions: it has the calls that have begun, and some call is still to begin.
+  void replan(const Plan& plan);
   void next(Time now, Session session);
   /// The session's operation is over. The next one begins later than now, and no sooner than after `pause`.
   void completed(Time now, Session session, Time pause = 0);
@@ -54,11 +57,14 @@ class PlanRunner {
  private:
   struct Position {
     std::vector<const Call*> calls;  ///< those that have not begun, the next one last
+    std::size_t begun = 0;
+    std::optional<Time> idle_since;  ///< nothing during a planned call
     Key key = 0;
     int tries = 0;
     bool ended = false;
   };
 
+  void take_calls(const Plan& plan);
   /// Null at the end of the session's plan.
   [[nodiscard]] const Call* upcoming(Session session) const;
   void end_plan(Time now);

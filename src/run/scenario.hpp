@@ -15,6 +15,14 @@ namespace clio::run {
 /// Values of the choices in a server file, by name. One that is missing has its first value.
 using Choices = std::map<std::string, std::string>;
 
+/// From a moment of the history on, another seed decides the order of threads and the fate of messages.
+struct Reseed {
+  Time at = 0;
+  std::uint64_t seed = 0;
+
+  friend bool operator==(const Reseed&, const Reseed&) = default;
+};
+
 /// Everything that decides a run, apart from what is run. In a simulator, the same scenario gives the same bytes.
 struct Scenario {
   std::uint64_t seed = 1;
@@ -31,8 +39,13 @@ struct Scenario {
   std::optional<std::vector<Fault>> schedule = {};  ///< by time; nothing: the seed draws it from `faults`
   std::optional<Choices> choices = {};              ///< nothing: the seed draws them
 
+  /// Of servers: the seed that decides the run until its history begins, if that is not `seed`. Runs that share it can share a start.
+  std::optional<std::uint64_t> start_seed = {};
+  std::optional<Reseed> reseed = {};
+
   bool trace = false;  ///< whether the trace is kept, which changes nothing else
 
+  [[nodiscard]] std::uint64_t seed_of_start() const { return start_seed.value_or(seed); }
   friend bool operator==(const Scenario&, const Scenario&) = default;
 };
 

@@ -45,8 +45,8 @@ constexpr Recurring kRecurring[] = {
 
 class WorldDraw {
  public:
-  explicit WorldDraw(const Scenario& scenario)
-      : swarm_(*scenario.faults.swarm), scale_(swarm_.scale), nodes_(scenario.nodes), random_(Random(scenario.seed).fork(kWorld)) {}
+  WorldDraw(const Scenario& scenario, std::uint64_t seed)
+      : swarm_(*scenario.faults.swarm), scale_(swarm_.scale), nodes_(scenario.nodes), random_(Random(seed).fork(kWorld)) {}
 
   /// Whether this is the world of `--faults all`.
   [[nodiscard]] bool is_all() const { return stream("all").chance(kShareOfAll); }
@@ -218,9 +218,19 @@ class WorldDraw {
 }  // namespace
 
 void draw_world(Scenario& scenario, const SettingNames& fixed, std::int64_t operations_max) {
-  WorldDraw draw(scenario);
-  draw.draw_workload(scenario, fixed, operations_max);
-  scenario.faults = draw.faults();
+  // What the start uses is drawn from its seed (same_past.cpp).
+  WorldDraw of_start(scenario, scenario.seed_of_start()), own(scenario, scenario.seed);
+  Scenario start = scenario;
+  of_start.draw_workload(start, fixed, operations_max);
+  Workload& workload = scenario.workload;
+  workload.sessions = start.workload.sessions, workload.keys = start.workload.keys, workload.rotates = start.workload.rotates;
+  SettingNames settled = fixed;
+  settled.insert({"clients", "keys", "rotate-keys"});
+  own.draw_workload(scenario, settled, operations_max);
+
+  const Faults first = of_start.faults();
+  Faults& faults = scenario.faults = own.faults();
+  faults.skew_max = first.skew_max, faults.drift_ppm = first.drift_ppm, faults.sync = first.sync, faults.forgets = first.forgets;
 }
 
 Faults all_faults_of(const Swarm& swarm) {

@@ -19,7 +19,7 @@ inline constexpr std::string_view kDrawnSettings[] = {"clients",     "ops",   "k
                                                       "rotate-keys", "think", "bursts", "duration",   "settle",    "liveness"};
 
 /// Draws the faults and the workload from the scenario's seed, but no setting that is `fixed`. The swarm stays among the faults, and
-/// drawing again gives the same faults. Precondition: the faults have a swarm with a scale.
+/// drawing again gives the same faults. Runs with one start seed get one start. Precondition: the faults have a swarm with a scale.
 void draw_world(Scenario& scenario, const SettingNames& fixed, std::int64_t operations_max = 300);
 
 /// Every kind of the swarm, each at its usual pace.

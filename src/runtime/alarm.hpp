@@ -17,15 +17,21 @@ class Alarm {
   Alarm(const Alarm&) = delete;
   Alarm& operator=(const Alarm&) = delete;
 
-  void at(run::Time when, std::function<void()> then) {
-    runtime_.at(when, [newest = newest_, number = ++*newest_, then = std::move(then)] {
-      if (*newest == number) then();
-    });
+  void at(run::Time when, std::function<void()> then) { runtime_.at(when, unless_cancelled(std::move(then))); }
+  /// As Runtime::planned_at().
+  void planned_at(run::Time when, std::uint32_t rank, std::function<void()> then) {
+    runtime_.planned_at(when, rank, unless_cancelled(std::move(then)));
   }
   void after(run::Time delay, std::function<void()> then) { at(runtime_.now() + delay, std::move(then)); }
   void cancel() { ++*newest_; }
 
  private:
+  [[nodiscard]] std::function<void()> unless_cancelled(std::function<void()> then) {
+    return [newest = newest_, number = ++*newest_, then = std::move(then)] {
+      if (*newest == number) then();
+    };
+  }
+
   Runtime& runtime_;
   std::shared_ptr<std::uint64_t> newest_ = std::make_shared<std::uint64_t>(0);  ///< shared with calls that outlive the alarm
 };

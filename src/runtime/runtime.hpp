@@ -15,7 +15,7 @@
 #include "src/run/network.hpp"
 #include "src/run/scenario.hpp"
 #include "src/run/trace.hpp"
-#include "src/tracer/machines.hpp"
+#include "src/tracer/snapshots.hpp"
 
 namespace clio {
 
@@ -83,6 +83,11 @@ class Runtime {
   [[nodiscard]] virtual run::Time now() const = 0;
   /// Calls that are still due when their caller goes must be harmless: nothing is cancelled.
   virtual void at(run::Time when, std::function<void()> then) = 0;
+  /// The same for a call or a fault of the scenario. In the simulator, those for one time come first, by their rank, however late they were
+  /// asked for. So a branch that gets a scenario late makes the same run as one that had it from the beginning.
+  virtual void planned_at(run::Time when, std::uint32_t /*rank*/, std::function<void()> then) { at(when, std::move(then)); }
+  /// No further one of these comes.
+  virtual void drop_planned() {}
   /// Runs until `done` holds. Otherwise it returns why it stopped: "stopped by signal 2", or what the simulator cannot go on with. Every
   /// later call then returns the same at once.
   [[nodiscard]] virtual std::optional<std::string> run_until(const std::function<bool()>& done) = 0;
@@ -113,15 +118,19 @@ class Runtime {
   virtual void move_clock(std::size_t node, run::Time by) = 0;
   /// Null in real time.
   [[nodiscard]] virtual tracer::Machines* machines() { return nullptr; }
+  [[nodiscard]] virtual tracer::Snapshots* snapshots() { return nullptr; }
 
   /// What programs did that may keep the run from being repeated, that was refused, or that faults missed.
   [[nodiscard]] virtual std::vector<Warning> remarks() const = 0;
 };
 
+/// The first ranks of Runtime::planned_at().
+inline constexpr std::uint32_t kRankOfVisit = 0, kRankOfReseed = 1, kRanksOfFaults = 2, kRanksOfSessions = 1U << 30;
+
 /// `folder` is for the servers' data; it may be empty if there are no servers. SIGINT and SIGTERM stop the run.
 [[nodiscard]] std::unique_ptr<Runtime> real_runtime(const std::string& folder);
-/// The same in virtual time. Of `scenario` the seed, the number of nodes and the faults of clocks and disks count. The error says why this
-/// machine cannot simulate. Whenever the simulator gives up, its message offers `real_time_option`.
+/// The same in virtual time. Of `scenario` the start's seed, the number of nodes and the faults of clocks and disks count. The error says
+/// why this machine cannot simulate. Whenever the simulator gives up, its message offers `real_time_option`.
 [[nodiscard]] Result<std::unique_ptr<Runtime>, std::string> simulated_runtime(const std::string& folder, const run::Scenario& scenario,
                                                                               const std::string& real_time_option = "--runtime tcp");
 

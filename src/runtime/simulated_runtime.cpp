@@ -12,6 +12,7 @@
 
 #include "checker/history/duration.hpp"
 #include "checker/support/number_text.hpp"
+#include "src/run/same_past.hpp"
 #include "src/runtime/client_process.hpp"
 #include "src/runtime/flood.hpp"
 #include "src/runtime/inputs_file.hpp"
@@ -60,18 +61,11 @@ std::int64_t message_limit() {
   throw tracer::Error(std::string("CLIO_MESSAGE_LIMIT is \"") + text + "\"; expected a number, such as 1000000");
 }
 
-bool hits_disks(const run::Scenario& config) {
-  const run::Faults& faults = config.faults;
-  if (faults.forgets != 0) return true;
-  if (config.schedule) return std::any_of(config.schedule->begin(), config.schedule->end(), std::mem_fn(&run::Fault::is_of_disk));
-  return faults.corrupt_every > 0 || faults.io_error_every > 0 || faults.full_every > 0;
-}
-
 class SimulatedRuntime final : public Runtime {
  public:
   SimulatedRuntime(const std::string& folder, const run::Scenario& config, tracer::Options options, std::string way_out)
       : nodes_(config.nodes), way_out_(std::move(way_out)), flood_(message_limit()) {
-    options.seed = config.seed;
+    options.seed = config.seed_of_start();
     options.data_folder = folder.empty() ? folder : std::filesystem::absolute(folder).string();
     options.fate = [this](const Packet& packet) { return fate_of(packet); };
     options.arrived = [this](const Packet& packet, const tracer::Fate& fate) { trace_arrival(packet, fate); };
@@ -91,7 +85,7 @@ class SimulatedRuntime final : public Runtime {
 
     const run::Time drift_max = config.faults.drift_ppm;
     for (HostId node = 0; node < nodes_; ++node) {
-      run::Random random = run::Random(config.seed).fork(run::kClocks).fork(node);
+      run::Random random = run::Random(config.seed_of_start()).fork(run::kClocks).fork(node);
       clock_offsets_.push_back(random.between(0, config.faults.skew_max));
       simulator_->set_clock_offset(node, clock_offsets_.back() * tracer::kMicrosecond);
       simulator_->set_drift(node, random.between(-drift_max, drift_max));
@@ -103,6 +97,10 @@ class SimulatedRuntime final : public Runtime {
   void at(run::Time when, std::function<void()> then) override {
     simulator_->at(std::max(when * tracer::kMicrosecond, simulator_->now()), std::move(then));
   }
+  void planned_at(run::Time when, std::uint32_t rank, std::function<void()> then) override {
+    simulator_->at_rank(when * tracer::kMicrosecond, rank, [this, then = std::move(then)] { follows_plan_ ? then() : void(); });
+  }
+  void drop_planned() override { follows_plan_ = false; }
 
   std::optional<std::string> run_until(const std::function<bool()>& done) override {
     while (!stopped_ && !StopOnSignal::asked() && !done()) {
@@ -146,6 +144,7 @@ class SimulatedRuntime final : public Runtime {
   void set_paused(std::size_t node, bool paused) override { simulator_->set_paused(static_cast<HostId>(node), paused); }
   void reset_connections(std::size_t node) override { simulator_->reset_connections(static_cast<HostId>(node)); }
   [[nodiscard]] tracer::Machines* machines() override { return simulator_.get(); }
+  [[nodiscard]] tracer::Snapshots* snapshots() override { return simulator_.get(); }
   void move_clock(std::size_t node, run::Time by) override {
     clock_offsets_[node] += by;
     simulator_->set_clock_offset(static_cast<HostId>(node), clock_offsets_[node] * tracer::kMicrosecond);
@@ -316,6 +315,7 @@ class SimulatedRuntime final : public Runtime {
   std::map<HostId, run::Contacts> contacts_;                   ///< of clients
   std::optional<std::string> stopped_;
   int stop_signal_ = 0;
+  bool follows_plan_ = true;
   std::unique_ptr<tracer::Simulator> simulator_;  ///< last, because its callbacks use the other members
 };
 

@@ -7,6 +7,8 @@
 #include <string>
 #include <string_view>
 
+#include "src/text/replace_all.hpp"
+
 namespace clio::run {
 
 /// Empty if the file cannot be read.
@@ -18,11 +20,6 @@ namespace clio::run {
 /// Throws std::runtime_error.
 inline void write_file(const std::filesystem::path& path, std::string_view text) {
   if (!(std::ofstream(path, std::ios::binary) << text << std::flush)) throw std::runtime_error(path.string() + " cannot be written");
-}
-
-inline void replace_all(std::string& text, std::string_view what, const std::string& with) {
-  for (std::size_t at = text.find(what); at != std::string::npos; at = text.find(what, at + with.size()))
-    text.replace(at, what.size(), with);
 }
 
 }  // namespace clio::run

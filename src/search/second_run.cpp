@@ -103,6 +103,7 @@ SecondRun run_again(const Subject& subject, const Scenario& scenario, const Site
   Site site = first;
   site.folder = first.folder / kSecondRun;
   site.keep = Site::Keep::everything;
+  site.snapshots = nullptr;  // so it also shows that a snapshot has changed nothing
   fs::create_directories(site.folder);
   SecondRun second{.record = subject.run(scenario, site), .difference = {}};
   if (const Finding* why = second.record.why_unfinished()) std::ofstream(site.folder / kOutputFile, std::ios::app) << why->what << '\n';

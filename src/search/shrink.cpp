@@ -24,6 +24,8 @@
 namespace clio::run {
 namespace {
 
+constexpr std::size_t kUntestedNamedMax = 6;
+
 bool any_changes(Shrinker& shrinker, std::initializer_list<bool (*)(Shrinker&)> all) {
   bool changed = false;
   for (const auto pass : all) changed |= !shrinker.late() && pass(shrinker);
@@ -73,7 +75,11 @@ std::string Shrunk::needed_text() const {
   if (needed.size() == 1) sentences.push_back("The smallest run does not fail without this fault: " + needed.front() + ".");
   if (needed.size() > 1)
     sentences.push_back("The smallest run does not fail if any one of these faults is left out: " + joined(needed, "; ") + ".");
-  if (!untested.empty()) sentences.push_back("No replay has shown whether it needs: " + joined(untested, "; ") + ".");
+  if (untested.size() > kUntestedNamedMax) {
+    sentences.push_back("No replay has shown whether it needs " + std::to_string(untested.size()) + " of its faults.");
+  } else if (!untested.empty()) {
+    sentences.push_back("No replay has shown whether it needs: " + joined(untested, "; ") + ".");
+  }
   return joined(sentences, " ");
 }
 
@@ -100,6 +106,7 @@ Shrunk shrink(const Subject& subject, const Scenario& scenario, Trial failing, c
   if (!shrunk.repeats) shrunk.unfinished = "the run does not fail again";
   shrunk.smallest = shrinker.best();
   shrunk.tried = shrinker.tried();
+  shrunk.why_slow = shrinker.why_slow();
   return shrunk;
 }
 

@@ -17,6 +17,7 @@ struct Shrunk {
   std::size_t tried = 0;
   bool repeats = true;     ///< false: the run did not fail again, and `smallest` is `whole`
   std::string unfinished;  ///< why it may not be the smallest; empty: no call and no fault can be left out
+  std::string why_slow;    ///< why each try has started anew; mostly empty
   // The faults that are left, in words. Kinds that chance decides have their names, such as "disk".
   std::vector<std::string> needed;    ///< a run of `smallest` without this one did not fail
   std::vector<std::string> untested;  ///< there was no such run, or it could not be judged
@@ -25,10 +26,16 @@ struct Shrunk {
   [[nodiscard]] std::string needed_text() const;
 };
 
+/// The size of the smallest run so far.
+struct ShrinkStanding {
+  std::size_t calls = 0, faults = 0, tried = 0;
+};
+
 struct ShrinkOptions {
   Site site;  ///< for the tries, which get folders of their own; once it says stop, shrinking ends where it is
   std::chrono::milliseconds limit = std::chrono::hours(1);
   CheckOptions check = {};
+  std::function<void(const ShrinkStanding&)> watch = {};  ///< called before each try
 };
 
 /// Leaves out calls and faults for as long as the run fails in the same way, and finds which faults it needs. A search that ends within its

@@ -5,6 +5,7 @@
 
 #include "adapters/input/temporary.hpp"
 #include "checker/support/sort_and_unique.hpp"
+#include "src/run/same_past.hpp"
 #include "src/search/scenario_edits.hpp"
 
 namespace clio::run {
@@ -50,7 +51,14 @@ Trial::Outcome Shrinker::run(const Scenario& candidate) {
   site.folder = subject_.traits().in_memory ? std::filesystem::path() : folder.emplace().path();
   site.keep = Site::Keep::nothing;
   site.wanted = &wanted_;
-  Trial trial = trial_of(subject_, subject_.run(candidate, site), wanted_, options_.check);
+  site.snapshots = snapshots_.get();
+  if (snapshots_ && candidate != best_ && same_start(best_, candidate)) site.shared_until = same_until(best_, candidate);
+  if (options_.watch) options_.watch({.calls = best_.plan->size(), .faults = best_.schedule->size(), .tried = tried_ - 1});
+  RunRecord record = subject_.run(candidate, site);
+  for (const Warning& remark : record.remarks) {
+    if (remark.code == kNoSnapshot) why_slow_ = remark.text;
+  }
+  Trial trial = trial_of(subject_, std::move(record), wanted_, options_.check);
   if (site.stopped()) return Trial::Outcome::unknown;  // the signal may have hit the run
   if (trial.outcome != Trial::Outcome::fails) return trial.outcome;
   if (kept_call_) {

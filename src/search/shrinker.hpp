@@ -32,6 +32,8 @@ class Shrinker {
   /// Whether a run of this scenario was judged, and did not fail.
   [[nodiscard]] bool is_known_to_pass(const Scenario& scenario) const;
   [[nodiscard]] std::size_t tried() const { return tried_; }
+  /// As in Shrunk.
+  [[nodiscard]] const std::string& why_slow() const { return why_slow_; }
 
   /// No try begins after this.
   void set_deadline(std::chrono::steady_clock::time_point deadline) { deadline_ = deadline; }
@@ -49,6 +51,9 @@ class Shrinker {
   Trial failing_;
   std::map<std::size_t, Trial::Outcome> refuted_;  ///< by fingerprint
   std::size_t tried_ = 0;
+  /// A try may need another start than best(), as one with fewer nodes does.
+  const std::unique_ptr<KeptSnapshots> snapshots_ = subject_.snapshots(2);
+  std::string why_slow_;
   std::chrono::steady_clock::time_point deadline_;
 };
 

@@ -14,11 +14,18 @@
 #include <vector>
 
 #include "checker/history/user_object.hpp"
+#include "checker/support/result.hpp"
 #include "checker/verdict.hpp"
 #include "src/run/record.hpp"
 #include "src/search/cause.hpp"
 
 namespace clio::run {
+
+/// Snapshots that a subject keeps for further runs. They end with this object, and with the thread that has made their first run.
+class KeptSnapshots {
+ public:
+  virtual ~KeptSnapshots() = default;
+};
 
 /// Where a run is made, and what for. It borrows what it points to.
 struct Site {
@@ -36,8 +43,10 @@ struct Site {
   /// Gets their standard output, and their standard error is this process's. Null: both go to kOutputFile, and the files are evidence that
   /// may be published.
   std::ostream* shown = nullptr;
-  std::string name = {};            ///< what files call the subject
-  const Finding* wanted = nullptr;  ///< what the run is expected to show
+  std::string name = {};               ///< what files call the subject
+  const Finding* wanted = nullptr;     ///< what the run is expected to show
+  KeptSnapshots* snapshots = nullptr;  ///< from the subject's snapshots(); null: the run starts anew. That changes only its speed
+  Time shared_until = 0;               ///< later runs will be like this one up to there
 
   [[nodiscard]] bool stopped() const { return stop && stop(); }
 };
@@ -105,6 +114,14 @@ class Subject {
   [[nodiscard]] virtual Scenario draw(std::uint64_t seed) const { return {.seed = seed}; }
   /// Makes a run. One that fails, hangs or writes nonsense is a finding. If the scenario has a plan, its file is among those of the run.
   [[nodiscard]] virtual RunRecord run(const Scenario& scenario, const Site& site) const = 0;
+  /// For Site::snapshots, with room for so many starts. Null if the subject has no snapshots.
+  [[nodiscard]] virtual std::unique_ptr<KeptSnapshots> snapshots(std::size_t /*starts*/) const { return nullptr; }
+  /// Whether runs of several seeds have one start.
+  [[nodiscard]] virtual bool shares_starts() const { return false; }
+  /// Reads the scenario file of one of its runs.
+  [[nodiscard]] virtual Result<Scenario, std::string> scenario_in(std::string_view /*text*/, std::uint64_t /*seed*/) const {
+    return Unexpected(std::string("this subject has no scenarios"));
+  }
   /// What the kept files of a run still tell. That is at least its history, or why there is none.
   [[nodiscard]] virtual RunRecord stored(const std::filesystem::path& history, const Reading& reading) const;
   /// The command that makes the run, in `folder` if that is given. `file` holds the scenario if it has a plan. Both are words of a shell.
@@ -119,6 +136,7 @@ class Subject {
   // For shrinking and explaining.
   /// The place in `record.invoked` of the call that an operation of `record.history` belongs to.
   [[nodiscard]] virtual std::optional<std::size_t> invocation_of(const RunRecord& record, OpId op) const;
+  [[nodiscard]] virtual std::string node_name(std::size_t node) const { return "n" + std::to_string(node); }
   [[nodiscard]] virtual std::string fault_text(const Fault& fault) const { return fault_in_words(fault); }
   /// The numbers of nodes that it can be run with, in ascending order, if there is a choice.
   [[nodiscard]] virtual std::vector<std::size_t> cluster_sizes() const { return {}; }

@@ -195,7 +195,7 @@ Launch launch_in(Members& file, std::size_t nodes) {
 Result<run::Choices, std::string> Launch::choose(const run::Scenario& scenario) {
   run::Choices asked = scenario.choices.value_or(run::Choices()), unusual;
   for (Choice& choice : choices) {
-    run::Random random = run::Random(scenario.seed).fork(run::kChoices).fork(run::hash_of(choice.name));
+    run::Random random = run::Random(scenario.seed_of_start()).fork(run::kChoices).fork(run::hash_of(choice.name));
     choice.chosen = scenario.choices ? 0 : random.below(choice.values.size());
     if (auto given = asked.extract(choice.name)) {  // it need not be among those of the file
       choice.chosen = choice.values.size();

@@ -229,7 +229,7 @@ run::NodeSet minority_to_cut(const run::Scenario& config, const std::vector<run:
 
 run::Network network_of_servers(const run::Scenario& config) {
   const std::size_t ends = ends_of_network(config);
-  return {config.faults, ends, ends, 0, run::Random(config.seed).fork(run::kNetwork)};
+  return {config.faults, ends, ends, 0, run::Random(config.seed_of_start()).fork(run::kNetwork)};
 }
 
 Runtime::Links links_of(run::Network& network, const run::Scenario& config, const std::function<run::Time()>& now) {
@@ -239,7 +239,7 @@ Runtime::Links links_of(run::Network& network, const run::Scenario& config, cons
   const std::size_t nodes = config.nodes;
   auto fate = links.fate;
   if (nodes > 1) {
-    run::Network faultless(run::Faults(), nodes, nodes, 1, run::Random(config.seed).fork(run::kNetwork));
+    run::Network faultless(run::Faults(), nodes, nodes, 1, run::Random(config.seed_of_start()).fork(run::kNetwork));
     fate = [faultless](run::Endpoint from, run::Endpoint to) mutable { return faultless.fate(from, to, 0); };
   }
   links.client_fate = [&network, now, fate, clients = static_cast<run::Endpoint>(nodes)](run::Endpoint node, bool to_node,

@@ -52,8 +52,6 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
         config_(config),
         network_(network_of_servers(config)),
         faults_(schedule_of_servers(config), network_, *this),
-        aimer_(config, ends_of_network(config), faults_,
-               [this](run::Time when, std::size_t fault, bool begins) { due(when, fault, begins); }),
         readiness_(runtime, launch.nodes, "ready", filled_in(launch.ready, launch, runtime, {}), config.liveness),
         init_(runtime, launch.nodes, "init", filled_in(launch.init, launch, runtime, {}), config.liveness),
         disks_(runtime.machines(), config),
@@ -90,23 +88,25 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
   void begin() override {
     began_ = runtime_.now();
     network_.set_dormant(false);
+    network_.set_chance(config_.faults, run::Random(config_.seed).fork(run::kNetwork));
+    if (config_.seed != config_.seed_of_start()) reseed(config_.seed);
+    aimer_.emplace(config_, ends_of_network(config_), faults_, std::bind_front(&StartedServers::due, this));
     disks_.make_durable();
     for (std::size_t node = 0; node < launch_.nodes; ++node) trace({.what = What::started, .node = run::node_at(node)});
-    run::Time faults_end = config_.duration;  // a scenario's faults may last longer
-    for (std::size_t i = 0; i < faults_.schedule().size(); ++i) {
-      const run::Fault& fault = faults_.schedule()[i];
-      faults_end = std::max({faults_end, fault.at, fault.until});
-      due(fault.at, i, true);
-      due(std::max(fault.at, fault.until), i, false);
-    }
-    slow_until_ = faults_end;
-    at(*began_ + faults_end, [this] {
-      if (!faults_.healed()) network_.heal();  // ends loss, duplication and reordering
-    });
+    faults_.reschedule(schedule_of_servers(config_));
+    plan_faults();
     look_for_assertions();
   }
 
-  void served() override { aimer_.served(now()); }
+  void reschedule() override {
+    if (!config_.schedule) return plan_reseed();
+    faults_.reschedule(*config_.schedule);
+    if (faults_.healed()) return plan_reseed();
+    ++schedules_;
+    plan_faults();
+  }
+
+  void served() override { aimer_->served(now()); }
 
   std::optional<run::NodeSet> cut_minority() override {
     if (!faults_are_over()) return std::nullopt;
@@ -199,11 +199,11 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     links.translated = launch_.translated_ports;
     if (config_.trace) links.trace = [this](run::TraceEvent event) { trace(std::move(event)); };
     links.carries = [this](run::Node from, bool to_client, std::size_t bytes) {
-      if (began_) to_client ? aimer_.replied(now(), from) : aimer_.sent(now(), from, bytes);
+      if (began_) to_client ? aimer_->replied(now(), from) : aimer_->sent(now(), from, bytes);
     };
     links.syncs = [this](run::Node node, std::string_view file) {
       const run::Time takes = now() < slow_until_ ? slow_sync_of(config_.faults, config_.seed, node) : config_.faults.sync;
-      if (began_) aimer_.see(now(), run::Moment::sync, node, file, takes);
+      if (began_) aimer_->see(now(), run::Moment::sync, node, file, takes);
       return takes;
     };
     return links;
@@ -228,7 +228,7 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
   void watch_log(const Node& node, Process& process) {
     process.log.watch([this, &node, &process](const std::string& written, const std::string& shown) {
       if (!ending_) assertions_.logged(process.title, written, shown);  // servers may well complain when they are ended
-      if (began_) aimer_.see(now(), run::Moment::log, run::node_at(node.number), shown);
+      if (began_) aimer_->see(now(), run::Moment::log, run::node_at(node.number), shown);
     });
   }
 
@@ -242,9 +242,7 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
       disks_.adopt_files(node.number);
       node.set_up = !first.is_setup;
     }
-    if (node.set_up && !std::exchange(node.traced_as_running, true)) {
-      trace({.what = What::started, .node = run::node_at(node.number)});
-    }
+    if (node.set_up && !std::exchange(node.traced_as_running, true)) trace({.what = What::started, .node = run::node_at(node.number)});
     for (Process& process : node.processes) {
       if (!process.program && process.is_setup != node.set_up) run_process(node, process);
     }
@@ -359,8 +357,40 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
 
   // Faults.
 
+  void plan_faults() {
+    slow_until_ = config_.duration;  // a scenario's faults may last longer
+    for (std::size_t i = 0; i < faults_.schedule().size(); ++i) {
+      const run::Fault& fault = faults_.schedule()[i];
+      slow_until_ = std::max({slow_until_, fault.at, fault.until});
+      if (!faults_.has_begun(i)) due(fault.at, i, true);
+      if (!faults_.has_ended(i)) due(std::max(fault.at, fault.until), i, false);
+    }
+    plan(slow_until_, kRanksOfSessions - 1, [this] {
+      if (!faults_.healed()) network_.heal();  // ends loss, duplication and reordering
+    });
+    plan_reseed();
+  }
+
   void due(run::Time when, std::size_t fault, bool begins) {
-    at(*began_ + when, [this, fault, begins] { begins ? faults_.begin(fault) : faults_.end(fault); });
+    const auto rank = static_cast<std::uint32_t>(kRanksOfFaults + 2 * fault + (begins ? 0 : 1));
+    plan(when, rank, [this, fault, begins] { begins ? faults_.begin(fault) : faults_.end(fault); });
+  }
+
+  /// It does nothing if the schedule has changed meanwhile.
+  void plan(run::Time when, std::uint32_t rank, std::function<void()> then) {
+    runtime_.planned_at(*began_ + when, rank,
+                        guarded([this, schedule = schedules_, then = std::move(then)] { schedule == schedules_ ? then() : void(); }));
+  }
+
+  void plan_reseed() {
+    reseeding_.cancel();
+    if (!config_.reseed || is_reseeded_) return;
+    reseeding_.planned_at(*began_ + config_.reseed->at, kRankOfReseed, [this] { is_reseeded_ = true, reseed(config_.reseed->seed); });
+  }
+
+  void reseed(std::uint64_t seed) {
+    network_.set_chance(config_.faults, run::Random(seed).fork(run::kNetwork));
+    if (tracer::Snapshots* const simulator = runtime_.snapshots()) simulator->reseed(seed);
   }
 
   /// Ends them when it is first asked. The user's own get `liveness` to be undone.
@@ -509,7 +539,7 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
   const run::Scenario& config_;
   run::Network network_;
   run::FaultRunner faults_;
-  run::Aimer aimer_;
+  std::optional<run::Aimer> aimer_;  ///< once the history has begun
   Readiness readiness_, init_;
   NodeDisks disks_;
   OwnFaults own_faults_;
@@ -519,8 +549,11 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
   std::optional<run::Time> began_;      ///< on the runtime's clock
   std::optional<std::string> failure_;  ///< why they did not start
   std::optional<run::Time> healed_at_;
-  run::Time slow_until_ = 0;  ///< of syncs
-  run::Time held_until_ = 0;  ///< the last held packet has arrived by then
+  run::Time slow_until_ = 0;   ///< of syncs
+  run::Time held_until_ = 0;   ///< the last held packet has arrived by then
+  std::size_t schedules_ = 0;  ///< how often the schedule has changed
+  Alarm reseeding_{runtime_};
+  bool is_reseeded_ = false;
   std::optional<run::Fault> lasting_cut_;
   bool has_excused_ = false;  ///< an exit, by a broken disk
   bool started_ = false, awaits_recovery_ = false, told_recovery_ = false, ending_ = false;

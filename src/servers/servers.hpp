@@ -29,6 +29,8 @@ class Servers {
   [[nodiscard]] virtual std::string client_command(std::size_t session) = 0;
   /// The history begins now, and with it the schedule.
   virtual void begin() = 0;
+  /// Takes the scenario's schedule, which may have changed in what is still to come.
+  virtual void reschedule() = 0;
   /// An operation has succeeded.
   virtual void served() = 0;
   /// As ClientRunHooks::cut_minority. The cut lasts until healed() is asked.

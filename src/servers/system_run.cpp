@@ -8,6 +8,9 @@
 
 #include "adapters/text/shell_word.hpp"
 #include "checker/platform/platform.hpp"
+#include "src/run/finding.hpp"
+#include "src/runtime/visit.hpp"
+#include "src/servers/placeholders.hpp"
 #include "src/servers/run_folder.hpp"
 #include "src/servers/server_faults.hpp"
 #include "src/servers/servers.hpp"
@@ -82,8 +85,14 @@ Result<ClientRunResult, std::string> run_with_servers(const run::Scenario& confi
   Runtime& runtime = **made;
   const std::unique_ptr<Servers> servers = Servers::make(runtime, launch, folder.path(), config);
 
-  hooks.record = [&servers, record = std::move(hooks.record)](Journal::Initial initial, Journal::Clock clock) -> Recorder& {
+  hooks.record = [&, record = std::move(hooks.record)](Journal::Initial initial, Journal::Clock clock) -> Recorder& {
     servers->begin();
+    const auto fill = [&](const std::string& text, std::size_t node) {
+      return filled_in(text, launch, runtime, {.id = node, .node = node});
+    };
+    std::vector<std::string> nodes(launch.nodes);
+    for (std::size_t i = 0; i < nodes.size(); ++i) nodes[i] = "n" + std::to_string(i);
+    plan_asked_visit({runtime, runtime.now(), std::move(nodes), folder.path(), fill});
     return record(std::move(initial), std::move(clock));
   };
   hooks.healed = [&servers] { return servers->healed(); };
@@ -92,6 +101,14 @@ Result<ClientRunResult, std::string> run_with_servers(const run::Scenario& confi
   if (run.stops_at_exit) hooks.enough = [&servers] { return servers->has_failed(); };
   hooks.cut_minority = [&servers] { return servers->cut_minority(); };
   hooks.command_of = [&servers](std::size_t session) { return servers->client_command(session); };
+  hooks.reads_all_keys = run.runtime == RuntimeKind::sim;
+  if (run.at_moment) {
+    hooks.at_moment = [&](std::optional<run::Time> now) {
+      const std::optional<run::Time> next = run.at_moment(*runtime.snapshots(), now);
+      if (now) servers->reschedule();
+      return next;
+    };
+  }
   const std::optional<std::string> failure = servers->start();
   Result<ClientRunResult, std::string> ran =
       failure ? Unexpected(kNotStarted + *failure) : run_clients(runtime, config, launch.client, hooks);
@@ -99,6 +116,8 @@ Result<ClientRunResult, std::string> run_with_servers(const run::Scenario& confi
   ClientRunResult result = ran ? std::move(*ran) : ClientRunResult();
   servers->finish(result);
   for (Warning& remark : runtime.remarks()) result.remarks.push_back(std::move(remark));
+  if (const std::string obstacle = run.at_moment ? runtime.snapshots()->obstacle() : ""; !obstacle.empty())
+    result.remarks.push_back({run::kNoSnapshot, "runs are slower, because they cannot share a start: " + obstacle});
   if (ran && result.exits.empty() && !result.assertion && result.unavailable.empty() && result.stopped.empty()) return result;
   const std::string logs = "the servers' logs are in " + folder.keep_logs();
   if (ran) {

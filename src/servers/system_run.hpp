@@ -23,6 +23,8 @@ struct SystemRun {
   std::string folder = {};                ///< for their data ("n0", ...) and logs ("logs"); empty: a temporary one
   bool stops_at_exit = false;             ///< the run ends when a server has ended by itself, or broken an assertion
   std::vector<std::string> fail_on = {};  ///< beside those of the server file
+  /// As ClientRunHooks::at_moment, in the simulator.
+  std::function<std::optional<run::Time>(tracer::Snapshots&, std::optional<run::Time> now)> at_moment = {};
 };
 
 /// run_clients() with the system's own client. Servers that it started are gone when this returns. The error also says why these could not

@@ -136,6 +136,10 @@ RunRecord MaelstromNodes::stored(const fs::path& history, const Reading& reading
   return maelstrom::stored_record(history.parent_path(), reading.staleness);
 }
 
+Result<Scenario, std::string> MaelstromNodes::scenario_in(std::string_view text, std::uint64_t seed) const {
+  return maelstrom::read_scenario(text, with_seed(test(), seed));
+}
+
 Replay MaelstromNodes::replay(const Scenario& scenario, const std::string& file, const std::string& folder) const {
   const Secrets secrets(options_);
   const std::string more = (file.empty() ? "" : " --scenario " + file) + (folder.empty() ? "" : " --shrink-limit 0 --store " + folder);

@@ -22,11 +22,13 @@ class MaelstromNodes final : public Subject {
   [[nodiscard]] Scenario draw(std::uint64_t seed) const override;
   [[nodiscard]] RunRecord run(const Scenario& scenario, const Site& site) const override;
   [[nodiscard]] RunRecord stored(const std::filesystem::path& history, const Reading& reading) const override;
+  [[nodiscard]] Result<Scenario, std::string> scenario_in(std::string_view text, std::uint64_t seed) const override;
   [[nodiscard]] Replay replay(const Scenario& scenario, const std::string& file, const std::string& folder) const override;
   [[nodiscard]] Description describe(std::optional<std::uint64_t> seed) const override;
   [[nodiscard]] std::optional<std::string> refusal(const Site& site) const override;
 
   [[nodiscard]] std::optional<std::size_t> invocation_of(const RunRecord& record, OpId op) const override;
+  [[nodiscard]] std::string node_name(std::size_t node) const override { return test().nodes.at(node); }
   [[nodiscard]] std::string fault_text(const Fault& fault) const override;
   /// Another node may lead in a stretch, so it comes with the nodes in several roles.
   [[nodiscard]] std::vector<Scenario> forms_of(const Scenario& stretch) const override;

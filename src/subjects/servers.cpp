@@ -11,11 +11,21 @@
 #include "src/search/file_text.hpp"
 #include "src/search/output_end.hpp"
 #include "src/subjects/shell_run.hpp"
+#include "src/subjects/snapshot_pool.hpp"
 #include "src/text/secrets.hpp"
 
 namespace clio::run {
+namespace {
 
 namespace fs = std::filesystem;
+
+std::string stop_option(const Site& site) {
+  const bool wants_exit =
+      site.wanted != nullptr && (site.wanted->grade == Grade::server_exited || site.wanted->grade == Grade::assertion_failed);
+  return site.keep == Site::Keep::nothing && wants_exit ? " --stop-at-exit" : "";
+}
+
+}  // namespace
 
 ServersSubject::ServersSubject(RunOptions options, store::RunConfig config, Reading reading, std::string deployment, GivenSettings given)
     : Subject({.repeats = options.run.runtime == RuntimeKind::sim}, std::move(reading)),
@@ -39,23 +49,61 @@ std::string ServersSubject::arguments(const RunOptions& options, const Scenario&
   return deployment_.empty() ? settings : deployment_ + (options.run.reads.empty() ? "" : " --reads " + options.run.reads) + " " + settings;
 }
 
-RunRecord ServersSubject::run(const Scenario& scenario, const Site& site) const {
-  const TemporaryFolder data;
-  const auto in_folder = [&](const std::string& name) { return shell_quoted((site.folder / name).string()); };
+std::string ServersSubject::command(const Scenario& scenario, const Site& site, const fs::path& file, const fs::path& folder,
+                                    const fs::path& data) const {
+  const auto word = [](const fs::path& path) { return shell_quoted(path.string()); };
   const RunFiles& files = traits().files;
-  if (scenario.plan) write_file(site.folder / files.scenario, scenario_json({.config = worlds_.of(scenario)}));
-  std::string command = std::string(kClio) + " record " + arguments(options_, scenario, scenario.plan ? in_folder(files.scenario) : "") +
-                        " -o " + in_folder(files.history) + " --record " + shell_quoted(data / "record.json");
-  if (starts_servers(options_.run)) {
-    command += " --folder " + shell_quoted(data.path().string());
-    if (site.keep == Site::Keep::nothing && site.wanted != nullptr &&
-        (site.wanted->grade == Grade::server_exited || site.wanted->grade == Grade::assertion_failed))
-      command += " --stop-at-exit";
-    if (site.keep == Site::Keep::everything || (site.keep == Site::Keep::history && !traits().repeats))
-      command += " --trace " + in_folder(files.trace);
+  std::string command = std::string(kClio) + " record " + arguments(options_, scenario, scenario.plan ? word(file) : "") + " -o " +
+                        word(folder / files.history) + " --record " + word(data / "record.json");
+  if (!starts_servers(options_.run)) return command;
+  command += " --folder " + word(data) + stop_option(site);
+  if (site.keep == Site::Keep::everything || (site.keep == Site::Keep::history && !traits().repeats))
+    command += " --trace " + word(folder / files.trace);
+  return command;
+}
+
+std::unique_ptr<KeptSnapshots> ServersSubject::snapshots(std::size_t starts) const {
+  return traits().repeats && snapshot_policy() != SnapshotPolicy::never ? std::make_unique<SnapshotPool>(starts) : nullptr;
+}
+
+RunRecord ServersSubject::run(const Scenario& scenario, const Site& site) const {
+  const fs::path file = site.folder / traits().files.scenario;
+  if (scenario.plan) write_file(file, scenario_json({.config = worlds_.of(scenario)}));
+  if (site.snapshots != nullptr && site.keep != Site::Keep::everything) {
+    if (std::optional<RunRecord> record = run_from_snapshot(scenario, site)) return *std::move(record);
   }
-  const Result<Ending, RunRecord> end = run_shell(command, site);
-  keep_output_and_logs(data.path(), site.folder);
+  const TemporaryFolder data;
+  return record_after(run_shell(command(scenario, site, file, site.folder, data.path()), site), data.path(), site);
+}
+
+std::optional<RunRecord> ServersSubject::run_from_snapshot(const Scenario& scenario, const Site& site) const {
+  constexpr Time kMargin = 10 * kMillisecond;  // a thread's turn may go past a moment
+  auto& pool = static_cast<SnapshotPool&>(*site.snapshots);
+  const RunFiles& files = traits().files;
+  const store::RunConfig config = worlds_.of(scenario);
+  const fs::path file = site.folder / files.scenario;
+  const SettingTexts settings = settings_of(options_.run, config, scenario.plan ? config : default_config(options_.run));
+  Order order{.settings = {settings.begin(), settings.end()}, .scenario = scenario.plan ? file.string() : ""};
+  if (site.shared_until > 2 * kMargin) order.moments = {site.shared_until / 2, site.shared_until - kMargin};
+
+  for (;;) {
+    std::unique_ptr<StartedCluster> cluster = pool.take(stop_option(site), scenario);
+    const bool is_new = cluster->is_new();
+    const fs::path data = cluster->data(), outputs = cluster->outputs();
+    const std::optional<Result<Ending, RunRecord>> end = cluster->run(command(scenario, site, file, outputs, data), order, site);
+    if (!end && is_new) return std::nullopt;
+    if (!end) continue;
+    for (const std::string& name : {files.history, std::string(kOutputFile)}) {
+      if (fs::exists(outputs / name)) fs::copy_file(outputs / name, site.folder / name, fs::copy_options::overwrite_existing);
+    }
+    RunRecord record = record_after(*end, data, site);
+    pool.give_back(std::move(cluster));
+    return record;
+  }
+}
+
+RunRecord ServersSubject::record_after(const Result<Ending, RunRecord>& end, const fs::path& data, const Site& site) const {
+  keep_output_and_logs(data, site.folder);
   if (!end) return end.error();
 
   const std::optional<RunRecord> told = read_record(data / "record.json");
@@ -68,7 +116,7 @@ RunRecord ServersSubject::run(const Scenario& scenario, const Site& site) const 
     if (told) failed.findings.front().remark = gave_up != nullptr ? gave_up->what : "no operation was answered";
     return failed;
   }
-  RunRecord record = stored(site.folder / files.history, reading());
+  RunRecord record = stored(site.folder / traits().files.history, reading());
   if (record.why_unfinished() != nullptr) return record;
   if (end->has_status(2) && record.figures.ok > 0) return failed_command(*end);
   record.take_course_from(*told);
@@ -83,7 +131,7 @@ void ServersSubject::keep_output_and_logs(const fs::path& data, const fs::path& 
   // Reports quote the output, and must not depend on where a run was made.
   std::string output = file_text(folder / kOutputFile);
   replace_all(output, (data / "logs").string(), "logs/ in the run's folder");
-  for (const fs::path& place : {data, folder}) replace_all(output, place.string() + "/", "");
+  for (const fs::path& place : {data / StartedCluster::kOutputs, data, folder}) replace_all(output, place.string() + "/", "");
   write_file(folder / kOutputFile, output);
 
   if (!fs::is_directory(data / "logs")) return;
@@ -95,6 +143,12 @@ void ServersSubject::keep_output_and_logs(const fs::path& data, const fs::path& 
     hide_secrets_in_output(log, commands ? *commands : "");
     hide_secrets_in_output(log, run.client);
   }
+}
+
+Result<Scenario, std::string> ServersSubject::scenario_in(std::string_view text, std::uint64_t /*seed*/) const {
+  Result<ScenarioFile, std::string> file = read_scenario_of_servers(text, options_.run.runtime, own_faults_of(options_.run));
+  if (!file) return Unexpected(file.error());
+  return static_cast<const Scenario&>(file->config);
 }
 
 Replay ServersSubject::replay(const Scenario& scenario, const std::string& file, const std::string& folder) const {
@@ -112,6 +166,11 @@ Subject::Description ServersSubject::describe(std::optional<std::uint64_t> seed)
           .client = servers.empty() ? "" : shown.run.client,
           .options = seed ? arguments(shown, draw(*seed), "") : "",
           .scale = worlds_.scale()};
+}
+
+std::optional<std::string> ServersSubject::refusal(const Site& /*site*/) const {
+  if (snapshot_policy() != SnapshotPolicy::misspelt) return std::nullopt;
+  return "CLIO_SNAPSHOTS has an unknown value; expected never or always";
 }
 
 bool ServersSubject::takes(std::string_view setting) const {

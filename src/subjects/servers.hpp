@@ -21,8 +21,12 @@ class ServersSubject final : public Subject {
   [[nodiscard]] Scenario draw(std::uint64_t seed) const override;
   /// Its files hold no password. The servers' data is removed. If `clio record` gave up, the finding has its message as the remark.
   [[nodiscard]] RunRecord run(const Scenario& scenario, const Site& site) const override;
+  [[nodiscard]] std::unique_ptr<KeptSnapshots> snapshots(std::size_t starts) const override;
+  [[nodiscard]] bool shares_starts() const override { return worlds_.seeds_per_start() > 1; }
+  [[nodiscard]] Result<Scenario, std::string> scenario_in(std::string_view text, std::uint64_t seed) const override;
   [[nodiscard]] Replay replay(const Scenario& scenario, const std::string& file, const std::string& folder) const override;
   [[nodiscard]] Description describe(std::optional<std::uint64_t> seed) const override;
+  [[nodiscard]] std::optional<std::string> refusal(const Site& site) const override;
   [[nodiscard]] bool takes(std::string_view setting) const override;
   [[nodiscard]] std::vector<std::size_t> cluster_sizes() const override { return worlds_.cluster_sizes(); }
 
@@ -31,6 +35,12 @@ class ServersSubject final : public Subject {
   [[nodiscard]] store::RunConfig as_taken(store::RunConfig config) const;
   /// The options of `clio record`, without its outputs.
   [[nodiscard]] std::string arguments(const RunOptions& options, const Scenario& scenario, const std::string& file) const;
+  /// Its outputs go to `folder`, and the rest to `data`.
+  [[nodiscard]] std::string command(const Scenario& scenario, const Site& site, const std::filesystem::path& file,
+                                    const std::filesystem::path& folder, const std::filesystem::path& data) const;
+  /// Nothing if the run must be made without a snapshot.
+  [[nodiscard]] std::optional<RunRecord> run_from_snapshot(const Scenario& scenario, const Site& site) const;
+  [[nodiscard]] RunRecord record_after(const Result<Ending, RunRecord>& end, const std::filesystem::path& data, const Site& site) const;
   void keep_output_and_logs(const std::filesystem::path& data, const std::filesystem::path& folder) const;
 
   RunOptions options_;

@@ -11,7 +11,6 @@
 #include <ostream>
 
 #include "adapters/text/shell_word.hpp"
-#include "src/runtime/client_process.hpp"
 #include "src/search/file_text.hpp"
 #include "src/text/secrets.hpp"
 #include "src/text/words.hpp"
@@ -20,7 +19,7 @@ namespace clio::run {
 namespace {
 
 /// False if the time is over or the site says stop first.
-bool wait_for_end(ClientProcess& process, const Site& site) {
+bool wait_for_end(ClientProcess& process, const Site& site, const Listener& has_enough) {
   const auto until = std::chrono::steady_clock::now() + site.limit;
   char bytes[4096];
   bool closed = false;  // its output is closed when it is about to end
@@ -31,27 +30,38 @@ bool wait_for_end(ClientProcess& process, const Site& site) {
     const int ready = poll(&watched, closed ? 0 : 1, closed ? 1 : static_cast<int>(std::min<std::int64_t>(left, 100)));
     const ssize_t size = ready > 0 ? read(process.output(), bytes, sizeof bytes) : 0;
     closed = closed || (ready > 0 && size <= 0);
-    if (size > 0 && site.shown != nullptr) site.shown->write(bytes, size).flush();
+    if (size > 0 && has_enough({bytes, static_cast<std::size_t>(size)})) break;
   }
   return true;
 }
 
 }  // namespace
 
-Result<Ending, RunRecord> run_shell(const std::string& command, const Site& site) {
-  std::string line = command;
-  if (line.starts_with(kClio)) line.replace(0, kClio.size(), "exec " + shell_quoted(site.program));
-  line =
-      "( " + line + "\n) </dev/null" + (site.shown == nullptr ? " >" + shell_quoted((site.folder / kOutputFile).string()) + " 2>&1" : "");
-  Result<ClientProcess, std::string> process = ClientProcess::start(line, site.environment);
-  if (!process) return Unexpected(RunRecord::unfinished(Grade::not_run, "it cannot be started: " + process.error()));
-  if (wait_for_end(*process, site)) return process->end();
+std::string with_program(std::string command, const Site& site) {
+  return command.starts_with(kClio) ? command.replace(0, kClio.size(), "exec " + shell_quoted(site.program)) : command;
+}
+
+std::optional<RunRecord> await(ClientProcess& process, const Site& site, const Listener& has_enough) {
+  if (wait_for_end(process, site, has_enough)) return std::nullopt;
   if (site.stopped()) {  // it gets a moment to remove its temporary files
-    process->signal(SIGTERM);
-    (void)wait_for_end(*process, {.limit = std::chrono::seconds(3)});
+    process.signal(SIGTERM);
+    (void)wait_for_end(process, {.limit = std::chrono::seconds(3)}, has_enough);
   }
   const std::string why = site.stopped() ? "it was interrupted" : "it was not over after " + duration_text(site.limit);
-  return Unexpected(RunRecord{.findings = {{.grade = Grade::cut_short, .what = why, .ending = Ending{.kind = Ending::Kind::stopped}}}});
+  return RunRecord{.findings = {{.grade = Grade::cut_short, .what = why, .ending = Ending{.kind = Ending::Kind::stopped}}}};
+}
+
+Result<Ending, RunRecord> run_shell(const std::string& command, const Site& site) {
+  const std::string line = "( " + with_program(command, site) + "\n) </dev/null" +
+                           (site.shown == nullptr ? " >" + shell_quoted((site.folder / kOutputFile).string()) + " 2>&1" : "");
+  Result<ClientProcess, std::string> process = ClientProcess::start(line, site.environment);
+  if (!process) return Unexpected(RunRecord::unfinished(Grade::not_run, "it cannot be started: " + process.error()));
+  const auto show = [&](std::string_view bytes) {
+    if (site.shown != nullptr) *site.shown << bytes << std::flush;
+    return false;
+  };
+  if (std::optional<RunRecord> cut_short = await(*process, site, show)) return Unexpected(*std::move(cut_short));
+  return process->end();
 }
 
 RunRecord failed_command(const Ending& ending) {

@@ -5,6 +5,7 @@
 #include <string_view>
 
 #include "checker/support/result.hpp"
+#include "src/runtime/client_process.hpp"
 #include "src/search/subject.hpp"
 
 // Runs that are processes.
@@ -13,6 +14,14 @@ namespace clio::run {
 /// Runs a shell command within the site's limit. If it begins with kClio, that is the site's program. Nothing that it has started outlives
 /// this call, or this process. The error is the record of a run that could not be started or was cut short.
 [[nodiscard]] Result<Ending, RunRecord> run_shell(const std::string& command, const Site& site);
+
+/// The command, with the site's program in place of a kClio at its beginning.
+[[nodiscard]] std::string with_program(std::string command, const Site& site);
+
+/// Gets a process's output, and says whether that is all that was awaited.
+using Listener = std::function<bool(std::string_view bytes)>;
+/// Waits for that, or for the end of the process. Returns the record of a run that was cut short.
+[[nodiscard]] std::optional<RunRecord> await(ClientProcess& process, const Site& site, const Listener& has_enough);
 
 /// The record of a run whose command ended as it should not have.
 [[nodiscard]] RunRecord failed_command(const Ending& ending);

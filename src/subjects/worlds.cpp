@@ -6,6 +6,7 @@
 #include "checker/support/assert.hpp"
 #include "checker/support/sort_and_unique.hpp"
 #include "src/record/run_options.hpp"
+#include "src/run/same_past.hpp"
 #include "src/run/time_scale.hpp"
 #include "src/search/survey.hpp"
 #include "src/store/run/settling.hpp"
@@ -22,7 +23,12 @@ Worlds::Worlds(store::RunConfig config, GivenSettings given)
 store::RunConfig Worlds::of_seed(std::uint64_t seed) const {
   store::RunConfig config = config_;
   config.seed = seed;
-  const auto stream = [&](std::string_view setting) { return Random(seed).fork(kChoices).fork(hash_of(setting)); };
+  if (const std::uint64_t after_start = seed == 0 ? 0 : (seed - 1) % given_.seeds_per_start; after_start != 0)
+    config.start_seed = seed - after_start;
+  const auto stream = [&](std::string_view setting) {
+    const bool of_start = std::find(std::begin(kSettingsOfStart), std::end(kSettingsOfStart), setting) != std::end(kSettingsOfStart);
+    return Random(of_start ? config.seed_of_start() : seed).fork(kChoices).fork(hash_of(setting));
+  };
   for (const auto& [name, values] : given_.lists) CLIO_ASSERT(!setting_named(name)->set(config, stream(name).one_of(values)));
   if (given_.fills_duration) config.workload.operations = operations_for_duration(config);
   if (!config.faults.swarm) return config;

@@ -17,6 +17,7 @@ struct GivenSettings {
   SettingNames fixed = {};                                                   ///< a swarm does not draw these
   std::vector<std::pair<std::string, std::vector<std::string>>> lists = {};  ///< each seed takes one of the values; all are valid
   bool fills_duration = false;                                               ///< the number of operations follows from the duration
+  std::uint64_t seeds_per_start = 1;  ///< of servers: seeds 1 to this have the start of seed 1, and so on
 };
 
 /// The settings of a subject under each seed.
@@ -35,6 +36,7 @@ class Worlds {
   /// Finds out what a swarm must know of the subject, by a few runs of it. Only the first call counts. `real_time`: its nodes cannot
   /// lose power.
   void survey(const Subject& subject, const Site& site, bool real_time) const;
+  [[nodiscard]] std::uint64_t seeds_per_start() const { return given_.seeds_per_start; }
   /// 0 without a swarm.
   [[nodiscard]] Time scale() const { return scale_; }
 

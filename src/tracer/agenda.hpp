@@ -21,6 +21,7 @@ class Agenda {
   [[nodiscard]] Nanos now() const { return now_; }
   void advance(Nanos by) { now_ += by; }
   Key at(Nanos when, std::function<void()> then) { return due_.emplace(Key{std::max(when, now_), ++made_}, std::move(then)).first->first; }
+  void at_rank(Nanos when, std::uint32_t rank, std::function<void()> then) { due_[{when, rank}] = std::move(then); }
   void cancel(const Key& key) { const auto entry = due_.extract(key); }  // its destructor may use the agenda
   void clear() {
     while (!due_.empty()) cancel(due_.begin()->first);
@@ -36,7 +37,7 @@ class Agenda {
 
  private:
   Nanos now_ = 0;
-  std::uint64_t made_ = 0;
+  std::uint64_t made_ = std::numeric_limits<std::uint32_t>::max();  ///< above all ranks
   std::map<Key, std::function<void()>> due_;
 };
 

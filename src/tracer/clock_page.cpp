@@ -17,6 +17,8 @@ asm(R"(
   .pushsection .rodata
   .globl clio_vdso, clio_vdso_clock_gettime, clio_vdso_gettimeofday, clio_vdso_time, clio_vdso_getcpu, clio_vdso_getrandom, clio_vdso_end
   .hidden clio_vdso, clio_vdso_clock_gettime, clio_vdso_gettimeofday, clio_vdso_time, clio_vdso_getcpu, clio_vdso_getrandom, clio_vdso_end
+  .globl clio_vdso_syscall
+  .hidden clio_vdso_syscall
   .set .Lclio_monotonic, 0x70001000
   .set .Lclio_to_wall, 0x70001008
   .set .Lclio_reads_left, 0x70001010
@@ -75,6 +77,7 @@ clio_vdso_time:
 clio_vdso_getcpu:
   movl $309, %eax
 .Lclio_call:
+clio_vdso_syscall:
   syscall
 .Lclio_return:
   ret
@@ -85,7 +88,7 @@ clio_vdso_end:
   .popsection
 )");
 extern "C" const char clio_vdso[], clio_vdso_clock_gettime[], clio_vdso_gettimeofday[], clio_vdso_time[], clio_vdso_getcpu[],
-    clio_vdso_getrandom[], clio_vdso_end[];
+    clio_vdso_getrandom[], clio_vdso_syscall[], clio_vdso_end[];
 
 namespace clio::tracer {
 namespace {
@@ -141,6 +144,12 @@ void ClockPage::map(Tracee& tracee) const {
   if (mapped != static_cast<long>(kCode) || !tracee.write(kCode, clio_vdso, offset_in_code(clio_vdso_end)))
     throw Error("the simulator cannot put its clock into a program's memory");
   if (clocks_ != nullptr) segment_.attach(tracee, kClocks, SHM_REMAP);
+}
+
+Address ClockPage::system_call() { return kCode + offset_in_code(clio_vdso_syscall); }
+
+void ClockPage::share_with_forks() const {
+  if (clocks_ != nullptr) madvise(clocks_, sizeof *clocks_, MADV_DOFORK);
 }
 
 void ClockPage::show(const Host& host, Nanos now) {

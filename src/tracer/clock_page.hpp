@@ -20,6 +20,11 @@ class ClockPage {
   /// At a new program's first system call. Throws Error.
   void map(Tracee& tracee) const;
 
+  /// Where each program has a `syscall` instruction, once the pages are mapped.
+  [[nodiscard]] static Address system_call();
+  /// Forks of the tracer get the clocks too.
+  void share_with_forks() const;
+
   /// Before a thread of the host runs.
   void show(const Host& host, Nanos now);
   /// Afterwards: how far its reads have moved the host's clocks.

@@ -66,6 +66,7 @@ Kernel::Kernel(Options options)
 }
 
 Kernel::~Kernel() {
+  if (snapshot_ && !files_->changed_outside().empty()) snapshot_->files().spoil();
   for (const auto& [id, program] : programs_) processes_.kill_all(*program);
   programs_.clear();
   processes_.sweep();
@@ -104,6 +105,10 @@ CallTable Kernel::all_calls() const {
 
 void Kernel::at(Nanos when, std::function<void()> then) {
   agenda_.at(when, [this, then = std::move(then)] { due_callback_ = then; });
+}
+
+void Kernel::at_rank(Nanos when, std::uint32_t rank, std::function<void()> then) {
+  agenda_.at_rank(when, rank, [this, then = std::move(then)] { due_callback_ = then; });
 }
 
 bool Kernel::step() {
@@ -173,6 +178,12 @@ std::shared_ptr<Description> Kernel::output_of(Program& program, bool errors) {
 
 void Kernel::add_output(Program& program, Program::Output output) {
   if (output.bytes.empty()) return;
+  if (output_watcher_) {
+    const CounterTrap lifted(false);
+    writer_ = &program;
+    output_watcher_(program.command.host, output.bytes);
+    writer_ = nullptr;
+  }
   if (program.undelivered.empty()) at(now(), [this, id = program.id] { deliver_output(id); });
   program.undelivered.push_back(std::move(output));
 }

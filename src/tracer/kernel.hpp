@@ -11,6 +11,7 @@
 #include "src/tracer/process_table.hpp"
 #include "src/tracer/scheduler.hpp"
 #include "src/tracer/signals.hpp"
+#include "src/tracer/snapshot/snapshot.hpp"
 #include "src/tracer/spawner.hpp"
 
 namespace clio::tracer {
@@ -25,6 +26,7 @@ class Kernel final : public Simulator {
 
   [[nodiscard]] Nanos now() const override { return agenda_.now(); }
   void at(Nanos when, std::function<void()> then) override;
+  void at_rank(Nanos when, std::uint32_t rank, std::function<void()> then) override;
   bool step() override;
 
   [[nodiscard]] ProgramId start(Command command) override;
@@ -51,6 +53,13 @@ class Kernel final : public Simulator {
   [[nodiscard]] std::vector<std::string> remarks() const override { return remarks_; }
   [[nodiscard]] std::string with_real_paths(std::string_view text) const override { return files_->with_real_paths(text); }
 
+  [[nodiscard]] bool freeze() override;
+  [[nodiscard]] std::optional<int> branch() override;
+  [[nodiscard]] std::string obstacle() const override;
+  void reseed(std::uint64_t seed) override;
+  void watch_output(std::function<void(HostId, std::string_view)> watcher) override { output_watcher_ = std::move(watcher); }
+  [[nodiscard]] int hand_over(HostId id) override;
+
   /// Throws Error if programs cannot be traced here.
   void try_tracing();
 
@@ -62,6 +71,7 @@ class Kernel final : public Simulator {
   [[nodiscard]] const CallTable& calls() const { return calls_; }
   [[nodiscard]] Watchdog& watchdog() { return watchdog_; }
   [[nodiscard]] ClockPage& clock_page() { return clock_page_; }
+  [[nodiscard]] Spawner& spawner() { return spawner_; }
   [[nodiscard]] Scheduler& scheduler() { return scheduler_; }
   [[nodiscard]] SignalSender& signals() { return signals_; }
   [[nodiscard]] ProcessTable& processes() { return processes_; }
@@ -103,6 +113,10 @@ class Kernel final : public Simulator {
   ProgramId started_ = 0;
   std::function<void()> due_callback_;  ///< the caller's, with which step() ends
   std::vector<std::string> remarks_;
+  std::unique_ptr<Snapshot> snapshot_;  ///< the one that this process holds, or is a branch of
+  std::string why_not_frozen_;
+  std::function<void(HostId, std::string_view)> output_watcher_;
+  const Program* writer_ = nullptr;  ///< while that is called
 };
 
 }  // namespace clio::tracer

@@ -195,6 +195,14 @@ std::vector<Process*> ProcessTable::of(const Host& host) const {
   return found;
 }
 
+std::vector<Process*> ProcessTable::running() const {
+  std::vector<Process*> found;
+  for (const std::shared_ptr<Process>& process : processes_) {
+    if (!process->status) found.push_back(process.get());
+  }
+  return found;
+}
+
 Process* ProcessTable::with_id(int id) const {
   const auto found = std::find_if(processes_.begin(), processes_.end(), [id](const auto& process) { return process->id == id; });
   return found == processes_.end() ? nullptr : found->get();

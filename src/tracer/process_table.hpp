@@ -34,6 +34,8 @@ class ProcessTable {
 
   /// Those of a host, oldest first, also the ones that have ended. A copy, so that the caller may end them.
   [[nodiscard]] std::vector<Process*> of(const Host& host) const;
+  /// Those that have not ended, oldest first.
+  [[nodiscard]] std::vector<Process*> running() const;
   /// On any host; null if there is none.
   [[nodiscard]] Process* with_id(int id) const;
 

@@ -23,6 +23,7 @@ class Scheduler {
   [[nodiscard]] bool has_work() const { return !runnable_.empty(); }
   /// Runs one thread for some calls. Precondition: has_work(). Throws Error.
   void run_turn();
+  void reseed(std::uint64_t seed) { random_.seed(seed); }
 
  private:
   bool finish_call(Thread& thread);

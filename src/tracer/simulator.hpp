@@ -12,11 +12,12 @@
 #include <vector>
 
 #include "src/tracer/machines.hpp"
+#include "src/tracer/snapshots.hpp"
 
 namespace clio::tracer {
 
-// Runs unmodified programs in virtual time, one thread at a time (docs/simulator.md). This header and machines.hpp are all that users of
-// the library see.
+// Runs unmodified programs in virtual time, one thread at a time (docs/simulator.md). This header and the two that it includes are all
+// that users of the library see.
 
 using Nanos = std::int64_t;
 inline constexpr Nanos kMicrosecond = 1'000, kMillisecond = 1'000'000, kSecond = 1'000'000'000;
@@ -95,7 +96,7 @@ class Error : public std::runtime_error {
 
 /// The same seed, files and calls give the same run. Use it from the thread that made it. Callbacks run inside step(), between two system
 /// calls, and may call everything but step(). No process outlives this object or this process.
-class Simulator : public Machines {
+class Simulator : public Machines, public Snapshots {
  public:
   /// Throws Error where this machine or this build cannot trace programs.
   [[nodiscard]] static std::unique_ptr<Simulator> make(Options options);
@@ -104,6 +105,9 @@ class Simulator : public Machines {
   [[nodiscard]] virtual Nanos now() const = 0;
   /// Calls for the same time run in the order in which they were made.
   virtual void at(Nanos when, std::function<void()> then) = 0;
+  /// These run before the other calls for the same time, the lowest rank first. So it does not matter when they are made. A call replaces
+  /// one with the same time and rank.
+  virtual void at_rank(Nanos when, std::uint32_t rank, std::function<void()> then) = 0;
   /// Runs threads for a while, and at most one callback that is due. False if nothing will ever happen again. Throws Error if a thread
   /// spins or hangs. Much virtual time may pass in one step, so use at() to look at the state at a certain time.
   virtual bool step() = 0;

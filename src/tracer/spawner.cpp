@@ -115,9 +115,13 @@ Spawner::Spawner(const CallTable& table, Watchdog& watchdog) : watchdog_(watchdo
 }
 
 Spawner::~Spawner() {
-  sched_setaffinity(0, sizeof cores_before_, &cores_before_);
-  if (core_lease_ >= 0) close(core_lease_);
+  leave_core();
   prctl(PR_SET_CHILD_SUBREAPER, subreaper_before_);
+}
+
+void Spawner::leave_core() {
+  sched_setaffinity(0, sizeof cores_before_, &cores_before_);
+  if (core_lease_ >= 0) close(std::exchange(core_lease_, -1));
 }
 
 /// Simulators that run side by side take different cores. The name of an abstract socket is the lease: it is gone with its process.
@@ -162,10 +166,8 @@ Tracee Spawner::spawn(std::string line, const std::string& folder, std::vector<s
   while (waitpid(child, &status, __WALL) < 0 && errno == EINTR) {
   }
   if (!WIFSTOPPED(status)) refuse_spawn(status, folder);
-  ptrace(PTRACE_SETOPTIONS, child, nullptr,
-         PTRACE_O_EXITKILL | PTRACE_O_TRACESYSGOOD | PTRACE_O_TRACESECCOMP | PTRACE_O_TRACEEXEC | PTRACE_O_TRACECLONE | PTRACE_O_TRACEFORK |
-             PTRACE_O_TRACEVFORK);
   Tracee tracee(watchdog_, child, child, child);
+  tracee.set_options();
   while (status >> 16 != PTRACE_EVENT_EXEC) {
     status = tracee.run(0);
     if (!WIFSTOPPED(status)) refuse_spawn(status, folder);

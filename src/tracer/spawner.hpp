@@ -25,10 +25,11 @@ class Spawner {
   [[nodiscard]] Tracee spawn(std::string line, const std::string& folder, std::vector<std::string> environment);
   /// False where the system does not let it turn address randomization off.
   [[nodiscard]] static bool fixes_addresses();
+  /// A snapshot leaves its core to others while no branch runs.
+  void take_core();
+  void leave_core();
 
  private:
-  void take_core();
-
   Watchdog& watchdog_;
   std::vector<sock_filter> filter_;
   cpu_set_t cores_before_{};

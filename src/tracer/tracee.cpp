@@ -2,12 +2,17 @@
 // skip the call, by setting its number to -1, or change it. To make a second call, it moves the thread back to the `syscall` instruction.
 #include "src/tracer/tracee.hpp"
 
+#include <elf.h>
+#include <sys/prctl.h>
 #include <sys/ptrace.h>
 #include <sys/syscall.h>
 #include <sys/uio.h>
 #include <sys/wait.h>
+#include <unistd.h>
 
 #include <cerrno>
+
+#include "src/tracer/simulator.hpp"
 
 namespace clio::tracer {
 namespace {
@@ -55,6 +60,12 @@ bool Tracee::write_word(std::uint64_t address, std::uint64_t word) const { retur
 void Tracee::load_registers() {
   ptrace(PTRACE_GETREGS, id_, nullptr, &registers_);
   changed_ = false;
+}
+
+void Tracee::set_options() const {
+  ptrace(PTRACE_SETOPTIONS, id_, nullptr,
+         PTRACE_O_EXITKILL | PTRACE_O_TRACESYSGOOD | PTRACE_O_TRACESECCOMP | PTRACE_O_TRACEEXEC | PTRACE_O_TRACECLONE | PTRACE_O_TRACEFORK |
+             PTRACE_O_TRACEVFORK);
 }
 
 void Tracee::await_birth() {
@@ -152,6 +163,65 @@ long Tracee::execute(long number, const Arguments& arguments) {
 void Tracee::finish_call() {
   await_call_stops(1);
   load_registers();
+}
+
+Tracee::State Tracee::state() const {
+  constexpr std::size_t kVectorBytesMax = 16'384;
+  State state{registers_, std::string(kVectorBytesMax, '\0'), signal_mask()};
+  if (!before_call_) state.registers.orig_rax = kNoCall;
+  iovec vectors{state.vectors.data(), state.vectors.size()};
+  if (ptrace(PTRACE_GETREGSET, id_, NT_X86_XSTATE, &vectors) != 0) throw Error("a thread's vector registers cannot be read");
+  state.vectors.resize(vectors.iov_len);
+  return state;
+}
+
+void Tracee::park(std::uint64_t instruction) {
+  set_result(0);
+  registers_.rip = instruction + kSyscallBytes;
+  has_siblings = false;
+}
+
+/// It stops before some traced call. There it can take the registers of a thread at any stop, because the call is skipped or replaced.
+void Tracee::restore(const State& state) {
+  repeat_call(SYS_getpid);
+  do {
+    if (const int status = run(0); !WIFSTOPPED(status)) throw Died{status};
+  } while (!before_call_);
+  registers_ = state.registers;
+  iovec vectors{const_cast<char*>(state.vectors.data()), state.vectors.size()};
+  if (ptrace(PTRACE_SETREGS, id_, nullptr, &registers_) != 0 || ptrace(PTRACE_SETREGSET, id_, NT_X86_XSTATE, &vectors) != 0)
+    throw Error("a thread's registers cannot be set");
+  ptrace(PTRACE_SETSIGMASK, id_, sizeof state.signal_mask, &state.signal_mask);
+}
+
+void Tracee::become(pid_t thread, pid_t process, pid_t group) {
+  id_ = thread, process_ = process, group_ = group;
+  before_call_ = has_siblings = false;
+}
+
+void Tracee::prepare_release() {
+  execute(SYS_prctl, {PR_SET_PDEATHSIG, SIGKILL});
+  execute(SYS_prctl, {PR_SET_PTRACER, static_cast<std::uint64_t>(getpid())});  // for Yama
+}
+
+void Tracee::release(user_regs_struct registers) const {
+  registers.orig_rax = kNoCall;
+  ptrace(PTRACE_SETREGS, id_, nullptr, &registers);
+  syscall(SYS_tgkill, process_, id_, SIGSTOP);
+  ptrace(PTRACE_DETACH, id_, nullptr, nullptr);
+}
+
+void Tracee::attach(pid_t process, pid_t group) {
+  become(process, process, group);
+  if (ptrace(PTRACE_ATTACH, id_, nullptr, nullptr) != 0) throw Error("a copy of a process may not be traced");
+  while (waitpid(id_, nullptr, __WALL) < 0 && errno == EINTR) {
+  }
+  set_options();
+  load_registers();
+  // SIGCONT ends the stop. It must not be blocked, so that the next call drops it.
+  const std::uint64_t no_signals = 0;
+  ptrace(PTRACE_SETSIGMASK, id_, sizeof no_signals, &no_signals);
+  kill(id_, SIGCONT);
 }
 
 int reap(pid_t thread) {

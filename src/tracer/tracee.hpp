@@ -41,6 +41,8 @@ class Tracee {
   /// Also writes to code.
   [[nodiscard]] bool write_word(std::uint64_t address, std::uint64_t word) const;
 
+  /// Makes the kernel report its calls and its children, and kill it if the tracer dies.
+  void set_options() const;
   /// Waits for the first stop of a thread that was just made.
   void await_birth();
   /// Lets it run, with a signal if it stands at one, until it stops or ends. Returns the status of waitpid(2). If it is
@@ -63,6 +65,26 @@ class Tracee {
   void finish_call();
   /// Takes the kernel's registers, after execve(2).
   void load_registers();
+
+  // For snapshots and debuggers.
+  struct State {
+    user_regs_struct registers = {};
+    std::string vectors = {};  ///< as XSAVE has them
+    std::uint64_t signal_mask = 0;
+  };
+  [[nodiscard]] State state() const;
+  /// Gives up what the thread was doing, so that execute() works wherever it has stopped. `instruction` is a `syscall` in its memory.
+  void park(std::uint64_t instruction);
+  /// Puts a parked thread into the state of another one.
+  void restore(const State& state);
+  /// From now on this object stands for another thread.
+  void become(pid_t thread, pid_t process, pid_t group);
+  /// Lets this process's children trace the parked thread's process, which then dies with its parent.
+  void prepare_release();
+  /// No longer traces the thread. It stays stopped.
+  void release(user_regs_struct registers) const;
+  /// Traces a released process that has one thread, and stands for that. Throws Error.
+  void attach(pid_t process, pid_t group);
 
   bool has_siblings = false;  ///< whether its process has other threads
 

@@ -38,7 +38,13 @@ ThreadUsage usage_of(pid_t thread) {
 
 }  // namespace
 
-Watchdog::~Watchdog() {
+void Watchdog::start() {
+  over_ = false;
+  thread_ = std::thread([this] { watch(); });
+}
+
+void Watchdog::stop() {
+  if (!thread_.joinable()) return;
   {
     const std::lock_guard lock(mutex_);
     over_ = true;

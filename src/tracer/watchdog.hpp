@@ -15,10 +15,14 @@ namespace clio::tracer {
 /// real kernel for ten seconds.
 class Watchdog {
  public:
-  Watchdog() : thread_([this] { watch(); }) {}
-  ~Watchdog();
+  Watchdog() { start(); }
+  ~Watchdog() { stop(); }
   Watchdog(const Watchdog&) = delete;
   Watchdog& operator=(const Watchdog&) = delete;
+
+  /// Precondition: it is stopped.
+  void start();
+  void stop();
 
   /// The tracer waits for this thread from now on; 0: for none. Unless it is `nudged`, it may compute undisturbed.
   void expect(pid_t thread, pid_t process = 0, bool nudged = false);

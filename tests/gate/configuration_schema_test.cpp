@@ -73,8 +73,8 @@ void expect_settings(const Json& properties, const std::vector<std::string_view>
 }
 
 TEST(GateSchema, HasTheSettingsOfTheTable) {
-  expect_settings(configuration_schema()["$defs"]["workload"]["properties"], {"protocol", "seed", "faults", "mutant"});
-  expect_settings(configuration_schema()["$defs"]["settings"]["properties"], {"protocol", "seed", "faults"});
+  expect_settings(configuration_schema()["$defs"]["workload"]["properties"], {"protocol", "seed", "start-seed", "faults", "mutant"});
+  expect_settings(configuration_schema()["$defs"]["settings"]["properties"], {"protocol", "seed", "start-seed", "faults"});
 }
 
 TEST(GateSchema, ListsTheModelsAndProtocolsThatThereAre) {
@@ -112,7 +112,7 @@ TEST(GateSchema, FitsEveryConfigurationOfTheRepository) {
 
 TEST(GateSchema, TakesEverySettingThatTheReaderTakes) {
   for (const Setting& setting : settings()) {
-    if (setting.name == "protocol" || setting.name == "seed" || setting.name == "faults" || setting.name == "mutant") continue;
+    if (setting.name == "protocol" || setting.name.ends_with("seed") || setting.name == "faults" || setting.name == "mutant") continue;
     const std::string usual = setting.get(default_config(*store::protocol_named("primary-backup")));
     const Json value = Json::parse(usual, nullptr, false).is_number() ? Json::parse(usual) : Json(usual);
     Json json = Json::parse(R"({"clio_gate":1,"subjects":[{"name":"s","protocol":"primary-backup"}]})");

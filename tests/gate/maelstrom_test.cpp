@@ -166,6 +166,9 @@ TEST_F(GateOfMaelstrom, FailsAChangeThatBreaksWhatItsBaseKept) {
   EXPECT_EQ(clio::test::schema_violation(schema, schema, nlohmann::json::parse(text_of(latest() / "result.json"))), "");
   EXPECT_EQ(gate("--recheck clio-gate/latest"), 1) << said();
 
+  EXPECT_EQ(shell("\"$clio\" debug clio-gate/latest/" + found.folder + " --node n1 --run 'test -d {folder} && echo at {id}'"), 0) << said();
+  EXPECT_TRUE(said().ends_with("\nat n1\n")) << said();
+
   fs::rename(project_, root_.path() / "moved");
   project_ = root_.path() / "moved";
   EXPECT_EQ(repro(), 1) << said();

@@ -17,7 +17,7 @@ TEST(SwarmInConfiguration, DrawsFromLists) {
                            "settings": {"clients": [1, 20], "keys": 7})")
           .value();
   std::set<std::tuple<std::size_t, std::string, std::size_t>> seen;
-  for (std::uint64_t seed = 1; seed <= 100; ++seed) {
+  for (std::uint64_t seed = 1; seed <= 800; ++seed) {
     const run::Scenario world = config.cases.at(0).runs->draw(seed);
     seen.emplace(world.nodes, world.workload.object, world.workload.sessions);
     EXPECT_EQ(world.workload.keys, 7U);

@@ -28,6 +28,7 @@ PERMITTED = (
     # These compile anywhere, and read /proc only for servers that Clio starts, which it refuses without Linux.
     "src/runtime/process_tree.cpp",
     "src/runtime/real_runtime.cpp",
+    "src/runtime/visit.cpp",
     "adapters/systems/postgres",
 )
 

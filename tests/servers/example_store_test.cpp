@@ -52,7 +52,8 @@ TEST_F(ExampleStore, EachBugIsCaught) {
   config["faults"] = {
       {"0", "crash,down_max=3,crash_every=1000000"}, {"1", "crash,disk,down_max=3,crash_every=700000"}, {"2", "clock,clock_every=700000"}};
   ASSERT_EQ(config["subjects"].size(), 3U);
-  for (std::size_t bug = 0; bug < 3; ++bug) config["subjects"][bug]["faults"] = nlohmann::json::array({std::to_string(bug)});
+  for (std::size_t bug = 0; bug < 3; ++bug)
+    config["subjects"][bug].update({{"faults", nlohmann::json::array({std::to_string(bug)})}, {"seeds_per_start", 8}});
   expect_green(config);
 }
 

@@ -56,6 +56,7 @@ class Disk {
   void repair();
   /// Somebody has replaced its files by new and durable ones.
   void renew();
+  void reseed(std::uint64_t seed) { random_.seed(seed); }
   [[nodiscard]] bool is_full() const { return trouble_ == DiskTrouble::full; }
 
  private:

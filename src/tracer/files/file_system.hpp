@@ -29,6 +29,11 @@ struct FileSystem {
   void created(const FileStatus& status, Nanos wall);
   /// Call it for every name that a program makes or removes, with the absolute path.
   void named(const Call& call, const std::string& path);
+  /// Call it for every file that a program opens for writing, with the absolute path.
+  void writes_to(const std::string& path);
+  /// As in Files.
+  [[nodiscard]] std::string changed_outside() const;
+  void reseed(std::uint64_t seed);
   [[nodiscard]] std::string folder_of(HostId host) const { return paths.data() + "/n" + std::to_string(host); }
   [[nodiscard]] Disk& disk_of(HostId host);
   /// The caller's disk, if faults can hit the file that the tracer finds at this path; else null.
@@ -45,7 +50,9 @@ struct FileSystem {
 
  private:
   Agenda& agenda_;
+  std::uint64_t seed_ = options.seed;
   std::map<HostId, Disk> disks_;
+  std::set<std::string> written_outside_;  ///< of the data folder
 };
 
 [[nodiscard]] inline Nanos wall_time(const Call& call) { return call.host().reading(CLOCK_REALTIME, call.now()); }
@@ -116,6 +123,7 @@ struct Mapping {
   ino_t inode = 0;
   std::string permissions, name;
 };
+[[nodiscard]] Mapping mapping_in(const std::string& line);
 [[nodiscard]] std::vector<Mapping> mappings_of(const Thread& thread);
 [[nodiscard]] std::optional<std::string> process_text(FileSystem& files, const Call& call, const Process& process, std::string_view entry);
 /// /proc/net/tcp and the like.

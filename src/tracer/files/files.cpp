@@ -1,5 +1,8 @@
 #include "src/tracer/files/files.hpp"
 
+#include <unistd.h>
+
+#include <algorithm>
 #include <filesystem>
 
 #include "src/tracer/files/file_system.hpp"
@@ -53,6 +56,9 @@ class SimulatedFiles final : public Files {
 
   [[nodiscard]] std::vector<std::string> changed_inputs() const override { return files_.inputs.changed(); }
   [[nodiscard]] Disk& disk_of(HostId host) override { return files_.disk_of(host); }
+  [[nodiscard]] const std::string& data_folder() const override { return files_.paths.data(); }
+  [[nodiscard]] std::string changed_outside() const override { return files_.changed_outside(); }
+  void reseed(std::uint64_t seed) override { files_.reseed(seed); }
 
   /// The kernel may have given these files the inode numbers of deleted ones, so what is known under those numbers must go.
   void adopt_files(HostId host) override {
@@ -67,6 +73,8 @@ class SimulatedFiles final : public Files {
 /// It holds the files that programs have removed, for as long as a power failure can bring them back.
 std::string bin_root(const Paths& paths) { return paths.data() + "/.clio-removed"; }
 
+std::uint64_t seed_of_disk(HostId host, std::uint64_t seed) { return Host(host, ~seed).random(); }
+
 void remove_own_folders(const Paths& paths) {
   std::error_code ignored;
   std::filesystem::remove_all(paths.shared_memory(), ignored);
@@ -80,7 +88,9 @@ FileSystem::FileSystem(Agenda& agenda, Options given)
   remove_own_folders(paths);  // of a run that was killed
 }
 
-FileSystem::~FileSystem() { remove_own_folders(paths); }
+FileSystem::~FileSystem() {
+  if (linked_by_snapshots().empty()) remove_own_folders(paths);  // else the next branch needs them
+}
 
 std::string FileSystem::in_shared_memory(HostId host, std::string_view seen) {
   const std::string root = paths.shared_memory(), folder = root + "/" + std::to_string(host);
@@ -96,14 +106,31 @@ void FileSystem::created(const FileStatus& status, Nanos wall) {
   for (auto& [host, disk] : disks_) disk.drop(key_of(status));
 }
 
+void FileSystem::writes_to(const std::string& path) {
+  constexpr std::size_t kNotedMax = 10'000;
+  if (!is_within(path, paths.data()) && written_outside_.size() < kNotedMax) written_outside_.insert(path);
+}
+
+std::string FileSystem::changed_outside() const {
+  const auto exists = [](const std::string& path) { return ::access(path.c_str(), F_OK) == 0; };
+  const auto found = std::find_if(written_outside_.begin(), written_outside_.end(), exists);
+  return found == written_outside_.end() ? "" : *found;
+}
+
+void FileSystem::reseed(std::uint64_t seed) {
+  seed_ = seed;
+  for (auto& [host, disk] : disks_) disk.reseed(seed_of_disk(host, seed));
+}
+
 void FileSystem::named(const Call& call, const std::string& path) {
+  writes_to(path);
   if (FileStatus folder{}; ::stat(path.substr(0, path.rfind('/') + 1).c_str(), &folder) == 0)
     inodes.set_modified(key_of(folder), wall_time(call));
 }
 
 Disk& FileSystem::disk_of(HostId host) {
   if (const auto found = disks_.find(host); found != disks_.end()) return found->second;
-  const std::uint64_t seed = Host(host, ~options.seed).random();
+  const std::uint64_t seed = seed_of_disk(host, seed_);
   return disks_.try_emplace(host, agenda_, seed, folder_of(host), bin_root(paths) + "/" + std::to_string(host)).first->second;
 }
 

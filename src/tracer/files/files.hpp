@@ -28,6 +28,11 @@ class Files {
   /// Call it with the real status of a file that another part has created for a program.
   virtual void created(const Call& call, const struct stat& status) = 0;
   [[nodiscard]] virtual Disk& disk_of(HostId host) = 0;
+  /// The real path of Options::data_folder.
+  [[nodiscard]] virtual const std::string& data_folder() const = 0;
+  /// A file outside of it that programs have made or written, and that is still there. Empty if there is none.
+  [[nodiscard]] virtual std::string changed_outside() const = 0;
+  virtual void reseed(std::uint64_t seed) = 0;
   /// As InputWatch::changed().
   [[nodiscard]] virtual std::vector<std::string> changed_inputs() const = 0;
   // As in Simulator.

@@ -80,6 +80,7 @@ class OpenFolder final : public Description {
       const std::string name = entry->d_name;
       if (name == "." || name == ".." || (hides_bytecode && name == "__pycache__") || (hides_output && files.options.unlisted(name)))
         continue;
+      if (name.starts_with(".clio-") && path == files.paths.data()) continue;
       listing[name] = entry->d_type, real_numbers[name] = entry->d_ino;
     }
     if (const std::string other = folder.kind == Place::Kind::real ? files.inputs.lists(path, listing) : ""; !other.empty())

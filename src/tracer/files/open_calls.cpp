@@ -99,6 +99,7 @@ Outcome open_real(FileSystem& files, Call& call, const OpenRequest& request, con
   if (folder) {
     description = folder_description(place);
   } else if (request.writes()) {
+    files.writes_to(link_target(call.path_of(descriptor)));
     description = std::make_shared<WrittenFile>(files, key_of(opened.status), disk);
   }
   if (description) {

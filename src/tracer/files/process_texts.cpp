@@ -80,17 +80,20 @@ std::string address_text(const std::string& name, int family) {
 
 }  // namespace
 
+Mapping mapping_in(const std::string& line) {
+  std::istringstream fields(line);
+  Mapping one;
+  char dash = 0;
+  std::string device;
+  fields >> std::hex >> one.begin >> dash >> one.end >> one.permissions >> one.offset >> device >> std::dec >> one.inode >> std::ws;
+  std::getline(fields, one.name);
+  return one;
+}
+
 std::vector<Mapping> mappings_of(const Thread& thread) {
   std::istringstream lines(content_of("/proc/" + std::to_string(thread.tracee.id()) + "/maps"));
   std::vector<Mapping> mappings;
-  for (std::string line, device; std::getline(lines, line);) {
-    std::istringstream fields(line);
-    Mapping& one = mappings.emplace_back();
-    char dash = 0;
-    std::getline(
-        fields >> std::hex >> one.begin >> dash >> one.end >> one.permissions >> one.offset >> device >> std::dec >> one.inode >> std::ws,
-        one.name);
-  }
+  for (std::string line; std::getline(lines, line);) mappings.push_back(mapping_in(line));
   return mappings;
 }
 

@@ -16,6 +16,7 @@ RealFile::RealFile(std::string path) : path_(std::move(path)), descriptor_(::ope
     descriptor_ = ::open(path_.c_str(), O_RDWR | O_CLOEXEC);
     ::chmod(path_.c_str(), status.st_mode);
   }
+  if (descriptor_ < 0 && errno == ETXTBSY) descriptor_ = ::open(path_.c_str(), O_RDONLY | O_CLOEXEC);  // nobody writes a running program
   require(descriptor_ >= 0);
 }
 
@@ -41,6 +42,24 @@ std::string RealFile::read(off_t offset, off_t length) const {
   return bytes;
 }
 
+std::map<off_t, std::string> RealFile::pieces(std::size_t most) const {
+  constexpr off_t kBlock = 4096, kAtOnce = 64 * kBlock;
+  ::posix_fadvise(descriptor_, 0, 0, POSIX_FADV_RANDOM);  // what is read ahead in a preallocated file would count as data
+  std::map<off_t, std::string> found;
+  std::size_t count = 0;
+  for (off_t at = 0; count <= most && (at = ::lseek(descriptor_, at, SEEK_DATA)) >= 0;) {
+    const off_t end = std::min(size(), (::lseek(descriptor_, at, SEEK_HOLE) + kBlock - 1) / kBlock * kBlock);
+    at -= at % kBlock;
+    const std::string bytes = read(at, std::min(end - at, kAtOnce));
+    for (std::size_t i = 0; i < bytes.size(); i += kBlock) {
+      const std::string_view block = std::string_view(bytes).substr(i, kBlock);
+      if (block.find_first_not_of('\0') != std::string_view::npos) found.emplace(at + static_cast<off_t>(i), block), count += block.size();
+    }
+    at += static_cast<off_t>(bytes.size());
+  }
+  return found;
+}
+
 void RealFile::write(off_t offset, std::string_view bytes) const {
   while (!bytes.empty()) {
     const ssize_t count = ::pwrite(descriptor_, bytes.data(), bytes.size(), offset);
@@ -52,6 +71,11 @@ void RealFile::write(off_t offset, std::string_view bytes) const {
 
 void RealFile::require(bool done) const {
   if (!done) give_up_on_disk(path_, std::strerror(errno));
+}
+
+std::set<FileKey>& linked_by_snapshots() {
+  static std::set<FileKey> files;
+  return files;
 }
 
 std::vector<FoundFile> files_below(const std::string& folder) {

@@ -1,5 +1,7 @@
 #pragma once
 
+#include <map>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -21,6 +23,8 @@ class RealFile {
   void resize(off_t size) const;
   /// Precondition: the file has these bytes.
   [[nodiscard]] std::string read(off_t offset, off_t length) const;
+  /// All that is not zero, by offset. Equal contents give equal pieces. It stops once it has more than `most` bytes.
+  [[nodiscard]] std::map<off_t, std::string> pieces(std::size_t most) const;
   void write(off_t offset, std::string_view bytes) const;
 
  private:
@@ -29,6 +33,10 @@ class RealFile {
   std::string path_;
   int descriptor_;
 };
+
+/// The files that have one more link than programs know of, which a snapshot of this process or of an ancestor has made.
+[[nodiscard]] std::set<FileKey>& linked_by_snapshots();
+[[nodiscard]] inline nlink_t own_links(const FileStatus& file) { return file.st_nlink - linked_by_snapshots().count(key_of(file)); }
 
 struct FoundFile {
   std::string path;

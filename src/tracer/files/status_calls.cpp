@@ -20,6 +20,7 @@ Outcome tell_status(FileSystem& files, Call& call, const Place& place, Address t
   if (place.error != 0) return fail(place.error);
   if (to == 0) return fail(EFAULT);
   FileStatus status = place.status;
+  if (place.kind == Place::Kind::real) status.st_nlink = own_links(status);
   if (place.kind == Place::Kind::real && files.options.tracks_syncs)
     status.st_nlink -= files.disk_of(call.host().id).kept_links(key_of(status));
   if (place.kind == Place::Kind::real) status = files.inodes.seen(status, place.outside);

@@ -46,7 +46,7 @@ class UndoLog {
   /// The changes that have made the file shorter.
   [[nodiscard]] std::vector<Serial> truncations() const;
 
-  [[nodiscard]] bool is_dirty() const { return !changes_.empty() || (mapped_ && mapped_->status().st_nlink > 0); }
+  [[nodiscard]] bool is_dirty() const { return !changes_.empty() || (mapped_ && own_links(mapped_->status()) > 0); }
   [[nodiscard]] bool is_needed() const { return is_dirty() || !given_up_.empty() || too_large_; }
   /// Of a mapped file it is unknown, and so as late as can be.
   [[nodiscard]] Serial last_change() const { return mapped_ || too_large_ ? UINT64_MAX : last_change_; }

@@ -1,0 +1,90 @@
+// Tested by tests/servers/snapshots_test.cpp.
+#include "src/run/same_past.hpp"
+
+#include <algorithm>
+#include <functional>
+#include <tuple>
+#include <utility>
+
+namespace clio::run {
+namespace {
+
+/// If it does not, the reads before the history depend on the plan.
+bool reads_anything(const Scenario& scenario) {
+  const auto reads = [](const Call& call) { return call.operation != Operation::write; };
+  return scenario.workload.final_reads || !scenario.workload.object.empty() ||
+         (scenario.plan && std::any_of(scenario.plan->begin(), scenario.plan->end(), reads));
+}
+
+auto what_the_start_uses(const Scenario& scenario) {
+  const Workload& workload = scenario.workload;
+  const Faults& faults = scenario.faults;
+  return std::tuple(scenario.seed_of_start(), scenario.nodes, scenario.choices, scenario.settle, scenario.liveness, scenario.trace,
+                    workload.sessions, workload.keys, workload.object, workload.transaction_max, faults.skew_max, faults.drift_ppm,
+                    faults.sync, faults.forgets, hits_disks(scenario));
+}
+
+/// Of the items from the first difference on.
+template <class Item>
+Time earliest_different(const std::vector<Item>& one, const std::vector<Item>& other) {
+  const auto [mine, theirs] = std::mismatch(one.begin(), one.end(), other.begin(), other.end());
+  return std::min(mine == one.end() ? kAlways : mine->at, theirs == other.end() ? kAlways : theirs->at);
+}
+
+Time same_calls_until(const Scenario& one, const Scenario& other) {
+  std::vector<std::pair<Plan, Plan>> of_sessions(one.workload.sessions);
+  for (const Call& call : *one.plan) of_sessions[call.session].first.push_back(call);
+  for (const Call& call : *other.plan) of_sessions[call.session].second.push_back(call);
+  Time until = kAlways;
+  for (const auto& [mine, theirs] : of_sessions) until = std::min(until, earliest_different(mine, theirs));
+  return until;
+}
+
+Time same_faults_until(const std::vector<Fault>& one, std::vector<Fault> other) {
+  Time until = kAlways;
+  for (std::size_t i = 0; i < std::min(one.size(), other.size()); ++i) {
+    // A crash in a sync uses its end from the beginning.
+    if (one[i].until != other[i].until && !one[i].in_sync)
+      until = std::min({until, one[i].until, std::exchange(other[i].until, one[i].until)});
+  }
+  return std::min(until, earliest_different(one, other));
+}
+
+/// The run does not begin to heal before this.
+Time time_of_last_call(const Plan& plan) {
+  Time last = 0;
+  for (const Call& call : plan) last = std::max(last, call.at);
+  return last;
+}
+
+}  // namespace
+
+bool hits_disks(const Scenario& scenario) {
+  const Faults& faults = scenario.faults;
+  if (faults.forgets != 0) return true;
+  if (scenario.schedule) return std::any_of(scenario.schedule->begin(), scenario.schedule->end(), std::mem_fn(&Fault::is_of_disk));
+  return faults.corrupt_every > 0 || faults.io_error_every > 0 || faults.full_every > 0;
+}
+
+bool same_start(const Scenario& one, const Scenario& other) {
+  return one == other || (reads_anything(one) && reads_anything(other) && what_the_start_uses(one) == what_the_start_uses(other));
+}
+
+Time same_until(const Scenario& one, const Scenario& other) {
+  Time until = kAlways;
+  for (const Scenario* scenario : {&one, &other}) {
+    if (scenario->reseed && one.reseed != other.reseed) until = std::min(until, scenario->reseed->at);
+  }
+  Scenario alike = other;
+  alike.reseed = one.reseed;
+  if (alike == one) return until;
+  if (!one.plan || !one.schedule || !other.plan || !other.schedule) return 0;
+  alike.plan = one.plan, alike.schedule = one.schedule, alike.duration = one.duration;
+  alike.workload.final_reads = one.workload.final_reads;
+  if (alike != one) return 0;
+  if (one.duration != other.duration) until = std::min({until, one.duration, other.duration});
+  return std::min({until, same_calls_until(one, other), same_faults_until(*one.schedule, *other.schedule), time_of_last_call(*one.plan),
+                   time_of_last_call(*other.plan)});
+}
+
+}  // namespace clio::run
