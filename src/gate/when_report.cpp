@@ -46,8 +46,9 @@ const RunStep* decisive_step(const WhenReport& report) {
   };
   if (const auto fault = std::find_if(before.rbegin(), before.rend(), is_near); fault != before.rend()) return &*fault;
   if (const auto loss = std::find_if(after.begin(), after.end(), is_near); loss != after.end() && loss->said.empty()) return &*loss;
-  if (!after.empty() && (before.empty() || after.front().at - certain < *report.when.uncertain - before.back().at)) return &after.front();
-  return before.empty() ? nullptr : &before.back();
+  // A step before the uncertain moment has been tried, and was not enough.
+  if (!before.empty() && (before.back().at >= *report.when.uncertain || after.empty())) return &before.back();
+  return after.empty() ? nullptr : &after.front();
 }
 
 std::string conclusion_of(const WhenReport& report) {
@@ -57,7 +58,7 @@ std::string conclusion_of(const WhenReport& report) {
   if (!when.uncertain) return "Every branch failed, even from the start: the failure needs no fault and no luck.";
   const RunStep* const step = decisive_step(report);
   return "The failure became certain between " + moment_text(*when.uncertain) + " and " + moment_text(*when.certain) +
-         (step == nullptr ? "." : ". The nearest step: " + step->text);
+         (step == nullptr ? "." : ". The step there, or the next one: " + step->text);
 }
 
 /// What happened around that moment, one step a line. The decisive one is marked.

@@ -27,7 +27,10 @@ class Brancher {
     Chance chance{.at = at};
     for (std::size_t i = 0; i < options_.branches && !options_.site.stopped(); ++i) {
       const Random random = Random(scenario_.seed).fork(static_cast<std::uint64_t>(at)).fork(i);
-      const Trial::Outcome outcome = run(random_ending(scenario_, at, random), at);
+      Scenario branch = random_ending(scenario_, at, random);
+      // Otherwise a branch would pass whenever the one read that shows the violation gets no answer.
+      if (wanted_.grade == Grade::violated) branch.workload.final_reads = true;
+      const Trial::Outcome outcome = run(branch, at);
       chance.branches += outcome == Trial::Outcome::unknown ? 0 : 1;
       chance.failed += outcome == Trial::Outcome::fails ? 1 : 0;
       if (until_one_passes && outcome == Trial::Outcome::passes) break;
