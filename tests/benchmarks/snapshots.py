@@ -3,7 +3,7 @@
 
 usage: snapshots.py --clio build/bin/clio [--faults LIST] [--server-file FILE] [ROW...]
 
-A store's row has 16 seeds with a start each, and with one start for all. Its start and restore are those of runs with one operation.
+A store's row has 16 seeds with a start each, and with one start for all. Its start is a whole run with one operation.
 A bug's row has a gate of one failing seed, which is mostly shrinking, without and with snapshots.
 """
 import argparse
@@ -38,8 +38,8 @@ def gate(options, subject, more, arguments=(), snapshots=""):
                                    env={**os.environ, "CLIO_SNAPSHOTS": snapshots})
         _, status, usage = os.wait4(process.pid, 0)
         process.returncode = os.waitstatus_to_exitcode(status)
-        if process.returncode not in (0, 1):
-            sys.exit(f"the gate has ended with status {process.returncode}")
+        if process.returncode not in (0, 1) or '"not-run"' in pathlib.Path(out, "latest/runs.jsonl").read_text():
+            sys.exit(f"{subject} cannot be run")
         return usage.ru_utime + usage.ru_stime, json.loads(result.read_text())["cases"][0] if result.exists() else None
 
 
@@ -52,7 +52,7 @@ def store_row(options, subject):
     restore = (seconds(SEEDS + 1, SEEDS + 1, **least) - start) / SEEDS
     usual = {"workloads": {"w": {} if options.faults.startswith("swarm") else {"ops": 250, "think": "200ms"}}}
     apart, shared = seconds(SEEDS, 1, **usual), seconds(SEEDS, SEEDS, **usual)
-    return f"start {start:.2f} s, restore {restore:.3f} s ({restore / start:.0%}); {apart:.1f} s, shared {shared:.1f} s ({apart / shared:.2f} times)"
+    return f"start {start:.2f} s, the same from a snapshot {restore:.3f} s; {apart:.1f} s, shared {shared:.1f} s ({apart / shared:.2f} times)"
 
 
 def bug_row(options, subject):
