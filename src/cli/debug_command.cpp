@@ -104,7 +104,8 @@ class DebugCommand final : public Command {
 
   static run::Time time_of_line(const gate::KeptFailure& kept, const Replayed& replayed, std::uint64_t line) {
     const History* const history = replayed.record.history.get();
-    for (const OpId op : history != nullptr ? all_operations(*history) : std::vector<OpId>()) {
+    if (history == nullptr) throw UsageError("--at: " + kept.name() + " has no history that Clio can read; give a time");
+    for (const OpId op : all_operations(*history)) {
       if (history->line(op) == line) return history->call(op) / (history->header().time_unit.exponent == -9 ? 1000 : 1);
     }
     throw UsageError("--at: no operation begins in line " + std::to_string(line) + " of the history of " + kept.name());
