@@ -56,6 +56,14 @@ std::uint64_t operand_address(const Instruction& code, const user_regs_struct& r
   return address + static_cast<std::uint64_t>(std::int64_t{displacement});
 }
 
+/// A system call and pushf would save the flag that stepping sets. After popf or iret, the kernel takes it for the program's own. Either
+/// way the program would later get SIGTRAP.
+bool touches_trap_flag(const Instruction& code) {
+  std::size_t at = code[0] == 0x66 ? 1 : 0;
+  if ((code[at] & 0xf0) == 0x40) ++at;  // REX
+  return code[at] == 0x9c || code[at] == 0x9d || code[at] == 0xcf || (code[at] == 0x0f && code[at + 1] == 0x05);
+}
+
 /// The shortest end of the states that equals what comes before it; empty if there is none.
 std::span<const std::size_t> repeated_end(std::span<const std::size_t> states) {
   for (std::size_t length = 1; 2 * length <= states.size(); ++length) {
@@ -84,7 +92,7 @@ class SpinProbe {
   /// False if the thread cannot be stepped on.
   bool step() {
     const Instruction code = instruction();
-    if (code[0] == 0x0f && code[1] == 0x05) return false;  // a system call, which would save the trap flag
+    if (touches_trap_flag(code)) return false;
     const int status = tracee_.step();
     if (!WIFSTOPPED(status) || status >> 8 != SIGTRAP || tracee_.stopping_signal().si_code != TRAP_TRACE) status_ = status;
     return !status_;

@@ -83,6 +83,14 @@ void robust_mutexes() {
   take_over();
 }
 
+/// As a JVM does at a safepoint. It takes long enough for the simulator to look whether it spins.
+void computing_with_saved_flags() {
+#ifdef __x86_64__
+  for (int round = 0; round < 30'000'000; ++round) asm volatile("lea -128(%%rsp), %%rsp; pushfq; popfq; lea 128(%%rsp), %%rsp" ::: "cc");
+#endif
+  say("no trap");
+}
+
 void spinning_without_calls() {
   static std::atomic<int> turn;
   std::thread other([] {
@@ -154,14 +162,9 @@ void writes_move_times() {
 }  // namespace
 
 Cases machine_cases() {
-  return {{"aio", asynchronous_io},
-          {"interfaces", loopback_is_listed},
-          {"robust", robust_mutexes},
-          {"spin", spinning_without_calls},
-          {"proc", other_processes_in_proc},
-          {"subreaper", adopting_orphans},
-          {"emfile", accepting_without_a_descriptor},
-          {"times", writes_move_times}};
+  return {{"aio", asynchronous_io},         {"interfaces", loopback_is_listed},         {"robust", robust_mutexes},
+          {"spin", spinning_without_calls}, {"flags", computing_with_saved_flags},      {"proc", other_processes_in_proc},
+          {"subreaper", adopting_orphans},  {"emfile", accepting_without_a_descriptor}, {"times", writes_move_times}};
 }
 
 }  // namespace conformance
