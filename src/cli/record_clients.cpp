@@ -25,6 +25,7 @@
 #include "src/run/record.hpp"
 #include "src/run/time_units.hpp"
 #include "src/search/shortfalls.hpp"
+#include "src/subjects/shell_run.hpp"
 #include "src/text/secrets.hpp"
 #include "src/text/words.hpp"
 
@@ -195,6 +196,10 @@ class ClientRecording {
     for (run::Fault& fault : record.schedule) fault.until = std::max(fault.until, fault.at + 1);
     for (const Warning& remark : starts_servers(asked_.options.run) ? made.remarks : warnings_)
       record.remarks.push_back({remark.code, shown(remark.text)});
+    for (const Warning& warning : warnings_) {  // under faults, the reasons of a run that had some success are noise
+      if (starts_servers(asked_.options.run) && made.ok == 0 && warning.code == "unanswered")
+        record.remarks.push_back({warning.code, shown(warning.text)});
+    }
     if (asked_.judges_servers() && !made.exits.empty()) {
       const ServerExit& exit = made.exits.front();
       record.findings.push_back({.grade = run::Grade::server_exited,
@@ -374,7 +379,10 @@ ExitStatus record_clients(const RecordRequest& request, Console& console) {
   const RunSecrets secrets(commands, request.at);
   std::optional<ClientRecording> recording;
   try {
-    return recording.emplace(request, commands, secrets, console).run();
+    const ExitStatus status = recording.emplace(request, commands, secrets, console).run();
+    if (!request.folder.empty() && request.orders.empty())
+      run::hide_secrets_in_logs(std::filesystem::path(request.folder) / "logs", commands);
+    return status;
   } catch (const UsageError& error) {
     const run::Finding why{.grade = run::Grade::not_run,
                            .code = recording && recording->has_begun() ? "" : run::kNotBegun,

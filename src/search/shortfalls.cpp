@@ -91,7 +91,7 @@ void add_shortfalls_of_faults(const Coverage& coverage, std::vector<Warning>& fo
     found.push_back(
         {"no-fault-met", "no " + listed(absent, "or") + " came in the " + milliseconds_text(exposed) +
                              (coverage.runs == 1 ? " that the run" : " that an average run") +
-                             " was open to faults; let faults come more often, or raise ops or think, or the seeds of a swarm; duration "
+                             " was open to faults; give a swarm more seeds, or let faults come more often, or raise ops or think; duration "
                              "only cuts a run short" +
                              (exposed < run::kMillisecond ? ". A duration is in microseconds unless it has a unit, as in 10s" : "")});
   }

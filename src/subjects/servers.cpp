@@ -136,13 +136,10 @@ void ServersSubject::keep_output_and_logs(const fs::path& data, const fs::path& 
 
   if (!fs::is_directory(data / "logs")) return;
   fs::copy(data / "logs", folder / traits().files.logs, fs::copy_options::recursive | fs::copy_options::overwrite_existing);
-  // `clio record` has hidden the passwords in its other outputs.
+  // `clio record` hides the passwords in its logs only when it ends well, and not in a run from a snapshot.
   const SystemRun& run = options_.run;
   const Result<std::string, std::string> commands = run.server_file.empty() ? run.server + run.system : configuration_text(run.server_file);
-  for (const fs::path& log : fs::directory_iterator(folder / traits().files.logs)) {
-    hide_secrets_in_output(log, commands ? *commands : "");
-    hide_secrets_in_output(log, run.client);
-  }
+  hide_secrets_in_logs(folder / traits().files.logs, {run.client, commands ? *commands : ""});
 }
 
 Result<Scenario, std::string> ServersSubject::scenario_in(std::string_view text, std::uint64_t /*seed*/) const {
@@ -162,9 +159,11 @@ Replay ServersSubject::replay(const Scenario& scenario, const std::string& file,
 Subject::Description ServersSubject::describe(std::optional<std::uint64_t> seed) const {
   const RunOptions shown = without_passwords(options_);
   const std::string servers = shown.run.system + shown.run.server + shown.run.server_file + deployment_;
+  std::string fixed_choices;
+  for (const std::string& choice : shown.run.choose) fixed_choices.append(" --choose ").append(shell_quoted(choice));
   return {.command = servers.empty() ? shown.run.client : servers,
           .client = servers.empty() ? "" : shown.run.client,
-          .options = seed ? arguments(shown, draw(*seed), "") : "",
+          .options = seed ? arguments(shown, draw(*seed), "") : fixed_choices,
           .scale = worlds_.scale()};
 }
 

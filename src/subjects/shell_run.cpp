@@ -76,4 +76,11 @@ void hide_secrets_in_output(const std::filesystem::path& output, std::string_vie
   std::ofstream(output, std::ios::binary | std::ios::trunc) << text;
 }
 
+void hide_secrets_in_logs(const std::filesystem::path& folder, const std::vector<std::string>& commands) {
+  std::error_code none;
+  for (const std::filesystem::path& log : std::filesystem::directory_iterator(folder, none)) {
+    for (const std::string& command : commands) hide_secrets_in_output(log, command);
+  }
+}
+
 }  // namespace clio::run

@@ -28,5 +28,7 @@ using Listener = std::function<bool(std::string_view bytes)>;
 
 /// Rewrites what a command has printed, with *** wherever it repeats one of the command's passwords.
 void hide_secrets_in_output(const std::filesystem::path& output, std::string_view command);
+/// The same for each file of a folder, which may be missing.
+void hide_secrets_in_logs(const std::filesystem::path& folder, const std::vector<std::string>& commands);
 
 }  // namespace clio::run

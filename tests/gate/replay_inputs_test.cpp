@@ -27,5 +27,21 @@ TEST_F(GateOfServers, ReplaysBesideNewFilesAndNamesAChangedOne) {
   EXPECT_NE(said().find("greeting.txt has changed since the kept run.\n"), std::string::npos) << said();
 }
 
+TEST_F(GateOfServers, ReplaysWithAPasswordInTheLogsAndALinkedFile) {
+  root_.write("outside.txt", "hello\n");
+  std::filesystem::create_symlink("../outside.txt", root_.path() / "a project/linked.txt");
+  set_flaws("forgets");
+  const nlohmann::json process{
+      {"command", "cat linked.txt; export PASSWORD=hunter2 ; echo logged in as $PASSWORD; " + subject()["server"].get<std::string>()}};
+  root_.write("a project/servers.json", nlohmann::json{{"processes", {process}}}.dump());
+  subject().erase("server");
+  subject()["server_file"] = "servers.json";
+  config_["faults"]["f"] = "crash,crash_every=1000000,crash_for=100000";
+  ASSERT_EQ(gate(), 1) << said();
+  EXPECT_NE(text_of(latest() / failure().folder / "logs/n0-server.log").find("logged in as ***"), std::string::npos);
+  EXPECT_EQ(shell("sh " + shell_quoted((latest() / failure().folder / "repro.sh").string())), 1) << said();
+  EXPECT_EQ(said().find("has changed since"), std::string::npos) << said();
+}
+
 }  // namespace
 }  // namespace clio::gate

@@ -12,10 +12,10 @@ namespace clio::tracer {
 namespace {
 
 /// A checkout gives the user's files new times, so their content counts. Installed files are many, and may be large.
-std::string fingerprint_of_file(const Paths& paths, const std::string& path) {
+std::string fingerprint_of_file(const std::string& path, bool by_content) {
   FileStatus status{};
   if (::stat(path.c_str(), &status) != 0) return "";
-  const auto mark = paths.moves_with_run(path) ? std::hash<std::string>()(content_of(path)) : static_cast<std::size_t>(status.st_mtime);
+  const auto mark = by_content ? std::hash<std::string>()(content_of(path)) : static_cast<std::size_t>(status.st_mtime);
   return std::to_string(status.st_size) + " " + std::to_string(mark);
 }
 
@@ -27,7 +27,8 @@ InputWatch::InputWatch(const Options& options, const Paths& paths, const Inodes&
   const Paths own = paths;  // NOLINT(performance-unnecessary-copy-initialization): it remembers what it is asked
   for (const auto& [seen, fingerprint] : options.inputs->files) {
     const std::string path = own.real(seen);
-    if (fingerprint_of_file(own, path) == fingerprint) continue;
+    // Both ways, because the run has yet to follow the links that made a file outside the working folder the user's.
+    if (fingerprint_of_file(path, false) == fingerprint || fingerprint_of_file(path, true) == fingerprint) continue;
     const bool is_users = is_within(path, own.working());
     changed_.insert(is_users ? changed_.begin() : changed_.end(), path);
     users_file_changed_ = users_file_changed_ || is_users;
@@ -42,7 +43,7 @@ void InputWatch::reads(const std::string& path) {
       is_within(real, paths_.data()))
     return;
   const auto [entry, is_new] = options_.inputs->files.try_emplace(paths_.seen_if_inside(real));
-  if (is_new) entry->second = fingerprint_of_file(Paths(paths_), real);
+  if (is_new) entry->second = fingerprint_of_file(real, Paths(paths_).moves_with_run(real));
 }
 
 void InputWatch::misses(const std::string& path) {
