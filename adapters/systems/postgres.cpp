@@ -50,7 +50,8 @@ while :; do
   [ "$primary" = {id} ] || [ "$(cat follows 2>/dev/null)" = "$failovers" ] && break
   port=$(echo {ports} | cut -d, -f$((primary + 1)))
   rm -rf follows data
-  $as pg_basebackup -h 127.0.0.1 -p "$port" -U clio -D data -R -c fast --no-sync && $sync && echo "$failovers" > follows || sleep 0.5
+  # Without keepalives it would wait for hours if the primary lost power.
+  $as pg_basebackup -d "keepalives_idle=2 keepalives_interval=1" -h 127.0.0.1 -p "$port" -U clio -D data -R -c fast --no-sync && $sync && echo "$failovers" > follows || sleep 0.5
 done
 [ -d data ] || $as initdb -D data -U clio -A trust -E UTF8 --locale=C --wal-segsize=1 --no-sync --no-instructions || exit 1
 $sync

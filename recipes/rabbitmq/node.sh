@@ -5,4 +5,6 @@ case $server in
   '' | /usr/sbin/* | /sbin/*) server=/usr/lib/rabbitmq/bin/rabbitmq-server ;;  # Debian's wrapper changes the user and the folders
 esac
 [ "$1" != --which ] || exec readlink -e "$server"
+# All nodes share one epmd, which hears nothing of a power failure and would keep the node's name.
+epmd -stop "${RABBITMQ_NODENAME%@*}" >/dev/null
 exec "$server"
