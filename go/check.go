@@ -142,10 +142,12 @@ func (o Options) check(history History, consistency string) (Verdict, *input, er
 		return Verdict{}, nil, fmt.Errorf("clio: %w", err)
 	}
 	arguments := append([]string{"check", "--model=" + consistency}, in.flags...)
-	if o.Timeout > 0 && !strings.Contains(strings.Join(o.Flags, " "), "--timeout") {
+	if strings.Contains(strings.Join(o.Flags, " "), "--timeout") {
+		o.Timeout = 0
+	} else if o.Timeout > 0 {
 		arguments = append(arguments, fmt.Sprintf("--timeout=%.9f", o.Timeout.Seconds()))
 	}
-	verdict, err := in.judge(append(arguments, o.Flags...))
+	verdict, err := in.judge(append(arguments, o.Flags...), o.Timeout)
 	if err != nil {
 		return Verdict{}, nil, fmt.Errorf("clio: %w%s", err, in.kept())
 	}
@@ -175,8 +177,8 @@ func (in *input) provesNothing() bool {
 	return false
 }
 
-// judge runs the program. Its exit status is the answer (docs/usage.md).
-func (in *input) judge(arguments []string) (Verdict, error) {
+// judge runs the program. Its exit status is the answer (docs/exit-status.md).
+func (in *input) judge(arguments []string, timeout time.Duration) (Verdict, error) {
 	path, err := program()
 	if err != nil {
 		return Verdict{}, err
@@ -192,13 +194,21 @@ func (in *input) judge(arguments []string) (Verdict, error) {
 		return Verdict{}, err
 	}
 	defer os.Remove(jsonFile)
-	var said, complained bytes.Buffer
-	command := exec.Command(path, append(arguments, "--json-file="+jsonFile, "--", in.path)...)
-	command.Stdout, command.Stderr = &said, &complained
+	var said, complained *bytes.Buffer
+	var command *exec.Cmd
+	newCommand := func() *exec.Cmd {
+		said, complained = &bytes.Buffer{}, &bytes.Buffer{}
+		command = exec.Command(path, append(arguments, "--json-file="+jsonFile, "--", in.path)...)
+		command.Stdout, command.Stderr = said, complained
+		return command
+	}
 	if in.model != nil {
-		err = in.model.run(command)
+		err = in.model.run(newCommand, timeout)
 	} else {
-		err = command.Run()
+		err = newCommand().Run()
+	}
+	if err == errTimeout {
+		return Verdict{Answer: Unknown, Explanation: fmt.Sprintf("%v, after %v; raise Options.Timeout", err, timeout)}, nil
 	}
 	var exit *exec.ExitError
 	if err != nil && !errors.As(err, &exit) {

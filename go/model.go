@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"path"
 	"reflect"
 )
 
@@ -28,6 +29,9 @@ type Model struct {
 	// DescribeOperation and DescribeState give the words of explanations.
 	DescribeOperation func(input, output any) string
 	DescribeState     func(state any) string
+
+	// StepContext replaces Step, for steps that take long. It should return when the context is done, as after Options.Timeout.
+	StepContext func(ctx context.Context, state, input, output any) (bool, any)
 }
 
 // An Operation was called and returned at these times. Operations whose intervals share a moment are concurrent.
@@ -62,7 +66,21 @@ type Event struct {
 type model struct {
 	Model
 	partition, partitionEvent reflect.Value // their parameters are of that package's types
+	parallel                  bool          // parts may be searched at the same time, as Porcupine does with its models
 }
+
+// step asks the model. What a cancelled StepContext has returned means nothing.
+func (m *model) step(ctx context.Context, state, input, output any) (ok bool, next any, cancelled bool) {
+	if m.StepContext == nil {
+		ok, next = m.Step(state, input, output)
+		return ok, next, false
+	}
+	ok, next = m.StepContext(ctx, state, input, output)
+	return ok, next, ctx.Err() != nil
+}
+
+// Tests replace it, because the module does not depend on Porcupine.
+var isPorcupines = func(model reflect.Type) bool { return path.Base(model.PkgPath()) == "porcupine" }
 
 // modelOf reads the fields of a Model, of Porcupine's Model, or of its NondeterministicModel.
 func modelOf(given any) (*model, error) {
@@ -76,9 +94,9 @@ func modelOf(given any) (*model, error) {
 		fields = convert.Call(nil)[0]
 	}
 	m := &model{partition: functionIn(fields, "Partition"), partitionEvent: functionIn(fields, "PartitionEvent")}
-	var stepContext func(context.Context, any, any, any) (bool, any)
+	m.parallel = isPorcupines(fields.Type())
 	for name, target := range map[string]any{
-		"Init": &m.Init, "Step": &m.Step, "StepContext": &stepContext, "Equal": &m.Equal, "Hash": &m.Hash,
+		"Init": &m.Init, "Step": &m.Step, "StepContext": &m.StepContext, "Equal": &m.Equal, "Hash": &m.Hash,
 		"DescribeOperation": &m.DescribeOperation, "DescribeState": &m.DescribeState,
 	} {
 		function, target := functionIn(fields, name), reflect.ValueOf(target).Elem()
@@ -90,12 +108,7 @@ func modelOf(given any) (*model, error) {
 		}
 		target.Set(function.Convert(target.Type()))
 	}
-	if stepContext != nil {
-		m.Step = func(state, input, output any) (bool, any) {
-			return stepContext(context.Background(), state, input, output)
-		}
-	}
-	if m.Init == nil || m.Step == nil {
+	if m.Init == nil || m.Step == nil && m.StepContext == nil {
 		return nil, errors.New("the model needs the functions Init and Step")
 	}
 	if m.DescribeOperation == nil {
@@ -138,7 +151,11 @@ func converted(from reflect.Value, to reflect.Type) (reflect.Value, error) {
 			return from, fmt.Errorf("%s has no field %s of type %s", from.Type().Elem(), target.Name, target.Type)
 		}
 		for i := 0; i < from.Len(); i++ {
-			result.Index(i).FieldByIndex(target.Index).Set(from.Index(i).FieldByIndex(source.Index).Convert(target.Type))
+			value := from.Index(i).FieldByIndex(source.Index)
+			if source.Type != target.Type {
+				value = value.Convert(target.Type)
+			}
+			result.Index(i).FieldByIndex(target.Index).Set(value)
 		}
 	}
 	return result, nil
@@ -146,25 +163,30 @@ func converted(from reflect.Value, to reflect.Type) (reflect.Value, error) {
 
 // partsOf applies a model's partition function, which may be the zero Value, to a slice of anybody's operations or events.
 func partsOf[T Operation | Event](history any, partition reflect.Value) ([][]T, error) {
-	parts := []reflect.Value{reflect.ValueOf(history)}
+	all := reflect.ValueOf(history)
+	var lengths []int
 	if partition.IsValid() {
-		whole, err := converted(parts[0], partition.Type().In(0))
+		whole, err := converted(all, partition.Type().In(0))
 		if err != nil {
 			return nil, err
 		}
 		split := partition.Call([]reflect.Value{whole})[0]
-		parts = parts[:0]
+		all = reflect.MakeSlice(split.Type().Elem(), 0, whole.Len()) // converting thousands of parts one by one is slow
 		for i := 0; i < split.Len(); i++ {
-			parts = append(parts, split.Index(i))
+			all, lengths = reflect.AppendSlice(all, split.Index(i)), append(lengths, split.Index(i).Len())
 		}
 	}
-	result := make([][]T, len(parts))
-	for i, part := range parts {
-		own, err := converted(part, reflect.TypeOf([]T{}))
-		if err != nil {
-			return nil, err
-		}
-		result[i] = own.Interface().([]T)
+	own, err := converted(all, reflect.TypeOf([]T{}))
+	if err != nil {
+		return nil, err
 	}
-	return result, nil
+	rest := own.Interface().([]T)
+	if !partition.IsValid() {
+		return [][]T{rest}, nil
+	}
+	parts := make([][]T, len(lengths))
+	for i, length := range lengths {
+		parts[i], rest = rest[:length], rest[length:]
+	}
+	return parts, nil
 }

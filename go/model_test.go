@@ -91,7 +91,9 @@ next:
 	return len(left) == 0
 }
 
-func TestVerdictsAgreeWithTryingAllOrders(t *testing.T) {
+func TestVerdictsAgreeWithTryingAllOrders(t *testing.T) { bothWays(t, agreeWithTryingAllOrders) }
+
+func agreeWithTryingAllOrders(t *testing.T) {
 	random := rand.New(rand.NewSource(1))
 	seen := map[string]int{}
 	for round := 0; round < 150; round++ {
@@ -206,7 +208,9 @@ func TestARecordedUnknownOperationMayHappenLaterOrNever(t *testing.T) {
 	}
 }
 
-func TestAWrongModelGivesNoVerdict(t *testing.T) {
+func TestAWrongModelGivesNoVerdict(t *testing.T) { bothWays(t, giveNoVerdictForAWrongModel) }
+
+func giveNoVerdictForAWrongModel(t *testing.T) {
 	operations := []clio.Operation{put(0, 7, 0, 5), get(1, 0, 6, 9)}
 	changing := clio.Model{
 		Init: func() any { return map[int]int{} },

@@ -40,8 +40,8 @@ type modelHistory struct {
 // row is an operation as the program gets it (docs/formats/model-pipe.md).
 type row struct {
 	Operation
-	process      string // as JSON
-	part, number int
+	process            string // as JSON
+	part, number, line int    // lines count from 0
 }
 
 func (h modelHistory) prepare(consistency string) (in *input, err error) {
@@ -59,11 +59,14 @@ func (h modelHistory) prepare(consistency string) (in *input, err error) {
 		return nil, err
 	}
 	server := newModelServer(model)
-	var rows []row
+	rows := make([]row, 0, reflect.ValueOf(h.operations).Len())
 	for part, operations := range parts {
 		for _, operation := range operations {
 			if operation.Return < operation.Call {
 				return nil, fmt.Errorf("%s returns at %d, before its call at %d", server.words(operation), operation.Return, operation.Call)
+			}
+			if operation.Call > timeMax {
+				return nil, fmt.Errorf("%s is called at %d; expected at most %d", server.words(operation), operation.Call, int64(timeMax))
 			}
 			rows = append(rows, row{Operation: operation, part: part, number: server.numberOf(operation)})
 		}
@@ -74,16 +77,44 @@ func (h modelHistory) prepare(consistency string) (in *input, err error) {
 	if len(rows) == 0 {
 		return nil, errors.New("the history has no operations, so there is nothing to judge")
 	}
-	sort.SliceStable(rows, func(a, b int) bool {
-		return rows[a].Call < rows[b].Call || rows[a].Call == rows[b].Call && rows[a].Return < rows[b].Return
-	})
+	rows = sortedByTime(rows)
 	if err := h.nameProcesses(rows, consistency, server); err != nil {
 		return nil, err
 	}
+	for i := range rows {
+		row := &rows[i]
+		if row.line = i; row.Return > timeMax && !h.isUnknown(row.Operation) {
+			row.Return = timeMax
+		}
+	}
+	if server.rows = rows; isLinearizable(consistency) {
+		server.search = newSearch(server, rows, len(parts))
+	}
 	in = &input{flags: []string{"--format=native", "--object=pipe:3,4"}, model: server}
-	in.write = func(to io.Writer) error { return h.write(to, rows, nil) }
-	in.keep = func(to io.Writer) error { return h.write(to, rows, server) }
+	in.write = func(to io.Writer) error { return writeRows(to, rows, nil) }
+	in.keep = func(to io.Writer) error { return writeRows(to, rows, server) }
 	return in, nil
+}
+
+// sortedByTime is stable. It sorts small keys, because rows are slow to move.
+func sortedByTime(rows []row) []row {
+	keys := make([][3]int64, len(rows))
+	for i := range rows {
+		keys[i] = [3]int64{rows[i].Call, rows[i].Return, int64(i)}
+	}
+	sort.Slice(keys, func(i, j int) bool {
+		a, b := &keys[i], &keys[j]
+		return a[0] < b[0] || a[0] == b[0] && (a[1] < b[1] || a[1] == b[1] && a[2] < b[2])
+	})
+	sorted := make([]row, len(rows))
+	for i, key := range keys {
+		sorted[i] = rows[key[2]]
+	}
+	return sorted
+}
+
+func isLinearizable(consistency string) bool {
+	return strings.HasPrefix(strings.ToLower(consistency), "lin")
 }
 
 // checkNoneLeftOut finds operations by their times. Counting is not enough, since a partition may put one into several parts.
@@ -190,7 +221,7 @@ func (h modelHistory) isUnknown(operation Operation) bool {
 // nameProcesses gives each row its client as a process. Clio keeps the order of a process's operations, while Porcupine only looks
 // at times. So for linearizability an operation goes to a further process of its client if the others are still busy.
 func (h modelHistory) nameProcesses(rows []row, consistency string, server *modelServer) error {
-	onlyTimes := strings.HasPrefix(strings.ToLower(consistency), "lin")
+	onlyTimes := isLinearizable(consistency)
 	busyUntil, latest := map[int][]int64{}, map[int]*row{}
 	for i := range rows {
 		row := &rows[i]
@@ -221,24 +252,18 @@ func (h modelHistory) nameProcesses(rows []row, consistency string, server *mode
 	return nil
 }
 
-// write writes a line for each row. With a server, the lines also have the operations in words.
-func (h modelHistory) write(to io.Writer, rows []row, server *modelServer) error {
-	clamped := func(time int64) int64 {
-		if time > timeMax {
-			return timeMax
-		}
-		return time
-	}
+// writeRows writes a line for each row. With a server, the lines also have the operations in words.
+func writeRows(to io.Writer, rows []row, server *modelServer) error {
 	var line []byte
 	for _, row := range rows {
 		line = append(append(line[:0], `{"process":`...), row.process...)
 		line = strconv.AppendInt(append(line, `,"op":"step","key":`...), int64(row.part), 10)
 		line = strconv.AppendInt(append(line, `,"number":`...), int64(row.number), 10)
-		line = strconv.AppendInt(append(line, `,"call":`...), clamped(row.Call), 10)
-		if line = append(line, `,"return":`...); h.isUnknown(row.Operation) {
+		line = strconv.AppendInt(append(line, `,"call":`...), row.Call, 10)
+		if line = append(line, `,"return":`...); row.Return == never {
 			line = append(line, "null"...)
 		} else {
-			line = strconv.AppendInt(line, clamped(row.Return), 10)
+			line = strconv.AppendInt(line, row.Return, 10)
 		}
 		if server != nil {
 			line = append(append(line, `,"text":`...), quoted(server.words(row.Operation))...)

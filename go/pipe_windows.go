@@ -1,6 +1,9 @@
 package clio
 
-import "os"
+import (
+	"os"
+	"time"
+)
 
 // Clio does not run on Windows. This lets packages that import the module compile there.
-var pipe = os.Pipe
+func pipe(time.Duration) (read, write *os.File, err error) { return os.Pipe() }

@@ -6,8 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
-	"os/exec"
 	"reflect"
 	"runtime/debug"
 	"strconv"
@@ -24,12 +22,14 @@ type modelServer struct {
 	model              *model
 	states, operations numbering
 	contents           []uint64 // by state, if the model has a Hash: that may miss a change
+	rows               []row
+	turns
 }
 
 type inputAndOutput struct{ input, output any }
 
 func newModelServer(m *model) *modelServer {
-	s := &modelServer{model: m}
+	s := &modelServer{model: m, turns: turns{answer: Unknown}}
 	s.operations = numbering{hash: hasher{addresses: true}.of, equal: reflect.DeepEqual}
 	s.states = numbering{hash: m.Hash, equal: m.Equal}
 	if m.Equal == nil {
@@ -77,39 +77,6 @@ func described(describe func() string) (text string) {
 	return describe()
 }
 
-// run runs the program and answers it until it ends. A failure of the model comes before the program's exit status.
-func (s *modelServer) run(command *exec.Cmd) error {
-	theirReplies, replies, err := pipe()
-	if err != nil {
-		return err
-	}
-	defer replies.Close()
-	defer theirReplies.Close()
-	questions, theirQuestions, err := pipe()
-	if err != nil {
-		return err
-	}
-	defer questions.Close()
-	command.ExtraFiles = []*os.File{theirReplies, theirQuestions}
-	err = command.Start()
-	theirQuestions.Close()
-	if err != nil {
-		return err
-	}
-	served := false
-	defer func() { // also if Step ends the goroutine, as t.Fatal does
-		if !served {
-			command.Process.Kill()
-			command.Wait()
-		}
-	}()
-	if err := s.serve(questions, replies); err != nil {
-		return err
-	}
-	served = true
-	return command.Wait()
-}
-
 func (s *modelServer) serve(questions io.Reader, replies io.Writer) error {
 	var reply []byte
 	var numbers []int
@@ -143,13 +110,15 @@ func (s *modelServer) reply(reply []byte, question string, numbers []int) ([]byt
 	case question == "operation" && len(numbers) == 1:
 		operation := s.operations.values[numbers[0]].value.(inputAndOutput)
 		return quoted(shortened(s.words(Operation{Input: operation.input, Output: operation.output}))), nil
+	case question == "found" && len(numbers) == 2:
+		return s.found(reply, numbers[0], numbers[1])
 	case question != "step" || len(numbers) < 2:
 		return nil, fmt.Errorf("the program asked %q, which this version of the module does not know", question)
 	}
 	for i, operation := range numbers[1:] {
 		after, err := s.step(numbers[0], operation)
 		switch {
-		case err == errChanged || err != nil && i == 0:
+		case err == errChanged || err == errTimeout || err != nil && i == 0:
 			return nil, err
 		case err != nil: // the program only guesses that it will need this step
 			reply = append(reply, "? "...)
@@ -175,7 +144,10 @@ func (s *modelServer) step(state, number int) (after int, err error) {
 			err = fmt.Errorf("the model panicked at %s: %v\n%s", shortened(words), failure, debug.Stack())
 		}
 	}()
-	ok, next := s.model.Step(before.value, operation.input, operation.output)
+	ok, next, cancelled := s.model.step(s.ctx, before.value, operation.input, operation.output)
+	if cancelled {
+		return 0, errTimeout
+	}
 	if s.hasChanged(state) {
 		return 0, errChanged
 	}

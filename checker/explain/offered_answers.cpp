@@ -14,8 +14,8 @@
 
 #include "checker/explain/right_answers.hpp"
 #include "checker/history/bare_part.hpp"
-#include "checker/history/predicate_object.hpp"
 #include "checker/history/value_bytes.hpp"
+#include "checker/objects/searching_object.hpp"
 
 namespace clio {
 namespace {
@@ -106,10 +106,20 @@ class ListeningObject final : public UserObject {
   mutable bool other_states_ = false;  ///< the request was also tried in a state that `rejecting_` lacks
 };
 
+/// The model's own search has tried the operation already.
+RightAnswers rejections_of(const SearchingObject::Found& found, const UserObject& object) {
+  RightAnswers right{.fitting = {}, .undecided = {}, .complete = found.rejecting_is_complete && found.rejecting.size() <= kRightAnswersMax};
+  for (std::size_t i = 0; i < found.rejecting.size() && i < kRightAnswersMax; ++i)
+    right.rejecting_states.push_back(object.serve()->text_of(found.rejecting[i]));
+  return right;
+}
+
 }  // namespace
 
 RightAnswers offered_answers(const AnswerPrefixes& prefixes, std::size_t count, OpId op, const Decide& decide, Budget& budget) {
   const History& history = prefixes.history();
+  const auto found = prefixes.model() == kLinearizable ? found_by_the_model(history) : std::nullopt;
+  if (found && found->first_wrong == op && prefixes.answers()[count - 1] == op) return rejections_of(*found, *history.header().user);
   const auto object = std::make_shared<ListeningObject>(history.header(), history.value_at(history.expected(op)));
   Header header = bare_header(history);
   header.user = object;

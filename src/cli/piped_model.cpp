@@ -14,21 +14,24 @@
 #include <cerrno>
 #include <charconv>
 #include <cstdint>
+#include <cstdlib>
 #include <functional>
 #include <mutex>
 #include <optional>
+#include <set>
 #include <unordered_map>
 #include <utility>
 #include <vector>
 
 #include "adapters/text/utf8.hpp"
-#include "checker/history/predicate_object.hpp"
+#include "checker/objects/searching_object.hpp"
 #include "src/report/json.hpp"
 
 namespace clio {
 namespace {
 
 constexpr std::size_t kReplyBytesMax = std::size_t{1} << 20;
+constexpr std::size_t kBytesOfStep = 22;  // in the reply to `found`: two numbers
 constexpr std::size_t kKnownStepsMax = std::size_t{1} << 18;
 constexpr std::uint32_t kRejected = ~std::uint32_t{0};
 
@@ -40,6 +43,30 @@ std::optional<std::uint32_t> number_in_text(std::string_view text) {
   return static_cast<std::uint32_t>(number);
 }
 
+std::uint32_t number_of_operation(const UserObject::Call& call) {
+  const Value* const number = call.request.member("number");
+  if (number == nullptr || !number->as_int() || *number->as_int() < 0 || !std::in_range<std::int32_t>(*number->as_int()))
+    throw UserObjectError("found an operation without a \"number\"; expected the number by which the model knows it");
+  if (call.answer != nullptr)
+    throw UserObjectError("found an operation with a result; expected only its \"number\", which stands for both");
+  return static_cast<std::uint32_t>(*number->as_int());
+}
+
+/// The numbers after the first word, or nothing if a word is no number.
+std::optional<std::vector<std::uint32_t>> numbers_after_word(std::string_view text) {
+  std::vector<std::uint32_t> numbers;
+  for (std::size_t space = text.find(' '); space != std::string_view::npos;) {
+    const std::size_t begin = space + 1;
+    space = text.find(' ', begin);
+    const std::optional<std::uint32_t> number = number_in_text(text.substr(begin, space - begin));
+    if (!number) return std::nullopt;
+    numbers.push_back(*number);
+  }
+  return numbers;
+}
+
+std::uint64_t key_of_step(std::uint32_t state, std::uint32_t operation) { return std::uint64_t{state} << 32 | operation; }
+
 /// Lets one thread at a time ask the model, and remembers the last steps.
 class ModelPipe {
  public:
@@ -47,9 +74,10 @@ class ModelPipe {
 
   /// The next state, or kRejected. If the model has to be asked, the question also has the operations that `guesses` returns.
   std::uint32_t step(std::uint32_t state, std::uint32_t operation, const std::function<std::vector<std::uint32_t>()>& guesses) {
-    const auto key = [&](std::uint32_t of) { return std::uint64_t{state} << 32 | of; };
+    const auto key = [&](std::uint32_t of) { return key_of_step(state, of); };
     const std::lock_guard lock(mutex_);
     if (const auto known = known_.find(key(operation)); known != known_.end()) return known->second;
+    if (const auto known = in_order_.find(key(operation)); known != in_order_.end()) return known->second;
     if (known_.size() > kKnownStepsMax) known_.clear();
     std::vector<std::uint32_t> asked = guesses();
     std::erase_if(asked, [&](std::uint32_t guess) { return guess == operation || known_.contains(key(guess)); });
@@ -79,15 +107,52 @@ class ModelPipe {
     return *text->as_string();
   }
 
+  /// See SearchingObject. A part of the history has fewer operations, and a weaker form has fewer returns.
+  std::optional<SearchingObject::Found> found(const History& history) {
+    std::size_t returns = 0;
+    for (std::size_t i = 0; i < history.size(); ++i) returns += history.status(id_at<OpId>(i)) == Status::ok ? 1 : 0;
+    const std::string question = "found " + std::to_string(history.size()) + " " + std::to_string(returns);
+    const std::lock_guard lock(mutex_);
+    const std::string reply = ask(question, kReplyBytesMax + kBytesOfStep * history.size());
+    if (reply == "?") return std::nullopt;
+    const std::string word = reply.substr(0, reply.find(' '));
+    const std::optional<std::vector<std::uint32_t>> numbers = numbers_after_word(reply);
+    std::optional<SearchingObject::Found> found;
+    if (numbers && word == "order" && numbers->size() >= 2 * returns) found = order_of(history, *numbers);
+    if (numbers && (word == "rejected" || word == "rejected-only") && !numbers->empty() && numbers->front() < history.size()) {
+      found = {.first_wrong = id_at<OpId>(numbers->front()), .rejecting_is_complete = word == "rejected-only"};
+      for (const std::uint32_t state : std::set(numbers->begin() + 1, numbers->end())) found->rejecting.push_back(std::to_string(state));
+      if (history.status(found->first_wrong) != Status::ok) found.reset();
+    }
+    if (!found) refuse(question, reply, "?, an order of all operations that returned, or a rejected operation");
+    return found;
+  }
+
  private:
-  std::string ask(const std::string& question) {
+  /// Keeps the steps, so that the validator need not ask for each.
+  std::optional<SearchingObject::Found> order_of(const History& history, const std::vector<std::uint32_t>& lines_and_states) {
+    if (lines_and_states.size() % 2 != 0) return std::nullopt;
+    SearchingObject::Found found;
+    std::vector<std::uint32_t> states(history.key_count());
+    for (std::size_t i = 0; i < lines_and_states.size(); i += 2) {
+      if (lines_and_states[i] >= history.size()) return std::nullopt;
+      const OpId op = found.order.emplace_back(id_at<OpId>(lines_and_states[i]));
+      Value number;
+      const std::uint32_t after = lines_and_states[i + 1], before = std::exchange(states[index(history.key(op))], after);
+      in_order_[key_of_step(before, number_of_operation(call_of(history, op, number)))] = after;
+    }
+    std::stable_sort(found.order.begin(), found.order.end(), [&](OpId a, OpId b) { return history.key(a) < history.key(b); });
+    return found;
+  }
+
+  std::string ask(const std::string& question, std::size_t bytes_max = kReplyBytesMax) {
     if (broken_.empty() && !send(question + '\n')) broken_ = "the model's pipe is closed";
     std::string reply;
     while (broken_.empty() && !reply.ends_with('\n')) {
       const ssize_t size = read(replies_, buffer_.data(), buffer_.size());
       if (size > 0) reply.append(buffer_.data(), static_cast<std::size_t>(size));
       if (size == 0 || (size < 0 && errno != EINTR)) broken_ = "the model did not reply to \"" + shortened(question, 40) + "\"";
-      if (reply.size() > kReplyBytesMax) broken_ = "the model's reply is longer than 1 MiB";
+      if (reply.size() > bytes_max) broken_ = "the model's reply is longer than 1 MiB";
     }
     if (!broken_.empty()) throw UserObjectError(broken_);
     reply.pop_back();
@@ -113,17 +178,8 @@ class ModelPipe {
   std::mutex mutex_;
   std::string broken_;  ///< why nothing more can be asked
   std::array<char, 4096> buffer_{};
-  std::unordered_map<std::uint64_t, std::uint32_t> known_;  ///< by state and operation
+  std::unordered_map<std::uint64_t, std::uint32_t> known_, in_order_;  ///< by state and operation
 };
-
-std::uint32_t number_of_operation(const UserObject::Call& call) {
-  const Value* const number = call.request.member("number");
-  if (number == nullptr || !number->as_int() || *number->as_int() < 0 || !std::in_range<std::int32_t>(*number->as_int()))
-    throw UserObjectError("found an operation without a \"number\"; expected the number by which the model knows it");
-  if (call.answer != nullptr)
-    throw UserObjectError("found an operation with a result; expected only its \"number\", which stands for both");
-  return static_cast<std::uint32_t>(*number->as_int());
-}
 
 class PipedServer final : public UserObject::Server {
  public:
@@ -161,7 +217,7 @@ class PipedServer final : public UserObject::Server {
   std::size_t steps_ = 0;
 };
 
-class PipedModel final : public PredicateObject {
+class PipedModel final : public SearchingObject {
  public:
   PipedModel(int replies, int questions) : pipe_(replies, questions) {}
 
@@ -172,8 +228,10 @@ class PipedModel final : public PredicateObject {
   bool asks_who() const override { return false; }
   std::string describe(const Call& call) const override { return pipe_.text("operation " + std::to_string(number_of_operation(call))); }
   std::unique_ptr<Server> serve() const override { return std::make_unique<PipedServer>(pipe_); }
+  std::optional<Found> found(const History& history) const override { return searches_ ? pipe_.found(history) : std::nullopt; }
 
  private:
+  bool searches_ = std::getenv("CLIO_MODEL_SEARCHES") != nullptr;  // an older program ignores a variable, but would refuse an option
   std::string name_ = "model";
   std::vector<std::string> any_;
   mutable ModelPipe pipe_;

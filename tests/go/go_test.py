@@ -55,13 +55,13 @@ class Pipe(unittest.TestCase):
     HISTORY = ('{"process":0,"op":"step","key":0,"number":0,"call":0,"return":5}\n'
                '{"process":1,"op":"step","key":0,"number":1,"call":6,"return":9}\n')
 
-    def check(self, reply_to, history=HISTORY):
+    def check(self, reply_to, history=HISTORY, **variables):
         """Returns the exit status and the output. A reply of None closes the pipe."""
         their_replies, replies = os.pipe()
         questions, their_questions = os.pipe()
         command = [os.environ["CLIO"], "check", "-m", "linearizable", "--object", f"pipe:{their_replies},{their_questions}", "-"]
         with subprocess.Popen(command, pass_fds=(their_replies, their_questions), stdin=subprocess.PIPE, stdout=subprocess.PIPE,
-                              stderr=subprocess.STDOUT, text=True) as clio:
+                              stderr=subprocess.STDOUT, text=True, env={**os.environ, **variables}) as clio:
             os.close(their_replies)
             os.close(their_questions)
             clio.stdin.write(history)
@@ -95,6 +95,21 @@ class Pipe(unittest.TestCase):
         status, said = self.check(lambda *question: None)
         self.assertEqual(status, 2)
         self.assertIn('the model did not reply to "step 0 0"', said)
+
+    def test_an_order_of_the_model_s_own_search_is_checked(self):
+        def check(found, history=self.HISTORY):
+            def reply_to(question, *numbers):
+                return self.register(question, *numbers) if question != "found" else found if numbers == ("2", "2") else "?"
+            return self.check(reply_to, history, CLIO_MODEL_SEARCHES="1")[0]
+
+        concurrent = self.HISTORY.replace('"call":6', '"call":5')
+        self.assertEqual(check("order 1 0 0 1", concurrent), 0)
+        self.assertEqual([check(reply) for reply in ("?", "rejected-only 1 1")], [1, 1])
+        for wrong in ("order 1 0 0 1", "order 0 1 0 1"):  # against real time, and not every operation once
+            self.assertEqual(check(wrong), 4, wrong)
+        self.assertEqual(check("rejected 1 1", concurrent), 4)
+        for malformed in ("order", "order 0 1", "order 0 1 2 0", "order 0 1 1 1 0", "rejected", "rejected 2", "yes"):
+            self.assertEqual(check(malformed), 2, malformed)
 
     def test_a_result_is_not_ignored(self):
         status, said = self.check(self.register, self.HISTORY.replace('"number":0', '"number":0,"result":1'))

@@ -15,6 +15,7 @@
 #include "checker/engines/linearizable/attempt.hpp"
 #include "checker/engines/linearizable/methods.hpp"
 #include "checker/engines/linearizable/zones.hpp"
+#include "checker/objects/searching_object.hpp"
 #include "checker/support/first_false.hpp"
 #include "checker/support/name_list.hpp"
 
@@ -100,9 +101,21 @@ std::vector<OpId> joined(std::span<const KeyId> zoned, ZonesFinding zones, const
   return witness;
 }
 
+Finding finding_of_model(const BaseRelations& relations, SearchingObject::Found found) {
+  constexpr const char* kMethod = "the model's search";
+  if (found.first_wrong == kNoOp) return Finding::satisfied(kMethod, std::move(found.order));
+  const auto of_key = relations.on_key(relations.history().key(found.first_wrong));
+  std::vector<OpId> core(of_key.begin(), of_key.end());
+  std::sort(core.begin(), core.end());
+  Finding finding = Finding::violated(kMethod, std::move(core));
+  finding.first_wrong = found.first_wrong;
+  return finding;
+}
+
 Finding decide_key_by_key(const BaseRelations& relations, Budget& budget, Path path, std::optional<Effort> effort) {
   if (relations.history().empty()) return Finding::satisfied("no operations");
   if (!relations.history().timed()) return Finding::unknown("none", "the history has no times");
+  if (std::optional<SearchingObject::Found> found = found_by_the_model(relations.history())) return finding_of_model(relations, *std::move(found));
   std::vector<KeyId> zoned, others;
   for (std::size_t k = 0; k < relations.history().key_count(); ++k) {
     const KeyId key = id_at<KeyId>(k);
