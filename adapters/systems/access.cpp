@@ -152,7 +152,8 @@ void read_url(std::string_view url, const UrlForm& form, bool quotable, Deployme
     url.remove_prefix(scheme.size() + 3);
     if (const std::size_t end = end_of_login(url); end != kNowhere) {
       const std::size_t colon = std::min(url.find(':'), end);
-      agree(access.user, percent_decoded(url.substr(0, colon)), "user");
+      const std::string word = percent_decoded(url.substr(0, colon));
+      colon == end&& form.lone_word_is_password ? agree_on_password(access, word) : agree(access.user, word, "user");
       if (colon < end) agree_on_password(access, percent_decoded(url.substr(colon + 1, end - colon - 1)));
       url.remove_prefix(end + 1);
     }

@@ -27,9 +27,10 @@ struct UrlForm {
   std::vector<std::string> plain_schemes;  ///< "redis"
   std::vector<std::string> tls_schemes;    ///< "rediss"
   int default_port = 0;
-  std::string path_means;         ///< for messages: "database"; empty: a path is refused
-  bool takes_parameters = false;  ///< false: a query is refused
-  std::string password_variable;  ///< the store's own, such as REDISCLI_AUTH; CLIO_PASSWORD comes first
+  std::string path_means;              ///< for messages: "database"; empty: a path is refused
+  bool takes_parameters = false;       ///< false: a query is refused
+  std::string password_variable;       ///< the store's own, such as REDISCLI_AUTH; CLIO_PASSWORD comes first
+  bool lone_word_is_password = false;  ///< of scheme://WORD@host; otherwise it is the user
 };
 
 /// The servers of --at, and what their URLs say.

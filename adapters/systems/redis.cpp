@@ -37,7 +37,8 @@ class Redis final : public System {
             .tls_schemes = {"rediss"},
             .default_port = 6379,
             .path_means = "database",
-            .password_variable = "REDISCLI_AUTH"};
+            .password_variable = "REDISCLI_AUTH",
+            .lone_word_is_password = true};
   }
 
   void add_options(CLI::App& program) override {

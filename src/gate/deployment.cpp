@@ -5,11 +5,12 @@
 
 #include "adapters/text/shell_word.hpp"
 #include "src/text/secrets.hpp"
+#include "src/text/server_urls.hpp"
 
 namespace clio::gate {
 
 std::string deployment_options(Members& subject) {
-  const std::string at = subject.text("at"), system = subject.text("system");
+  const std::string at = with_users_marked(subject.text("at"), !subject.text("password_file").empty()), system = subject.text("system");
   if (!at.empty() && system.empty()) throw WrongMember{subject.path("at") + " needs the member system, such as \"redis\""};
   std::string options = "--system " + shell_quoted(system) + " --at " + shell_quoted(at);
   for (const char* member : {"user", "password_file", "tls_ca", "tls_cert", "tls_key"}) {

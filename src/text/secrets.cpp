@@ -133,7 +133,7 @@ class SecretFinder {
     }
   }
 
-  /// scheme://user:password@host
+  /// scheme://user:password@host, and redis://password@host
   void search_uris(const ShellText& word) {
     const std::string_view text = word.text;
     for (std::size_t begin = text.find("://"); begin != std::string_view::npos;) {
@@ -141,6 +141,8 @@ class SecretFinder {
       const std::string_view rest = text.substr(begin, end - begin);
       const std::size_t colon = rest.find(':'), at = rest.rfind('@');
       if (at != std::string_view::npos && colon < at) hide(word, begin + colon + 1, begin + at);
+      const bool redis = text.substr(0, begin).ends_with("redis://") || text.substr(0, begin).ends_with("rediss://");
+      if (const std::size_t first = rest.find('@'); redis && first < colon && first < rest.find(",redis")) hide(word, begin, begin + first);
       begin = text.find("://", end);
     }
   }

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <cctype>
+#include <cstdlib>
 
 namespace clio {
 namespace {
@@ -31,7 +32,33 @@ std::vector<std::string_view> urls_after_scheme(std::string_view at) {
   return urls;
 }
 
+/// Where the login ends if it is a single word in a URL of Redis.
+std::size_t end_of_lone_word(std::string_view at, std::string_view url) {
+  const std::size_t login_end = url.rfind('@');
+  return system_of_urls(at) == "redis" && url.find(':') > login_end ? login_end : std::string_view::npos;
+}
+
 }  // namespace
+
+std::string with_users_marked(std::string_view at, bool has_password_file) {
+  const auto is_set = [](const char* name) {
+    const char* const value = std::getenv(name);
+    return value != nullptr && *value != '\0';
+  };
+  const std::vector<std::string_view> urls = urls_after_scheme(at);
+  const auto has_password = [](std::string_view url) {
+    const std::size_t colon = url.find(':'), login_end = url.rfind('@');
+    return login_end != std::string_view::npos && colon < login_end && colon + 1 < login_end;
+  };
+  std::string marked(at);
+  if (!has_password_file && !is_set("CLIO_PASSWORD") && !is_set("REDISCLI_AUTH") && std::none_of(urls.begin(), urls.end(), has_password))
+    return marked;
+  for (auto url = urls.rbegin(); url != urls.rend(); ++url) {
+    if (const std::size_t end = end_of_lone_word(at, *url); end != std::string_view::npos)
+      marked.insert(static_cast<std::size_t>(url->data() - at.data()) + end, ":");
+  }
+  return marked;
+}
 
 std::vector<PasswordPlace> passwords_in_urls(std::string_view at) {
   static constexpr std::string_view kName = "password=";
@@ -43,6 +70,7 @@ std::vector<PasswordPlace> passwords_in_urls(std::string_view at) {
     };
     const std::size_t colon = url.find(':'), login_end = url.rfind('@');
     if (login_end != std::string_view::npos && colon < login_end) add(colon + 1, login_end);
+    if (const std::size_t end = end_of_lone_word(at, url); end != std::string_view::npos) add(0, end);
     const std::string small = in_small_letters(url);
     for (std::size_t name = small.find(kName); name != std::string::npos; name = small.find(kName, name + 1))
       add(name + kName.size(), std::min(url.find('&', name), url.size()));

@@ -14,7 +14,11 @@ struct PasswordPlace {
   std::size_t begin, end;
 };
 
-/// Where passwords stand: between the user and the last @ of each URL, and after `password=` in a query. Places may overlap.
+/// In redis://WORD@host the word is the password, as for redis-cli. But it is the user if a password comes from a file, a variable or
+/// another URL, since released versions took it so. Returns `at` with a colon after each such user.
+[[nodiscard]] std::string with_users_marked(std::string_view at, bool has_password_file);
+/// Where passwords stand: between the user and the last @ of each URL, in redis://WORD@host, and after `password=` in a query. Places may
+/// overlap.
 [[nodiscard]] std::vector<PasswordPlace> passwords_in_urls(std::string_view at);
 /// The text with *** in these places.
 [[nodiscard]] std::string urls_without_passwords(std::string_view at);

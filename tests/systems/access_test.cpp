@@ -110,6 +110,18 @@ TEST(ServerUrls, HideOnlyPasswordsAndNameTheSystem) {
   EXPECT_EQ(system_of_urls("https://a"), "");
 }
 
+TEST(ServerUrls, TakeALoneWordForThePasswordOfRedisUnlessThereIsAnother) {
+  EXPECT_EQ(reading_of_at("redis://p%40w@a", {.plain_schemes = {"redis"}, .default_port = 1, .lone_word_is_password = true}),
+            "a:1 <|p@w|>");
+  EXPECT_EQ(urls_without_passwords("redis://sesame@a:1,redis://b:2"), "redis://***@a:1,redis://b:2");
+  EXPECT_EQ(Secrets("client --url rediss://sesame@a:1/2").command(), "client --url rediss://***@a:1/2");
+  EXPECT_EQ(with_users_marked("redis://sesame@a:1", false), "redis://sesame@a:1");
+  EXPECT_EQ(with_users_marked("redis://me@a:1,redis://me@b:2", true), "redis://me:@a:1,redis://me:@b:2");
+  EXPECT_EQ(with_users_marked("redis://me@a:1,redis://me:x@b:2", false), "redis://me:@a:1,redis://me:x@b:2");
+  EXPECT_EQ(with_users_marked("postgres://me@a:1", true), "postgres://me@a:1");
+  EXPECT_TRUE(Secrets("--at redis://me:@a:1").empty());
+}
+
 TEST(PasswordFile, IsReadAsPeopleSaveIt) {
   const test::TemporaryFolder folder;
   for (const char* text : {" p w ", " p w \n", " p w \r\n\r\n", "\xEF\xBB\xBF p w \r\n"})

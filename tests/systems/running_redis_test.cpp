@@ -144,6 +144,7 @@ TEST_F(RunningRedis, ShowsRefusalsInTheServersWords) {
   const std::string server = at(start());
   expect_denied(record("", "--at " + server, "s3cret-but-wrong"), server + ": WRONGPASS");
   expect_denied(record("", "--at " + server, ""), server + ": NOAUTH");
+  expect_denied(record("", "--at redis://s3cret-but-wrong@" + server, ""), server + ": WRONGPASS");
   expect_denied(record("", "--at redis://" + server + "/99"), "DB index is out of range");
   expect_denied(record("", "--at redis://" + server + "/first"), "expected the number of a database");
   expect_denied(record("--group main", "--at " + server), "this is no Sentinel");
