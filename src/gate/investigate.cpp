@@ -94,7 +94,8 @@ void write_script_and_verdicts(const KeptRun& kept, const Model* about) {
     return line.models.empty() && subject.traits().validates ? "" : check_arguments(kept.one, line);
   };
   const bool seen_by_subject = run.grade == Grade::invariant_broken || run.grade == Grade::assertion_failed || run.grade == Grade::server_exited || run.grade == Grade::not_available;
-  if (seen_by_subject || (subject.traits().validates && run.broken)) judging.own = {run.what.empty() ? "the run is invalid" : run.what, 1};
+  if (seen_by_subject || (run.broken && (subject.traits().validates || one.expect.breaks_invariant)))
+    judging.own = {!run.what.empty() ? run.what : subject.traits().validates ? "the run is invalid" : "an invariant or assertion broke", 1};
   else if (run.grade == Grade::nothing_done || (subject.traits().validates && run.grade == Grade::undecided)) judging.own = {run.what, 3};
   const std::string title = one.name() + ", seed " + std::to_string(run.seed) + (run.what.empty() ? "" : ": " + run.what);
   evidence.write(folder + "/repro.sh", replay_script(subject, {title, site.program, subject.draw(run.seed), site.folder, 2, judging}), true);

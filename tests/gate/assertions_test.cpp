@@ -55,6 +55,7 @@ TEST_F(AssertingServers, CatchACanary) {
   say_later("echo assertion failed");
   subject().update({{"fail_on", {"assertion failed"}}, {"canary", true}, {"invariants", "broken"}});
   EXPECT_EQ(gate(), 0) << said();
+  EXPECT_EQ(shell("sh \"$(dirname clio-gate/latest/runs/*/*/smallest.json)\"/repro.sh"), 1) << said();
   EXPECT_EQ(shell("\"$clio\" gate --recheck clio-gate/latest"), 0) << said();
   subject()["fail_on"] = {"panic"};
   EXPECT_EQ(gate(), 1) << said();
