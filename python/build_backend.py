@@ -54,10 +54,10 @@ class _File(NamedTuple):
 
 
 def prepare_metadata_for_build_wheel(metadata_directory: str, config_settings: _Settings = None) -> str:
-    """Without this hook, pip would compile Clio just to learn its name."""
+    """Without this hook, pip would compile Clio just to learn its name. The tags are those that a build on this machine should get."""
     folder = Path(metadata_directory, f"{_stem()}.dist-info")
     folder.mkdir()
-    for name, file in _dist_info().items():
+    for name, file in _dist_info(_manylinux_tags() if _may_bundle() else [_plain_tag()]).items():
         (folder / name).write_bytes(file.content)
     return folder.name
 
@@ -68,9 +68,8 @@ def build_wheel(wheel_directory: str, config_settings: _Settings = None, metadat
         _install(build, prefix)
         tags = _manylinux_tags() if _bundle(build, prefix) else [_plain_tag()]
         files = {**_package(), **_data(prefix)}
-    wheel = "Wheel-Version: 1.0\nGenerator: clio\nRoot-Is-Purelib: false\n" + "".join(f"Tag: py3-none-{tag}\n" for tag in tags)
     info = f"{_stem()}.dist-info"
-    files.update((f"{info}/{name}", file) for name, file in {**_dist_info(), "WHEEL": _File(wheel.encode())}.items())
+    files.update((f"{info}/{name}", file) for name, file in _dist_info(tags).items())
     files[f"{info}/RECORD"] = _record(files, f"{info}/RECORD")
 
     path = Path(wheel_directory, f"{_stem()}-py3-none-{'.'.join(tags)}.whl")
@@ -140,14 +139,20 @@ def _metadata() -> _File:
     return _File("\n".join([*fields, "", (_SOURCE / project["readme"]).read_text("utf-8")]).encode())
 
 
-def _dist_info() -> Dict[str, _File]:
-    """The files of .dist-info that do not depend on the build."""
-    return {"METADATA": _metadata(), "LICENSE": _File.read(_SOURCE / "LICENSE")}
+def _dist_info(tags: List[str]) -> Dict[str, _File]:
+    """The files of .dist-info, except RECORD."""
+    wheel = "Wheel-Version: 1.0\nGenerator: clio\nRoot-Is-Purelib: false\n" + "".join(f"Tag: py3-none-{tag}\n" for tag in tags)
+    return {"METADATA": _metadata(), "LICENSE": _File.read(_SOURCE / "LICENSE"), "WHEEL": _File(wheel.encode())}
+
+
+def _may_bundle() -> bool:
+    library, version = platform.libc_ver()
+    return sys.platform == "linux" and library == "glibc" and [int(part) for part in version.split(".")[:2]] >= [2, 34]
 
 
 def _manylinux_tags() -> List[str]:
-    """For programs that bring their own C library (PEP 600). Before version 20.3, pip knows only the second name."""
-    return [f"manylinux_2_17_{platform.machine()}", f"manylinux2014_{platform.machine()}"]
+    """For programs that bring their own C library (PEP 600), sorted (PEP 425). Before version 20.3, pip knows only manylinux2014."""
+    return sorted([f"manylinux_2_17_{platform.machine()}", f"manylinux2014_{platform.machine()}"])
 
 
 def _plain_tag() -> str:

@@ -4,6 +4,7 @@
 # usage: scripts/install-test-tools.sh NAME...
 #   schemas     check-jsonschema and actionlint, which check the CI templates and the release workflow
 #   glibc-2.28  an old C library, on which the tarball must run
+#   uv          an installer of wheels
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
@@ -11,6 +12,7 @@ for name in "$@"; do
   case $name in
     schemas) packages=(check-jsonschema actionlint) ;;
     glibc-2.28) packages=(sysroot_linux-64=2.28) ;;
+    uv) packages=(uv) ;;
     *) echo "clio: $0 does not know '$name'; the script's first lines list the names" >&2; exit 2 ;;
   esac
   folder=$PWD/build-tools/$name

@@ -6,6 +6,7 @@
 #include <ostream>
 
 #include "checker/platform/platform.hpp"
+#include "src/cli/installed.hpp"
 
 namespace clio {
 namespace {
@@ -30,7 +31,7 @@ class PlaygroundCommand final : public Command {
   ExitStatus run(Console& console) override {
     const std::filesystem::path program = platform::own_program();
     if (program.empty()) throw UsageError("cannot tell where this program is; look for share/clio/clio.html where Clio is installed");
-    const std::filesystem::path expected = program.parent_path().parent_path() / "share" / "clio" / "clio.html";
+    const std::filesystem::path expected = installed_share_folder() / "clio.html";
     std::error_code unknown;
     const std::filesystem::path page = std::filesystem::canonical(expected, unknown);
     if (!std::filesystem::is_regular_file(page, unknown)) {

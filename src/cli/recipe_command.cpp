@@ -18,6 +18,7 @@
 #include "checker/platform/platform.hpp"
 #include "src/cli/command.hpp"
 #include "src/cli/gate_session.hpp"
+#include "src/cli/installed.hpp"
 #include "src/cli/options.hpp"
 #include "src/gate/evidence.hpp"
 #include "src/gate/recipe.hpp"
@@ -45,7 +46,7 @@ Exit status:
   4  internal error)";
 
 std::vector<Recipe> shipped_recipes() {
-  const fs::path folder = platform::own_program().parent_path().parent_path() / "share/clio/recipes";
+  const fs::path folder = installed_share_folder() / "recipes";
   std::vector<Recipe> all;
   std::error_code unknown;
   for (const fs::path& entry : fs::directory_iterator(folder, unknown)) {
@@ -195,7 +196,7 @@ class RecipeCommand final : public Command {
     const std::vector<Side> sides = sides_of(recipe, build, provision);
 
     console.out << palette.strong(printable(recipe.name() + ": " + recipe.about)) << "\n";
-    if (!provision.server.empty()) console.out << "  the server is " << printable(provision.server) << "\n";
+    if (!provision.server.empty()) console.out << "  first on PATH: " << printable(provision.server) << "\n";
     for (std::size_t i = 0; i < recipe.needs.size(); ++i)
       console.out << "  " << printable(recipe.needs[i].name + ": " + provision.versions[i].value_or("")) << "\n";
     ExitStatus status = ExitStatus::holds;

@@ -47,10 +47,12 @@ int main(int argc, char** argv) {
   const int prefix_length = static_cast<int>(prefix_end - launcher);
 
   char loader[PATH_MAX + 64], program[PATH_MAX + 64];
-  std::snprintf(loader, sizeof loader, "%.*s/libexec/clio/lib/runtime/ld-linux.so", prefix_length, launcher);
+  // `uv pip install --link-mode symlink` leaves the files in the unpacked wheel, which has the folders scripts and data/libexec.
+  const char* const data = std::strncmp(prefix_end, "/scripts/", std::strlen("/scripts/")) == 0 ? "/data" : "";
+  std::snprintf(loader, sizeof loader, "%.*s%s/libexec/clio/lib/runtime/ld-linux.so", prefix_length, launcher, data);
   const bool in_wheel = access(loader, F_OK) == 0;
   if (!in_wheel) std::snprintf(loader, sizeof loader, "%.*s/lib/clio/runtime/ld-linux.so", prefix_length, launcher);
-  std::snprintf(program, sizeof program, "%.*s/libexec/clio/%s", prefix_length, launcher, name);
+  std::snprintf(program, sizeof program, "%.*s%s/libexec/clio/%s", prefix_length, launcher, data, name);
   for (const char* needed : {program, loader}) {
     if (access(needed, R_OK) == 0) continue;
     std::fprintf(stderr,

@@ -146,6 +146,24 @@ class WheelTest(InstalledTest):
         self.home.run(self.python, *PIP, "install", "--no-index", "--no-compile", "--target", target, self.wheel)
         self.assert_main_job(PYTHON, target / "bin" / "clio", PYTHONPATH=target)
 
+    def test_it_works_if_uv_links_its_files(self):
+        uv = shutil.which("uv", path=ROOT / "build-tools" / "uv" / "bin") or shutil.which("uv") or self.skipTest("there is no uv")
+        uv = shutil.copy(uv, self.home.path)  # the other user may not reach it
+        self.home.run(PYTHON, "-m", "venv", "--without-pip", "linked")
+        python, program = self.home.path / "linked" / "bin" / "python", self.home.path / "linked" / "bin" / "clio"
+        self.home.run(uv, "pip", "install", "--offline", "--no-config", "--python", python, "--link-mode", "symlink", self.wheel)
+        self.assertTrue(program.is_symlink())
+        self.assert_main_job(python, program)
+        self.assertIn("starter-http", self.home.run(program, "recipe"))
+
+    def test_the_tags_are_sorted_and_known_before_the_build(self):
+        tags = self.wheel.stem.split("-")[-1].split(".")
+        self.assertEqual(tags, sorted(tags))
+        call = "import sys; sys.path.insert(0, 'python'); import build_backend; print(build_backend.prepare_metadata_for_build_wheel(sys.argv[1]))"
+        info = run(sys.executable, "-B", "-c", call, self.home.path, cwd=ROOT).strip()
+        with zipfile.ZipFile(self.wheel) as wheel:
+            self.assertEqual((self.home.path / info / "WHEEL").read_bytes(), wheel.read(f"{info}/WHEEL"))
+
     def test_it_works_in_the_user_s_folder(self):
         # Debian's own Python refuses --user. An environment that sees the system's packages allows it.
         self.home.run(PYTHON, "-m", "venv", "--without-pip", "--system-site-packages", "open")

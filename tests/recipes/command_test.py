@@ -100,7 +100,7 @@ class Runs(RecipeTest):
         (self.folder / "old/kv").write_text("#!/no/such/loader\n")
         self.assertIn("kv cannot be started", self.clio(2, "recipe", "run", "mine", "--with", "old"))
         said = self.call(0, "env", "PATH=new:/usr/bin:/bin", os.environ["CLIO"], "recipe", "run", "mine", "--only", "promises", "--seeds", "1")
-        self.assertIn(f"the server is {self.folder}/new/kv", said)
+        self.assertIn(f"first on PATH: {self.folder}/new/kv", said)
         self.edit("mine/servers.json", lambda servers: servers.update(environment={"PATH": "/usr/bin"}))
         self.assertIn("environment sets PATH", self.clio(2, "recipe", "run", "mine", "--with", "new", "--only", "promises"))
 
