@@ -22,8 +22,18 @@ endif()
 option(CLIO_UNITY "Compile the sources of a library several at once" ON)
 set(CMAKE_UNITY_BUILD ${CLIO_UNITY})
 set(CMAKE_UNITY_BUILD_BATCH_SIZE 48)
-# For what runs once a history or a run, not once an operation: a third of the compile time at -O3 is optimisation that nobody would notice there.
+# A megabyte of code takes GCC 12 about five parts of time at -O3 or -O2, three at -O1 and two at -Og. So only the loops over operations get -O3.
+# Cold code mostly waits for the system, or sees few operations.
 set(clio_cold_code $<$<CONFIG:Release>:-O1>)
+# clio_optimise_little(LIBRARY [ONCE]): compiles a cold library in one piece. ONCE: its code runs once for a command or a run.
+function(clio_optimise_little library)
+  if(ARGV1 STREQUAL "ONCE" AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+    target_compile_options(${library} PRIVATE "$<$<CONFIG:Release>:-Og;-Wno-maybe-uninitialized>")
+  else()
+    target_compile_options(${library} PRIVATE ${clio_cold_code})
+  endif()
+  set_target_properties(${library} PROPERTIES UNITY_BUILD_BATCH_SIZE 0)
+endfunction()
 # clio_cold_sources(LIBRARY LIST PATTERN...): takes the sources that match, without ".cpp", out of a library's list, and compiles them so.
 function(clio_cold_sources library list)
   list(JOIN ARGN "|" patterns)
@@ -33,7 +43,7 @@ function(clio_cold_sources library list)
   add_library(${library}_cold OBJECT ${cold})
   target_include_directories(${library}_cold PRIVATE $<TARGET_PROPERTY:${library},INCLUDE_DIRECTORIES>)
   target_link_libraries(${library}_cold PRIVATE clio_build_options)
-  target_compile_options(${library}_cold PRIVATE ${clio_cold_code})
+  clio_optimise_little(${library}_cold)
   set(${list} ${${list}} $<TARGET_OBJECTS:${library}_cold> PARENT_SCOPE)
 endfunction()
 

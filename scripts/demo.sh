@@ -1,8 +1,16 @@
 #!/usr/bin/env bash
-# Installs what is missing, builds Clio, and judges the lecture's histories.
+# Installs what is missing, builds Clio, and checks a short example. Arguments replace the example.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 scripts/install-dependencies.sh
 cmake --preset release -DCLIO_BUILD_TESTS=OFF >/dev/null
+cores=$(getconf _NPROCESSORS_ONLN)
+minutes=$(((12 + cores - 1) / cores))  # docs/speed.md has the measurement
+[[ -x build/bin/clio ]] || echo "Building Clio. With $cores processors that takes about $((minutes < 2 ? 2 : minutes)) minutes."
 cmake --build build
-exec build/bin/clio check "${@:-histories/lecture}"
+example=docs/examples/stale_read.jsonl
+[[ $# -gt 0 ]] || { printf '\n$ cat %s\n%s\n\n$ build/bin/clio check -m linearizable %s\n' "$example" "$(<"$example")" "$example"; }
+[[ $# -eq 0 ]] || exec build/bin/clio check "$@"
+status=0
+build/bin/clio check -m linearizable "$example" || status=$?
+[[ $status -eq 1 ]]  # the example has a stale read

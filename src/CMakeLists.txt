@@ -22,7 +22,7 @@ set_source_files_properties(${clio_commit} ${clio_page} PROPERTIES SKIP_UNITY_BU
 add_dependencies(clio_report clio_commit)
 target_include_directories(clio_report PUBLIC ${PROJECT_BINARY_DIR}/generated)
 target_link_libraries(clio_report PUBLIC clio_adapters clio_checker nlohmann_json::nlohmann_json PRIVATE clio_build_options)
-target_compile_options(clio_report PRIVATE ${clio_cold_code})
+clio_optimise_little(clio_report ONCE)
 
 # What every run is made of. The browser needs neither records nor their files.
 file(GLOB clio_run_sources CONFIGURE_DEPENDS run/*.cpp json/*.cpp)
@@ -41,7 +41,7 @@ if(EMSCRIPTEN)
   list(TRANSFORM clio_record_sources APPEND .cpp)
   add_library(clio_record STATIC ${clio_record_sources})
   target_link_libraries(clio_record PUBLIC clio_store clio_adapters clio_checker PRIVATE clio_build_options)
-  target_compile_options(clio_record PRIVATE ${clio_cold_code})
+  clio_optimise_little(clio_record)
   return()
 endif()
 
@@ -55,41 +55,43 @@ target_link_libraries(clio_verify PUBLIC clio_checker PRIVATE clio_build_options
 file(GLOB clio_certificate_sources CONFIGURE_DEPENDS certificate/*.cpp)
 add_library(clio_certificate STATIC ${clio_certificate_sources})
 target_link_libraries(clio_certificate PUBLIC clio_verify clio_checker PRIVATE ${CLIO_CADICAL} clio_build_options)
+clio_optimise_little(clio_certificate)
 
 # What `clio record` runs: the runtimes, clients and servers, and its settings and scenario files.
 file(GLOB clio_record_sources CONFIGURE_DEPENDS runtime/*.cpp clients/*.cpp servers/*.cpp record/*.cpp)
 add_library(clio_record STATIC ${clio_record_sources})
 target_link_libraries(clio_record PUBLIC clio_store clio_store_net clio_tracer clio_adapters clio_checker PRIVATE nlohmann_json::nlohmann_json clio_build_options)
-target_compile_options(clio_record PRIVATE ${clio_cold_code})
+clio_optimise_little(clio_record)
 
 # Jepsen's checkers, and Elle's names and view of histories.
 file(GLOB clio_jepsen_sources CONFIGURE_DEPENDS jepsen/*.cpp)
 add_library(clio_jepsen STATIC ${clio_jepsen_sources})
 target_link_libraries(clio_jepsen PUBLIC clio_report PRIVATE clio_build_options)
+clio_optimise_little(clio_jepsen)
 
 # Tests of programs that speak Maelstrom's protocol.
 file(GLOB_RECURSE clio_maelstrom_sources CONFIGURE_DEPENDS maelstrom/*.cpp)
 add_library(clio_maelstrom STATIC ${clio_maelstrom_sources})
 target_link_libraries(clio_maelstrom PUBLIC clio_jepsen clio_record clio_report PRIVATE nlohmann_json::nlohmann_json clio_build_options)
-target_compile_options(clio_maelstrom PRIVATE ${clio_cold_code})
+clio_optimise_little(clio_maelstrom)
 
 # Subjects, and what is written once against them: seeds, second runs, shrinking and replay scripts.
 file(GLOB clio_search_sources CONFIGURE_DEPENDS search/*.cpp subjects/*.cpp)
 add_library(clio_search STATIC ${clio_search_sources})
 target_link_libraries(clio_search PUBLIC clio_maelstrom clio_record clio_report PRIVATE clio_build_options)
-target_compile_options(clio_search PRIVATE ${clio_cold_code})
+clio_optimise_little(clio_search ONCE)
 
 # The gate for protocol changes: runs, judgements, evidence, reports.
 file(GLOB clio_gate_sources CONFIGURE_DEPENDS gate/*.cpp)
 add_library(clio_gate STATIC ${clio_gate_sources})
 target_link_libraries(clio_gate PUBLIC clio_search PRIVATE nlohmann_json::nlohmann_json clio_build_options)
-target_compile_options(clio_gate PRIVATE ${clio_cold_code})
+clio_optimise_little(clio_gate ONCE)
 
 # Tables of measured runs.
 file(GLOB clio_compare_sources CONFIGURE_DEPENDS compare/*.cpp)
 add_library(clio_compare STATIC ${clio_compare_sources})
 target_link_libraries(clio_compare PUBLIC clio_search PRIVATE nlohmann_json::nlohmann_json clio_build_options)
-target_compile_options(clio_compare PRIVATE ${clio_cold_code})
+clio_optimise_little(clio_compare ONCE)
 
 # Judges a recording while it is written.
 file(GLOB clio_watch_sources CONFIGURE_DEPENDS watch/*.cpp)
@@ -101,9 +103,12 @@ list(FILTER clio_program_sources EXCLUDE REGEX "/cli/(main|large_allocations)\\.
 add_library(clio_program STATIC ${clio_program_sources})
 
 target_link_libraries(clio_program PUBLIC clio_report clio_record clio_compare clio_gate clio_jepsen clio_maelstrom clio_watch clio_certificate CLI11::CLI11 PRIVATE clio_build_options)
-target_compile_options(clio_program PRIVATE ${clio_cold_code})
+clio_optimise_little(clio_program ONCE)
+set_source_files_properties(cli/shard_identity.cpp PROPERTIES COMPILE_OPTIONS "${clio_cold_code}")  # it hashes whole files, and xxHash refuses -Og
 
-add_executable(clio cli/main.cpp)
+# Of a template that several objects instantiate, the linker keeps the first copy. So the optimised objects come first.
+set(clio_hot_objects $<TARGET_OBJECTS:clio_checker> $<TARGET_OBJECTS:clio_adapters>)
+add_executable(clio cli/main.cpp ${clio_hot_objects} $<TARGET_OBJECTS:clio_store> $<TARGET_OBJECTS:clio_watch>)
 if(NOT CLIO_SANITIZE)
   target_sources(clio PRIVATE cli/large_allocations.cpp)
 endif()
@@ -111,7 +116,7 @@ target_link_libraries(clio PRIVATE clio_program clio_build_options)
 add_subdirectory(launcher)
 
 # libclio.so: the C interface alone is visible, everything else is inside.
-add_library(clio_c SHARED c_api/clio_c.cpp c_api/function_object.cpp)
+add_library(clio_c SHARED c_api/clio_c.cpp c_api/function_object.cpp ${clio_hot_objects})
 add_library(clio::c ALIAS clio_c)
 set_target_properties(clio_c PROPERTIES OUTPUT_NAME clio EXPORT_NAME c VERSION ${PROJECT_VERSION} SOVERSION ${PROJECT_VERSION_MAJOR}
   CXX_VISIBILITY_PRESET hidden VISIBILITY_INLINES_HIDDEN ON INSTALL_RPATH "${clio_origin}/clio" PUBLIC_HEADER ${CMAKE_CURRENT_SOURCE_DIR}/c_api/clio.h)
