@@ -66,9 +66,10 @@ CommandView view_of_command(const CLI::App& command) {
     view.options.insert(last == view.options.rend() ? view.options.end() : last.base(), std::move(option));
   };
   for (const CLI::Option* option : command.get_options()) {
-    if (!option->get_group().empty() && option != command.get_help_ptr()) add(option_view(*option));
+    if (!option->get_group().empty() && option != command.get_help_ptr() && option != command.get_help_all_ptr()) add(option_view(*option));
   }
   add(option_view(*command.get_help_ptr()));
+  if (command.get_help_all_ptr() != nullptr) add(option_view(*command.get_help_all_ptr()));
   view.has_commands = !command.get_subcommands([](const CLI::App*) { return true; }).empty();
   return view;
 }

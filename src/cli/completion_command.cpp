@@ -6,6 +6,7 @@
 #include "src/cli/completion.hpp"
 #include "src/cli/manual.hpp"
 #include "src/cli/options.hpp"
+#include "src/cli/options_page.hpp"
 #include "src/report/version.hpp"
 
 namespace clio {
@@ -47,15 +48,18 @@ class CompletionCommand final : public Command {
 
 class ManCommand final : public Command {
  public:
-  explicit ManCommand(CLI::App& program) : program_(program) { program.add_subcommand("man", "Print the manual page")->footer(kManFooter); }
+  explicit ManCommand(CLI::App& program) : program_(program) {
+    program.add_subcommand("man", "Print the manual page")->footer(kManFooter)->add_flag("--markdown", markdown_, "Print only the options, as docs/options.md has them");
+  }
 
   ExitStatus run(Console& console) override {
-    console.out << manual_page(view_of(program_), kVersion);
+    console.out << (markdown_ ? options_page(view_of(program_)) : manual_page(view_of(program_), kVersion));
     return ExitStatus::holds;
   }
 
  private:
   const CLI::App& program_;
+  bool markdown_ = false;
 };
 
 }  // namespace

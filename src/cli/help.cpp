@@ -87,13 +87,14 @@ std::string usage_line(const CommandView& command) {
 
 std::string help_section(const std::string& heading, const HelpRows& rows) { return laid_out({{.heading = heading, .rows = rows}}); }
 
-std::string help_text(const CLI::App& app) {
+std::string help_text(const CLI::App& app, CLI::AppFormatMode mode) {
   const CommandView command = view_of_command(app);
   std::vector<HelpGroup> groups;
   for (const CLI::App* listed : app.get_subcommands([](const CLI::App* one) { return !one->get_group().empty(); })) {
     add_row(groups, listed->get_group(), listed->get_name(), listed->get_description());
   }
   for (const OptionView& option : command.options) {
+    if (app.get_help_all_ptr() != nullptr && mode != CLI::AppFormatMode::All && option.group.starts_with("Protocol")) continue;
     const bool long_only = option.names.front().starts_with("--");
     add_row(groups, option.group, (long_only ? "    " : "") + as_typed(option), described_with_default(option));
   }

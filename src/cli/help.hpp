@@ -13,6 +13,7 @@ using HelpRows = std::vector<std::pair<std::string, std::string>>;
 [[nodiscard]] std::string help_section(const std::string& heading, const HelpRows& rows);
 
 /// What --help prints for the program or one of its commands: usage, commands and options in their groups, then the footer as it is.
-[[nodiscard]] std::string help_text(const CLI::App& app);
+/// A command that has --help-all shows the options of the included protocols only then.
+[[nodiscard]] std::string help_text(const CLI::App& app, CLI::AppFormatMode mode = CLI::AppFormatMode::Normal);
 
 }  // namespace clio

@@ -66,7 +66,7 @@ class Program {
     app_.get_help_ptr()->description("Show this help and exit");
     app_.require_subcommand(1);
     app_.footer(kProgramFooter);
-    app_.formatter_fn([](const CLI::App* app, const std::string&, CLI::AppFormatMode) { return help_text(*app); });
+    app_.formatter_fn([](const CLI::App* app, const std::string&, CLI::AppFormatMode mode) { return help_text(*app, mode); });
     const bool alone = called != "completion" && called != "man" && std::any_of(std::begin(kCommands), std::end(kCommands), [&](const Named& command) { return command.name == called; });
     for (const Named& named : kCommands) {
       if (alone && named.name != called) continue;

@@ -1,5 +1,6 @@
 // clio record: its options, and runs of the included store. Runs with client programs are in record_clients.cpp.
 
+#include <algorithm>
 #include <array>
 #include <filesystem>
 #include <optional>
@@ -76,37 +77,10 @@ class RecordCommand final : public Command {
   explicit RecordCommand(CLI::App& program) {
     CLI::App& command = *program.add_subcommand("record", "Record a history of your server, a real store such as Redis, or the included store");
     const std::string source(setting_named("protocol")->group), workload(setting_named("keys")->group);
-    command.add_option("--server", request_.server, "Your own server, started and broken by Clio; needs --client. A shell runs the command once for each node (docs/own-server.md)")->type_name("COMMAND")->group(source);
-    command.add_option("--server-file", request_.server_file, "The same for servers that need more than one command (docs/formats/server-file.md)")->type_name("FILE")->group(source);
-    command.add_option("--client", request_.client, "The client of your server. A shell runs the command once for each client. Without --server, the server must run already (docs/clients.md)")->type_name("COMMAND")->group(source);
-    command.add_option("--system", request_.system, "A real store: redis, postgres, etcd or zookeeper. Its own settings may follow, as in 'redis --wait 1' (docs/real-stores.md)")->type_name("SYSTEM")->group(source);
+    command.add_option("--server", request_.server, "Your own server, started and broken by Clio; needs --client. A shell runs the command once for each node (docs/own-server.md)")->type_name("COMMAND")->group(kOwnServer);
+    command.add_option("--client", request_.client, "The client of your server. A shell runs the command once for each client. Without --server, the server must run already (docs/clients.md)")->type_name("COMMAND")->group(kOwnServer);
+    command.add_option("--server-file", request_.server_file, "Instead of --server, for servers that need more than one command (docs/formats/server-file.md)")->type_name("FILE")->group(kOwnServer);
     command.add_option("-o,--out", request_.out, "Write the history to this file; - is standard output. Required, except with --scenario")->type_name("OUT");
-    command.add_flag("--launch", request_.launch, "With --system, start its servers on this machine and stop them after the run");
-    command.add_option("--at", request_.at, "With --system, use these running servers instead. URLs work too; redis://, rediss:// and postgresql:// need no --system (docs/deployments.md)")->type_name("HOST:PORT,...");
-    const store::RunConfig of_store, of_client = default_client_config(), of_launch = default_system_config();
-    for (const Setting& setting : settings()) {
-      CLI::Option* option = add_setting(command, setting, request_.settings[std::string(setting.name)]);
-      if (setting.name == "protocol") continue;
-      const auto add_default = [&](const store::RunConfig& config, const store::RunConfig& otherwise, const char* when) {
-        if (setting.get(config) != setting.get(otherwise)) option->default_str(option->get_default_str() + "; " + setting.get(config) + when);
-      };
-      add_default(of_client, of_store, " with --client or --system");
-      add_default(of_launch, of_client, " with --server or --launch");
-    }
-    CLI::Option* faults = command.get_option("--faults");
-    faults->description(faults->get_description() + ". The kinds are " + listed(run::fault_names()) +
-                        ". Servers that Clio starts also have reset, split, corrupt, io-error and full, but neither slow nor leave");
-    CLI::Option* duration = command.get_option("--duration");
-    duration->description(duration->get_description() + ". With --server it also sets --ops, unless that is given");
-    command.add_option("--scenario", request_.scenario, "A scripted run with expected results: of the included store, or with --server or --launch of those servers (docs/formats/scenario.md)")->type_name("FILE")->group(source);
-    command.add_option_function<std::string>("--key-prefix", [this](const std::string& text) { request_.key_prefix = text; }, "With --client or --system, start every key with this text")
-        ->type_name("TEXT")
-        ->default_str(std::string(kOwnKeyPrefix) + " with --at, else none")
-        ->group(workload);
-    command.get_option("--object")->default_str("register");
-    command.add_option("--record", request_.record)->group("");
-    command.add_option("--orders", request_.orders)->group("");
-    command.add_flag("--stop-at-exit", request_.stops_at_exit)->group("");
     add_choice(command, "--runtime", request_.runtime, {"sim", "tcp"}, "Run the servers in virtual time, where a seed repeats a run exactly, or in real time")
         ->default_str("sim; tcp with --launch")
         ->group(kRunning);
@@ -119,12 +93,41 @@ class RecordCommand final : public Command {
     add_repeated("--path", "DIR", request_.path, "Put this folder first on the PATH of servers and clients");
     command.add_option("--trace", request_.trace, "Also write a trace of messages, faults and what the nodes did or logged")->type_name("OUT")->group(kRunning);
     command.add_option("--tested", request_.tested, "Also write what the run has tested, as JSON")->type_name("OUT")->group(kRunning);
+    const store::RunConfig of_store, of_client = default_client_config(), of_launch = default_system_config();
+    for (const Setting& setting : settings()) {
+      if (setting.name == "protocol") continue;
+      CLI::Option* option = add_setting(command, setting, request_.settings[std::string(setting.name)]);
+      const auto add_default = [&](const store::RunConfig& config, const store::RunConfig& otherwise, const char* when) {
+        if (setting.get(config) != setting.get(otherwise)) option->default_str(option->get_default_str() + "; " + setting.get(config) + when);
+      };
+      add_default(of_client, of_store, " with --client or --system");
+      add_default(of_launch, of_client, " with --server or --launch");
+    }
+    CLI::Option* faults = command.get_option("--faults");
+    faults->description(faults->get_description() + ". The kinds (docs/runs.md) are " + listed(run::fault_names()) +
+                        ". Servers that Clio starts also have reset, split, corrupt, io-error and full, but neither slow nor leave");
+    CLI::Option* duration = command.get_option("--duration");
+    duration->description(duration->get_description() + ". With --server it also sets --ops, unless that is given");
+    command.add_option_function<std::string>("--key-prefix", [this](const std::string& text) { request_.key_prefix = text; }, "With --client or --system, start every key with this text")
+        ->type_name("TEXT")
+        ->default_str(std::string(kOwnKeyPrefix) + " with --at, else none")
+        ->group(workload);
+    command.get_option("--object")->default_str("register");
+    command.add_option("--record", request_.record)->group("");
+    command.add_option("--orders", request_.orders)->group("");
+    command.add_flag("--stop-at-exit", request_.stops_at_exit)->group("");
+    command.add_option("--system", request_.system, "A real store: redis, postgres, etcd or zookeeper. Its own settings may follow, as in 'redis --wait 1' (docs/real-stores.md)")->type_name("SYSTEM")->group(source);
+    command.add_flag("--launch", request_.launch, "With --system, start its servers on this machine and stop them after the run")->group(source);
+    command.add_option("--at", request_.at, "With --system, use these running servers instead. URLs work too; redis://, rediss:// and postgresql:// need no --system (docs/deployments.md)")->type_name("HOST:PORT,...")->group(source);
+    add_setting(command, *setting_named("protocol"), request_.settings["protocol"]);
+    command.add_option("--scenario", request_.scenario, "A scripted run with expected results: of the included store, or with --server or --launch of those servers (docs/formats/scenario.md)")->type_name("FILE")->group(source);
     for (const LoginOption& option : kLoginOptions) {
       command.add_option_function<std::string>(option.name, [this, name = option.name](const std::string& value) { login_.emplace_back(name, value); }, option.description)
           ->type_name(option.type)
           ->default_str(option.otherwise)
           ->group("Logging in, with --at");
     }
+    command.set_help_all_flag("--help-all", "Also show the settings of the included protocols");
     command.footer(kRecordFooter);
   }
 
@@ -170,11 +173,14 @@ class RecordCommand final : public Command {
   }
 
  private:
+  static constexpr const char* kOwnServer = "Your own server";
   static constexpr const char* kRunning = "Running servers";
 
   /// Takes the system from the scheme of --at, and adds the options for logging in to its settings.
   void complete_system() {
     if (!request_.has_clients() && request_.setting("protocol").empty()) request_.system = system_of_urls(request_.at);
+    const auto is_password_file = [](const auto& option) { return option.first == "--password-file"; };
+    request_.at = with_users_marked(request_.at, std::any_of(login_.begin(), login_.end(), is_password_file) || request_.system.find("--password-file") != std::string::npos);
     for (const auto& [name, value] : login_) {
       if (request_.at.empty()) throw UsageError(name + " goes with --at: it is for servers that run already");
       if (value.empty()) throw UsageError(name + " is empty");

@@ -74,8 +74,8 @@ constexpr store::Time kForever = 3600 * store::kSecond;
   [](const RunConfig& c) { return choice_text(c.PATH, CHOICES); }, \
       [](RunConfig& c, std::string_view text) { return read_choice(text, c.PATH, CHOICES); }
 
-// `clio node` shows the groups that begin with "Protocol".
-constexpr std::string_view kSource = "What to record (choose one)", kCommon = "Options", kAsked = "Workload", kHow = "Protocol settings", kTimers = "Protocol timers",
+// `clio node` shows the groups that begin with "Protocol", and `clio record` only with --help-all.
+constexpr std::string_view kSource = "Other stores", kCommon = "Options", kAsked = "Workload", kHow = "Protocol settings", kTimers = "Protocol timers",
                            kLength = "Timeouts and length of the run";
 
 const Setting kSettings[] = {
@@ -107,7 +107,7 @@ const Setting kSettings[] = {
     {"bursts", "RATIO", kAsked, "Fraction of operations sent without a pause", CLIO_NUMBER(workload.bursts, 0.0, 1.0)},
     {"final-reads", "yes|no", kAsked, "Read every key at the end, after all faults have healed", CLIO_CHOICE(workload.final_reads, kYesNo)},
     {"majority-serves", "yes|no", kAsked, "With --server or --launch, a majority must take an update while the other nodes stay cut off", CLIO_CHOICE(majority_serves, kYesNo)},
-    {"faults", "none|all|swarm|LIST", kCommon, "Faults to inject, separated by commas, such as crash,loss=0.05. With swarm, the seed draws the faults and the workload (docs/swarm.md)",
+    {"faults", "none|all|swarm|LIST", kCommon, "Faults to inject, separated by commas, such as crash,loss=0.05. With swarm, the seed draws the faults and the workload",
      [](const RunConfig& c) { return run::text_of(c.faults); },
      [](RunConfig& c, std::string_view text) -> std::optional<std::string> {
        std::string unknown;
@@ -146,7 +146,7 @@ const Setting kSettings[] = {
     {"lease", "US", kTimers, "Length of a primary's or leader's lease", CLIO_MICROSECONDS(options.timing.lease, 1)},
     {"election", "US", kTimers, "Start an election after the leader has been silent this long", CLIO_MICROSECONDS(options.timing.election, 1)},
     {"retry", "US", kTimers, "Resend an unanswered message after this time", CLIO_MICROSECONDS(options.timing.retry, 1)},
-    {"attempt", "US", kLength, "A client retries a request after this time", CLIO_MICROSECONDS(policy.attempt, 1)},
+    {"attempt", "US", kTimers, "A client retries a request after this time", CLIO_MICROSECONDS(policy.attempt, 1)},
     {"deadline", "US", kLength, "A client gives up on an operation after this time", CLIO_MICROSECONDS(deadline, 1)},
     {"duration", "US", kLength, "Stop injecting faults after this time, or when all operations are done", CLIO_MICROSECONDS(duration, 0)},
     {"settle", "US", kLength, "Pause between the last operation and the final reads", CLIO_MICROSECONDS(settle, 0)},

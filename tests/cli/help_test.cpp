@@ -71,6 +71,15 @@ TEST(Help, HasExamplesAndTheExitStatusesOfEachCommand) {
   }
 }
 
+TEST(Help, OfRecordBeginsWithOwnServersAndShowsTheProtocolsSettingsOnRequest) {
+  const std::string usual = help_of("record"), all = said_with_option("record", "--help-all").text;
+  EXPECT_NE(usual.find("[OPTIONS]\n\nYour own server:\n      --server COMMAND"), std::string::npos);
+  for (const char* option : {"--read-quorum", "--heartbeat"}) {
+    EXPECT_EQ(usual.find(option), std::string::npos);
+    EXPECT_NE(all.find(option), std::string::npos);
+  }
+}
+
 TEST(Help, HasNoWordsOfTheParser) {
   for (const std::string& command : commands_with_help()) {
     const std::string help = help_of(command);
