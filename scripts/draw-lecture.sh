@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Draws each of the lecture's histories into docs/pictures/ and writes the page that shows them, docs/lecture.md; into another folder if one is named.
-# CLIO names the program, by default build/bin/clio. A test compares what this writes with what stands in docs/.
+# CLIO names the program, by default build/bin/clio. A test compares what this writes with what stands in docs/,
+# and fails if a history in histories/lecture is not named below.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 clio=${CLIO:-build/bin/clio}
@@ -12,113 +13,124 @@ models_in() {
   sed -n "s/.*\"$1\":\[\([^]]*\)\].*/\1/p" <<<"$2" | sed 's/"//g; s/,\([^,]*\)$/ and \1/; s/,/, /g'
 }
 
-{
-  echo "# The lecture's histories"
-  echo
-  echo "Each history of the lecture, with the strongest model that holds and the weakest that is violated. A line is a client, and time runs to the right: \`W(x)1\` wrote 1 to x, \`R(x)1\` read 1 from it, \`R(x)-\` found nothing, and \`:final\` marks a read made after the store had settled ([notation](../adapters/formats/lecture/README.md))."
-  echo
-  echo "The picture shows why the weakest violated model does not hold: each arrow says that one operation came before another, and together they form a cycle. For eventual it shows the write and the final read that lacks it. If every model holds, it shows an order that explains every answer, with the state after each step."
-  echo
-  echo "The [playground](playground.md) opens each of them in a browser, to change it and see what breaks. \`clio check histories/lecture/NAME.history\` explains one in words. [The protocols](#the-protocols) follow the histories. \`scripts/draw-lecture.sh\` writes this page."
-  cat <<'NOTATION'
-
-## Typing a textbook's diagram
-Type it as your course does: `W(x,1)`, `R(x)=1`, `write(x, 1)`, `w1(x)=1`, with commas, arrows, a Markdown or LaTeX table, or bars such as `|--Wx1--|`. A read of `NIL`, `null`, `⊥` or a 0 that nobody writes returned the initial value.
-
-    P1: write(x, 1) -> read(y) = 0
-    P2: write(y, 1) -> read(x) = 0
-
-A list like this has no real time, so Clio does not judge linearizability. Columns, table cells and bars give times. The output says how Clio read the time and the initial value ([all spellings](../adapters/formats/lecture/README.md#as-courses-write-it)).
-NOTATION
-  cat <<'OUTCOMES'
-
-## Which outcomes are possible?
-Leave the answers of the reads out, and `clio outcomes -m sequential FILE` lists the answers that the model allows:
-
-    A: W(x)1 R(y)
-    B: W(y)1 R(x)
-
-Sequential consistency allows three of the four outcomes. It forbids that both reads find nothing, and Clio says why. Causal consistency allows all four. Without `-m`, a table compares the lecture's main models ([details](usage.md#which-outcomes-are-possible)).
-OUTCOMES
-  cat <<'WHY'
-
-## Why does it hold?
-`clio check -m causal --witness FILE` prints the order in which each process saw the writes, as a solution sheet would. It does the same for `pram` and the session guarantees ([details](models.md#an-order-for-each-process)). For the second positive example of causal consistency:
-
-    P3: W(x)b R(x)b W(x)a R(x)a
-    P4: W(x)a R(x)a W(x)b R(x)b
-
-`clio models causal sequential` says which of two models is stronger, and shows the smallest history that one allows and the other does not.
-WHY
-  for history in histories/lecture/*.history; do
-    name=$(basename "$history" .history)
+# show NAME...: draws these histories and prints a section for each. Its title omits the topic, which the heading above it names.
+show() {
+  local name history picture title verdicts strongest weakest
+  for name in "$@"; do
+    history=histories/lecture/$name.history
     picture=$docs/pictures/$name.svg
     "$clio" draw "$history" --what counterexample --whole -o "$picture" 2>/dev/null || "$clio" draw "$history" --what witness -o "$picture"
+    verdicts=$("$clio" check --json "$history" || true)
+    strongest=$(models_in strongest "$verdicts")
+    weakest=$(models_in weakest_violated "$verdicts")
+    title=$(sed -n 's/^# name: //p' "$history" | sed 's/^[^,:]*[,:] //' | awk '{ print toupper(substr($0, 1, 1)) substr($0, 2) }')
     echo
-    echo "## $(sed -n 's/^# name: //p' "$history")"
+    echo "### $title"
+    echo
     sed -n '/^# name:/d; /^# expect:/d; /^# object:/d; /^# initial:/d; /^# untimed/d; s/^# //p' "$history"
     echo
     grep -v '^#' "$history" | sed 's/^/    /'
     echo
-    verdicts=$("$clio" check --json "$history" || true)
-    strongest=$(models_in strongest "$verdicts")
-    weakest=$(models_in weakest_violated "$verdicts")
-    echo "Strongest model that holds: ${strongest:-none of these}."
-    [ -z "$weakest" ] || echo "Weakest that is violated: $weakest."
+    echo "Holds: ${strongest:-none}.${weakest:+ Violated: $weakest.}"
     echo
-    echo "![$(sed -n 's/^# name: //p' "$history")](pictures/$name.svg)"
+    echo "![$title](pictures/$name.svg)"
   done
+}
+
+{
+  cat <<'EOF'
+# The lecture's histories
+
+This page shows replication and consistency by example. To have an example explained, open it in the [playground](playground.md), or run:
+
+    clio check histories/lecture/causal_negative_1.history
+
+A line is a client, and time runs to the right. `W(x)1` wrote 1 to x, `R(x)1` read 1, and `R(x)-` found nothing. `?` marks a timeout, and `:final` a read after the store had settled ([notation](../adapters/formats/lecture/README.md)).
+
+Each example names the strongest models that hold and the weakest that are violated. Its picture shows the violation, usually as a cycle of "came before" arrows, or else an order that explains every answer.
+
+Addresses such as `#/store/paxos` go after the playground's `clio.html`. [`clio explore`](store.md#all-schedules) tries all schedules of a protocol.
+
+## Typing a textbook's diagram
+
+Type it [as your course does](../adapters/formats/lecture/README.md#as-courses-write-it). A list like this has no real time, so Clio skips linearizability:
+
+    P1: write(x, 1) -> read(y) = 0
+    P2: write(y, 1) -> read(x) = 0
+
+Three commands help with exercises:
+
+- `clio outcomes -m sequential FILE` lists the answers that the model allows, if you leave the reads' answers out.
+- `clio check -m causal --witness FILE` prints [the order in which each process saw the writes](models.md#an-order-for-each-process).
+- `clio models causal sequential` shows how two models differ.
+
+## Read-only replicas
+EOF
+  show read_only_push read_only_pull read_only_invalidate read_only_invalidation_overtaken read_only_two_replicas read_only_converges
   cat <<'EOF'
 
-## The protocols
-The [included store](store.md) runs the lecture's protocols. You can meet each in three ways:
+## Primary-backup
 
-- [Run it by hand](playground.md#run-the-store-by-hand) in the playground. The addresses below go behind `clio.html`.
-- Watch a [scenario](../histories/lecture/scenarios) there, or run it with `clio record --scenario histories/lecture/scenarios/NAME.json`.
-- Let `clio explore` try all schedules of a small run. It prints the shortest one that fails, and `-o FILE` saves it for the playground.
-
-### Primary-backup
-The primary orders the writes, and answers when every backup has them. A manager replaces a silent node in a new view. Reads at the primary are linearizable. Reads at backups are only sequential.
+In this remote-write protocol, the primary orders the writes and answers when every backup has them.
 
     #/store/primary-backup
     #/scenario/remote_write_primary_crash
-    clio explore --protocol primary-backup
+EOF
+  show remote_write_at_primary remote_write_at_backups remote_write_change_of_backup remote_write_failover remote_write_failover_undone
+  cat <<'EOF'
 
-### Asynchronous replication
-The primary answers before its backups have the write. So a backup can return an old value, and a failover can lose an acknowledged write.
+## Asynchronous replication
+
+The primary answers before its backups have the write.
 
     #/store/async-primary-backup
     #/scenario/async_failover
-    #/exercise/11                             lose an acknowledged write
-    clio explore --protocol async-primary-backup
+    #/exercise/11
+EOF
+  show async_reads_at_primary async_stale_read async_read_your_writes async_reordered_replication async_lost_unacknowledged_write \
+    async_lost_write async_lost_write_noticed async_failover_lost_for_good async_two_primaries
+  cat <<'EOF'
 
-### Quorums
-Each operation waits for a majority. Any two majorities share a node, so a read finds the newest acknowledged write. Of 2f + 1 nodes, f may be down. Choose quorums that do not overlap, and a read can miss a write.
+## Causal consistency
+EOF
+  show causal_positive_1 causal_positive_2 causal_negative_1 causal_negative_2 causal_converges causal_never_delivered
+  cat <<'EOF'
+
+## Quorums
+
+Each operation waits for a majority. Any two majorities share a node, so a read finds the newest acknowledged write.
 
     #/store/quorum
     #/scenario/quorum_f_plus_1_down
-    clio explore --protocol quorum --read-quorum 1 --write-quorum 1
+EOF
+  show quorum_of_too_few quorum_without_write_back
+  cat <<'EOF'
+
+## Consensus
+EOF
+  show replicated_write_without_order replicated_log
+  cat <<'EOF'
 
 ### Bad approaches to consensus
-| approach | what goes wrong | exercise | scenario |
-| --- | --- | --- | --- |
-| `single-acceptor` | Nothing is decided while that node is down. | `#/exercise/12` | `#/scenario/consensus_single_acceptor` |
-| `accept-first` | The vote can split, and no value ever gets a majority. | `#/exercise/13` | `#/scenario/consensus_accept_first` |
-| `accept-every` | Two values get a majority, one after the other. | `#/exercise/14` | `#/scenario/consensus_accept_every` |
 
-    clio explore --protocol paxos --approach accept-every
+| approach | what goes wrong | try it |
+| --- | --- | --- |
+| `single-acceptor` | Nothing is decided while that node is down. | `#/exercise/12` |
+| `accept-first` | The vote can split, so no value gets a majority. | `#/exercise/13` |
+| `accept-every` | Two values get a majority, one after the other. | `#/exercise/14` |
 
 ### Paxos
-A proposer first collects promises for its ProposalSN from a majority. If one of them reports an accepted value, the proposer adopts the one with the highest ProposalSN. Then it asks a majority to accept. A chosen value is therefore the only one that later proposers can propose.
+
+A proposer first collects promises for its ProposalSN from a majority. If any report accepted values, it adopts the one with the highest ProposalSN. Then it asks a majority to accept. So once a value is chosen, later proposers can propose no other.
 
     #/store/paxos
-    #/exercise/16                             try to make it decide two values
-    clio explore --protocol paxos --nodes 3
+    #/exercise/16
 
 ### Paxos is not live
-Two proposers can outbid each other for ever, each just before the other's value is accepted. Random back-off makes that unlikely, but not impossible.
 
-    #/exercise/15                             keep two proposers duelling
+Two proposers can outbid each other forever. Random back-off makes that unlikely, but not impossible.
+
+    #/exercise/15
     #/scenario/paxos_not_live
     #/scenario/paxos_back_off
 EOF

@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # Installs the Debian (or Ubuntu) packages that Clio needs, where they are missing. With --lint also the linters, with --fuzz the compiler of the fuzz targets, with --valgrind what counts instructions, with
 # --browser the browser that the tests of reports drive (as Debian packages it; where there is none, those tests are skipped), with --systems the real stores that `clio record --system` starts,
-# their client libraries, and Go and Node for the small stores of the tests, with --playground the compiler for browsers, with --recipes what the recipes need from Debian beside --systems.
+# their client libraries, and Go and Node for the small stores of the tests, with --playground the compiler for browsers, with --recipes what the recipes need from Debian beside --systems,
+# with --site what builds the manual's site.
 # Needs root or sudo only if something is missing. Without apt it only says what to install.
 set -euo pipefail
 
@@ -17,9 +18,10 @@ for wanted in "$@"; do
     --systems) packages+=("${clients[@]}" redis-server postgresql etcd-server zookeeper openssl golang-go nodejs gdb) ;;
     --recipes) packages+=(nats-server mariadb-server galera-4 rsync iproute2 procps rabbitmq-server go-dqlite python3-pymysql python3-pika python3-pymongo) ;;
     --templates) packages+=(curl python3-kubernetes python3-yaml shellcheck) ;;  # for the tests of the CI templates
+    --site) packages+=(mkdocs mkdocs-material) ;;
     --playground) packages+=(emscripten) ;;
     --browser) browser=(chromium chromium-driver) ;;
-    *) echo "clio: $0 knows --lint, --fuzz, --valgrind, --browser, --templates, --clients, --systems, --recipes and --playground, not $wanted" >&2; exit 2 ;;
+    *) echo "clio: $0 knows --lint, --fuzz, --valgrind, --browser, --templates, --clients, --systems, --recipes, --site and --playground, not $wanted" >&2; exit 2 ;;
   esac
 done
 

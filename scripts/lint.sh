@@ -4,7 +4,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 [[ $* == "" || $* == --tidy ]] || { echo "usage: $0 [--tidy]" >&2; exit 2; }
-scripts/install-dependencies.sh --lint
+scripts/install-dependencies.sh --lint --site  # mypy reads the types of MkDocs
 
 cpp=() tidy=() python=() typed=() javascript=() go=() go_modules=() shell=()
 files=$(git -c core.quotePath=false ls-files --cached --others --exclude-standard | grep -vxFf scripts/older-sources.txt)

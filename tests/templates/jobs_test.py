@@ -154,11 +154,11 @@ class InstallTest(InFolder):
 
 @needs_yaml
 class PagesTest(InFolder):
-    def test_the_playground_becomes_the_index_of_a_site(self):
-        """Runs the steps that follow the checkout, with a stand-in for the script that builds the page."""
-        self.assertIn(" build/clio.html\n", (ROOT / "scripts/playground.sh").read_text())
-        write_script(self.folder / "scripts/playground.sh", "mkdir build; echo page >build/clio.html")
-        jobs = yaml.safe_load((TEMPLATES / "pages.yml").read_text())["jobs"]
+    def test_the_site_is_published(self):
+        """Runs the steps that follow the checkout, with a stand-in for the script that builds the site."""
+        folder = yaml.safe_load((ROOT / "mkdocs.yml").read_text())["site_dir"]
+        write_script(self.folder / "scripts/site.sh", f"mkdir {folder}; echo page >{folder}/index.html")
+        jobs = yaml.safe_load((ROOT / ".github/workflows/pages.yml").read_text())["jobs"]
         steps, deploy = jobs["build"]["steps"], jobs["deploy"]
         actions = [step.get("uses", "").split("@")[0] for step in steps]
         for step in steps[actions.index("actions/checkout") + 1:actions.index("actions/upload-pages-artifact")]:

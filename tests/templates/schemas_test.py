@@ -9,7 +9,7 @@ try:
 except ImportError:
     models = None
 
-GITHUB = [TEMPLATES / ".github/workflows/gate.yml", TEMPLATES / "shards/github.yml", TEMPLATES / "pages.yml", ROOT / ".github/workflows/release.yml"]
+GITHUB = [TEMPLATES / ".github/workflows/gate.yml", TEMPLATES / "shards/github.yml", *sorted((ROOT / ".github/workflows").glob("*.yml"))]
 GITLAB = [TEMPLATES / ".gitlab-ci.yml", TEMPLATES / "shards/gitlab.yml"]
 KUBERNETES = TEMPLATES / "shards/kubernetes.yml"
 

@@ -1,6 +1,6 @@
-# Publishes the playground with GitHub Pages. Copy this file to .github/workflows/ in your copy of Clio's repository.
+# Publishes the manual and the playground with GitHub Pages.
 # In the repository's settings, under Pages, choose "GitHub Actions" as the source.
-name: playground
+name: site
 on: {push: {branches: [main]}, workflow_dispatch: {}}
 permissions: {contents: read}
 concurrency: pages  # one deployment at a time
@@ -14,9 +14,8 @@ jobs:
           apt-get install -qq --no-install-recommends ca-certificates git
           git config --global --add safe.directory "$GITHUB_WORKSPACE"  # the page names its commit
       - uses: actions/checkout@v7
-      - run: scripts/playground.sh
-      - run: install -D -m 644 build/clio.html site/index.html
-      - {uses: actions/upload-pages-artifact@v5, with: {path: site}}
+      - run: scripts/site.sh
+      - {uses: actions/upload-pages-artifact@v5, with: {path: build-site}}
   deploy:
     needs: build
     runs-on: ubuntu-24.04

@@ -1,0 +1,90 @@
+#!/usr/bin/env python3
+"""Writes the manual's reference tables: the options from the program, and the members of configurations from their schemas.
+
+A table stands between the lines <!-- NAME --> and <!-- end --> of its page. With --check, nothing is written, and a stale page fails.
+"""
+
+import argparse
+import json
+import subprocess
+import sys
+from pathlib import Path
+from typing import Any, Dict, Iterator, List
+
+DOCS = Path(__file__).resolve().parents[1] / "docs"
+Schema = Dict[str, Any]
+KINDS_OF_SUBJECT = ("server", "system", "deployment", "client", "command", "protocol", "maelstrom")
+
+
+def schema(name: str) -> Schema:
+    loaded: Schema = json.loads((DOCS / "schema" / f"{name}.schema.json").read_text("utf-8"))
+    return loaded
+
+
+def table(header: List[str], rows: List[List[str]]) -> str:
+    return "".join(f"| {' | '.join(row)} |\n" for row in [header, ["---"] * len(header), *rows])
+
+
+def members(of: Schema, definitions: Schema, prefix: str = "") -> Iterator[List[str]]:
+    """The described members, each followed by its own."""
+    for variant in of.get("oneOf", [of]):
+        for name, member in variant.get("properties", {}).items():
+            member = {**definitions.get(member.get("$ref", "").split("/")[-1], {}), **member}
+            if "description" in member and name != "$schema":
+                yield [f"`{prefix}{name}`", member["description"]]
+            yield from members(member, definitions, f"{prefix}{name}.")
+
+
+def table_of_members(of: Schema) -> str:
+    rows = list(members(of, of.get("$defs", {})))
+    return table(["member", "meaning"], [row for place, row in enumerate(rows) if row not in rows[:place]])
+
+
+def table_of_subjects(definitions: Schema) -> str:
+    """A row for each member, in the words of the first kind of subject that has it."""
+    kinds: Dict[str, List[str]] = {}
+    for kind in KINDS_OF_SUBJECT:
+        for name in definitions[kind]["properties"]:
+            kinds.setdefault(name, []).append(kind)
+    rows = []
+    for name, having in sorted(kinds.items(), key=lambda item: -len(item[1])):
+        lacking = [kind for kind in KINDS_OF_SUBJECT if kind not in having]
+        where = "all" if not lacking else f"all but {', '.join(lacking)}" if len(lacking) < 3 else ", ".join(having)
+        meaning = definitions[having[0]]["properties"][name].get("description") or definitions[name]["description"]
+        rows.append([f"`{name}`", meaning, where])
+    return table(["member", "meaning", "of"], rows)
+
+
+def with_tables(page: Path, tables: Dict[str, str]) -> str:
+    text = page.read_text("utf-8")
+    for name, content in tables.items():
+        before, begin, rest = text.partition(f"<!-- {name} -->\n")
+        _, end, after = rest.partition("<!-- end -->")
+        if not end:
+            sys.exit(f"{page}: expected <!-- {name} --> and <!-- end -->")
+        text = f"{before}{begin}\n{content}\n{end}{after}"
+    return text
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--clio", default=DOCS.parent / "build" / "bin" / "clio")
+    parser.add_argument("--check", action="store_true")
+    options = parser.parse_args()
+    gate, servers = schema("gate"), schema("server-file")
+    tables = {
+        DOCS / "formats" / "gate.md": {"gate": table_of_members(gate), "subject": table_of_subjects(gate["$defs"])},
+        DOCS / "formats" / "server-file.md": {"servers": table_of_members(servers),
+                                              "process": table_of_members(servers["properties"]["processes"]["items"])},
+    }
+    pages = {page: with_tables(page, its) for page, its in tables.items()}
+    pages[DOCS / "options.md"] = subprocess.run([options.clio, "man", "--markdown"], stdout=subprocess.PIPE, encoding="utf-8", check=True).stdout
+    for page, text in pages.items():
+        if not options.check:
+            page.write_text(text, "utf-8")
+        elif page.read_text("utf-8") != text:
+            sys.exit(f"{page} is out of date; run scripts/reference.py")
+
+
+if __name__ == "__main__":
+    main()
