@@ -6,7 +6,7 @@
 
 namespace clio {
 
-/// The file that CLIO_INPUTS names (docs/simulator.md). If it exists, the run is held to it. Otherwise it is written when this goes.
+/// The file that CLIO_INPUTS names (docs/runs.md). If it exists, the run is held to it. Otherwise it is written when this goes.
 class InputsFile {
  public:
   /// Throws tracer::Error if the file is damaged.

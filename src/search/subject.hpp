@@ -59,7 +59,7 @@ struct RunFiles {
 /// What a run that is a process has printed.
 inline constexpr const char* kOutputFile = "output.txt";
 
-/// What a simulated run has read of the machine; see CLIO_INPUTS in docs/simulator.md.
+/// What a simulated run has read of the machine; see CLIO_INPUTS in docs/runs.md.
 inline constexpr const char* kInputsFile = "inputs.json";
 
 /// How a subject's histories are read.
