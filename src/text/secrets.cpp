@@ -58,6 +58,16 @@ std::vector<ShellText> shell_words_of(const ShellText& command) {
   return words;
 }
 
+bool begins_json_object(std::string_view text) {
+  const std::size_t brace = text.find_first_not_of(" \t\r\n"), name = text.find_first_not_of(" \t\r\n", brace + 1);
+  return name != std::string_view::npos && text[brace] == '{' && text[name] == '"';
+}
+
+ShellText as_one_quoted_word(ShellText text) {
+  for (ShellLetter& letter : text.letters) letter.quoted = true;
+  return text;
+}
+
 bool names_a_secret(std::string_view written) {
   static constexpr std::array<std::string_view, 14> kEndings{"password", "passwd",     "passphrase",    "requirepass", "-pass",
                                                              "-pwd",     "secret",     "secret-key",    "access-key",  "api-key",
@@ -99,6 +109,7 @@ class SecretFinder {
   explicit SecretFinder(std::string_view command) : hidden(command.size(), false) {
     ShellText whole{.text = std::string(command), .letters = {}};
     for (std::size_t i = 0; i < command.size(); ++i) whole.letters.push_back({.begin = i, .end = i + 1});
+    if (begins_json_object(command)) search_settings(as_one_quoted_word(whole), false);
     std::vector<ShellText> commands{std::move(whole)};
     for (int depth = 0; depth < kNestedCommandsMax; ++depth) {
       std::vector<ShellText> nested;

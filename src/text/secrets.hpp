@@ -12,7 +12,7 @@ namespace clio {
 ///
 /// A password is recognised by its place: after a name such as `password`, `secret` or `token` (`NAME=VALUE`, `--NAME VALUE`,
 /// `"NAME": "VALUE"`), in a URI, in `--user NAME:VALUE`, and after `redis-cli -a`. Quoted commands inside the command are searched too.
-/// A value that the shell fills in, such as `$PGPASSWORD`, is no secret.
+/// A value that the shell fills in, such as `$PGPASSWORD`, is no secret. The text may also be a JSON object, such as a server file.
 class Secrets {
  public:
   explicit Secrets(std::string_view command);

@@ -49,6 +49,14 @@ TEST(SecretsOfCommands, LeaveOtherCommandsAlone) {
   }
 }
 
+TEST(SecretsOfCommands, AreFoundInTheMembersAndCommandsOfAServerFile) {
+  const Secrets secrets(R"({
+    "environment": {"DB_PASSWORD": "open sesame", "DB_USER": "alibaba"},
+    "processes": [{"command": "server --token hunter2"}]})");
+  EXPECT_EQ(secrets.hidden_in("alibaba said open sesame and hunter2"), "alibaba said *** and ***");
+  EXPECT_TRUE(Secrets("{ PASSWORD=$PW; server; }").empty());
+}
+
 TEST(SecretsOfCommands, AreHiddenWhereAMessageRepeatsThem) {
   EXPECT_EQ(Secrets("client --token abc --password abcdef").hidden_in("abcdef and abc were refused"), "*** and *** were refused");
 }
