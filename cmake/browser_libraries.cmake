@@ -24,7 +24,9 @@ endfunction()
 clio_library(clio_cadical cadical/src *.cpp)
 get_target_property(sources clio_cadical SOURCES)
 list(FILTER sources EXCLUDE REGEX "/(cadical|mobical|ipasir|ccadical)\\.cpp$")  # programs, and interfaces for others
-set_target_properties(clio_cadical PROPERTIES SOURCES "${sources}")
+set_target_properties(clio_cadical PROPERTIES SOURCES "${sources}" UNITY_BUILD ${CLIO_UNITY} UNITY_BUILD_BATCH_SIZE 0)
+list(FILTER sources INCLUDE REGEX "/(internal|probe)\\.cpp$")  # they repeat names of other files
+set_source_files_properties(${sources} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 target_compile_definitions(clio_cadical PRIVATE NBUILD NTRACING NUNLOCKED)
 set(CLIO_CADICAL clio_cadical)
 
