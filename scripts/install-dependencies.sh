@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Installs the Debian (or Ubuntu) packages that Clio needs, where they are missing. With --lint also the linters, with --fuzz the compiler of the fuzz targets, with --valgrind what counts instructions, with
+# Installs the Debian (or Ubuntu) packages that Clio needs, where they are missing. With --lint and --tidy also the linters, with --fuzz the compiler of the fuzz targets, with --valgrind what counts instructions, with
 # --browser the browser that the tests of reports drive (as Debian packages it; where there is none, those tests are skipped), with --systems the real stores that `clio record --system` starts,
 # their client libraries, and Go and Node for the small stores of the tests, with --playground the compiler for browsers, with --recipes what the recipes need from Debian beside --systems,
 # with --site what builds the manual's site.
@@ -11,7 +11,8 @@ clients=(libhiredis-dev libpq-dev libzookeeper-mt-dev libssl-dev)
 browser=()
 for wanted in "$@"; do
   case $wanted in
-    --lint) packages+=(clang clang-format clang-tidy flake8 mypy eslint shellcheck golang-go) ;;
+    --lint) packages+=(clang-format flake8 mypy eslint shellcheck golang-go) ;;
+    --tidy) packages+=(clang clang-tidy-22) ;;
     --fuzz) packages+=(clang llvm libclang-rt-dev) ;;
     --valgrind) packages+=(valgrind) ;;
     --clients) packages+=("${clients[@]}") ;;  # the stores' client libraries, without the servers
@@ -21,7 +22,7 @@ for wanted in "$@"; do
     --site) packages+=(mkdocs mkdocs-material) ;;
     --playground) packages+=(emscripten) ;;
     --browser) browser=(chromium chromium-driver) ;;
-    *) echo "clio: $0 knows --lint, --fuzz, --valgrind, --browser, --templates, --clients, --systems, --recipes, --site and --playground, not $wanted" >&2; exit 2 ;;
+    *) echo "clio: $0 knows --lint, --tidy, --fuzz, --valgrind, --browser, --templates, --clients, --systems, --recipes, --site and --playground, not $wanted" >&2; exit 2 ;;
   esac
 done
 

@@ -63,8 +63,8 @@ check gofmt_check "${go[@]}"
 check go_vet "${go_modules[@]}"
 check shellcheck "${shell[@]}"
 if [[ $* == --tidy ]]; then
-  scripts/install-dependencies.sh --systems  # for the headers of their client libraries
-  cmake --preset tidy -DCMAKE_EXPORT_COMPILE_COMMANDS=ON -DCLIO_BUILD_BENCHMARKS=ON >/dev/null
+  scripts/install-dependencies.sh --tidy --systems  # the headers of their client libraries
+  cmake --preset tidy -DCLIO_BUILD_BENCHMARKS=ON >/dev/null
   check "scripts/tidy.py build-tidy" "${tidy[@]}"
 fi
 exit "$failed"

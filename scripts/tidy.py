@@ -3,11 +3,11 @@
 
 usage: tidy.py BUILD SOURCE...   BUILD has compile_commands.json
 
-A pass is recorded as an empty file in $XDG_CACHE_HOME/clio/tidy (by default below ~/.cache). Its name is a hash of the source, every file that the source
-includes, the flags, .clang-tidy, clang-tidy's version and this script. The hash leaves out the checkout's folder, so checkouts share the records.
+Much of clang-tidy's time goes into shared headers, so the sources of one CMake target are included into one file. If two of them use the same name, that
+file does not compile, and its halves are checked instead.
 
-Most of clang-tidy's time goes into shared headers, so sources with the same flags are included into one file. If that fails, for a finding or because two
-sources use the same name, each is checked alone, and only that result counts.
+A pass is recorded as an empty file in $XDG_CACHE_HOME/clio/tidy (by default below ~/.cache). Its name is a hash of the sources, every file that they
+include, the flags, .clang-tidy, clang-tidy's version and this script. The hash leaves out the checkout's folder, so checkouts share the records.
 """
 import collections
 import concurrent.futures
@@ -18,16 +18,17 @@ import os
 import shlex
 import subprocess
 import sys
+import tempfile
 from pathlib import Path
 
-AT_ONCE = 8
+TIDY = "clang-tidy-22"  # older ones also search the system's headers, which takes three times as long
 CACHE = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache", "clio", "tidy")
 Flags = tuple[str, ...]
 
 
 def tidy(source: str, *options: str) -> str:
     """The findings; empty if the source passes."""
-    done = subprocess.run(["clang-tidy", "--quiet", "--warnings-as-errors=*", source, *options], capture_output=True, text=True, check=False)
+    done = subprocess.run([TIDY, "--quiet", "--warnings-as-errors=*", source, *options], capture_output=True, text=True, check=False)
     return "" if done.returncode == 0 else f"{done.stdout}{done.stderr}clang-tidy fails on {source}\n"
 
 
@@ -36,63 +37,51 @@ def digest(file: str) -> str:
     return hashlib.sha256(Path(file).read_bytes()).hexdigest()
 
 
-def record_of(source: str, flags: Flags, version: str) -> Path | None:
-    """The file that records a pass of the source as it is now. None if its includes cannot be listed."""
-    if not flags:
-        return None
-    rule = subprocess.run(["clang++", *flags, "-D__clang_analyzer__", "-M", source], capture_output=True, text=True, check=False)
+def record_of(together: str, flags: Flags) -> Path | None:
+    """The file that records a pass of all that this file includes, as it is now. None if that cannot be listed."""
+    rule = subprocess.run(["clang++", *flags, "-D__clang_analyzer__", "-M", together], capture_output=True, text=True, check=False)
     if rule.returncode != 0:
         return None
-    inputs = [*shlex.split(rule.stdout.replace("\\\n", " "))[1:], ".clang-tidy", os.path.abspath(__file__)]
+    inputs = [*shlex.split(rule.stdout.replace("\\\n", " "))[2:], ".clang-tidy", os.path.abspath(__file__)]
+    version = subprocess.check_output([TIDY, "--version"], text=True).split("Host CPU")[0]
     key = "\n".join([version, *flags, *(f"{file} {digest(file)}" for file in inputs)])
     return CACHE / hashlib.sha256(key.replace(os.getcwd(), "").encode()).hexdigest()
 
 
+def check(sources: list[str], flags: Flags) -> str:
+    """The findings in these sources."""
+    # By this name the analyzer knows to look into what the file includes.
+    with tempfile.NamedTemporaryFile("w", prefix="UnifiedSource", suffix=".cpp") as together:
+        together.writelines(f'#include "{source}"  // NOLINT(bugprone-suspicious-include)\n' for source in sources)
+        together.flush()
+        record = record_of(together.name, flags)
+        if record and record.exists():
+            return ""
+        of_tests = ["--checks=-clang-analyzer-*"] if os.path.relpath(sources[0]).startswith("tests/") else []
+        findings = tidy(together.name, "--config-file=.clang-tidy", *of_tests, "--", *flags)
+    if "[clang-diagnostic-error]" in findings and len(sources) > 1:
+        half = len(sources) // 2
+        findings = check(sources[:half], flags) + check(sources[half:], flags)
+    if record and not findings:
+        record.touch()
+    return findings
+
+
 def main(build: str, *arguments: str) -> int:
-    sources = [os.path.abspath(source) for source in arguments]
-    flags: dict[str, Flags] = collections.defaultdict(tuple)  # empty for a source that the build does not compile
+    strays = {os.path.abspath(source) for source in arguments}  # in the end, those that the build does not compile
+    targets: dict[tuple[str, Flags], list[str]] = collections.defaultdict(list)
     for entry in json.loads(Path(build, "compile_commands.json").read_text()):
-        words = shlex.split(entry["command"])
-        flags[entry["file"]] = tuple(words[1:words.index("-o")])
-    version = subprocess.check_output(["clang-tidy", "--version"], text=True).split("Host CPU")[0]
+        if entry["file"] in strays:
+            strays.remove(entry["file"])
+            words = shlex.split(entry["command"])
+            output = words.index("-o")
+            targets[words[output + 1].split(".dir/")[0], tuple(words[1:output])].append(entry["file"])
     CACHE.mkdir(parents=True, exist_ok=True)
 
     with concurrent.futures.ThreadPoolExecutor(len(os.sched_getaffinity(0))) as pool:
-        records = dict(zip(sources, pool.map(lambda source: record_of(source, flags[source], version), sources)))
-        pending = [source for source, record in records.items() if not (record and record.exists())]
-        print(f"{len(sources) - len(pending)} sources are unchanged since they passed; {len(pending)} to check", flush=True)
-
-        alike = collections.defaultdict(list)
-        for source in pending:
-            alike[flags[source], os.path.dirname(source) if os.path.relpath(source).startswith("tests/") else None].append(source)
-        groups = [same[i:i + AT_ONCE] for same in alike.values() for i in range(0, len(same), AT_ONCE)]
-
-        def record_pass(source: str) -> None:
-            if record := records[source]:
-                record.touch()
-
-        def check_together(number: int) -> list[str]:
-            """Returns the group's sources if they have to be checked alone."""
-            group = groups[number]
-            if not flags[group[0]] or len(group) == 1:
-                return group
-            together = Path(build, f"UnifiedSource{number}.cpp")  # by this name the analyzer knows to look into what it includes
-            together.write_text("".join(f'#include "{source}"  // NOLINT(bugprone-suspicious-include)\n' for source in group))
-            if tidy(str(together), "--config-file=.clang-tidy", r"--header-filter=(checker|adapters|src)/.*\.hpp|\.cpp$", "--", *flags[group[0]]):
-                return group
-            for source in group:
-                record_pass(source)
-            return []
-
-        def check_alone(source: str) -> str:
-            findings = tidy(source, "-p", build)
-            if not findings:
-                record_pass(source)
-            return findings
-
-        alone = [source for group in pool.map(check_together, range(len(groups))) for source in group]
-        print(f"{len(pending) - len(alone)} pass together; {len(alone)} to check alone", flush=True)
-        findings = "".join(pool.map(check_alone, alone))
+        jobs = [pool.submit(check, sources, flags) for (_, flags), sources in sorted(targets.items(), key=lambda target: -len(target[1]))]
+        jobs += [pool.submit(tidy, source, "-p", build) for source in sorted(strays)]
+        findings = "".join(job.result() for job in jobs)
     print(findings, end="")
     return 1 if findings else 0
 

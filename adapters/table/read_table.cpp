@@ -35,8 +35,8 @@ HistoryOrErrors TableReader::read() {
   if (first && columns_.rows() == 0) return Unexpected(std::vector<InputError>{*std::move(first)});
   const InputError end{source_.line(), source_.fault()};
   if (any || !source_.names().empty()) {
-    if (std::string wrong = prepare(); !wrong.empty()) {
-      errors_.push_back(end.message.empty() ? InputError{source_.names_line(), std::move(wrong)}
+    if (const std::string wrong = prepare(); !wrong.empty()) {
+      errors_.push_back(end.message.empty() ? InputError{source_.names_line(), wrong}
                                             : end);  // where the text breaks off, columns may be missing for that
       return finish();
     }

@@ -29,7 +29,7 @@ std::optional<std::string> server_placeholder_in(const std::string& command) {
     const std::size_t at = spaced.find(list);
     if (at != std::string::npos && spaced[at - 1] != '$') return list;
   }
-  for (const std::string word : {"{id}", "{nodes}", "{folder}", "{port}", "{peer_port}"}) {
+  for (std::string word : {"{id}", "{nodes}", "{folder}", "{port}", "{peer_port}"}) {
     if (spaced.find(" " + word + " ") != std::string::npos) return word;
   }
   return std::nullopt;

@@ -191,7 +191,7 @@ class PipedServer final : public UserObject::Server {
   }
   void step(std::string_view state, const UserObject::Call& call, std::vector<std::string>& after) override {
     const std::uint32_t operation = number_of_operation(call);
-    const std::uint32_t next = pipe_.step(*number_in_text(state), operation, [&] { return frequent(); });
+    const std::uint32_t next = pipe_.step(number_in_text(state).value(), operation, [&] { return frequent(); });
     if (next != kRejected) after.push_back(std::to_string(next));
     if (recent_.size() < kRecentSteps) recent_.emplace_back();
     recent_[steps_++ % kRecentSteps] = operation;

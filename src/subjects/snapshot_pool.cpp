@@ -47,7 +47,7 @@ std::optional<Result<Ending, RunRecord>> StartedCluster::run(const std::string& 
   if (std::optional<RunRecord> cut_short = await(*process_, site, answered)) return process_.reset(), Unexpected(*std::move(cut_short));
   int status = 0;
   std::memcpy(&status, answer.data(), std::min(answer.size(), sizeof status));
-  const Ending ending = answer.empty() ? process_->end() : ending_of(status);
+  Ending ending = answer.empty() ? process_->end() : ending_of(status);
   // After the first run, an end without an answer is that of the snapshot, not that of a run.
   const bool is_of_run = std::exchange(is_new_, false) || !answer.empty();
   if (is_of_run && !ending.has_status(Order::kOrderRefused) && !ending.has_status(Order::kOrderFailed)) return ending;

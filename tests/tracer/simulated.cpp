@@ -34,7 +34,7 @@ const SimulatedProgram& Simulated::start(const std::string& line, tracer::HostId
 
 const SimulatedProgram& Simulated::finish(const SimulatedProgram& program, tracer::Nanos limit) {
   run_until([&program] { return program.status.has_value(); }, limit);
-  return program;
+  return program;  // NOLINT(bugprone-return-const-ref-from-parameter): start() keeps it
 }
 
 void Simulated::run_for(tracer::Nanos duration) {

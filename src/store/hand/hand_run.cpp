@@ -123,7 +123,7 @@ std::string HandRun::take(const Step& step) {
 
 void HandRun::carry(const Step& step, Recorder& recorder) {
   const auto place = in_flight_.begin() + static_cast<std::ptrdiff_t>(position_of(step).value_or(0));
-  const Message message = *place;
+  const Message message = *place;  // NOLINT(performance-unnecessary-copy-initialization): in_flight_ changes below
   const std::string what = message_words(message) + " from " + node_name(message.from), to = node_name(message.to);
   if (step.what == Step::What::duplicate) {
     recorder.tell("The network duplicates " + what + " to " + to);

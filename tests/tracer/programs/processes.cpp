@@ -139,7 +139,7 @@ void executing_programs() {
 }
 
 void vfork_and_posix_spawn() {
-  const pid_t borrower = vfork();  // NOLINT(clang-analyzer-security.insecureAPI.vfork): it is what this tests
+  const pid_t borrower = vfork();  // NOLINT(bugprone-unsafe-functions): it is what this tests
   if (borrower == 0) _exit(2);
   SHOW(end_of(borrower));
   const Pipe pipe(O_CLOEXEC);
