@@ -34,8 +34,14 @@ bool is_shell_blank(char c) { return c == ' ' || c == '\t' || c == '\n' || c == 
 bool is_shell_quote(char c) { return c == '\'' || c == '"'; }
 bool is_in_setting_name(char c) { return std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '_' || c == '-'; }
 
-/// The words of a command, without their quotes.
+bool begins_json_object(std::string_view text) {
+  const std::size_t brace = text.find_first_not_of(" \t\r\n"), name = text.find_first_not_of(" \t\r\n", brace + 1);
+  return name != std::string_view::npos && text[brace] == '{' && text[name] == '"';
+}
+
+/// The words of a command, or the strings of a JSON object, without their quotes.
 std::vector<ShellText> shell_words_of(const ShellText& command) {
+  const std::string_view separators = begins_json_object(command.text) ? ",:{}[]" : ";|&<>()";
   std::vector<ShellText> words(1);
   char quote = 0;
   for (std::size_t i = 0; i < command.text.size(); ++i) {
@@ -45,7 +51,7 @@ std::vector<ShellText> shell_words_of(const ShellText& command) {
                          (quote == 0 || (quote == '"' && std::string_view("$`\"\\").find(command.text[i + 1]) != std::string_view::npos));
     if (quote == 0 ? is_shell_quote(c) : c == quote) {
       quote = quote == 0 ? c : '\0';
-    } else if (quote == 0 && (is_shell_blank(c) || std::string_view(";|&<>()").find(c) != std::string_view::npos)) {
+    } else if (quote == 0 && (is_shell_blank(c) || separators.find(c) != std::string_view::npos)) {
       if (!words.back().text.empty()) words.emplace_back();
     } else {
       if (escapes) letter.end = command.letters[++i].end;
@@ -56,11 +62,6 @@ std::vector<ShellText> shell_words_of(const ShellText& command) {
     }
   }
   return words;
-}
-
-bool begins_json_object(std::string_view text) {
-  const std::size_t brace = text.find_first_not_of(" \t\r\n"), name = text.find_first_not_of(" \t\r\n", brace + 1);
-  return name != std::string_view::npos && text[brace] == '{' && text[name] == '"';
 }
 
 ShellText as_one_quoted_word(ShellText text) {
