@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # Builds the playground: build/clio.html, one file that judges histories in a browser, without a network. Installs what is missing.
+# CLIO_PLAYGROUND_OPTIMISED=0 takes a third of the time, and makes a large and slow page for tests.
 # Fails if apt has no emscripten, or no source of a library.
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -27,7 +28,9 @@ fetch_sources() {
 [[ -d $sources ]] || fetch_sources
 
 export NODE_PATH=${NODE_PATH:-/usr/share/nodejs}  # emscripten's own scripts look there for their packages, but not if node came from elsewhere
-cmake --preset playground >/dev/null
+options=()
+[[ ${CLIO_PLAYGROUND_OPTIMISED:-1} != 0 ]] || options=(-DCMAKE_BUILD_TYPE=Quick -DCMAKE_{C,CXX}_FLAGS_QUICK="-O0 -DNDEBUG" -DCMAKE_EXE_LINKER_FLAGS_QUICK=-O1)
+cmake --preset playground "${options[@]}" >/dev/null
 cmake --build --preset playground --target clio_module
 mkdir -p build
 python3 src/playground/page/assemble.py build-playground/bin/clio_module.js build/clio.html

@@ -3,6 +3,8 @@
 
 usage: tidy.py BUILD SOURCE...   BUILD has compile_commands.json
 
+CLIO_ANALYZE=1 adds the static analyzer, except for tests, whose assertions would use up its limit on states.
+
 Much of clang-tidy's time goes into shared headers, so the sources of one CMake target are included into one file. If two of them use the same name, that
 file does not compile, and its halves are checked instead.
 
@@ -37,28 +39,29 @@ def digest(file: str) -> str:
     return hashlib.sha256(Path(file).read_bytes()).hexdigest()
 
 
-def record_of(together: str, flags: Flags) -> Path | None:
+def record_of(together: str, flags: Flags, checks: str) -> Path | None:
     """The file that records a pass of all that this file includes, as it is now. None if that cannot be listed."""
     rule = subprocess.run(["clang++", *flags, "-D__clang_analyzer__", "-M", together], capture_output=True, text=True, check=False)
     if rule.returncode != 0:
         return None
     inputs = [*shlex.split(rule.stdout.replace("\\\n", " "))[2:], ".clang-tidy", os.path.abspath(__file__)]
     version = subprocess.check_output([TIDY, "--version"], text=True).split("Host CPU")[0]
-    key = "\n".join([version, *flags, *(f"{file} {digest(file)}" for file in inputs)])
+    key = "\n".join([version, checks, *flags, *(f"{file} {digest(file)}" for file in inputs)])
     return CACHE / hashlib.sha256(key.replace(os.getcwd(), "").encode()).hexdigest()
 
 
 def check(sources: list[str], flags: Flags) -> str:
     """The findings in these sources."""
+    analyze = os.environ.get("CLIO_ANALYZE") == "1" and not os.path.relpath(sources[0]).startswith("tests/")
+    checks = "--checks=" + ("" if analyze else "-clang-analyzer-*")
     # By this name the analyzer knows to look into what the file includes.
     with tempfile.NamedTemporaryFile("w", prefix="UnifiedSource", suffix=".cpp") as together:
         together.writelines(f'#include "{source}"  // NOLINT(bugprone-suspicious-include)\n' for source in sources)
         together.flush()
-        record = record_of(together.name, flags)
+        record = record_of(together.name, flags, checks)
         if record and record.exists():
             return ""
-        of_tests = ["--checks=-clang-analyzer-*"] if os.path.relpath(sources[0]).startswith("tests/") else []
-        findings = tidy(together.name, "--config-file=.clang-tidy", *of_tests, "--", *flags)
+        findings = tidy(together.name, "--config-file=.clang-tidy", checks, "--", *flags)
     if "[clang-diagnostic-error]" in findings and len(sources) > 1:
         half = len(sources) // 2
         findings = check(sources[:half], flags) + check(sources[half:], flags)
