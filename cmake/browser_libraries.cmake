@@ -44,7 +44,7 @@ get_target_property(sources clio_lua SOURCES)
 list(FILTER sources EXCLUDE REGEX "/luac?\\.c$")
 set_target_properties(clio_lua PROPERTIES SOURCES "${sources}")
 set_source_files_properties(${sources} PROPERTIES LANGUAGE CXX)  # so its errors are exceptions
-file(WRITE ${clio_headers}/lua5.4-deb-multiarch.h "#define DEB_HOST_MULTIARCH \"\"\n")  # a folder of modules, which Clio does not load
+file(CONFIGURE OUTPUT ${clio_headers}/lua5.4-deb-multiarch.h CONTENT "#define DEB_HOST_MULTIARCH \"\"\n")  # a folder of modules, which Clio does not load
 set(CLIO_LUA clio_lua)
 set(CLIO_LUA_HEADERS ${CLIO_SOURCES}/lua5.4/src)
 
