@@ -23,7 +23,7 @@ import sys
 import tempfile
 from pathlib import Path
 
-TIDY = "clang-tidy-22"  # older ones also search the system's headers, which takes three times as long
+TIDY = "clang-tidy-22"  # older ones also search the system's headers, which takes over twice as long
 CACHE = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache", "clio", "tidy")
 Flags = tuple[str, ...]
 
