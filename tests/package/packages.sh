@@ -68,7 +68,7 @@ said=$("${enter[@]}" "$tarball" /bin/clio --version 2>&1) || status=$?
 status=0
 "$tarball/bin/link" record --protocol primary-backup --runtime tcp --ops 10 -o "$work/tcp.jsonl" >"$work/said" 2>&1 || status=$?
 [[ $status -le 1 && $(cat "$work/said") =~ \ [1-9][0-9]*\ ok ]] || fail "the tarball does not start its nodes: $(cat "$work/said")"
-env -i WORK="$work" "$tarball/bin/link" record --client "env >\"\$WORK/environment\"" -o "$work/none.jsonl" >"$work/said" 2>&1 || true  # this client never answers
+env -i WORK="$work" "$tarball/bin/link" record --client "env >>\"\$WORK/environment\"" -o "$work/none.jsonl" >"$work/said" 2>&1 || true  # this client never answers
 [[ -s $work/environment ]] || fail "the tarball does not start a client: $(cat "$work/said")"
 if grep -E '^(LD_|GLIBC_)|lib/clio' "$work/environment"; then fail "a client inherits these variables"; fi
 
