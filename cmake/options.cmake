@@ -63,7 +63,7 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_L
   target_compile_options(clio_build_options INTERFACE -Wno-restrict)  # GCC 12 sees overlaps in string concatenation that are not there
 endif()
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
-  # GCC collects garbage only from twice this many KiB on. That saves a tenth of its time, and costs up to 400 MB.
+  # GCC collects garbage only from twice this many KiB on. That saves up to a tenth of the time of a large unit, and costs about 400 MB.
   target_compile_options(clio_build_options INTERFACE --param=ggc-min-heapsize=500000)
 endif()
 if(CLIO_WERROR)

@@ -63,7 +63,7 @@ check gofmt_check "${go[@]}"
 check go_vet "${go_modules[@]}"
 check shellcheck "${shell[@]}"
 if [[ $* == --tidy ]]; then
-  scripts/install-dependencies.sh --tidy --systems  # the headers of their client libraries
+  scripts/install-dependencies.sh --tidy --systems  # the adapters include the headers of the stores' client libraries
   cmake --preset tidy -DCLIO_BUILD_BENCHMARKS=ON >/dev/null
   check "scripts/tidy.py build-tidy" "${tidy[@]}"
 fi
