@@ -10,6 +10,7 @@
 
 #include <algorithm>
 
+#include "src/gate/mechanism.hpp"
 #include "src/search/shortfalls.hpp"
 #include "src/text/words.hpp"
 
@@ -30,6 +31,7 @@ class Checks {
     for (const Model* model : one_.expect.keeps) keeps(*model);
     for (const Model* model : one_.expect.caught) caught(*model);
     if (one_.expect.breaks_invariant) breaks();
+    if (one_.expect.names_mechanism()) mechanism();
     if (one_.canary) {  // whatever else its bug does to its runs, it has to be caught
       of_finding("runs the same under the same seed", Grade::not_the_same, CheckStanding::failed, "the same seed gave another run");
       complete();
@@ -128,6 +130,18 @@ class Checks {
     Check& check = add("is caught at " + std::string(invariant_name(one_)));
     if (one_.runs == 0 || one_.broken > 0) return;
     not_caught(check, maelstrom() ? "no run was invalid" : one_.is().starts_servers ? "no assertion was ever broken" : "no invariant was ever broken");
+  }
+
+  void mechanism() {
+    const std::string how = mechanism_text(one_.expect);
+    const bool has_failed = one_.expect.breaks_invariant ? one_.broken > 0 : count_of(one_.violated, one_.expect.caught.front()->id) > 0;
+    if (!has_failed) return;  // the check of what it is caught at says so
+    Check& check = add("is caught " + how);
+    if (one_.mechanism_seed) return;
+    not_caught(check, "it failed, but was never caught " + how + ",");
+    for (const Failure& failure : one_.failures) {
+      if (!failure.bug.empty()) check.failures.push_back(&failure);
+    }
   }
 
   /// An invalid run may have another finding, such as the model that it violates.
@@ -264,6 +278,7 @@ ExitStatus exit_status_of(const CaseResult& one) {
 }
 
 std::uint64_t seeds_until_caught(const CaseResult& one, const Seeds& seeds) {
+  if (one.expect.names_mechanism()) return one.mechanism_seed >= seeds.from ? *one.mechanism_seed - seeds.from + 1 : 0;
   std::uint64_t until = 0;
   for (const Model* model : one.expect.caught) {
     const auto first = one.first_violated.find(model->id);

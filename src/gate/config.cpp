@@ -20,6 +20,7 @@
 #include "checker/support/nearest.hpp"
 #include "src/gate/deployment.hpp"
 #include "src/gate/maelstrom_options.hpp"
+#include "src/gate/mechanism.hpp"
 #include "src/gate/staleness.hpp"
 #include "src/gate/without_effect.hpp"
 #include "src/servers/server_faults.hpp"
@@ -496,6 +497,7 @@ class Reader {
     one.runs = subject_of(one);
     if (!cases_.insert(one.name()).second) throw WrongMember{where + " makes the case \"" + one.name() + "\", which another subject has made"};
     if (one.canary && one.expect.caught.empty() && !one.expect.breaks_invariant) throw WrongMember{where + " is a canary; expected what it is caught at: caught, or invariants \"broken\""};
+    read_mechanism(subject, own_faults_of(one.options.run).value_or(std::vector<std::string>()), one);
     config_.cases.push_back(std::move(one));
   }
 

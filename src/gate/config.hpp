@@ -49,6 +49,10 @@ struct Expectation {
   std::string staleness = {};        ///< the bound of bounded-staleness, as duration_of() reads it; empty unless that model is asked about
   bool majority = false;             ///< a majority must serve while the others stay cut off
   std::vector<std::string> fail_on = {};  ///< no server may log one of these
+  std::vector<std::string> caught_as = {};  ///< a canary's violation must be one of these anomalies, by their ids; empty: any
+  std::vector<std::string> caught_by = {};  ///< its smallest run must need each of these kinds of fault
+  /// If so, the case is a canary that is caught at one model, or at an invariant alone.
+  [[nodiscard]] bool names_mechanism() const { return !caught_as.empty() || !caught_by.empty(); }
   /// Whether the model is to be kept or caught.
   [[nodiscard]] bool asks_about(const Model* model) const;
   bool operator==(const Expectation&) const = default;
@@ -70,7 +74,7 @@ struct Case {
   Expectation expect;
   bool canary = false;              ///< a deliberate bug that has to be caught: it stops at the first run that catches it
   std::size_t line = 0;             ///< where the subject begins in the configuration, 1-based
-  std::string advice = {};          ///< is shown with each of its failures
+  std::string advice = {};          ///< is shown with each of its failures; of a canary that names its mechanism, only with the run that has it
 
   /// Whether other people's programs run in the simulator.
   [[nodiscard]] bool simulated_servers() const { return runs->traits().repeats && !runs->traits().in_memory; }

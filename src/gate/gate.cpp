@@ -22,6 +22,7 @@
 #include "src/gate/checks.hpp"
 #include "src/gate/evidence.hpp"
 #include "src/gate/investigate.hpp"
+#include "src/gate/mechanism.hpp"
 #include "src/search/output_end.hpp"
 #include "src/gate/plots.hpp"
 #include "src/gate/repository.hpp"
@@ -197,6 +198,7 @@ class Gate {
       record = run::RunRecord::unfinished(Grade::not_run, std::string("its files cannot be written: ") + error.what());
     }
     Run& run = made.run = judge_run(record, seed, one, config_);
+    if (run.has_mechanism && !one.expect.caught_by.empty()) find_needed_faults(made, record);
     if (differs) mark_not_the_same(run);
     if (run.grade == Grade::not_run && run.ending) run.what += "; " + made.folder + "/" + run::kOutputFile + " has what it said";
     // What failed outside of the store is told by the command itself.
@@ -205,6 +207,15 @@ class Gate {
     made.warnings = std::move(record.remarks);
     for (const std::int64_t latency : run.latencies) made.latency.add(latency);
     return made;
+  }
+
+  void find_needed_faults(Made& made, const run::RunRecord& record) const try {
+    const Case& one = config_.cases[made.which];
+    run::Site site = site_for(one, made.run.seed, made.folder);
+    site.stop = [this, which = made.which] { return signal() != 0 || over(which); };
+    match_faults(made.run, record, one, shrink_options(one, config_, site));
+  } catch (const std::runtime_error& error) {
+    throw UnwritableEvidence(error.what());
   }
 
   void take(Made made) {
@@ -268,6 +279,7 @@ class Gate {
   }
 
   static bool everything_caught(const CaseResult& known) {
+    if (known.expect.names_mechanism()) return known.mechanism_seed.has_value();
     const auto caught = [&](const Model* model) {
       const auto runs = known.violated.find(model->id);
       return runs != known.violated.end() && runs->second > 0;

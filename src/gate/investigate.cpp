@@ -45,6 +45,13 @@ const Model* subject_of(const Case& one, const Run& run) {
   return about;
 }
 
+/// A run that has a canary's mechanism must keep its anomaly.
+run::Finding violation_to_keep(const Case& one, const Run& run, const Model& model) {
+  run::Finding violation = run::violation_of(model);
+  if (run.has_mechanism) violation.anomalies = one.expect.caught_as;
+  return violation;
+}
+
 /// The subject's own finding that the run is kept for, or null.
 const run::Finding* own_finding(const Run& run, const std::vector<run::Finding>& findings) {
   const auto found = std::find_if(findings.begin(), findings.end(), [&](const run::Finding& one) {
@@ -122,7 +129,7 @@ class Investigation {
     if (subject_.traits().repeats && run_.hash != 0) repeat_and_shrink(of_model);
     failure_.model = about_;
     if (about_ != nullptr) find_core();
-    failure_.advice = case_.advice;
+    if (!case_.expect.names_mechanism() || run_.has_mechanism) failure_.advice = case_.advice;
     write();
     return std::move(failure_);
   }
@@ -168,17 +175,15 @@ class Investigation {
       failure_.shrinking = (case_.canary ? "the canary is caught under " : "it fails like ") + other + ", which is shrunk instead";
       return;
     }
-    const run::Finding wanted = of_model ? run::violation_of(*about_) : *own;
-    run::ShrinkOptions options{.site = kept_.site,
-                               .limit = subject_.traits().in_memory ? kept_.config.shrink_limit : kept_.config.server_shrink_limit,
-                               .check = check_options(kept_.config, true),
-                               .watch = kept_.watch};
+    const run::Finding wanted = of_model ? violation_to_keep(case_, run_, *about_) : *own;
+    run::ShrinkOptions options = shrink_options(case_, kept_.config, kept_.site);
+    options.watch = kept_.watch;
     run::Trial failing = trial_of(subject_, *std::move(record), wanted, options.check);
     if (failing.outcome != run::Trial::Outcome::fails) {
       failure_.shrinking = site.stopped() ? "it was interrupted" : "no counterexample was found within limits.timeout";
       return;
     }
-    const run::Shrunk shrunk = shrink(subject_, scenario, std::move(failing), options);
+    const run::Shrunk shrunk = run_.shrunk ? *run_.shrunk : shrink(subject_, scenario, std::move(failing), options);
     options.check = options_to_explain(kept_);
     if (!shrunk.why_slow.empty()) failure_.remarks.push_back("Shrinking: " + shrunk.why_slow + ".");
     const std::optional<run::RunRecord> smallest = shrunk.repeats ? keep_smallest(subject_, shrunk.smallest, wanted, options) : std::nullopt;
@@ -283,9 +288,13 @@ void explain_failure(const History& history, const Counterexample& counterexampl
 
 std::optional<run::Finding> finding_of(const Case& one, const Run& run) {
   const bool has_crashed = one.runs->traits().validates && run.grade == Grade::server_exited;
-  if (const Model* const about = has_crashed ? nullptr : subject_of(one, run)) return run::violation_of(*about);
+  if (const Model* const about = has_crashed ? nullptr : subject_of(one, run)) return violation_to_keep(one, run, *about);
   const run::Finding* const own = own_finding(run, run.findings);
   return own == nullptr || own->grade == Grade::undecided ? std::nullopt : std::optional(*own);
+}
+
+run::ShrinkOptions shrink_options(const Case& one, const Config& config, const run::Site& site) {
+  return {.site = site, .limit = one.runs->traits().in_memory ? config.shrink_limit : config.server_shrink_limit, .check = check_options(config, true)};
 }
 
 void make_again(KeptRun& kept) try {

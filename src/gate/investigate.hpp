@@ -26,6 +26,9 @@ struct KeptRun {
 /// What a run fails by, or nothing.
 [[nodiscard]] std::optional<run::Finding> finding_of(const Case& one, const Run& run);
 
+/// How the configuration has a run of this case shrunk.
+[[nodiscard]] run::ShrinkOptions shrink_options(const Case& one, const Config& config, const run::Site& site);
+
 /// Makes a run that was in memory again, for its files, history and findings.
 void make_again(KeptRun& kept);
 

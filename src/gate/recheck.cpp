@@ -203,6 +203,8 @@ GateResult recheck(const fs::path& folder, unsigned jobs) {
       }
       if (known.runs == 0 && !before.complaints.empty()) known.runs = before.runs, known.grades = before.grades;
       if (known.canary && !known.is().validates) known.broken = before.broken, known.first_broken = before.first_broken;
+      // Only replays show which faults a run needs, and a history does not show an assertion.
+      if (known.mechanism_seed || known.expect.breaks_invariant) known.mechanism_seed = before.mechanism_seed;
       if (known.canary) continue;  // the run that was caught is kept, and must be caught again
       for (const auto& [model, runs] : before.violated) {
         const bool asked = std::any_of(known.expect.caught.begin(), known.expect.caught.end(), [&, &id = model](const Model* one) { return one->id == id; });

@@ -104,6 +104,7 @@ std::string strength_of(const Run& run) { return std::string(!run.strength_known
 void count_run(CaseResult& known, const Run& run) {
   ++known.runs, ++known.grades[run.grade], ++known.strongest[strength_of(run)];
   if (run.broken && known.broken++ == 0) known.first_broken = run.seed;
+  if (run.has_mechanism && !known.mechanism_seed) known.mechanism_seed = run.seed;
   known.operations += run.operations, known.answered += run.ok, known.messages += run.messages, known.bytes += run.bytes;
   known.availability_least = std::min(known.availability_least, run.availability());
   for (const Model* model : run.judged) known.violated[std::string(model->id)];

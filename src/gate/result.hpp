@@ -130,6 +130,7 @@ struct CaseResult {
   run::Coverage coverage = {};
   std::vector<Bug> bugs = {};                                        ///< the first kBugsMax, in order of appearance
   std::uint64_t scale_us = 0;                                        ///< of its swarm
+  std::optional<std::uint64_t> mechanism_seed = {};                  ///< the first seed with Run::has_mechanism
   [[nodiscard]] bool repeatable() const { return is().has_invariants || simulated_servers; }
   [[nodiscard]] const SourceTraits& is() const { return traits_of(source); }
   [[nodiscard]] bool passed() const { return complaints.empty(); }

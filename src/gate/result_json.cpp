@@ -135,6 +135,9 @@ Json case_json(const CaseResult& one) {
   if (one.losing > 0) json["lost_writes"] = {{"runs", one.losing}, {"first_seed", one.first_losing}};
   if (one.expect.majority) json["expect"]["majority"] = true;
   if (!one.expect.fail_on.empty()) json["expect"]["fail_on"] = one.expect.fail_on;
+  if (!one.expect.caught_as.empty()) json["expect"]["caught_as"] = one.expect.caught_as;
+  if (!one.expect.caught_by.empty()) json["expect"]["caught_by"] = one.expect.caught_by;
+  if (one.mechanism_seed) json["mechanism_seed"] = *one.mechanism_seed;
   for (const Bug& bug : one.bugs)
     json["bugs"].push_back({{"reason", bug.reason}, {"runs", bug.runs}, {"first_seed", bug.first_seed}, {"clean_runs", bug.clean_runs(one.runs)}});
   if (one.scale_us != 0) json["scale_us"] = one.scale_us;
@@ -289,7 +292,9 @@ Expectation read_expectation(const Json& json, const std::string& where) {
           .available = members.yes("available"),
           .staleness = bound == nullptr ? "" : read_duration(*bound, members.path("staleness")),
           .majority = members.find("majority") != nullptr && members.yes("majority"),
-          .fail_on = members.find("fail_on") == nullptr ? std::vector<std::string>() : members.texts("fail_on")};
+          .fail_on = members.find("fail_on") == nullptr ? std::vector<std::string>() : members.texts("fail_on"),
+          .caught_as = members.texts("caught_as"),
+          .caught_by = members.texts("caught_by")};
 }
 
 RunFigures read_run_figures(const Json& json, const std::string& where) {
@@ -342,6 +347,7 @@ CaseResult read_case(const Json& json, const std::string& where) {
     one.losing = losses.count("runs");
     one.first_losing = losses.count("first_seed");
   }
+  if (members.find("mechanism_seed") != nullptr) one.mechanism_seed = members.count("mechanism_seed");
   if (members.find("scale_us") != nullptr) one.scale_us = members.count("scale_us");
   if (const Json* bugs = members.find("bugs")) {
     for (const Json& bug : *bugs) {

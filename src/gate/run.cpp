@@ -13,6 +13,7 @@
 #include "checker/history/updates.hpp"
 #include "checker/measures/write_visibility.hpp"
 #include "src/gate/checks.hpp"
+#include "src/gate/mechanism.hpp"
 #include "src/judgement/advice.hpp"
 #include "src/judgement/violations.hpp"
 #include "src/runtime/crash_reason.hpp"
@@ -177,6 +178,7 @@ Run judge_run(const run::RunRecord& record, std::uint64_t seed, const Case& one,
   try {
     conclude(run, record, one, run.history ? decide_models(run, one, config) : "");
     run.bug = bug_of(run, one, config);
+    if (one.expect.names_mechanism()) match_anomaly(run, one, config);
     if (run.history) run.coverage.gaps = gaps_of(*run.history, one.expect.keeps);
     const bool stays_broken = one.expect.available && record.find(Grade::not_available) != nullptr;
     run.coverage.quiet_runs = run.grade == Grade::nothing_done && run.operations > 0 && !stays_broken ? 1 : 0;

@@ -11,6 +11,7 @@
 #include "checker/history/history.hpp"
 #include "src/gate/config.hpp"
 #include "src/gate/staleness.hpp"
+#include "src/search/shrink.hpp"
 
 namespace clio::gate {
 
@@ -32,6 +33,7 @@ struct Run : run::Figures {
   std::optional<LeastBound> staleness;         ///< nothing where bounded-staleness does not apply
   std::uint64_t lost_writes = 0;               ///< acknowledged writes that lost against an older one; counted only where eventual is kept and holds
   bool broken = false;                         ///< an invariant or an assertion broke; of maelstrom: the run is invalid, and no node has crashed
+  bool has_mechanism = false;                  ///< it catches a canary that names its mechanism
   std::uint64_t hash = 0;                      ///< as in RunRecord
   run::Coverage coverage;
 
@@ -40,6 +42,7 @@ struct Run : run::Figures {
 
   std::shared_ptr<const History> history;      ///< null once dropped
   std::vector<run::Finding> findings;          ///< the subject's own; a shard does not pass them on
+  std::shared_ptr<const run::Shrunk> shrunk;   ///< if it was shrunk to find its mechanism; likewise
 };
 
 /// What the configuration says of deciding a run's models.

@@ -44,6 +44,7 @@ Made made_of(const Json& json, const Config& config) {
   made.warnings = with_codes(json.at("warnings"), json.value("warning_codes", std::vector<std::string>()));
   made.run.ending = run::ending_in(json);
   made.run.bug = json.value("bug", "");
+  made.run.has_mechanism = json.value("has_mechanism", false);
   for (const Json& bucket : json.at("latency")) made.latency.add(bucket.at(0), bucket.at(1));
   Run& run = made.run;
   run.seed = json.at("seed");
@@ -89,7 +90,8 @@ class DueRuns {
     std::erase_if(left.caught, [&](const Model* model) { return contains(made.run.violated, model); });
     left.breaks_invariant = left.breaks_invariant && !made.run.broken;
     const Case& one = config_.cases[made.which];
-    over_[made.which] = (one.canary && left.caught.empty() && !left.breaks_invariant) || ends_its_case(one, made.run);
+    const bool is_caught = one.expect.names_mechanism() ? made.run.has_mechanism : left.caught.empty() && !left.breaks_invariant;
+    over_[made.which] = (one.canary && is_caught) || ends_its_case(one, made.run);
     ++next_;
     while (!none() && over_[which()]) ++next_;
     return true;
@@ -138,6 +140,7 @@ std::string line_of(const Made& made, const Config& config) {
   if (run.stable.runs > 0) json["stable_ms"] = Json::array({run.stable.median_ms, run.stable.greatest_ms});
   run::add_ending(json, run.ending);
   if (!run.bug.empty()) json["bug"] = run.bug;
+  if (run.has_mechanism) json["has_mechanism"] = true;
   json["warnings"] = Json::array();
   add_coded_texts(json, "warning", made.warnings);
   json["latency"] = Json::array();

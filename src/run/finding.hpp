@@ -51,6 +51,7 @@ struct Finding {
   std::vector<std::size_t> calls = {};  ///< those that it is about, as places in RunRecord::invoked
   std::optional<Time> at = {};          ///< when it showed; nothing if that is not known, or after the faults had healed
   Keeps keeps = Keeps::nothing;
+  std::vector<std::string> anomalies = {};  ///< of a violation: another run fails alike only as one of these, by their ids; empty: as any
 };
 
 /// The code of a run that ended before its first call.

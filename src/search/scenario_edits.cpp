@@ -66,6 +66,11 @@ constexpr ChanceFault kChanceFaults[] = {
      }},
 };
 
+constexpr std::string_view kPowerFailure = "power failure";
+
+/// Its name without the explanation in parentheses.
+std::string_view kind_of(const ChanceFault& fault) { return fault.name.substr(0, fault.name.find(" (")); }
+
 /// A request names its keys itself, and may name its session. So these keep their numbers.
 bool has_requests(const Scenario& scenario) {
   return std::any_of(scenario.plan->begin(), scenario.plan->end(), [](const Call& call) { return !call.request.is_null(); });
@@ -182,6 +187,28 @@ Scenario on_fewer_nodes(Scenario scenario, std::size_t nodes) {
 }
 
 std::span<const ChanceFault> chance_faults() { return kChanceFaults; }
+
+std::vector<std::string> kinds_of_faults() {
+  std::vector<std::string> kinds{std::string(kPowerFailure)};
+  for (int kind = 0; kind < static_cast<int>(Fault::Kind::command); ++kind) kinds.emplace_back(name_of(static_cast<Fault::Kind>(kind)));
+  for (const ChanceFault& fault : kChanceFaults) kinds.emplace_back(kind_of(fault));
+  sort_and_unique(kinds);
+  return kinds;
+}
+
+Scenario without_faults(Scenario scenario, std::string_view kind) {
+  std::erase_if(*scenario.schedule, [&](const Fault& fault) { return name_of(fault) == kind; });
+  for (const ChanceFault& fault : kChanceFaults) {
+    if (kind_of(fault) == kind) fault.calm(scenario);
+  }
+  if (kind != kPowerFailure || scenario.faults.forgets == 0) return scenario;
+  for (Fault& fault : *scenario.schedule) {
+    if (fault.kind != Fault::Kind::crash) continue;
+    fault.kill = true;
+    fault.torn = false;
+  }
+  return scenario;
+}
 
 std::size_t fingerprint_of(const Scenario& scenario) {
   std::string bytes = text_of(scenario.faults);

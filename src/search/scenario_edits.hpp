@@ -2,6 +2,7 @@
 
 #include <cstddef>
 #include <span>
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -49,6 +50,11 @@ struct ChanceFault {
   void (*calm)(Scenario&);
 };
 [[nodiscard]] std::span<const ChanceFault> chance_faults();
+
+/// What without_faults() takes, besides the names of the user's own faults.
+[[nodiscard]] std::vector<std::string> kinds_of_faults();
+/// Without any fault of this kind. Without "power failure", each crash is only a kill.
+[[nodiscard]] Scenario without_faults(Scenario scenario, std::string_view kind);
 
 /// Covers all that these edits change.
 [[nodiscard]] std::size_t fingerprint_of(const Scenario& scenario);

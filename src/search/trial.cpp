@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "adapters/input/temporary.hpp"
+
 namespace clio::run {
 namespace {
 
@@ -29,7 +31,19 @@ Finding violation_of(const Model& model) {
   return {.grade = Grade::violated, .code = id, .what = id + " is violated", .model = id};
 }
 
-Trial trial_of(const Subject& subject, RunRecord record, const Finding& wanted, const CheckOptions& options) {
+bool is_one_of(const Counterexample& counterexample, const std::vector<std::string>& anomalies) {
+  return std::find(anomalies.begin(), anomalies.end(), name_of(counterexample.anomaly)) != anomalies.end();
+}
+
+Trial::Outcome outcome_of(const Subject& subject, const Scenario& scenario, const Finding& wanted, Site site, const CheckOptions& options) {
+  const TemporaryFolder folder;
+  site.folder = folder.path();
+  site.keep = Site::Keep::nothing;
+  site.wanted = &wanted;
+  return trial_of(subject, subject.run(scenario, site), wanted, options).outcome;
+}
+
+Trial trial_of(const Subject& subject, RunRecord record, const Finding& wanted, CheckOptions options) {
   if (record.why_unfinished() != nullptr) return {};
   if (wanted.grade != Grade::violated) {
     const auto same = std::find_if(record.findings.begin(), record.findings.end(),
@@ -40,10 +54,13 @@ Trial trial_of(const Subject& subject, RunRecord record, const Finding& wanted, 
   }
   if (!record.history) return {};
   try {
+    options.explain = options.explain || !wanted.anomalies.empty();
     const Verdict verdict = check(*record.history, *model_named(wanted.model), options);
     if (verdict.answer != Answer::violated)
       return {.outcome = verdict.answer == Answer::satisfied ? Trial::Outcome::passes : Trial::Outcome::unknown};
+    if (!wanted.anomalies.empty() && !(verdict.counterexample && is_one_of(*verdict.counterexample, wanted.anomalies))) return {};
     Finding finding = located_violation(subject, record, verdict);
+    finding.anomalies = wanted.anomalies;
     return {Trial::Outcome::fails, std::move(record), std::move(finding)};
   } catch (const UserObjectError&) {  // the object's script does not take these operations
     return {};

@@ -6,8 +6,6 @@
 
 #include <algorithm>
 
-#include "adapters/input/temporary.hpp"
-
 namespace clio::run {
 namespace {
 
@@ -41,11 +39,9 @@ class Brancher {
  private:
   Trial::Outcome run(const Scenario& branch, Time from) {
     if (options_.watch) options_.watch(runs_++, runs_max_);
-    const TemporaryFolder folder;
     Site site = options_.site;
-    site.folder = folder.path(), site.keep = Site::Keep::nothing, site.wanted = &wanted_;
     site.snapshots = snapshots_.get(), site.shared_until = from;
-    return trial_of(subject_, subject_.run(branch, site), wanted_, options_.check).outcome;
+    return outcome_of(subject_, branch, wanted_, site, options_.check);
   }
 
   const Subject& subject_;
