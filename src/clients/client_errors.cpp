@@ -3,6 +3,8 @@
 
 #include <utility>
 
+#include "adapters/text/terminal_escapes.hpp"
+
 namespace clio {
 
 void ClientErrors::take(std::string_view bytes) {
@@ -17,7 +19,7 @@ void ClientErrors::finish() {
 }
 
 void ClientErrors::line_over() {
-  std::string line = std::exchange(line_, {});
+  std::string line = without_escapes(std::exchange(line_, {}));
   if (passing_on_) return tell_(line);
   held_back_.push_back(std::move(line));
   if (held_back_.size() <= kHeldBackMax) return;

@@ -15,7 +15,7 @@ class ClientErrors {
   static constexpr std::size_t kHeldBackMax = 20;  ///< lines
   static constexpr std::size_t kLineMax = 4096;    ///< bytes; a longer line is told in pieces
 
-  /// `tell` gets each line as the client wrote it, control characters included.
+  /// `tell` gets each line without its colours. Other control characters stay.
   explicit ClientErrors(std::function<void(const std::string& line)> tell) : tell_(std::move(tell)) {}
 
   void take(std::string_view bytes);

@@ -8,6 +8,8 @@
 #include <memory>
 #include <string_view>
 
+#include "adapters/text/terminal_escapes.hpp"
+
 namespace clio {
 namespace {
 
@@ -64,7 +66,8 @@ Result<LinePatterns, std::string> LinePatterns::of(const std::vector<std::string
 std::optional<std::string> LinePatterns::match(const std::string& line) const {
   std::size_t first = std::string::npos;
   for (const auto& search : searches_) first = std::min(first, search(line));
-  return first == std::string::npos ? std::nullopt : std::optional(line.substr(first));
+  if (first != std::string::npos) return line.substr(first);
+  return line.find(kEscape) == std::string::npos ? std::nullopt : match(without_escapes(line));
 }
 
 }  // namespace clio

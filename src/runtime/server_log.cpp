@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "adapters/text/shell_word.hpp"
+#include "adapters/text/terminal_escapes.hpp"
 #include "adapters/text/utf8.hpp"
 #include "src/text/secrets.hpp"
 
@@ -61,8 +62,10 @@ void ServerLog::end_line() {
   constexpr std::size_t kOverlap = 512;
   const std::string written =
       std::exchange(piece_before_, line_.size() == kLineBytesMax ? line_.substr(kLineBytesMax - kOverlap) : "") + line_;
-  const std::string line = log_line_without_passwords(std::exchange(line_, {}));
-  const std::string text = as_valid_utf8(line.ends_with('\r') ? line.substr(0, line.size() - 1) : line);
+  const std::string raw = std::exchange(line_, {});
+  const std::string line = log_line_without_passwords(raw);
+  const std::string plain = raw.find(kEscape) == std::string::npos ? line : log_line_without_passwords(without_escapes(raw));
+  const std::string text = as_valid_utf8(plain.ends_with('\r') ? plain.substr(0, plain.size() - 1) : plain);
   const bool empty = text.find_first_not_of(" \t") == std::string::npos;
   if (!empty) last_.push_back(text), crash_.take(text);
   if (last_.size() > kLastLines) last_.pop_front();
@@ -93,7 +96,7 @@ void ServerLog::end() {
 
 std::string ServerLog::last_lines(const std::string& indent) const {
   std::vector<std::string> lines(last_.begin(), last_.end());
-  if (!line_.empty()) lines.push_back(as_valid_utf8(log_line_without_passwords(line_)));
+  if (!line_.empty()) lines.push_back(as_valid_utf8(log_line_without_passwords(without_escapes(line_))));
   return quoted_lines(lines, indent);
 }
 

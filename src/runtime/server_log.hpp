@@ -20,7 +20,8 @@ class ServerLog {
   static constexpr std::size_t kLineBytesMax = 4096;               ///< a longer line is split
   static constexpr std::size_t kLastLines = 10;
 
-  /// Without a `file` only the last lines are kept. `logged` gets each line of the output that is written there, as valid UTF-8.
+  /// Without a `file` only the last lines are kept. `logged` gets each line of the output that is written there, as valid UTF-8 without
+  /// colours.
   explicit ServerLog(const std::filesystem::path& file = {}, std::function<void(const std::string& line)> logged = {});
 
   /// Gets each line, also once the log is full. `written` is for searching: it has its passwords, and a piece of a long line begins with

@@ -12,6 +12,7 @@
 #include <fstream>
 #include <string_view>
 
+#include "adapters/text/terminal_escapes.hpp"
 #include "src/text/words.hpp"
 
 namespace clio::run {
@@ -41,7 +42,7 @@ std::string_view shown_last(std::string_view line) {
 }  // namespace
 
 std::string output_end(const std::filesystem::path& file) {
-  const std::string text = tail_of(file);
+  const std::string text = without_escapes(tail_of(file));
   std::deque<std::string> lines;
   for (std::size_t begin = 0; begin < text.size();) {
     const std::size_t end = std::min(text.find('\n', begin), text.size());

@@ -9,6 +9,7 @@ TEST(LinePatterns, AreTextOrExpressionsBetweenSlashes) {
   const LinePatterns patterns = LinePatterns::of({"[ERROR]", "/panic|FATAL [0-9]+/"}).value();
   EXPECT_EQ(patterns.match("12:00 [ERROR] lost"), "[ERROR] lost");
   EXPECT_EQ(patterns.match("a FATAL 7"), "FATAL 7");
+  EXPECT_EQ(patterns.match("\x1b[31mFATAL\x1b[0m 7"), "FATAL 7");
   EXPECT_EQ(patterns.match("ERROR, FATAL x"), std::nullopt);
 }
 

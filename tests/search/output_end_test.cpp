@@ -38,7 +38,7 @@ TEST(OutputEnd, BeginsWithAWholeLineWhereItCan) {
 }
 
 TEST(OutputEnd, GivesATerminalNothingThatCommandsIt) {
-  EXPECT_EQ(end_of("\x1b[31mred\x1b[0m\n"), "\\u001b[31mred\\u001b[0m\n");
+  EXPECT_EQ(end_of("\x1b[31mred\x1b[0m\a\n"), "red\\u0007\n");
   EXPECT_EQ(end_of("10 %\r50 %\r100 %\r\nfailed\r\n"), "100 %\nfailed\n");
 }
 

@@ -24,6 +24,13 @@ TEST(ServerLogs, JoinPiecesAndHandOverValidText) {
   EXPECT_EQ(log.last_lines(), "");
 }
 
+TEST(ServerLogs, QuoteLinesWithoutTheirColours) {
+  ServerLog log;
+  log.take("\x1b[1;31mpanic: \x1b[0mno leader\n\x1b[0m\n\x1b[2mpassword\x1b[0m=hunter2\n\x1b[33munfinished");
+  EXPECT_EQ(log.last_lines(), "\n  panic: no leader\n  password=***\n  unfinished");
+  EXPECT_EQ(log.crash_reason().value().text(), "panic: no leader");
+}
+
 TEST(ServerLogs, HidePasswordsButNoFencingTokens) {
   const test::TemporaryFolder folder;
   ServerLog log(folder / "log");

@@ -8,43 +8,12 @@
 
 #include "adapters/edn/lexer.hpp"
 #include "adapters/formats/jepsen_log/event_line.hpp"
+#include "adapters/text/terminal_escapes.hpp"
 
 namespace clio::jepsen {
 namespace {
 
-constexpr char kEscape = '\x1b';
 constexpr std::size_t kNarrowest = 40;  // a window's width
-
-/// Where the escape sequence at `at` ends: a control sequence (ESC [ ... letter), a command (ESC ] ... BEL or ESC \), or ESC, signs and one
-/// more character.
-std::size_t end_of_escape(std::string_view text, std::size_t at) {
-  std::size_t end = at + 1;
-  const char kind = end < text.size() ? text[end] : '\0';
-  const auto is_final = [](char c) { return c >= '@' && c <= '~'; };
-  if (kind == ']') {
-    while (end < text.size() && text[end] != '\a' && text[end] != kEscape && text[end] != '\n') ++end;
-    if (end < text.size() && text[end] == kEscape) ++end;
-    return end < text.size() && text[end] != '\n' ? end + 1 : end;
-  }
-  if (kind == '[') {
-    ++end;
-    while (end < text.size() && text[end] >= ' ' && text[end] < '@') ++end;
-    return end < text.size() && is_final(text[end]) ? end + 1 : end;
-  }
-  while (end < text.size() && text[end] >= ' ' && text[end] < '0') ++end;
-  return end < text.size() && text[end] > ' ' ? end + 1 : end;
-}
-
-std::string without_escapes(std::string_view text) {
-  std::string plain;
-  plain.reserve(text.size());
-  while (!text.empty()) {
-    const std::size_t escape = std::min(text.find(kEscape), text.size());
-    plain += text.substr(0, escape);
-    text.remove_prefix(escape == text.size() ? escape : end_of_escape(text, escape));
-  }
-  return plain;
-}
 
 std::string_view line_at(std::string_view text, std::size_t begin) {
   std::string_view line = text.substr(begin, std::min(text.find('\n', begin), text.size()) - begin);
