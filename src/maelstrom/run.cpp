@@ -22,6 +22,7 @@
 #include "src/maelstrom/swarm.hpp"
 #include "src/maelstrom/workers.hpp"
 #include "src/run/aimer.hpp"
+#include "src/runtime/crash_reason.hpp"
 #include "src/runtime/line_patterns.hpp"
 #include "src/runtime/visit.hpp"
 #include "src/text/replace_all.hpp"
@@ -176,7 +177,8 @@ class Conductor final : private run::FaultRunner::Nodes {
                    .weight = Mistake::Weight::invalid,
                    .node = test_.nodes[node],
                    .at = runtime_.now(),
-                   .text = "broke an assertion: " + excerpt(line)});
+                   .text = "broke an assertion: " + excerpt(line),
+                   .reason = with_places(CrashReason{.line = excerpt(line), .lines = {}}.code(), line)});
   }
 
   void final_phase() {

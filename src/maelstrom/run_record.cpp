@@ -76,6 +76,10 @@ run::Finding common_finding(const Test& test, const Run& run, const Finding& fin
                       .remark = finding.stricter.empty() ? "" : "Clio is stricter than Maelstrom here. " + finding.stricter,
                       .calls = finding.operations,
                       .at = time_in_main_phase(test, run, finding.at)};
+  for (const Mistake& mistake : run.mistakes) {
+    if (mistake.reason.empty() || headline_of(mistake.sentence()) != common.what) continue;
+    common.code += ": " + printable(mistake.reason);
+  }
   std::erase_if(common.calls, [&](std::size_t place) { return place >= run.invoked.size(); });
   if (finding.part == "stats" || finding.part == "availability") common.keeps = Keeps::all_calls;
   if (const auto unserved = first_unserved(run.invoked); unserved && finding.part == "availability" && test.availability == 1.0) {

@@ -15,13 +15,22 @@ constexpr std::size_t kLinesAfterException = 4;  // after more, the program has 
 
 bool is_fatal_line(std::string_view line) {
   constexpr std::string_view kBeginnings[] = {"panic: ", "fatal error: ", "Fatal Python error: ", "terminate called ", "SIGSEGV: "};
-  constexpr std::string_view kParts[] = {"' panicked at ", ": Assertion `",           "Assertion failed", "Assertion failure",
-                                         "TRAP: ",         "Invariant failure",       "Fatal assertion",  "PANIC: ",
-                                         "Check failed: ", "ERROR: AddressSanitizer", " got signal ",     "crashed by signal",
-                                         "' is not true",  "Guru Meditation",         "(signal "};
+  constexpr std::string_view kParts[] = {
+      ": Assertion `",   "Assertion failed", "Assertion failure",       "TRAP: ",       "Invariant failure", "Fatal assertion",
+      "PANIC: ",         "Check failed: ",   "ERROR: AddressSanitizer", " got signal ", "crashed by signal", "' is not true",
+      "Guru Meditation", "(signal "};
   return std::any_of(std::begin(kBeginnings), std::end(kBeginnings), [&](std::string_view sign) { return line.starts_with(sign); }) ||
          std::any_of(std::begin(kParts), std::end(kParts),
                      [&](std::string_view sign) { return line.find(sign) != std::string_view::npos; });
+}
+
+constexpr std::string_view kPanickedAt = " panicked at ";
+
+/// Newer versions of Rust put the thread's id between the two parts.
+bool is_rust_panic(std::string_view line) { return line.find(kPanickedAt, line.find("thread '")) != std::string_view::npos; }
+
+bool speaks_of_assertion(std::string_view line) {
+  return line.find("ssert") != std::string_view::npos || line.find("ASSERT") != std::string_view::npos;
 }
 
 bool is_indented(std::string_view line) { return line.front() == ' ' || line.front() == '\t'; }
@@ -48,7 +57,58 @@ std::string place_in(std::string line) {
   return "";
 }
 
+bool is_source_file(std::string_view name) {
+  constexpr std::string_view kEndings[] = {".c",   ".cc",  ".cpp",  ".cxx",   ".h",  ".hh",  ".hpp", ".ic",   ".inl",
+                                           ".ipp", ".go",  ".rs",   ".py",    ".rb", ".js",  ".mjs", ".cjs",  ".ts",
+                                           ".kt",  ".clj", ".java", ".scala", ".cs", ".erl", ".ex",  ".exs",  ".hs",
+                                           ".ml",  ".zig", ".lua",  ".php",   ".pl", ".sh",  ".nim", ".swift"};
+  return std::ranges::any_of(kEndings, [&](std::string_view ending) { return name.size() > ending.size() && name.ends_with(ending); });
+}
+
+std::string leading_digits(std::string_view text) { return std::string(text.substr(0, text.find_first_not_of("0123456789"))); }
+
+/// The number in "line 120", "Line: 120" or "\"line\":120"; empty if there is none.
+std::string number_after_word_line(std::string_view text) {
+  for (const std::string_view word : {"line", "Line"}) {
+    for (std::size_t at = text.find(word); at != std::string_view::npos; at = text.find(word, at + 1)) {
+      const std::size_t next = std::min(text.find_first_not_of(" :=,\"", at + word.size()), text.size());
+      std::string number = leading_digits(text.substr(next));
+      if (!number.empty() && (at == 0 || !is_in_word(text[at - 1]))) return number;
+    }
+  }
+  return "";
+}
+
+/// Unlike place_in(), it is for running text, where "db.local:5432" is no place.
+std::vector<std::string> source_places_in(std::string_view line) {
+  const auto is_in_name = [](char letter) { return is_in_word(letter) || letter == '.' || letter == '_' || letter == '-'; };
+  std::vector<std::string> places;
+  std::string file_without_number;
+  for (auto begin = line.begin(); begin != line.end();) {
+    const auto end = std::find_if_not(begin + 1, line.end(), is_in_name);
+    const std::string_view name(is_in_name(*begin) ? begin : begin + 1, end);
+    const std::string_view rest(end, line.end());
+    begin = end;
+    if (!is_source_file(name)) continue;
+    const std::string number = rest.starts_with(':') || rest.starts_with('(') ? leading_digits(rest.substr(1)) : "";
+    if (!number.empty()) places.push_back(std::string(name) + ":" + number);
+    if (number.empty()) file_without_number = name;
+  }
+  const std::string number = number_after_word_line(line);
+  if (!number.empty() && !file_without_number.empty()) places.push_back(file_without_number + ":" + number);
+  if (!number.empty() && places.empty() && speaks_of_assertion(line)) places.push_back("line " + number);
+  return places;
+}
+
 }  // namespace
+
+std::string with_places(std::string code, std::string_view line) {
+  for (const std::string& place : source_places_in(line)) {
+    const std::string more = " (" + place + ")";
+    if (code.find(more) == std::string::npos) code += more;
+  }
+  return code;
+}
 
 std::string CrashReason::text() const { return line.find(place) == std::string::npos ? line + " (" + place + ")" : line; }
 
@@ -61,7 +121,7 @@ std::string CrashReason::code() const {
     code += quote != line.end() || std::any_of(word, end, is_decimal_digit) ? "#" : std::string(word, end);
     word = end;
   }
-  return place.empty() ? code : code + " (" + place + ")";
+  return with_places(place.empty() ? code : code + " (" + place + ")", line);
 }
 
 void CrashFinder::begin(Form form, const std::string& line) {
@@ -70,17 +130,36 @@ void CrashFinder::begin(Form form, const std::string& line) {
   lines_since_ = plain_lines_since_ = 0;
 }
 
+/// Before Rust 1.73 the line ends with "'MESSAGE', PLACE". Since then it ends with "PLACE:", and the message follows.
+void CrashFinder::begin_rust_panic(const std::string& line) {
+  begin(Form::fatal, line);
+  std::string place = line.substr(line.find(kPanickedAt) + kPanickedAt.size());
+  awaits_message_ = !place.starts_with('\'');
+  if (!awaits_message_) {
+    const std::size_t end = std::min(place.rfind("', "), place.size());  // a message of several lines ends later
+    found_->line = "panic: " + place.substr(1, end - 1);
+    place.erase(0, end);
+  }
+  const std::vector<std::string> places = source_places_in(place);
+  found_->place = places.empty() ? "" : places.back();
+}
+
 void CrashFinder::take(const std::string& line) {
   const bool in_report =
       found_ && (form_ == Form::fatal ? lines_since_ < kLinesOfOneReport : form_ == Form::traceback && plain_lines_since_ == 0);
   const std::string previous = std::exchange(previous_, line), before_that = std::exchange(before_previous_, previous);
   if (!in_report && line == "Traceback (most recent call last):") return begin(Form::traceback, line);
+  if (std::exchange(awaits_message_, false)) found_->line = "panic: " + line;
+  if (!in_report && is_rust_panic(line)) return begin_rust_panic(line);
   if (!in_report && is_fatal_line(line)) return begin(Form::fatal, line);
   const bool is_frame = is_indented(line) && line.compare(line.find_first_not_of(" \t"), 3, "at ") == 0;
   if (!in_report && is_frame && !previous.empty() && !is_indented(previous)) {
     begin(Form::stack, previous);
     if (!before_that.empty()) found_->lines.insert(found_->lines.begin(), before_that);  // its last words before abort(), say
   }
+  // A program may survive an assertion of its own making, like an exception.
+  const bool is_assertion = !is_indented(line) && speaks_of_assertion(line) && !source_places_in(line).empty();
+  if (!in_report && is_assertion) return begin(Form::stack, line);
   if (!found_) return;
 
   ++lines_since_;

@@ -6,7 +6,6 @@
 #include <utility>
 
 #include "adapters/text/utf8.hpp"
-#include "src/runtime/crash_reason.hpp"
 
 namespace clio {
 namespace {
@@ -22,28 +21,47 @@ LinePatterns checked_patterns(const std::vector<std::string>& fail_on) {
 }  // namespace
 
 Assertions::Assertions(const std::vector<std::string>& fail_on, std::filesystem::path folder, std::string seen_folder, Clock now)
-    : patterns_(checked_patterns(fail_on)), folder_(std::move(folder)), seen_folder_(std::move(seen_folder)), now_(std::move(now)) {}
+    : patterns_(checked_patterns(fail_on)),
+      has_patterns_(!fail_on.empty()),
+      folder_(std::move(folder)),
+      seen_folder_(std::move(seen_folder)),
+      now_(std::move(now)) {}
 
 std::string Assertions::prepare(const std::string& title) {
   std::string name = title + ".jsonl";
   std::replace(name.begin(), name.end(), ' ', '-');
   look();
+  finders_.erase(title);
   outputs_.try_emplace(title, folder_ / name).first->second.remove();
   return seen_folder_ + "/" + name;
 }
 
 void Assertions::logged(const std::string& title, const std::string& written, const std::string& shown) {
-  if (failed_ || !patterns_.match(written)) return;
+  if (!has_patterns_) return;
+  CrashFinder& finder = finders_[title];
+  if (failed_) {
+    if (failed_->title != title || !finder.awaits_message()) return;
+    finder.take(shown);
+    failed_->text = shortened(finder.reason()->text(), kAssertionBytesMax);
+    failed_->code = shortened(finder.reason()->code(), kAssertionBytesMax);
+    return;
+  }
+  finder.take(shown);
+  if (!patterns_.match(written)) return;
   const std::string text =
       shortened(shown.size() > kAssertionBytesMax ? patterns_.match(shown).value_or(shown) : shown, kAssertionBytesMax);
-  failed_ = {title, text, CrashReason{.line = text, .lines = {}}.code(), now_()};
+  std::string code = with_places(CrashReason{.line = text, .lines = {}}.code(), shown);
+  // Python and Rust name the place on an earlier line.
+  if (const std::optional<CrashReason> reason = finder.reason(); reason && reason->line.ends_with(shown))
+    code = with_places(code, reason->place);
+  failed_ = {title, text, code, now_()};
 }
 
 void Assertions::look() {
   for (auto& [title, output] : outputs_) {
     for (const SdkOutput::Said& said : output.read()) {
       const std::string message = shortened(said.message, kAssertionBytesMax);
-      if (said.broken && !failed_) failed_ = {title, message + shortened(said.more, kAssertionBytesMax), message, now_()};
+      if (said.broken && !failed_) failed_ = {title, message + shortened(said.more, kAssertionBytesMax), message + said.place, now_()};
       if (goals_.size() < kGoalsMax || goals_.contains(message)) goals_[message] |= said.met ? 1U : 0U;
     }
   }

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "src/clients/client_run.hpp"
+#include "src/runtime/crash_reason.hpp"
 #include "src/runtime/line_patterns.hpp"
 #include "src/servers/sdk_output.hpp"
 
@@ -36,10 +37,12 @@ class Assertions {
 
  private:
   const LinePatterns patterns_;
+  const bool has_patterns_;
   const std::filesystem::path folder_;
   const std::string seen_folder_;
   const Clock now_;
-  std::map<std::string, SdkOutput> outputs_;  ///< by title
+  std::map<std::string, SdkOutput> outputs_;    ///< by title
+  std::map<std::string, CrashFinder> finders_;  ///< likewise
   std::optional<FailedAssertion> failed_;
   run::Coverage::ByName<std::uint64_t> goals_;
 };

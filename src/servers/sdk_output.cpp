@@ -23,8 +23,9 @@ std::optional<SdkOutput::Said> assertion_in(const std::string& line) {
   SdkOutput::Said said{.message = message.get<std::string>()};
   const nlohmann::json kind = member("display_type"), details = member("details");
   if (file.is_string() && line_number.is_number()) {
-    said.more = " (" + (kind.is_string() ? kind.get<std::string>() + " at " : "") +
-                std::filesystem::path(file.get<std::string>()).filename().string() + ":" + line_number.dump() + ")";
+    const std::string place = std::filesystem::path(file.get<std::string>()).filename().string() + ":" + line_number.dump();
+    said.place = " (" + place + ")";
+    said.more = " (" + (kind.is_string() ? kind.get<std::string>() + " at " : "") + place + ")";
   }
   if (!details.empty()) said.more += " " + details.dump();
   const bool hit = member("hit") == true, holds = member("condition") == true, must_hit = member("must_hit") == true;

@@ -16,8 +16,9 @@ class SdkOutput {
  public:
   struct Said {
     std::string message;
-    std::string more = {};  ///< its kind, place and details, to follow the message
-    bool broken = false;    ///< else it says of something that must happen sometimes whether it is `met`
+    std::string more = {};   ///< its kind, place and details, to follow the message
+    std::string place = {};  ///< " (raft.go:7)", or empty
+    bool broken = false;     ///< else it says of something that must happen sometimes whether it is `met`
     bool met = false;
   };
 

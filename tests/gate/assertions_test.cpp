@@ -1,4 +1,6 @@
 // Servers that say themselves that something is wrong.
+#include "src/servers/assertions.hpp"
+
 #include "src/runtime/line_patterns.hpp"
 #include "tests/gate/gate_of_servers.hpp"
 
@@ -16,6 +18,35 @@ TEST(LinePatterns, AreTextOrExpressionsBetweenSlashes) {
 TEST(LinePatterns, RefuseWhatWouldSilentlyMatchNothing) {
   for (const char* pattern : {"", "panic|fatal", "assert.*failed", "^panic", "*failed*", "/panic/gi", "/a(/", "/term \\d+/", "a\nb"})
     EXPECT_FALSE(LinePatterns::of({pattern})) << pattern;
+}
+
+std::string code_of_log(const std::vector<std::string>& lines) {
+  Assertions assertions({"ssert", "panicked"}, "", "", [] { return std::nullopt; });
+  for (const std::string& line : lines) assertions.logged("server", line, line);
+  return assertions.failed().value().code;
+}
+
+TEST(Assertions, DifferByTheirPlacesButNotByTheirNumbers) {
+  const std::string padding(400, '.');
+  const std::function<std::vector<std::string>(const std::string&, const std::string&)> forms[] = {
+      [](auto& place, auto& n) { return std::vector{"src/store.c:" + place + ": assertion failed: term " + n + " at db.local:" + n}; },
+      [](auto& place, auto& n) { return std::vector{"log.go:9] assertion failed: " + n + " (raft.go:" + place + ")"}; },
+      [](auto& place, auto& n) { return std::vector{"store.cpp(" + place + "): assert: deadline " + n}; },
+      [](auto& place, auto& n) { return std::vector{"assertion " + n + " > 0 failed, file store.c, line " + place + "."}; },
+      [](auto& place, auto& n) { return std::vector{"assertion failed at line " + place + ": " + n}; },
+      [&](auto& place, auto& n) { return std::vector{"store.c:" + place + " " + padding + " assertion failed " + n}; },
+      [](auto& place, auto& n) {
+        return std::vector<std::string>{"Traceback (most recent call last):", "  File \"a.py\", line " + place + ", in f",
+                                        "AssertionError: " + n};
+      },
+      [](auto& place, auto& n) {
+        return std::vector{"thread 'main' (" + n + ") panicked at a.rs:" + place + ":5:", "no leader " + n};
+      }};
+  for (const auto& form : forms) {
+    EXPECT_EQ(code_of_log(form("120", "1")), code_of_log(form("120", "77")));
+    EXPECT_NE(code_of_log(form("120", "1")), code_of_log(form("388", "1")));
+  }
+  EXPECT_EQ(code_of_log({"thread 'main' panicked at a.rs:4:5:", "no leader"}), "panic: no leader (a.rs:4)");
 }
 
 class AssertingServers : public GateOfServers {
@@ -93,7 +124,7 @@ TEST_F(AssertingServers, BreakAnAlwaysOfTheSdk) {
 
   say_later(sdk("never here", "reachability", true, false, false) + "; kill -9 $$");
   ASSERT_EQ(gate(), 1) << said();
-  EXPECT_EQ(result().cases.at(0).bugs.at(0).reason, "never here") << "it came before the exit";
+  EXPECT_EQ(result().cases.at(0).bugs.at(0).reason, "never here (raft.go:7)") << "it came before the exit";
 }
 
 TEST_F(AssertingServers, ListWhatNoRunHasMet) {

@@ -42,7 +42,11 @@ TEST(CrashReason, IsFoundInWhatOtherLanguagesWrite) {
        "Exception in thread \"main\" java.lang.IllegalStateException: no leader (Node.java:17)"},
       {"TypeError: x is not a function\n    at apply (file:///a/store.mjs:3:9)\n\nNode.js v18.19.0\n",
        "TypeError: x is not a function (store.mjs:3)"},
-      {"thread 'main' panicked at src/main.rs:4:5:\nno leader\n", "thread 'main' panicked at src/main.rs:4:5:"},
+      {"thread 'main' panicked at src/main.rs:4:5:\nno leader\n", "panic: no leader (main.rs:4)"},
+      {"thread 'main' (71) panicked at src/runtime/log.rs:4:5:\nno leader\nnote: run with\n", "panic: no leader (log.rs:4)"},
+      {"thread 'main' panicked at 'no leader at db.local:80', src/main.rs:4:5\n", "panic: no leader at db.local:80 (main.rs:4)"},
+      {"thread 'a' panicked at 'not equal\n  left: `1`,\n right: `2`', src/main.rs:4:5\n", "panic: not equal (main.rs:4)"},
+      {"store.c:120: assertion failed\n", "store.c:120: assertion failed"},
       {"store: log.c:12: append: Assertion `n > 0' failed.\nmysqld got signal 6 ;\n",
        "store: log.c:12: append: Assertion `n > 0' failed."}};
   for (const auto& [output, text] : cases) EXPECT_EQ(reason_in(output).value_or(CrashReason()).text(), text);
