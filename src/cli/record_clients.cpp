@@ -210,8 +210,15 @@ class ClientRecording {
                                  .at = exit.at.value_or(0)});
     } else if (made.majority_stalled) {
       record.findings.push_back({.grade = run::Grade::not_available, .code = "the majority does not serve", .what = made.unavailable});
+    } else if (asked_.judges_servers() && made.has_unreadable_keys) {
+      const std::size_t end = made.unavailable.find('\n');
+      record.findings.push_back({.grade = run::Grade::not_available,
+                                 .code = "keys stay unreadable",
+                                 .what = "the servers did not recover: " + shown(made.unavailable.substr(0, end)),
+                                 .output = shown(made.unavailable.substr(end + 1)) + "\n"});
     } else if (asked_.judges_servers() && !made.unavailable.empty()) {
-      record.findings.push_back({.grade = run::Grade::not_available, .what = "the servers did not recover once faults had healed"});
+      record.findings.push_back({.grade = run::Grade::not_available,
+                                 .what = "the servers did not recover: " + shown(made.unavailable.substr(0, made.unavailable.find('\n')))});
     }
     if (const std::optional<FailedAssertion>& failed = made.assertion) {
       const run::Finding finding{.grade = run::Grade::assertion_failed,

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "adapters/text/utf8.hpp"
 #include "src/run/in_history.hpp"
 
 namespace clio {
@@ -160,6 +161,11 @@ ClientRequestLine as_transaction(const ClientRequestLine& request) {
           .key = request.key,
           .call = Value::object({{"op", "txn"}, {"txn", Value::Array{request.call}}}),
           .scripted = request.scripted};
+}
+
+std::string outcome_text(const ClientAnswerLine& answer) {
+  constexpr std::size_t kReasonMax = 200;
+  return std::string(name_of(answer.status)) + (answer.why.empty() ? "" : ", " + Value(shortened(answer.why, kReasonMax)).to_json());
 }
 
 }  // namespace clio

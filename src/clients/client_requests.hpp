@@ -52,4 +52,7 @@ class ClientRequests {
 /// The same request as a transaction of its own. Precondition: it is of another object than a plain register.
 [[nodiscard]] ClientRequestLine as_transaction(const ClientRequestLine& request);
 
+/// Its status, and the client's reason if there is one: `fail, "no leader"`.
+[[nodiscard]] std::string outcome_text(const ClientAnswerLine& answer);
+
 }  // namespace clio

@@ -9,6 +9,7 @@
 #include "src/clients/client_run.hpp"
 
 #include <algorithm>
+#include <map>
 #include <memory>
 #include <optional>
 #include <set>
@@ -16,6 +17,7 @@
 #include <utility>
 
 #include "adapters/text/utf8.hpp"
+#include "checker/support/listed.hpp"
 #include "src/clients/client_sessions.hpp"
 #include "src/clients/closing_reads.hpp"
 #include "src/clients/closing_writes.hpp"
@@ -54,6 +56,15 @@ ClientAnswerLine answer_of_its_read(ClientAnswerLine answer) {
   return answer;
 }
 
+std::string after_healing(const run::Scenario& config) {
+  return " for " + milliseconds_text(config.liveness) + " after the faults had healed";
+}
+
+/// What has not happened within `liveness`.
+std::string not_recovered(const run::Scenario& config, const std::string& what) {
+  return what + after_healing(config) + "; if the servers need more time, raise --liveness, or \"liveness\" in a gate";
+}
+
 /// The part of a run that is recorded. Its times count from its construction.
 class RecordedClients final : private run::PlanRunner::Sessions {
  public:
@@ -87,13 +98,14 @@ class RecordedClients final : private run::PlanRunner::Sessions {
     runner_.replan(plan_);
   }
   [[nodiscard]] bool finished() const { return runner_.finished(); }
-  /// Servers may listen and yet serve nobody. Says what they have not answered; empty if there is nothing.
-  [[nodiscard]] std::string unanswered() const {
-    if (const std::optional<std::size_t> key = closing_.silent_key()) return "no read of " + sessions_.name_of_key(*key) + " was answered";
-    for (std::size_t place = 0; place < sessions_.size(); ++place) {
-      if (closing_.is_silent(place)) return "session " + std::to_string(sessions_.name(place)) + " got no answer";
+  /// Servers may listen and yet serve nobody, or have lost some keys. Notes what they have not answered.
+  void note_unanswered(ClientRunResult& result) const {
+    result.has_unreadable_keys = !closing_.unreadable_keys().empty();
+    if (result.has_unreadable_keys) result.unavailable = unreadable_text();
+    for (std::size_t place = 0; place < sessions_.size() && result.unavailable.empty(); ++place) {
+      if (!closing_.is_silent(place)) continue;
+      result.unavailable = not_recovered(config_, "session " + std::to_string(sessions_.name(place)) + " got no answer");
     }
-    return "";
   }
   [[nodiscard]] bool awaits_recovery() const { return awaits_recovery_ && config_.workload.final_reads; }
   [[nodiscard]] const std::optional<MajorityCalls>& majority() const { return majority_; }
@@ -113,6 +125,20 @@ class RecordedClients final : private run::PlanRunner::Sessions {
   }
 
  private:
+  /// A sentence that names the keys, and a line for each of their last errors.
+  [[nodiscard]] std::string unreadable_text() const {
+    std::vector<std::string> names;
+    std::map<std::string, std::vector<std::string>> by_error;
+    for (const std::size_t key : closing_.unreadable_keys()) {
+      names.push_back(sessions_.name_of_key(key));
+      by_error[closing_.last_error(key)].push_back(names.back());
+    }
+    const std::string what = listed(names) + " could not be read";
+    std::string text = closing_.seems_slow() ? not_recovered(config_, what) : what + after_healing(config_);
+    for (const auto& [error, keys] : by_error) text += "\nthe last read of " + listed(keys) + ": " + error;
+    return text;
+  }
+
   /// Until now a call's place has counted only its own session's calls, because the plan may change.
   void find_places_in_plan() {
     std::vector<std::vector<std::size_t>> places(sessions_.size());
@@ -205,8 +231,8 @@ class RecordedClients final : private run::PlanRunner::Sessions {
       if (hooks_.lists_calls) invoked_.push_back(std::move(invoked));
       if (final) log_.mark_final(name);
       sessions_.ask(place, sent,
-                    [this, place, key, final, name, listed, id, wraps, asked = std::move(request)](const ClientRequestLine&,
-                                                                                                   const ClientAnswerLine& told) {
+                    [this, place, key, final, name, listed, id, wraps, began = now_(), asked = std::move(request)](
+                        const ClientRequestLine&, const ClientAnswerLine& told) {
                       const ClientAnswerLine answer = wraps && told.status == Status::ok ? answer_of_its_read(told) : told;
                       log_.complete(name, asked, answer);
                       if (hooks_.lists_calls) invoked_[listed].ended = now_(), invoked_[listed].outcome = name_of(answer.status);
@@ -214,6 +240,7 @@ class RecordedClients final : private run::PlanRunner::Sessions {
                       contacts_[id] = sessions_.contacts(place);
                       const bool ok = answer.status == Status::ok;
                       if (runner_.reading_finally() && answer.status != Status::unknown) closing_.heard(place);
+                      if (runner_.reading_finally() && !ok) closing_.failed(key, outcome_text(answer), now_() - began);
                       if (ok) take_answer(run::session_at(place), key, final, asked, answer);
                       const bool retries = !ok && (runner_.reading_finally() ? closing_.lacks_answer(key) || closing_.is_silent(place)
                                                                              : majority_.has_value());
@@ -255,12 +282,6 @@ class RecordedClients final : private run::PlanRunner::Sessions {
   bool has_answered_ = false;  ///< whether any operation was ok
   bool awaits_recovery_ = false;
 };
-
-/// What has not happened within `liveness`.
-std::string not_recovered(const run::Scenario& config, const std::string& what) {
-  return what + " for " + milliseconds_text(config.liveness) +
-         " after the faults had healed; if the servers need more time, raise --liveness, or \"liveness\" in a gate";
-}
 
 void note_closing_writes(const ClosingWrites& writes, const run::Scenario& config, const ClientRunHooks& hooks, ClientRunResult& result) {
   if (!writes.asked()) return;
@@ -329,7 +350,7 @@ Result<ClientRunResult, std::string> probe_and_record(Runtime& runtime, const ru
   } while (goes_on && is_due);
   result.ended = clients.close();
   const PlannedUpdates updates(clients.plan());
-  if (goes_on && !clients.unanswered().empty()) result.unavailable = not_recovered(config, clients.unanswered());
+  if (goes_on) clients.note_unanswered(result);
   if (goes_on && clients.majority()) note_majority(*clients.majority(), config, result);
   std::optional<ClosingWrites> writes;
   if (goes_on && result.unavailable.empty() && clients.awaits_recovery() && updates.count > 0) {

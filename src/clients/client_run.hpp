@@ -74,6 +74,7 @@ struct ClientRunResult {
   std::optional<FailedAssertion> assertion;  ///< the first one
   std::optional<run::Choices> choices;       ///< of the server file, if it has any
   bool majority_stalled = false;     ///< `unavailable` is about the time in which a minority was cut off
+  bool has_unreadable_keys = false;  ///< `unavailable` names them in its first line, and their errors in the others
   std::string unavailable;           ///< why the servers did not all take part again after the faults; empty: they did
   std::vector<Warning> remarks;  ///< of the runtime, and about faults that tested nothing
   std::vector<run::Invoked> invoked;  ///< if the hooks ask for them

@@ -43,11 +43,20 @@ void ClosingReads::await_answers(run::Time until) {
   if (std::none_of(keys_.begin(), keys_.end(), [](const Key& key) { return key.updated; })) updated(0);
 }
 
-std::optional<std::size_t> ClosingReads::silent_key() const {
+bool ClosingReads::seems_slow() const { return !failed_at_once_ && std::ranges::none_of(sessions_, &Session::heard); }
+
+void ClosingReads::failed(std::size_t key, std::string error, run::Time took) {
+  constexpr run::Time kAtOnce = 100 * run::kMillisecond;
+  keys_[key].last_error = std::move(error);
+  failed_at_once_ = failed_at_once_ || took < kAtOnce;
+}
+
+std::vector<std::size_t> ClosingReads::unreadable_keys() const {
+  std::vector<std::size_t> unreadable;
   for (std::size_t key = 0; awaited_until_ && key < keys_.size(); ++key) {
-    if (keys_[key].updated && keys_[key].asked && !keys_[key].heard) return key;
+    if (keys_[key].updated && keys_[key].asked && !keys_[key].heard) unreadable.push_back(key);
   }
-  return std::nullopt;
+  return unreadable;
 }
 
 std::optional<std::size_t> ClosingReads::too_few_nodes() const {

@@ -2,6 +2,7 @@
 
 #include <cstddef>
 #include <optional>
+#include <string>
 #include <vector>
 
 #include "src/clients/client_requests.hpp"
@@ -28,8 +29,13 @@ class ClosingReads {
   void begin(run::Time when, bool marks_final) { last_answer_ = when, marks_final_ = marks_final; }
   /// Until then, the reads of an updated key are repeated as long as none is answered. If no key was updated, the first stands in.
   void await_answers(run::Time until);
-  /// A key for which answers were awaited in vain.
-  [[nodiscard]] std::optional<std::size_t> silent_key() const;
+  /// The keys for which answers were awaited in vain.
+  [[nodiscard]] std::vector<std::size_t> unreadable_keys() const;
+  /// Whether more time might help: no closing read got `ok` or `fail`, and none got an error at once.
+  [[nodiscard]] bool seems_slow() const;
+  /// A closing read of the key did not succeed. `error` has its status and reason.
+  void failed(std::size_t key, std::string error, run::Time took);
+  [[nodiscard]] const std::string& last_error(std::size_t key) const { return keys_[key].last_error; }
   /// Whether answers are awaited, and all closing reads of the session have stayed unknown. `fail` is an answer.
   [[nodiscard]] bool is_silent(std::size_t place) const { return awaited_until_ && sessions_[place].asked && !sessions_[place].heard; }
   /// A closing read of the session got the answer `ok` or `fail`.
@@ -50,6 +56,7 @@ class ClosingReads {
     bool updated = false, answered = false, drained = false;
     bool asked = false, heard = false;  ///< by any closing read or dequeue
     std::vector<Value> nodes;           ///< those that have answered a final read
+    std::string last_error;
   };
 
   struct Session {
@@ -69,6 +76,7 @@ class ClosingReads {
   run::Time last_answer_ = 0;  ///< or else when the first read was due
   std::optional<run::Time> awaited_until_;
   bool marks_final_ = false;
+  bool failed_at_once_ = false;  ///< any closing read
 };
 
 }  // namespace clio

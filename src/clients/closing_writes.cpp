@@ -3,8 +3,6 @@
 
 #include <utility>
 
-#include "adapters/text/utf8.hpp"
-
 namespace clio {
 
 ClosingWrites::ClosingWrites(ClientSessions& sessions, ClientRequests& requests, const run::Scenario& config, std::int64_t value_max)
@@ -27,8 +25,7 @@ void ClosingWrites::ask(std::size_t place) {
       const bool evades = key == config_.workload.keys && always_takes_updates(config_.workload.object);
       if (answer.status == Status::ok) (evades ? new_key_took_one_ : succeeded_) = true;
       refused_ = refused_ || answer.status == Status::fail;
-      last_failure_ = described(asked) + ": " + std::string(name_of(answer.status)) +
-                      (answer.why.empty() ? "" : ", " + Value(shortened(answer.why, 100)).to_json());
+      last_failure_ = described(asked) + ": " + outcome_text(answer);
       ask_again(place);
     });
   });

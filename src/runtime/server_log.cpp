@@ -34,6 +34,12 @@ std::string log_line_without_passwords(const std::string& line) {
   return suspect ? Secrets(shell_quoted(line)).hidden_in(line) : line;
 }
 
+bool looks_like_error(std::string_view line) {
+  constexpr std::string_view kSigns[] = {"error", "Error", "ERROR", "fail", "Fail", "FATAL", "corrupt", "Exception"};
+  const bool has_level_of_glog = line.size() > 1 && line[0] == 'E' && std::isdigit(static_cast<unsigned char>(line[1])) != 0;
+  return has_level_of_glog || std::ranges::any_of(kSigns, [&](std::string_view sign) { return line.find(sign) != std::string_view::npos; });
+}
+
 std::string quoted_lines(const std::vector<std::string>& lines, const std::string& indent) {
   constexpr std::size_t kShownMax = 500;
   std::string text;
@@ -68,6 +74,7 @@ void ServerLog::end_line() {
   const std::string text = as_valid_utf8(plain.ends_with('\r') ? plain.substr(0, plain.size() - 1) : plain);
   const bool empty = text.find_first_not_of(" \t") == std::string::npos;
   if (!empty) last_.push_back(text), crash_.take(text);
+  if (looks_like_error(text)) last_error_ = text;
   if (last_.size() > kLastLines) last_.pop_front();
   if (!empty && watcher_) watcher_(written.ends_with('\r') ? written.substr(0, written.size() - 1) : written, text);
   if (written_ >= kBytesMax) {
@@ -79,6 +86,12 @@ void ServerLog::end_line() {
   if (!logged_ || empty) return;
   logged_(text);
   if (written_ >= kBytesMax) logged_("clio: the log is full");
+}
+
+void ServerLog::begin_life() {
+  last_.clear();
+  last_error_.clear();
+  crash_ = {};
 }
 
 void ServerLog::mark(const std::string& text) {

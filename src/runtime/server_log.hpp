@@ -35,9 +35,11 @@ class ServerLog {
   /// Writes what is still held back: an unfinished line, and the last lines of a full log.
   void end();
   /// Forgets the last lines: the process starts again.
-  void begin_life() { last_.clear(), crash_ = {}; }
+  void begin_life();
   /// The last lines of this life that are not empty, each after a line break and two spaces.
   [[nodiscard]] std::string last_lines(const std::string& indent = "  ") const;
+  /// The last line of this life that looks like an error, or nothing.
+  [[nodiscard]] const std::string& last_error() const { return last_error_; }
   /// What this life has said of a crash, if anything.
   [[nodiscard]] std::optional<CrashReason> crash_reason() const { return crash_.reason(); }
   /// As last_lines(), but those of that reason if there is one.
@@ -49,7 +51,7 @@ class ServerLog {
   std::ofstream file_;
   std::function<void(const std::string& line)> logged_;
   Watcher watcher_;
-  std::string line_, piece_before_;
+  std::string line_, piece_before_, last_error_;
   std::deque<std::string> last_;
   CrashFinder crash_;
   std::size_t written_ = 0;

@@ -143,6 +143,7 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
       events_[met.event] = fault_in_words(result.faults.back());
     }
     result.events = events_;
+    if (result.has_unreadable_keys) result.unavailable += last_errors();
     if (!unavailable_.empty()) result.unavailable = unavailable_, result.majority_stalled = false;
     result.remarks.insert(result.remarks.end(), remarks_.begin(), remarks_.end());
     for (Warning& remark : healed_at_ ? faults_without_effect(config_, has_data()) : std::vector<Warning>())
@@ -329,6 +330,18 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
       if (!last_lines.empty() && !process.is_setup) why += "\n" + process.title + " wrote:" + last_lines;
     }
     return runtime_.with_real_paths(why);
+  }
+
+  /// A line for each process that has logged an error, each after a line break.
+  [[nodiscard]] std::string last_errors() const {
+    std::string lines;
+    for (const Node& node : nodes_) {
+      for (const Process& process : node.processes) {
+        const std::string& error = process.log.last_error();
+        if (!error.empty()) lines += "\nthe last error of the " + process.title + ": " + shortened(error, kReasonMax);
+      }
+    }
+    return lines;
   }
 
   /// Real servers are asked first, so that they can clean up.

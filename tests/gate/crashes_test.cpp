@@ -55,6 +55,22 @@ TEST_F(GateOfServers, ExcusesAnExitOnlyWhileTheDiskIsBroken) {
   EXPECT_EQ(status_with("false", "exit 1"), 1) << said();
 }
 
+TEST_F(GateOfServers, NamesAllKeysThatStayUnreadable) {
+  set_flaws("damaged");
+  config_["workloads"]["w"].update({{"keys", 3}, {"ops", 40}, {"read-ratio", 0}, {"liveness", "2s"}});
+  config_.update({{"faults", {{"f", "crash,crash_every=1s,crash_for=100ms"}}}, {"limits", {{"shrink", 1}}}});
+  ASSERT_EQ(gate(), 1) << said();
+  EXPECT_EQ(failure().grade, Grade::not_available);
+  EXPECT_NE(failure().what.find("k1 and k2 could not be read"), std::string::npos) << said();
+  EXPECT_EQ(failure().output, "the last read of k1 and k2: unknown\nthe last error of the server of n0: error: bad checksum in k2\n");
+  EXPECT_EQ(said().find("--liveness"), std::string::npos) << said();
+
+  set_flaws("slow");
+  ASSERT_EQ(gate(), 1) << said();
+  EXPECT_NE(failure().what.find("k0, k1 and k2 could not be read"), std::string::npos) << said();
+  EXPECT_NE(failure().what.find("raise --liveness"), std::string::npos) << said();
+}
+
 TEST_F(GateOfServers, StopsANodeThatSendsToItselfForEver) {
   root_.write("a project/loop.py",
               "from socket import *\ns = socket(type=SOCK_DGRAM); s.bind(('127.0.0.1', 9000))\n"

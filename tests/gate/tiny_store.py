@@ -5,7 +5,7 @@
 
 Flaws: `forgets` keeps nothing on disk, `no-fsync` does not sync it, `counts` logs a counter that it keeps outside its folder,
 `exits` ends when it is asked to write k1, `sigio` asks for a signal that the simulator never sends,
-`hangs` listens after a restart but serves nobody, `slow` does so for 20 s.
+`hangs` listens after a restart but serves nobody, `slow` does so for 20 s, `damaged` cannot read the keys after k0 once it has restarted.
 """
 import _socket
 import fcntl
@@ -38,10 +38,14 @@ def serve():
     print("listening", *flaws, flush=True)
     if registers and ("hangs" in flaws or "slow" in flaws):
         time.sleep(20 if "slow" in flaws else 1e6)
+    damaged = set(registers) - {"k0"} if "damaged" in flaws else set()
     while True:
         connection = _socket.socket(fileno=listener._accept()[0])
         try:
             words = connection.recv(100).decode().split()
+            if words and words[0] in damaged:
+                print("error: bad checksum in", words[0], flush=True)
+                words = []
             if len(words) == 2:
                 if "exits" in flaws and words[0] == "k1":
                     sys.exit("cannot write k1")
