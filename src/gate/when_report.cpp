@@ -51,11 +51,17 @@ const RunStep* decisive_step(const WhenReport& report) {
   return after.empty() ? nullptr : &after.front();
 }
 
+std::string need_of_faults(const run::When& when) {
+  if (when.needs_no_fault) return "So did a run without faults: the failure needs no fault.";
+  if (when.needed_faults.empty()) return "But a run without any fault did not show the failure.";
+  return "But branches keep what lasts all run, and the run passes without " + listed(when.needed_faults, "or") + ".";
+}
+
 std::string conclusion_of(const WhenReport& report) {
   const run::When& when = report.when;
   if (!when.certain)
     return "Some branches passed even from the last moment that was tried, so the failure was never certain before it showed.";
-  if (!when.uncertain) return "Every branch failed, even from the start: the failure needs no fault and no luck.";
+  if (!when.uncertain) return "Every branch failed, even from the start. " + need_of_faults(when);
   const RunStep* const step = decisive_step(report);
   return "The failure became certain between " + moment_text(*when.uncertain) + " and " + moment_text(*when.certain) +
          (step == nullptr ? "." : ". The step there, or the next one: " + step->text);
@@ -133,6 +139,7 @@ std::string WhenReport::json() const {
         {{"at_us", chance.at}, {"failed", chance.failed}, {"branches", chance.branches}, {"after", last_turn(steps, chance.at)}});
   }
   if (when.certain) json["certain_us"] = *when.certain;
+  if (!when.needed_faults.empty()) json["needed_faults"] = when.needed_faults;
   if (const RunStep* const step = decisive_step(*this)) json["step"] = {{"at_us", step->at}, {"text", step->text}};
   return json.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
 }

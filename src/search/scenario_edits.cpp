@@ -188,6 +188,20 @@ Scenario on_fewer_nodes(Scenario scenario, std::size_t nodes) {
 
 std::span<const ChanceFault> chance_faults() { return kChanceFaults; }
 
+std::vector<Calmer> calmer_forms(const Scenario& scenario) {
+  std::vector<Calmer> all;
+  for (const ChanceFault& fault : kChanceFaults) {
+    all.push_back({std::string(fault.name), scenario});
+    fault.calm(all.back().scenario);
+    if (all.back().scenario == scenario) all.pop_back();
+  }
+  for (const auto& [name, value] : scenario.choices.value_or(Choices())) {
+    all.push_back({"{" + name + "} = " + value, scenario});
+    all.back().scenario.choices->erase(name);
+  }
+  return all;
+}
+
 std::vector<std::string> kinds_of_faults() {
   std::vector<std::string> kinds{std::string(kPowerFailure)};
   for (int kind = 0; kind < static_cast<int>(Fault::Kind::command); ++kind) kinds.emplace_back(name_of(static_cast<Fault::Kind>(kind)));

@@ -51,6 +51,14 @@ struct ChanceFault {
 };
 [[nodiscard]] std::span<const ChanceFault> chance_faults();
 
+/// A scenario without one thing that lasts all its run.
+struct Calmer {
+  std::string name;  ///< of a ChanceFault, or "{sync} = off" for a choice
+  Scenario scenario;
+};
+/// One for each such fault or choice that the scenario has.
+[[nodiscard]] std::vector<Calmer> calmer_forms(const Scenario& scenario);
+
 /// What without_faults() takes, besides the names of the user's own faults.
 [[nodiscard]] std::vector<std::string> kinds_of_faults();
 /// Without any fault of this kind. Without "power failure", each crash is only a kill.

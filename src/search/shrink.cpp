@@ -44,24 +44,18 @@ bool shrink_one_round(Shrinker& shrinker) {
 bool name_faults(Shrinker& shrinker, Shrunk& shrunk) {
   shrunk.needed.clear();
   shrunk.untested.clear();
-  const auto can_go = [&](const std::string& name, const std::function<void(Scenario&)>& remove) {
-    Scenario without = shrinker.best();
-    remove(without);
-    if (without == shrinker.best()) return false;
+  const auto can_go = [&](const std::string& name, const Scenario& without) {
     if (shrinker.try_out(without)) return true;
     (shrinker.is_known_to_pass(without) ? shrunk.needed : shrunk.untested).push_back(name);
     return false;
   };
   for (std::size_t i = 0; i < shrinker.best().schedule->size(); ++i) {
-    const auto remove = [i](Scenario& scenario) { scenario.schedule->erase(scenario.schedule->begin() + static_cast<std::ptrdiff_t>(i)); };
-    if (can_go(shrinker.subject().fault_text((*shrinker.best().schedule)[i]), remove)) return true;
+    Scenario without = shrinker.best();
+    without.schedule->erase(without.schedule->begin() + static_cast<std::ptrdiff_t>(i));
+    if (can_go(shrinker.subject().fault_text((*shrinker.best().schedule)[i]), without)) return true;
   }
-  for (const ChanceFault& kind : chance_faults()) {
-    if (can_go(std::string(kind.name), kind.calm)) return true;
-  }
-  for (const auto& choice : shrinker.best().choices.value_or(Choices())) {
-    if (can_go("{" + choice.first + "} = " + choice.second, [&](Scenario& scenario) { scenario.choices->erase(choice.first); }))
-      return true;
+  for (const Calmer& calmer : calmer_forms(shrinker.best())) {
+    if (can_go(calmer.name, calmer.scenario)) return true;
   }
   return false;
 }

@@ -6,6 +6,8 @@
 
 #include <algorithm>
 
+#include "src/search/scenario_edits.hpp"
+
 namespace clio::run {
 namespace {
 
@@ -34,6 +36,19 @@ class Brancher {
       if (until_one_passes && outcome == Trial::Outcome::passes) break;
     }
     return chance;
+  }
+
+  void find_needed_faults(When& when) {
+    Scenario calm = scenario_;
+    calm.faults = {};
+    calm.schedule->clear();
+    calm.majority_serves = false;
+    if (calm.choices) calm.choices->clear();
+    when.needs_no_fault = run(calm, 0) == Trial::Outcome::fails;
+    if (when.needs_no_fault) return;
+    for (const Calmer& calmer : calmer_forms(scenario_)) {
+      if (run(calmer.scenario, 0) == Trial::Outcome::passes) when.needed_faults.push_back(calmer.name);
+    }
   }
 
  private:
@@ -85,6 +100,7 @@ When when_it_went_wrong(const Subject& subject, const Scenario& scenario, const 
     if (!chance.is_certain()) when.uncertain = at, when.certain.reset();
     if (chance.is_certain() && !when.certain) when.certain = at;
   }
+  if (when.certain && !when.uncertain) brancher.find_needed_faults(when);
   if (!when.certain || !when.uncertain) return when;
   // A moment is often right after a step, so that step is tried first.
   for (std::size_t i = 0; i<kHalvingsMax&& * when.certain - *when.uncertain> kMillisecond; ++i) {

@@ -3,6 +3,7 @@
 #include <cstddef>
 #include <functional>
 #include <optional>
+#include <string>
 #include <vector>
 
 #include "src/search/trial.hpp"
@@ -22,6 +23,9 @@ struct When {
   std::vector<Chance> chances = {};    ///< by time
   std::optional<Time> certain = {};    ///< from here on every branch has failed; nothing: some have passed to the last
   std::optional<Time> uncertain = {};  ///< the last moment before that which was tried
+  // If it is certain from the start. Branches keep the faults that last all run, so they do not tell these two.
+  bool needs_no_fault = false;                  ///< a run without any fault has failed too
+  std::vector<std::string> needed_faults = {};  ///< those that last all run, if a run without that one has passed
 };
 
 struct WhenOptions {

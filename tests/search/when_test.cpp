@@ -26,6 +26,22 @@ TEST(When, FindsTheFaultAfterWhichEveryBranchFails) {
   EXPECT_LE(when.certain.value(), 1235 * kMillisecond);
 }
 
+TEST(When, NamesALastingFaultThatEveryBranchKeeps) {
+  Scenario scenario = kWithCrash;
+  scenario.faults = {.far_min = kSecond, .loss = 0.1, .skew_max = kSecond};
+  const auto when_failing_if = [&](const std::function<bool(const Faults&)>& fails) {
+    const test::MadeUpSubject subject(
+        [&](const Scenario& branch, const Site&) { return fails(branch.faults) ? RunRecord{.findings = {kExit}} : RunRecord{}; });
+    return when_it_went_wrong(subject, scenario, kExit, {0, kSecond}, {});
+  };
+  const When skewed = when_failing_if([](const Faults& faults) { return faults.skew_max > 0; });
+  EXPECT_FALSE(skewed.needs_no_fault);
+  EXPECT_EQ(skewed.needed_faults, std::vector<std::string>{"clock (skew and drift)"});
+  EXPECT_FALSE(when_failing_if([](const Faults& faults) { return faults.skew_max > 0 || faults.loss > 0; }).needs_no_fault);
+  EXPECT_FALSE(when_failing_if([](const Faults& faults) { return faults.far_min > 0; }).needs_no_fault);
+  EXPECT_TRUE(when_failing_if([](const Faults&) { return true; }).needs_no_fault);
+}
+
 TEST(When, IsNotCertainIfNoBranchCanBeJudged) {
   const When when = when_of([](const Scenario&) { return RunRecord::unfinished(Grade::not_run, "no room"); });
   EXPECT_EQ(when.certain, std::nullopt);
