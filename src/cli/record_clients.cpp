@@ -102,7 +102,12 @@ class ClientRecording {
     for (const std::string& warning : asked_.warnings) warn({"option-without-effect", warning});
     const ClientRunResult run = run_programs();
     if (trace != nullptr && journal_) write_trace(run, *trace);
-    if (!journal_ || (!run.stopped.empty() && !run.misanswered)) report_stop(run);
+    const bool hands_over_part = run.reached_limit && !request_.record.empty();
+    if (hands_over_part && !journal_) {
+      hand_over(run, {});
+      return ExitStatus::undecided;
+    }
+    if (!journal_ || (!run.stopped.empty() && !run.misanswered && !hands_over_part)) report_stop(run);
 
     const History history = recorded_history(run);
     if (!request_.orders.empty()) out = open_history();
@@ -122,6 +127,7 @@ class ClientRecording {
          unanswered_warning(run, history, [this](std::string text) { return secrets_.hidden_in(std::move(text)); }))
       warn({"unanswered", line});
     if (!request_.record.empty()) hand_over(run, coverage);
+    if (hands_over_part) return ExitStatus::undecided;
     const RunOutcome outcome{.intact = run.exits.empty() && !run.assertion, .available = run.unavailable.empty()};
     const bool servers_failed =
         run.assertion || run.majority_stalled || (asked_.judges_servers() && !(outcome.intact && outcome.available));
@@ -228,6 +234,7 @@ class ClientRecording {
       const bool is_first = record.findings.empty() || finding.at <= record.findings.front().at.value_or(*finding.at);
       record.findings.insert(is_first ? record.findings.begin() : record.findings.end(), finding);
     }
+    if (made.reached_limit) record.findings.push_back(run::finding_of_limit(shown(made.stopped)));
     write_record(request_.record, record);
   }
 

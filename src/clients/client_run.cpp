@@ -317,6 +317,7 @@ Result<ClientRunResult, std::string> probe_and_record(Runtime& runtime, const ru
                           OpeningReads::need_values(config, plan, hooks) ? Accepts::answers : Accepts::any_line);
   const auto reaches = [&](const std::function<bool()>& done) {
     result.stopped = runtime.run_until([&] { return sessions.failure() || done(); }).value_or("");
+    result.reached_limit = runtime.reached_limit() && !sessions.failure();
     return result.stopped.empty() && !sessions.failure();
   };
 

@@ -70,6 +70,7 @@ struct ClientRunResult {
   std::vector<run::Fault> faults;  ///< those that the servers met, with the times at which they really began and ended
   run::Time ended = 0;
   std::string stopped;               ///< what ended the run early, in words; empty: it came to its end
+  bool reached_limit = false;        ///< `stopped` names a limit
   std::vector<ServerExit> exits;     ///< the earliest first
   std::optional<FailedAssertion> assertion;  ///< the first one
   std::optional<run::Choices> choices;       ///< of the server file, if it has any

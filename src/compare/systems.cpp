@@ -103,6 +103,7 @@ Run run_of(const SystemWay& way, const run::Subject& subject, const run::Scenari
     const std::string why = why_unfinished(std::exchange(record, subject.run(scenario, site)));
     if (record.history) run.false_start = why;
   }
+  if (record.why_unfinished() != nullptr) record.history.reset();
   if (record.history) {
     std::error_code ignored;
     std::filesystem::copy_file(folder / subject.traits().files.history, run.recording, std::filesystem::copy_options::overwrite_existing,

@@ -95,7 +95,7 @@ class Checks {
   [[nodiscard]] bool judged() const { return one_.runs > runs(Grade::not_run) + runs(Grade::nothing_done) + runs(Grade::cut_short); }
   void none_judged(Check& check) const {
     check.standing = CheckStanding::not_judged;
-    check.message = "no run could be judged";
+    check.message = runs(Grade::cut_short) == one_.runs ? "no run came to its end" : "no run could be judged";
   }
 
   void keeps(const Model& model) {
@@ -166,8 +166,9 @@ class Checks {
   /// Only who had all its seeds has survived them.
   void not_caught(Check& check, const std::string& what) const {
     if (!judged()) return none_judged(check);
-    check.standing = one_.complete ? CheckStanding::failed : CheckStanding::not_judged;
-    const std::string_view says = !one_.complete ? "not caught yet: " : one_.canary ? "the canary survives: " : "it was to be caught: ";
+    const bool had_all = one_.complete && runs(Grade::cut_short) == 0;
+    check.standing = had_all ? CheckStanding::failed : CheckStanding::not_judged;
+    const std::string_view says = !had_all ? "not caught yet: " : one_.canary ? "the canary survives: " : "it was to be caught: ";
     check.message = std::string(says) + what + " in " + counted(one_.runs, "run");
   }
 

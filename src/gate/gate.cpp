@@ -192,8 +192,13 @@ class Gate {
     bool differs = false;
     try {
       record = subject.run(scenario, site);
-      made.twice = made.twice && record.hash != 0;
-      differs = made.twice && !run_again(subject, scenario, site).difference.empty();
+      made.twice = made.twice && record.hash != 0 && record.why_unfinished() == nullptr;
+      const run::SecondRun second = made.twice ? run_again(subject, scenario, site) : run::SecondRun();
+      differs = !second.difference.empty();
+      if (const run::Finding* const limit = second.record.find(Grade::cut_short)) {
+        record.findings.push_back({.grade = Grade::cut_short, .what = "when it was run again, " + limit->what, .ending = limit->ending});
+        made.twice = false;
+      }
     } catch (const std::runtime_error& error) {
       record = run::RunRecord::unfinished(Grade::not_run, std::string("its files cannot be written: ") + error.what());
     }
@@ -242,7 +247,7 @@ class Gate {
     if (catches) caught_[made.which].store(true);
     const bool failing = run.grade != Grade::passed;
     if (failing && !run.is_quiet()) ++failing_;
-    if (failing && !run.is_quiet() && config_.stop_at_first) enough_.store(true);
+    if (failing && !run.is_quiet() && run.grade != Grade::cut_short && config_.stop_at_first) enough_.store(true);
     if (shard_ != nullptr) *shard_ << line_of(made, config_) << '\n';
     const bool is_new_bug = std::any_of(known.bugs.begin(), known.bugs.end(), [&](const Bug& bug) { return bug.first_seed == run.seed; });
     if (catches || is_new_bug || (shard_ != nullptr && one.canary && catches_more(known, run)) || (failing && kept_[made.which][run.grade] < config_.keep_failing)) {

@@ -92,7 +92,7 @@ void write_script_and_verdicts(const KeptRun& kept, const Model* about) {
   for (const Model* model : about != nullptr ? std::vector<const Model*>() : one.expect.caught) {
     if (!contains(models, model)) models.push_back(model);
   }
-  run::ReplayScript::Judging judging{.has_history = run.hash != 0};
+  run::ReplayScript::Judging judging{.has_history = run.hash != 0 && run.cut_short.empty()};
   judging.check = [&](const std::string& history, bool is_new) {
     CheckLine line{models, history, "./" + object_file(kept.one), subject.traits().validates || (is_new && !subject.traits().repeats), &kept.config};
     for (const Model* model : is_new ? kept.one.expect.keeps : std::vector<const Model*>()) {
@@ -126,7 +126,8 @@ class Investigation {
     if (failure_.what.empty() && about_ != nullptr) failure_.what = run::violation_of(*about_).what;
     const bool of_model = about_ != nullptr;
     if (const run::Finding* own = of_model ? nullptr : own_finding(run_, run_.findings)) take_over(*own);
-    if (subject_.traits().repeats && run_.hash != 0) repeat_and_shrink(of_model);
+    if (!run_.cut_short.empty() && run_.grade != Grade::cut_short) failure_.remarks.push_back("The run was cut short, so it is not shrunk: " + run_.cut_short + ".");
+    if (subject_.traits().repeats && run_.hash != 0 && run_.cut_short.empty()) repeat_and_shrink(of_model);
     failure_.model = about_;
     if (about_ != nullptr) find_core();
     if (!case_.expect.names_mechanism() || run_.has_mechanism) failure_.advice = case_.advice;
@@ -151,9 +152,10 @@ class Investigation {
     if (std::filesystem::exists(again)) second.difference = first_difference(site.folder, again, subject_.traits().files);
     for (int left = std::filesystem::exists(site.folder / subject_.traits().files.trace) ? 1 : 2; left > 0 && second.difference.empty(); --left) {
       second = run_again(subject_, scenario, site);
-      if (!site.stopped()) continue;
+      const run::Finding* const limit = second.record.find(Grade::cut_short);
+      if (!site.stopped() && limit == nullptr) continue;
       std::filesystem::remove_all(again);  // the signal may have ended it
-      failure_.shrinking = "it was interrupted";
+      failure_.shrinking = site.stopped() ? "it was interrupted" : "when it was run again, " + limit_text(*limit);
       return std::nullopt;
     }
     if (second.difference.empty()) return std::move(second.record);
@@ -230,7 +232,7 @@ class Investigation {
     const run::Subject::Traits& traits = subject_.traits();
     if (smallest_ && traits.in_memory) {
       failure_.command = program + " record --scenario " + shell_quoted(folder + "/" + traits.smallest.scenario);
-    } else if (!(traits.repeats && failure_.difference.empty()) && run_.history && about_ != nullptr) {  // the run cannot be had again: its history is judged again
+    } else if (!(traits.repeats && failure_.difference.empty() && run_.cut_short.empty()) && run_.history && about_ != nullptr) {  // the run cannot be had again: its history is judged again
       failure_.command = program + " " + check_arguments(case_, {.models = {about_}, .history = shell_quoted(folder + "/" + history_file(case_)), .object = folder + "/" + object_file(case_), .as_the_subject_wrote = traits.validates});
     } else {
       failure_.command = shell_quoted(folder + "/repro.sh");

@@ -99,7 +99,10 @@ Run judged_again(const Kept& kept, const Case& one, const Config& config) {
       reading.columns.clear(), reading.settled_after.clear();
       if (!one.runs->traits().repeats) reading.staleness.clear();
     }
-    run = judge_run(one.runs->stored(kept.history, reading), kept.seed, one, config);
+    run::RunRecord record = one.runs->stored(kept.history, reading);
+    if (kept.grade == Grade::cut_short) record.findings.push_back({.grade = Grade::cut_short, .what = kept.what});
+    run = judge_run(record, kept.seed, one, config);
+    if (run.grade == Grade::cut_short) run.what = kept.what;
     if (run.hash != 0 && !kept.hash.empty() && hex_text(run.hash) != kept.hash) run.grade = Grade::not_run, run.what = "its history is not the one that was judged when it was run";
   }
   const bool live = kept.grade && only_seen_live(*kept.grade) && *kept.grade != run.grade;

@@ -11,6 +11,7 @@
 
 #include "adapters/moved_times.hpp"
 #include "checker/history/updates.hpp"
+#include "checker/kafka/kafka.hpp"
 #include "checker/measures/write_visibility.hpp"
 #include "src/gate/checks.hpp"
 #include "src/gate/mechanism.hpp"
@@ -66,6 +67,7 @@ void conclude(Run& run, const run::RunRecord& record, const Case& one, const std
   run.broken = asserts || record.find(Grade::invariant_broken) != nullptr || record.find(Grade::invalid) != nullptr;
   if (!broken.empty()) return find(Grade::violated, violated_text(broken));
   if (one.expect.invariants && (takes_own(Grade::invariant_broken) || takes_own(Grade::invalid))) return;
+  if (!run.cut_short.empty()) return find(Grade::cut_short, run.cut_short + "; its " + counted(run.operations, "operation") + " until then showed no violation of a kept model");
   if (validates && (run.broken || takes_own(Grade::undecided) || takes_own(Grade::nothing_done) || (one.expect.keeps.empty() && one.expect.caught.empty()))) return;
   if (!run.history) return find(Grade::not_run, "the models that the subject names cannot be judged: " + record.why_no_history.substr(0, record.why_no_history.find('\n')));
   if (run.ok > 0 && only_failed_updates(*run.history)) return find(Grade::nothing_done, "no write succeeded, so nothing is proved");
@@ -139,7 +141,18 @@ std::string decide_models(Run& run, const Case& one, const Config& config) {
   return (inapplicable.empty() ? " could not be decided within the limits" : " could not be judged: " + inapplicable) + gate_advice(history, one, std::move(verdicts));
 }
 
+/// The beginning of a run shows no strength. But a violation in it stands, because calls under way count as unknown, and only reads that
+/// are marked so count as final. Only kafka takes a message for lost that later polls might have returned.
+void keep_only_violations(Run& run) {
+  std::erase(run.violated, &kKafka);
+  run.undecided.clear();
+  run.strongest = nullptr;
+  run.strength_known = false;
+}
+
 }  // namespace
+
+std::string limit_text(const run::Finding& cut_short) { return cut_short.what + (cut_short.ending ? " (limits.run)" : ""); }
 
 std::string hex_text(std::uint64_t hash) {
   char text[17];
@@ -168,15 +181,20 @@ std::size_t weakness(std::string_view id) {
 Run judge_run(const run::RunRecord& record, std::uint64_t seed, const Case& one, const Config& config) {
   Run run;
   run.seed = seed;
-  if (const run::Finding* const why = record.why_unfinished()) {
-    run.grade = why->grade, run.what = why->what, run.ending = why->ending;
+  if (const run::Finding* const limit = record.find(Grade::cut_short)) run.cut_short = limit_text(*limit);
+  if (const run::Finding* const why = record.why_unfinished(); why != nullptr && record.hash == 0) {
+    run.grade = why->grade;
+    run.what = run.cut_short.empty() ? why->what : run.cut_short;
+    run.ending = why->ending;
     return run;
   }
   static_cast<run::Figures&>(run) = record.figures;
   run.hash = record.hash, run.history = record.history, run.findings = record.findings, run.coverage = record.coverage;
   if (!run.history) run.undecided = one.expect.keeps;
   try {
-    conclude(run, record, one, run.history ? decide_models(run, one, config) : "");
+    const std::string why_open = run.history ? decide_models(run, one, config) : "";
+    if (!run.cut_short.empty()) keep_only_violations(run);
+    conclude(run, record, one, why_open);
     run.bug = bug_of(run, one, config);
     if (one.expect.names_mechanism()) match_anomaly(run, one, config);
     if (run.history) run.coverage.gaps = gaps_of(*run.history, one.expect.keeps);

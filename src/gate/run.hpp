@@ -24,6 +24,7 @@ struct Run : run::Figures {
   std::string what;                            ///< the finding in one sentence; empty: passed
   std::string output;                          ///< of a real system that could not be judged: the end of what it said, printable
   std::optional<run::Ending> ending;           ///< of the server or command that the finding is about
+  std::string cut_short;                       ///< why it did not come to its end, whatever its finding is; empty: it did
   std::string bug;                             ///< the same for all runs that fail in the same way; empty: it shows none
   std::vector<const Model*> violated;          ///< of all models that were judged, in table order
   std::vector<const Model*> undecided;
@@ -51,6 +52,9 @@ struct Run : run::Figures {
 /// Decides on the run's history all models by which histories like it are classified, so that a run that becomes weaker is seen whatever the case expects, and those that the case speaks of;
 /// measures its staleness, and says what that and the subject's own findings mean for the case.
 [[nodiscard]] Run judge_run(const run::RunRecord& record, std::uint64_t seed, const Case& one, const Config& config);
+
+/// Names the limit that a finding of the grade cut_short is about.
+[[nodiscard]] std::string limit_text(const run::Finding& cut_short);
 
 /// Notes that the same seed gave another run. A worse finding stays.
 void mark_not_the_same(Run& run);

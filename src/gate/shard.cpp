@@ -44,6 +44,7 @@ Made made_of(const Json& json, const Config& config) {
   made.warnings = with_codes(json.at("warnings"), json.value("warning_codes", std::vector<std::string>()));
   made.run.ending = run::ending_in(json);
   made.run.bug = json.value("bug", "");
+  made.run.cut_short = json.value("cut_short", "");
   made.run.has_mechanism = json.value("has_mechanism", false);
   for (const Json& bucket : json.at("latency")) made.latency.add(bucket.at(0), bucket.at(1));
   Run& run = made.run;
@@ -140,6 +141,7 @@ std::string line_of(const Made& made, const Config& config) {
   if (run.stable.runs > 0) json["stable_ms"] = Json::array({run.stable.median_ms, run.stable.greatest_ms});
   run::add_ending(json, run.ending);
   if (!run.bug.empty()) json["bug"] = run.bug;
+  if (!run.cut_short.empty()) json["cut_short"] = run.cut_short;
   if (run.has_mechanism) json["has_mechanism"] = true;
   json["warnings"] = Json::array();
   add_coded_texts(json, "warning", made.warnings);

@@ -73,7 +73,7 @@ std::vector<std::string> parts_without_effect(const nlohmann::ordered_json& conf
   if (none_repeats && Members(configuration, "").ratio("run_twice", 0) > 0) report("run_twice", "only simulated runs are repeated");
   if (none_repeats && member_in(limits, "shrink")) report("limits.shrink", "only simulated runs are shrunk");
   if (std::all_of(cases.begin(), cases.end(), simulated) && member_in(limits, "run"))
-    report("limits.run", "it does not limit simulated runs");
+    report("limits.run", "it does not limit simulated runs of the included store");
   return found;
 }
 

@@ -239,6 +239,12 @@ std::string exceptions_member(const Evidence& evidence) {
   return map_member("exceptions", members);
 }
 
+/// A message of kafka counts as lost if no poll has returned it, and the final polls might have.
+bool may_come_from_early_end(const Finding& finding) {
+  return finding.validity == Validity::unknown || finding.kind == kafka::name_of(kafka::Fault::lost_write) ||
+         finding.kind == kafka::name_of(kafka::Fault::unseen);
+}
+
 std::string first_line_of(const std::string& text) { return text.substr(0, text.find('\n')); }
 
 std::vector<Finding> findings_about_nodes(const Run& run) {
@@ -296,7 +302,7 @@ Analysis analyze(const Test& test, const Run& run, Depth depth, const std::strin
   else
     workload.findings.push_back(judging::Evidence::refusal(paired.error().front()));
   const bool complete = run.abandoned.empty();
-  if (!complete) std::erase_if(workload.findings, [](const Finding& finding) { return finding.validity == Validity::unknown; });
+  if (!complete) std::erase_if(workload.findings, judging::may_come_from_early_end);
   const Validity of_workload = !complete && workload.findings.empty() ? Validity::unknown : validity_of_part(workload.findings);
 
   Analysis analysis{.findings = judging::findings_about_nodes(run)};

@@ -97,8 +97,10 @@ class Conductor final : private run::FaultRunner::Nodes {
       show_progress();
       return done() || storm() || !run_.abandoned.empty();
     };
-    if (std::optional<std::string> stopped = runtime_.run_until(over)) {
-      run_.signal = runtime_.stop_signal();
+    const std::optional<std::string> stopped = runtime_.run_until(over);
+    if (run_.abandoned.empty()) run_.reached_limit = runtime_.reached_limit() || storm();
+    if (stopped) {
+      run_.signal = runtime_.reached_limit() ? 0 : runtime_.stop_signal();
       abandon(*stopped);
     }
     if (storm()) {

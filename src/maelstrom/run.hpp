@@ -33,6 +33,7 @@ struct Run {
   /// history.txt of a kafka run of Maelstrom's. Its history.edn lacks what the final polls returned.
   std::string printed_history = {};
   run::FaultEffects fault_effects = {};
+  bool reached_limit = false;  ///< `abandoned` names a limit
 };
 
 /// What is kept of a run, and what is printed while it runs.

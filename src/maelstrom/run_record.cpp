@@ -109,10 +109,11 @@ run::RunRecord record_of(const Test& test, const Run& run, const std::vector<Fin
                                  .at = time_in_main_phase(test, run, mistake.at)});
     }
   }
-  if (record.findings.empty() && !run.abandoned.empty())
+  if (record.findings.empty() && !run.abandoned.empty() && !run.reached_limit)
     return run::RunRecord::unfinished(run::Grade::not_run, headline_of(findings.empty() ? run.abandoned : findings.front().text));
   for (const Finding& finding : findings)
     record.findings.push_back(common_finding(test, run, code_of(finding) == located ? earliest_like(test, run, finding) : finding));
+  if (run.reached_limit) record.findings.push_back(run::finding_of_limit(headline_of(run.abandoned)));
   return record;
 }
 

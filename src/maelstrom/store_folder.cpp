@@ -73,6 +73,7 @@ nlohmann::ordered_json run_file_of(const std::vector<std::string>& options, cons
     run::add_ending(json["mistakes"].back(), mistake.ending);
     if (!mistake.reason.empty()) json["mistakes"].back()["reason"] = mistake.reason;
   }
+  if (run.reached_limit) json["reached_limit"] = true;
   if (run.traffic) {
     json["clients"] = {{"sent", run.traffic->clients.sent}, {"received", run.traffic->clients.received}};
     json["servers"] = {{"sent", run.traffic->servers.sent}, {"received", run.traffic->servers.received}};
@@ -87,6 +88,7 @@ void read_run_file(const nlohmann::ordered_json& json, StoredRun& stored) {
   json.at("options").get_to(stored.options);
   json.at("began").get_to(run.began);
   json.at("abandoned").get_to(run.abandoned);
+  run.reached_limit = json.value("reached_limit", false);
   json.at("hints").get_to(run.hints);
   json.at("remarks").get_to(run.remarks);
   for (const nlohmann::ordered_json& one : json.at("mistakes")) {

@@ -113,7 +113,7 @@ run::RunRecord stored_record(const std::filesystem::path& folder, const std::str
   try {
     const nlohmann::json results = nlohmann::json::parse(std::ifstream(folder / "results.json"));
     record = record_of({}, stored->run, findings_in_results(results));
-    if (record.why_unfinished() != nullptr) return record;
+    if (record.find(run::Grade::not_run) != nullptr) return record;
     if (const nlohmann::json& workload = results.at("workload"); workload.contains("stable-latencies")) {
       const nlohmann::json& quantiles = workload["stable-latencies"];
       record.figures.stable = {.runs = 1, .median_ms = quantiles.at("0.5"), .greatest_ms = quantiles.at("1")};

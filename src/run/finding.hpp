@@ -24,7 +24,7 @@ enum class Grade : std::uint8_t {
   undecided,         ///< a model could not be decided within the limits
   nothing_done,      ///< no operation succeeded, or only reads did
   not_the_same,      ///< the same seed gave another run
-  cut_short,         ///< a command, client or process run past its limit
+  cut_short,         ///< the run reached its limit of time, or one of the simulator
   not_run,           ///< the command failed, or wrote nothing that can be read
 };
 [[nodiscard]] std::string_view name_of(Grade grade);
@@ -53,6 +53,11 @@ struct Finding {
   Keeps keeps = Keeps::nothing;
   std::vector<std::string> anomalies = {};  ///< of a violation: another run fails alike only as one of these, by their ids; empty: as any
 };
+
+/// `why` is what the run itself says of the limit.
+[[nodiscard]] inline Finding finding_of_limit(const std::string& why) {
+  return {.grade = Grade::cut_short, .what = "it reached a limit of Clio's: " + why};
+}
 
 /// The code of a run that ended before its first call.
 inline constexpr const char* kNotBegun = "not-begun";

@@ -59,7 +59,7 @@ struct RunRecord {
   }
   /// Takes over what read_record() has read.
   void take_course_from(RunRecord told);
-  /// The finding that says why it is unfinished, or null.
+  /// The finding that says why it is unfinished, or null. A run that was cut short may have its history and findings until then.
   [[nodiscard]] const Finding* why_unfinished() const;
   /// The first finding of this grade, or null.
   [[nodiscard]] const Finding* find(Grade grade) const;

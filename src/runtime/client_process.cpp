@@ -152,6 +152,8 @@ void ClientProcess::signal(int number) const {
 
 std::vector<std::uint64_t> ClientProcess::sockets() const { return guard_ > 0 ? sockets_of_descendants(guard_) : std::vector<std::uint64_t>(); }
 
+std::chrono::milliseconds ClientProcess::cpu_time() const { return guard_ > 0 ? cpu_time_of_descendants(guard_) : std::chrono::milliseconds(0); }
+
 void ClientProcess::close_input() {
   if (input_ >= 0) close(std::exchange(input_, -1));
 }

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <chrono>
 #include <cstdint>
 #include <string>
 #include <sys/types.h>
@@ -40,6 +41,8 @@ class ClientProcess {
   void signal(int number) const;
   /// The sockets that these hold (src/runtime/process_tree.hpp).
   [[nodiscard]] std::vector<std::uint64_t> sockets() const;
+  /// The CPU time that these have used.
+  [[nodiscard]] std::chrono::milliseconds cpu_time() const;
 
   /// Whether it has ended by itself.
   [[nodiscard]] bool ended();

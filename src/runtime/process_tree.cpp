@@ -1,6 +1,8 @@
 // Tested by tests/store/process_tree_test.cpp.
 #include "src/runtime/process_tree.hpp"
 
+#include <unistd.h>
+
 #include <array>
 #include <cinttypes>
 #include <csignal>
@@ -34,6 +36,22 @@ void signal_descendants(pid_t process, int number) {
     kill(child, number);
     signal_descendants(child, number);
   }
+}
+
+/// proc_pid_stat(5): the name is field 2, and fields 14 to 17 are the times. A parent is read before its children, so none counts twice.
+std::chrono::milliseconds cpu_time_of_descendants(pid_t process) {
+  std::chrono::milliseconds sum{0};
+  for (const pid_t child : children_of(process)) {
+    std::string line;
+    std::getline(std::ifstream("/proc/" + std::to_string(child) + "/stat"), line, '\0');
+    std::istringstream fields(line.substr(line.rfind(')') + 1));
+    std::string skipped;
+    for (int field = 3; field < 14; ++field) fields >> skipped;
+    std::int64_t ticks = 0;
+    for (int field = 14; field <= 17 && fields >> ticks; ++field) sum += std::chrono::milliseconds(ticks * 1000 / sysconf(_SC_CLK_TCK));
+    sum += cpu_time_of_descendants(child);
+  }
+  return sum;
 }
 
 std::uint64_t connection_between(std::uint16_t from, std::uint16_t to) {

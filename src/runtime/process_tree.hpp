@@ -2,6 +2,7 @@
 
 #include <sys/types.h>
 
+#include <chrono>
 #include <cstddef>
 #include <cstdint>
 #include <map>
@@ -16,6 +17,9 @@ namespace clio {
 /// Sends a signal to everything that a process has started, and to what that has started in turn; parents first, so that a stopped one
 /// starts nothing more meanwhile.
 void signal_descendants(pid_t process, int number);
+
+/// What these have used, with their threads and the children that they have waited for. A process that ends meanwhile may be missed.
+[[nodiscard]] std::chrono::milliseconds cpu_time_of_descendants(pid_t process);
 
 /// The connection between two ports of this machine, seen from the side of the first, as /proc calls it; 0 if there is none.
 [[nodiscard]] std::uint64_t connection_between(std::uint16_t from, std::uint16_t to);

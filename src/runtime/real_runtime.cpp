@@ -173,14 +173,14 @@ Warning bypass_warning(const std::optional<std::string>& port, std::size_t from,
 
 class RealRuntime final : public Runtime {
  public:
-  explicit RealRuntime(std::string folder) : folder_(std::move(folder)), signals_(io_, SIGINT, SIGTERM) {
+  explicit RealRuntime(std::string folder) : folder_(std::move(folder)), signals_(io_, SIGINT, SIGTERM, kLimitSignal) {
     // A path with spaces or quotes would break commands and configuration files, so programs get another path to the same folder.
     if (platform::is_linux() && !folder_.empty() && shell_quoted(folder_) != folder_)
       folder_descriptor_ = open(folder_.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     signals_.async_wait([this](boost::system::error_code error, int number) {
       if (error || stopped_) return;
       stop_signal_ = number;
-      stop("stopped by signal " + std::to_string(number));
+      stop(stop_text(number));
     });
   }
   ~RealRuntime() override {

@@ -15,6 +15,7 @@
 #include "src/run/network.hpp"
 #include "src/run/scenario.hpp"
 #include "src/run/trace.hpp"
+#include "src/runtime/stop_on_signal.hpp"
 #include "src/tracer/snapshots.hpp"
 
 namespace clio {
@@ -95,6 +96,8 @@ class Runtime {
   virtual void operation_ended() {}
   /// The signal that has stopped run_until(), or 0.
   [[nodiscard]] virtual int stop_signal() const { return 0; }
+  /// Whether a limit has stopped it: one of the simulator, or that of the Clio which has asked for the run.
+  [[nodiscard]] virtual bool reached_limit() const { return stop_signal() == kLimitSignal; }
   /// The error says why the system refuses another process.
   [[nodiscard]] virtual Result<std::unique_ptr<Program>, std::string> start(Command command) = 0;
 

@@ -106,17 +106,18 @@ class SimulatedRuntime final : public Runtime {
     while (!stopped_ && !StopOnSignal::asked() && !done()) {
       guarded([this] {
         if (!simulator_->step()) throw tracer::Error("every simulated program waits, and nothing will wake one");
-        if (flood_.complaint()) throw tracer::Error(*flood_.complaint());
+        if (flood_.complaint()) throw tracer::LimitReached(*flood_.complaint());
       });
     }
     if (!stopped_ && StopOnSignal::asked()) {
       stop_signal_ = StopOnSignal::number();
-      stopped_ = "stopped by signal " + std::to_string(stop_signal_);
+      stopped_ = stop_text(stop_signal_);
     }
     return stopped_;
   }
   void operation_ended() override { flood_.operation_ended(); }
   [[nodiscard]] int stop_signal() const override { return stop_signal_; }
+  [[nodiscard]] bool reached_limit() const override { return reached_own_limit_ || Runtime::reached_limit(); }
 
   Result<std::unique_ptr<Program>, std::string> start(Command command) override {
     try {
@@ -233,7 +234,9 @@ class SimulatedRuntime final : public Runtime {
     try {
       action();
     } catch (const tracer::Error& error) {
-      if (!stopped_ && !StopOnSignal::asked()) stopped_ = error.what() + way_out_;
+      if (stopped_ || StopOnSignal::asked()) return;
+      stopped_ = error.what() + way_out_;
+      reached_own_limit_ = dynamic_cast<const tracer::LimitReached*>(&error) != nullptr;
     }
   }
 
@@ -315,6 +318,7 @@ class SimulatedRuntime final : public Runtime {
   std::map<HostId, run::Contacts> contacts_;                   ///< of clients
   std::optional<std::string> stopped_;
   int stop_signal_ = 0;
+  bool reached_own_limit_ = false;
   bool follows_plan_ = true;
   std::unique_ptr<tracer::Simulator> simulator_;  ///< last, because its callbacks use the other members
 };

@@ -30,18 +30,20 @@ void on_signal(int caught) {
 
 }  // namespace
 
+std::string stop_text(int signal) { return signal == kLimitSignal ? "its time was over" : "stopped by signal " + std::to_string(signal); }
+
 StopOnSignal::StopOnSignal() {
   if (outermost_stop != nullptr && outermost_stop_pid == getpid()) return;
   outermost_stop = this;
   outermost_stop_pid = getpid();
   signal_number.store(0);
   stop_asked.store(false);
-  for (const int number : {SIGINT, SIGTERM}) (void)std::signal(number, on_signal);
+  for (const int number : {SIGINT, SIGTERM, kLimitSignal}) (void)std::signal(number, on_signal);
 }
 StopOnSignal::~StopOnSignal() {
   if (outermost_stop != this) return;
   outermost_stop = nullptr;
-  for (const int number : {SIGINT, SIGTERM}) (void)std::signal(number, SIG_DFL);
+  for (const int number : {SIGINT, SIGTERM, kLimitSignal}) (void)std::signal(number, SIG_DFL);
 }
 
 const std::atomic<int>& StopOnSignal::number() { return signal_number; }

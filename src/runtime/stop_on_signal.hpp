@@ -1,11 +1,19 @@
 #pragma once
 
 #include <atomic>
+#include <csignal>
+#include <string>
 
 namespace clio {
 
-/// While it lives, SIGINT and SIGTERM only ask to stop; another one, a second or more later, ends the program at once. (Signals often come
-/// twice at once: `timeout` sends them to the program and then to its group.) One that is made while another lives in
+/// Tells a run that its time is over, so that it hands over what it has. Shells and servers get it too, and ignore it by default.
+inline constexpr int kLimitSignal = SIGURG;
+
+/// Why a run has ended that this signal has stopped.
+[[nodiscard]] std::string stop_text(int signal);
+
+/// While it lives, SIGINT, SIGTERM and kLimitSignal only ask to stop; another one, a second or more later, ends the program at once.
+/// (Signals often come twice at once: `timeout` sends them to the program and then to its group.) One that is made while another lives in
 /// the same process changes nothing, so no signal is forgotten between the runs of a series.
 class StopOnSignal {
  public:

@@ -106,6 +106,10 @@ SecondRun run_again(const Subject& subject, const Scenario& scenario, const Site
   site.snapshots = nullptr;  // so it also shows that a snapshot has changed nothing
   fs::create_directories(site.folder);
   SecondRun second{.record = subject.run(scenario, site), .difference = {}};
+  if (second.record.find(Grade::cut_short) != nullptr) {
+    fs::remove_all(site.folder);
+    return second;
+  }
   if (const Finding* why = second.record.why_unfinished()) std::ofstream(site.folder / kOutputFile, std::ios::app) << why->what << '\n';
   second.difference = first_difference(first.folder, site.folder, files);
   if (!second.difference.empty()) return second;

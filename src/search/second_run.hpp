@@ -14,7 +14,8 @@ struct SecondRun {
   RunRecord record;
   std::string difference;  ///< as first_difference() words it
 };
-/// Makes the run in `first.folder` again, and compares the two. If they are the same, that folder has a trace afterwards.
+/// Makes the run in `first.folder` again, and compares the two. If they are the same, that folder has a trace afterwards. A second run that
+/// is cut short is not compared.
 [[nodiscard]] SecondRun run_again(const Subject& subject, const Scenario& scenario, const Site& first);
 
 /// Compares the folders of two runs: the history, the logs, and the trace if the first has one. Names the difference that comes first in

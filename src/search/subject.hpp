@@ -37,7 +37,7 @@ struct Site {
   std::filesystem::path folder = {};  ///< for the run's files; it exists. A subject that runs in memory needs it only for `everything`
   Keep keep = Keep::history;
   std::string program = "clio";                                       ///< Clio itself, for runs that are processes
-  std::chrono::milliseconds limit = std::chrono::minutes(2);          ///< of real time, for these
+  std::chrono::milliseconds limit = std::chrono::minutes(2);          ///< for these: CPU time if they are simulated
   std::function<bool()> stop = {};                                    ///< once it says so, such a run is ended
   std::vector<std::pair<std::string, std::string>> environment = {};  ///< further variables for them
   /// Gets their standard output, and their standard error is this process's. Null: both go to kOutputFile, and the files are evidence that

@@ -18,7 +18,8 @@ RunRecord survey_run(const Subject& subject, Site site, Scenario scenario) try {
   site.keep = Site::Keep::nothing;
   scenario.workload.final_reads = false;
   if (!subject.traits().in_memory) scenario.choices.emplace();
-  return subject.run(scenario, site);
+  RunRecord record = subject.run(scenario, site);
+  return record.why_unfinished() == nullptr ? record : RunRecord();
 } catch (const std::runtime_error& error) {  // the first seed's run will say the same
   return RunRecord::unfinished(Grade::not_run, error.what());
 }

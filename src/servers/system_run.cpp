@@ -114,6 +114,7 @@ Result<ClientRunResult, std::string> run_with_servers(const run::Scenario& confi
   const std::optional<std::string> failure = servers->start();
   Result<ClientRunResult, std::string> ran =
       failure ? Unexpected(kNotStarted + *failure) : run_clients(runtime, config, launch.client, hooks);
+  if (failure && runtime.reached_limit()) ran = ClientRunResult{.stopped = *failure, .reached_limit = true};
 
   ClientRunResult result = ran ? std::move(*ran) : ClientRunResult();
   servers->finish(result);

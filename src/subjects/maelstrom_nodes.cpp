@@ -36,7 +36,8 @@ Subject::Traits traits_of_nodes(RuntimeKind runtime) {
 
 /// The exit status of `clio maelstrom test` for such a run. It is also 255 if a file could not be written.
 int status_for(const RunRecord& record) {
-  return record.find(Grade::server_exited) != nullptr ? 255 : record.findings.empty() ? 0 : record.find(Grade::invalid) != nullptr ? 1 : 2;
+  if (record.find(Grade::server_exited) != nullptr || record.find(Grade::cut_short) != nullptr) return 255;
+  return record.findings.empty() ? 0 : record.find(Grade::invalid) != nullptr ? 1 : 2;
 }
 
 }  // namespace
@@ -71,8 +72,8 @@ void MaelstromNodes::prepare(const Site& site) const {
   const TemporaryFolder folder;
   Site survey = site;
   survey.folder = folder.path();
-  (void)run_shell(command(1, " --write-scale " + shell_quoted(folder / "scale"), options_), survey);
-  if (!(std::ifstream(folder / "scale") >> test_.swarm->scale)) test_.swarm->scale = kUsualScale;
+  const auto end = run_shell(command(1, " --write-scale " + shell_quoted(folder / "scale"), options_), survey, runs_of(*this));
+  if (!end || !(std::ifstream(folder / "scale") >> test_.swarm->scale)) test_.swarm->scale = kUsualScale;
   scale_option_ = " --scale " + std::to_string(test_.swarm->scale);
 }
 
@@ -106,7 +107,7 @@ RunRecord MaelstromNodes::run_apart(const Scenario& scenario, const Site& site) 
   if (stores) more += " --into " + shell_quoted(site.folder.string());
   if (scenario.plan) more += " --scenario " + shell_quoted((site.folder / traits().files.scenario).string());
   if (site.wanted != nullptr) more += " --locate " + shell_quoted(site.wanted->code);
-  const Result<Ending, RunRecord> end = run_shell(command(scenario.seed, more, options_), site);
+  const Result<Ending, RunRecord> end = run_shell(command(scenario.seed, more, options_), site, runs_of(*this));
 
   if (site.shown == nullptr) {  // evidence must not depend on where a run was made
     fs::remove_all(site.folder / "node-data");
@@ -117,19 +118,19 @@ RunRecord MaelstromNodes::run_apart(const Scenario& scenario, const Site& site) 
       if (file.filename() != "history.edn" && file.filename() != "scenario.json") hide_secrets_in_output(file, options_);
     }
   }
-  if (!end) return end.error();
   std::optional<RunRecord> told = read_record(handed / "record.json");
+  if (!end && (!told || !stores)) return end.error();
   if (!told) return failed_command(*end);
   if (!stores) return *std::move(told);
   RunRecord record = stored(site.folder / traits().files.history, reading());
-  if (record.why_unfinished() != nullptr) return record;
-  if (!end->has_status(status_for(record)) || !end->has_status(status_for(*told))) return failed_command(*end);
+  if (record.find(Grade::not_run) != nullptr) return end ? record : end.error();
+  if (end && (!end->has_status(status_for(record)) || !end->has_status(status_for(*told)))) return failed_command(*end);
   // What the record quotes of the nodes may hold passwords, unlike the files by now.
   told->remarks = record.remarks;
   for (std::size_t i = 0; i < std::min(told->findings.size(), record.findings.size()); ++i)
     told->findings[i].what = record.findings[i].what, told->findings[i].output = record.findings[i].output;
   record.take_course_from(*std::move(told));
-  return record;
+  return end ? record : with_reason_of(end.error(), std::move(record));
 }
 
 RunRecord MaelstromNodes::stored(const fs::path& history, const Reading& reading) const {

@@ -73,7 +73,7 @@ RunRecord ServersSubject::run(const Scenario& scenario, const Site& site) const 
     if (std::optional<RunRecord> record = run_from_snapshot(scenario, site)) return *std::move(record);
   }
   const TemporaryFolder data;
-  return record_after(run_shell(command(scenario, site, file, site.folder, data.path()), site), data.path(), site);
+  return record_after(run_shell(command(scenario, site, file, site.folder, data.path()), site, runs_of(*this)), data.path(), site);
 }
 
 std::optional<RunRecord> ServersSubject::run_from_snapshot(const Scenario& scenario, const Site& site) const {
@@ -90,6 +90,7 @@ std::optional<RunRecord> ServersSubject::run_from_snapshot(const Scenario& scena
     std::unique_ptr<StartedCluster> cluster = pool.take(stop_option(site), scenario);
     const bool is_new = cluster->is_new();
     const fs::path data = cluster->data(), outputs = cluster->outputs();
+    fs::remove(data / "record.json");  // of the run before
     const std::optional<Result<Ending, RunRecord>> end = cluster->run(command(scenario, site, file, outputs, data), order, site);
     if (!end && is_new) return std::nullopt;
     if (!end) continue;
@@ -104,10 +105,15 @@ std::optional<RunRecord> ServersSubject::run_from_snapshot(const Scenario& scena
 
 RunRecord ServersSubject::record_after(const Result<Ending, RunRecord>& end, const fs::path& data, const Site& site) const {
   keep_output_and_logs(data, site.folder);
-  if (!end) return end.error();
-
   const std::optional<RunRecord> told = read_record(data / "record.json");
-  const Finding* const gave_up = told ? told->why_unfinished() : nullptr;
+  const Finding* const gave_up = told ? told->find(Grade::not_run) : nullptr;
+  if (!end && (!told || gave_up != nullptr)) return end.error();
+  if (!end || (told && told->find(Grade::cut_short) != nullptr)) {
+    RunRecord part = stored(site.folder / traits().files.history, reading());
+    part.take_course_from(*told);
+    return end ? part : with_reason_of(end.error(), std::move(part));
+  }
+
   // The status is also 2 if no operation succeeded. In the simulator, other seeds need not share that.
   const bool recorded = end->has_status(0) || end->has_status(1) || (end->has_status(2) && traits().repeats);
   if (!told || gave_up != nullptr || !recorded) {

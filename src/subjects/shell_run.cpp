@@ -1,6 +1,6 @@
 // The command runs below a guard (src/runtime/client_process.hpp) that ends it and all that it has started.
 //
-// Tested by tests/gate/gate_test.cpp and tests/gate/servers_test.cpp.
+// Tested by tests/gate/gate_test.cpp, servers_test.cpp and limits_test.cpp.
 #include "src/subjects/shell_run.hpp"
 
 #include <poll.h>
@@ -11,6 +11,7 @@
 #include <ostream>
 
 #include "adapters/text/shell_word.hpp"
+#include "src/runtime/stop_on_signal.hpp"
 #include "src/search/file_text.hpp"
 #include "src/text/secrets.hpp"
 #include "src/text/words.hpp"
@@ -18,21 +19,34 @@
 namespace clio::run {
 namespace {
 
-/// False if the time is over or the site says stop first.
-bool wait_for_end(ClientProcess& process, const Site& site, const Listener& has_enough) {
-  const auto until = std::chrono::steady_clock::now() + site.limit;
+constexpr std::chrono::seconds kTimeToHandOver{15}, kTimeToCleanUp{3};
+
+/// Says why it has given up, unless the process has ended or said enough.
+std::optional<std::string> wait_for_end(ClientProcess& process, const Site& site, const Listener& has_enough, Runs runs) {
+  using std::chrono::milliseconds;
+  constexpr milliseconds kBetweenLooks{250};
+  constexpr int kPollMs = 50;
+  const auto began = std::chrono::steady_clock::now();
+  const milliseconds cpu_before = runs == Runs::simulated ? process.cpu_time() : milliseconds(0);  // of a snapshot's earlier runs
+  CpuLimit cpu_limit(site.limit);
+  milliseconds next_look = site.limit;  // a simulated run has one core
   char bytes[4096];
   bool closed = false;  // its output is closed when it is about to end
   while (!process.ended()) {
-    const auto left = std::chrono::duration_cast<std::chrono::milliseconds>(until - std::chrono::steady_clock::now()).count();
-    if (left <= 0 || site.stopped()) return false;
+    if (site.stopped()) return "it was interrupted";
+    const auto real = std::chrono::duration_cast<milliseconds>(std::chrono::steady_clock::now() - began);
+    if (real >= next_look) {
+      if (runs != Runs::simulated) return "it was not over after " + duration_text(site.limit);
+      if (std::optional<std::string> why = cpu_limit.look(real, process.cpu_time() - cpu_before)) return why;
+      next_look = real + kBetweenLooks;
+    }
     pollfd watched{.fd = process.output(), .events = POLLIN, .revents = 0};
-    const int ready = poll(&watched, closed ? 0 : 1, closed ? 1 : static_cast<int>(std::min<std::int64_t>(left, 100)));
+    const int ready = poll(&watched, closed ? 0 : 1, closed ? 1 : kPollMs);
     const ssize_t size = ready > 0 ? read(process.output(), bytes, sizeof bytes) : 0;
     closed = closed || (ready > 0 && size <= 0);
     if (size > 0 && has_enough({bytes, static_cast<std::size_t>(size)})) break;
   }
-  return true;
+  return std::nullopt;
 }
 
 }  // namespace
@@ -41,17 +55,38 @@ std::string with_program(std::string command, const Site& site) {
   return command.starts_with(kClio) ? command.replace(0, kClio.size(), "exec " + shell_quoted(site.program)) : command;
 }
 
-std::optional<RunRecord> await(ClientProcess& process, const Site& site, const Listener& has_enough) {
-  if (wait_for_end(process, site, has_enough)) return std::nullopt;
-  if (site.stopped()) {  // it gets a moment to remove its temporary files
-    process.signal(SIGTERM);
-    (void)wait_for_end(process, {.limit = std::chrono::seconds(3)}, has_enough);
-  }
-  const std::string why = site.stopped() ? "it was interrupted" : "it was not over after " + duration_text(site.limit);
-  return RunRecord{.findings = {{.grade = Grade::cut_short, .what = why, .ending = Ending{.kind = Ending::Kind::stopped}}}};
+std::optional<std::string> CpuLimit::look(Duration real, Duration cpu) {
+  constexpr Duration kShortestStall = std::chrono::seconds(10);
+  constexpr int kStuckShare = 50;  // even then the simulator's watchdog uses a little
+  if (cpu >= limit_) return "it was not over after " + duration_text(limit_) + " of CPU time";
+  const Duration stall = std::max(limit_, kShortestStall);
+  if (real - real_before_ < stall) return std::nullopt;
+  if ((cpu - cpu_before_) * kStuckShare < stall) return "it was stuck for " + duration_text(stall) + ", with next to no CPU time";
+  real_before_ = real;
+  cpu_before_ = cpu;
+  return std::nullopt;
 }
 
-Result<Ending, RunRecord> run_shell(const std::string& command, const Site& site) {
+std::optional<RunRecord> await(ClientProcess& process, const Site& site, const Listener& has_enough, Runs runs) {
+  const std::optional<std::string> why = wait_for_end(process, site, has_enough, runs);
+  if (!why) return std::nullopt;
+  if (site.stopped()) {  // it gets a moment to remove its temporary files
+    process.signal(SIGTERM);
+    (void)wait_for_end(process, {.limit = kTimeToCleanUp}, has_enough, Runs::other);
+  } else if (runs != Runs::other) {
+    process.signal(kLimitSignal);
+    (void)wait_for_end(process, {.limit = kTimeToHandOver, .stop = site.stop}, has_enough, runs);
+  }
+  return RunRecord{.findings = {{.grade = Grade::cut_short, .what = *why, .ending = Ending{.kind = Ending::Kind::stopped}}}};
+}
+
+RunRecord with_reason_of(const RunRecord& cut_short, RunRecord part) {
+  std::erase_if(part.findings, [](const Finding& finding) { return finding.grade == Grade::cut_short; });
+  part.findings.push_back(cut_short.findings.front());
+  return part;
+}
+
+Result<Ending, RunRecord> run_shell(const std::string& command, const Site& site, Runs runs) {
   const std::string line = "( " + with_program(command, site) + "\n) </dev/null" +
                            (site.shown == nullptr ? " >" + shell_quoted((site.folder / kOutputFile).string()) + " 2>&1" : "");
   Result<ClientProcess, std::string> process = ClientProcess::start(line, site.environment);
@@ -60,7 +95,7 @@ Result<Ending, RunRecord> run_shell(const std::string& command, const Site& site
     if (site.shown != nullptr) *site.shown << bytes << std::flush;
     return false;
   };
-  if (std::optional<RunRecord> cut_short = await(*process, site, show)) return Unexpected(*std::move(cut_short));
+  if (std::optional<RunRecord> cut_short = await(*process, site, show, runs)) return Unexpected(*std::move(cut_short));
   return process->end();
 }
 

@@ -44,7 +44,8 @@ std::optional<Result<Ending, RunRecord>> StartedCluster::run(const std::string& 
   }
   std::string answer;
   const auto answered = [&](std::string_view bytes) { return answer.append(bytes).size() >= sizeof(int); };
-  if (std::optional<RunRecord> cut_short = await(*process_, site, answered)) return process_.reset(), Unexpected(*std::move(cut_short));
+  if (std::optional<RunRecord> cut_short = await(*process_, site, answered, Runs::simulated))
+    return process_.reset(), Unexpected(*std::move(cut_short));
   int status = 0;
   std::memcpy(&status, answer.data(), std::min(answer.size(), sizeof status));
   Ending ending = answer.empty() ? process_->end() : ending_of(status);

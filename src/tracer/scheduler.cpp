@@ -189,7 +189,7 @@ void Scheduler::look_at_cpu_time(Thread& thread) {
   const Options& options = kernel_.options();
   if (options.interrupted && options.interrupted()) throw Error("the run was interrupted");
   if (!thread.idleness.has_used_up(options.spin_limit, cpu_time_of(thread.tracee.id()), kernel_.agenda().now())) return;
-  throw Error(
+  throw LimitReached(
       thread_in_words(thread) + " has used " + std::to_string(options.spin_limit.count()) +
       " ms of CPU time without waiting for anything; its last system call was " + last_call_of(thread) +
       ". If it waits in a loop that counts its rounds, let it sleep or yield there, or turn off busy polling. If it only computes, " +

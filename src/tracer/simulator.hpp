@@ -94,6 +94,12 @@ class Error : public std::runtime_error {
   using std::runtime_error::runtime_error;
 };
 
+/// The run would take too long. That need not be the fault of a program.
+class LimitReached : public Error {
+ public:
+  using Error::Error;
+};
+
 /// The same seed, files and calls give the same run. Use it from the thread that made it. Callbacks run inside step(), between two system
 /// calls, and may call everything but step(). No process outlives this object or this process.
 class Simulator : public Machines, public Snapshots {

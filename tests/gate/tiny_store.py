@@ -5,7 +5,8 @@
 
 Flaws: `forgets` keeps nothing on disk, `no-fsync` does not sync it, `counts` logs a counter that it keeps outside its folder,
 `exits` ends when it is asked to write k1, `sigio` asks for a signal that the simulator never sends,
-`hangs` listens after a restart but serves nobody, `slow` does so for 20 s, `damaged` cannot read the keys after k0 once it has restarted.
+`hangs` listens after a restart but serves nobody, `slow` does so for 20 s, `damaged` cannot read the keys after k0 once it has restarted,
+`ignores` forgets each write as soon as it has answered.
 """
 import _socket
 import fcntl
@@ -57,6 +58,8 @@ def serve():
                     os.fsync(disk)
             if words:
                 connection.sendall(registers.get(words[0], "null").encode())
+            if "ignores" in flaws:
+                registers.clear()
         except OSError:
             pass
         connection.close()
