@@ -41,6 +41,9 @@ bool chosen(double share, std::uint64_t seed, const std::string& name) {
   return static_cast<double>(hash >> 11) < share * 9007199254740992.0;
 }
 
+/// After a signal only such a run counts. Any other may owe its finding to the signal.
+bool has_answer(const Run& run) { return exit_status_of(run.grade) == ExitStatus::violated || (run.grade == Grade::passed && run.undecided.empty()); }
+
 /// Real runs share the machine, and often a store: side by side they would change what the others see.
 std::mutex one_at_a_time;
 
@@ -94,9 +97,7 @@ class Gate {
   [[nodiscard]] CaseResult prepared(const Case& one) const {
     std::unique_lock alone(one_at_a_time, std::defer_lock);
     if (!one.runs->traits().repeats) alone.lock();
-    run::Site site = site_for(one, 1, "");
-    site.stop = [this] { return signal() != 0; };
-    one.runs->prepare(site);
+    one.runs->prepare(site_for(one, 1, ""));
     return blank_result(one);
   }
 
@@ -109,6 +110,7 @@ class Gate {
     run::for_each_seed<Made>(
         subjects, config_.seeds, options_.jobs, [&] { return wants_more(); }, [&](std::size_t which, const run::Scenario& scenario) { return make(which, scenario); },
         [&](Made made) { take(std::move(made)); });
+    if (signal() != 0) interrupt_by_signal();  // even the last run may have been dropped
     starts_.clear();
   }
 
@@ -142,7 +144,7 @@ class Gate {
 
   bool wants_more() {
     if (config_.seeds.budget && all_over()) return false;
-    if (const int number = signal(); number != 0) return interrupt(number == SIGINT ? "SIGINT" : number == SIGTERM ? "SIGTERM" : "a signal");
+    if (signal() != 0) return interrupt_by_signal();
     if (enough_.load()) return interrupt(kFirstFailure);
     return true;
   }
@@ -154,6 +156,7 @@ class Gate {
     }
     return true;
   }
+  bool interrupt_by_signal() { return interrupt(signal() == SIGINT ? "SIGINT" : signal() == SIGTERM ? "SIGTERM" : "a signal"); }
   bool interrupt(const char* why) {
     result_.interrupted = true;
     result_.interruption = why;
@@ -163,6 +166,7 @@ class Gate {
   /// `folder` is below the gate's, or empty.
   [[nodiscard]] run::Site site_for(const Case& one, std::uint64_t seed, const std::string& folder) const {
     run::Site site{.program = options_.program.empty() ? "clio" : options_.program.string(), .limit = config_.run_limit, .name = one.name()};
+    site.stop = [this] { return signal() != 0; };
     if (!folder.empty()) site.folder = std::filesystem::absolute(evidence_.folder() / folder);
     if (!one.runs->traits().repeats) site.environment = {{"CLIO_SEED", std::to_string(seed)}, {"CLIO_RUN", folder_name(one.name()) + "-" + std::to_string(seed)}};
     return site;
@@ -188,6 +192,8 @@ class Gate {
 
     std::unique_lock alone(one_at_a_time, std::defer_lock);
     if (!subject.traits().repeats) alone.lock();
+    made.skipped = signal() != 0;
+    if (made.skipped) return made;
     run::RunRecord record;
     bool differs = false;
     try {
@@ -203,7 +209,9 @@ class Gate {
       record = run::RunRecord::unfinished(Grade::not_run, std::string("its files cannot be written: ") + error.what());
     }
     Run& run = made.run = judge_run(record, seed, one, config_);
-    if (run.has_mechanism && !one.expect.caught_by.empty()) find_needed_faults(made, record);
+    const bool is_candidate = run.has_mechanism && !one.expect.caught_by.empty();
+    if (is_candidate) find_needed_faults(made, record);
+    made.skipped = signal() != 0 && (is_candidate ? !run.has_mechanism : !has_answer(run));
     if (differs) mark_not_the_same(run);
     if (run.grade == Grade::not_run && run.ending) run.what += "; " + made.folder + "/" + run::kOutputFile + " has what it said";
     // What failed outside of the store is told by the command itself.
@@ -347,7 +355,6 @@ class Gate {
     KeptRun kept{.one = one, .config = config_, .evidence = evidence_, .run = std::move(made.run), .folder = made.folder};
     if (kept.folder.empty()) kept.folder = evidence_.run_folder(kind, one, kept.run.seed);
     kept.site = site_for(one, kept.run.seed, kept.folder);
-    kept.site.stop = [this] { return signal() != 0; };
     kept.watch = [this](const run::ShrinkStanding& standing) { tell(standing); };
     for (const Bug& bug : result_.cases[made.which].bugs) {
       if (bug.reason == kept.run.bug && bug.first_seed != kept.run.seed) kept.shrunk_under = bug.first_seed;
@@ -378,7 +385,7 @@ class Gate {
         [&](Failure failure) {
           result_.cases[open[done].first].failures.push_back(std::move(failure));
           open[done].second.run = {};
-          if (const int number = signal(); number != 0 && !result_.interrupted) interrupt(number == SIGINT ? "SIGINT" : "SIGTERM");
+          if (signal() != 0 && !result_.interrupted) interrupt_by_signal();
           ++done;
         });
   }

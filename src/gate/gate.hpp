@@ -29,7 +29,7 @@ struct GateOptions {
   std::filesystem::path folder = "clio-gate";  ///< where the folder of this gate's evidence is made
   std::filesystem::path program;               ///< clio itself, which repro.sh calls and processes run
   unsigned jobs = 1;
-  const std::atomic<int>* stop = nullptr;      ///< set to a signal's number: what runs is finished, what is known is written
+  const std::atomic<int>* stop = nullptr;      ///< set to a signal's number: runs under way are dropped, what is known is written
   const GateResult* base = nullptr;            ///< an earlier result to set this one against, borrowed
   std::function<void(const Standing&)> watch;  ///< called after every run and before every try of shrinking, by one thread at a time
 };

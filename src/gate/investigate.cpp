@@ -75,15 +75,6 @@ std::string object_file(const Case& one) { return one.runs->reading().object ? f
 /// The file that the gate has judged.
 std::string history_file(const Case& one) { return one.runs->traits().validates ? one.runs->traits().files.history : "history.jsonl"; }
 
-/// A signal ends all judging after a second. But a run of servers takes longer than that, and its smallest form so far is to be explained.
-CheckOptions options_to_explain(const KeptRun& kept) {
-  CheckOptions options = check_options(kept.config, true);
-  if (!kept.one.simulated_servers() || !kept.site.stopped()) return options;
-  options.limits.interrupted = nullptr;
-  options.limits.time = options.limits.explain_time = std::min<std::chrono::milliseconds>(kept.config.timeout, std::chrono::seconds(1));
-  return options;
-}
-
 /// Writes repro.sh and result.json. They judge `about`, or else what the case expects.
 void write_script_and_verdicts(const KeptRun& kept, const Model* about) {
   const auto& [one, config, evidence, run, folder, site, shrunk_under, watch] = kept;
@@ -189,7 +180,8 @@ class Investigation {
     options.check = options_to_explain(kept_);
     if (!shrunk.why_slow.empty()) failure_.remarks.push_back("Shrinking: " + shrunk.why_slow + ".");
     const std::optional<run::RunRecord> smallest = shrunk.repeats ? keep_smallest(subject_, shrunk.smallest, wanted, options) : std::nullopt;
-    failure_.shrinking = shrunk.repeats && !smallest ? "the shrunk run did not fail again" : shrunk.unfinished;
+    failure_.shrinking = shrunk.unfinished;
+    if (shrunk.repeats && !smallest) failure_.shrinking = site.stopped() ? "it was interrupted" : "the shrunk run did not fail again";
     if (smallest) take_smallest(shrunk, *smallest);
   }
 
@@ -208,7 +200,11 @@ class Investigation {
     small_history_ = with_lines(record.history);
   }
 
-  [[nodiscard]] bool violates(const History& history) const { return check(history, *about_, check_options(kept_.config, false)).answer == Answer::violated; }
+  [[nodiscard]] bool violates(const History& history) const {
+    CheckOptions options = options_to_explain(kept_);
+    options.explain = false;
+    return check(history, *about_, options).answer == Answer::violated;
+  }
 
   /// The history with the lines of its kept file.
   [[nodiscard]] std::shared_ptr<const History> with_lines(const std::shared_ptr<const History>& history) const {
@@ -223,7 +219,7 @@ class Investigation {
     core_ = verdict.counterexample->operations;
     if (!small_history_) return;
     const std::optional<run::Cause> cause = subject_.cause(*smallest_, *history_, *about_, *verdict.counterexample, [this](const History& other) { return violates(other); });
-    if (!cause || (kept_.config.interrupted != nullptr && kept_.config.interrupted->load())) return;  // an undecided replay would pass for one that does not fail
+    if (!cause || kept_.site.stopped()) return;  // an undecided replay would pass for one that does not fail
     failure_.cause = cause->sentence, failure_.chain = cause->chain, failure_.asynchronous = cause->asynchronous;
   }
 
@@ -297,6 +293,15 @@ std::optional<run::Finding> finding_of(const Case& one, const Run& run) {
 
 run::ShrinkOptions shrink_options(const Case& one, const Config& config, const run::Site& site) {
   return {.site = site, .limit = one.runs->traits().in_memory ? config.shrink_limit : config.server_shrink_limit, .check = check_options(config, true)};
+}
+
+CheckOptions options_to_explain(const KeptRun& kept) {
+  constexpr std::chrono::milliseconds kAfterSignal{250};
+  CheckOptions options = check_options(kept.config, true);
+  if (!kept.site.stopped()) return options;
+  options.limits.interrupted = nullptr;
+  options.limits.time = options.limits.explain_time = std::min(kept.config.timeout, kAfterSignal);
+  return options;
 }
 
 void make_again(KeptRun& kept) try {

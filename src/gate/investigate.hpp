@@ -29,6 +29,9 @@ struct KeptRun {
 /// How the configuration has a run of this case shrunk.
 [[nodiscard]] run::ShrinkOptions shrink_options(const Case& one, const Config& config, const run::Site& site);
 
+/// A signal ends all judging after a second. But a kept run is still to be explained, so then each model gets a moment.
+[[nodiscard]] CheckOptions options_to_explain(const KeptRun& kept);
+
 /// Makes a run that was in memory again, for its files, history and findings.
 void make_again(KeptRun& kept);
 

@@ -17,9 +17,9 @@ namespace clio::gate {
 namespace {
 
 /// Classifies the history. That leaves regular out, so a case that asks about it names all models.
-Judgement classified(std::string path, const History& history, const Case& one, const Config& config) {
-  Question question{.options = check_options(config, true), .measure_staleness = true};
-  if (one.expect.asks_about(&kRegular) && not_applicable(history, kRegular).empty()) {
+Judgement classified(std::string path, const History& history, const KeptRun& of) {
+  Question question{.options = options_to_explain(of), .measure_staleness = true};
+  if (of.one.expect.asks_about(&kRegular) && not_applicable(history, kRegular).empty()) {
     for (const std::span<const Model* const> table : {operation_models(), asynchronous_models()}) {
       for (const Model* model : table) {
         if (not_applicable(history, *model).empty()) question.models.push_back(model);
@@ -58,7 +58,7 @@ void write_page(const KeptRun& of, const Failure* failure, const History* smalle
     extras.account = failure->chain;
     if (!failure->cause.empty()) extras.account.insert(extras.account.begin(), failure->cause);
     if (one.simulated_servers()) extras.account.push_back("To look inside, in this page's folder: " + joined(debug_commands("."), "; "));
-    const Judgement judgement = classified(traits.smallest.history, *smallest, one, config);
+    const Judgement judgement = classified(traits.smallest.history, *smallest, of);
     add_trace(extras, site.folder / traits.smallest.trace, judgement);
     report.add(judgement, extras);
   }
@@ -66,7 +66,7 @@ void write_page(const KeptRun& of, const Failure* failure, const History* smalle
   extras.title = name;
   if (failure != nullptr && !failure->difference.empty()) extras.account = {failure->difference};
   const History kept = as_kept(*run.history);
-  const Judgement judgement = classified("history.jsonl", kept, one, config);
+  const Judgement judgement = classified("history.jsonl", kept, of);
   add_trace(extras, trace_beside((site.folder / "history.jsonl").string()), judgement);
   extras.figures = figures_of(judgement, extras.trace);
   report.add(judgement, extras);

@@ -21,7 +21,7 @@ namespace clio::gate {
 /// What the gate counts of a run. A shard's file has a line for each; whoever merges shards reads them as if it had made the runs itself.
 struct Made {
   std::size_t which = 0;            ///< the case
-  bool skipped = false;             ///< its case needs no more runs
+  bool skipped = false;             ///< its case needs no more runs, or a signal came
   bool twice = false;               ///< it was made again and compared
   std::string folder;               ///< of a real run: where its files are, below the gate's folder
   std::filesystem::path elsewhere;  ///< or below a shard's

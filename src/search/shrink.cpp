@@ -25,6 +25,7 @@ namespace clio::run {
 namespace {
 
 constexpr std::size_t kUntestedNamedMax = 6;
+constexpr std::chrono::seconds kSmallestAfterSignal{2};
 
 bool any_changes(Shrinker& shrinker, std::initializer_list<bool (*)(Shrinker&)> all) {
   bool changed = false;
@@ -112,7 +113,11 @@ std::optional<RunRecord> keep_smallest(const Subject& subject, const Scenario& s
   site.folder = folder / "smallest";
   site.keep = Site::Keep::everything;
   site.wanted = &wanted;
-  site.stop = nullptr;  // what was found before a signal is kept
+  // What was found before a signal is kept, if that takes only a moment.
+  site.stop = [&options, until = std::optional<std::chrono::steady_clock::time_point>()]() mutable {
+    if (!until && options.site.stopped()) until = std::chrono::steady_clock::now() + kSmallestAfterSignal;
+    return until && std::chrono::steady_clock::now() > *until;
+  };
   fs::create_directories(site.folder);
   CheckOptions check = options.check;
   check.explain = false;

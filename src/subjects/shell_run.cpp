@@ -87,7 +87,8 @@ RunRecord with_reason_of(const RunRecord& cut_short, RunRecord part) {
 }
 
 Result<Ending, RunRecord> run_shell(const std::string& command, const Site& site, Runs runs) {
-  const std::string line = "( " + with_program(command, site) + "\n) </dev/null" +
+  // The shell outlives SIGTERM, because its end would kill the command while that cleans up.
+  const std::string line = "trap : TERM; ( " + with_program(command, site) + "\n) </dev/null" +
                            (site.shown == nullptr ? " >" + shell_quoted((site.folder / kOutputFile).string()) + " 2>&1" : "");
   Result<ClientProcess, std::string> process = ClientProcess::start(line, site.environment);
   if (!process) return Unexpected(RunRecord::unfinished(Grade::not_run, "it cannot be started: " + process.error()));

@@ -83,5 +83,19 @@ TEST_F(Interruption, BySigkillLosesNothingThatHadBegun) {
   }
 }
 
+TEST_F(Interruption, DropsTheRunUnderWayAndKeepsTheOthers) {
+  // The second run sends the signal, and would never end.
+  std::ofstream(folder_ / "run.sh") << "echo 'P1: W(x)1 R(x)1' >$2\n[ $1 = 1 ] || { kill -TERM $(cat pid); exec tail -f /dev/null; }\n";
+  std::ofstream(folder_ / "gate.json") << R"({"clio_gate": 1, "seeds": {"count": 2}, "limits": {"run": 30},
+    "subjects": [{"name": "c", "command": "sh run.sh {seed} {out}", "format": "lecture", "keeps": ["sequential"]}]})";
+  const std::string command =
+      "cd '" + folder_.string() + "' && echo $$ >pid && exec '" + clio::test::clio_program() + "' gate gate.json --jobs 1 --out out >said 2>&1";
+  const int status = std::system(command.c_str());
+  EXPECT_EQ(WEXITSTATUS(status), 3) << text_of(folder_ / "said");
+  const GateResult result = read_result(text_of(folder_ / "out/latest/result.json")).value();
+  EXPECT_EQ(result.interruption, "SIGTERM");
+  EXPECT_EQ(result.cases.at(0).grades, (std::map<Grade, std::uint64_t>{{Grade::passed, 1}})) << text_of(folder_ / "said");
+}
+
 }  // namespace
 }  // namespace clio::gate
