@@ -64,11 +64,18 @@ TEST_F(GateOfServers, NamesAllKeysThatStayUnreadable) {
   EXPECT_NE(failure().what.find("k1 and k2 could not be read"), std::string::npos) << said();
   EXPECT_EQ(failure().output, "the last read of k1 and k2: unknown\nthe last error of the server of n0: error: bad checksum in k2\n");
   EXPECT_EQ(said().find("--liveness"), std::string::npos) << said();
+}
 
-  set_flaws("slow");
-  ASSERT_EQ(gate(), 1) << said();
-  EXPECT_NE(failure().what.find("k0, k1 and k2 could not be read"), std::string::npos) << said();
-  EXPECT_NE(failure().what.find("raise --liveness"), std::string::npos) << said();
+TEST_F(GateOfServers, OffersMoreTimeToServersThatAnswerNothing) {
+  root_.write("a project/late.json", R"({"settings": {"nodes": 1, "clients": 1, "keys": 1, "liveness": 2000000},
+                                         "plan": [{"session": 0, "op": "write", "key": 0, "value": 1, "at": 1000}],
+                                         "schedule": [{"fault": "crash", "node": 0, "at": 100000, "until": 200000}]})");
+  (void)shell(
+      "\"$clio\" record --scenario late.json -o run.jsonl --server '/usr/bin/python3 -S tiny_store.py server {port} {folder} slow' "
+      "--client " +
+      shell_quoted(subject()["client"].get<std::string>()));
+  EXPECT_NE(said().find("k0 could not be read for 2000 ms after the faults had healed; if the servers need more time"), std::string::npos)
+      << said();
 }
 
 TEST_F(GateOfServers, StopsANodeThatSendsToItselfForEver) {
