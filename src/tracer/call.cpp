@@ -44,6 +44,11 @@ Call::Call(Kernel& kernel, Thread& thread)
       number_(static_cast<long>(thread.tracee.registers().orig_rax)),
       arguments_(thread.tracee.arguments()) {}
 
+std::size_t Call::target() const {
+  constexpr std::uint64_t kDescriptorMax = 1 << 16;  // more is an address, which may change from call to call
+  return path_.empty() ? std::min(arguments_[0], kDescriptorMax) : std::hash<std::string>()(path_);
+}
+
 Process& Call::process() const { return thread_.process; }
 Host& Call::host() const { return thread_.process.host; }
 Agenda& Call::agenda() const { return kernel_.agenda(); }
@@ -65,7 +70,7 @@ std::string Call::text(Address from) const {
   for (std::string text; text.size() < PATH_MAX;) {
     const Address next = from + text.size();
     text += bytes(next, std::min(kUsual, kPageBytes - next % kPageBytes));  // the next page may not be there
-    if (const std::size_t end = text.find('\0'); end != std::string::npos) return text.substr(0, end);
+    if (const std::size_t end = text.find('\0'); end != std::string::npos) return path_ = text.substr(0, end);
   }
   throw Failure{ENAMETOOLONG};
 }

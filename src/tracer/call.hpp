@@ -56,6 +56,8 @@ class Call {
   [[nodiscard]] std::uint64_t argument(std::size_t index) const { return arguments_[index]; }
   /// An argument of type int: the upper half of its register means nothing.
   [[nodiscard]] int integer(std::size_t index) const { return static_cast<int>(arguments_[index]); }
+  /// Equal for two calls with the same path, or else the same descriptor. Call it after the handler.
+  [[nodiscard]] std::size_t target() const;
   [[nodiscard]] Kernel& kernel() const { return kernel_; }
   [[nodiscard]] Thread& thread() const { return thread_; }
   [[nodiscard]] Process& process() const;
@@ -143,6 +145,7 @@ class Call {
   std::optional<std::shared_ptr<Description>> file_;
   std::optional<Nanos> deadline_;
   std::shared_ptr<Watcher> watcher_;
+  mutable std::string path_;  ///< what text() has read last
   Address mask_ = 0;
   std::size_t scratch_used_ = 0;
   Signals signals_ = Signals::stay;

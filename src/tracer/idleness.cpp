@@ -13,15 +13,7 @@ constexpr std::int64_t kWeightOfPoll = 256;                  // any other call c
 constexpr std::int64_t kWeightOfClock = 50 * kWeightOfPoll;  // it stands for hundreds of reads that were no system calls
 constexpr std::int64_t kPollsWithoutRest = 2'000;            // each further one rests a nanosecond longer than the last
 constexpr std::int64_t kPollsBetweenLooks = 1'024;
-constexpr Nanos kLongestRest = kMillisecond;
 constexpr std::int64_t kSlowestPace = 20;  // CPU time for each unit of virtual time
-
-/// Whether such a call, if it succeeds, moves data or makes something.
-bool is_work(long number) {
-  constexpr long kWork[] = {SYS_read,   SYS_readv,   SYS_recvfrom, SYS_recvmsg, SYS_recvmmsg, SYS_write,  SYS_writev, SYS_pwrite64,
-                            SYS_sendto, SYS_sendmsg, SYS_sendmmsg, SYS_accept,  SYS_accept4,  SYS_openat, SYS_clone};
-  return std::find(std::begin(kWork), std::end(kWork), number) != std::end(kWork);
-}
 
 /// More for a call that only found that there is nothing to do yet.
 std::int64_t weight_of(long number, long result) {
@@ -46,6 +38,14 @@ std::int64_t weight_of(long number, long result) {
 
 }  // namespace
 
+bool is_work(long number) {
+  constexpr long kWork[] = {SYS_read,   SYS_readv,   SYS_recvfrom, SYS_recvmsg, SYS_recvmmsg, SYS_write,  SYS_writev, SYS_pwrite64,
+                            SYS_sendto, SYS_sendmsg, SYS_sendmmsg, SYS_accept,  SYS_accept4,  SYS_openat, SYS_clone};
+  return std::find(std::begin(kWork), std::end(kWork), number) != std::end(kWork);
+}
+
+Nanos rest_after_polls(std::int64_t polls) { return std::clamp<Nanos>(polls - kPollsWithoutRest, 0, kLongestRest); }
+
 Nanos Idleness::after_call(long number, Outcome outcome) {
   cycle_ = 0;
   const bool passed = outcome.kind == Outcome::Kind::passed;
@@ -56,7 +56,7 @@ Nanos Idleness::after_call(long number, Outcome outcome) {
 Nanos Idleness::add(std::int64_t weight) {
   const std::int64_t before = weight_ / kWeightOfPoll, polls = (weight_ += weight) / kWeightOfPoll;
   due_for_a_look_ = due_for_a_look_ || before / kPollsBetweenLooks != polls / kPollsBetweenLooks;
-  return polls == before ? 0 : std::clamp<Nanos>(polls - kPollsWithoutRest, 0, kLongestRest);
+  return polls == before ? 0 : rest_after_polls(polls);
 }
 
 Nanos Idleness::after_spin(std::size_t instructions) {

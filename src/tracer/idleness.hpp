@@ -9,6 +9,13 @@
 
 namespace clio::tracer {
 
+inline constexpr Nanos kLongestRest = kMillisecond;
+
+/// Whether such a call, if it succeeds, moves data or makes something.
+[[nodiscard]] bool is_work(long number);
+/// How long a thread rests after so many polls in a row.
+[[nodiscard]] Nanos rest_after_polls(std::int64_t polls);
+
 /// What a thread has done since it last waited or got something done. Computing takes no virtual time, and a system call a microsecond, so
 /// a thread that polls for ever would make a run crawl. It is made to rest, but so little that a loop with an end is not late.
 class Idleness {

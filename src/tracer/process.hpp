@@ -12,6 +12,7 @@
 #include "src/tracer/call.hpp"
 #include "src/tracer/calls/pipes.hpp"
 #include "src/tracer/idleness.hpp"
+#include "src/tracer/retries.hpp"
 #include "src/tracer/tracee.hpp"
 
 namespace clio::tracer {
@@ -61,6 +62,7 @@ struct Thread {
   std::optional<siginfo_t> delivering;  ///< really sent, and about to stop the thread
   long last_call = -1;
   Idleness idleness;
+  Retries retries;
   Address robust_list = 0;  ///< set_robust_list(2)
 };
 

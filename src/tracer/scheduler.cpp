@@ -97,6 +97,7 @@ bool Scheduler::finish_call(Thread& thread) {
   Outcome outcome = handle(call);
   log(call, outcome);
   if (thread.state != Thread::State::ready) return false;  // it has ended
+  const Nanos rest_of_retry = thread.retries.after_call(call, outcome);
   if (outcome.kind == Outcome::Kind::waits && !kernel_.signals().interrupt(call)) {
     (void)thread.idleness.after_call(call.number(), outcome);
     if (call.signals_ == Call::Signals::restart && call.number() != SYS_futex) thread.process.blocks_in_io = true;
@@ -107,7 +108,7 @@ bool Scheduler::finish_call(Thread& thread) {
   if (outcome.kind == Outcome::Kind::answered) thread.tracee.set_result(outcome.value);
   const bool changes_mask = call.number() == SYS_rt_sigprocmask || call.number() == SYS_rt_sigreturn;
   if (outcome.kind == Outcome::Kind::passed && changes_mask && !thread.process.pending.empty()) thread.tracee.finish_call();
-  const Nanos rest = thread.idleness.after_call(call.number(), outcome);
+  const Nanos rest = std::max(rest_of_retry, thread.idleness.after_call(call.number(), outcome));
   if (thread.idleness.is_due_for_a_look()) look_at_cpu_time(thread);
   thread.call.reset();
   thread.futex.reset();
@@ -128,7 +129,8 @@ Outcome Scheduler::handle(Call& call) {
   if (number >= rows.size() || !rows[number].handler)
     return call.refuse(ENOSYS, "makes the system call " + name_of_call(call.number()) + ", which the simulator does not have");
   try {
-    return rows[number].handler(call);
+    const Outcome outcome = rows[number].handler(call);
+    return outcome.kind == Outcome::Kind::passed && call.thread().retries.needs_result(call) ? answer(call.execute()) : outcome;
   } catch (const Failure& failure) {
     return fail(failure.error);
   }
@@ -140,6 +142,7 @@ void Scheduler::run_to_next_call(Thread& thread) {
   kernel_.clock_page().show(host, agenda.now());
   const Probed stop = run_to_stop(thread);
   agenda.advance(host.after(kernel_.clock_page().passed(), agenda.now()) - agenda.now());
+  if (kernel_.clock_page().passed() > 0) thread.retries.after_reading_clock();
   if (stop.cycle != 0) return suspend(thread, agenda.now() + thread.idleness.after_spin(stop.cycle));
   if (!WIFSTOPPED(*stop.status)) return kernel_.processes().died(thread, *stop.status);
   agenda.advance(kCallTakes);
@@ -181,6 +184,7 @@ void Scheduler::read_counter(Thread& thread) {
   user_regs_struct& registers = thread.tracee.changed_registers();
   registers.rax = ticks & 0xffffffffU, registers.rdx = ticks >> 32, registers.rip += length;
   if (length == 3) registers.rcx = 0;  // the core
+  thread.retries.after_reading_clock();
   if (const Nanos rest = thread.idleness.after_reading_counter(); rest > 0) suspend(thread, kernel_.agenda().now() + rest);
 }
 

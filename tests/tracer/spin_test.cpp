@@ -1,4 +1,6 @@
 // Threads that wait by running: they let others and time go on, and are not made late.
+#include <sstream>
+
 #include "tests/support/paths.hpp"
 #include "tests/tracer/simulated.hpp"
 
@@ -26,6 +28,51 @@ for request in range(5):
     write(1, b'.')
 print(time.monotonic() - start < 0.1))");
   EXPECT_EQ(Simulated().run(line).output, ".....True\n");
+}
+
+/// Python statements that run `body` in each round of `loop`, whatever it raises, and print the rounds and the seconds.
+std::string retrying(const std::string& loop, const std::string& body) {
+  return python_with_os(R"(import fcntl, select, socket, time
+ours, theirs = socket.socketpair()
+ours.setblocking(False)
+listener = socket.create_server(('127.0.0.1', 7000))
+listener.setblocking(False)
+held, empty = open('lock', O_RDWR | O_CREAT), open('lock', O_RDONLY)
+fcntl.flock(held, fcntl.LOCK_EX)
+child = fork() or time.sleep(100)
+def lock():
+    file = open('lock', O_RDWR | O_CREAT)
+    try: fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)
+    finally: close(file)
+rounds, start = 0, time.monotonic()
+while )" + loop +
+                        ":\n    rounds += 1\n    try: " + body + "\n    except OSError: pass\nprint(rounds, time.monotonic() - start)");
+}
+
+std::pair<int, double> rounds_and_seconds(const std::string& command) {
+  Simulated simulated;
+  const SimulatedProgram& program = simulated.run(command);
+  EXPECT_EQ(program.status, 0) << program.errors;
+  std::pair<int, double> result;
+  std::istringstream(program.output) >> result.first >> result.second;
+  return result;
+}
+
+TEST_F(Spinning, ALoopOfFailingCallsReachesItsDeadlineInFewRounds) {
+  for (const char* body : {"ours.send(bytes(1 << 20))", "ours.recv(1)", "listener.accept()", "socket.socket().connect(('127.0.0.1', 7001))",
+                           "lock()", "waitpid(child, WNOHANG)", "open('missing', O_RDONLY)", "mkdir('.')", "read(empty, 1)",
+                           "select.select([ours], [], [], 0)", "write(2, b'again'), stat('missing')"}) {
+    const auto [rounds, seconds] = rounds_and_seconds(retrying("time.monotonic() < start + 0.1", body));
+    EXPECT_LT(rounds, 600) << body;
+    EXPECT_LT(seconds, 0.102) << body;
+  }
+}
+
+TEST_F(Spinning, ALoopThatIsNoRetryUntilADeadlineIsNotLate) {
+  for (const char* body : {"ours.recv(1)", "time.time(), stat(f'missing{rounds}')", "time.time(), write(held, b'.'), mkdir('.')",
+                           "time.time(), fcntl.lockf(held, fcntl.LOCK_SH), stat('journal')", "time.time(), select.epoll().poll(0)"}) {
+    EXPECT_LT(rounds_and_seconds(retrying("rounds < 2000", body)).second, 0.02) << body;
+  }
 }
 
 TEST_F(Spinning, GivesWayAtTheSamePointEveryTime) {

@@ -15,6 +15,7 @@ constexpr Nanos kYieldTakes = kMicrosecond;
 
 Nanos clock_of(const Call& call, clockid_t clock) {
   if (clock > CLOCK_TAI) throw Failure{EINVAL};
+  call.thread().retries.after_reading_clock();
   // Negative ids are the CPU clocks of processes and threads.
   const bool of_cpu = clock < 0 || clock == CLOCK_PROCESS_CPUTIME_ID || clock == CLOCK_THREAD_CPUTIME_ID;
   return of_cpu ? call.process().cpu_time : call.host().reading(clock, call.now());
