@@ -66,6 +66,8 @@ void SessionClient::take_line(const std::string& line) {
 
 void SessionClient::lose(Loss loss) {
   if (running()) contacts_ = program_->take_contacts();
+  const bool never_answered = starts_ == 1 && request_.id == 1;
+  if (running() && !dismissed_ && (loss.ending || never_answered)) program_->remark_on_refusals();
   kill();
   if (then_)
     std::exchange(then_, nullptr)(Unexpected(std::move(loss)));

@@ -56,6 +56,9 @@ class Runtime {
     virtual void kill() = 0;
     /// Of a client: the nodes that it has talked to since the last call. Only the simulator knows.
     [[nodiscard]] virtual run::Contacts take_contacts() { return {}; }
+    /// Call it when the program is not ready in time, or in `ended` if it should have gone on. If the simulator has refused system calls
+    /// that may be the cause, remarks() names them.
+    virtual void remark_on_refusals() {}
   };
 
   /// What goes between nodes.

@@ -20,6 +20,7 @@
 #include "src/runtime/runtime.hpp"
 #include "src/runtime/stop_on_signal.hpp"
 #include "src/runtime/traffic_text.hpp"
+#include "src/text/joined.hpp"
 #include "src/tracer/simulator.hpp"
 
 namespace clio {
@@ -154,13 +155,15 @@ class SimulatedRuntime final : public Runtime {
   [[nodiscard]] std::vector<Warning> remarks() const override {
     std::vector<Warning> all;
     for (std::string& text : simulator_->remarks()) all.push_back({"simulator", std::move(text)});
+    all.insert(all.end(), causes_.begin(), causes_.end());
     return all;
   }
 
  private:
   class SimulatedProgram final : public Program {
    public:
-    SimulatedProgram(SimulatedRuntime& runtime, Command command) : runtime_(runtime), state_(std::make_shared<State>()) {
+    SimulatedProgram(SimulatedRuntime& runtime, Command command)
+        : runtime_(runtime), state_(std::make_shared<State>()), name_(command.name) {
       host_ = command.node ? static_cast<HostId>(*command.node) : runtime_.free_client_host();
       tracer::Command simulated{.host = host_,
                                 .name = std::move(command.name),
@@ -207,6 +210,18 @@ class SimulatedRuntime final : public Runtime {
       if (std::exchange(state_->running, false)) runtime_.guarded([this] { runtime_.simulator_->kill(id_); });
     }
     run::Contacts take_contacts() override { return std::exchange(runtime_.contacts_[host_], {}); }
+    void remark_on_refusals() override {
+      constexpr tracer::Nanos kJustBefore = 5 * tracer::kSecond;  // a shutdown may wait for a timeout
+      std::vector<std::string> calls;
+      for (const tracer::RefusedCall& call : runtime_.simulator_->refused_calls(id_)) {
+        if (state_->running || runtime_.simulator_->now() - call.at <= kJustBefore) calls.push_back(call.name + " (" + call.error + ")");
+      }
+      if (calls.empty()) return;
+      runtime_.add_cause({"refused-call", "the simulator refused " + joined(calls, ", ") +
+                                              (state_->running ? " before the " : " just before the ") + name_ +
+                                              (state_->running ? " failed to answer" : " ended") +
+                                              ". That is a limit of the simulator, and may be the cause" + runtime_.way_out_});
+    }
 
    private:
     /// The simulator's callbacks share it, because a program may go inside one of them.
@@ -224,6 +239,7 @@ class SimulatedRuntime final : public Runtime {
 
     SimulatedRuntime& runtime_;
     std::shared_ptr<State> state_;
+    std::string name_;
     HostId host_ = 0;
     tracer::ProgramId id_ = 0;
   };
@@ -238,6 +254,11 @@ class SimulatedRuntime final : public Runtime {
       stopped_ = error.what() + way_out_;
       reached_own_limit_ = dynamic_cast<const tracer::LimitReached*>(&error) != nullptr;
     }
+  }
+
+  /// Keeps the first remark with each code.
+  void add_cause(Warning remark) {
+    if (std::ranges::count(causes_, remark.code, &Warning::code) == 0) causes_.push_back(std::move(remark));
   }
 
   [[nodiscard]] HostId free_client_host() const {
@@ -316,6 +337,7 @@ class SimulatedRuntime final : public Runtime {
   std::vector<std::string> port_names_;                        ///< in the order of their first use
   std::map<HostId, std::optional<std::size_t>> client_hosts_;  ///< those in use, with Command::beside
   std::map<HostId, run::Contacts> contacts_;                   ///< of clients
+  std::vector<Warning> causes_;                                ///< limits of the simulator that may be why a program has failed
   std::optional<std::string> stopped_;
   int stop_signal_ = 0;
   bool reached_own_limit_ = false;

@@ -124,7 +124,10 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     }
     if (!readiness_.decided() || now() < held_until_) return false;
     if (std::exchange(told_recovery_, true)) return true;
-    if (!readiness_.ready()) unavailable_ = why_not_ready(readiness_);
+    if (!readiness_.ready()) {
+      unavailable_ = why_not_ready(readiness_);
+      remark_on_refusals();
+    }
     if (readiness_.ready() && !met_.empty()) events_.push_back("all servers take part again" + at_time());
     return true;
   }
@@ -215,7 +218,9 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     step.await([this] { return all_run(); });
     const std::optional<std::string> stopped = runtime_.run_until([&] { return failure_ || step.decided(); });
     if (stopped || failure_) return stopped ? stopped : failure_;
-    return step.ready() ? std::nullopt : std::optional(why_not_ready(step) + step.advice());
+    if (step.ready()) return std::nullopt;
+    remark_on_refusals();
+    return why_not_ready(step) + step.advice();
   }
 
   std::optional<std::string> form_cluster() {
@@ -268,16 +273,18 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
 
   /// A process has ended by itself.
   void ended(Node& node, Process& process, const run::Ending& how) {
-    process.program.reset();
+    std::unique_ptr<Runtime::Program> program = std::move(process.program);
     if (ending_) return process.log.mark("the run is over");
     process.log.mark(how.text() + at_time());
     assertions_.look();
     if (process.is_setup && how.has_status(0)) {
+      program.reset();
       node.set_up = true;
       return run_node(node);
     }
     const std::string last_lines = runtime_.with_real_paths(process.log.lines_of_end());
     if (!started_) {
+      if (program) program->remark_on_refusals();
       if (!failure_) failure_ = process.title + " " + how.text() + last_lines + advice_on_early_end(how, last_lines);
       return;
     }
@@ -288,6 +295,7 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
       if (node.number < launch_.nodes) trace_stop(node, "");
       return at(runtime_.now() + (fenced ? kRestartAfter : run::kSecond), [this, &node] { run_node(node); });
     }
+    if (program) program->remark_on_refusals();
     if (process.exit) {
       ++exits_[*process.exit].times;
     } else {
@@ -312,6 +320,14 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     return std::all_of(nodes_.begin(), nodes_.end(), [](const Node& node) {
       return std::all_of(node.processes.begin(), node.processes.end(), [](const Process& one) { return one.is_setup || one.program; });
     });
+  }
+
+  void remark_on_refusals() {
+    for (Node& node : nodes_) {
+      for (Process& process : node.processes) {
+        if (process.program) process.program->remark_on_refusals();
+      }
+    }
   }
 
   /// With the last lines of the node that is in question.

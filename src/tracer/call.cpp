@@ -169,7 +169,16 @@ Outcome Call::wait(Signals signals) {
 }
 
 void Call::raise(int signal) const { kernel_.signals().send(process(), signal_from(process().id, signal, SI_USER), thread_.id); }
-void Call::remark(const std::string& what) const { kernel_.remark(*process().program, what); }
+
+void Call::remark(const std::string& what) const {
+  is_unsupported_ = true;
+  kernel_.remark(*process().program, what);
+}
+
+Outcome Call::refuse_silently(int error) const {
+  is_unsupported_ = true;
+  return fail(error);
+}
 
 Outcome Call::refuse(int error, const std::string& what) const {
   remark(what);

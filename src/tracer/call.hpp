@@ -133,6 +133,10 @@ class Call {
   void remark(const std::string& what) const;
   /// remark() and fail().
   [[nodiscard]] Outcome refuse(int error, const std::string& what) const;
+  /// The same without a remark, for what libraries have a fallback for. The call is named only if the program fails.
+  [[nodiscard]] Outcome refuse_silently(int error) const;
+  /// Whether one of these three was called.
+  [[nodiscard]] bool is_unsupported() const { return is_unsupported_; }
 
  private:
   friend class Scheduler;
@@ -150,6 +154,7 @@ class Call {
   std::size_t scratch_used_ = 0;
   Signals signals_ = Signals::stay;
   bool has_waited_ = false;
+  mutable bool is_unsupported_ = false;
 };
 
 [[nodiscard]] Buffers single_buffer(Address address, std::size_t size);

@@ -200,7 +200,13 @@ void Kernel::deliver_output(ProgramId id) {
 
 bool Kernel::send(ProgramId id, std::string_view bytes) {
   const std::shared_ptr<Program> program = program_with(id);
+  if (program) program->refusals.forget_before(now());
   return program && program->input && program->input->send(bytes);
+}
+
+std::vector<RefusedCall> Kernel::refused_calls(ProgramId id) const {
+  const std::shared_ptr<Program> program = program_with(id);
+  return program ? program->refusals.list() : std::vector<RefusedCall>();
 }
 
 void Kernel::close_input(ProgramId id) {
@@ -229,8 +235,8 @@ void Kernel::program_ended(const Program& program, int status) {
   at(now(), [this, status, id = program.id] {
     deliver_output(id);
     const std::shared_ptr<Program> ended = program_with(id);
-    programs_.erase(id);
     if (ended && ended->command.ended) ended->command.ended(status);
+    programs_.erase(id);
   });
 }
 

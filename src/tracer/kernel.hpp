@@ -51,6 +51,7 @@ class Kernel final : public Simulator {
   void assign_port(std::uint16_t port, HostId id) override { network_->assign_port(port, id); }
   [[nodiscard]] bool listening(std::uint16_t port) const override { return network_->listening(port); }
   [[nodiscard]] std::vector<std::string> remarks() const override { return remarks_; }
+  [[nodiscard]] std::vector<RefusedCall> refused_calls(ProgramId program) const override;
   [[nodiscard]] std::string with_real_paths(std::string_view text) const override { return files_->with_real_paths(text); }
 
   [[nodiscard]] bool freeze() override;

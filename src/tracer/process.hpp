@@ -12,6 +12,7 @@
 #include "src/tracer/call.hpp"
 #include "src/tracer/calls/pipes.hpp"
 #include "src/tracer/idleness.hpp"
+#include "src/tracer/refusals.hpp"
 #include "src/tracer/retries.hpp"
 #include "src/tracer/tracee.hpp"
 
@@ -31,6 +32,7 @@ struct Program {
   pid_t group = 0;  ///< the real id of its first process, and of the real process group of all
   std::unique_ptr<InputPipe> input;
   std::deque<Output> undelivered;
+  Refusals refusals = {};
 };
 
 struct FutexWait {

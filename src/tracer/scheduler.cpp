@@ -97,6 +97,7 @@ bool Scheduler::finish_call(Thread& thread) {
   Outcome outcome = handle(call);
   log(call, outcome);
   if (thread.state != Thread::State::ready) return false;  // it has ended
+  thread.process.program->refusals.after_call(call, outcome);
   const Nanos rest_of_retry = thread.retries.after_call(call, outcome);
   if (outcome.kind == Outcome::Kind::waits && !kernel_.signals().interrupt(call)) {
     (void)thread.idleness.after_call(call.number(), outcome);
@@ -148,7 +149,8 @@ void Scheduler::run_to_next_call(Thread& thread) {
   agenda.advance(kCallTakes);
   thread.process.cpu_time += kernel_.clock_page().passed() + kCallTakes;
   if (*stop.status >> 16 != PTRACE_EVENT_SECCOMP) return read_counter(thread);
-  thread.last_call = thread.call.emplace(kernel_, thread).number();
+  const Call& call = thread.call.emplace(kernel_, thread);
+  thread.process.program->refusals.before_call(call, std::exchange(thread.last_call, call.number()));
 }
 
 /// Until the thread makes a system call, reads the time stamp counter, ends, or is found to spin. Nothing that depends on real time may

@@ -88,6 +88,12 @@ struct Command {
   std::function<void(int wait_status)> ended;  ///< after its last output; never after kill()
 };
 
+/// A system call that has failed because the simulator lacks something.
+struct RefusedCall {
+  std::string name, error;  ///< "io_uring_setup" and "ENOSYS"
+  Nanos at = 0;             ///< of the last time
+};
+
 /// The run cannot begin or cannot go on. The message names the cause and says what to do.
 class Error : public std::runtime_error {
  public:
@@ -143,6 +149,8 @@ class Simulator : public Machines, public Snapshots {
 
   /// What programs asked for that the simulator refused or cannot repeat: one sentence for each kind, in order of appearance.
   [[nodiscard]] virtual std::vector<std::string> remarks() const = 0;
+  /// The refusals that the program may not have got over. Call it while the program runs, or in its Command::ended.
+  [[nodiscard]] virtual std::vector<RefusedCall> refused_calls(ProgramId program) const = 0;
   /// A program's text with real paths in place of those that programs see.
   [[nodiscard]] virtual std::string with_real_paths(std::string_view text) const = 0;
 };

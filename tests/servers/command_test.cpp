@@ -173,6 +173,23 @@ TEST_F(RecordServers, AServerThatEndsByItselfFailsTheRunWithoutShowingItsPasswor
   EXPECT_EQ((printed_ + file("run.jsonl") + file("run.trace")).find("opensesame"), std::string::npos);
 }
 
+TEST_F(RecordServers, NamesTheCallThatWasRefusedBeforeAProgramFailed) {
+  const std::string ring = "python3 -c 'import ctypes, sys; sys.exit(-ctypes.CDLL(None).syscall(425, 8, 0))'";
+  const std::string options = " --nodes 1 --clients 1 --keys 1 --think 100ms --ops 30 --liveness 10s -o run.jsonl";
+  const std::string refused = "the simulator refused io_uring_setup (ENOSYS) ";
+  EXPECT_EQ(record(ring, options), 2);
+  EXPECT_TRUE(printed(refused + "just before the server of n0 ended. That is a limit of the simulator")) << printed_;
+  EXPECT_EQ(record(ring + "; sleep 99", options), 2);
+  EXPECT_TRUE(printed(refused + "before the server of n0 failed to answer")) << printed_;
+  EXPECT_EQ(record(std::string(kStore) + " & sleep 2; " + ring, options), 1);
+  EXPECT_TRUE(printed(refused + "just before the server of n0 ended")) << printed_;
+  EXPECT_EQ(shell("clio record --server " + shell_quoted(kStore) + " --client " + shell_quoted(ring) + options), 2);
+  EXPECT_TRUE(printed(refused + "just before the client of session 0 ended")) << printed_;
+
+  EXPECT_EQ(record(ring + "; sleep 8; exit 3", options), 2);
+  EXPECT_FALSE(printed("refused")) << printed_;
+}
+
 TEST_F(RecordServers, AScenarioIsComparedWithWhatItExpects) {
   const auto expecting = [&](const std::string& holds) {
     folder_.write("work/one.json", R"({"settings": {"nodes": 1, "clients": 1, "keys": 1},

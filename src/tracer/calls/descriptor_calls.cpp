@@ -157,7 +157,8 @@ Outcome control_device(Call& call) {
   if (request == SIOCOUTQ && call.file() && call.file()->type() == S_IFSOCK)
     return call.put(call.argument(2), static_cast<int>(call.file()->unsent())), answer(0);
   // Nothing is a terminal, and no file system has extras such as clones. Programs expect both answers.
-  if (_IOC_TYPE(request) == _IOC_TYPE(TCGETS) || !is_simulated_file(call.file())) return fail(ENOTTY);
+  if (_IOC_TYPE(request) == _IOC_TYPE(TCGETS)) return fail(ENOTTY);
+  if (!is_simulated_file(call.file())) return call.refuse_silently(ENOTTY);
   if (call.file()->type() == S_IFSOCK && request >= SIOCGIFNAME && request <= SIOCGIFTXQLEN) return control_interface(call);
   return call.refuse(ENOTTY, "uses request " + std::to_string(request) + " of ioctl, which the simulator does not have");
 }

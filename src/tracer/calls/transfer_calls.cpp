@@ -41,7 +41,7 @@ std::optional<Outcome> send_piece_of_file(Call& call, Address piece, std::size_t
 Outcome send_file(Call& call) {
   constexpr std::size_t kPiece = std::size_t{12} * 1024;
   const std::shared_ptr<Description> source = call.description(call.integer(1));
-  if (!call.file() || call.file()->is_real() || (source && !source->is_real())) return fail(EINVAL);
+  if (!call.file() || call.file()->is_real() || (source && !source->is_real())) return call.refuse_silently(EINVAL);
   const Address piece = call.scratch(std::string(kPiece, '\0'));
   std::optional<Outcome> last;
   while (!last) last = send_piece_of_file(call, piece, std::min(call.argument(3) - call.progress, kPiece));
@@ -56,7 +56,7 @@ void add_transfer_calls(CallTable& table) {
                [](Call& call) { return call.file() ? call.file()->write(call, buffers_to_transfer(call)) : pass(); });
   table.handle({SYS_sendfile}, send_file);
   // EINVAL says that these descriptors cannot be spliced. Go falls back on no other error.
-  table.handle({SYS_splice, SYS_tee, SYS_vmsplice}, [](Call& /*call*/) { return fail(EINVAL); });
+  table.handle({SYS_splice, SYS_tee, SYS_vmsplice}, [](Call& call) { return call.refuse_silently(EINVAL); });
   table.leave_out({SYS_copy_file_range});
 }
 
