@@ -129,6 +129,14 @@ const Setting kSettings[] = {
     {"start-seed", "S", kLength, "With --server or --launch, start the servers and clients as this seed does. A gate's runs use it to share a start",
      [](const RunConfig& c) { return c.start_seed ? number_as_text(*c.start_seed) : std::string(); },
      [](RunConfig& c, std::string_view text) { return read_number<std::uint64_t>(text, c.start_seed.emplace(), 0, std::numeric_limits<std::uint64_t>::max()); }},
+    {"date", "DATE", kLength, "In the simulator, the date on which servers start: 2030-01-31, 2030-01-31T12:00:00Z or tomorrow",
+     [](const RunConfig& c) { return run::text_of_date(c.date); },
+     [](RunConfig& c, std::string_view text) -> std::optional<std::string> {
+       const std::optional<run::Date> date = run::date_named(text);
+       if (!date) return "a date from 2000 to 2049, such as 2030-01-31 or 2030-01-31T12:00:00Z, or tomorrow";
+       c.date = *date;
+       return std::nullopt;
+     }},
     {"members-min", "N", kHow, "For primary-backup, the fewest members of a view; 0 means half of the nodes, rounded up", CLIO_NUMBER(options.members_min, 0, store::kNodesMax)},
     {"wait-for", "K", kHow, "For async-primary-backup, how many backups must have a write before it is acknowledged", CLIO_NUMBER(options.wait_for, 0, store::kNodesMax)},
     {"read-quorum", "N", kHow, "For quorum, how many replicas a read asks; 0 means a majority", CLIO_NUMBER(options.read_quorum, 0, store::kNodesMax)},
@@ -208,6 +216,7 @@ std::optional<std::string> contradiction_in(const RunConfig& config) {
     return "the included store has no " + std::string(member) + "; that is for --server and --system";
   if (config.majority_serves) return "the included store has no majority-serves; that is for --server and --system";
   if (config.start_seed) return "the included store has no start-seed; that is for --server and --system";
+  if (config.date != run::kUsualDate) return "the included store has no date; that is for --server and --system";
   const std::size_t most = std::max({config.options.read_quorum, config.options.write_quorum, config.options.wait_for, config.options.members_min});
   if (most > config.nodes) return "a quorum of " + std::to_string(most) + " is more than the " + std::to_string(config.nodes) + " nodes";
   return std::nullopt;

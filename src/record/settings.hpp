@@ -40,7 +40,7 @@ inline constexpr std::array<std::string_view, 16> kClientSettings{"object", "tra
 [[nodiscard]] store::RunConfig default_client_config();
 
 /// The settings that mean something to servers which are started for a run, beside kClientSettings.
-inline constexpr std::array<std::string_view, 6> kServerSettings{"nodes", "reads", "faults", "duration", "majority-serves", "start-seed"};
+inline constexpr std::array<std::string_view, 7> kServerSettings{"nodes", "reads", "faults", "duration", "majority-serves", "start-seed", "date"};
 
 /// The workload and the times that a started system gets where nothing else is asked for: a failover takes seconds.
 [[nodiscard]] store::RunConfig default_system_config();

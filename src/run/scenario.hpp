@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "src/run/date.hpp"
 #include "src/run/faults.hpp"
 #include "src/run/workload.hpp"
 
@@ -42,6 +43,7 @@ struct Scenario {
   /// Of servers: the seed that decides the run until its history begins, if that is not `seed`. Runs that share it can share a start.
   std::optional<std::uint64_t> start_seed = {};
   std::optional<Reseed> reseed = {};
+  Date date = kUsualDate;  ///< what the wall clocks of simulated servers and clients show at their start
 
   bool trace = false;  ///< whether the trace is kept, which changes nothing else
 

@@ -14,6 +14,7 @@
 #include "checker/support/number_text.hpp"
 #include "src/run/same_past.hpp"
 #include "src/runtime/client_process.hpp"
+#include "src/runtime/early_certificate.hpp"
 #include "src/runtime/flood.hpp"
 #include "src/runtime/inputs_file.hpp"
 #include "src/runtime/own_output.hpp"
@@ -65,8 +66,9 @@ std::int64_t message_limit() {
 class SimulatedRuntime final : public Runtime {
  public:
   SimulatedRuntime(const std::string& folder, const run::Scenario& config, tracer::Options options, std::string way_out)
-      : nodes_(config.nodes), way_out_(std::move(way_out)), flood_(message_limit()) {
+      : nodes_(config.nodes), date_(config.date), way_out_(std::move(way_out)), flood_(message_limit()) {
     options.seed = config.seed_of_start();
+    options.date = config.date * tracer::kSecond;
     options.data_folder = folder.empty() ? folder : std::filesystem::absolute(folder).string();
     options.fate = [this](const Packet& packet) { return fate_of(packet); };
     options.arrived = [this](const Packet& packet, const tracer::Fate& fate) { trace_arrival(packet, fate); };
@@ -174,11 +176,13 @@ class SimulatedRuntime final : public Runtime {
       state_->errors = command.errors_with_output ? state_->output : std::move(command.errors);
       state_->ended = std::move(command.ended);
       const auto stream = [&](auto State::*callback) {
-        return [&runtime, callback, state = state_, name = simulated.name, pieces = 0U](std::string_view bytes) mutable {
+        return [&runtime, callback, state = state_, name = simulated.name, pieces = 0U,
+                certificates = EarlyCertificateFinder()](std::string_view bytes) mutable {
           constexpr unsigned kPiecesOfLineMax = 16;  // an unbuffered print makes a write for each word
           if (bytes.find('\n') != std::string_view::npos || ++pieces % kPiecesOfLineMax == 0)
             runtime.flood_.count(
                 runtime.now(), [&] { return "the " + name + " writes"; }, bytes);
+          if (certificates.finds(bytes)) runtime.remark_on_date(name);
           call(state, callback, bytes);
         };
       };
@@ -261,6 +265,12 @@ class SimulatedRuntime final : public Runtime {
     if (std::ranges::count(causes_, remark.code, &Warning::code) == 0) causes_.push_back(std::move(remark));
   }
 
+  void remark_on_date(const std::string& program) {
+    add_cause({"simulated-date", "the " + program + " says that a certificate is not yet valid. The simulated date is " +
+                                     run::text_of_date(date_) +
+                                     R"(; set a later one with --date tomorrow, or "settings": {"date": "tomorrow"} in a gate's subject)"});
+  }
+
   [[nodiscard]] HostId free_client_host() const {
     auto host = static_cast<HostId>(nodes_);
     while (client_hosts_.contains(host)) ++host;
@@ -329,6 +339,7 @@ class SimulatedRuntime final : public Runtime {
 
   const StopOnSignal signals_;
   std::size_t nodes_;
+  run::Date date_;
   std::string way_out_;  ///< ends the message of an error of the simulator
   Flood flood_;
   InputsFile inputs_;

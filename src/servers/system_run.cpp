@@ -155,6 +155,7 @@ Result<ClientRunResult, std::string> run_system(const run::Scenario& config, con
   if (!platform::is_linux())
     return Unexpected<std::string>("starting servers needs Linux; start them yourself, and use --system with --at, or --client alone");
   if (const std::optional<std::string> why = beyond_runtime(config, run.runtime)) return Unexpected(*why);
+  if (run.runtime != RuntimeKind::sim && config.date != run::kUsualDate) return Unexpected<std::string>("--date needs --runtime sim");
   if (const std::optional<std::string> need = config.plan ? std::nullopt : need_of_majority(config))
     return Unexpected("--majority-serves needs " + *need);
   if (!run.path.empty()) {

@@ -6,6 +6,7 @@ namespace clio::tracer {
 namespace {
 
 constexpr std::int64_t kMillion = 1'000'000;
+constexpr std::int64_t kSecondsOfNever = 2'700'000'000;  // as a date, in 2055
 __extension__ using WideNanos = __int128;
 
 std::mt19937_64 stream_of_host(HostId host, std::uint64_t seed) {
@@ -15,7 +16,7 @@ std::mt19937_64 stream_of_host(HostId host, std::uint64_t seed) {
 
 Nanos nanos_of_parts(std::int64_t seconds, std::int64_t parts, Nanos part) {
   if (seconds < 0 || parts < 0 || parts >= kSecond / part) return -1;
-  return seconds >= (Host::kEpoch + Host::kLongest) / kSecond ? kNever : seconds * kSecond + parts * part;
+  return seconds >= kSecondsOfNever ? kNever : seconds * kSecond + parts * part;
 }
 
 }  // namespace
@@ -28,7 +29,7 @@ Nanos Host::reading(clockid_t clock, Nanos now) const {
     case CLOCK_REALTIME:
     case CLOCK_REALTIME_COARSE:
     case CLOCK_REALTIME_ALARM:
-    case CLOCK_TAI: return kEpoch + wall_offset + passed;
+    case CLOCK_TAI: return wall_at_start + passed;
     default: return kUptime + passed;
   }
 }

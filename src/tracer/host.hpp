@@ -11,8 +11,7 @@ namespace clio::tracer {
 
 /// A simulated machine: its clocks and its randomness. "Virtual time" is the agenda's; a host's clocks may run faster or slower.
 struct Host {
-  static constexpr Nanos kEpoch = 1'700'000'000 * kSecond;  ///< the wall clock when a run begins
-  static constexpr Nanos kUptime = 1'000 * kSecond;         ///< the monotonic clock then
+  static constexpr Nanos kUptime = 1'000 * kSecond;  ///< the monotonic clock when a run begins
   static constexpr Nanos kLongest = 1'000'000'000 * kSecond;
 
   Host(HostId number, std::uint64_t seed);
@@ -26,7 +25,7 @@ struct Host {
   HostId id;
   std::mt19937_64 random;  ///< the standard fixes its numbers
   std::int64_t drift_ppm = 0;
-  Nanos wall_offset = 0;
+  Nanos wall_at_start = 0;  ///< Options::date, and how far this host's wall clock is ahead
   bool paused = false;
   int ids_given = 0;  ///< to processes and threads
 };

@@ -103,6 +103,12 @@ CallTable Kernel::all_calls() const {
   return table;
 }
 
+Host& Kernel::host(HostId id) {
+  const auto [entry, is_new] = hosts_.try_emplace(id, id, options_.seed);
+  if (is_new) entry->second.wall_at_start = options_.date;
+  return entry->second;
+}
+
 void Kernel::at(Nanos when, std::function<void()> then) {
   agenda_.at(when, [this, then = std::move(then)] { due_callback_ = then; });
 }
@@ -252,7 +258,7 @@ void Kernel::during_sync(HostId id, std::function<void()> then) {
 }
 
 void Kernel::set_clock_offset(HostId id, Nanos offset) {
-  host(id).wall_offset = offset;
+  host(id).wall_at_start = options_.date + offset;
   for (const Process* process : processes_.of(host(id))) {
     for (const std::unique_ptr<Thread>& thread : process->threads) scheduler_.wake(*thread);  // its deadline may have moved
   }

@@ -67,7 +67,7 @@ class Kernel final : public Simulator {
   // For the parts.
   [[nodiscard]] const Options& options() const { return options_; }
   [[nodiscard]] Agenda& agenda() { return agenda_; }
-  [[nodiscard]] Host& host(HostId id) { return hosts_.try_emplace(id, id, options_.seed).first->second; }
+  [[nodiscard]] Host& host(HostId id);
   [[nodiscard]] Files& files() { return *files_; }
   [[nodiscard]] const CallTable& calls() const { return calls_; }
   [[nodiscard]] Watchdog& watchdog() { return watchdog_; }

@@ -55,7 +55,8 @@ struct Inputs {
 
 struct Options {
   std::uint64_t seed = 1;
-  std::string data_folder;  ///< an absolute path; it must exist
+  std::string data_folder;               ///< an absolute path; it must exist
+  Nanos date = 1'700'000'000 * kSecond;  ///< the wall clock when the run begins; before 2050
   /// Asked whenever a packet leaves for another host, also when it is sent again. Neither callback may read a real clock, start a
   /// thread or process, or call the simulator, except now() and at().
   std::function<Fate(const Packet&)> fate;

@@ -31,6 +31,7 @@ TEST(ScenarioOfServers, ReadsBackAsTheSameRun) {
     config.nodes = nodes;
     config.duration = 60 * store::kSecond;
     config.faults = faults_of_servers("all,replace", RuntimeKind::sim).value();
+    config.date = 1'896'048'000;
     config.schedule = schedule_of_servers(config);
     config.plan = plan_of_clients(config);
 
@@ -39,6 +40,7 @@ TEST(ScenarioOfServers, ReadsBackAsTheSameRun) {
     ASSERT_TRUE(read) << read.error();
     EXPECT_EQ(read->config.faults, config.faults);
     EXPECT_EQ(read->config.plan, config.plan);
+    EXPECT_EQ(read->config.date, config.date);
     EXPECT_EQ(scenario_json(*read), json);
     EXPECT_NE(json.find(R"("fault":"reset")"), std::string::npos);
     EXPECT_NE(json.find(R"("amount":-)"), std::string::npos);
@@ -188,6 +190,17 @@ TEST_F(RecordServers, NamesTheCallThatWasRefusedBeforeAProgramFailed) {
 
   EXPECT_EQ(record(ring + "; sleep 8; exit 3", options), 2);
   EXPECT_FALSE(printed("refused")) << printed_;
+}
+
+TEST_F(RecordServers, NamesTheDateWhenACertificateIsNotYetValid) {
+  const std::string server = std::string("[ $(date +%Y) -gt 2024 ] || { echo certificate is not yet valid; exit 1; }; ") + kStore;
+  const std::string options = std::string(kShort) + " --ops 3 -o run.jsonl";
+  EXPECT_EQ(record(server, options), 2);
+  EXPECT_TRUE(printed("The simulated date is 2023-11-14T22:13:20Z; set a later one with --date tomorrow")) << printed_;
+  EXPECT_EQ(record(server, options + " --date tomorrow"), 0) << printed_;
+  EXPECT_NE(header_of_file("run.jsonl")["about"].get<std::string>().find(" --date 20"), std::string::npos);
+  EXPECT_EQ(record(server, options + " --date tomorrow --runtime tcp"), 2);
+  EXPECT_TRUE(printed("--date needs --runtime sim")) << printed_;
 }
 
 TEST_F(RecordServers, AScenarioIsComparedWithWhatItExpects) {

@@ -1,6 +1,8 @@
 // What can be set of a run, scenarios, and the way from a run to a history.
 #include <gtest/gtest.h>
 
+#include <ctime>
+
 #include <sstream>
 
 #include "adapters/formats/native/native.hpp"
@@ -41,7 +43,7 @@ TEST(Settings, ChangeWhatTheyName) {
       {"what", "operation"}, {"concurrent", "arrival"}, {"approach", "accept-every"}, {"back-off", "no"}, {"snapshot-every", "5"}, {"time-to-live", "3"},     {"poll", "4"},
       {"heartbeat", "5"},   {"suspect-after", "6"},  {"lease", "7"},        {"election", "8"},       {"retry", "9"},            {"attempt", "10"},
       {"deadline", "11"},   {"duration", "12"},      {"settle", "13"},      {"liveness", "14"},     {"object", "list"},        {"transactions", "3"},
-      {"rotate-keys", "yes"}, {"majority-serves", "yes"}, {"start-seed", "3"}};
+      {"rotate-keys", "yes"}, {"majority-serves", "yes"}, {"start-seed", "3"}, {"date", "2030-01-31"}};
   for (const auto& [name, value] : kOther) {
     store::RunConfig config = toy_config();
     const Setting* setting = setting_named(name);
@@ -52,6 +54,15 @@ TEST(Settings, ChangeWhatTheyName) {
     EXPECT_NE(options_of(config).find("--" + std::string(name) + " " + value), std::string::npos) << options_of(config);
   }
   EXPECT_EQ(std::size(kOther) + 1, settings().size()) << "the protocol itself, and every other setting";
+}
+
+TEST(Settings, ReadADate) {
+  EXPECT_EQ(run::date_named("2023-11-14T22:13:20Z"), run::kUsualDate);
+  EXPECT_EQ(run::date_named("2030-01-31"), 1'896'048'000);
+  const run::Date today = std::time(nullptr);
+  EXPECT_GT(run::date_named("tomorrow"), today);
+  for (const char* text : {"", "2030", "2030-02-30", "2030-01-31 noon", "2030-01-31T12:00:00", "1999-12-31", "2050-01-01"})
+    EXPECT_EQ(run::date_named(text), std::nullopt) << text;
 }
 
 TEST(Settings, SayWhatTheyExpect) {

@@ -139,6 +139,12 @@ TEST_F(FilesInSimulator, ANewFileHasANewNumberAndTheVirtualTime) {
             "1700000000\n1700000005\n7\n");
 }
 
+TEST_F(FilesInSimulator, TimesFollowTheDate) {
+  Simulated simulated({.date = 2'000'000'000 * tracer::kSecond});
+  EXPECT_EQ(simulated.run("date +%s; stat -c %Y . /etc/hosts; : >f; stat -c %Y f; grep btime /proc/stat").output,
+            "2000000000\n1999913600\n1999913600\n2000000000\nbtime 1999999000\n");
+}
+
 TEST_F(FilesInSimulator, RandomnessComesFromTheSeed) {
   const auto drawn = [](std::uint64_t seed) { return Simulated({.seed = seed}).run("od -An -N16 -x /dev/urandom").output; };
   EXPECT_EQ(drawn(1), drawn(1));

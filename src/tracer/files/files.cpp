@@ -84,7 +84,7 @@ void remove_own_folders(const Paths& paths) {
 }  // namespace
 
 FileSystem::FileSystem(Agenda& agenda, Options given)
-    : options(std::move(given)), paths(options.data_folder), inodes(paths), agenda_(agenda) {
+    : options(std::move(given)), paths(options.data_folder), inodes(paths, options.date), agenda_(agenda) {
   remove_own_folders(paths);  // of a run that was killed
 }
 

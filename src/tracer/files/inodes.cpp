@@ -5,12 +5,12 @@
 namespace clio::tracer {
 namespace {
 
-constexpr Nanos kTimeOfOldFiles = Host::kEpoch - 86'400 * kSecond;
+constexpr Nanos kAgeOfOldFiles = 86'400 * kSecond;
 constexpr off_t kFileBlock = 4096;
 
 }  // namespace
 
-Inodes::Inodes(const Paths& paths) : paths_(paths) {
+Inodes::Inodes(const Paths& paths, Nanos date) : paths_(paths), old_time_(timespec_of(date - kAgeOfOldFiles)) {
   timespec now{};
   ::clock_gettime(CLOCK_REALTIME_COARSE, &now);
   real_start_ = nanos_of(now);
@@ -25,7 +25,7 @@ FileStatus Inodes::seen(const FileStatus& real, const std::string& path) {
     inode.device = is_within(resolved, paths_.shared_memory()) ? kSharedMemory : kDisk;
     const bool installed =
         S_ISREG(real.st_mode) && real.st_mtim.tv_sec * kSecond + real.st_mtim.tv_nsec < real_start_ && !paths_.moves_with_run(resolved);
-    if (!inode.modified) inode.modified = installed ? real.st_mtim : timespec_of(kTimeOfOldFiles);
+    if (!inode.modified) inode.modified = installed ? real.st_mtim : old_time_;
   }
 
   FileStatus status = invented(real.st_mode, size);
@@ -53,7 +53,6 @@ FileStatus Inodes::invented(mode_t mode, off_t size) {
   status.st_size = size;
   status.st_blksize = kFileBlock;
   status.st_blocks = (size + kFileBlock - 1) / kFileBlock * (kFileBlock / 512);
-  status.st_atim = status.st_mtim = status.st_ctim = timespec_of(kTimeOfOldFiles);
   return status;
 }
 
@@ -74,7 +73,7 @@ bool Inodes::has_changed(const FileKey& file) const {
 }
 
 void Inodes::created(const FileKey& file, Nanos wall) {
-  const timespec time = timespec_of(wall == kNever ? kTimeOfOldFiles : wall);
+  const timespec time = wall == kNever ? old_time_ : timespec_of(wall);
   inodes_[file] = {.accessed = time, .modified = time};
 }
 

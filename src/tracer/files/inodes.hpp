@@ -25,11 +25,14 @@ class Inodes {
  public:
   static constexpr dev_t kDisk = 1, kSharedMemory = 2;
 
-  explicit Inodes(const Paths& paths);
+  /// `date` is Options::date.
+  Inodes(const Paths& paths, Nanos date);
 
   /// `path` leads the tracer to the file.
   [[nodiscard]] FileStatus seen(const FileStatus& real, const std::string& path);
-  /// The status of something that is no real file.
+  /// The time of files that the run has not changed: a day before it begins.
+  [[nodiscard]] timespec old_time() const { return old_time_; }
+  /// The status of something that is no real file, without its times.
   [[nodiscard]] static FileStatus invented(mode_t mode, off_t size = 0);
   [[nodiscard]] ino_t number(const FileKey& key);
   [[nodiscard]] ino_t number(Description& simulated);
@@ -52,6 +55,7 @@ class Inodes {
   };
 
   const Paths& paths_;
+  timespec old_time_;
   Nanos real_start_;
   ino_t numbers_given_ = 1;
   std::map<FileKey, Inode> inodes_;

@@ -27,6 +27,7 @@ Outcome tell_status(FileSystem& files, Call& call, const Place& place, Address t
   if (place.kind == Place::Kind::simulated) status.st_ino = files.inodes.number(*place.description);
   if (place.kind == Place::Kind::level) status = Inodes::invented(S_IFDIR | 0755);
   if (place.kind == Place::Kind::process) status = Inodes::invented(place.status.st_mode);
+  if (place.kind != Place::Kind::real) status.st_atim = status.st_mtim = status.st_ctim = files.inodes.old_time();
   call.put(to, status);
   return answer(0);
 }

@@ -27,9 +27,6 @@ const std::map<std::string_view, std::string_view>& fixed_system_texts() {
        "Cached:                0 kB\nSwapTotal:             0 kB\nSwapFree:              0 kB\n"},
       {"/proc/mounts", "/dev/root / ext4 rw 0 0\ntmpfs /dev/shm tmpfs rw 0 0\n"},
       {"/proc/net/if_inet6", "00000000000000000000000000000001 01 80 10 80       lo\n"},
-      {"/proc/stat",
-       "cpu  0 0 0 0 0 0 0 0 0 0\ncpu0 0 0 0 0 0 0 0 0 0 0\nintr 0\nctxt 0\nbtime 1699999000\nprocesses 1\nprocs_running 1\n"
-       "procs_blocked 0\n"},
       {"/proc/sys/kernel/hostname", "localhost\n"},
       {"/proc/sys/kernel/osrelease", "6.1.0\n"},
       {"/proc/sys/kernel/pid_max", "4194304\n"},
@@ -57,6 +54,10 @@ std::optional<std::string> system_text(FileSystem& files, const Call& call, std:
   if (const auto fixed = fixed_system_texts().find(path); fixed != fixed_system_texts().end()) return std::string(fixed->second);
   if (path == "/proc/net/tcp" || path == "/proc/net/udp" || path == "/proc/net/tcp6" || path == "/proc/net/udp6")
     return sockets_text(files, call, path.ends_with('6') ? AF_INET6 : AF_INET, path.starts_with("/proc/net/tcp"));
+  if (path == "/proc/stat") {
+    return "cpu  0 0 0 0 0 0 0 0 0 0\ncpu0 0 0 0 0 0 0 0 0 0 0\nintr 0\nctxt 0\nbtime " +
+           std::to_string((files.options.date - Host::kUptime) / kSecond) + "\nprocesses 1\nprocs_running 1\nprocs_blocked 0\n";
+  }
   if (path == "/proc/uptime") return std::to_string(call.host().reading(CLOCK_MONOTONIC, call.now()) / kSecond) + ".00 0.00\n";
   if (path == "/proc/sys/kernel/random/uuid") return uuid_text(call.host().random);
   if (path == "/proc/sys/kernel/random/boot_id") {
