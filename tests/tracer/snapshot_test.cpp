@@ -96,6 +96,20 @@ TEST_F(Branching, GivesTheBytesOfThePlainRunHoweverManyBranchesCameBefore) {
   EXPECT_NE(ends[1], ends[4]);
 }
 
+TEST_F(Branching, PutsBackHolesAndWrittenZeros) {
+  const std::string command = python_with_os(R"(import ctypes, time
+zeros, filled, punched, reserved = files = [open(name, O_RDWR | O_CREAT) for name in 'abcd']
+write(zeros, bytes(70000)), ftruncate(filled, 70000), write(punched, bytes(70000)), posix_fallocate(reserved, 0, 70000)
+time.sleep(2)
+pread(reserved, 70000, 0)
+print([(lseek(file, 0, SEEK_HOLE), fstat(file).st_blocks) for file in files])
+pwrite(zeros, b'x', 9000), pwrite(filled, bytes(9000), 0), pwrite(reserved, b'x', 0)
+ctypes.CDLL(None).fallocate(punched, 3, ctypes.c_long(0), ctypes.c_long(8192)))");
+  const std::string plain = told(command, [this](Simulated& simulated, const SimulatedProgram& one) { tell_end(simulated, one); }).at(0);
+  ASSERT_TRUE(plain.starts_with("[(70000, 144), ")) << plain;
+  EXPECT_EQ(told(command, branches({0, 0, 0})), std::vector(3, plain));
+}
+
 TEST_F(Branching, IsRefusedWithTheReasonAndTheRunGoesOn) {
   const std::string shares = python_with_os("import mmap, time\nmemory = mmap.mmap(-1, 10)\ntime.sleep(2)\nprint('done')");
   const std::vector<std::string> ends = told(shares, branches({0}));

@@ -44,16 +44,33 @@ Outcome truncate_descriptor(FileSystem& files, Call& call) {
   return pass();
 }
 
+/// Makes holes instead of reserving blocks. lseek(2) takes reserved blocks for data while they are in the page cache, and that differs
+/// between runs.
+Outcome allocate_as_hole(Call& call) {
+  const int mode = call.integer(1);
+  const auto offset = static_cast<off_t>(call.argument(2));
+  const auto end = static_cast<off_t>(call.argument(2) + call.argument(3));
+  if ((mode & ~(FALLOC_FL_ZERO_RANGE | FALLOC_FL_KEEP_SIZE)) != 0 || offset < 0 || end <= offset) return pass();
+  if ((mode & FALLOC_FL_ZERO_RANGE) != 0) {
+    const long result =
+        call.execute(SYS_fallocate, {call.argument(0), FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE, call.argument(2), call.argument(3)});
+    if (result < 0) return answer(result);
+  }
+  if ((mode & FALLOC_FL_KEEP_SIZE) != 0 || end <= place_of_descriptor(call, call.integer(0)).status.st_size) return answer(0);
+  return answer(call.execute(SYS_ftruncate, {call.argument(0), static_cast<std::uint64_t>(end)}));
+}
+
 Outcome allocate_range(Call& call) {
   const WrittenFile* const written = WrittenFile::at(call, call.integer(0));
-  if (written == nullptr || written->disk == nullptr) return pass();
+  if (written == nullptr) return pass();
+  if (written->disk == nullptr) return allocate_as_hole(call);
   const int mode = call.integer(1), zeroes = FALLOC_FL_PUNCH_HOLE | FALLOC_FL_ZERO_RANGE;
   if ((mode & ~(zeroes | FALLOC_FL_KEEP_SIZE)) != 0) return fail(EOPNOTSUPP);
   const FoundFile file = place_of_descriptor(call, call.integer(0)).file();
   const auto offset = static_cast<off_t>(call.argument(2)), end = static_cast<off_t>(call.argument(2) + call.argument(3));
   if ((mode & zeroes) != 0) (void)written->disk->before_write(file, offset, std::min(end, file.status.st_size) - offset);
   if ((mode & FALLOC_FL_KEEP_SIZE) == 0) written->disk->before_allocation(file, end);
-  return pass();
+  return allocate_as_hole(call);
 }
 
 Outcome sync_descriptor(FileSystem& files, Call& call) {

@@ -43,7 +43,7 @@ std::string RealFile::read(off_t offset, off_t length) const {
 }
 
 std::map<off_t, std::string> RealFile::pieces(std::size_t most) const {
-  constexpr off_t kBlock = 4096, kAtOnce = 64 * kBlock;
+  constexpr off_t kAtOnce = 64 * kBlock;
   ::posix_fadvise(descriptor_, 0, 0, POSIX_FADV_RANDOM);  // what is read ahead in a preallocated file would count as data
   std::map<off_t, std::string> found;
   std::size_t count = 0;
@@ -53,7 +53,8 @@ std::map<off_t, std::string> RealFile::pieces(std::size_t most) const {
     const std::string bytes = read(at, std::min(end - at, kAtOnce));
     for (std::size_t i = 0; i < bytes.size(); i += kBlock) {
       const std::string_view block = std::string_view(bytes).substr(i, kBlock);
-      if (block.find_first_not_of('\0') != std::string_view::npos) found.emplace(at + static_cast<off_t>(i), block), count += block.size();
+      const bool is_zero = block.size() == kBlock && block.find_first_not_of('\0') == std::string_view::npos;
+      count += found.emplace(at + static_cast<off_t>(i), is_zero ? "" : block).first->second.size();
     }
     at += static_cast<off_t>(bytes.size());
   }

@@ -13,6 +13,8 @@ namespace clio::tracer {
 /// The tracer's own descriptor for a program's file, whatever its permissions are. Every member throws Error.
 class RealFile {
  public:
+  static constexpr off_t kBlock = 4096;
+
   explicit RealFile(std::string path);
   ~RealFile();
   RealFile(const RealFile&) = delete;
@@ -23,7 +25,7 @@ class RealFile {
   void resize(off_t size) const;
   /// Precondition: the file has these bytes.
   [[nodiscard]] std::string read(off_t offset, off_t length) const;
-  /// All that is not zero, by offset. Equal contents give equal pieces. It stops once it has more than `most` bytes.
+  /// The blocks that are no holes, by offset. A whole block of zeros is empty. It stops once it has more than `most` bytes.
   [[nodiscard]] std::map<off_t, std::string> pieces(std::size_t most) const;
   void write(off_t offset, std::string_view bytes) const;
 

@@ -1,4 +1,5 @@
-// A file is compared by its content, because writes through a mapping need not change its time.
+// A file is compared by its content, because writes through a mapping need not change its time. Its holes are put back as
+// well, because lseek(2) shows them.
 //
 // Tested by tests/tracer/snapshot_test.cpp.
 #include "src/tracer/snapshot/saved_files.hpp"
@@ -86,10 +87,19 @@ std::string SavedFiles::lost_folder() const {
 void SavedFiles::spoil() const { ::mkdir((root_ + kSpoilt).c_str(), 0700); }
 
 void SavedFiles::put_back(const RealFile& file, const Content& content) {
-  if (file.size() == content.size && file.pieces(kSavedBytesMax) == content.pieces) return;
-  file.resize(0);
-  file.resize(content.size);
-  for (const auto& [offset, bytes] : content.pieces) file.write(offset, bytes);
+  if (file.size() != content.size) file.resize(content.size);
+  std::map<off_t, std::string> present = file.pieces(kSavedBytesMax);
+  const auto was_hole = [&](const auto& piece) { return !content.pieces.contains(piece.first); };
+  if (std::ranges::any_of(present, was_hole)) {
+    file.resize(0);
+    file.resize(content.size);
+    present.clear();
+  }
+  const std::string zeros(RealFile::kBlock, '\0');
+  for (const auto& [offset, bytes] : content.pieces) {
+    const auto found = present.find(offset);
+    if (found == present.end() || found->second != bytes) file.write(offset, bytes.empty() ? zeros : bytes);
+  }
 }
 
 void SavedFiles::restore() const {

@@ -34,7 +34,7 @@ class SavedFiles {
  private:
   struct Content {
     off_t size = 0;
-    std::map<off_t, std::string> pieces;  ///< all that is not zero
+    std::map<off_t, std::string> pieces;  ///< as RealFile::pieces() has them
   };
   struct Unnamed {
     std::unique_ptr<RealFile> file;
