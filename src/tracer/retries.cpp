@@ -2,6 +2,7 @@
 #include "src/tracer/retries.hpp"
 
 #include <fcntl.h>
+#include <sys/stat.h>
 #include <sys/syscall.h>
 #include <unistd.h>
 
@@ -14,6 +15,14 @@ namespace {
 
 constexpr std::int64_t kRetriesWithoutRest = 100;
 constexpr Nanos kRoundsOfGrowth = 32;  // a loop passes its deadline by at most a 32nd of its length
+constexpr std::int64_t kSendsWithoutRest = 1'000;
+constexpr Nanos kSendTakes = 20 * kMicrosecond;
+
+bool sends_on_socket(const Call& call) {
+  constexpr long kSends[] = {SYS_write, SYS_writev, SYS_sendto, SYS_sendmsg, SYS_sendmmsg};
+  const std::shared_ptr<Description> file = std::ranges::count(kSends, call.number()) > 0 ? call.description(call.integer(0)) : nullptr;
+  return file && file->type() == S_IFSOCK;
+}
 
 bool sets_lock(const Call& call) {
   constexpr int kCommands[] = {F_SETLK, F_SETLKW, F_OFD_SETLK, F_OFD_SETLKW};
@@ -42,11 +51,22 @@ bool is_progress(const Call& call) {
 bool Retries::needs_result(const Call& call) const { return sets_lock(call) || (has_read_clock_ && call.number() == SYS_read); }
 
 Nanos Retries::after_call(const Call& call, Outcome outcome) {
-  if (outcome.kind != Outcome::Kind::answered || !is_in_vain(call.number(), outcome.value)) {
-    const bool waits = outcome.kind == Outcome::Kind::waits && call.number() != SYS_sched_yield;
-    if (waits || is_progress(call)) *this = {};
+  if (outcome.kind == Outcome::Kind::waits) {
+    if (call.number() != SYS_sched_yield) *this = {};
     return 0;
   }
+  const bool sends = has_read_clock_ && sends_on_socket(call);
+  const std::int64_t sends_so_far = sends ? ++sends_ : 0;
+  const Nanos rest_of_send = sends_so_far > kSendsWithoutRest ? kSendTakes : 0;
+  if (outcome.kind == Outcome::Kind::answered && is_in_vain(call.number(), outcome.value)) return std::max(rest_of_send, after_try(call));
+  if (is_progress(call)) {
+    *this = {};
+    sends_ = sends_so_far;
+  }
+  return rest_of_send;
+}
+
+Nanos Retries::after_try(const Call& call) {
   const std::int64_t tries = ++tries_[{call.number(), call.target()}];
   if (tries <= rounds_) return 0;  // another call has begun this round
   rounds_ = tries;

@@ -11,7 +11,8 @@ namespace clio::tracer {
 
 /// Finds a loop in which a thread makes the same call in vain, without waiting or getting anything done. If the loop reads the clock, it
 /// probably ends at a deadline. Computing takes no virtual time, so it would need far more rounds for that than on a real machine. Hence
-/// the thread rests once a round, and the rests grow geometrically.
+/// the thread rests once a round, and the rests grow geometrically. A loop that reads the clock and only sends is slowed to the
+/// pace of a real machine.
 class Retries {
  public:
   void after_reading_clock() { has_read_clock_ = true; }
@@ -21,9 +22,12 @@ class Retries {
   [[nodiscard]] Nanos after_call(const Call& call, Outcome outcome);
 
  private:
+  [[nodiscard]] Nanos after_try(const Call& call);
+
   std::map<std::pair<long, std::size_t>, std::int64_t> tries_;  ///< by the call's number and Call::target()
   std::int64_t rounds_ = 0;                                     ///< the most tries of one call
   Nanos rest_ = kMicrosecond;                                   ///< of a loop that reads the clock
+  std::int64_t sends_ = 0;                                      ///< rounds that have read the clock and tried to send
   bool has_read_clock_ = false;                                 ///< in this round
 };
 

@@ -37,6 +37,7 @@ ours, theirs = socket.socketpair()
 ours.setblocking(False)
 listener = socket.create_server(('127.0.0.1', 7000))
 listener.setblocking(False)
+datagrams = socket.socket(type=socket.SOCK_DGRAM)
 held, empty = open('lock', O_RDWR | O_CREAT), open('lock', O_RDONLY)
 fcntl.flock(held, fcntl.LOCK_EX)
 child = fork() or time.sleep(100)
@@ -66,6 +67,12 @@ TEST_F(Spinning, ALoopOfFailingCallsReachesItsDeadlineInFewRounds) {
     EXPECT_LT(rounds, 600) << body;
     EXPECT_LT(seconds, 0.102) << body;
   }
+}
+
+TEST_F(Spinning, ALoopThatSendsUntilADeadlineSendsNoMoreThanARealOne) {
+  const int rounds = rounds_and_seconds(retrying("time.monotonic() < start + 0.1", "datagrams.sendto(b'.', ('127.0.0.1', 7001))")).first;
+  EXPECT_GT(rounds, 3000);
+  EXPECT_LT(rounds, 7000);
 }
 
 TEST_F(Spinning, ALoopThatIsNoRetryUntilADeadlineIsNotLate) {
