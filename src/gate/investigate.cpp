@@ -170,6 +170,7 @@ class Investigation {
     }
     const run::Finding wanted = of_model ? violation_to_keep(case_, run_, *about_) : *own;
     run::ShrinkOptions options = shrink_options(case_, kept_.config, kept_.site);
+    options.site.environment = site.environment;  // repro.sh holds the smallest run to the same inputs
     options.watch = kept_.watch;
     run::Trial failing = trial_of(subject_, *std::move(record), wanted, options.check);
     if (failing.outcome != run::Trial::Outcome::fails) {

@@ -1,4 +1,5 @@
 // repro.sh after everyday changes of the project.
+#include "src/gate/gate.hpp"
 #include "tests/gate/gate_of_servers.hpp"
 
 namespace clio::gate {
@@ -25,6 +26,23 @@ TEST_F(GateOfServers, ReplaysBesideNewFilesAndNamesAChangedOne) {
 
   EXPECT_EQ(shell("echo other >greeting.txt && " + replay), 2) << said();
   EXPECT_NE(said().find("greeting.txt has changed since the kept run.\n"), std::string::npos) << said();
+}
+
+TEST_F(GateOfServers, ReplaysTheSmallestRunIfAFileCameWhileItWasShrunk) {
+  set_flaws("forgets");
+  subject()["server"] = "ls; " + subject()["server"].get<std::string>();
+  config_["faults"]["f"] = "crash,crash_every=1000000,crash_for=100000";
+  const auto add_file = [this](const Standing& standing) {
+    if (standing.shrinking) root_.write("a project/notes.txt", "");
+  };
+  const std::string text = config_.dump();
+  const std::filesystem::path before = std::filesystem::current_path();
+  std::filesystem::current_path(project_);
+  (void)run_gate(read_config(text).value(), text, "gate.json", {.program = clio::test::clio_program(), .watch = add_file});
+  std::filesystem::current_path(before);
+
+  ASSERT_TRUE(std::filesystem::exists(project_ / "notes.txt"));
+  EXPECT_EQ(shell("sh " + shell_quoted((latest() / failure().folder / "repro.sh").string())), 1) << said();
 }
 
 TEST_F(GateOfServers, ReplaysWithAPasswordInTheLogsAndALinkedFile) {
