@@ -42,6 +42,16 @@ TEST(KafkaResults, ClaimToBeStricterOnlyIfMaelstromPassesTheRun) {
   EXPECT_EQ(stricter_after("[[:poll {}]]"), "uncommitted-offset");  // Maelstrom finds the message unseen
 }
 
+TEST(KafkaResults, LoseNoMessageInARunThatEndedBeforeItsFinalPolls) {
+  WrittenRun written(Workload::kafka);
+  written.ok(0, "send", R"([[:send "a" 1]])", R"([[:send "a" [0 1]]])");
+  written.ok(0, "send", R"([[:send "a" 2]])", R"([[:send "a" [1 2]]])");
+  written.ok(1, "poll", "[[:poll]]", R"([[:poll {"a" [[1 2]]}]])");
+  EXPECT_TRUE(has_part(written.verdict(), "lost-write"));
+  written.run.abandoned = "its time was over";
+  EXPECT_EQ(written.verdict(), "abandoned?");
+}
+
 TEST(KafkaResults, HaveAFindingAndAMemberForEachAnomaly) {
   const KafkaResults results = kafka_results_of({kKafkaSend, {"poll", "[[:poll]]", R"([[:poll {"a" [[1 2]]}]])"}});
   ASSERT_EQ(results.findings.size(), 2U);
