@@ -100,6 +100,10 @@ std::vector<std::string> source_places_in(std::string_view line) {
   return places;
 }
 
+bool is_placed_assertion(std::string_view line) {
+  return speaks_of_assertion(line) && !is_indented(line) && !source_places_in(line).empty();
+}
+
 }  // namespace
 
 std::string with_places(std::string code, std::string_view line) {
@@ -153,13 +157,13 @@ void CrashFinder::take(const std::string& line) {
   if (!in_report && is_rust_panic(line)) return begin_rust_panic(line);
   if (!in_report && is_fatal_line(line)) return begin(Form::fatal, line);
   const bool is_frame = is_indented(line) && line.compare(line.find_first_not_of(" \t"), 3, "at ") == 0;
-  if (!in_report && is_frame && !previous.empty() && !is_indented(previous)) {
+  // An assertion says more than the stack of the abort() after it, which may be that of a shared helper.
+  if (!in_report && is_frame && !previous.empty() && !is_indented(previous) && !is_placed_assertion(before_that)) {
     begin(Form::stack, previous);
     if (!before_that.empty()) found_->lines.insert(found_->lines.begin(), before_that);  // its last words before abort(), say
   }
   // A program may survive an assertion of its own making, like an exception.
-  const bool is_assertion = !is_indented(line) && speaks_of_assertion(line) && !source_places_in(line).empty();
-  if (!in_report && is_assertion) return begin(Form::stack, line);
+  if (!in_report && is_placed_assertion(line)) return begin(Form::stack, line);
   if (!found_) return;
 
   ++lines_since_;

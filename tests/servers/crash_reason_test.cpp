@@ -46,6 +46,7 @@ TEST(CrashReason, IsFoundInWhatOtherLanguagesWrite) {
       {"thread 'main' (71) panicked at src/runtime/log.rs:4:5:\nno leader\nnote: run with\n", "panic: no leader (log.rs:4)"},
       {"thread 'main' panicked at 'no leader at db.local:80', src/main.rs:4:5\n", "panic: no leader at db.local:80 (main.rs:4)"},
       {"thread 'a' panicked at 'not equal\n  left: `1`,\n right: `2`', src/main.rs:4:5\n", "panic: not equal (main.rs:4)"},
+      {"store.c:120: assertion failed\nAborted in die\n    at die (util.c:3)\n", "store.c:120: assertion failed"},
       {"store.c:120: assertion failed\n", "store.c:120: assertion failed"},
       {"store: log.c:12: append: Assertion `n > 0' failed.\nmysqld got signal 6 ;\n",
        "store: log.c:12: append: Assertion `n > 0' failed."}};
