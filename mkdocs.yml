@@ -35,6 +35,7 @@ nav:
       - Look inside a failure: docs/debug.md
       - Clients: docs/clients.md
       - The simulator: docs/simulator.md
+      - Disks: docs/disks.md
       - Maelstrom: docs/maelstrom.md
   - Real stores:
       - Findings: docs/findings.md

@@ -19,10 +19,11 @@ for wanted in "$@"; do
     --systems) packages+=("${clients[@]}" redis-server postgresql etcd-server zookeeper openssl golang-go nodejs gdb) ;;
     --recipes) packages+=(nats-server mariadb-server galera-4 rsync iproute2 procps rabbitmq-server go-dqlite python3-pymysql python3-pika python3-pymongo) ;;
     --templates) packages+=(curl python3-kubernetes python3-yaml shellcheck) ;;  # for the tests of the CI templates
+    --disks) packages+=(e2fsprogs xfsprogs mount) ;;  # for the test on images of ext4 and XFS
     --site) packages+=(mkdocs mkdocs-material) ;;
     --playground) packages+=(emscripten) ;;
     --browser) browser=(chromium chromium-driver) ;;
-    *) echo "clio: $0 knows --lint, --tidy, --fuzz, --valgrind, --browser, --templates, --clients, --systems, --recipes, --site and --playground, not $wanted" >&2; exit 2 ;;
+    *) echo "clio: $0 knows --lint, --tidy, --fuzz, --valgrind, --browser, --templates, --clients, --systems, --recipes, --disks, --site and --playground, not $wanted" >&2; exit 2 ;;
   esac
 done
 

@@ -78,6 +78,7 @@ constexpr std::array kMembers{
     Member{"forgets", &Faults::forgets, true},
     Member{"kills", &Faults::kills, true},
     Member{"in_sync", &Faults::in_sync, true},
+    Member{"garbage", &Faults::garbage, true},
     Member{"split", &Faults::split, true},
     Member{"corrupt_every", &Faults::corrupt_every, true},
     Member{"corrupt_for", &Faults::corrupt_for, true},

@@ -50,6 +50,7 @@ struct Faults {
   std::uint32_t forgets = 0;                   ///< 1: a crash is a power failure, which forgets what was written and not synced
   double kills = 0;                            ///< of such crashes, those that are only a kill
   double in_sync = 0;                          ///< of all crashes, those that wait for a sync
+  double garbage = 0;                          ///< of torn power failures, those that leave random bytes in appends
   double split = 0;                            ///< of what connections carry to nodes, the packets that arrive in pieces
   Time corrupt_every = 0, corrupt_for = 0;     ///< a file is damaged, always on the same minority of the nodes
   Time io_error_every = 0, io_error_for = 0;   ///< some writes and syncs of a node fail

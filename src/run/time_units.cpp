@@ -10,8 +10,8 @@ namespace clio {
 namespace {
 
 /// The other members of run::Faults are times.
-constexpr std::string_view kCountsAndRatios[] = {"loss",     "duplication", "reordering", "torn",    "drift_ppm",
-                                                 "down_max", "forgets",     "kills",      "in_sync", "split"};
+constexpr std::string_view kCountsAndRatios[] = {"loss",    "duplication", "reordering", "torn",  "drift_ppm", "down_max",
+                                                 "forgets", "kills",       "in_sync",    "split", "garbage"};
 
 }  // namespace
 

@@ -61,7 +61,7 @@ constexpr ChanceFault kChanceFaults[] = {
     {"disk",
      [](Scenario& scenario) {
        scenario.faults.forgets = 0, scenario.faults.torn = 0, scenario.faults.sync = Faults().sync;
-       scenario.faults.kills = scenario.faults.in_sync = 0;
+       scenario.faults.kills = scenario.faults.in_sync = scenario.faults.garbage = 0;
        for (Fault& fault : *scenario.schedule) fault.torn = fault.kill = fault.in_sync = false;
      }},
 };

@@ -47,7 +47,7 @@ std::vector<Warning> faults_without_effect(const run::Scenario& config, bool has
     if (kind.every == 0 && kind.tuned)
       found.push_back({"fault-not-enabled", "the settings of " + kind.name + " have no effect: add the fault " + kind.name});
   }
-  if (faults.forgets == 0 && (faults.kills > 0 || faults.torn > 0))
+  if (faults.forgets == 0 && (faults.kills > 0 || faults.torn > 0 || faults.garbage > 0))
     found.push_back({"fault-not-enabled", "the settings of disk have no effect: add the fault disk"});
   if (faults.forgets != 0 && faults.crash_every == 0)
     found.push_back({"disk-without-crash", "the fault disk loses nothing without a crash: add the fault crash"});

@@ -17,10 +17,15 @@ std::string loss_in_words(const tracer::Loss& loss) {
     case tracer::Loss::Kind::creation: return "the creation of " + loss.file;
     case tracer::Loss::Kind::rename: return "the rename of " + loss.old_name + " to " + loss.file;
     case tracer::Loss::Kind::removal: return "the removal of " + loss.file;
-    case tracer::Loss::Kind::truncation: return "the truncation of " + loss.file;
+    case tracer::Loss::Kind::resizing: return "the resizing of " + loss.file;
     case tracer::Loss::Kind::bytes: break;
   }
   return counted(loss.bytes, "byte") + " of " + loss.file;
+}
+
+std::string format_in_words(std::optional<tracer::DiskFormat> format) {
+  if (!format) return " (with garbage, which ext4 and XFS do not leave)";
+  return format == tracer::DiskFormat::ext4 ? " (as on ext4)" : " (as on XFS)";
 }
 
 /// A shell exits with 128 and the number of the signal that has ended its command.
@@ -36,6 +41,10 @@ void NodeDisks::adopt_files(std::size_t node) {
   if (node < nodes_.size()) nodes_[node].damaged = false;
 }
 
+void NodeDisks::end_setup(std::size_t node) {
+  if (machines_ != nullptr) machines_->end_setup(host_of_node(node));
+}
+
 void NodeDisks::make_durable() {
   for (std::size_t node = 0; machines_ != nullptr && node < nodes_.size(); ++node) machines_->sync_disk(host_of_node(node));
 }
@@ -45,14 +54,14 @@ std::string NodeDisks::crash(std::size_t node, const run::Fault& fault, const Ki
   if (!loses_power(fault)) return kill(), "";
   machines_->go_silent(host_of_node(node));
   kill();
-  std::vector<tracer::Loss> losses = machines_->forget_unsynced(host_of_node(node), fault.torn);
+  auto [losses, format] = machines_->forget_unsynced(host_of_node(node), {fault.torn, config_.faults.garbage});
   run::FaultEffect& effect = effects_["disk"];
   ++effect.came;
   effect.had_effect += losses.empty() ? 0 : 1;
   for (const tracer::Loss& loss : losses) effect.amount += loss.bytes;
   const std::string more = losses.size() > kNamedMax ? " and " + std::to_string(losses.size() - kNamedMax) + " more" : "";
   losses.resize(std::min(losses.size(), kNamedMax));
-  return printable(joined(losses, ", ", loss_in_words)) + more;
+  return losses.empty() ? "" : printable(joined(losses, ", ", loss_in_words)) + more + format_in_words(format);
 }
 
 std::string NodeDisks::begin(const run::Fault& fault, const Kill& kill) {

@@ -23,10 +23,12 @@ class NodeDisks {
 
   /// After Clio has written files into the node's folder.
   void adopt_files(std::size_t node);
+  /// After the command `setup` has written its files.
+  void end_setup(std::size_t node);
   void make_durable();
 
   [[nodiscard]] bool loses_power(const run::Fault& crash) const { return config_.faults.forgets != 0 && !crash.kill; }
-  /// Returns what it has taken from the disk, such as "the rename of a to b"; mostly nothing.
+  /// Returns what it has taken from the disk, such as "the rename of a to b (as on XFS)"; mostly nothing.
   [[nodiscard]] std::string crash(std::size_t node, const run::Fault& fault, const Kill& kill);
   /// For corrupt, io-error and full. A server reads damaged files only when it starts, and need not recover from an error by itself, so
   /// both may kill it. Returns which part of which file was damaged, if any.

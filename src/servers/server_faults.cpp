@@ -34,7 +34,7 @@ constexpr ServerFault kServerFaults[] = {
     {"replace", "replace_every=8000000,replace_for=3000000", "replace_every,replace_for", InRealTime::by_name, false},
     {"clock", "clock,clock_every=4000000,clock_for=3000000,clock_jump=10000000", "skew_max,drift_ppm,clock_every,clock_for,clock_jump",
      InRealTime::never},
-    {"disk", "disk,forgets=1,kills=0.3,in_sync=0.5", "sync,slow_sync,torn,forgets,kills,in_sync", InRealTime::never},
+    {"disk", "disk,forgets=1,kills=0.3,in_sync=0.5", "sync,slow_sync,torn,forgets,kills,in_sync,garbage", InRealTime::never},
     {"corrupt", "corrupt_every=4000000,corrupt_for=3000000", "corrupt_every,corrupt_for", InRealTime::never, false},
     {"io-error", "io_error_every=4000000,io_error_for=3000000", "io_error_every,io_error_for", InRealTime::never, false},
     {"full", "full_every=4000000,full_for=3000000", "full_every,full_for", InRealTime::never, false},
@@ -64,7 +64,7 @@ std::string no_server_fault(std::string_view item, RuntimeKind runtime, const st
   const std::size_t equals = item.find('=');
   std::string member(item.substr(0, equals));
   std::replace(member.begin(), member.end(), '-', '_');
-  if (equals != std::string_view::npos && server_fault_of(member + "=") != nullptr) {
+  if (server_fault_of(member + "=") != nullptr) {
     const char* const value = run::faults_named(member + "=0.5")                        ? "a share from 0 to 1"
                               : faults_in_microseconds(member + "=1s").ends_with("=1s") ? "a whole number"
                                                                                         : "a time such as 2s";

@@ -51,7 +51,7 @@ void ServerNode::kill(const std::string& why) {
 }
 
 std::deque<ServerNode> nodes_of_launch(const Launch& launch, Runtime& runtime, const std::filesystem::path& folder,
-                                       const run::Faults& faults, const std::function<void(run::Node, const std::string& line)>& logged) {
+                                       const std::function<void(run::Node, const std::string& line)>& logged) {
   std::deque<ServerNode> nodes;  // moving it keeps the nodes in their places
   for (const Launch::Process& process : launch.processes) {
     const std::string name = "n" + std::to_string(process.node);
@@ -75,9 +75,7 @@ std::deque<ServerNode> nodes_of_launch(const Launch& launch, Runtime& runtime, c
       node.number = process.node;
       node.folder = folder / name;
       node.environment = environment_of_node(launch, fill);
-      // What the set-up leaves must survive the first power failure.
-      if (!launch.setup.empty() && !beside)
-        add_process(kSetupName, faults.forgets != 0 ? "(" + launch.setup + "\n) && sync" : launch.setup);
+      if (!launch.setup.empty() && !beside) add_process(kSetupName, launch.setup);
     }
     add_process(process.name, process.command);
     node.processes.back().fenced = process.fenced;

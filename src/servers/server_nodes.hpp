@@ -44,7 +44,6 @@ struct ServerNode {
 /// The nodes of a launch, none of which runs yet. `logged` gets what their logs keep, with the process's name if a node has several.
 /// Throws std::runtime_error for a wrong placeholder.
 [[nodiscard]] std::deque<ServerNode> nodes_of_launch(const Launch& launch, Runtime& runtime, const std::filesystem::path& folder,
-                                                     const run::Faults& faults,
                                                      const std::function<void(run::Node, const std::string& line)>& logged);
 
 }  // namespace clio

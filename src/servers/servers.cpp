@@ -59,7 +59,7 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
         assertions_(launch.fail_on, folder / RunFolder::kAssertions, runtime.seen_folder() + "/" + RunFolder::kAssertions,
                     [this] { return began_ ? std::optional(now()) : std::nullopt; }) {
     network_.set_dormant(true);
-    nodes_ = nodes_of_launch(launch, runtime, folder, config.faults, std::bind_front(&StartedServers::trace_line, this));
+    nodes_ = nodes_of_launch(launch, runtime, folder, std::bind_front(&StartedServers::trace_line, this));
     for (Node& node : nodes_) {
       for (Process& process : node.processes) watch_log(node, process);
     }
@@ -279,6 +279,7 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     assertions_.look();
     if (process.is_setup && how.has_status(0)) {
       program.reset();
+      disks_.end_setup(node.number);
       node.set_up = true;
       return run_node(node);
     }

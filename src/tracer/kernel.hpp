@@ -39,7 +39,7 @@ class Kernel final : public Simulator {
   void set_drift(HostId id, std::int64_t parts_per_million) override { host(id).drift_ppm = parts_per_million; }
   void set_clock_offset(HostId id, Nanos offset) override;
   void go_silent(HostId id) override { network_->set_silent(id, true); }
-  std::vector<Loss> forget_unsynced(HostId id, bool torn) override { return on_disk(id, &Disk::forget_unsynced, torn); }
+  Aftermath forget_unsynced(HostId id, Outage outage) override { return on_disk(id, &Disk::forget_unsynced, outage); }
   void during_sync(HostId id, std::function<void()> then) override;
   void sync_disk(HostId id) override { on_disk(id, &Disk::end_sync_of_all, UINT64_MAX); }
   std::uint64_t set_disk_trouble(HostId id, DiskTrouble trouble) override { return files_->disk_of(id).set_trouble(trouble); }
@@ -47,6 +47,7 @@ class Kernel final : public Simulator {
   bool is_damaged(HostId id) override { return on_disk(id, &Disk::is_damaged); }
   void repair_files(HostId id) override { on_disk(id, &Disk::repair); }
   void adopt_files(HostId id) override { files_->adopt_files(id); }
+  void end_setup(HostId id) override { on_disk(id, &Disk::end_setup); }
   void reset_connections(HostId id) override { network_->reset_connections(id); }
   void assign_port(std::uint16_t port, HostId id) override { network_->assign_port(port, id); }
   [[nodiscard]] bool listening(std::uint16_t port) const override { return network_->listening(port); }

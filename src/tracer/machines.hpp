@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -18,11 +19,27 @@ enum class DiskTrouble : std::uint8_t {
 
 /// Something that a power failure has taken back. Names are relative to the host's folder.
 struct Loss {
-  enum class Kind : std::uint8_t { creation, rename, removal, truncation, bytes };
+  enum class Kind : std::uint8_t { creation, rename, removal, resizing, bytes };
   Kind kind = Kind::bytes;
   std::string file;
   std::string old_name = {};  ///< of a rename
   std::uint64_t bytes = 0;
+};
+
+/// A file system, with its default options.
+enum class DiskFormat : std::uint8_t { ext4, xfs };
+
+/// How a power failure hits a disk.
+struct Outage {
+  bool torn = false;                      ///< whether any part of what is not durable may survive
+  double garbage = 0;                     ///< the chance that a torn one leaves random bytes in appends, which no DiskFormat does
+  std::optional<DiskFormat> format = {};  ///< drawn if it is empty
+};
+
+/// What a power failure has done to a disk.
+struct Aftermath {
+  std::vector<Loss> losses;
+  std::optional<DiskFormat> format;  ///< the file system that can leave this; empty if garbage was allowed
 };
 
 /// The power and the disks of simulated hosts. A fault that cannot be carried out makes the next Simulator::step() throw Error.
@@ -30,15 +47,16 @@ class Machines {
  public:
   /// A power failure begins with this, before the host's programs are killed. Its peers hear nothing, until a program starts there again.
   virtual void go_silent(HostId host) = 0;
-  /// It ends with this: the host's folder loses what was not synced, or only a part of that if `torn`.
-  virtual std::vector<Loss> forget_unsynced(HostId host, bool torn) = 0;
+  /// It ends with this: the host's folder loses what was not durable, or a part of that.
+  virtual Aftermath forget_unsynced(HostId host, Outage outage) = 0;
   /// As Simulator::at(), in the middle of one of the host's next few syncs. It replaces such a call that is still to come.
   virtual void during_sync(HostId host, std::function<void()> then) = 0;
   /// Makes everything in the host's folder durable.
   virtual void sync_disk(HostId host) = 0;
   /// Returns how many calls the trouble until now has hit.
   virtual std::uint64_t set_disk_trouble(HostId host, DiskTrouble trouble) = 0;
-  /// Damages one bit, or a sector, of a file in the host's folder. Says where; empty if no file holds anything.
+  /// Damages one bit, or a sector, of a file that programs have written in the host's folder. A file with a hard link from elsewhere is
+  /// spared. Says where; empty if no such file holds anything.
   virtual std::string corrupt_file(HostId host, bool whole_sector) = 0;
   /// Whether a file still holds such damage.
   virtual bool is_damaged(HostId host) = 0;
@@ -46,6 +64,8 @@ class Machines {
   virtual void repair_files(HostId host) = 0;
   /// Call it after you have written the host's folder yourself. Its files count as new and synced.
   virtual void adopt_files(HostId host) = 0;
+  /// What programs have written so far becomes durable, and corrupt_file() spares it unless they write it again.
+  virtual void end_setup(HostId host) = 0;
 
  protected:
   ~Machines() = default;

@@ -7,6 +7,7 @@
 namespace clio::test {
 namespace {
 
+using tracer::DiskFormat;
 using tracer::kSecond;
 using Texts = std::set<std::string>;
 
@@ -25,18 +26,24 @@ for act in (lambda: write(f, b'a'), lambda: fsync(f), lambda: fdatasync(f), sync
 struct PowerFailure {
   const char* name;
   const char* statements;  ///< `f` is a descriptor of the file "f", which holds "old" from before the run
-  const char* left;        ///< in "f"
+  const char* left;        ///< in "f"; if the two differ, on ext4 and then on XFS
 };
 std::ostream& operator<<(std::ostream& out, const PowerFailure& failure) { return out << failure.name; }
 
-std::string left_after_power_failure(const std::string& statements) {
+std::string left_on(DiskFormat format, const std::string& statements) {
   const TemporaryFolder data;
   (void)data.write("n0/f", "old");
   Simulated simulated({.data_folder = data.path(), .tracks_syncs = true, .sync_time = kSecond});
   const SimulatedProgram& program = simulated.run(python_with_os("f = open('f', O_RDWR)\n" + statements));
   EXPECT_EQ(program.status, 0) << program.errors;
-  simulated.simulator().forget_unsynced(0, false);
-  return simulated.run("tr '\\0' . <f").output;
+  simulated.simulator().forget_unsynced(0, {.format = format});
+  return simulated.run("tr '\\0' . <f || printf gone").output;
+}
+
+std::string left_after_power_failure(const std::string& statements) {
+  const std::string ext4 = left_on(DiskFormat::ext4, statements);
+  const std::string xfs = left_on(DiskFormat::xfs, statements);
+  return ext4 == xfs ? ext4 : ext4 + " | " + xfs;
 }
 
 class SimulatedDisk : public DiskInSimulator, public testing::WithParamInterface<PowerFailure> {};
@@ -55,12 +62,21 @@ const PowerFailure kPowerFailures[] = {
     {"SyncOfAnotherFile", "write(f, b'new'); fsync(open('g', O_WRONLY | O_CREAT)); fsync(open('.', O_RDONLY))", "old"},
     {"SyncOfEverything", "write(f, b'new'); sync()", "new"},
     {"SynchronousWrite", "g = open('f', O_WRONLY | O_SYNC); write(g, b'n'); pwrite(g, b'w', 2)", "nlw"},
-    {"RenameWithoutSync", "write(open('g', O_WRONLY | O_CREAT), b'new'); rename('g', 'f'); fsync(open('.', 0))", ""},
+    {"RenameWithoutSync", "write(open('g', O_WRONLY | O_CREAT), b'new'); rename('g', 'f'); fsync(open('.', 0))", "... | "},
+    {"RenameLongBeforeASync",
+     "import time; write(open('g', O_WRONLY | O_CREAT), b'new'); rename('g', 'f'); time.sleep(1); fsync(open('.', 0))", "new | "},
+    {"TruncationAndCloseBeforeASync",
+     "import time; g = open('f', O_WRONLY | O_TRUNC); write(g, b'new'); close(g); time.sleep(1); fsync(open('h', O_CREAT))", "new"},
+    {"AppendBeforeTheSyncOfAnotherFile", "pwrite(f, b'new', 3); fsync(open('g', O_CREAT))", "old... | old"},
+    {"SyncFlagOfAWrite", "pwritev(f, [b'n'], 0, RWF_DSYNC); pwritev(f, [b'e', b'w'], 0, RWF_SYNC | RWF_APPEND); pwrite(f, b'x', 0)",
+     "nldew"},
     {"RenameAfterSync",
      "write(f, b'x'); g = open('g', O_WRONLY | O_CREAT); write(g, b'new'); fsync(g); rename('g', 'f'); fsync(open('.', 0))", "new"},
     {"RenameWithoutSyncOfFolder", "g = open('g', O_WRONLY | O_CREAT); write(g, b'new'); fsync(g); rename('g', 'f')", "old"},
     {"RenameAndSyncOfItsFile", "g = open('g', O_WRONLY | O_CREAT); write(g, b'new'); rename('g', 'f'); fsync(g)", "new"},
-    {"RenameAndSyncOfAnOlderChange", "h = open('h', O_WRONLY | O_CREAT); rename('f', 'g'); fsync(h)", "old"},
+    {"RenameAndSyncOfAnOlderChange", "h = open('h', O_WRONLY | O_CREAT); rename('f', 'g'); fsync(h)", "gone"},
+    {"RenameAndSyncOfACommittedChange", "import time; h = open('h', O_CREAT); time.sleep(6); rename('f', 'g'); fsync(h)", "old | gone"},
+    {"RenameAndSyncOfItsData", "rename('f', 'g'); write(f, b'new'); fdatasync(f)", "new | gone"},
     {"RenameAndSyncOfALaterChange", "open('g', O_CREAT); rename('g', 'f'); fsync(open('h', O_WRONLY | O_CREAT))", ""},
     {"Removal", "write(f, b'x'); unlink('f'); assert fstat(f).st_nlink == 0; mkdir('f')", "old"},
     {"RemovalOfItsFolder", "mkdir('d'); link('f', 'd/g'); unlink('f'); rename('d', 'e'); unlink('e/g'); rmdir('e')", "old"},
@@ -74,33 +90,39 @@ const PowerFailure kPowerFailures[] = {
     {"SyncedMapping", "import mmap; write(f, b'x'); m = mmap.mmap(f, 3); m[1:] = b'ap'; m.flush(); m[:] = b'new'", "xap"},
     {"SyncedMappingWhoseNameIsGone",
      "import mmap; link('f', 'g'); m = mmap.mmap(open('g', O_RDWR), 3); unlink('g'); m[:] = b'map'; m.flush()", "map"},
+    {"GrowthOfAMappedFile", "import mmap; m = mmap.mmap(f, 3); ftruncate(f, 5); m[:] = b'map'; fsync(open('g', O_CREAT))", "old.."},
+    {"TruncationOfAMappedFile", "import mmap; mmap.mmap(f, 3); ftruncate(f, 1); ftruncate(f, 3); fsync(open('g', O_CREAT))", "o.."},
     {"TruncationBeforeASyncedName", "ftruncate(f, 1); fsync(open('g', O_WRONLY | O_CREAT))", "o"},
     {"SyncOfMappedFile", "import mmap; mmap.mmap(f, 3)[:] = b'map'; fsync(f); write(f, b'x')", "map"},
     {"WriteBackOfMapping", "import mmap, time; m = mmap.mmap(f, 3); m[:] = b'map'; time.sleep(36); m[:] = b'new'", "map"},
 };
 INSTANTIATE_TEST_SUITE_P(Each, SimulatedDisk, testing::ValuesIn(kPowerFailures), testing::PrintToStringParamName());
 
-const std::string kForEachFile = "for f in [open(str(name), O_RDWR | O_CREAT) for name in range(500)]:\n  ";
+const std::string kForEachFile = "for f in [open(str(name), O_RDWR | O_CREAT) for name in range(80)]:\n  ";
 
-/// What is left of each of many files `f`, with a letter for each run of 256 equal bytes: a dot for zeros, and ? for garbage.
-Texts left_of_torn_files(const std::string& statements) {
+/// What torn power failures leave of a file `f` to which `synced` and then `unsynced` were done. Each `unit` of equal bytes is a letter: a
+/// dot for zeros, and ? for anything else.
+Texts left_of_torn_files(const std::string& synced, const std::string& unsynced, tracer::Outage outage = {}, int unit = 256) {
+  outage.torn = true;
+  const std::string parts = "parts = iter(lambda: read(f, " + std::to_string(unit) + "), b'')\n  ";
+  const std::string letters = "print(''.join('?' if len(set(part)) > 1 else chr(part[0] or 46) for part in parts)); ftruncate(f, 0)";
   Simulated simulated({.tracks_syncs = true});
-  const SimulatedProgram& writer = simulated.run(python_with_os(kForEachFile + statements));
-  EXPECT_EQ(writer.status, 0) << writer.errors;
-  simulated.simulator().forget_unsynced(0, true);
-  std::istringstream lines(simulated
-                               .run(python_with_os(kForEachFile + R"(parts = iter(lambda: read(f, 256), b'')
-  print(''.join('?' if len(set(part)) > 1 else chr(part[0] or 46) for part in parts if len(part) == 256)))"))
-                               .output);
   Texts left;
-  for (std::string line; std::getline(lines, line);) left.insert(line);
+  for (int round = 0; round < 8; ++round) {
+    const SimulatedProgram& writer = simulated.run(python_with_os(kForEachFile + synced + "\nsync()\n" + kForEachFile + unsynced));
+    EXPECT_EQ(writer.status, 0) << writer.errors;
+    simulated.simulator().forget_unsynced(0, outage);
+    std::istringstream lines(simulated.run(python_with_os(kForEachFile + parts + letters)).output);
+    for (std::string line; std::getline(lines, line);) left.insert(line);
+  }
   return left;
 }
 
 TEST_F(DiskInSimulator, ADirectOverwriteIsDurableAfterTheSyncOfAnyFile) {
   const auto left = [](const std::string& statements) {
     return left_after_power_failure(
-        "import mmap; write(f, b'o' * 512); fsync(f); other = open('g', O_WRONLY | O_CREAT); direct = open('f', O_WRONLY | O_DIRECT)\n"
+        "import mmap; write(f, b'o' * 512); fsync(f); other = open('g', O_WRONLY | O_CREAT); sync()\n"
+        "direct = open('f', O_WRONLY | O_DIRECT)\n"
         "sector = mmap.mmap(-1, 512, flags=mmap.MAP_PRIVATE); sector[:] = b'n' * 512\n" +
         statements);
   };
@@ -110,25 +132,54 @@ TEST_F(DiskInSimulator, ADirectOverwriteIsDurableAfterTheSyncOfAnyFile) {
 }
 
 TEST_F(DiskInSimulator, AnySetOfSectorsSurvivesInAnyVersion) {
-  EXPECT_EQ(left_of_torn_files("write(f, b'o' * 1024); fsync(f); pwrite(f, b'a' * 1024, 0); pwrite(f, b'b' * 256, 256)"),
+  EXPECT_EQ(left_of_torn_files("write(f, b'o' * 1024)", "pwrite(f, b'a' * 1024, 0); pwrite(f, b'b' * 256, 256)"),
             (Texts{"oooo", "aaoo", "aboo", "ooaa", "aaaa", "abaa"}));
 }
 
-TEST_F(DiskInSimulator, AnAppendLeavesZerosOrGarbageButSparesWhatWasSynced) {
-  const Texts left = left_of_torn_files("write(f, b'o' * 256); fsync(f); write(f, b'a' * 768)");
-  for (const char* some : {"o", "oa", "oaaa", "o...", "o.aa", "oa..", "o?aa", "oa??"}) EXPECT_TRUE(left.contains(some)) << some;
-  for (const std::string& one : left) EXPECT_TRUE(one.starts_with('o')) << one;
+TEST_F(DiskInSimulator, AnAppendWithinABlockIsNeverCutAndLeavesZerosOnlyOnExt4) {
+  const auto left = [](DiskFormat format) {
+    return left_of_torn_files("write(f, b'o' * 256)", "pwrite(f, b'a' * 768, 256)", {.format = format});
+  };
+  EXPECT_EQ(left(DiskFormat::ext4), (Texts{"o", "o...", "oa..", "o.aa", "oaaa"}));
+  EXPECT_EQ(left(DiskFormat::xfs), (Texts{"o", "oaaa"}));
+}
+
+TEST_F(DiskInSimulator, ANewBlockShowsWhollyOrNotAtAll) {
+  const auto left = [](DiskFormat format) { return left_of_torn_files("pass", "write(f, b'a' * 8192)", {.format = format}, 2048); };
+  EXPECT_EQ(left(DiskFormat::ext4), (Texts{"", "..", "aa", "....", "aa..", "..aa", "aaaa"}));
+  EXPECT_EQ(left(DiskFormat::xfs), (Texts{"", "aa", "..aa", "aaaa"}));
+}
+
+TEST_F(DiskInSimulator, APreallocatedBlockIsNewButOneWithWrittenZerosIsNot) {
+  EXPECT_EQ(left_of_torn_files("posix_fallocate(f, 0, 1024)", "write(f, b'a' * 1024)"), (Texts{"....", "aaaa"}));
+  EXPECT_EQ(left_of_torn_files("write(f, bytes(1024))", "write(f, b'a' * 1024)"), (Texts{"....", "aa..", "..aa", "aaaa"}));
+}
+
+TEST_F(DiskInSimulator, GarbageComesOnRequestAndSparesWhatWasSynced) {
+  const Texts left = left_of_torn_files("write(f, b'o' * 256)", "pwrite(f, b'a' * 768, 256)", {.garbage = 1});
+  EXPECT_EQ(left, (Texts{"o", "o???", "oa??", "o?aa", "oaaa"}));
 }
 
 TEST_F(DiskInSimulator, ATruncationNeverMixesOldAndNew) {
-  const Texts left = left_of_torn_files("write(f, b'o' * 1024); fsync(f)\n" + kForEachFile + "ftruncate(f, 0); pwrite(f, b'a' * 1024, 0)");
-  for (const char* some : {"oooo", "", "aaaa", "..aa"}) EXPECT_TRUE(left.contains(some)) << some;
-  for (const std::string& one : left) EXPECT_TRUE(one == "oooo" || one.find('o') == std::string::npos) << one;
+  EXPECT_EQ(left_of_torn_files("write(f, b'o' * 1024)", "ftruncate(f, 0); pwrite(f, b'a' * 1024, 0)"), (Texts{"oooo", "", "....", "aaaa"}));
 }
 
-TEST_F(DiskInSimulator, AMappingIsTornBetweenSectors) {
-  EXPECT_EQ(left_of_torn_files("import mmap; write(f, b'o' * 1024); fsync(f); mmap.mmap(f, 1024)[:] = b'a' * 1024"),
-            (Texts{"oooo", "aaoo", "ooaa", "aaaa"}));
+TEST_F(DiskInSimulator, AMappingIsTornBetweenSectorsUnlessItsBlockIsNew) {
+  const std::string store = "import mmap; mmap.mmap(f, 1024)[:] = b'a' * 1024";
+  EXPECT_EQ(left_of_torn_files("write(f, b'o' * 1024)", store), (Texts{"oooo", "aaoo", "ooaa", "aaaa"}));
+  EXPECT_EQ(left_of_torn_files("ftruncate(f, 1024)", store), (Texts{"....", "aaaa"}));
+}
+
+TEST_F(DiskInSimulator, AnOverwriteAndItsSyncCommitTheJournalOnlyOnceTheClockHasTicked) {
+  const auto left = [](const std::string& pause) {
+    Simulated simulated({.tracks_syncs = true, .sync_time = tracer::kMicrosecond});
+    const std::string before = "import time; f = open('f', O_RDWR | O_CREAT); write(f, b'a'); fsync(f); mkdir('d')\n";
+    EXPECT_EQ(simulated.run(python_with_os(before + pause + "; pwrite(f, b'b', 0); fsync(f)")).status, 0);
+    simulated.simulator().forget_unsynced(0, {});
+    return simulated.run("echo *").output;
+  };
+  EXPECT_EQ(left("pass"), "f\n");
+  EXPECT_EQ(left("time.sleep(0.004)"), "d f\n");
 }
 
 TEST_F(DiskInSimulator, NamesSurviveInTheOrderInWhichTheyChanged) {
@@ -136,7 +187,7 @@ TEST_F(DiskInSimulator, NamesSurviveInTheOrderInWhichTheyChanged) {
   Simulated simulated({.tracks_syncs = true});
   for (int round = 0; round < 30; ++round) {
     ASSERT_EQ(simulated.run("rm -f a b c; sync; : >a; : >b; mv a c").status, 0);
-    simulated.simulator().forget_unsynced(0, true);
+    simulated.simulator().forget_unsynced(0, {.torn = true});
     left.insert(simulated.run("echo *").output);
   }
   EXPECT_EQ(left, (Texts{"*\n", "a\n", "a b\n", "b c\n"}));
@@ -147,7 +198,7 @@ TEST_F(DiskInSimulator, SizesSurviveOnlyWithTheNamesBeforeThem) {
   Simulated simulated({.tracks_syncs = true});
   for (int round = 0; round < 40; ++round) {
     ASSERT_EQ(simulated.run("rm -f b; : >a; printf old >log; sync; mv a b; : >log; printf 1 >>log").status, 0);
-    simulated.simulator().forget_unsynced(0, true);
+    simulated.simulator().forget_unsynced(0, {.torn = true});
     left.insert(simulated.run("echo [ab] $(wc -c <log)").output);
   }
   EXPECT_EQ(left, (Texts{"a 3\n", "b 3\n", "b 0\n", "b 1\n"}));
@@ -155,9 +206,9 @@ TEST_F(DiskInSimulator, SizesSurviveOnlyWithTheNamesBeforeThem) {
 
 TEST_F(DiskInSimulator, WhatAKilledProgramWroteIsThereButNotDurable) {
   Simulated simulated({.tracks_syncs = true});
-  EXPECT_EQ(simulated.run(": >f; sync; printf new >f; kill -9 $$").status, 137);
+  EXPECT_EQ(simulated.run(": >f; sync; printf new >>f; kill -9 $$").status, 137);
   EXPECT_EQ(simulated.run("cat f").output, "new");
-  EXPECT_EQ(simulated.simulator().forget_unsynced(0, false).at(0).bytes, 3U);
+  EXPECT_EQ(simulated.simulator().forget_unsynced(0, {}).losses.at(0).bytes, 3U);
   EXPECT_EQ(simulated.run("cat f").output, "");
 }
 
@@ -172,7 +223,7 @@ TEST_F(DiskInSimulator, ASyncThatHasFailedIsNotMadeUpForByTheNext) {
   EXPECT_NE(simulated.run("while sync f; do until printf new 1<>f; do :; done; done").errors.find("Input/output error"), std::string::npos);
   EXPECT_GT(simulated.simulator().set_disk_trouble(0, tracer::DiskTrouble::none), 0U);
   EXPECT_EQ(simulated.run("sync f && cat f").output, "new");
-  const std::vector<tracer::Loss> lost = simulated.simulator().forget_unsynced(0, false);
+  const std::vector<tracer::Loss> lost = simulated.simulator().forget_unsynced(0, {}).losses;
   ASSERT_EQ(lost.size(), 1U);
   EXPECT_EQ(lost.front().bytes, 3U);
 }
@@ -203,6 +254,21 @@ TEST_F(DiskInSimulator, DamageHitsDataAndCanBeUndone) {
   EXPECT_FALSE(simulated.simulator().is_damaged(0));
 }
 
+TEST_F(DiskInSimulator, DamageSparesWhatTheServerHasNotWrittenAndWhatHasANameElsewhere) {
+  const TemporaryFolder data;
+  (void)data.write("n0/given", "data");
+  Simulated simulated({.data_folder = data.path(), .tracks_syncs = true});
+  ASSERT_EQ(simulated.run("printf data >set-up").status, 0);
+  simulated.simulator().end_setup(0);
+  ASSERT_EQ(simulated.run("chmod 600 given set-up; printf data >linked; ln linked ../outside").status, 0);
+  EXPECT_EQ(simulated.simulator().corrupt_file(0, false), "");
+
+  ASSERT_EQ(simulated.run("printf more >>set-up; ln set-up twin; ln set-up removed; sync; rm removed").status, 0);
+  simulated.simulator().forget_unsynced(0, {});
+  EXPECT_NE(simulated.simulator().corrupt_file(0, false), "");
+  EXPECT_EQ(simulated.run("cat given linked").output, "datadata");
+}
+
 TEST_F(DiskInSimulator, TheDiskRefusesAChangeThatItCannotRemember) {
   Simulated simulated({.tracks_syncs = true});
   EXPECT_THROW(simulated.run("truncate -s 3G sparse; : >sparse"), tracer::Error);
@@ -212,11 +278,11 @@ TEST_F(DiskInSimulator, APowerFailureStrikesOneHostOnce) {
   Simulated simulated({.tracks_syncs = true});
   for (const tracer::HostId host : {0U, 1U})
     ASSERT_EQ(simulated.run("mkdir d; sync .; : >d/f; sync d; printf a >d/f; chmod 400 d/f", host).status, 0);
-  simulated.simulator().forget_unsynced(0, false);
+  simulated.simulator().forget_unsynced(0, {});
   EXPECT_EQ(simulated.run("cat d/f", 0).output, "");
   EXPECT_EQ(simulated.run("cat d/f", 1).output, "a");
   ASSERT_EQ(simulated.run("chmod 600 d/f; printf b >>d/f; sync d/f").status, 0);
-  simulated.simulator().forget_unsynced(0, false);
+  simulated.simulator().forget_unsynced(0, {});
   EXPECT_EQ(simulated.run("cat d/f").output, "b");
 }
 

@@ -45,33 +45,28 @@ Outcome destroy_context(Call& call) {
   return answer(call.execute(SYS_munmap, {call.argument(0), kContextBytes}));
 }
 
-/// The result of the request's read or write; 0 for a sync. Throws Failure if it cannot be submitted.
-long transfer(Call& call, const iocb& request) {
+/// Carries out the request's read or write. Throws Failure if it cannot be submitted.
+WriteResult transfer(Call& call, const iocb& request, const Place& place) {
   const auto descriptor = static_cast<int>(request.aio_fildes);
   switch (const int operation = request.aio_lio_opcode) {
     case IOCB_CMD_PREAD:
     case IOCB_CMD_PREADV:
-      return call.execute(operation == IOCB_CMD_PREAD ? SYS_pread64 : SYS_preadv,
-                          {request.aio_fildes, request.aio_buf, request.aio_nbytes, static_cast<std::uint64_t>(request.aio_offset)});
+      return {call.execute(operation == IOCB_CMD_PREAD ? SYS_pread64 : SYS_preadv,
+                           {request.aio_fildes, request.aio_buf, request.aio_nbytes, static_cast<std::uint64_t>(request.aio_offset)})};
     case IOCB_CMD_PWRITE:
     case IOCB_CMD_PWRITEV: {
       WrittenFile* const file = WrittenFile::at(call, descriptor);
       if (file == nullptr) throw Failure{EBADF};
-      return file->write_now(call, descriptor, request.aio_offset,
-                             operation == IOCB_CMD_PWRITE ? single_buffer(request.aio_buf, request.aio_nbytes)
-                                                          : call.buffers(request.aio_buf, request.aio_nbytes));
+      const Buffers from = operation == IOCB_CMD_PWRITE ? single_buffer(request.aio_buf, request.aio_nbytes)
+                                                        : call.buffers(request.aio_buf, request.aio_nbytes);
+      return file->write_now(call, {descriptor, from, request.aio_offset, request.aio_rw_flags});
     }
     case IOCB_CMD_FSYNC:
-    case IOCB_CMD_FDSYNC: return 0;
+    case IOCB_CMD_FDSYNC:
+      if (S_ISDIR(place.status.st_mode)) return {0, Sync{Sync::Kind::folder}};
+      return {0, Sync{operation == IOCB_CMD_FSYNC ? Sync::Kind::all : Sync::Kind::data}};
     default: throw Failure{EINVAL};
   }
-}
-
-bool asks_for_sync(const Call& call, const iocb& request) {
-  const int operation = request.aio_lio_opcode;
-  if (operation != IOCB_CMD_PWRITE && operation != IOCB_CMD_PWRITEV) return operation == IOCB_CMD_FSYNC || operation == IOCB_CMD_FDSYNC;
-  return (request.aio_rw_flags & (RWF_DSYNC | RWF_SYNC)) != 0 ||
-         WrittenFile::at(call, static_cast<int>(request.aio_fildes))->is_synchronous();
 }
 
 void submit(FileSystem& files, Call& call, Address address) {
@@ -83,14 +78,15 @@ void submit(FileSystem& files, Call& call, Address address) {
     counter = std::dynamic_pointer_cast<EventCounter>(call.description(static_cast<int>(request.aio_resfd)));
     if (!counter) throw Failure{EINVAL};
   }
-  const io_event event{.data = request.aio_data, .obj = address, .res = transfer(call, request)};
-  const bool syncs = event.res >= 0 && asks_for_sync(call, request);
+  const WriteResult result = transfer(call, request, file);
+  const io_event event{.data = request.aio_data, .obj = address, .res = result.count};
+  const bool syncs = result.sync.has_value();
   Disk* const disk = syncs ? files.disk_with(call, file.outside) : nullptr;
   const Serial mark = disk == nullptr ? 0 : disk->begin_sync();
   call.agenda().at(call.now() + (syncs ? files.time_of_sync(call, static_cast<int>(request.aio_fildes)) : kRequestTakes),
                    [=, context = context_of(call), key = key_of(file.status)] {
                      context->completed.push_back(event);
-                     if (const int error = disk == nullptr ? 0 : disk->end_sync(key, mark); error != 0)
+                     if (const int error = disk == nullptr ? 0 : disk->end_sync(key, mark, *result.sync); error != 0)
                        context->completed.back().res = error;
                      context->watchers.wake();
                      if (counter) counter->add(1);

@@ -11,75 +11,147 @@
 namespace clio::tracer {
 namespace {
 
-// Linux's vm.dirty_writeback_centisecs and vm.dirty_expire_centisecs. The latter is also how often XFS commits its journal.
+// Linux's vm.dirty_writeback_centisecs and vm.dirty_expire_centisecs. They are also how often ext4 and XFS commit their journals.
 constexpr Nanos kWriteBackEvery = 5 * kSecond, kDirtyExpiresAfter = 30 * kSecond;
+constexpr Nanos kWriteBackTakes = 2 * kMillisecond;
+constexpr Nanos kCoarseClockTick = 4 * kMillisecond;  // with CONFIG_HZ=250, as in Debian
+constexpr off_t kLongestWrite = 0x7ffff000;           // see write(2)
 constexpr std::uint64_t kOneErrorIn = 3;
-constexpr off_t kSearchedForData = off_t{16} << 20;
-
-/// The sectors that hold something. Many files are mostly zeros that were allocated in advance.
-std::vector<off_t> used_sectors(std::string_view content) {
-  std::vector<off_t> used;
-  for (std::size_t at = content.find_first_not_of('\0'); at != std::string_view::npos;) {
-    used.push_back(static_cast<off_t>(at) / kSector * kSector);
-    at = content.find_first_not_of('\0', static_cast<std::size_t>(used.back() + kSector));
-  }
-  return used;
-}
 
 }  // namespace
 
 Disk::Disk(Agenda& agenda, std::uint64_t seed, std::string folder, std::string bin)
     : agenda_(agenda), random_(seed), folder_(std::move(folder)), names_(std::move(bin)), write_back_(agenda) {}
 
-off_t Disk::before_write(const FoundFile& file, off_t offset, off_t length, WriteKind kind) {
-  if (length <= 0 || offset < 0) return length;
+off_t Disk::before_write(const FoundFile& file, off_t offset, off_t length) {
+  if (length <= 0 || offset < 0 || offset > ByteRange().end - kBlockBytes - kLongestWrite) return length;
   if (fails()) throw Failure{EIO};
   if (const off_t inside = std::max<off_t>(file.status.st_size - offset, 0); is_full() && length > inside) {
     length = inside + (refusals_++ == 0 ? static_cast<off_t>(random_() % static_cast<std::uint64_t>(length - inside)) : 0);
     if (length == 0) throw Failure{ENOSPC};
   }
-  log_to_change(file).before_write(file, offset, length, kind, ++serial_, last_sync_);
+  const ByteRange bytes{offset, offset + std::min(length, kLongestWrite)};
+  Log& log = log_to_change(key_of(file.status));
+  Written& written = note_written(key_of(file.status));
+  log.undo.before_write(file, bytes, serial_, written.first_hole);
+  if (start_of_block(offset) <= written.first_hole) written.first_hole = std::max(written.first_hole, next_block(bytes.end));
+  // A write changes the inode only if the clock has ticked since the last one.
+  if (const Nanos tick = agenda_.now() / kCoarseClockTick; std::exchange(written.tick, tick) != tick) log.last_change = serial_;
   return length;
 }
 
-void Disk::before_allocation(const FoundFile& file, off_t size) {
-  if (size <= file.status.st_size) return;
-  if (is_full()) {
+void Disk::before_allocation(const FoundFile& file, off_t end) {
+  if (is_full() && end > file.status.st_size) {
     ++refusals_;
     throw Failure{ENOSPC};
   }
-  before_resize(file, size);
+  const FileKey key = key_of(file.status);
+  change_attribute(key);
+  if (end > note_written(key).first_hole) logs_[key].last_change_for_data.ext4 = serial_;
 }
 
-void Disk::before_resize(const FoundFile& file, off_t size) { log_to_change(file).before_resize(file, size, ++serial_); }
-bool Disk::follow_mapping(const FoundFile& file) { return log_to_change(file).follow_mapping(file); }
-void Disk::made(const std::string& path) { names_.made(path, next_name_change()); }
+void Disk::before_resize(const FoundFile& file, off_t size) {
+  if (size < 0) return;
+  const off_t old_size = file.status.st_size;
+  Log& log = log_to_change(key_of(file.status));
+  // Before XFS logs a size, it writes back the appends below that, and the block in which it cuts.
+  log.undo.write_back(DiskFormat::xfs, {log.undo.first_append(DiskFormat::xfs), size}, serial_, serial_);
+  if (size <= old_size) log.undo.write_back(DiskFormat::xfs, {size, size + 1}, serial_, serial_);
+  // When a file grows, ext4 clears the rest of its last block, and writes that block before it commits.
+  if (size > old_size && old_size % kBlockBytes != 0 && log.undo.is_placed(start_of_block(old_size)))
+    log.undo.write_back(DiskFormat::ext4, {old_size, old_size + 1}, serial_, serial_);
+  log.writes_back_at_close.ext4 |= size == 0;
+  log.writes_back_at_close.xfs |= size <= old_size && old_size > 0;
+  discard(file, FileChange::Kind::resize, {std::min(size, old_size), old_size});
+}
+
+void Disk::before_hole(const FoundFile& file, ByteRange bytes) {
+  // Only whole blocks are freed. The bytes beside them are overwritten with zeros.
+  const off_t begin = std::min(next_block(bytes.begin), bytes.end);
+  const off_t end = bytes.end == file.status.st_size ? bytes.end : std::max(begin, start_of_block(bytes.end));
+  (void)before_write(file, bytes.begin, begin - bytes.begin);
+  (void)before_write(file, end, bytes.end - end);
+  discard(file, FileChange::Kind::hole, {begin, end});
+}
+
+void Disk::discard(const FoundFile& file, FileChange::Kind kind, ByteRange bytes) {
+  Log& log = log_to_change(key_of(file.status));
+  log.undo.before_discard(file, kind, bytes, serial_);
+  Written& written = note_written(key_of(file.status));
+  written.first_hole = std::min(written.first_hole, next_block(bytes.begin));
+}
+
+void Disk::change_attribute(const FileKey& file) {
+  Log& log = log_to_change(file);
+  log.last_change = log.last_change_for_data.xfs = serial_;
+}
+
+bool Disk::follow_mapping(const FoundFile& file) {
+  (void)note_written(key_of(file.status));
+  return log_to_change(key_of(file.status)).undo.follow_mapping(file);
+}
+
+void Disk::made(const std::string& path, const FileKey& file) {
+  Log& log = log_to_change(file);
+  log.last_change_for_data = {serial_, serial_};
+  names_.made(path, serial_);
+}
 
 long Disk::change_name(NameJournal::Change change, const std::function<long()>& act) {
-  return names_.change(std::move(change), next_name_change(), act);
+  return names_.change(std::move(change), next_serial(), act);
 }
 
-UndoLog& Disk::log_to_change(const FoundFile& file) {
-  Log& log = logs_[key_of(file.status)];
-  if (!log.undo.is_dirty()) log.dirty_since = agenda_.now();
-  plan_write_back();
-  return log.undo;
+void Disk::closed(const FileKey& file) {
+  const auto log = logs_.find(file);
+  for (const DiskFormat format : kDiskFormats) {
+    if (log != logs_.end() && std::exchange(log->second.writes_back_at_close[format], false)) begin_write_back(format, file);
+  }
 }
 
-Serial Disk::next_name_change() {
-  if (names_.empty()) names_dirty_since_ = agenda_.now();
+/// Nobody waits for it, so the journal may be committed before it ends.
+void Disk::begin_write_back(DiskFormat format, const FileKey& file) {
+  const auto log = logs_.find(file);
+  if (log == logs_.end() || log->second.undo.first_new_block(format) == ByteRange().end) return;
+  const Serial mark = next_serial();
+  if (format == DiskFormat::ext4) log->second.undo.begin_write_back(mark);
+  agenda_.at(agenda_.now() + kWriteBackTakes, [this, format, file, mark] {
+    if (const auto later = logs_.find(file); later != logs_.end()) later->second.undo.write_back(format, {}, mark, next_serial());
+  });
+}
+
+Serial Disk::next_serial() {
+  if (serial_ == committed_.xfs) xfs_dirty_since_ = agenda_.now();
   plan_write_back();
   return ++serial_;
 }
 
+/// Also gives the change its serial, which is then `serial_`.
+Disk::Log& Disk::log_to_change(const FileKey& file) {
+  Log& log = logs_[file];
+  if (!log.undo.is_dirty()) log.dirty_since = agenda_.now();
+  (void)next_serial();
+  return log;
+}
+
+Disk::Written& Disk::note_written(const FileKey& file) {
+  Written& written = written_[file];
+  written.by_server = true;
+  return written;
+}
+
 void Disk::drop(const FileKey& file) {
   logs_.erase(file);
+  written_.erase(file);
   std::erase_if(damage_, [&](const Damage& damage) { return damage.file == file; });
 }
 
-void Disk::commit(Serial last) {
-  committed_ = std::max(committed_, std::min(last, serial_));
-  names_.commit(committed_);
+void Disk::commit(DiskFormat format, Serial last) {
+  committed_[format] = std::max(committed_[format], std::min(last, serial_));
+  names_.commit(std::min(committed_.ext4, committed_.xfs));
+}
+
+void Disk::commit_journal() {
+  for (const DiskFormat format : kDiskFormats) commit(format, serial_);
 }
 
 std::optional<FileKey> Disk::mapped_file(ino_t number) const {
@@ -95,7 +167,7 @@ bool Disk::fails() {
 
 Serial Disk::begin_sync() {
   if (at_sync_ && syncs_to_skip_-- == 0) std::exchange(at_sync_, nullptr)();
-  return last_sync_ = ++serial_;
+  return next_serial();
 }
 
 void Disk::await_sync(std::function<void()> then) {
@@ -104,32 +176,53 @@ void Disk::await_sync(std::function<void()> then) {
   syncs_to_skip_ = random_() % kSyncsOfOneUpdateMax;
 }
 
-int Disk::end_sync(const FileKey& file, Serial mark) {
-  const auto log = logs_.find(file);
+void Disk::write_back_range(Log& log, ByteRange bytes, Serial mark) {
+  for (const DiskFormat format : kDiskFormats) log.undo.write_back(format, bytes, mark, mark);
+}
+
+void Disk::hand_to_device(const FileKey& file, ByteRange bytes) {
+  if (const auto log = logs_.find(file); log != logs_.end()) write_back_range(log->second, bytes, next_serial());
+}
+
+int Disk::end_sync(const FileKey& file, Serial mark, const Sync& sync) {
+  Log& log = logs_[file];
   if (fails()) {
-    if (log != logs_.end()) log->second.undo.give_up(mark);
+    for (const DiskFormat format : kDiskFormats) commit(format, mark);  // the log forgets its sizes, so the journal must have them
+    log.undo.give_up(mark);
     return -EIO;
   }
-  // The journal is committed up to the file's own last change, and so with all that others have changed before.
-  commit(std::min(mark, std::max(names_.last_change_of(file), log == logs_.end() ? 0 : log->second.undo.last_change())));
-  // Any sync empties the device's cache. MySQL's O_DIRECT_NO_FSYNC relies on that.
-  for (auto& [other, of_other] : logs_) of_other.undo.flush_device(mark);
-  if (log == logs_.end()) return 0;
-  log->second.undo.make_durable(mark);
-  log->second.dirty_since = agenda_.now();
+  write_back_range(log, sync.bytes, mark);
+  commit_for(file, log, sync.kind, mark);
+  flushed_ = std::max(flushed_, mark);  // MySQL's O_DIRECT_NO_FSYNC relies on that
+  drop_durable(log);
+  log.undo.sync_mapping(sync.bytes);
+  log.writes_back_at_close.xfs = false;
+  if (sync.bytes.end == ByteRange().end) log.dirty_since = agenda_.now();
   return 0;
 }
 
-int Disk::sync_range(const FileKey& file, off_t offset, off_t length) {
-  if (fails()) return -EIO;
-  commit_names();
-  if (const auto log = logs_.find(file); log != logs_.end()) log->second.undo.make_range_durable(offset, length);
-  return 0;
+void Disk::commit_for(const FileKey& file, const Log& log, Sync::Kind kind, Serial mark) {
+  if (log.undo.is_mapped()) return commit_journal();  // nobody has seen whether it has got new blocks
+  for (const DiskFormat format : kDiskFormats) {
+    Serial needed = std::max(log.undo.last_in_journal(format), log.last_change_for_data[format]);
+    if (kind != Sync::Kind::data) needed = std::max(needed, log.last_change);
+    if (kind != Sync::Kind::data || format == DiskFormat::xfs) needed = std::max(needed, names_.last_change_of(file));
+    if (kind == Sync::Kind::folder && format == DiskFormat::ext4) needed = mark;
+    if (needed > committed_[format]) commit(format, mark);
+  }
 }
 
 void Disk::end_sync_of_all(Serial mark) {
-  commit(mark);
-  for (auto& [file, log] : logs_) log.undo.make_durable(mark), log.dirty_since = agenda_.now();
+  mark = std::min(mark, serial_);
+  flushed_ = std::max(flushed_, mark);
+  for (const DiskFormat format : kDiskFormats) commit(format, mark);
+  for (auto& [file, log] : logs_) {
+    if (log.undo.is_mapped()) commit_journal();
+    write_back_range(log, {}, mark);
+    drop_durable(log);
+    log.undo.sync_mapping({});
+    log.dirty_since = agenda_.now();
+  }
 }
 
 void Disk::plan_write_back() {
@@ -137,50 +230,65 @@ void Disk::plan_write_back() {
 }
 
 void Disk::write_back() {
-  write_back_is_planned_ = false;
   const Nanos expired = agenda_.now() - kDirtyExpiresAfter;
-  if (!names_.empty() && names_dirty_since_ <= expired) commit_names();
   for (auto& [file, log] : logs_) {
     if (log.dirty_since > expired || !log.undo.is_dirty()) continue;
-    commit(log.undo.last_change());
-    log.undo.make_durable(UINT64_MAX);
+    flushed_ = next_serial();
+    write_back_range(log, {}, flushed_);
+    if (log.undo.is_mapped()) commit_journal();
+    log.undo.sync_mapping({});
     log.dirty_since = agenda_.now();
   }
-  // A log also tells a sync how far to commit the journal.
-  if (names_.empty()) std::erase_if(logs_, [](const auto& entry) { return !entry.second.undo.is_needed(); });
-  if (!names_.empty() || std::any_of(logs_.begin(), logs_.end(), [](const auto& entry) { return entry.second.undo.is_dirty(); }))
+  commit(DiskFormat::ext4, serial_);
+  if (xfs_dirty_since_ <= expired) commit(DiskFormat::xfs, serial_);
+  for (auto& [file, log] : logs_) drop_durable(log);
+  // A log also tells a sync whether to commit the journal.
+  const bool is_committed = committed_.xfs == serial_;
+  if (is_committed) std::erase_if(logs_, [](const auto& entry) { return !entry.second.undo.is_needed(); });
+  write_back_is_planned_ = false;
+  if (!is_committed || std::any_of(logs_.begin(), logs_.end(), [](const auto& entry) { return entry.second.undo.is_dirty(); }))
     plan_write_back();
 }
 
-/// Changes of names and truncations share one journal. Returns the first that has not reached the disk.
-Serial Disk::draw_end_of_journal(bool torn) {
-  std::vector<Serial> pending = names_.pending();
+/// The journal may have been committed at any moment. Each gap between changes of names and sizes is equally likely.
+Serial Disk::draw_end_of_journal(DiskFormat format) {
+  std::vector<Serial> borders = names_.pending();
   for (const auto& [file, log] : logs_) {
-    for (const Serial truncation : log.undo.truncations()) {
-      if (truncation > committed_) pending.push_back(truncation);
-    }
+    for (const Serial serial : log.undo.discards()) borders.push_back(serial);
   }
-  std::sort(pending.begin(), pending.end());
-  pending.push_back(UINT64_MAX);
-  return pending[torn ? random_() % pending.size() : 0];
+  std::erase_if(borders, [&](Serial serial) { return serial <= committed_[format]; });
+  borders.push_back(committed_[format]);
+  borders.push_back(serial_ + 1);
+  std::sort(borders.begin(), borders.end());
+  const std::size_t gap = random_() % (borders.size() - 1);
+  return random_() % 2 == 0 ? borders[gap + 1] - 1 : borders[gap] + random_() % (borders[gap + 1] - borders[gap]);
 }
 
-std::vector<Loss> Disk::forget_unsynced(bool torn) {
-  const Outage outage{torn, draw_end_of_journal(torn)};
-  std::vector<Loss> lost = names_.undo(outage.first_lost);
+Aftermath Disk::forget_unsynced(Outage outage) {
+  constexpr std::uint64_t kSteps = 1'000'000;
+  const DiskFormat drawn = kDiskFormats[random_() % kDiskFormats.size()];
+  const bool garbage = static_cast<double>(random_() % kSteps) / kSteps < outage.garbage && outage.torn;
+  // Only in ext4 can a size be ahead of its bytes, which leaves room for garbage.
+  PowerCut cut{state_of(garbage ? DiskFormat::ext4 : outage.format.value_or(drawn)), outage.torn, garbage};
+  if (outage.torn) cut.disk.committed = draw_end_of_journal(cut.disk.format);
+
+  std::vector<Loss> lost = names_.undo(cut.disk.committed + 1);
   for (const FoundFile& file : files_below(folder_)) {
     const auto log = logs_.extract(key_of(file.status));
     if (!log || !S_ISREG(file.status.st_mode)) continue;
-    const UndoLog& undo = log.mapped().undo;
-    if (const std::vector<Serial> cuts = undo.truncations(); !cuts.empty() && cuts.back() >= outage.first_lost)
-      lost.push_back({Loss::Kind::truncation, file.path});
-    if (const std::uint64_t bytes = undo.undo(file.path, random_, outage); bytes > 0) lost.push_back({.file = file.path, .bytes = bytes});
+    UndoLog& undo = log.mapped().undo;
+    if (const std::vector<Serial> discards = undo.discards(); !discards.empty() && discards.back() > cut.disk.committed)
+      lost.push_back({Loss::Kind::resizing, file.path});
+    if (const auto written = written_.find(log.key()); written != written_.end())
+      written->second.first_hole = std::min(written->second.first_hole, start_of_block(undo.first_new_block(cut.disk.format)));
+    if (const std::uint64_t bytes = undo.undo(file.path, random_, cut); bytes > 0) lost.push_back({.file = file.path, .bytes = bytes});
   }
   logs_.clear();
+  commit_journal();
   for (Loss& one : lost) {
     for (std::string* name : {&one.file, &one.old_name}) name->erase(0, holds(*name) ? folder_.size() + 1 : 0);
   }
-  return lost;
+  return {std::move(lost), garbage ? std::nullopt : std::optional(cut.disk.format)};
 }
 
 std::uint64_t Disk::set_trouble(DiskTrouble trouble) {
@@ -188,61 +296,15 @@ std::uint64_t Disk::set_trouble(DiskTrouble trouble) {
   return std::exchange(refusals_, 0);
 }
 
-std::string Disk::corrupt(bool whole_sector) {
-  std::vector<FoundFile> files = files_below(folder_);
-  std::erase_if(files, [](const FoundFile& file) { return !S_ISREG(file.status.st_mode); });
-  while (!files.empty()) {
-    const auto chosen = files.begin() + static_cast<std::ptrdiff_t>(random_() % files.size());
-    const RealFile file(chosen->path);
-    const std::string content = file.read(0, std::min(chosen->status.st_size, kSearchedForData));
-    const std::vector<off_t> sectors = used_sectors(content);
-    if (sectors.empty()) {
-      files.erase(chosen);
-      continue;
-    }
-    const off_t offset = sectors[random_() % sectors.size()];
-    const std::string sound = content.substr(static_cast<std::size_t>(offset), kSector);
-    std::string damaged = sound;
-    const std::size_t byte = random_() % (sound.find_last_not_of('\0') + 1);
-    damaged[byte] = static_cast<char>(damaged[byte] ^ 1 << random_() % 8);
-    if (const bool zeros = random_() % 2 == 0; whole_sector)
-      std::generate(damaged.begin(), damaged.end(), [&] { return zeros ? '\0' : static_cast<char>(random_()); });
-    file.write(offset, damaged);
-    damage_.push_back({key_of(chosen->status), offset, sound, damaged});
-    end_sync_of_all(UINT64_MAX);
-    return (whole_sector ? "the sector at byte " + std::to_string(offset)
-                         : "a bit of byte " + std::to_string(offset + static_cast<off_t>(byte))) +
-           " of " + chosen->path.substr(folder_.size() + 1);
-  }
-  return "";
-}
-
-std::string Disk::holder_of(const Damage& damage, const std::vector<FoundFile>& files) {
-  const auto length = static_cast<off_t>(damage.damaged.size());
-  const auto holder = std::find_if(files.begin(), files.end(), [&](const FoundFile& file) {
-    return key_of(file.status) == damage.file && S_ISREG(file.status.st_mode) && file.status.st_size >= damage.offset + length &&
-           RealFile(file.path).read(damage.offset, length) == damage.damaged;
-  });
-  return holder == files.end() ? "" : holder->path;
-}
-
-bool Disk::is_damaged() {
-  const std::vector<FoundFile> files = damage_.empty() ? std::vector<FoundFile>() : files_below(folder_);
-  return std::any_of(damage_.begin(), damage_.end(), [&](const Damage& damage) { return !holder_of(damage, files).empty(); });
-}
-
-void Disk::repair() {
-  const std::vector<FoundFile> files = files_below(folder_);
-  for (; !damage_.empty(); damage_.pop_back()) {
-    const Damage& damage = damage_.back();
-    if (const std::string path = holder_of(damage, files); !path.empty()) RealFile(path).write(damage.offset, damage.sound);
-  }
-  end_sync_of_all(UINT64_MAX);
+void Disk::end_setup() {
+  end_sync_of_all(serial_);
+  for (auto& [file, written] : written_) written.by_server = false;
 }
 
 void Disk::renew() {
-  commit_names();
+  commit_journal();
   logs_.clear();
+  written_.clear();
   damage_.clear();
 }
 

@@ -23,7 +23,23 @@ Outcome write_at_offset(Call& call) {
   if (file == nullptr) return pass();
   const Buffers from =
       call.number() == SYS_pwrite64 ? single_buffer(call.argument(1), call.argument(2)) : call.buffers(call.argument(1), call.argument(2));
-  return file->write_at(call, static_cast<off_t>(call.argument(3)), from);
+  return file->write_at(call, {call.integer(0), from, static_cast<off_t>(call.argument(3))});
+}
+
+/// preadv2(2) and pwritev2(2). The offset -1 stands for the descriptor's position.
+Outcome transfer_with_flags(Call& call) {
+  const int flags = call.integer(5);
+  // Whether RWF_NOWAIT fails would depend on the real page cache.
+  if ((flags & ~(RWF_HIPRI | RWF_DSYNC | RWF_SYNC | RWF_APPEND)) != 0) return fail(EOPNOTSUPP);
+  const auto offset = static_cast<off_t>(call.argument(3));
+  if (offset < -1 || call.argument(2) > UIO_MAXIOV) return fail(EINVAL);
+  if (!call.file()) return pass();
+  const Buffers buffers = call.buffers(call.argument(1), call.argument(2));
+  const bool writes = call.number() == SYS_pwritev2;
+  if (auto* const file = dynamic_cast<WrittenFile*>(call.file().get()); file != nullptr && writes)
+    return file->write_at(call, {call.integer(0), buffers, offset < 0 ? std::nullopt : std::optional(offset), flags});
+  if (offset >= 0) return call.file()->is_real() ? pass() : fail(ESPIPE);
+  return writes ? call.file()->write(call, buffers) : call.file()->read(call, buffers);
 }
 
 Outcome truncate_path(FileSystem& files, Call& call) {
@@ -68,8 +84,11 @@ Outcome allocate_range(Call& call) {
   if ((mode & ~(zeroes | FALLOC_FL_KEEP_SIZE)) != 0) return fail(EOPNOTSUPP);
   const FoundFile file = place_of_descriptor(call, call.integer(0)).file();
   const auto offset = static_cast<off_t>(call.argument(2)), end = static_cast<off_t>(call.argument(2) + call.argument(3));
-  if ((mode & zeroes) != 0) (void)written->disk->before_write(file, offset, std::min(end, file.status.st_size) - offset);
-  if ((mode & FALLOC_FL_KEEP_SIZE) == 0) written->disk->before_allocation(file, end);
+  const off_t size = file.status.st_size;
+  if (offset < 0 || end <= offset) return pass();  // the kernel refuses it
+  if ((mode & FALLOC_FL_PUNCH_HOLE) == 0) written->disk->before_allocation(file, end);
+  if ((mode & zeroes) != 0 && offset < size) written->disk->before_hole(file, {offset, std::min(end, size)});
+  if ((mode & FALLOC_FL_KEEP_SIZE) == 0 && end > size) written->disk->before_resize(file, end);
   return allocate_as_hole(call);
 }
 
@@ -78,9 +97,17 @@ Outcome sync_descriptor(FileSystem& files, Call& call) {
   if (file.error != 0) return fail(file.error);
   if (!S_ISREG(file.status.st_mode) && !S_ISDIR(file.status.st_mode)) return fail(EINVAL);
   if (!sync_is_over(files, call, call.integer(0))) return call.wait(Call::Signals::stay);
-  // sync_file_range(2) promises no durability.
-  Disk* const disk = call.number() == SYS_sync_file_range ? nullptr : files.disk_with(call, file.outside);
-  return answer(disk == nullptr ? 0 : disk->end_sync(key_of(file.status), call.progress));
+  Disk* const disk = files.disk_with(call, file.outside);
+  if (disk == nullptr) return answer(0);
+  if (call.number() == SYS_sync_file_range) {
+    // It neither commits the journal nor empties the device's cache. A length of 0 reaches to the end.
+    const auto offset = static_cast<off_t>(call.argument(1));
+    const off_t end = call.argument(2) == 0 ? ByteRange().end : static_cast<off_t>(call.argument(1) + call.argument(2));
+    if ((call.integer(3) & SYNC_FILE_RANGE_WRITE) != 0) disk->hand_to_device(key_of(file.status), {offset, end});
+    return answer(0);
+  }
+  const Sync::Kind of_file = call.number() == SYS_fsync ? Sync::Kind::all : Sync::Kind::data;
+  return answer(disk->end_sync(key_of(file.status), call.progress, {S_ISDIR(file.status.st_mode) ? Sync::Kind::folder : of_file}));
 }
 
 Outcome sync_host(FileSystem& files, Call& call) {
@@ -107,7 +134,8 @@ Outcome sync_mapping(FileSystem& files, Call& call) {
     FileStatus status{};
     const std::optional<FileKey> file = ::stat(mapping.name.c_str(), &status) == 0 ? key_of(status) : disk.mapped_file(mapping.inode);
     const auto offset = static_cast<off_t>(mapping.offset + from - mapping.begin);
-    if (const int error = file ? disk.sync_range(*file, offset, static_cast<off_t>(to - from)) : 0; error != 0) return answer(error);
+    const Sync sync{Sync::Kind::data, {offset, offset + static_cast<off_t>(to - from)}};
+    if (const int error = file ? disk.end_sync(*file, call.progress, sync) : 0; error != 0) return answer(error);
   }
   return answer(0);
 }
@@ -123,7 +151,7 @@ void add_disk_calls(CallTable& table, FileSystem& files) {
   table.handle({SYS_ftruncate}, [&files](Call& call) { return truncate_descriptor(files, call); });
   table.handle({SYS_fallocate}, allocate_range);
   table.leave_untraced({SYS_pread64, SYS_preadv, SYS_fadvise64, SYS_readahead});
-  table.leave_out({SYS_preadv2, SYS_pwritev2});
+  table.handle({SYS_preadv2, SYS_pwritev2}, transfer_with_flags);
 }
 
 }  // namespace clio::tracer

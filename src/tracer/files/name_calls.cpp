@@ -25,7 +25,7 @@ Outcome change_names(FileSystem& files, Call& call, const std::array<std::uint64
   const bool tracked = files.options.tracks_syncs && disk.holds(change.path) && (change.from.empty() || disk.holds(change.from));
   const long result = tracked ? disk.change_name(change, act) : act();
   if (result < 0) return answer(result);
-  if (!tracked && (disk.holds(change.path) || disk.holds(change.from))) disk.commit_names();  // a move over the border is not taken back
+  if (!tracked && (disk.holds(change.path) || disk.holds(change.from))) disk.commit_journal();  // a move over the border is not taken back
   files.named(call, change.path);
   if (!change.from.empty()) files.named(call, change.from);
   return answer(result);
@@ -66,6 +66,8 @@ Outcome give_second_name(FileSystem& files, Call& call, PathArgument old_name, P
   if (from.error == 0 && to.error == 0 && key_of(from.status) == key_of(to.status)) return answer(call.execute(call.number(), arguments));
   const bool links = call.number() == SYS_link || call.number() == SYS_linkat;
   const bool exchanges = call.number() == SYS_renameat2 && (call.integer(4) & RENAME_EXCHANGE) != 0;
+  const bool replaces = !links && from.error == 0 && to.error == 0 && (call.number() != SYS_renameat2 || call.integer(4) == 0);
+  if (replaces && files.options.tracks_syncs) files.disk_of(call.host().id).before_replacing(key_of(from.status));
   return change_names(files, call, arguments, {absolute_name(to), links ? "" : absolute_name(from), exchanges});
 }
 

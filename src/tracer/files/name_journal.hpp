@@ -6,7 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "src/tracer/files/undo_log.hpp"
+#include "src/tracer/files/file_change.hpp"
+#include "src/tracer/files/real_file.hpp"
 #include "src/tracer/machines.hpp"
 
 namespace clio::tracer {

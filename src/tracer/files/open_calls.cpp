@@ -92,7 +92,7 @@ Outcome open_real(FileSystem& files, Call& call, const OpenRequest& request, con
   if (place.error != 0) {
     const std::string name = link_target(opened.outside);
     files.named(call, name);
-    if (disk != nullptr) disk->made(name);
+    if (disk != nullptr) disk->made(name, key_of(opened.status));
   }
   if (truncates) files.inodes.set_modified(key_of(opened.status), wall_time(call));
   std::shared_ptr<Description> description;

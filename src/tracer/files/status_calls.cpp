@@ -104,6 +104,12 @@ std::optional<timespec> asked_time(const Call& call, Address times, std::size_t 
   return timespec{time.tv_sec, time.tv_nsec * unit};
 }
 
+/// Tells the disk, because the next sync of the file commits its journal.
+void note_attribute(FileSystem& files, const Call& call, const Place& place) {
+  Disk* const disk = place.error == 0 ? files.disk_with(call, place.outside) : nullptr;
+  if (disk != nullptr) disk->change_attribute(key_of(place.status));
+}
+
 /// Only the times that programs see change.
 Outcome set_file_times(FileSystem& files, Call& call, PathArgument argument, int flags) {
   const auto path = static_cast<std::size_t>(argument.path);
@@ -112,13 +118,22 @@ Outcome set_file_times(FileSystem& files, Call& call, PathArgument argument, int
   if (place.error != 0) return fail(place.error);
   const auto accessed = asked_time(call, call.argument(path + 1), 0), modified = asked_time(call, call.argument(path + 1), 1);
   if (place.kind == Place::Kind::real) files.inodes.set_times(key_of(place.status), accessed, modified, wall_time(call));
+  note_attribute(files, call, place);
   return answer(0);
 }
 
 /// A simulated descriptor's placeholder must not be changed.
 Outcome change_attribute(FileSystem& files, Call& call, PathArgument argument, int flags) {
   const Place place = find_place(files, call, argument, links_for(flags), flags);
-  return place.kind == Place::Kind::simulated ? answer(0) : forward_to(call, argument, place);
+  if (place.kind == Place::Kind::simulated) return answer(0);
+  note_attribute(files, call, place);
+  return forward_to(call, argument, place);
+}
+
+Outcome change_attribute_of_descriptor(FileSystem& files, Call& call) {
+  if (simulated_description(call, call.integer(0))) return answer(0);
+  note_attribute(files, call, place_of_descriptor(call, call.integer(0)));
+  return pass();
 }
 
 }  // namespace
@@ -148,7 +163,7 @@ void add_status_calls(CallTable& table, FileSystem& files) {
   table.handle({SYS_lchown}, [&files](Call& call) { return change_attribute(files, call, {}, AT_SYMLINK_NOFOLLOW); });
   table.handle({SYS_fchmodat}, [&files](Call& call) { return change_attribute(files, call, {0, 1}, 0); });
   table.handle({SYS_fchownat}, [&files](Call& call) { return change_attribute(files, call, {0, 1}, call.integer(4)); });
-  table.handle({SYS_fchmod, SYS_fchown}, [](Call& call) { return simulated_description(call, call.integer(0)) ? answer(0) : pass(); });
+  table.handle({SYS_fchmod, SYS_fchown}, [&files](Call& call) { return change_attribute_of_descriptor(files, call); });
   table.handle({SYS_getxattr, SYS_lgetxattr, SYS_fgetxattr, SYS_setxattr, SYS_lsetxattr, SYS_fsetxattr, SYS_listxattr, SYS_llistxattr,
                 SYS_flistxattr, SYS_removexattr, SYS_lremovexattr, SYS_fremovexattr},
                [](Call& /*call*/) { return fail(ENOTSUP); });

@@ -1,8 +1,9 @@
-// The model and its sources are in docs/simulator.md. Tested by tests/tracer/disk_test.cpp.
+// The model and its sources are in docs/disks.md. Tested by tests/tracer/disk_test.cpp.
 #include "src/tracer/files/undo_log.hpp"
 
 #include <algorithm>
-#include <limits>
+
+#include "src/tracer/files/tear.hpp"
 
 namespace clio::tracer {
 namespace {
@@ -10,90 +11,79 @@ namespace {
 /// Beyond this, a file's oldest changes become durable, as they do when a real kernel has too many dirty pages.
 constexpr std::size_t kUndoMemoryOfFile = std::size_t{64} << 20;
 constexpr off_t kLargestMappedFile = off_t{256} << 20;
-constexpr off_t kNoLimit = std::numeric_limits<off_t>::max();
+constexpr off_t kNoLimit = ByteRange().end;
 
 constexpr std::size_t as_size(off_t number) { return static_cast<std::size_t>(number); }
 constexpr off_t end_of_sector(off_t offset) { return (offset / kSector + 1) * kSector; }
+bool is_zeros(std::string_view bytes) { return bytes.find_first_not_of('\0') == std::string_view::npos; }
+
+/// The part of `bytes` between two offsets, with zeros beyond their end.
+std::string padded_part(std::string_view bytes, off_t from, off_t to) {
+  std::string part(bytes.substr(std::min(as_size(from), bytes.size()), as_size(to - from)));
+  part.resize(as_size(to - from));
+  return part;
+}
+
+std::string bytes_before(const FileChange& change, off_t from, off_t to) {
+  return padded_part(change.old_bytes, from - change.bytes.begin, to - change.bytes.begin);
+}
+
+void discard_in(std::string& content, const FileChange& change) {
+  if (change.is_write()) return;
+  const auto at = [&](off_t offset) { return content.begin() + std::min(offset, std::ssize(content)); };
+  std::fill(at(change.bytes.begin), at(change.bytes.end), '\0');
+}
 
 }  // namespace
 
-/// What has reached the disk when the power fails. Each sector, and the file's size, is as it was after some number of the changes.
-class UndoLog::Tear {
- public:
-  Tear(const std::deque<Change>& changes, off_t present_size, std::mt19937_64& random, Outage outage) : count_(changes.size()) {
-    std::size_t least = 0, most = 0;
-    for (; most < count_ && (changes[most].serial < outage.first_lost || !changes[most].changes_size()); ++most)
-      least = changes[most].shrinks() ? most + 1 : least;
-    in_order_ = !outage.torn || random() % 4 == 0;
-    of_size = std::clamp<std::size_t>(!outage.torn ? 0 : !in_order_ && random() % 2 == 0 ? count_ : random() % count_, least, most);
-    size = of_size == count_ ? present_size : changes[of_size].old_size;
-    if (!outage.torn) return;
-    if (of_size < most && changes[of_size].length > 0) {
-      const Change& partial = changes[of_size];
-      written_to_ = partial.offset + static_cast<off_t>(random() % (as_size(partial.length) + 1));
-      if (written_to_ > partial.offset) size = std::max(size, written_to_);
-    }
-    leaves_garbage = !in_order_ && random() % 2 == 0;
-    seed_ = random();
+void UndoLog::before_write(const FoundFile& file, ByteRange bytes, Serial serial, off_t first_hole) {
+  if (too_large_) return;
+  given_up_.erase(given_up_.lower_bound(bytes.begin / kSector), given_up_.upper_bound((bytes.end - 1) / kSector));
+  off_t size = file.status.st_size;
+  const off_t first = start_of_block(bytes.begin);
+  const off_t last = std::min(size, next_block(bytes.end));
+  const bool needs_bytes = first < last && (bytes.begin < size || first >= first_hole);
+  const std::string old = needs_bytes ? RealFile(file.path).read(first, last - first) : "";
+  for (off_t block = first; block < bytes.end; block += kBlockBytes) {
+    const ByteRange part{std::max(block, bytes.begin), std::min(block + kBlockBytes, bytes.end)};
+    FileChange change{.serial = serial, .bytes = part, .old_size = size};
+    if (part.begin < size) change.old_bytes = padded_part(old, part.begin - first, std::min(part.end, size) - first);
+    change.allocates =
+        block >= last || (block >= first_hole && is_zeros(std::string_view(old).substr(as_size(block - first), kBlockBytes)));
+    // An append within a block that ext4 has placed changes the size in the journal at once, long before its bytes are written.
+    if (part.end > size && !change.allocates && is_placed(block)) change.sized.ext4 = serial;
+    size = std::max(size, part.end);
+    add(std::move(change));
   }
-
-  /// Whether the change with this index has reached the sector in which the bytes before `end` lie.
-  [[nodiscard]] bool reached(std::size_t index, off_t end) const {
-    if (in_order_) return index < of_size || (index == of_size && std::min(end, size) <= written_to_);
-    std::uint64_t draw = (seed_ + as_size((end - 1) / kSector)) * 0x9E3779B97F4A7C15U;  // SplitMix64's constants
-    draw = (draw ^ draw >> 30) * 0xBF58476D1CE4E5B9U >> 32;
-    const std::uint64_t kind = draw % 5;  // mostly a sector has all of its changes or none
-    return index < (kind < 2 ? count_ : kind < 4 ? 0 : draw / 5 % count_);
-  }
-
-  std::size_t of_size = 0;  ///< how many changes the size shows
-  off_t size = 0;
-  bool leaves_garbage = false;  ///< where the file has grown and its data is missing; else zeros
-
- private:
-  std::size_t count_;
-  bool in_order_ = true;
-  off_t written_to_ = -1;  ///< by the change after those of the size
-  std::uint64_t seed_ = 0;
-};
-
-std::string UndoLog::Change::bytes_before(off_t from, off_t to) const {
-  std::string bytes = old_bytes.substr(std::min(as_size(from - offset), old_bytes.size()), as_size(to - from));
-  bytes.resize(as_size(to - from));
-  return bytes;
 }
 
-void UndoLog::before_write(const FoundFile& file, off_t offset, off_t length, WriteKind kind, Serial serial, Serial last_sync) {
-  if (offset < 0 || length <= 0 || length > kNoLimit - offset) return;
-  given_up_.erase(given_up_.lower_bound(offset / kSector), given_up_.upper_bound((offset + length - 1) / kSector));
-  Change* const last = changes_.empty() ? nullptr : &changes_.back();
-  if (last != nullptr && offset == file.status.st_size && last->serial > last_sync && last->length > 0 &&
-      last->offset + last->length == offset) {
-    last->length += length;
-    last->serial = last_change_ = serial;
-    return;
+void UndoLog::before_discard(const FoundFile& file, FileChange::Kind kind, ByteRange bytes, Serial serial) {
+  if (too_large_) return;
+  FileChange change{.kind = kind, .serial = serial, .bytes = bytes, .old_size = file.status.st_size};
+  change.written = change.sized = {serial, serial};
+  if (bytes.begin < bytes.end) {
+    given_up_.erase(given_up_.lower_bound(bytes.begin / kSector), given_up_.upper_bound((bytes.end - 1) / kSector));
+    change.old_bytes = RealFile(file.path).read(bytes.begin, bytes.end - bytes.begin);
   }
-  add(file, {serial, offset, length, kind}, std::min(offset + length, file.status.st_size));
+  add(std::move(change));
 }
 
-void UndoLog::before_resize(const FoundFile& file, off_t size, Serial serial) {
-  if (size < 0 || size == file.status.st_size) return;
-  given_up_.erase(given_up_.lower_bound(size / kSector), given_up_.end());
-  add(file, {serial, size, 0}, file.status.st_size);
+bool UndoLog::is_placed(off_t block) const {
+  const auto last = std::find_if(changes_.rbegin(), changes_.rend(), [&](const FileChange& change) {
+    return change.is_write() && change.needs_journal() && start_of_block(change.bytes.begin) == block;
+  });
+  return last == changes_.rend() || last->sized.ext4 != kNotYet;
 }
 
-void UndoLog::add(const FoundFile& file, Change change, off_t end_of_old_bytes) {
-  if (mapped_ || too_large_) return;
-  last_change_ = change.serial;
-  change.old_size = file.status.st_size;
-  if (change.offset < end_of_old_bytes) change.old_bytes = RealFile(file.path).read(change.offset, end_of_old_bytes - change.offset);
-  memory_ += sizeof(Change) + change.old_bytes.size();
+void UndoLog::add(FileChange change) {
+  memory_ += sizeof(FileChange) + change.old_bytes.size();
   changes_.push_back(std::move(change));
   while (memory_ > kUndoMemoryOfFile && changes_.size() > 1) drop_oldest();
 }
 
 void UndoLog::drop_oldest() {
-  memory_ -= sizeof(Change) + changes_.front().old_bytes.size();
+  discard_in(durable_, changes_.front());
+  memory_ -= sizeof(FileChange) + changes_.front().old_bytes.size();
   changes_.pop_front();
 }
 
@@ -108,106 +98,136 @@ bool UndoLog::follow_mapping(const FoundFile& file) {
   durable_ = mapped_->read(0, file.status.st_size);
   for (auto change = changes_.rbegin(); change != changes_.rend(); ++change) {
     durable_.resize(as_size(change->old_size));
-    if (!change->old_bytes.empty()) durable_.replace(as_size(change->offset), change->old_bytes.size(), change->old_bytes);
+    if (!change->old_bytes.empty()) durable_.replace(as_size(change->bytes.begin), change->old_bytes.size(), change->old_bytes);
   }
-  while (!changes_.empty()) drop_oldest();
   return true;
 }
 
-void UndoLog::make_durable(Serial mark) {
-  if (mapped_) make_range_durable(0, kNoLimit);
-  while (!changes_.empty() && changes_.front().serial < mark) drop_oldest();
-}
-
-void UndoLog::flush_device(Serial mark) {
-  const auto is_flushed = [mark](const Change& change) {
-    return change.serial < mark && change.kind == WriteKind::direct && !change.changes_size();
-  };
-  while (!changes_.empty() && is_flushed(changes_.front())) drop_oldest();
-}
-
-void UndoLog::make_range_durable(off_t offset, off_t length) {
-  if (!mapped_) return make_durable(UINT64_MAX);  // the mapping is one to read, and msync(2) covers writes too
-  const off_t size = mapped_->size();
-  durable_.resize(as_size(size));
-  length = std::min(length, size - offset);
-  if (length > 0) durable_.replace(as_size(offset), as_size(length), mapped_->read(offset, length));
-}
-
-void UndoLog::give_up(Serial mark) {
-  for (; !changes_.empty() && changes_.front().serial < mark; drop_oldest()) {
-    const Change& change = changes_.front();
-    const off_t end = change.offset + change.length;
-    if (change.shrinks()) given_up_.erase(given_up_.lower_bound(change.offset / kSector), given_up_.end());
-    for (off_t from = change.offset; from < end; from = end_of_sector(from))
-      given_up_[from / kSector].push_back({from, change.bytes_before(from, std::min(end, end_of_sector(from)))});
+void UndoLog::begin_write_back(Serial now) {
+  for (FileChange& change : changes_) {
+    if (change.needs_journal()) change.sized.ext4 = std::min(change.sized.ext4, now);
   }
 }
 
-std::vector<Serial> UndoLog::truncations() const {
+void UndoLog::write_back(DiskFormat format, ByteRange bytes, Serial mark, Serial now) {
+  for (FileChange& change : changes_) {
+    if (change.serial > mark) break;
+    const off_t block = start_of_block(change.bytes.begin);
+    if (block < start_of_block(bytes.begin) || block >= bytes.end) continue;
+    change.written[format] = std::min(change.written[format], now);
+    if (change.needs_journal()) change.sized[format] = std::min(change.sized[format], now);
+  }
+}
+
+void UndoLog::drop_durable(const DiskState& one, const DiskState& other) {
+  while (!mapped_ && !changes_.empty() && changes_.front().is_durable(one) && changes_.front().is_durable(other)) drop_oldest();
+}
+
+void UndoLog::sync_mapping(ByteRange bytes) {
+  if (!mapped_) return;
+  while (!changes_.empty()) drop_oldest();
+  const off_t size = mapped_->size();
+  durable_.resize(as_size(size));
+  const off_t length = std::min(bytes.end, size) - bytes.begin;
+  if (length > 0) durable_.replace(as_size(bytes.begin), as_size(length), mapped_->read(bytes.begin, length));
+}
+
+void UndoLog::give_up(Serial mark) {
+  for (; !changes_.empty() && changes_.front().serial <= mark; drop_oldest()) {
+    const FileChange& change = changes_.front();
+    const auto [begin, end] = change.bytes;
+    if (change.shrinks()) given_up_.erase(given_up_.lower_bound(begin / kSector), given_up_.end());
+    for (off_t from = begin; change.is_write() && !mapped_ && from < end; from = end_of_sector(from))
+      given_up_[from / kSector].push_back({from, bytes_before(change, from, std::min(end, end_of_sector(from)))});
+  }
+}
+
+std::vector<Serial> UndoLog::discards() const {
   std::vector<Serial> serials;
-  for (const Change& change : changes_) {
-    if (change.shrinks()) serials.push_back(change.serial);
+  for (const FileChange& change : changes_) {
+    if (!change.is_write()) serials.push_back(change.serial);
   }
   return serials;
 }
 
-std::uint64_t UndoLog::undo(const std::string& path, std::mt19937_64& random, Outage outage) const {
-  if (mapped_) return undo_mapping(random, outage.torn);
-  if (changes_.empty() && given_up_.empty()) return 0;
+Serial UndoLog::last_in_journal(DiskFormat format) const {
+  Serial last = 0;
+  for (const FileChange& change : changes_) {
+    for (const Serial serial : {change.sized[format], change.written[format]}) {
+      if (change.needs_journal() && serial != kNotYet) last = std::max(last, serial);
+    }
+  }
+  return last;
+}
+
+off_t UndoLog::first_new_block(DiskFormat format) const {
+  off_t first = kNoLimit;
+  for (const FileChange& change : changes_) {
+    if (change.allocates && change.written[format] == kNotYet) first = std::min(first, change.bytes.begin);
+  }
+  return first;
+}
+
+off_t UndoLog::first_append(DiskFormat format) const {
+  off_t first = kNoLimit;
+  for (const FileChange& change : changes_) {
+    if (change.bytes.end > change.old_size && change.written[format] == kNotYet) first = std::min(first, change.old_size);
+  }
+  return first;
+}
+
+std::uint64_t UndoLog::undo(const std::string& path, std::mt19937_64& random, const PowerCut& cut) {
+  if (!mapped_ && changes_.empty() && given_up_.empty()) return 0;
   const RealFile file(path);
-  std::uint64_t lost = changes_.empty() ? 0 : undo_changes(file, random, outage);
-  const off_t size = file.size();
+  const Tear tear(changes_, file.size(), cut.disk, cut.torn, random);
+  std::uint64_t lost = mapped_ ? undo_mapping(tear, random, cut) : undo_changes(file, tear, random, cut);
   for (const auto& [sector, pieces] : given_up_) {
-    for (auto piece = pieces.rbegin(); piece != pieces.rend(); ++piece) {
+    for (auto piece = pieces.rbegin(); piece != pieces.rend() && !mapped_; ++piece) {
       file.write(piece->offset, piece->bytes);
       lost += piece->bytes.size();
     }
   }
-  file.resize(size);
+  file.resize(tear.size());
   return lost;
 }
 
-std::uint64_t UndoLog::undo_changes(const RealFile& file, std::mt19937_64& random, Outage outage) const {
-  const Tear tear(changes_, file.size(), random, outage);
-  // A truncation frees blocks. If it is lost, so is what was written afterwards. If it is not, the blocks' old content is gone.
-  std::size_t first_lost_truncation = tear.of_size;
-  while (first_lost_truncation < changes_.size() && !changes_[first_lost_truncation].shrinks()) ++first_lost_truncation;
-  off_t limit = kNoLimit;
+std::uint64_t UndoLog::undo_changes(const RealFile& file, const Tear& tear, std::mt19937_64& random, const PowerCut& cut) const {
+  off_t limit = kNoLimit;  // what a durable truncation has cut off never comes back
   std::uint64_t lost = 0;
   for (std::size_t index = changes_.size(); index-- > 0;) {
-    const Change& change = changes_[index];
-    if (change.shrinks() && index < tear.of_size) limit = std::min(limit, change.offset);
-    if (change.shrinks() && index >= tear.of_size) file.write(change.offset, change.old_bytes);
-    const off_t end = std::min(change.offset + change.length, limit);
-    for (off_t from = change.offset, to = 0; from < end; from = to) {
-      to = outage.torn ? std::min(end, end_of_sector(from)) : end;
-      const off_t inside = std::clamp(tear.size, from, to);
-      const bool reached = index < first_lost_truncation && tear.reached(index, to);
-      lost += as_size(to - (reached ? inside : from));
+    const FileChange& change = changes_[index];
+    if (change.shrinks() && change.is_durable(cut.disk)) limit = std::min(limit, change.bytes.begin);
+    const off_t end = std::min(change.bytes.end, limit);
+    for (off_t from = change.bytes.begin, to = from; from < end; from = to) {
+      const bool reached = tear.reached(index, from);
+      while (to < end && tear.reached(index, to) == reached) to = std::min(end, end_of_sector(to));
+      const off_t inside = std::clamp(tear.size(), from, to);
+      if (change.is_write()) lost += as_size(to - (reached ? inside : from));
       if (reached || inside == from) continue;
-      std::string bytes = change.bytes_before(from, inside);
-      for (off_t at = std::max(from, change.old_size); tear.leaves_garbage && at < inside; ++at)
+      std::string bytes = bytes_before(change, from, inside);
+      for (off_t at = std::max(from, change.old_size); cut.garbage && at < inside; ++at)
         bytes[as_size(at - from)] = static_cast<char>(random());
       file.write(from, bytes);
     }
   }
-  file.resize(tear.size);
   return lost;
 }
 
-std::uint64_t UndoLog::undo_mapping(std::mt19937_64& random, bool torn) const {
-  const auto survives = [&] { return torn && random() % 2 == 0; };
-  if (!survives()) mapped_->resize(static_cast<off_t>(durable_.size()));
+std::uint64_t UndoLog::undo_mapping(const Tear& tear, std::mt19937_64& random, const PowerCut& cut) {
+  for (const FileChange& change : changes_) {
+    if (change.is_durable(cut.disk)) discard_in(durable_, change);
+  }
   const std::string present = mapped_->read(0, mapped_->size());
   std::uint64_t lost = 0;
-  for (std::size_t at = 0; at < present.size(); at += kSector) {
-    const std::string_view sector = std::string_view(present).substr(at, kSector);
-    std::string before = durable_.substr(std::min(at, durable_.size()), sector.size());
-    before.resize(sector.size());
-    if (before == sector || survives()) continue;
-    mapped_->write(static_cast<off_t>(at), before);
-    for (std::size_t i = 0; i < sector.size(); ++i) lost += before[i] != sector[i] ? 1 : 0;
+  for (off_t at = 0, end = 0; at < std::max(tear.size(), std::ssize(present)); at = end) {
+    // The first write to a block shows wholly or not at all.
+    const bool is_hole = at % kBlockBytes == 0 && is_zeros(padded_part(durable_, at, at + kBlockBytes));
+    end = at + (is_hole ? kBlockBytes : kSector);
+    const std::string now = padded_part(present, at, end);
+    const std::string before = padded_part(durable_, at, end);
+    if (before == now || (cut.torn && at < tear.size() && !tear.has_lost_block(at) && random() % 2 == 0)) continue;
+    mapped_->write(at, before);
+    for (std::size_t i = 0; i < now.size() && as_size(at) + i < present.size(); ++i) lost += before[i] != now[i] ? 1 : 0;
   }
   return lost;
 }

@@ -8,83 +8,74 @@
 #include <string>
 #include <vector>
 
+#include "src/tracer/files/file_change.hpp"
 #include "src/tracer/files/real_file.hpp"
 
 namespace clio::tracer {
 
-/// Numbers the changes and syncs of a disk in the order in which they began.
-using Serial = std::uint64_t;
+class Tear;
 
-/// A disk writes so many bytes entirely or not at all. etcd and PostgreSQL rely on that.
-inline constexpr off_t kSector = 512;
-
-/// A write with O_DIRECT goes past the page cache, into the cache of the device.
-enum class WriteKind : std::uint8_t { buffered, direct };
-
-/// How a power failure hits a disk.
-struct Outage {
-  bool torn = false;  ///< whether any part of what was written may survive
-  /// Where the file system's journal ends. Earlier truncations survive, and from here on no change of a size does.
-  Serial first_lost = 0;
+/// How a power failure finds a disk.
+struct PowerCut {
+  DiskState disk;
+  bool torn = false;     ///< whether any part of what is not durable may survive
+  bool garbage = false;  ///< whether appended bytes that are lost become random; else they are zeros
 };
 
 /// What a power failure can take from the content of one file. Programs write to the real file at once.
 class UndoLog {
  public:
-  /// `file` is about to change. Appends since `last_sync` are kept as one change.
-  void before_write(const FoundFile& file, off_t offset, off_t length, WriteKind kind, Serial serial, Serial last_sync);
-  void before_resize(const FoundFile& file, off_t size, Serial serial);
+  /// `file` is about to change. From `first_hole` on, a block of zeros counts as a hole.
+  void before_write(const FoundFile& file, ByteRange bytes, Serial serial, off_t first_hole);
+  /// The same for a new size or a hole.
+  void before_discard(const FoundFile& file, FileChange::Kind kind, ByteRange bytes, Serial serial);
   /// Programs can now change the file without a system call. False if it is too large to be followed; it then loses nothing.
   [[nodiscard]] bool follow_mapping(const FoundFile& file);
 
-  /// The changes before `mark` have reached the disk. Of a mapped file, all have.
-  void make_durable(Serial mark);
-  /// The same for direct overwrites alone, up to the first other change.
-  void flush_device(Serial mark);
-  /// The same for a part of a mapped file.
-  void make_range_durable(off_t offset, off_t length);
-  /// They have failed to reach it. As in Linux, they stay visible, and no later sync writes them unless their sector changes again.
+  /// ext4 begins to write the file back, and logs its size.
+  void begin_write_back(Serial now);
+  /// The device has got the blocks with these bytes, as they were at `mark`.
+  void write_back(DiskFormat format, ByteRange bytes, Serial mark, Serial now);
+  /// Forgets the oldest changes that are durable in both states.
+  void drop_durable(const DiskState& one, const DiskState& other);
+  /// For a mapped file: its size and these bytes are durable as they are now.
+  void sync_mapping(ByteRange bytes);
+  /// The writes before `mark` have failed. As in Linux, they stay visible, and no later sync writes them unless their sector changes again.
   void give_up(Serial mark);
 
   /// A power failure. Returns how many written bytes are lost.
-  std::uint64_t undo(const std::string& path, std::mt19937_64& random, Outage outage) const;
-  /// The changes that have made the file shorter.
-  [[nodiscard]] std::vector<Serial> truncations() const;
+  std::uint64_t undo(const std::string& path, std::mt19937_64& random, const PowerCut& cut);
 
+  /// The changes of size and the holes that are still in the log.
+  [[nodiscard]] std::vector<Serial> discards() const;
+  /// When the journal last got a size or a block of the file; 0 if all those are durable.
+  [[nodiscard]] Serial last_in_journal(DiskFormat format) const;
+  /// The lowest offset of a new block, or of an append, that is not written back. The end of a ByteRange if there is none.
+  [[nodiscard]] off_t first_new_block(DiskFormat format) const;
+  [[nodiscard]] off_t first_append(DiskFormat format) const;
+  /// Whether ext4 has given this block a place on the disk.
+  [[nodiscard]] bool is_placed(off_t block) const;
+
+  /// Programs write to such a file unseen.
+  [[nodiscard]] bool is_mapped() const { return mapped_ || too_large_; }
   [[nodiscard]] bool is_dirty() const { return !changes_.empty() || (mapped_ && own_links(mapped_->status()) > 0); }
   [[nodiscard]] bool is_needed() const { return is_dirty() || !given_up_.empty() || too_large_; }
-  /// Of a mapped file it is unknown, and so as late as can be.
-  [[nodiscard]] Serial last_change() const { return mapped_ || too_large_ ? UINT64_MAX : last_change_; }
 
  private:
-  struct Change {
-    Serial serial = 0;
-    off_t offset = 0, length = 0;  ///< of the write; a change of size has no length
-    WriteKind kind = WriteKind::buffered;
-    off_t old_size = 0;
-    std::string old_bytes;  ///< from `offset` on
-
-    [[nodiscard]] bool shrinks() const { return length == 0 && offset < old_size; }
-    [[nodiscard]] bool changes_size() const { return length == 0 || offset + length > old_size; }
-    /// Zeros beyond the old size.
-    [[nodiscard]] std::string bytes_before(off_t from, off_t to) const;
-  };
   struct Piece {
     off_t offset;
     std::string bytes;
   };
-  class Tear;
 
-  void add(const FoundFile& file, Change change, off_t end_of_old_bytes);
+  void add(FileChange change);
   void drop_oldest();
-  std::uint64_t undo_changes(const RealFile& file, std::mt19937_64& random, Outage outage) const;
-  std::uint64_t undo_mapping(std::mt19937_64& random, bool torn) const;
+  std::uint64_t undo_changes(const RealFile& file, const Tear& tear, std::mt19937_64& random, const PowerCut& cut) const;
+  std::uint64_t undo_mapping(const Tear& tear, std::mt19937_64& random, const PowerCut& cut);
 
-  std::deque<Change> changes_;
+  std::deque<FileChange> changes_;
   std::size_t memory_ = 0;
-  Serial last_change_ = 0;
   std::map<off_t, std::vector<Piece>> given_up_;  ///< by sector: what it held before each such write
-  std::unique_ptr<RealFile> mapped_;              ///< if it is set, `durable_` replaces `changes_`
+  std::unique_ptr<RealFile> mapped_;              ///< if it is set, `durable_` has the bytes, and `changes_` decide only the size
   std::string durable_;
   bool too_large_ = false;
 };

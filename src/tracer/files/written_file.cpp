@@ -20,14 +20,17 @@ off_t position_of(const Call& call, int descriptor) {
 
 bool is_aligned(const iovec& buffer) { return (reinterpret_cast<Address>(buffer.iov_base) | buffer.iov_len) % kSector == 0; }
 
-/// Lets the kernel write the first `length` bytes of the buffers.
-long write_really(Call& call, int descriptor, std::optional<off_t> offset, const Buffers& from, std::size_t length) {
+/// Lets the kernel write the first `length` bytes of the request.
+long write_really(Call& call, const WriteRequest& request, std::size_t length) {
+  const auto descriptor = static_cast<std::uint64_t>(request.descriptor);
+  std::optional<off_t> offset = request.offset;
+  if ((request.flags & RWF_APPEND) != 0 && offset) offset = place_of_descriptor(call, request.descriptor).status.st_size;
+  if ((request.flags & RWF_APPEND) != 0 && !offset) call.execute(SYS_lseek, {descriptor, 0, SEEK_END});
   std::size_t done = 0;
-  for (const iovec& buffer : from) {
+  for (const iovec& buffer : request.from) {
     const std::size_t size = std::min(buffer.iov_len, length - done);
-    const long written =
-        call.execute(offset ? SYS_pwrite64 : SYS_write, {static_cast<std::uint64_t>(descriptor), reinterpret_cast<Address>(buffer.iov_base),
-                                                         size, static_cast<std::uint64_t>(offset.value_or(0)) + done});
+    const long written = call.execute(offset ? SYS_pwrite64 : SYS_write, {descriptor, reinterpret_cast<Address>(buffer.iov_base), size,
+                                                                          static_cast<std::uint64_t>(offset.value_or(0)) + done});
     if (written < 0 && done == 0) return written;
     done += static_cast<std::size_t>(std::max(written, 0L));
     if (written != static_cast<long>(size) || done == length) break;
@@ -37,39 +40,60 @@ long write_really(Call& call, int descriptor, std::optional<off_t> offset, const
 
 }  // namespace
 
+WrittenFile::~WrittenFile() {
+  if (disk != nullptr) disk->closed(key);
+}
+
 WrittenFile* WrittenFile::at(const Call& call, int descriptor) { return dynamic_cast<WrittenFile*>(call.description(descriptor).get()); }
 
-std::size_t WrittenFile::admit(Call& call, int descriptor, std::optional<off_t> offset, const Buffers& from) {
-  if ((flags & O_DIRECT) != 0 && (offset.value_or(0) % kSector != 0 || !std::all_of(from.begin(), from.end(), is_aligned)))
+ByteRange WrittenFile::admit(Call& call, const WriteRequest& request) {
+  const Buffers& from = request.from;
+  if ((flags & O_DIRECT) != 0 && (request.offset.value_or(0) % kSector != 0 || !std::all_of(from.begin(), from.end(), is_aligned)))
     throw Failure{EINVAL};
-  const std::size_t length = size_of(from);
+  const auto length = static_cast<off_t>(size_of(from));
   if (length > 0) files_.inodes.set_modified(key, wall_time(call));
-  if (disk == nullptr) return length;
-  const FoundFile file = place_of_descriptor(call, descriptor).file();
+  if (disk == nullptr || request.offset.value_or(0) < 0) return {0, length};
+  const FoundFile file = place_of_descriptor(call, request.descriptor).file();
   // On Linux even pwrite(2) appends to a file that has O_APPEND.
-  const off_t at = (flags & O_APPEND) != 0 ? file.status.st_size : offset ? *offset : position_of(call, descriptor);
-  const WriteKind kind = (flags & O_DIRECT) != 0 ? WriteKind::direct : WriteKind::buffered;
-  return static_cast<std::size_t>(disk->before_write(file, at, static_cast<off_t>(length), kind));
+  const bool appends = (flags & O_APPEND) != 0 || (request.flags & RWF_APPEND) != 0;
+  const off_t at = appends ? file.status.st_size : request.offset ? *request.offset : position_of(call, request.descriptor);
+  if (length < 0 || length > ByteRange().end - at) throw Failure{EINVAL};
+  const ByteRange bytes{at, at + disk->before_write(file, at, length)};
+  if ((flags & O_DIRECT) != 0) disk->hand_to_device(key, bytes);
+  return bytes;
 }
 
-long WrittenFile::write_now(Call& call, int descriptor, std::optional<off_t> offset, const Buffers& from) try {
-  return write_really(call, descriptor, offset, from, admit(call, descriptor, offset, from));
+std::optional<Sync::Kind> WrittenFile::sync_for(const WriteRequest& request) const {
+  if ((flags & O_SYNC) == O_SYNC || (request.flags & RWF_SYNC) != 0) return Sync::Kind::all;
+  if ((flags & O_DSYNC) != 0 || (request.flags & RWF_DSYNC) != 0) return Sync::Kind::data;
+  return std::nullopt;
+}
+
+WriteResult WrittenFile::carry_out(Call& call, const WriteRequest& request, ByteRange admitted) const {
+  WriteResult result{write_really(call, request, static_cast<std::size_t>(admitted.end - admitted.begin))};
+  if (const std::optional<Sync::Kind> kind = sync_for(request); kind && result.count > 0) result.sync = {*kind, admitted};
+  return result;
+}
+
+WriteResult WrittenFile::write_now(Call& call, const WriteRequest& request) try {
+  return carry_out(call, request, admit(call, request));
 } catch (const Failure& failure) {
-  return -failure.error;
+  return {-failure.error};
 }
 
-Outcome WrittenFile::write_at(Call& call, std::optional<off_t> offset, const Buffers& from) {
+Outcome WrittenFile::write_at(Call& call, const WriteRequest& request) {
   if (!call.has_waited()) {
-    const std::size_t length = admit(call, call.integer(0), offset, from);
-    if (length == size_of(from) && !is_synchronous()) return pass();
-    const long written = write_really(call, call.integer(0), offset, from, length);
-    if (written <= 0 || !is_synchronous()) return answer(written);
-    call.progress = static_cast<std::size_t>(written);
-    if (disk != nullptr) disk->begin_sync();
+    const ByteRange admitted = admit(call, request);
+    if (static_cast<std::size_t>(admitted.end - admitted.begin) == size_of(request.from) && !sync_for(request)) return pass();
+    const WriteResult result = carry_out(call, request, admitted);
+    if (!result.sync) return answer(result.count);
+    syncing_[&call] = result;
+    if (disk != nullptr) call.progress = disk->begin_sync();
   }
-  if (!call.times_out_after(call.has_waited() ? 0 : files_.time_of_sync(call, call.integer(0)))) return call.wait(Call::Signals::stay);
-  const int error = disk == nullptr ? 0 : disk->end_sync(key, UINT64_MAX);
-  return answer(error != 0 ? error : static_cast<long>(call.progress));
+  if (!call.times_out_after(call.has_waited() ? 0 : files_.time_of_sync(call, request.descriptor))) return call.wait(Call::Signals::stay);
+  const WriteResult result = syncing_.extract(&call).mapped();
+  const int error = disk == nullptr ? 0 : disk->end_sync(key, call.progress, *result.sync);
+  return answer(error != 0 ? error : result.count);
 }
 
 }  // namespace clio::tracer

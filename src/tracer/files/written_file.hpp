@@ -8,33 +8,50 @@
 
 namespace clio::tracer {
 
+/// A write that a program asks for.
+struct WriteRequest {
+  int descriptor = -1;
+  Buffers from;
+  std::optional<off_t> offset = {};  ///< without one it writes at the descriptor's position
+  int flags = 0;                     ///< as for pwritev2(2)
+};
+
+/// A write that has been made.
+struct WriteResult {
+  long count = 0;                 ///< of bytes, or a negative errno
+  std::optional<Sync> sync = {};  ///< what must be durable before the program is told
+};
+
 /// A real file that is open for writing. Its `flags` have O_SYNC, O_DSYNC and O_DIRECT, which the real descriptor lacks.
 class WrittenFile final : public Description {
  public:
   /// `its_disk` is null unless faults can hit the file.
   WrittenFile(FileSystem& files, FileKey its_key, Disk* its_disk) : key(std::move(its_key)), disk(its_disk), files_(files) {}
+  ~WrittenFile() override;
   /// Null if the descriptor is no such file.
   [[nodiscard]] static WrittenFile* at(const Call& call, int descriptor);
 
   [[nodiscard]] unsigned events() const override { return POLLIN | POLLOUT; }
   [[nodiscard]] mode_t type() const override { return S_IFREG; }
   [[nodiscard]] Outcome read(Call& /*call*/, const Buffers& /*into*/) override { return pass(); }
-  [[nodiscard]] Outcome write(Call& call, const Buffers& from) override { return write_at(call, std::nullopt, from); }
+  [[nodiscard]] Outcome write(Call& call, const Buffers& from) override { return write_at(call, {call.integer(0), from}); }
 
-  /// A whole call. Without an offset it writes at the descriptor's position.
-  [[nodiscard]] Outcome write_at(Call& call, std::optional<off_t> offset, const Buffers& from);
-  /// Writes without a sync. Returns how much, or a negative errno.
-  [[nodiscard]] long write_now(Call& call, int descriptor, std::optional<off_t> offset, const Buffers& from);
-  [[nodiscard]] bool is_synchronous() const { return (flags & O_DSYNC) != 0; }
+  /// A whole call.
+  [[nodiscard]] Outcome write_at(Call& call, const WriteRequest& request);
+  /// Writes, and leaves the sync to the caller.
+  [[nodiscard]] WriteResult write_now(Call& call, const WriteRequest& request);
 
   const FileKey key;
   Disk* const disk;
 
  private:
-  /// Before a write. Returns how many of its bytes the disk takes. Throws Failure.
-  [[nodiscard]] std::size_t admit(Call& call, int descriptor, std::optional<off_t> offset, const Buffers& from);
+  /// Before a write. Returns the bytes that the disk takes; they begin at 0 if there is no disk. Throws Failure.
+  [[nodiscard]] ByteRange admit(Call& call, const WriteRequest& request);
+  [[nodiscard]] WriteResult carry_out(Call& call, const WriteRequest& request, ByteRange admitted) const;
+  [[nodiscard]] std::optional<Sync::Kind> sync_for(const WriteRequest& request) const;
 
   FileSystem& files_;
+  std::map<const Call*, WriteResult> syncing_;
 };
 
 }  // namespace clio::tracer

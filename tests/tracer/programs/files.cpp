@@ -3,6 +3,7 @@
 #include <sys/mman.h>
 #include <sys/random.h>
 #include <sys/stat.h>
+#include <sys/uio.h>
 
 #include <climits>
 #include <set>
@@ -171,17 +172,37 @@ void devices() {
   SHOW(put(must(open("/dev/stdout", O_WRONLY)), "by the name of standard output\n"));
 }
 
+void transfers_with_flags() {
+  const int file = file_with("flags", "0123");
+  std::string bytes = "abc";
+  const iovec buffers[] = {{bytes.data(), 1}, {&bytes[1], 2}};
+  SHOW(pwritev2(file, buffers, 2, 1, RWF_DSYNC));
+  SHOW(pwritev2(file, buffers, 1, 0, RWF_SYNC | RWF_APPEND));
+  SHOW(lseek(file, 0, SEEK_CUR));
+  SHOW(pwritev2(file, buffers, 2, -1, RWF_DSYNC | RWF_APPEND));
+  SHOW(pwritev2(file, buffers, 1, -1, 0));
+  SHOW(lseek(file, 0, SEEK_CUR));
+  SHOW(contents("flags"));
+  SHOW(pwritev2(file, buffers, 1, -2, RWF_DSYNC));
+  SHOW(pwritev2(file, buffers, 1, 0, 1 << 30));
+  SHOW(pwritev2(must(open("flags", O_RDONLY)), buffers, 1, 0, RWF_DSYNC));
+  SHOW(preadv2(file, buffers, 2, 0, RWF_HIPRI));
+  SHOW(bytes);
+
+  int ends[2];
+  must(pipe(ends));
+  SHOW(pwritev2(ends[1], buffers, 2, 0, RWF_DSYNC));
+  SHOW(pwritev2(ends[1], &buffers[1], 1, -1, RWF_DSYNC));
+  SHOW(preadv2(ends[0], buffers, 2, -1, RWF_HIPRI));
+  SHOW(bytes);
+}
+
 }  // namespace
 
 Cases file_cases() {
-  return {{"bytes", reading_and_writing_files},
-          {"names", names_of_files},
-          {"working folder", working_folder},
-          {"times", times_of_files},
-          {"mmap", mapped_files},
-          {"flock", locks_on_whole_files},
-          {"ranges", locks_on_ranges},
-          {"devices", devices}};
+  return {{"bytes", reading_and_writing_files}, {"flags", transfers_with_flags}, {"names", names_of_files},
+          {"working folder", working_folder},   {"times", times_of_files},       {"mmap", mapped_files},
+          {"flock", locks_on_whole_files},      {"ranges", locks_on_ranges},     {"devices", devices}};
 }
 
 }  // namespace conformance
