@@ -6,7 +6,7 @@ mutant(NAME writes_persist_in_order TESTS clio_tracer_tests FILE src/tracer/file
   FIND "random() % 4 == 0" REPLACE "true"
   CAUGHT_BY "DiskInSimulator.AnySetOfSectorsSurvivesInAnyVersion")
 mutant(NAME a_failed_sync_is_made_up_for TESTS clio_tracer_tests FILE src/tracer/files/disk.cpp
-  FIND "log.undo.give_up(mark);" REPLACE "(void)mark;"
+  FIND "log.undo.give_up(sync.bytes, mark);" REPLACE "(void)mark;"
   CAUGHT_BY "DiskInSimulator.ASyncThatHasFailedIsNotMadeUpForByTheNext")
 mutant(NAME a_host_stays_silent_after_its_restart TESTS clio_tracer_tests FILE src/tracer/kernel.cpp
   FIND "network_->set_silent(command.host, false);" REPLACE ""

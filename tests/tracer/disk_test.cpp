@@ -90,6 +90,13 @@ const PowerFailure kPowerFailures[] = {
     {"SyncedMapping", "import mmap; write(f, b'x'); m = mmap.mmap(f, 3); m[1:] = b'ap'; m.flush(); m[:] = b'new'", "xap"},
     {"SyncedMappingWhoseNameIsGone",
      "import mmap; link('f', 'g'); m = mmap.mmap(open('g', O_RDWR), 3); unlink('g'); m[:] = b'map'; m.flush()", "map"},
+    {"MappingAfterASyncedWrite",
+     "import mmap; ftruncate(f, 8192); fsync(f); pwrite(f, b'x', 5000); pwritev(f, [b'new'], 0, RWF_DSYNC); mmap.mmap(f, 3); ftruncate(f, "
+     "3); "
+     "fsync(open('g', O_CREAT))",
+     "new"},
+    {"RenameBeforeATruncationThatTheLogHasNoRoomFor",
+     "g = open('g', O_RDWR | O_CREAT); ftruncate(g, 65 << 20); sync(); rename('f', 'h'); ftruncate(g, 0); ftruncate(g, 1)", "gone"},
     {"GrowthOfAMappedFile", "import mmap; m = mmap.mmap(f, 3); ftruncate(f, 5); m[:] = b'map'; fsync(open('g', O_CREAT))", "old.."},
     {"TruncationOfAMappedFile", "import mmap; mmap.mmap(f, 3); ftruncate(f, 1); ftruncate(f, 3); fsync(open('g', O_CREAT))", "o.."},
     {"TruncationBeforeASyncedName", "ftruncate(f, 1); fsync(open('g', O_WRONLY | O_CREAT))", "o"},
@@ -226,6 +233,27 @@ TEST_F(DiskInSimulator, ASyncThatHasFailedIsNotMadeUpForByTheNext) {
   const std::vector<tracer::Loss> lost = simulated.simulator().forget_unsynced(0, {}).losses;
   ASSERT_EQ(lost.size(), 1U);
   EXPECT_EQ(lost.front().bytes, 3U);
+}
+
+TEST_F(DiskInSimulator, AFailedSyncIsToldToEachDescriptorAndSparesWhatWasDurable) {
+  Simulated simulated({.tracks_syncs = true});
+  const SimulatedProgram& program = simulated.start(python_with_os(R"(import time
+f, g = open('f', O_RDWR | O_CREAT), open('f', O_RDWR)
+write(f, b'o' * 8192); sync()
+pwrite(f, b'a', 0); pwritev(f, [b'b'], 4096, RWF_DSYNC); time.sleep(2)
+def fails(file):
+    try: return fsync(file) or False
+    except OSError: return True
+while not fails(f): pwrite(f, b'a', 0)
+time.sleep(2)
+print(fails(f), fails(g), fails(g), fails(open('f', O_RDWR))))"));
+  simulated.run_for(kSecond);
+  simulated.simulator().set_disk_trouble(0, tracer::DiskTrouble::errors);
+  simulated.run_for(2 * kSecond);
+  simulated.simulator().set_disk_trouble(0, tracer::DiskTrouble::none);
+  EXPECT_EQ(simulated.finish(program).output, "False True False False\n") << program.errors;
+  simulated.simulator().forget_unsynced(0, {});
+  EXPECT_EQ(simulated.run("tr -d o <f").output, "b");
 }
 
 TEST_F(DiskInSimulator, AFullDiskCutsAWriteShortAndTakesOverwrites) {

@@ -82,15 +82,17 @@ void submit(FileSystem& files, Call& call, Address address) {
   const io_event event{.data = request.aio_data, .obj = address, .res = result.count};
   const bool syncs = result.sync.has_value();
   Disk* const disk = syncs ? files.disk_with(call, file.outside) : nullptr;
+  const auto written = std::dynamic_pointer_cast<WrittenFile>(call.description(static_cast<int>(request.aio_fildes)));
   const Serial mark = disk == nullptr ? 0 : disk->begin_sync();
-  call.agenda().at(call.now() + (syncs ? files.time_of_sync(call, static_cast<int>(request.aio_fildes)) : kRequestTakes),
-                   [=, context = context_of(call), key = key_of(file.status)] {
-                     context->completed.push_back(event);
-                     if (const int error = disk == nullptr ? 0 : disk->end_sync(key, mark, *result.sync); error != 0)
-                       context->completed.back().res = error;
-                     context->watchers.wake();
-                     if (counter) counter->add(1);
-                   });
+  call.agenda().at(
+      call.now() + (syncs ? files.time_of_sync(call, static_cast<int>(request.aio_fildes)) : kRequestTakes),
+      [=, context = context_of(call), key = key_of(file.status)] {
+        context->completed.push_back(event);
+        const int error = disk == nullptr ? 0 : written ? written->end_sync(mark, *result.sync) : disk->end_sync(key, mark, *result.sync);
+        if (error != 0) context->completed.back().res = error;
+        context->watchers.wake();
+        if (counter) counter->add(1);
+      });
 }
 
 Outcome submit_requests(FileSystem& files, Call& call) {

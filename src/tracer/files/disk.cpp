@@ -34,6 +34,7 @@ off_t Disk::before_write(const FoundFile& file, off_t offset, off_t length) {
   Log& log = log_to_change(key_of(file.status));
   Written& written = note_written(key_of(file.status));
   log.undo.before_write(file, bytes, serial_, written.first_hole);
+  if (log.undo.take_overflow()) commit_journal();
   if (start_of_block(offset) <= written.first_hole) written.first_hole = std::max(written.first_hole, next_block(bytes.end));
   // A write changes the inode only if the clock has ticked since the last one.
   if (const Nanos tick = agenda_.now() / kCoarseClockTick; std::exchange(written.tick, tick) != tick) log.last_change = serial_;
@@ -77,6 +78,7 @@ void Disk::before_hole(const FoundFile& file, ByteRange bytes) {
 void Disk::discard(const FoundFile& file, FileChange::Kind kind, ByteRange bytes) {
   Log& log = log_to_change(key_of(file.status));
   log.undo.before_discard(file, kind, bytes, serial_);
+  if (log.undo.take_overflow()) commit_journal();
   Written& written = note_written(key_of(file.status));
   written.first_hole = std::min(written.first_hole, next_block(bytes.begin));
 }
@@ -88,7 +90,12 @@ void Disk::change_attribute(const FileKey& file) {
 
 bool Disk::follow_mapping(const FoundFile& file) {
   (void)note_written(key_of(file.status));
-  return log_to_change(key_of(file.status)).undo.follow_mapping(file);
+  Log& log = log_to_change(key_of(file.status));
+  // A mapping keeps one old copy, which cannot hold a mixture of durable and other writes. So the kernel writes back all of them now.
+  const bool is_mixed = !log.undo.is_mapped() && log.undo.has_written_back();
+  const bool follows = log.undo.follow_mapping(file);
+  if (is_mixed || !follows) write_back_range(log, {}, serial_);
+  return follows;
 }
 
 void Disk::made(const std::string& path, const FileKey& file) {
@@ -178,6 +185,9 @@ void Disk::await_sync(std::function<void()> then) {
 
 void Disk::write_back_range(Log& log, ByteRange bytes, Serial mark) {
   for (const DiskFormat format : kDiskFormats) log.undo.write_back(format, bytes, mark, mark);
+  // Nobody has seen whether a mapped file has got new blocks.
+  if (log.undo.take_overflow() || log.undo.is_mapped()) commit_journal();
+  log.undo.sync_mapping(bytes);
 }
 
 void Disk::hand_to_device(const FileKey& file, ByteRange bytes) {
@@ -188,21 +198,25 @@ int Disk::end_sync(const FileKey& file, Serial mark, const Sync& sync) {
   Log& log = logs_[file];
   if (fails()) {
     for (const DiskFormat format : kDiskFormats) commit(format, mark);  // the log forgets its sizes, so the journal must have them
-    log.undo.give_up(mark);
+    log.undo.give_up(sync.bytes, mark);
+    if (const auto written = written_.find(file); written != written_.end()) ++written->second.failed_syncs;
     return -EIO;
   }
   write_back_range(log, sync.bytes, mark);
   commit_for(file, log, sync.kind, mark);
   flushed_ = std::max(flushed_, mark);  // MySQL's O_DIRECT_NO_FSYNC relies on that
   drop_durable(log);
-  log.undo.sync_mapping(sync.bytes);
   log.writes_back_at_close.xfs = false;
   if (sync.bytes.end == ByteRange().end) log.dirty_since = agenda_.now();
   return 0;
 }
 
+std::uint64_t Disk::failed_syncs(const FileKey& file) const {
+  const auto written = written_.find(file);
+  return written == written_.end() ? 0 : written->second.failed_syncs;
+}
+
 void Disk::commit_for(const FileKey& file, const Log& log, Sync::Kind kind, Serial mark) {
-  if (log.undo.is_mapped()) return commit_journal();  // nobody has seen whether it has got new blocks
   for (const DiskFormat format : kDiskFormats) {
     Serial needed = std::max(log.undo.last_in_journal(format), log.last_change_for_data[format]);
     if (kind != Sync::Kind::data) needed = std::max(needed, log.last_change);
@@ -217,10 +231,8 @@ void Disk::end_sync_of_all(Serial mark) {
   flushed_ = std::max(flushed_, mark);
   for (const DiskFormat format : kDiskFormats) commit(format, mark);
   for (auto& [file, log] : logs_) {
-    if (log.undo.is_mapped()) commit_journal();
     write_back_range(log, {}, mark);
     drop_durable(log);
-    log.undo.sync_mapping({});
     log.dirty_since = agenda_.now();
   }
 }
@@ -235,8 +247,6 @@ void Disk::write_back() {
     if (log.dirty_since > expired || !log.undo.is_dirty()) continue;
     flushed_ = next_serial();
     write_back_range(log, {}, flushed_);
-    if (log.undo.is_mapped()) commit_journal();
-    log.undo.sync_mapping({});
     log.dirty_since = agenda_.now();
   }
   commit(DiskFormat::ext4, serial_);

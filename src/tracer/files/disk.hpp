@@ -63,6 +63,8 @@ class Disk {
   Serial begin_sync();
   /// Of a file or a folder. Returns 0, or a negative errno.
   [[nodiscard]] int end_sync(const FileKey& file, Serial mark, const Sync& sync);
+  /// How many syncs of the file have failed.
+  [[nodiscard]] std::uint64_t failed_syncs(const FileKey& file) const;
   void end_sync_of_all(Serial mark);
   void commit_journal();
   /// The file with this inode number that a program has mapped; its name may be gone.
@@ -96,6 +98,7 @@ class Disk {
     off_t first_hole = 0;  ///< all blocks before it have been written, if only with zeros
     Nanos tick = -1;       ///< of the kernel's coarse clock, at the last write
     bool by_server = true;
+    std::uint64_t failed_syncs = 0;
   };
   struct Damage {
     FileKey file;

@@ -107,6 +107,7 @@ Outcome sync_descriptor(FileSystem& files, Call& call) {
     return answer(0);
   }
   const Sync::Kind of_file = call.number() == SYS_fsync ? Sync::Kind::all : Sync::Kind::data;
+  if (WrittenFile* const written = WrittenFile::at(call, call.integer(0))) return answer(written->end_sync(call.progress, {of_file}));
   return answer(disk->end_sync(key_of(file.status), call.progress, {S_ISDIR(file.status.st_mode) ? Sync::Kind::folder : of_file}));
 }
 

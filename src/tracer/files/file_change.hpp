@@ -62,6 +62,11 @@ struct FileChange {
 
   [[nodiscard]] bool is_write() const { return kind == Kind::write; }
   [[nodiscard]] bool shrinks() const { return kind == Kind::resize && bytes.begin < old_size; }
+  [[nodiscard]] bool is_written_back() const { return is_write() && (written.ext4 != kNotYet || written.xfs != kNotYet); }
+  /// Whether a sync of these bytes includes its block.
+  [[nodiscard]] bool is_synced_with(ByteRange range) const {
+    return start_of_block(bytes.begin) >= start_of_block(range.begin) && start_of_block(bytes.begin) < range.end;
+  }
   /// False only for an overwrite.
   [[nodiscard]] bool needs_journal() const { return !is_write() || allocates || bytes.end > old_size; }
   /// Whether its bytes are on the disk for certain. A new block reads as zeros until the journal says that it was written.

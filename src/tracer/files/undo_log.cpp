@@ -10,6 +10,8 @@ namespace {
 
 /// Beyond this, a file's oldest changes become durable, as they do when a real kernel has too many dirty pages.
 constexpr std::size_t kUndoMemoryOfFile = std::size_t{64} << 20;
+/// The same at a truncation or the sync of a range. These search the changes, so a loop of them would otherwise take quadratic time.
+constexpr std::size_t kChangesToSearchMax = 1024;
 constexpr off_t kLargestMappedFile = off_t{256} << 20;
 constexpr off_t kNoLimit = ByteRange().end;
 
@@ -38,12 +40,17 @@ void discard_in(std::string& content, const FileChange& change) {
 
 void UndoLog::before_write(const FoundFile& file, ByteRange bytes, Serial serial, off_t first_hole) {
   if (too_large_) return;
-  given_up_.erase(given_up_.lower_bound(bytes.begin / kSector), given_up_.upper_bound((bytes.end - 1) / kSector));
+  forget_given_up(bytes);
   off_t size = file.status.st_size;
   const off_t first = start_of_block(bytes.begin);
   const off_t last = std::min(size, next_block(bytes.end));
   const bool needs_bytes = first < last && (bytes.begin < size || first >= first_hole);
   const std::string old = needs_bytes ? RealFile(file.path).read(first, last - first) : "";
+  // A write beyond the last block clears the rest of that one.
+  if (size < next_block(size) && next_block(size) <= first) {
+    add({.serial = serial, .bytes = {size, next_block(size)}, .old_size = size});
+    size = next_block(size);
+  }
   for (off_t block = first; block < bytes.end; block += kBlockBytes) {
     const ByteRange part{std::max(block, bytes.begin), std::min(block + kBlockBytes, bytes.end)};
     FileChange change{.serial = serial, .bytes = part, .old_size = size};
@@ -62,7 +69,7 @@ void UndoLog::before_discard(const FoundFile& file, FileChange::Kind kind, ByteR
   FileChange change{.kind = kind, .serial = serial, .bytes = bytes, .old_size = file.status.st_size};
   change.written = change.sized = {serial, serial};
   if (bytes.begin < bytes.end) {
-    given_up_.erase(given_up_.lower_bound(bytes.begin / kSector), given_up_.upper_bound((bytes.end - 1) / kSector));
+    forget_given_up(bytes);
     change.old_bytes = RealFile(file.path).read(bytes.begin, bytes.end - bytes.begin);
   }
   add(std::move(change));
@@ -78,7 +85,12 @@ bool UndoLog::is_placed(off_t block) const {
 void UndoLog::add(FileChange change) {
   memory_ += sizeof(FileChange) + change.old_bytes.size();
   changes_.push_back(std::move(change));
-  while (memory_ > kUndoMemoryOfFile && changes_.size() > 1) drop_oldest();
+  while (memory_ > kUndoMemoryOfFile && changes_.size() > 1) make_room();
+}
+
+void UndoLog::make_room() {
+  has_dropped_size_ |= changes_.front().needs_journal();
+  drop_oldest();
 }
 
 void UndoLog::drop_oldest() {
@@ -110,10 +122,9 @@ void UndoLog::begin_write_back(Serial now) {
 }
 
 void UndoLog::write_back(DiskFormat format, ByteRange bytes, Serial mark, Serial now) {
+  while (bytes.end != kNoLimit && changes_.size() > kChangesToSearchMax) make_room();
   for (FileChange& change : changes_) {
-    if (change.serial > mark) break;
-    const off_t block = start_of_block(change.bytes.begin);
-    if (block < start_of_block(bytes.begin) || block >= bytes.end) continue;
+    if (change.serial > mark || !change.is_synced_with(bytes)) continue;
     change.written[format] = std::min(change.written[format], now);
     if (change.needs_journal()) change.sized[format] = std::min(change.sized[format], now);
   }
@@ -132,14 +143,19 @@ void UndoLog::sync_mapping(ByteRange bytes) {
   if (length > 0) durable_.replace(as_size(bytes.begin), as_size(length), mapped_->read(bytes.begin, length));
 }
 
-void UndoLog::give_up(Serial mark) {
+void UndoLog::give_up(ByteRange bytes, Serial mark) {
   for (; !changes_.empty() && changes_.front().serial <= mark; drop_oldest()) {
     const FileChange& change = changes_.front();
+    if (!change.is_write()) forget_given_up(change.bytes);
+    if (!change.is_write() || mapped_ || change.is_written_back() || !change.is_synced_with(bytes)) continue;
     const auto [begin, end] = change.bytes;
-    if (change.shrinks()) given_up_.erase(given_up_.lower_bound(begin / kSector), given_up_.end());
-    for (off_t from = begin; change.is_write() && !mapped_ && from < end; from = end_of_sector(from))
-      given_up_[from / kSector].push_back({from, bytes_before(change, from, std::min(end, end_of_sector(from)))});
+    given_up_[start_of_block(begin)].push_back({begin, bytes_before(change, begin, end)});
   }
+  for (const FileChange& later : changes_) forget_given_up(later.bytes);
+}
+
+void UndoLog::forget_given_up(ByteRange bytes) {
+  if (bytes.begin < bytes.end) given_up_.erase(given_up_.lower_bound(start_of_block(bytes.begin)), given_up_.lower_bound(bytes.end));
 }
 
 std::vector<Serial> UndoLog::discards() const {
@@ -181,7 +197,7 @@ std::uint64_t UndoLog::undo(const std::string& path, std::mt19937_64& random, co
   const RealFile file(path);
   const Tear tear(changes_, file.size(), cut.disk, cut.torn, random);
   std::uint64_t lost = mapped_ ? undo_mapping(tear, random, cut) : undo_changes(file, tear, random, cut);
-  for (const auto& [sector, pieces] : given_up_) {
+  for (const auto& [block, pieces] : given_up_) {
     for (auto piece = pieces.rbegin(); piece != pieces.rend() && !mapped_; ++piece) {
       file.write(piece->offset, piece->bytes);
       lost += piece->bytes.size();

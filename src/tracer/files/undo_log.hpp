@@ -6,6 +6,7 @@
 #include <memory>
 #include <random>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "src/tracer/files/file_change.hpp"
@@ -32,6 +33,9 @@ class UndoLog {
   /// Programs can now change the file without a system call. False if it is too large to be followed; it then loses nothing.
   [[nodiscard]] bool follow_mapping(const FoundFile& file);
 
+  /// Whether a size or a block has become durable since the last call, because the log had no room for it.
+  [[nodiscard]] bool take_overflow() { return std::exchange(has_dropped_size_, false) || too_large_; }
+
   /// ext4 begins to write the file back, and logs its size.
   void begin_write_back(Serial now);
   /// The device has got the blocks with these bytes, as they were at `mark`.
@@ -40,8 +44,9 @@ class UndoLog {
   void drop_durable(const DiskState& one, const DiskState& other);
   /// For a mapped file: its size and these bytes are durable as they are now.
   void sync_mapping(ByteRange bytes);
-  /// The writes before `mark` have failed. As in Linux, they stay visible, and no later sync writes them unless their sector changes again.
-  void give_up(Serial mark);
+  /// A sync of these bytes has failed. As in Linux, they stay visible, and no later sync writes them unless their block changes again.
+  /// The other changes before `mark` become durable.
+  void give_up(ByteRange bytes, Serial mark);
 
   /// A power failure. Returns how many written bytes are lost.
   std::uint64_t undo(const std::string& path, std::mt19937_64& random, const PowerCut& cut);
@@ -53,6 +58,8 @@ class UndoLog {
   /// The lowest offset of a new block, or of an append, that is not written back. The end of a ByteRange if there is none.
   [[nodiscard]] off_t first_new_block(DiskFormat format) const;
   [[nodiscard]] off_t first_append(DiskFormat format) const;
+  /// Whether the device has got a write that is still in the log.
+  [[nodiscard]] bool has_written_back() const { return std::ranges::any_of(changes_, &FileChange::is_written_back); }
   /// Whether ext4 has given this block a place on the disk.
   [[nodiscard]] bool is_placed(off_t block) const;
 
@@ -68,16 +75,21 @@ class UndoLog {
   };
 
   void add(FileChange change);
+  /// Makes the oldest change durable before its time.
+  void make_room();
   void drop_oldest();
+  /// Their blocks are dirty again.
+  void forget_given_up(ByteRange bytes);
   std::uint64_t undo_changes(const RealFile& file, const Tear& tear, std::mt19937_64& random, const PowerCut& cut) const;
   std::uint64_t undo_mapping(const Tear& tear, std::mt19937_64& random, const PowerCut& cut);
 
   std::deque<FileChange> changes_;
   std::size_t memory_ = 0;
-  std::map<off_t, std::vector<Piece>> given_up_;  ///< by sector: what it held before each such write
+  std::map<off_t, std::vector<Piece>> given_up_;  ///< by block: what it held before each such write
   std::unique_ptr<RealFile> mapped_;              ///< if it is set, `durable_` has the bytes, and `changes_` decide only the size
   std::string durable_;
   bool too_large_ = false;
+  bool has_dropped_size_ = false;
 };
 
 }  // namespace clio::tracer

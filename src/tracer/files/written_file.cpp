@@ -40,6 +40,9 @@ long write_really(Call& call, const WriteRequest& request, std::size_t length) {
 
 }  // namespace
 
+WrittenFile::WrittenFile(FileSystem& files, FileKey its_key, Disk* its_disk)
+    : key(std::move(its_key)), disk(its_disk), files_(files), failures_told_(disk == nullptr ? 0 : disk->failed_syncs(key)) {}
+
 WrittenFile::~WrittenFile() {
   if (disk != nullptr) disk->closed(key);
 }
@@ -81,6 +84,13 @@ WriteResult WrittenFile::write_now(Call& call, const WriteRequest& request) try 
   return {-failure.error};
 }
 
+int WrittenFile::end_sync(Serial mark, const Sync& sync) {
+  if (disk == nullptr) return 0;
+  const int error = disk->end_sync(key, mark, sync);
+  const std::uint64_t failures = disk->failed_syncs(key);
+  return std::exchange(failures_told_, failures) != failures ? -EIO : error;
+}
+
 Outcome WrittenFile::write_at(Call& call, const WriteRequest& request) {
   if (!call.has_waited()) {
     const ByteRange admitted = admit(call, request);
@@ -92,7 +102,7 @@ Outcome WrittenFile::write_at(Call& call, const WriteRequest& request) {
   }
   if (!call.times_out_after(call.has_waited() ? 0 : files_.time_of_sync(call, request.descriptor))) return call.wait(Call::Signals::stay);
   const WriteResult result = syncing_.extract(&call).mapped();
-  const int error = disk == nullptr ? 0 : disk->end_sync(key, call.progress, *result.sync);
+  const int error = end_sync(call.progress, *result.sync);
   return answer(error != 0 ? error : result.count);
 }
 

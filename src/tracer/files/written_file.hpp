@@ -26,7 +26,7 @@ struct WriteResult {
 class WrittenFile final : public Description {
  public:
   /// `its_disk` is null unless faults can hit the file.
-  WrittenFile(FileSystem& files, FileKey its_key, Disk* its_disk) : key(std::move(its_key)), disk(its_disk), files_(files) {}
+  WrittenFile(FileSystem& files, FileKey its_key, Disk* its_disk);
   ~WrittenFile() override;
   /// Null if the descriptor is no such file.
   [[nodiscard]] static WrittenFile* at(const Call& call, int descriptor);
@@ -41,6 +41,9 @@ class WrittenFile final : public Description {
   /// Writes, and leaves the sync to the caller.
   [[nodiscard]] WriteResult write_now(Call& call, const WriteRequest& request);
 
+  /// As Disk::end_sync(). As in Linux, it also fails once if a sync through another descriptor has failed since this one was opened.
+  [[nodiscard]] int end_sync(Serial mark, const Sync& sync);
+
   const FileKey key;
   Disk* const disk;
 
@@ -51,6 +54,7 @@ class WrittenFile final : public Description {
   [[nodiscard]] std::optional<Sync::Kind> sync_for(const WriteRequest& request) const;
 
   FileSystem& files_;
+  std::uint64_t failures_told_;
   std::map<const Call*, WriteResult> syncing_;
 };
 
