@@ -5,6 +5,7 @@
 #include <set>
 
 #include "checker/support/number_text.hpp"
+#include "src/run/faults.hpp"
 #include "src/text/commas.hpp"
 #include "src/text/joined.hpp"
 
@@ -49,6 +50,8 @@ Result<Swarm, std::string> swarm_named(std::string_view list, const std::vector<
       fixed.push_back(item);
     } else if (kind_named(offered, name) != nullptr) {
       (name == item ? added : left_out).insert(name);
+    } else if (item != "swarm" && faults_named(item + "=0.5")) {
+      return Unexpected("found \"" + item + "\"; expected " + item + "= and a share from 0 to 1");
     } else if (item != "swarm") {
       return Unexpected("found \"" + item + "\" beside swarm; expected one of " + joined(offered, ", ", &Swarm::Kind::name) +
                         ", with - in front to leave it out, or a member with a value, such as down_max=1");

@@ -264,6 +264,7 @@ Faults lasting_faults(const Faults& faults) {
           .sync = faults.sync,
           .slow_sync = faults.slow_sync,
           .forgets = faults.forgets,
+          .garbage = faults.garbage,
           .split = faults.split};
 }
 

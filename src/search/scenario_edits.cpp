@@ -58,6 +58,7 @@ constexpr ChanceFault kChanceFaults[] = {
     {"reordering", [](Scenario& scenario) { scenario.faults.reordering = 0; }},
     {"split", [](Scenario& scenario) { scenario.faults.split = 0; }},
     {"clock (skew and drift)", [](Scenario& scenario) { scenario.faults.skew_max = 0, scenario.faults.drift_ppm = 0; }},
+    {"garbage", [](Scenario& scenario) { scenario.faults.garbage = 0; }},
     {"disk",
      [](Scenario& scenario) {
        scenario.faults.forgets = 0, scenario.faults.torn = 0, scenario.faults.sync = Faults().sync;

@@ -24,8 +24,8 @@ std::string loss_in_words(const tracer::Loss& loss) {
 }
 
 std::string format_in_words(std::optional<tracer::DiskFormat> format) {
-  if (!format) return " (with garbage, which ext4 and XFS do not leave)";
-  return format == tracer::DiskFormat::ext4 ? " (as on ext4)" : " (as on XFS)";
+  if (!format) return " (the option garbage may have put random bytes in their place)";
+  return format == tracer::DiskFormat::ext4 ? " (as ext4 can)" : " (as XFS can)";
 }
 
 /// A shell exits with 128 and the number of the signal that has ended its command.

@@ -60,6 +60,7 @@ TEST(Swarm, HasOnlyTheKindsThatItIsAskedFor) {
 
 TEST(Swarm, RefusesWhatItDoesNotKnow) {
   const auto error_of = [](const char* list, RuntimeKind runtime = RuntimeKind::sim) { return faults_of_servers(list, runtime).error(); };
+  EXPECT_EQ(error_of("swarm,garbage"), "found \"garbage\"; expected garbage= and a share from 0 to 1");
   EXPECT_TRUE(error_of("swarm,-clocks").starts_with("found \"-clocks\" beside swarm; expected one of crash, "));
   EXPECT_EQ(error_of("swarm,disk,-disk"), "found both disk and -disk; expected one of them");
   EXPECT_EQ(error_of("swarm,scale=1"), "found \"scale=1\"; expected scale= and a time from 1ms to 60s");
