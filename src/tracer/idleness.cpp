@@ -39,8 +39,9 @@ std::int64_t weight_of(long number, long result) {
 }  // namespace
 
 bool is_work(long number) {
-  constexpr long kWork[] = {SYS_read,   SYS_readv,   SYS_recvfrom, SYS_recvmsg, SYS_recvmmsg, SYS_write,  SYS_writev, SYS_pwrite64,
-                            SYS_sendto, SYS_sendmsg, SYS_sendmmsg, SYS_accept,  SYS_accept4,  SYS_openat, SYS_clone};
+  constexpr long kWork[] = {SYS_read,    SYS_readv,    SYS_recvfrom, SYS_recvmsg,  SYS_recvmmsg, SYS_write,
+                            SYS_writev,  SYS_pwrite64, SYS_pwritev,  SYS_pwritev2, SYS_preadv2,  SYS_sendto,
+                            SYS_sendmsg, SYS_sendmmsg, SYS_accept,   SYS_accept4,  SYS_openat,   SYS_clone};
   return std::find(std::begin(kWork), std::end(kWork), number) != std::end(kWork);
 }
 

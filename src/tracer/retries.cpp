@@ -15,8 +15,10 @@ namespace {
 
 constexpr std::int64_t kRetriesWithoutRest = 100;
 constexpr Nanos kRoundsOfGrowth = 32;  // a loop passes its deadline by at most a 32nd of its length
+// A loop may also do work that makes no traced call. So it must not be delayed for long.
+constexpr Nanos kLongRestsMax = 2 * kSecond;
 constexpr std::int64_t kSendsWithoutRest = 1'000;
-constexpr Nanos kSendTakes = 20 * kMicrosecond;
+constexpr Nanos kRealRoundTakes = 20 * kMicrosecond;
 
 bool sends_on_socket(const Call& call) {
   constexpr long kSends[] = {SYS_write, SYS_writev, SYS_sendto, SYS_sendmsg, SYS_sendmmsg};
@@ -57,11 +59,13 @@ Nanos Retries::after_call(const Call& call, Outcome outcome) {
   }
   const bool sends = has_read_clock_ && sends_on_socket(call);
   const std::int64_t sends_so_far = sends ? ++sends_ : 0;
-  const Nanos rest_of_send = sends_so_far > kSendsWithoutRest ? kSendTakes : 0;
+  const Nanos rest_of_send = sends_so_far > kSendsWithoutRest ? kRealRoundTakes : 0;
   if (outcome.kind == Outcome::Kind::answered && is_in_vain(call.number(), outcome.value)) return std::max(rest_of_send, after_try(call));
   if (is_progress(call)) {
+    const Nanos rested = rested_;
     *this = {};
     sends_ = sends_so_far;
+    rested_ = rested;
   }
   return rest_of_send;
 }
@@ -71,8 +75,9 @@ Nanos Retries::after_try(const Call& call) {
   if (tries <= rounds_) return 0;  // another call has begun this round
   rounds_ = tries;
   if (rounds_ <= kRetriesWithoutRest) return 0;
-  if (!std::exchange(has_read_clock_, false)) return rest_after_polls(rounds_);
+  if (!std::exchange(has_read_clock_, false) || rested_ > kLongRestsMax) return std::min(rest_after_polls(rounds_), kRealRoundTakes);
   rest_ = std::min(rest_ + rest_ / kRoundsOfGrowth, kLongestRest);
+  rested_ += rest_;
   return rest_;
 }
 

@@ -11,8 +11,8 @@ namespace clio::tracer {
 
 /// Finds a loop in which a thread makes the same call in vain, without waiting or getting anything done. If the loop reads the clock, it
 /// probably ends at a deadline. Computing takes no virtual time, so it would need far more rounds for that than on a real machine. Hence
-/// the thread rests once a round, and the rests grow geometrically. A loop that reads the clock and only sends is slowed to the
-/// pace of a real machine.
+/// the thread rests once a round, and the rests grow geometrically, for two seconds in all. A loop that reads the clock and only sends is
+/// slowed to the pace of a real machine.
 class Retries {
  public:
   void after_reading_clock() { has_read_clock_ = true; }
@@ -27,6 +27,7 @@ class Retries {
   std::map<std::pair<long, std::size_t>, std::int64_t> tries_;  ///< by the call's number and Call::target()
   std::int64_t rounds_ = 0;                                     ///< the most tries of one call
   Nanos rest_ = kMicrosecond;                                   ///< of a loop that reads the clock
+  Nanos rested_ = 0;                                            ///< in such loops, since the thread has last waited
   std::int64_t sends_ = 0;                                      ///< rounds that have read the clock and tried to send
   bool has_read_clock_ = false;                                 ///< in this round
 };

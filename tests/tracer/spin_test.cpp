@@ -82,6 +82,10 @@ TEST_F(Spinning, ALoopThatIsNoRetryUntilADeadlineIsNotLate) {
   }
 }
 
+TEST_F(Spinning, ALoopThatOnlyLooksLikeARetryIsLateByLittleMoreThanTwoSeconds) {
+  EXPECT_LT(rounds_and_seconds(retrying("rounds < 20000", "pread(empty, 1, 0), time.time(), stat('stop')")).second, 2.5);
+}
+
 TEST_F(Spinning, GivesWayAtTheSamePointEveryTime) {
   const auto end_of_run = [] {
     Simulated simulated;
