@@ -58,10 +58,10 @@ std::string place_in(std::string line) {
 }
 
 bool is_source_file(std::string_view name) {
-  constexpr std::string_view kEndings[] = {".c",   ".cc",  ".cpp",  ".cxx",   ".h",  ".hh",  ".hpp", ".ic",   ".inl",
-                                           ".ipp", ".go",  ".rs",   ".py",    ".rb", ".js",  ".mjs", ".cjs",  ".ts",
-                                           ".kt",  ".clj", ".java", ".scala", ".cs", ".erl", ".ex",  ".exs",  ".hs",
-                                           ".ml",  ".zig", ".lua",  ".php",   ".pl", ".sh",  ".nim", ".swift"};
+  constexpr std::string_view kEndings[] = {".c",   ".cc",  ".cpp", ".cxx",  ".h",     ".hh", ".hpp", ".ic",  ".inl",
+                                           ".ipp", ".tcc", ".go",  ".rs",   ".py",    ".rb", ".js",  ".mjs", ".cjs",
+                                           ".ts",  ".kt",  ".clj", ".java", ".scala", ".cs", ".erl", ".ex",  ".exs",
+                                           ".hs",  ".ml",  ".zig", ".lua",  ".php",   ".pl", ".sh",  ".nim", ".swift"};
   return std::ranges::any_of(kEndings, [&](std::string_view ending) { return name.size() > ending.size() && name.ends_with(ending); });
 }
 
@@ -69,7 +69,7 @@ std::string leading_digits(std::string_view text) { return std::string(text.subs
 
 /// The number in "line 120", "Line: 120" or "\"line\":120"; empty if there is none.
 std::string number_after_word_line(std::string_view text) {
-  for (const std::string_view word : {"line", "Line"}) {
+  for (const std::string_view word : {"line", "Line", "lineno"}) {
     for (std::size_t at = text.find(word); at != std::string_view::npos; at = text.find(word, at + 1)) {
       const std::size_t next = std::min(text.find_first_not_of(" :=,\"", at + word.size()), text.size());
       std::string number = leading_digits(text.substr(next));
@@ -90,7 +90,7 @@ std::vector<std::string> source_places_in(std::string_view line) {
     const std::string_view rest(end, line.end());
     begin = end;
     if (!is_source_file(name)) continue;
-    const std::string number = rest.starts_with(':') || rest.starts_with('(') ? leading_digits(rest.substr(1)) : "";
+    const std::string number = leading_digits(rest.substr(std::min({rest.find_first_not_of(":(, "), rest.size(), std::size_t{2}})));
     if (!number.empty()) places.push_back(std::string(name) + ":" + number);
     if (number.empty()) file_without_number = name;
   }

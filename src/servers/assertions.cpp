@@ -11,6 +11,7 @@ namespace clio {
 namespace {
 
 constexpr std::size_t kAssertionBytesMax = 300, kGoalsMax = 10'000;
+constexpr int kLinesOfStackMax = 12;
 
 LinePatterns checked_patterns(const std::vector<std::string>& fail_on) {
   Result<LinePatterns, std::string> patterns = LinePatterns::of(fail_on);
@@ -40,10 +41,7 @@ void Assertions::logged(const std::string& title, const std::string& written, co
   if (!has_patterns_) return;
   CrashFinder& finder = finders_[title];
   if (failed_) {
-    if (failed_->title != title || !finder.awaits_message()) return;
-    finder.take(shown);
-    failed_->text = shortened(finder.reason()->text(), kAssertionBytesMax);
-    failed_->code = shortened(finder.reason()->code(), kAssertionBytesMax);
+    if (failed_->title == title && lines_to_search_ > 0) add_later_line(finder, shown);
     return;
   }
   finder.take(shown);
@@ -55,6 +53,19 @@ void Assertions::logged(const std::string& title, const std::string& written, co
   if (const std::optional<CrashReason> reason = finder.reason(); reason && reason->line.ends_with(shown))
     code = with_places(code, reason->place);
   failed_ = {title, text, code, now_()};
+  lines_to_search_ = finder.awaits_message() || with_places("", code).empty() ? kLinesOfStackMax : 0;
+}
+
+/// Rust names its message on the next line. Go, Java and Node name the place in the stack that follows.
+void Assertions::add_later_line(CrashFinder& finder, const std::string& line) {
+  const bool is_message = finder.awaits_message();
+  finder.take(line);
+  --lines_to_search_;
+  const std::optional<CrashReason> reason = finder.reason();
+  if (!reason || reason->place.empty()) return;
+  lines_to_search_ = 0;
+  if (is_message) failed_->text = shortened(reason->text(), kAssertionBytesMax);
+  failed_->code = is_message ? shortened(reason->code(), kAssertionBytesMax) : with_places(failed_->code, reason->place);
 }
 
 void Assertions::look() {

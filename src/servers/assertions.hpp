@@ -36,6 +36,8 @@ class Assertions {
   [[nodiscard]] const run::Coverage::ByName<std::uint64_t>& goals() const { return goals_; }
 
  private:
+  void add_later_line(CrashFinder& finder, const std::string& line);
+
   const LinePatterns patterns_;
   const bool has_patterns_;
   const std::filesystem::path folder_;
@@ -44,6 +46,7 @@ class Assertions {
   std::map<std::string, SdkOutput> outputs_;    ///< by title
   std::map<std::string, CrashFinder> finders_;  ///< likewise
   std::optional<FailedAssertion> failed_;
+  int lines_to_search_ = 0;  ///< after that one, for its place
   run::Coverage::ByName<std::uint64_t> goals_;
 };
 

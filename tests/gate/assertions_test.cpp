@@ -33,6 +33,14 @@ TEST(Assertions, DifferByTheirPlacesButNotByTheirNumbers) {
       [](auto& place, auto& n) { return std::vector{"log.go:9] assertion failed: " + n + " (raft.go:" + place + ")"}; },
       [](auto& place, auto& n) { return std::vector{"store.cpp(" + place + "): assert: deadline " + n}; },
       [](auto& place, auto& n) { return std::vector{"assertion " + n + " > 0 failed, file store.c, line " + place + "."}; },
+      [](auto& place, auto& n) { return std::vector{"assertion failure " + n + " store.tcc " + place}; },
+      [](auto& place, auto& n) {
+        return std::vector{"java.lang.AssertionError: " + n, "\tat a.B.c(B.java:" + place + ")"};
+      },
+      [](auto& place, auto& n) {
+        return std::vector<std::string>{"panic: assertion " + n, "goroutine 1 [running]:", "main.f()",
+                                        "\t/src/raft.go:" + place + " +0x1d"};
+      },
       [](auto& place, auto& n) { return std::vector{"assertion failed at line " + place + ": " + n}; },
       [&](auto& place, auto& n) { return std::vector{"store.c:" + place + " " + padding + " assertion failed " + n}; },
       [](auto& place, auto& n) {
