@@ -255,7 +255,8 @@ class Gate {
     if (catches) caught_[made.which].store(true);
     const bool failing = run.grade != Grade::passed;
     if (failing && !run.is_quiet()) ++failing_;
-    if (failing && !run.is_quiet() && run.grade != Grade::cut_short && config_.stop_at_first) enough_.store(true);
+    const bool goes_on = run.is_quiet() || run.grade == Grade::cut_short || one.expect.names_mechanism();
+    if (failing && !goes_on && config_.stop_at_first) enough_.store(true);
     if (shard_ != nullptr) *shard_ << line_of(made, config_) << '\n';
     const bool is_new_bug = std::any_of(known.bugs.begin(), known.bugs.end(), [&](const Bug& bug) { return bug.first_seed == run.seed; });
     if (catches || is_new_bug || (shard_ != nullptr && one.canary && catches_more(known, run)) || (failing && kept_[made.which][run.grade] < config_.keep_failing)) {
@@ -370,7 +371,11 @@ class Gate {
 
   void drop_quiet_runs(std::size_t which) {
     open_.remove_if([&](const std::pair<std::size_t, KeptRun>& kept) {
-      const bool drops = kept.first == which && kept.second.run.is_quiet();
+      const Case& one = kept.second.one;
+      const Run& run = kept.second.run;
+      const auto shows = [&](const Model* model) { return contains(run.violated, model); };
+      const bool catches = one.canary && std::any_of(one.expect.caught.begin(), one.expect.caught.end(), shows);
+      const bool drops = kept.first == which && run.is_quiet() && !catches;
       if (drops) evidence_.remove(kept.second.folder);
       return drops;
     });

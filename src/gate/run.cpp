@@ -152,7 +152,7 @@ void keep_only_violations(Run& run) {
 
 }  // namespace
 
-std::string limit_text(const run::Finding& cut_short) { return cut_short.what + (cut_short.ending ? " (limits.run)" : ""); }
+std::string limit_text(const run::Finding& cut_short) { return cut_short.what + (cut_short.ending ? " (limits.run); raise that, or make the run shorter" : ""); }
 
 std::string hex_text(std::uint64_t hash) {
   char text[17];

@@ -223,7 +223,7 @@ TEST_F(Gates, FailWhereACommandFailsHangsOrWritesNonsense) {
     return result.cases[0].failures.empty() ? std::string("none") : std::string(name_of(result.cases[0].failures[0].grade)) + ": " + result.cases[0].failures[0].what;
   };
   EXPECT_EQ(grade("exit 3; {out}"), "not-run: the command exited with status 3; runs/x/seed-1/output.txt has what it said");
-  EXPECT_EQ(grade("tail -f /dev/null; {out}"), "cut-short: it was not over after 1.00 s (limits.run)");
+  EXPECT_EQ(grade("tail -f /dev/null; {out}"), "cut-short: it was not over after 1.00 s (limits.run); raise that, or make the run shorter");
   EXPECT_EQ(grade("true {out}"), "not-run: it has left no history");
   EXPECT_TRUE(grade("echo nonsense > {out}").starts_with("not-run: its history cannot be read: "));
   EXPECT_EQ(grade("echo '{\\\"clio\\\":1}' > {out}"), "nothing-done: the run has no operations");

@@ -18,6 +18,7 @@ class Mechanism : public GateOfServers {
 
 TEST_F(Mechanism, IsAnAnomaly) {
   make_canary("forgets", {{"caught_as", {"write skew"}}});
+  config_["stop"] = "first";
   EXPECT_EQ(gate(), 1) << said();
   EXPECT_EQ(result().cases.at(0).runs, 3U) << "it goes on after a violation of another kind";
   EXPECT_EQ(failure().grade, Grade::violated);
@@ -44,6 +45,20 @@ TEST_F(Mechanism, IsAFaultThatTheSmallestRunNeeds) {
   ASSERT_EQ(gate("gate.json --shard 1/1 --out shards"), 0) << said();
   EXPECT_EQ(gate("--merge shards"), 0) << said();
   EXPECT_TRUE(has_advice());
+}
+
+TEST_F(Mechanism, KeepsTheCatchingRunAlthoughNoneOfItsWritesSucceeded) {
+  root_.write("a project/1.jsonl", R"({"process":0,"op":"write","key":"x","value":1,"call":0,"return":1}
+{"process":1,"op":"read","key":"x","value":1,"call":2,"return":3}
+)");
+  root_.write("a project/2.jsonl", R"({"process":0,"op":"write","key":"x","value":1,"call":0,"return":null}
+{"process":1,"op":"read","key":"x","value":1,"call":2,"return":3}
+{"process":1,"op":"read","key":"x","value":null,"call":4,"return":5}
+)");
+  config_ = nlohmann::json::parse(R"({"clio_gate": 1, "seeds": {"count": 2}, "subjects": [
+      {"name": "s", "command": "cp {seed}.jsonl {out}", "canary": true, "caught": ["linearizable"]}]})");
+  ASSERT_EQ(gate(), 0) << said();
+  EXPECT_EQ(failure().seed, 2U);
 }
 
 TEST(MechanismOfACanary, IsRefusedWhereItCannotHold) {
