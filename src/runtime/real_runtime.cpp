@@ -292,8 +292,9 @@ class RealRuntime final : public Runtime {
     void close_input() override { running_->close_input(); }
     void ask_to_end() override {
       running_->process.signal(SIGTERM);
-      may_run_until_ = Clock::now() + std::chrono::seconds(2);
+      allow_time_to_end();
     }
+    void allow_time_to_end() override { may_run_until_ = Clock::now() + std::chrono::seconds(2); }
     void kill() override { std::shared_ptr(running_)->kill(); }
 
    private:

@@ -52,6 +52,8 @@ class Runtime {
     virtual void close_input() = 0;
     /// SIGTERM to all its processes.
     virtual void ask_to_end() = 0;
+    /// In real time after a signal, its destructor waits a moment for it to end, as after ask_to_end().
+    virtual void allow_time_to_end() {}
     /// Kills all its processes. Only here do callbacks run inside a member: `output` and `errors` get what it had written.
     virtual void kill() = 0;
     /// Of a client: the nodes that it has talked to since the last call. Only the simulator knows.

@@ -79,6 +79,13 @@ bool OwnFaults::idle() const {
   return std::all_of(commands_.begin(), commands_.end(), [](const Command& command) { return command.fault == nullptr; });
 }
 
+void OwnFaults::undo_all() {
+  for (Command& command : commands_) {
+    if (command.fault != nullptr) end(*command.fault);
+    if (command.program && command.undoing) command.program->allow_time_to_end();
+  }
+}
+
 std::vector<Warning> OwnFaults::give_up() {
   std::vector<Warning> remarks;
   for (Command& command : commands_) {

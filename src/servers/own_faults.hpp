@@ -29,6 +29,8 @@ class OwnFaults {
   void end(const run::Fault& fault);
   /// Whether no command runs, and none waits to be undone.
   [[nodiscard]] bool idle() const;
+  /// After a signal: starts the undo of each fault under way. give_up() then gives it a moment.
+  void undo_all();
   /// Kills what still runs. Returns a remark for each undo that has not succeeded.
   [[nodiscard]] std::vector<Warning> give_up();
   /// A command has an effect if it succeeds.

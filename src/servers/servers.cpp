@@ -148,6 +148,7 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     result.events = events_;
     if (result.has_unreadable_keys) result.unavailable += last_errors();
     if (!unavailable_.empty()) result.unavailable = unavailable_, result.majority_stalled = false;
+    if (!result.unavailable.empty()) remark_on_refusals();
     result.remarks.insert(result.remarks.end(), remarks_.begin(), remarks_.end());
     for (Warning& remark : healed_at_ ? faults_without_effect(config_, has_data()) : std::vector<Warning>())
       result.remarks.push_back(std::move(remark));
@@ -366,6 +367,8 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     ending_ = true;
     readiness_.cancel();
     init_.cancel();
+    // In real time, a fault of the user's may have changed the machine.
+    if (runtime_.kind() == RuntimeKind::tcp && runtime_.stop_signal() != 0) own_faults_.undo_all();
     (void)own_faults_.give_up();
     if (runtime_.kind() == RuntimeKind::tcp) {
       for (Node& node : nodes_) {

@@ -117,6 +117,7 @@ Result<ClientRunResult, std::string> run_with_servers(const run::Scenario& confi
   if (failure && runtime.reached_limit()) ran = ClientRunResult{.stopped = *failure, .reached_limit = true};
 
   ClientRunResult result = ran ? std::move(*ran) : ClientRunResult();
+  if (!ran && !failure) result.unavailable = ran.error();  // the servers have not answered the first reads
   servers->finish(result);
   for (Warning& remark : runtime.remarks()) result.remarks.push_back(std::move(remark));
   if (const std::string obstacle = run.at_moment ? runtime.snapshots()->obstacle() : ""; !obstacle.empty())

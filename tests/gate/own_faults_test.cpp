@@ -30,6 +30,14 @@ TEST_F(OwnFaults, AreScheduledTracedAndUndone) {
   EXPECT_NE(text_of(project_ / "run.jsonl").find(R"("annotation":"drain on n0")"), std::string::npos);
 }
 
+TEST_F(OwnFaults, AreUndoneAfterASignalInRealTime) {
+  file_["faults"] = {{"drain", {{"command", "printf D >>order; kill -TERM $(cat pid)"}, {"undo", "printf u >>order"}}}};
+  root_.write("a project/servers.json", file_.dump());
+  shell(R"(sh -c 'echo $$ >pid; exec "$@"' - "$clio" record --server-file servers.json --runtime tcp --nodes 1 --clients 1 --ops 600 )"
+        "--think 100ms --faults drain,command_every=100ms,command_for=60s -o run.jsonl");
+  EXPECT_EQ(text_of(project_ / "order"), "Du") << said();
+}
+
 TEST_F(OwnFaults, AreNamedIfTheyNeverSucceed) {
   file_["faults"] = {{"compact", {{"command", "false"}, {"undo", "false"}}}};
   ASSERT_EQ(record("--faults compact,command_every=1s --liveness 3s"), 0) << said();

@@ -188,6 +188,12 @@ TEST_F(RecordServers, NamesTheCallThatWasRefusedBeforeAProgramFailed) {
   EXPECT_EQ(shell("clio record --server " + shell_quoted(kStore) + " --client " + shell_quoted(ring) + options), 2);
   EXPECT_TRUE(printed(refused + "just before the client of session 0 ended")) << printed_;
 
+  const std::string fails_each_request =
+      "python3 -c 'import ctypes, socket\nserver = socket.create_server((\"127.0.0.1\", {port}))\n"
+      "while True: server.accept()[0].close(), ctypes.CDLL(None).syscall(425, 8, 0)'";
+  EXPECT_EQ(record(fails_each_request, options), 2);
+  EXPECT_TRUE(printed(refused + "before the server of n0 failed to answer")) << printed_;
+
   EXPECT_EQ(record(ring + "; sleep 8; exit 3", options), 2);
   EXPECT_FALSE(printed("refused")) << printed_;
 }
