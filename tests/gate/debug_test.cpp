@@ -30,7 +30,7 @@ TEST_F(Debug, GoesToAMomentAndFindsWhenTheRunWentWrong) {
 
   ASSERT_EQ(debug("--when --json 2>/dev/null"), 0) << said();
   const nlohmann::json when = nlohmann::json::parse(said());
-  EXPECT_TRUE(when["step"]["text"].get<std::string>().ends_with("bytes of log")) << said();
+  EXPECT_NE(when["step"]["text"].get<std::string>().find("bytes of log (as "), std::string::npos) << said();
   EXPECT_LT(when["moments"].front()["failed"], when["moments"].front()["branches"]);
   EXPECT_NE(text_of(latest() / failure().folder / "report.html").find("<section id=\"when\">"), std::string::npos);
 
