@@ -1,5 +1,5 @@
 # A client for dqlite-demo, which answers 200 to everything and puts errors into the body.
-#     dqlite_client.py ADDRESS
+#     dqlite_client.py ADDRESS registers|lists    lists need the trigger of lists.sh
 import contextlib
 import sys
 from typing import Any
@@ -13,13 +13,15 @@ class Client:
         if answer != "done":
             raise Unknown(answer)
 
+    append = write
+
     def read(self, key: str) -> Any:
         answer = self.ask("GET", key)
         if "no rows in result set" in answer:
-            return None
+            return [] if sys.argv[2] == "lists" else None
         if answer.startswith("Error: "):
             raise Refused(answer)
-        return value_of(answer)
+        return [value_of(item) for item in answer.split(",")] if sys.argv[2] == "lists" else value_of(answer)
 
     def ask(self, method: str, key: str, body: str = "") -> str:
         try:
