@@ -22,7 +22,8 @@ class SequenceDrawer {
     std::string calls = change();
     for (std::uint64_t more = 1 + random_() % 6; more > 0; --more) calls += "; " + (random_() % 3 == 0 ? sync() : change());
     if (random_() % 3 != 0) return calls + "; " + sync();
-    return calls + "; ~sync_file_range " + file() + one_of({" 0 4096", " 4096 4096", " 8192 4096", " 0 0"}) + "; ~fsync .other";
+    const std::string part = has_cut_block_ ? " 0 0" : one_of({" 0 4096", " 4096 4096", " 8192 4096", " 0 0"});
+    return calls + "; ~sync_file_range " + file() + part + "; ~fsync .other";
   }
 
  private:
@@ -46,7 +47,11 @@ class SequenceDrawer {
     if (verb == "write") return call + range();
     // A hole in an unsynced append may become the file's end on ext4, which the model leaves out.
     if (verb == "punch") return "fdatasync " + name + "; " + call + range();
-    if (verb == "truncate") return call + one_of({" 0", " 0", " 50", " 4096", " 6000", " 20000"});
+    if (verb == "truncate") {
+      const std::string size = one_of({" 0", " 0", " 50", " 4096", " 6000", " 20000"});
+      has_cut_block_ |= size == " 50" || size == " 6000";
+      return call + size;
+    }
     if (verb == "fallocate" || verb == "reserve") return call + one_of({" 16384", " 60000"});
     if (verb == "link") return call + " " + new_name();
     if (verb == "close" || verb == "chmod") return verb + " " + name;
@@ -59,6 +64,7 @@ class SequenceDrawer {
     const std::string verb = one_of({"fsync", "fsync", "fsync", "fdatasync", "fdatasync", "fdatasync", "fsync .", "fsync .", "fsync d",
                                      "syncfs", "sync_file_range", "o_sync", "o_dsync", "rwf_sync", "rwf_dsync", "o_direct"});
     if (verb == "syncfs" || verb.starts_with("fsync ")) return std::string(verb);
+    if (has_cut_block_ && verb != "fsync") return "fdatasync " + file();
     const std::string call = verb + " " + file();
     if (verb == "o_direct") return call + one_of({" 0 4096", " 512 1024", " 12288 4096"});
     return call + (verb == "fsync" || verb == "fdatasync" ? "" : range());
@@ -68,6 +74,8 @@ class SequenceDrawer {
   std::set<std::string> names_{"a", "b", "d/c"};
   std::string last_;
   int made_ = 0;
+  /// On XFS, the sync of a later block would then show the bytes that were cut off, which the model leaves out.
+  bool has_cut_block_ = false;
 };
 
 }  // namespace

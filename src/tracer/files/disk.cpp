@@ -48,12 +48,16 @@ void Disk::before_allocation(const FoundFile& file, off_t end) {
   }
   const FileKey key = key_of(file.status);
   change_attribute(key);
-  if (end > note_written(key).first_hole) logs_[key].last_change_for_data.ext4 = serial_;
+  Written& written = note_written(key);
+  written.reserved = std::max(written.reserved, next_block(end));
+  if (end > written.first_hole) logs_[key].last_change_for_data.ext4 = serial_;
 }
 
 void Disk::before_resize(const FoundFile& file, off_t size) {
   if (size < 0) return;
   const off_t old_size = file.status.st_size;
+  off_t& reserved = note_written(key_of(file.status)).reserved;
+  if (size <= old_size) reserved = std::min(reserved, next_block(size));
   Log& log = log_to_change(key_of(file.status));
   // Before XFS logs a size, it writes back the appends below that, and the block in which it cuts.
   log.undo.write_back(DiskFormat::xfs, {log.undo.first_append(DiskFormat::xfs), size}, serial_, serial_);
@@ -118,7 +122,10 @@ void Disk::closed(const FileKey& file) {
 /// Nobody waits for it, so the journal may be committed before it ends.
 void Disk::begin_write_back(DiskFormat format, const FileKey& file) {
   const auto log = logs_.find(file);
-  if (log == logs_.end() || log->second.undo.first_new_block(format) == ByteRange().end) return;
+  const auto written = written_.find(file);
+  if (log == logs_.end() || written == written_.end()) return;
+  // It happens only if a block of the file has no place on the disk yet.
+  if (log->second.undo.first_new_block(format, written->second.reserved) == ByteRange().end) return;
   const Serial mark = next_serial();
   if (format == DiskFormat::ext4) log->second.undo.begin_write_back(mark);
   agenda_.at(agenda_.now() + kWriteBackTakes, [this, format, file, mark] {

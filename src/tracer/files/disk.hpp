@@ -96,6 +96,7 @@ class Disk {
   /// What is remembered of a file that programs have written, also once that is durable.
   struct Written {
     off_t first_hole = 0;  ///< all blocks before it have been written, if only with zeros
+    off_t reserved = 0;    ///< how far fallocate(2) has reserved blocks
     Nanos tick = -1;       ///< of the kernel's coarse clock, at the last write
     bool by_server = true;
     std::uint64_t failed_syncs = 0;

@@ -85,7 +85,7 @@ Outcome allocate_range(Call& call) {
   const FoundFile file = place_of_descriptor(call, call.integer(0)).file();
   const auto offset = static_cast<off_t>(call.argument(2)), end = static_cast<off_t>(call.argument(2) + call.argument(3));
   const off_t size = file.status.st_size;
-  if (offset < 0 || end <= offset) return pass();  // the kernel refuses it
+  if (offset < 0 || end <= offset || end > ByteRange().end - kBlockBytes) return pass();  // the kernel refuses it
   if ((mode & FALLOC_FL_PUNCH_HOLE) == 0) written->disk->before_allocation(file, end);
   if ((mode & zeroes) != 0 && offset < size) written->disk->before_hole(file, {offset, std::min(end, size)});
   if ((mode & FALLOC_FL_KEEP_SIZE) == 0 && end > size) written->disk->before_resize(file, end);

@@ -176,10 +176,10 @@ Serial UndoLog::last_in_journal(DiskFormat format) const {
   return last;
 }
 
-off_t UndoLog::first_new_block(DiskFormat format) const {
+off_t UndoLog::first_new_block(DiskFormat format, off_t from) const {
   off_t first = kNoLimit;
   for (const FileChange& change : changes_) {
-    if (change.allocates && change.written[format] == kNotYet) first = std::min(first, change.bytes.begin);
+    if (change.allocates && change.bytes.begin >= from && change.written[format] == kNotYet) first = std::min(first, change.bytes.begin);
   }
   return first;
 }

@@ -55,8 +55,8 @@ class UndoLog {
   [[nodiscard]] std::vector<Serial> discards() const;
   /// When the journal last got a size or a block of the file; 0 if all those are durable.
   [[nodiscard]] Serial last_in_journal(DiskFormat format) const;
-  /// The lowest offset of a new block, or of an append, that is not written back. The end of a ByteRange if there is none.
-  [[nodiscard]] off_t first_new_block(DiskFormat format) const;
+  /// The lowest offset of a new block from `from` on, or of an append, that is not written back. The end of a ByteRange if there is none.
+  [[nodiscard]] off_t first_new_block(DiskFormat format, off_t from = 0) const;
   [[nodiscard]] off_t first_append(DiskFormat format) const;
   /// Whether the device has got a write that is still in the log.
   [[nodiscard]] bool has_written_back() const { return std::ranges::any_of(changes_, &FileChange::is_written_back); }
