@@ -39,7 +39,10 @@ class SequenceDrawer {
   std::string change() {
     const std::string verb = one_of({"create", "append", "append", "append", "write", "write", "truncate", "truncate", "fallocate",
                                      "reserve", "punch", "rename", "rename", "replace", "link", "unlink", "close", "chmod"});
-    if (verb == "create" || names_.size() < 2) return "create " + new_name();
+    if (verb == "create" || names_.size() < 2) {
+      sizes_.insert(" 0");
+      return "create " + new_name();
+    }
     const std::string name = file();
     const std::string call = verb + " " + name;
     // From 8 KiB on, Linux may cache a write in one large folio. The sync of a range then keeps its neighbours too, by luck.
@@ -48,7 +51,9 @@ class SequenceDrawer {
     // A hole in an unsynced append may become the file's end on ext4, which the model leaves out.
     if (verb == "punch") return "fdatasync " + name + "; " + call + range();
     if (verb == "truncate") {
-      const std::string size = one_of({" 0", " 0", " 50", " 4096", " 6000", " 20000"});
+      // After a truncation to the size that the disk has already, fdatasync commits nothing on ext4, which the model leaves out.
+      const std::string size = one_of({" 0", " 0", " 50", " 6000", " 20000", " 24576"});
+      if (!sizes_.insert(size).second) return "chmod " + name;
       has_cut_block_ |= size == " 50" || size == " 6000";
       return call + size;
     }
@@ -72,6 +77,7 @@ class SequenceDrawer {
 
   std::mt19937_64 random_;
   std::set<std::string> names_{"a", "b", "d/c"};
+  std::set<std::string> sizes_;  ///< that some file has been given
   std::string last_;
   int made_ = 0;
   /// On XFS, the sync of a later block would then show the bytes that were cut off, which the model leaves out.
