@@ -71,9 +71,10 @@ TEST(ServerFaults, AreRefusedWithWhatToType) {
   const std::string expected =
       "; expected none, all, swarm, crash, pause, partition, clog, delay, reset, replace, or one of their members with a value, such as "
       "crash_for=2s";
-  for (const std::string wrong : {"slow", "leave_every=5", "crash_for", ""})
-    EXPECT_EQ(server_faults(wrong), "found \"" + wrong + "\"" + expected);
+  for (const std::string wrong : {"slow", "leave_every=5", ""}) EXPECT_EQ(server_faults(wrong), "found \"" + wrong + "\"" + expected);
   EXPECT_EQ(server_faults("crash_for=soon"), "found \"crash_for=soon\"; expected crash_for= and a time such as 2s");
+  EXPECT_EQ(server_faults("crash_for"), "found \"crash_for\"; expected crash_for= and a time such as 2s");
+  EXPECT_EQ(server_faults("garbage"), "found \"garbage\"; expected garbage= and a share from 0 to 1");
   EXPECT_EQ(server_faults("down_max=2s"), "found \"down_max=2s\"; expected down_max= and a whole number");
   EXPECT_EQ(server_faults("in-sync=30"), "found \"in-sync=30\"; expected in_sync= and a share from 0 to 1");
   for (const std::string kind : {"clock", "disk", "loss", "duplication", "reordering"})
