@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Writes the manual's reference tables: the options from the program, and the members of configurations from their schemas.
+"""Writes the manual's reference tables: the options and faults from the program, and the members of configurations from their schemas.
 
 A table stands between the lines <!-- NAME --> and <!-- end --> of its page. With --check, nothing is written, and a stale page fails.
 """
@@ -72,13 +72,18 @@ def main() -> None:
     parser.add_argument("--check", action="store_true")
     options = parser.parse_args()
     gate, servers = schema("gate"), schema("server-file")
+
+    def printed(flag: str) -> str:
+        return subprocess.run([options.clio, "man", flag], stdout=subprocess.PIPE, encoding="utf-8", check=True).stdout
+
     tables = {
+        DOCS / "runs.md": {"faults": printed("--faults")},
         DOCS / "formats" / "gate.md": {"gate": table_of_members(gate), "subject": table_of_subjects(gate["$defs"])},
         DOCS / "formats" / "server-file.md": {"servers": table_of_members(servers),
                                               "process": table_of_members(servers["properties"]["processes"]["items"])},
     }
     pages = {page: with_tables(page, its) for page, its in tables.items()}
-    pages[DOCS / "options.md"] = subprocess.run([options.clio, "man", "--markdown"], stdout=subprocess.PIPE, encoding="utf-8", check=True).stdout
+    pages[DOCS / "options.md"] = printed("--markdown")
     for page, text in pages.items():
         if not options.check:
             page.write_text(text, "utf-8")

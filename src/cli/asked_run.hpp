@@ -1,24 +1,26 @@
 #pragma once
 
+#include "src/cli/command.hpp"
 #include "src/cli/record_request.hpp"
-#include "src/record/run_options.hpp"
 #include "src/record/scenario_file.hpp"
 
 namespace clio {
 
-/// The run with clients that a command line of `clio record` asks for.
-struct AskedRun {
-  RunOptions options;
-  ScenarioFile scenario;                   ///< its `config` has all settings, also without --scenario
-  store::RunConfig usual;                  ///< the settings before the command line changed them
-  std::vector<std::string> warnings = {};  ///< about options that have no effect
-
-  [[nodiscard]] bool simulated() const { return options.run.runtime == RuntimeKind::sim; }
-  /// A server that ends by itself or does not recover fails the run, except with a known system in real time.
-  [[nodiscard]] bool judges_servers() const { return starts_servers(options.run) && (simulated() || options.run.system.empty()); }
+/// The run that `clio record` is to make. Its test has all settings, also those that its seed draws.
+struct AskedRun : Order {
+  ScenarioStory story = {};                            ///< of the scenario file
+  std::optional<std::vector<store::Step>> steps = {};  ///< of a run by hand
+  run::Scenario usual = {};                            ///< the settings before the command line changed them
+  std::vector<std::string> warnings = {};              ///< about options that have no effect
+  std::string order_file = {};                         ///< empty if a person has asked
 };
 
-/// Throws UsageError for options that make no sense together. Precondition: request.has_clients().
+/// Throws UsageError for options that make no sense together.
 [[nodiscard]] AskedRun asked_run(const RecordRequest& request);
+/// The run that another Clio has ordered. Throws UsageError.
+[[nodiscard]] AskedRun ordered_run(const std::string& file);
+
+/// Records a run with client programs. Passwords in the commands reach the programs, and no message or file of Clio's.
+[[nodiscard]] ExitStatus record_clients(AskedRun asked, Console& console);
 
 }  // namespace clio

@@ -4,6 +4,7 @@
 
 #include "src/cli/command.hpp"
 #include "src/cli/completion.hpp"
+#include "src/cli/faults_page.hpp"
 #include "src/cli/manual.hpp"
 #include "src/cli/options.hpp"
 #include "src/cli/options_page.hpp"
@@ -49,17 +50,19 @@ class CompletionCommand final : public Command {
 class ManCommand final : public Command {
  public:
   explicit ManCommand(CLI::App& program) : program_(program) {
-    program.add_subcommand("man", "Print the manual page")->footer(kManFooter)->add_flag("--markdown", markdown_, "Print only the options, as docs/options.md has them");
+    CLI::App& command = *program.add_subcommand("man", "Print the manual page")->footer(kManFooter);
+    command.add_flag("--markdown", markdown_, "Print only the options, as docs/options.md has them");
+    command.add_flag("--faults", faults_, "Print only the table of faults, as docs/runs.md has it");
   }
 
   ExitStatus run(Console& console) override {
-    console.out << (markdown_ ? options_page(view_of(program_)) : manual_page(view_of(program_), kVersion));
+    console.out << (faults_ ? faults_page() : markdown_ ? options_page(view_of(program_)) : manual_page(view_of(program_), kVersion));
     return ExitStatus::holds;
   }
 
  private:
   const CLI::App& program_;
-  bool markdown_ = false;
+  bool markdown_ = false, faults_ = false;
 };
 
 }  // namespace

@@ -14,7 +14,6 @@
 #include "src/cli/options.hpp"
 #include "src/cli/work_progress.hpp"
 #include "src/gate/kept_failure.hpp"
-#include "src/gate/run.hpp"
 #include "src/gate/when_report.hpp"
 #include "src/run/time_units.hpp"
 #include "src/runtime/scratch.hpp"
@@ -185,7 +184,7 @@ class DebugCommand final : public Command {
       progress->show([&](double seconds) { return "branching  " + runs_text(seconds, runs, runs_max); });
     };
     run::When when = when_it_went_wrong(kept.subject(), replayed.scenario, *replayed.finding, moments,
-                                        {.site = kept.site(), .check = gate::check_options(kept.config(), false), .watch = watch});
+                                        {.site = kept.site(), .check = kept.check_options(false), .watch = watch});
     progress.reset();
     for (run::Chance& chance : when.chances) chance.at += replayed.origin;
     for (std::optional<run::Time>* at : {&when.certain, &when.uncertain}) {

@@ -40,7 +40,7 @@ FailingSchedule replay_failure(const ExploreRequest& request, const store::Explo
     const std::string wrong = run.take(step);
     if (!wrong.empty()) throw std::logic_error("the failing schedule cannot be replayed at \"" + store::text_of(step) + "\": " + wrong);
   }
-  FailingSchedule replay{.scenario = {.name = {}, .about = {}, .config = request.config, .expect = {}, .steps = search.steps},
+  FailingSchedule replay{.scenario = {{}, request.config, search.steps},
                          .what = {},
                          .story = run.story(),
                          .broken = run.result().broken,

@@ -54,8 +54,8 @@ class GateCommand final : public Command {
     command.add_option("--recheck", recheck_, "Check the runs that a gate saved in this folder again")->type_name("FOLDER")->group(kInstead);
     command.add_option("--merge", merge_, "Combine the shards in these folders into one result")->type_name("DIR...")->group(kInstead);
     limits_.add(command);
-    command.get_option("--timeout")->default_str(kConfigured + std::to_string(std::chrono::duration_cast<std::chrono::seconds>(usual.timeout).count()));
-    command.get_option("--memory")->default_str(kConfigured + std::to_string(usual.memory_mib));
+    command.get_option("--timeout")->default_str(kConfigured + std::to_string(std::chrono::duration_cast<std::chrono::seconds>(TestLimits().timeout).count()));
+    command.get_option("--memory")->default_str(kConfigured + std::to_string(TestLimits().memory_mib));
     command.footer(kGateFooter);
   }
 

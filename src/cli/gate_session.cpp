@@ -23,8 +23,10 @@ std::string standing_text(const gate::Standing& standing, double seconds) {
 
 void apply_limits(const Limits& limits, const std::atomic<bool>& out_of_time, gate::Config& config) {
   config.interrupted = &out_of_time;
-  if (limits.time) config.timeout = std::chrono::duration_cast<std::chrono::milliseconds>(*limits.time);
-  if (limits.memory_bytes > 0) config.memory_mib = std::max<std::size_t>(1, limits.memory_bytes >> 20);
+  for (gate::Case& one : config.cases) {
+    if (limits.time) one.limits.timeout = std::chrono::duration_cast<std::chrono::milliseconds>(*limits.time);
+    if (limits.memory_bytes > 0) one.limits.memory_mib = std::max<std::size_t>(1, limits.memory_bytes >> 20);
+  }
 }
 
 gate::GateOptions GateSession::options(const std::filesystem::path& out, unsigned jobs) {

@@ -5,6 +5,7 @@
 
 #include "checker/support/nearest.hpp"
 #include "src/cli/command.hpp"
+#include "src/run/fault_table.hpp"
 #include "src/store/catalogue/catalogue.hpp"
 #include "src/text/words.hpp"
 
@@ -13,7 +14,7 @@ namespace {
 
 /// Of a list such as "loss,crsh=0.5": what is wrong in it.
 std::string hint_for_faults(std::string_view list) {
-  std::vector<std::string_view> known{"none", "all"};
+  std::vector<std::string_view> known{"none", "all", "kill"};
   for (const std::string_view name : run::fault_names()) known.push_back(name);
   while (!list.empty()) {
     const std::size_t end = std::min(list.find(','), list.size());
@@ -38,14 +39,16 @@ std::vector<std::string_view> words_of_type(std::string_view type) {
 }
 
 void set_asked(store::RunConfig& config, const Setting& setting, const std::string& value) {
-  const std::optional<std::string> expected = setting.set(config, value);
-  if (!expected) return;
+  if (const std::optional<std::string> expected = setting.set(config, value)) refuse_value_of(setting, value, *expected);
+}
+
+void refuse_value_of(const Setting& setting, const std::string& value, const std::string& expected) {
   std::vector<std::string_view> known = words_of_type(setting.type);
   if (setting.name == "protocol") {
     for (const store::Entry* protocol : store::protocols()) known.push_back(protocol->id);
   }
   const std::string hint = setting.name == "faults" ? hint_for_faults(value) : did_you_mean(value, known);
-  throw UsageError("--" + std::string(setting.name) + " is \"" + value + "\"; " + (hint.empty() ? "expected " + *expected : hint));
+  throw UsageError("--" + std::string(setting.name) + " is \"" + value + "\"; " + (hint.empty() ? "expected " + expected : hint));
 }
 
 std::string misspelt_option(const CLI::App& command) {

@@ -15,6 +15,8 @@ namespace clio {
 
 /// Sets what an option asks for. Throws UsageError: "--reads is "quorm"; did you mean quorum?".
 void set_asked(store::RunConfig& config, const Setting& setting, const std::string& value);
+/// Throws that UsageError.
+[[noreturn]] void refuse_value_of(const Setting& setting, const std::string& value, const std::string& expected);
 
 /// "unknown option --modle; did you mean --model?" of the first option that was typed and does not exist, if one that does is near; else
 /// empty.

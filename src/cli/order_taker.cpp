@@ -5,21 +5,11 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <fstream>
 
 #include "src/run/same_past.hpp"
 #include "src/subjects/snapshot_pool.hpp"
 
 namespace clio {
-
-void OrderTaker::read_order() {
-  std::ifstream file(request_.orders, std::ios::binary);
-  Order order = Order::read(file);
-  for (auto& [name, value] : request_.settings) value = order.settings[name];
-  request_.scenario = order.scenario;
-  asked_ = asked_run(request_);
-  moments_ = std::move(order.moments);
-}
 
 /// Real time decides only where snapshots are, and those change no run.
 bool OrderTaker::is_worth_a_snapshot() const {
@@ -29,7 +19,7 @@ bool OrderTaker::is_worth_a_snapshot() const {
 }
 
 void OrderTaker::serve(tracer::Snapshots& snapshots, std::optional<run::Time> now) {
-  const run::Scenario past = static_cast<const run::Scenario&>(asked_.scenario.config), &wanted = asked_.scenario.config;
+  const run::Scenario past = asked_.test.scenario, &wanted = asked_.test.scenario;
   for (++snapshots_before_;;) {
     const Clock::time_point began = Clock::now();
     const std::optional<int> status = snapshots.branch();
@@ -39,7 +29,7 @@ void OrderTaker::serve(tracer::Snapshots& snapshots, std::optional<run::Time> no
       // A branch that was killed may have left anything behind.
       if (::write(Order::kAnswers, &*status, sizeof *status) < 0 || ::read(STDIN_FILENO, &wake, 1) != 1 || !WIFEXITED(*status)) break;
     }
-    read_order();
+    asked_ = ordered_run(asked_.order_file);
     if (!same_start(past, wanted) || (now && same_until(past, wanted) <= *now)) break;
   }
   _exit(Order::kOrderRefused);
@@ -47,13 +37,12 @@ void OrderTaker::serve(tracer::Snapshots& snapshots, std::optional<run::Time> no
 
 std::optional<run::Time> OrderTaker::at_moment(tracer::Snapshots& snapshots, std::optional<run::Time> now) {
   try {
-    if (!now) read_order();
     if ((!now || is_worth_a_snapshot()) && snapshots.freeze()) serve(snapshots, now);
   } catch (const std::exception&) {  // the asker then makes the run without a snapshot
     _exit(Order::kOrderFailed);
   }
-  const auto next = std::upper_bound(moments_.begin(), moments_.end(), now.value_or(0));
-  return snapshots_before_ == 0 || next == moments_.end() ? std::nullopt : std::optional(*next);
+  const auto next = std::ranges::upper_bound(asked_.moments, now.value_or(0));
+  return snapshots_before_ == 0 || next == asked_.moments.end() ? std::nullopt : std::optional(*next);
 }
 
 }  // namespace clio

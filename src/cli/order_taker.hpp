@@ -2,19 +2,19 @@
 
 #include <chrono>
 #include <optional>
-#include <vector>
 
 #include "src/cli/asked_run.hpp"
 #include "src/record/order.hpp"
 
 namespace clio {
 
-/// The side of `clio record --orders` (src/record/order.hpp). Each snapshot is a process that waits for its branch. A branch may become a
-/// snapshot itself, so they form a chain. The last of the chain takes the next order, and passes it up by ending if it lies too late.
+/// The side of `clio record --order` that goes on (src/record/order.hpp). Each snapshot is a process that waits for its branch. A branch
+/// may become a snapshot itself, so they form a chain. The last of the chain takes the next order, and passes it up by ending if it lies
+/// too late.
 class OrderTaker {
  public:
-  /// Both are borrowed, and are changed to those of each order.
-  OrderTaker(RecordRequest& request, AskedRun& asked) : request_(request), asked_(asked) {}
+  /// `asked` is borrowed, and is changed to each further order.
+  explicit OrderTaker(AskedRun& asked) : asked_(asked) {}
 
   /// As ClientRunHooks::at_moment. Unless it takes no snapshot, it returns once in each branch, and never in this process.
   [[nodiscard]] std::optional<run::Time> at_moment(tracer::Snapshots& snapshots, std::optional<run::Time> now);
@@ -22,13 +22,10 @@ class OrderTaker {
  private:
   using Clock = std::chrono::steady_clock;
 
-  void read_order();
   void serve(tracer::Snapshots& snapshots, std::optional<run::Time> now);
   [[nodiscard]] bool is_worth_a_snapshot() const;
 
-  RecordRequest& request_;
   AskedRun& asked_;
-  std::vector<run::Time> moments_;
   int snapshots_before_ = 0;  ///< in the chain
   Clock::time_point branched_;
   Clock::duration cost_of_branch_{};

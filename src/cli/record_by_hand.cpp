@@ -23,7 +23,7 @@ void refuse_options_of_timed_runs(const RecordRequest& request) {
     throw UsageError(option + " means nothing for " + request.scenario + ", whose steps say all that happens; leave it out");
   };
   if (request.runtime == "tcp") refuse("--runtime tcp");
-  if (!request.folder.empty()) refuse("--folder");
+  if (!request.outputs.folder.empty()) refuse("--folder");
   for (const auto& [name, value] : request.settings) {
     if (!value.empty() && !means_something_by_hand(name)) refuse("--" + name);
   }
@@ -54,8 +54,8 @@ ExitStatus record_by_hand(const RecordRequest& request, const ScenarioFile& scen
   refuse_options_of_timed_runs(request);
   if (const std::string wrong = store::HandRun::refusal(scenario.config); !wrong.empty()) throw UsageError(wrong);
   Outputs outputs(console, {request.scenario});
-  OutputFile* const out = request.out.empty() ? nullptr : &outputs.open({"-o", request.out});
-  OutputFile* const trace = request.trace.empty() ? nullptr : &outputs.open({"--trace", request.trace});
+  OutputFile* const out = request.outputs.history.empty() ? nullptr : &outputs.open({"-o", request.outputs.history});
+  OutputFile* const trace = request.outputs.trace.empty() ? nullptr : &outputs.open({"--trace", request.outputs.trace});
 
   store::HandRun run(scenario.config);
   take_all(run, *scenario.steps, request.scenario);
@@ -74,7 +74,7 @@ ExitStatus record_by_hand(const RecordRequest& request, const ScenarioFile& scen
     trace->commit();
   }
 
-  std::ostream& told = request.out == "-" || request.trace == "-" ? console.err : console.out;
+  std::ostream& told = request.outputs.history == "-" || request.outputs.trace == "-" ? console.err : console.out;
   if (!scenario.name.empty()) told << scenario.name << '\n';
   if (!scenario.about.empty()) told << wrapped(scenario.about, 100, "  ") << '\n';
   told << wrapped(settings, 100, scenario.name.empty() ? "" : "  ") << '\n' << numbered_story(run.story());

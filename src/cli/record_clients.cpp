@@ -21,10 +21,12 @@
 #include "src/cli/unanswered.hpp"
 #include "src/clients/key_object.hpp"
 #include "src/record/expectations.hpp"
+#include "src/record/replay_options.hpp"
 #include "src/run/in_history.hpp"
 #include "src/run/record.hpp"
 #include "src/run/time_units.hpp"
 #include "src/search/shortfalls.hpp"
+#include "src/servers/system_run.hpp"
 #include "src/subjects/shell_run.hpp"
 #include "src/text/secrets.hpp"
 #include "src/text/words.hpp"
@@ -59,10 +61,10 @@ void add_words_of(const std::string& command, std::size_t nodes, std::vector<std
 }
 
 /// The user's commands, and the text of the server file, which holds more of them.
-std::vector<std::string> commands_in(const RecordRequest& request) {
-  std::vector<std::string> commands{request.client, request.server, request.system};
+std::vector<std::string> commands_in(const ServersToRun& servers) {
+  std::vector<std::string> commands{servers.client, servers.server, servers.system};
   std::error_code unknown;
-  if (std::filesystem::is_regular_file(request.server_file, unknown)) commands.push_back(usable(configuration_text(request.server_file)));
+  if (std::filesystem::is_regular_file(servers.server_file, unknown)) commands.push_back(usable(configuration_text(servers.server_file)));
   return commands;
 }
 
@@ -84,25 +86,26 @@ class RunSecrets {
 
 class ClientRecording {
  public:
-  ClientRecording(RecordRequest request, const std::vector<std::string>& commands, const RunSecrets& secrets, Console& console)
-      : request_(std::move(request)),
-        secrets_(secrets),
+  ClientRecording(AskedRun asked, const std::vector<std::string>& commands, const RunSecrets& secrets, Console& console)
+      : secrets_(secrets),
         console_(console),
-        asked_(asked_run(request_)),
-        config_(asked_.scenario.config),
+        asked_(std::move(asked)),
+        config_(asked_.test.scenario),
+        servers_(asked_.test.servers()),
+        files_(asked_.outputs),
         object_(key_object_of(config_)),
         outputs_(console, named_files(commands)) {}
 
   ExitStatus run() {
-    const auto open_history = [this] { return request_.out.empty() ? nullptr : &outputs_.open({"-o", request_.out}); };
-    OutputFile* out = request_.orders.empty() ? open_history() : nullptr;  // each branch needs a file of its own
-    OutputFile* const trace = config_.trace ? &outputs_.open({"--trace", request_.trace}) : nullptr;
-    OutputFile* const tested = request_.tested.empty() ? nullptr : &outputs_.open({"--tested", request_.tested});
-    refuse_old_journal(request_.out);
+    const auto open_history = [this] { return files_.history.empty() ? nullptr : &outputs_.open({"-o", files_.history}); };
+    OutputFile* out = !asked_.goes_on ? open_history() : nullptr;  // each branch needs a file of its own
+    OutputFile* const trace = config_.trace ? &outputs_.open({"--trace", files_.trace}) : nullptr;
+    OutputFile* const tested = files_.tested.empty() ? nullptr : &outputs_.open({"--tested", files_.tested});
+    refuse_old_journal(files_.history);
     for (const std::string& warning : asked_.warnings) warn({"option-without-effect", warning});
     const ClientRunResult run = run_programs();
     if (trace != nullptr && journal_) write_trace(run, *trace);
-    const bool hands_over_part = run.reached_limit && !request_.record.empty();
+    const bool hands_over_part = run.reached_limit && !files_.record.empty();
     if (hands_over_part && !journal_) {
       hand_over(run, {});
       return ExitStatus::undecided;
@@ -110,7 +113,7 @@ class ClientRecording {
     if (!journal_ || (!run.stopped.empty() && !run.misanswered && !hands_over_part)) report_stop(run);
 
     const History history = recorded_history(run);
-    if (!request_.orders.empty()) out = open_history();
+    if (asked_.goes_on) out = open_history();
     if (out != nullptr) {
       CLIO_ASSERT(write_native(history, out->stream()).empty());
       out->commit();
@@ -120,24 +123,24 @@ class ClientRecording {
     const run::Coverage coverage = coverage_of(run, history);
     if (tested != nullptr) write_coverage(coverage, history, *tested);
 
-    std::ostream& told = request_.out == "-" || request_.trace == "-" || request_.tested == "-" ? console_.err : console_.out;
+    std::ostream& told = files_.history == "-" || files_.trace == "-" || files_.tested == "-" ? console_.err : console_.out;
     summarise(run, history, coverage, told);
     told << std::flush;
     for (const std::string& line :
          unanswered_warning(run, history, [this](std::string text) { return secrets_.hidden_in(std::move(text)); }))
       warn({"unanswered", line});
-    if (!request_.record.empty()) hand_over(run, coverage);
+    if (!files_.record.empty()) hand_over(run, coverage);
     if (hands_over_part) return ExitStatus::undecided;
-    const RunOutcome outcome{.intact = run.exits.empty() && !run.assertion, .available = run.unavailable.empty()};
+    const RunOutcome outcome{.intact = run.exits.empty() && !run.assertion, .available = run.unavailable.empty(), .of_servers = true};
     const bool servers_failed =
-        run.assertion || run.majority_stalled || (asked_.judges_servers() && !(outcome.intact && outcome.available));
+        run.assertion || run.majority_stalled || (asked_.test.judges_servers() && !(outcome.intact && outcome.available));
     if (run.ok == 0 && !history.empty() && !servers_failed) {
       console_.err << "clio: no operation succeeded, so there is nothing to judge; was the store reached?\n";
-      if (request_.has_own_servers())
+      if (servers_.are_own())
         console_.err << "The client must connect to {ports} or {addresses}. If its answers have a \"why\", the summary shows it.\n";
       return ExitStatus::unusable;
     }
-    if (!request_.scenario.empty()) return compare_with(asked_.scenario, outcome, history, told);
+    if (!asked_.scenario_file.empty()) return compare_with(asked_.story, outcome, history, told);
     return servers_failed ? ExitStatus::violated : ExitStatus::holds;
   }
 
@@ -146,33 +149,31 @@ class ClientRecording {
  private:
   /// What no output may replace.
   [[nodiscard]] std::vector<std::string> named_files(const std::vector<std::string>& commands) const {
-    std::vector<std::string> files{request_.scenario, request_.server_file, object_.name.empty() ? config_.workload.object : ""};
+    std::vector<std::string> files{asked_.scenario_file, servers_.server_file, object_.name.empty() ? config_.workload.object : ""};
     for (const std::string& command : commands) {
-      if (command != request_.system) add_words_of(command, config_.nodes, files);
+      if (command != servers_.system) add_words_of(command, config_.nodes, files);
     }
-    if (!request_.at.empty()) add_words_of(request_.system.substr(std::min(request_.system.find(' '), request_.system.size())), 0, files);
+    if (!servers_.at.empty())
+      add_words_of(servers_.system.substr(std::min(servers_.system.find(' '), servers_.system.size())) + servers_.login_options(), 0,
+                   files);
     // `java -cp . Node` must not keep a second run from replacing the history of the first.
     const auto is_folder = [](const std::string& word) {
       std::error_code unknown;
       return std::filesystem::is_directory(word, unknown);
     };
-    if (request_.has_own_servers()) std::erase_if(files, is_folder);
+    if (servers_.are_own()) std::erase_if(files, is_folder);
     return files;
   }
 
   [[nodiscard]] std::string options_text(const std::string& scenario) const {
-    RunOptions options = without_passwords(asked_.options);
-    options.scenario = scenario;
-    return options_of(options, config_, asked_.usual);
+    return options_of(without_passwords(asked_.test), asked_.usual, scenario);
   }
 
   Recorder& begin_journal(Journal::Initial initial, Journal::Clock clock) {
-    const std::string source = request_.has_own_servers() ? "servers"
-                               : request_.system.empty()  ? "clients"
-                                                          : Secrets(request_.system).command();
+    const std::string source = servers_.are_own() ? "servers" : servers_.system.empty() ? "clients" : Secrets(servers_.system).command();
     // Only the scenario's name counts, so that a copy of its folder gives the same bytes.
-    const std::string about = "clio record " + options_text(std::filesystem::path(request_.scenario).filename().string());
-    journal_ = journal_for(request_.out, source + ", seed " + std::to_string(config_.seed), about, std::move(initial), object_.name,
+    const std::string about = "clio record " + options_text(std::filesystem::path(asked_.scenario_file).filename().string());
+    journal_ = journal_for(files_.history, source + ", seed " + std::to_string(config_.seed), about, std::move(initial), object_.name,
                            std::move(clock));
     return journal_->recorder();
   }
@@ -184,10 +185,9 @@ class ClientRecording {
 
   [[nodiscard]] run::Coverage coverage_of(const ClientRunResult& run, const History& history) const {
     std::vector<std::string> nodes;
-    for (std::size_t node = 0; starts_servers(asked_.options.run) && node < config_.nodes; ++node)
-      nodes.push_back(run::node_name(run::node_at(node)));
+    for (std::size_t node = 0; servers_.are_started() && node < config_.nodes; ++node) nodes.push_back(run::node_name(run::node_at(node)));
     const auto contacts = [&](OpId op) { return index(op) < run.contacts.size() ? run.contacts[index(op)] : run::Contacts(); };
-    run::Coverage coverage = asked_.simulated() ? run::coverage_of(history, nodes, contacts) : run::coverage_of(history, nodes);
+    run::Coverage coverage = asked_.test.simulated() ? run::coverage_of(history, nodes, contacts) : run::coverage_of(history, nodes);
     run::Coverage beside = run.coverage;
     for (const auto& [reason, times] : std::exchange(beside.unusable_answers, {})) beside.count_unusable(secrets_.hidden_in(reason), times);
     for (const auto& [goal, times] : std::exchange(beside.goals, {})) beside.goals[printable(secrets_.hidden_in(goal))] = times;
@@ -200,13 +200,13 @@ class ClientRecording {
     const auto shown = [this](const std::string& text) { return printable_text(secrets_.hidden_in(text)); };
     run::RunRecord record{.invoked = made.invoked, .schedule = made.faults, .choices = made.choices, .coverage = coverage};
     for (run::Fault& fault : record.schedule) fault.until = std::max(fault.until, fault.at + 1);
-    for (const Warning& remark : starts_servers(asked_.options.run) ? made.remarks : warnings_)
+    for (const Warning& remark : servers_.are_started() ? made.remarks : warnings_)
       record.remarks.push_back({remark.code, shown(remark.text)});
     for (const Warning& warning : warnings_) {  // under faults, the reasons of a run that had some success are noise
-      if (starts_servers(asked_.options.run) && made.ok == 0 && warning.code == "unanswered")
+      if (servers_.are_started() && made.ok == 0 && warning.code == "unanswered")
         record.remarks.push_back({warning.code, shown(warning.text)});
     }
-    if (asked_.judges_servers() && !made.exits.empty()) {
+    if (asked_.test.judges_servers() && !made.exits.empty()) {
       const ServerExit& exit = made.exits.front();
       record.findings.push_back({.grade = run::Grade::server_exited,
                                  .code = exit.name + " " + exit.ending.text() + (exit.reason.empty() ? "" : ": " + shown(exit.reason_code)),
@@ -216,13 +216,13 @@ class ClientRecording {
                                  .at = exit.at.value_or(0)});
     } else if (made.majority_stalled) {
       record.findings.push_back({.grade = run::Grade::not_available, .code = "the majority does not serve", .what = made.unavailable});
-    } else if (asked_.judges_servers() && made.has_unreadable_keys) {
+    } else if (asked_.test.judges_servers() && made.has_unreadable_keys) {
       const std::size_t end = made.unavailable.find('\n');
       record.findings.push_back({.grade = run::Grade::not_available,
                                  .code = "keys stay unreadable",
                                  .what = "the servers did not recover: " + shown(made.unavailable.substr(0, end)),
                                  .output = shown(made.unavailable.substr(end + 1)) + "\n"});
-    } else if (asked_.judges_servers() && !made.unavailable.empty()) {
+    } else if (asked_.test.judges_servers() && !made.unavailable.empty()) {
       record.findings.push_back({.grade = run::Grade::not_available,
                                  .what = "the servers did not recover: " + shown(made.unavailable.substr(0, made.unavailable.find('\n')))});
     }
@@ -235,15 +235,15 @@ class ClientRecording {
       record.findings.insert(is_first ? record.findings.begin() : record.findings.end(), finding);
     }
     if (made.reached_limit) record.findings.push_back(run::finding_of_limit(shown(made.stopped)));
-    write_record(request_.record, record);
+    write_record(files_.record, record);
   }
 
   /// Prints what the run is about to overwrite. A user at a terminal gets time to interrupt it.
   [[nodiscard]] std::chrono::seconds warn_of(Overwritten overwritten) {
-    if (asked_.simulated()) overwritten.unread.clear();  // the servers are new, and clients reach no others
+    if (asked_.test.simulated()) overwritten.unread.clear();  // the servers are new, and clients reach no others
     for (const Warning& warning : overwritten.warnings()) warn(warning);
     if (!overwritten.note().empty()) console_.err << "clio: " << secrets_.hidden_in(overwritten.note()) << '\n';
-    const bool waits = console_.err_is_terminal && overwritten.is_alarming() && !asked_.simulated();
+    const bool waits = console_.err_is_terminal && overwritten.is_alarming() && !asked_.test.simulated();
     if (waits) console_.err << "clio: the run begins in " << kTimeToInterrupt.count() << " seconds; Ctrl-C stops it\n";
     console_.err << std::flush;
     return waits ? kTimeToInterrupt : std::chrono::seconds(0);
@@ -258,9 +258,8 @@ class ClientRecording {
   }
 
   ClientRunResult run_programs() {
-    const SystemRun& system = asked_.options.run;
     // In a deployment, a late write, a lagging replica or a run next to this one would show values that this run never wrote.
-    const bool fresh_keys = object_.workload ? !starts_servers(system) : !system.at.empty() && asked_.options.key_prefix != "";
+    const bool fresh_keys = object_.workload ? !servers_.are_started() : !servers_.at.empty() && servers_.key_prefix != "";
     const ClientRunHooks hooks{
         .record = [this](Journal::Initial initial, Journal::Clock clock) -> Recorder& {
           return begin_journal(std::move(initial), std::move(clock));
@@ -269,18 +268,21 @@ class ClientRecording {
         .workload = object_.workload.get(),
         .built_in = object_.built_in,
         .keys_end = fresh_keys ? fresh_key_ending() : "",
-        .key_prefix = asked_.options.key_prefix.value_or(""),
+        .key_prefix = servers_.key_prefix.value_or(""),
         .overwrites = [this](const Overwritten& overwritten) { return warn_of(overwritten); },
         .warned = [this](const Warning& warning) { warn(warning); },
-        .lists_calls = !request_.record.empty(),
+        .lists_calls = !files_.record.empty(),
         .script = object_.script.get(),
     };
-    if (!system.at.empty()) name_keys(hooks);
-    if (system.system.empty() && !starts_servers(system)) return usable(run_clients(config_, system.client, hooks));
-    SystemRun asked = system;
-    asked.stops_at_exit = request_.stops_at_exit;
-    OrderTaker orders(request_, asked_);
-    if (!request_.orders.empty() && asked_.simulated()) asked.at_moment = std::bind_front(&OrderTaker::at_moment, &orders);
+    if (!servers_.at.empty()) name_keys(hooks);
+    if (asked_.test.is(kClientAlone)) return usable(run_clients(config_, servers_.client, hooks));
+    SystemRun asked{.servers = servers_,
+                    .runtime = asked_.test.runtime,
+                    .folder = files_.folder,
+                    .stops_at_exit = asked_.stops_at_exit,
+                    .fail_on = asked_.test.expect.fail_on};
+    OrderTaker orders(asked_);
+    if (asked_.goes_on && asked_.test.simulated()) asked.at_moment = std::bind_front(&OrderTaker::at_moment, &orders);
     return usable(run_system(config_, asked, hooks));
   }
 
@@ -310,10 +312,10 @@ class ClientRecording {
       throw UsageError("an answer of the client cannot be judged: " + loaded.error().front().message);
     }
     History history = with_faults(std::move(loaded->history), run.faults);
-    if (request_.scenario.empty() && run.losses.empty()) return history;
+    if (asked_.scenario_file.empty() && run.losses.empty()) return history;
     Header header = history.header();
     header.annotations.insert(header.annotations.end(), run.losses.begin(), run.losses.end());
-    if (!request_.scenario.empty()) add_expectations(header, asked_.scenario);
+    if (!asked_.scenario_file.empty()) add_expectations(header, asked_.story);
     return copy_with_header(history, all_operations(history), std::move(header));
   }
 
@@ -335,12 +337,12 @@ class ClientRecording {
   }
 
   void summarise(const ClientRunResult& run, const History& history, const run::Coverage& coverage, std::ostream& out) const {
-    if (!asked_.scenario.name.empty()) out << asked_.scenario.name << '\n';
-    out << options_text(request_.scenario) << '\n';
+    if (!asked_.story.name.empty()) out << asked_.story.name << '\n';
+    out << options_text(asked_.scenario_file) << '\n';
     const std::string all =
         history.transactional() ? counted(run.ok + run.failed + run.unknown, "transaction") : counted(history.size(), "operation");
     out << "  " << all << ": " << statuses_text(run.ok, run.failed, run.unknown) << "; " << milliseconds_text(run.ended)
-        << (asked_.simulated() ? " of virtual time\n" : " of real time\n");
+        << (asked_.test.simulated() ? " of virtual time\n" : " of real time\n");
     if (run.found > 0) {
       out << "  " << counted(run.found, "key") << " held something before the run, which is in the history's header";
       if (run.values_after > 0) out << "; it wrote " << run.values_after + 1 << " and on";
@@ -356,7 +358,7 @@ class ClientRecording {
       if (shortfall.code != "unanswered" && shortfall.code != "unusable-answers")
         print_lines("note: " + shortfall.text, out);  // those have warnings
     }
-    if (starts_servers(asked_.options.run)) advise(run, out);
+    if (servers_.are_started()) advise(run, out);
   }
 
   void advise(const ClientRunResult& run, std::ostream& out) const {
@@ -364,22 +366,23 @@ class ClientRecording {
     if (long_run_asked && run.ended < config_.duration) {
       out << "  the operations ran out before --duration was over; --ops " << operations_for_duration(config_) << " would last that long\n";
     }
-    if (!request_.folder.empty()) {
-      print_lines("the servers' logs are in " + (std::filesystem::path(request_.folder) / "logs").string(), out);
-    } else if (asked_.judges_servers() && run.exits.empty() && !run.assertion &&
+    if (!files_.folder.empty()) {
+      print_lines("the servers' logs are in " + (std::filesystem::path(files_.folder) / "logs").string(), out);
+    } else if (asked_.test.judges_servers() && run.exits.empty() && !run.assertion &&
                run.unavailable.empty()) {  // else run_system() has kept them
       out << "  --folder DIR keeps the servers' logs and data\n";
     }
-    if (!asked_.judges_servers()) return;
-    out << (asked_.simulated() ? "  clio record with the options above repeats this run\n"
-                               : "  a run in real time cannot be repeated exactly; one with --runtime sim can\n");
+    if (!asked_.test.judges_servers()) return;
+    out << (asked_.test.simulated() ? "  clio record with the options above repeats this run\n"
+                                    : "  a run in real time cannot be repeated exactly; one with --runtime sim can\n");
   }
 
-  RecordRequest request_;
   const RunSecrets& secrets_;
   Console& console_;
   AskedRun asked_;
-  const store::RunConfig& config_;
+  const run::Scenario& config_;
+  const ServersToRun servers_;
+  const RecordOutputs files_;
   const KeyObject object_;
   Outputs outputs_;
   std::vector<Warning> warnings_;
@@ -388,20 +391,21 @@ class ClientRecording {
 
 }  // namespace
 
-ExitStatus record_clients(const RecordRequest& request, Console& console) {
-  const std::vector<std::string> commands = commands_in(request);
-  const RunSecrets secrets(commands, request.at);
+ExitStatus record_clients(AskedRun asked, Console& console) {
+  const std::vector<std::string> commands = commands_in(asked.test.servers());
+  const RunSecrets secrets(commands, asked.test.servers().at);
+  const RecordOutputs files = asked.outputs;
+  const bool goes_on = asked.goes_on;
   std::optional<ClientRecording> recording;
   try {
-    const ExitStatus status = recording.emplace(request, commands, secrets, console).run();
-    if (!request.folder.empty() && request.orders.empty())
-      run::hide_secrets_in_logs(std::filesystem::path(request.folder) / "logs", commands);
+    const ExitStatus status = recording.emplace(std::move(asked), commands, secrets, console).run();
+    if (!files.folder.empty() && !goes_on) run::hide_secrets_in_logs(std::filesystem::path(files.folder) / "logs", commands);
     return status;
   } catch (const UsageError& error) {
     const run::Finding why{.grade = run::Grade::not_run,
                            .code = recording && recording->has_begun() ? "" : run::kNotBegun,
                            .what = secrets.hidden_in(error.what())};
-    if (!request.record.empty()) run::write_record(request.record, {.findings = {why}});
+    if (!files.record.empty()) run::write_record(files.record, {.findings = {why}});
     throw UsageError(why.what);
   }
 }

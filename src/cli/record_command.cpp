@@ -9,24 +9,20 @@
 
 #include "adapters/formats/native/native.hpp"
 #include "adapters/input/temporary.hpp"
-#include "adapters/json/configuration_text.hpp"
 #include "checker/platform/platform.hpp"
-#include "adapters/text/shell_word.hpp"
+#include "src/cli/asked_run.hpp"
 #include "src/cli/command.hpp"
-#include "src/cli/known_words.hpp"
+#include "src/cli/faults_page.hpp"
 #include "src/cli/options.hpp"
 #include "src/cli/output_file.hpp"
 #include "src/cli/record_by_hand.hpp"
 #include "src/cli/record_output.hpp"
-#include "src/cli/record_request.hpp"
 #include "src/record/expectations.hpp"
 #include "src/record/history_of_run.hpp"
 #include "src/record/settings.hpp"
 #include "src/record/tcp_run.hpp"
 #include "src/run/time_units.hpp"
 #include "src/store/run/settling.hpp"
-#include "src/subjects/included_store.hpp"
-#include "src/text/server_urls.hpp"
 #include "src/text/words.hpp"
 
 namespace clio {
@@ -77,52 +73,49 @@ class RecordCommand final : public Command {
   explicit RecordCommand(CLI::App& program) {
     CLI::App& command = *program.add_subcommand("record", "Record a history of your server, a real store such as Redis, or the included store");
     const std::string source(setting_named("protocol")->group), workload(setting_named("keys")->group);
-    command.add_option("--server", request_.server, "Your own server, started and broken by Clio; needs --client. A shell runs the command once for each node (docs/own-server.md)")->type_name("COMMAND")->group(kOwnServer);
-    command.add_option("--client", request_.client, "The client of your server. A shell runs the command once for each client. Without --server, the server must run already (docs/clients.md)")->type_name("COMMAND")->group(kOwnServer);
-    command.add_option("--server-file", request_.server_file, "Instead of --server, for servers that need more than one command (docs/formats/server-file.md)")->type_name("FILE")->group(kOwnServer);
-    command.add_option("-o,--out", request_.out, "Write the history to this file; - is standard output. Required, except with --scenario")->type_name("OUT");
+    command.add_option("--server", request_.servers.server, "Your own server, started and broken by Clio; needs --client. A shell runs the command once for each node (docs/own-server.md)")->type_name("COMMAND")->group(kOwnServer);
+    command.add_option("--client", request_.servers.client, "The client of your server. A shell runs the command once for each client. Without --server, the server must run already (docs/clients.md)")->type_name("COMMAND")->group(kOwnServer);
+    command.add_option("--server-file", request_.servers.server_file, "Instead of --server, for servers that need more than one command (docs/formats/server-file.md)")->type_name("FILE")->group(kOwnServer);
+    command.add_option("-o,--out", request_.outputs.history, "Write the history to this file; - is standard output. Required, except with --scenario")->type_name("OUT");
     add_choice(command, "--runtime", request_.runtime, {"sim", "tcp"}, "Run the servers in virtual time, where a seed repeats a run exactly, or in real time")
         ->default_str("sim; tcp with --launch")
         ->group(kRunning);
-    command.add_option("--folder", request_.folder, "Keep the servers' data in DIR/n0, ... and their logs in DIR/logs. The included store has data only with --runtime tcp")->type_name("DIR")->default_str("a temporary one")->group(kRunning);
+    command.add_option("--folder", request_.outputs.folder, "Keep the servers' data in DIR/n0, ... and their logs in DIR/logs. The included store has data only with --runtime tcp")->type_name("DIR")->default_str("a temporary one")->group(kRunning);
     const auto add_repeated = [&](const char* name, const char* type, std::vector<std::string>& values, const std::string& description) {
       command.add_option(name, values, description + ". It may be repeated")->type_name(type)->allow_extra_args(false)->multi_option_policy(CLI::MultiOptionPolicy::TakeAll)->group(kRunning);
     };
     add_repeated("--fail-on", "TEXT", request_.fail_on, "Fail the run if a server logs a line with this text, or with this /regular expression/");
-    add_repeated("--choose", "NAME=VALUE", request_.choose, "Give a choice of the server file this value, instead of drawing one");
-    add_repeated("--path", "DIR", request_.path, "Put this folder first on the PATH of servers and clients");
-    command.add_option("--trace", request_.trace, "Also write a trace of messages, faults and what the nodes did or logged")->type_name("OUT")->group(kRunning);
-    command.add_option("--tested", request_.tested, "Also write what the run has tested, as JSON")->type_name("OUT")->group(kRunning);
-    const store::RunConfig of_store, of_client = default_client_config(), of_launch = default_system_config();
+    add_repeated("--choose", "NAME=VALUE", request_.servers.choose, "Give a choice of the server file this value, instead of drawing one");
+    add_repeated("--path", "DIR", request_.servers.path, "Put this folder first on the PATH of servers and clients");
+    command.add_option("--trace", request_.outputs.trace, "Also write a trace of messages, faults and what the nodes did or logged")->type_name("OUT")->group(kRunning);
+    command.add_option("--tested", request_.outputs.tested, "Also write what the run has tested, as JSON")->type_name("OUT")->group(kRunning);
+    const run::Scenario of_store, of_client = default_client_config(), of_launch = default_system_config();
     for (const Setting& setting : settings()) {
       if (setting.name == "protocol") continue;
       CLI::Option* option = add_setting(command, setting, request_.settings[std::string(setting.name)]);
-      const auto add_default = [&](const store::RunConfig& config, const store::RunConfig& otherwise, const char* when) {
+      const auto add_default = [&](const run::Scenario& config, const run::Scenario& otherwise, const char* when) {
         if (setting.get(config) != setting.get(otherwise)) option->default_str(option->get_default_str() + "; " + setting.get(config) + when);
       };
       add_default(of_client, of_store, " with --client or --system");
       add_default(of_launch, of_client, " with --server or --launch");
     }
     CLI::Option* faults = command.get_option("--faults");
-    faults->description(faults->get_description() + ". The kinds (docs/runs.md) are " + listed(run::fault_names()) +
-                        ". Servers that Clio starts also have reset, split, corrupt, io-error and full, but neither slow nor leave");
+    faults->description(faults->get_description() + ". " + kinds_of_faults_text());
     CLI::Option* duration = command.get_option("--duration");
     duration->description(duration->get_description() + ". With --server it also sets --ops, unless that is given");
-    command.add_option_function<std::string>("--key-prefix", [this](const std::string& text) { request_.key_prefix = text; }, "With --client or --system, start every key with this text")
+    command.add_option_function<std::string>("--key-prefix", [this](const std::string& text) { request_.servers.key_prefix = text; }, "With --client or --system, start every key with this text")
         ->type_name("TEXT")
         ->default_str(std::string(kOwnKeyPrefix) + " with --at, else none")
         ->group(workload);
     command.get_option("--object")->default_str("register");
-    command.add_option("--record", request_.record)->group("");
-    command.add_option("--orders", request_.orders)->group("");
-    command.add_flag("--stop-at-exit", request_.stops_at_exit)->group("");
-    command.add_option("--system", request_.system, "A real store: redis, postgres, etcd or zookeeper. Its own settings may follow, as in 'redis --wait 1' (docs/real-stores.md)")->type_name("SYSTEM")->group(source);
+    command.add_option("--order", order_)->group("");
+    command.add_option("--system", request_.servers.system, "A real store: redis, postgres, etcd or zookeeper. Its own settings may follow, as in 'redis --wait 1' (docs/real-stores.md)")->type_name("SYSTEM")->group(source);
     command.add_flag("--launch", request_.launch, "With --system, start its servers on this machine and stop them after the run")->group(source);
-    command.add_option("--at", request_.at, "With --system, use these running servers instead. URLs work too; redis://, rediss:// and postgresql:// need no --system (docs/deployments.md)")->type_name("HOST:PORT,...")->group(source);
+    command.add_option("--at", request_.servers.at, "With --system, use these running servers instead. URLs work too; redis://, rediss:// and postgresql:// need no --system (docs/deployments.md)")->type_name("HOST:PORT,...")->group(source);
     add_setting(command, *setting_named("protocol"), request_.settings["protocol"]);
     command.add_option("--scenario", request_.scenario, "A scripted run with expected results: of the included store, or with --server or --launch of those servers (docs/formats/scenario.md)")->type_name("FILE")->group(source);
     for (const LoginOption& option : kLoginOptions) {
-      command.add_option_function<std::string>(option.name, [this, name = option.name](const std::string& value) { login_.emplace_back(name, value); }, option.description)
+      command.add_option_function<std::string>(option.name, [this, name = option.name](const std::string& value) { request_.servers.login.emplace_back(std::string_view(name).substr(2), value); }, option.description)
           ->type_name(option.type)
           ->default_str(option.otherwise)
           ->group("Logging in, with --at");
@@ -132,27 +125,31 @@ class RecordCommand final : public Command {
   }
 
   ExitStatus run(Console& console) override {
-    if (request_.out.empty() && request_.scenario.empty()) throw UsageError("-o is missing: where shall the history go?");
-    complete_system();
-    if (request_.has_clients()) return record_clients(request_, console);
-    if (request_.launch || !request_.at.empty()) throw UsageError("--launch and --at need --system: redis, postgres, etcd or zookeeper. Only redis://, rediss:// and postgresql:// name theirs");
-    if (!request_.setting("object").empty()) throw UsageError("--object goes with --client or --system: the included store holds registers");
-    if (request_.key_prefix) throw UsageError("--key-prefix goes with --client or --system: the included store starts empty");
-    if (!request_.fail_on.empty()) throw UsageError("--fail-on goes with --server or --launch: the included store has no log");
-    if (!request_.choose.empty() || !request_.path.empty()) throw UsageError("--choose and --path go with --server-file, --server or --launch");
-    ScenarioFile scenario = asked();
-    if (scenario.steps && !request_.tested.empty()) throw UsageError("--tested does not go with a scenario that has steps");
+    if (order_.empty() && request_.outputs.history.empty() && request_.scenario.empty()) throw UsageError("-o is missing: where shall the history go?");
+    AskedRun asked = order_.empty() ? asked_run(request_) : ordered_run(order_);
+    return asked.test.is(kProtocol) ? record_store(asked, console) : record_clients(std::move(asked), console);
+  }
+
+ private:
+  static constexpr const char* kOwnServer = "Your own server";
+  static constexpr const char* kRunning = "Running servers";
+
+  [[nodiscard]] ExitStatus record_store(const AskedRun& asked, Console& console) const {
+    const RecordOutputs& files = asked.outputs;
+    const ScenarioFile scenario{asked.story, asked.test.of_store(), asked.steps};
+    if (scenario.steps && !files.tested.empty()) throw UsageError("--tested does not go with a scenario that has steps");
     if (scenario.steps) return record_by_hand(request_, scenario, console);
     const store::RunConfig& config = scenario.config;
+    const bool real = !asked.test.simulated();
     Outputs outputs(console, {request_.scenario});
-    OutputFile* const out = request_.out.empty() ? nullptr : &outputs.open({"-o", request_.out});
-    OutputFile* const trace = config.trace ? &outputs.open({"--trace", request_.trace}) : nullptr;
-    OutputFile* const tested = request_.tested.empty() ? nullptr : &outputs.open({"--tested", request_.tested});
+    OutputFile* const out = files.history.empty() ? nullptr : &outputs.open({"-o", files.history});
+    OutputFile* const trace = config.trace ? &outputs.open({"--trace", files.trace}) : nullptr;
+    OutputFile* const tested = files.tested.empty() ? nullptr : &outputs.open({"--tested", files.tested});
 
     Header header = header_of(config);
-    if (request_.runtime == "tcp") header.about += " --runtime tcp";
-    const std::unique_ptr<Journal> recorded = request_.runtime == "tcp" ? journal_for(request_.out, header.name, header.about) : nullptr;
-    const store::RunResult run = recorded ? over_tcp(config, *recorded) : store::simulate(config);
+    if (real) header.about += " --runtime tcp";
+    const std::unique_ptr<Journal> recorded = real ? journal_for(files.history, header.name, header.about) : nullptr;
+    const store::RunResult run = recorded ? over_tcp(config, files, *recorded) : store::simulate(config);
     if (!scenario.about.empty()) header.about = scenario.about;
     add_expectations(header, scenario);
     const History history = history_of(run, config, header);
@@ -166,54 +163,10 @@ class RecordCommand final : public Command {
       for (const run::TraceEvent& event : run.trace) trace->stream() << json_of(event) << '\n';
       trace->commit();
     }
-    std::ostream& told = request_.out == "-" || request_.trace == "-" || request_.tested == "-" ? console.err : console.out;
-    summarise(scenario, run, told);
+    std::ostream& told = files.history == "-" || files.trace == "-" || files.tested == "-" ? console.err : console.out;
+    summarise(scenario, run, real, told);
     if (!request_.scenario.empty()) return compare_with(scenario, {.intact = run.broken.empty(), .available = run.unavailable.empty()}, history, told);
     return run.broken.empty() && run.unavailable.empty() ? ExitStatus::holds : ExitStatus::violated;
-  }
-
- private:
-  static constexpr const char* kOwnServer = "Your own server";
-  static constexpr const char* kRunning = "Running servers";
-
-  /// Takes the system from the scheme of --at, and adds the options for logging in to its settings.
-  void complete_system() {
-    if (!request_.has_clients() && request_.setting("protocol").empty()) request_.system = system_of_urls(request_.at);
-    const auto is_password_file = [](const auto& option) { return option.first == "--password-file"; };
-    request_.at = with_users_marked(request_.at, std::any_of(login_.begin(), login_.end(), is_password_file) || request_.system.find("--password-file") != std::string::npos);
-    for (const auto& [name, value] : login_) {
-      if (request_.at.empty()) throw UsageError(name + " goes with --at: it is for servers that run already");
-      if (value.empty()) throw UsageError(name + " is empty");
-      if (std::error_code unknown; name != "--user" && std::filesystem::is_other(value, unknown))
-        throw UsageError(name + ": " + value + " is no regular file, but every client reads it" + (name == "--password-file" ? "; set CLIO_PASSWORD instead" : ""));
-      if (!request_.system.empty()) request_.system += " " + name + " " + shell_quoted(value);
-    }
-  }
-
-  [[nodiscard]] ScenarioFile asked() const {
-    ScenarioFile scenario;
-    if (!request_.scenario.empty()) {
-      scenario = usable(read_scenario(usable(configuration_text(request_.scenario))), request_.scenario + ": ");
-    } else if (request_.setting("protocol").empty()) {
-      throw UsageError("--server, --client, --protocol, --scenario or --system is missing");
-    }
-    for (const Setting& setting : settings()) {
-      const std::string& value = request_.setting(setting.name);
-      if (value.empty() || setting.name == "transactions") continue;  // released versions ignore it here
-      if (!request_.scenario.empty()) refuse_change_of_scenario(setting.name);
-      if (setting.name == "faults" && run::names_swarm(value)) {
-        if (!request_.scenario.empty()) throw UsageError("--faults swarm does not go with --scenario, which is one run");
-        scenario.config.faults = usable(run::swarm_of_store(faults_in_microseconds(value), request_.runtime != "tcp"), "--faults: ");
-      } else {
-        set_asked(scenario.config, setting, value);
-      }
-    }
-    if (const std::optional<std::string> wrong = contradiction_in(scenario.config)) throw UsageError(*wrong);
-    if (scenario.config.faults.swarm)
-      scenario.config = world_of(run::IncludedStore(scenario.config, RuntimeKind::sim, {}, {request_.given_settings()}), scenario.config.seed);
-    scenario.config.trace = !request_.trace.empty();
-    scenario.config.stop_when_broken = false;  // what clients see of it is what the history is for
-    return scenario;
   }
 
   static Result<store::RunResult, std::string> journalled_run(const store::RunConfig& config, const TcpOptions& options) {
@@ -225,14 +178,14 @@ class RecordCommand final : public Command {
   }
 
   /// Throws UsageError where the replicas cannot be started, or cannot be run to the end.
-  [[nodiscard]] store::RunResult over_tcp(const store::RunConfig& config, Journal& recorded) const {
+  [[nodiscard]] static store::RunResult over_tcp(const store::RunConfig& config, const RecordOutputs& files, Journal& recorded) {
     std::optional<TemporaryFolder> temporary;
     try {
-      if (request_.folder.empty()) temporary.emplace();
+      if (files.folder.empty()) temporary.emplace();
     } catch (const std::system_error& error) {
       throw UsageError(std::string("no temporary folder: ") + error.what());
     }
-    const std::string folder = temporary ? temporary->path().string() : request_.folder;
+    const std::string folder = temporary ? temporary->path().string() : files.folder;
     Result<store::RunResult, std::string> run = journalled_run(config, {.program = platform::own_program().string(), .folder = folder, .journal = &recorded.recorder()});
     if (!run && recorded.recorder().invoked() == 0) {
       recorded.remove();
@@ -242,8 +195,7 @@ class RecordCommand final : public Command {
     return std::move(run).value();
   }
 
-  void summarise(const ScenarioFile& scenario, const store::RunResult& run, std::ostream& out) const {
-    const bool real = request_.runtime == "tcp";
+  static void summarise(const ScenarioFile& scenario, const store::RunResult& run, bool real, std::ostream& out) {
     if (!scenario.name.empty()) out << scenario.name << '\n';
     if (!scenario.about.empty()) out << wrapped(scenario.about, 100, "  ") << '\n';
     out << (scenario.name.empty() ? "" : "  ") << options_of(scenario.config) << (real ? " --runtime tcp" : "") << '\n';
@@ -260,7 +212,7 @@ class RecordCommand final : public Command {
   }
 
   RecordRequest request_;
-  std::vector<std::pair<std::string, std::string>> login_;  ///< the kLoginOptions that were given
+  std::string order_;  ///< the file of an Order, which replaces all other options
 };
 
 }  // namespace

@@ -67,13 +67,13 @@ void refuse_change_of_scenario(std::string_view setting) {
   throw UsageError("--" + std::string(setting) + " cannot be changed in a scenario, whose plan and faults are made for it");
 }
 
-ExitStatus compare_with(const ScenarioFile& scenario, RunOutcome outcome, const History& history, std::ostream& out) {
+ExitStatus compare_with(const ScenarioStory& scenario, RunOutcome outcome, const History& history, std::ostream& out) {
   ExitStatus status = ExitStatus::holds;
   const auto line = [&](const std::string& what, const std::string& found, bool as_expected) {
     out << "  " << padded(what, 22) << padded(found, 11) << (as_expected ? "as expected" : "NOT as expected") << '\n';
     if (!as_expected) status = worse(status, ExitStatus::violated);
   };
-  if (scenario.config.protocol != nullptr) {
+  if (!outcome.of_servers) {
     line("invariants", outcome.intact ? "held" : "broken", outcome.intact == scenario.invariants);
   } else {
     line("servers kept running", outcome.intact ? "yes" : "no", outcome.intact == scenario.invariants);

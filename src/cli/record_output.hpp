@@ -32,9 +32,10 @@ void refuse_change_of_scenario(std::string_view setting);
 struct RunOutcome {
   bool intact = true;  ///< no invariant of the included store broke; no other server ended by itself
   bool available = true;
+  bool of_servers = false;
 };
 /// Prints what came out beside what the scenario expects.
-[[nodiscard]] ExitStatus compare_with(const ScenarioFile& scenario, RunOutcome outcome, const History& history, std::ostream& out);
+[[nodiscard]] ExitStatus compare_with(const ScenarioStory& scenario, RunOutcome outcome, const History& history, std::ostream& out);
 
 /// Writes the file of --tested, with the gaps for all models.
 void write_coverage(run::Coverage coverage, const History& history, OutputFile& file);

@@ -301,9 +301,9 @@ Table compare_systems(std::uint64_t seed, std::size_t seeds) { return compare_so
 
 Table compare_some_systems(std::uint64_t seed, std::size_t seeds, std::vector<std::size_t> rows) {
   const auto subject_of = [](const SystemWay& way) {
-    store::RunConfig config = default_system_config();
-    config.faults = *faults_of_servers(kSystemFaults, RuntimeKind::tcp);
-    return std::make_unique<run::ServersSubject>(RunOptions{.run = {.system = way.system, .reads = way.reads}}, config);
+    TestDescription test = description_of(ServersToRun{.system = way.system, .reads = way.reads});
+    test.scenario.faults = *faults_of_servers(kSystemFaults, test.runtime);
+    return std::make_unique<run::ServersSubject>(test);
   };
   return compare_subjects(seed, seeds, subject_of, std::move(rows));
 }

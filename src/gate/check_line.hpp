@@ -13,7 +13,7 @@ struct CheckLine {
   std::string history{};               ///< its path, as a word of the shell
   std::string object{};                ///< the path or name of the case's object, if it has one
   bool as_the_subject_wrote = false;   ///< false: the gate has kept it in the native format
-  const Config* limits = nullptr;      ///< null: the command sets none
+  const TestLimits* limits = nullptr;  ///< null: the command sets none
 };
 
 /// "check -m ... FILE": the arguments with which clio judges the history as the gate does, quoted for the shell.

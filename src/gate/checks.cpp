@@ -43,7 +43,7 @@ class Checks {
     if (!one_.expect.breaks_invariant && (runs(Grade::invariant_broken) > 0 || (one_.expect.invariants && simulated)))
       of_finding("keeps its invariants", Grade::invariant_broken, CheckStanding::failed, "an invariant of the protocol is broken");
     if (maelstrom()) valid();
-    if (one_.source == Source::server || one_.simulated_servers || maelstrom() || runs(Grade::assertion_failed) > 0) servers_run();
+    if (one_.is().watches_exits || one_.simulated_servers || runs(Grade::assertion_failed) > 0) servers_run();
     if (one_.expect.available || runs(Grade::not_available) > 0)
       of_finding("answers everything once healed", Grade::not_available, CheckStanding::failed,
                  one_.expect.majority ? "a majority did not serve by itself, or not everything was answered once the faults had healed"
@@ -53,7 +53,7 @@ class Checks {
     complete();
     can_be_run();
     of_finding("ends within its limit", Grade::cut_short, CheckStanding::not_judged, "the limit cut the run short");
-    of_finding("does something", Grade::nothing_done, CheckStanding::not_judged, maelstrom() ? "nothing was tested" : "no write succeeded");
+    of_finding("does something", Grade::nothing_done, CheckStanding::not_judged, std::string(one_.is().nothing_done));
     decided();
     leftovers();
     complaints();
@@ -129,7 +129,7 @@ class Checks {
   void breaks() {
     Check& check = add("is caught at " + std::string(invariant_name(one_)));
     if (one_.runs == 0 || one_.broken > 0) return;
-    not_caught(check, maelstrom() ? "no run was invalid" : one_.is().starts_servers ? "no assertion was ever broken" : "no invariant was ever broken");
+    not_caught(check, std::string(one_.is().never_broken));
   }
 
   void mechanism() {
@@ -158,7 +158,7 @@ class Checks {
   }
 
   void servers_run() {
-    of_finding("keeps its servers running", Grade::server_exited, CheckStanding::failed, maelstrom() ? "a node crashed" : "a server ended by itself");
+    of_finding("keeps its servers running", Grade::server_exited, CheckStanding::failed, std::string(one_.is().exit));
     if (runs(Grade::assertion_failed) > 0)
       of_finding("keeps its assertions", Grade::assertion_failed, CheckStanding::failed, "a server broke an assertion");
   }
@@ -293,7 +293,7 @@ std::uint64_t seeds_until_caught(const CaseResult& one, const Seeds& seeds) {
   return until;
 }
 
-std::string_view invariant_name(const CaseResult& one) { return one.is().validates ? "validity" : one.is().starts_servers ? "an assertion" : "an invariant"; }
+std::string_view invariant_name(const CaseResult& one) { return one.is().invariant; }
 
 std::string_view meaning_of(Grade grade) {
   switch (grade) {

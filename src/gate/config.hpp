@@ -1,7 +1,6 @@
 #pragma once
 
 #include <atomic>
-#include <chrono>
 #include <cstdint>
 #include <memory>
 #include <optional>
@@ -11,6 +10,7 @@
 
 #include "checker/models/catalogue.hpp"
 #include "checker/support/result.hpp"
+#include "src/record/description.hpp"
 #include "src/search/seeds.hpp"
 
 namespace clio::gate {
@@ -27,36 +27,18 @@ enum class Source : std::uint8_t {
   server,     ///< the user's own servers with their client, as `clio record --server` takes them
   maelstrom   ///< a program that speaks Maelstrom's protocol, run by `clio maelstrom test`
 };
-/// What a configuration can say of a source, and what reports show of it.
+/// What reports and checks need to know of a source. A stored result names only the source.
 struct SourceTraits {
   std::string_view name;
-  bool included = false;        ///< it has a promise
-  bool has_invariants = false;  ///< that are watched
-  bool starts_servers = false;
-  bool validates = false;  ///< it judges its runs itself, and their validity takes the place of invariants
-  bool takes_workloads = true, takes_faults = true;
+  bool has_invariants = false;    ///< that are watched
+  bool watches_exits = false;     ///< a server or node that ends by itself fails a run, also in real time
+  bool has_remarks = false;       ///< what its runs remark on is collected from all of them
+  bool validates = false;         ///< it judges its runs itself, and their validity takes the place of invariants
+  std::string_view invariant = "an invariant", never_broken = "no invariant was ever broken";
+  std::string_view exit = "a server ended by itself", nothing_done = "no write succeeded";
 };
 [[nodiscard]] const SourceTraits& traits_of(Source source);
 [[nodiscard]] inline std::string_view name_of(Source source) { return traits_of(source).name; }
-
-/// What a subject must be, over all its runs.
-struct Expectation {
-  std::vector<const Model*> keeps;   ///< satisfied in every run
-  std::vector<const Model*> caught;  ///< violated in some run: a checker that never fails proves nothing
-  bool invariants = true;            ///< the protocol's invariants must hold after every step (simulated); of maelstrom: every run must be valid
-  bool breaks_invariant = false;     ///< instead: some run must break one; of maelstrom: some run must be invalid
-  bool available = true;             ///< once faults have healed, everything must be answered
-  std::string staleness = {};        ///< the bound of bounded-staleness, as duration_of() reads it; empty unless that model is asked about
-  bool majority = false;             ///< a majority must serve while the others stay cut off
-  std::vector<std::string> fail_on = {};  ///< no server may log one of these
-  std::vector<std::string> caught_as = {};  ///< a canary's violation must be one of these anomalies, by their ids; empty: any
-  std::vector<std::string> caught_by = {};  ///< its smallest run must need each of these kinds of fault
-  /// If so, the case is a canary that is caught at one model, or at an invariant alone.
-  [[nodiscard]] bool names_mechanism() const { return !caught_as.empty() || !caught_by.empty(); }
-  /// Whether the model is to be kept or caught.
-  [[nodiscard]] bool asks_about(const Model* model) const;
-  bool operator==(const Expectation&) const = default;
-};
 
 /// The models of these ids. Precondition: there are such models.
 [[nodiscard]] std::vector<const Model*> models_called(const std::vector<std::string_view>& ids);
@@ -66,21 +48,23 @@ struct Expectation {
 [[nodiscard]] bool contains(const std::vector<const Model*>& models, const Model* model);
 
 /// One combination that is run under every seed: a subject with one of its workloads and one of its fault sets.
-struct Case {
-  std::string subject;              ///< its name in the configuration
-  std::string workload, faults;     ///< theirs; empty where the subject has none
-  Source source = Source::simulated;
-  std::shared_ptr<const run::Subject> runs;  ///< makes its runs
-  Expectation expect;
+struct Case : TestDescription {
+  std::string subject = {};                 ///< its name in the configuration
+  std::string workload = {}, faults = {};   ///< theirs; empty where the subject has none
+  std::shared_ptr<const run::Subject> runs = {};  ///< makes its runs
   bool canary = false;              ///< a deliberate bug that has to be caught: it stops at the first run that catches it
   std::size_t line = 0;             ///< where the subject begins in the configuration, 1-based
   std::string advice = {};          ///< is shown with each of its failures; of a canary that names its mechanism, only with the run that has it
 
+  [[nodiscard]] Source source() const;
   /// Whether other people's programs run in the simulator.
-  [[nodiscard]] bool simulated_servers() const { return runs->traits().repeats && !runs->traits().in_memory; }
+  [[nodiscard]] bool simulated_servers() const { return simulated() && !is(kProtocol); }
   /// "SUBJECT / WORKLOAD / FAULTS", without what is empty.
   [[nodiscard]] std::string name() const;
 };
+
+/// A case of this test, with its subject.
+[[nodiscard]] Case case_of(TestDescription test);
 
 /// A gate's whole configuration (docs/gate.md, docs/schema/gate.schema.json).
 struct Config {
@@ -91,11 +75,6 @@ struct Config {
   std::size_t keep_failing = 5;     ///< runs of each case and kind of finding that fail and are kept with all their evidence
   std::size_t keep_sampled = 1;     ///< runs of each case that pass and are kept likewise
   bool stop_at_first = false;       ///< stop at the first failure; else collect all
-  std::chrono::milliseconds timeout{10'000};   ///< deciding one run's models
-  std::size_t memory_mib = 2048;               ///< likewise
-  std::chrono::milliseconds run_limit{120'000};///< of one run of a command, a client or processes
-  std::chrono::milliseconds shrink_limit{30'000}; ///< making one failing run small
-  std::chrono::milliseconds server_shrink_limit{300'000};  ///< the same for simulated servers, where a try takes a second
   const std::atomic<bool>* interrupted = nullptr; ///< borrowed; as in Limits, for every decision
   std::vector<std::string> warnings = {};      ///< a sentence for each part of the configuration that has no effect
 };

@@ -46,7 +46,7 @@ std::string timestamp() {
 }
 
 Json what_is_run(const Case& one, std::uint64_t seed) {
-  Json json{{"case", one.name()}, {"seed", seed}, {"source", name_of(one.source)}};
+  Json json{{"case", one.name()}, {"seed", seed}, {"source", name_of(one.source())}};
   const run::Subject::Description described = one.runs->describe(seed);
   if (!described.options.empty()) json["options"] = described.options;
   if (!described.command.empty()) json["command"] = described.command;

@@ -165,10 +165,10 @@ class Gate {
 
   /// `folder` is below the gate's, or empty.
   [[nodiscard]] run::Site site_for(const Case& one, std::uint64_t seed, const std::string& folder) const {
-    run::Site site{.program = options_.program.empty() ? "clio" : options_.program.string(), .limit = config_.run_limit, .name = one.name()};
+    run::Site site{.program = options_.program.empty() ? "clio" : options_.program.string(), .limit = one.limits.run, .name = one.name()};
     site.stop = [this] { return signal() != 0; };
     if (!folder.empty()) site.folder = std::filesystem::absolute(evidence_.folder() / folder);
-    if (!one.runs->traits().repeats) site.environment = {{"CLIO_SEED", std::to_string(seed)}, {"CLIO_RUN", folder_name(one.name()) + "-" + std::to_string(seed)}};
+    if (!one.simulated()) site.environment = {{"CLIO_SEED", std::to_string(seed)}, {"CLIO_RUN", folder_name(one.name()) + "-" + std::to_string(seed)}};
     return site;
   }
 
@@ -244,7 +244,7 @@ class Gate {
     ++result_.runs;
     count_run(known, run);
     if (made.twice) ++known.run_twice;
-    if (known.is().starts_servers || known.is().validates) note_servers(made);
+    if (known.is().has_remarks) note_servers(made);
     else if (known.warnings.empty()) known.warnings = made.warnings;
     note_strength(made.which, run);
     known.latency.add(made.latency);
@@ -420,7 +420,7 @@ class Gate {
 
 std::optional<std::string> refusal(const Config& config, const std::string& program) try {
   for (const Case& one : config.cases) {
-    if (const auto why = one.runs->refusal({.program = program, .limit = config.run_limit})) return "\"" + one.name() + "\" cannot be run: " + *why;
+    if (const auto why = one.runs->refusal({.program = program, .limit = one.limits.run})) return "\"" + one.name() + "\" cannot be run: " + *why;
   }
   return std::nullopt;
 } catch (const std::runtime_error& error) {

@@ -85,7 +85,7 @@ void write_script_and_verdicts(const KeptRun& kept, const Model* about) {
   }
   run::ReplayScript::Judging judging{.has_history = run.hash != 0 && run.cut_short.empty()};
   judging.check = [&](const std::string& history, bool is_new) {
-    CheckLine line{models, history, "./" + object_file(kept.one), subject.traits().validates || (is_new && !subject.traits().repeats), &kept.config};
+    CheckLine line{models, history, "./" + object_file(kept.one), subject.traits().validates || (is_new && !subject.traits().repeats), &kept.one.limits};
     for (const Model* model : is_new ? kept.one.expect.keeps : std::vector<const Model*>()) {
       if (!contains(line.models, model)) line.models.push_back(model);
     }
@@ -293,15 +293,15 @@ std::optional<run::Finding> finding_of(const Case& one, const Run& run) {
 }
 
 run::ShrinkOptions shrink_options(const Case& one, const Config& config, const run::Site& site) {
-  return {.site = site, .limit = one.runs->traits().in_memory ? config.shrink_limit : config.server_shrink_limit, .check = check_options(config, true)};
+  return {.site = site, .limit = one.limits.shrink, .check = check_options(one, config, true)};
 }
 
 CheckOptions options_to_explain(const KeptRun& kept) {
   constexpr std::chrono::milliseconds kAfterSignal{250};
-  CheckOptions options = check_options(kept.config, true);
+  CheckOptions options = check_options(kept.one, kept.config, true);
   if (!kept.site.stopped()) return options;
   options.limits.interrupted = nullptr;
-  options.limits.time = options.limits.explain_time = std::min(kept.config.timeout, kAfterSignal);
+  options.limits.time = options.limits.explain_time = std::min(kept.one.limits.timeout, kAfterSignal);
   return options;
 }
 

@@ -69,7 +69,7 @@ KeptFailure::KeptFailure(const fs::path& folder, bool whole, run::Site site) try
   const fs::path gate_folder = folder_with_configuration(folder_);
   enter_project_of(gate_folder);
   read_case(gate_folder);
-  site_.limit = config_.run_limit;
+  site_.limit = case_.limits.run;
 
   const run::Subject::Traits& traits = subject().traits();
   is_smallest_ = !whole && fs::exists(folder_ / traits.smallest.scenario);
@@ -132,7 +132,7 @@ KeptFailure::Replayed KeptFailure::replay() const {
   if (traits.validates && first_call != replayed.steps.end() && !record.invoked.empty())
     replayed.origin = first_call->at - record.invoked.front().began;
   if (const std::optional<run::Finding> wanted = finding_of(case_, judge_run(record, seed_, case_, config_))) {
-    run::Trial trial = trial_of(subject(), std::move(record), *wanted, check_options(config_, true));
+    run::Trial trial = trial_of(subject(), std::move(record), *wanted, check_options(true));
     if (trial.outcome == run::Trial::Outcome::fails) replayed.finding = std::move(trial.finding);
   }
   return replayed;

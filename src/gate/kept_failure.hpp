@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "src/gate/config.hpp"
+#include "src/gate/run.hpp"
 #include "src/gate/run_steps.hpp"
 #include "src/search/trial.hpp"
 
@@ -21,7 +22,7 @@ class KeptFailure {
 
   [[nodiscard]] const std::filesystem::path& folder() const { return folder_; }
   [[nodiscard]] const run::Subject& subject() const { return *case_.runs; }
-  [[nodiscard]] const Config& config() const { return config_; }
+  [[nodiscard]] CheckOptions check_options(bool explain) const { return gate::check_options(case_, config_, explain); }
   /// With the variables that a replay needs.
   [[nodiscard]] const run::Site& site() const { return site_; }
   [[nodiscard]] bool is_smallest() const { return is_smallest_; }

@@ -85,15 +85,14 @@ std::string nemesis_option(std::string_view faults, RuntimeKind runtime, const s
     if (!swarm) throw WrongMember{where + ", which a maelstrom subject gets: " + swarm.error()};
     return "--nemesis " + swarm->text();
   }
-  std::vector<std::string> names = split_at_commas(faults == "all" ? joined(maelstrom::kNemesisNames, ",") : std::string(faults));
+  const std::vector<std::string_view> known = maelstrom::nemesis_names();
+  std::vector<std::string> names = split_at_commas(faults == "all" ? joined(known, ",") : std::string(faults));
   if (faults == "all" && runtime != RuntimeKind::sim) std::erase(names, "clock");
-  std::replace(names.begin(), names.end(), std::string("crash"), std::string("kill"));
-  const auto known = [](const std::string& name) {
-    return std::find(std::begin(maelstrom::kNemesisNames), std::end(maelstrom::kNemesisNames), name) != std::end(maelstrom::kNemesisNames);
-  };
-  if (!std::all_of(names.begin(), names.end(), known))
-    expected(where, faults,
-             "none, all, swarm, or some of " + joined(maelstrom::kNemesisNames, ", ") + ", because a maelstrom subject gets it");
+  for (std::string& name : names) {
+    const std::optional<run::Fault::Kind> kind = maelstrom::nemesis_named(name);
+    if (!kind) expected(where, faults, "none, all, swarm, or some of " + joined(known, ", ") + ", because a maelstrom subject gets it");
+    name = maelstrom::nemesis_name(*kind);
+  }
   return "--nemesis " + joined(names, ",");
 }
 

@@ -5,6 +5,7 @@
 
 #include "src/gate/investigate.hpp"
 #include "src/judgement/violations.hpp"
+#include "src/run/fault_table.hpp"
 #include "src/search/scenario_edits.hpp"
 #include "src/text/words.hpp"
 
@@ -32,13 +33,14 @@ void report_as_other_bug(Run& run, const run::Finding& finding, std::string bug)
 
 }  // namespace
 
-void read_mechanism(Members& subject, const std::vector<std::string>& own_faults, Case& one) {
+void read_mechanism(Members& subject, Case& one) {
   Expectation& expect = one.expect;
   for (const std::string& name : subject.texts("caught_as")) expect.caught_as.push_back(id_of_anomaly(name, subject.path("caught_as")));
   expect.caught_by = subject.texts("caught_by");
   std::vector<std::string> kinds = run::kinds_of_faults();
-  kinds.insert(kinds.end(), own_faults.begin(), own_faults.end());
-  for (const std::string& kind : expect.caught_by) {
+  if (one.own_faults) kinds.insert(kinds.end(), one.own_faults->begin(), one.own_faults->end());
+  for (std::string& kind : expect.caught_by) {
+    if (std::ranges::count(kinds, kind) == 0) kind = run::in_table_words(kind);
     if (std::ranges::count(kinds, kind) == 0) expected(subject.path("caught_by"), kind, "one of " + joined(kinds, ", "));
   }
   if (!expect.names_mechanism()) return;
@@ -65,7 +67,7 @@ void match_anomaly(Run& run, const Case& one, const Config& config) {
   if (!run.has_mechanism || expect.caught_as.empty()) return;
   const Model& model = *expect.caught.front();
   const run::Finding violation = run::violation_of(model);
-  const Verdict verdict = check(*run.history, model, check_options(config, true));
+  const Verdict verdict = check(*run.history, model, check_options(one, config, true));
   if (!verdict.counterexample) return report_as_other_bug(run, violation, violation.what);
   if (!run::is_one_of(*verdict.counterexample, expect.caught_as))
     report_as_other_bug(run, violation, violation_title(*run.history, model, *verdict.counterexample));

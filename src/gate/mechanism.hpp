@@ -10,7 +10,7 @@
 namespace clio::gate {
 
 /// Adds `caught_as` and `caught_by` to what the case expects. Throws WrongMember.
-void read_mechanism(Members& subject, const std::vector<std::string>& own_faults, Case& one);
+void read_mechanism(Members& subject, Case& one);
 
 /// "as lost write, by power failure".
 [[nodiscard]] std::string mechanism_text(const Expectation& expect);

@@ -115,7 +115,7 @@ Run judged_again(const Kept& kept, const Case& one, const Config& config) {
 void keep_promises_as_they_were(Config& config, const GateResult& then) {
   for (Case& one : config.cases) {
     const auto before = std::find_if(then.cases.begin(), then.cases.end(), [&](const CaseResult& known) { return known.name == one.name(); });
-    if (traits_of(one.source).included && before != then.cases.end() && !before->expect.asks_about(&kEventual)) std::erase(one.expect.keeps, &kEventual);
+    if (one.is(kProtocol) && before != then.cases.end() && !before->expect.asks_about(&kEventual)) std::erase(one.expect.keeps, &kEventual);
   }
 }
 
@@ -172,13 +172,13 @@ GateResult recheck(const fs::path& folder, unsigned jobs) {
         for (const Model* model : run.violated) {
           if (contains(known.expect.keeps, model)) failure.model = model;
         }
+        const Case& one = config.cases[cases.at(from.name)];
         if (known.is().validates) failure.history = "history.edn";
         if (failure.model != nullptr && run.history) {
           failure.history = fs::path(from.history).filename().string();
-          const Verdict verdict = check(*run.history, *failure.model, check_options(config, true));
+          const Verdict verdict = check(*run.history, *failure.model, check_options(one, config, true));
           if (verdict.counterexample) explain_failure(*run.history, *verdict.counterexample, failure);
         }
-        const Case& one = config.cases[cases.at(from.name)];
         CheckLine line{.history = shell_quoted(from.history.empty() ? (folder / from.folder).string() : from.history), .object = one.runs->reading().object_name, .as_the_subject_wrote = as_the_subject_wrote(from)};
         if (failure.model != nullptr) line.models = {failure.model};
         const bool analyzed = known.is().validates && failure.model == nullptr;

@@ -83,18 +83,18 @@ std::string bug_of(const Run& run, const Case& one, const Config& config) {
     return CrashReason{.line = run.what.substr(colon + 2), .lines = {}}.code();
   if (run.grade != Grade::violated) return run.bug.empty() ? std::string(meaning_of(run.grade)) : run.bug;
   const Model* const weakest = *std::find_if(run.violated.rbegin(), run.violated.rend(), [&](const Model* model) { return contains(one.expect.keeps, model); });
-  const Verdict verdict = check(*run.history, *weakest, check_options(config, true));
+  const Verdict verdict = check(*run.history, *weakest, check_options(one, config, true));
   return verdict.counterexample ? violation_title(*run.history, *weakest, *verdict.counterexample) : std::string(weakest->id) + " is violated";
 }
 
 /// Only a run that violates linearizable needs measuring. The answer never changes the run's finding.
-std::optional<LeastBound> staleness_of_run(const Run& run, const Config& config) {
+std::optional<LeastBound> staleness_of_run(const Run& run, const Case& one, const Config& config) {
   if (run.ok == 0 || !not_applicable(*run.history, kRegular).empty()) return std::nullopt;  // as for bounded-staleness, without a bound
   if (run.strongest == &kLinearizable) return LeastBound{.seed = run.seed};
   if (!run.history->header().order_for_times.empty() || !moved_times(run.history->header()).empty()) return std::nullopt;
   const LeastBound unknown{.kind = LeastBound::Kind::at_least, .seed = run.seed};
   try {
-    return contains(run.violated, &kLinearizable) ? least_bound(*run.history, run.seed, check_options(config, false).limits) : unknown;
+    return contains(run.violated, &kLinearizable) ? least_bound(*run.history, run.seed, check_options(one, config, false).limits) : unknown;
   } catch (const UserObjectError&) {  // the script fails in an order that no model has tried
     return unknown;
   }
@@ -115,7 +115,7 @@ std::string decide_models(Run& run, const Case& one, const Config& config) {
   std::stable_sort(models.begin(), models.end(), [](const Model* a, const Model* b) { return weakness(a->id) < weakness(b->id); });
   run.strength_known = !models.empty();
   std::string inapplicable;  // why a model that the case speaks of is not for this history
-  std::vector<Verdict> verdicts = check(history, models, check_options(config, false));
+  std::vector<Verdict> verdicts = check(history, models, check_options(one, config, false));
   for (const Verdict& verdict : verdicts) {
     if (!verdict.applies) {
       if (!one.expect.asks_about(verdict.model)) continue;
@@ -136,7 +136,7 @@ std::string decide_models(Run& run, const Case& one, const Config& config) {
         break;
     }
   }
-  run.staleness = staleness_of_run(run, config);
+  run.staleness = staleness_of_run(run, one, config);
   if (std::none_of(run.undecided.begin(), run.undecided.end(), [&](const Model* model) { return one.expect.asks_about(model); })) return "";
   return (inapplicable.empty() ? " could not be decided within the limits" : " could not be judged: " + inapplicable) + gate_advice(history, one, std::move(verdicts));
 }
@@ -160,11 +160,11 @@ std::string hex_text(std::uint64_t hash) {
   return text;
 }
 
-CheckOptions check_options(const Config& config, bool explain) {
+CheckOptions check_options(const Case& one, const Config& config, bool explain) {
   CheckOptions options;
   options.explain = explain;
-  options.limits.time = options.limits.explain_time = config.timeout;
-  options.limits.memory_bytes = config.memory_mib << 20;
+  options.limits.time = options.limits.explain_time = one.limits.timeout;
+  options.limits.memory_bytes = one.limits.memory_mib << 20;
   options.limits.interrupted = config.interrupted;
   return options;
 }

@@ -47,7 +47,7 @@ struct Run : run::Figures {
 };
 
 /// What the configuration says of deciding a run's models.
-[[nodiscard]] CheckOptions check_options(const Config& config, bool explain);
+[[nodiscard]] CheckOptions check_options(const Case& one, const Config& config, bool explain);
 
 /// Decides on the run's history all models by which histories like it are classified, so that a run that becomes weaker is seen whatever the case expects, and those that the case speaks of;
 /// measures its staleness, and says what that and the subject's own findings mean for the case.

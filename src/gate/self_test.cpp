@@ -13,7 +13,6 @@
 #include "src/gate/config.hpp"
 #include "src/record/settings.hpp"
 #include "src/store/catalogue/catalogue.hpp"
-#include "src/subjects/included_store.hpp"
 
 namespace clio::gate {
 namespace {
@@ -97,14 +96,16 @@ void set(store::RunConfig& config, const std::vector<Set>& settings) {
   for (const Set& one : settings) set(config, one.setting, one.value);
 }
 
-Case case_of(const store::RunConfig& config, const std::string& what) {
+Case named_case(const store::RunConfig& config, const std::string& what) {
   CLIO_ASSERT(!contradiction_in(config));
-  return {.subject = std::string(config.protocol->id) + ", " + what, .runs = std::make_shared<run::IncludedStore>(config)};
+  Case one = case_of(description_of(config));
+  one.subject = std::string(config.protocol->id) + ", " + what;
+  return one;
 }
 
 Case promising(const store::RunConfig& config, const std::string& what) {
   const store::Promise said = config.protocol->promise(config.protocol_options(), config.reads);
-  Case one = case_of(config, what);
+  Case one = named_case(config, what);
   one.expect.keeps = models_called(said.keeps);
   one.expect.caught = models_called(said.caught);
   return one;
@@ -147,7 +148,7 @@ Config self_test(std::uint64_t seeds) {
       }
       run.reads = mutant.reads;
       run.options.mutant = mutant.name;
-      Case one = case_of(run, std::string(mutant.name));
+      Case one = named_case(run, std::string(mutant.name));
       one.faults = condition;
       one.canary = true;
       one.expect.caught = {model_named(mutant.breaks)};

@@ -158,8 +158,8 @@ std::string ShardFile::header(const Shard& shard, const Config& config, const st
                         {"configuration", path},
                         {"from", config.seeds.from},
                         {"count", config.seeds.count},
-                        {"timeout_ms", config.timeout.count()},
-                        {"memory_mib", config.memory_mib},
+                        {"timeout_ms", config.cases.front().limits.timeout.count()},
+                        {"memory_mib", config.cases.front().limits.memory_mib},
                         {"objects", hash_of_objects(config)},
                         {"asynchronous_models", true}});
 }
@@ -223,8 +223,10 @@ Result<Config, std::string> ShardFile::config() const {
   if (!config) return config;
   if (!asynchronous_models_) drop_eventual(*config);
   config->seeds = seeds_;
-  config->timeout = std::chrono::milliseconds(timeout_ms_);
-  config->memory_mib = memory_mib_;
+  for (Case& one : config->cases) {
+    one.limits.timeout = std::chrono::milliseconds(timeout_ms_);
+    one.limits.memory_mib = memory_mib_;
+  }
   return config;
 }
 

@@ -8,7 +8,7 @@
 
 #include "adapters/names/names.hpp"
 #include "src/json/members.hpp"
-#include "src/record/settings.hpp"
+#include "src/record/description_rules.hpp"
 
 namespace clio::gate {
 namespace {
@@ -16,7 +16,7 @@ namespace {
 /// The configuration may spell a setting in several ways.
 bool takes_setting(const Case& one, std::string_view name) {
   return std::any_of(settings().begin(), settings().end(), [&](const Setting& setting) {
-    return names::plain_word(setting.name) == names::plain_word(name) && one.runs->takes(setting.name);
+    return names::plain_word(setting.name) == names::plain_word(name) && takes(one, setting.name);
   });
 }
 

@@ -155,8 +155,9 @@ std::vector<Fault> faults_of(const Test& test) {
   if (test.faults) return *test.faults;
   if (test.swarm) return schedule_of(world_of(test));
   std::vector<Fault> faults;
-  for (std::size_t number = 0; number < std::size(kNemesisNames); ++number) {
-    const auto kind = kNemeses[number];
+  const std::vector<Fault::Kind> kinds = nemeses();
+  for (std::size_t number = 0; number < kinds.size(); ++number) {
+    const Fault::Kind kind = kinds[number];
     if (std::find(test.nemeses.begin(), test.nemeses.end(), kind) == test.nemeses.end()) continue;
     run::Random random = test.random(Test::Stream::faults).fork(number);
     const auto gap = [&] { return random.between(1, 2 * test.nemesis_interval); };

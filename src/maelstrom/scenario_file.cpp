@@ -151,9 +151,8 @@ class ScenarioFileReader {
   [[nodiscard]] Fault fault(Members members) const {
     Fault fault;
     const ScenarioJson& name = members.required("fault");
-    const auto* const kind =
-        std::find_if(std::begin(kNemeses), std::end(kNemeses), [&](Fault::Kind one) { return name == std::string(nemesis_name(one)); });
-    if (kind == std::end(kNemeses)) expected(members.path("fault"), name, "one of " + joined(kNemesisNames, ", "));
+    const std::optional<Fault::Kind> kind = nemesis_named(name.is_string() ? name.get<std::string>() : "");
+    if (!kind) expected(members.path("fault"), name, "one of " + joined(nemesis_names(), ", "));
     fault.kind = *kind;
     fault.at = beginning(members);
     fault.until = seconds(members, "until", fault.at, kScenarioTimeMax);

@@ -5,6 +5,7 @@
 #include <cmath>
 
 #include "src/maelstrom/run.hpp"
+#include "src/run/fault_table.hpp"
 #include "src/run/network.hpp"
 #include "src/run/time_scale.hpp"
 #include "src/run/time_units.hpp"
@@ -19,19 +20,16 @@ Micros scale_of(const Test& test) { return test.swarm->scale != 0 ? test.swarm->
 }  // namespace
 
 Result<run::Swarm, std::string> swarm_of_nodes(std::string_view list) {
-  std::vector<std::string> items = split_at_commas(faults_in_microseconds(list));
-  for (std::string& item : items) {
-    if (item == "kill" || item == "-kill") item.replace(item.size() - 4, 4, "crash");
+  const std::vector<std::string> items = split_at_commas(faults_in_microseconds(list));
+  for (const std::string& item : items) {
     if (item.find('=') != std::string::npos && !item.starts_with("scale="))
       return Unexpected("found \"" + item + "\"; Maelstrom's nodes take no member with a value but scale");
   }
-  std::vector<run::Swarm::Kind> kinds = run::with_aims({{"partition", "partition_every=4000000,partition_for=3000000"},
-                                                        {"crash", "crash_every=4000000,crash_for=3000000"},
-                                                        {"pause", "pause_every=4000000,pause_for=3000000"},
-                                                        {"loss", "loss"},
-                                                        {"duplication", "duplication"},
-                                                        {"clock", "clock_every=4000000,clock_for=3000000,clock_jump=10000000"},
-                                                        {"delay"}});
+  std::vector<run::Swarm::Kind> kinds;
+  for (const run::FaultType& type : run::fault_table()) {
+    if (type.in_nodes) kinds.push_back({std::string(type.name), std::string(*type.in_nodes)});
+  }
+  kinds = run::with_aims(std::move(kinds));
   std::erase_if(kinds, [](const run::Swarm::Kind& kind) { return kind.name == "hold" || kind.name == "at-sync"; });
   const auto in_its_words = [](std::string text) {
     for (std::size_t at = 0; (at = text.find("crash", at)) != std::string::npos;) text.replace(at, 5, "kill");

@@ -4,9 +4,28 @@
 #include <algorithm>
 #include <utility>
 
+#include "src/run/fault_table.hpp"
+
 namespace clio::maelstrom {
 
 std::string_view nemesis_name(Fault::Kind kind) { return kind == Fault::Kind::crash ? "kill" : name_of(kind); }
+
+std::vector<Fault::Kind> nemeses() {
+  std::vector<Fault::Kind> kinds = run::scheduled_kinds(run::kOfNodes);
+  std::ranges::sort(kinds, {}, [](Fault::Kind kind) { return type_of(kind).nemesis; });
+  return kinds;
+}
+
+std::vector<std::string_view> nemesis_names() {
+  std::vector<std::string_view> names;
+  for (const Fault::Kind kind : nemeses()) names.push_back(nemesis_name(kind));
+  return names;
+}
+
+std::optional<Fault::Kind> nemesis_named(std::string_view name) {
+  const run::FaultType* const type = run::fault_type_named(run::in_table_words(name));
+  return type != nullptr && type->nemesis != 0 ? type->kind : std::nullopt;
+}
 
 Call call_of(Micros at, Invocation invocation) {
   const Value::Array* const items = invocation.value.as_array();

@@ -38,16 +38,18 @@ enum class Topology : std::uint8_t { grid, line, total, tree, tree2, tree3, tree
 // The names on the command line, in the order of the enumerators.
 inline constexpr std::string_view kWorkloadNames[] = {"echo",       "unique-ids", "broadcast",       "g-set",           "g-counter",
                                                       "pn-counter", "lin-kv",     "txn-list-append", "txn-rw-register", "kafka"};
-inline constexpr std::string_view kNemesisNames[] = {"partition", "kill", "pause", "loss", "duplication", "clock"};
 inline constexpr std::string_view kLatencyDistributionNames[] = {"constant", "uniform", "exponential"};
 inline constexpr std::string_view kTopologyNames[] = {"grid", "line", "total", "tree", "tree2", "tree3", "tree4"};
 inline constexpr std::string_view kServiceNames[] = {"lin-kv", "seq-kv", "lww-kv", "lin-tso"};
 [[nodiscard]] inline std::string_view name_of(Workload workload) { return kWorkloadNames[static_cast<std::size_t>(workload)]; }
 
-/// The kinds of faults that nodes can get, in the order of kNemesisNames. Nodes are places in Test::nodes.
-inline constexpr Fault::Kind kNemeses[] = {Fault::Kind::partition, Fault::Kind::crash,       Fault::Kind::pause,
-                                           Fault::Kind::loss,      Fault::Kind::duplication, Fault::Kind::clock};
+/// The kinds of faults that nodes can get. Nodes are places in Test::nodes.
+[[nodiscard]] std::vector<Fault::Kind> nemeses();
+/// In Maelstrom's words, which have "kill" for a crash.
 [[nodiscard]] std::string_view nemesis_name(Fault::Kind kind);
+[[nodiscard]] std::vector<std::string_view> nemesis_names();
+/// It takes Clio's words too.
+[[nodiscard]] std::optional<Fault::Kind> nemesis_named(std::string_view name);
 
 /// An operation in Jepsen's words.
 struct Invocation {

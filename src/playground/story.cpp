@@ -58,15 +58,7 @@ std::string fault_sentence(const run::Fault& fault, bool begins, const store::Ru
     case FaultKind::leave: return node + (begins ? " asks to leave" : " asks to join again");
     case FaultKind::join: return begins ? node + " asks to join" : "";
     case FaultKind::replace: return begins ? node + " loses its disk" : "";
-    case FaultKind::crash:
-    case FaultKind::command:
-    case FaultKind::reset:
-    case FaultKind::loss:
-    case FaultKind::duplication:
-    case FaultKind::corrupt:
-    case FaultKind::io_error:
-    case FaultKind::full:
-    case FaultKind::clock: break;
+    default: break;  // a crash has events of its own, and the store has no other faults
   }
   return {};
 }

@@ -4,7 +4,7 @@
 
 namespace clio {
 
-void add_expectations(Header& header, const ScenarioFile& scenario) {
+void add_expectations(Header& header, const ScenarioStory& scenario) {
   if (!scenario.name.empty()) header.name = scenario.name;
   header.expect = scenario.expect;
   if (!scenario.staleness.empty()) header.staleness = time_of(duration_of(scenario.staleness).value(), header.time_unit).value();

@@ -6,6 +6,6 @@
 namespace clio {
 
 /// Puts the scenario's name and expectations into a history's header.
-void add_expectations(Header& header, const ScenarioFile& scenario);
+void add_expectations(Header& header, const ScenarioStory& scenario);
 
 }  // namespace clio

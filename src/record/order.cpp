@@ -1,28 +1,73 @@
-// The text is words that each end with a zero byte: the scenario, the moments, and each setting's name and value.
+// The file is CBOR, because paths and commands need not be UTF-8. Settings go through their table, so a new one needs no line here.
 //
-// Tested by tests/servers/snapshots_test.cpp.
+// Tested by tests/servers/description_test.cpp and snapshots_test.cpp.
 #include "src/record/order.hpp"
 
-#include <sstream>
+#include <fstream>
+#include <nlohmann/json.hpp>
+#include <stdexcept>
+
+#include "src/record/description_rules.hpp"
+#include "src/text/usage_error.hpp"
 
 namespace clio {
 
-std::string Order::text() const {
-  std::string text = scenario + '\0';
-  for (const run::Time moment : moments) text += std::to_string(moment) + ' ';
-  text += '\0';
-  for (const auto& [name, value] : settings) text.append(name).append(1, '\0').append(value).append(1, '\0');
-  return text;
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ServersToRun, system, at, login, server, server_file, client, choose, path)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(RecordOutputs, history, trace, tested, folder, record)
+
+namespace {
+
+nlohmann::json json_of_test(const TestDescription& test) {
+  nlohmann::json json{{"runtime", test.runtime}, {"fail_on", test.expect.fail_on}};
+  if (const auto* const servers = std::get_if<ServersToRun>(&test.what)) {
+    json["servers"] = *servers;
+    if (servers->key_prefix) json["key_prefix"] = *servers->key_prefix;
+  }
+  for (const Setting& setting : settings()) {
+    const std::string value = test.is(setting.kinds) ? value_of(test, setting) : "";
+    if (!value.empty()) json["settings"][std::string(setting.name)] = value;
+  }
+  return json;
 }
 
-Order Order::read(std::istream& text) {
-  Order order;
-  std::string times;
-  std::getline(std::getline(text, order.scenario, '\0'), times, '\0');
-  std::istringstream numbers(times);
-  for (run::Time moment = 0; numbers >> moment;) order.moments.push_back(moment);
-  for (std::string name; std::getline(text, name, '\0');) std::getline(text, order.settings[name], '\0');
-  return order;
+TestDescription test_in_json(const nlohmann::json& json) {
+  TestDescription test{.runtime = json.at("runtime")};
+  if (json.contains("servers")) {
+    ServersToRun servers = json["servers"];
+    if (json.contains("key_prefix")) servers.key_prefix = json["key_prefix"].get<std::string>();
+    test = description_of(std::move(servers), test.runtime);
+  }
+  json.at("fail_on").get_to(test.expect.fail_on);
+  for (const Setting& setting : settings()) {
+    const std::string name(setting.name), value = json.at("settings").value(name, "");
+    // The server file may have changed since its faults were read.
+    if (const std::optional<WrongValue> wrong = value.empty() ? std::nullopt : set_setting(test, setting, value))
+      throw UsageError(name + ": " + (wrong->why.empty() ? "expected " + wrong->expected : wrong->why));
+  }
+  return test;
+}
+
+}  // namespace
+
+void Order::write(const std::filesystem::path& file) const {
+  const nlohmann::json json{{"test", json_of_test(test)}, {"scenario_file", scenario_file},
+                            {"outputs", outputs},         {"stops_at_exit", stops_at_exit},
+                            {"goes_on", goes_on},         {"moments", moments}};
+  std::ofstream out(file, std::ios::binary);
+  nlohmann::json::to_cbor(json, out);
+  if (!out.flush()) throw std::runtime_error(file.string() + " cannot be written");
+}
+
+Order Order::read(const std::filesystem::path& file) try {
+  const nlohmann::json json = nlohmann::json::from_cbor(std::ifstream(file, std::ios::binary));
+  return {.test = test_in_json(json.at("test")),
+          .scenario_file = json.at("scenario_file"),
+          .outputs = json.at("outputs"),
+          .stops_at_exit = json.at("stops_at_exit"),
+          .goes_on = json.at("goes_on"),
+          .moments = json.at("moments")};
+} catch (const nlohmann::json::exception&) {
+  throw UsageError(file.string() + " is no order of this Clio");
 }
 
 }  // namespace clio

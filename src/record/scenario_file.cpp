@@ -11,6 +11,7 @@
 #include "src/record/by_hand.hpp"
 #include "src/json/members.hpp"
 #include "src/record/settings.hpp"
+#include "src/run/fault_table.hpp"
 #include "src/store/hand/hand_run.hpp"
 
 namespace clio {
@@ -39,18 +40,17 @@ void read_settings(const OrderedJson& json, store::RunConfig& config) {
   if (const auto wrong = contradiction_in(config)) throw WrongMember{"settings: " + *wrong};
 }
 
-bool means_something_to_servers(std::string_view setting) {
-  const auto among = [&](const auto& names) { return std::find(names.begin(), names.end(), setting) != names.end(); };
-  return among(kClientSettings) || among(kServerSettings);
-}
+/// Released files write it for a system's own preference.
+constexpr std::string_view kUsualReads = "primary";
 
-void read_settings_of_servers(const OrderedJson& json, store::RunConfig& config, RuntimeKind runtime, const OwnFaultNames& own) {
+void read_settings_of_servers(const OrderedJson& json, ServersScenario& scenario, RuntimeKind runtime, const OwnFaultNames& own) {
+  run::Scenario& config = scenario.config;
   Members members(json, "settings");
   for (const Setting& setting : settings()) {
     const OrderedJson* value = members.find(std::string(setting.name));
     const std::string where = members.path(std::string(setting.name));
     if (value == nullptr) continue;
-    if (!means_something_to_servers(setting.name)) throw WrongMember{where + " is about the included store, and means nothing with --server or --system"};
+    if ((setting.kinds & kStartedServers) == 0) throw WrongMember{where + " is about the included store, and means nothing with --server or --system"};
     refuse_swarm(setting, *value, where);
     if (setting.name == "faults") {
       const Result<run::Faults, std::string> faults = faults_of_servers(setting_text(*value, where), runtime, own);
@@ -58,6 +58,8 @@ void read_settings_of_servers(const OrderedJson& json, store::RunConfig& config,
       config.faults = *faults;
     } else if (const auto wrong = setting.set(config, setting_text(*value, where))) {
       expected(where, *value, *wrong);
+    } else if (setting.name == "reads" && *value != kUsualReads) {
+      scenario.reads = setting_text(*value, where);
     }
   }
   members.nothing_else();
@@ -85,7 +87,8 @@ Value request_in(const OrderedJson& json, const std::string& where, run::Key key
   return Value::object({{"op", "txn"}, {"txn", std::move(steps)}});
 }
 
-void read_plan(const OrderedJson& json, store::RunConfig& config) {
+/// `protocol` is null for servers.
+void read_plan(const OrderedJson& json, run::Scenario& config, const store::Entry* protocol) {
   if (!json.is_array()) expected("plan", json, "an array of operations");
   run::Plan& plan = config.plan.emplace();
   std::int64_t most = 0;
@@ -93,7 +96,7 @@ void read_plan(const OrderedJson& json, store::RunConfig& config) {
     Members members(json[i], "plan[" + std::to_string(i) + "]");
     run::Call& call = plan.emplace_back();
     call.session = static_cast<std::size_t>(members.number("session", 0, static_cast<std::int64_t>(config.workload.sessions) - 1));
-    const OrderedJson* const request = config.protocol == nullptr ? members.find("request") : nullptr;
+    const OrderedJson* const request = protocol == nullptr ? members.find("request") : nullptr;
     if (request != nullptr && members.find("op") != nullptr) throw WrongMember{members.path("op") + " and " + members.path("request") + " exclude each other"};
     if (request == nullptr && !config.workload.object.empty() && members.find("op") == nullptr) throw WrongMember{members.path("request") + " is missing"};
     call.operation = request != nullptr ? run::Operation::write : members.choice("op", std::array{run::Operation::read, run::Operation::write, run::Operation::cas});
@@ -121,11 +124,22 @@ store::NodeSet node_set(const OrderedJson& json, const std::string& where, std::
   return set;
 }
 
-void read_schedule(const OrderedJson& json, store::RunConfig& config) {
-  const bool servers = config.protocol == nullptr;
+run::Fault::Kind kind_in(Members& fault, run::FaultSubjects subject) {
+  const std::vector<run::Fault::Kind> kinds = run::scheduled_kinds(subject);
+  const OrderedJson* const name = fault.find("fault");
+  for (const run::Fault::Kind kind : kinds) {
+    if (name != nullptr && name->is_string() && run::in_table_words(name->get<std::string>()) == name_of(kind)) return kind;
+  }
+  const std::string words = "one of " + joined(kinds, ", ", [](run::Fault::Kind kind) { return name_of(kind); });
+  if (name == nullptr) throw WrongMember{fault.path("fault") + " is missing; expected " + words};
+  expected(fault.path("fault"), *name, words);
+}
+
+void read_schedule(const OrderedJson& json, run::Scenario& config, const store::Entry* protocol) {
+  const bool servers = protocol == nullptr;
   if (!json.is_array()) expected("schedule", json, "an array of faults");
   // A single server is cut off from its clients, which count as node 1.
-  const std::size_t reachable = config.nodes + ((servers ? config.nodes == 1 : config.protocol->managed) ? 1 : 0);
+  const std::size_t reachable = config.nodes + ((servers ? config.nodes == 1 : protocol->managed) ? 1 : 0);
   std::vector<run::Fault> schedule;
   for (std::size_t i = 0; i < json.size(); ++i) {
     using Kind = run::Fault::Kind;
@@ -133,20 +147,17 @@ void read_schedule(const OrderedJson& json, store::RunConfig& config) {
     const std::string where = "schedule[" + std::to_string(i) + "]";
     Members members(json[i], where);
     run::Fault fault;
-    constexpr std::array kOfStore{Kind::partition, Kind::clog, Kind::crash, Kind::pause, Kind::slow, Kind::replace, Kind::leave, Kind::join, Kind::hold};
-    constexpr std::array kOfServers{Kind::partition, Kind::clog, Kind::crash, Kind::pause, Kind::replace, Kind::hold, Kind::reset, Kind::clock,
-                                    Kind::corrupt, Kind::io_error, Kind::full, Kind::command};
-    fault.kind = servers ? members.choice("fault", kOfServers) : members.choice("fault", kOfStore);
+    fault.kind = kind_in(members, servers ? run::kOfServers : run::kOfStore);
     fault.at = members.number("at", 0, kLongest);
     if (fault.kind == Kind::reset) fault.until = members.number("until", fault.at, kLongest + 1, fault.at + 1);
     else fault.until = fault.kind == Kind::join ? fault.at + 1 : members.number("until", fault.at + 1, kLongest);
-    if ((fault.kind == Kind::leave || fault.kind == Kind::join) && !config.protocol->managed) {
-      throw WrongMember{where + ".fault is \"" + std::string(name_of(fault.kind)) + "\", but " + std::string(config.protocol->id) + " has no manager to ask"};
+    if ((fault.kind == Kind::leave || fault.kind == Kind::join) && !protocol->managed) {
+      throw WrongMember{where + ".fault is \"" + std::string(name_of(fault.kind)) + "\", but " + std::string(protocol->id) + " has no manager to ask"};
     }
     const bool several = fault.kind == Kind::partition || fault.kind == Kind::hold;
     if (fault.kind == Kind::partition) fault.cut = members.choice("cut", std::array{Cut::symmetric, Cut::one_way, Cut::bridge, Cut::ring, Cut::flapping}, std::optional(Cut::symmetric));
     if (fault.kind != Kind::partition || fault.cut == Cut::bridge) {
-      const bool of_the_network = fault.kind == Kind::hold || fault.kind == Kind::clog || fault.kind == Kind::partition;
+      const bool of_the_network = type_of(fault.kind).hits == run::FaultType::Hits::links;
       const auto last = static_cast<std::int64_t>(of_the_network ? reachable : config.nodes) - 1;
       fault.nodes = {store::node_at(static_cast<std::size_t>(members.number("node", 0, last)))};
     }
@@ -155,7 +166,7 @@ void read_schedule(const OrderedJson& json, store::RunConfig& config) {
       if (side == nullptr) throw WrongMember{where + ".side is missing"};
       fault.side = node_set(*side, where + ".side", reachable);
     }
-    if (fault.kind == Kind::clog || fault.kind == Kind::slow || fault.kind == Kind::hold || fault.cut == Cut::flapping) fault.amount = members.number("amount", 1, kLongest);
+    if (type_of(fault.kind).pace.amount != nullptr || fault.kind == Kind::hold || fault.cut == Cut::flapping) fault.amount = members.number("amount", 1, kLongest);
     if (fault.kind == Kind::clock) fault.amount = members.number("amount", -kLongest, kLongest);
     if (fault.kind == Kind::crash) fault.torn = members.truth("torn", false);
     if (fault.kind == Kind::crash && servers) fault.kill = members.truth("kill", false), fault.in_sync = members.truth("in_sync", false);
@@ -202,7 +213,6 @@ std::vector<store::Step> steps_in(const OrderedJson& json) {
 /// Reads a run by hand, and tries each of its steps. The settings have been read.
 void read_steps(const OrderedJson& json, Members& members, ScenarioFile& scenario) {
   store::RunConfig& config = scenario.config;
-  if (config.protocol == nullptr) throw WrongMember{"steps is about the included store, and means nothing with --server or --system"};
   for (const std::string timed : {"plan", "schedule"}) {
     if (members.find(timed) != nullptr) throw WrongMember{"steps and " + timed + " exclude each other: the steps say all that happens"};
   }
@@ -227,7 +237,7 @@ void read_steps(const OrderedJson& json, Members& members, ScenarioFile& scenari
   scenario.steps = std::move(steps);
 }
 
-void read_expectations(const OrderedJson& json, ScenarioFile& scenario) {
+void read_expectations(const OrderedJson& json, ScenarioStory& scenario) {
   Members members(json, "expect");
   for (const auto& [name, value] : json.items()) {
     if (name == "available" || name == "invariants") continue;
@@ -236,10 +246,9 @@ void read_expectations(const OrderedJson& json, ScenarioFile& scenario) {
   }
   scenario.available = members.truth("available", true);
   scenario.invariants = members.truth("invariants", true);
-  scenario.config.stop_when_broken = scenario.invariants;
 }
 
-void read_staleness(Members& members, ScenarioFile& scenario) {
+void read_staleness(Members& members, ScenarioStory& scenario) {
   scenario.staleness = members.text("staleness");
   const bool needed = std::any_of(scenario.expect.begin(), scenario.expect.end(), [](const auto& one) { return one.first == kBoundedStaleness.id; });
   if (scenario.staleness.empty() && needed) throw WrongMember{"staleness is missing; expected the bound of bounded-staleness, such as \"50ms\""};
@@ -247,13 +256,11 @@ void read_staleness(Members& members, ScenarioFile& scenario) {
   if (!scenario.staleness.empty() && !(bound && bound->in_seconds)) expected("staleness", scenario.staleness, "a duration with its unit, such as \"50ms\"");
 }
 
-void write_settings(const store::RunConfig& config, OrderedJson& json) {
-  const store::RunConfig usual = config.protocol != nullptr ? default_config(*config.protocol) : default_system_config();
-  for (const Setting& setting : settings()) {
-    if (config.protocol == nullptr && !means_something_to_servers(setting.name)) continue;
-    const std::string value = setting.get(config);
-    if (setting.name == "protocol" || setting.name == "seed" || value != setting.get(usual)) json["settings"][std::string(setting.name)] = value;
-  }
+/// Those that differ from `usual`, and the protocol and the seed in any case.
+template <class Config>
+void write_setting(const Setting& setting, const Config& config, const Config& usual, OrderedJson& json) {
+  const std::string value = setting.get(config);
+  if (setting.name == "protocol" || setting.name == "seed" || value != setting.get(usual)) json["settings"][std::string(setting.name)] = value;
 }
 
 /// Laid out for people: one member a line, and one operation, fault or step a line.
@@ -277,51 +284,24 @@ std::string lines_of(const OrderedJson& json) {
   return text + "\n}\n";
 }
 
-Result<ScenarioFile, std::string> scenario_in(std::string_view text, std::optional<RuntimeKind> servers, const OwnFaultNames& own = kNoOwnFaults) {
-  ScenarioFile scenario;
-  if (servers) scenario.config = default_system_config();
-  try {
-    const OrderedJson json = parsed(text);
-    Members members(json, "", "the scenario");
-    scenario.name = members.text("name");
-    scenario.about = members.text("about");
-    const OrderedJson* wanted = members.find("settings");
-    if (wanted == nullptr && !servers) throw WrongMember{"settings is missing"};
-    if (!servers) read_settings(*wanted, scenario.config);
-    else if (wanted != nullptr) read_settings_of_servers(*wanted, scenario.config, *servers, own);
-    if (const OrderedJson* choices = servers ? members.find("choices") : nullptr) scenario.config.choices = choices_in(*choices);
-    if (const OrderedJson* reseed = servers ? members.find("reseed") : nullptr) scenario.config.reseed = reseed_in(*reseed);
-    if (const OrderedJson* steps = members.find("steps")) read_steps(*steps, members, scenario);
-    if (const OrderedJson* plan = members.find("plan")) read_plan(*plan, scenario.config);
-    if (const OrderedJson* schedule = members.find("schedule")) read_schedule(*schedule, scenario.config);
-    if (const auto wrong = servers ? beyond_runtime(scenario.config, *servers) : std::nullopt) throw WrongMember{"schedule: " + *wrong};
-    if (const OrderedJson* expect = members.find("expect")) read_expectations(*expect, scenario);
-    read_staleness(members, scenario);
-    members.nothing_else();
-  } catch (const WrongMember& wrong) {
-    return Unexpected(wrong.message);
-  }
-  return scenario;
+/// Reads what scenarios of the store and of servers have alike, after their settings.
+void read_run(Members& members, ScenarioStory& story, run::Scenario& config, const store::Entry* protocol) {
+  if (const OrderedJson* plan = members.find("plan")) read_plan(*plan, config, protocol);
+  if (const OrderedJson* schedule = members.find("schedule")) read_schedule(*schedule, config, protocol);
+  if (const OrderedJson* expect = members.find("expect")) read_expectations(*expect, story);
+  read_staleness(members, story);
+  members.nothing_else();
 }
 
-}  // namespace
-
-Result<ScenarioFile, std::string> read_scenario(std::string_view text) { return scenario_in(text, std::nullopt); }
-
-Result<ScenarioFile, std::string> read_scenario_of_servers(std::string_view text, RuntimeKind runtime, const OwnFaultNames& own) { return scenario_in(text, runtime, own); }
-
-std::string scenario_json(const ScenarioFile& scenario) {
-  const store::RunConfig& config = scenario.config;
+OrderedJson json_of_name(const ScenarioStory& scenario) {
   OrderedJson json;
   if (!scenario.name.empty()) json["name"] = scenario.name;
   if (!scenario.about.empty()) json["about"] = scenario.about;
-  if (scenario.steps) {
-    for (const auto& [name, value] : settings_by_hand(config)) json["settings"][name] = value;
-    json["steps"] = OrderedJson::array();
-    for (const store::Step& step : *scenario.steps) json["steps"].push_back(store::text_of(step));
-  } else {
-    write_settings(config, json);
-  }
+  return json;
+}
+
+/// Adds the run to `json`, which has the name and the settings.
+std::string text_of_run(OrderedJson json, const ScenarioStory& scenario, const run::Scenario& config) {
   if (config.choices) json["choices"] = *config.choices;
   if (config.reseed) json["reseed"] = {{"at", config.reseed->at}, {"seed", config.reseed->seed}};
   if (config.plan) {
@@ -362,6 +342,62 @@ std::string scenario_json(const ScenarioFile& scenario) {
   if (!scenario.available) json["expect"]["available"] = false;
   if (!scenario.invariants) json["expect"]["invariants"] = false;
   return lines_of(json);
+}
+
+}  // namespace
+
+Result<ScenarioFile, std::string> read_scenario(std::string_view text) try {
+  const OrderedJson json = parsed(text);
+  Members members(json, "", "the scenario");
+  ScenarioFile scenario{{.name = members.text("name"), .about = members.text("about")}};
+  const OrderedJson* wanted = members.find("settings");
+  if (wanted == nullptr) throw WrongMember{"settings is missing"};
+  read_settings(*wanted, scenario.config);
+  if (const OrderedJson* steps = members.find("steps")) read_steps(*steps, members, scenario);
+  read_run(members, scenario, scenario.config, scenario.config.protocol);
+  scenario.config.stop_when_broken = scenario.invariants;
+  return scenario;
+} catch (const WrongMember& wrong) {
+  return Unexpected(wrong.message);
+}
+
+Result<ServersScenario, std::string> read_scenario_of_servers(std::string_view text, RuntimeKind runtime, const OwnFaultNames& own) try {
+  const OrderedJson json = parsed(text);
+  Members members(json, "", "the scenario");
+  ServersScenario scenario{{.name = members.text("name"), .about = members.text("about")}, default_system_config()};
+  if (const OrderedJson* wanted = members.find("settings")) read_settings_of_servers(*wanted, scenario, runtime, own);
+  if (const OrderedJson* choices = members.find("choices")) scenario.config.choices = choices_in(*choices);
+  if (const OrderedJson* reseed = members.find("reseed")) scenario.config.reseed = reseed_in(*reseed);
+  if (members.find("steps") != nullptr) throw WrongMember{"steps is about the included store, and means nothing with --server or --system"};
+  read_run(members, scenario, scenario.config, nullptr);
+  if (const auto wrong = beyond_runtime(scenario.config, runtime)) throw WrongMember{"schedule: " + *wrong};
+  return scenario;
+} catch (const WrongMember& wrong) {
+  return Unexpected(wrong.message);
+}
+
+std::string scenario_json(const ScenarioFile& scenario) {
+  const store::RunConfig& config = scenario.config;
+  OrderedJson json = json_of_name(scenario);
+  if (scenario.steps) {
+    for (const auto& [name, value] : settings_by_hand(config)) json["settings"][name] = value;
+    json["steps"] = OrderedJson::array();
+    for (const store::Step& step : *scenario.steps) json["steps"].push_back(store::text_of(step));
+  } else {
+    const store::RunConfig usual = default_config(*config.protocol);
+    for (const Setting& setting : settings()) write_setting(setting, config, usual, json);
+  }
+  return text_of_run(std::move(json), scenario, config);
+}
+
+std::string scenario_json(const ServersScenario& scenario) {
+  OrderedJson json = json_of_name(scenario);
+  const run::Scenario usual = default_system_config();
+  for (const Setting& setting : settings()) {
+    if (setting.name == "reads" && !scenario.reads.empty()) json["settings"]["reads"] = scenario.reads;
+    if ((setting.kinds & kStartedServers) != 0) write_setting(setting, scenario.config, usual, json);
+  }
+  return text_of_run(std::move(json), scenario, scenario.config);
 }
 
 }  // namespace clio

@@ -10,6 +10,7 @@
 
 #include "checker/support/nearest.hpp"
 #include "checker/support/number_text.hpp"
+#include "src/run/fault_table.hpp"
 #include "src/run/time_units.hpp"
 #include "src/run/world.hpp"
 #include "src/store/catalogue/catalogue.hpp"
@@ -61,55 +62,56 @@ constexpr std::array<std::pair<std::string_view, bool>, 2> kYesNo{{{"yes", true}
 constexpr std::size_t kMany = std::numeric_limits<std::size_t>::max();
 constexpr store::Time kForever = 3600 * store::kSecond;
 
-// Getters and setters of a member, by path.
+// Getters and setters of a member. Its path begins with `c` for the scenario, or with `p` for the protocol's setup.
+#define CLIO_READ []([[maybe_unused]] const run::Scenario& c, [[maybe_unused]] const store::Setup& p)
+#define CLIO_WRITE []([[maybe_unused]] run::Scenario& c, [[maybe_unused]] store::Setup& p, std::string_view text) -> std::optional<std::string>
 #define CLIO_NUMBER(PATH, LEAST, MOST)                                     \
-  [](const RunConfig& c) { return number_as_text(c.PATH); },                 \
-      [](RunConfig& c, std::string_view text) {                           \
-        return read_number<std::decay_t<decltype(c.PATH)>>(text, c.PATH, LEAST, MOST); \
+  CLIO_READ { return number_as_text(PATH); },                 \
+      CLIO_WRITE {                           \
+        return read_number<std::decay_t<decltype(PATH)>>(text, PATH, LEAST, MOST); \
       }
 #define CLIO_MICROSECONDS(PATH, LEAST)                    \
-  [](const RunConfig& c) { return number_as_text(c.PATH); }, \
-      [](RunConfig& c, std::string_view text) { return read_number<store::Time>(in_microseconds(text), c.PATH, LEAST, kForever, " (microseconds), or a time such as 200ms"); }
+  CLIO_READ { return number_as_text(PATH); }, \
+      CLIO_WRITE { return read_number<store::Time>(in_microseconds(text), PATH, LEAST, kForever, " (microseconds), or a time such as 200ms"); }
 #define CLIO_CHOICE(PATH, CHOICES)                            \
-  [](const RunConfig& c) { return choice_text(c.PATH, CHOICES); }, \
-      [](RunConfig& c, std::string_view text) { return read_choice(text, c.PATH, CHOICES); }
+  CLIO_READ { return choice_text(PATH, CHOICES); }, \
+      CLIO_WRITE { return read_choice(text, PATH, CHOICES); }
 
 // `clio node` shows the groups that begin with "Protocol", and `clio record` only with --help-all.
 constexpr std::string_view kSource = "Other stores", kCommon = "Options", kAsked = "Workload", kHow = "Protocol settings", kTimers = "Protocol timers",
                            kLength = "Timeouts and length of the run";
+constexpr SubjectKinds kWithWorkload = kProtocol | kWithClients, kWithFaults = kProtocol | kStartedServers;
 
 const Setting kSettings[] = {
-    {"protocol", "PROTOCOL", kSource, "The included store, with this protocol", [](const RunConfig& c) { return std::string(c.protocol->id); },
-     [](RunConfig& c, std::string_view text) -> std::optional<std::string> {
+    {"protocol", "PROTOCOL", kSource, kProtocol, "The included store, with this protocol", CLIO_READ { return std::string(p.protocol == nullptr ? "" : p.protocol->id); },
+     CLIO_WRITE {
        const store::Entry* entry = store::protocol_named(text);
        if (entry == nullptr) return "one of " + joined(store::protocols(), ", ", &store::Entry::id);
-       const std::uint64_t seed = c.seed;
-       c = default_config(*entry);
-       c.seed = seed;
+       p = {.protocol = entry, .reads = entry->reads.front()};
        return std::nullopt;
      }},
-    {"object", "FILE|NAME", kAsked, "With --client or --system, the type of object at each key: a name from 'clio models', or a Lua script", [](const RunConfig& c) { return c.workload.object; },
-     [](RunConfig& c, std::string_view text) -> std::optional<std::string> {
+    {"object", "FILE|NAME", kAsked, kWithClients | kCommand, "With --client or --system, the type of object at each key: a name from 'clio models', or a Lua script", CLIO_READ { return c.workload.object; },
+     CLIO_WRITE {
        c.workload.object = text;
        return std::nullopt;
      }},
-    {"transactions", "N", kAsked, "With --object, send transactions of up to N operations, at most 100", CLIO_NUMBER(workload.transaction_max, 1, 100)},
-    {"nodes", "N", kCommon, "Number of replicas", CLIO_NUMBER(nodes, 1, store::kNodesMax - 1)},
-    {"clients", "N", kCommon, "Number of concurrent clients", CLIO_NUMBER(workload.sessions, 1, 10'000)},
-    {"ops", "N", kCommon, "Number of operations of all clients together, not counting final reads", CLIO_NUMBER(workload.operations, 0, kMany)},
-    {"keys", "N", kAsked, "Number of keys, named k0, k1, ...", CLIO_NUMBER(workload.keys, 1, 1'000'000)},
-    {"reads", "primary|sticky|any|quorum|lease", kAsked, "Which replicas answer reads", CLIO_CHOICE(reads, kReads)},
-    {"read-ratio", "RATIO", kAsked, "Fraction of operations that are reads", CLIO_NUMBER(workload.reads, 0.0, 1.0)},
-    {"cas-ratio", "RATIO", kAsked, "Fraction of the other operations that are compare-and-set", CLIO_NUMBER(workload.cas, 0.0, 1.0)},
-    {"skew", "S", kAsked, "Choose the i-th key with weight 1 / i^S; 0 is uniform", CLIO_NUMBER(workload.skew, 0.0, 10.0)},
-    {"rotate-keys", "yes|no", kAsked, "Instead, updates take the keys in turn, and reads prefer recent ones. Lost writes then show more often", CLIO_CHOICE(workload.rotates, kYesNo)},
-    {"think", "US", kAsked, "Mean pause before a client's next operation", CLIO_MICROSECONDS(workload.think, 0)},
-    {"bursts", "RATIO", kAsked, "Fraction of operations sent without a pause", CLIO_NUMBER(workload.bursts, 0.0, 1.0)},
-    {"final-reads", "yes|no", kAsked, "Read every key at the end, after all faults have healed", CLIO_CHOICE(workload.final_reads, kYesNo)},
-    {"majority-serves", "yes|no", kAsked, "With --server or --launch, a majority must take an update while the other nodes stay cut off", CLIO_CHOICE(majority_serves, kYesNo)},
-    {"faults", "none|all|swarm|LIST", kCommon, "Faults to inject, separated by commas, such as crash,loss=0.05. With swarm, the seed draws the faults and the workload",
-     [](const RunConfig& c) { return run::text_of(c.faults); },
-     [](RunConfig& c, std::string_view text) -> std::optional<std::string> {
+    {"transactions", "N", kAsked, kWithClients, "With --object, send transactions of up to N operations, at most 100", CLIO_NUMBER(c.workload.transaction_max, 1, 100)},
+    {"nodes", "N", kCommon, kWithFaults, "Number of replicas", CLIO_NUMBER(c.nodes, 1, store::kNodesMax - 1)},
+    {"clients", "N", kCommon, kWithWorkload, "Number of concurrent clients", CLIO_NUMBER(c.workload.sessions, 1, 10'000)},
+    {"ops", "N", kCommon, kWithWorkload, "Number of operations of all clients together, not counting final reads", CLIO_NUMBER(c.workload.operations, 0, kMany)},
+    {"keys", "N", kAsked, kWithWorkload, "Number of keys, named k0, k1, ...", CLIO_NUMBER(c.workload.keys, 1, 1'000'000)},
+    {"reads", "primary|sticky|any|quorum|lease", kAsked, kProtocol | kKnownSystem | kDeployment, "Which replicas answer reads", CLIO_CHOICE(p.reads, kReads)},
+    {"read-ratio", "RATIO", kAsked, kWithWorkload, "Fraction of operations that are reads", CLIO_NUMBER(c.workload.reads, 0.0, 1.0)},
+    {"cas-ratio", "RATIO", kAsked, kWithWorkload, "Fraction of the other operations that are compare-and-set", CLIO_NUMBER(c.workload.cas, 0.0, 1.0)},
+    {"skew", "S", kAsked, kWithWorkload, "Choose the i-th key with weight 1 / i^S; 0 is uniform", CLIO_NUMBER(c.workload.skew, 0.0, 10.0)},
+    {"rotate-keys", "yes|no", kAsked, kWithWorkload, "Instead, updates take the keys in turn, and reads prefer recent ones. Lost writes then show more often", CLIO_CHOICE(c.workload.rotates, kYesNo)},
+    {"think", "US", kAsked, kWithWorkload, "Mean pause before a client's next operation", CLIO_MICROSECONDS(c.workload.think, 0)},
+    {"bursts", "RATIO", kAsked, kWithWorkload, "Fraction of operations sent without a pause", CLIO_NUMBER(c.workload.bursts, 0.0, 1.0)},
+    {"final-reads", "yes|no", kAsked, kWithWorkload, "Read every key at the end, after all faults have healed", CLIO_CHOICE(c.workload.final_reads, kYesNo)},
+    {"majority-serves", "yes|no", kAsked, kStartedServers, "With --server or --launch, a majority must take an update while the other nodes stay cut off", CLIO_CHOICE(c.majority_serves, kYesNo)},
+    {"faults", "none|all|swarm|LIST", kCommon, kWithFaults | kMaelstrom, "Faults to inject, separated by commas, such as crash,loss=0.05. With swarm, the seed draws the faults and the workload",
+     CLIO_READ { return run::text_of(c.faults); },
+     CLIO_WRITE {
        std::string unknown;
        const std::optional<run::Faults> faults = run::faults_named(faults_in_microseconds(text), &unknown);
        if (!faults) {
@@ -120,51 +122,58 @@ const Setting kSettings[] = {
        c.faults = *faults;
        return std::nullopt;
      }},
-    {"mutant", "NAME", kHow, "Switch on this deliberate bug of the protocol (docs/store.md)", [](const RunConfig& c) { return c.options.mutant; },
-     [](RunConfig& c, std::string_view text) -> std::optional<std::string> {
-       c.options.mutant = text;
+    {"mutant", "NAME", kHow, kProtocol, "Switch on this deliberate bug of the protocol (docs/store.md)", CLIO_READ { return p.options.mutant; },
+     CLIO_WRITE {
+       p.options.mutant = text;
        return std::nullopt;
      }},
-    {"seed", "S", kCommon, "Seed for all random choices", CLIO_NUMBER(seed, 0, std::numeric_limits<std::uint64_t>::max())},
-    {"start-seed", "S", kLength, "With --server or --launch, start the servers and clients as this seed does. A gate's runs use it to share a start",
-     [](const RunConfig& c) { return c.start_seed ? number_as_text(*c.start_seed) : std::string(); },
-     [](RunConfig& c, std::string_view text) { return read_number<std::uint64_t>(text, c.start_seed.emplace(), 0, std::numeric_limits<std::uint64_t>::max()); }},
-    {"date", "DATE", kLength, "In the simulator, the date on which servers start: 2030-01-31, 2030-01-31T12:00:00Z or tomorrow",
-     [](const RunConfig& c) { return run::text_of_date(c.date); },
-     [](RunConfig& c, std::string_view text) -> std::optional<std::string> {
+    {"seed", "S", kCommon, kWithWorkload, "Seed for all random choices", CLIO_NUMBER(c.seed, 0, std::numeric_limits<std::uint64_t>::max())},
+    {"start-seed", "S", kLength, kStartedServers, "With --server or --launch, start the servers and clients as this seed does. A gate's runs use it to share a start",
+     CLIO_READ { return c.start_seed ? number_as_text(*c.start_seed) : std::string(); },
+     CLIO_WRITE { return read_number<std::uint64_t>(text, c.start_seed.emplace(), 0, std::numeric_limits<std::uint64_t>::max()); }},
+    {"date", "DATE", kLength, kStartedServers, "In the simulator, the date on which servers start: 2030-01-31, 2030-01-31T12:00:00Z or tomorrow",
+     CLIO_READ { return run::text_of_date(c.date); },
+     CLIO_WRITE {
        const std::optional<run::Date> date = run::date_named(text);
        if (!date) return "a date from 2000 to 2049, such as 2030-01-31 or 2030-01-31T12:00:00Z, or tomorrow";
        c.date = *date;
        return std::nullopt;
      }},
-    {"members-min", "N", kHow, "For primary-backup, the fewest members of a view; 0 means half of the nodes, rounded up", CLIO_NUMBER(options.members_min, 0, store::kNodesMax)},
-    {"wait-for", "K", kHow, "For async-primary-backup, how many backups must have a write before it is acknowledged", CLIO_NUMBER(options.wait_for, 0, store::kNodesMax)},
-    {"read-quorum", "N", kHow, "For quorum, how many replicas a read asks; 0 means a majority", CLIO_NUMBER(options.read_quorum, 0, store::kNodesMax)},
-    {"write-quorum", "N", kHow, "For quorum, how many replicas must have a write; 0 means a majority", CLIO_NUMBER(options.write_quorum, 0, store::kNodesMax)},
-    {"when", "push|pull|poll", kHow, "For read-only-replicas, how replicas learn of a write", CLIO_CHOICE(options.when, kWhen)},
-    {"what", "state|operation|invalidation", kHow, "For read-only-replicas, what is sent to the replicas", CLIO_CHOICE(options.what, kWhat)},
-    {"concurrent", "last-writer|arrival", kHow, "For causal, which of two concurrent writes wins", CLIO_CHOICE(options.last_writer_wins, kConcurrent)},
-    {"approach", "paxos|single-acceptor|accept-first|accept-every", kHow, "For paxos, how a value is chosen; all but paxos are broken on purpose", CLIO_CHOICE(options.approach, kApproach)},
-    {"back-off", "yes|no", kHow, "For paxos, whether a proposer waits a random time after losing", CLIO_CHOICE(options.back_off, kYesNo)},
-    {"snapshot-every", "N", kHow, "The number of log entries between snapshots", CLIO_NUMBER(options.snapshot_every, 1, kMany)},
-    {"time-to-live", "US", kTimers, "For read-only-replicas, how long a pulled value is cached", CLIO_MICROSECONDS(options.timing.time_to_live, 0)},
-    {"poll", "US", kTimers, "For read-only-replicas, the time between polls", CLIO_MICROSECONDS(options.timing.poll, 1)},
-    {"heartbeat", "US", kTimers, "Time between heartbeats", CLIO_MICROSECONDS(options.timing.heartbeat, 1)},
-    {"suspect-after", "US", kTimers, "Treat a node as failed after it has been silent this long", CLIO_MICROSECONDS(options.timing.suspect_after, 1)},
-    {"lease", "US", kTimers, "Length of a primary's or leader's lease", CLIO_MICROSECONDS(options.timing.lease, 1)},
-    {"election", "US", kTimers, "Start an election after the leader has been silent this long", CLIO_MICROSECONDS(options.timing.election, 1)},
-    {"retry", "US", kTimers, "Resend an unanswered message after this time", CLIO_MICROSECONDS(options.timing.retry, 1)},
-    {"attempt", "US", kTimers, "A client retries a request after this time", CLIO_MICROSECONDS(policy.attempt, 1)},
-    {"deadline", "US", kLength, "A client gives up on an operation after this time", CLIO_MICROSECONDS(deadline, 1)},
-    {"duration", "US", kLength, "Stop injecting faults after this time, or when all operations are done", CLIO_MICROSECONDS(duration, 0)},
-    {"settle", "US", kLength, "Pause between the last operation and the final reads", CLIO_MICROSECONDS(settle, 0)},
-    {"liveness", "US", kLength, "Time allowed for all answers after faults have healed, and for a client's first answer", CLIO_MICROSECONDS(liveness, 1)},
+    {"members-min", "N", kHow, kProtocol, "For primary-backup, the fewest members of a view; 0 means half of the nodes, rounded up", CLIO_NUMBER(p.options.members_min, 0, store::kNodesMax)},
+    {"wait-for", "K", kHow, kProtocol, "For async-primary-backup, how many backups must have a write before it is acknowledged", CLIO_NUMBER(p.options.wait_for, 0, store::kNodesMax)},
+    {"read-quorum", "N", kHow, kProtocol, "For quorum, how many replicas a read asks; 0 means a majority", CLIO_NUMBER(p.options.read_quorum, 0, store::kNodesMax)},
+    {"write-quorum", "N", kHow, kProtocol, "For quorum, how many replicas must have a write; 0 means a majority", CLIO_NUMBER(p.options.write_quorum, 0, store::kNodesMax)},
+    {"when", "push|pull|poll", kHow, kProtocol, "For read-only-replicas, how replicas learn of a write", CLIO_CHOICE(p.options.when, kWhen)},
+    {"what", "state|operation|invalidation", kHow, kProtocol, "For read-only-replicas, what is sent to the replicas", CLIO_CHOICE(p.options.what, kWhat)},
+    {"concurrent", "last-writer|arrival", kHow, kProtocol, "For causal, which of two concurrent writes wins", CLIO_CHOICE(p.options.last_writer_wins, kConcurrent)},
+    {"approach", "paxos|single-acceptor|accept-first|accept-every", kHow, kProtocol, "For paxos, how a value is chosen; all but paxos are broken on purpose", CLIO_CHOICE(p.options.approach, kApproach)},
+    {"back-off", "yes|no", kHow, kProtocol, "For paxos, whether a proposer waits a random time after losing", CLIO_CHOICE(p.options.back_off, kYesNo)},
+    {"snapshot-every", "N", kHow, kProtocol, "The number of log entries between snapshots", CLIO_NUMBER(p.options.snapshot_every, 1, kMany)},
+    {"time-to-live", "US", kTimers, kProtocol, "For read-only-replicas, how long a pulled value is cached", CLIO_MICROSECONDS(p.options.timing.time_to_live, 0)},
+    {"poll", "US", kTimers, kProtocol, "For read-only-replicas, the time between polls", CLIO_MICROSECONDS(p.options.timing.poll, 1)},
+    {"heartbeat", "US", kTimers, kProtocol, "Time between heartbeats", CLIO_MICROSECONDS(p.options.timing.heartbeat, 1)},
+    {"suspect-after", "US", kTimers, kProtocol, "Treat a node as failed after it has been silent this long", CLIO_MICROSECONDS(p.options.timing.suspect_after, 1)},
+    {"lease", "US", kTimers, kProtocol, "Length of a primary's or leader's lease", CLIO_MICROSECONDS(p.options.timing.lease, 1)},
+    {"election", "US", kTimers, kProtocol, "Start an election after the leader has been silent this long", CLIO_MICROSECONDS(p.options.timing.election, 1)},
+    {"retry", "US", kTimers, kProtocol, "Resend an unanswered message after this time", CLIO_MICROSECONDS(p.options.timing.retry, 1)},
+    {"attempt", "US", kTimers, kProtocol, "A client retries a request after this time", CLIO_MICROSECONDS(p.policy.attempt, 1)},
+    {"deadline", "US", kLength, kWithWorkload, "A client gives up on an operation after this time", CLIO_MICROSECONDS(c.deadline, 1)},
+    {"duration", "US", kLength, kWithFaults, "Stop injecting faults after this time, or when all operations are done", CLIO_MICROSECONDS(c.duration, 0)},
+    {"settle", "US", kLength, kWithWorkload, "Pause between the last operation and the final reads", CLIO_MICROSECONDS(c.settle, 0)},
+    {"liveness", "US", kLength, kWithWorkload, "Time allowed for all answers after faults have healed, and for a client's first answer", CLIO_MICROSECONDS(c.liveness, 1)},
 };
 
+#undef CLIO_READ
+#undef CLIO_WRITE
 #undef CLIO_NUMBER
 #undef CLIO_CHOICE
 
 }  // namespace
+
+std::optional<std::string> Setting::set(run::Scenario& scenario, std::string_view value) const {
+  store::Setup ignored;
+  return write(scenario, ignored, value);
+}
 
 std::span<const Setting> settings() { return kSettings; }
 
@@ -180,15 +189,15 @@ RunConfig default_config(const store::Entry& protocol) {
   return config;
 }
 
-RunConfig default_client_config() {
-  RunConfig config;
+run::Scenario default_client_config() {
+  run::Scenario config;
   config.deadline = 2 * store::kSecond;
   config.liveness = 30 * store::kSecond;
   return config;
 }
 
-RunConfig default_system_config() {
-  RunConfig config = default_client_config();
+run::Scenario default_system_config() {
+  run::Scenario config = default_client_config();
   config.nodes = 3;
   config.workload.operations = 2000;
   config.workload.think = 20 * store::kMillisecond;
@@ -214,19 +223,21 @@ std::optional<std::string> contradiction_in(const RunConfig& config) {
   if (!config.workload.object.empty() || config.workload.transaction_max > 1) return "the included store holds registers, and takes no other object and no transactions";
   if (const std::string_view member = run::member_only_for_servers(config.faults); !member.empty())
     return "the included store has no " + std::string(member) + "; that is for --server and --system";
-  if (config.majority_serves) return "the included store has no majority-serves; that is for --server and --system";
-  if (config.start_seed) return "the included store has no start-seed; that is for --server and --system";
-  if (config.date != run::kUsualDate) return "the included store has no date; that is for --server and --system";
+  for (const Setting& setting : settings()) {
+    if ((setting.kinds & kProtocol) == 0 && setting.get(config) != setting.get(run::Scenario()))
+      return "the included store has no " + std::string(setting.name) + "; that is for --server and --system";
+  }
   const std::size_t most = std::max({config.options.read_quorum, config.options.write_quorum, config.options.wait_for, config.options.members_min});
   if (most > config.nodes) return "a quorum of " + std::to_string(most) + " is more than the " + std::to_string(config.nodes) + " nodes";
   return std::nullopt;
 }
 
 bool may_be_list(std::string_view setting) {
-  return setting == "nodes" || (setting != "final-reads" && std::find(kClientSettings.begin(), kClientSettings.end(), setting) != kClientSettings.end());
+  const Setting* const known = setting_named(setting);
+  return setting == "nodes" || (setting != "final-reads" && known != nullptr && (known->kinds & kClientAlone) != 0);
 }
 
-bool is_drawn(const RunConfig& config, std::string_view setting) {
+bool is_drawn(const run::Scenario& config, std::string_view setting) {
   if (!config.faults.swarm) return false;
   return setting == "snapshot-every" || std::find(std::begin(run::kDrawnSettings), std::end(run::kDrawnSettings), setting) != std::end(run::kDrawnSettings);
 }

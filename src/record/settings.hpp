@@ -1,7 +1,6 @@
 #pragma once
 
-#include <array>
-#include <functional>
+#include <cstdint>
 #include <optional>
 #include <span>
 #include <string>
@@ -12,16 +11,34 @@
 
 namespace clio {
 
+/// The kinds of things that Clio can test. A set of them is their sum.
+using SubjectKinds = std::uint8_t;
+inline constexpr SubjectKinds kProtocol = 1;     ///< a protocol of the included store
+inline constexpr SubjectKinds kOwnServers = 2;   ///< the user's servers, which Clio starts
+inline constexpr SubjectKinds kKnownSystem = 4;  ///< a store that Clio knows and starts
+inline constexpr SubjectKinds kDeployment = 8;   ///< such a store that runs already
+inline constexpr SubjectKinds kClientAlone = 16; ///< a client that finds its servers itself
+inline constexpr SubjectKinds kCommand = 32;     ///< any command that writes a history
+inline constexpr SubjectKinds kMaelstrom = 64;   ///< a program that speaks Maelstrom's protocol
+inline constexpr SubjectKinds kStartedServers = kOwnServers | kKnownSystem, kWithClients = kStartedServers | kDeployment | kClientAlone;
+
 /// One thing that can be set of a run: by `clio record --NAME VALUE`, by a member of a scenario, by the gate's configuration.
 /// The table is the only place where such names, their meaning and their checks stand.
 struct Setting {
   std::string_view name;   ///< as on the command line, without dashes
   std::string_view type;   ///< what a value looks like: N, RATIO, "a|b|c"
   std::string_view group;  ///< the heading it stands under in help
+  SubjectKinds kinds;      ///< those to which it means something
   std::string_view about;
-  std::string (*get)(const store::RunConfig&);
+  std::string (*read)(const run::Scenario&, const store::Setup&);
+  std::optional<std::string> (*write)(run::Scenario&, store::Setup&, std::string_view value);
+
+  [[nodiscard]] std::string get(const store::RunConfig& config) const { return read(config, config); }
   /// Sets it. Returns what was expected where `value` is wrong, else nothing.
-  std::optional<std::string> (*set)(store::RunConfig&, std::string_view value);
+  std::optional<std::string> set(store::RunConfig& config, std::string_view value) const { return write(config, config, value); }
+  /// The same without the included store. Its own settings have their defaults, and their values are only checked.
+  [[nodiscard]] std::string get(const run::Scenario& scenario) const { return read(scenario, {}); }
+  std::optional<std::string> set(run::Scenario& scenario, std::string_view value) const;
 };
 
 /// All settings; "protocol" comes first, for it decides the defaults of others.
@@ -32,18 +49,11 @@ struct Setting {
 /// operations that it takes.
 [[nodiscard]] store::RunConfig default_config(const store::Entry& protocol);
 
-/// The settings that mean something to a run with clients of the user's; the others are about the included store.
-inline constexpr std::array<std::string_view, 16> kClientSettings{"object", "transactions", "clients", "ops", "keys", "read-ratio", "cas-ratio", "skew", "rotate-keys", "think",
-                                                                  "bursts", "final-reads", "seed", "deadline", "settle", "liveness"};
-
-/// The workload that a client gets where nothing else is asked for. `protocol` is null.
-[[nodiscard]] store::RunConfig default_client_config();
-
-/// The settings that mean something to servers which are started for a run, beside kClientSettings.
-inline constexpr std::array<std::string_view, 7> kServerSettings{"nodes", "reads", "faults", "duration", "majority-serves", "start-seed", "date"};
+/// The workload that a client gets where nothing else is asked for.
+[[nodiscard]] run::Scenario default_client_config();
 
 /// The workload and the times that a started system gets where nothing else is asked for: a failover takes seconds.
-[[nodiscard]] store::RunConfig default_system_config();
+[[nodiscard]] run::Scenario default_system_config();
 
 /// What is wrong with a configuration as a whole (a mutant or read policy that the protocol has not, quorums above the number of nodes, ...).
 [[nodiscard]] std::optional<std::string> contradiction_in(const store::RunConfig& config);
@@ -51,7 +61,7 @@ inline constexpr std::array<std::string_view, 7> kServerSettings{"nodes", "reads
 /// Whether a gate may give the setting a list of values, from which each seed takes one.
 [[nodiscard]] bool may_be_list(std::string_view setting);
 /// Whether the run's swarm draws the setting unless it is given. So options that repeat the run must name it.
-[[nodiscard]] bool is_drawn(const store::RunConfig& config, std::string_view setting);
+[[nodiscard]] bool is_drawn(const run::Scenario& config, std::string_view setting);
 
 /// The settings that differ from the protocol's defaults, as options of `clio record`: "--protocol quorum --nodes 5 --seed 7".
 enum class Seed : std::uint8_t { given, left_out };

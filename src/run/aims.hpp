@@ -15,6 +15,9 @@ enum class Moment : std::uint8_t {
   log        ///< it writes a line
 };
 
+/// The kinds that can depose a leader. The aimer makes them instead of the clock.
+inline constexpr Fault::Kind kAimedKinds[] = {Fault::Kind::crash, Fault::Kind::partition, Fault::Kind::pause, Fault::Kind::clog};
+
 /// How one world aims its faults (aimer.hpp). Only a swarm draws this.
 struct Aims {
   std::vector<Fault::Kind> kinds = {};  ///< of the faults; empty: none is aimed

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <cstdlib>
 
+#include "src/run/fault_table.hpp"
 #include "src/run/time_units.hpp"
 
 namespace clio::run {
@@ -33,28 +34,9 @@ std::string fault_label(const Fault& fault, const std::string& amount) {
 
 }  // namespace
 
-std::string_view name_of(Fault::Kind kind) {
-  switch (kind) {
-    case Fault::Kind::partition: return "partition";
-    case Fault::Kind::clog: return "clog";
-    case Fault::Kind::crash: return "crash";
-    case Fault::Kind::pause: return "pause";
-    case Fault::Kind::slow: return "slow";
-    case Fault::Kind::replace: return "replace";
-    case Fault::Kind::leave: return "leave";
-    case Fault::Kind::join: return "join";
-    case Fault::Kind::hold: return "hold";
-    case Fault::Kind::reset: return "reset";
-    case Fault::Kind::clock: return "clock";
-    case Fault::Kind::loss: return "loss";
-    case Fault::Kind::duplication: return "duplication";
-    case Fault::Kind::corrupt: return "corrupt";
-    case Fault::Kind::io_error: return "io-error";
-    case Fault::Kind::full: return "full";
-    case Fault::Kind::command: return "command";
-  }
-  return "";
-}
+bool Fault::is_of_disk() const { return type_of(kind).hits == FaultType::Hits::disk; }
+
+std::string_view name_of(Fault::Kind kind) { return type_of(kind).name; }
 
 std::string_view name_of(Cut cut) {
   switch (cut) {

@@ -19,7 +19,7 @@ enum class Cut : std::uint8_t {
   flapping    ///< symmetric, on and off
 };
 
-/// One thing that goes wrong for a while. No subject has all kinds; its reader of scenarios says which it has.
+/// One thing that goes wrong for a while. Each kind has a row in fault_table.hpp, which says who has it.
 struct Fault {
   enum class Kind : std::uint8_t {
     partition,
@@ -62,7 +62,7 @@ struct Fault {
   [[nodiscard]] Node node() const { return nodes.empty() ? kNobody : nodes.front(); }
   /// Whether it happens at `at` and does not last.
   [[nodiscard]] bool is_instant() const { return kind == Kind::join || kind == Kind::reset; }
-  [[nodiscard]] bool is_of_disk() const { return kind == Kind::corrupt || kind == Kind::io_error || kind == Kind::full; }
+  [[nodiscard]] bool is_of_disk() const;
   friend bool operator==(const Fault&, const Fault&) = default;
 };
 

@@ -3,13 +3,12 @@
 #include <algorithm>
 #include <utility>
 
+#include "src/run/fault_table.hpp"
+
 namespace clio::run {
 namespace {
 
-bool is_of_links(const Fault& fault) {
-  return fault.kind == Fault::Kind::partition || fault.kind == Fault::Kind::clog || fault.kind == Fault::Kind::hold ||
-         fault.kind == Fault::Kind::loss || fault.kind == Fault::Kind::duplication;
-}
+bool is_of_links(const Fault& fault) { return type_of(fault.kind).hits == FaultType::Hits::links; }
 
 }  // namespace
 

@@ -14,7 +14,7 @@
 namespace clio::run {
 
 /// What goes wrong in a run, and how often: named ratios of messages, and mean intervals of what happens now and then (0: never).
-/// All times in microseconds.
+/// All times in microseconds. Each number belongs to a row of fault_table.hpp.
 struct Faults {
   // Every message.
   Time delay_min = 200;         ///< the least that a message takes
@@ -67,8 +67,6 @@ struct Faults {
 /// The name of a member that is set although only other people's servers have it; empty if there is none.
 [[nodiscard]] std::string_view member_only_for_servers(const Faults& faults);
 
-/// The kinds of faults that `--faults` names.
-[[nodiscard]] std::vector<std::string_view> fault_names();
 /// "none", or items separated by commas: "all", the name of a kind, or a member and its value ("loss=0.05"). Without a value where an item is
 /// none of these (then `unknown` names it).
 [[nodiscard]] std::optional<Faults> faults_named(std::string_view list, std::string* unknown = nullptr);

@@ -63,7 +63,7 @@ bool hits_disks(const Scenario& scenario) {
   const Faults& faults = scenario.faults;
   if (faults.forgets != 0) return true;
   if (scenario.schedule) return std::any_of(scenario.schedule->begin(), scenario.schedule->end(), std::mem_fn(&Fault::is_of_disk));
-  return faults.corrupt_every > 0 || faults.io_error_every > 0 || faults.full_every > 0;
+  return std::ranges::any_of(recurring_kinds(faults, true), [](Fault::Kind kind) { return Fault{.kind = kind}.is_of_disk(); });
 }
 
 bool same_start(const Scenario& one, const Scenario& other) {

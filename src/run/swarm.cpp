@@ -5,7 +5,7 @@
 #include <set>
 
 #include "checker/support/number_text.hpp"
-#include "src/run/faults.hpp"
+#include "src/run/fault_table.hpp"
 #include "src/text/commas.hpp"
 #include "src/text/joined.hpp"
 
@@ -45,11 +45,12 @@ Result<Swarm, std::string> swarm_named(std::string_view list, const std::vector<
       continue;
     }
     said.push_back(item);
-    const std::string name = item.substr(item.starts_with('-') ? 1 : 0);
+    std::string name = item.substr(item.starts_with('-') ? 1 : 0);
+    if (kind_named(offered, name) == nullptr) name = in_table_words(name);  // a fault of the user's may be called kill
     if (item.find('=') != std::string::npos) {
-      fixed.push_back(item);
+      fixed.push_back(in_table_words(item));
     } else if (kind_named(offered, name) != nullptr) {
-      (name == item ? added : left_out).insert(name);
+      (item.starts_with('-') ? left_out : added).insert(name);
     } else if (item != "swarm" && faults_named(item + "=0.5")) {
       return Unexpected("found \"" + item + "\"; expected " + item + "= and a share from 0 to 1");
     } else if (item != "swarm") {

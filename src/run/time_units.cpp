@@ -1,19 +1,11 @@
 // Tested by tests/store/server_faults_test.cpp.
 #include "src/run/time_units.hpp"
 
-#include <algorithm>
-
 #include "checker/history/duration.hpp"
+#include "src/run/fault_table.hpp"
 #include "src/text/commas.hpp"
 
 namespace clio {
-namespace {
-
-/// The other members of run::Faults are times.
-constexpr std::string_view kCountsAndRatios[] = {"loss",    "duplication", "reordering", "torn",  "drift_ppm", "down_max",
-                                                 "forgets", "kills",       "in_sync",    "split", "garbage"};
-
-}  // namespace
 
 std::string in_microseconds(std::string_view text) {
   const Result<Duration, std::string> duration = duration_of(text);
@@ -24,7 +16,8 @@ std::string faults_in_microseconds(std::string_view list) {
   std::string result;
   for (const std::string& item : split_at_commas(list)) {
     const std::string name = item.substr(0, item.find('='));
-    const bool is_time = name != item && std::count(std::begin(kCountsAndRatios), std::end(kCountsAndRatios), name) == 0;
+    const run::FaultMember* const member = run::fault_member_named(name);
+    const bool is_time = name != item && (member == nullptr || std::holds_alternative<run::Time run::Faults::*>(member->field));
     result += (is_time ? name + "=" + in_microseconds(item.substr(name.size() + 1)) : item) + ",";
   }
   result.pop_back();

@@ -12,6 +12,7 @@
 #include <optional>
 
 #include "checker/support/assert.hpp"
+#include "src/run/fault_table.hpp"
 
 namespace clio::run {
 namespace {
@@ -21,27 +22,6 @@ constexpr Time kLongestSetting = 3600 * kSecond;
 
 double hundredths(double ratio) { return std::round(100 * ratio) / 100; }
 double ratio_between(Random& random, double from, double to) { return hundredths(from + (to - from) * random.fraction()); }
-
-/// A kind that comes now and then.
-struct Recurring {
-  std::string_view name;
-  Time Faults::*every;
-  Time Faults::*length;
-  std::optional<Fault::Kind> aimed = {};
-};
-constexpr Recurring kRecurring[] = {
-    {"crash", &Faults::crash_every, &Faults::crash_for, Fault::Kind::crash},
-    {"partition", &Faults::partition_every, &Faults::partition_for, Fault::Kind::partition},
-    {"pause", &Faults::pause_every, &Faults::pause_for, Fault::Kind::pause},
-    {"clog", &Faults::clog_every, &Faults::clog_for, Fault::Kind::clog},
-    {"slow", &Faults::slow_every, &Faults::slow_for},
-    {"reset", &Faults::reset_every, nullptr},
-    {"replace", &Faults::replace_every, &Faults::replace_for},
-    {"leave", &Faults::leave_every, &Faults::leave_for},
-    {"corrupt", &Faults::corrupt_every, &Faults::corrupt_for},
-    {"io-error", &Faults::io_error_every, &Faults::io_error_for},
-    {"full", &Faults::full_every, &Faults::full_for},
-};
 
 class WorldDraw {
  public:
@@ -120,12 +100,11 @@ class WorldDraw {
 
   void draw_network() {
     if (auto random = having("delay", 0.5)) faults_.lag = random->across(1 + scale_ / 500, scale_ / 8);
-    if (auto random = having("loss", 0.25)) faults_.loss = static_cast<double>(random->across(2, 100)) / 1000;
-    if (auto random = having("duplication", 0.3)) faults_.duplication = static_cast<double>(random->across(5, 200)) / 1000;
-    if (auto random = having("split", 0.25)) faults_.split = static_cast<double>(random->across(5, 200)) / 1000;
-    if (auto random = having("reordering", 0.3)) {
-      faults_.reordering = static_cast<double>(random->across(5, 200)) / 1000;
-      faults_.reordering_max = random->across(1 + scale_ / 50, scale_);
+    for (const FaultType& type : fault_table()) {
+      std::optional<Random> random = type.chance.ratio == nullptr ? std::nullopt : having(type.name, type.chance.of_worlds);
+      if (!random) continue;
+      faults_.*type.chance.ratio = static_cast<double>(random->across(type.chance.least, type.chance.most)) / 1000;
+      if (type.chance.ratio == &Faults::reordering) faults_.reordering_max = random->across(1 + scale_ / 50, scale_);
     }
   }
 
@@ -147,26 +126,34 @@ class WorldDraw {
     }
   }
 
+  void draw_pace(const FaultType& type, Random random) {
+    const Time every = faults_.*type.pace.every = random.across(scale_, 8 * scale_);
+    if (type.pace.length != nullptr) faults_.*type.pace.length = random.across(1 + every / 10, every);
+    if (type.kind == Fault::Kind::clog) faults_.clog_delay = random.across(1 + scale_ / 20, 2 * scale_);
+    if (type.kind == Fault::Kind::slow) faults_.slow_step = random.across(1 + scale_ / 500, 1 + scale_ / 30);
+  }
+
   void draw_recurring() {
     // A world has at least one of the faults that can depose a leader.
     std::vector<std::string_view> deposing;
-    for (const Recurring& kind : kRecurring) {
-      if (kind.aimed && swarm_.find(kind.name) != nullptr) deposing.push_back(kind.name);
+    for (const Fault::Kind kind : kAimedKinds) {
+      if (swarm_.find(name_of(kind)) != nullptr) deposing.push_back(name_of(kind));
     }
     const std::string_view certain = deposing.empty() ? "" : stream("certain").one_of(deposing);
     const auto is_aim = [](const Swarm::Kind& kind) { return kind.name.starts_with("at-"); };
     const bool aims = std::any_of(swarm_.kinds.begin(), swarm_.kinds.end(), is_aim) && !stream("unaimed").chance(kShareUnaimed);
-    for (const Recurring& kind : kRecurring) {
-      std::optional<Random> random = having(kind.name, kind.name == certain ? 1 : kind.aimed ? 0.5 : 0.25);
-      if (!random) continue;
-      if (kind.aimed && aims && !has_fixed_pace(kind.name)) {
-        faults_.aims.kinds.push_back(*kind.aimed);
-        continue;
+    for (const Fault::Kind kind : kAimedKinds) {
+      const std::optional<Random> random = having(name_of(kind), name_of(kind) == certain ? 1 : 0.5);
+      if (random && aims && !has_fixed_pace(name_of(kind))) {
+        faults_.aims.kinds.push_back(kind);
+      } else if (random) {
+        draw_pace(type_of(kind), *random);
       }
-      const Time every = faults_.*kind.every = random->across(scale_, 8 * scale_);
-      if (kind.length != nullptr) faults_.*kind.length = random->across(1 + every / 10, every);
-      if (kind.name == "clog") faults_.clog_delay = random->across(1 + scale_ / 20, 2 * scale_);
-      if (kind.name == "slow") faults_.slow_step = random->across(1 + scale_ / 500, 1 + scale_ / 30);
+    }
+    for (const FaultType& type : fault_table()) {
+      const bool is_drawn_elsewhere = std::ranges::count(deposing, type.name) > 0 || type.kind == Fault::Kind::clock;
+      if (type.pace.every == nullptr || is_drawn_elsewhere) continue;
+      if (const std::optional<Random> random = having(type.name, 0.25)) draw_pace(type, *random);
     }
     if (aims && having("hold", 0.3) && nodes_ > 1) faults_.aims.kinds.push_back(Fault::Kind::hold);
     // Data that only a minority has lost can be had again. So lost disks never come with the crash of a majority.
@@ -250,22 +237,11 @@ void add_asked(const Faults& faults, bool managed, FaultEffects& effects) {
 }
 
 Faults lasting_faults(const Faults& faults) {
-  return {.delay_min = faults.delay_min,
-          .delay_mean = faults.delay_mean,
-          .far_min = faults.far_min,
-          .far_mean = faults.far_mean,
-          .lag = faults.lag,
-          .loss = faults.loss,
-          .duplication = faults.duplication,
-          .reordering = faults.reordering,
-          .reordering_max = faults.reordering_max,
-          .skew_max = faults.skew_max,
-          .drift_ppm = faults.drift_ppm,
-          .sync = faults.sync,
-          .slow_sync = faults.slow_sync,
-          .forgets = faults.forgets,
-          .garbage = faults.garbage,
-          .split = faults.split};
+  Faults lasting;
+  for (const FaultMember* member : fault_members()) {
+    if (member->lasts) std::visit([&](auto field) { lasting.*field = faults.*field; }, member->field);
+  }
+  return lasting;
 }
 
 }  // namespace clio::run

@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "checker/support/sort_and_unique.hpp"
+#include "src/run/fault_table.hpp"
 
 namespace clio::run {
 namespace {
@@ -45,27 +46,28 @@ std::size_t renumber(Plan& plan, Number Call::*member, std::size_t count_max) {
   return std::clamp<std::size_t>(count, 1, count_max);
 }
 
-constexpr ChanceFault kChanceFaults[] = {
-    {"delay",
-     [](Scenario& scenario) {
-       scenario.faults.delay_min = std::min(scenario.faults.delay_min, Faults().delay_min);
-       scenario.faults.delay_mean = std::min(scenario.faults.delay_mean, Faults().delay_mean);
-       scenario.faults.lag = 0;
-     }},
-    {"slow syncs", [](Scenario& scenario) { scenario.faults.slow_sync = 0; }},
-    {"loss", [](Scenario& scenario) { scenario.faults.loss = 0; }},
-    {"duplication", [](Scenario& scenario) { scenario.faults.duplication = 0; }},
-    {"reordering", [](Scenario& scenario) { scenario.faults.reordering = 0; }},
-    {"split", [](Scenario& scenario) { scenario.faults.split = 0; }},
-    {"clock (skew and drift)", [](Scenario& scenario) { scenario.faults.skew_max = 0, scenario.faults.drift_ppm = 0; }},
-    {"garbage", [](Scenario& scenario) { scenario.faults.garbage = 0; }},
-    {"disk",
-     [](Scenario& scenario) {
-       scenario.faults.forgets = 0, scenario.faults.torn = 0, scenario.faults.sync = Faults().sync;
-       scenario.faults.kills = scenario.faults.in_sync = scenario.faults.garbage = 0;
-       for (Fault& fault : *scenario.schedule) fault.torn = fault.kill = fault.in_sync = false;
-     }},
-};
+std::vector<ChanceFault> listed_chance_faults() {
+  std::vector<ChanceFault> all;
+  all.push_back({"delay", [](Scenario& scenario) {
+                   scenario.faults.delay_min = std::min(scenario.faults.delay_min, Faults().delay_min);
+                   scenario.faults.delay_mean = std::min(scenario.faults.delay_mean, Faults().delay_mean);
+                   scenario.faults.lag = 0;
+                 }});
+  all.push_back({"slow syncs", [](Scenario& scenario) { scenario.faults.slow_sync = 0; }});
+  for (const FaultType& type : fault_table()) {
+    if (type.chance.ratio != nullptr) all.push_back({type.name, [&type](Scenario& scenario) { scenario.faults.*type.chance.ratio = 0; }});
+  }
+  all.push_back({"clock (skew and drift)", [](Scenario& scenario) { scenario.faults.skew_max = scenario.faults.drift_ppm = 0; }});
+  all.push_back({"garbage", [](Scenario& scenario) { scenario.faults.garbage = 0; }});
+  all.push_back({"disk", [](Scenario& scenario) {
+                   Faults& faults = scenario.faults;
+                   faults.forgets = 0;
+                   faults.sync = Faults().sync;
+                   faults.torn = faults.kills = faults.in_sync = faults.garbage = 0;
+                   for (Fault& fault : *scenario.schedule) fault.torn = fault.kill = fault.in_sync = false;
+                 }});
+  return all;
+}
 
 constexpr std::string_view kPowerFailure = "power failure";
 
@@ -187,11 +189,14 @@ Scenario on_fewer_nodes(Scenario scenario, std::size_t nodes) {
   return scenario;
 }
 
-std::span<const ChanceFault> chance_faults() { return kChanceFaults; }
+std::span<const ChanceFault> chance_faults() {
+  static const std::vector<ChanceFault> kAll = listed_chance_faults();
+  return kAll;
+}
 
 std::vector<Calmer> calmer_forms(const Scenario& scenario) {
   std::vector<Calmer> all;
-  for (const ChanceFault& fault : kChanceFaults) {
+  for (const ChanceFault& fault : chance_faults()) {
     all.push_back({std::string(fault.name), scenario});
     fault.calm(all.back().scenario);
     if (all.back().scenario == scenario) all.pop_back();
@@ -205,15 +210,17 @@ std::vector<Calmer> calmer_forms(const Scenario& scenario) {
 
 std::vector<std::string> kinds_of_faults() {
   std::vector<std::string> kinds{std::string(kPowerFailure)};
-  for (int kind = 0; kind < static_cast<int>(Fault::Kind::command); ++kind) kinds.emplace_back(name_of(static_cast<Fault::Kind>(kind)));
-  for (const ChanceFault& fault : kChanceFaults) kinds.emplace_back(kind_of(fault));
+  for (const FaultType& type : fault_table()) {
+    if (type.kind != Fault::Kind::command) kinds.emplace_back(type.name);
+  }
+  for (const ChanceFault& fault : chance_faults()) kinds.emplace_back(kind_of(fault));
   sort_and_unique(kinds);
   return kinds;
 }
 
 Scenario without_faults(Scenario scenario, std::string_view kind) {
   std::erase_if(*scenario.schedule, [&](const Fault& fault) { return name_of(fault) == kind; });
-  for (const ChanceFault& fault : kChanceFaults) {
+  for (const ChanceFault& fault : chance_faults()) {
     if (kind_of(fault) == kind) fault.calm(scenario);
   }
   if (kind != kPowerFailure || scenario.faults.forgets == 0) return scenario;

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstddef>
+#include <functional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -47,7 +48,7 @@ struct Around {
 /// A kind of fault that is in no schedule, and how it is turned off.
 struct ChanceFault {
   std::string_view name;
-  void (*calm)(Scenario&);
+  std::function<void(Scenario&)> calm;
 };
 [[nodiscard]] std::span<const ChanceFault> chance_faults();
 

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "src/run/fault_table.hpp"
 #include "src/run/time_units.hpp"
 #include "src/text/joined.hpp"
 #include "src/text/words.hpp"
@@ -97,23 +98,19 @@ void add_shortfalls_of_faults(const Coverage& coverage, std::vector<Warning>& fo
   }
   auto idle = names_where(coverage.faults, [](const FaultEffect& effect) { return effect.came > 0 && effect.had_effect == 0; });
   std::erase(idle, "disk");  // a server that syncs everything rightly loses nothing
-  constexpr std::string_view kOfClio[] = {"corrupt", "io-error",    "full",       "partition", "clog",
-                                          "hold",    "duplication", "reordering", "loss",      "split"};
-  const auto own =
-      std::stable_partition(idle.begin(), idle.end(), [&](const std::string& kind) { return std::ranges::count(kOfClio, kind) > 0; });
-  if (own != idle.end()) {
-    found.push_back({"command-failed", "the command of " + listed(std::vector(own, idle.end())) +
-                                           " never succeeded; its output is beside the servers' logs"});
+  std::vector<std::string> own, of_files, of_links;
+  for (const std::string& name : idle) {
+    const FaultType* const type = fault_type_named(name);
+    (type == nullptr ? own : type->hits == FaultType::Hits::disk ? of_files : of_links).push_back(name);
   }
-  idle.erase(own, idle.end());
-  const auto of_files = std::stable_partition(
-      idle.begin(), idle.end(), [](const std::string& kind) { return kind != "corrupt" && kind != "io-error" && kind != "full"; });
-  if (of_files != idle.end())
-    found.push_back({"no-data", "no file was hit by " + listed(std::vector(of_files, idle.end()), "or") +
-                                    "; servers must write to {folder}, and runs must be long enough"});
-  idle.erase(of_files, idle.end());
-  if (!idle.empty()) {
-    found.push_back({"no-traffic", "no message was hit by " + listed(idle, "or") +
+  if (!own.empty())
+    found.push_back({"command-failed", "the command of " + listed(own) + " never succeeded; its output is beside the servers' logs"});
+  if (!of_files.empty()) {
+    found.push_back(
+        {"no-data", "no file was hit by " + listed(of_files, "or") + "; servers must write to {folder}, and runs must be long enough"});
+  }
+  if (!of_links.empty()) {
+    found.push_back({"no-traffic", "no message was hit by " + listed(of_links, "or") +
                                        "; nodes must reach each other at {ports} or {peer_ports}, and runs must be long enough"});
   }
 }
@@ -130,29 +127,10 @@ void add_shortfalls_of_assertions(const Coverage& coverage, std::vector<Warning>
 }
 
 std::string faults_line(const FaultEffects& faults) {
-  struct Words {
-    std::string_view kind, one, several;
-    bool by_amount = false;
-  };
-  static constexpr Words kWords[] = {{"crash", "crash", "crashes"},
-                                     {"slow", "slowdown"},
-                                     {"hold", "held connection"},
-                                     {"replace", "replaced disk"},
-                                     {"leave", "departure"},
-                                     {"clock", "clock jump"},
-                                     {"disk", "power failure that lost data", "power failures that lost data"},
-                                     {"corrupt", "damaged file"},
-                                     {"io-error", "failed write or sync", "failed writes and syncs", true},
-                                     {"full", "write to a full disk", "writes to a full disk", true},
-                                     {"split", "split packet", "", true},
-                                     {"loss", "lost message", "", true},
-                                     {"duplication", "duplicated message", "", true},
-                                     {"reordering", "reordered message", "", true}};
   std::vector<std::string> events, amounts;
   for (const auto& [kind, effect] : faults) {
-    const auto* known =
-        std::find_if(std::begin(kWords), std::end(kWords), [&, &name = kind](const Words& one) { return one.kind == name; });
-    const Words words = known == std::end(kWords) ? Words{kind, kind} : *known;
+    const FaultType* const type = fault_type_named(kind);
+    const FaultType::Words words = type == nullptr || type->words.one.empty() ? FaultType::Words{kind} : type->words;
     if (effect.had_effect > 0)
       (words.by_amount ? amounts : events).push_back(many(words.by_amount ? effect.amount : effect.had_effect, words.one, words.several));
   }

@@ -5,7 +5,6 @@
 #include <filesystem>
 #include <functional>
 #include <iosfwd>
-#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -13,9 +12,9 @@
 #include <utility>
 #include <vector>
 
-#include "checker/history/user_object.hpp"
 #include "checker/support/result.hpp"
 #include "checker/verdict.hpp"
+#include "src/run/reading.hpp"
 #include "src/run/record.hpp"
 #include "src/search/cause.hpp"
 
@@ -61,15 +60,6 @@ inline constexpr const char* kOutputFile = "output.txt";
 
 /// What a simulated run has read of the machine; see CLIO_INPUTS in docs/runs.md.
 inline constexpr const char* kInputsFile = "inputs.json";
-
-/// How a subject's histories are read.
-struct Reading {
-  std::string format = {};                          ///< empty: it is recognised
-  std::map<std::string, std::string> columns = {};  ///< as in ReadOptions
-  std::string object_name = {};                     ///< the path or name of `object`
-  std::shared_ptr<const UserObject> object = {};    ///< null: what the history says
-  std::string staleness = {}, settled_after = {};   ///< as duration_of() reads them; empty: none
-};
 
 /// What commands call Clio.
 inline constexpr std::string_view kClio = "\"$clio\"";
@@ -130,8 +120,6 @@ class Subject {
   [[nodiscard]] virtual Description describe(std::optional<std::uint64_t> seed) const = 0;
   /// Why no run can be made, if that is known beforehand.
   [[nodiscard]] virtual std::optional<std::string> refusal(const Site& /*site*/) const { return std::nullopt; }
-  /// Whether a setting (src/record/settings.hpp) has an effect on its runs.
-  [[nodiscard]] virtual bool takes(std::string_view /*setting*/) const { return false; }
 
   // For shrinking and explaining.
   /// The place in `record.invoked` of the call that an operation of `record.history` belongs to.

@@ -1,31 +1,20 @@
 // Tested by tests/servers/faults_without_effect_test.cpp.
 #include "src/servers/faults_without_effect.hpp"
 
+#include "src/run/fault_table.hpp"
+
 namespace clio {
 namespace {
 
-/// A kind of fault that comes now and then.
-struct RecurringFault {
-  std::string name;
-  run::Time every = 0;
-  bool tuned = false;  ///< whether one of its other members is set
-};
-
-std::vector<RecurringFault> recurring_faults(const run::Faults& faults) {
-  const run::Faults usual;
-  // A member is not counted if its kind was turned off on purpose, as in all,crash_every=0.
-  constexpr run::Time kUsualLength = 3 * run::kSecond;
-  const auto is_set = [&](run::Time run::Faults::*length) { return faults.*length != usual.*length && faults.*length != kUsualLength; };
-  return {{"crash", faults.crash_every, is_set(&run::Faults::crash_for) || (faults.down_max != 0 && faults.replace_every == 0)},
-          {"pause", faults.pause_every, is_set(&run::Faults::pause_for)},
-          {"partition", faults.partition_every, is_set(&run::Faults::partition_for)},
-          {"clog", faults.clog_every, is_set(&run::Faults::clog_for) || faults.clog_delay != usual.clog_delay},
-          {"replace", faults.replace_every, is_set(&run::Faults::replace_for)},
-          {"corrupt", faults.corrupt_every, is_set(&run::Faults::corrupt_for)},
-          {"io-error", faults.io_error_every, is_set(&run::Faults::io_error_for)},
-          {"full", faults.full_every, is_set(&run::Faults::full_for)},
-          {"reset", faults.reset_every},
-          {"clock", faults.clock_every, is_set(&run::Faults::clock_for)}};
+/// Whether members of a fault are set although it never comes. They do not count if it was turned off, as in all,crash_every=0.
+bool is_tuned_in_vain(const run::FaultType& type, const run::Faults& faults) {
+  if (!type.in_servers || type.pace.every == nullptr || faults.*type.pace.every != 0) return false;
+  const run::Faults usual, named = run::faults_named(*type.in_servers).value_or(usual);
+  const auto is_set = [&](run::Time run::Faults::*member) {
+    return member != nullptr && faults.*member != usual.*member && faults.*member != named.*member;
+  };
+  const bool limits_crashes = type.kind == run::Fault::Kind::crash && faults.down_max != 0 && faults.replace_every == 0;
+  return is_set(type.pace.length) || is_set(type.pace.amount) || limits_crashes;
 }
 
 }  // namespace
@@ -43,9 +32,10 @@ std::vector<Warning> faults_without_effect(const run::Scenario& config, bool has
   const Warning no_data{"no-data", "no server keeps a file in its {folder}, so the faults disk and replace take nothing away"};
   if (faults.swarm)
     return has_data || faults.swarm->find("crash") == nullptr || faults.swarm->find("disk") == nullptr ? found : std::vector{no_data};
-  for (const RecurringFault& kind : recurring_faults(faults)) {
-    if (kind.every == 0 && kind.tuned)
-      found.push_back({"fault-not-enabled", "the settings of " + kind.name + " have no effect: add the fault " + kind.name});
+  for (const run::FaultType& type : run::fault_table()) {
+    if (!is_tuned_in_vain(type, faults)) continue;
+    std::string text = "the settings of ";
+    found.push_back({"fault-not-enabled", text.append(type.name).append(" have no effect: add the fault ").append(type.name)});
   }
   if (faults.forgets == 0 && (faults.kills > 0 || faults.torn > 0 || faults.garbage > 0))
     found.push_back({"fault-not-enabled", "the settings of disk have no effect: add the fault disk"});

@@ -7,6 +7,7 @@
 #include <cstdlib>
 #include <utility>
 
+#include "src/run/fault_table.hpp"
 #include "src/run/time_units.hpp"
 #include "src/text/commas.hpp"
 #include "src/text/joined.hpp"
@@ -14,48 +15,26 @@
 namespace clio {
 namespace {
 
-enum class InRealTime : std::uint8_t { in_all, by_name, never };
+using InRealTime = run::FaultType::InRealTime;
 
-struct ServerFault {
-  std::string_view name;
-  std::string_view sets;     ///< what the name stands for
-  std::string_view members;  ///< the members of run::Faults that belong to it
-  InRealTime real_time;
-  bool in_all = true;
-};
-
-constexpr ServerFault kServerFaults[] = {
-    {"crash", "crash_every=4000000,crash_for=3000000", "crash_every,crash_for,down_max", InRealTime::in_all},
-    {"pause", "pause_every=4000000,pause_for=3000000", "pause_every,pause_for", InRealTime::in_all},
-    {"partition", "partition_every=4000000,partition_for=3000000", "partition_every,partition_for", InRealTime::in_all},
-    {"clog", "clog_every=4000000,clog_for=3000000", "clog_every,clog_for,clog_delay", InRealTime::in_all},
-    {"delay", "delay", "delay_min,delay_mean,lag", InRealTime::in_all},
-    {"reset", "reset_every=4000000", "reset_every", InRealTime::by_name},
-    {"replace", "replace_every=8000000,replace_for=3000000", "replace_every,replace_for", InRealTime::by_name, false},
-    {"clock", "clock,clock_every=4000000,clock_for=3000000,clock_jump=10000000", "skew_max,drift_ppm,clock_every,clock_for,clock_jump",
-     InRealTime::never},
-    {"disk", "disk,forgets=1,kills=0.3,in_sync=0.5", "sync,slow_sync,torn,forgets,kills,in_sync,garbage", InRealTime::never},
-    {"corrupt", "corrupt_every=4000000,corrupt_for=3000000", "corrupt_every,corrupt_for", InRealTime::never, false},
-    {"io-error", "io_error_every=4000000,io_error_for=3000000", "io_error_every,io_error_for", InRealTime::never, false},
-    {"full", "full_every=4000000,full_for=3000000", "full_every,full_for", InRealTime::never, false},
-    {"split", "split=0.05", "split", InRealTime::never},
-    {"loss", "loss", "loss", InRealTime::never},
-    {"duplication", "duplication", "duplication", InRealTime::never},
-    {"reordering", "reordering", "reordering,reordering_max", InRealTime::never},
-};
-
-/// The kind that an item names, or whose member it sets. Null if there is none.
-const ServerFault* server_fault_of(std::string_view item) {
+/// The fault of servers that an item names, or whose member it sets. Null if there is none.
+const run::FaultType* server_fault_of(std::string_view item) {
   const std::size_t equals = item.find('=');
-  for (const ServerFault& kind : kServerFaults) {
-    const std::vector<std::string> names = split_at_commas(equals == std::string_view::npos ? kind.name : kind.members);
-    if (std::find(names.begin(), names.end(), item.substr(0, equals)) != names.end()) return &kind;
+  const auto is_set = [&](const run::FaultMember& member) {
+    return member.name == item.substr(0, equals) && (member.subjects & run::kOfServers) != 0;
+  };
+  for (const run::FaultType& type : run::fault_table()) {
+    if (equals == std::string_view::npos ? type.in_servers && type.name == item : std::ranges::any_of(type.members, is_set)) return &type;
   }
   return nullptr;
 }
 
-bool runtime_has(RuntimeKind runtime, const ServerFault& kind) {
-  return runtime == RuntimeKind::sim || kind.real_time != InRealTime::never;
+bool runtime_has(RuntimeKind runtime, const run::FaultType& type) {
+  return runtime == RuntimeKind::sim || type.real_time != InRealTime::never;
+}
+
+bool is_in_all(RuntimeKind runtime, const run::FaultType& type) {
+  return type.in_servers && !type.by_name && (runtime == RuntimeKind::sim || type.real_time == InRealTime::in_all);
 }
 
 std::string needs_simulator(std::string_view kind) { return "the fault " + std::string(kind) + " needs --runtime sim"; }
@@ -73,8 +52,8 @@ std::string no_server_fault(std::string_view item, RuntimeKind runtime, const st
   if (item.starts_with('-') || item.starts_with("at-") || item == "hold" || item == "with-clients")
     return "found \"" + std::string(item) + "\", which goes only with swarm, as in swarm,-clock";
   std::vector<std::string_view> names;
-  for (const ServerFault& kind : kServerFaults) {
-    if (runtime_has(runtime, kind)) names.push_back(kind.name);
+  for (const run::FaultType& type : run::fault_table()) {
+    if (type.in_servers && runtime_has(runtime, type)) names.push_back(type.name);
   }
   names.insert(names.end(), own.begin(), own.end());
   return "found \"" + std::string(item) + "\"; expected none, all, swarm, " + joined(names, ", ") +
@@ -105,11 +84,10 @@ void fit_partition(run::Fault& fault, const run::Scenario& config) {
 
 /// Checks an item that is neither "all" nor a fault of the user's, and returns it as the included store reads it.
 Result<std::string, std::string> item_of_store(const std::string& item, RuntimeKind runtime, const std::vector<std::string>& own) {
-  const bool of_commands = item.starts_with("command_every=") || item.starts_with("command_for=");
-  const ServerFault* kind = server_fault_of(item);
-  const std::string sets = kind != nullptr && item.find('=') == std::string::npos ? std::string(kind->sets) : item;
-  if ((kind == nullptr && !of_commands) || !run::faults_named(sets)) return Unexpected(no_server_fault(item, runtime, own));
-  if (kind != nullptr && !runtime_has(runtime, *kind)) return Unexpected(needs_simulator(kind->name));
+  const run::FaultType* const type = server_fault_of(item);
+  const std::string sets = type != nullptr && type->name == item ? std::string(type->in_servers.value_or("")) : item;
+  if (type == nullptr || !run::faults_named(sets)) return Unexpected(no_server_fault(item, runtime, own));
+  if (!runtime_has(runtime, *type)) return Unexpected(needs_simulator(type->name));
   if (const auto wrong = runtime == RuntimeKind::sim ? too_large_to_simulate(item) : std::nullopt) return Unexpected(*wrong);
   return sets;
 }
@@ -117,9 +95,9 @@ Result<std::string, std::string> item_of_store(const std::string& item, RuntimeK
 Result<run::Faults, std::string> swarm_of_servers(const std::string& list, RuntimeKind runtime, const std::vector<std::string>& own) {
   const bool simulated = runtime == RuntimeKind::sim;
   std::vector<run::Swarm::Kind> kinds;
-  for (const ServerFault& kind : kServerFaults) {
-    const bool in_all = simulated ? kind.in_all : kind.real_time == InRealTime::in_all;
-    if (runtime_has(runtime, kind)) kinds.push_back({std::string(kind.name), std::string(kind.sets), !in_all});
+  for (const run::FaultType& type : run::fault_table()) {
+    if (type.in_servers && runtime_has(runtime, type))
+      kinds.push_back({std::string(type.name), std::string(*type.in_servers), !is_in_all(runtime, type)});
   }
   for (const std::string& name : own) kinds.push_back({.name = name, .own = true});
   kinds = run::with_aims(std::move(kinds));
@@ -145,9 +123,9 @@ std::vector<std::string> unknown_names_in(std::string_view list) {
 }  // namespace
 
 bool is_name_of_fault(std::string_view word) {
-  constexpr std::string_view kOthers[] = {"none", "all", "swarm", "with-clients", "slow", "leave", "join", "command"};
+  constexpr std::string_view kOthers[] = {"none", "all", "swarm", "with-clients"};
   const std::vector<run::Swarm::Kind> aims = run::with_aims({});
-  return server_fault_of(word) != nullptr || std::find(std::begin(kOthers), std::end(kOthers), word) != std::end(kOthers) ||
+  return run::fault_type_named(word) != nullptr || std::find(std::begin(kOthers), std::end(kOthers), word) != std::end(kOthers) ||
          std::any_of(aims.begin(), aims.end(), [&](const run::Swarm::Kind& aim) { return aim.name == word; });
 }
 
@@ -158,13 +136,13 @@ Result<run::Faults, std::string> faults_of_servers(std::string_view list, Runtim
   std::vector<std::string> items, commands;
   for (const std::string& item : split_at_commas(faults_in_microseconds(list))) {
     if (item == "all") {
-      for (const ServerFault& kind : kServerFaults) {
-        if (runtime == RuntimeKind::sim ? kind.in_all : kind.real_time == InRealTime::in_all) items.emplace_back(kind.sets);
+      for (const run::FaultType& type : run::fault_table()) {
+        if (is_in_all(runtime, type)) items.emplace_back(type.in_servers.value_or(""));
       }
       commands = own;
     } else if (std::find(own.begin(), own.end(), item) != own.end()) {
       if (std::find(commands.begin(), commands.end(), item) == commands.end()) commands.push_back(item);
-    } else if (Result<std::string, std::string> sets = item_of_store(item, runtime, own)) {
+    } else if (Result<std::string, std::string> sets = item_of_store(run::in_table_words(item), runtime, own)) {
       items.push_back(*sets);
     } else {
       return Unexpected(sets.error());
@@ -181,10 +159,10 @@ std::optional<std::string> beyond_runtime(const run::Scenario& config, RuntimeKi
   if (const auto faults = faults_of_servers(text_of(config.faults), runtime, std::nullopt); !faults) return faults.error();
   if (!config.schedule) return std::nullopt;
   for (const run::Fault& fault : *config.schedule) {
-    if (fault.kind == run::Fault::Kind::leave || fault.kind == run::Fault::Kind::join)
-      return "only the included store has the fault " + std::string(name_of(fault.kind));
+    const run::FaultType& type = type_of(fault.kind);
+    if ((type.scheduled & run::kOfServers) == 0) return "servers do not have the fault " + std::string(type.name);
     if (runtime == RuntimeKind::sim) continue;
-    if (fault.kind == run::Fault::Kind::clock || fault.is_of_disk()) return needs_simulator(name_of(fault.kind));
+    if (!runtime_has(runtime, type)) return needs_simulator(type.name);
     if (fault.torn) return "a torn crash needs --runtime sim";
     if (fault.in_sync) return "a crash in a sync needs --runtime sim";
     if (fault.with_clients) return "a partition with clients needs --runtime sim";

@@ -24,7 +24,7 @@ namespace {
 
 constexpr const char* kNotStarted = "the servers cannot be started: ";
 
-std::string settings_of_system(const SystemRun& run, const run::Scenario& config) {
+std::string settings_of_system(const ServersToRun& run, const run::Scenario& config) {
   const std::string& object = config.workload.object;
   return (run.reads.empty() ? "" : " --reads " + run.reads) + (object.empty() ? "" : " --object " + shell_quoted(object));
 }
@@ -37,8 +37,8 @@ constexpr const char* kExportArguments =
 bool names_password(const std::string& settings) { return !Secrets(settings).empty() || settings.find("password=") != std::string::npos; }
 
 /// A run with servers that run already. Settings that may hold a password reach the program through its environment.
-Result<ClientRunResult, std::string> run_at(const run::Scenario& config, const SystemRun& run, ClientRunHooks hooks) {
-  const Result<SystemProgram, std::string> program = SystemProgram::named(run.system);
+Result<ClientRunResult, std::string> run_at(const run::Scenario& config, const ServersToRun& run, ClientRunHooks hooks) {
+  const Result<SystemProgram, std::string> program = SystemProgram::named(run.system + run.login_options());
   if (!program) return Unexpected(program.error());
   hooks.of_system = true;
   if (hooks.workload != nullptr) hooks.environment.emplace_back("CLIO_FIRST_KEY", hooks.key_prefix + "k0" + hooks.keys_end);
@@ -56,9 +56,9 @@ Result<ClientRunResult, std::string> run_at(const run::Scenario& config, const S
   return run_clients(config, "eval " + shell_quoted(client) + " \"$CLIO_SETTINGS\"", hooks);
 }
 
-Result<Launch, std::string> launch_of_run(const SystemRun& run, const run::Scenario& config) {
+Result<Launch, std::string> launch_of_run(const ServersToRun& run, const run::Scenario& config) {
   const std::size_t nodes = config.nodes;
-  if (run.server.empty() && run.server_file.empty()) {
+  if (!run.are_own()) {
     const Result<SystemProgram, std::string> program = SystemProgram::named(run.system);
     if (!program) return Unexpected(program.error());
     if (names_password(program->arguments) && program->takes_hidden_arguments())
@@ -137,6 +137,12 @@ Result<ClientRunResult, std::string> run_with_servers(const run::Scenario& confi
 
 }  // namespace
 
+std::string ServersToRun::login_options() const {
+  std::string options;
+  for (const auto& [name, value] : login) options.append(" --").append(name).append(" ").append(shell_quoted(value));
+  return options;
+}
+
 Result<std::string, std::string> path_with(const std::vector<std::string>& folders) {
   std::string path;
   for (const std::string& folder : folders) {
@@ -151,25 +157,23 @@ Result<std::string, std::string> path_with(const std::vector<std::string>& folde
 }
 
 Result<ClientRunResult, std::string> run_system(const run::Scenario& config, const SystemRun& run, ClientRunHooks hooks) {
-  if (run.reads == "any") hooks.random_replicas = run.at.empty() ? config.nodes : servers_in_urls(run.at);
-  if (!run.at.empty()) return run_at(config, run, std::move(hooks));
+  const ServersToRun& servers = run.servers;
+  if (servers.reads == "any") hooks.random_replicas = servers.at.empty() ? config.nodes : servers_in_urls(servers.at);
+  if (!servers.at.empty()) return run_at(config, servers, std::move(hooks));
   if (!platform::is_linux())
     return Unexpected<std::string>("starting servers needs Linux; start them yourself, and use --system with --at, or --client alone");
   if (const std::optional<std::string> why = beyond_runtime(config, run.runtime)) return Unexpected(*why);
-  if (run.runtime != RuntimeKind::sim && config.date != run::kUsualDate) return Unexpected<std::string>("--date needs --runtime sim");
-  if (const std::optional<std::string> need = config.plan ? std::nullopt : need_of_majority(config))
-    return Unexpected("--majority-serves needs " + *need);
-  if (!run.path.empty()) {
-    const Result<std::string, std::string> path = path_with(run.path);
+  if (!servers.path.empty()) {
+    const Result<std::string, std::string> path = path_with(servers.path);
     if (!path) return Unexpected(path.error());
     setenv("PATH", path->c_str(), 1);
   }
-  Result<Launch, std::string> launch = launch_of_run(run, config);
+  Result<Launch, std::string> launch = launch_of_run(servers, config);
   if (!launch) return Unexpected(launch.error());
   const auto is_path = [](const auto& variable) { return variable.first == "PATH"; };
-  if (!run.path.empty() && std::any_of(launch->environment.begin(), launch->environment.end(), is_path))
-    return Unexpected("the server file's environment sets PATH, so its servers would not be taken from " + run.path.front());
-  for (const std::string& choice : run.choose) {
+  if (!servers.path.empty() && std::any_of(launch->environment.begin(), launch->environment.end(), is_path))
+    return Unexpected("the server file's environment sets PATH, so its servers would not be taken from " + servers.path.front());
+  for (const std::string& choice : servers.choose) {
     if (const std::optional<std::string> wrong = launch->fix(choice)) return Unexpected(*wrong);
   }
   launch->fail_on.insert(launch->fail_on.end(), run.fail_on.begin(), run.fail_on.end());

@@ -1,12 +1,9 @@
 // Tested by tests/gate/run_test.cpp, shrink_test.cpp and gate_test.cpp.
 #include "src/subjects/included_store.hpp"
 
-#include <algorithm>
-#include <array>
 #include <sstream>
 
 #include "adapters/formats/native/native.hpp"
-#include "adapters/text/shell_word.hpp"
 #include "checker/history/duration.hpp"
 #include "checker/history/parts.hpp"
 #include "checker/support/assert.hpp"
@@ -19,16 +16,6 @@
 
 namespace clio::run {
 namespace {
-
-/// Settings that only one protocol looks at.
-constexpr std::array<std::pair<std::string_view, std::string_view>, 8> kSettingsOfOneProtocol{{{"read-quorum", "quorum"},
-                                                                                               {"write-quorum", "quorum"},
-                                                                                               {"when", "read-only-replicas"},
-                                                                                               {"what", "read-only-replicas"},
-                                                                                               {"time-to-live", "read-only-replicas"},
-                                                                                               {"concurrent", "causal"},
-                                                                                               {"approach", "paxos"},
-                                                                                               {"back-off", "paxos"}}};
 
 /// A simulated run is recorded without its staleness bound, so that `clio record` gives the same bytes.
 History with_bound(const History& history, const std::string& staleness) {
@@ -68,28 +55,28 @@ void add_calls(const store::RunConfig& config, const store::RunResult& made, Run
 }
 
 /// What clients make of a broken invariant is what the models are judged on.
-store::RunConfig going_on_when_broken(store::RunConfig config) {
-  config.stop_when_broken = false;
-  return config;
+TestDescription going_on_when_broken(TestDescription test) {
+  std::get<store::Setup>(test.what).stop_when_broken = false;
+  return test;
 }
 
 }  // namespace
 
-IncludedStore::IncludedStore(store::RunConfig config, RuntimeKind runtime, Reading reading, GivenSettings given)
-    : Subject({.repeats = runtime == RuntimeKind::sim, .in_memory = runtime == RuntimeKind::sim, .shortest_fault = 2 * kMillisecond},
-              std::move(reading)),
-      worlds_(going_on_when_broken(std::move(config)), std::move(given)) {}
+IncludedStore::IncludedStore(const TestDescription& test)
+    : Subject({.repeats = test.simulated(), .in_memory = test.simulated(), .shortest_fault = 2 * kMillisecond}, test.reading),
+      worlds_(going_on_when_broken(test)) {}
 
 void IncludedStore::prepare(const Site& site) const {
   if (traits().in_memory) return worlds_.survey(*this, site, false);
-  worlds_.survey(IncludedStore(worlds_.config()), site, false);
+  worlds_.survey(IncludedStore(worlds_.test().of_store()), site, false);
 }
 
-Scenario IncludedStore::draw(std::uint64_t seed) const { return static_cast<Scenario&&>(worlds_.of_seed(seed)); }
+Scenario IncludedStore::draw(std::uint64_t seed) const { return worlds_.of_seed(seed).scenario; }
 
 RunRecord IncludedStore::run(const Scenario& scenario, const Site& site) const {
   if (traits().in_memory) return simulated(scenario, site);
-  const Result<Ending, RunRecord> end = run_shell(replay(scenario, "", shell_quoted(site.folder.string())).command, site);
+  const RecordOutputs outputs{.history = site.folder / traits().files.history, .trace = site.folder / traits().files.trace};
+  const Result<Ending, RunRecord> end = run_order({.test = worlds_.of(scenario), .outputs = outputs}, site, Runs::other);
   if (!end || !(end->has_status(0) || end->has_status(1))) return end ? failed_command(*end) : end.error();
   RunRecord record = stored(site.folder / traits().files.history, reading());
   if (end->has_status(1))
@@ -98,16 +85,16 @@ RunRecord IncludedStore::run(const Scenario& scenario, const Site& site) const {
 }
 
 RunRecord IncludedStore::simulated(const Scenario& scenario, const Site& site) const {
-  store::RunConfig config = worlds_.of(scenario);
+  store::RunConfig config = worlds_.of(scenario).of_store();
   config.trace = site.keep == Site::Keep::everything;
   const store::RunResult made = store::simulate(config);
   Header header = header_of(config);
   if (config.trace && scenario.plan) {  // the history is that of `clio record --scenario`
-    ScenarioFile file{.name = site.name + ", seed " + std::to_string(scenario.seed),
-                      .config = config,
-                      .available = made.unavailable.empty(),
-                      .invariants = made.broken.empty(),
-                      .staleness = reading().staleness};
+    ScenarioFile file{{.name = site.name + ", seed " + std::to_string(scenario.seed),
+                       .available = made.unavailable.empty(),
+                       .invariants = made.broken.empty(),
+                       .staleness = reading().staleness},
+                      config};
     if (site.wanted != nullptr) header.about = file.about = "The smallest run that fails like it: " + site.wanted->what + ".";
     if (site.wanted != nullptr && site.wanted->grade == Grade::violated) file.expect.emplace_back(site.wanted->model, false);
     add_expectations(header, file);
@@ -139,7 +126,7 @@ RunRecord IncludedStore::stored(const std::filesystem::path& history, const Read
 }
 
 Replay IncludedStore::replay(const Scenario& scenario, const std::string& file, const std::string& folder) const {
-  const std::string options = file.empty() ? options_of(worlds_.of(scenario)) : "--scenario " + file;
+  const std::string options = file.empty() ? options_of(worlds_.of(scenario).of_store()) : "--scenario " + file;
   const std::string outputs =
       folder.empty() ? "" : " -o " + folder + "/" + traits().files.history + " --trace " + folder + "/" + traits().files.trace;
   Replay replay{.command = std::string(kClio) + " record " + options + (traits().in_memory ? "" : " --runtime tcp") + outputs};
@@ -148,17 +135,13 @@ Replay IncludedStore::replay(const Scenario& scenario, const std::string& file, 
 }
 
 Subject::Description IncludedStore::describe(std::optional<std::uint64_t> seed) const {
-  return {.options = seed ? options_of(worlds_.of_seed(*seed)) : options_of(worlds_.config(), Seed::left_out), .scale = worlds_.scale()};
-}
-
-bool IncludedStore::takes(std::string_view setting) const {
-  return std::all_of(kSettingsOfOneProtocol.begin(), kSettingsOfOneProtocol.end(),
-                     [&](const auto& entry) { return entry.first != setting || entry.second == worlds_.config().protocol->id; });
+  return {.options = seed ? options_of(worlds_.of_seed(*seed).of_store()) : options_of(worlds_.test().of_store(), Seed::left_out),
+          .scale = worlds_.scale()};
 }
 
 std::optional<Cause> IncludedStore::cause(const Scenario& scenario, const History& history, const Model& model,
                                           const Counterexample& counterexample, const std::function<bool(const History&)>& violates) const {
-  store::RunConfig config = worlds_.of(scenario);
+  store::RunConfig config = worlds_.of(scenario).of_store();
   config.trace = true;
   return cause_of(config, store::simulate(config), history, model, counterexample,
                   [&](const store::RunConfig& changed, const store::RunResult& made) {

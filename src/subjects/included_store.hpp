@@ -12,8 +12,9 @@ namespace clio::run {
 /// A protocol of the included store: in its own simulator, in memory, or as processes over TCP.
 class IncludedStore final : public Subject {
  public:
-  /// Of `reading`, only the staleness bound counts.
-  explicit IncludedStore(store::RunConfig config, RuntimeKind runtime = RuntimeKind::sim, Reading reading = {}, GivenSettings given = {});
+  /// Of the test's reading, only the staleness bound counts.
+  explicit IncludedStore(const TestDescription& test);
+  explicit IncludedStore(const store::RunConfig& config) : IncludedStore(description_of(config)) {}
 
   [[nodiscard]] const Worlds& worlds() const { return worlds_; }
 
@@ -23,7 +24,6 @@ class IncludedStore final : public Subject {
   [[nodiscard]] RunRecord stored(const std::filesystem::path& history, const Reading& reading) const override;
   [[nodiscard]] Replay replay(const Scenario& scenario, const std::string& file, const std::string& folder) const override;
   [[nodiscard]] Description describe(std::optional<std::uint64_t> seed) const override;
-  [[nodiscard]] bool takes(std::string_view setting) const override;
   [[nodiscard]] std::vector<std::size_t> cluster_sizes() const override { return worlds_.cluster_sizes(); }
   [[nodiscard]] std::optional<Cause> cause(const Scenario& scenario, const History& history, const Model& model,
                                            const Counterexample& counterexample,

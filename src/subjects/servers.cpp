@@ -7,6 +7,7 @@
 #include "adapters/input/temporary.hpp"
 #include "adapters/json/configuration_text.hpp"
 #include "adapters/text/shell_word.hpp"
+#include "src/record/replay_options.hpp"
 #include "src/record/scenario_file.hpp"
 #include "src/search/file_text.hpp"
 #include "src/search/output_end.hpp"
@@ -19,47 +20,34 @@ namespace {
 
 namespace fs = std::filesystem;
 
-std::string stop_option(const Site& site) {
+bool may_stop_at_exit(const Site& site) {
   const bool wants_exit =
       site.wanted != nullptr && (site.wanted->grade == Grade::server_exited || site.wanted->grade == Grade::assertion_failed);
-  return site.keep == Site::Keep::nothing && wants_exit ? " --stop-at-exit" : "";
+  return site.keep == Site::Keep::nothing && wants_exit;
+}
+
+/// The options of `clio record`, without its outputs. `file` is a word of a shell.
+std::string replay_arguments(const TestDescription& test, const std::string& file) {
+  return file.empty() ? options_of(test, default_scenario(test)) : options_of(test, test.scenario) + " --scenario " + file;
 }
 
 }  // namespace
 
-ServersSubject::ServersSubject(RunOptions options, store::RunConfig config, Reading reading, std::string deployment, GivenSettings given)
-    : Subject({.repeats = options.run.runtime == RuntimeKind::sim}, std::move(reading)),
-      options_(std::move(options)),
-      deployment_(std::move(deployment)),
-      worlds_(as_taken(std::move(config)), std::move(given)) {
-  if (const store::Reads reads = worlds_.config().reads; reads != default_config(options_.run).reads) options_.run.reads = name_of(reads);
-}
+ServersSubject::ServersSubject(const TestDescription& test) : Subject({.repeats = test.simulated()}, test.reading), worlds_(test) {}
 
-store::RunConfig ServersSubject::as_taken(store::RunConfig config) const {
-  if (!ServersSubject::takes("reads")) config.reads = default_config(options_.run).reads;
-  return config;
-}
+Scenario ServersSubject::draw(std::uint64_t seed) const { return worlds_.of_seed(seed).scenario; }
 
-Scenario ServersSubject::draw(std::uint64_t seed) const { return static_cast<Scenario&&>(worlds_.of_seed(seed)); }
-
-std::string ServersSubject::arguments(const RunOptions& options, const Scenario& scenario, const std::string& file) const {
-  const store::RunConfig config = worlds_.of(scenario);
-  if (!file.empty()) return options_of(options, config, config) + " --scenario " + file;
-  const std::string settings = options_of(options, config, default_config(options.run));
-  return deployment_.empty() ? settings : deployment_ + (options.run.reads.empty() ? "" : " --reads " + options.run.reads) + " " + settings;
-}
-
-std::string ServersSubject::command(const Scenario& scenario, const Site& site, const fs::path& file, const fs::path& folder,
-                                    const fs::path& data) const {
-  const auto word = [](const fs::path& path) { return shell_quoted(path.string()); };
+Order ServersSubject::order_of(const Scenario& scenario, const Site& site, const fs::path& folder, const fs::path& data) const {
   const RunFiles& files = traits().files;
-  std::string command = std::string(kClio) + " record " + arguments(options_, scenario, scenario.plan ? word(file) : "") + " -o " +
-                        word(folder / files.history) + " --record " + word(data / "record.json");
-  if (!starts_servers(options_.run)) return command;
-  command += " --folder " + word(data) + stop_option(site);
+  Order order{.test = worlds_.of(scenario),
+              .scenario_file = scenario.plan ? site.folder / files.scenario : "",
+              .outputs = {.history = folder / files.history, .record = data / "record.json"}};
+  if (!servers().are_started()) return order;
+  order.outputs.folder = data;
+  order.stops_at_exit = may_stop_at_exit(site);
   if (site.keep == Site::Keep::everything || (site.keep == Site::Keep::history && !traits().repeats))
-    command += " --trace " + word(folder / files.trace);
-  return command;
+    order.outputs.trace = folder / files.trace;
+  return order;
 }
 
 std::unique_ptr<KeptSnapshots> ServersSubject::snapshots(std::size_t starts) const {
@@ -67,31 +55,27 @@ std::unique_ptr<KeptSnapshots> ServersSubject::snapshots(std::size_t starts) con
 }
 
 RunRecord ServersSubject::run(const Scenario& scenario, const Site& site) const {
-  const fs::path file = site.folder / traits().files.scenario;
-  if (scenario.plan) write_file(file, scenario_json({.config = worlds_.of(scenario)}));
+  if (scenario.plan) write_file(site.folder / traits().files.scenario, scenario_json(ServersScenario{{}, scenario, servers().reads}));
   if (site.snapshots != nullptr && site.keep != Site::Keep::everything) {
     if (std::optional<RunRecord> record = run_from_snapshot(scenario, site)) return *std::move(record);
   }
   const TemporaryFolder data;
-  return record_after(run_shell(command(scenario, site, file, site.folder, data.path()), site, runs_of(*this)), data.path(), site);
+  return record_after(run_order(order_of(scenario, site, site.folder, data.path()), site, runs_of(*this)), data.path(), site);
 }
 
 std::optional<RunRecord> ServersSubject::run_from_snapshot(const Scenario& scenario, const Site& site) const {
   constexpr Time kMargin = 10 * kMillisecond;  // a thread's turn may go past a moment
   auto& pool = static_cast<SnapshotPool&>(*site.snapshots);
   const RunFiles& files = traits().files;
-  const store::RunConfig config = worlds_.of(scenario);
-  const fs::path file = site.folder / files.scenario;
-  const SettingTexts settings = settings_of(options_.run, config, scenario.plan ? config : default_config(options_.run));
-  Order order{.settings = {settings.begin(), settings.end()}, .scenario = scenario.plan ? file.string() : ""};
-  if (site.shared_until > 2 * kMargin) order.moments = {site.shared_until / 2, site.shared_until - kMargin};
-
   for (;;) {
-    std::unique_ptr<StartedCluster> cluster = pool.take(stop_option(site), scenario);
+    std::unique_ptr<StartedCluster> cluster = pool.take(may_stop_at_exit(site), scenario);
     const bool is_new = cluster->is_new();
     const fs::path data = cluster->data(), outputs = cluster->outputs();
     fs::remove(data / "record.json");  // of the run before
-    const std::optional<Result<Ending, RunRecord>> end = cluster->run(command(scenario, site, file, outputs, data), order, site);
+    Order order = order_of(scenario, site, outputs, data);
+    order.goes_on = true;
+    if (site.shared_until > 2 * kMargin) order.moments = {site.shared_until / 2, site.shared_until - kMargin};
+    const std::optional<Result<Ending, RunRecord>> end = cluster->run(order, site);
     if (!end && is_new) return std::nullopt;
     if (!end) continue;
     for (const std::string& name : {files.history, std::string(kOutputFile)}) {
@@ -143,43 +127,41 @@ void ServersSubject::keep_output_and_logs(const fs::path& data, const fs::path& 
   if (!fs::is_directory(data / "logs")) return;
   fs::copy(data / "logs", folder / traits().files.logs, fs::copy_options::recursive | fs::copy_options::overwrite_existing);
   // `clio record` hides the passwords in its logs only when it ends well, and not in a run from a snapshot.
-  const SystemRun& run = options_.run;
+  const ServersToRun& run = servers();
   const Result<std::string, std::string> commands = run.server_file.empty() ? run.server + run.system : configuration_text(run.server_file);
   hide_secrets_in_logs(folder / traits().files.logs, {run.client, commands ? *commands : ""});
 }
 
 Result<Scenario, std::string> ServersSubject::scenario_in(std::string_view text, std::uint64_t /*seed*/) const {
-  Result<ScenarioFile, std::string> file = read_scenario_of_servers(text, options_.run.runtime, own_faults_of(options_.run));
+  Result<ServersScenario, std::string> file = read_scenario_of_servers(text, worlds_.test().runtime, worlds_.test().own_faults);
   if (!file) return Unexpected(file.error());
-  return static_cast<const Scenario&>(file->config);
+  return file->config;
 }
 
 Replay ServersSubject::replay(const Scenario& scenario, const std::string& file, const std::string& folder) const {
-  const std::string shown = arguments(without_passwords(options_), scenario, file);
-  Replay replay{std::string(kClio) + " record " + shown, shown != arguments(options_, scenario, file)};
+  const TestDescription test = worlds_.of(scenario);
+  const std::string shown = replay_arguments(without_passwords(test), file);
+  Replay replay{std::string(kClio) + " record " + shown, shown != replay_arguments(test, file)};
   if (!folder.empty()) replay.command += " -o " + folder + "/" + replay.files.history;
   if (!folder.empty() && traits().repeats) replay.command += " --trace " + folder + "/" + replay.files.trace + " --folder " + folder;
   return replay;
 }
 
 Subject::Description ServersSubject::describe(std::optional<std::uint64_t> seed) const {
-  const RunOptions shown = without_passwords(options_);
-  const std::string servers = shown.run.system + shown.run.server + shown.run.server_file + deployment_;
+  const ServersToRun shown = without_passwords(worlds_.test()).servers();
+  std::string command = shown.system + shown.server + shown.server_file;
+  if (!shown.at.empty()) command = "--system " + shell_quoted(shown.system) + " --at " + shell_quoted(shown.at) + shown.login_options();
   std::string fixed_choices;
-  for (const std::string& choice : shown.run.choose) fixed_choices.append(" --choose ").append(shell_quoted(choice));
-  return {.command = servers.empty() ? shown.run.client : servers,
-          .client = servers.empty() ? "" : shown.run.client,
-          .options = seed ? arguments(shown, draw(*seed), "") : fixed_choices,
+  for (const std::string& choice : shown.choose) fixed_choices.append(" --choose ").append(shell_quoted(choice));
+  return {.command = command.empty() ? shown.client : command,
+          .client = command.empty() ? "" : shown.client,
+          .options = seed ? replay_arguments(without_passwords(worlds_.of_seed(*seed)), "") : fixed_choices,
           .scale = worlds_.scale()};
 }
 
 std::optional<std::string> ServersSubject::refusal(const Site& /*site*/) const {
   if (snapshot_policy() != SnapshotPolicy::misspelt) return std::nullopt;
   return "CLIO_SNAPSHOTS has an unknown value; expected never or always";
-}
-
-bool ServersSubject::takes(std::string_view setting) const {
-  return takes_setting(options_.run, setting) || (!deployment_.empty() && setting == "reads");
 }
 
 }  // namespace clio::run

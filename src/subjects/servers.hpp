@@ -2,7 +2,7 @@
 
 #include <string>
 
-#include "src/record/run_options.hpp"
+#include "src/record/order.hpp"
 #include "src/search/subject.hpp"
 #include "src/subjects/worlds.hpp"
 
@@ -12,8 +12,7 @@ namespace clio::run {
 /// `clio record` process.
 class ServersSubject final : public Subject {
  public:
-  /// `deployment` holds the options of `clio record` that name a system which runs already, as words of a shell. `options` then has none.
-  ServersSubject(RunOptions options, store::RunConfig config, Reading reading = {}, std::string deployment = {}, GivenSettings given = {});
+  explicit ServersSubject(const TestDescription& test);
 
   [[nodiscard]] const Worlds& worlds() const { return worlds_; }
 
@@ -27,24 +26,18 @@ class ServersSubject final : public Subject {
   [[nodiscard]] Replay replay(const Scenario& scenario, const std::string& file, const std::string& folder) const override;
   [[nodiscard]] Description describe(std::optional<std::uint64_t> seed) const override;
   [[nodiscard]] std::optional<std::string> refusal(const Site& site) const override;
-  [[nodiscard]] bool takes(std::string_view setting) const override;
   [[nodiscard]] std::vector<std::size_t> cluster_sizes() const override { return worlds_.cluster_sizes(); }
 
  private:
-  /// Without a read policy that its runs do not take.
-  [[nodiscard]] store::RunConfig as_taken(store::RunConfig config) const;
-  /// The options of `clio record`, without its outputs.
-  [[nodiscard]] std::string arguments(const RunOptions& options, const Scenario& scenario, const std::string& file) const;
-  /// Its outputs go to `folder`, and the rest to `data`.
-  [[nodiscard]] std::string command(const Scenario& scenario, const Site& site, const std::filesystem::path& file,
-                                    const std::filesystem::path& folder, const std::filesystem::path& data) const;
+  [[nodiscard]] const ServersToRun& servers() const { return worlds_.test().servers(); }
+  /// The history and the trace go to `folder`, and the rest to `data`.
+  [[nodiscard]] Order order_of(const Scenario& scenario, const Site& site, const std::filesystem::path& folder,
+                               const std::filesystem::path& data) const;
   /// Nothing if the run must be made without a snapshot.
   [[nodiscard]] std::optional<RunRecord> run_from_snapshot(const Scenario& scenario, const Site& site) const;
   [[nodiscard]] RunRecord record_after(const Result<Ending, RunRecord>& end, const std::filesystem::path& data, const Site& site) const;
   void keep_output_and_logs(const std::filesystem::path& data, const std::filesystem::path& folder) const;
 
-  RunOptions options_;
-  std::string deployment_;
   Worlds worlds_;
 };
 

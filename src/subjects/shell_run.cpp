@@ -10,6 +10,7 @@
 #include <csignal>
 #include <ostream>
 
+#include "adapters/input/temporary.hpp"
 #include "adapters/text/shell_word.hpp"
 #include "src/runtime/stop_on_signal.hpp"
 #include "src/search/file_text.hpp"
@@ -98,6 +99,16 @@ Result<Ending, RunRecord> run_shell(const std::string& command, const Site& site
   };
   if (std::optional<RunRecord> cut_short = await(*process, site, show, runs)) return Unexpected(*std::move(cut_short));
   return process->end();
+}
+
+std::string command_for(const Order& order, const std::filesystem::path& folder) {
+  order.write(folder / "order");
+  return std::string(kClio) + " record --order " + shell_quoted((folder / "order").string());
+}
+
+Result<Ending, RunRecord> run_order(const Order& order, const Site& site, Runs runs) {
+  const TemporaryFolder folder;
+  return run_shell(command_for(order, folder.path()), site, runs);
 }
 
 RunRecord failed_command(const Ending& ending) {

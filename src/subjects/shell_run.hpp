@@ -8,6 +8,7 @@
 #include <string_view>
 
 #include "checker/support/result.hpp"
+#include "src/record/order.hpp"
 #include "src/runtime/client_process.hpp"
 #include "src/search/subject.hpp"
 
@@ -39,6 +40,11 @@ class CpuLimit {
 /// Runs a shell command within the site's limit. If it begins with kClio, that is the site's program. Nothing that it has started outlives
 /// this call, or this process. The error is the record of a run that could not be started or was cut short.
 [[nodiscard]] Result<Ending, RunRecord> run_shell(const std::string& command, const Site& site, Runs runs = Runs::other);
+
+/// The same for a `clio record` that carries out the order.
+[[nodiscard]] Result<Ending, RunRecord> run_order(const Order& order, const Site& site, Runs runs);
+/// Writes the order into the folder, which must be private, and returns that command.
+[[nodiscard]] std::string command_for(const Order& order, const std::filesystem::path& folder);
 
 /// The command, with the site's program in place of a kClio at its beginning.
 [[nodiscard]] std::string with_program(std::string command, const Site& site);

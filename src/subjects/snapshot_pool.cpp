@@ -12,12 +12,11 @@
 
 #include "adapters/text/shell_word.hpp"
 #include "src/run/same_past.hpp"
-#include "src/search/file_text.hpp"
 #include "src/subjects/shell_run.hpp"
 
 namespace clio::run {
 
-StartedCluster::StartedCluster(std::string kind, Scenario start) : kind_(std::move(kind)), start_(std::move(start)) {
+StartedCluster::StartedCluster(bool stops_at_exit, Scenario start) : stops_at_exit_(stops_at_exit), start_(std::move(start)) {
   std::filesystem::create_directory(outputs());
   const std::string fifo = inputs_ / "wake";
   if (::mkfifo(fifo.c_str(), 0600) != 0 || (wake_ = ::open(fifo.c_str(), O_RDWR | O_CLOEXEC)) < 0)
@@ -26,17 +25,17 @@ StartedCluster::StartedCluster(std::string kind, Scenario start) : kind_(std::mo
 
 StartedCluster::~StartedCluster() { ::close(wake_); }
 
-bool StartedCluster::can_make(const std::string& kind, const Scenario& scenario) const {
-  return kind == kind_ && same_start(start_, scenario);
+bool StartedCluster::can_make(bool stops_at_exit, const Scenario& scenario) const {
+  return stops_at_exit == stops_at_exit_ && same_start(start_, scenario);
 }
 
-std::optional<Result<Ending, RunRecord>> StartedCluster::run(const std::string& command, const Order& order, const Site& site) {
-  write_file(inputs_ / "order", order.text());
+std::optional<Result<Ending, RunRecord>> StartedCluster::run(const Order& order, const Site& site) {
+  const std::string command = command_for(order, inputs_.path());
   if (!process_) {
-    Result<ClientProcess, std::string> started = ClientProcess::start(
-        with_program(command, site) + " --orders " + shell_quoted(inputs_ / "order") + " <" + shell_quoted(inputs_ / "wake") + " " +
-            std::to_string(Order::kAnswers) + ">&1 >" + shell_quoted((outputs() / kOutputFile).string()) + " 2>&1",
-        site.environment);
+    Result<ClientProcess, std::string> started =
+        ClientProcess::start(with_program(command, site) + " <" + shell_quoted(inputs_ / "wake") + " " + std::to_string(Order::kAnswers) +
+                                 ">&1 >" + shell_quoted((outputs() / kOutputFile).string()) + " 2>&1",
+                             site.environment);
     if (!started) return std::nullopt;
     process_ = std::move(started).value();
   } else if (::write(wake_, "", 1) != 1) {
@@ -56,10 +55,11 @@ std::optional<Result<Ending, RunRecord>> StartedCluster::run(const std::string& 
   return std::nullopt;
 }
 
-std::unique_ptr<StartedCluster> SnapshotPool::take(const std::string& kind, const Scenario& scenario) {
+std::unique_ptr<StartedCluster> SnapshotPool::take(bool stops_at_exit, const Scenario& scenario) {
   const std::lock_guard lock(mutex_);
-  const auto found = std::find_if(idle_.begin(), idle_.end(), [&](const auto& cluster) { return cluster->can_make(kind, scenario); });
-  if (found == idle_.end()) return std::make_unique<StartedCluster>(kind, scenario);
+  const auto found =
+      std::find_if(idle_.begin(), idle_.end(), [&](const auto& cluster) { return cluster->can_make(stops_at_exit, scenario); });
+  if (found == idle_.end()) return std::make_unique<StartedCluster>(stops_at_exit, scenario);
   std::unique_ptr<StartedCluster> cluster = std::move(*found);
   idle_.erase(found);
   return cluster;

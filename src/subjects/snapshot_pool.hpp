@@ -22,25 +22,25 @@ class StartedCluster {
   static constexpr const char* kOutputs = ".clio-out";  ///< servers do not see such a name
 
   /// Throws std::system_error.
-  StartedCluster(std::string kind, Scenario start);
+  StartedCluster(bool stops_at_exit, Scenario start);
   ~StartedCluster();
   StartedCluster(const StartedCluster&) = delete;
   StartedCluster& operator=(const StartedCluster&) = delete;
 
-  [[nodiscard]] bool can_make(const std::string& kind, const Scenario& scenario) const;
+  [[nodiscard]] bool can_make(bool stops_at_exit, const Scenario& scenario) const;
   /// The servers' folder.
   [[nodiscard]] const std::filesystem::path& data() const { return data_.path(); }
   /// Each run must write its files there, because only data() is put back. It has printed to kOutputFile.
   [[nodiscard]] std::filesystem::path outputs() const { return data() / kOutputs; }
 
-  /// As run_shell(), where `command` is a `clio record` for this order. Nothing if the run must be made in another way.
-  [[nodiscard]] std::optional<Result<Ending, RunRecord>> run(const std::string& command, const Order& order, const Site& site);
+  /// As run_order(), for an order that goes on. Nothing if the run must be made in another way.
+  [[nodiscard]] std::optional<Result<Ending, RunRecord>> run(const Order& order, const Site& site);
   [[nodiscard]] bool is_new() const { return is_new_; }
   /// Whether it can make another run.
   [[nodiscard]] bool is_alive() { return process_ && !process_->ended(); }
 
  private:
-  const std::string kind_;
+  const bool stops_at_exit_;
   const Scenario start_;
   const TemporaryFolder data_, inputs_;
   int wake_ = -1;  ///< a FIFO that is also open for reading, so that a write never raises SIGPIPE
@@ -53,8 +53,8 @@ class SnapshotPool final : public KeptSnapshots {
  public:
   explicit SnapshotPool(std::size_t capacity) : capacity_(capacity) {}
 
-  /// A cluster that can make the run, or else one that is not started yet. Runs of the same `kind` differ only in their scenarios.
-  [[nodiscard]] std::unique_ptr<StartedCluster> take(const std::string& kind, const Scenario& scenario);
+  /// A cluster that can make the run, or else one that is not started yet.
+  [[nodiscard]] std::unique_ptr<StartedCluster> take(bool stops_at_exit, const Scenario& scenario);
   /// If the pool is full, the cluster that has waited longest ends.
   void give_back(std::unique_ptr<StartedCluster> cluster);
 

@@ -5,7 +5,6 @@
 
 #include "checker/support/assert.hpp"
 #include "checker/support/sort_and_unique.hpp"
-#include "src/record/run_options.hpp"
 #include "src/run/same_past.hpp"
 #include "src/run/time_scale.hpp"
 #include "src/search/survey.hpp"
@@ -13,44 +12,62 @@
 
 namespace clio::run {
 
-Worlds::Worlds(store::RunConfig config, GivenSettings given)
-    : config_(std::move(config)), given_(std::move(given)), scale_(config_.faults.swarm ? kUsualScale : 0) {
-  if (config_.faults.swarm && config_.faults.swarm->scale != 0) scale_ = config_.faults.swarm->scale;
-  const bool has_cas = config_.protocol != nullptr ? config_.protocol->cas : config_.workload.transaction_max == 1;
-  if (!has_cas) given_.fixed.insert("cas-ratio");
+Worlds::Worlds(TestDescription test) : test_(std::move(test)), fixed_(test_.given.fixed), scale_(0) {
+  if (const std::optional<Swarm>& swarm = test_.scenario.faults.swarm) scale_ = swarm->scale != 0 ? swarm->scale : kUsualScale;
+  const bool has_cas = test_.is(kProtocol) ? test_.of_store().protocol->cas : test_.scenario.workload.transaction_max == 1;
+  if (!has_cas) fixed_.insert("cas-ratio");
 }
 
-store::RunConfig Worlds::of_seed(std::uint64_t seed) const {
-  store::RunConfig config = config_;
+TestDescription Worlds::of_seed(std::uint64_t seed) const {
+  TestDescription test = test_;
+  Scenario& config = test.scenario;
   config.seed = seed;
-  if (const std::uint64_t after_start = seed == 0 ? 0 : (seed - 1) % given_.seeds_per_start; after_start != 0)
+  if (const std::uint64_t after_start = seed == 0 ? 0 : (seed - 1) % seeds_per_start(); after_start != 0)
     config.start_seed = seed - after_start;
   const auto stream = [&](std::string_view setting) {
     const bool of_start = std::find(std::begin(kSettingsOfStart), std::end(kSettingsOfStart), setting) != std::end(kSettingsOfStart);
     return Random(of_start ? config.seed_of_start() : seed).fork(kChoices).fork(hash_of(setting));
   };
-  for (const auto& [name, values] : given_.lists) CLIO_ASSERT(!setting_named(name)->set(config, stream(name).one_of(values)));
-  if (given_.fills_duration) config.workload.operations = operations_for_duration(config);
-  if (!config.faults.swarm) return config;
+  for (const auto& [name, values] : test_.given.lists) CLIO_ASSERT(!setting_named(name)->set(config, stream(name).one_of(values)));
+  if (test_.given.fills_duration) config.workload.operations = operations_for_duration(config);
+  if (!config.faults.swarm) return test;
   config.faults.swarm->scale = scale_;
-  if (config.protocol == nullptr) return draw_world(config, given_.fixed), config;
+  auto* const protocol = std::get_if<store::Setup>(&test.what);
+  if (protocol == nullptr) {
+    draw_world(config, fixed_);
+    return test;
+  }
   constexpr std::int64_t kOperationsMax = 2000;  // they cost far less than those of servers
-  draw_world(config, given_.fixed, kOperationsMax);
-  if (!given_.fixed.contains("snapshot-every"))
-    config.options.snapshot_every = static_cast<std::size_t>(stream("snapshot-every").across(2, 200));
-  config.settle = std::max(config.settle, store::settling_time(config));
-  return config;
+  draw_world(config, fixed_, kOperationsMax);
+  if (!fixed_.contains("snapshot-every"))
+    protocol->options.snapshot_every = static_cast<std::size_t>(stream("snapshot-every").across(2, 200));
+  config.settle = std::max(config.settle, store::settling_time(test.of_store()));
+  return test;
 }
 
-store::RunConfig Worlds::of(const Scenario& scenario) const {
-  store::RunConfig config = of_seed(scenario.seed);
-  static_cast<Scenario&>(config) = scenario;
-  return config;
+TestDescription Worlds::of(const Scenario& scenario) const {
+  TestDescription test = of_seed(scenario.seed);
+  test.scenario = scenario;
+  return test;
+}
+
+std::optional<std::string> Worlds::objection(const Spelling& spelling) const {
+  constexpr std::uint64_t kSeedsTried = 200;
+  const auto promise = [](const TestDescription& test) { return store::promise_of(test.of_store()).keeps; };
+  const TestDescription first = of_seed(test_.scenario.seed);
+  std::optional<std::string> found = objection_to(first, spelling);
+  for (std::uint64_t seed = 1; !found && !test_.given.lists.empty() && seed <= kSeedsTried; ++seed) {
+    const TestDescription test = of_seed(seed);
+    found = objection_to(test, spelling);
+    if (!found && test.is(kProtocol) && promise(test) != promise(first))
+      found = "the protocol's promise depends on a value of a list; give each a subject of its own";
+  }
+  return found;
 }
 
 std::vector<std::size_t> Worlds::cluster_sizes() const {
-  std::vector<std::size_t> sizes{config_.nodes};
-  for (const auto& [name, values] : given_.lists) {
+  std::vector<std::size_t> sizes{test_.scenario.nodes};
+  for (const auto& [name, values] : test_.given.lists) {
     for (std::size_t i = 0; name == "nodes" && i < values.size(); ++i) sizes.push_back(std::stoul(values[i]));
   }
   sort_and_unique(sizes);
@@ -58,23 +75,23 @@ std::vector<std::size_t> Worlds::cluster_sizes() const {
 }
 
 void Worlds::survey(const Subject& subject, const Site& site, bool real_time) const {
-  if (!config_.faults.swarm) return;
+  if (!test_.scenario.faults.swarm) return;
   std::call_once(surveyed_, [&] {
-    Scenario calm = static_cast<const Scenario&>(config_);
+    Scenario calm = test_.scenario;
     calm.seed = 1;
     calm.majority_serves = false;
-    calm.faults = {.forgets = config_.protocol == nullptr && !real_time ? 1U : 0U};
+    calm.faults = {.forgets = !test_.is(kProtocol) && !real_time ? 1U : 0U};
     // The peers of a node that loses power, or stands still, must wait for their timeouts.
     const Fault::Kind stop = real_time ? Fault::Kind::pause : Fault::Kind::crash;
-    if (config_.faults.swarm->scale == 0) scale_ = time_scale_of(subject, site, calm, stop);
-    if (config_.protocol != nullptr || given_.fixed.contains("cas-ratio")) return;
+    if (test_.scenario.faults.swarm->scale == 0) scale_ = time_scale_of(subject, site, calm, stop);
+    if (test_.is(kProtocol) || fixed_.contains("cas-ratio")) return;
     calm.workload.object.clear();
     const auto has_registers = [](const std::string& object) { return object.empty() || object == "register"; };
     const auto lists_registers = [&](const auto& list) {
       return list.first == "object" && std::ranges::any_of(list.second, has_registers);
     };
-    const bool registers = has_registers(config_.workload.object) || std::ranges::any_of(given_.lists, lists_registers);
-    if (!registers || !takes_cas(subject, site, calm)) given_.fixed.insert("cas-ratio");
+    const bool registers = has_registers(test_.scenario.workload.object) || std::ranges::any_of(test_.given.lists, lists_registers);
+    if (!registers || !takes_cas(subject, site, calm)) fixed_.insert("cas-ratio");
   });
 }
 

@@ -37,7 +37,7 @@ void simulated(benchmark::State& state, const store::Entry* protocol) {
 }
 
 void judged(benchmark::State& state, const store::Entry* protocol) {
-  const gate::Case one{.runs = std::make_shared<run::IncludedStore>(asked(*protocol))};
+  const gate::Case one = gate::case_of(description_of(asked(*protocol)));
   const gate::Config config;
   std::uint64_t seed = 0;
   for (auto _ : state) {

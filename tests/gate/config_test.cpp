@@ -48,7 +48,7 @@ TEST(GateConfiguration, MakesACaseOfEachSubjectWorkloadAndFaultSet) {
   EXPECT_EQ(config->cases[1].runs->describe(1).options, "--protocol primary-backup --nodes 5 --ops 60 --keys 1 --faults loss=0.02,crash_every=500000 --seed 1");
   EXPECT_EQ(config->seeds.from, 5u);
   EXPECT_EQ(config->seeds.count, 20u);
-  EXPECT_EQ(config->timeout.count(), 3000);
+  EXPECT_EQ(config->cases[0].limits.timeout.count(), 3000);
   EXPECT_TRUE(config->stop_at_first);
   EXPECT_EQ(config->cases[3].line, 12u);
   EXPECT_EQ(config->cases[7].runs->reading().columns, (std::map<std::string, std::string>{{"process", "who"}, {"write", "save\nstore"}}));
@@ -132,8 +132,8 @@ TEST(GateConfiguration, SaysWhatIsWrongAndWhere) {
       {"\"name\": \"ours\"", "\"name\": \"theirs\"", "subjects[4].name is \"theirs\"; expected a name that no other subject has"},
       {"\"process\": \"who\"", "\"who\": \"process\"", "subjects[3].columns: found the field 'who' in the mapping; expected process, op, key"},
       {"\"process\": \"who\"", "\"process\": 5", "subjects[3].columns: the column of \"process\" is the number 5; expected a column's name"},
-      {"\"command\": ", "\"faults\": [\"none\"], \"command\": ", "subjects[3].faults is [\"none\"]; expected none: a command decides for itself"},
-      {"\"command\": ", "\"available\": true, \"command\": ", "subjects[3].available is true; expected an included protocol: of others nobody knows when faults have healed"},
+      {"\"command\": ", "\"faults\": [\"none\"], \"command\": ", "subjects[3].faults goes with an included protocol, a server, a system that Clio starts or maelstrom; it means nothing with a command"},
+      {"\"command\": ", "\"available\": true, \"command\": ", "subjects[3].available goes with an included protocol, a server or a system that Clio starts"},
       {"\"name\": \"ours\"", "\"name\": \"local reads / reads / crashes\"", "subjects[3] makes the case \"local reads / reads / crashes\", which another subject has made"},
       {"\"name\": \"ours\", ", "", "subjects[3].name is missing: reports and folders are called by it"},
       {"\"stop\": \"first\",", "\"stop\": \"first\", \"stop\": \"never\",", "an object has the member \"stop\" twice"},

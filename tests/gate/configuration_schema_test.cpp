@@ -9,6 +9,7 @@
 #include <sstream>
 
 #include "src/gate/config.hpp"
+#include "src/record/description_rules.hpp"
 #include "src/record/settings.hpp"
 #include "src/store/catalogue/catalogue.hpp"
 #include "tests/report/json_schema.hpp"
@@ -75,6 +76,23 @@ void expect_settings(const Json& properties, const std::vector<std::string_view>
 TEST(GateSchema, HasTheSettingsOfTheTable) {
   expect_settings(configuration_schema()["$defs"]["workload"]["properties"], {"protocol", "seed", "start-seed", "faults", "mutant"});
   expect_settings(configuration_schema()["$defs"]["settings"]["properties"], {"protocol", "seed", "start-seed", "faults"});
+}
+
+TEST(GateSchema, GivesEachKindOfSubjectTheMembersThatItTakes) {
+  const std::pair<const char*, TestDescription> kinds[] = {{"protocol", {}},
+                                                           {"server", description_of({.server = "s"}, RuntimeKind::sim)},
+                                                           {"system", description_of({.system = "redis"}, RuntimeKind::sim)},
+                                                           {"deployment", description_of({.system = "redis", .at = "host:1"}, std::nullopt)},
+                                                           {"client", description_of({.client = "c"}, std::nullopt)},
+                                                           {"command", {.what = HistoryCommand{}, .runtime = RuntimeKind::tcp}},
+                                                           {"maelstrom", {.what = MaelstromProgram{}}}};
+  std::vector<std::string> names{"nodes", "object", "faults"};
+  for (const TestMember& member : test_members()) {
+    if (member.of_subject && member.name != "format") names.emplace_back(member.name);  // a format is of no use to most who may have one
+  }
+  for (const auto& [kind, test] : kinds) {
+    for (const std::string& name : names) EXPECT_EQ(configuration_schema()["$defs"][kind]["properties"].contains(name), takes(test, name)) << kind << " " << name;
+  }
 }
 
 TEST(GateSchema, ListsTheModelsAndProtocolsThatThereAre) {

@@ -1,6 +1,7 @@
 // A crash is reported by its reason, and runs are grouped by that.
 #include <algorithm>
 
+#include "src/subjects/servers.hpp"
 #include "tests/gate/gate_of_servers.hpp"
 
 namespace clio::gate {
@@ -88,17 +89,21 @@ TEST_F(GateOfServers, StopsANodeThatSendsToItselfForEver) {
 }
 
 TEST_F(GateOfServers, StopsARunAtTheCrashWhileItShrinks) {
-  const auto lines_with = [&](const std::string& option) {
-    EXPECT_EQ(shell("\"$clio\" record --nodes 1 --clients 1 --keys 2 --ops 40 -o run.jsonl " + option +
-                    " --server '/usr/bin/python3 -S tiny_store.py server {port} {folder} exits' --client " +
-                    shell_quoted(subject()["client"].get<std::string>())),
-              1)
-        << said();
-    const std::string history = text_of(project_ / "run.jsonl");
-    return std::count(history.begin(), history.end(), '\n');
+  const std::string program = "/usr/bin/python3 -S " + shell_quoted((project_ / "tiny_store.py").string());
+  TestDescription test =
+      description_of({.server = program + " server {port} {folder} exits", .client = program + " client {ports}"}, RuntimeKind::sim);
+  test.scenario.nodes = 1;
+  test.scenario.workload = {.sessions = 1, .operations = 40, .keys = 2};
+  const run::ServersSubject servers(test);
+  const auto operations_for = [&](const run::Finding* wanted) {
+    const run::Site site{.folder = project_, .keep = run::Site::Keep::nothing, .program = clio::test::clio_program(), .wanted = wanted};
+    const run::RunRecord record = servers.run(test.scenario, site);
+    EXPECT_NE(record.find(Grade::server_exited), nullptr);
+    return record.figures.operations;
   };
-  EXPECT_GT(lines_with(""), 40);
-  EXPECT_LT(lines_with("--stop-at-exit"), 20);
+  const run::Finding exit{.grade = Grade::server_exited};
+  EXPECT_GT(operations_for(nullptr), 40U);
+  EXPECT_LT(operations_for(&exit), 20U);
 }
 
 }  // namespace

@@ -15,7 +15,8 @@ TEST(InterruptedJudging, LeavesTheRunUndecided) {
     builder.add({.kind = Kind::add, .process = builder.process(p), .key = builder.key("c"), .value = builder.value(1 << p)});
   builder.add({.kind = Kind::read, .process = builder.process(99), .key = builder.key("c"), .value = builder.value(85)});
   const run::RunRecord record = run::record_of(std::move(builder).build().value());
-  const Case one{.runs = self_test(1).cases[0].runs, .expect = {.keeps = {&kSequential}}};
+  Case one = self_test(1).cases[0];
+  one.expect = {.keeps = {&kSequential}};
   for (const bool signalled : {false, true}) {
     const std::atomic<bool> interrupted{signalled};
     Config config;

@@ -56,7 +56,7 @@ TEST(MaelstromSubject, IsRefusedWithTheReason) {
            {R"("maelstrom": "--bin n --rate 5")", "subjects[0].maelstrom and workloads.fast both set --rate"},
            {R"("maelstrom": "--bin n --nemesis kill", "faults": ["none"])", "but the options have --nemesis"},
            {R"("maelstrom": "--bin n", "workloads": ["plain"])", "expected a string of Maelstrom's options"},
-           {R"("maelstrom": "--bin n", "available": true)", "add --availability"},
+           {R"("maelstrom": "--bin n", "available": true)", "option is --availability"},
            {R"("maelstrom": "--bin n", "nodes": 3)", "nodes"},
            {R"("maelstrom": "--bin n", "client": "c")", "exactly one of"}}) {
     const Result<Config, std::string> config = maelstrom_config(subject);

@@ -26,10 +26,10 @@ TEST_F(GateOfServers, RefusesAMajorityOfTwoNodes) {
   set_flaws("");
   subject().update({{"nodes", 3}, {"available", "majority"}});
   EXPECT_EQ(gate(), 2);
-  EXPECT_NE(said().find("expected at least 2 clients with 3 nodes"), std::string::npos) << said();
+  EXPECT_NE(said().find("needs at least 2 clients with 3 nodes"), std::string::npos) << said();
   subject().update({{"nodes", {2, 3}}, {"settings", {{"clients", 2}}}});
   EXPECT_EQ(gate(), 2);
-  EXPECT_NE(said().find("promises that a majority serves; expected at least 3 nodes"), std::string::npos) << said();
+  EXPECT_NE(said().find("a majority serves needs at least 3 nodes"), std::string::npos) << said();
 }
 
 }  // namespace

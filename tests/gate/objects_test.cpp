@@ -152,7 +152,7 @@ TEST_F(GateOfObjects, AScenarioSaysWhichFaultDidNotHappen) {
 TEST_F(GateOfObjects, IsRefusedWhereNothingWouldSendThem) {
   workload()["transactions"] = 3;
   EXPECT_EQ(gate(), 2);
-  EXPECT_NE(said().find("has transactions, but no object"), std::string::npos) << said();
+  EXPECT_NE(said().find(R"("transactions" needs "object")"), std::string::npos) << said();
   subject() = {{"name", "included"}, {"protocol", "quorum"}};
   EXPECT_EQ(gate(), 2);
   EXPECT_NE(said().find("the included store holds registers"), std::string::npos) << said();

@@ -44,7 +44,7 @@ TEST_F(OwnFaults, AreNamedIfTheyNeverSucceed) {
   EXPECT_NE(said().find("the command of compact never succeeded"), std::string::npos) << said();
   EXPECT_NE(said().find("the undo of compact did not succeed"), std::string::npos) << said();
   EXPECT_EQ(record("--faults compacts"), 2);
-  EXPECT_NE(said().find("reordering, compact, or one of"), std::string::npos) << said();
+  EXPECT_NE(said().find(", compact, or one of"), std::string::npos) << said();
 }
 
 TEST_F(OwnFaults, RefuseAChoiceThatNothingUses) {

@@ -16,7 +16,8 @@ namespace {
 Case case_of(const char* protocol) {
   store::RunConfig config = default_config(*store::protocol_named(protocol));
   config.faults = *run::faults_named("all");
-  Case one{.subject = protocol, .runs = std::make_shared<run::IncludedStore>(config)};
+  Case one = gate::case_of(description_of(config));
+  one.subject = protocol;
   one.expect.keeps = {model_named("linearizable")};
   return one;
 }
@@ -86,7 +87,7 @@ TEST(GateRun, SaysWhichLimitToRaiseAndWhatIsHard) {
   std::string lanes = "# untimed\nP1:";
   for (int i = 0; i < 300; ++i) lanes += " W(x)1 R(x)1";
   Config config;
-  config.timeout = {};
+  one.limits.timeout = {};
   const gate::Run run = judge_run(run::record_of(clio::test::history_of(lanes)), 1, one, config);
   EXPECT_TRUE(run.what.starts_with("causal could not be decided within the limits; to search longer, raise limits.timeout in the configuration. 300 of 300 reads")) << run.what;
 }

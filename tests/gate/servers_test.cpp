@@ -170,7 +170,7 @@ TEST(ConfigurationOfServers, HasDefaultsAndRefusesWhatDoesNotFit) {
   EXPECT_FALSE(read(R"("system": "redis")").value().cases[0].simulated_servers());
   EXPECT_TRUE(read(R"("system": "redis", "runtime": "sim")").value().cases[0].simulated_servers());
 
-  EXPECT_EQ(read(R"("server": "s")").error(), "subjects[0].client is missing; expected the command of the server's client");
+  EXPECT_TRUE(says(read(R"("server": "s")").error(), R"(subjects[0]: "server" needs "client")"));
   EXPECT_EQ(read(R"("server": "s", "client": "c", "runtime": "tcp")", "disk").error(), "faults.f: the fault disk needs --runtime sim");
   EXPECT_TRUE(says(read(R"("server": "s", "server_file": "f", "client": "c")").error(), "must have exactly one of"));
   EXPECT_TRUE(says(read(R"("server": "s", "client": "c", "nodes": 0)").error(), "subjects[0].nodes is 0"));

@@ -58,7 +58,7 @@ TEST(GateShrinking, SaysSoWhenItsTimeIsOver) {
 /// The smallest run travels as a scenario.
 TEST(GateShrinking, LeavesARunThatAScenarioHolds) {
   const RunConfig smallest = with_scenario(failing(), shrunk_store(failing(), kLinearizable).smallest);
-  const Result<ScenarioFile, std::string> read = read_scenario(scenario_json({.name = "smallest", .about = {}, .config = smallest, .expect = {{"linearizable", false}}}));
+  const Result<ScenarioFile, std::string> read = read_scenario(scenario_json(ScenarioFile{{.name = "smallest", .expect = {{"linearizable", false}}}, smallest}));
   ASSERT_TRUE(read.has_value()) << read.error();
   const auto history = [](const RunConfig& config) { return simulate(config).operations; };
   const auto before = history(smallest), after = history(read->config);

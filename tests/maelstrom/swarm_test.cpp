@@ -32,7 +32,7 @@ TEST(MaelstromSwarm, DrawsTheOptionsThatAreNotGiven) {
     EXPECT_EQ(std::ranges::count(world_of(test).faults.aims.kinds, Fault::Kind::crash), 0);
   }
   EXPECT_GT(latencies.size(), 10U);
-  EXPECT_EQ(kinds.size(), std::size(kNemeses) - 1);
+  EXPECT_EQ(kinds.size(), nemeses().size() - 1);
   EXPECT_FALSE(kinds.contains(Fault::Kind::crash));
 }
 

@@ -10,6 +10,7 @@
 #include "src/subjects/included_store.hpp"
 #include "src/subjects/maelstrom_nodes.hpp"
 #include "src/subjects/servers.hpp"
+#include "src/subjects/shell_run.hpp"
 #include "tests/search/made_up_subject.hpp"
 #include "tests/support/paths.hpp"
 #include "tests/support/simulation.hpp"
@@ -31,16 +32,22 @@ std::unique_ptr<Subject> subject_called(const std::string& name) {
             shell_quoted(test::source_dir()) + "/tests/maelstrom/nodes/node.py txn-list-append",
         RuntimeKind::sim, Reading());
   }
-  store::RunConfig config = default_system_config();
+  TestDescription test =
+      description_of({.server = python + "scripts/object_store.py server {port}" + (name == "registers" ? "" : " --collections"),
+                      .client = python + "scripts/object_store.py client {ports}"},
+                     RuntimeKind::sim);
+  Scenario& config = test.scenario;
   config.nodes = 1;
   config.workload = {.sessions = 2, .operations = 20, .think = 50 * kMillisecond};
   if (name != "registers") config.workload.object = "list";
   if (name == "transactions") config.workload.transaction_max = 3;
   config.faults = faults_of_servers("pause,pause_every=100ms,pause_for=20ms", RuntimeKind::sim).value();
-  const SystemRun servers{.server = python + "scripts/object_store.py server {port}" + (name == "registers" ? "" : " --collections"),
-                          .client = python + "scripts/object_store.py client {ports}",
-                          .runtime = RuntimeKind::sim};
-  return std::make_unique<ServersSubject>(RunOptions{.run = servers}, config);
+  if (name == "swarm") {
+    config.faults = faults_of_servers("swarm,-crash,scale=100ms", RuntimeKind::sim).value();
+    test.given = {.fixed = {"ops", "cas-ratio"}, .lists = {{"keys", {"2", "4"}}}, .seeds_per_start = 2};
+    test.expect.fail_on = {"it's a /pattern/ with $HOME"};
+  }
+  return std::make_unique<ServersSubject>(test);
 }
 
 class EverySubject : public testing::TestWithParam<std::string> {
@@ -64,6 +71,20 @@ TEST_P(EverySubject, RepeatsASeedAndKeepsWhatItSays) {
   EXPECT_EQ(run_again(*subject_, subject_->draw(3), site("first")).difference, "");
   EXPECT_NE(run_again(*subject_, subject_->draw(4), site("first")).difference, "");
   EXPECT_EQ(subject_->stored(site("first").folder / subject_->traits().files.history, {}).hash, record.hash);
+}
+
+TEST_P(EverySubject, MakesTheSameRunFromItsPrintedCommand) {
+  const Scenario drawn = subject_->draw(4);
+  const RunFiles& files = subject_->traits().files;
+  for (const Scenario& scenario : {drawn, as_run(drawn, subject_->run(drawn, site("whole")))}) {
+    const Site first = site(scenario.plan ? "planned" : "drawn"), again = site(scenario.plan ? "planned again" : "drawn again");
+    ASSERT_TRUE(subject_->run(scenario, first).history);
+    const std::string file = scenario.plan ? shell_quoted((first.folder / files.scenario).string()) : "";
+    const Replay replay = subject_->replay(scenario, file, shell_quoted(again.folder.string()));
+    ASSERT_TRUE(run_shell(replay.command, again));
+    EXPECT_EQ(file_text(again.folder / replay.files.history), file_text(first.folder / files.history)) << replay.command;
+    EXPECT_EQ(file_text(again.folder / replay.files.trace), file_text(first.folder / files.trace)) << replay.command;
+  }
 }
 
 TEST_P(EverySubject, KnowsTheCallOfEachOperation) {
@@ -94,7 +115,7 @@ TEST_P(EverySubject, SendsTheSameRequestsAfterOneIsLeftOut) {
   EXPECT_EQ(planned, less.plan->size());
 }
 
-INSTANTIATE_TEST_SUITE_P(All, EverySubject, testing::Values("store", "registers", "lists", "transactions", "nodes"),
+INSTANTIATE_TEST_SUITE_P(All, EverySubject, testing::Values("store", "registers", "lists", "transactions", "swarm", "nodes"),
                          [](const auto& tested) { return tested.param; });
 
 TEST(RecordFiles, AreNoRecordIfTheyAreMissingOrCutOff) {

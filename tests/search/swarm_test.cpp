@@ -12,26 +12,27 @@ namespace clio::run {
 namespace {
 
 /// The worlds of servers under the first 300 seeds.
-std::vector<store::RunConfig> worlds_of(const std::string& list, const GivenSettings& given = {}, const OwnFaultNames& own = kNoOwnFaults) {
-  store::RunConfig config = default_system_config();
-  config.faults = faults_of_servers(list, RuntimeKind::sim, own).value();
-  const Worlds worlds(config, given);
-  std::vector<store::RunConfig> all;
-  for (std::uint64_t seed = 1; seed <= 300; ++seed) all.push_back(worlds.of_seed(seed));
+std::vector<Scenario> worlds_of(const std::string& list, const GivenSettings& given = {}, const OwnFaultNames& own = kNoOwnFaults) {
+  TestDescription test = description_of({.server = "./server"}, RuntimeKind::sim);
+  test.scenario.faults = faults_of_servers(list, RuntimeKind::sim, own).value();
+  test.given = given;
+  const Worlds worlds(test);
+  std::vector<Scenario> all;
+  for (std::uint64_t seed = 1; seed <= 300; ++seed) all.push_back(worlds.of_seed(seed).scenario);
   return all;
 }
 
-bool world_crashes(const store::RunConfig& world) {
+bool world_crashes(const Scenario& world) {
   return world.faults.crash_every > 0 || std::ranges::count(world.faults.aims.kinds, Fault::Kind::crash) > 0;
 }
 
 TEST(Swarm, LeavesKindsOutAndDrawsRatesOverOrdersOfMagnitude) {
-  const std::vector<store::RunConfig> worlds = worlds_of("swarm");
+  const std::vector<Scenario> worlds = worlds_of("swarm");
   const auto crashing = std::ranges::count_if(worlds, world_crashes);
   EXPECT_GT(crashing, 100);
   EXPECT_LT(crashing, 270);
   std::set<Time> syncs;
-  for (const store::RunConfig& world : worlds) syncs.insert(world.faults.slow_sync);
+  for (const Scenario& world : worlds) syncs.insert(world.faults.slow_sync);
   syncs.erase(0);
   EXPECT_GT(*syncs.rbegin(), 30 * *syncs.begin());
   EXPECT_TRUE(std::ranges::any_of(worlds, [](const auto& world) { return world.faults.down_max == world.nodes; }));
@@ -39,29 +40,29 @@ TEST(Swarm, LeavesKindsOutAndDrawsRatesOverOrdersOfMagnitude) {
 
 TEST(Swarm, HasAllAsOneOfItsWorlds) {
   const Faults all = faults_of_servers("all", RuntimeKind::sim).value();
-  const auto is_all = [&](store::RunConfig world) { return world.faults.swarm.reset(), world.faults == all; };
+  const auto is_all = [&](Scenario world) { return world.faults.swarm.reset(), world.faults == all; };
   const auto count = std::ranges::count_if(worlds_of("swarm"), is_all);
   EXPECT_GT(count, 10);
   EXPECT_LT(count, 60);
 }
 
 TEST(Swarm, HasOnlyTheKindsThatItIsAskedFor) {
-  for (const store::RunConfig& world : worlds_of("swarm,-clock,-crash,down_max=1")) {
+  for (const Scenario& world : worlds_of("swarm,-clock,-crash,down_max=1")) {
     EXPECT_FALSE(world_crashes(world));
     EXPECT_EQ(world.faults.skew_max + world.faults.clock_every + world.faults.replace_every + world.faults.corrupt_every, 0);
     EXPECT_EQ(world.faults.down_max, 1U);
   }
-  for (const store::RunConfig& world : worlds_of("swarm,crash_every=0")) EXPECT_FALSE(world_crashes(world));
-  const std::vector<store::RunConfig> worlds = worlds_of("swarm,replace", {}, {{"compact"}});
+  for (const Scenario& world : worlds_of("swarm,crash_every=0")) EXPECT_FALSE(world_crashes(world));
+  const std::vector<Scenario> worlds = worlds_of("swarm,replace", {}, {{"compact"}});
   EXPECT_TRUE(std::ranges::any_of(worlds, [](const auto& world) { return world.faults.replace_every > 0; }));
   EXPECT_TRUE(std::ranges::any_of(worlds, [](const auto& world) { return !world.faults.commands.empty(); }));
-  for (const store::RunConfig& world : worlds) EXPECT_TRUE(world.faults.replace_every == 0 || world.faults.down_max == 0);
+  for (const Scenario& world : worlds) EXPECT_TRUE(world.faults.replace_every == 0 || world.faults.down_max == 0);
 }
 
 TEST(Swarm, RefusesWhatItDoesNotKnow) {
   const auto error_of = [](const char* list, RuntimeKind runtime = RuntimeKind::sim) { return faults_of_servers(list, runtime).error(); };
   EXPECT_EQ(error_of("swarm,garbage"), "found \"garbage\"; expected garbage= and a share from 0 to 1");
-  EXPECT_TRUE(error_of("swarm,-clocks").starts_with("found \"-clocks\" beside swarm; expected one of crash, "));
+  EXPECT_TRUE(error_of("swarm,-clocks").starts_with("found \"-clocks\" beside swarm; expected one of delay, "));
   EXPECT_EQ(error_of("swarm,disk,-disk"), "found both disk and -disk; expected one of them");
   EXPECT_EQ(error_of("swarm,scale=1"), "found \"scale=1\"; expected scale= and a time from 1ms to 60s");
   EXPECT_EQ(error_of("swarm,loss=2"), "found \"loss=2\"; expected loss= and a share from 0 to 1");
@@ -70,7 +71,7 @@ TEST(Swarm, RefusesWhatItDoesNotKnow) {
 
 TEST(Swarm, DrawsTheSettingsThatAreNotFixed) {
   std::set<std::size_t> clients, nodes;
-  for (const store::RunConfig& world : worlds_of("swarm", {.fixed = {"keys", "think", "nodes"}, .lists = {{"nodes", {"3", "5"}}}})) {
+  for (const Scenario& world : worlds_of("swarm", {.fixed = {"keys", "think", "nodes"}, .lists = {{"nodes", {"3", "5"}}}})) {
     EXPECT_EQ(world.workload.keys, default_system_config().workload.keys);
     EXPECT_EQ(world.workload.think, default_system_config().workload.think);
     clients.insert(world.workload.sessions), nodes.insert(world.nodes);
@@ -80,7 +81,7 @@ TEST(Swarm, DrawsTheSettingsThatAreNotFixed) {
 }
 
 TEST(Swarm, StretchesItsFaultsWithTheScale) {
-  const std::vector<store::RunConfig> quick = worlds_of("swarm,scale=100ms"), slow = worlds_of("swarm,scale=10s");
+  const std::vector<Scenario> quick = worlds_of("swarm,scale=100ms"), slow = worlds_of("swarm,scale=10s");
   Time of_quick = 0, of_slow = 0;
   for (std::size_t i = 0; i < quick.size(); ++i) of_quick += quick[i].faults.aims.length, of_slow += slow[i].faults.aims.length;
   EXPECT_NEAR(static_cast<double>(of_slow) / static_cast<double>(of_quick), 100, 20);

@@ -12,7 +12,8 @@
 #include <string>
 
 #include "adapters/text/shell_word.hpp"
-#include "src/record/run_options.hpp"
+#include "src/clients/client_run.hpp"
+#include "src/record/replay_options.hpp"
 #include "src/record/scenario_file.hpp"
 #include "src/record/settings.hpp"
 #include "src/runtime/own_output.hpp"
@@ -25,8 +26,8 @@ namespace {
 
 TEST(ScenarioOfServers, ReadsBackAsTheSameRun) {
   for (const std::size_t nodes : {1U, 2U, 5U}) {
-    ScenarioFile scenario;
-    store::RunConfig& config = scenario.config;
+    ServersScenario scenario;
+    run::Scenario& config = scenario.config;
     config = default_system_config();
     config.nodes = nodes;
     config.duration = 60 * store::kSecond;
@@ -36,7 +37,7 @@ TEST(ScenarioOfServers, ReadsBackAsTheSameRun) {
     config.plan = plan_of_clients(config);
 
     const std::string json = scenario_json(scenario);
-    const Result<ScenarioFile, std::string> read = read_scenario_of_servers(json, RuntimeKind::sim);
+    const Result<ServersScenario, std::string> read = read_scenario_of_servers(json, RuntimeKind::sim);
     ASSERT_TRUE(read) << read.error();
     EXPECT_EQ(read->config.faults, config.faults);
     EXPECT_EQ(read->config.plan, config.plan);
@@ -56,26 +57,18 @@ TEST(ScenarioOfServers, AndThatOfTheStoreRefuseEachOthersFaults) {
   EXPECT_FALSE(read_scenario(with(R"({"protocol": "quorum"})", "reset")));
 }
 
-TEST(RunOptions, NameTheOperationsWhereADurationWouldChooseThem) {
-  RunOptions options;
-  options.run.server = "node {id}";
-  options.run.client = "./client";
-  const store::RunConfig usual = default_config(options.run);
-  store::RunConfig config = usual;
-  config.duration = 60 * store::kSecond;
-  EXPECT_EQ(options_of(options, config, usual),
+TEST(ReplayOptions, NameTheOperationsWhereADurationWouldChooseThem) {
+  TestDescription test = description_of({.server = "node {id}", .client = "./client"}, RuntimeKind::tcp);
+  test.scenario.duration = 60 * run::kSecond;
+  EXPECT_EQ(options_of(test, default_scenario(test)),
             "--server 'node {id}' --client ./client --runtime tcp --ops 2000 --seed 1 --duration 60000000");
 }
 
-TEST(RunOptions, NameTheKindsOfFaults) {
-  RunOptions options;
-  options.run.server_file = "servers.json";
-  options.run.runtime = RuntimeKind::sim;
-  const store::RunConfig usual = default_config(options.run);
+TEST(ReplayOptions, NameTheKindsOfFaults) {
+  TestDescription test = description_of({.server_file = "servers.json"}, RuntimeKind::sim);
   for (const std::string list : {"all", "all,replace", "partition,disk,loss=0.5", "reset,crash_every=1000000,crash_for=3000000"}) {
-    store::RunConfig config = usual;
-    config.faults = faults_of_servers(list, RuntimeKind::sim).value();
-    EXPECT_EQ(options_of(options, config, usual), "--server-file servers.json --runtime sim --faults " + list + " --seed 1");
+    test.scenario.faults = faults_of_servers(list, RuntimeKind::sim).value();
+    EXPECT_EQ(options_of(test, default_scenario(test)), "--server-file servers.json --runtime sim --faults " + list + " --seed 1");
   }
 }
 

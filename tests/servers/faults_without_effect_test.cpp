@@ -10,8 +10,8 @@
 namespace clio::test {
 namespace {
 
-store::RunConfig config_with_faults(const std::string& list) {
-  store::RunConfig config = default_system_config();
+run::Scenario config_with_faults(const std::string& list) {
+  run::Scenario config = default_system_config();
   config.faults = faults_of_servers(list, RuntimeKind::sim).value();
   return config;
 }
@@ -33,7 +33,7 @@ TEST(FaultsWithoutEffect, AreNamedWithWhatToChange) {
 
 TEST(PartitionsOfServers, AlwaysCutSomething) {
   for (std::size_t nodes = 2; nodes <= 5; ++nodes) {
-    store::RunConfig config = config_with_faults("partition");
+    run::Scenario config = config_with_faults("partition");
     config.nodes = nodes;
     config.duration = 400 * store::kSecond;
     for (const run::Fault& fault : schedule_of_servers(config)) {

@@ -56,8 +56,8 @@ class RealTime : public testing::Test {
     for (const store::Time at : times) config_.plan->push_back({.operation = store::Operation::write, .value = at + 1, .at = at});
   }
   void use_file(const std::string& json) {
-    run_.server.clear();
-    run_.server_file = files_.write("servers.json", json);
+    run_.servers.server.clear();
+    run_.servers.server_file = files_.write("servers.json", json);
   }
   [[nodiscard]] std::string kept(const std::string& name) const {
     std::ifstream file(run_.folder + "/" + name);
@@ -75,8 +75,8 @@ class RealTime : public testing::Test {
   const std::string python_ = access("/usr/bin/python3", X_OK) == 0 ? "/usr/bin/python3 -S" : "python3 -S";
   const std::string tiny_ = python_ + " " + shell_quoted(test::source_dir() + "/tests/servers/stores/tiny.py");
   const std::string server_ = tiny_ + " {id} {folder} {ports}";
-  store::RunConfig config_ = default_system_config();
-  SystemRun run_{.server = server_, .client = tiny_ + " {ports}", .folder = files_ / "the run's folder"};
+  run::Scenario config_ = default_system_config();
+  SystemRun run_{.servers = {.server = server_, .client = tiny_ + " {ports}"}, .folder = files_ / "the run's folder"};
   ClientRunResult result_;
   int runs_ = 0;
 };
@@ -105,7 +105,7 @@ TEST_F(RealTime, ANodeThatGoesRoundTheProxyIsNamed) {
   plan_writes({600 * kMs});
   EXPECT_EQ(bypasses(), "");
   ASSERT_EQ(mkfifo((files_ / "pipe").c_str(), 0600), 0);
-  run_.server = "TELLS_ITS_OWN_PORT=" + shell_quoted(files_ / "pipe") + " " + server_;
+  run_.servers.server = "TELLS_ITS_OWN_PORT=" + shell_quoted(files_ / "pipe") + " " + server_;
   const std::string told = bypasses();
   EXPECT_TRUE(has(told, "n1 connects directly to n0's own {port}"));
   EXPECT_TRUE(has(told, "{advertised_port}"));
@@ -114,7 +114,7 @@ TEST_F(RealTime, ANodeThatGoesRoundTheProxyIsNamed) {
 TEST_F(RealTime, ACrashKeepsTheFolderWithOneServerAndWithTwo) {
   schedule(FaultKind::crash, 0, 0, 50 * kMs);
   plan_writes({});
-  run_.server = "touch {folder}/life$(ls {folder} | wc -l); " + server_;
+  run_.servers.server = "touch {folder}/life$(ls {folder} | wc -l); " + server_;
   for (config_.nodes = 1; config_.nodes <= 2; ++config_.nodes) {
     ASSERT_EQ(record(), "");
     EXPECT_TRUE(has(kept("logs/n0-server.log"), "found ['life0']\nclio: crashed at "));
@@ -186,7 +186,7 @@ TEST_F(RealTime, AServerThatDoesNotStartIsReportedWithItsOutputAndAdvice) {
       {"serve {prot}", "{prot} is no placeholder; expected {id}, "},
   };
   for (const auto& [command, message] : cases) {
-    run_.server = command;
+    run_.servers.server = command;
     EXPECT_TRUE(has(record(), message));
   }
   use_file(R"({"setup": "echo no disk; false", "processes": [{"command": "sleep 60"}]})");
@@ -195,7 +195,7 @@ TEST_F(RealTime, AServerThatDoesNotStartIsReportedWithItsOutputAndAdvice) {
 
 TEST_F(RealTime, ServersThatNeverGetReadyAreReported) {
   config_.liveness = 50 * kMs;
-  run_.server = "sleep 60";
+  run_.servers.server = "sleep 60";
   const std::string message = record();
   EXPECT_TRUE(has(message, "the servers are not ready after 50 ms: n0 does not listen on its port "));
   EXPECT_TRUE(has(message, "raise --liveness"));
@@ -204,7 +204,8 @@ TEST_F(RealTime, ServersThatNeverGetReadyAreReported) {
 }
 
 TEST_F(RealTime, AServerThatKeepsEndingIsReportedOnceAndStartedAgain) {
-  run_.server = "touch {folder}/life$(ls {folder} | wc -l); case $(ls {folder} | wc -l) in 2|3) echo corrupt; exit 7;; esac; " + server_;
+  run_.servers.server =
+      "touch {folder}/life$(ls {folder} | wc -l); case $(ls {folder} | wc -l) in 2|3) echo corrupt; exit 7;; esac; " + server_;
   plan_writes({});
   schedule(FaultKind::crash, 0, 0, 10 * kMs);
   ASSERT_EQ(record(), "");
@@ -241,13 +242,14 @@ TEST_F(RealTime, OnlySigkillOfAFencedServerIsNoFailure) {
 
 TEST_F(RealTime, DatagramsAskForTheSimulator) {
   config_.nodes = 2;
-  run_.server = python_ + R"( -c 'import socket; socket.socket(type=socket.SOCK_DGRAM).sendto(b"x", ("127.0.0.1", {ports[1]}))'; sleep 60)";
+  run_.servers.server =
+      python_ + R"( -c 'import socket; socket.socket(type=socket.SOCK_DGRAM).sendto(b"x", ("127.0.0.1", {ports[1]}))'; sleep 60)";
   EXPECT_TRUE(has(record(), "a UDP datagram was sent to n1, but --runtime tcp carries only TCP; use --runtime sim"));
 }
 
 TEST_F(RealTime, LogsOfAFailedStartOutliveTheTemporaryFolder) {
   run_.folder.clear();
-  run_.server = "echo why; false";
+  run_.servers.server = "echo why; false";
   const std::string message = record(), before = "\nthe servers' logs are in ";
   ASSERT_TRUE(has(message, before));
   run_.folder = message.substr(message.find(before) + before.size());
@@ -257,7 +259,7 @@ TEST_F(RealTime, LogsOfAFailedStartOutliveTheTemporaryFolder) {
 }
 
 TEST_F(RealTime, OnlyWhatClioHasMadeInAFolderIsDeleted) {
-  run_.server = "ls {folder} | wc -l; touch {folder}/old; false";
+  run_.servers.server = "ls {folder} | wc -l; touch {folder}/old; false";
   files_.write("the run's folder/n1/precious", "kept");
   for (int run = 0; run < 2; ++run) EXPECT_TRUE(has(record(), "exited with status 1\n  0\n"));
   config_.nodes = 2;

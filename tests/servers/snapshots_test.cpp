@@ -43,17 +43,18 @@ class Branches : public testing::TestWithParam<BranchedStore> {
     folder_.write("clio", "#!/bin/sh\nprintf x >>\"$0.starts\"\nexec " + shell_quoted(test::clio_program()) + " \"$@\"\n");
     std::filesystem::permissions(folder_ / "clio", std::filesystem::perms::owner_all);
 
-    RunOptions options{.run = {.system = program.empty() ? "zookeeper" : "", .runtime = RuntimeKind::sim}};
+    ServersToRun servers{.system = program.empty() ? "zookeeper" : ""};
     if (!program.empty()) {
-      options.run.server = "exec " + program + " {id} {folder} {ports}";
-      options.run.client = "exec /usr/bin/python3 " + shell_quoted(test::source_dir() + "/tests/servers/stores/client.py") + " {ports}";
+      servers.server = "exec " + program + " {id} {folder} {ports}";
+      servers.client = "exec /usr/bin/python3 " + shell_quoted(test::source_dir() + "/tests/servers/stores/client.py") + " {ports}";
     }
-    store::RunConfig config = default_config(options.run);
+    TestDescription test = description_of(servers, RuntimeKind::sim);
+    Scenario& config = test.scenario;
     config.nodes = program.empty() ? 3 : 2;
     config.workload.sessions = 2, config.workload.operations = 40, config.workload.think = 100 * kMillisecond;
     config.faults =
         faults_of_servers("all,crash_every=700ms,crash_for=300ms,pause_for=200ms,partition_for=300ms", RuntimeKind::sim).value();
-    subject_.emplace(options, config);
+    subject_.emplace(test);
     snapshots_ = subject_->snapshots(1);
   }
   void TearDown() override { unsetenv("CLIO_SNAPSHOTS"); }

@@ -14,7 +14,7 @@ namespace {
 constexpr const char* kNobodyFails = "delay,loss,duplication,reordering,clock,disk";
 
 RunConfig config(Reads reads, const char* faults, std::size_t wait_for = 0, std::size_t nodes = 3) {
-  RunConfig config{.protocol = &async_primary_backup_entry()};
+  RunConfig config{{}, {.protocol = &async_primary_backup_entry()}};
   config.nodes = nodes;
   config.options.wait_for = wait_for;
   config.reads = reads;

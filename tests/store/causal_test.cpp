@@ -13,7 +13,7 @@ namespace {
 using judging::complaint, judging::first_caught, judging::judged;
 
 RunConfig causal_config() {
-  RunConfig config{.protocol = &causal_entry(), .reads = Reads::sticky};
+  RunConfig config{{}, {.protocol = &causal_entry(), .reads = Reads::sticky}};
   config.workload = {.sessions = 5, .operations = 200, .keys = 3};
   config.faults = *run::faults_named("all");
   return config;

@@ -142,7 +142,7 @@ class ClientPlans : public testing::Test {
   }
 
   ScriptedRuntime runtime_;
-  store::RunConfig config_ = default_client_config();
+  run::Scenario config_ = default_client_config();
   ClientRunHooks hooks_;
   std::string object_;
   Journal::Clock clock_;

@@ -75,7 +75,7 @@ class ClientRuns : public testing::Test {
     return count;
   }
 
-  store::RunConfig config_ = default_client_config();
+  run::Scenario config_ = default_client_config();
   std::string object_, keys_end_;  ///< of another object than a register
   std::unique_ptr<ObjectWorkload> workload_;
   History history_;

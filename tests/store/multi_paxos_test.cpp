@@ -15,7 +15,7 @@ namespace {
 using judging::complaint, judging::first_caught, judging::judged;
 
 RunConfig multi_paxos_config() {
-  RunConfig config{.protocol = &multi_paxos_entry(), .reads = Reads::quorum};
+  RunConfig config{{}, {.protocol = &multi_paxos_entry(), .reads = Reads::quorum}};
   config.workload = {.sessions = 5, .operations = 200, .keys = 3, .cas = 0.3};
   config.faults = *run::faults_named("all");
   return config;

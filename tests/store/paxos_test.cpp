@@ -64,7 +64,7 @@ TEST(Paxos, DecidesUnderTheSameScheduleWhenLosersWait) {
 }
 
 RunConfig paxos_config() {
-  RunConfig config{.protocol = &paxos_entry(), .reads = Reads::quorum};
+  RunConfig config{{}, {.protocol = &paxos_entry(), .reads = Reads::quorum}};
   config.workload = {.sessions = 6, .operations = 200, .keys = 30, .cas = 1, .think = kMillisecond};
   config.faults = *run::faults_named("all");
   return config;

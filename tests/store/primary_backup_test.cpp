@@ -19,7 +19,7 @@ void PrintTo(Reads reads, std::ostream* out) { *out << name_of(reads); }
 namespace {
 
 RunConfig config(Reads reads, std::size_t nodes = 3) {
-  RunConfig config{.protocol = &primary_backup_entry()};
+  RunConfig config{{}, {.protocol = &primary_backup_entry()}};
   config.nodes = nodes;
   config.reads = reads;
   config.workload = {.sessions = 5, .operations = 150, .keys = 2, .cas = 0.1};

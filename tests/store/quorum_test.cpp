@@ -13,7 +13,7 @@ namespace {
 using judging::complaint, judging::first_caught, judging::judged;
 
 RunConfig quorum_config() {
-  RunConfig config{.protocol = &quorum_entry(), .reads = Reads::quorum};
+  RunConfig config{{}, {.protocol = &quorum_entry(), .reads = Reads::quorum}};
   config.workload = {.sessions = 5, .operations = 200, .keys = 3};
   config.faults = *run::faults_named("all");
   return config;

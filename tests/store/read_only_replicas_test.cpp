@@ -29,7 +29,7 @@ void PrintTo(const Way& way, std::ostream* out) { *out << name_of(way); }
 bool shows_prefixes(Way way) { return way.what == What::operation || (way.when == When::poll && way.what == What::state); }
 
 RunConfig config(Way way, Reads reads, const char* faults = "all") {
-  RunConfig config{.protocol = &read_only_replicas_entry()};
+  RunConfig config{{}, {.protocol = &read_only_replicas_entry()}};
   config.options.when = way.when;
   config.options.what = way.what;
   config.reads = reads;

@@ -191,7 +191,7 @@ TEST(Scenarios, SayWhatIsWrongAndWhere) {
 TEST(Scenarios, AreWrittenSoThatTheSameRunIsRead) {
   for (const store::Entry* protocol : store::protocols()) {
     for (std::uint64_t seed = 1; seed <= 40; ++seed) {
-      ScenarioFile scenario{.name = "drawn", .about = {}, .config = default_config(*protocol), .expect = {{"sequential", false}}, .available = false};
+      ScenarioFile scenario{{.name = "drawn", .expect = {{"sequential", false}}, .available = false}, default_config(*protocol)};
       scenario.config.seed = seed;
       scenario.config.faults = *run::faults_named("all");
       scenario.config.workload.operations = 30;

@@ -69,7 +69,7 @@ TEST(ServerFaults, TakeTimesWithUnits) {
 
 TEST(ServerFaults, AreRefusedWithWhatToType) {
   const std::string expected =
-      "; expected none, all, swarm, crash, pause, partition, clog, delay, reset, replace, or one of their members with a value, such as "
+      "; expected none, all, swarm, delay, partition, clog, crash, pause, replace, reset, or one of their members with a value, such as "
       "crash_for=2s";
   for (const std::string wrong : {"slow", "leave_every=5", ""}) EXPECT_EQ(server_faults(wrong), "found \"" + wrong + "\"" + expected);
   EXPECT_EQ(server_faults("crash_for=soon"), "found \"crash_for=soon\"; expected crash_for= and a time such as 2s");
@@ -92,7 +92,7 @@ TEST(ServerFaults, AreHeldAgainstTheRuntime) {
   EXPECT_EQ(beyond_runtime(config, RuntimeKind::sim), std::nullopt);
   EXPECT_EQ(beyond_runtime(config, RuntimeKind::tcp), "the fault clock needs --runtime sim");
   config.schedule = {{.kind = run::Fault::Kind::leave}};
-  EXPECT_EQ(beyond_runtime(config, RuntimeKind::sim), "only the included store has the fault leave");
+  EXPECT_EQ(beyond_runtime(config, RuntimeKind::sim), "servers do not have the fault leave");
 }
 
 TEST(ServerFaults, AreRefusedByTheIncludedStore) {

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <set>
 
+#include "src/run/fault_table.hpp"
 #include "src/store/run/run.hpp"
 #include "tests/store/toy_protocol.hpp"
 
@@ -11,7 +12,7 @@ namespace clio::store {
 namespace {
 
 RunConfig config(std::uint64_t seed = 1, Faults faults = {}) {
-  RunConfig config{.protocol = &testing_toy::toy()};
+  RunConfig config{{}, {.protocol = &testing_toy::toy()}};
   config.workload = {.sessions = 4, .operations = 80, .keys = 2};
   config.faults = faults, config.seed = seed, config.trace = true;
   return config;

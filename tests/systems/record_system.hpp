@@ -24,7 +24,7 @@ inline Result<RecordedRun, std::string> record_system(const run::Scenario& confi
   std::unique_ptr<Journal> journal;
   std::string said;
   const ClientRunHooks hooks{.record = [&](Journal::Initial initial, Journal::Clock clock) -> Recorder& {
-                               journal = std::make_unique<Journal>(path, run.system + ", seed " + std::to_string(config.seed), "",
+                               journal = std::make_unique<Journal>(path, run.servers.system + ", seed " + std::to_string(config.seed), "",
                                                                    std::move(initial), config.workload.object, std::move(clock));
                                return journal->recorder();
                              },

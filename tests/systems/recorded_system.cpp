@@ -31,7 +31,7 @@ void RecordedSystem::TearDown() { EXPECT_TRUE(children_of(getpid()).empty()) << 
 
 void RecordedSystem::run(const std::string& settings, const std::string& reads, const std::string& object) {
   static int runs = 0;
-  SystemRun asked{.system = system_ + " " + settings, .reads = reads};
+  SystemRun asked{.servers = {.system = system_ + " " + settings, .reads = reads}};
   config_.workload.object = object;
   asked.runtime = runtime_;
   Result<RecordedRun, std::string> run = record_system(config_, asked, folder_ / std::to_string(++runs));

@@ -35,7 +35,7 @@ class RecordedSystem : public testing::Test {
   /// What servers send each other takes about so long where a test wants to see that replicas lag behind.
   static constexpr store::Time kLag = 5 * store::kMillisecond;
 
-  store::RunConfig config_;
+  run::Scenario config_;
   RuntimeKind runtime_ = RuntimeKind::tcp;
   ClientRunResult result_;
   History history_;

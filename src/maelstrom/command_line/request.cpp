@@ -152,13 +152,17 @@ std::size_t concurrency_of(const Words& words, std::size_t nodes) {
 
 /// A set, so the order of the list does not change the run.
 std::vector<Fault::Kind> nemeses_of(const Words& words) {
-  std::set<std::size_t> places;
+  std::set<Fault::Kind> named;
   for (const std::string& name : list_items(words.value("--nemesis").value_or(""))) {
-    if (name != "none") places.insert(enumerator_named<std::size_t>("--nemesis", name, kNemesisNames));
+    if (const std::optional<Fault::Kind> kind = nemesis_named(name)) {
+      named.insert(*kind);
+    } else if (name != "none") {
+      refuse_value("--nemesis", name, expected_word(name, nemesis_names()));
+    }
   }
-  std::vector<Fault::Kind> nemeses;
-  for (const std::size_t place : places) nemeses.push_back(kNemeses[place]);
-  return nemeses;
+  std::vector<Fault::Kind> kinds = nemeses();
+  std::erase_if(kinds, [&](Fault::Kind kind) { return !named.contains(kind); });
+  return kinds;
 }
 
 void read_swarm(const Words& words, const std::string& list, Test& test) {

@@ -44,7 +44,7 @@ std::vector<OptionRow> rows_of_test() {
       {"--topology", "", joined(kTopologyNames, "|"), load, "grid", "The neighbours that broadcast suggests", "NAME"},
       {"--latency", "", "MILLISECONDS", network, "0", "Mean delay of messages between nodes and services"},
       {"--latency-dist", "", joined(kLatencyDistributionNames, "|"), network, "constant", "Distribution of that delay", "NAME"},
-      {"--nemesis", "", joined(kNemesisNames, "|") + "|swarm", network, "none",
+      {"--nemesis", "", joined(nemesis_names(), "|") + "|swarm", network, "none",
        "Faults, separated by commas. With swarm, each seed draws them and the options that are not given (docs/swarm.md)", "LIST"},
       {"--nemesis-interval", "", "SECONDS", network, "10", "Mean time until a fault begins or ends"},
       availability_row(verdict, "0"),
@@ -127,7 +127,7 @@ std::optional<std::string> check_for_typo(const std::string& word, const std::ve
     if (name != bare) throw UsageError(name + " has the wrong dashes; type " + row.name);
     return "The word " + name + " goes to the nodes. Did you mean " + row.name + "?" + silence;
   }
-  const auto is_fault = [](const std::string& item) { return std::count(std::begin(kNemesisNames), std::end(kNemesisNames), item) > 0; };
+  const auto is_fault = [](const std::string& item) { return nemesis_named(item).has_value(); };
   std::vector<std::string> items = split_at_commas(word);
   std::erase(items, "");
   if (items.empty() || !std::all_of(items.begin(), items.end(), is_fault)) return std::nullopt;

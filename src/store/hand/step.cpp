@@ -5,6 +5,8 @@
 #include <charconv>
 #include <vector>
 
+#include "src/run/fault_table.hpp"
+
 namespace clio::store {
 namespace {
 
@@ -74,7 +76,8 @@ std::optional<Step> step_in(std::string_view text) {
     words.push_back(text.substr(at, text.find_first_of(kBlanks, at) - at));
   }
   if (words.empty()) return std::nullopt;
-  const auto* const form = std::find_if(kForms.begin(), kForms.end(), [&](const StepForm& one) { return one.word == words.front(); });
+  const auto* const form =
+      std::find_if(kForms.begin(), kForms.end(), [&](const StepForm& one) { return one.word == run::in_table_words(words.front()); });
   if (form == kForms.end()) return std::nullopt;
   const std::size_t given = words.size() - 1, needed = form->parts.size() - (form->parts.ends_with('p') ? 1 : 0);
   if (given < needed || given > form->parts.size()) return std::nullopt;

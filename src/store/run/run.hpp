@@ -32,8 +32,8 @@ struct Replay {
   friend bool operator==(const Replay&, const Replay&) = default;
 };
 
-/// Everything that decides a simulated run. The same configuration gives the same run, byte for byte.
-struct RunConfig : run::Scenario {
+/// The protocol that is run, and how it is tuned.
+struct Setup {
   const Entry* protocol = nullptr;
   Tuning options;
   Reads reads = Reads::primary;
@@ -43,7 +43,10 @@ struct RunConfig : run::Scenario {
   std::function<void(std::string_view)> watch_messages;  ///< the simulator hands it each message that a node sends to another, for who measures
   /// It is handed each node after each of its steps, and how many events the trace has then.
   std::function<void(Node, const Protocol&, std::size_t traced)> watch_nodes;
+};
 
+/// Everything that decides a simulated run. The same configuration gives the same run, byte for byte.
+struct RunConfig : run::Scenario, Setup {
   [[nodiscard]] Options protocol_options() const { return {options, nodes}; }
 };
 

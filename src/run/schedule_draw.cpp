@@ -1,0 +1,152 @@
+// Draws a schedule by the clock. Each kind has a random stream of its own, so turning one on or off does not move the others.
+//
+// Tested by tests/store/simulation_test.cpp and server_faults_test.cpp.
+#include <algorithm>
+
+#include "src/run/fault_table.hpp"
+
+namespace clio::run {
+namespace {
+
+class ScheduleDraw {
+ public:
+  ScheduleDraw(const Faults& faults, std::size_t nodes, std::size_t reachable, Time duration, Random random)
+      : faults_(faults), nodes_(nodes), reachable_(reachable), duration_(duration), random_(random) {}
+
+  std::vector<Fault> schedule(bool managed) {
+    for (const Kind kind : recurring_kinds(faults_, managed)) draw(type_of(kind));
+    for (const std::string& name : faults_.commands) draw_command(name);
+    std::ranges::stable_sort(down_, {}, &Fault::at);
+    for (const Fault& fault : within_minority(down_)) schedule_.push_back(fault);
+    std::ranges::stable_sort(schedule_, {}, &Fault::at);
+    return std::move(schedule_);
+  }
+
+ private:
+  using Kind = Fault::Kind;
+  static constexpr std::uint64_t kStreamOfOutages = 10;
+
+  /// Calls `happen` with each fault of the type. The fault has only its kind and its beginning.
+  template <class Happen>
+  void now_and_then(const FaultType& type, Random& random, Happen happen) const {
+    const Time every = faults_.*type.pace.every;
+    if (every <= 0) return;
+    for (Time at = random.waiting(every); at < duration_; at += 1 + random.waiting(every))
+      happen(Fault{.kind = type.kind.value_or(Kind::command), .at = at});
+  }
+
+  [[nodiscard]] Time end_of(const Fault& fault, Random& random) const {
+    const auto length = type_of(fault.kind).pace.length;
+    if (length == nullptr) return fault.at + 1;
+    const Time mean = faults_.*length;
+    return std::min(duration_, fault.at + 1 + mean / 4 + random.waiting(mean * 3 / 4));
+  }
+
+  [[nodiscard]] Node some_node(Random& random) const { return node_at(random.below(nodes_)); }
+
+  void draw(const FaultType& type) {
+    Random random = random_.fork(type.pace.stream), outages = random_.fork(kStreamOfOutages);
+    if (type.kind == Kind::partition) return draw_partitions(type, random);
+    if (type.kind == Kind::corrupt) return draw_damage(type, random);
+    Time over = 0;
+    now_and_then(type, random, [&](Fault fault) {
+      fault.until = end_of(fault, random);
+      fault.nodes = {some_node(random)};
+      if (type.pace.amount != nullptr) fault.amount = faults_.*type.pace.amount;
+      if (fault.kind == Kind::clock) fault.amount = clock_jump(random);
+      if (fault.kind == Kind::crash) {
+        const bool torn = random.chance(faults_.torn);
+        fault.kill = outages.chance(faults_.kills);
+        fault.in_sync = outages.chance(faults_.in_sync);
+        fault.torn = !fault.kill && (torn || fault.in_sync);
+      }
+      if (fault.kind == Kind::leave && fault.at < over) return;  // one at a time
+      over = fault.until;
+      (fault.kind == Kind::crash || fault.kind == Kind::replace ? down_ : schedule_).push_back(fault);
+    });
+  }
+
+  [[nodiscard]] Time clock_jump(Random& random) const {
+    const Time amount = random.between(faults_.clock_jump - faults_.clock_jump / 10 * 9, faults_.clock_jump);
+    return random.chance(0.5) ? -amount : amount;
+  }
+
+  /// A part of `all` that is neither empty nor the whole.
+  [[nodiscard]] static NodeSet part_of(NodeSet all, Random& random) {
+    NodeSet part;
+    while (part.empty() || part == all) part = NodeSet::from_bits(random.next()).intersected(all);
+    return part;
+  }
+
+  void draw_partitions(const FaultType& type, Random& random) {
+    if (reachable_ < 2) return;
+    now_and_then(type, random, [&](Fault fault) {
+      fault.until = end_of(fault, random);
+      fault.cut = static_cast<Cut>(random.below(5));
+      fault.side = part_of(NodeSet::first(reachable_), random);
+      fault.nodes = {node_at(random.below(reachable_))};
+      fault.amount = 5 * kMillisecond + random.waiting(20 * kMillisecond);
+      schedule_.push_back(fault);
+    });
+  }
+
+  /// Damage stays, so it always hits the same minority.
+  void draw_damage(const FaultType& type, Random& random) {
+    const std::size_t first = random.below(nodes_), minority = std::max<std::size_t>((nodes_ - 1) / 2, 1);
+    now_and_then(type, random, [&](Fault fault) {
+      fault.until = end_of(fault, random);
+      fault.nodes = {node_at((first + random.below(minority)) % nodes_)};
+      fault.sector = random.chance(0.5);
+      schedule_.push_back(fault);
+    });
+  }
+
+  /// A command never overlaps itself.
+  void draw_command(const std::string& name) {
+    Random random = random_.fork(hash_of(name));
+    Time over = 0;
+    now_and_then(type_of(Kind::command), random, [&](Fault fault) {
+      if (fault.at < over) return;
+      fault.until = over = end_of(fault, random);
+      fault.nodes = {some_node(random)};
+      fault.name = name;
+      schedule_.push_back(fault);
+    });
+  }
+
+  /// By default at most a minority is down at a time, so that what a majority holds is never lost for good.
+  [[nodiscard]] std::vector<Fault> within_minority(const std::vector<Fault>& down) const {
+    const std::size_t down_max = faults_.down_max != 0 ? faults_.down_max : (nodes_ - 1) / 2;
+    std::vector<Fault> kept;
+    for (const Fault& fault : down) {
+      NodeSet at_once = NodeSet().with(fault.node());
+      bool twice = false;
+      for (const Fault& other : kept) {
+        const bool over = other.until < fault.at;
+        // A partition may keep the first new disk from being brought up to date.
+        const bool both_lose_disks = fault.kind == Kind::replace && other.kind == Kind::replace;
+        if (over && !both_lose_disks) continue;
+        twice = twice || (!over && other.node() == fault.node());
+        at_once.insert(other.node());
+      }
+      if (!twice && at_once.size() <= down_max) kept.push_back(fault);
+    }
+    return kept;
+  }
+
+  const Faults& faults_;
+  const std::size_t nodes_, reachable_;
+  const Time duration_;
+  const Random random_;
+  std::vector<Fault> schedule_;
+  std::vector<Fault> down_;  ///< crashes and replaced disks, of which only some are kept
+};
+
+}  // namespace
+
+std::vector<Fault> draw_schedule(const Faults& faults, std::size_t nodes, std::size_t reachable, bool managed, Time duration,
+                                 Random random) {
+  return ScheduleDraw(faults, nodes, reachable, duration, random).schedule(managed);
+}
+
+}  // namespace clio::run

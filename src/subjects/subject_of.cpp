@@ -1,0 +1,28 @@
+// Tested by tests/search/subject_test.cpp.
+#include "src/subjects/subject_of.hpp"
+
+#include "src/subjects/command.hpp"
+#include "src/subjects/included_store.hpp"
+#include "src/subjects/maelstrom_nodes.hpp"
+#include "src/subjects/servers.hpp"
+
+namespace clio::run {
+
+std::shared_ptr<const Subject> subject_of(const TestDescription& test) {
+  if (const auto* const nodes = std::get_if<MaelstromProgram>(&test.what))
+    return std::make_shared<MaelstromNodes>(nodes->options, test.runtime, test.reading);
+  if (const auto* const command = std::get_if<HistoryCommand>(&test.what))
+    return std::make_shared<CommandSubject>(command->line, test.reading);
+  if (test.is(kProtocol)) return std::make_shared<IncludedStore>(test);
+  return std::make_shared<ServersSubject>(test);
+}
+
+TestDescription world_of(const TestDescription& test, const Site& site) {
+  const auto drawn = [&](const auto& subject) {
+    subject.prepare(site);
+    return subject.worlds().of_seed(test.scenario.seed);
+  };
+  return test.is(kProtocol) ? drawn(IncludedStore(test)) : drawn(ServersSubject(test));
+}
+
+}  // namespace clio::run

@@ -1,0 +1,17 @@
+#pragma once
+
+#include <memory>
+
+#include "src/record/description.hpp"
+#include "src/search/subject.hpp"
+
+namespace clio::run {
+
+/// What makes the runs of a test.
+[[nodiscard]] std::shared_ptr<const Subject> subject_of(const TestDescription& test);
+
+/// The test with the settings that its own seed draws. Unless its swarm has a scale, the subject is first run to measure that.
+/// Precondition: it is of a protocol or has clients.
+[[nodiscard]] TestDescription world_of(const TestDescription& test, const Site& site);
+
+}  // namespace clio::run
