@@ -109,6 +109,17 @@ Host& Kernel::host(HostId id) {
   return entry->second;
 }
 
+std::string Kernel::host_name(HostId id) const {
+  if (!has_named_hosts()) return "localhost";
+  // The number is above those of all named hosts, so it differs from theirs even if they are called "client" too.
+  return id < options_.host_names.size() ? options_.host_names[id] : "client-" + std::to_string(id);
+}
+
+HostId Kernel::host_count() const {
+  const auto named = static_cast<HostId>(options_.host_names.size());
+  return hosts_.empty() ? named : std::max(named, hosts_.rbegin()->first + 1);
+}
+
 void Kernel::at(Nanos when, std::function<void()> then) {
   agenda_.at(when, [this, then = std::move(then)] { due_callback_ = then; });
 }
@@ -162,7 +173,7 @@ std::vector<std::string> Kernel::environment_of(const Command& command) const {
 
 ProgramId Kernel::start(Command command) {
   network_->set_silent(command.host, false);
-  const Tracee shell = spawner_.spawn(command.line, files_->real_path(command.folder), environment_of(command));
+  const Tracee shell = spawner_.spawn(command.line, files_->real_path(command.host, command.folder), environment_of(command));
   InputEnds input = input_pipe();
   const auto program = std::make_shared<Program>(Program{++started_, std::move(command), shell.id(), std::move(input.writer), {}});
   programs_.emplace(program->id, program);

@@ -50,7 +50,8 @@ class Kernel final : public Simulator {
   void end_setup(HostId id) override { on_disk(id, &Disk::end_setup); }
   void reset_connections(HostId id) override { network_->reset_connections(id); }
   void assign_port(std::uint16_t port, HostId id) override { network_->assign_port(port, id); }
-  [[nodiscard]] bool listening(std::uint16_t port) const override { return network_->listening(port); }
+  [[nodiscard]] bool listening(std::uint16_t port) const override { return network_->listening(std::nullopt, port); }
+  [[nodiscard]] bool listening(HostId id, std::uint16_t port) const override { return network_->listening(id, port); }
   [[nodiscard]] std::vector<std::string> remarks() const override { return remarks_; }
   [[nodiscard]] std::vector<RefusedCall> refused_calls(ProgramId program) const override;
   [[nodiscard]] std::string with_real_paths(std::string_view text) const override { return files_->with_real_paths(text); }
@@ -69,6 +70,11 @@ class Kernel final : public Simulator {
   [[nodiscard]] const Options& options() const { return options_; }
   [[nodiscard]] Agenda& agenda() { return agenda_; }
   [[nodiscard]] Host& host(HostId id);
+  [[nodiscard]] bool has_named_hosts() const { return !options_.host_names.empty(); }
+  /// The name that gethostname(2) gives on a host.
+  [[nodiscard]] std::string host_name(HostId id) const;
+  /// One more than the highest host that exists so far.
+  [[nodiscard]] HostId host_count() const;
   [[nodiscard]] Files& files() { return *files_; }
   [[nodiscard]] const CallTable& calls() const { return calls_; }
   [[nodiscard]] Watchdog& watchdog() { return watchdog_; }

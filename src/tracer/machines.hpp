@@ -8,7 +8,7 @@
 
 namespace clio::tracer {
 
-/// A simulated machine, numbered from 0. It exists once something names it. All hosts share the ports of one loopback address.
+/// A simulated machine, numbered from 0. It exists once a call mentions it, or if Options::host_names has it.
 using HostId = std::uint32_t;
 
 enum class DiskTrouble : std::uint8_t {

@@ -24,8 +24,11 @@ inline constexpr Nanos kMicrosecond = 1'000, kMillisecond = 1'000'000, kSecond =
 
 using ProgramId = std::uint32_t;
 
-/// Where programs see Options::data_folder. Each host has the folder "n<host>" in it.
+/// Where programs see Options::data_folder. A host's folder in it has its name from Options::host_names, or else "n<host>".
 inline constexpr std::string_view kDataFolder = "/clio/data";
+
+/// The IPv4 address of a host in a run with Options::host_names: "10.0.0.1" for host 0.
+[[nodiscard]] std::string address_of(HostId host);
 
 /// What travels from one host to another.
 struct Packet {
@@ -74,6 +77,9 @@ struct Options {
   Inputs* inputs = nullptr;
   bool replays = false;
   std::string call_log;  ///< a file for every traced call and its answer; empty: none
+  /// The names of hosts 0, 1, ..., which must be distinct labels of DNS. Later hosts are called "client-<host>". Each host then has its own
+  /// address, ports and /tmp. Without names, all hosts are called "localhost" and share the ports of one loopback interface.
+  std::vector<std::string> host_names = {};
 };
 
 /// A command for /bin/sh. Its standard streams are pipes to the caller. When its first process ends, all that it started are killed.
@@ -143,10 +149,12 @@ class Simulator : public Machines, public Snapshots {
   /// Resets the host's open connections to other hosts, at both ends.
   virtual void reset_connections(HostId host) = 0;
 
-  /// Says whose port this is, also while nothing listens there.
+  /// Says whose port this is, also while nothing listens there. It has no effect in a run with Options::host_names.
   virtual void assign_port(std::uint16_t port, HostId host) = 0;
   /// Whether a socket listens on the port, or a datagram socket is bound to it.
   [[nodiscard]] virtual bool listening(std::uint16_t port) const = 0;
+  /// The same for the sockets of one host. Port 0 asks whether it listens on any TCP port.
+  [[nodiscard]] virtual bool listening(HostId host, std::uint16_t port) const = 0;
 
   /// What programs asked for that the simulator refused or cannot repeat: one sentence for each kind, in order of appearance.
   [[nodiscard]] virtual std::vector<std::string> remarks() const = 0;

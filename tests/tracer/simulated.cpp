@@ -9,11 +9,12 @@ namespace clio::test {
 Simulated::Simulated(tracer::Options options) {
   if (options.data_folder.empty()) options.data_folder = temporary_.path();
   data_folder_ = options.data_folder;
+  host_names_ = options.host_names;
   simulator_ = tracer::Simulator::make(std::move(options));
 }
 
 std::string Simulated::folder(tracer::HostId host) const {
-  std::string path = data_folder_ + "/n" + std::to_string(host);
+  std::string path = data_folder_ + "/" + (host < host_names_.size() ? host_names_[host] : "n" + std::to_string(host));
   std::filesystem::create_directories(path);
   return path;
 }

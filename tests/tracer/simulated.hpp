@@ -61,6 +61,7 @@ class Simulated {
 
   TemporaryFolder temporary_;
   std::string data_folder_;
+  std::vector<std::string> host_names_;
   std::deque<SimulatedProgram> programs_;
   std::unique_ptr<tracer::Simulator> simulator_;
 };

@@ -48,7 +48,7 @@ class Branching : public SimulatorTest {
     if (child == 0) {
       setenv("CLIO_TMPDIR", notes_.path().c_str(), 1);  // nothing is removed at its end
       try {
-        Simulated simulated({.seed = 7, .data_folder = data.path().string()});
+        Simulated simulated({.seed = 7, .data_folder = data.path().string(), .host_names = host_names_});
         const SimulatedProgram& program = simulated.start(command);
         simulated.run_for(tracer::kSecond);
         course(simulated, program);
@@ -81,6 +81,7 @@ class Branching : public SimulatorTest {
   }
 
   TemporaryFolder notes_;
+  std::vector<std::string> host_names_;
 };
 
 TEST_F(Branching, GivesTheBytesOfThePlainRunHoweverManyBranchesCameBefore) {
@@ -94,6 +95,17 @@ TEST_F(Branching, GivesTheBytesOfThePlainRunHoweverManyBranchesCameBefore) {
   EXPECT_EQ(ends[1], ends[3]);
   EXPECT_NE(ends[1], plain);
   EXPECT_NE(ends[1], ends[4]);
+}
+
+TEST_F(Branching, KeepsTheAddressFolderAndTmpOfANamedHost) {
+  host_names_ = {"db-0"};
+  const std::string command = python_with_os(R"(import socket, time
+server = socket.create_server(('db-0', 5432))
+files = [open(name, O_RDWR | O_CREAT | O_APPEND) for name in ('log', '/tmp/clio-test-log')]
+[write(file, b'a') for file in files], time.sleep(2), [write(file, b'b') for file in files], mkdir('/tmp/clio-test-new')
+client = socket.create_connection(('db-0', 5432))
+print(getcwd(), server.accept()[1][0], [pread(file, 9, 0) for file in files]))");
+  EXPECT_EQ(told(command, branches({0, 0})), std::vector<std::string>(2, "/clio/data/db-0 10.0.0.1 [b'ab', b'ab']\n"));
 }
 
 TEST_F(Branching, PutsBackHolesAndWrittenZeros) {

@@ -9,6 +9,7 @@
 #include <cerrno>
 
 #include "src/tracer/calls/families.hpp"
+#include "src/tracer/kernel.hpp"
 #include "src/tracer/process.hpp"
 
 namespace clio::tracer {
@@ -31,6 +32,13 @@ Outcome tell_system_info(Call& call) {
   info.uptime = call.host().reading(CLOCK_BOOTTIME, call.now()) / kSecond;
   info.totalram = info.freeram = kHostMemoryBytes, info.mem_unit = 1, info.procs = 1;
   return call.put(call.argument(0), info), answer(0);
+}
+
+Outcome tell_names(Call& call) {
+  utsname names{"Linux", "", "6.1.0", "#1", "x86_64", ""};
+  call.kernel().host_name(call.host().id).copy(names.nodename, sizeof names.nodename - 1);
+  call.put(call.argument(0), names);
+  return answer(0);
 }
 
 Outcome tell_cores(Call& call) {
@@ -57,9 +65,7 @@ Outcome capabilities_call(Call& call) {
 
 void add_machine_calls(CallTable& table) {
   table.handle({SYS_getrandom}, give_random_bytes);
-  table.handle({SYS_uname}, [](Call& call) {
-    return call.put(call.argument(0), utsname{"Linux", "localhost", "6.1.0", "#1", "x86_64", ""}), answer(0);
-  });
+  table.handle({SYS_uname}, tell_names);
   table.handle({SYS_sysinfo}, tell_system_info);
   table.handle({SYS_getrusage}, [](Call& call) { return call.put(call.argument(1), rusage{}), answer(0); });
   table.handle({SYS_times}, [](Call& call) {

@@ -34,7 +34,7 @@ struct FileSystem {
   /// As in Files.
   [[nodiscard]] std::string changed_outside() const;
   void reseed(std::uint64_t seed);
-  [[nodiscard]] std::string folder_of(HostId host) const { return paths.data() + "/n" + std::to_string(host); }
+  [[nodiscard]] std::string folder_of(HostId host) const;
   [[nodiscard]] Disk& disk_of(HostId host);
   /// The caller's disk, if faults can hit the file that the tracer finds at this path; else null.
   [[nodiscard]] Disk* disk_with(const Call& call, const std::string& path);
@@ -42,6 +42,8 @@ struct FileSystem {
   [[nodiscard]] Nanos time_of_sync(const Call& call, int descriptor) const;
   /// The real path for one in /dev/shm. Each host has its own such folder, which this makes if it is missing.
   [[nodiscard]] std::string in_shared_memory(HostId host, std::string_view seen);
+  /// As in Files.
+  [[nodiscard]] std::string real_path(HostId host, std::string_view seen);
 
   const Options options;
   Paths paths;
@@ -49,6 +51,9 @@ struct FileSystem {
   InputWatch inputs{options, paths, inodes};
 
  private:
+  /// The real path of a folder in Paths::shared_memory() in which every user can write. This makes it if it is missing.
+  [[nodiscard]] std::string folder_in_memory(const std::string& name);
+
   Agenda& agenda_;
   std::uint64_t seed_ = options.seed;
   std::map<HostId, Disk> disks_;

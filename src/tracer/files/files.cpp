@@ -10,6 +10,20 @@
 namespace clio::tracer {
 namespace {
 
+constexpr std::string_view kTemporaryFolder = "/tmp";
+
+/// Whether a path leads into a named host's own /tmp. The folders and files of the real /tmp stay visible, because they may be the user's
+/// programs or data.
+bool is_private_temporary(std::string_view seen) {
+  if (!is_within(seen, kTemporaryFolder)) return false;
+  const std::string path = std::filesystem::path(seen).lexically_normal().string();
+  if (!is_within(path, kTemporaryFolder)) return false;
+  const std::size_t name = kTemporaryFolder.size() + 1;
+  if (path.size() <= name) return true;
+  FileStatus entry{};
+  return ::stat(path.substr(0, path.find('/', name)).c_str(), &entry) != 0 || S_ISSOCK(entry.st_mode);
+}
+
 class SimulatedFiles final : public Files {
  public:
   SimulatedFiles(Agenda& agenda, const Options& options) : files_(agenda, options) {}
@@ -24,10 +38,10 @@ class SimulatedFiles final : public Files {
     add_mapping_calls(table, files_);
   }
 
-  [[nodiscard]] std::string real_path(std::string_view seen) const override { return files_.paths.real(seen); }
+  [[nodiscard]] std::string real_path(HostId host, std::string_view seen) override { return files_.real_path(host, seen); }
 
   [[nodiscard]] std::string path_to_execute(Call& call, std::string_view seen) override {
-    std::string real = files_.paths.real(seen);
+    std::string real = files_.real_path(call.host().id, seen);
     files_.inputs.reads(real.starts_with('/') ? real : call.path_of(AT_FDCWD) + "/" + real);
     if (real == seen) return real;
     // A relative path shows nothing real if it is the same between the seen paths as between the real ones.
@@ -92,13 +106,27 @@ FileSystem::~FileSystem() {
   if (linked_by_snapshots().empty()) remove_own_folders(paths);  // else the next branch needs them
 }
 
-std::string FileSystem::in_shared_memory(HostId host, std::string_view seen) {
-  const std::string root = paths.shared_memory(), folder = root + "/" + std::to_string(host);
+std::string FileSystem::folder_of(HostId host) const {
+  return paths.data() + "/" + (host < options.host_names.size() ? options.host_names[host] : "n" + std::to_string(host));
+}
+
+std::string FileSystem::folder_in_memory(const std::string& name) {
+  const std::string root = paths.shared_memory();
+  std::string folder = root + "/" + name;
   if (::mkdir(root.c_str(), 0) == 0) ::chmod(root.c_str(), 0711);
   // It may get the inode number of a file that was deleted.
   if (FileStatus made{}; ::mkdir(folder.c_str(), 0) == 0 && ::chmod(folder.c_str(), 01777) == 0 && ::stat(folder.c_str(), &made) == 0)
     created(made, kNever);
-  return folder + std::string(seen.substr(kSharedMemoryFolder.size()));
+  return folder;
+}
+
+std::string FileSystem::in_shared_memory(HostId host, std::string_view seen) {
+  return folder_in_memory(std::to_string(host)).append(seen.substr(kSharedMemoryFolder.size()));
+}
+
+std::string FileSystem::real_path(HostId host, std::string_view seen) {
+  if (options.host_names.empty() || !is_private_temporary(seen)) return paths.real(seen);
+  return folder_in_memory(std::to_string(host) + "-tmp").append(seen.substr(kTemporaryFolder.size()));
 }
 
 void FileSystem::created(const FileStatus& status, Nanos wall) {

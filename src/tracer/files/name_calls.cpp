@@ -37,7 +37,7 @@ Outcome create_name(FileSystem& files, Call& call, PathArgument argument, const 
   if (place.error == 0) return fail(EEXIST);
   std::array<std::uint64_t, 6> arguments = arguments_for(call, argument, place);
   // The kernel follows links without the tracer, so they must hold real paths.
-  if (link_text) arguments[0] = call.scratch(files.paths.real(*link_text));
+  if (link_text) arguments[0] = call.scratch(files.real_path(call.host().id, *link_text));
   const Outcome outcome = change_names(files, call, arguments, {absolute_name(place)});
   if (FileStatus status{}; outcome.value == 0 && ::lstat(place.outside.c_str(), &status) == 0) files.created(status, wall_time(call));
   return outcome;

@@ -27,7 +27,7 @@ class Paths {
   explicit Paths(const std::string& data_folder);
 
   [[nodiscard]] const std::string& data() const { return data_; }
-  /// It holds the /dev/shm of each host.
+  /// It holds the /dev/shm of each host, and its /tmp if hosts have names.
   [[nodiscard]] std::string shared_memory() const { return data_ + "/.clio-shm"; }
   [[nodiscard]] const std::string& working() const { return levels_.back(); }
 

@@ -1,10 +1,11 @@
-// What programs read about their machine: one processor, 8 GiB of memory, and no name but localhost. The formats are those of proc(5).
+// What programs read about their machine: one processor, 8 GiB of memory, and the names of hosts. The formats are those of proc(5).
 
 #include <sys/socket.h>
 
 #include <algorithm>
 
 #include "src/tracer/files/file_system.hpp"
+#include "src/tracer/kernel.hpp"
 #include "src/tracer/process.hpp"
 
 namespace clio::tracer {
@@ -14,8 +15,6 @@ const std::map<std::string_view, std::string_view>& fixed_system_texts() {
   static const std::map<std::string_view, std::string_view> texts{
       {"/etc/gai.conf", "precedence ::ffff:0:0/96 100\n"},  // localhost is 127.0.0.1 first, like the addresses of nodes
       {"/etc/host.conf", "multi on\n"},
-      {"/etc/hostname", "localhost\n"},
-      {"/etc/hosts", "127.0.0.1 localhost\n::1 localhost\n"},
       {"/etc/nsswitch.conf", "passwd: files\ngroup: files\nhosts: files\nnetworks: files\nprotocols: files\nservices: files\n"},
       {"/etc/resolv.conf", "nameserver 127.0.0.1\noptions timeout:1 attempts:1\n"},
       {"/proc/cpuinfo",
@@ -27,7 +26,6 @@ const std::map<std::string_view, std::string_view>& fixed_system_texts() {
        "Cached:                0 kB\nSwapTotal:             0 kB\nSwapFree:              0 kB\n"},
       {"/proc/mounts", "/dev/root / ext4 rw 0 0\ntmpfs /dev/shm tmpfs rw 0 0\n"},
       {"/proc/net/if_inet6", "00000000000000000000000000000001 01 80 10 80       lo\n"},
-      {"/proc/sys/kernel/hostname", "localhost\n"},
       {"/proc/sys/kernel/osrelease", "6.1.0\n"},
       {"/proc/sys/kernel/pid_max", "4194304\n"},
       {"/proc/sys/net/core/somaxconn", "4096\n"},
@@ -48,10 +46,21 @@ std::string uuid_text(std::mt19937_64& random) {
   return text;
 }
 
+/// hosts(5). Resolvers cache the file, so it also lists the next clients that may start. It grows in large steps.
+std::string hosts_text(const Kernel& kernel) {
+  constexpr HostId kStep = 64;
+  std::string text = "127.0.0.1 localhost\n::1 localhost\n";
+  const HostId listed = kernel.has_named_hosts() ? (kernel.host_count() / kStep + 2) * kStep : 0;
+  for (HostId host = 0; host < listed; ++host) text += address_of(host) + " " + kernel.host_name(host) + "\n";
+  return text;
+}
+
 }  // namespace
 
 std::optional<std::string> system_text(FileSystem& files, const Call& call, std::string_view path) {
   if (const auto fixed = fixed_system_texts().find(path); fixed != fixed_system_texts().end()) return std::string(fixed->second);
+  if (path == "/etc/hosts") return hosts_text(call.kernel());
+  if (path == "/etc/hostname" || path == "/proc/sys/kernel/hostname") return call.kernel().host_name(call.host().id) + "\n";
   if (path == "/proc/net/tcp" || path == "/proc/net/udp" || path == "/proc/net/tcp6" || path == "/proc/net/udp6")
     return sockets_text(files, call, path.ends_with('6') ? AF_INET6 : AF_INET, path.starts_with("/proc/net/tcp"));
   if (path == "/proc/stat") {

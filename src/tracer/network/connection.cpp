@@ -147,7 +147,7 @@ void Connection::transmit(End& from) {
   while (!from.unsent.empty() && !from.waits_to_send) {
     Segment& segment = from.unsent.front();
     const bool is_syn = segment.kind == Packet::Kind::connect;
-    if (is_syn) to.host = wire_.tcp_ports.host_of(from.address, to.address, from.host);
+    if (is_syn) to.host = wire_.ports_of(from.host).tcp.host_of(from.address, to.address, from.host);
     if (from.host == to.host) {
       const Segment prompt = std::move(segment);
       from.unsent.pop_front();
@@ -231,7 +231,7 @@ void Connection::deliver(End& from, const Segment& segment) {
 
 void Connection::deliver_syn() {
   if (client().state == State::dead) return;
-  const Binding* listener = wire_.tcp_ports.receiver(client().address, server().address);
+  const Binding* listener = wire_.ports_of(server().host).tcp.receiver(client().address, server().address);
   if (listener == nullptr) {
     server().closed = true;
     return send_reset(server());

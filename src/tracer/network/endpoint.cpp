@@ -18,6 +18,11 @@ constexpr std::size_t kV4Offset = kMappedPrefix.size();
 
 }  // namespace
 
+std::string address_of(HostId host) {
+  const std::string text = Endpoint::of_host(host, 0).text();
+  return text.substr(0, text.find(':'));
+}
+
 int family_of(std::string_view name) {
   if (name.size() < sizeof(sa_family_t)) throw Failure{EINVAL};
   return from_raw_bytes<sa_family_t>(name);
@@ -27,6 +32,10 @@ Endpoint Endpoint::wildcard(int family) {
   Endpoint any;
   if (family == AF_INET) std::copy(kMappedPrefix.begin(), kMappedPrefix.end(), any.ip.begin());
   return any;
+}
+
+Endpoint Endpoint::of_host(HostId host, std::uint16_t with_port) {
+  return parse(raw_bytes(sockaddr_in{.sin_family = AF_INET, .sin_port = htons(with_port), .sin_addr = {htonl(ip_of(host))}}));
 }
 
 Endpoint Endpoint::parse(std::string_view name) {
@@ -53,6 +62,12 @@ bool Endpoint::is_v4() const { return std::equal(kMappedPrefix.begin(), kMappedP
 bool Endpoint::is_wildcard() const { return ip == wildcard(is_v4() ? AF_INET : AF_INET6).ip; }
 
 bool Endpoint::is_local() const { return is_wildcard() || (is_v4() ? ip[kV4Offset] == IN_LOOPBACKNET : ip == loopback(0).ip); }
+
+std::optional<HostId> Endpoint::host() const {
+  const std::uint32_t number = ntohl(from_raw_bytes<sockaddr_in>(name(AF_INET)).sin_addr.s_addr);
+  if (!is_v4() || (number & kHostsNetmask) != kHostsNetwork || number < ip_of(0)) return std::nullopt;
+  return number - ip_of(0);
+}
 
 Endpoint Endpoint::loopback(std::uint16_t with_port) const {
   Endpoint local = wildcard(is_v4() ? AF_INET : AF_INET6);

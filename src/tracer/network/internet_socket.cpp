@@ -2,10 +2,21 @@
 
 #include <netinet/in.h>
 
+#include "src/tracer/kernel.hpp"
+
 namespace clio::tracer {
 namespace {
 
-std::string outside_the_run(const Endpoint& address) {
+/// The host that has this address on eth0, if there is one.
+std::optional<HostId> owner_of_address(const Kernel& kernel, const Endpoint& address) {
+  const std::optional<HostId> host = address.host();
+  return kernel.has_named_hosts() && host && *host < kernel.host_count() ? host : std::nullopt;
+}
+
+std::string outside_the_run(const Kernel& kernel, const Endpoint& address) {
+  if (const std::optional<HostId> owner = owner_of_address(kernel, address))
+    return address.text() + ", but that is the address of " + kernel.host_name(*owner);
+  if (kernel.has_named_hosts()) return address.text() + ", but no host of the simulator has that address: use a host's name";
   return address.text() + ", but the simulator has only loopback addresses: use 127.0.0.1, ::1 or localhost";
 }
 
@@ -13,7 +24,7 @@ std::string outside_the_run(const Endpoint& address) {
 
 InternetSocket::InternetSocket(Wire& wire, HostId host, int domain, int style)
     : Socket(wire, domain, style),
-      ports_(style == SOCK_STREAM ? wire.tcp_ports : wire.udp_ports),
+      ports_(style == SOCK_STREAM ? wire.ports_of(host).tcp : wire.ports_of(host).udp),
       binding_{.host = host, .at = Endpoint::wildcard(domain)} {}
 
 InternetSocket::~InternetSocket() { ports_.remove(binding_); }
@@ -22,8 +33,8 @@ int InternetSocket::bind(Call& call, std::string_view name) {
   const Endpoint at = Endpoint::parse(name);
   if (family_of(name) != domain_) return domain_ == AF_INET6 ? -EINVAL : -EAFNOSUPPORT;
   if (binding_.at.port != 0 || connected() || (binding_.v6_only && at.is_v4())) return -EINVAL;
-  if (!at.is_local()) {
-    call.remark("binds to " + outside_the_run(at));
+  if (!at.is_local() && owner_of_address(call.kernel(), at) != binding_.host) {
+    call.remark("binds to " + outside_the_run(call.kernel(), at));
     return -EADDRNOTAVAIL;
   }
   Binding wanted = binding_;
@@ -48,17 +59,21 @@ Endpoint InternetSocket::destination(Call& call, std::string_view name) const {
   const Endpoint to = Endpoint::parse(name);
   // An IPv6 datagram socket also takes a sockaddr_in.
   if (family_of(name) != domain_ && (domain_ == AF_INET || is_stream())) throw Failure{domain_ == AF_INET ? EAFNOSUPPORT : EINVAL};
-  if (!to.is_local()) {
-    call.remark("tries to reach " + outside_the_run(to));
+  const std::optional<HostId> owner = owner_of_address(call.kernel(), to);
+  if (!to.is_local() && !owner) {
+    call.remark("tries to reach " + outside_the_run(call.kernel(), to));
     throw Failure{ENETUNREACH};
   }
   const bool is_dual = binding_.at.is_wildcard() && !binding_.at.is_v4() && !binding_.v6_only;
   if (!is_dual && to.is_v4() != binding_.at.is_v4()) throw Failure{to.is_v4() ? ENETUNREACH : EAFNOSUPPORT};
+  // Linux routes no packet from a loopback address through another interface (__mkroute_output in net/ipv4/route.c).
+  if (owner && owner != binding_.host && binding_.at.is_local() && !binding_.at.is_wildcard()) throw Failure{EINVAL};
   return to.is_wildcard() ? to.loopback(to.port) : to;
 }
 
 Endpoint InternetSocket::source(const Endpoint& to) const {
-  return binding_.at.is_wildcard() ? to.loopback(binding_.at.port) : binding_.at;
+  if (!binding_.at.is_wildcard()) return binding_.at;
+  return to.is_local() ? to.loopback(binding_.at.port) : Endpoint::of_host(binding_.host, binding_.at.port);
 }
 
 void InternetSocket::ensure_port(int error) {

@@ -1,5 +1,6 @@
 #include "src/tracer/network/network.hpp"
 
+#include <algorithm>
 #include <set>
 
 #include "src/tracer/network/connection.hpp"
@@ -10,7 +11,8 @@ namespace {
 
 class SimulatedNetwork final : public Network {
  public:
-  SimulatedNetwork(Agenda& agenda, const Options& options) : wire_{agenda, {}, options.arrived, options.stays} {
+  SimulatedNetwork(Agenda& agenda, const Options& options)
+      : wire_{agenda, {}, options.arrived, options.stays, !options.host_names.empty()} {
     wire_.fate = [this, of_network = options.fate](const Packet& packet) {
       if (silent_.contains(packet.from)) return Fate{.lost = true};
       Fate fate = of_network ? of_network(packet) : Fate{};
@@ -27,12 +29,14 @@ class SimulatedNetwork final : public Network {
   }
 
   void assign_port(std::uint16_t port, HostId host) override {
-    wire_.tcp_ports.assign(port, host);
-    wire_.udp_ports.assign(port, host);
+    if (wire_.has_named_hosts) return;
+    wire_.ports_of(host).tcp.assign(port, host);
+    wire_.ports_of(host).udp.assign(port, host);
   }
 
-  [[nodiscard]] bool listening(std::uint16_t port) const override {
-    return wire_.tcp_ports.listening(port) || wire_.udp_ports.listening(port);
+  [[nodiscard]] bool listening(std::optional<HostId> host, std::uint16_t port) const override {
+    return std::any_of(wire_.port_spaces.begin(), wire_.port_spaces.end(),
+                       [&](const auto& entry) { return entry.second.tcp.listening(host, port) || entry.second.udp.listening(host, port); });
   }
 
   void reset_connections(HostId host) override {

@@ -72,15 +72,19 @@ const Binding* Ports::receiver(const Endpoint& from, const Endpoint& to) const {
 }
 
 HostId Ports::host_of(const Endpoint& from, const Endpoint& to, HostId sender) const {
+  if (const std::optional<HostId> host = to.host()) return *host;
   if (const Binding* binding = receiver(from, to)) return binding->host;
   if (const auto found = assigned_.find(to.port); found != assigned_.end()) return found->second;
   const auto found = last_bound_by_.find(to.port);
   return found == last_bound_by_.end() ? sender : found->second;
 }
 
-bool Ports::listening(std::uint16_t port) const {
-  const auto range = bound_.equal_range(port);
-  return std::any_of(range.first, range.second, [](const auto& entry) { return entry.second->admit || entry.second->take; });
+bool Ports::listening(std::optional<HostId> host, std::uint16_t port) const {
+  const auto range = port == 0 ? std::pair(bound_.begin(), bound_.end()) : bound_.equal_range(port);
+  return std::any_of(range.first, range.second, [&](const auto& entry) {
+    const Binding& binding = *entry.second;
+    return (!host || binding.host == *host) && (binding.admit || (binding.take && port != 0));
+  });
 }
 
 }  // namespace clio::tracer

@@ -26,7 +26,7 @@ struct Binding {
   std::function<void(const Endpoint& from, std::string_view bytes)> take;
 };
 
-/// The ports of one protocol. All hosts share them, as processes share those of the loopback interface.
+/// The ports of one protocol. A named host has its own. Hosts without names share them, as processes share the loopback interface.
 class Ports {
  public:
   /// Whether another socket's claim excludes this one.
@@ -40,9 +40,11 @@ class Ports {
 
   /// The socket that gets a new connection or a datagram; null if there is none.
   [[nodiscard]] const Binding* receiver(const Endpoint& from, const Endpoint& to) const;
-  /// The host to which such a packet travels: the receiver's, the assigned one, the last that bound the port, or else the sender.
+  /// The host to which such a packet travels. For a loopback address, that is the receiver's, the assigned one, the last that bound the
+  /// port, or else the sender.
   [[nodiscard]] HostId host_of(const Endpoint& from, const Endpoint& to, HostId sender) const;
-  [[nodiscard]] bool listening(std::uint16_t port) const;
+  /// Whether a socket takes connections or datagrams. An empty host stands for any host, and port 0 for any port of a stream socket.
+  [[nodiscard]] bool listening(std::optional<HostId> host, std::uint16_t port) const;
 
  private:
   std::multimap<std::uint16_t, const Binding*> bound_;

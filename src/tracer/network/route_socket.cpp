@@ -1,4 +1,4 @@
-// The part of rtnetlink(7) by which getifaddrs(3) and Go list the interfaces. The only one is "lo".
+// The part of rtnetlink(7) by which getifaddrs(3) and Go list the interfaces.
 #include <linux/netlink.h>
 #include <linux/rtnetlink.h>
 #include <net/if.h>
@@ -6,6 +6,7 @@
 #include <netinet/in.h>
 #include <poll.h>
 
+#include <bit>
 #include <deque>
 
 #include "src/tracer/network/interfaces.hpp"
@@ -21,32 +22,38 @@ std::string route_attribute(std::uint16_t type, std::string_view value) {
   return bytes;
 }
 
-std::string terminated_name() { return std::string(kLoopbackName) + '\0'; }
+std::string terminated_name(const Interface& interface) { return std::string(interface.name) + '\0'; }
 
-std::string link_record() {
-  const std::string no_hardware(6, '\0');
-  return raw_bytes(ifinfomsg{.ifi_type = ARPHRD_LOOPBACK, .ifi_index = kLoopbackIndex, .ifi_flags = IFF_UP | IFF_LOOPBACK | IFF_RUNNING}) +
-         route_attribute(IFLA_IFNAME, terminated_name()) + route_attribute(IFLA_MTU, raw_bytes(kLoopbackMtu)) +
-         route_attribute(IFLA_ADDRESS, no_hardware) + route_attribute(IFLA_BROADCAST, no_hardware);
+std::string link_record(const Interface& interface) {
+  const std::string broadcast(interface.hardware_address.size(), interface.broadcast == 0 ? '\0' : '\xff');
+  return raw_bytes(ifinfomsg{.ifi_type = interface.type, .ifi_index = interface.index, .ifi_flags = interface.flags}) +
+         route_attribute(IFLA_IFNAME, terminated_name(interface)) + route_attribute(IFLA_MTU, raw_bytes(interface.mtu)) +
+         route_attribute(IFLA_ADDRESS, interface.hardware_address) + route_attribute(IFLA_BROADCAST, broadcast);
 }
 
-std::string address_record(std::uint8_t family, std::string_view address) {
-  const std::uint8_t prefix = family == AF_INET ? 8 : 128;
-  const std::string record =
-      raw_bytes(ifaddrmsg{family, prefix, IFA_F_PERMANENT, RT_SCOPE_HOST, kLoopbackIndex}) + route_attribute(IFA_ADDRESS, address);
-  return family == AF_INET ? record + route_attribute(IFA_LOCAL, address) + route_attribute(IFA_LABEL, terminated_name()) : record;
+std::string address_record(const Interface& interface, std::uint8_t family, std::string_view address) {
+  const auto prefix = static_cast<std::uint8_t>(family == AF_INET ? std::popcount(interface.netmask) : 128);
+  const std::uint8_t scope = interface.type == ARPHRD_LOOPBACK ? RT_SCOPE_HOST : RT_SCOPE_UNIVERSE;
+  std::string record = raw_bytes(ifaddrmsg{family, prefix, IFA_F_PERMANENT, scope, static_cast<std::uint32_t>(interface.index)});
+  record += route_attribute(IFA_ADDRESS, address);
+  if (family != AF_INET) return record;
+  record += route_attribute(IFA_LOCAL, address);
+  if (interface.broadcast != 0) record += route_attribute(IFA_BROADCAST, raw_bytes(htonl(interface.broadcast)));
+  return record + route_attribute(IFA_LABEL, terminated_name(interface));
 }
 
 /// With AI_ADDRCONFIG, getaddrinfo(3) leaves out a family that has no address but 127.0.0.1 or ::1. So each has a second one.
-std::vector<std::string> address_records(int family) {
+std::vector<std::string> address_records(const std::vector<Interface>& interfaces, int family) {
+  const Interface& loopback = interfaces.front();
   std::vector<std::string> records;
-  for (const in_addr_t address : {INADDR_LOOPBACK, INADDR_LOOPBACK + 1}) {
-    if (family != AF_INET6) records.push_back(address_record(AF_INET, raw_bytes(htonl(address))));
+  if (family != AF_INET6) {
+    for (const Interface& one : interfaces) records.push_back(address_record(one, AF_INET, raw_bytes(htonl(one.address))));
+    if (interfaces.size() == 1) records.push_back(address_record(loopback, AF_INET, raw_bytes(htonl(loopback.address + 1))));
   }
   in6_addr link_local = in6addr_loopback;  // fe80::1
   link_local.s6_addr[0] = 0xfe, link_local.s6_addr[1] = 0x80;
   for (const in6_addr& address : {in6addr_loopback, link_local}) {
-    if (family != AF_INET) records.push_back(address_record(AF_INET6, raw_bytes(address)));
+    if (family != AF_INET) records.push_back(address_record(loopback, AF_INET6, raw_bytes(address)));
   }
   return records;
 }
@@ -77,8 +84,11 @@ class RouteSocket final : public Socket {
     if ((request.nlmsg_flags & NLM_F_DUMP) != NLM_F_DUMP || bytes.size() <= NLMSG_HDRLEN) {
       reply(NLMSG_ERROR, raw_bytes(nlmsgerr{-EOPNOTSUPP, request}));
     } else {
-      if (request.nlmsg_type == RTM_GETLINK) reply(RTM_NEWLINK, link_record());
-      for (const std::string& record : address_records(bytes.back())) {
+      const std::vector<Interface> interfaces = interfaces_of(call);
+      for (const Interface& interface : interfaces) {
+        if (request.nlmsg_type == RTM_GETLINK) reply(RTM_NEWLINK, link_record(interface));
+      }
+      for (const std::string& record : address_records(interfaces, bytes.back())) {
         if (request.nlmsg_type == RTM_GETADDR) reply(RTM_NEWADDR, record);
       }
       reply(NLMSG_DONE, raw_bytes(0));

@@ -105,7 +105,7 @@ class UdpSocket final : public InternetSocket {
   void send_datagram(const Endpoint& from, const Endpoint& to, std::string_view bytes) {
     const HostId here = binding_.host, there = ports_.host_of(from, to, here);
     const auto arrive = [&wire = wire_, sender = weak_from_this(), from, to, here, there](std::string_view arrived) {
-      if (const Binding* receiver = wire.udp_ports.receiver(from, to)) {
+      if (const Binding* receiver = wire.ports_of(there).udp.receiver(from, to)) {
         if (receiver->host == there) receiver->take(from, arrived);
       } else if (connected_to(sender, to)) {
         carry_datagram(wire, {Packet::Kind::reset, there, here, to.port, from.port}, [sender, to](std::string_view) {

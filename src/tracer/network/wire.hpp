@@ -1,6 +1,7 @@
 #pragma once
 
 #include <functional>
+#include <map>
 #include <memory>
 #include <vector>
 
@@ -12,15 +13,22 @@ namespace clio::tracer {
 
 class Connection;
 
+struct PortSpace {
+  Ports tcp, udp;
+};
+
 /// What all sockets of a run share.
 struct Wire {
   Agenda& agenda;
   std::function<Fate(const Packet&)> fate;  ///< of Options, but never empty; so are the next two
   std::function<void(const Packet&, const Fate&)> arrived;
   std::function<void(const Packet&)> stays;
-  Ports tcp_ports, udp_ports;
+  bool has_named_hosts = false;
+  std::map<HostId, PortSpace> port_spaces;             ///< hosts without names all use that of host 0
   std::vector<std::weak_ptr<Connection>> connections;  ///< oldest first
   UnixNames unix_names;
+
+  [[nodiscard]] PortSpace& ports_of(HostId host) { return port_spaces[has_named_hosts ? host : 0]; }
 };
 
 }  // namespace clio::tracer
