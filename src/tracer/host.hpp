@@ -11,7 +11,8 @@ namespace clio::tracer {
 
 /// A simulated machine: its clocks and its randomness. "Virtual time" is the agenda's; a host's clocks may run faster or slower.
 struct Host {
-  static constexpr Nanos kUptime = 1'000 * kSecond;  ///< the monotonic clock when a run begins
+  static constexpr Nanos kUptime = 1'000 * kSecond;       ///< the monotonic clock when a run begins
+  static constexpr Nanos kClockTick = 10 * kMillisecond;  ///< the unit of times(2) and of times in /proc
   static constexpr Nanos kLongest = 1'000'000'000 * kSecond;
 
   Host(HostId number, std::uint64_t seed);

@@ -114,6 +114,7 @@ struct Process : std::enable_shared_from_this<Process> {
   WaitList signals, children;  ///< woken when a signal comes; when a child ends, or gives its memory back
 
   std::map<Address, std::shared_ptr<AioContext>> aio_contexts;
+  Nanos started = 0;   ///< on its host's monotonic clock
   Nanos cpu_time = 0;  ///< what its calls and its reads of the clock have taken
 
   bool adopts_orphans = false;  ///< PR_SET_CHILD_SUBREAPER

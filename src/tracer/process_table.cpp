@@ -35,6 +35,7 @@ int end_really(const Process& process, const Thread* reaped) {
 Process& ProcessTable::add_process(const std::shared_ptr<Program>& program, const Tracee& tracee) {
   Process& process = *processes_.emplace_back(std::make_shared<Process>(program, kernel_.host(program->command.host)));
   process.real_id = tracee.id();
+  process.started = process.host.reading(CLOCK_MONOTONIC, kernel_.now());
   process.id = process.group = process.session = new_id(process.host);
   add_thread(process, tracee, process.id);
   return process;

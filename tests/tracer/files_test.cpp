@@ -145,6 +145,13 @@ TEST_F(FilesInSimulator, TimesFollowTheDate) {
             "2000000000\n1999913600\n1999913600\n2000000000\nbtime 1999999000\n");
 }
 
+TEST_F(FilesInSimulator, AProcessShowsWhenItStarted) {
+  Simulated simulated;
+  simulated.simulator().set_clock_offset(0, 7 * tracer::kSecond);
+  const std::string line = "sleep 60; cut -d' ' -f22 /proc/$$/stat /proc/self/stat; grep btime /proc/stat";
+  EXPECT_EQ(simulated.run(line).output, "100000\n106000\nbtime 1699999007\n");
+}
+
 TEST_F(FilesInSimulator, RandomnessComesFromTheSeed) {
   const auto drawn = [](std::uint64_t seed) { return Simulated({.seed = seed}).run("od -An -N16 -x /dev/urandom").output; };
   EXPECT_EQ(drawn(1), drawn(1));

@@ -17,7 +17,6 @@ namespace {
 
 constexpr std::size_t kRandomBytesMax = std::size_t{1} << 25;  // of one call, as in getrandom(2)
 constexpr unsigned long kHostMemoryBytes = 8UL << 30;
-constexpr Nanos kClockTick = 10 * kMillisecond;
 constexpr long kUsualPriority = 20;  // as the system call gives a nice value of 0
 
 Outcome give_random_bytes(Call& call) {
@@ -69,7 +68,7 @@ void add_machine_calls(CallTable& table) {
   table.handle({SYS_sysinfo}, tell_system_info);
   table.handle({SYS_getrusage}, [](Call& call) { return call.put(call.argument(1), rusage{}), answer(0); });
   table.handle({SYS_times}, [](Call& call) {
-    return call.put(call.argument(0), tms{}), answer(call.host().reading(CLOCK_MONOTONIC, call.now()) / kClockTick);
+    return call.put(call.argument(0), tms{}), answer(call.host().reading(CLOCK_MONOTONIC, call.now()) / Host::kClockTick);
   });
 
   table.handle({SYS_sched_getaffinity}, tell_cores);

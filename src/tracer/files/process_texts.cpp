@@ -48,8 +48,8 @@ std::string mappings_text(FileSystem& files, const Thread& thread) {
 std::string stat_text(const Call& call, const Process& process) {
   std::ostringstream text;
   text << process.id << " (" << command_name(process) << ") " << state_of(call, process).front() << ' ' << parent_id(process) << ' '
-       << process.group << ' ' << process.session << " 0 -1 0 0 0 0 0 0 0 0 0 20 0 " << process.threads.size()
-       << " 0 100000 268435456 8192 18446744073709551615";
+       << process.group << ' ' << process.session << " 0 -1 0 0 0 0 0 0 0 0 0 20 0 " << process.threads.size() << " 0 "
+       << process.started / Host::kClockTick << " 268435456 8192 18446744073709551615";
   for (int field = 26; field <= 52; ++field) text << " 0";
   return text.str() + "\n";
 }

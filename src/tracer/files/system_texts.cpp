@@ -65,7 +65,7 @@ std::optional<std::string> system_text(FileSystem& files, const Call& call, std:
     return sockets_text(files, call, path.ends_with('6') ? AF_INET6 : AF_INET, path.starts_with("/proc/net/tcp"));
   if (path == "/proc/stat") {
     return "cpu  0 0 0 0 0 0 0 0 0 0\ncpu0 0 0 0 0 0 0 0 0 0 0\nintr 0\nctxt 0\nbtime " +
-           std::to_string((files.options.date - Host::kUptime) / kSecond) + "\nprocesses 1\nprocs_running 1\nprocs_blocked 0\n";
+           std::to_string((call.host().wall_at_start - Host::kUptime) / kSecond) + "\nprocesses 1\nprocs_running 1\nprocs_blocked 0\n";
   }
   if (path == "/proc/uptime") return std::to_string(call.host().reading(CLOCK_MONOTONIC, call.now()) / kSecond) + ".00 0.00\n";
   if (path == "/proc/sys/kernel/random/uuid") return uuid_text(call.host().random);
