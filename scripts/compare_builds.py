@@ -179,6 +179,7 @@ MASKS = [
     (r'("fullName": "clio gate, VERSION",\s*"version": )"[^"]*"', r'\1"VERSION"'),
     (r"/tmp/tmp\.\w{10}", "TEMPORARY"),  # of mktemp in repro.sh
     (r"Seed \d+ after \d+ s: at .*\n", ""),  # a run that takes long says how far it is
+    (r"clio: \d+ s  .*\n", ""),  # so does a gate
     (r'("elapsed_ms": ?)\d+', r"\g<1>0"),
     (r'("verdict": ?"\w+",\s*"seconds": ?)[\d.e+-]+', r"\g<1>0"),
     (r'(<testsuites? [^>]*time=")[\d.]+', r"\g<1>0"),

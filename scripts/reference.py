@@ -27,7 +27,7 @@ def table(header: List[str], rows: List[List[str]]) -> str:
 
 def members(of: Schema, definitions: Schema, prefix: str = "") -> Iterator[List[str]]:
     """The described members, each followed by its own."""
-    for variant in of.get("oneOf", [of]):
+    for variant in [of, *of.get("oneOf", [])]:
         for name, member in variant.get("properties", {}).items():
             member = {**definitions.get(member.get("$ref", "").split("/")[-1], {}), **member}
             if "description" in member and name != "$schema":
@@ -80,7 +80,8 @@ def main() -> None:
         DOCS / "runs.md": {"faults": printed("--faults")},
         DOCS / "formats" / "gate.md": {"gate": table_of_members(gate), "subject": table_of_subjects(gate["$defs"])},
         DOCS / "formats" / "server-file.md": {"servers": table_of_members(servers),
-                                              "process": table_of_members(servers["properties"]["processes"]["items"])},
+                                              "process": table_of_members(servers["properties"]["processes"]["items"]),
+                                              "role": table_of_members(servers["properties"]["roles"]["additionalProperties"])},
     }
     pages = {page: with_tables(page, its) for page, its in tables.items()}
     pages[DOCS / "options.md"] = printed("--markdown")

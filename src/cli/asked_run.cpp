@@ -12,8 +12,10 @@
 #include "src/cli/record_output.hpp"
 #include "src/record/description_rules.hpp"
 #include "src/record/replay_options.hpp"
+#include "src/servers/server_file.hpp"
 #include "src/subjects/subject_of.hpp"
 #include "src/subjects/worlds.hpp"
+#include "src/text/secrets.hpp"
 #include "src/text/server_urls.hpp"
 
 namespace clio {
@@ -44,6 +46,12 @@ std::optional<std::string> server_placeholder_in(const std::string& command) {
   return std::nullopt;
 }
 
+/// Other options are read by its faults and roles, and would get the blame.
+void expect_outline(const ServersToRun& servers) {
+  const Result<ServerFileOutline, std::string> outline = outline_of_file(servers.server_file, servers.choose);
+  if (!outline) throw UsageError(Secrets(usable(configuration_text(servers.server_file))).hidden_in(outline.error()));
+}
+
 /// What is run, with all defaults.
 TestDescription test_named(const RecordRequest& request) {
   ServersToRun servers = request.servers;
@@ -60,6 +68,7 @@ TestDescription test_named(const RecordRequest& request) {
     throw UsageError("--system needs either --launch or --at HOST:PORT,...: shall servers be started, or do they run already?");
   std::optional<RuntimeKind> runtime;
   if (!request.runtime.empty()) runtime = request.runtime == "sim" ? RuntimeKind::sim : RuntimeKind::tcp;
+  if (!servers.server_file.empty()) expect_outline(servers);
   if (has_clients || !servers.system.empty()) return description_of(std::move(servers), runtime);
   if (request.scenario.empty() && request.setting("protocol").empty())
     throw UsageError("--server, --client, --protocol, --scenario or --system is missing");
@@ -100,9 +109,10 @@ void read_asked_scenario(AskedRun& asked) {
     test.scenario = static_cast<const run::Scenario&>(file.config);
     return;
   }
-  const ServersScenario file = usable(read_scenario_of_servers(text, test.runtime, test.own_faults), where);
+  const ServersScenario file = usable(read_scenario_of_servers(text, test.runtime, test.own_faults, test.scenario.roles), where);
   asked.story = static_cast<const ScenarioStory&>(file);
   test.scenario = file.config;
+  test.role_counts.clear();
   if (!file.reads.empty() && !takes(test, "reads"))
     throw UsageError(where + "settings.reads goes with --system; your client chooses the server that it reads from");
   if (std::string& reads = std::get<ServersToRun>(test.what).reads; reads.empty()) reads = file.reads;

@@ -48,7 +48,8 @@ class DebugCommand final : public Command {
     add("RUN", folder_, "", "The folder of a run that clio gate or clio maelstrom test has kept (docs/debug.md)")->required();
     add("--at", at_, "MOMENT", "A time such as 2.5s, line:N for when the operation in line N of the history is sent, or violation")
         ->default_str("violation");
-    add("--node", node_, "N", "The node for --run, --gdb and --core")->default_str("the one that fails, else the first");
+    add("--node", node_, "NODE", "The node for --run, --gdb and --core: 1, n1, or with roles volume-2")
+        ->default_str("the one that fails, else the first");
     add("--run", visit_.command, "COMMAND", "Run this in the simulation, with the node's placeholders such as {port} and {folder}");
     add("--files", visit_.files, "DIR", "Copy the nodes' folders into this new or empty folder");
     command.add_flag("--gdb", visit_.gdb, "Stop the node and attach gdb to it");

@@ -28,6 +28,7 @@
 #include "src/search/shortfalls.hpp"
 #include "src/servers/system_run.hpp"
 #include "src/subjects/shell_run.hpp"
+#include "src/text/joined.hpp"
 #include "src/text/secrets.hpp"
 #include "src/text/words.hpp"
 
@@ -45,6 +46,11 @@ std::string fresh_key_ending() {
   rest = rest * kRandomValues + std::random_device()() % kRandomValues;
   for (; rest > 0; rest /= 36) digits += "0123456789abcdefghijklmnopqrstuvwxyz"[rest % 36];
   return "-" + std::string(digits.rbegin(), digits.rend());
+}
+
+/// "volume-0 to volume-3".
+std::string nodes_of_role(const run::Role& role) {
+  return role.name + "-0" + (role.nodes == 1 ? "" : " to " + role.name + "-" + std::to_string(role.nodes - 1));
 }
 
 /// The words of a shell command that may be files, with {id} filled in for each of `nodes`.
@@ -184,10 +190,10 @@ class ClientRecording {
   }
 
   [[nodiscard]] run::Coverage coverage_of(const ClientRunResult& run, const History& history) const {
-    std::vector<std::string> nodes;
-    for (std::size_t node = 0; servers_.are_started() && node < config_.nodes; ++node) nodes.push_back(run::node_name(run::node_at(node)));
+    const std::vector<std::string> nodes = servers_.are_started() ? config_.cluster().names() : std::vector<std::string>();
     const auto contacts = [&](OpId op) { return index(op) < run.contacts.size() ? run.contacts[index(op)] : run::Contacts(); };
     run::Coverage coverage = asked_.test.simulated() ? run::coverage_of(history, nodes, contacts) : run::coverage_of(history, nodes);
+    coverage.drop_unasked_roles(config_.cluster());
     run::Coverage beside = run.coverage;
     for (const auto& [reason, times] : std::exchange(beside.unusable_answers, {})) beside.count_unusable(secrets_.hidden_in(reason), times);
     for (const auto& [goal, times] : std::exchange(beside.goals, {})) beside.goals[printable(secrets_.hidden_in(goal))] = times;
@@ -311,7 +317,7 @@ class ClientRecording {
       journal_->remove();  // nobody can read it
       throw UsageError("an answer of the client cannot be judged: " + loaded.error().front().message);
     }
-    History history = with_faults(std::move(loaded->history), run.faults);
+    History history = with_faults(std::move(loaded->history), run.faults, config_.roles);
     if (asked_.scenario_file.empty() && run.losses.empty()) return history;
     Header header = history.header();
     header.annotations.insert(header.annotations.end(), run.losses.begin(), run.losses.end());
@@ -348,6 +354,7 @@ class ClientRecording {
       if (run.values_after > 0) out << "; it wrote " << run.values_after + 1 << " and on";
       out << '\n';
     }
+    if (!config_.roles.empty()) print_lines("the nodes are " + joined(config_.roles, ", ", nodes_of_role), out);
     for (const auto& [name, value] : run.choices.value_or(run::Choices())) print_lines("{" + name + "} is " + value, out);
     for (const std::string& event : run.events) print_lines(event, out);
     for (const std::string& note : run.notes) print_lines(note, out);

@@ -297,7 +297,7 @@ void note_majority(const MajorityCalls& calls, const run::Scenario& config, Clie
   if (!calls.stalled() || !result.unavailable.empty()) return;
   result.majority_stalled = true;
   result.unavailable = "no update succeeded for " + milliseconds_text(config.liveness) + " while only " +
-                       joined(calls.minority(), " and ", run::node_name) + " stayed cut off";
+                       joined(calls.minority(), " and ", [&](run::Node node) { return node_name(node, config.roles); }) + " stayed cut off";
 }
 
 /// Warns of keys that may hold somebody's data. Returns how long the user gets to interrupt the run.

@@ -33,7 +33,7 @@ class MajorityCalls {
       const bool reads = !always_takes_updates(config_.workload.object) && value_ % 2 == 0;
       std::optional<ClientRequestLine> request = reads ? requests_.read(place, key) : requests_.update(place, key, value_);
       if (!request) continue;
-      if (!minority_.contains(sessions_.home(place)) && sessions_.now() + config_.deadline >= until_ - config_.liveness / 2)
+      if (minority_.intersected(sessions_.homes(place)).empty() && sessions_.now() + config_.deadline >= until_ - config_.liveness / 2)
         reaches_ = true;
       const run::Operation operation = reads                        ? run::Operation::read
                                        : request->kind == Kind::cas ? run::Operation::cas

@@ -333,9 +333,14 @@ class Gate {
     const run::Subject& subject = *config_.cases[which].runs;
     CaseResult& known = result_.cases[which];
     if (!subject.shares_starts() || known.canary || known.runs == 0 || enough_.load()) return;
-    std::vector<std::size_t> left = subject.cluster_sizes();
-    for (std::uint64_t i = 0; i < known.runs && !left.empty(); ++i) std::erase(left, subject.draw(config_.seeds.from + i).nodes);
-    for (const std::size_t size : left) known.remarks.push_back({"size-not-tried", "no run had " + counted(size, "node") + "; give more seeds, or lower seeds_per_start"});
+    const std::vector<std::vector<std::size_t>> sizes = subject.cluster_sizes();
+    const run::Roles& roles = config_.cases[which].scenario.roles;
+    for (std::size_t group = 0; group < sizes.size(); ++group) {
+      std::vector<std::size_t> left = sizes[group];
+      for (std::uint64_t i = 0; i < known.runs && !left.empty(); ++i) std::erase(left, subject.draw(config_.seeds.from + i).cluster().groups()[group].size);
+      const std::string of_role = roles.empty() ? "" : " of the role " + roles[group].name;
+      for (const std::size_t size : left) known.remarks.push_back({"size-not-tried", "no run had " + counted(size, "node") + of_role + "; give more seeds, or lower seeds_per_start"});
+    }
   }
 
   /// Fetches what a shard has kept of a real run.

@@ -122,7 +122,7 @@ KeptFailure::Replayed KeptFailure::replay() const {
   }
   const run::Subject::Traits& traits = subject().traits();
   Replayed replayed{.scenario = scenario_.plan ? scenario_ : as_run(scenario_, record), .record = record};
-  for (std::size_t node = 0; node < scenario_.nodes; ++node) replayed.nodes.push_back(subject().node_name(node));
+  for (std::size_t node = 0; node < scenario_.nodes; ++node) replayed.nodes.push_back(subject().node_name(scenario_, node));
   replayed.steps = steps_of_trace(folder.path() / traits.files.trace, replayed.nodes);
   if (record.history && !traits.validates) add_losses(*record.history, replayed.steps);
   const fs::path kept_history = folder_ / (is_smallest_ ? traits.smallest : traits.files).history;

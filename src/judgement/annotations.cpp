@@ -192,7 +192,8 @@ class NearbySearch {
     text = clipped(printable(text), kTextColumns);
     if (annotation.node.is_null()) return text;
     const std::string node = clipped(printable(whole_text(annotation.node)), kNodeColumns);
-    return mentions(text, node) ? text : text + " at " + node;
+    const std::string* const name = annotation.node.as_string();  // `node` has quotes around such as volume-2
+    return mentions(text, node) || (name != nullptr && mentions(text, *name)) ? text : text + " at " + node;
   }
 
   /// "the read", with its line if the story has another read.

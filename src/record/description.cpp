@@ -4,10 +4,23 @@
 #include <algorithm>
 
 #include "src/run/time_units.hpp"
-#include "src/servers/launch.hpp"
+#include "src/servers/server_file.hpp"
 #include "src/text/server_urls.hpp"
 
 namespace clio {
+namespace {
+
+/// A gate's results can be read without its server file. So only a run says what is wrong with that.
+void take_outline(const ServersToRun& servers, TestDescription& test) {
+  const Result<ServerFileOutline, std::string> outline = outline_of_file(servers.server_file, servers.choose);
+  test.own_faults = outline ? std::optional(outline->faults) : std::nullopt;
+  if (!outline || outline->roles.empty()) return;
+  test.scenario.roles = outline->roles;
+  test.scenario.nodes = nodes_in(outline->roles);
+  test.role_counts = outline->counts;
+}
+
+}  // namespace
 
 bool Expectation::asks_about(const Model* model) const { return std::ranges::count(keeps, model) + std::ranges::count(caught, model) > 0; }
 
@@ -31,7 +44,7 @@ TestDescription description_of(ServersToRun servers, std::optional<RuntimeKind> 
   const RuntimeKind usual = servers.are_own() ? RuntimeKind::sim : RuntimeKind::tcp;
   TestDescription test{.runtime = servers.are_started() ? runtime.value_or(usual) : RuntimeKind::tcp,
                        .scenario = servers.are_started() ? default_system_config() : default_client_config()};
-  if (!servers.server_file.empty()) test.own_faults = own_faults_of_file(servers.server_file);
+  if (!servers.server_file.empty()) take_outline(servers, test);
   test.what = std::move(servers);
   return test;
 }

@@ -72,7 +72,8 @@ struct TestDescription {
   Expectation expect = {};
   TestLimits limits = {};
   run::Reading reading = {};
-  OwnFaultNames own_faults = kNoOwnFaults;  ///< of its server file
+  OwnFaultNames own_faults = kNoOwnFaults;                 ///< of its server file
+  std::vector<std::vector<std::size_t>> role_counts = {};  ///< for each role of the scenario; each seed takes one. Empty: they are fixed
 
   [[nodiscard]] SubjectKinds kind() const;
   [[nodiscard]] bool is(SubjectKinds kinds) const { return (kind() & kinds) != 0; }

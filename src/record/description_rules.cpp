@@ -76,6 +76,7 @@ bool takes(const TestDescription& test, std::string_view name) {
   for (const auto& [setting, id] : kSettingsOfOneProtocol) {
     if (protocol != nullptr && setting == name) return protocol->protocol->id == id;
   }
+  if (name == "nodes" && !test.scenario.roles.empty()) return false;
   const TestMember member = member_called(name);
   return test.is(test.simulated() ? member.simulated : member.in_real_time);
 }
@@ -83,6 +84,9 @@ bool takes(const TestDescription& test, std::string_view name) {
 std::string why_not_taken(const TestDescription& test, std::string_view name, const Spelling& spelling) {
   const TestMember member = member_called(name);
   const std::string own(spelling.kinds.at(static_cast<std::size_t>(std::countr_zero(test.kind()))));
+  if (name == "nodes" && !test.scenario.roles.empty())
+    return "does not go with a server file that has roles; give " + spelling.name("choose") + " a count such as " +
+           test.scenario.roles.front().name + ".nodes=3";
   if (member.simulated == kProtocol) return "is about the included store, and means nothing with " + own;
   if (test.is(member.simulated)) return "needs " + std::string(spelling.simulator) + " with " + own;
   std::vector<std::string_view> kinds;

@@ -50,6 +50,7 @@ void read_settings_of_servers(const OrderedJson& json, ServersScenario& scenario
     const OrderedJson* value = members.find(std::string(setting.name));
     const std::string where = members.path(std::string(setting.name));
     if (value == nullptr) continue;
+    if (setting.name == "nodes" && !config.roles.empty()) throw WrongMember{where + " does not go with a server file that has roles; give their counts in roles"};
     if ((setting.kinds & kStartedServers) == 0) throw WrongMember{where + " is about the included store, and means nothing with --server or --system"};
     refuse_swarm(setting, *value, where);
     if (setting.name == "faults") {
@@ -113,15 +114,34 @@ void read_plan(const OrderedJson& json, run::Scenario& config, const store::Entr
   }
 }
 
-store::NodeSet node_set(const OrderedJson& json, const std::string& where, std::size_t nodes) {
-  store::NodeSet set;
-  if (!json.is_array()) expected(where, json, "an array of nodes");
-  for (const OrderedJson& node : json) {
-    if (!node.is_number_integer() || node.get<std::int64_t>() < 0 || node.get<std::int64_t>() >= static_cast<std::int64_t>(nodes))
-      expected(where, node, "nodes from 0 to " + std::to_string(nodes - 1));
-    set.insert(store::node_at(node.get<std::size_t>()));
+/// One of the first `nodes`: by its number, or with roles by its name.
+run::Node node_in(const OrderedJson& json, const std::string& where, std::size_t nodes, const run::Roles& roles, const std::string& otherwise) {
+  std::vector<std::string> names;
+  for (const run::Node node : run::NodeSet::first(nodes)) {
+    names.push_back(node_name(node, roles));
+    if (roles.empty() ? json.is_number_integer() && json == index(node) : json == names.back()) return node;
   }
+  expected(where, json, roles.empty() ? otherwise + " from 0 to " + std::to_string(nodes - 1) : "one of " + joined(names, ", "));
+}
+
+run::NodeSet node_set(const OrderedJson& json, const std::string& where, std::size_t nodes, const run::Roles& roles) {
+  run::NodeSet set;
+  if (!json.is_array()) expected(where, json, "an array of nodes");
+  for (const OrderedJson& node : json) set.insert(node_in(node, where, nodes, roles, "nodes"));
   return set;
+}
+
+/// A role that the file does not name keeps its first count.
+void read_roles(const OrderedJson* json, run::Roles roles, run::Scenario& config) {
+  if (json != nullptr && roles.empty()) throw WrongMember{"roles needs a server file with roles"};
+  if (json != nullptr) {
+    Members members(*json, "roles");
+    for (run::Role& role : roles) role.nodes = static_cast<std::size_t>(members.number(role.name, 1, run::kNodesMax - 1, static_cast<std::int64_t>(role.nodes)));
+    members.nothing_else();
+  }
+  if (nodes_in(roles) >= run::kNodesMax) throw WrongMember{"roles has " + std::to_string(nodes_in(roles)) + " nodes; expected at most " + std::to_string(run::kNodesMax - 1)};
+  if (!roles.empty()) config.nodes = nodes_in(roles);
+  config.roles = std::move(roles);
 }
 
 run::Fault::Kind kind_in(Members& fault, run::FaultSubjects subject) {
@@ -158,13 +178,15 @@ void read_schedule(const OrderedJson& json, run::Scenario& config, const store::
     if (fault.kind == Kind::partition) fault.cut = members.choice("cut", std::array{Cut::symmetric, Cut::one_way, Cut::bridge, Cut::ring, Cut::flapping}, std::optional(Cut::symmetric));
     if (fault.kind != Kind::partition || fault.cut == Cut::bridge) {
       const bool of_the_network = type_of(fault.kind).hits == run::FaultType::Hits::links;
-      const auto last = static_cast<std::int64_t>(of_the_network ? reachable : config.nodes) - 1;
-      fault.nodes = {store::node_at(static_cast<std::size_t>(members.number("node", 0, last)))};
+      fault.nodes = {node_in(members.required("node"), members.path("node"), of_the_network ? reachable : config.nodes, config.roles, "a whole number")};
     }
     if (several && fault.cut != Cut::ring) {
       const OrderedJson* side = members.find("side");
       if (side == nullptr) throw WrongMember{where + ".side is missing"};
-      fault.side = node_set(*side, where + ".side", reachable);
+      fault.side = node_set(*side, where + ".side", reachable, config.roles);
+      const OrderedJson* const other = servers && fault.kind == Kind::partition ? members.find("other_side") : nullptr;
+      if (other != nullptr) fault.other_side = node_set(*other, where + ".other_side", reachable, config.roles);
+      if (other != nullptr && (fault.other_side.empty() || !fault.other_side.intersected(fault.side).empty())) expected(where + ".other_side", *other, "some nodes that are not in side");
     }
     if (type_of(fault.kind).pace.amount != nullptr || fault.kind == Kind::hold || fault.cut == Cut::flapping) fault.amount = members.number("amount", 1, kLongest);
     if (fault.kind == Kind::clock) fault.amount = members.number("amount", -kLongest, kLongest);
@@ -302,6 +324,8 @@ OrderedJson json_of_name(const ScenarioStory& scenario) {
 
 /// Adds the run to `json`, which has the name and the settings.
 std::string text_of_run(OrderedJson json, const ScenarioStory& scenario, const run::Scenario& config) {
+  const auto name_of_node = [&](run::Node node) { return config.roles.empty() ? OrderedJson(index(node)) : OrderedJson(node_name(node, config.roles)); };
+  for (const run::Role& role : config.roles) json["roles"][role.name] = role.nodes;
   if (config.choices) json["choices"] = *config.choices;
   if (config.reseed) json["reseed"] = {{"at", config.reseed->at}, {"seed", config.reseed->seed}};
   if (config.plan) {
@@ -325,10 +349,11 @@ std::string text_of_run(OrderedJson json, const ScenarioStory& scenario, const r
       const bool partition = fault.kind == run::Fault::Kind::partition;
       if (!fault.name.empty()) one["name"] = fault.name;
       if (partition) one["cut"] = name_of(fault.cut);
-      if (!partition || fault.cut == run::Cut::bridge) one["node"] = store::index(fault.node());
+      if (!partition || fault.cut == run::Cut::bridge) one["node"] = name_of_node(fault.node());
       if (!fault.side.empty() && !(partition && fault.cut == run::Cut::ring)) {
         one["side"] = OrderedJson::array();
-        for (const store::Node node : fault.side) one["side"].push_back(store::index(node));
+        for (const store::Node node : fault.side) one["side"].push_back(name_of_node(node));
+        for (const store::Node node : fault.other_side) one["other_side"].push_back(name_of_node(node));
       }
       if ((fault.amount != 0 || fault.kind == run::Fault::Kind::clock) && (!partition || fault.cut == run::Cut::flapping)) one["amount"] = fault.amount;
       for (const auto& [name, is_set] : {std::pair{"torn", fault.torn}, {"kill", fault.kill}, {"in_sync", fault.in_sync}, {"sector", fault.sector}, {"with_clients", fault.with_clients}}) {
@@ -361,10 +386,11 @@ Result<ScenarioFile, std::string> read_scenario(std::string_view text) try {
   return Unexpected(wrong.message);
 }
 
-Result<ServersScenario, std::string> read_scenario_of_servers(std::string_view text, RuntimeKind runtime, const OwnFaultNames& own) try {
+Result<ServersScenario, std::string> read_scenario_of_servers(std::string_view text, RuntimeKind runtime, const OwnFaultNames& own, const run::Roles& roles) try {
   const OrderedJson json = parsed(text);
   Members members(json, "", "the scenario");
   ServersScenario scenario{{.name = members.text("name"), .about = members.text("about")}, default_system_config()};
+  read_roles(members.find("roles"), roles, scenario.config);
   if (const OrderedJson* wanted = members.find("settings")) read_settings_of_servers(*wanted, scenario, runtime, own);
   if (const OrderedJson* choices = members.find("choices")) scenario.config.choices = choices_in(*choices);
   if (const OrderedJson* reseed = members.find("reseed")) scenario.config.reseed = reseed_in(*reseed);
@@ -395,6 +421,7 @@ std::string scenario_json(const ServersScenario& scenario) {
   const run::Scenario usual = default_system_config();
   for (const Setting& setting : settings()) {
     if (setting.name == "reads" && !scenario.reads.empty()) json["settings"]["reads"] = scenario.reads;
+    if (setting.name == "nodes" && !scenario.config.roles.empty()) continue;
     if ((setting.kinds & kStartedServers) != 0) write_setting(setting, scenario.config, usual, json);
   }
   return text_of_run(std::move(json), scenario, scenario.config);

@@ -39,8 +39,8 @@ struct ServersScenario : ScenarioStory {
 /// Reads a scenario. The error names the member and what was expected there (or the line, where the text is no JSON).
 [[nodiscard]] Result<ScenarioFile, std::string> read_scenario(std::string_view json);
 /// The same for servers that Clio starts (--server, --system --launch). Such a scenario has no protocol and no commands. Its settings start
-/// from default_system_config(), and it may have only the faults that `runtime` has.
-[[nodiscard]] Result<ServersScenario, std::string> read_scenario_of_servers(std::string_view json, RuntimeKind runtime, const OwnFaultNames& own = kNoOwnFaults);
+/// from default_system_config(), and it may have only the faults that `runtime` has. `own` and `roles` are those of the server file.
+[[nodiscard]] Result<ServersScenario, std::string> read_scenario_of_servers(std::string_view json, RuntimeKind runtime, const OwnFaultNames& own = kNoOwnFaults, const run::Roles& roles = {});
 
 /// The scenario as JSON: reading it gives the same run.
 [[nodiscard]] std::string scenario_json(const ScenarioFile& scenario);

@@ -40,12 +40,15 @@ Aimer::Aimer(const Scenario& scenario, std::size_t reachable, FaultRunner& runne
       due_(std::move(due)),
       fit_(std::move(fit)),
       random_(Random(scenario.seed).fork(kAims)),
-      followed_(scenario.nodes) {}
+      cluster_(scenario.cluster()) {
+  for (const Cluster::Group& group : cluster_.groups()) followed_.emplace_back(group.size);
+}
 
 void Aimer::sent(Time now, Node from, std::size_t bytes) {
   if (!watches() || index(from) >= scenario_.nodes) return;
   nodes_have_talked_ = true;
-  if (followed_.changes_with(from, bytes)) see(now, Moment::election, followed_.node());
+  const Node within_group = node_at(index(from) - cluster_.group_of(from).first);
+  if (followed_[cluster_.place_of(from)].changes_with(within_group, bytes)) see(now, Moment::election, from);
   see(now, Moment::packet, from);
 }
 
@@ -104,14 +107,18 @@ bool Aimer::is_due(Time now, Moment moment, std::string_view what) {
 }
 
 Node Aimer::victim(Node node) {
+  const NodeSet targets = cluster_.targets();
+  if (!targets.contains(node)) node = some_node_of(targets, random_);
+  const Node leader = followed_[cluster_.place_of(node)].node();
   const double lot = random_.fraction();
-  if (lot < aims_.at_leader) return followed_.node() == kNobody ? node : followed_.node();
-  return lot < aims_.at_leader + aims_.at_other ? other_than(node, scenario_.nodes) : node;
+  if (lot < aims_.at_leader) return leader == kNobody ? node : cluster_.group_of(node).node(index(leader));
+  return lot < aims_.at_leader + aims_.at_other ? other_than(node, targets) : node;
 }
 
-/// One of the first `count` nodes; `node` itself only if there is no other.
-Node Aimer::other_than(Node node, std::size_t count) {
-  return count < 2 ? node : node_at((index(node) + 1 + random_.below(count - 1)) % count);
+/// `node` is among them, and is returned only if there is no other.
+Node Aimer::other_than(Node node, NodeSet among) {
+  const std::size_t count = among.size(), place = among.intersected(NodeSet::first(index(node))).size();
+  return count < 2 ? node : among.at((place + 1 + random_.below(count - 1)) % count);
 }
 
 std::vector<Fault> Aimer::blow(Node node, Time at) {
@@ -119,12 +126,15 @@ std::vector<Fault> Aimer::blow(Node node, Time at) {
   Fault fault{.kind = random_.one_of(aims_.kinds), .at = at, .until = at + length, .nodes = {node}};
   if (fault.kind == Fault::Kind::crash) return crashes(fault);
   if (fault.kind == Fault::Kind::partition) return {partition(fault)};
-  if (fault.kind == Fault::Kind::command) fault.name = random_.one_of(scenario_.faults.commands);
+  if (fault.kind == Fault::Kind::command) {
+    fault.name = random_.one_of(scenario_.faults.commands);
+    if (const NodeSet targets = cluster_.targets(fault.name); !targets.contains(node)) fault.nodes = {some_node_of(targets, random_)};
+  }
   if (fault.kind == Fault::Kind::clog) fault.amount = random_.across(1 + length / 4, length);
   if (fault.kind == Fault::Kind::hold) {
     // A connection keeps its order, so whatever follows a held packet waits too. Other connections overtake it.
-    Node peer = other_than(node, reachable_);
-    if (random_.chance(0.5) && index(peer) < scenario_.nodes) std::swap(fault.nodes.front(), peer);
+    Node peer = other_than(node, NodeSet::first(reachable_));
+    if (random_.chance(0.5) && cluster_.targets().contains(peer)) std::swap(fault.nodes.front(), peer);
     fault.side = NodeSet().with(peer);
     fault.amount = length;
     fault.until = at + 1 + length / 2;
@@ -144,10 +154,10 @@ std::vector<Fault> Aimer::crashes(Fault first) {
   }
   // If all came back together, the one that knows most would bring the others up to date.
   const bool everybody = random_.chance(0.6);
-  for (std::size_t node = 0; node < scenario_.nodes; ++node) {
-    if (node_at(node) == first.node() || !(everybody || random_.chance(0.5))) continue;
+  for (const Node node : cluster_.targets()) {
+    if (node == first.node() || !(everybody || random_.chance(0.5))) continue;
     Fault& crash = all.emplace_back(first);
-    crash.nodes = {node_at(node)};
+    crash.nodes = {node};
     if (random_.chance(0.8)) crash.until = soon();
   }
   return all;
@@ -158,13 +168,17 @@ Fault Aimer::partition(Fault fault) {
   fault.nodes.clear();
   fault.side = NodeSet().with(node);
   fault.with_clients = scenario_.nodes > 1 && random_.chance(aims_.with_clients);
-  if (random_.chance(0.5)) {  // with a minority
-    for (std::size_t more = 1; more < (scenario_.nodes - 1) / 2; ++more) fault.side.insert(other_than(node, scenario_.nodes));
+  if (const Cluster::Group& group = cluster_.group_of(node); random_.chance(0.5)) {  // with a minority
+    for (std::size_t more = 1; more < group.minority(); ++more) fault.side.insert(other_than(node, group.nodes()));
+  }
+  if (cluster_.groups().size() > 1 && random_.chance(0.3)) {
+    fault.other_side = cluster_.other_role(node, random_);
+    return fault;
   }
   const double shape = random_.fraction();
   if (shape < 0.3) fault.cut = Cut::one_way;
   if (shape < 0.15) fault.side = NodeSet::from_bits(NodeSet::first(reachable_).bits() & ~fault.side.bits());
-  if (const Node bridge = other_than(node, reachable_); shape > 0.85 && reachable_ > 2 && !fault.side.contains(bridge))
+  if (const Node bridge = other_than(node, NodeSet::first(reachable_)); shape > 0.85 && reachable_ > 2 && !fault.side.contains(bridge))
     fault.cut = Cut::bridge, fault.nodes = {bridge};
   return fault;
 }
@@ -178,8 +192,9 @@ bool Aimer::may_come(const Fault& fault) const {
     if (other.kind == Fault::Kind::crash || other.kind == Fault::Kind::replace) down.insert(other.node());
   }
   if (fault.kind != Fault::Kind::crash) return true;
-  const std::size_t most = scenario_.faults.down_max != 0 ? scenario_.faults.down_max : std::max<std::size_t>(1, (scenario_.nodes - 1) / 2);
-  return !down.contains(fault.node()) && down.size() < most;
+  const Cluster::Group& group = cluster_.group_of(fault.node());
+  const std::size_t most = scenario_.faults.down_max != 0 ? scenario_.faults.down_max : std::max<std::size_t>(1, group.minority());
+  return !down.contains(fault.node()) && down.intersected(group.nodes()).size() < most;
 }
 
 void Aimer::end_at(const std::vector<std::size_t>& numbers, Time at) {

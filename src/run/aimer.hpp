@@ -38,7 +38,7 @@ class Aimer {
  private:
   [[nodiscard]] bool is_due(Time now, Moment moment, std::string_view what);
   [[nodiscard]] Node victim(Node node);
-  [[nodiscard]] Node other_than(Node node, std::size_t count);
+  [[nodiscard]] Node other_than(Node node, NodeSet among);
   [[nodiscard]] std::vector<Fault> blow(Node node, Time at);
   [[nodiscard]] std::vector<Fault> crashes(Fault first);
   [[nodiscard]] Fault partition(Fault fault);
@@ -52,7 +52,8 @@ class Aimer {
   Due due_;
   std::function<void(Fault&)> fit_;
   Random random_;
-  FollowedNode followed_;
+  const Cluster cluster_;
+  std::vector<FollowedNode> followed_;                 ///< by group, with the numbers of nodes within it
   std::unordered_map<std::uint64_t, Time> last_seen_;  ///< by the hash of a moment and its words
   std::deque<std::vector<std::size_t>> blows_;         ///< those that are under way, as places in the schedule; the oldest first
   bool nodes_have_talked_ = false;

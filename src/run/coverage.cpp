@@ -68,6 +68,18 @@ void Coverage::count(std::string_view kind, bool ok, const Names& asked, const N
   }
 }
 
+void Coverage::drop_unasked_roles(const Cluster& cluster) {
+  if (!cluster.has_roles()) return;
+  const std::vector<std::string> names = cluster.names();
+  const auto is_asked = [&](const std::string& name) { return nodes.contains(name) && !nodes.at(name).operations.empty(); };
+  if (std::ranges::none_of(names, is_asked)) return;
+  for (const Cluster::Group& group : cluster.groups()) {
+    const auto own = std::span(names).subspan(group.first, group.size);
+    if (std::ranges::any_of(own, is_asked)) continue;
+    for (const std::string& name : own) nodes.erase(name);
+  }
+}
+
 void Coverage::count_unusable(const std::string& reason, std::uint64_t times) {
   entry_for(unusable_answers, reason, kReasonsKeptMax) += times;
 }

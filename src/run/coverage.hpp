@@ -55,6 +55,8 @@ struct Coverage {
   /// Counts an operation of a single run. `answering` are those of `asked` that replied.
   void count(std::string_view kind, bool ok, const Names& asked, const Names& answering, bool final = false);
   void count_unusable(const std::string& reason, std::uint64_t times = 1);
+  /// Clients need not ask every role: the others serve through those that they do ask.
+  void drop_unasked_roles(const Cluster& cluster);
   void add(const Coverage& other);
   [[nodiscard]] Share all_operations() const;
   friend bool operator==(const Coverage&, const Coverage&) = default;

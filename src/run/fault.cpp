@@ -10,23 +10,24 @@
 namespace clio::run {
 namespace {
 
-std::string node_set_text(NodeSet set) {
+std::string node_set_text(NodeSet set, const Roles& roles) {
   std::string text = "{";
-  for (const Node node : set) text += (text.back() == '{' ? "" : ",") + node_name(node);
+  for (const Node node : set) text += (text.back() == '{' ? "" : ",") + node_name(node, roles);
   return text + "}";
 }
 
 /// `amount` is the delay of a hold, or how far a clock moves.
-std::string fault_label(const Fault& fault, const std::string& amount) {
+std::string fault_label(const Fault& fault, const Roles& roles, const std::string& amount) {
   std::string text = name_of(fault);
-  const std::string node = node_name(fault.node());
+  const std::string node = node_name(fault.node(), roles);
   if (fault.kind == Fault::Kind::partition) {
     text += " (" + std::string(name_of(fault.cut)) + ")";
-    if (fault.cut != Cut::ring) text += " " + node_set_text(fault.side);
+    if (fault.cut != Cut::ring) text += " " + node_set_text(fault.side, roles);
+    if (!fault.other_side.empty()) text += " against " + node_set_text(fault.other_side, roles);
     return text + (fault.with_clients ? " with clients" : "") + (fault.cut == Cut::bridge ? " around " + node : "");
   }
   if (fault.kind == Fault::Kind::command) return text + " on " + node;
-  if (fault.kind == Fault::Kind::hold) return text + " by " + amount + " what " + node + " sends to " + node_set_text(fault.side);
+  if (fault.kind == Fault::Kind::hold) return text + " by " + amount + " what " + node + " sends to " + node_set_text(fault.side, roles);
   if (fault.is_of_disk()) return text + (fault.kind == Fault::Kind::io_error ? " on " : " disk of ") + node;
   text += (fault.kill ? " (kill) of " : " of ") + node + (fault.in_sync ? " at a sync" : "");
   return fault.kind == Fault::Kind::clock ? text + (fault.amount < 0 ? " behind by " : " ahead by ") + amount : text;
@@ -51,16 +52,18 @@ std::string_view name_of(Cut cut) {
 
 std::string name_of(const Fault& fault) { return fault.kind == Fault::Kind::command ? fault.name : std::string(name_of(fault.kind)); }
 
-std::string text_of(const Fault& fault) {
-  const std::string label = fault_label(fault, std::to_string(std::abs(fault.amount)));
+std::string text_of(const Fault& fault, const Roles& roles) {
+  const std::string label = fault_label(fault, roles, std::to_string(std::abs(fault.amount)));
   if (fault.is_instant()) return label + " at " + std::to_string(fault.at);
   return label + " from " + std::to_string(fault.at) + " to " + std::to_string(fault.until);
 }
 
-std::string label_of(const Fault& fault) { return fault_label(fault, milliseconds_text(std::abs(fault.amount))); }
+std::string label_of(const Fault& fault, const Roles& roles) {
+  return fault_label(fault, roles, milliseconds_text(std::abs(fault.amount)));
+}
 
-std::string fault_in_words(const Fault& fault) {
-  const std::string label = fault_label(fault, milliseconds_text(std::abs(fault.amount)));
+std::string fault_in_words(const Fault& fault, const Roles& roles) {
+  const std::string label = fault_label(fault, roles, milliseconds_text(std::abs(fault.amount)));
   if (fault.is_instant()) return label + " at " + milliseconds_text(fault.at);
   return label + " from " + milliseconds_text(fault.at) + " to " + milliseconds_text(fault.until);
 }

@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "src/run/ids.hpp"
+#include "src/run/cluster.hpp"
 
 namespace clio::run {
 
@@ -57,6 +57,7 @@ struct Fault {
   bool sector = false;        ///< of corrupt: a sector is damaged, not a bit
   bool with_clients = false;  ///< of a partition: each client is on the side of its own node
   std::string name = {};      ///< of a command
+  NodeSet other_side = {};    ///< of a partition: only the links between `side` and these are cut; empty: all other nodes
 
   /// The first of `nodes`, or kNobody.
   [[nodiscard]] Node node() const { return nodes.empty() ? kNobody : nodes.front(); }
@@ -71,11 +72,11 @@ struct Fault {
 /// The name of its kind, or of its command.
 [[nodiscard]] std::string name_of(const Fault& fault);
 /// For traces: "partition (one-way) {n0,n1} from 120000 to 270000".
-[[nodiscard]] std::string text_of(const Fault& fault);
+[[nodiscard]] std::string text_of(const Fault& fault, const Roles& roles = {});
 /// For annotations, without its times: "crash of n0".
-[[nodiscard]] std::string label_of(const Fault& fault);
+[[nodiscard]] std::string label_of(const Fault& fault, const Roles& roles = {});
 /// For people: "crash of n0 from 191 ms to 422 ms".
-[[nodiscard]] std::string fault_in_words(const Fault& fault);
+[[nodiscard]] std::string fault_in_words(const Fault& fault, const Roles& roles = {});
 
 /// The links that cut one node off.
 [[nodiscard]] Fault::Links links_of_node(Node node, std::size_t nodes);

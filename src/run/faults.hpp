@@ -84,6 +84,8 @@ struct Faults {
 
 /// Draws what goes wrong from 0 to `duration`; everything has healed by then. `nodes` replicas may crash; `reachable` nodes (the manager
 /// included) may be cut off. Sorted by `at`. At most a minority of the replicas is down at a time, and at most a minority ever loses its disk.
-[[nodiscard]] std::vector<Fault> draw_schedule(const Faults& faults, std::size_t nodes, std::size_t reachable, bool managed, Time duration, Random random);
+/// With roles, that holds for each of them, and one node of a small role counts as a minority.
+[[nodiscard]] std::vector<Fault> draw_schedule(const Faults& faults, std::size_t nodes, std::size_t reachable, bool managed, Time duration, Random random,
+                                               const Roles& roles = {});
 
 }  // namespace clio::run

@@ -66,6 +66,14 @@ class NodeSet {
   [[nodiscard]] constexpr std::uint64_t bits() const { return bits_; }
   [[nodiscard]] constexpr NodeSet without(Node node) const { return NodeSet(bits_ & ~bit(node)); }
   [[nodiscard]] constexpr NodeSet with(Node node) const { return NodeSet(bits_ | bit(node)); }
+  [[nodiscard]] constexpr NodeSet without(NodeSet other) const { return NodeSet(bits_ & ~other.bits_); }
+  [[nodiscard]] constexpr NodeSet with(NodeSet other) const { return NodeSet(bits_ | other.bits_); }
+  /// The node that has so many of the set before it. Precondition: there is one.
+  [[nodiscard]] constexpr Node at(std::size_t place) const {
+    Iterator node = begin();
+    while (place-- > 0) ++node;
+    return *node;
+  }
   [[nodiscard]] constexpr NodeSet intersected(NodeSet other) const { return NodeSet(bits_ & other.bits_); }
   friend constexpr bool operator==(NodeSet, NodeSet) = default;
 

@@ -6,16 +6,17 @@
 
 namespace clio::run {
 
-Annotation annotation_of(const Fault& fault) {
-  Annotation annotation{.begin = fault.at, .end = fault.is_instant() ? fault.at : std::max(fault.at, fault.until), .text = label_of(fault)};
-  if (fault.kind != Fault::Kind::partition) annotation.node = Value(node_name(fault.node()));
+Annotation annotation_of(const Fault& fault, const Roles& roles) {
+  Annotation annotation{
+      .begin = fault.at, .end = fault.is_instant() ? fault.at : std::max(fault.at, fault.until), .text = label_of(fault, roles)};
+  if (fault.kind != Fault::Kind::partition) annotation.node = Value(node_name(fault.node(), roles));
   return annotation;
 }
 
-History with_faults(History history, std::span<const Fault> faults) {
+History with_faults(History history, std::span<const Fault> faults, const Roles& roles) {
   if (faults.empty() || !history.timed()) return history;
   Header header = history.header();
-  for (const Fault& fault : faults) header.annotations.push_back(annotation_of(fault));
+  for (const Fault& fault : faults) header.annotations.push_back(annotation_of(fault, roles));
   return copy_with_header(history, all_operations(history), std::move(header));
 }
 

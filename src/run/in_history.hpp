@@ -10,8 +10,8 @@ namespace clio::run {
 
 [[nodiscard]] Kind kind_of(Operation operation);
 /// "crash of n0", from its beginning to its end.
-[[nodiscard]] Annotation annotation_of(const Fault& fault);
+[[nodiscard]] Annotation annotation_of(const Fault& fault, const Roles& roles = {});
 /// The same history with an annotation for each fault.
-[[nodiscard]] History with_faults(History history, std::span<const Fault> faults);
+[[nodiscard]] History with_faults(History history, std::span<const Fault> faults, const Roles& roles = {});
 
 }  // namespace clio::run

@@ -26,7 +26,8 @@ Node Network::shares_links_of(Endpoint endpoint) const {
 
 bool cuts(const Fault& fault, std::size_t nodes, Node from, Node to, Time now) {
   if (fault.kind != Fault::Kind::partition || from == to || from == kNobody || to == kNobody) return false;
-  const bool across = fault.side.contains(from) != fault.side.contains(to);
+  const bool from_side = fault.side.contains(from);
+  const bool across = from_side != fault.side.contains(to) && (fault.other_side.empty() || fault.other_side.contains(from_side ? to : from));
   switch (fault.cut) {
     case Cut::symmetric: return across;
     case Cut::one_way: return across && fault.side.contains(from);

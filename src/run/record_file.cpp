@@ -42,7 +42,7 @@ namespace clio::run {
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Call, session, operation, key, value, think, at, request, adapts)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Invoked, call, place, id, completion, began, ended, outcome)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Fault, kind, at, until, nodes, side, cut, amount, torn, blocked, ratio, kill, in_sync, sector,
-                                   with_clients, name)
+                                   with_clients, name, other_side)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Ending, kind, number, why)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Finding, grade, code, what, output, ending, model, remark, calls, at, keeps)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(RunRecord, invoked, schedule, choices, healed_at, findings, remarks, coverage)

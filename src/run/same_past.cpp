@@ -19,9 +19,9 @@ bool reads_anything(const Scenario& scenario) {
 auto what_the_start_uses(const Scenario& scenario) {
   const Workload& workload = scenario.workload;
   const Faults& faults = scenario.faults;
-  return std::tuple(scenario.seed_of_start(), scenario.nodes, scenario.choices, scenario.settle, scenario.liveness, scenario.trace,
-                    workload.sessions, workload.keys, workload.object, workload.transaction_max, faults.skew_max, faults.drift_ppm,
-                    faults.sync, faults.forgets, hits_disks(scenario), scenario.date);
+  return std::tuple(scenario.seed_of_start(), scenario.nodes, scenario.roles, scenario.choices, scenario.settle, scenario.liveness,
+                    scenario.trace, workload.sessions, workload.keys, workload.object, workload.transaction_max, faults.skew_max,
+                    faults.drift_ppm, faults.sync, faults.forgets, hits_disks(scenario), scenario.date);
 }
 
 /// Of the items from the first difference on.

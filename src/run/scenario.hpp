@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "src/run/cluster.hpp"
 #include "src/run/date.hpp"
 #include "src/run/faults.hpp"
 #include "src/run/workload.hpp"
@@ -28,6 +29,7 @@ struct Reseed {
 struct Scenario {
   std::uint64_t seed = 1;
   std::size_t nodes = 3;
+  Roles roles = {};  ///< if there are any, they have `nodes` nodes in all
   Workload workload = {};
   Faults faults = {};                   ///< what happens to single messages, clocks and disks, and how a schedule is drawn
   Time duration = 1500 * kMillisecond;  ///< faults end then, or earlier, when all calls are over
@@ -47,6 +49,7 @@ struct Scenario {
 
   bool trace = false;  ///< whether the trace is kept, which changes nothing else
 
+  [[nodiscard]] Cluster cluster() const { return {nodes, roles}; }
   [[nodiscard]] std::uint64_t seed_of_start() const { return start_seed.value_or(seed); }
   friend bool operator==(const Scenario&, const Scenario&) = default;
 };

@@ -10,8 +10,8 @@ namespace {
 
 class ScheduleDraw {
  public:
-  ScheduleDraw(const Faults& faults, std::size_t nodes, std::size_t reachable, Time duration, Random random)
-      : faults_(faults), nodes_(nodes), reachable_(reachable), duration_(duration), random_(random) {}
+  ScheduleDraw(const Faults& faults, Cluster cluster, std::size_t reachable, Time duration, Random random)
+      : faults_(faults), cluster_(std::move(cluster)), reachable_(reachable), duration_(duration), random_(random) {}
 
   std::vector<Fault> schedule(bool managed) {
     for (const Kind kind : recurring_kinds(faults_, managed)) draw(type_of(kind));
@@ -42,7 +42,7 @@ class ScheduleDraw {
     return std::min(duration_, fault.at + 1 + mean / 4 + random.waiting(mean * 3 / 4));
   }
 
-  [[nodiscard]] Node some_node(Random& random) const { return node_at(random.below(nodes_)); }
+  [[nodiscard]] Node some_node(Random& random) const { return some_node_of(cluster_.targets(), random); }
 
   void draw(const FaultType& type) {
     Random random = random_.fork(type.pace.stream), outages = random_.fork(kStreamOfOutages);
@@ -86,16 +86,35 @@ class ScheduleDraw {
       fault.side = part_of(NodeSet::first(reachable_), random);
       fault.nodes = {node_at(random.below(reachable_))};
       fault.amount = 5 * kMillisecond + random.waiting(20 * kMillisecond);
+      if (cluster_.groups().size() > 1) cut_along_roles(fault, random);
       schedule_.push_back(fault);
     });
   }
 
+  /// A third of the partitions keep their side, and the others cut off some or all nodes of one role. Half of those cut them off from
+  /// only one other role, as when a database loses its coordinator but not its clients or replicas.
+  void cut_along_roles(Fault& fault, Random& random) const {
+    const std::uint64_t shape = random.below(3);
+    if (fault.cut == Cut::ring) fault.cut = Cut::symmetric;
+    fault.side = fault.side.intersected(cluster_.targets());
+    if (shape == 0 && !fault.side.empty()) return;
+    const Node node = some_node(random);
+    const NodeSet role = cluster_.group_of(node).nodes();
+    fault.side = role.size() == 1 || random.chance(0.25) ? role : part_of(role, random);
+    if (shape == 2 && fault.cut != Cut::bridge) fault.other_side = cluster_.other_role(node, random);
+  }
+
   /// Damage stays, so it always hits the same minority.
   void draw_damage(const FaultType& type, Random& random) {
-    const std::size_t first = random.below(nodes_), minority = std::max<std::size_t>((nodes_ - 1) / 2, 1);
+    std::vector<Node> damaged;
+    for (const Cluster::Group& group : cluster_.groups()) {
+      const std::size_t first = random.below(group.size);
+      for (std::size_t i = 0; group.takes_faults() && i < std::max<std::size_t>(group.minority(), 1); ++i)
+        damaged.push_back(group.node(first + i));
+    }
     now_and_then(type, random, [&](Fault fault) {
       fault.until = end_of(fault, random);
-      fault.nodes = {node_at((first + random.below(minority)) % nodes_)};
+      fault.nodes = {damaged[random.below(damaged.size())]};
       fault.sector = random.chance(0.5);
       schedule_.push_back(fault);
     });
@@ -108,7 +127,7 @@ class ScheduleDraw {
     now_and_then(type_of(Kind::command), random, [&](Fault fault) {
       if (fault.at < over) return;
       fault.until = over = end_of(fault, random);
-      fault.nodes = {some_node(random)};
+      fault.nodes = {some_node_of(cluster_.targets(name), random)};
       fault.name = name;
       schedule_.push_back(fault);
     });
@@ -116,9 +135,10 @@ class ScheduleDraw {
 
   /// By default at most a minority is down at a time, so that what a majority holds is never lost for good.
   [[nodiscard]] std::vector<Fault> within_minority(const std::vector<Fault>& down) const {
-    const std::size_t down_max = faults_.down_max != 0 ? faults_.down_max : (nodes_ - 1) / 2;
     std::vector<Fault> kept;
     for (const Fault& fault : down) {
+      const Cluster::Group& group = cluster_.group_of(fault.node());
+      const std::size_t minority = std::max<std::size_t>(group.minority(), cluster_.has_roles() ? 1 : 0);
       NodeSet at_once = NodeSet().with(fault.node());
       bool twice = false;
       for (const Fault& other : kept) {
@@ -129,13 +149,15 @@ class ScheduleDraw {
         twice = twice || (!over && other.node() == fault.node());
         at_once.insert(other.node());
       }
-      if (!twice && at_once.size() <= down_max) kept.push_back(fault);
+      if (!twice && at_once.intersected(group.nodes()).size() <= (faults_.down_max != 0 ? faults_.down_max : minority))
+        kept.push_back(fault);
     }
     return kept;
   }
 
   const Faults& faults_;
-  const std::size_t nodes_, reachable_;
+  const Cluster cluster_;
+  const std::size_t reachable_;
   const Time duration_;
   const Random random_;
   std::vector<Fault> schedule_;
@@ -144,9 +166,9 @@ class ScheduleDraw {
 
 }  // namespace
 
-std::vector<Fault> draw_schedule(const Faults& faults, std::size_t nodes, std::size_t reachable, bool managed, Time duration,
-                                 Random random) {
-  return ScheduleDraw(faults, nodes, reachable, duration, random).schedule(managed);
+std::vector<Fault> draw_schedule(const Faults& faults, std::size_t nodes, std::size_t reachable, bool managed, Time duration, Random random,
+                                 const Roles& roles) {
+  return ScheduleDraw(faults, {nodes, roles}, reachable, duration, random).schedule(managed);
 }
 
 }  // namespace clio::run

@@ -18,6 +18,18 @@ Outages outages_of(NodeSet nodes, Fault::Kind stop, Time length) {
   return outages;
 }
 
+/// A few of each role.
+NodeSet nodes_to_stop(const Cluster& cluster) {
+  constexpr std::size_t kStoppedMax = 7;
+  NodeSet stopped;
+  for (std::size_t number = 0; number < kStoppedMax && stopped.size() < kStoppedMax; ++number) {
+    for (const Cluster::Group& group : cluster.groups()) {
+      if (group.takes_faults()) stopped.insert(group.node(number));
+    }
+  }
+  return stopped;
+}
+
 /// When the first update succeeded that began after `from`.
 std::optional<Time> served_after(const std::vector<Invoked>& calls, Time from) {
   std::optional<Time> first;
@@ -41,9 +53,9 @@ Time rounded_scale(Time measured) {
 
 }  // namespace
 
-Time time_scale_of(std::size_t nodes, Fault::Kind stop, const std::function<std::vector<Invoked>(const Outages&)>& run) {
-  constexpr std::size_t kStoppedMax = 7;
-  NodeSet stopped = NodeSet::first(std::min(nodes, kStoppedMax));
+Time time_scale_of(std::size_t nodes, Fault::Kind stop, const std::function<std::vector<Invoked>(const Outages&)>& run,
+                   const Roles& roles) {
+  NodeSet stopped = nodes_to_stop({nodes, roles});
   std::optional<Time> scale;
   for (const Time length : {2 * kSecond, 20 * kSecond}) {
     const Outages outages = outages_of(stopped, stop, length);

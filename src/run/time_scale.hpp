@@ -21,6 +21,7 @@ struct Outages {
 
 /// Stops each node in turn with a fault of this kind, and returns about how long updates then stop. If they wait for the node, it is how
 /// long they stop after its return. `run` makes a run and returns its calls, or none.
-[[nodiscard]] Time time_scale_of(std::size_t nodes, Fault::Kind stop, const std::function<std::vector<Invoked>(const Outages&)>& run);
+[[nodiscard]] Time time_scale_of(std::size_t nodes, Fault::Kind stop, const std::function<std::vector<Invoked>(const Outages&)>& run,
+                                 const Roles& roles = {});
 
 }  // namespace clio::run

@@ -128,7 +128,7 @@ std::string json_of(const TraceEvent& event) {
     }
     case Event::fault:
     case Event::healed: members.string("fault", event.text); break;
-    case Event::started: members.node("node", event.node); break;
+    case Event::started:
     case Event::stopped:
     case Event::logged:
     case Event::named:

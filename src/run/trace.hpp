@@ -46,7 +46,7 @@ struct TraceEvent {
     noted,      ///< node: `note`
     fault,      ///< a fault begins (text)
     healed,     ///< it ends (text)
-    started,    ///< node: runs, from what is durable
+    started,    ///< node: runs, from what is durable; the first of a node with a role has its name (text)
     stopped,    ///< node: crashed
     logged,     ///< node: a line of its output (text); only of other people's programs
     named       ///< node: its name (text); only of Maelstrom's nodes and services

@@ -34,7 +34,8 @@ bool is_output_within(const std::filesystem::path& path, int depth) {
   const fs::file_status status = fs::symlink_status(path, error);
   if (fs::is_regular_file(status)) return begins_like_output(path);
   if (!fs::is_directory(status) || depth == kOutputDepthMax) return false;
-  const bool of_servers = fs::is_directory(path / "n0", error) && fs::is_directory(path / "logs", error);
+  const bool of_servers =
+      (fs::is_directory(path / "n0", error) || fs::exists(path / ".made-by-clio", error)) && fs::is_directory(path / "logs", error);
   if (of_servers || fs::exists(path / ".clio-scratch", error) || fs::is_symlink(path / "latest", error)) return true;
   for (fs::directory_iterator entry(path, error); !error && entry != fs::directory_iterator(); entry.increment(error)) {
     if (!is_output_within(entry->path(), depth + 1)) return false;

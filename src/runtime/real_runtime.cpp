@@ -161,9 +161,9 @@ class RealProcess : public std::enable_shared_from_this<RealProcess> {
   bool over_ = false;
 };
 
-Warning bypass_warning(const std::optional<std::string>& port, std::size_t from, std::size_t to) {
-  const std::string prefix = !port ? "NAME_" : port->empty() ? "" : *port + "_", other = "n" + std::to_string(to);
-  return {"bypassed-proxy", "n" + std::to_string(from) + " connects directly to " +
+Warning bypass_warning(const std::optional<std::string>& port, const std::string& from, const std::string& other) {
+  const std::string prefix = !port ? "NAME_" : port->empty() ? "" : *port + "_";
+  return {"bypassed-proxy", from + " connects directly to " +
                                 (port ? other + "'s own {" + prefix + "port}" : "a port of " + other + " that Clio does not know") +
                                 ", so partitions and delays miss that traffic. " +
                                 (port ? "" : "Name the port under \"ports\" in the server file. ") +
@@ -173,7 +173,8 @@ Warning bypass_warning(const std::optional<std::string>& port, std::size_t from,
 
 class RealRuntime final : public Runtime {
  public:
-  explicit RealRuntime(std::string folder) : folder_(std::move(folder)), signals_(io_, SIGINT, SIGTERM, kLimitSignal) {
+  RealRuntime(std::string folder, run::Roles roles)
+      : folder_(std::move(folder)), roles_(std::move(roles)), signals_(io_, SIGINT, SIGTERM, kLimitSignal) {
     // A path with spaces or quotes would break commands and configuration files, so programs get another path to the same folder.
     if (platform::is_linux() && !folder_.empty() && shell_quoted(folder_) != folder_)
       folder_descriptor_ = open(folder_.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
@@ -228,7 +229,7 @@ class RealRuntime final : public Runtime {
     return front->proxy.port();
   }
 
-  bool listening(std::uint16_t own_port) const override { return somebody_listens(own_port); }
+  bool listening(std::size_t /*node*/, std::uint16_t own_port) const override { return somebody_listens(own_port); }
 
   std::string seen_folder() const override {
     return folder_descriptor_ < 0 ? folder_ : "/proc/" + std::to_string(getpid()) + "/fd/" + std::to_string(folder_descriptor_);
@@ -263,7 +264,7 @@ class RealRuntime final : public Runtime {
 
   std::vector<Warning> remarks() const override {
     std::vector<Warning> all;
-    for (const auto& [name, nodes] : bypasses_) all.push_back(bypass_warning(name, nodes.first, nodes.second));
+    for (const auto& [name, nodes] : bypasses_) all.push_back(bypass_warning(name, name_of(nodes.first), name_of(nodes.second)));
     return all;
   }
 
@@ -332,10 +333,12 @@ class RealRuntime final : public Runtime {
         .translate = [this, name](std::span<char> bytes) { translate(name, bytes); }};
     auto front = std::make_unique<Front>(io_, std::move(ways), port);
     front->datagrams.async_wait(boost::asio::ip::udp::socket::wait_read, [this, node](boost::system::error_code error) {
-      if (!error) stop("a UDP datagram was sent to n" + std::to_string(node) + ", but --runtime tcp carries only TCP; use --runtime sim");
+      if (!error) stop("a UDP datagram was sent to " + name_of(node) + ", but --runtime tcp carries only TCP; use --runtime sim");
     });
     return front;
   }
+
+  [[nodiscard]] std::string name_of(std::size_t node) const { return node_name(run::node_at(node), roles_); }
 
   [[nodiscard]] run::Endpoint node_count() const {
     run::Endpoint count = 0;
@@ -429,6 +432,7 @@ class RealRuntime final : public Runtime {
   }
 
   const std::string folder_;
+  const run::Roles roles_;
   int folder_descriptor_ = -1;
   const Clock::time_point made_ = Clock::now();
   void (*const sigpipe_before_)(int) = std::signal(SIGPIPE, SIG_IGN);  // a program that is gone shows as a failed write
@@ -450,6 +454,8 @@ class RealRuntime final : public Runtime {
 
 }  // namespace
 
-std::unique_ptr<Runtime> real_runtime(const std::string& folder) { return std::make_unique<RealRuntime>(folder); }
+std::unique_ptr<Runtime> real_runtime(const std::string& folder, const run::Roles& roles) {
+  return std::make_unique<RealRuntime>(folder, roles);
+}
 
 }  // namespace clio

@@ -111,8 +111,9 @@ class Runtime {
   [[nodiscard]] virtual std::uint16_t own_port(const std::string& name, std::size_t node) = 0;
   /// What leads there through the network of the run.
   [[nodiscard]] virtual std::uint16_t reached_port(const std::string& name, std::size_t node) = 0;
-  [[nodiscard]] virtual bool listening(std::uint16_t own_port) const = 0;
-  /// The folder that the runtime was made with, as programs see it. Node 1 keeps its data in "n1" below it.
+  /// With roles in the simulator, port 0 stands for any.
+  [[nodiscard]] virtual bool listening(std::size_t node, std::uint16_t own_port) const = 0;
+  /// The folder that the runtime was made with, as programs see it. Each node keeps its data below it, under its name.
   [[nodiscard]] virtual std::string seen_folder() const = 0;
   /// A program's text with real paths in place of those that programs see.
   [[nodiscard]] virtual std::string with_real_paths(std::string_view text) const = 0;
@@ -136,8 +137,8 @@ class Runtime {
 inline constexpr std::uint32_t kRankOfVisit = 0, kRankOfReseed = 1, kRanksOfFaults = 2, kRanksOfSessions = 1U << 30;
 
 /// `folder` is for the servers' data; it may be empty if there are no servers. SIGINT and SIGTERM stop the run.
-[[nodiscard]] std::unique_ptr<Runtime> real_runtime(const std::string& folder);
-/// The same in virtual time. Of `scenario` the start's seed, the date, the number of nodes and the faults of clocks and disks count. The
+[[nodiscard]] std::unique_ptr<Runtime> real_runtime(const std::string& folder, const run::Roles& roles = {});
+/// The same in virtual time. Of `scenario` the start's seed, the date, the nodes and the faults of clocks and disks count. The
 /// error says why this machine cannot simulate. Whenever the simulator gives up, its message offers `real_time_option`.
 [[nodiscard]] Result<std::unique_ptr<Runtime>, std::string> simulated_runtime(const std::string& folder, const run::Scenario& scenario,
                                                                               const std::string& real_time_option = "--runtime tcp");

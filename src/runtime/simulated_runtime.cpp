@@ -8,6 +8,7 @@
 #include <cstdlib>
 #include <filesystem>
 #include <map>
+#include <set>
 #include <utility>
 
 #include "checker/history/duration.hpp"
@@ -66,10 +67,11 @@ std::int64_t message_limit() {
 class SimulatedRuntime final : public Runtime {
  public:
   SimulatedRuntime(const std::string& folder, const run::Scenario& config, tracer::Options options, std::string way_out)
-      : nodes_(config.nodes), date_(config.date), way_out_(std::move(way_out)), flood_(message_limit()) {
+      : nodes_(config.nodes), roles_(config.roles), date_(config.date), way_out_(std::move(way_out)), flood_(message_limit()) {
     options.seed = config.seed_of_start();
     options.date = config.date * tracer::kSecond;
     options.data_folder = folder.empty() ? folder : std::filesystem::absolute(folder).string();
+    if (!roles_.empty()) options.host_names = config.cluster().names();
     options.fate = [this](const Packet& packet) { return fate_of(packet); };
     options.arrived = [this](const Packet& packet, const tracer::Fate& fate) { trace_arrival(packet, fate); };
     options.stays = [this](const Packet& packet) {
@@ -89,9 +91,10 @@ class SimulatedRuntime final : public Runtime {
     const run::Time drift_max = config.faults.drift_ppm;
     for (HostId node = 0; node < nodes_; ++node) {
       run::Random random = run::Random(config.seed_of_start()).fork(run::kClocks).fork(node);
-      clock_offsets_.push_back(random.between(0, config.faults.skew_max));
+      const bool takes_faults = config.cluster().group_of(run::node_at(node)).takes_faults();
+      clock_offsets_.push_back(takes_faults ? random.between(0, config.faults.skew_max) : 0);
       simulator_->set_clock_offset(node, clock_offsets_.back() * tracer::kMicrosecond);
-      simulator_->set_drift(node, random.between(-drift_max, drift_max));
+      simulator_->set_drift(node, takes_faults ? random.between(-drift_max, drift_max) : 0);
     }
   }
 
@@ -140,7 +143,9 @@ class SimulatedRuntime final : public Runtime {
     return port;
   }
   std::uint16_t reached_port(const std::string& name, std::size_t node) override { return own_port(name, node); }
-  [[nodiscard]] bool listening(std::uint16_t port) const override { return simulator_->listening(port); }
+  [[nodiscard]] bool listening(std::size_t node, std::uint16_t port) const override {
+    return roles_.empty() ? simulator_->listening(port) : simulator_->listening(static_cast<HostId>(node), port);
+  }
   [[nodiscard]] std::string seen_folder() const override { return std::string(tracer::kDataFolder); }
   [[nodiscard]] std::string with_real_paths(std::string_view text) const override { return simulator_->with_real_paths(text); }
 
@@ -213,7 +218,10 @@ class SimulatedRuntime final : public Runtime {
     void kill() override {
       if (std::exchange(state_->running, false)) runtime_.guarded([this] { runtime_.simulator_->kill(id_); });
     }
-    run::Contacts take_contacts() override { return std::exchange(runtime_.contacts_[host_], {}); }
+    run::Contacts take_contacts() override {
+      runtime_.gateways_.erase(host_);
+      return std::exchange(runtime_.contacts_[host_], {});
+    }
     void remark_on_refusals() override {
       constexpr tracer::Nanos kJustBefore = 5 * tracer::kSecond;  // a shutdown may wait for a timeout
       std::vector<std::string> calls;
@@ -277,11 +285,12 @@ class SimulatedRuntime final : public Runtime {
     return host;
   }
 
-  [[nodiscard]] std::string name_of(HostId host) const { return host < nodes_ ? run::node_name(run::node_at(host)) : "a client"; }
+  [[nodiscard]] std::string name_of(HostId host) const { return host < nodes_ ? node_name(run::node_at(host), roles_) : "a client"; }
 
   tracer::Fate fate_of(const Packet& packet) {
     const bool from_node = packet.from < nodes_, to_node = packet.to < nodes_;
     if (from_node != to_node) note_contact(packet, to_node);
+    if (!from_node && !to_node) gateways_[packet.from].insert(packet.to);
     flood_.count(
         now(), [&] { return name_of(packet.from) + " sends to " + name_of(packet.to); }, packet.bytes);
     run::Network::Fate fate;
@@ -308,9 +317,15 @@ class SimulatedRuntime final : public Runtime {
   void note_contact(const Packet& packet, bool to_node) {
     const bool has_bytes = packet.kind == Packet::Kind::data || packet.kind == Packet::Kind::datagram;
     if (!has_bytes && packet.kind != Packet::Kind::connect) return;
-    run::Contacts& contacts = contacts_[to_node ? packet.from : packet.to];
-    contacts.asked.insert(run::node_at(to_node ? packet.to : packet.from));
-    if (has_bytes && !to_node) contacts.heard.insert(run::node_at(packet.from));
+    const HostId outside = to_node ? packet.from : packet.to;
+    const auto note = [&](run::Contacts& contacts) {
+      contacts.asked.insert(run::node_at(to_node ? packet.to : packet.from));
+      if (has_bytes && !to_node) contacts.heard.insert(run::node_at(packet.from));
+    };
+    note(contacts_[outside]);
+    for (const auto& [client, gateways] : gateways_) {
+      if (gateways.contains(outside)) note(contacts_[client]);
+    }
   }
 
   void trace_departure(const Packet& packet, const run::Network::Fate& fate) const {
@@ -339,6 +354,7 @@ class SimulatedRuntime final : public Runtime {
 
   const StopOnSignal signals_;
   std::size_t nodes_;
+  run::Roles roles_;
   run::Date date_;
   std::string way_out_;  ///< ends the message of an error of the simulator
   Flood flood_;
@@ -348,7 +364,9 @@ class SimulatedRuntime final : public Runtime {
   std::vector<std::string> port_names_;                        ///< in the order of their first use
   std::map<HostId, std::optional<std::size_t>> client_hosts_;  ///< those in use, with Command::beside
   std::map<HostId, run::Contacts> contacts_;                   ///< of clients
-  std::vector<Warning> causes_;                                ///< limits of the simulator that may be why a program has failed
+  /// The processes beside the nodes that a client has asked during its operation. Their contacts count as its own.
+  std::map<HostId, std::set<HostId>> gateways_;
+  std::vector<Warning> causes_;  ///< limits of the simulator that may be why a program has failed
   std::optional<std::string> stopped_;
   int stop_signal_ = 0;
   bool reached_own_limit_ = false;

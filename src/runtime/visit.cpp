@@ -60,7 +60,7 @@ class Visitor {
   void copy_folders() const {
     namespace fs = std::filesystem;
     for (std::size_t i = 0; i < visited_.nodes.size(); ++i) {
-      const fs::path from = visited_.data / ("n" + std::to_string(i)), to = fs::path(visit_.files) / visited_.nodes[i];
+      const fs::path from = visited_.data / node_name(run::node_at(i), visited_.roles), to = fs::path(visit_.files) / visited_.nodes[i];
       fs::create_directories(to);
       for (const fs::directory_entry& entry : fs::recursive_directory_iterator(from)) {
         const fs::path copy = to / entry.path().lexically_relative(from);

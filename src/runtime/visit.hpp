@@ -32,9 +32,10 @@ struct Visited {
   Runtime& runtime;
   run::Time origin;  ///< of the history's clock, on the runtime's
   std::vector<std::string> nodes;
-  std::filesystem::path data;  ///< has "n0", "n1", ...
+  std::filesystem::path data;  ///< has "n0", "n1", ..., or with roles the names of the nodes
   /// Fills in a command's placeholders for a node. Throws std::runtime_error.
   std::function<std::string(const std::string& command, std::size_t node)> fill;
+  run::Roles roles = {};
 };
 
 /// Does nothing unless a visit is asked for. Otherwise the visit happens at its moment, and then ends this process. What it prints goes to

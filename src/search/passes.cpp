@@ -141,8 +141,11 @@ bool calmer(Shrinker& shrinker) {
 
 bool plainer_world(Shrinker& shrinker) {
   bool changed = false;
-  for (const std::size_t nodes : shrinker.subject().cluster_sizes())
-    changed |= nodes < shrinker.best().nodes && shrinker.try_out(on_fewer_nodes(shrinker.best(), nodes));
+  const std::vector<std::vector<std::size_t>> sizes = shrinker.subject().cluster_sizes();
+  for (std::size_t group = 0; group < sizes.size(); ++group) {
+    for (const std::size_t nodes : sizes[group])
+      changed |= nodes < shrinker.best().cluster().groups()[group].size && shrinker.try_out(on_fewer_nodes(shrinker.best(), nodes, group));
+  }
   for (const auto& choice : shrinker.best().choices.value_or(Choices()))
     changed |= shrinker.try_change([&](Scenario& scenario) { scenario.choices->erase(choice.first); });
   for (std::size_t i = 0; i < shrinker.best().schedule->size(); ++i)

@@ -177,15 +177,27 @@ Scenario with_fewer_keys(Scenario scenario, std::size_t keys_max) {
   return scenario;
 }
 
-Scenario on_fewer_nodes(Scenario scenario, std::size_t nodes) {
-  const NodeSet kept = NodeSet::first(nodes);
-  for (Fault& fault : *scenario.schedule) fault.side = fault.side.intersected(kept);
+Scenario on_fewer_nodes(Scenario scenario, std::size_t nodes, std::size_t group) {
+  const Cluster::Group whole = scenario.cluster().groups()[group];
+  const NodeSet kept = NodeSet::first(scenario.nodes).without(whole.nodes().without(NodeSet::first(whole.first + nodes)));
+  const auto moved = [&](Node node) { return node_at(kept.intersected(NodeSet::first(index(node))).size()); };
+  const auto all_moved = [&](NodeSet before) {
+    NodeSet after;
+    for (const Node node : before.intersected(kept)) after.insert(moved(node));
+    return after;
+  };
   std::erase_if(*scenario.schedule, [&](const Fault& fault) {
     const bool needs_side = fault.kind == Fault::Kind::hold || (fault.kind == Fault::Kind::partition && fault.cut != Cut::ring);
-    return (needs_side && fault.side.empty()) ||
+    return (needs_side && all_moved(fault.side).empty()) || (!fault.other_side.empty() && all_moved(fault.other_side).empty()) ||
            std::any_of(fault.nodes.begin(), fault.nodes.end(), [&](Node node) { return !kept.contains(node); });
   });
-  scenario.nodes = nodes;
+  for (Fault& fault : *scenario.schedule) {
+    fault.side = all_moved(fault.side);
+    fault.other_side = all_moved(fault.other_side);
+    std::ranges::transform(fault.nodes, fault.nodes.begin(), moved);
+  }
+  scenario.nodes = kept.size();
+  if (!scenario.roles.empty()) scenario.roles[group].nodes = nodes;
   return scenario;
 }
 
@@ -237,6 +249,7 @@ std::size_t fingerprint_of(const Scenario& scenario) {
   const auto add = [&bytes](const auto&... parts) { (bytes.append(reinterpret_cast<const char*>(&parts), sizeof parts), ...); };
   add(scenario.duration, scenario.workload.sessions, scenario.workload.keys, scenario.workload.final_reads, scenario.plan->size(),
       scenario.nodes);
+  for (const Role& role : scenario.roles) add(role.nodes);
   for (const auto& [name, value] : scenario.choices.value_or(Choices())) bytes += name + "=" + value + "\n";
   for (const Call& call : *scenario.plan) {
     add(call.session, call.operation, call.key, call.value, call.think, call.at);
@@ -244,7 +257,7 @@ std::size_t fingerprint_of(const Scenario& scenario) {
   }
   for (const Fault& fault : *scenario.schedule) {
     add(fault.kind, fault.at, fault.until, fault.side, fault.cut, fault.amount, fault.torn, fault.kill, fault.in_sync, fault.sector,
-        fault.ratio, fault.with_clients, fault.nodes.size(), fault.blocked.size());
+        fault.ratio, fault.with_clients, fault.other_side, fault.nodes.size(), fault.blocked.size());
     bytes += fault.name;
     for (const Node node : fault.nodes) add(node);
     for (const auto& [from, to] : fault.blocked) add(from, to);

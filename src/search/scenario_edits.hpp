@@ -42,8 +42,8 @@ struct Around {
 /// Likewise the keys of registers. Those from the `keys_max`-th on become one.
 [[nodiscard]] Scenario with_fewer_keys(Scenario scenario, std::size_t keys_max);
 
-/// Without the nodes from this number on, and without the faults that hit them.
-[[nodiscard]] Scenario on_fewer_nodes(Scenario scenario, std::size_t nodes);
+/// With only the first so many nodes of a group of its cluster, and without the faults that hit the others.
+[[nodiscard]] Scenario on_fewer_nodes(Scenario scenario, std::size_t nodes, std::size_t group = 0);
 
 /// A kind of fault that is in no schedule, and how it is turned off.
 struct ChanceFault {

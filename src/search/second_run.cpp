@@ -54,17 +54,23 @@ std::optional<std::int64_t> time_in_line(const std::optional<std::string>& line)
   return std::nullopt;
 }
 
-/// A server's log has no times, but the trace of the second run has its lines. The log of node 1 is called "n1-PROCESS.log".
+/// A server's log has no times, but the trace of the second run has its lines. Logs are called "NODE-PROCESS.log".
 std::optional<std::int64_t> time_of_log_line(const LineDifference& found, const fs::path& trace) {
   if (!found.second) return std::nullopt;
   const std::string log = fs::path(found.file).filename().string();
   std::ifstream events(trace);
   std::optional<std::int64_t> at;
   std::size_t matches = 0;
+  std::map<std::string, std::string> names;  // of nodes with roles, by number
   for (std::string line; matches <= found.repeats && std::getline(events, line);) {
     const nlohmann::json event = nlohmann::json::parse(line, nullptr, false);
-    if (!event.is_object() || event.value("event", "") != "logged" || !event.value("text", "").ends_with(*found.second)) continue;
-    if (log.starts_with("n" + event.value("node", nlohmann::json()).dump() + "-")) at = time_in_line(line), ++matches;
+    if (!event.is_object()) continue;
+    const std::string node = event.value("node", nlohmann::json()).dump(), text = event.value("text", "");
+    if (event.value("event", "") == "started" && !text.empty()) names[node] = text;
+    if (event.value("event", "") != "logged" || !text.ends_with(*found.second)) continue;
+    if (!log.starts_with((names.contains(node) ? names[node] : "n" + node) + "-")) continue;
+    at = time_in_line(line);
+    ++matches;
   }
   return at;
 }

@@ -53,7 +53,7 @@ bool name_faults(Shrinker& shrinker, Shrunk& shrunk) {
   for (std::size_t i = 0; i < shrinker.best().schedule->size(); ++i) {
     Scenario without = shrinker.best();
     without.schedule->erase(without.schedule->begin() + static_cast<std::ptrdiff_t>(i));
-    if (can_go(shrinker.subject().fault_text((*shrinker.best().schedule)[i]), without)) return true;
+    if (can_go(shrinker.subject().fault_text(shrinker.best(), (*shrinker.best().schedule)[i]), without)) return true;
   }
   for (const Calmer& calmer : calmer_forms(shrinker.best())) {
     if (can_go(calmer.name, calmer.scenario)) return true;

@@ -124,10 +124,14 @@ class Subject {
   // For shrinking and explaining.
   /// The place in `record.invoked` of the call that an operation of `record.history` belongs to.
   [[nodiscard]] virtual std::optional<std::size_t> invocation_of(const RunRecord& record, OpId op) const;
-  [[nodiscard]] virtual std::string node_name(std::size_t node) const { return "n" + std::to_string(node); }
-  [[nodiscard]] virtual std::string fault_text(const Fault& fault) const { return fault_in_words(fault); }
-  /// The numbers of nodes that it can be run with, in ascending order, if there is a choice.
-  [[nodiscard]] virtual std::vector<std::size_t> cluster_sizes() const { return {}; }
+  [[nodiscard]] virtual std::string node_name(const Scenario& scenario, std::size_t node) const {
+    return run::node_name(node_at(node), scenario.roles);
+  }
+  [[nodiscard]] virtual std::string fault_text(const Scenario& scenario, const Fault& fault) const {
+    return fault_in_words(fault, scenario.roles);
+  }
+  /// For each group of its cluster, the numbers of nodes that it can be run with, in ascending order. Empty if there is no choice.
+  [[nodiscard]] virtual std::vector<std::vector<std::size_t>> cluster_sizes() const { return {}; }
   /// A stretch of a run starts other elections than the whole run did. These are the forms of it that are worth a try.
   [[nodiscard]] virtual std::vector<Scenario> forms_of(const Scenario& stretch) const { return {stretch}; }
   /// What the inside of a run adds to a counterexample in its history. `violates` judges the history of another run.

@@ -29,15 +29,18 @@ RunRecord survey_run(const Subject& subject, Site site, Scenario scenario) try {
 Time time_scale_of(const Subject& subject, const Site& site, Scenario calm, Fault::Kind stop) {
   calm.workload.sessions = std::max<std::size_t>(3, calm.nodes);
   calm.workload.reads = 0;
-  return time_scale_of(calm.nodes, stop, [&](const Outages& outages) {
-    calm.schedule = outages.schedule;
-    calm.duration = outages.duration;
-    calm.workload.operations = static_cast<std::size_t>(outages.duration / outages.between_calls);
-    calm.plan = draw_plan(calm.workload, Random(calm.seed).fork(kPlan));
-    Time at = 0;
-    for (Call& call : *calm.plan) call.think = 0, call.at = at += outages.between_calls;
-    return survey_run(subject, site, calm).invoked;
-  });
+  return time_scale_of(
+      calm.nodes, stop,
+      [&](const Outages& outages) {
+        calm.schedule = outages.schedule;
+        calm.duration = outages.duration;
+        calm.workload.operations = static_cast<std::size_t>(outages.duration / outages.between_calls);
+        calm.plan = draw_plan(calm.workload, Random(calm.seed).fork(kPlan));
+        Time at = 0;
+        for (Call& call : *calm.plan) call.think = 0, call.at = at += outages.between_calls;
+        return survey_run(subject, site, calm).invoked;
+      },
+      calm.roles);
 }
 
 bool takes_cas(const Subject& subject, const Site& site, Scenario calm) {

@@ -23,7 +23,7 @@ std::vector<Warning> faults_without_effect(const run::Scenario& config, bool has
   std::vector<Warning> found;
   if (config.schedule) {
     for (const run::Fault& fault : *config.schedule) {
-      const std::string what = fault_in_words(fault) + (fault.at >= config.duration ? " did not happen" : " ended early");
+      const std::string what = fault_in_words(fault, config.roles) + (fault.at >= config.duration ? " did not happen" : " ended early");
       if (fault.until > config.duration) found.push_back({"no-fault-met", what + ", because the setting duration ends all faults"});
     }
     return found;

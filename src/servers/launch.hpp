@@ -1,6 +1,8 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <utility>
@@ -42,7 +44,19 @@ struct Launch {
     std::size_t chosen = 0;
   };
 
+  /// What a role has beside its processes.
+  struct OfRole {
+    enum class Listens : std::uint8_t { on_its_port, on_any_port, nowhere };
+
+    std::string setup = {};                                              ///< replaces that of the launch
+    Texts environment = {};                                              ///< beside that of the launch
+    std::map<std::string, std::uint16_t, std::less<>> fixed_ports = {};  ///< in the simulator, by name; {port} has the empty one
+    Listens listens = Listens::on_its_port;
+  };
+
   std::size_t nodes = 0;
+  run::Roles roles = {};
+  std::vector<OfRole> of_roles = {};  ///< one for each of `roles`
   std::vector<Process> processes = {};
   std::vector<std::string> ports = {};             ///< the names of further ports
   std::vector<std::string> translated_ports = {};  ///< Runtime::Links::translated
@@ -56,7 +70,11 @@ struct Launch {
   std::vector<Choice> choices = {};
   std::vector<std::string> fail_on = {};  ///< as LinePatterns takes them
 
-  /// Makes VALUE the only value of a choice, given NAME=VALUE. Returns what is wrong with that.
+  [[nodiscard]] run::Cluster cluster() const { return {nodes, roles}; }
+  /// Without roles, it has only defaults.
+  [[nodiscard]] const OfRole& of_node(std::size_t node) const;
+
+  /// Makes VALUE the only value of a choice, given NAME=VALUE. Returns what is wrong with that. ROLE.nodes=N has been applied before.
   [[nodiscard]] std::optional<std::string> fix(const std::string& assignment);
   /// Takes the scenario's choices, or draws them. Returns those that have not their first value. The error names one that it lacks.
   [[nodiscard]] Result<run::Choices, std::string> choose(const run::Scenario& scenario);
@@ -79,10 +97,6 @@ struct SystemProgram {
 
 /// One process for each node, named "server". It has no client yet.
 [[nodiscard]] Launch launch_of_command(const std::string& server, std::size_t nodes);
-/// The error names the file and the member.
-[[nodiscard]] Result<Launch, std::string> launch_of_file(const std::string& path, std::size_t nodes);
-/// The names of the file's faults. Nothing if it cannot be read; launch_of_file() says why.
-[[nodiscard]] std::optional<std::vector<std::string>> own_faults_of_file(const std::string& path);
 /// Asks the system's program, outside any runtime. All its actions are told `settings` and the number of nodes.
 [[nodiscard]] Result<Launch, std::string> launch_of_system(const SystemProgram& program, const std::string& settings, std::size_t nodes);
 

@@ -12,7 +12,8 @@ OwnFaults::OwnFaults(Runtime& runtime, const Launch& launch, const std::filesyst
                      const Logged& logged)
     : runtime_(runtime), launch_(launch) {
   for (const Launch::OwnFault& own : launch.faults) {
-    (void)line_of(own.command + own.undo, 0);  // refuses a wrong placeholder before anything starts
+    // This refuses a wrong placeholder before anything starts.
+    for (const run::Node node : launch.cluster().targets(own.name)) (void)line_of(own.command + own.undo, index(node));
     const auto traced = [this, logged, place = commands_.size()](const std::string& line) {
       const Command& command = commands_[place];
       if (command.fault != nullptr) logged(command.fault->node(), command.own.name + ": " + line);
@@ -31,7 +32,7 @@ OwnFaults::Command& OwnFaults::command_of(const run::Fault& fault) {
 }
 
 std::string OwnFaults::line_of(const std::string& text, std::size_t node) const {
-  return filled_in(text, launch_, runtime_, {.id = node, .node = node});
+  return filled_in(text, launch_, runtime_, view_of_node(launch_, node));
 }
 
 void OwnFaults::begin(const run::Fault& fault) {
@@ -54,7 +55,7 @@ void OwnFaults::end(const run::Fault& fault) {
 void OwnFaults::start(Command& command) {
   const run::Node node = command.fault->node();
   command.program.reset();
-  command.log.mark((command.undoing ? "undo on " : "started on ") + run::node_name(node));
+  command.log.mark((command.undoing ? "undo on " : "started on ") + node_name(node, launch_.roles));
   command.log.begin_life();
   auto program = runtime_.start({.name = "command of the fault " + command.own.name,
                                  .line = line_of(command.undoing ? command.own.undo : command.own.command, index(node)),

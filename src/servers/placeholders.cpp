@@ -49,14 +49,16 @@ bool looks_like_placeholder(std::string_view word, const std::vector<std::string
 
 class PlaceholderFiller {
  public:
-  PlaceholderFiller(const Launch& launch, Runtime& runtime, const PointOfView& view) : launch_(launch), runtime_(runtime), view_(view) {}
+  PlaceholderFiller(const Launch& launch, Runtime& runtime, const PointOfView& view)
+      : launch_(launch), runtime_(runtime), view_(view), cluster_(launch.cluster()) {}
 
   std::string filled(std::string_view text) {
-    constexpr std::string_view kInName = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-[]";
+    std::string in_name = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-[]";
+    if (cluster_.has_roles()) in_name += '.';
     std::string result;
     for (std::size_t at = 0; at < text.size(); ++at) {
       const bool opens = text[at] == '{' && (at == 0 || text[at - 1] != '$');
-      const std::size_t end = opens ? text.find_first_not_of(kInName, at + 1) : std::string_view::npos;
+      const std::size_t end = opens ? text.find_first_not_of(in_name, at + 1) : std::string_view::npos;
       const bool closes = end != std::string_view::npos && text[end] == '}';
       if (closes && at > 0 && text[at - 1] == '{' && text.substr(end, 2) == "}}") {  // {{port}} is the text {port}
         result += text.substr(at + 1, end - at);
@@ -74,8 +76,50 @@ class PlaceholderFiller {
  private:
   /// Nothing if the braces are not Clio's.
   std::optional<std::string> value_of(std::string_view inside) {
-    const std::string_view name = inside.substr(0, inside.find('[')), index = inside.substr(name.size());
     const std::string shown = "{" + std::string(inside) + "}";
+    const std::size_t dot = inside.find('.');
+    return dot == std::string_view::npos ? own_value_of(inside, shown)
+                                         : value_in_role(inside.substr(0, dot), inside.substr(dot + 1), shown);
+  }
+
+  /// {ROLE.NAME} is {NAME} as the role's node with the same number has it.
+  std::optional<std::string> value_in_role(std::string_view role, std::string_view inside, const std::string& shown) {
+    const std::vector<std::string> known = placeholder_names(launch_);
+    const run::Cluster::Group* const group = cluster_.group_named(role);
+    if (group == nullptr) {  // "{config.port}" may be Python's
+      const auto is_near = [&](const run::Role& one) { return one_typo_apart(names::plain_word(role), names::plain_word(one.name)); };
+      const std::string_view name = inside.substr(0, inside.find('['));
+      const bool is_list = name == "hosts" || name.ends_with("ports") || name.ends_with("addresses");
+      if (!is_list && (std::ranges::count(known, name) == 0 || std::ranges::none_of(launch_.roles, is_near))) return std::nullopt;
+      throw std::runtime_error(shown + " names no role; expected one of " + joined(launch_.roles, ", ", &run::Role::name));
+    }
+    PlaceholderFiller of_role(launch_, runtime_,
+                              {.id = view_.id % group->size, .node = index(group->node(view_.id)), .at_home = view_.at_home});
+    of_role.in_list_ = in_list_;
+    if (std::optional<std::string> value = of_role.own_value_of(inside, shown)) return value;
+    refuse(shown, known);
+  }
+
+  [[noreturn]] static void refuse(const std::string& shown, const std::vector<std::string>& known) {
+    throw std::runtime_error(shown + " is no placeholder; expected " +
+                             joined(known, ", ", [](const std::string& one) { return "{" + one + "}"; }));
+  }
+
+  /// The nodes that lists have.
+  [[nodiscard]] const run::Cluster::Group& group() const { return cluster_.group_of(run::node_at(view_.node)); }
+
+  void expect_role_for(std::string_view name) const {
+    if (!cluster_.has_roles() || view_.node < launch_.nodes) return;
+    throw std::runtime_error("{" + std::string(name) + "} needs a role here; write such as {" + launch_.roles.back().name + "." +
+                             std::string(name) + "}");
+  }
+
+  std::optional<std::string> own_value_of(std::string_view inside, const std::string& shown) {
+    const std::string_view name = inside.substr(0, inside.find('[')), index = inside.substr(name.size());
+    const std::vector<std::string> known = placeholder_names(launch_);
+    const bool is_of_run = name == "id" || std::ranges::count(launch_.choices, name, &Launch::Choice::name) > 0;
+    if (!is_of_run && std::ranges::count(known, name.substr(name.starts_with(kAdvertised) ? kAdvertised.size() : 0)) > 0)
+      expect_role_for(name);
     if (std::optional<std::string> value = single(name, view_.node)) {
       if (!index.empty()) throw std::runtime_error(shown + " has an index, but {" + std::string(name) + "} is no list");
       return value;
@@ -83,10 +127,8 @@ class PlaceholderFiller {
     std::string separator = ",";
     const std::vector<std::string> entries = list(name, separator);
     if (entries.empty()) {
-      const std::vector<std::string> known = placeholder_names(launch_);
       if (!looks_like_placeholder(name, known)) return std::nullopt;
-      throw std::runtime_error(shown + " is no placeholder; expected " +
-                               joined(known, ", ", [](const std::string& one) { return "{" + one + "}"; }));
+      refuse(shown, known);
     }
     if (index.empty()) return joined(entries, separator);
     std::size_t node = entries.size();
@@ -98,8 +140,12 @@ class PlaceholderFiller {
 
   std::optional<std::string> single(std::string_view name, std::size_t node) {
     if (name == "id") return std::to_string(view_.id);
-    if (name == "nodes") return std::to_string(launch_.nodes);
-    if (name == "folder") return runtime_.seen_folder() + "/n" + std::to_string(node);
+    if (name == "nodes") return std::to_string(group().size);
+    const std::string called = node_name(run::node_at(node), launch_.roles);
+    if (name == "folder") return runtime_.seen_folder() + "/" + called;
+    const bool simulated = runtime_.kind() == RuntimeKind::sim;
+    const std::string host = cluster_.has_roles() && simulated ? called : "127.0.0.1";
+    if (name == "host" && cluster_.has_roles()) return host;
     for (const Launch::Choice& choice : launch_.choices) {
       if (choice.name == name) return choice.values[choice.chosen];
     }
@@ -109,9 +155,9 @@ class PlaceholderFiller {
       if (name != prefix + "port" && name != prefix + "address") continue;
       if (node >= launch_.nodes) throw NoOwnPort("a process beside the nodes has no {" + std::string(name) + "}; use a list");
       const std::string port = prefix.substr(0, prefix.size() - 1);
-      const bool own = !advertised && view_.at_home == node;
-      return (name.ends_with("port") ? "" : "127.0.0.1:") +
-             std::to_string(own ? runtime_.own_port(port, node) : runtime_.reached_port(port, node));
+      const bool own = simulated || (!advertised && view_.at_home == node);
+      return (name.ends_with("port") ? "" : host + ":") +
+             std::to_string(own ? own_port_of(launch_, runtime_, port, node) : runtime_.reached_port(port, node));
     }
     return std::nullopt;
   }
@@ -123,15 +169,17 @@ class PlaceholderFiller {
       if (own.name != name) continue;
       if (in_list_) throw std::runtime_error("the list {" + own.name + "} cannot be used inside a list");
       separator = own.separator;
-      for (std::size_t node = 0; node < launch_.nodes; ++node) {
-        PlaceholderFiller entry(launch_, runtime_, {.id = node, .node = node, .at_home = view_.at_home});
+      for (std::size_t id = 0; id < group().size; ++id) {
+        PlaceholderFiller entry(launch_, runtime_, {.id = id, .node = group().first + id, .at_home = view_.at_home});
         entry.in_list_ = true;
         entries.push_back(entry.filled(own.each));
       }
       return entries;
     }
-    const std::size_t plural = name.ends_with("ports") ? 1 : name.ends_with("addresses") ? 2 : 0;
-    for (std::size_t node = 0; plural > 0 && node < launch_.nodes; ++node) {
+    const std::size_t plural = name.ends_with("ports") || (name == "hosts" && cluster_.has_roles()) ? 1
+                               : name.ends_with("addresses")                                        ? 2
+                                                                                                    : 0;
+    for (std::size_t node = group().first; plural > 0 && node < group().first + group().size; ++node) {
       if (std::optional<std::string> entry = single(name.substr(0, name.size() - plural), node)) entries.push_back(std::move(*entry));
     }
     return entries;
@@ -140,13 +188,29 @@ class PlaceholderFiller {
   const Launch& launch_;
   Runtime& runtime_;
   PointOfView view_;
+  const run::Cluster cluster_;
   bool in_list_ = false;
 };
 
 }  // namespace
 
+PointOfView view_of_node(const Launch& launch, std::size_t node) {
+  return {.id = node - launch.cluster().group_of(run::node_at(node)).first, .node = node};
+}
+
+PointOfView view_of_client(const Launch& launch, std::size_t session) {
+  return {.id = session, .node = launch.roles.empty() ? session % launch.nodes : launch.nodes};
+}
+
+std::uint16_t own_port_of(const Launch& launch, Runtime& runtime, const std::string& name, std::size_t node) {
+  const auto& fixed = launch.of_node(node).fixed_ports;
+  const auto found = fixed.find(name);
+  return found != fixed.end() && runtime.kind() == RuntimeKind::sim ? found->second : runtime.own_port(name, node);
+}
+
 std::vector<std::string> placeholder_names(const Launch& launch) {
   std::vector<std::string> names{"id", "nodes", "folder"};
+  if (!launch.roles.empty()) names.insert(names.end(), {"host", "hosts"});
   for (const std::string& prefix : port_prefixes(launch)) {
     for (const std::string_view form : kPortForms) names.push_back(prefix + std::string(form));
   }

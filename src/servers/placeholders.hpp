@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <optional>
 #include <stdexcept>
 #include <string>
@@ -21,10 +22,18 @@ class Runtime;
 /// Whose text is filled in.
 struct PointOfView {
   std::size_t id = 0;    ///< {id}
-  std::size_t node = 0;  ///< whose {port} and {folder} are meant
+  std::size_t node = 0;  ///< whose {port} and {folder} are meant; Launch::nodes for nobody's
   /// The node that gets its own port, not the one that leads there through the network. Nothing for clients.
   std::optional<std::size_t> at_home = {};
 };
+
+/// For a command that is about the node. Its own processes also set `at_home`.
+[[nodiscard]] PointOfView view_of_node(const Launch& launch, std::size_t node);
+/// With roles, a client has no node of its own, but one of each role. `ready` and `init` get the view of session 0.
+[[nodiscard]] PointOfView view_of_client(const Launch& launch, std::size_t session);
+
+/// Where the node listens. `name` is empty for {port}.
+[[nodiscard]] std::uint16_t own_port_of(const Launch& launch, Runtime& runtime, const std::string& name, std::size_t node);
 
 /// The names of all placeholders that a launch has, without braces.
 [[nodiscard]] std::vector<std::string> placeholder_names(const Launch& launch);

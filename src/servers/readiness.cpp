@@ -3,16 +3,27 @@
 
 #include <utility>
 
+#include "src/servers/placeholders.hpp"
+
 namespace clio {
 namespace {
+
+using Listens = Launch::OfRole::Listens;
 
 constexpr run::Time kProbePortsEvery = 10 * run::kMillisecond, kRunReadyEvery = 200 * run::kMillisecond;
 
 }  // namespace
 
-Readiness::Readiness(Runtime& runtime, std::size_t nodes, const std::string& name, std::string command, run::Time timeout)
-    : runtime_(runtime), title_(name + " command"), command_(std::move(command)), timeout_(timeout) {
-  for (std::size_t node = 0; node < nodes; ++node) ports_.push_back(runtime.own_port("", node));
+Readiness::Readiness(Runtime& runtime, const Launch& launch, const std::string& name, const std::string& command, run::Time timeout)
+    : runtime_(runtime),
+      launch_(launch),
+      title_(name + " command"),
+      command_(filled_in(command, launch, runtime, view_of_client(launch, 0))),
+      timeout_(timeout) {
+  for (std::size_t node = 0; node < launch.nodes; ++node) {
+    const bool takes_any = launch.of_node(node).listens == Listens::on_any_port && runtime.kind() == RuntimeKind::sim;
+    ports_.push_back(takes_any ? 0 : own_port_of(launch, runtime, "", node));
+  }
 }
 
 void Readiness::await(std::function<bool()> all_run) {
@@ -62,7 +73,7 @@ void Readiness::probe_after(run::Time delay) {
 
 std::optional<std::size_t> Readiness::silent_node() const {
   for (std::size_t node = 0; node < ports_.size(); ++node) {
-    if (!runtime_.listening(ports_[node])) return node;
+    if (launch_.of_node(node).listens != Listens::nowhere && !runtime_.listening(node, ports_[node])) return node;
   }
   return std::nullopt;
 }
@@ -70,13 +81,16 @@ std::optional<std::size_t> Readiness::silent_node() const {
 std::string Readiness::missing() const {
   if (!command_.empty()) return "the " + title_ + " " + (ending_.empty() ? "has not ended" : ending_) + output_.last_lines();
   const std::optional<std::size_t> node = silent_node();
-  return node ? "n" + std::to_string(*node) + " does not listen on its port " + std::to_string(ports_[*node]) : "not all nodes listened";
+  if (!node) return "not all nodes listened";
+  const std::string port = ports_[*node] == 0 ? "any port" : "its port " + std::to_string(ports_[*node]);
+  return node_name(run::node_at(*node), launch_.roles) + " does not listen on " + port;
 }
 
 std::string Readiness::advice() const {
   const std::string slow = "If they need more time, raise --liveness.";
-  return command_.empty() ? "\nEach server must listen on 127.0.0.1 at {port}, which is also its own entry of {ports}. " + slow
-                          : "\n" + slow;
+  if (!command_.empty()) return "\n" + slow;
+  if (launch_.roles.empty()) return "\nEach server must listen on 127.0.0.1 at {port}, which is also its own entry of {ports}. " + slow;
+  return "\nEach node must listen at {port}. Give a role with a fixed port \"port\": 5432, and one without any \"port\": \"none\". " + slow;
 }
 
 }  // namespace clio

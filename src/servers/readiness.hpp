@@ -10,14 +10,15 @@
 #include "src/runtime/alarm.hpp"
 #include "src/runtime/runtime.hpp"
 #include "src/runtime/server_log.hpp"
+#include "src/servers/launch.hpp"
 
 namespace clio {
 
 /// Finds out whether all servers take part: a command is run until it succeeds, or without one every node must listen on its port.
 class Readiness {
  public:
-  /// `name` is the command's in a server file.
-  Readiness(Runtime& runtime, std::size_t nodes, const std::string& name, std::string command, run::Time timeout);
+  /// It borrows the launch. `name` is the command's in a server file. Throws std::runtime_error for a wrong placeholder.
+  Readiness(Runtime& runtime, const Launch& launch, const std::string& name, const std::string& command, run::Time timeout);
 
   /// Begins to probe. Nothing is ready while `all_run` is false.
   void await(std::function<bool()> all_run);
@@ -40,7 +41,8 @@ class Readiness {
   void succeed();
 
   Runtime& runtime_;
-  std::vector<std::uint16_t> ports_;
+  const Launch& launch_;
+  std::vector<std::uint16_t> ports_;  ///< by node; 0: any
   const std::string title_, command_;
   const run::Time timeout_;
   std::function<bool()> all_run_;

@@ -9,6 +9,7 @@
 
 #include <cerrno>
 #include <fstream>
+#include <regex>
 #include <set>
 #include <stdexcept>
 #include <vector>
@@ -19,13 +20,13 @@ namespace {
 constexpr const char* kMadeByClio = ".made-by-clio";
 
 bool names_data_or_logs(const std::string& name) {
-  return name == "logs" || name == RunFolder::kAssertions ||
-         (name.size() > 1 && name[0] == 'n' && name.find_first_not_of("0123456789", 1) == std::string::npos);
+  static const std::regex kOfNode("(n|[a-z][a-z0-9-]{0,60}-)[0-9]{1,3}");
+  return name == "logs" || name == RunFolder::kAssertions || std::regex_match(name, kOfNode);
 }
 
 }  // namespace
 
-RunFolder::RunFolder(const std::string& given, std::size_t data_folders) {
+RunFolder::RunFolder(const std::string& given, const std::vector<std::string>& data_folders) {
   try {
     if (given.empty()) temporary_.emplace();
     const std::filesystem::path asked = temporary_ ? temporary_->path() : std::filesystem::path(given);
@@ -43,7 +44,7 @@ RunFolder::RunFolder(const std::string& given, std::size_t data_folders) {
 
 RunFolder::~RunFolder() { close(lock_); }
 
-void RunFolder::claim(std::size_t data_folders) {
+void RunFolder::claim(const std::vector<std::string>& data_folders) {
   lock_ = open(path_.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
   if (lock_ < 0) throw std::system_error(errno, std::generic_category());
   if (flock(lock_, LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK) throw std::runtime_error("another run uses it; give another folder");
@@ -54,7 +55,7 @@ void RunFolder::claim(std::size_t data_folders) {
     if (names_data_or_logs(name)) earlier.insert(name);
   }
   std::vector<std::string> needed{"logs", kAssertions};
-  for (std::size_t node = 0; node < data_folders; ++node) needed.push_back("n" + std::to_string(node));
+  needed.insert(needed.end(), data_folders.begin(), data_folders.end());
   for (const std::string& name : needed) {
     if (!earlier.contains(name) && std::filesystem::exists(std::filesystem::symlink_status(path_ / name)))
       throw std::runtime_error("it holds " + name + ", which Clio did not make; remove that, or give another folder");

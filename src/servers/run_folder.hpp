@@ -4,12 +4,13 @@
 #include <filesystem>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "adapters/input/temporary.hpp"
 
 namespace clio {
 
-/// Where the servers of a run keep their data ("n0", "n1", ...) and Clio keeps their logs ("logs").
+/// Where the servers of a run keep their data (by the names of the nodes) and Clio keeps their logs ("logs").
 class RunFolder {
  public:
   /// The folder in it to which the Antithesis SDK writes.
@@ -17,7 +18,7 @@ class RunFolder {
 
   /// Makes these folders, empty. What an earlier run of Clio made in `given` is deleted; nothing else is. Without `given` the folder is
   /// temporary. Throws std::runtime_error if something is in the way, or if another run uses the folder.
-  RunFolder(const std::string& given, std::size_t data_folders);
+  RunFolder(const std::string& given, const std::vector<std::string>& data_folders);
   ~RunFolder();
   RunFolder(const RunFolder&) = delete;
   RunFolder& operator=(const RunFolder&) = delete;
@@ -28,7 +29,7 @@ class RunFolder {
   [[nodiscard]] std::string keep_logs();
 
  private:
-  void claim(std::size_t data_folders);
+  void claim(const std::vector<std::string>& data_folders);
   void let_other_users_through() const;
 
   std::optional<TemporaryFolder> temporary_;

@@ -175,7 +175,7 @@ std::vector<run::Fault> schedule_of_servers(const run::Scenario& config) {
   run::Faults faults = config.faults;
   if (faults.down_max == 0 && config.nodes <= 2) faults.down_max = 1;  // a minority would be nobody
   std::vector<run::Fault> schedule = run::draw_schedule(faults, config.nodes, ends_of_network(config), /*managed=*/true, config.duration,
-                                                        run::Random(config.seed).fork(run::kSchedule));
+                                                        run::Random(config.seed).fork(run::kSchedule), config.roles);
   for (run::Fault& fault : schedule) {
     if (fault.kind == run::Fault::Kind::partition) fit_partition(fault, config);
   }
@@ -184,16 +184,23 @@ std::vector<run::Fault> schedule_of_servers(const run::Scenario& config) {
 
 std::optional<std::string> need_of_majority(const run::Scenario& config) {
   if (!config.majority_serves) return std::nullopt;
-  if (config.nodes < 3) return "at least 3 nodes";
-  const std::size_t clients = (config.nodes + 1) / 2;  // a client may know only its own node
+  const run::Cluster cluster = config.cluster();
+  std::size_t nodes = 0;
+  for (const run::Cluster::Group& group : cluster.groups()) nodes = std::max(nodes, group.takes_faults() ? group.size : 0);
+  if (nodes < 3) return cluster.has_roles() ? "at least 3 nodes in a role that takes faults" : "at least 3 nodes";
+  const std::size_t clients = (nodes + 1) / 2;  // a client may know only its own node
   if (config.workload.sessions >= clients) return std::nullopt;
-  return "at least " + std::to_string(clients) + " clients with " + std::to_string(config.nodes) + " nodes";
+  return "at least " + std::to_string(clients) + " clients with " + std::to_string(nodes) + " nodes";
 }
 
 run::NodeSet minority_to_cut(const run::Scenario& config, const std::vector<run::Fault>& met) {
+  const run::Cluster cluster = config.cluster();
   run::NodeSet minority;
+  const auto lacks_nodes = [&](const run::Cluster::Group& group) {
+    return group.takes_faults() && minority.intersected(group.nodes()).size() < group.minority();
+  };
   const auto take = [&](run::Node node) {
-    if (index(node) < config.nodes && minority.size() < (config.nodes - 1) / 2) minority.insert(node);
+    if (index(node) < config.nodes && lacks_nodes(cluster.group_of(node))) minority.insert(node);
   };
   for (const run::Fault& fault : met) {
     if (fault.kind == run::Fault::Kind::replace || fault.kind == run::Fault::Kind::corrupt) take(fault.node());
@@ -201,7 +208,9 @@ run::NodeSet minority_to_cut(const run::Scenario& config, const std::vector<run:
   // Half of the time the last fault's node stays away. Else it may be needed for the majority, although it has fallen behind.
   run::Random random = run::Random(config.seed).fork(run::kMinority);
   if (!met.empty() && random.chance(0.5)) take(met.back().side.empty() ? met.back().node() : *met.back().side.begin());
-  while (minority.size() < (config.nodes - 1) / 2) take(run::node_at(random.below(config.nodes)));
+  for (const run::Cluster::Group& group : cluster.groups()) {
+    while (lacks_nodes(group)) take(some_node_of(group.nodes(), random));
+  }
   return minority;
 }
 

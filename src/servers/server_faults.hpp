@@ -37,7 +37,7 @@ inline const OwnFaultNames kNoOwnFaults = std::vector<std::string>();
 
 /// What a run with Scenario::majority_serves lacks: "at least 3 nodes".
 [[nodiscard]] std::optional<std::string> need_of_majority(const run::Scenario& config);
-/// The largest minority. Nodes that have lost data come first.
+/// The largest minority of each role. Nodes that have lost data come first.
 [[nodiscard]] run::NodeSet minority_to_cut(const run::Scenario& config, const std::vector<run::Fault>& met);
 
 /// The network that a FaultRunner breaks and that links_of() asks.

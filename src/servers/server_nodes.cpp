@@ -5,15 +5,20 @@
 #include <fstream>
 #include <vector>
 
+#include "adapters/text/utf8.hpp"
 #include "src/servers/placeholders.hpp"
 #include "src/servers/sdk_output.hpp"
 
 namespace clio {
 namespace {
 
-Launch::Texts environment_of_node(const Launch& launch, const std::function<std::string(const std::string&)>& fill) {
-  Launch::Texts environment;
-  for (const auto& [variable, value] : launch.environment) {
+Launch::Texts environment_of_node(const Launch& launch, std::size_t node, const std::function<std::string(const std::string&)>& fill) {
+  Launch::Texts environment, given = launch.environment;
+  for (const auto& own : launch.of_node(node).environment) {
+    std::erase_if(given, [&](const auto& shared) { return shared.first == own.first; });
+    given.push_back(own);
+  }
+  for (const auto& [variable, value] : given) {
     try {
       if (variable != kSdkOutputVariable) environment.emplace_back(variable, fill(value));
     } catch (const NoOwnPort&) {  // the variable is for the nodes
@@ -31,9 +36,9 @@ std::optional<std::string> ServerNode::renew_folder() const {
   try {
     const std::vector<std::filesystem::path> old(std::filesystem::directory_iterator(folder), {});
     for (const std::filesystem::path& entry : old) std::filesystem::remove_all(entry);
-    for (const auto& [name, text] : files) {
-      std::filesystem::create_directories((folder / name).parent_path());
-      if (!(std::ofstream(folder / name, std::ios::binary) << text << std::flush)) return name + " cannot be written";
+    for (const auto& [file, text] : files) {
+      std::filesystem::create_directories((folder / file).parent_path());
+      if (!(std::ofstream(folder / file, std::ios::binary) << text << std::flush)) return file + " cannot be written";
     }
     return std::nullopt;
   } catch (const std::filesystem::filesystem_error& error) {
@@ -50,15 +55,57 @@ void ServerNode::kill(const std::string& why) {
   }
 }
 
+bool all_run(const std::deque<ServerNode>& nodes) {
+  return std::ranges::all_of(nodes, [](const ServerNode& node) {
+    return std::ranges::all_of(node.processes, [](const ServerProcess& one) { return one.is_setup || one.program; });
+  });
+}
+
+bool have_data(const std::deque<ServerNode>& nodes) {
+  return std::ranges::any_of(nodes, [](const ServerNode& node) {
+    std::error_code unknown;
+    return !std::filesystem::is_empty(node.folder, unknown);
+  });
+}
+
+void remark_on_refusals(std::deque<ServerNode>& nodes) {
+  for (ServerNode& node : nodes) {
+    for (ServerProcess& process : node.processes) {
+      if (process.program) process.program->remark_on_refusals();
+    }
+  }
+}
+
+std::optional<std::string> missing_process(const std::deque<ServerNode>& nodes) {
+  for (const ServerNode& node : nodes) {
+    for (const ServerProcess& process : node.processes) {
+      if (process.is_setup ? node.set_up : process.program != nullptr) continue;
+      return process.title + (process.is_setup ? " has not succeeded" : " keeps ending") + process.log.lines_of_end();
+    }
+  }
+  return std::nullopt;
+}
+
+std::string last_errors(const std::deque<ServerNode>& nodes, std::size_t length_max) {
+  std::string lines;
+  for (const ServerNode& node : nodes) {
+    for (const ServerProcess& process : node.processes) {
+      const std::string& error = process.log.last_error();
+      if (!error.empty()) lines += "\nthe last error of the " + process.title + ": " + shortened(error, length_max);
+    }
+  }
+  return lines;
+}
+
 std::deque<ServerNode> nodes_of_launch(const Launch& launch, Runtime& runtime, const std::filesystem::path& folder,
                                        const std::function<void(run::Node, const std::string& line)>& logged) {
   std::deque<ServerNode> nodes;  // moving it keeps the nodes in their places
   for (const Launch::Process& process : launch.processes) {
-    const std::string name = "n" + std::to_string(process.node);
+    const std::string name = node_name(run::node_at(process.node), launch.roles);
     const bool beside = process.node == launch.nodes;
-    const auto fill = [&](const std::string& text) {
-      return filled_in(text, launch, runtime, {.id = process.node, .node = process.node, .at_home = process.node});
-    };
+    PointOfView view = view_of_node(launch, process.node);
+    view.at_home = process.node;
+    const auto fill = [&](const std::string& text) { return filled_in(text, launch, runtime, view); };
     if (nodes.size() <= process.node) nodes.resize(process.node + 1);
     ServerNode& node = nodes[process.node];
     const auto add_process = [&](const std::string& its_name, const std::string& command) {
@@ -73,9 +120,12 @@ std::deque<ServerNode> nodes_of_launch(const Launch& launch, Runtime& runtime, c
     };
     if (node.processes.empty()) {
       node.number = process.node;
+      node.name = name;
       node.folder = folder / name;
-      node.environment = environment_of_node(launch, fill);
-      if (!launch.setup.empty() && !beside) add_process(kSetupName, launch.setup);
+      node.environment = environment_of_node(launch, process.node, fill);
+      const std::string& own_setup = launch.of_node(process.node).setup;
+      const std::string& setup = own_setup.empty() ? launch.setup : own_setup;
+      if (!setup.empty() && !beside) add_process(kSetupName, setup);
     }
     add_process(process.name, process.command);
     node.processes.back().fenced = process.fenced;

@@ -27,6 +27,7 @@ struct ServerProcess {
 /// A node of a run, or what runs beside the nodes.
 struct ServerNode {
   std::size_t number = 0;
+  std::string name;
   std::filesystem::path folder;
   Launch::Texts environment, files;
   std::deque<ServerProcess> processes;  ///< the set-up command comes first, if there is one
@@ -40,6 +41,16 @@ struct ServerNode {
   /// `why` goes into the logs.
   void kill(const std::string& why);
 };
+
+[[nodiscard]] bool all_run(const std::deque<ServerNode>& nodes);
+/// Whether any keeps a file in its folder.
+[[nodiscard]] bool have_data(const std::deque<ServerNode>& nodes);
+/// As Runtime::Program::remark_on_refusals(), for all that run.
+void remark_on_refusals(std::deque<ServerNode>& nodes);
+/// "server of n1 keeps ending", with its last lines. Nothing if all run.
+[[nodiscard]] std::optional<std::string> missing_process(const std::deque<ServerNode>& nodes);
+/// A line for each process that has logged an error, each after a line break. An error is cut to `length_max`.
+[[nodiscard]] std::string last_errors(const std::deque<ServerNode>& nodes, std::size_t length_max);
 
 /// The nodes of a launch, none of which runs yet. `logged` gets what their logs keep, with the process's name if a node has several.
 /// Throws std::runtime_error for a wrong placeholder.

@@ -52,8 +52,8 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
         config_(config),
         network_(network_of_servers(config)),
         faults_(schedule_of_servers(config), network_, *this),
-        readiness_(runtime, launch.nodes, "ready", filled_in(launch.ready, launch, runtime, {}), config.liveness),
-        init_(runtime, launch.nodes, "init", filled_in(launch.init, launch, runtime, {}), config.liveness),
+        readiness_(runtime, launch, "ready", launch.ready, config.liveness),
+        init_(runtime, launch, "init", launch.init, config.liveness),
         disks_(runtime.machines(), config),
         own_faults_(runtime, launch, folder / "logs", faults_.as_run(), std::bind_front(&StartedServers::trace_line, this)),
         assertions_(launch.fail_on, folder / RunFolder::kAssertions, runtime.seen_folder() + "/" + RunFolder::kAssertions,
@@ -82,7 +82,7 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
   }
 
   std::string client_command(std::size_t session) override {
-    return filled_in(launch_.client, launch_, runtime_, {.id = session, .node = session % launch_.nodes});
+    return filled_in(launch_.client, launch_, runtime_, view_of_client(launch_, session));
   }
 
   void begin() override {
@@ -92,7 +92,8 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     if (config_.seed != config_.seed_of_start()) reseed(config_.seed);
     aimer_.emplace(config_, ends_of_network(config_), faults_, std::bind_front(&StartedServers::due, this));
     disks_.make_durable();
-    for (std::size_t node = 0; node < launch_.nodes; ++node) trace({.what = What::started, .node = run::node_at(node)});
+    for (std::size_t node = 0; node < launch_.nodes; ++node)
+      trace({.what = What::started, .node = run::node_at(node), .text = config_.roles.empty() ? "" : nodes_[node].name});
     faults_.reschedule(schedule_of_servers(config_));
     plan_faults();
     look_for_assertions();
@@ -111,7 +112,7 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
   std::optional<run::NodeSet> cut_minority() override {
     if (!faults_are_over()) return std::nullopt;
     lasting_cut_ = {.kind = run::Fault::Kind::partition, .at = now(), .side = minority_to_cut(config_, faults_.as_run())};
-    trace({.what = What::fault, .text = label_of(*lasting_cut_) + ", until the others serve"});
+    trace({.what = What::fault, .text = label_of(*lasting_cut_, config_.roles) + ", until the others serve"});
     network_.begin(*lasting_cut_);
     return lasting_cut_->side;
   }
@@ -120,13 +121,13 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     if (!faults_are_over()) return false;
     if (!std::exchange(awaits_recovery_, true)) {
       if (lasting_cut_) end_lasting_cut();
-      readiness_.await([this] { return all_run(); });
+      readiness_.await([this] { return all_run(nodes_); });
     }
     if (!readiness_.decided() || now() < held_until_) return false;
     if (std::exchange(told_recovery_, true)) return true;
     if (!readiness_.ready()) {
       unavailable_ = why_not_ready(readiness_);
-      remark_on_refusals();
+      remark_on_refusals(nodes_);
     }
     if (readiness_.ready() && !met_.empty()) events_.push_back("all servers take part again" + at_time());
     return true;
@@ -143,14 +144,14 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     for (const Met& met : met_) {
       result.faults.push_back(met.fault);
       if (!met.over) result.faults.back().until = now();
-      events_[met.event] = fault_in_words(result.faults.back());
+      events_[met.event] = fault_in_words(result.faults.back(), config_.roles);
     }
     result.events = events_;
-    if (result.has_unreadable_keys) result.unavailable += last_errors();
+    if (result.has_unreadable_keys) result.unavailable += last_errors(nodes_, kReasonMax);
     if (!unavailable_.empty()) result.unavailable = unavailable_, result.majority_stalled = false;
-    if (!result.unavailable.empty()) remark_on_refusals();
+    if (!result.unavailable.empty()) remark_on_refusals(nodes_);
     result.remarks.insert(result.remarks.end(), remarks_.begin(), remarks_.end());
-    for (Warning& remark : healed_at_ ? faults_without_effect(config_, has_data()) : std::vector<Warning>())
+    for (Warning& remark : healed_at_ ? faults_without_effect(config_, have_data(nodes_)) : std::vector<Warning>())
       result.remarks.push_back(std::move(remark));
     if (has_excused_) result.remarks.push_back({"stopped-by-disk", "a server exited because its disk was broken, which is no failure"});
     result.exits = exits_;
@@ -207,7 +208,8 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
       if (began_) to_client ? aimer_->replied(now(), from) : aimer_->sent(now(), from, bytes);
     };
     links.syncs = [this](run::Node node, std::string_view file) {
-      const run::Time takes = now() < slow_until_ ? slow_sync_of(config_.faults, config_.seed, node) : config_.faults.sync;
+      const bool is_slow = now() < slow_until_ && config_.cluster().targets().contains(node);
+      const run::Time takes = is_slow ? slow_sync_of(config_.faults, config_.seed, node) : config_.faults.sync;
       if (began_) aimer_->see(now(), run::Moment::sync, node, file, takes);
       return takes;
     };
@@ -216,16 +218,16 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
 
   /// Says why it has not succeeded.
   std::optional<std::string> await(Readiness& step) {
-    step.await([this] { return all_run(); });
+    step.await([this] { return all_run(nodes_); });
     const std::optional<std::string> stopped = runtime_.run_until([&] { return failure_ || step.decided(); });
     if (stopped || failure_) return stopped ? stopped : failure_;
     if (step.ready()) return std::nullopt;
-    remark_on_refusals();
+    remark_on_refusals(nodes_);
     return why_not_ready(step) + step.advice();
   }
 
   std::optional<std::string> form_cluster() {
-    Readiness listening(runtime_, launch_.nodes, "", "", config_.liveness);
+    Readiness listening(runtime_, launch_, "", "", config_.liveness);
     const std::optional<std::string> why_not = await(listening);
     return why_not ? why_not : await(init_);
   }
@@ -318,48 +320,16 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     at(runtime_.now() + kLookEvery, [this] { look_for_assertions(); });
   }
 
-  [[nodiscard]] bool all_run() const {
-    return std::all_of(nodes_.begin(), nodes_.end(), [](const Node& node) {
-      return std::all_of(node.processes.begin(), node.processes.end(), [](const Process& one) { return one.is_setup || one.program; });
-    });
-  }
-
-  void remark_on_refusals() {
-    for (Node& node : nodes_) {
-      for (Process& process : node.processes) {
-        if (process.program) process.program->remark_on_refusals();
-      }
-    }
-  }
-
   /// With the last lines of the node that is in question.
   [[nodiscard]] std::string why_not_ready(const Readiness& step) const {
     std::string why = "the servers are not ready after " + milliseconds_text(config_.liveness);
-    for (const Node& node : nodes_) {
-      for (const Process& process : node.processes) {
-        if (process.is_setup ? node.set_up : process.program != nullptr) continue;
-        why += ": " + process.title + (process.is_setup ? " has not succeeded" : " keeps ending");
-        return why + runtime_.with_real_paths(process.log.lines_of_end());
-      }
-    }
+    if (const std::optional<std::string> missing = missing_process(nodes_)) return runtime_.with_real_paths(why + ": " + *missing);
     why += ": " + step.missing();
     for (const Process& process : nodes_[step.silent_node().value_or(0)].processes) {
       const std::string last_lines = process.log.last_lines();
       if (!last_lines.empty() && !process.is_setup) why += "\n" + process.title + " wrote:" + last_lines;
     }
     return runtime_.with_real_paths(why);
-  }
-
-  /// A line for each process that has logged an error, each after a line break.
-  [[nodiscard]] std::string last_errors() const {
-    std::string lines;
-    for (const Node& node : nodes_) {
-      for (const Process& process : node.processes) {
-        const std::string& error = process.log.last_error();
-        if (!error.empty()) lines += "\nthe last error of the " + process.title + ": " + shortened(error, kReasonMax);
-      }
-    }
-    return lines;
   }
 
   /// Real servers are asked first, so that they can clean up.
@@ -442,17 +412,10 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
   void end_lasting_cut() {
     lasting_cut_->until = now();
     network_.end(*lasting_cut_);
-    trace({.what = What::healed, .text = label_of(*lasting_cut_)});
-    losses_.push_back(run::annotation_of(*lasting_cut_));
-    events_.push_back(fault_in_words(*lasting_cut_) + ", when all other faults had healed");
+    trace({.what = What::healed, .text = label_of(*lasting_cut_, config_.roles)});
+    losses_.push_back(run::annotation_of(*lasting_cut_, config_.roles));
+    events_.push_back(fault_in_words(*lasting_cut_, config_.roles) + ", when all other faults had healed");
     lasting_cut_.reset();
-  }
-
-  [[nodiscard]] bool has_data() const {
-    return std::any_of(nodes_.begin(), nodes_.end(), [](const Node& node) {
-      std::error_code unknown;
-      return !std::filesystem::is_empty(node.folder, unknown);
-    });
   }
 
   [[nodiscard]] run::FaultEffects fault_effects() const {
@@ -465,7 +428,7 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
   }
 
   void announce(const run::Fault& fault, bool begins) override {
-    trace({.what = begins ? What::fault : What::healed, .text = text_of(fault)});
+    trace({.what = begins ? What::fault : What::healed, .text = text_of(fault, config_.roles)});
     if (begins) {
       met_.push_back({&fault, fault, events_.size()});
       events_.emplace_back();
@@ -501,7 +464,7 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     const bool replaced = fault->kind == run::Fault::Kind::replace;
     const char* const what = replaced ? "replaced" : disks_.loses_power(*fault) ? "lost power" : "crashed";
     const std::string lost = disks_.crash(node.number, *fault, [&] { node.kill(what + at_time()); });
-    if (const std::string name = run::node_name(fault->node()); !lost.empty() && !replaced) {
+    if (const std::string& name = node.name; !lost.empty() && !replaced) {
       losses_.push_back({now(), now(), name + " lost " + lost, clio::Value(name)});
       events_.push_back(name + " lost power" + at_time() + ", and with it " + lost);
       for (Process& process : node.processes) process.log.mark("the disk lost " + lost);
@@ -525,7 +488,7 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     };
     if (!begins) disks_.end(fault, stop);
     if (const std::string damage = begins ? disks_.begin(fault, stop) : ""; !damage.empty())
-      events_.push_back(damage + " on " + run::node_name(which) + " was damaged" + at_time());
+      events_.push_back(damage + " on " + node.name + " was damaged" + at_time());
     run_node(node);
   }
 

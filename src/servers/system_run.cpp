@@ -15,6 +15,7 @@
 #include "src/servers/placeholders.hpp"
 #include "src/servers/run_folder.hpp"
 #include "src/servers/server_faults.hpp"
+#include "src/servers/server_file.hpp"
 #include "src/servers/servers.hpp"
 #include "src/text/secrets.hpp"
 #include "src/text/server_urls.hpp"
@@ -67,7 +68,11 @@ Result<Launch, std::string> launch_of_run(const ServersToRun& run, const run::Sc
     if (!launch) return Unexpected(kNotStarted + launch.error());
     return launch;
   }
-  Result<Launch, std::string> launch = run.server.empty() ? launch_of_file(run.server_file, nodes) : launch_of_command(run.server, nodes);
+  if (run.server.empty()) {
+    if (const auto outline = outline_of_file(run.server_file, run.choose); !outline) return Unexpected(outline.error());
+  }
+  Result<Launch, std::string> launch =
+      run.server.empty() ? launch_of_file(run.server_file, nodes, config.roles) : launch_of_command(run.server, nodes);
   if (launch && !run.client.empty()) launch->client = run.client;
   if (launch && launch->client.empty())
     return Unexpected(std::string("the servers need a client: give --client COMMAND") +
@@ -78,11 +83,12 @@ Result<Launch, std::string> launch_of_run(const ServersToRun& run, const run::Sc
 /// Throws std::runtime_error if there is no folder or no port, or a placeholder is wrong.
 Result<ClientRunResult, std::string> run_with_servers(const run::Scenario& config, const SystemRun& run, const Launch& launch,
                                                       ClientRunHooks hooks) {
-  std::size_t data_folders = 0;
-  for (const Launch::Process& process : launch.processes) data_folders = std::max(data_folders, process.node + 1);
+  std::vector<std::string> data_folders = launch.cluster().names();
+  if (std::ranges::count(launch.processes, launch.nodes, &Launch::Process::node) > 0)
+    data_folders.push_back(node_name(run::node_at(launch.nodes)));
   RunFolder folder(run.folder, data_folders);
   const Result<std::unique_ptr<Runtime>, std::string> made =
-      run.runtime == RuntimeKind::sim ? simulated_runtime(folder.path(), config) : real_runtime(folder.path());
+      run.runtime == RuntimeKind::sim ? simulated_runtime(folder.path(), config) : real_runtime(folder.path(), config.roles);
   if (!made) return Unexpected(made.error());
   Runtime& runtime = **made;
   const std::unique_ptr<Servers> servers = Servers::make(runtime, launch, folder.path(), config);
@@ -90,11 +96,9 @@ Result<ClientRunResult, std::string> run_with_servers(const run::Scenario& confi
   hooks.record = [&, record = std::move(hooks.record)](Journal::Initial initial, Journal::Clock clock) -> Recorder& {
     servers->begin();
     const auto fill = [&](const std::string& text, std::size_t node) {
-      return filled_in(text, launch, runtime, {.id = node, .node = node});
+      return filled_in(text, launch, runtime, view_of_node(launch, node));
     };
-    std::vector<std::string> nodes(launch.nodes);
-    for (std::size_t i = 0; i < nodes.size(); ++i) nodes[i] = "n" + std::to_string(i);
-    plan_asked_visit({runtime, runtime.now(), std::move(nodes), folder.path(), fill});
+    plan_asked_visit({runtime, runtime.now(), launch.cluster().names(), folder.path(), fill, launch.roles});
     return record(std::move(initial), std::move(clock));
   };
   hooks.healed = [&servers] { return servers->healed(); };
@@ -120,6 +124,11 @@ Result<ClientRunResult, std::string> run_with_servers(const run::Scenario& confi
   if (!ran && !failure) result.unavailable = ran.error();  // the servers have not answered the first reads
   servers->finish(result);
   for (Warning& remark : runtime.remarks()) result.remarks.push_back(std::move(remark));
+  if (run.runtime != RuntimeKind::sim && !launch.roles.empty()) {
+    result.remarks.push_back(
+        {"roles-in-real-time",
+         "in real time every {host} is 127.0.0.1, and every {port} is a free one; host names and fixed ports need --runtime sim"});
+  }
   if (const std::string obstacle = run.at_moment ? runtime.snapshots()->obstacle() : ""; !obstacle.empty())
     result.remarks.push_back({run::kNoSnapshot, "runs are slower, because they cannot share a start: " + obstacle});
   if (ran && result.exits.empty() && !result.assertion && result.unavailable.empty() && result.stopped.empty()) return result;

@@ -24,7 +24,7 @@ class IncludedStore final : public Subject {
   [[nodiscard]] RunRecord stored(const std::filesystem::path& history, const Reading& reading) const override;
   [[nodiscard]] Replay replay(const Scenario& scenario, const std::string& file, const std::string& folder) const override;
   [[nodiscard]] Description describe(std::optional<std::uint64_t> seed) const override;
-  [[nodiscard]] std::vector<std::size_t> cluster_sizes() const override { return worlds_.cluster_sizes(); }
+  [[nodiscard]] std::vector<std::vector<std::size_t>> cluster_sizes() const override { return worlds_.cluster_sizes(); }
   [[nodiscard]] std::optional<Cause> cause(const Scenario& scenario, const History& history, const Model& model,
                                            const Counterexample& counterexample,
                                            const std::function<bool(const History&)>& violates) const override;

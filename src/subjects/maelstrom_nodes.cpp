@@ -175,7 +175,7 @@ std::optional<std::size_t> MaelstromNodes::invocation_of(const RunRecord& record
   return found != all.end() && found->id == line ? std::optional(static_cast<std::size_t>(found - all.begin())) : std::nullopt;
 }
 
-std::string MaelstromNodes::fault_text(const Fault& fault) const {
+std::string MaelstromNodes::fault_text(const Scenario& /*scenario*/, const Fault& fault) const {
   const auto seconds = [](Time time) { return decimals(static_cast<double>(time) / kSecond, 3) + " s"; };
   return text_of(fault, test()) + " from " + seconds(fault.at) + " to " + seconds(fault.until);
 }

@@ -133,7 +133,8 @@ void ServersSubject::keep_output_and_logs(const fs::path& data, const fs::path& 
 }
 
 Result<Scenario, std::string> ServersSubject::scenario_in(std::string_view text, std::uint64_t /*seed*/) const {
-  Result<ServersScenario, std::string> file = read_scenario_of_servers(text, worlds_.test().runtime, worlds_.test().own_faults);
+  Result<ServersScenario, std::string> file =
+      read_scenario_of_servers(text, worlds_.test().runtime, worlds_.test().own_faults, worlds_.test().scenario.roles);
   if (!file) return Unexpected(file.error());
   return file->config;
 }

@@ -26,7 +26,7 @@ class ServersSubject final : public Subject {
   [[nodiscard]] Replay replay(const Scenario& scenario, const std::string& file, const std::string& folder) const override;
   [[nodiscard]] Description describe(std::optional<std::uint64_t> seed) const override;
   [[nodiscard]] std::optional<std::string> refusal(const Site& site) const override;
-  [[nodiscard]] std::vector<std::size_t> cluster_sizes() const override { return worlds_.cluster_sizes(); }
+  [[nodiscard]] std::vector<std::vector<std::size_t>> cluster_sizes() const override { return worlds_.cluster_sizes(); }
 
  private:
   [[nodiscard]] const ServersToRun& servers() const { return worlds_.test().servers(); }

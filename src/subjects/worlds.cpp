@@ -29,6 +29,10 @@ TestDescription Worlds::of_seed(std::uint64_t seed) const {
     return Random(of_start ? config.seed_of_start() : seed).fork(kChoices).fork(hash_of(setting));
   };
   for (const auto& [name, values] : test_.given.lists) CLIO_ASSERT(!setting_named(name)->set(config, stream(name).one_of(values)));
+  for (std::size_t i = 0; i < test_.role_counts.size(); ++i) {
+    config.roles[i].nodes = stream("nodes").fork(hash_of(config.roles[i].name)).one_of(test_.role_counts[i]);
+    config.nodes = nodes_in(config.roles);
+  }
   if (test_.given.fills_duration) config.workload.operations = operations_for_duration(config);
   if (!config.faults.swarm) return test;
   config.faults.swarm->scale = scale_;
@@ -56,7 +60,7 @@ std::optional<std::string> Worlds::objection(const Spelling& spelling) const {
   const auto promise = [](const TestDescription& test) { return store::promise_of(test.of_store()).keeps; };
   const TestDescription first = of_seed(test_.scenario.seed);
   std::optional<std::string> found = objection_to(first, spelling);
-  for (std::uint64_t seed = 1; !found && !test_.given.lists.empty() && seed <= kSeedsTried; ++seed) {
+  for (std::uint64_t seed = 1; !found && (!test_.given.lists.empty() || !test_.role_counts.empty()) && seed <= kSeedsTried; ++seed) {
     const TestDescription test = of_seed(seed);
     found = objection_to(test, spelling);
     if (!found && test.is(kProtocol) && promise(test) != promise(first))
@@ -65,13 +69,14 @@ std::optional<std::string> Worlds::objection(const Spelling& spelling) const {
   return found;
 }
 
-std::vector<std::size_t> Worlds::cluster_sizes() const {
-  std::vector<std::size_t> sizes{test_.scenario.nodes};
+std::vector<std::vector<std::size_t>> Worlds::cluster_sizes() const {
+  std::vector<std::vector<std::size_t>> all = test_.role_counts;
+  if (all.empty()) all.push_back({test_.scenario.nodes});
   for (const auto& [name, values] : test_.given.lists) {
-    for (std::size_t i = 0; name == "nodes" && i < values.size(); ++i) sizes.push_back(std::stoul(values[i]));
+    for (std::size_t i = 0; name == "nodes" && i < values.size(); ++i) all.front().push_back(std::stoul(values[i]));
   }
-  sort_and_unique(sizes);
-  return sizes;
+  for (std::vector<std::size_t>& sizes : all) sort_and_unique(sizes);
+  return all;
 }
 
 void Worlds::survey(const Subject& subject, const Site& site, bool real_time) const {

@@ -23,8 +23,8 @@ class Worlds {
   [[nodiscard]] TestDescription of(const Scenario& scenario) const;
   /// Why some seed can make no run.
   [[nodiscard]] std::optional<std::string> objection(const Spelling& spelling) const;
-  /// The numbers of nodes that seeds have, in ascending order.
-  [[nodiscard]] std::vector<std::size_t> cluster_sizes() const;
+  /// As Subject::cluster_sizes().
+  [[nodiscard]] std::vector<std::vector<std::size_t>> cluster_sizes() const;
 
   /// Finds out what a swarm must know of the subject, by a few runs of it. Only the first call counts. `real_time`: its nodes cannot
   /// lose power.

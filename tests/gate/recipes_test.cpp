@@ -8,6 +8,7 @@
 #include "src/gate/recipe.hpp"
 #include "src/search/file_text.hpp"
 #include "src/servers/launch.hpp"
+#include "src/servers/server_file.hpp"
 #include "tests/support/paths.hpp"
 
 namespace clio::gate {
@@ -35,7 +36,8 @@ TEST(ShippedRecipes, HaveTwoGatesOfSwarmsThatTheirPagesDescribe) {
     expect_usable_gate(folder / Recipe::kPromises, page);
     if (!recipe->name().starts_with("starter-") || exists(folder / Recipe::kLosses)) expect_usable_gate(folder / Recipe::kLosses, page);
     if (!exists(folder / "servers.json")) continue;
-    const Result<Launch, std::string> launch = launch_of_file(folder / "servers.json", 3);
+    const run::Roles roles = outline_of_file(folder / "servers.json").value().roles;
+    const Result<Launch, std::string> launch = launch_of_file(folder / "servers.json", roles.empty() ? 3 : nodes_in(roles), roles);
     EXPECT_TRUE(launch) << launch.error();
   }
   EXPECT_EQ(recipes, 16U);

@@ -1,4 +1,6 @@
 // Server files are read as docs/formats/server-file.md says, and wrong ones are refused by member.
+#include "src/servers/server_file.hpp"
+
 #include <gtest/gtest.h>
 
 #include <fstream>
@@ -18,7 +20,12 @@ namespace {
 
 class ServerFiles : public testing::Test {
  protected:
-  Result<Launch, std::string> read(const std::string& text) { return launch_of_file(folder_.write("servers.json", text), 2); }
+  Result<Launch, std::string> read(const std::string& text) {
+    const std::string path = folder_.write("servers.json", text);
+    const Result<ServerFileOutline, std::string> outline = outline_of_file(path);
+    const run::Roles roles = outline ? outline->roles : run::Roles();
+    return launch_of_file(path, roles.empty() ? 2 : nodes_in(roles), roles);
+  }
   std::string refusal(const std::string& text) {
     const Result<Launch, std::string> launch = read(text);
     return launch ? "accepted" : launch.error().substr((folder_ / "servers.json: ").size());
@@ -55,7 +62,7 @@ TEST_F(ServerFiles, InTheDocumentAreValid) {
     EXPECT_EQ(refusal(text), "accepted");
     EXPECT_EQ(against_schema(text), "");
   }
-  EXPECT_EQ(examples, 2);
+  EXPECT_EQ(examples, 3);
 }
 
 TEST_F(ServerFiles, AreReadOrRefusedWhateverIsDoneToThem) {

@@ -57,7 +57,7 @@ class RunningPostgres : public test::RecordedSystem {
                       " --clients 1 --ops 20 --settle 0 -o -");
   }
 
-  RunFolder files_{"", 2};
+  RunFolder files_{"", {"n0", "n1"}};
   std::unique_ptr<Runtime> runtime_ = real_runtime(files_.path());
   Launch launch_;
   std::unique_ptr<Servers> servers_;

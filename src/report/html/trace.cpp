@@ -47,11 +47,13 @@ class Reader {
   /// The first pass. Empty, or what is wrong with the line.
   std::string_view survey(std::size_t number, std::string_view line) {
     const std::optional<TraceEventHead> head = trace_event_head(line);
-    if (head && head->what != "named" && head->what != "invoked") return selection_.count(number, *head, line), "";
+    if (head && head->what != "named" && head->what != "started" && head->what != "invoked") return selection_.count(number, *head, line), "";
     TraceEvent event;
     if (const std::string_view wrong = parse_trace_event(line, event); !wrong.empty()) return wrong;
+    const bool has_name = event.what == "named" || (event.what == "started" && !event.text.empty());
+    if (has_name && event.node) names_[*event.node] = cut_to(event.text, Trace::kTextMax);
     if (event.what == "named") {
-      if (event.node) names_[*event.node] = cut_to(event.text, Trace::kTextMax);
+      trace_.named = trace_.named || event.node;
       return {};
     }
     selection_.count(number, {event.at, event.what}, line);
@@ -61,7 +63,6 @@ class Reader {
 
   /// Between the passes.
   void choose(std::vector<Time> moments, const TraceBudget& budget) {
-    trace_.named = !names_.empty();
     if (trace_.named) join_by_order();
     else join_by_ids();
     for (Time& moment : moments) moment = (std::clamp(moment, -kTimeMax, kTimeMax) - moved_) / trace_.microsecond;
@@ -259,7 +260,7 @@ class Reader {
 
   static std::string detail(const TraceEvent& event) {
     const std::string& what = event.what;
-    std::string words = event.text;
+    std::string words = event.what == "started" ? "" : event.text;
     const auto add = [&](const std::string& more) { words += (words.empty() ? "" : ", ") + more; };
     if (event.key) add("k" + std::to_string(*event.key) + (event.value.empty() ? "" : "=" + std::string(event.value)));
     if (event.version) add((what == "view" ? "view " : what == "leads" || what == "steps-down" ? "" : "version ") + std::to_string(*event.version));
