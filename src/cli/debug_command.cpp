@@ -28,6 +28,7 @@ namespace {
 
 constexpr const char* kDebugFooter = R"(Examples:
   clio debug RUN --at violation --node 1 --run 'redis-cli -p {port} info'
+  clio debug RUN --node redis-1 --run 'redis-cli -h {host} role'     with roles
   clio debug RUN --at 2.5s --files disks/
   clio debug RUN --at line:5 --node 0 --gdb
   clio debug RUN --when
@@ -156,6 +157,9 @@ class DebugCommand final : public Command {
       if (step.at < visit_.at && step.kind == Kind::healing) std::erase(faults, step.said);
     }
     if (!faults.empty()) console.err << "Faults under way: " << joined(faults, "; ") << ".\n";
+    const bool names_host = visit_.command.find("host") != std::string::npos || visit_.command.find("address") != std::string::npos;
+    if (!replayed.scenario.roles.empty() && !visit_.command.empty() && !names_host)
+      console.err << "The command has a host of its own, as a client has. It reaches the node at {host}, not at localhost.\n";
     console.err << "At " << time_text(visit_.at) << " of " << kept.name() << ", on " << replayed.nodes[visit_.node] << ":" << std::endl;
   }
   static std::string time_text(run::Time at) { return decimals(static_cast<double>(at) / run::kMillisecond, 3) + " ms"; }

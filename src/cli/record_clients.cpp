@@ -143,7 +143,8 @@ class ClientRecording {
     if (run.ok == 0 && !history.empty() && !servers_failed) {
       console_.err << "clio: no operation succeeded, so there is nothing to judge; was the store reached?\n";
       if (servers_.are_own())
-        console_.err << "The client must connect to {ports} or {addresses}. If its answers have a \"why\", the summary shows it.\n";
+        console_.err << "The client must connect to " << (config_.roles.empty() ? "{ports} or {addresses}" : "{ROLE.addresses}")
+                     << ". If its answers have a \"why\", the summary shows it.\n";
       return ExitStatus::unusable;
     }
     if (!asked_.scenario_file.empty()) return compare_with(asked_.story, outcome, history, told);

@@ -34,6 +34,7 @@ constexpr const char* kRecordFooter = R"(Placeholders in --server and its --clie
   {port}, {address}     where this node listens: its port, or 127.0.0.1:PORT
   {ports}, {addresses}  the ports, or HOST:PORT, of all nodes, separated by commas
   {peer_port}, {peer_ports}, {peer_addresses}  a second set, for traffic between the nodes
+  {host}, {ROLE.hosts}, {ROLE.addresses}, ...  with the roles of a server file
 
 Times are microseconds, or have a unit: --think 200ms, --faults crash,crash_for=2s.
 
@@ -80,7 +81,7 @@ class RecordCommand final : public Command {
     add_choice(command, "--runtime", request_.runtime, {"sim", "tcp"}, "Run the servers in virtual time, where a seed repeats a run exactly, or in real time")
         ->default_str("sim; tcp with --launch")
         ->group(kRunning);
-    command.add_option("--folder", request_.outputs.folder, "Keep the servers' data in DIR/n0, ... and their logs in DIR/logs. The included store has data only with --runtime tcp")->type_name("DIR")->default_str("a temporary one")->group(kRunning);
+    command.add_option("--folder", request_.outputs.folder, "Keep the servers' data in DIR/NODE and their logs in DIR/logs. The included store has data only with --runtime tcp")->type_name("DIR")->default_str("a temporary one")->group(kRunning);
     const auto add_repeated = [&](const char* name, const char* type, std::vector<std::string>& values, const std::string& description) {
       command.add_option(name, values, description + ". It may be repeated")->type_name(type)->allow_extra_args(false)->multi_option_policy(CLI::MultiOptionPolicy::TakeAll)->group(kRunning);
     };

@@ -114,6 +114,8 @@ struct ClientRunHooks {
   /// With Scenario::majority_serves it is asked before `healed`, again and again: ends the faults, and cuts a minority off from the other
   /// nodes and from the clients. Returns that minority once the others are whole.
   std::function<std::optional<run::NodeSet>()> cut_minority = {};
+  /// The nodes without which a session may be unable to ask anybody.
+  std::function<run::NodeSet(std::size_t session)> homes_of = {};
   /// Told whenever an operation of the history has succeeded.
   std::function<void()> served = {};
   /// Once it says so, the history ends at once, without final reads.

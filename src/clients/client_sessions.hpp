@@ -33,7 +33,7 @@ class ClientSessions {
   [[nodiscard]] std::optional<std::size_t> key_named(const Value& name) const;
   [[nodiscard]] std::size_t name(std::size_t place) const { return sessions_[place]->name; }
   /// The node that {port} means to the session's client.
-  [[nodiscard]] run::NodeSet homes(std::size_t place) const { return config_.cluster().homes_of(name(place)); }
+  [[nodiscard]] run::NodeSet homes(std::size_t place) const { return hooks_.homes_of ? hooks_.homes_of(name(place)) : run::NodeSet(); }
   /// A name that no session has had.
   [[nodiscard]] std::size_t new_name() { return next_name_++; }
   /// What the session has last read or written of the key. For other objects than registers, its last operation with the answer.

@@ -27,7 +27,7 @@ class Checks {
   explicit Checks(const CaseResult& one) : one_(one) {}
 
   std::vector<Check> all() {
-    const bool simulated = one_.is().has_invariants;
+    const bool simulated = one_.is().has_invariants, validates = one_.is().validates;
     for (const Model* model : one_.expect.keeps) keeps(*model);
     for (const Model* model : one_.expect.caught) caught(*model);
     if (one_.expect.breaks_invariant) breaks();
@@ -35,14 +35,14 @@ class Checks {
     if (one_.canary) {  // whatever else its bug does to its runs, it has to be caught
       of_finding("runs the same under the same seed", Grade::not_the_same, CheckStanding::failed, "the same seed gave another run");
       complete();
-      if (maelstrom()) servers_run();
-      if (one_.simulated_servers || maelstrom()) can_be_run();
+      if (validates) servers_run();
+      if (one_.simulated_servers || validates) can_be_run();
       complaints();
       return std::move(checks_);
     }
     if (!one_.expect.breaks_invariant && (runs(Grade::invariant_broken) > 0 || (one_.expect.invariants && simulated)))
       of_finding("keeps its invariants", Grade::invariant_broken, CheckStanding::failed, "an invariant of the protocol is broken");
-    if (maelstrom()) valid();
+    if (validates) valid();
     if (one_.is().watches_exits || one_.simulated_servers || runs(Grade::assertion_failed) > 0) servers_run();
     if (one_.expect.available || runs(Grade::not_available) > 0)
       of_finding("answers everything once healed", Grade::not_available, CheckStanding::failed,
@@ -61,7 +61,6 @@ class Checks {
   }
 
  private:
-  [[nodiscard]] bool maelstrom() const { return one_.is().validates; }
   [[nodiscard]] std::uint64_t runs(Grade grade) const {
     const auto found = one_.grades.find(grade);
     return found == one_.grades.end() ? 0 : found->second;

@@ -187,7 +187,7 @@ class Comparison {
       if (was && !is && !instead) weakened(now.name + ": had to " + what + " before, has not to now");
       if (is && !was) changed(now.name + ": has to " + what + " now, had not to before");
     };
-    flag(before.expect.invariants, now.expect.invariants, now.expect.breaks_invariant, before.is().validates || now.is().validates ? "be valid" : "keep its invariants");
+    flag(before.expect.invariants, now.expect.invariants, now.expect.breaks_invariant, std::string((before.expect.invariants ? before : now).is().kept));
     flag(before.expect.breaks_invariant, now.expect.breaks_invariant, now.expect.invariants, "be caught at " + std::string(invariant_name(now)));
     flag(before.expect.available, now.expect.available, false, "answer everything once healed");
     flag(before.expect.majority, now.expect.majority, false, "serve with a majority alone");

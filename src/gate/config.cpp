@@ -139,7 +139,7 @@ const SourceTraits& traits_of(Source source) {
       {.name = "system", .has_remarks = true, .invariant = kAssertion, .never_broken = kNoAssertion},
       {.name = "server", .watches_exits = true, .has_remarks = true, .invariant = kAssertion, .never_broken = kNoAssertion},
       {.name = "maelstrom", .watches_exits = true, .has_remarks = true, .validates = true, .invariant = "validity", .never_broken = "no run was invalid",
-       .exit = "a node crashed", .nothing_done = "nothing was tested"}};
+       .kept = "be valid", .broken = "the run is invalid", .exit = "a node crashed", .nothing_done = "nothing was tested"}};
   return kSources[static_cast<std::size_t>(source)];
 }
 

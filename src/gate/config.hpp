@@ -35,6 +35,7 @@ struct SourceTraits {
   bool has_remarks = false;       ///< what its runs remark on is collected from all of them
   bool validates = false;         ///< it judges its runs itself, and their validity takes the place of invariants
   std::string_view invariant = "an invariant", never_broken = "no invariant was ever broken";
+  std::string_view kept = "keep its invariants", broken = "an invariant or assertion broke";
   std::string_view exit = "a server ended by itself", nothing_done = "no write succeeded";
 };
 [[nodiscard]] const SourceTraits& traits_of(Source source);

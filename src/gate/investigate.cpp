@@ -37,7 +37,9 @@ namespace clio::gate {
 namespace {
 
 /// What the run is about: the weakest of the violated models that matter, for its reason stands for the stronger ones too.
+/// Null if a node of a subject that validates has crashed: then the crash is what the run is about.
 const Model* subject_of(const Case& one, const Run& run) {
+  if (one.runs->traits().validates && run.grade == Grade::server_exited) return nullptr;
   const Model* about = nullptr;
   for (const Model* model : run.violated) {
     if (contains(one.expect.keeps, model) || (one.canary && contains(one.expect.caught, model))) about = model;
@@ -72,9 +74,6 @@ std::vector<std::uint64_t> lines_of(const History& history, const std::vector<Op
 /// What a run's folder calls the text of the case's object. Empty if the case has none.
 std::string object_file(const Case& one) { return one.runs->reading().object ? folder_name(one.runs->reading().object->name()) + ".lua" : ""; }
 
-/// The file that the gate has judged.
-std::string history_file(const Case& one) { return one.runs->traits().validates ? one.runs->traits().files.history : "history.jsonl"; }
-
 /// Writes repro.sh and result.json. They judge `about`, or else what the case expects.
 void write_script_and_verdicts(const KeptRun& kept, const Model* about) {
   const auto& [one, config, evidence, run, folder, site, shrunk_under, watch] = kept;
@@ -93,7 +92,7 @@ void write_script_and_verdicts(const KeptRun& kept, const Model* about) {
   };
   const bool seen_by_subject = run.grade == Grade::invariant_broken || run.grade == Grade::assertion_failed || run.grade == Grade::server_exited || run.grade == Grade::not_available;
   if (seen_by_subject || (run.broken && (subject.traits().validates || one.expect.breaks_invariant)))
-    judging.own = {!run.what.empty() ? run.what : subject.traits().validates ? "the run is invalid" : "an invariant or assertion broke", 1};
+    judging.own = {!run.what.empty() ? run.what : std::string(traits_of(one.source()).broken), 1};
   else if (run.grade == Grade::nothing_done || (subject.traits().validates && run.grade == Grade::undecided)) judging.own = {run.what, 3};
   const std::string title = one.name() + ", seed " + std::to_string(run.seed) + (run.what.empty() ? "" : ": " + run.what);
   evidence.write(folder + "/repro.sh", replay_script(subject, {title, site.program, subject.draw(run.seed), site.folder, 2, judging}), true);
@@ -112,8 +111,7 @@ class Investigation {
 
   Failure look() {
     failure_.seed = run_.seed, failure_.grade = run_.grade, failure_.what = run_.what, failure_.output = run_.output, failure_.ending = run_.ending;
-    failure_.bug = run_.bug, failure_.folder = kept_.folder, failure_.history = history_file(case_);
-    if (subject_.traits().validates && run_.grade == Grade::server_exited) about_ = nullptr;
+    failure_.bug = run_.bug, failure_.folder = kept_.folder, failure_.history = subject_.traits().judged;
     if (failure_.what.empty() && about_ != nullptr) failure_.what = run::violation_of(*about_).what;
     const bool of_model = about_ != nullptr;
     if (const run::Finding* own = of_model ? nullptr : own_finding(run_, run_.findings)) take_over(*own);
@@ -230,7 +228,7 @@ class Investigation {
     if (smallest_ && traits.in_memory) {
       failure_.command = program + " record --scenario " + shell_quoted(folder + "/" + traits.smallest.scenario);
     } else if (!(traits.repeats && failure_.difference.empty() && run_.cut_short.empty()) && run_.history && about_ != nullptr) {  // the run cannot be had again: its history is judged again
-      failure_.command = program + " " + check_arguments(case_, {.models = {about_}, .history = shell_quoted(folder + "/" + history_file(case_)), .object = folder + "/" + object_file(case_), .as_the_subject_wrote = traits.validates});
+      failure_.command = program + " " + check_arguments(case_, {.models = {about_}, .history = shell_quoted(folder + "/" + subject_.traits().judged), .object = folder + "/" + object_file(case_), .as_the_subject_wrote = traits.validates});
     } else {
       failure_.command = shell_quoted(folder + "/repro.sh");
     }
@@ -286,8 +284,7 @@ void explain_failure(const History& history, const Counterexample& counterexampl
 }
 
 std::optional<run::Finding> finding_of(const Case& one, const Run& run) {
-  const bool has_crashed = one.runs->traits().validates && run.grade == Grade::server_exited;
-  if (const Model* const about = has_crashed ? nullptr : subject_of(one, run)) return violation_to_keep(one, run, *about);
+  if (const Model* const about = subject_of(one, run)) return violation_to_keep(one, run, *about);
   const run::Finding* const own = own_finding(run, run.findings);
   return own == nullptr || own->grade == Grade::undecided ? std::nullopt : std::optional(*own);
 }

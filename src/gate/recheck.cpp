@@ -173,7 +173,7 @@ GateResult recheck(const fs::path& folder, unsigned jobs) {
           if (contains(known.expect.keeps, model)) failure.model = model;
         }
         const Case& one = config.cases[cases.at(from.name)];
-        if (known.is().validates) failure.history = "history.edn";
+        failure.history = one.runs->traits().judged;
         if (failure.model != nullptr && run.history) {
           failure.history = fs::path(from.history).filename().string();
           const Verdict verdict = check(*run.history, *failure.model, check_options(one, config, true));

@@ -260,7 +260,7 @@ const std::string& picture_text(const Failure& failure) { return failure.title.e
 
 std::vector<std::string> debug_commands(const std::string& folder) {
   const std::string debug = "clio debug " + shell_quoted(folder), there = debug + " --at violation ";
-  return {debug + " --when", there + "--node N --run COMMAND", there + "--files DIR", there + "--node N --gdb"};
+  return {debug + " --when", there + "--node NODE --run COMMAND", there + "--files DIR", there + "--node NODE --gdb"};
 }
 
 bool can_be_debugged(const CaseResult& one, const Failure& failure) {

@@ -112,7 +112,7 @@ std::string failure_text(const GateResult& result, const CaseResult& one, const 
   if (!failure.command.empty()) text += indent + "replay: " + printable(failure.command) + "\n";
   if (!can_be_debugged(one, failure)) return text;
   text += indent + "debug: " + printable(debug_commands(folder_of(result, failure)).front()) + "\n";
-  text += indent + "       or --at violation with --node N --run COMMAND, --files DIR or --node N --gdb\n";
+  text += indent + "       or --at violation with --node NODE and --run COMMAND or --gdb, or with --files DIR\n";
   return text;
 }
 

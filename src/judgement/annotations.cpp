@@ -184,7 +184,7 @@ class NearbySearch {
   }
 
   [[nodiscard]] static std::string what(const Annotation& annotation) {
-    constexpr std::size_t kTextColumns = 48, kNodeColumns = 20;
+    constexpr std::size_t kTextColumns = 60, kNodeColumns = 20;
     std::string text = annotation.text.empty() ? "an annotation" : with_partition_in_words(annotation.text);
     if (step_name(annotation) == "start" && looks_like_nemesis(annotation)) {  // this word says nothing
       text = text == "start" ? "nemesis start" : "nemesis:" + text.substr(text.find(' '));

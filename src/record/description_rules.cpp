@@ -85,8 +85,8 @@ std::string why_not_taken(const TestDescription& test, std::string_view name, co
   const TestMember member = member_called(name);
   const std::string own(spelling.kinds.at(static_cast<std::size_t>(std::countr_zero(test.kind()))));
   if (name == "nodes" && !test.scenario.roles.empty())
-    return "does not go with a server file that has roles; give " + spelling.name("choose") + " a count such as " +
-           test.scenario.roles.front().name + ".nodes=3";
+    return "does not go with a server file that has roles; to fix a count, give " + spelling.name("choose") + " a value for " +
+           test.scenario.roles.front().name + ".nodes";
   if (member.simulated == kProtocol) return "is about the included store, and means nothing with " + own;
   if (test.is(member.simulated)) return "needs " + std::string(spelling.simulator) + " with " + own;
   std::vector<std::string_view> kinds;

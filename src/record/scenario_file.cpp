@@ -31,7 +31,7 @@ void read_settings(const OrderedJson& json, store::RunConfig& config) {
   for (const Setting& setting : settings()) {
     const OrderedJson* value = members.find(std::string(setting.name));
     const std::string where = members.path(std::string(setting.name));
-    if (value == nullptr && setting.name == "protocol") throw WrongMember{where + " is missing"};
+    if (value == nullptr && setting.name == "protocol") throw WrongMember{where + " is missing; a scenario of other servers needs --server, --server-file or --launch"};
     if (value == nullptr) continue;
     refuse_swarm(setting, *value, where);
     if (const auto wrong = setting.set(config, setting_text(*value, where))) expected(where, *value, *wrong);
@@ -184,9 +184,9 @@ void read_schedule(const OrderedJson& json, run::Scenario& config, const store::
       const OrderedJson* side = members.find("side");
       if (side == nullptr) throw WrongMember{where + ".side is missing"};
       fault.side = node_set(*side, where + ".side", reachable, config.roles);
-      const OrderedJson* const other = servers && fault.kind == Kind::partition ? members.find("other_side") : nullptr;
-      if (other != nullptr) fault.other_side = node_set(*other, where + ".other_side", reachable, config.roles);
-      if (other != nullptr && (fault.other_side.empty() || !fault.other_side.intersected(fault.side).empty())) expected(where + ".other_side", *other, "some nodes that are not in side");
+      const OrderedJson* const other = servers && fault.kind == Kind::partition ? members.find("against") : nullptr;
+      if (other != nullptr) fault.other_side = node_set(*other, where + ".against", reachable, config.roles);
+      if (other != nullptr && (fault.other_side.empty() || !fault.other_side.intersected(fault.side).empty())) expected(where + ".against", *other, "some nodes that are not in side");
     }
     if (type_of(fault.kind).pace.amount != nullptr || fault.kind == Kind::hold || fault.cut == Cut::flapping) fault.amount = members.number("amount", 1, kLongest);
     if (fault.kind == Kind::clock) fault.amount = members.number("amount", -kLongest, kLongest);
@@ -353,7 +353,7 @@ std::string text_of_run(OrderedJson json, const ScenarioStory& scenario, const r
       if (!fault.side.empty() && !(partition && fault.cut == run::Cut::ring)) {
         one["side"] = OrderedJson::array();
         for (const store::Node node : fault.side) one["side"].push_back(name_of_node(node));
-        for (const store::Node node : fault.other_side) one["other_side"].push_back(name_of_node(node));
+        for (const store::Node node : fault.other_side) one["against"].push_back(name_of_node(node));
       }
       if ((fault.amount != 0 || fault.kind == run::Fault::Kind::clock) && (!partition || fault.cut == run::Cut::flapping)) one["amount"] = fault.amount;
       for (const auto& [name, is_set] : {std::pair{"torn", fault.torn}, {"kill", fault.kill}, {"in_sync", fault.in_sync}, {"sector", fault.sector}, {"with_clients", fault.with_clients}}) {

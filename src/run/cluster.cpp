@@ -17,7 +17,7 @@ std::string node_name(Node node, const Roles& roles) {
     if (number < role.nodes) return role.name + "-" + std::to_string(number);
     number -= role.nodes;
   }
-  return node_name(node);
+  return roles.empty() ? node_name(node) : "clients";
 }
 
 Cluster::Cluster(std::size_t nodes, const Roles& roles) : roles_(roles) {
@@ -30,12 +30,13 @@ Cluster::Cluster(std::size_t nodes, const Roles& roles) : roles_(roles) {
 }
 
 std::size_t Cluster::place_of(Node node) const {
-  const auto after = std::ranges::upper_bound(groups_, index(node), {}, &Group::first);
+  const auto after = std::partition_point(groups_.begin(), groups_.end(), [&](const Group& group) { return group.first <= index(node); });
   return static_cast<std::size_t>(after - groups_.begin()) - 1;
 }
 
 const Cluster::Group* Cluster::group_named(std::string_view role) const {
-  const auto found = std::ranges::find_if(groups_, [&](const Group& group) { return group.role != nullptr && group.role->name == role; });
+  const auto found =
+      std::find_if(groups_.begin(), groups_.end(), [&](const Group& group) { return group.role != nullptr && group.role->name == role; });
   return found == groups_.end() ? nullptr : &*found;
 }
 
@@ -48,7 +49,7 @@ std::vector<std::string> Cluster::names() const {
 NodeSet Cluster::targets(std::string_view command) const {
   NodeSet nodes;
   for (const Group& group : groups_) {
-    if (group.role != nullptr && std::ranges::count(group.role->commands, command) > 0) return group.nodes();
+    if (group.role != nullptr && std::count(group.role->commands.begin(), group.role->commands.end(), command) > 0) return group.nodes();
     if (group.takes_faults()) nodes = nodes.with(group.nodes());
   }
   return nodes;
@@ -57,12 +58,6 @@ NodeSet Cluster::targets(std::string_view command) const {
 NodeSet Cluster::other_role(Node node, Random& random) const {
   const std::size_t count = groups_.size();
   return count < 2 ? NodeSet() : groups_[(place_of(node) + 1 + random.below(count - 1)) % count].nodes();
-}
-
-NodeSet Cluster::homes_of(std::size_t session) const {
-  NodeSet homes;
-  for (const Group& group : groups_) homes.insert(group.node(session));
-  return homes;
 }
 
 }  // namespace clio::run

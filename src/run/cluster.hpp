@@ -24,7 +24,7 @@ struct Role {
 using Roles = std::vector<Role>;
 
 [[nodiscard]] std::size_t nodes_in(const Roles& roles);
-/// "volume-2". A node that is in no role is called as if there were none.
+/// "volume-2". After the last role come "clients", which a single node can be cut off from.
 [[nodiscard]] std::string node_name(Node node, const Roles& roles);
 
 /// The nodes of a run in groups: one for each role, or a single one if there are no roles. It borrows the roles.
@@ -59,8 +59,6 @@ class Cluster {
   [[nodiscard]] NodeSet targets(std::string_view command = {}) const;
   /// The nodes of a random role, but not the node's own. Empty if there is no other role.
   [[nodiscard]] NodeSet other_role(Node node, Random& random) const;
-  /// The nodes that a session's placeholders lead to: one of each group.
-  [[nodiscard]] NodeSet homes_of(std::size_t session) const;
 
  private:
   const Roles& roles_;

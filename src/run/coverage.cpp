@@ -72,10 +72,10 @@ void Coverage::drop_unasked_roles(const Cluster& cluster) {
   if (!cluster.has_roles()) return;
   const std::vector<std::string> names = cluster.names();
   const auto is_asked = [&](const std::string& name) { return nodes.contains(name) && !nodes.at(name).operations.empty(); };
-  if (std::ranges::none_of(names, is_asked)) return;
+  if (std::none_of(names.begin(), names.end(), is_asked)) return;
   for (const Cluster::Group& group : cluster.groups()) {
-    const auto own = std::span(names).subspan(group.first, group.size);
-    if (std::ranges::any_of(own, is_asked)) continue;
+    const auto own = std::span(names.data(), names.size()).subspan(group.first, group.size);
+    if (std::any_of(own.begin(), own.end(), is_asked)) continue;
     for (const std::string& name : own) nodes.erase(name);
   }
 }

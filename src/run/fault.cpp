@@ -6,14 +6,21 @@
 
 #include "src/run/fault_table.hpp"
 #include "src/run/time_units.hpp"
+#include "src/text/joined.hpp"
 
 namespace clio::run {
 namespace {
 
+/// "{master-*,volume-2}" has all masters.
 std::string node_set_text(NodeSet set, const Roles& roles) {
-  std::string text = "{";
-  for (const Node node : set) text += (text.back() == '{' ? "" : ",") + node_name(node, roles);
-  return text + "}";
+  const Cluster cluster(kNodesMax, roles);
+  std::vector<std::string> names;
+  for (const Node node : set) {
+    const Cluster::Group& group = cluster.group_of(node);
+    const bool has_role = group.role != nullptr && group.size > 1 && group.nodes().without(set).empty();
+    if (!has_role || index(node) == group.first) names.push_back(has_role ? group.role->name + "-*" : node_name(node, roles));
+  }
+  return "{" + joined(names, ",") + "}";
 }
 
 /// `amount` is the delay of a hold, or how far a clock moves.

@@ -213,7 +213,7 @@ std::vector<FaultType> written_fault_types() {
 
 void add_implied_members(FaultType& type) {
   std::string stem(type.name);
-  std::ranges::replace(stem, '-', '_');
+  std::replace(stem.begin(), stem.end(), '-', '_');
   const FaultSubjects listed = (type.in_store ? kOfStore : 0) | (type.in_servers ? kOfServers : 0);
   if (type.pace.every != nullptr) type.members.push_back({stem + "_every", type.pace.every, type.scheduled});
   if (type.pace.length != nullptr) type.members.push_back({stem + "_for", type.pace.length, type.scheduled});
@@ -232,14 +232,17 @@ std::span<const FaultType> fault_table() {
 }
 
 const FaultType& type_of(Fault::Kind kind) {
-  const auto found = std::ranges::find(fault_table(), std::optional(kind), &FaultType::kind);
-  CLIO_ASSERT(found != fault_table().end());
+  const std::span<const FaultType> table = fault_table();
+  const auto found = std::find_if(table.begin(), table.end(), [&](const FaultType& type) { return type.kind == kind; });
+  CLIO_ASSERT(found != table.end());
   return *found;
 }
 
 const FaultType* fault_type_named(std::string_view name) {
-  const auto found = std::ranges::find(fault_table(), name, &FaultType::name);
-  return found == fault_table().end() ? nullptr : &*found;
+  for (const FaultType& type : fault_table()) {
+    if (type.name == name) return &type;
+  }
+  return nullptr;
 }
 
 std::string in_table_words(std::string_view item) {
@@ -271,17 +274,20 @@ const std::vector<const FaultMember*>& fault_members() {
       for (const FaultMember& member : type.members) members.push_back(&member);
     }
     const Faults faults;
-    std::ranges::sort(members, {}, [&](const FaultMember* member) {
+    const auto place = [&](const FaultMember* member) {
       return std::visit([&](auto field) -> const void* { return &(faults.*field); }, member->field);
-    });
+    };
+    std::sort(members.begin(), members.end(), [&](const FaultMember* one, const FaultMember* other) { return place(one) < place(other); });
     return members;
   }();
   return kMembers;
 }
 
 const FaultMember* fault_member_named(std::string_view name) {
-  const auto found = std::ranges::find_if(fault_members(), [&](const FaultMember* member) { return member->name == name; });
-  return found == fault_members().end() ? nullptr : *found;
+  for (const FaultMember* member : fault_members()) {
+    if (member->name == name) return member;
+  }
+  return nullptr;
 }
 
 }  // namespace clio::run

@@ -16,9 +16,10 @@ class ScheduleDraw {
   std::vector<Fault> schedule(bool managed) {
     for (const Kind kind : recurring_kinds(faults_, managed)) draw(type_of(kind));
     for (const std::string& name : faults_.commands) draw_command(name);
-    std::ranges::stable_sort(down_, {}, &Fault::at);
+    const auto is_earlier = [](const Fault& one, const Fault& other) { return one.at < other.at; };
+    std::stable_sort(down_.begin(), down_.end(), is_earlier);
     for (const Fault& fault : within_minority(down_)) schedule_.push_back(fault);
-    std::ranges::stable_sort(schedule_, {}, &Fault::at);
+    std::stable_sort(schedule_.begin(), schedule_.end(), is_earlier);
     return std::move(schedule_);
   }
 

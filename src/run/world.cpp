@@ -151,7 +151,7 @@ class WorldDraw {
       }
     }
     for (const FaultType& type : fault_table()) {
-      const bool is_drawn_elsewhere = std::ranges::count(deposing, type.name) > 0 || type.kind == Fault::Kind::clock;
+      const bool is_drawn_elsewhere = std::count(deposing.begin(), deposing.end(), type.name) > 0 || type.kind == Fault::Kind::clock;
       if (type.pace.every == nullptr || is_drawn_elsewhere) continue;
       if (const std::optional<Random> random = having(type.name, 0.25)) draw_pace(type, *random);
     }

@@ -229,7 +229,7 @@ class RealRuntime final : public Runtime {
     return front->proxy.port();
   }
 
-  bool listening(std::size_t /*node*/, std::uint16_t own_port) const override { return somebody_listens(own_port); }
+  bool listening(std::uint16_t own_port) const override { return somebody_listens(own_port); }
 
   std::string seen_folder() const override {
     return folder_descriptor_ < 0 ? folder_ : "/proc/" + std::to_string(getpid()) + "/fd/" + std::to_string(folder_descriptor_);

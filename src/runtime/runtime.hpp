@@ -16,6 +16,7 @@
 #include "src/run/scenario.hpp"
 #include "src/run/trace.hpp"
 #include "src/runtime/stop_on_signal.hpp"
+#include "src/tracer/machines.hpp"
 #include "src/tracer/snapshots.hpp"
 
 namespace clio {
@@ -111,8 +112,9 @@ class Runtime {
   [[nodiscard]] virtual std::uint16_t own_port(const std::string& name, std::size_t node) = 0;
   /// What leads there through the network of the run.
   [[nodiscard]] virtual std::uint16_t reached_port(const std::string& name, std::size_t node) = 0;
-  /// With roles in the simulator, port 0 stands for any.
-  [[nodiscard]] virtual bool listening(std::size_t node, std::uint16_t own_port) const = 0;
+  [[nodiscard]] virtual bool listening(std::uint16_t own_port) const = 0;
+  /// Nothing unless the node is a host with ports of its own.
+  [[nodiscard]] virtual std::optional<std::vector<tracer::Listener>> listeners(std::size_t /*node*/) const { return std::nullopt; }
   /// The folder that the runtime was made with, as programs see it. Each node keeps its data below it, under its name.
   [[nodiscard]] virtual std::string seen_folder() const = 0;
   /// A program's text with real paths in place of those that programs see.

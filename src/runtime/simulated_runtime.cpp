@@ -143,8 +143,9 @@ class SimulatedRuntime final : public Runtime {
     return port;
   }
   std::uint16_t reached_port(const std::string& name, std::size_t node) override { return own_port(name, node); }
-  [[nodiscard]] bool listening(std::size_t node, std::uint16_t port) const override {
-    return roles_.empty() ? simulator_->listening(port) : simulator_->listening(static_cast<HostId>(node), port);
+  [[nodiscard]] bool listening(std::uint16_t port) const override { return simulator_->listening(port); }
+  [[nodiscard]] std::optional<std::vector<tracer::Listener>> listeners(std::size_t node) const override {
+    return roles_.empty() ? std::nullopt : std::optional(simulator_->listeners(static_cast<HostId>(node)));
   }
   [[nodiscard]] std::string seen_folder() const override { return std::string(tracer::kDataFolder); }
   [[nodiscard]] std::string with_real_paths(std::string_view text) const override { return simulator_->with_real_paths(text); }

@@ -109,10 +109,7 @@ class ReplayScriptWriter {
 
   [[nodiscard]] std::string another_run() const {
     const Replay replay = whole("\"$again\"");
-    const std::string kept =
-        script_.judging->has_history
-            ? script_.judging->check(subject_.traits().validates ? subject_.traits().files.history : "history.jsonl", false)
-            : "";
+    const std::string kept = script_.judging->has_history ? script_.judging->check(subject_.traits().judged, false) : "";
     return (kept.empty() ? "" : "# To judge the kept run instead: clio " + printable(kept) + "\n") +
            "# The run cannot be had again: this makes another one, beside the kept one.\necho \"the new run is in $again\"\n" +
            "export CLIO_SEED=" + std::to_string(script_.scenario.seed) + " CLIO_RUN=\"again-${again##*.}\"\n" + running(replay) +

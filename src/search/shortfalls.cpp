@@ -71,7 +71,8 @@ void add_shortfalls_of_nodes(const Coverage& coverage, bool compares_replicas, s
   }
   const auto idle = names_where(coverage.nodes, [](const Coverage::OfNode& node) { return !serves(node); });
   if (silent.empty() && !idle.empty() && idle.size() < coverage.nodes.size())
-    found.push_back({"idle-node", "no answer came from " + listed(idle, "or") + "; let clients ask every node, or make the others fail"});
+    found.push_back({"idle-node", "no answer came from " + listed(idle, "or") +
+                                      "; let clients ask every node, or make the others fail once all are ready"});
   const auto asked = names_where(coverage.nodes, [](const Coverage::OfNode& node) { return !node.operations.empty(); });
   if (asked.empty() && !coverage.nodes.empty() && coverage.all_operations().answered > 0)
     found.push_back({"no-node-asked", "no client sent anything to a node's port, so the answers may not come from the servers"});

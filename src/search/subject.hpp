@@ -82,6 +82,7 @@ class Subject {
     bool in_memory = false;                    ///< a run is no process, and making it again costs less than keeping its files
     bool validates = false;                    ///< it judges its runs itself, and writes their reports
     Time shortest_fault = 400 * kMillisecond;  ///< shrinking does not halve a fault that is shorter
+    std::string judged = "history.jsonl";      ///< the history that a gate judges and keeps
     RunFiles files = {};
     RunFiles smallest = {"smallest.jsonl", "smallest-trace.jsonl", "smallest-logs",
                          "smallest.json"};  ///< of the shrunk run, beside `files`

@@ -41,6 +41,15 @@ const Launch::OfRole& Launch::of_node(std::size_t node) const {
   return roles.empty() ? kDefaults : of_roles[cluster().place_of(run::node_at(node))];
 }
 
+run::NodeSet Launch::homes_of(std::size_t session) const {
+  run::NodeSet all, named;
+  for (const run::Cluster groups = cluster(); const run::Cluster::Group& group : groups.groups()) {
+    all.insert(group.node(session));
+    if (group.role != nullptr && client.find("{" + group.role->name + ".") != std::string::npos) named.insert(group.node(session));
+  }
+  return named.empty() ? all : named;
+}
+
 std::optional<std::string> Launch::fix(const std::string& assignment) {
   if (std::ranges::any_of(roles, [&](const run::Role& role) { return assignment.starts_with(role.name + ".nodes="); })) return std::nullopt;
   for (Choice& choice : choices) {

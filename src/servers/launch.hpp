@@ -73,6 +73,8 @@ struct Launch {
   [[nodiscard]] run::Cluster cluster() const { return {nodes, roles}; }
   /// Without roles, it has only defaults.
   [[nodiscard]] const OfRole& of_node(std::size_t node) const;
+  /// The session's own node of each role that the client's command names. If that names none, it is of every role.
+  [[nodiscard]] run::NodeSet homes_of(std::size_t session) const;
 
   /// Makes VALUE the only value of a choice, given NAME=VALUE. Returns what is wrong with that. ROLE.nodes=N has been applied before.
   [[nodiscard]] std::optional<std::string> fix(const std::string& assignment);

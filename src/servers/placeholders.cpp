@@ -9,6 +9,7 @@
 #include <stdexcept>
 
 #include "adapters/names/names.hpp"
+#include "checker/support/nearest.hpp"
 #include "src/runtime/runtime.hpp"
 #include "src/text/joined.hpp"
 
@@ -91,7 +92,8 @@ class PlaceholderFiller {
       const std::string_view name = inside.substr(0, inside.find('['));
       const bool is_list = name == "hosts" || name.ends_with("ports") || name.ends_with("addresses");
       if (!is_list && (std::ranges::count(known, name) == 0 || std::ranges::none_of(launch_.roles, is_near))) return std::nullopt;
-      throw std::runtime_error(shown + " names no role; expected one of " + joined(launch_.roles, ", ", &run::Role::name));
+      throw std::runtime_error(shown + " names no role; expected one of " + joined(launch_.roles, ", ", &run::Role::name) + ", as in {" +
+                               launch_.roles.front().name + ".hosts[0]}");
     }
     PlaceholderFiller of_role(launch_, runtime_,
                               {.id = view_.id % group->size, .node = index(group->node(view_.id)), .at_home = view_.at_home});
@@ -100,9 +102,16 @@ class PlaceholderFiller {
     refuse(shown, known);
   }
 
-  [[noreturn]] static void refuse(const std::string& shown, const std::vector<std::string>& known) {
-    throw std::runtime_error(shown + " is no placeholder; expected " +
-                             joined(known, ", ", [](const std::string& one) { return "{" + one + "}"; }));
+  [[noreturn]] void refuse(const std::string& shown, const std::vector<std::string>& known) const {
+    const auto braced = [](std::string_view one) { return "{" + std::string(one) + "}"; };
+    std::vector<std::string> of_roles;
+    for (const run::Role& role : launch_.roles) {
+      for (const std::string& name : known) of_roles.push_back(braced(role.name + "." + name));
+    }
+    const std::string hint = did_you_mean(shown, std::vector<std::string_view>(of_roles.begin(), of_roles.end()));
+    if (!hint.empty()) throw std::runtime_error(shown + " is no placeholder; " + hint);
+    throw std::runtime_error(shown + " is no placeholder; expected " + joined(known, ", ", braced) +
+                             (of_roles.empty() ? "" : ", or one of these after a role, as in {" + launch_.roles.front().name + ".hosts}"));
   }
 
   /// The nodes that lists have.
@@ -121,13 +130,15 @@ class PlaceholderFiller {
     if (!is_of_run && std::ranges::count(known, name.substr(name.starts_with(kAdvertised) ? kAdvertised.size() : 0)) > 0)
       expect_role_for(name);
     if (std::optional<std::string> value = single(name, view_.node)) {
-      if (!index.empty()) throw std::runtime_error(shown + " has an index, but {" + std::string(name) + "} is no list");
+      if (!index.empty())
+        throw std::runtime_error(shown + " has an index, but {" + std::string(name) + "} is no list" +
+                                 (name == "host" ? "; {hosts} is one" : ""));
       return value;
     }
     std::string separator = ",";
     const std::vector<std::string> entries = list(name, separator);
     if (entries.empty()) {
-      if (!looks_like_placeholder(name, known)) return std::nullopt;
+      if (!looks_like_placeholder(name, known) && !(cluster_.has_roles() && names::plain_word(name) == "hostname")) return std::nullopt;
       refuse(shown, known);
     }
     if (index.empty()) return joined(entries, separator);

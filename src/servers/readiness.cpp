@@ -1,9 +1,11 @@
 // Tested by tests/servers/real_time_test.cpp.
 #include "src/servers/readiness.hpp"
 
+#include <set>
 #include <utility>
 
 #include "src/servers/placeholders.hpp"
+#include "src/text/joined.hpp"
 
 namespace clio {
 namespace {
@@ -21,8 +23,8 @@ Readiness::Readiness(Runtime& runtime, const Launch& launch, const std::string& 
       command_(filled_in(command, launch, runtime, view_of_client(launch, 0))),
       timeout_(timeout) {
   for (std::size_t node = 0; node < launch.nodes; ++node) {
-    const bool takes_any = launch.of_node(node).listens == Listens::on_any_port && runtime.kind() == RuntimeKind::sim;
-    ports_.push_back(takes_any ? 0 : own_port_of(launch, runtime, "", node));
+    const std::uint16_t port = own_port_of(launch, runtime, "", node);
+    ports_.push_back(launch.of_node(node).listens == Listens::on_any_port ? 0 : port);
   }
 }
 
@@ -49,7 +51,7 @@ void Readiness::succeed() {
 }
 
 void Readiness::probe() {
-  if (!all_run_() || (command_.empty() && silent_node())) return probe_after(kProbePortsEvery);
+  if (!all_run_() || (command_.empty() && silent_node({.size = launch_.nodes}))) return probe_after(kProbePortsEvery);
   if (command_.empty()) return succeed();
   const auto take = [this, first = true](std::string_view bytes) mutable {
     if (std::exchange(first, false)) output_ = ServerLog();  // until then the last run's output is all that is known
@@ -71,26 +73,44 @@ void Readiness::probe_after(run::Time delay) {
   next_probe_.after(delay, [this] { probe(); });
 }
 
-std::optional<std::size_t> Readiness::silent_node() const {
-  for (std::size_t node = 0; node < ports_.size(); ++node) {
-    if (launch_.of_node(node).listens != Listens::nowhere && !runtime_.listening(node, ports_[node])) return node;
+std::optional<std::string> Readiness::silence_of(std::size_t node) const {
+  if (launch_.of_node(node).listens == Listens::nowhere) return std::nullopt;
+  const std::uint16_t port = ports_[node];
+  const std::string silence = port == 0 ? "does not listen on any port" : "does not listen on its port " + std::to_string(port);
+  const std::optional<std::vector<tracer::Listener>> listeners = runtime_.listeners(node);
+  if (!listeners) return port == 0 || runtime_.listening(port) ? std::nullopt : std::optional(silence);
+  std::set<std::uint16_t> others;
+  bool is_local = false;
+  for (const tracer::Listener& one : *listeners) {
+    if (port == 0 ? one.is_stream : one.port == port && !one.is_local) return std::nullopt;
+    is_local = is_local || one.port == port;
+    if (one.is_stream) others.insert(one.port);
+  }
+  if (is_local) return "listens on " + std::to_string(port) + " only at localhost, where no other host reaches it; let it listen at {host}";
+  if (others.empty()) return silence + R"(; if it needs none, give its role "port": "none")";
+  return silence + ", but on " + joined(others, ", ", [](std::uint16_t other) { return std::to_string(other); }) +
+         R"(; give its role that as "port")";
+}
+
+std::optional<std::size_t> Readiness::silent_node(const run::Cluster::Group& group) const {
+  for (std::size_t node = group.first; node < group.first + group.size; ++node) {
+    if (silence_of(node)) return node;
   }
   return std::nullopt;
 }
 
 std::string Readiness::missing() const {
-  if (!command_.empty()) return "the " + title_ + " " + (ending_.empty() ? "has not ended" : ending_) + output_.last_lines();
-  const std::optional<std::size_t> node = silent_node();
-  if (!node) return "not all nodes listened";
-  const std::string port = ports_[*node] == 0 ? "any port" : "its port " + std::to_string(ports_[*node]);
-  return node_name(run::node_at(*node), launch_.roles) + " does not listen on " + port;
+  const std::optional<std::size_t> node = silent_node({.size = launch_.nodes});
+  const std::string silence = node ? node_name(run::node_at(*node), launch_.roles) + " " + silence_of(*node).value_or("") : "";
+  if (command_.empty()) return node ? silence : "not all nodes listened";
+  const std::string failure = "the " + title_ + " " + (ending_.empty() ? "has not ended" : ending_) + output_.last_lines();
+  return node && !launch_.roles.empty() ? failure + "\n" + silence : failure;
 }
 
 std::string Readiness::advice() const {
   const std::string slow = "If they need more time, raise --liveness.";
-  if (!command_.empty()) return "\n" + slow;
-  if (launch_.roles.empty()) return "\nEach server must listen on 127.0.0.1 at {port}, which is also its own entry of {ports}. " + slow;
-  return "\nEach node must listen at {port}. Give a role with a fixed port \"port\": 5432, and one without any \"port\": \"none\". " + slow;
+  if (!command_.empty() || !launch_.roles.empty()) return "\n" + slow;
+  return "\nEach server must listen on 127.0.0.1 at {port}, which is also its own entry of {ports}. " + slow;
 }
 
 }  // namespace clio

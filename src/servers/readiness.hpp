@@ -32,10 +32,12 @@ class Readiness {
   [[nodiscard]] std::string missing() const;
   /// What the user can do about that, after a line break.
   [[nodiscard]] std::string advice() const;
-  /// The first node that does not listen on its port.
-  [[nodiscard]] std::optional<std::size_t> silent_node() const;
+  /// The first node of the group that does not listen on its port.
+  [[nodiscard]] std::optional<std::size_t> silent_node(const run::Cluster::Group& group) const;
 
  private:
+  /// Nothing if it listens as it should.
+  [[nodiscard]] std::optional<std::string> silence_of(std::size_t node) const;
   void probe();
   void probe_after(run::Time delay);
   void succeed();

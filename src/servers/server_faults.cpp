@@ -24,7 +24,9 @@ const run::FaultType* server_fault_of(std::string_view item) {
     return member.name == item.substr(0, equals) && (member.subjects & run::kOfServers) != 0;
   };
   for (const run::FaultType& type : run::fault_table()) {
-    if (equals == std::string_view::npos ? type.in_servers && type.name == item : std::ranges::any_of(type.members, is_set)) return &type;
+    if (equals == std::string_view::npos ? type.in_servers && type.name == item
+                                         : std::any_of(type.members.begin(), type.members.end(), is_set))
+      return &type;
   }
   return nullptr;
 }

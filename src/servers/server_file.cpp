@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <regex>
 
 #include "adapters/json/configuration_text.hpp"
 #include "checker/support/number_text.hpp"
@@ -221,8 +222,17 @@ std::uint16_t port_in(const LaunchJson& json, const std::string& where, const st
   return json;
 }
 
+/// Whether a text of the file has the role's {port}, alone or in an address or a list.
+bool uses_port_of(const std::string& name, Members& role, Members& file) {
+  const auto has_it = [](const std::string& text, const std::string& prefix) {
+    return std::regex_search(text, std::regex(R"([^${]\{)" + prefix + R"((advertised_)?(ports?|address(es)?)[}[])"));
+  };
+  const std::string own = role.json().dump() + named_entries(file, "environment").dump() + " " + file.text("setup");
+  return has_it(own, "") || has_it(file.json().dump(), name + R"(\.)");
+}
+
 /// All roles have each named port, and only its number is the role's own.
-Launch::OfRole ports_of_role(Launch& launch, const std::string& name, Members& role, const std::string& whole_file) {
+Launch::OfRole ports_of_role(Launch& launch, const std::string& name, Members& role, Members& file) {
   using enum Launch::OfRole::Listens;
   Launch::OfRole own;
   const LaunchJson* const ports = role.find("ports");
@@ -234,13 +244,8 @@ Launch::OfRole ports_of_role(Launch& launch, const std::string& name, Members& r
   } else {
     for (const std::string& port : role.texts("ports")) launch.ports.push_back(port);
   }
-  const std::string text = role.json().dump();
-  const auto is_used = [&](const char* placeholder) {
-    return text.find(std::string("{") + placeholder) != std::string::npos ||
-           whole_file.find("{" + name + "." + placeholder) != std::string::npos;
-  };
   if (const LaunchJson* const port = role.find("port"); port == nullptr) {
-    own.listens = is_used("port") || is_used("address") ? on_its_port : on_any_port;
+    own.listens = uses_port_of(name, role, file) ? on_its_port : on_any_port;
   } else if (*port == "none") {
     own.listens = nowhere;
   } else {
@@ -255,7 +260,7 @@ void add_roles(Launch& launch, Members& file) {
   for (const run::Cluster::Group& group : cluster.groups()) {
     const std::string& name = group.role->name;
     Members role(file.required("roles").at(name), "roles." + name);
-    Launch::OfRole& own = launch.of_roles.emplace_back(ports_of_role(launch, name, role, file.json().dump()));
+    Launch::OfRole& own = launch.of_roles.emplace_back(ports_of_role(launch, name, role, file));
     own.setup = role.text("setup");
     own.environment = environment_in(role);
     for (const char* of_outline : {"nodes", "faults"}) (void)role.find(of_outline);

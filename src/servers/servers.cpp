@@ -320,14 +320,16 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     at(runtime_.now() + kLookEvery, [this] { look_for_assertions(); });
   }
 
-  /// With the last lines of the node that is in question.
+  /// With the last lines of the node that is in question, for each role.
   [[nodiscard]] std::string why_not_ready(const Readiness& step) const {
     std::string why = "the servers are not ready after " + milliseconds_text(config_.liveness);
     if (const std::optional<std::string> missing = missing_process(nodes_)) return runtime_.with_real_paths(why + ": " + *missing);
     why += ": " + step.missing();
-    for (const Process& process : nodes_[step.silent_node().value_or(0)].processes) {
-      const std::string last_lines = process.log.last_lines();
-      if (!last_lines.empty() && !process.is_setup) why += "\n" + process.title + " wrote:" + last_lines;
+    for (const run::Cluster cluster = launch_.cluster(); const run::Cluster::Group& group : cluster.groups()) {
+      for (const Process& process : nodes_[step.silent_node(group).value_or(group.first)].processes) {
+        const std::string last_lines = process.log.last_lines();
+        if (!last_lines.empty() && !process.is_setup) why += "\n" + process.title + " wrote:" + last_lines;
+      }
     }
     return runtime_.with_real_paths(why);
   }

@@ -106,6 +106,7 @@ Result<ClientRunResult, std::string> run_with_servers(const run::Scenario& confi
   hooks.recovered = [&servers] { return servers->recovered(); };
   if (run.stops_at_exit) hooks.enough = [&servers] { return servers->has_failed(); };
   hooks.cut_minority = [&servers] { return servers->cut_minority(); };
+  hooks.homes_of = [&launch](std::size_t session) { return launch.homes_of(session); };
   hooks.command_of = [&servers](std::size_t session) { return servers->client_command(session); };
   hooks.reads_all_keys = run.runtime == RuntimeKind::sim;
   if (run.at_moment) {

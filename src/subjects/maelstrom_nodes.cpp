@@ -31,7 +31,11 @@ Subject::Traits traits_of_nodes(RuntimeKind runtime) {
   const auto files = [](const std::string& folder) {
     return RunFiles{folder + "history.edn", folder + "trace.jsonl", folder + "node-logs", folder + "scenario.json", true};
   };
-  return {.repeats = runtime == RuntimeKind::sim, .validates = true, .files = files(""), .smallest = files("smallest/")};
+  return {.repeats = runtime == RuntimeKind::sim,
+          .validates = true,
+          .judged = files("").history,
+          .files = files(""),
+          .smallest = files("smallest/")};
 }
 
 /// The exit status of `clio maelstrom test` for such a run. It is also 255 if a file could not be written.

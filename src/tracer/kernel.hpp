@@ -50,8 +50,8 @@ class Kernel final : public Simulator {
   void end_setup(HostId id) override { on_disk(id, &Disk::end_setup); }
   void reset_connections(HostId id) override { network_->reset_connections(id); }
   void assign_port(std::uint16_t port, HostId id) override { network_->assign_port(port, id); }
-  [[nodiscard]] bool listening(std::uint16_t port) const override { return network_->listening(std::nullopt, port); }
-  [[nodiscard]] bool listening(HostId id, std::uint16_t port) const override { return network_->listening(id, port); }
+  [[nodiscard]] bool listening(std::uint16_t port) const override { return network_->listening(port); }
+  [[nodiscard]] std::vector<Listener> listeners(HostId id) const override { return network_->listeners(id); }
   [[nodiscard]] std::vector<std::string> remarks() const override { return remarks_; }
   [[nodiscard]] std::vector<RefusedCall> refused_calls(ProgramId program) const override;
   [[nodiscard]] std::string with_real_paths(std::string_view text) const override { return files_->with_real_paths(text); }

@@ -11,6 +11,15 @@ namespace clio::tracer {
 /// A simulated machine, numbered from 0. It exists once a call mentions it, or if Options::host_names has it.
 using HostId = std::uint32_t;
 
+/// A socket that takes connections or datagrams.
+struct Listener {
+  std::uint16_t port = 0;
+  bool is_stream = true;
+  bool is_local = false;  ///< it is bound to a loopback address, so other named hosts do not reach it
+
+  friend bool operator==(const Listener&, const Listener&) = default;
+};
+
 enum class DiskTrouble : std::uint8_t {
   none,
   errors,  ///< some writes and syncs fail with EIO

@@ -153,8 +153,8 @@ class Simulator : public Machines, public Snapshots {
   virtual void assign_port(std::uint16_t port, HostId host) = 0;
   /// Whether a socket listens on the port, or a datagram socket is bound to it.
   [[nodiscard]] virtual bool listening(std::uint16_t port) const = 0;
-  /// The same for the sockets of one host. Port 0 asks whether it listens on any TCP port.
-  [[nodiscard]] virtual bool listening(HostId host, std::uint16_t port) const = 0;
+  /// Those of one host: stream sockets first, and each kind by port.
+  [[nodiscard]] virtual std::vector<Listener> listeners(HostId host) const = 0;
 
   /// What programs asked for that the simulator refused or cannot repeat: one sentence for each kind, in order of appearance.
   [[nodiscard]] virtual std::vector<std::string> remarks() const = 0;

@@ -29,6 +29,18 @@ TEST_F(GateOfRoles, PassesACorrectStoreWhoseHostsShareAPortAndRepeatsIt) {
   EXPECT_EQ(said().find("warnings:"), std::string::npos) << said();  // such as that no answer came from a volume
 }
 
+TEST_F(GateOfRoles, FailsAStoreThatNeedsAllVolumesWhateverIsCutOffInOtherRoles) {
+  nlohmann::json servers = nlohmann::json::parse(text_of(project_ / "two_roles.json"));
+  for (const char* idle : {"idle", "spare"})
+    servers["roles"][idle] = nlohmann::json::parse(R"({"nodes": 3, "port": "none", "processes": [{"command": "exec sleep 999"}]})");
+  root_.write("a project/more.json", servers.dump());
+  for (const char* seed : {"1", "2", "3"}) {
+    const std::string options = " --choose flaw=greedy --ops 4 --clients 3 --keys 1 --liveness 3s --majority-serves yes -o run.jsonl";
+    EXPECT_EQ(shell("\"$clio\" record --server-file more.json --seed " + (seed + options)), 1);
+    EXPECT_NE(said().find("the majority does not serve"), std::string::npos) << said();
+  }
+}
+
 TEST_F(GateOfRoles, NamesNodesByTheirRolesFromTheReportToTheDebugger) {
   subject()["choose"] = {{"flaw", "hasty"}};
   ASSERT_EQ(gate(), 1) << said();
@@ -55,6 +67,21 @@ TEST_F(GateOfRoles, RunsInRealTimeThroughItsPlaceholdersAndSaysWhatNeedsTheSimul
   EXPECT_TRUE(std::filesystem::exists(project_ / "run/volume-3"));
   EXPECT_EQ(shell(record + " --choose volume.nodes=1"), 0) << said();
   EXPECT_FALSE(std::filesystem::exists(project_ / "run/volume-3"));
+}
+
+TEST_F(GateOfRoles, SaysWhereANodeListensInsteadAndWhatEachRoleWrote) {
+  const auto start = [&](const std::string& address, int port) {
+    root_.write("a project/other.json", R"({"client": "true", "ready": "false", "roles": {
+      "idle": {"port": "none", "processes": [{"command": "echo idle; exec sleep 99"}]},
+      "db": {"port": 5432, "processes": [{"command": "exec /usr/bin/python3 -Sc 'import socket, time; s = socket.create_server((\")" +
+                                            address + R"(\", )" + std::to_string(port) + R"()); print(1); time.sleep(99)'"}]}}})");
+    EXPECT_EQ(shell("\"$clio\" record --server-file other.json --liveness 1s -o run.jsonl --folder run"), 2);
+    return said();
+  };
+  EXPECT_NE(start("localhost", 5432).find("db-0 listens on 5432 only at localhost"), std::string::npos) << said();
+  EXPECT_NE(start("db-0", 5433).find("db-0 does not listen on its port 5432, but on 5433"), std::string::npos) << said();
+  EXPECT_NE(said().find("server of idle-0 wrote:"), std::string::npos) << said();
+  EXPECT_NE(said().find("server of db-0 wrote:"), std::string::npos) << said();
 }
 
 TEST_F(GateOfRoles, TakesItsCountsOnlyFromTheServerFile) {

@@ -1,8 +1,8 @@
 """A store of two roles: one gateway keeps registers on a majority of the volumes.
 
-    two_roles.py volume PORT FOLDER | gateway PORT HOST:PORT,... [hasty] | client HOST:PORT
+    two_roles.py volume PORT FOLDER | gateway PORT HOST:PORT,... [FLAW] | client HOST:PORT
 
-A hasty gateway asks only until one volume has answered.
+A hasty gateway asks only until one volume has answered, and a greedy one needs them all.
 """
 import json
 import os
@@ -49,7 +49,7 @@ def volume(port, folder):
 
 def gateway(port, volumes, flaw=""):
     addresses, versions = volumes.split(","), iter(range(1, 10**9))
-    needed = 1 if flaw == "hasty" else len(addresses) // 2 + 1
+    needed = {"hasty": 1, "greedy": len(addresses)}.get(flaw, len(addresses) // 2 + 1)
 
     def quorum(key, entry):
         answers = []

@@ -82,14 +82,28 @@ TEST_F(RolesOfServers, FillPlaceholdersWithNamesInTheSimulatorAndWithFreePortsIn
   EXPECT_EQ(filled("{id} {volume.address}", client), "6 volume-1:8080");
   EXPECT_EQ(filled("{{master.host}} {self.port} {.Name} {1..3} ${a.b}", client), "{master.host} {self.port} {.Name} {1..3} ${a.b}");
   EXPECT_EQ(filled("{addresses}", client), "{addresses} needs a role here; write such as {gate-way.addresses}");
-  EXPECT_EQ(filled("{masters.host}", client), "{masters.host} names no role; expected one of master, volume, gate-way");
-  EXPECT_TRUE(filled("{master.name}", client).starts_with("{master.name} is no placeholder; expected {id}"));
+  EXPECT_EQ(filled("{masters.host}", client),
+            "{masters.host} names no role; expected one of master, volume, gate-way, as in {master.hosts[0]}");
+  EXPECT_EQ(filled("{volume_address}", client), "{volume_address} is no placeholder; did you mean {volume.address}?");
+  EXPECT_TRUE(filled("{hostname}", volume).starts_with("{hostname} is no placeholder"));
+  EXPECT_TRUE(filled("{master.name}", client).starts_with("{master.name} is no placeholder; "));
   EXPECT_EQ(filled("{master.hosts[3]}", client), "{master.hosts[3]} names no node; expected an index from 0 to 2");
 
   const std::unique_ptr<Runtime> real = real_runtime("/data");
   EXPECT_EQ(filled_in("{volume.host} {volume.address}", launch, *real, client),
             "127.0.0.1 127.0.0.1:" + std::to_string(real->reached_port("", 4)));
   EXPECT_EQ(filled_in("{host} {a.hosts}", launch_of_command("s", 1), *real, {}), "{host} {a.hosts}");  // as released files have them
+}
+
+TEST_F(RolesOfServers, AreWaitedForOnTheirPortOnlyIfTheFileUsesIt) {
+  const auto waits_on_port = [&](const std::string& command, const std::string& more = "") {
+    const std::string text = R"({"roles": {"a": {"processes": [{"command": ")" + command + R"("}]}})" + more + "}";
+    return launch_of(text).value().of_node(0).listens == Launch::OfRole::Listens::on_its_port;
+  };
+  EXPECT_FALSE(waits_on_port("s ${port} {{port}} {peer_port} {address_mode}"));
+  EXPECT_TRUE(waits_on_port("{ports[0]}"));
+  EXPECT_TRUE(waits_on_port("s", R"(, "environment": {"AT": "{address}"})"));
+  EXPECT_TRUE(waits_on_port("s", R"(, "client": "c {a.addresses}")"));
 }
 
 TEST_F(RolesOfServers, AreRefusedWithWhatToType) {
@@ -189,13 +203,14 @@ TEST_F(RolesOfServers, KeepTheNamesOfTheirNodesInScenariosAndWhenTheyShrink) {
     return read_scenario_of_servers(text, RuntimeKind::sim, test_.own_faults, test_.scenario.roles);
   };
   const Scenario whole = read(R"({"roles": {"master": 4}, "schedule": [{"fault": "crash", "node": "master-3", "at": 1, "until": 2},
-      {"fault": "partition", "side": ["master-3", "volume-1"], "other_side": ["gate-way-0"], "at": 3, "until": 4}]})")
+      {"fault": "partition", "side": ["master-3", "volume-1"], "against": ["gate-way-0"], "at": 3, "until": 4}]})")
                              .value()
                              .config;
   EXPECT_EQ(read(scenario_json(ServersScenario{{}, whole})).value().config, whole);
   const Scenario less = on_fewer_nodes(whole, 3, 0);
   ASSERT_EQ(less.schedule->size(), 1U);
   EXPECT_EQ(label_of(less.schedule->front(), less.roles), "partition (symmetric) {volume-1} against {gate-way-0}");
+  EXPECT_EQ(label_of({.kind = Fault::Kind::partition, .side = NodeSet::first(4)}, less.roles), "partition (symmetric) {master-*,volume-0}");
   EXPECT_TRUE(read(R"({"schedule": [{"fault": "crash", "node": 1, "at": 1, "until": 2}]})")
                   .error()
                   .starts_with("schedule[0].node is 1; expected one of master-0, "));

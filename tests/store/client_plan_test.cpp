@@ -49,7 +49,7 @@ class ScriptedRuntime final : public Runtime {
   // There are no servers.
   std::uint16_t own_port(const std::string&, std::size_t) override { return 0; }
   std::uint16_t reached_port(const std::string&, std::size_t) override { return 0; }
-  bool listening(std::size_t, std::uint16_t) const override { return false; }
+  bool listening(std::uint16_t) const override { return false; }
   std::string seen_folder() const override { return {}; }
   std::string with_real_paths(std::string_view text) const override { return std::string(text); }
   void set_links(Links) override {}

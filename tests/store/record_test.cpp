@@ -171,7 +171,7 @@ TEST(Scenarios, SayWhatIsWrongAndWhere) {
   EXPECT_EQ(error_in("{\n\"settings\": {"), "line 2: the text is not JSON: it ends too early (was it cut off?)");
   EXPECT_EQ(error_in("[]"), "the scenario is []; expected an object");
   EXPECT_EQ(error_in("{}"), "settings is missing");
-  EXPECT_EQ(error_in(R"({"settings": {}})"), "settings.protocol is missing");
+  EXPECT_EQ(error_in(R"({"settings": {}})"), "settings.protocol is missing; a scenario of other servers needs --server, --server-file or --launch");
   EXPECT_EQ(with("\"nodes\": 3", "\"nodes\": 0"), "settings.nodes is 0; expected a number from 1 to 63");
   EXPECT_EQ(with("\"nodes\": 3", "\"nodes\": [3]"), "settings.nodes is [3]; expected a string, a number or a boolean");
   EXPECT_EQ(with("\"nodes\": 3", "\"knots\": 3"), "unknown member settings.knots");

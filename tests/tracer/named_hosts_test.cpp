@@ -145,16 +145,12 @@ s.connect(('master-0', 54)); s.send(b''); print(s.getsockname(), attempt(s.recv,
 
 TEST_F(NamedHosts, SayWhereTheyListen) {
   const SimulatedProgram& server = start_script(0, "serve(listener(('', 80)))");
-  start_script(1, "sockets = bound(('', 53), style=SOCK_DGRAM), bound(('', 80)); time.sleep(99)");
+  start_script(1, "sockets = bound(('127.0.0.1', 53), style=SOCK_DGRAM), bound(('', 80)); time.sleep(99)");
   tracer::Simulator& simulator = run->simulator();
-  EXPECT_TRUE(simulator.listening(0, 80));
-  EXPECT_TRUE(simulator.listening(0, 0));
-  EXPECT_TRUE(simulator.listening(1, 53));
-  EXPECT_FALSE(simulator.listening(0, 53));
-  EXPECT_FALSE(simulator.listening(1, 80));
-  EXPECT_FALSE(simulator.listening(1, 0));
+  EXPECT_EQ(simulator.listeners(0), (std::vector<tracer::Listener>{{.port = 80}}));
+  EXPECT_EQ(simulator.listeners(1), (std::vector<tracer::Listener>{{.port = 53, .is_stream = false, .is_local = true}}));
   simulator.kill(server.id);
-  EXPECT_FALSE(simulator.listening(0, 0));
+  EXPECT_TRUE(simulator.listeners(0).empty());
 }
 
 TEST_F(NamedHosts, HaveTheirOwnTmp) {

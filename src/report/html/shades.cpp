@@ -28,7 +28,7 @@ std::vector<draw::Shade> shades_of(const Trace& trace, const History& history) {
   };
   for (const Trace::Fault& fault : trace.faults) add(fault.from, fault.until, printable(trace.texts[fault.text]));
   std::map<std::uint32_t, Time> down;  // since when a node is
-  const auto node_is_down = [&](std::uint32_t node, Time from, Time until) { add(from, until, (trace.named ? printable(trace.nodes[node]) : "node " + std::to_string(node)) + " down"); };
+  const auto node_is_down = [&](std::uint32_t node, Time from, Time until) { add(from, until, (trace.named || trace.nodes[node] != "n" + std::to_string(node) ? printable(trace.nodes[node]) : "node " + std::to_string(node)) + " down"); };
   for (const Trace::Note& note : trace.notes) {
     const std::string& what = trace.texts[note.what];
     if (what == "stopped") down.try_emplace(note.node, note.at);

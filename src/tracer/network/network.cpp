@@ -34,9 +34,17 @@ class SimulatedNetwork final : public Network {
     wire_.ports_of(host).udp.assign(port, host);
   }
 
-  [[nodiscard]] bool listening(std::optional<HostId> host, std::uint16_t port) const override {
+  [[nodiscard]] bool listening(std::uint16_t port) const override {
     return std::any_of(wire_.port_spaces.begin(), wire_.port_spaces.end(),
-                       [&](const auto& entry) { return entry.second.tcp.listening(host, port) || entry.second.udp.listening(host, port); });
+                       [&](const auto& entry) { return entry.second.tcp.listening(port) || entry.second.udp.listening(port); });
+  }
+  [[nodiscard]] std::vector<Listener> listeners(HostId host) const override {
+    std::vector<Listener> all;
+    for (const auto& [owner, ports] : wire_.port_spaces) {
+      ports.tcp.add_listeners(host, all);
+      ports.udp.add_listeners(host, all);
+    }
+    return all;
   }
 
   void reset_connections(HostId host) override {

@@ -17,7 +17,8 @@ class Network {
   virtual void add_calls(CallTable& table) = 0;
   // As in Simulator.
   virtual void assign_port(std::uint16_t port, HostId host) = 0;
-  [[nodiscard]] virtual bool listening(std::optional<HostId> host, std::uint16_t port) const = 0;
+  [[nodiscard]] virtual bool listening(std::uint16_t port) const = 0;
+  [[nodiscard]] virtual std::vector<Listener> listeners(HostId host) const = 0;
   virtual void reset_connections(HostId host) = 0;
   /// A silent host has forgotten its connections, and no packet comes from it or reaches it.
   virtual void set_silent(HostId host, bool silent) = 0;

@@ -79,12 +79,16 @@ HostId Ports::host_of(const Endpoint& from, const Endpoint& to, HostId sender) c
   return found == last_bound_by_.end() ? sender : found->second;
 }
 
-bool Ports::listening(std::optional<HostId> host, std::uint16_t port) const {
-  const auto range = port == 0 ? std::pair(bound_.begin(), bound_.end()) : bound_.equal_range(port);
-  return std::any_of(range.first, range.second, [&](const auto& entry) {
-    const Binding& binding = *entry.second;
-    return (!host || binding.host == *host) && (binding.admit || (binding.take && port != 0));
-  });
+bool Ports::listening(std::uint16_t port) const {
+  const auto [begin, end] = bound_.equal_range(port);
+  return std::any_of(begin, end, [](const auto& entry) { return entry.second->admit || entry.second->take; });
+}
+
+void Ports::add_listeners(HostId host, std::vector<Listener>& listeners) const {
+  for (const auto& [port, binding] : bound_) {
+    if (binding->host != host || !(binding->admit || binding->take)) continue;
+    listeners.push_back({port, binding->admit != nullptr, binding->at.is_local() && !binding->at.is_wildcard()});
+  }
 }
 
 }  // namespace clio::tracer

@@ -43,8 +43,9 @@ class Ports {
   /// The host to which such a packet travels. For a loopback address, that is the receiver's, the assigned one, the last that bound the
   /// port, or else the sender.
   [[nodiscard]] HostId host_of(const Endpoint& from, const Endpoint& to, HostId sender) const;
-  /// Whether a socket takes connections or datagrams. An empty host stands for any host, and port 0 for any port of a stream socket.
-  [[nodiscard]] bool listening(std::optional<HostId> host, std::uint16_t port) const;
+  /// Whether a socket takes connections or datagrams there.
+  [[nodiscard]] bool listening(std::uint16_t port) const;
+  void add_listeners(HostId host, std::vector<Listener>& listeners) const;
 
  private:
   std::multimap<std::uint16_t, const Binding*> bound_;
