@@ -107,7 +107,8 @@ def server_cases() -> Iterator[Case]:
     red = example("docs/examples/store/gate.json", 1, server="python3 node.py {id} {folder} {ports} early-ack")
     yield Case("servers/example-red", [copy, (GATE, 1), replays("clio-gate/latest/runs/*/*")], red, slow=True)
     shorter = example("docs/examples/store/gate.json", 200, server="python3 -S node.py {id} {folder} {ports} early-ack", client="python3 -S client.py {ports}", settings={"ops": 50})
-    yield Case("servers/early-ack", [copy, (GATE, 1), replays("clio-gate/latest/runs/*/*")], {**shorter, "stop": "first", "keep": {"failing": 1, "sampled": 0}})
+    shorter.update(stop="first", keep={"failing": 1, "sampled": 0})
+    yield Case("servers/early-ack", [copy, (GATE, 1), replays("clio-gate/latest/runs/*/*")], shorter)
     yield Case("servers/example-bugs", [copy, (GATE, 0)], example("docs/examples/store/bugs.json", 100), slow=True)
 
     def tiny(flaw: str) -> dict[str, object]:

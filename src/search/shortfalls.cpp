@@ -178,9 +178,10 @@ std::vector<std::string> coverage_lines(const Coverage& coverage) {
                                  : coverage.faults.empty() ? "no fault that Clio made"
                                                            : "no fault had an effect",
                                  percentage(all) + " of " + many(all.asked, "operation") + " answered"};
+  const bool has_roles = !coverage.nodes.empty() && coverage.nodes.begin()->first.find('-') != std::string::npos;
   if (const std::size_t serving = names_where(coverage.nodes, serves).size(); coverage.nodes.size() > 1)
-    lines.back() +=
-        ", by " + (serving == coverage.nodes.size() ? "all " : with_commas(serving) + " of ") + many(coverage.nodes.size(), "node");
+    lines.back() += ", by " + (serving == coverage.nodes.size() ? "all " : with_commas(serving) + " of ") +
+                    many(coverage.nodes.size(), "node") + (has_roles ? " that clients ask" : "");
   std::vector<std::string> at_end;
   if (const Coverage::Share& keys = coverage.written_keys; keys.answered > 0)
     at_end.push_back("a final read of " + with_commas(keys.answered) + " of " + many(keys.asked, "written key"));

@@ -155,7 +155,7 @@ class PlaceholderFiller {
     const std::string called = node_name(run::node_at(node), launch_.roles);
     if (name == "folder") return runtime_.seen_folder() + "/" + called;
     const bool simulated = runtime_.kind() == RuntimeKind::sim;
-    const std::string host = cluster_.has_roles() && simulated ? called : "127.0.0.1";
+    std::string host = cluster_.has_roles() && simulated ? called : "127.0.0.1";
     if (name == "host" && cluster_.has_roles()) return host;
     for (const Launch::Choice& choice : launch_.choices) {
       if (choice.name == name) return choice.values[choice.chosen];

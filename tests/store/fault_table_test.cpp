@@ -40,7 +40,7 @@ TEST(FaultTable, HasEveryNumberOfTheFaults) {
   const auto place_of = [&](const void* member) { return static_cast<const char*>(member) - reinterpret_cast<const char*>(&faults); };
   std::ptrdiff_t end = 0;
   for (const FaultMember* member : fault_members()) {
-    if (member->name == "command_every") end += static_cast<std::ptrdiff_t>(sizeof faults.commands);
+    if (end == place_of(&faults.commands)) end = place_of(&faults.commands + 1);
     std::visit(
         [&](auto field) {
           const auto size = static_cast<std::ptrdiff_t>(sizeof(faults.*field));
