@@ -81,6 +81,8 @@ void refuse_options_of_other_kinds(const RecordRequest& request, const TestDescr
                                                      {"folder", !request.outputs.folder.empty()},
                                                      {"trace", !request.outputs.trace.empty()},
                                                      {"fail_on", !request.fail_on.empty()},
+                                                     {"agree", !request.rules.agree.empty()},
+                                                     {"never_falls", !request.rules.never_falls.empty()},
                                                      {"path", !request.servers.path.empty()},
                                                      {"key_prefix", request.servers.key_prefix.has_value()},
                                                      {"object", !request.setting("object").empty()}};
@@ -147,6 +149,7 @@ AskedRun asked_run(const RecordRequest& request) {
   TestDescription& test = asked.test;
   refuse_options_of_other_kinds(request, test);
   test.expect.fail_on = request.fail_on;
+  test.expect.rules = request.rules;
   if (test.is(kDeployment | kClientAlone)) asked.warnings = warnings_without_servers(request);
   if (!request.scenario.empty()) read_asked_scenario(asked);
   asked.usual = test.scenario;

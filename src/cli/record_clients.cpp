@@ -287,7 +287,8 @@ class ClientRecording {
                     .runtime = asked_.test.runtime,
                     .folder = files_.folder,
                     .stops_at_exit = asked_.stops_at_exit,
-                    .fail_on = asked_.test.expect.fail_on};
+                    .fail_on = asked_.test.expect.fail_on,
+                    .rules = asked_.test.expect.rules};
     OrderTaker orders(asked_);
     if (asked_.goes_on && asked_.test.simulated()) asked.at_moment = std::bind_front(&OrderTaker::at_moment, &orders);
     return usable(run_system(config_, asked, hooks));

@@ -15,6 +15,7 @@ struct RecordRequest {
   bool launch = false;
   std::string scenario, runtime;
   std::vector<std::string> fail_on;
+  LogRules rules;
   std::map<std::string, std::string, std::less<>> settings;  ///< by name; all of src/record/settings.hpp are there
   RecordOutputs outputs;
 

@@ -51,9 +51,10 @@ struct FailedAssertion {
   std::string title;            ///< "server of n1"
   std::string text, code;       ///< the code is the same for two texts that differ only in numbers
   std::optional<run::Time> at;  ///< nothing: before the first operation
+  std::string broken = "an assertion";
 
   [[nodiscard]] std::string headline() const {
-    return title + " broke an assertion" + (at ? " at " + milliseconds_text(*at) : " before the first operation") + ": " + text;
+    return title + " broke " + broken + (at ? " at " + milliseconds_text(*at) : " before the first operation") + ": " + text;
   }
 };
 

@@ -192,6 +192,9 @@ class Comparison {
     flag(before.expect.available, now.expect.available, false, "answer everything once healed");
     flag(before.expect.majority, now.expect.majority, false, "serve with a majority alone");
     for (const std::string& text : before.expect.fail_on) flag(true, std::ranges::count(now.expect.fail_on, text) > 0, false, "fail on \"" + text + "\"");
+    for (const auto& [name, kind] : kLogRuleKinds) {
+      for (const std::string& rule : before.expect.rules.*kind) flag(true, std::ranges::count(now.expect.rules.*kind, rule) > 0, false, "keep the rule " + std::string(name) + " " + rule);
+    }
   }
 
   void canary(const CaseResult& before, const CaseResult& now) {

@@ -135,6 +135,9 @@ Json case_json(const CaseResult& one) {
   if (one.losing > 0) json["lost_writes"] = {{"runs", one.losing}, {"first_seed", one.first_losing}};
   if (one.expect.majority) json["expect"]["majority"] = true;
   if (!one.expect.fail_on.empty()) json["expect"]["fail_on"] = one.expect.fail_on;
+  for (const auto& [name, kind] : kLogRuleKinds) {
+    if (!(one.expect.rules.*kind).empty()) json["expect"][std::string(name)] = one.expect.rules.*kind;
+  }
   if (!one.expect.caught_as.empty()) json["expect"]["caught_as"] = one.expect.caught_as;
   if (!one.expect.caught_by.empty()) json["expect"]["caught_by"] = one.expect.caught_by;
   if (one.mechanism_seed) json["mechanism_seed"] = *one.mechanism_seed;
@@ -293,6 +296,7 @@ Expectation read_expectation(const Json& json, const std::string& where) {
           .staleness = bound == nullptr ? "" : read_duration(*bound, members.path("staleness")),
           .majority = members.find("majority") != nullptr && members.yes("majority"),
           .fail_on = members.find("fail_on") == nullptr ? std::vector<std::string>() : members.texts("fail_on"),
+          .rules = {members.texts("agree"), members.texts("never_falls")},
           .caught_as = members.texts("caught_as"),
           .caught_by = members.texts("caught_by")};
 }

@@ -131,6 +131,7 @@ class SubjectReader {
     one.canary = subject_.truth("canary", false);
     one.advice = subject_.text("advice");
     one.expect.fail_on = subject_.texts("fail_on");
+    for (const auto& [name, kind] : kLogRuleKinds) one.expect.rules.*kind = subject_.texts(std::string(name));
     one.limits = shared_.limits;
     if (!one.is(kProtocol)) one.limits.shrink = shared_.shrink_of_processes;
     if (const Json* const object = subject_.find("object"); object != nullptr && (!object->is_array() || !takes(one, "settings")))

@@ -52,7 +52,8 @@ class Conductor final : private run::FaultRunner::Nodes {
                [this](Fault& fault) { list_blocked_links(fault, world_.nodes); }) {
     for (Address node = 0; node < test.nodes.size(); ++node) {
       nodes_.emplace_back(Node::Surroundings{runtime, test, outputs, network_, journal_, mistakes_}, node);
-      nodes_.back().watch_log(std::bind_front(&Conductor::logged, this, node));
+      nodes_.back().watch_log(
+          [this, node = node](const std::string& written, const std::string& line, bool /*is_whole*/) { logged(node, written, line); });
     }
     if (!aimer_.watches()) return;
     network_.watch([this](const Message& message) {

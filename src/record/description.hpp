@@ -14,6 +14,7 @@
 #include "src/record/settings.hpp"
 #include "src/run/reading.hpp"
 #include "src/run/world.hpp"
+#include "src/runtime/log_rules.hpp"
 #include "src/servers/server_faults.hpp"
 #include "src/servers/servers_to_run.hpp"
 
@@ -46,7 +47,8 @@ struct Expectation {
   bool available = true;          ///< once faults have healed, everything must be answered
   std::string staleness = {};     ///< the bound of bounded-staleness, as duration_of() reads it; empty unless that model is asked about
   bool majority = false;          ///< a majority must serve while the others stay cut off
-  std::vector<std::string> fail_on = {};    ///< no server may log one of these
+  std::vector<std::string> fail_on = {};  ///< no server may log one of these
+  LogRules rules = {};
   std::vector<std::string> caught_as = {};  ///< a canary's violation must be one of these anomalies, by their ids; empty: any
   std::vector<std::string> caught_by = {};  ///< its smallest run must need each of these kinds of fault
   /// If so, the case is a canary that is caught at one model, or at an invariant alone.

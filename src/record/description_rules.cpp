@@ -24,6 +24,8 @@ constexpr TestMember kTestMembers[] = {
     {"choose", kOwnServers, kOwnServers},
     {"seeds_per_start", kStartedServers, kStartedServers},
     {"fail_on", kStartedServers | kMaelstrom, kStartedServers | kMaelstrom},
+    {"agree", kStartedServers, kStartedServers},
+    {"never_falls", kStartedServers, kStartedServers},
     {"available", kRunByClio, kProtocol | kOwnServers, "Maelstrom's option is --availability"},
     {"invariants", kRunByClio, kStartedServers},
     {"format", kWithClients | kCommand, kWithClients | kCommand},
@@ -122,6 +124,7 @@ std::optional<std::string> objection_to(const TestDescription& test, const Spell
   if (std::optional<std::string> objection = test.is(kWithClients) ? objection_to(test.servers(), spelling) : std::nullopt)
     return objection;
   if (const auto patterns = LinePatterns::of(test.expect.fail_on); !patterns) return name("fail_on") + ": " + patterns.error();
+  if (const auto wrong = wrong_rule_in(test.expect.rules)) return name(wrong->first) + ": " + wrong->second;
   if (scenario.workload.transaction_max > 1 && scenario.workload.object.empty())
     return name("transactions") + " needs " + name("object") + ": transactions of what? (list, register, ...)";
   if (const std::optional<std::string> need = scenario.plan ? std::nullopt : need_of_majority(scenario))

@@ -13,12 +13,13 @@
 namespace clio {
 
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ServersToRun, system, at, login, server, server_file, client, choose, path)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(LogRules, agree, never_falls)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(RecordOutputs, history, trace, tested, folder, record)
 
 namespace {
 
 nlohmann::json json_of_test(const TestDescription& test) {
-  nlohmann::json json{{"runtime", test.runtime}, {"fail_on", test.expect.fail_on}};
+  nlohmann::json json{{"runtime", test.runtime}, {"fail_on", test.expect.fail_on}, {"rules", test.expect.rules}};
   if (const auto* const servers = std::get_if<ServersToRun>(&test.what)) {
     json["servers"] = *servers;
     if (servers->key_prefix) json["key_prefix"] = *servers->key_prefix;
@@ -38,6 +39,7 @@ TestDescription test_in_json(const nlohmann::json& json) {
     test = description_of(std::move(servers), test.runtime);
   }
   json.at("fail_on").get_to(test.expect.fail_on);
+  json.at("rules").get_to(test.expect.rules);
   for (const Setting& setting : settings()) {
     const std::string name(setting.name), value = json.at("settings").value(name, "");
     // The server file may have changed since its faults were read.

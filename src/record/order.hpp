@@ -19,7 +19,8 @@ struct RecordOutputs {
 struct Order {
   static constexpr int kAnswers = 3, kOrderRefused = 100, kOrderFailed = 101;
 
-  /// The file holds what makes the run: what is run, the runtime, `fail_on` and the settings. A swarm's world is drawn again from these.
+  /// The file holds what makes the run: what is run, the runtime, what is asked of logs, and the settings. A swarm's world is drawn again
+  /// from these.
   TestDescription test;
   std::string scenario_file = {};  ///< if the run has a plan; it replaces the settings
   RecordOutputs outputs = {};

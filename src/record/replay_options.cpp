@@ -57,6 +57,8 @@ std::string options_of(const TestDescription& test, const run::Scenario& usual, 
   if (test.judges_servers()) add("runtime", test.simulated() ? "sim" : "tcp");
   if (!scenario_file.empty()) add("scenario", scenario_file);
   for (const std::string& pattern : test.expect.fail_on) add("fail-on", pattern);
+  for (const std::string& pattern : test.expect.rules.agree) add("agree", pattern);
+  for (const std::string& pattern : test.expect.rules.never_falls) add("never-falls", pattern);
   for (const std::string& choice : servers.choose) add("choose", choice);
   for (const std::string& folder : servers.path) add("path", folder);
   if (servers.key_prefix) add("key-prefix", *servers.key_prefix);

@@ -102,6 +102,7 @@ void Coverage::add(const Coverage& other) {
   written_keys.add(other.written_keys);
   gaps.add(other.gaps);
   for (const auto& [goal, times] : other.goals) goals[goal] += times;
+  for (const auto& [rule, lines] : other.rules) rules[rule] += lines;
   majority_served.add(other.majority_served);
 }
 

@@ -50,6 +50,7 @@ struct Coverage {
   ByName<Names> final_reads = {};  ///< of a single run: for each written key, the nodes that answered one ("?": an unknown node)
   Gaps gaps = {};
   ByName<std::uint64_t> goals = {};  ///< what the servers' assertions say must happen sometimes, and in how many runs it did
+  ByName<std::uint64_t> rules = {};  ///< the rules over log lines, and how many lines each has judged
   Share majority_served = {};        ///< the runs in which a minority stayed cut off, and those in which the rest took an update
 
   /// Counts an operation of a single run. `answering` are those of `asked` that replied.

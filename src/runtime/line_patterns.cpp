@@ -63,6 +63,33 @@ Result<LinePatterns, std::string> LinePatterns::of(const std::vector<std::string
   return all;
 }
 
+Result<LineGroups, std::string> LineGroups::of(const std::string& pattern) {
+  constexpr std::size_t kGroupsMax = 2;
+  const std::string found = "found \"" + pattern + "\"; expected ";
+  if (pattern.size() <= 2 || !pattern.starts_with('/') || !pattern.ends_with('/'))
+    return Unexpected(found + "a regular expression between slashes, such as \"/term ([0-9]+)/\"");
+  if (const Result<LinePatterns, std::string> valid = LinePatterns::of({pattern}); !valid) return Unexpected(valid.error());
+  const std::shared_ptr<regex_t> expression = compiled_expression(pattern.substr(1, pattern.size() - 2)).value();
+  if (expression->re_nsub == 0 || expression->re_nsub > kGroupsMax)
+    return Unexpected(found + "one or two groups in parentheses, not " + std::to_string(expression->re_nsub));
+  LineGroups groups;
+  groups.search_ = [expression](std::string line) {
+    std::replace(line.begin(), line.end(), '\0', ' ');
+    std::array<regmatch_t, 1 + kGroupsMax> matches{};
+    std::vector<std::string> captured;
+    // A search without groups is much faster, and most lines do not match.
+    if (regexec(expression.get(), line.c_str(), 0, nullptr, 0) != 0) return captured;
+    regexec(expression.get(), line.c_str(), matches.size(), matches.data(), 0);
+    for (std::size_t group = 1; group <= expression->re_nsub; ++group) {
+      const regmatch_t& match = matches.at(group);
+      if (match.rm_so < 0) return std::vector<std::string>();
+      captured.push_back(line.substr(static_cast<std::size_t>(match.rm_so), static_cast<std::size_t>(match.rm_eo - match.rm_so)));
+    }
+    return captured;
+  };
+  return groups;
+}
+
 std::optional<std::string> LinePatterns::match(const std::string& line) const {
   std::size_t first = std::string::npos;
   for (const auto& search : searches_) first = std::min(first, search(line));

@@ -24,4 +24,17 @@ class LinePatterns {
   std::vector<std::function<std::size_t(const std::string&)>> searches_;  ///< each returns a place in the line, or npos
 };
 
+/// An extended regular expression between slashes, with one or two groups.
+class LineGroups {
+ public:
+  /// The error names the pattern, and says what was expected.
+  [[nodiscard]] static Result<LineGroups, std::string> of(const std::string& pattern);
+
+  /// What each group has captured in the first match. Empty if there is none, or if a group takes no part in it.
+  [[nodiscard]] std::vector<std::string> in(const std::string& line) const { return search_(line); }
+
+ private:
+  std::function<std::vector<std::string>(std::string line)> search_;
+};
+
 }  // namespace clio

@@ -58,16 +58,17 @@ ServerLog::ServerLog(const std::filesystem::path& file, std::function<void(const
 
 void ServerLog::take(std::string_view bytes) {
   for (const char byte : bytes) {
-    if (byte == '\n' || line_.size() == kLineBytesMax) end_line();
+    if (byte == '\n' || line_.size() == kLineBytesMax) end_line(byte == '\n');
     if (byte != '\n') line_ += byte;
   }
   file_.flush();
 }
 
-void ServerLog::end_line() {
+void ServerLog::end_line(bool is_finished) {
   constexpr std::size_t kOverlap = 512;
+  const bool is_whole = is_finished && piece_before_.empty();
   const std::string written =
-      std::exchange(piece_before_, line_.size() == kLineBytesMax ? line_.substr(kLineBytesMax - kOverlap) : "") + line_;
+      std::exchange(piece_before_, !is_finished && line_.size() == kLineBytesMax ? line_.substr(kLineBytesMax - kOverlap) : "") + line_;
   const std::string raw = std::exchange(line_, {});
   const std::string line = log_line_without_passwords(raw);
   const std::string plain = raw.find(kEscape) == std::string::npos ? line : log_line_without_passwords(without_escapes(raw));
@@ -76,7 +77,7 @@ void ServerLog::end_line() {
   if (!empty) last_.push_back(text), crash_.take(text);
   if (looks_like_error(text)) last_error_ = text;
   if (last_.size() > kLastLines) last_.pop_front();
-  if (!empty && watcher_) watcher_(written.ends_with('\r') ? written.substr(0, written.size() - 1) : written, text);
+  if (!empty && watcher_) watcher_(written.ends_with('\r') ? written.substr(0, written.size() - 1) : written, text, is_whole);
   if (written_ >= kBytesMax) {
     left_out_ += empty ? 0 : 1;
     return;
@@ -100,7 +101,8 @@ void ServerLog::mark(const std::string& text) {
 }
 
 void ServerLog::end() {
-  if (!line_.empty()) end_line();
+  if (!line_.empty()) end_line(false);
+  piece_before_.clear();
   const std::size_t kept = std::min(left_out_, last_.size());
   if (left_out_ > kept) file_ << "clio: the log is full; " << left_out_ - kept << " lines are left out\n";
   for (std::size_t i = last_.size() - kept; i < last_.size(); ++i) file_ << last_[i] << '\n';

@@ -25,8 +25,8 @@ class ServerLog {
   explicit ServerLog(const std::filesystem::path& file = {}, std::function<void(const std::string& line)> logged = {});
 
   /// Gets each line, also once the log is full. `written` is for searching: it has its passwords, and a piece of a long line begins with
-  /// the end of the one before. `shown` is as `logged` gets it.
-  using Watcher = std::function<void(const std::string& written, const std::string& shown)>;
+  /// the end of the one before. `shown` is as `logged` gets it. A line `is_whole` unless it is split, or the process has not finished it.
+  using Watcher = std::function<void(const std::string& written, const std::string& shown, bool is_whole)>;
   void watch(Watcher watcher) { watcher_ = std::move(watcher); }
 
   void take(std::string_view bytes);
@@ -46,7 +46,7 @@ class ServerLog {
   [[nodiscard]] std::string lines_of_end(const std::string& indent = "  ") const;
 
  private:
-  void end_line();
+  void end_line(bool is_finished);
 
   std::ofstream file_;
   std::function<void(const std::string& line)> logged_;

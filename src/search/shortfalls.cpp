@@ -165,6 +165,10 @@ std::vector<Warning> shortfalls(const Coverage& coverage, std::span<const Model*
   add_shortfalls_of_nodes(coverage, is_kept(kEventual) && !is_kept(kLinearizable), found);
   add_shortfalls_of_faults(coverage, found);
   add_shortfalls_of_assertions(coverage, found);
+  for (const std::string& rule : names_where(coverage.rules, [](std::uint64_t lines) { return lines == 0; })) {
+    found.push_back({"rule-untested",
+                     "not tested: no whole line of a log matched the rule " + rule + "; servers must print such lines, and flush them"});
+  }
   if (coverage.majority_served.asked > 0 && coverage.majority_served.answered == 0)
     found.push_back({"majority-untested", "no update succeeded while a minority was cut off"});
   return found;
@@ -193,6 +197,9 @@ std::vector<std::string> coverage_lines(const Coverage& coverage) {
   if (!coverage.goals.empty()) {
     const std::size_t met = names_where(coverage.goals, [](std::uint64_t runs) { return runs > 0; }).size();
     lines.push_back(with_commas(met) + " of " + many(coverage.goals.size(), "assertion") + " of the servers met");
+  }
+  for (const auto& [rule, count] : coverage.rules) {
+    if (count > 0) lines.push_back(many(count, "line") + " held to " + rule);
   }
   return lines;
 }

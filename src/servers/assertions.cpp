@@ -21,9 +21,11 @@ LinePatterns checked_patterns(const std::vector<std::string>& fail_on) {
 
 }  // namespace
 
-Assertions::Assertions(const std::vector<std::string>& fail_on, std::filesystem::path folder, std::string seen_folder, Clock now)
+Assertions::Assertions(const std::vector<std::string>& fail_on, const LogRules& rules, std::filesystem::path folder,
+                       std::string seen_folder, Clock now)
     : patterns_(checked_patterns(fail_on)),
       has_patterns_(!fail_on.empty()),
+      rules_(rules),
       folder_(std::move(folder)),
       seen_folder_(std::move(seen_folder)),
       now_(std::move(now)) {}
@@ -33,6 +35,7 @@ std::string Assertions::prepare(const std::string& title) {
   std::replace(name.begin(), name.end(), ' ', '-');
   look();
   finders_.erase(title);
+  rules_.begin_life(title);
   outputs_.try_emplace(title, folder_ / name).first->second.remove();
   return seen_folder_ + "/" + name;
 }
@@ -54,6 +57,17 @@ void Assertions::logged(const std::string& title, const std::string& written, co
     code = with_places(code, reason->place);
   failed_ = {title, text, code, now_()};
   lines_to_search_ = finder.awaits_message() || with_places("", code).empty() ? kLinesOfStackMax : 0;
+}
+
+void Assertions::hold_to_rules(const std::string& node, const std::string& title, const std::string& shown) {
+  const std::optional<RuleWatch::Breach> breach = rules_.take({node, title, shown, now_()});
+  if (!breach || failed_) return;
+  const RuleWatch::Line& earlier = breach->earlier;
+  const std::string who = earlier.process == title ? "it" : "the " + earlier.process;
+  const std::string when = earlier.at ? "at " + milliseconds_text(*earlier.at) : "before the first operation";
+  const std::string text =
+      "it logged \"" + shortened(shown, kAssertionBytesMax) + "\", but " + when + " " + who + " had logged \"" + earlier.text + "\"";
+  failed_ = {.title = title, .text = text, .code = breach->rule, .at = now_(), .broken = "the rule " + breach->rule};
 }
 
 /// Rust names its message on the next line. Go, Java and Node name the place in the stack that follows.

@@ -10,6 +10,7 @@
 #include "src/clients/client_run.hpp"
 #include "src/runtime/crash_reason.hpp"
 #include "src/runtime/line_patterns.hpp"
+#include "src/runtime/log_rules.hpp"
 #include "src/servers/sdk_output.hpp"
 
 namespace clio {
@@ -20,13 +21,16 @@ class Assertions {
   /// Gives nothing before the history has begun.
   using Clock = std::function<std::optional<run::Time>()>;
 
-  /// The SDK's files are in `folder`, which programs see as `seen_folder`. Throws std::runtime_error for a wrong pattern.
-  Assertions(const std::vector<std::string>& fail_on, std::filesystem::path folder, std::string seen_folder, Clock now);
+  /// The SDK's files are in `folder`, which programs see as `seen_folder`. Throws std::runtime_error for a wrong pattern of `fail_on`.
+  Assertions(const std::vector<std::string>& fail_on, const LogRules& rules, std::filesystem::path folder, std::string seen_folder,
+             Clock now);
 
   /// Call it before each start of a process. Returns the value of kSdkOutputVariable for it.
   [[nodiscard]] std::string prepare(const std::string& title);
   /// As ServerLog::Watcher.
   void logged(const std::string& title, const std::string& written, const std::string& shown);
+  /// Holds a whole line to the rules.
+  void hold_to_rules(const std::string& node, const std::string& title, const std::string& shown);
   /// Reads what the SDK has written meanwhile.
   void look();
 
@@ -34,12 +38,14 @@ class Assertions {
   [[nodiscard]] const std::optional<FailedAssertion>& failed() const { return failed_; }
   /// As in run::Coverage.
   [[nodiscard]] const run::Coverage::ByName<std::uint64_t>& goals() const { return goals_; }
+  [[nodiscard]] run::Coverage::ByName<std::uint64_t> lines_of_rules() const { return rules_.matches(); }
 
  private:
   void add_later_line(CrashFinder& finder, const std::string& line);
 
   const LinePatterns patterns_;
   const bool has_patterns_;
+  RuleWatch rules_;
   const std::filesystem::path folder_;
   const std::string seen_folder_;
   const Clock now_;

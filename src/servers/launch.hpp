@@ -10,6 +10,7 @@
 
 #include "checker/support/result.hpp"
 #include "src/run/scenario.hpp"
+#include "src/runtime/log_rules.hpp"
 
 namespace clio {
 
@@ -69,6 +70,7 @@ struct Launch {
   std::vector<OwnFault> faults = {};
   std::vector<Choice> choices = {};
   std::vector<std::string> fail_on = {};  ///< as LinePatterns takes them
+  LogRules rules = {};
 
   [[nodiscard]] run::Cluster cluster() const { return {nodes, roles}; }
   /// Without roles, it has only defaults.

@@ -299,6 +299,8 @@ Launch launch_in(Members& file, std::size_t nodes, const run::Roles& roles) {
                 .faults = own_faults_in(file, offered),
                 .fail_on = file.texts("fail_on")};
   if (const auto patterns = LinePatterns::of(launch.fail_on); !patterns) throw WrongMember{"fail_on: " + patterns.error()};
+  for (const auto& [name, kind] : kLogRuleKinds) launch.rules.*kind = file.texts(std::string(name));
+  if (const auto wrong = wrong_rule_in(launch.rules)) throw WrongMember{wrong->first + ": " + wrong->second};
   (void)file.text("$schema");
   if (!roles.empty()) add_roles(launch, file);
   for (const std::string& port : launch.ports) expect_plain_name(port, "an entry of ports");

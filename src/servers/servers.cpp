@@ -56,7 +56,7 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
         init_(runtime, launch, "init", launch.init, config.liveness),
         disks_(runtime.machines(), config),
         own_faults_(runtime, launch, folder / "logs", faults_.as_run(), std::bind_front(&StartedServers::trace_line, this)),
-        assertions_(launch.fail_on, folder / RunFolder::kAssertions, runtime.seen_folder() + "/" + RunFolder::kAssertions,
+        assertions_(launch.fail_on, launch.rules, folder / RunFolder::kAssertions, runtime.seen_folder() + "/" + RunFolder::kAssertions,
                     [this] { return began_ ? std::optional(now()) : std::nullopt; }) {
     network_.set_dormant(true);
     nodes_ = nodes_of_launch(launch, runtime, folder, std::bind_front(&StartedServers::trace_line, this));
@@ -166,6 +166,7 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     end_all();
     assertions_.look();
     result.assertion = assertions_.failed();
+    result.coverage.rules = assertions_.lines_of_rules();
     result.coverage.goals = assertions_.goals();
   }
 
@@ -235,8 +236,9 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
   // Processes.
 
   void watch_log(const Node& node, Process& process) {
-    process.log.watch([this, &node, &process](const std::string& written, const std::string& shown) {
+    process.log.watch([this, &node, &process](const std::string& written, const std::string& shown, bool is_whole) {
       if (!ending_) assertions_.logged(process.title, written, shown);  // servers may well complain when they are ended
+      if (!ending_ && is_whole) assertions_.hold_to_rules(node.name, process.title, shown);
       if (began_) aimer_->see(now(), run::Moment::log, run::node_at(node.number), shown);
     });
   }

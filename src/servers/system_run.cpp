@@ -187,6 +187,7 @@ Result<ClientRunResult, std::string> run_system(const run::Scenario& config, con
     if (const std::optional<std::string> wrong = launch->fix(choice)) return Unexpected(*wrong);
   }
   launch->fail_on.insert(launch->fail_on.end(), run.fail_on.begin(), run.fail_on.end());
+  launch->rules.add(run.rules);
   const Result<run::Choices, std::string> choices = launch->choose(config);
   if (!choices) return Unexpected(choices.error());
   try {

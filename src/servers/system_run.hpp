@@ -5,6 +5,7 @@
 
 #include "checker/support/result.hpp"
 #include "src/clients/client_run.hpp"
+#include "src/runtime/log_rules.hpp"
 #include "src/runtime/runtime.hpp"
 #include "src/servers/servers_to_run.hpp"
 
@@ -18,6 +19,7 @@ struct SystemRun {
   std::string folder = {};                ///< for their data ("n0", ...) and logs ("logs"); empty: a temporary one
   bool stops_at_exit = false;             ///< the run ends when a server has ended by itself, or broken an assertion
   std::vector<std::string> fail_on = {};  ///< beside those of the server file
+  LogRules rules = {};                    ///< as well; none is wrong
   /// As ClientRunHooks::at_moment, in the simulator.
   std::function<std::optional<run::Time>(tracer::Snapshots&, std::optional<run::Time> now)> at_moment = {};
 };

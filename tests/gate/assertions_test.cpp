@@ -21,7 +21,7 @@ TEST(LinePatterns, RefuseWhatWouldSilentlyMatchNothing) {
 }
 
 std::string code_of_log(const std::vector<std::string>& lines) {
-  Assertions assertions({"ssert", "panicked"}, "", "", [] { return std::nullopt; });
+  Assertions assertions({"ssert", "panicked"}, {}, "", "", [] { return std::nullopt; });
   for (const std::string& line : lines) assertions.logged("server", line, line);
   return assertions.failed().value().code;
 }
