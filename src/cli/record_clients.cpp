@@ -19,6 +19,7 @@
 #include "src/cli/output_file.hpp"
 #include "src/cli/record_output.hpp"
 #include "src/cli/unanswered.hpp"
+#include "src/cli/world_text.hpp"
 #include "src/clients/key_object.hpp"
 #include "src/record/expectations.hpp"
 #include "src/record/replay_options.hpp"
@@ -356,6 +357,7 @@ class ClientRecording {
       if (run.values_after > 0) out << "; it wrote " << run.values_after + 1 << " and on";
       out << '\n';
     }
+    if (config_.faults.swarm) out << wrapped(world_text(config_), 100, "  ") << '\n';
     if (!config_.roles.empty()) print_lines("the nodes are " + joined(config_.roles, ", ", nodes_of_role), out);
     for (const auto& [name, value] : run.choices.value_or(run::Choices())) print_lines("{" + name + "} is " + value, out);
     for (const std::string& event : run.events) print_lines(event, out);

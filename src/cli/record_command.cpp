@@ -17,6 +17,7 @@
 #include "src/cli/output_file.hpp"
 #include "src/cli/record_by_hand.hpp"
 #include "src/cli/record_output.hpp"
+#include "src/cli/world_text.hpp"
 #include "src/record/expectations.hpp"
 #include "src/record/history_of_run.hpp"
 #include "src/record/settings.hpp"
@@ -206,6 +207,7 @@ class RecordCommand final : public Command {
     out << "  " << counted(run.count.sent, "message") << " between nodes, " << run.count.lost << " lost";
     if (!real) out << "; " << counted(run.count.syncs, "sync");
     out << '\n';
+    if (scenario.config.faults.swarm) out << wrapped(world_text(scenario.config, scenario.config.protocol->managed), 100, "  ") << '\n';
     for (const run::Fault& fault : faults_begun(run, scenario.config)) out << "  " << fault_in_words(fault) << '\n';
     if (scenario.config.workload.final_reads && !store::has_final_reads(scenario.config)) {
       out << "  the closing reads are not marked final, because replicas may need longer to settle; give --settle " << store::settling_time(scenario.config) << " or more\n";
