@@ -33,6 +33,8 @@ type Client struct {
 	Read   func(ctx context.Context, key string) (any, error)
 	Write  func(ctx context.Context, key string, value int64) error
 	Append func(ctx context.Context, key string, value int64) error
+	// ReadList is for a client of both registers and lists. It replaces Read in runs with another object or with transactions.
+	ReadList func(ctx context.Context, key string) ([]int64, error)
 	// Cas gets nil if the key must be missing.
 	Cas func(ctx context.Context, key string, expected *int64, value int64) (bool, error)
 	// Other gets every other operation with all its fields, and returns its answer or nil.
@@ -90,14 +92,16 @@ func (c Client) Serve(requests io.Reader, answers io.Writer) error {
 
 type session struct {
 	Client
-	connected bool
-	atRisk    bool // the request may have changed something
+	connected    bool
+	atRisk       bool // the request may have changed something
+	otherObjects bool // Clio begins with "ready", except in a run on plain registers
 }
 
 func (s *session) answer(request object) object {
 	ctx, cancel := context.WithTimeout(context.Background(), s.Timeout)
 	defer cancel()
 	s.atRisk = false
+	s.otherObjects = s.otherObjects || request["op"] == "ready"
 	answer := object{"id": request["id"], "status": "ok"}
 	err := s.ask(ctx, request, answer)
 	if err == nil {
@@ -152,6 +156,10 @@ func (s *session) apply(ctx context.Context, operation, answer object) (err erro
 	key, _ := operation["key"].(string)
 	value := integer(operation["value"])
 	switch {
+	case name == "read" && s.otherObjects && s.ReadList != nil:
+		var list []int64
+		list, err = s.ReadList(ctx, key)
+		answer["value"] = append([]int64{}, list...) // a nil slice would be written as null
 	case name == "read" && s.Read != nil:
 		answer["value"], err = s.Read(ctx, key)
 	case name == "write" && s.Write != nil && value != nil:

@@ -39,6 +39,7 @@ func TestAnswers(t *testing.T) {
 		{`"op":"write","key":"slow","value":5`, `{"id":1,"status":"unknown","why":"context deadline exceeded"}`, nil, 2},
 		{`"op":"cas","key":"k","expected":null,"value":5`, `{"id":1,"status":"ok","success":true}`, nil, 1},
 		{`"op":"cas","key":"k","expected":0,"value":5`, `{"id":1,"status":"ok","success":false}`, nil, 1},
+		{`"op":"append","key":"k","value":5`, `{"id":1,"status":"fail","why":"the client has no function for append"}`, nil, 1},
 		{`"op":"pop","key":"k"`, `{"id":1,"status":"fail","why":"the client has no function for pop"}`, nil, 1},
 		{`"op":"txn","txn":[{"op":"read","key":"k"}]`, `{"id":1,"status":"ok","txn":[{"key":"k","op":"read","value":null}]}`, nil, 1},
 		{`"op":"txn","txn":[{"op":"write","key":"broken","value":5}]`, `{"id":1,"status":"fail","why":"broken"}`, nil, 2},
@@ -69,6 +70,22 @@ func TestWriteFailsWithoutConnection(t *testing.T) {
 		Write:   func(context.Context, string, int64) error { panic("it was sent") },
 	}.Serve(strings.NewReader(`{"id":1,"op":"write","key":"k","value":5}`), &answers)
 	if err != nil || answers.String() != `{"id":1,"status":"fail","why":"broken"}`+"\n" {
+		t.Errorf("got %s (%v)", answers.String(), err)
+	}
+}
+
+func TestListsAreReadAfterReadyEvenIfThatFailed(t *testing.T) {
+	var answers strings.Builder
+	connects := []error{nil, errBroken, nil}
+	err := Client{
+		Connect:  func(context.Context) (err error) { err, connects = connects[0], connects[1:]; return },
+		Read:     func(context.Context, string) (any, error) { return nil, errors.New("a register") },
+		ReadList: func(context.Context, string) ([]int64, error) { return nil, nil },
+	}.Serve(strings.NewReader(`{"id":1,"op":"read","key":"k"} {"id":2,"op":"ready"} {"id":3,"op":"read","key":"k"}`), &answers)
+	if err != nil || answers.String() != `{"id":1,"status":"fail","why":"a register"}
+{"id":2,"status":"fail","why":"broken"}
+{"id":3,"status":"ok","value":[]}
+` {
 		t.Errorf("got %s (%v)", answers.String(), err)
 	}
 }

@@ -28,8 +28,9 @@ class Client:
     def __init__(self):
         global connects
         connects += 1
-        happen(sys.argv[1])
+        happen("broken" if sys.argv[1] == "once" and connects == 1 else sys.argv[1])
     def read(self, key): return happen(key) or connects
+    def read_list(self, key): return [connects]
     def write(self, key, value): happen(key)
     def dequeue(self, key): happen(key)
     def cas(self, key, expected, value): return expected is None
@@ -88,10 +89,17 @@ class Answers(unittest.TestCase):
         self.expect({"op": "txn", "txn": [write("k")]}, {"status": "unknown"}, 2, commit="driver")
 
     def test_each_operation_answers_in_its_field(self):
-        self.expect({"op": "ready"}, {"status": "ok"}, 1)
         self.expect({"op": "dequeue", "key": "k"}, {"status": "ok", "value": None}, 1)
         self.expect({"op": "cas", "key": "k", "expected": 1, "value": 2}, {"status": "ok", "success": False}, 1)
         self.expect({"op": "acquire", "key": "k", "seconds": 3}, {"status": "ok", "result": 3}, 1)
+
+    def test_lists_are_read_after_ready(self):
+        self.expect({"op": "ready"}, {"status": "ok"}, [1])
+        self.expect({"op": "ready"}, {"status": "fail"}, [2], connect="once")
+
+    def test_a_missing_method_is_named(self):
+        answer = run({"op": "append", "key": "k", "value": 5}).stdout.splitlines()[0]
+        self.assertEqual(json.loads(answer), {"id": 1, "status": "fail", "why": "the client has no method append"})
 
     def test_replies_of_redis_are_whole_or_unknown(self):
         self.expect({"op": "redis", "key": "*3\r\n$2\r\n42\r\n$-1\r\n$3\r\n07\n\r\n"}, {"status": "ok", "result": [42, None, "07\n"]}, 1)
