@@ -24,8 +24,16 @@ def ask(port: int, request: str) -> Any:
     return answer
 
 
+lists = False
 for line in sys.stdin:
+    request = json.loads(line)
+    if request["op"] == "ready":  # Clio begins with it in a run on lists, but not on registers
+        lists = True
+        print(json.dumps({"id": request["id"], "status": "ok"}), flush=True)
+        continue
     for port in random.sample(ports, len(ports)):
         if (answer := ask(port, line))["status"] != "fail":
             break
-    print(json.dumps({"id": json.loads(line)["id"], **answer}), flush=True)
+    if lists and "value" in answer:
+        answer["value"] = answer["value"] or []  # a missing key is an empty list
+    print(json.dumps({"id": request["id"], **answer}), flush=True)

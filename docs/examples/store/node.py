@@ -1,4 +1,4 @@
-# A linearizable store of registers, and three bugs to switch on (docs/own-server.md).
+# A linearizable store of registers and lists, with three bugs to switch on (docs/own-server.md).
 #     python3 node.py ID FOLDER PORT,PORT,... [early-ack | no-fsync | wall-clock]
 #
 # A majority elects one leader for each epoch, and then refuses older epochs. The leader takes over the newest registers of that majority,
@@ -133,9 +133,10 @@ class Node:
             return {"status": "fail", "why": "not the leader"}
         if request["op"] == "read":
             return {"status": "ok", "node": ID, "value": self.state["registers"].get(request["key"])}
-        if request["op"] != "write":
-            return {"status": "fail", "why": "this store only reads and writes"}
-        registers = {**self.state["registers"], request["key"]: request["value"]}
+        if request["op"] not in ("write", "append"):
+            return {"status": "fail", "why": "this store only reads, writes and appends"}
+        value = request["value"] if request["op"] == "write" else [*self.state["registers"].get(request["key"], []), request["value"]]
+        registers = {**self.state["registers"], request["key"]: value}
         state = {**self.state, "version": [self.state["epoch"], self.round], "registers": registers}
         if BUG != "early-ack" and not self.ask({"op": "store", "state": state}):
             return {"status": "unknown", "why": "no majority"}
