@@ -1,21 +1,26 @@
-# A store to try docs/own-server.md with: GET and PUT of /KEY. Reads see writes only after LAG seconds, as at a replica that lags behind.
+# A store to try docs/own-server.md with: GET, PUT and POST (append) of /KEY. Reads see writes only after LAG seconds, as at a replica that lags behind.
 #     python3 docs/examples/http_server.py 8080 0.1
 import http.server
 import sys
 import time
 
 writes: dict[str, list[tuple[float, bytes]]] = {}  # of each key: when, and what
+lists: set[str] = set()
 
 
 class Store(http.server.BaseHTTPRequestHandler):
     def do_GET(self) -> None:
         seen = [value for when, value in writes.get(self.path, []) if when + float(sys.argv[2]) <= time.monotonic()]
-        self.answer(200 if seen else 404, seen[-1] if seen else b"")
+        self.answer(200 if seen else 404, b" ".join(seen if self.path in lists else seen[-1:]))
 
     def do_PUT(self) -> None:
         value = self.rfile.read(int(self.headers["Content-Length"]))
         writes.setdefault(self.path, []).append((time.monotonic(), value))
         self.answer(200, b"")
+
+    def do_POST(self) -> None:
+        lists.add(self.path)
+        self.do_PUT()
 
     def answer(self, status: int, text: bytes) -> None:
         self.send_response(status)

@@ -9,7 +9,7 @@ import threading
 from typing import Optional
 
 FOLDER = pathlib.Path(sys.argv[3])
-lock = threading.Lock()
+lock = threading.RLock()
 
 
 def sync(path: pathlib.Path) -> None:
@@ -32,14 +32,19 @@ def get(key: str) -> Optional[str]:
         return (FOLDER / f"key-{key}").read_text() if (FOLDER / f"key-{key}").exists() else None
 
 
+def append(key: str, value: str) -> None:
+    with lock:
+        put(key, f"{get(key) or ''} {value}".lstrip())
+
+
 class Lines(socketserver.StreamRequestHandler):
     def handle(self) -> None:
         for line in self.rfile:
             if not line.endswith(b"\n"):
                 return  # the connection broke in the middle of it
             command, key, *value = line.decode().split()
-            if command == "SET":
-                put(key, value[0])
+            if command in ("SET", "APPEND"):
+                (put if command == "SET" else append)(key, value[0])
                 self.wfile.write(b"OK\n")
             else:
                 found = get(key)
@@ -51,8 +56,10 @@ class Http(http.server.BaseHTTPRequestHandler):
         size = int(self.headers["Content-Length"])
         body = self.rfile.read(size)
         if len(body) == size:
-            put(self.path[1:], body.decode())
+            (put if self.command == "PUT" else append)(self.path[1:], body.decode())
             self.answer(200, "")
+
+    do_POST = do_PUT
 
     def do_GET(self) -> None:
         found = get(self.path[1:])

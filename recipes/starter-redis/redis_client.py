@@ -1,7 +1,7 @@
 # A client for a server that speaks the protocol of Redis.
 #     redis_client.py HOST:PORT
 import sys
-from typing import Any, Optional
+from typing import Any, List, Optional
 
 from clio_client import Connection, Refused, Unknown, serve, value_of
 
@@ -23,6 +23,13 @@ class Client:
 
     def cas(self, key: str, expected: Optional[int], value: int) -> bool:
         return bool(self.ask("EVAL", CAS, 1, key, "" if expected is None else expected, value))
+
+    # EDIT: how it appends to a list, and reads one. Delete both methods if it cannot append in one atomic step.
+    def append(self, key: str, value: int) -> None:
+        self.ask("RPUSH", key, value)
+
+    def read_list(self, key: str) -> List[Any]:
+        return [value_of(item) for item in self.ask("LRANGE", key, 0, -1)]
 
     def ask(self, *command: object) -> Any:
         try:

@@ -4,6 +4,7 @@ import json
 import os
 import pathlib
 import re
+import shutil
 import subprocess
 import tempfile
 import unittest
@@ -117,6 +118,17 @@ class Starters(RecipeTest):
     def test_those_without_needs_pass_as_they_are(self):
         for name in ("starter-http", "starter-lines"):
             self.assertIn("1 of 1 promises were kept", self.clio(0, "recipe", "run", name, "--only", "promises", "--seeds", "1"))
+
+    def test_they_and_the_example_keep_lists_over_crashes(self):
+        example = ["--server", "python3 -S node.py {id} {folder} {ports}", "--client", "python3 -S client.py {ports}"]
+        starter = ["--server-file", "servers.json", "--nodes", "1"]
+        for source, servers in ((RECIPES / "starter-http", starter), (RECIPES / "starter-lines", starter), (RECIPES.parent / "docs/examples/store", example)):
+            with self.subTest(source.name):
+                shutil.copytree(source, self.folder, dirs_exist_ok=True)
+                self.clio(0, "record", *servers, "--object", "list", "--faults", "crash,crash_every=2s,crash_for=200ms",
+                          "--clients", "2", "--ops", "60", "--think", "300ms", "-o", "run.jsonl")
+                self.clio(0, "check", "-m", "linearizable", "run.jsonl")
+                self.assertRegex((self.folder / "run.jsonl").read_text(), r'"value":\[\d+,\d+')
 
 
 if __name__ == "__main__":
