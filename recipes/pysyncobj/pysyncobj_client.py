@@ -1,0 +1,35 @@
+# A client for pysyncobj_node.py. It asks one node, which passes the request on to the leader.
+#     pysyncobj_client.py ADDRESS lists|registers
+import json
+import sys
+from typing import Any
+
+from clio_client import Connection, Unknown, serve
+
+
+class Client(Connection):
+    def __init__(self) -> None:
+        super().__init__(sys.argv[1])
+
+    def read(self, key: str) -> Any:
+        value = self.ask("read", key)
+        return [] if value is None and sys.argv[2] == "lists" else value
+
+    def write(self, key: str, value: int) -> None:
+        self.ask("write", key, value)
+
+    def append(self, key: str, value: int) -> None:
+        self.ask("append", key, value)
+
+    def cas(self, key: str, expected: Any, value: int) -> Any:
+        return self.ask("cas", key, expected, value)
+
+    def ask(self, *request: object) -> Any:
+        self.send(json.dumps(request) + "\n")
+        reply = json.loads(self.line())
+        if "error" in reply:
+            raise Unknown(f"FAIL_REASON {reply['error']}")
+        return reply["result"]
+
+
+serve(Client, timeout=1.5)
