@@ -128,7 +128,9 @@ class Checks {
   void breaks() {
     Check& check = add("is caught at " + std::string(invariant_name(one_)));
     if (one_.runs == 0 || one_.broken > 0) return;
-    not_caught(check, std::string(one_.is().never_broken));
+    std::string what(one_.is().never_broken);
+    for (const auto& [rule, lines] : one_.coverage.rules) what += lines == 0 ? ", and no line matched " + rule + "," : "";
+    not_caught(check, what);
   }
 
   void mechanism() {

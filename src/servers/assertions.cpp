@@ -64,7 +64,7 @@ void Assertions::hold_to_rules(const std::string& node, const std::string& title
   if (!breach || failed_) return;
   const RuleWatch::Line& earlier = breach->earlier;
   const std::string who = earlier.process == title ? "it" : "the " + earlier.process;
-  const std::string when = earlier.at ? "at " + milliseconds_text(*earlier.at) : "before the first operation";
+  const std::string when = earlier.at ? "at " + milliseconds_text(*earlier.at) : now_() ? "before the first operation" : "earlier";
   const std::string text =
       "it logged \"" + shortened(shown, kAssertionBytesMax) + "\", but " + when + " " + who + " had logged \"" + earlier.text + "\"";
   failed_ = {.title = title, .text = text, .code = breach->rule, .at = now_(), .broken = "the rule " + breach->rule};

@@ -45,6 +45,13 @@ TEST_F(GateOfRules, JudgesNoLineThatACrashHasCutOffAndNamesARuleThatMatchedNothi
   EXPECT_NE(said().find("had to keep the rule never_falls"), std::string::npos) << said();
 }
 
+TEST_F(GateOfRules, NamesTheMisspeltRuleOfACanaryThatSurvives) {
+  set_server("true");
+  subject().update({{"canary", true}, {"invariants", "broken"}, {"agree", {"/entri ([0-9]+) is (.*)/"}}});
+  EXPECT_EQ(gate(), 1);
+  EXPECT_NE(result().cases.at(0).complaints.at(0).find("no line matched agree /entri "), std::string::npos) << said();
+}
+
 TEST_F(GateOfRules, TakesRulesFromTheServerFileAndComparesNodes) {
   root_.write("a project/servers.json", R"({"agree": ["/leads term ([0-9]+)/"], "client": "/usr/bin/python3 -S tiny_store.py client {port}",
     "processes": [{"command": "echo leads term 1; exec /usr/bin/python3 -S tiny_store.py server {port} {folder}"}]})");
