@@ -79,7 +79,7 @@ Result<LineGroups, std::string> LineGroups::of(const std::string& pattern) {
     std::vector<std::string> captured;
     // A search without groups is much faster, and most lines do not match.
     if (regexec(expression.get(), line.c_str(), 0, nullptr, 0) != 0) return captured;
-    regexec(expression.get(), line.c_str(), matches.size(), matches.data(), 0);
+    if (regexec(expression.get(), line.c_str(), matches.size(), matches.data(), 0) != 0) return captured;
     for (std::size_t group = 1; group <= expression->re_nsub; ++group) {
       const regmatch_t& match = matches.at(group);
       if (match.rm_so < 0) return std::vector<std::string>();
