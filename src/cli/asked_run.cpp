@@ -100,6 +100,22 @@ std::vector<std::string> warnings_without_servers(const RecordRequest& request) 
   return warnings;
 }
 
+/// A scenario's own choices and counts of nodes win over --choose.
+void warn_of_overridden_choices(AskedRun& asked) {
+  const run::Scenario& scenario = asked.test.scenario;
+  run::Choices own = scenario.choices.value_or(run::Choices());
+  for (const run::Cluster cluster = scenario.cluster(); const run::Cluster::Group& group : cluster.groups()) {
+    if (group.role != nullptr) own[group.role->name + ".nodes"] = std::to_string(group.size);
+  }
+  for (const auto& [name, value] : own) {
+    const std::string prefix = name + "=";
+    for (const std::string& choice : asked.test.servers().choose) {
+      if (choice.starts_with(prefix) && choice != prefix + value)
+        asked.warnings.push_back(("--choose " + choice).append(" has no effect, because the scenario has ").append(prefix).append(value));
+    }
+  }
+}
+
 void read_asked_scenario(AskedRun& asked) {
   TestDescription& test = asked.test;
   const std::string text = usable(configuration_text(asked.scenario_file)), where = asked.scenario_file + ": ";
@@ -115,6 +131,7 @@ void read_asked_scenario(AskedRun& asked) {
   asked.story = static_cast<const ScenarioStory&>(file);
   test.scenario = file.config;
   test.role_counts.clear();
+  warn_of_overridden_choices(asked);
   if (!file.reads.empty() && !takes(test, "reads"))
     throw UsageError(where + "settings.reads goes with --system; your client chooses the server that it reads from");
   if (std::string& reads = std::get<ServersToRun>(test.what).reads; reads.empty()) reads = file.reads;

@@ -51,6 +51,10 @@ TEST_F(GateOfRoles, NamesNodesByTheirRolesFromTheReportToTheDebugger) {
   EXPECT_NE(text_of(run / "report.html").find(R"("volume-2","gateway-0")"), std::string::npos);
   EXPECT_NE(text_of(run / "logs/volume-2-server.log").find("listening on volume-2"), std::string::npos);
   EXPECT_EQ(shell(shell_quoted((run / "repro.sh").string())), 1) << said();
+  EXPECT_EQ(said().find("has no effect"), std::string::npos) << said();
+  shell("\"$clio\" record --server-file two_roles.json --choose volume.nodes=4 --scenario " +
+        shell_quoted((run / "smallest.json").string()));
+  EXPECT_NE(said().find("--choose volume.nodes=4 has no effect"), std::string::npos) << said();
 
   const std::string debug = "\"$clio\" debug " + shell_quoted(run.string()) + " --at 0 ";
   EXPECT_EQ(shell(debug + "--node volume-2 --files copies --run 'getent hosts {host}'"), 0) << said();
