@@ -33,8 +33,12 @@ RuleWatch::RuleWatch(const LogRules& rules) {
 const RuleWatch::Line* RuleWatch::contradicted_by(const Line& line, Rule& rule) {
   constexpr std::size_t kQuotedMax = 300;
   const std::vector<std::string> groups = rule.groups.in(line.text);
-  const std::optional<double> number = rule.is_about_order && !groups.empty() ? decimal_of(groups.back()) : 0.0;
-  if (groups.empty() || !number) return nullptr;
+  if (groups.empty()) return nullptr;
+  const std::optional<double> number = rule.is_about_order ? decimal_of(groups.back()) : 0.0;
+  if (!number) {
+    rule.had_unreadable_number = true;
+    return nullptr;
+  }
   ++rule.matches;
   std::string key = rule.is_about_order && groups.size() == 1 ? "" : groups.front();
   if (rule.is_about_order) key += "\n" + line.process + "\n" + std::to_string(lives_[line.process]);
@@ -66,6 +70,14 @@ std::map<std::string, std::uint64_t, std::less<>> RuleWatch::matches() const {
   std::map<std::string, std::uint64_t, std::less<>> all;
   for (const Rule& rule : rules_) all[rule.name] = rule.matches;
   return all;
+}
+
+std::vector<std::string> RuleWatch::with_unreadable_numbers() const {
+  std::vector<std::string> names;
+  for (const Rule& rule : rules_) {
+    if (rule.had_unreadable_number) names.push_back(rule.name);
+  }
+  return names;
 }
 
 }  // namespace clio

@@ -58,6 +58,8 @@ class RuleWatch {
   [[nodiscard]] std::optional<Breach> take(const Line& line);
   /// How many lines each rule has judged, by its name.
   [[nodiscard]] std::map<std::string, std::uint64_t, std::less<>> matches() const;
+  /// The names of the rules that matched a line but could not judge it, because its number is not decimal.
+  [[nodiscard]] std::vector<std::string> with_unreadable_numbers() const;
 
  private:
   struct Seen {
@@ -70,6 +72,7 @@ class RuleWatch {
     bool is_about_order = false;
     LineGroups groups;
     std::uint64_t matches = 0;
+    bool had_unreadable_number = false;
     std::unordered_map<std::string, Seen> seen = {};
     std::deque<std::string> keys = {};  ///< the oldest first
   };

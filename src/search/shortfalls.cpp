@@ -166,8 +166,8 @@ std::vector<Warning> shortfalls(const Coverage& coverage, std::span<const Model*
   add_shortfalls_of_faults(coverage, found);
   add_shortfalls_of_assertions(coverage, found);
   for (const std::string& rule : names_where(coverage.rules, [](std::uint64_t lines) { return lines == 0; })) {
-    found.push_back({"rule-untested", "not tested: no whole line of a log matched the rule " + rule +
-                                          "; servers must print such lines, and flush them, and a number must be decimal"});
+    found.push_back({"rule-untested",
+                     "not tested: no whole line of a log matched the rule " + rule + "; servers must print such lines, and flush them"});
   }
   if (coverage.majority_served.asked > 0 && coverage.majority_served.answered == 0)
     found.push_back({"majority-untested", "no update succeeded while a minority was cut off"});

@@ -38,7 +38,7 @@ class Assertions {
   [[nodiscard]] const std::optional<FailedAssertion>& failed() const { return failed_; }
   /// As in run::Coverage.
   [[nodiscard]] const run::Coverage::ByName<std::uint64_t>& goals() const { return goals_; }
-  [[nodiscard]] run::Coverage::ByName<std::uint64_t> lines_of_rules() const { return rules_.matches(); }
+  [[nodiscard]] const RuleWatch& rules() const { return rules_; }
 
  private:
   void add_later_line(CrashFinder& finder, const std::string& line);

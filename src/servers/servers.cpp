@@ -166,7 +166,9 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     end_all();
     assertions_.look();
     result.assertion = assertions_.failed();
-    result.coverage.rules = assertions_.lines_of_rules();
+    result.coverage.rules = assertions_.rules().matches();
+    for (const std::string& rule : assertions_.rules().with_unreadable_numbers())
+      result.remarks.push_back({"rule-unreadable", "the rule " + rule + " did not judge some lines, because their number is not decimal"});
     result.coverage.goals = assertions_.goals();
   }
 

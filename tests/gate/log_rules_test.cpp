@@ -45,6 +45,13 @@ TEST_F(GateOfRules, JudgesNoLineThatACrashHasCutOffAndNamesARuleThatMatchedNothi
   EXPECT_NE(said().find("had to keep the rule never_falls"), std::string::npos) << said();
 }
 
+TEST_F(GateOfRules, SaysThatLinesWithoutADecimalNumberWereNotJudged) {
+  set_server("echo index 9; echo index 1f; echo index 1a");
+  subject()["never_falls"] = {"/index ([0-9a-f]+)/"};
+  ASSERT_EQ(gate(), 0) << said();
+  EXPECT_NE(said().find("did not judge some lines"), std::string::npos) << said();
+}
+
 TEST_F(GateOfRules, NamesTheMisspeltRuleOfACanaryThatSurvives) {
   set_server("true");
   subject().update({{"canary", true}, {"invariants", "broken"}, {"agree", {"/entri ([0-9]+) is (.*)/"}}});
