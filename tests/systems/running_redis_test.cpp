@@ -299,6 +299,10 @@ class RunningRedisCluster : public RunningRedis {
     first_ = start(settings + bus);
     second_ = start(settings + std::to_string(test::free_port()));
     replica_ = start(settings + std::to_string(test::free_port()));
+    // A takeover counts only with a greater epoch than the dead master's. Nodes that settle their epochs themselves may end up with equal
+    // ones.
+    int epoch = 0;
+    for (const int port : {replica_, first_, second_}) tell(port, "cluster set-config-epoch " + std::to_string(++epoch));
     tell(first_, "cluster addslotsrange 0 8191");
     tell(second_, "cluster addslotsrange 8192 16383");
     for (const int port : {second_, replica_}) tell(port, "cluster meet 127.0.0.1 " + std::to_string(first_) + " " + bus);
