@@ -13,6 +13,7 @@ struct Fragile {
   std::string faults;
   std::string sign = "linearizable is violated";  ///< what the report says of the bug
   int nodes = 1;
+  std::string loss = {};  ///< what the history of the whole run says; how far that is shrunk depends on the machine's speed
 };
 
 void PrintTo(const Fragile& fragile, std::ostream* out) { *out << fragile.way; }  // NOLINT(readability-identifier-naming): GoogleTest's
@@ -39,6 +40,7 @@ TEST_P(HarshMachine, CatchesTheBug) {
   EXPECT_EQ(gate_of("wrong", 100), 1) << said();
   EXPECT_NE(said().find(GetParam().sign), std::string::npos) << said();
   EXPECT_EQ(said().find("does not fail again"), std::string::npos) << said();
+  EXPECT_NE(text_of(latest() / failure().folder / "history.jsonl").find(GetParam().loss), std::string::npos);
 }
 
 TEST_P(HarshMachine, PassesItsTwin) {
@@ -53,7 +55,7 @@ INSTANTIATE_TEST_SUITE_P(Each, HarshMachine,
                              {"zeros", "disk"},
                              {"garbage", "disk,garbage=0.5"},
                              {"create", "disk"},
-                             {"rename", "disk", "n0 lost the rename of "},
+                             {.way = "rename", .faults = "disk", .loss = "n0 lost the rename of "},
                              {"delete", "disk"},
                              {"msync", "disk"},
                              {"sqlite", "all,pause_for=300ms,partition_for=300ms,clog_for=300ms"},
