@@ -7,6 +7,9 @@
 // A user logs in once, and shows that token to all members. etcd checks a token before it carries out a request, so a request with a
 // token that is no longer valid can be sent again.
 //
+// A list is the keys below KEY/, in the order of their creation. So an append is one put and a read is one range, and appends never
+// conflict. With compare-and-swap on one key, every conflict would cost another commit.
+//
 // Each answer names the member that was asked and the revision that it had applied.
 //
 // Tested by tests/systems/.
@@ -56,6 +59,13 @@ std::int64_t revision_of(const Json& reply) {
 
 Json range_of(const std::string& key, bool serializable) { return {{"key", encoded(key)}, {"serializable", serializable}}; }
 Json put_of(const std::string& key, const std::string& value) { return {{"key", encoded(key)}, {"value", encoded(value)}}; }
+
+/// The range of a list's elements. '0' follows '/' in ASCII.
+Json elements_of(const std::string& key, bool serializable) {
+  Json range = range_of(key + "/", serializable);
+  range.update({{"range_end", encoded(key + "0")}, {"sort_target", "CREATE"}, {"sort_order", "ASCEND"}});
+  return range;
+}
 
 /// Whether a new token would help.
 bool needs_login(const Reply& reply) {
@@ -115,10 +125,15 @@ class EtcdClient final : public Client {
  private:
   Answer answer(std::size_t member, const Request& request) {
     const std::string op = request.op(), key = request.key(), &address = settings_.at[member];
+    const bool lists = settings_.object == "list", serializable = settings_.reads != "quorum";
+    if (op != "read" && (op == "append") != lists) return Answer::refused("a " + settings_.object + " has no operation " + op);
     Reply reply;
     if (op == "read") {
-      reply = post(member, "/v3/kv/range", range_of(key, settings_.reads != "quorum"));
+      reply = post(member, "/v3/kv/range", lists ? elements_of(key, serializable) : range_of(key, serializable));
       deny_if_no_gateway(address, reply);
+    } else if (op == "append") {
+      const std::string value = request.text("value");  // a scenario may append it twice, so the key needs more
+      reply = post(member, "/v3/kv/put", put_of(key + "/" + value + "-" + std::to_string(random_()), value));
     } else if (op == "write") {
       reply = post(member, "/v3/kv/put", put_of(key, request.text("value")));
     } else {
@@ -136,10 +151,13 @@ class EtcdClient final : public Client {
     revision_ = reply.error.empty() ? revision_of(reply.json) : 0;
     if (!reply.error.empty())
       return reply.status == 400 || reply.status == 401 ? Answer::refused(reply.error) : Answer::unknown(words_of(reply, settings_.access));
-    if (op == "write") return Answer::done();
+    if (op == "write" || op == "append") return Answer::done();
     if (op == "cas") return Answer::done("success", reply.json.value("succeeded", false));
-    const Json found = reply.json.value("kvs", Json::array());
-    return Answer::done("value", found.empty() ? Json() : value_of(decoded(found[0].value("value", std::string()))));
+    Json values = Json::array();
+    for (const Json& found : reply.json.value("kvs", Json::array()))
+      values.push_back(value_of(decoded(found.value("value", std::string()))));
+    if (lists) return Answer::done("value", std::move(values));
+    return Answer::done("value", values.empty() ? Json() : values[0]);
   }
 
   /// Sends a request, and sends it once more if its token has to be renewed.
@@ -186,7 +204,7 @@ class Etcd final : public System {
   std::string name() const override { return "etcd"; }
   /// "quorum" is linearizable, the others are what etcd calls serializable: the member answers from its own state.
   std::vector<std::string> reads() const override { return {"quorum", "any", "sticky"}; }
-  std::vector<std::string> objects() const override { return {"register"}; }
+  std::vector<std::string> objects() const override { return {"register", "list"}; }
   UrlForm url_form() const override {
     return {.plain_schemes = {"http"}, .tls_schemes = {"https"}, .default_port = 2379, .password_variable = "ETCDCTL_PASSWORD"};
   }

@@ -1,4 +1,7 @@
-// clio-zookeeper: ZooKeeper through its C client, with registers as nodes /k0, /k1, ...
+// clio-zookeeper: ZooKeeper through its C client, with registers and lists as nodes /k0, /k1, ...
+//
+// A list's elements are its sequential children, such as /k0/17_0000000003 for the value 17. The leader numbers them. So an append is one
+// creation and a read is one listing, and appends never conflict.
 //
 // Outcomes. The client library says of some errors that nothing was sent, and of others that the server answered so: a refusal. A lost
 // connection, a time-out and an expired session leave open whether a write was done.
@@ -22,6 +25,7 @@
 #include <stdexcept>
 #include <string>
 #include <thread>
+#include <vector>
 
 #include "adapters/systems/system.hpp"
 
@@ -119,6 +123,19 @@ class Session {
                 ZNODEEXISTS);
   }
 
+  /// Creates an empty node whose name is `prefix` and the parent's next number. False if the parent is missing.
+  bool create_sequential(const std::string& prefix, Stat& stat) {
+    return told(zoo_create2(handle_.get(), prefix.c_str(), "", 0, acl_, ZOO_SEQUENCE, nullptr, 0, &stat), ZNONODE);
+  }
+  /// The names of a node's children, in any order. A missing node has none.
+  std::vector<std::string> children(const std::string& path, Stat& stat) {
+    String_vector found{};
+    if (!told(zoo_get_children2(handle_.get(), path.c_str(), 0, &found, &stat), ZNONODE)) return {};
+    std::vector<std::string> names(found.data, found.data + found.count);
+    deallocate_String_vector(&found);
+    return names;
+  }
+
   /// Fails as create() would for a missing parent or permission, but creates nothing: the transaction's second part never holds.
   void rehearse_creation(const std::string& path) {
     constexpr int kNoVersion = -2;
@@ -154,6 +171,18 @@ class Session {
   const ACL_vector* acl_;  ///< of the nodes that it creates
 };
 
+/// The list that these children of a node stand for. Their numbers have ten digits, so they sort as text.
+Json list_of(const std::vector<std::string>& children) {
+  std::multimap<std::string, std::string> values;  // by number
+  for (const std::string& name : children) {
+    const std::size_t separator = name.rfind('_');
+    values.emplace(name.substr(separator + 1), name.substr(0, separator));
+  }
+  Json list = Json::array();
+  for (const auto& [number, value] : values) list.push_back(value_of(value));
+  return list;
+}
+
 class ZookeeperClient final : public Client {
  public:
   explicit ZookeeperClient(const Settings& settings) : settings_(settings), root_("/" + settings.access.path) {
@@ -175,7 +204,8 @@ class ZookeeperClient final : public Client {
       Answer answer = carry_out(request, path, stat);
       const std::string node = settings_.node_at(server());
       if (node.empty()) return answer;
-      return stat.mzxid == 0 ? std::move(answer).by(node) : std::move(answer).by(node, stat.mzxid);
+      const std::int64_t zxid = settings_.object == "list" ? stat.pzxid : stat.mzxid;  // pzxid: the last change of the children
+      return zxid == 0 ? std::move(answer).by(node) : std::move(answer).by(node, zxid);
     } catch (const Lost& lost) {
       return lost.outcome();
     } catch (const Failed& failed) {
@@ -221,12 +251,20 @@ class ZookeeperClient final : public Client {
 
   Answer carry_out(const Request& request, const std::string& path, Stat& stat) {
     const std::string op = request.op();
+    const bool lists = settings_.object == "list";
+    if (op != "read" && (op == "append") != lists) return Answer::refused("a " + settings_.object + " has no operation " + op);
     std::string held;
     if (op == "read") {
       if (settings_.reads == "quorum") session_->sync(path);
+      if (lists) return Answer::done("value", list_of(session_->children(path, stat)));
       return Answer::done("value", session_->get(path, held, stat) ? value_of(held) : Json());
     }
     const std::string value = request.text("value");
+    if (op == "append") {
+      const std::string prefix = path + "/" + value + "_";
+      while (!session_->create_sequential(prefix, stat)) session_->create(path, "", stat);
+      return Answer::done();
+    }
     if (op == "write") {
       while (!session_->set(path, value, -1, stat) && !session_->create(path, value, stat)) {  // another session makes it in between
       }
@@ -254,7 +292,7 @@ class Zookeeper final : public System {
   std::string name() const override { return "zookeeper"; }
   /// "quorum" is a read after `sync`.
   std::vector<std::string> reads() const override { return {"quorum", "sticky"}; }
-  std::vector<std::string> objects() const override { return {"register"}; }
+  std::vector<std::string> objects() const override { return {"register", "list"}; }
   UrlForm url_form() const override { return {.plain_schemes = {"zookeeper", "zk"}, .default_port = 2181, .path_means = "chroot"}; }
 
   Launch servers(const Settings& settings) const override {

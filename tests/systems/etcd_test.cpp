@@ -22,6 +22,15 @@ TEST_F(Etcd, IsLinearizableUnderCrashesAndPartitions) {
   EXPECT_FALSE(result_.faults.empty()) << "the history gets an annotation for each";
 }
 
+TEST_F(Etcd, HoldsLists) {
+  config_.workload.operations = 200;
+  config_.workload.keys = 11;  // k1 is a prefix of k10
+  run("", "quorum", "list");
+  EXPECT_EQ(history_.header().object, object_named("list"));
+  EXPECT_EQ(answer(kLinearizable), Answer::satisfied);
+  EXPECT_GT(count(Status::ok), history_.size() * 9 / 10);
+}
+
 TEST_F(Etcd, ShowsStaleSerializableReads) {
   config_.workload.keys = 1;
   config_.faults.delay_mean = kLag;

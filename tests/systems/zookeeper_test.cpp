@@ -17,6 +17,14 @@ TEST_F(Zookeeper, IsLinearizableAfterSync) {
   EXPECT_EQ(answer(kLinearizable), Answer::satisfied);
 }
 
+TEST_F(Zookeeper, HoldsLists) {
+  config_.workload.operations = 200;
+  run("", "quorum", "list");
+  EXPECT_EQ(history_.header().object, object_named("list"));
+  EXPECT_EQ(answer(kLinearizable), Answer::satisfied);
+  EXPECT_GT(count(Status::ok), history_.size() * 9 / 10);
+}
+
 TEST_F(Zookeeper, ShowsStaleReadsWithoutSyncButInOrder) {
   config_.faults.delay_mean = kLag;
   run("", "sticky");
