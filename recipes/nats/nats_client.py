@@ -7,11 +7,11 @@ import json
 import os
 import signal
 import sys
-from typing import Any, Tuple
+from typing import Any, List, Tuple
 
 from clio_client import Connection, Refused, Unknown, serve, value_of
 
-NO_MESSAGE, NO_STREAM = 10037, 10059
+NO_MESSAGE, NO_STREAM, WRONG_LAST_SEQUENCE = 10037, 10059, 10071
 
 
 class Client:
@@ -32,21 +32,42 @@ class Client:
             if status not in ("", "404"):
                 raise Refused(status)
             return None if status else value_of(body)
+        text, revision = self.latest(key)
+        return value_of(text) if revision else None
+
+    def append(self, key: str, value: int) -> None:
+        """Replaces the revision that it has read. It tries again only if the leader says that the key has another revision."""
+        while True:
+            text, revision = self.latest(key)
+            header = f"NATS/1.0\r\nNats-Expected-Last-Subject-Sequence: {revision}\r\n\r\n"
+            answer = json.loads(self.request("$KV.b." + key, f"{text} {value}".lstrip(), header)[1])
+            if "error" not in answer:
+                return
+            if answer["error"].get("err_code") != WRONG_LAST_SEQUENCE:
+                raise Unknown(answer["error"]["description"])
+
+    def read_list(self, key: str) -> List[Any]:
+        found = self.read(key)
+        return [] if found is None else [value_of(item) for item in str(found).split()]
+
+    def latest(self, key: str) -> Tuple[str, int]:
+        """The key's text and revision at the leader. A missing key has revision 0."""
         answer = self.api("STREAM.MSG.GET.KV_b", last_by_subj="$KV.b." + key)
         if "error" not in answer:
-            return value_of(base64.b64decode(answer["message"]["data"]).decode(errors="backslashreplace"))
+            return base64.b64decode(answer["message"]["data"]).decode(errors="backslashreplace"), answer["message"]["seq"]
         if answer["error"].get("err_code") != NO_MESSAGE:
             raise Refused(answer["error"]["description"])
-        return None
+        return "", 0
 
     def api(self, subject: str, **body: object) -> Any:
         return json.loads(self.request("$JS.API." + subject, json.dumps(body) if body else "")[1])
 
-    def request(self, subject: str, body: str = "") -> Tuple[str, str]:
+    def request(self, subject: str, body: str = "", header: str = "") -> Tuple[str, str]:
         """Returns the status in the answer's header, and its body."""
         self.count += 1
         reply = f"{self.inbox}.{self.count}"
-        self.server.send(f"PUB {subject} {reply} {len(body)}\r\n{body}\r\n")
+        command = f"HPUB {subject} {reply} {len(header)}" if header else f"PUB {subject} {reply}"
+        self.server.send(f"{command} {len(header + body)}\r\n{header}{body}\r\n")
         while True:
             kind, *words = self.server.line().split()
             if kind == "PING":
