@@ -1,8 +1,8 @@
 # A client for dqlite-demo, which answers 200 to everything and puts errors into the body.
-#     dqlite_client.py ADDRESS registers|lists    lists need the trigger of lists.sh
+#     dqlite_client.py ADDRESS    lists need the trigger of lists.sh
 import contextlib
 import sys
-from typing import Any
+from typing import Any, List
 
 from clio_client import Connection, Refused, Unknown, serve, value_of
 
@@ -13,15 +13,20 @@ class Client:
         if answer != "done":
             raise Unknown(answer)
 
-    append = write
-
     def read(self, key: str) -> Any:
         answer = self.ask("GET", key)
         if "no rows in result set" in answer:
-            return [] if sys.argv[2] == "lists" else None
+            return None
         if answer.startswith("Error: "):
             raise Refused(answer)
-        return [value_of(item) for item in answer.split(",")] if sys.argv[2] == "lists" else value_of(answer)
+        return value_of(answer)
+
+    def append(self, key: str, value: int) -> None:
+        self.write("list-" + key, value)
+
+    def read_list(self, key: str) -> List[Any]:
+        found = self.read("list-" + key)
+        return [] if found is None else [value_of(item) for item in str(found).split(",")]
 
     def ask(self, method: str, key: str, body: str = "") -> str:
         try:

@@ -1,5 +1,5 @@
 # A client for pysyncobj_node.py. It asks one node, which passes the request on to the leader.
-#     pysyncobj_client.py ADDRESS lists|registers
+#     pysyncobj_client.py ADDRESS
 import json
 import sys
 from typing import Any
@@ -12,8 +12,10 @@ class Client(Connection):
         super().__init__(sys.argv[1])
 
     def read(self, key: str) -> Any:
-        value = self.ask("read", key)
-        return [] if value is None and sys.argv[2] == "lists" else value
+        return self.ask("read", key)
+
+    def read_list(self, key: str) -> Any:
+        return self.read(key) or []
 
     def write(self, key: str, value: int) -> None:
         self.ask("write", key, value)
