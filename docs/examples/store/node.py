@@ -4,6 +4,7 @@
 # A majority elects one leader for each epoch, and then refuses older epochs. The leader takes over the newest registers of that majority,
 # and acknowledges a write once a majority has it on disk. Any two majorities share a node, so no acknowledged write is lost.
 # The leader answers reads alone while it holds a lease. A majority grants the lease, and elects nobody until it has run out.
+# It prints the three lines of docs/swarm.md for rules across nodes. A term is an epoch, and an entry is an update.
 import contextlib
 import json
 import os
@@ -25,7 +26,7 @@ class Replica:
     """Votes on what leaders and candidates ask for."""
 
     def __init__(self) -> None:
-        self.state: Message = {"epoch": 0, "version": [0, 0], "registers": {}}
+        self.state: Message = {"epoch": 0, "version": [0, 0], "registers": {}, "index": 0, "entry": ""}
         self.log = open(os.path.join(FOLDER, "log"), "a+b")
         self.log.seek(0)
         for line in self.log:
@@ -71,7 +72,7 @@ class Node:
         self.requests: list[tuple[socket.socket, Message]] = []
         self.votes: list[Message] = []
         self.state: Message = {}  # what it has acknowledged as the leader
-        self.round, self.lease_until = 0, 0.0
+        self.round, self.lease_until, self.commit_index = 0, 0.0, 0
 
     def send(self, connection: socket.socket, message: Message) -> None:
         """Never waits, and so may lose the message."""
@@ -115,6 +116,15 @@ class Node:
         own = self.replica.vote(message) if len(self.votes) >= len(PORTS) // 2 else None
         return [*self.votes, own] if own else []
 
+    def commit(self, state: Message) -> bool:
+        """Whether a majority has stored the state. Its last entry is then final, also if an earlier leader has made it."""
+        if not self.ask({"op": "store", "state": state}):
+            return False
+        if state["index"] != self.commit_index:
+            self.commit_index = state["index"]
+            print(f"entry {state['index']} is {state['entry']}\ncommit index {state['index']}", flush=True)
+        return True
+
     def lead(self) -> None:
         """Sends the registers to renew the lease. If it has run out, an election comes first."""
         if time.monotonic() >= self.lease_until:
@@ -122,10 +132,10 @@ class Node:
             if time.monotonic() < self.replica.granted_until or not (votes := self.ask({"op": "elect", "epoch": epoch})):
                 return
             newest = max(votes, key=lambda vote: list(vote["version"]))
-            self.state = {"epoch": epoch, "version": [epoch, 0], "registers": newest["registers"]}
-            print(f"elected for epoch {epoch}, with version {newest['version']}", flush=True)
+            self.state = {**newest, "epoch": epoch, "version": [epoch, 0]}
+            print(f"elected with version {newest['version']}, leads term {epoch}", flush=True)
         asked = time.monotonic()
-        if self.ask({"op": "store", "state": self.state}):
+        if self.commit(self.state):
             self.lease_until = asked + LEASE
 
     def serve(self, request: Message) -> Message:
@@ -137,8 +147,10 @@ class Node:
             return {"status": "fail", "why": "this store only reads, writes and appends"}
         value = request["value"] if request["op"] == "write" else [*self.state["registers"].get(request["key"], []), request["value"]]
         registers = {**self.state["registers"], request["key"]: value}
-        state = {**self.state, "version": [self.state["epoch"], self.round], "registers": registers}
-        if BUG != "early-ack" and not self.ask({"op": "store", "state": state}):
+        epoch, index = self.state["epoch"], self.state["index"] + 1
+        entry = f"term {epoch}: {request['op']} {request['key']} {request['value']}"
+        state = {"epoch": epoch, "version": [epoch, self.round], "registers": registers, "index": index, "entry": entry}
+        if BUG != "early-ack" and not self.commit(state):
             return {"status": "unknown", "why": "no majority"}
         self.state = state
         return {"status": "ok", "node": ID}
