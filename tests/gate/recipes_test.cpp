@@ -20,7 +20,8 @@ void expect_usable_gate(const std::filesystem::path& file, const std::string& pa
   EXPECT_EQ(config->warnings, std::vector<std::string>()) << file;
   for (const Case& one : config->cases) {
     EXPECT_EQ(one.canary, file.filename() == Recipe::kLosses) << file << ": " << one.name();
-    EXPECT_TRUE(one.runs->draw(1).faults.swarm) << file << ": " << one.name();
+    const bool too_rare_for_a_swarm = one.subject == "heartbeat-race";
+    EXPECT_EQ(one.runs->draw(1).faults.swarm.has_value(), !too_rare_for_a_swarm) << file << ": " << one.name();
     EXPECT_NE(page.find("`" + one.subject + "`"), std::string::npos) << file << ": the page lacks " << one.subject;
   }
 }
@@ -40,7 +41,7 @@ TEST(ShippedRecipes, HaveTwoGatesOfSwarmsThatTheirPagesDescribe) {
     const Result<Launch, std::string> launch = launch_of_file(folder / "servers.json", roles.empty() ? 3 : nodes_in(roles), roles);
     EXPECT_TRUE(launch) << launch.error();
   }
-  EXPECT_EQ(recipes, 18U);
+  EXPECT_EQ(recipes, 19U);
 }
 
 }  // namespace
