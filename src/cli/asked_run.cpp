@@ -83,6 +83,7 @@ void refuse_options_of_other_kinds(const RecordRequest& request, const TestDescr
                                                      {"fail_on", !request.fail_on.empty()},
                                                      {"agree", !request.rules.agree.empty()},
                                                      {"never_falls", !request.rules.never_falls.empty()},
+                                                     {"leader", !request.servers.leader.empty()},
                                                      {"path", !request.servers.path.empty()},
                                                      {"key_prefix", request.servers.key_prefix.has_value()},
                                                      {"object", !request.setting("object").empty()}};
@@ -155,7 +156,7 @@ void set_asked_settings(const RecordRequest& request, TestDescription& test) {
 /// Validates the test, and draws what its seed decides.
 void settle(AskedRun& asked) {
   if (const std::optional<std::string> objection = run::Worlds(asked.test).objection(spelling_of_options())) throw UsageError(*objection);
-  asked.test = run::world_of(asked.test, {.program = platform::own_program().string()});
+  asked.test = run::world_of(asked.test, {.program = platform::own_program().string()}, &asked.remarks);
   asked.test.scenario.trace = !asked.outputs.trace.empty();
 }
 

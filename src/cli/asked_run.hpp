@@ -12,6 +12,7 @@ struct AskedRun : Order {
   std::optional<std::vector<store::Step>> steps = {};  ///< of a run by hand
   run::Scenario usual = {};                            ///< the settings before the command line changed them
   std::vector<std::string> warnings = {};              ///< about options that have no effect
+  std::vector<Warning> remarks = {};                   ///< of its swarm
   std::string order_file = {};                         ///< empty if a person has asked
 };
 

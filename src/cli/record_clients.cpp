@@ -110,6 +110,7 @@ class ClientRecording {
     OutputFile* const tested = files_.tested.empty() ? nullptr : &outputs_.open({"--tested", files_.tested});
     refuse_old_journal(files_.history);
     for (const std::string& warning : asked_.warnings) warn({"option-without-effect", warning});
+    for (const Warning& remark : asked_.remarks) warn(remark);
     const ClientRunResult run = run_programs();
     if (trace != nullptr && journal_) write_trace(run, *trace);
     const bool hands_over_part = run.reached_limit && !files_.record.empty();
@@ -207,6 +208,7 @@ class ClientRecording {
   void hand_over(const ClientRunResult& made, const run::Coverage& coverage) const {
     const auto shown = [this](const std::string& text) { return printable_text(secrets_.hidden_in(text)); };
     run::RunRecord record{.invoked = made.invoked, .schedule = made.faults, .choices = made.choices, .coverage = coverage};
+    record.rounds = made.rounds;
     for (run::Fault& fault : record.schedule) fault.until = std::max(fault.until, fault.at + 1);
     for (const Warning& remark : servers_.are_started() ? made.remarks : warnings_)
       record.remarks.push_back({remark.code, shown(remark.text)});
@@ -360,6 +362,7 @@ class ClientRecording {
     if (config_.faults.swarm) out << wrapped(world_text(config_), 100, "  ") << '\n';
     if (!config_.roles.empty()) print_lines("the nodes are " + joined(config_.roles, ", ", nodes_of_role), out);
     for (const auto& [name, value] : run.choices.value_or(run::Choices())) print_lines("{" + name + "} is " + value, out);
+    for (const std::string& round : rounds_in_words(run.rounds, run.faults, config_.roles)) print_lines(round, out);
     for (const std::string& event : run.events) print_lines(event, out);
     for (const std::string& note : run.notes) print_lines(note, out);
     if (run.notes_left_out > 0) out << "  and " << counted(run.notes_left_out, "more such note") << '\n';

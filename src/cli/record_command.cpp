@@ -89,6 +89,7 @@ class RecordCommand final : public Command {
     add_repeated("--fail-on", "TEXT", request_.fail_on, "Fail the run if a server logs a line with this text, or with this /regular expression/");
     add_repeated("--agree", "/REGEX/", request_.rules.agree, "Fail the run if two lines of the logs have the same first group, but another second group or node (docs/swarm.md)");
     add_repeated("--never-falls", "/REGEX/", request_.rules.never_falls, "Fail the run if this group of a server's lines is a number that falls while the server lives");
+    command.add_option("--leader", request_.servers.leader, "The text or /regular expression/ by which a server's log says that it has become the leader; rounds know the usual words")->type_name("TEXT")->group(kRunning);
     add_repeated("--choose", "NAME=VALUE", request_.servers.choose, "Give a choice of the server file this value, instead of drawing one");
     add_repeated("--path", "DIR", request_.servers.path, "Put this folder first on the PATH of servers and clients");
     command.add_option("--trace", request_.outputs.trace, "Also write a trace of messages, faults and what the nodes did or logged")->type_name("OUT")->group(kRunning);

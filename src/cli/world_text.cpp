@@ -13,9 +13,9 @@ namespace {
 
 std::string lasting_faults_text(const run::Faults& faults) {
   std::vector<std::string> all;
-  if (faults.slow_sync > 0) all.push_back("syncs of up to " + milliseconds_text(faults.slow_sync));
+  if (faults.slow_sync > 0) all.push_back("syncs of up to " + duration_text(std::chrono::microseconds(faults.slow_sync)));
   const run::Time delay = faults.delay_mean + faults.lag - run::Faults().delay_mean;
-  if (delay > 0) all.push_back("a mean delay of " + milliseconds_text(delay));
+  if (delay > 0) all.push_back("a mean delay of " + duration_text(std::chrono::microseconds(delay)));
   for (const run::FaultType& type : run::fault_table()) {
     if (type.chance.ratio != nullptr && faults.*type.chance.ratio > 0)
       all.push_back(std::string(type.name) + " of " + short_decimals(100 * faults.*type.chance.ratio, 1) + "%");
@@ -32,15 +32,26 @@ std::string recurring_faults_text(const run::Faults& faults, bool managed) {
   return joined(all, ", ");
 }
 
+std::string rounds_text(const run::Scenario& scenario) {
+  if (!scenario.faults.rounds) return "";
+  const run::RoundOdds& odds = *scenario.faults.rounds;
+  std::vector<std::string> with;
+  for (const auto& [has, name] : {std::pair{odds.crashes > 0, "crashes"},
+                                  {odds.freezes > 0, "pauses"},
+                                  {odds.drops > 0, "resets"},
+                                  {odds.late > 0, "late links"},
+                                  {odds.tours && scenario.calls_on_demand(), "a tour"}}) {
+    if (has) with.emplace_back(name);
+  }
+  return (scenario.calls_on_demand() ? counted(odds.rounds, "round") : "rounds") + (with.empty() ? "" : " with " + listed(with));
+}
+
 }  // namespace
 
 std::string world_text(const run::Scenario& scenario, bool managed) {
   const run::Faults& faults = scenario.faults;
-  std::vector<std::string_view> aimed;
-  aimed.reserve(faults.aims.kinds.size());
-  for (const run::Fault::Kind kind : faults.aims.kinds) aimed.push_back(name_of(kind));
-  std::vector<std::string> parts{lasting_faults_text(faults), recurring_faults_text(faults, managed),
-                                 aimed.empty() ? "" : "aimed " + listed(aimed)};
+  std::vector<std::string> parts{scenario.workload.opening_reads ? "" : "from boot", rounds_text(scenario), lasting_faults_text(faults),
+                                 recurring_faults_text(faults, managed)};
   std::erase(parts, "");
   return "world: " + (parts.empty() ? "no faults" : joined(parts, "; "));
 }

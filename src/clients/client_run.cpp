@@ -9,6 +9,7 @@
 #include "src/clients/client_run.hpp"
 
 #include <algorithm>
+#include <deque>
 #include <map>
 #include <memory>
 #include <optional>
@@ -56,6 +57,11 @@ ClientAnswerLine answer_of_its_read(ClientAnswerLine answer) {
   return answer;
 }
 
+Value value_of_request(const ClientRequestLine& request) {
+  const Value* const value = request.call.member("value");
+  return value != nullptr ? *value : request.value;
+}
+
 std::string after_healing(const run::Scenario& config) {
   return " for " + milliseconds_text(config.liveness) + " after the faults had healed";
 }
@@ -66,7 +72,7 @@ std::string not_recovered(const run::Scenario& config, const std::string& what) 
 }
 
 /// The part of a run that is recorded. Its times count from its construction.
-class RecordedClients final : private run::PlanRunner::Sessions {
+class RecordedClients final : private run::PlanRunner::Sessions, private CallsOnDemand {
  public:
   RecordedClients(ClientSessions& sessions, Runtime& runtime, const run::Scenario& config, const ClientRunHooks& hooks, run::Plan plan,
                   const FoundBefore& found, ClientRunResult& result)
@@ -87,6 +93,7 @@ class RecordedClients final : private run::PlanRunner::Sessions {
     sessions_.begin_history();
     record_writes_under_way(found);
     runner_.start(now_());
+    if (hooks.began) hooks.began(awaits_calls_ ? static_cast<CallsOnDemand*>(this) : nullptr);
   }
 
   [[nodiscard]] run::Time began() const { return began_; }
@@ -166,15 +173,32 @@ class RecordedClients final : private run::PlanRunner::Sessions {
     }
   }
 
+  void send(const run::Call& call) override {
+    plan_.push_back(call);
+    runner_.add(now_(), demanded_.emplace_back(call));
+  }
+
+  void close(run::Time faults_end) override {
+    awaits_calls_ = false;
+    rounds_end_ = faults_end;
+    if (runner_.plans_are_over()) heal(now_());
+  }
+
+  /// The hook may send the session's next call, so the runner hears of it first.
+  void end_call(const EndedCall& ended, bool was_planned, run::Time pause) {
+    runner_.completed(now_(), run::session_at(ended.call.session), pause);
+    if (was_planned && hooks_.call_ended) hooks_.call_ended(ended);
+  }
+
   void call_next_at(run::Session session, run::Time at) override {
     const std::uint32_t rank = kRanksOfSessions + static_cast<std::uint32_t>(index(session));
     sessions_.alarm(index(session)).planned_at(began_ + at, rank, [this, session] { runner_.next(now_(), session); });
   }
 
-  void begin_planned(run::Time now, run::Session session, const run::Call& planned) override {
+  void begin_planned(run::Time /*now*/, run::Session session, const run::Call& planned) override {
     run::Invoked invoked{.call = planned, .place = begun_[index(session)]++};
     std::optional<ClientRequestLine> request = requests_.planned(invoked.call);
-    if (!request) return runner_.completed(now, session);
+    if (!request) return end_call({.call = planned}, true, 0);
     begin(std::move(invoked), std::move(*request), false);
   }
 
@@ -185,8 +209,9 @@ class RecordedClients final : private run::PlanRunner::Sessions {
   }
 
   void heal(run::Time now) override {
+    if (awaits_calls_) return;
     // A shrunk plan may end long before the faults that make its final reads fail.
-    run::Time faults_end = 0;
+    run::Time faults_end = rounds_end_;
     if (config_.schedule) {
       for (const run::Fault& fault : *config_.schedule) faults_end = std::max(faults_end, std::min(fault.until, config_.duration));
     }
@@ -228,11 +253,11 @@ class RecordedClients final : private run::PlanRunner::Sessions {
       const ClientRequestLine sent = wraps ? as_transaction(request) : request;
       if (wraps) invoked.call.request = sent.call;
       const std::uint64_t id = invoked.id;
-      if (hooks_.lists_calls) invoked_.push_back(std::move(invoked));
+      if (hooks_.lists_calls) invoked_.push_back(invoked);
       if (final) log_.mark_final(name);
       sessions_.ask(place, sent,
-                    [this, place, key, final, name, listed, id, wraps, began = now_(), asked = std::move(request)](
-                        const ClientRequestLine&, const ClientAnswerLine& told) {
+                    [this, place, key, final, name, listed, id, wraps, began = now_(), invoked = std::move(invoked),
+                     asked = std::move(request)](const ClientRequestLine&, const ClientAnswerLine& told) {
                       const ClientAnswerLine answer = wraps && told.status == Status::ok ? answer_of_its_read(told) : told;
                       log_.complete(name, asked, answer);
                       if (hooks_.lists_calls) invoked_[listed].ended = now_(), invoked_[listed].outcome = name_of(answer.status);
@@ -244,14 +269,14 @@ class RecordedClients final : private run::PlanRunner::Sessions {
                       if (ok) take_answer(run::session_at(place), key, final, asked, answer);
                       const bool retries = !ok && (runner_.reading_finally() ? closing_.lacks_answer(key) || closing_.is_silent(place)
                                                                              : majority_.has_value());
-                      runner_.completed(now_(), run::session_at(place), retries ? ClientSessions::kRetryAfter : 0);
+                      end_call({invoked.call, answer.status, value_of_request(asked), contacts_[id].heard}, invoked.place.has_value(),
+                               retries ? ClientSessions::kRetryAfter : 0);
                     });
     });
   }
 
   void take_answer(run::Session session, run::Key key, bool final, const ClientRequestLine& request, const ClientAnswerLine& answer) {
     has_answered_ = true;
-    if (hooks_.served) hooks_.served();
     requests_.answered(index(session), key, request, answer);
     if (!runner_.reading_finally()) {
       if (majority_) majority_->succeeded();
@@ -268,6 +293,9 @@ class RecordedClients final : private run::PlanRunner::Sessions {
   const run::Scenario& config_;
   const ClientRunHooks& hooks_;
   run::Plan plan_;
+  std::deque<run::Call> demanded_;  ///< the calls on demand once more, at fixed addresses
+  bool awaits_calls_ = config_.calls_on_demand();
+  run::Time rounds_end_ = 0;
   std::vector<std::size_t> begun_;  ///< how many planned calls, by session
   std::vector<run::Invoked>& invoked_;
   std::vector<run::Contacts>& contacts_;
@@ -338,7 +366,8 @@ Result<ClientRunResult, std::string> probe_and_record(Runtime& runtime, const ru
   }
 
   result.found = opening.found().initial().size();
-  result.values_after = opening.found().fresh_after(static_cast<std::size_t>(PlannedUpdates(plan).value_max));
+  const auto value_max = static_cast<std::size_t>(PlannedUpdates(plan).value_max);
+  result.values_after = opening.found().fresh_after(config.calls_on_demand() ? config.workload.operations : value_max);
   if (result.values_after != 0) moment = 0;  // the values then depend on the whole plan
   RecordedClients clients(sessions, runtime, config, hooks, std::move(plan), opening.found(), result);
   const auto has_enough = [&] { return hooks.enough && hooks.enough(); };
@@ -369,6 +398,7 @@ Result<ClientRunResult, std::string> probe_and_record(Runtime& runtime, const ru
 }  // namespace
 
 run::Plan plan_of_clients(const run::Scenario& config) {
+  if (config.calls_on_demand()) return {};
   return config.plan ? *config.plan : draw_plan(config.workload, run::Random(config.seed).fork(2));
 }
 

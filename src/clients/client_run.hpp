@@ -18,6 +18,7 @@
 #include "src/run/coverage.hpp"
 #include "src/run/ending.hpp"
 #include "checker/history/warning.hpp"
+#include "src/run/round_account.hpp"
 #include "src/run/scenario.hpp"
 #include "src/run/time_units.hpp"
 #include "src/run/trace.hpp"
@@ -69,6 +70,7 @@ struct ClientRunResult {
   std::vector<Annotation> losses;    ///< what power failures have taken, and the lasting cut of a minority
   std::vector<std::string> events;   ///< what happened to servers that were started for the run, faults included
   std::vector<run::Fault> faults;  ///< those that the servers met, with the times at which they really began and ended
+  std::vector<run::RoundAccount> rounds;
   run::Time ended = 0;
   std::string stopped;               ///< what ended the run early, in words; empty: it came to its end
   bool reached_limit = false;        ///< `stopped` names a limit
@@ -88,6 +90,26 @@ struct ClientRunResult {
 
   static constexpr std::size_t kReasonsMax = 1000;
   static constexpr std::size_t kNotesMax = 20;
+};
+
+/// The sessions of a run whose calls come on demand.
+class CallsOnDemand {
+ public:
+  /// Precondition: the call's session is idle, and its time is in the future.
+  virtual void send(const run::Call& call) = 0;
+  /// No further call comes, and the last fault ends then.
+  virtual void close(run::Time faults_end) = 0;
+
+ protected:
+  ~CallsOnDemand() = default;
+};
+
+/// A planned call that is over.
+struct EndedCall {
+  run::Call call;
+  Status status = Status::fail;
+  Value value = {};        ///< that its request has, if any
+  run::NodeSet heard = {};  ///< the nodes that have answered it
 };
 
 /// What a run with clients needs of its caller.
@@ -117,8 +139,11 @@ struct ClientRunHooks {
   std::function<std::optional<run::NodeSet>()> cut_minority = {};
   /// The nodes without which a session may be unable to ask anybody.
   std::function<run::NodeSet(std::size_t session)> homes_of = {};
-  /// Told whenever an operation of the history has succeeded.
-  std::function<void()> served = {};
+  /// Called right after `record`. The sessions are borrowed until the history ends. Null: they follow a plan.
+  std::function<void(CallsOnDemand* sessions)> began = {};
+  std::function<void(const EndedCall&)> call_ended = {};
+  /// Whether a round was under way after this time of the runtime. Rounds may keep a new client waiting for any time.
+  std::function<bool(run::Time since)> had_round = {};
   /// Once it says so, the history ends at once, without final reads.
   std::function<bool()> enough = {};
   /// How many servers answer reads at random. Final reads are repeated until each of them has answered one for every key.
@@ -142,7 +167,7 @@ struct ClientRunHooks {
   std::function<std::optional<run::Time>(std::optional<run::Time> now)> at_moment = {};
 };
 
-/// The plan that run_clients() follows: the given one, or else the one that the seed draws.
+/// The plan that run_clients() follows: the given one, or else the one that the seed draws. It is empty if calls come on demand.
 [[nodiscard]] run::Plan plan_of_clients(const run::Scenario& config);
 
 /// Runs `command` once a session and has the sessions ask for `config`'s workload over the protocol of docs/clients.md; each operation is recorded

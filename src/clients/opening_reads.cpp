@@ -19,7 +19,7 @@ constexpr int kRefusedShare = 6;       // reads may fail for this part of `liven
 bool OpeningReads::need_values(const run::Scenario& config, const run::Plan& plan, const ClientRunHooks& hooks) {
   if (hooks.workload != nullptr) return false;
   const auto reads = [](const run::Call& planned) { return planned.operation != run::Operation::write; };
-  return config.workload.final_reads || std::any_of(plan.begin(), plan.end(), reads);
+  return config.workload.final_reads || config.calls_on_demand() || std::any_of(plan.begin(), plan.end(), reads);
 }
 
 OpeningReads::OpeningReads(ClientSessions& sessions, const run::Scenario& config, const run::Plan& plan, const ClientRunHooks& hooks)
@@ -28,6 +28,8 @@ OpeningReads::OpeningReads(ClientSessions& sessions, const run::Scenario& config
       need_values_(need_values(config, plan, hooks)),
       fail_may_mean_missing_(!hooks.of_system),
       readers_(sessions.size()) {
+  finished_ = !config.workload.opening_reads;
+  if (finished_) return;
   std::vector<std::set<run::Key>> planned(readers_.size());
   for (const run::Call& call : plan) planned[call.session].insert(call.key);
   for (std::size_t place = 0; place < readers_.size(); ++place) {

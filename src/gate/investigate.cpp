@@ -160,6 +160,7 @@ class Investigation {
     site.wanted = of_model ? nullptr : own_finding(run_, run_.findings);
     std::optional<run::RunRecord> record = repeated(scenario, site);
     const run::Finding* const own = record ? own_finding(run_, record->findings) : nullptr;
+    if (record) take_rounds(*record, scenario.roles);
     if (!record || (!of_model && (own == nullptr || own->grade == Grade::undecided))) return;
     if (kept_.shrunk_under) {
       const std::string other = "seed " + std::to_string(*kept_.shrunk_under);
@@ -188,6 +189,7 @@ class Investigation {
     failure_.operations_before = shrunk.whole.plan->size(), failure_.operations_after = shrunk.smallest.plan->size();
     failure_.faults_before = shrunk.whole.schedule->size(), failure_.faults_after = shrunk.smallest.schedule->size();
     failure_.needed_faults = shrunk.needed;
+    take_rounds(record, shrunk.smallest.roles);
     if (!subject_.traits().in_memory) failure_.cause = shrunk.needed_text();
     subject_.report_smallest(kept_.site.folder, run_.seed);
     smallest_ = shrunk.smallest;
@@ -197,6 +199,12 @@ class Investigation {
     }
     failure_.history = subject_.traits().smallest.history;
     small_history_ = with_lines(record.history);
+  }
+
+  void take_rounds(const run::RunRecord& record, const run::Roles& roles) {
+    rounds_ = record.rounds;
+    failure_.rounds = rounds_in_words(rounds_, record.schedule, roles);
+    failure_.near_rounds = rounds_near(rounds_, {});
   }
 
   [[nodiscard]] bool violates(const History& history) const {
@@ -216,6 +224,9 @@ class Investigation {
     if (!verdict.counterexample) return;
     explain_failure(*history_, *verdict.counterexample, failure_);
     core_ = verdict.counterexample->operations;
+    std::vector<run::Time> moments;
+    for (const OpId op : rounds_.empty() ? std::vector<OpId>() : verdict.counterexample->shown) moments.push_back(history_->call(op));
+    failure_.near_rounds = rounds_near(rounds_, moments);
     if (!small_history_) return;
     const std::optional<run::Cause> cause = subject_.cause(*smallest_, *history_, *about_, *verdict.counterexample, [this](const History& other) { return violates(other); });
     if (!cause || kept_.site.stopped()) return;  // an undecided replay would pass for one that does not fail
@@ -255,6 +266,7 @@ class Investigation {
   const Model* about_;
   Failure failure_;
   std::vector<OpId> core_;
+  std::vector<run::RoundAccount> rounds_;
   std::optional<run::Scenario> smallest_;
   std::shared_ptr<const History> small_history_, history_;  // the core is taken from the second
 };

@@ -19,6 +19,7 @@ std::string failure_message(const GateResult& result, const Failure& failure) {
   if (!picture_text(failure).empty()) text += "\n" + indented(picture_text(failure), "  ") + "\n\n";
   text += place_text(result, failure) + "\n";
   if (const std::string shrunk = shrinking_text(failure); !shrunk.empty()) text += shrunk + "\n";
+  for (const std::string& round : failure.rounds) text += "  " + round + "\n";
   for (std::size_t i = 0; i < failure.chain.size(); ++i) text += "  " + std::to_string(i + 1) + ". " + failure.chain[i] + "\n";
   if (!failure.command.empty()) text += "replay: " + failure.command + "\n";
   return text;

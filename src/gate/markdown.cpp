@@ -120,7 +120,8 @@ std::string failure_section(const GateResult& result, const CaseResult& one, con
   if (!picture_text(failure).empty()) text += "\n" + fenced(picture_text(failure), "text");
   text += paragraph("**" + escaped(place_text(result, failure)) + "**");
   if (const std::string shrunk = shrinking_text(failure); !shrunk.empty()) text += paragraph("Run: " + escaped(shrunk));
-  if (!failure.chain.empty()) text += "\n";
+  if (!failure.chain.empty() || !failure.rounds.empty()) text += "\n";
+  for (const std::string& round : failure.rounds) text += "- " + item(round) + "\n";
   for (std::size_t i = 0; i < failure.chain.size(); ++i) text += std::to_string(i + 1) + ". " + item(failure.chain[i]) + "\n";
   if (!failure.command.empty()) text += "\n" + fenced(failure.command, "sh");
   if (can_be_debugged(one, failure)) text += "\nTo look inside:\n\n" + fenced(joined(debug_commands(folder_of(result, failure)), "\n"), "sh");

@@ -95,7 +95,7 @@ ExitStatus exit_status_of(const GateResult& result) {
 CaseResult blank_result(const Case& one) {
   const run::Subject::Description described = one.runs->describe(std::nullopt);
   return {.name = one.name(), .subject = one.subject, .workload = one.workload, .faults = one.faults, .source = one.source(), .canary = one.canary, .line = one.line,
-          .options = described.command + described.options, .expect = one.expect, .simulated_servers = one.simulated_servers(),
+          .options = described.command + described.options, .expect = one.expect, .simulated_servers = one.simulated_servers(), .remarks = described.remarks,
           .scale_us = static_cast<std::uint64_t>(described.scale)};
 }
 

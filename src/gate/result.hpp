@@ -76,6 +76,8 @@ struct Failure {
   std::size_t faults_before = 0, faults_after = 0;
   std::string shrinking;                    ///< why it may not be the smallest; empty: it is, or there was nothing to shrink
   std::vector<std::string> needed_faults = {};  ///< the smallest run passes if any one of them is left out
+  std::vector<std::string> rounds = {};     ///< a line for each round of the run that `history` is of
+  std::vector<std::uint64_t> near_rounds = {};  ///< the places in `rounds` of those few that are nearest to the failure
   std::string difference = {};              ///< where a second run of the same seed first differs; empty: nowhere, or there was none
   std::optional<run::Ending> ending = {};   ///< as in Run
   std::string bug = {};                     ///< as in Run

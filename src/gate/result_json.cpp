@@ -69,6 +69,7 @@ Json failure_json(const Failure& failure) {
   if (!failure.recorded_cause.empty()) json["recorded_cause"] = failure.recorded_cause;
   if (!failure.meanwhile.empty()) json["meanwhile"] = failure.meanwhile;
   if (!failure.remarks.empty()) json["remarks"] = failure.remarks;
+  if (!failure.rounds.empty()) json["rounds"] = failure.rounds, json["near_rounds"] = failure.near_rounds;
   if (!failure.needed_faults.empty()) json["needed_faults"] = failure.needed_faults;
   if (!failure.difference.empty()) json["difference"] = failure.difference;
   if (!failure.bug.empty()) json["bug"] = failure.bug;
@@ -262,6 +263,8 @@ Failure read_failure(const Json& json, const std::string& where) {
   failure.faults_before = members.count("faults_before");
   failure.faults_after = members.count("faults_after");
   failure.shrinking = members.words("shrinking");
+  failure.rounds = members.texts("rounds");
+  if (members.find("near_rounds") != nullptr) failure.near_rounds = members.numbers("near_rounds");
   failure.needed_faults = members.texts("needed_faults");
   failure.difference = members.text("difference");
   failure.bug = members.text("bug");

@@ -55,7 +55,7 @@ void write_page(const KeptRun& of, const Failure* failure, const History* smalle
   if (smallest != nullptr) {
     PageExtras extras = extras_of_failure();
     extras.title = name + ": the smallest run that fails like it";
-    extras.account = failure->chain;
+    extras.account = failure->rounds.empty() ? failure->chain : failure->rounds;
     if (!failure->cause.empty()) extras.account.insert(extras.account.begin(), failure->cause);
     if (one.simulated_servers()) extras.account.push_back("To look inside, in this page's folder: " + joined(debug_commands("."), "; "));
     const Judgement judgement = classified(traits.smallest.history, *smallest, of);

@@ -84,6 +84,7 @@ class SubjectReader {
                          .server = subject_.text("server"),
                          .server_file = subject_.text("server_file"),
                          .client = subject_.text("client"),
+                         .leader = subject_.text("leader"),
                          .path = shared_.path};
     for (std::string member : {"user", "password_file", "tls_ca", "tls_cert", "tls_key"}) {
       const std::string value = subject_.text(member);
@@ -298,7 +299,7 @@ class SubjectReader {
     one.reading.staleness = one.expect.staleness;
     const auto judges_cas = [](const Model* model) { return model == &kLinearizable || model == &kSequential; };
     if (!one.is(kProtocol) && !(std::ranges::all_of(one.expect.keeps, judges_cas) && std::ranges::all_of(one.expect.caught, judges_cas)))
-      one.given.fixed.insert("cas-ratio");
+      one.given.fixed.insert({"cas-ratio", "object"});
     one.runs = run::subject_of(one);
     if (one.canary && one.expect.caught.empty() && !one.expect.breaks_invariant)
       throw WrongMember{where_ + " is a canary; expected what it is caught at: caught, or invariants \"broken\""};

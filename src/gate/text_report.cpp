@@ -109,6 +109,10 @@ std::string failure_text(const GateResult& result, const CaseResult& one, const 
   const std::string block = above + story + picture + below;
   const bool spaced = !picture.empty() && static_cast<std::size_t>(std::count(block.begin(), block.end(), '\n')) + 2 <= kViolationLinesMax;
   text += story + (spaced ? "\n" + picture + "\n" : picture) + below;
+  if (failure.near_rounds.size() < failure.rounds.size()) text += paragraph("of " + counted(failure.rounds.size(), "round") + ", which report.html there tells, these are nearest:");
+  for (const std::uint64_t place : failure.near_rounds) {
+    if (place < failure.rounds.size()) text += wrapped(printable(failure.rounds[place]), width, indent + "  ").substr(2) + "\n";
+  }
   if (!failure.command.empty()) text += indent + "replay: " + printable(failure.command) + "\n";
   if (!can_be_debugged(one, failure)) return text;
   text += indent + "debug: " + printable(debug_commands(folder_of(result, failure)).front()) + "\n";

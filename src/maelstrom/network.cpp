@@ -63,9 +63,6 @@ void Network::send(Message message) {
   ++(of_client ? traffic_.clients : traffic_.servers).sent;
   if (!of_client) ++sent_by_type_[message.type];
   if (echo_.sent != nullptr) *echo_.sent << ":send " << envelope(message) << '\n';
-  const auto stops = [&](const Fault* fault) { return blocks(*fault, message); };
-  const bool goes_out = is_node(message.writer()) && message.writer() != message.to && (is_node(message.to) || is_client(message.to));
-  if (watcher_ && goes_out && std::none_of(faults_.begin(), faults_.end(), stops)) watcher_(message);
   carry(std::move(message), false);
 }
 

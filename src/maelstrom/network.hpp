@@ -55,8 +55,6 @@ class Network final : public run::FaultRunner::Links {
   /// It borrows all that it is given.
   Network(Runtime& runtime, const Test& test, Journal& journal, Echo echo);
 
-  /// `watcher` is told of each message that a node sends to another node or to a client, unless a partition stops it.
-  void watch(std::function<void(const Message&)> watcher) { watcher_ = std::move(watcher); }
   /// For nodes and services.
   void listen(Address address, Receiver receiver);
   /// Opens the next client: c0, c1, ... It stays open, so its receiver also gets late replies.
@@ -105,7 +103,6 @@ class Network final : public run::FaultRunner::Links {
   Journal& journal_;
   Echo echo_;
   run::Random chance_ = test_.random(Test::Stream::network);
-  std::function<void(const Message&)> watcher_;
   std::deque<Endpoint> endpoints_;  // a receiver may open a client
   std::map<std::string, Address, std::less<>> addresses_;
   std::map<std::pair<Address, Address>, Link> links_;

@@ -21,7 +21,6 @@
 #include "src/maelstrom/services.hpp"
 #include "src/maelstrom/swarm.hpp"
 #include "src/maelstrom/workers.hpp"
-#include "src/run/aimer.hpp"
 #include "src/runtime/crash_reason.hpp"
 #include "src/runtime/line_patterns.hpp"
 #include "src/runtime/visit.hpp"
@@ -47,23 +46,12 @@ class Conductor final : private run::FaultRunner::Nodes {
         network_(runtime, test, journal_, {.sent = outputs.log_net_send, .received = outputs.log_net_recv}),
         services_(Services::start(runtime, test, network_, mistakes_)),
         workers_(Workers::make(runtime, test, network_, journal_, mistakes_)),
-        fault_runner_(faults_of(test), network_, *this),
-        aimer_(world_, world_.nodes, fault_runner_, std::bind_front(&Conductor::due, this),
-               [this](Fault& fault) { list_blocked_links(fault, world_.nodes); }) {
+        fault_runner_(faults_of(test), network_, *this) {
     for (Address node = 0; node < test.nodes.size(); ++node) {
       nodes_.emplace_back(Node::Surroundings{runtime, test, outputs, network_, journal_, mistakes_}, node);
       nodes_.back().watch_log(
           [this, node = node](const std::string& written, const std::string& line, bool /*is_whole*/) { logged(node, written, line); });
     }
-    if (!aimer_.watches()) return;
-    network_.watch([this](const Message& message) {
-      const run::Node from = run::node_at(message.writer());
-      const Micros now = runtime_.now() - run_.began;
-      if (!has_begun_) return;
-      if (!network_.is_client(message.to)) return aimer_.sent(now, from, message.body.size());
-      aimer_.replied(now, from);
-      if (message.type != "error") aimer_.served(now);
-    });
   }
 
   /// Throws std::runtime_error if the trace cannot be written.
@@ -174,7 +162,6 @@ class Conductor final : private run::FaultRunner::Nodes {
   }
 
   void logged(Address node, const std::string& written, const std::string& line) {
-    if (has_begun_) aimer_.see(runtime_.now() - run_.began, run::Moment::log, run::node_at(node), line);
     if (!fail_on_.match(written)) return;
     mistakes_.add({.kind = "assertion-failed",
                    .weight = Mistake::Weight::invalid,
@@ -274,7 +261,6 @@ class Conductor final : private run::FaultRunner::Nodes {
   const LinePatterns fail_on_ = LinePatterns::of(test_.fail_on).value();
   const Scenario world_ = world_of(test_);
   run::FaultRunner fault_runner_;
-  run::Aimer aimer_;
   bool has_begun_ = false;                   ///< the main phase
   std::map<run::Node, int> kills_, pauses_;  ///< how many are going on; in a scenario they may overlap
   std::deque<Node> nodes_;

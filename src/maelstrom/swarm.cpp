@@ -29,8 +29,6 @@ Result<run::Swarm, std::string> swarm_of_nodes(std::string_view list) {
   for (const run::FaultType& type : run::fault_table()) {
     if (type.in_nodes) kinds.push_back({std::string(type.name), std::string(*type.in_nodes)});
   }
-  kinds = run::with_aims(std::move(kinds));
-  std::erase_if(kinds, [](const run::Swarm::Kind& kind) { return kind.name == "hold" || kind.name == "at-sync"; });
   const auto in_its_words = [](std::string text) {
     for (std::size_t at = 0; (at = text.find("crash", at)) != std::string::npos;) text.replace(at, 5, "kill");
     return text;

@@ -53,9 +53,8 @@ std::optional<WrongValue> set_setting(TestDescription& test, const Setting& sett
   test.given.fixed.emplace(setting.name);
   auto* const protocol = std::get_if<store::Setup>(&test.what);
   if (setting.name == "faults" && (protocol == nullptr || run::names_swarm(value))) {
-    const Result<run::Faults, std::string> faults = protocol == nullptr
-                                                        ? faults_of_servers(value, test.runtime, test.own_faults)
-                                                        : run::swarm_of_store(faults_in_microseconds(value), test.simulated());
+    const Result<run::Faults, std::string> faults =
+        protocol == nullptr ? faults_of_servers(value, test.runtime, test.own_faults) : run::swarm_of_store(faults_in_microseconds(value));
     if (!faults) return WrongValue{.why = faults.error()};
     test.scenario.faults = *faults;
     return std::nullopt;

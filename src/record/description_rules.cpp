@@ -26,6 +26,7 @@ constexpr TestMember kTestMembers[] = {
     {"fail_on", kStartedServers | kMaelstrom, kStartedServers | kMaelstrom},
     {"agree", kStartedServers, kStartedServers},
     {"never_falls", kStartedServers, kStartedServers},
+    {"leader", kStartedServers, kStartedServers},
     {"available", kRunByClio, kProtocol | kOwnServers, "Maelstrom's option is --availability"},
     {"invariants", kRunByClio, kStartedServers},
     {"format", kWithClients | kCommand, kWithClients | kCommand},
@@ -113,6 +114,7 @@ std::optional<std::string> objection_to(const ServersToRun& servers, const Spell
     return own + " needs " + name("client") + ", a program that sends the operations to the servers (docs/own-server.md)";
   if (!servers.choose.empty() && servers.server_file.empty())
     return name("choose") + " goes with " + name("server_file") + ", which has the choices";
+  if (const auto wrong = wrong_pattern(servers.leader)) return name("leader") + ": " + *wrong;
   if (servers.key_prefix && first_invalid_utf8(*servers.key_prefix)) return name("key_prefix") + " is not UTF-8";
   return objection_to_login(servers, spelling);
 }

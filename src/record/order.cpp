@@ -10,9 +10,13 @@
 #include "src/record/description_rules.hpp"
 #include "src/text/usage_error.hpp"
 
+namespace clio::run {
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(FewerRounds, world_seed, rounds)
+}  // namespace clio::run
+
 namespace clio {
 
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ServersToRun, system, at, login, server, server_file, client, choose, path)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ServersToRun, system, at, login, server, server_file, client, choose, leader, path)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(LogRules, agree, never_falls)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(RecordOutputs, history, trace, tested, folder, record)
 
@@ -20,6 +24,7 @@ namespace {
 
 nlohmann::json json_of_test(const TestDescription& test) {
   nlohmann::json json{{"runtime", test.runtime}, {"fail_on", test.expect.fail_on}, {"rules", test.expect.rules}};
+  if (test.scenario.fewer_rounds) json["fewer_rounds"] = *test.scenario.fewer_rounds;
   if (const auto* const servers = std::get_if<ServersToRun>(&test.what)) {
     json["servers"] = *servers;
     if (servers->key_prefix) json["key_prefix"] = *servers->key_prefix;
@@ -38,6 +43,7 @@ TestDescription test_in_json(const nlohmann::json& json) {
     if (json.contains("key_prefix")) servers.key_prefix = json["key_prefix"].get<std::string>();
     test = description_of(std::move(servers), test.runtime);
   }
+  if (json.contains("fewer_rounds")) test.scenario.fewer_rounds = json["fewer_rounds"].get<run::FewerRounds>();
   json.at("fail_on").get_to(test.expect.fail_on);
   json.at("rules").get_to(test.expect.rules);
   for (const Setting& setting : settings()) {

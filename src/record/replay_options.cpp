@@ -40,7 +40,7 @@ std::string short_fault_list(const run::Faults& faults, RuntimeKind runtime, con
 
 }  // namespace
 
-std::string options_of(const TestDescription& test, const run::Scenario& usual, const std::string& scenario_file) {
+std::string options_of(const TestDescription& test, const run::Scenario& usual, const std::string& scenario_file, Seed seed) {
   const ServersToRun& servers = test.servers();
   const run::Scenario& config = test.scenario;
   std::string text;
@@ -59,13 +59,14 @@ std::string options_of(const TestDescription& test, const run::Scenario& usual, 
   for (const std::string& pattern : test.expect.fail_on) add("fail-on", pattern);
   for (const std::string& pattern : test.expect.rules.agree) add("agree", pattern);
   for (const std::string& pattern : test.expect.rules.never_falls) add("never-falls", pattern);
+  if (!servers.leader.empty()) add("leader", servers.leader);
   for (const std::string& choice : servers.choose) add("choose", choice);
   for (const std::string& folder : servers.path) add("path", folder);
   if (servers.key_prefix) add("key-prefix", *servers.key_prefix);
 
   for (const Setting& setting : settings()) {
     const std::string_view name = setting.name;
-    if (!takes(test, name)) continue;
+    if (!takes(test, name) || (name == "seed" && seed == Seed::left_out)) continue;
     const std::string value = value_of(test, setting);
     const bool differs = name == "reads" ? !value.empty() : value != setting.get(usual);
     // Without --ops, a --duration would choose the number of operations.

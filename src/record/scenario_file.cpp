@@ -174,9 +174,10 @@ void read_schedule(const OrderedJson& json, run::Scenario& config, const store::
     if ((fault.kind == Kind::leave || fault.kind == Kind::join) && !protocol->managed) {
       throw WrongMember{where + ".fault is \"" + std::string(name_of(fault.kind)) + "\", but " + std::string(protocol->id) + " has no manager to ask"};
     }
-    const bool several = fault.kind == Kind::partition || fault.kind == Kind::hold;
+    const bool of_some_links = fault.kind == Kind::reset && members.find("side") != nullptr;
+    const bool several = fault.kind == Kind::partition || fault.kind == Kind::hold || fault.kind == Kind::round || of_some_links;
     if (fault.kind == Kind::partition) fault.cut = members.choice("cut", std::array{Cut::symmetric, Cut::one_way, Cut::bridge, Cut::ring, Cut::flapping}, std::optional(Cut::symmetric));
-    if (fault.kind != Kind::partition || fault.cut == Cut::bridge) {
+    if ((fault.kind != Kind::partition && fault.kind != Kind::round) || fault.cut == Cut::bridge) {
       const bool of_the_network = type_of(fault.kind).hits == run::FaultType::Hits::links;
       fault.nodes = {node_in(members.required("node"), members.path("node"), of_the_network ? reachable : config.nodes, config.roles, "a whole number")};
     }
@@ -184,11 +185,15 @@ void read_schedule(const OrderedJson& json, run::Scenario& config, const store::
       const OrderedJson* side = members.find("side");
       if (side == nullptr) throw WrongMember{where + ".side is missing"};
       fault.side = node_set(*side, where + ".side", reachable, config.roles);
+      if (of_some_links && (fault.side.empty() || fault.side.contains(fault.node()))) expected(where + ".side", *side, "some other nodes than node");
       const OrderedJson* const other = servers && fault.kind == Kind::partition ? members.find("against") : nullptr;
       if (other != nullptr) fault.other_side = node_set(*other, where + ".against", reachable, config.roles);
       if (other != nullptr && (fault.other_side.empty() || !fault.other_side.intersected(fault.side).empty())) expected(where + ".against", *other, "some nodes that are not in side");
     }
-    if (type_of(fault.kind).pace.amount != nullptr || fault.kind == Kind::hold || fault.cut == Cut::flapping) fault.amount = members.number("amount", 1, kLongest);
+    const bool delays = fault.kind == Kind::hold && (!servers || members.find("amount") != nullptr);
+    if (type_of(fault.kind).pace.amount != nullptr || delays || fault.cut == Cut::flapping) fault.amount = members.number("amount", 1, kLongest);
+    if (fault.kind == Kind::hold && !delays) fault.overtaken = members.truth("overtaken", false);
+    if (fault.kind == Kind::round) fault.amount = members.number("amount", 0, kLongest, 0), fault.connects = members.truth("connects", false);
     if (fault.kind == Kind::clock) fault.amount = members.number("amount", -kLongest, kLongest);
     if (fault.kind == Kind::crash) fault.torn = members.truth("torn", false);
     if (fault.kind == Kind::crash && servers) fault.kill = members.truth("kill", false), fault.in_sync = members.truth("in_sync", false);
@@ -349,14 +354,15 @@ std::string text_of_run(OrderedJson json, const ScenarioStory& scenario, const r
       const bool partition = fault.kind == run::Fault::Kind::partition;
       if (!fault.name.empty()) one["name"] = fault.name;
       if (partition) one["cut"] = name_of(fault.cut);
-      if (!partition || fault.cut == run::Cut::bridge) one["node"] = name_of_node(fault.node());
-      if (!fault.side.empty() && !(partition && fault.cut == run::Cut::ring)) {
+      const bool round = fault.kind == run::Fault::Kind::round;
+      if ((!partition && !round) || fault.cut == run::Cut::bridge) one["node"] = name_of_node(fault.node());
+      if ((round || !fault.side.empty()) && !(partition && fault.cut == run::Cut::ring)) {
         one["side"] = OrderedJson::array();
         for (const store::Node node : fault.side) one["side"].push_back(name_of_node(node));
         for (const store::Node node : fault.other_side) one["against"].push_back(name_of_node(node));
       }
       if ((fault.amount != 0 || fault.kind == run::Fault::Kind::clock) && (!partition || fault.cut == run::Cut::flapping)) one["amount"] = fault.amount;
-      for (const auto& [name, is_set] : {std::pair{"torn", fault.torn}, {"kill", fault.kill}, {"in_sync", fault.in_sync}, {"sector", fault.sector}, {"with_clients", fault.with_clients}}) {
+      for (const auto& [name, is_set] : {std::pair{"torn", fault.torn}, {"kill", fault.kill}, {"in_sync", fault.in_sync}, {"sector", fault.sector}, {"with_clients", fault.with_clients}, {"connects", fault.connects}, {"overtaken", fault.overtaken}}) {
         if (is_set) one[name] = true;
       }
       json["schedule"].push_back(std::move(one));

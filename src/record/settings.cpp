@@ -108,6 +108,8 @@ const Setting kSettings[] = {
     {"think", "US", kAsked, kWithWorkload, "Mean pause before a client's next operation", CLIO_MICROSECONDS(c.workload.think, 0)},
     {"bursts", "RATIO", kAsked, kWithWorkload, "Fraction of operations sent without a pause", CLIO_NUMBER(c.workload.bursts, 0.0, 1.0)},
     {"final-reads", "yes|no", kAsked, kWithWorkload, "Read every key at the end, after all faults have healed", CLIO_CHOICE(c.workload.final_reads, kYesNo)},
+    {"opening-reads", "yes|no", kAsked, kStartedServers, "With --server or --launch, read every key before the run. Without them faults meet the servers at boot, and all keys must be empty", CLIO_CHOICE(c.workload.opening_reads, kYesNo)},
+    {"on-demand", "yes|no", kAsked, kStartedServers, "In a run of rounds, clients ask when a round needs it. Then --ops is only a limit, and --think has no effect", CLIO_CHOICE(c.workload.on_demand, kYesNo)},
     {"majority-serves", "yes|no", kAsked, kStartedServers, "With --server or --launch, a majority must take an update while the other nodes stay cut off", CLIO_CHOICE(c.majority_serves, kYesNo)},
     {"faults", "none|all|swarm|LIST", kCommon, kWithFaults | kMaelstrom, "Faults to inject, separated by commas, such as crash,loss=0.05. With swarm, the seed draws the faults and the workload",
      CLIO_READ { return run::text_of(c.faults); },
@@ -247,7 +249,7 @@ std::string options_of(const RunConfig& config, Seed seed) {
   std::string text;
   for (const Setting& setting : settings()) {
     const std::string value = setting.get(config);
-    const bool drawn = seed == Seed::given && is_drawn(config, setting.name);
+    const bool drawn = seed == Seed::given && (setting.kinds & kProtocol) != 0 && is_drawn(config, setting.name);
     if (value == setting.get(usual) && setting.name != "protocol" && setting.name != "seed" && !drawn) continue;
     if (value.empty() || (setting.name == "seed" && seed == Seed::left_out)) continue;
     text += (text.empty() ? "--" : " --") + std::string(setting.name) + " " + value;

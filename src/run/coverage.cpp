@@ -98,6 +98,7 @@ void Coverage::add(const Coverage& other) {
     FaultEffect& effect = faults[kind];
     effect.came += theirs.came, effect.had_effect += theirs.had_effect, effect.amount += theirs.amount;
   }
+  slowest_us = std::max(slowest_us, other.slowest_us);
   write_after_faults.add(other.write_after_faults);
   written_keys.add(other.written_keys);
   gaps.add(other.gaps);

@@ -45,6 +45,7 @@ struct Coverage {
   std::uint64_t unusable_ok = 0;                ///< those of them that had the status ok, and so may hide a violation
   FaultEffects faults = {};
   Time exposed_us = 0;             ///< how long faults could come
+  Time slowest_us = 0;             ///< the longest that slow syncs could take in any run
   Share write_after_faults = {};   ///< the runs in which one was tried, and those in which it succeeded
   Share written_keys = {};         ///< all, and those that have a final read
   ByName<Names> final_reads = {};  ///< of a single run: for each written key, the nodes that answered one ("?": an unknown node)

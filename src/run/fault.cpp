@@ -34,7 +34,14 @@ std::string fault_label(const Fault& fault, const Roles& roles, const std::strin
     return text + (fault.with_clients ? " with clients" : "") + (fault.cut == Cut::bridge ? " around " + node : "");
   }
   if (fault.kind == Fault::Kind::command) return text + " on " + node;
-  if (fault.kind == Fault::Kind::hold) return text + " by " + amount + " what " + node + " sends to " + node_set_text(fault.side, roles);
+  if (fault.kind == Fault::Kind::round)
+    return fault.side.size() < 2 ? "hold of all packets" : "round of " + node_set_text(fault.side, roles);
+  if (fault.kind == Fault::Kind::hold) {
+    text += fault.amount != 0 ? " by " + amount : " of";
+    return text + " what " + node + (fault.overtaken ? " has sent to " : " sends to ") + node_set_text(fault.side, roles);
+  }
+  if (fault.kind == Fault::Kind::reset && !fault.side.empty())
+    return text + " between " + node + " and " + node_set_text(fault.side, roles);
   if (fault.is_of_disk()) return text + (fault.kind == Fault::Kind::io_error ? " on " : " disk of ") + node;
   text += (fault.kill ? " (kill) of " : " of ") + node + (fault.in_sync ? " at a sync" : "");
   return fault.kind == Fault::Kind::clock ? text + (fault.amount < 0 ? " behind by " : " ahead by ") + amount : text;

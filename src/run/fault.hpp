@@ -30,15 +30,16 @@ struct Fault {
     replace,      ///< a crash after which the disk is empty
     leave,        ///< the node asks to leave, and to join again at `until`
     join,         ///< the node is a spare from the run's beginning and asks to join at `at` (never drawn)
-    hold,         ///< what the node sends to `side` takes `amount` longer
-    reset,        ///< the node's connections are reset at `at`
+    hold,         ///< what the node sends to `side` takes `amount` longer; without an amount it waits until the fault ends
+    reset,        ///< the node's connections are reset at `at`; with a `side`, only those to these nodes
     clock,        ///< the node's wall clock is ahead by `amount`, which may be negative
     loss,         ///< `ratio` of the messages between nodes are lost
     duplication,  ///< `ratio` of them arrive twice
     corrupt,      ///< a file of the node is damaged, and the node is started again
     io_error,     ///< some of the node's writes and syncs fail
     full,         ///< the node's files cannot grow
-    command       ///< the user's command `name` runs for the node, and is undone at `until`
+    command,      ///< the user's command `name` runs for the node, and is undone at `until`
+    round         ///< only the nodes of `side` hear each other, and all other packets wait; those that have waited come `amount` apart
   };
   /// Senders and receivers, sorted.
   using Links = std::vector<std::pair<Node, Node>>;
@@ -46,7 +47,7 @@ struct Fault {
   Kind kind = Kind::crash;
   Time at = 0, until = 0;        ///< `until` is when it heals, such as the restart of a crash
   std::vector<Node> nodes = {};  ///< those that it hits; of a partition, the bridge
-  NodeSet side = {};             ///< of a partition; of hold, the receivers
+  NodeSet side = {};             ///< of a partition or round; of hold and reset, the other ends
   Cut cut = Cut::symmetric;
   Time amount = 0;     ///< of clog and hold, the delay; of slow, a step's time; of a flapping partition, the period
   bool torn = false;   ///< of a crash: part of what was being written is there
@@ -58,6 +59,8 @@ struct Fault {
   bool with_clients = false;  ///< of a partition: each client is on the side of its own node
   std::string name = {};      ///< of a command
   NodeSet other_side = {};    ///< of a partition: only the links between `side` and these are cut; empty: all other nodes
+  bool connects = false;      ///< of a round: handshakes do not wait
+  bool overtaken = false;     ///< of a hold without an amount: only what has arrived before it waits, and the rest of those connections
 
   /// The first of `nodes`, or kNobody.
   [[nodiscard]] Node node() const { return nodes.empty() ? kNobody : nodes.front(); }

@@ -84,11 +84,12 @@ void FaultRunner::hit(Node node, std::size_t number, bool begins) {
       if (begins) nodes_.set_member(node, true);
       return;
     case Fault::Kind::reset:
-      if (begins) nodes_.reset_connections(node);
+      if (begins) nodes_.reset_connections(node, fault.side);
       return;
     case Fault::Kind::partition:
     case Fault::Kind::clog:
     case Fault::Kind::hold:
+    case Fault::Kind::round:
     case Fault::Kind::loss:
     case Fault::Kind::duplication: return;
   }

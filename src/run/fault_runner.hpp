@@ -44,7 +44,7 @@ class FaultRunner {
     virtual void set_slow(Node node, Time step) { set_paused(node, step != 0); }
     /// These are not drawn for nodes that lack them.
     virtual void set_member(Node /*node*/, bool /*member*/) {}
-    virtual void reset_connections(Node /*node*/) {}
+    virtual void reset_connections(Node /*node*/, NodeSet /*only_to*/) {}
     virtual void move_clock(Node /*node*/, Time /*by*/) {}
     virtual void break_disk(Node /*node*/, const Fault& /*fault*/, bool /*begins*/) {}
     virtual void run_command(const Fault& /*fault*/, bool /*begins*/) {}

@@ -58,10 +58,10 @@ std::optional<Faults> faults_named(std::string_view list, std::string* unknown) 
   return list == "none" || set_faults(faults, list, unknown) ? std::optional(faults) : std::nullopt;
 }
 
-Result<Faults, std::string> swarm_of_store(std::string_view list, bool simulated) {
+Result<Faults, std::string> swarm_of_store(std::string_view list) {
   std::vector<Swarm::Kind> kinds;
   for (const std::string_view name : fault_names(kOfStore)) kinds.push_back({std::string(name), std::string(name)});
-  Result<Swarm, std::string> swarm = swarm_named(list, simulated ? with_aims(kinds) : kinds);
+  Result<Swarm, std::string> swarm = swarm_named(list, kinds);
   if (!swarm) return Unexpected(swarm.error());
   Faults faults;
   if (std::string unknown; !swarm->fixed.empty() && !set_faults(faults, swarm->fixed, &unknown))

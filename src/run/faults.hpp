@@ -6,9 +6,9 @@
 #include <string_view>
 #include <vector>
 
-#include "src/run/aims.hpp"
 #include "src/run/fault.hpp"
 #include "src/run/random.hpp"
+#include "src/run/round_odds.hpp"
 #include "src/run/swarm.hpp"
 
 namespace clio::run {
@@ -42,7 +42,9 @@ struct Faults {
   Time sync = 100;              ///< making a record durable takes about this long
   Time slow_sync = 0;           ///< or up to this long until the faults heal; each node has its own speed
   double torn = 0;              ///< of crashes during a sync: part of what was being written is there; else none of it
+  double together = 0;          ///< of crashes, those that take other nodes along, as far as `down_max` allows
   // Only for other people's servers (src/servers/server_faults.hpp).
+  double with_clients = 0;                     ///< of partitions, those that cut each client off with its own node
   Time reset_every = 0;                        ///< a node's connections are reset
   Time clock_every = 0, clock_for = 0;         ///< a node's wall clock jumps, and later jumps back
   Time clock_jump = 0;                         ///< by up to this much, forward or back
@@ -59,7 +61,9 @@ struct Faults {
   Time command_every = 4 * kSecond, command_for = 3 * kSecond;  ///< of each of them
 
   std::optional<Swarm> swarm = {};  ///< if it is there, draw_world() decides all other members
-  Aims aims = {};
+  // Only a swarm draws these.
+  Time calm = 0;                          ///< no fault is drawn for the beginning of the run
+  std::optional<RoundOdds> rounds = {};  ///< the run is played in rounds
 
   friend bool operator==(const Faults&, const Faults&) = default;
 };
@@ -72,8 +76,8 @@ struct Faults {
 [[nodiscard]] std::optional<Faults> faults_named(std::string_view list, std::string* unknown = nullptr);
 /// Adds such a list to `faults`. False if an item is unknown.
 [[nodiscard]] bool set_faults(Faults& faults, std::string_view list, std::string* unknown = nullptr);
-/// Reads a list with "swarm" for the included store, which aims faults only in its simulator. The error says what was expected.
-[[nodiscard]] Result<Faults, std::string> swarm_of_store(std::string_view list, bool simulated);
+/// Reads a list with "swarm" for the included store. The error says what was expected.
+[[nodiscard]] Result<Faults, std::string> swarm_of_store(std::string_view list);
 /// How long a sync of the node takes until the faults heal.
 [[nodiscard]] Time slow_sync_of(const Faults& faults, std::uint64_t seed, Node node);
 /// The list of a swarm, or else the commands and the members that differ from no faults: "loss=0.02,crash_every=600000".

@@ -41,6 +41,23 @@ bool cuts(const Fault& fault, std::size_t nodes, Node from, Node to, Time now) {
   return false;
 }
 
+std::optional<Time> Network::lets_in(const Arrival& arrival, Time now) {
+  const auto keeps = [&](const Fault& fault) {
+    if (fault.kind == Fault::Kind::round)
+      return !(fault.side.contains(arrival.from) && fault.side.contains(arrival.to)) && !(fault.connects && arrival.is_handshake);
+    return fault.kind == Fault::Kind::hold && fault.amount == 0 && fault.node() == arrival.from && fault.side.contains(arrival.to) &&
+           (!fault.overtaken || arrival.at < fault.at);
+  };
+  Time pause = 0;
+  for (const Fault* fault : active_) {
+    if (fault->kind == Fault::Kind::round) pause = std::max(pause, fault->amount);
+    if (!keeps(*fault)) continue;
+    if (arrival.at == now || hits(*fault) == 0) count_hit(*fault);  // a packet that waits is asked about again and again
+    return std::nullopt;
+  }
+  return pause;
+}
+
 bool Network::cuts_client(Node from, Node to, Time now) {
   const auto found = std::find_if(active_.begin(), active_.end(), [&](const Fault* fault) { return fault->with_clients && cuts(*fault, nodes_, from, to, now); });
   if (found != active_.end()) count_hit(**found);
@@ -77,7 +94,7 @@ Network::Fate Network::fate(Endpoint from, Endpoint to, Time now) {
   if (fate.loss == Loss::cut || healed_) return fate;
   fate.delay += draw.waiting(faults_.lag);
   for (const Fault* fault : active_) {
-    if (fault->kind == Fault::Kind::hold && node(from) && node(to) && index(fault->node()) == from && fault->side.contains(node_at(to))) fate.delay += fault->amount, count_hit(*fault);
+    if (fault->kind == Fault::Kind::hold && fault->amount > 0 && node(from) && node(to) && index(fault->node()) == from && fault->side.contains(node_at(to))) fate.delay += fault->amount, count_hit(*fault);
     if (fault->kind == Fault::Kind::clog && (index(fault->node()) == from || index(fault->node()) == to)) fate.delay += draw.between(0, fault->amount), count_hit(*fault);
   }
   if (chance < faults_.loss) {

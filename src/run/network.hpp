@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <span>
 #include <vector>
 
@@ -14,6 +15,15 @@ namespace clio::run {
 
 /// Where messages come from and go to: the nodes, then the sessions.
 using Endpoint = std::uint32_t;
+
+/// A packet that has reached another node.
+struct Arrival {
+  Node from = kNobody, to = kNobody;
+  std::uint32_t ports = 0;  ///< tells the connections of a link apart
+  std::size_t bytes = 0;
+  bool is_handshake = false;
+  Time at = 0;
+};
 
 /// What becomes of each message. The n-th message of a link is treated the same whatever happens on other links: the fate is drawn
 /// from the seed, the link and n.
@@ -31,6 +41,9 @@ class Network final : public FaultRunner::Links {
     std::uint64_t number = 0; ///< of the message on its link, from 1
   };
   [[nodiscard]] Fate fate(Endpoint from, Endpoint to, Time now);
+
+  /// Nothing if a round or a hold keeps the packet waiting. Else the pause between packets that have waited.
+  [[nodiscard]] std::optional<Time> lets_in(const Arrival& arrival, Time now);
 
   /// Whether a partition with clients cuts what goes this way between a node and a client beside another one.
   [[nodiscard]] bool cuts_client(Node from, Node to, Time now);

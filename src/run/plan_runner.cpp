@@ -4,6 +4,7 @@
 #include "src/run/plan_runner.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace clio::run {
 
@@ -24,6 +25,13 @@ void PlanRunner::replan(const Plan& plan) {
   for (std::size_t i = 0; i < positions_.size(); ++i) {
     if (const std::optional<Time> since = positions_[i].idle_since) completed(*since, session_at(i));
   }
+}
+
+void PlanRunner::add(Time now, const Call& call) {
+  Position& position = positions_[call.session];
+  position.calls.push_back(&call);
+  if (std::exchange(position.is_over, false)) --plans_over_;
+  completed(now, session_at(call.session));
 }
 
 void PlanRunner::start(Time now) {
@@ -51,7 +59,7 @@ void PlanRunner::next(Time now, Session session) {
     ++position.begun, position.idle_since.reset();
     return sessions_.begin_planned(now, session, *planned);
   }
-  if (!reading_finally_) return sessions_.begin_unplanned(now, session) ? void() : end_plan(now);
+  if (!reading_finally_) return sessions_.begin_unplanned(now, session) ? void() : end_plan(now, session);
   for (; scenario_.workload.final_reads && position.key < scenario_.workload.keys; ++position.key, position.tries = 0) {
     if (sessions_.begin_final_read(now, session, position.key, position.tries++)) return;
   }
@@ -60,11 +68,13 @@ void PlanRunner::next(Time now, Session session) {
 
 void PlanRunner::abandon(Time now, Session session) {
   end(now, session);
-  if (!reading_finally_) end_plan(now);
+  if (!reading_finally_) end_plan(now, session);
 }
 
-void PlanRunner::end_plan(Time now) {
-  if (++plans_over_ == scenario_.workload.sessions) sessions_.heal(now);
+void PlanRunner::end_plan(Time now, Session session) {
+  positions_[index(session)].is_over = true;
+  ++plans_over_;
+  if (plans_are_over()) sessions_.heal(now);
 }
 
 void PlanRunner::go_on(Time now) {

@@ -38,6 +38,8 @@ class PlanRunner {
   void start(Time now);
   /// Takes another plan, which is borrowed. Preconditions: it has the calls that have begun, and some call is still to begin.
   void replan(const Plan& plan);
+  /// Adds a call to the plan of a session that has begun all others. The call is borrowed, and its time is in the future.
+  void add(Time now, const Call& call);
   void next(Time now, Session session);
   /// The session's operation is over. The next one begins later than now, and no sooner than after `pause`.
   void completed(Time now, Session session, Time pause = 0);
@@ -51,6 +53,7 @@ class PlanRunner {
   /// The session's reads of its present key do not count as tries.
   void forget_tries(Session session) { positions_[index(session)].tries = 0; }
 
+  [[nodiscard]] bool plans_are_over() const { return plans_over_ == scenario_.workload.sessions; }
   [[nodiscard]] bool reading_finally() const { return reading_finally_; }
   [[nodiscard]] bool finished() const { return ended_ == positions_.size(); }
 
@@ -61,13 +64,14 @@ class PlanRunner {
     std::optional<Time> idle_since;  ///< nothing during a planned call
     Key key = 0;
     int tries = 0;
+    bool is_over = false;  ///< its plan
     bool ended = false;
   };
 
   void take_calls(const Plan& plan);
   /// Null at the end of the session's plan.
   [[nodiscard]] const Call* upcoming(Session session) const;
-  void end_plan(Time now);
+  void end_plan(Time now, Session session);
   void end(Time now, Session session);
 
   const Scenario& scenario_;

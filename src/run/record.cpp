@@ -26,6 +26,7 @@ void RunRecord::take_course_from(RunRecord told) {
   healed_at = told.healed_at;
   findings = std::move(told.findings);
   remarks = std::move(told.remarks);
+  rounds = std::move(told.rounds);
   if (told.coverage.runs > 0) coverage = std::move(told.coverage);
 }
 
@@ -54,6 +55,8 @@ Scenario as_run(Scenario scenario, const RunRecord& record) {
   scenario.choices = record.choices;
   if (scenario.faults.swarm) scenario.faults = lasting_faults(scenario.faults);
   scenario.faults.commands.clear();
+  scenario.workload.on_demand = false;
+  scenario.fewer_rounds.reset();
   return scenario;
 }
 

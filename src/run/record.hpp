@@ -14,6 +14,7 @@
 #include "checker/history/warning.hpp"
 #include "src/run/coverage.hpp"
 #include "src/run/finding.hpp"
+#include "src/run/round_account.hpp"
 #include "src/run/scenario.hpp"
 
 namespace clio::run {
@@ -46,6 +47,7 @@ struct RunRecord {
   Time healed_at = std::numeric_limits<Time>::max();
   std::vector<Finding> findings = {};  ///< what the subject itself sees wrong, the most telling first
   std::vector<Warning> remarks = {};
+  std::vector<RoundAccount> rounds = {};
 
   std::shared_ptr<const History> history = {};  ///< null if the run has none that the checkers read
   std::string why_no_history = {};

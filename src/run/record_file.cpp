@@ -42,10 +42,13 @@ namespace clio::run {
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Call, session, operation, key, value, think, at, request, adapts)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Invoked, call, place, id, completion, began, ended, outcome)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Fault, kind, at, until, nodes, side, cut, amount, torn, blocked, ratio, kill, in_sync, sector,
-                                   with_clients, name, other_side)
+                                   with_clients, name, other_side, connects, overtaken)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(RoundAccount::Update, value, is_acknowledged)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(RoundAccount::Late, from, to, packets, since)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(RoundAccount, at, until, side, leaders, leaders_are_guessed, updates, late)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Ending, kind, number, why)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Finding, grade, code, what, output, ending, model, remark, calls, at, keeps)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(RunRecord, invoked, schedule, choices, healed_at, findings, remarks, coverage)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(RunRecord, invoked, schedule, choices, healed_at, findings, remarks, coverage, rounds)
 
 void write_record(const std::filesystem::path& file, const RunRecord& record) {
   std::ofstream(file) << nlohmann::json(record).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);

@@ -11,7 +11,8 @@ namespace clio::run {
 inline constexpr Time kAlways = std::numeric_limits<Time>::max();
 
 /// The settings that the start uses, beside some members of the faults.
-inline constexpr std::string_view kSettingsOfStart[] = {"nodes", "clients", "keys", "object", "transactions", "settle", "liveness"};
+inline constexpr std::string_view kSettingsOfStart[] = {"nodes",        "clients", "keys",     "object",
+                                                        "transactions", "settle",  "liveness", "opening-reads"};
 
 /// Whether the simulator must follow what is synced.
 [[nodiscard]] bool hits_disks(const Scenario& scenario);

@@ -25,6 +25,14 @@ struct Reseed {
   friend bool operator==(const Reseed&, const Reseed&) = default;
 };
 
+/// Says that a run has the world of another seed, and plays only so many rounds. Shrinking tries such runs.
+struct FewerRounds {
+  std::uint64_t world_seed = 0;
+  std::size_t rounds = 0;
+
+  friend bool operator==(const FewerRounds&, const FewerRounds&) = default;
+};
+
 /// Everything that decides a run, apart from what is run. In a simulator, the same scenario gives the same bytes.
 struct Scenario {
   std::uint64_t seed = 1;
@@ -45,11 +53,14 @@ struct Scenario {
   /// Of servers: the seed that decides the run until its history begins, if that is not `seed`. Runs that share it can share a start.
   std::optional<std::uint64_t> start_seed = {};
   std::optional<Reseed> reseed = {};
+  std::optional<FewerRounds> fewer_rounds = {};
   Date date = kUsualDate;  ///< what the wall clocks of simulated servers and clients show at their start
 
   bool trace = false;  ///< whether the trace is kept, which changes nothing else
 
   [[nodiscard]] Cluster cluster() const { return {nodes, roles}; }
+  [[nodiscard]] bool plays_rounds() const { return faults.rounds && !schedule; }
+  [[nodiscard]] bool calls_on_demand() const { return plays_rounds() && workload.on_demand && !plan; }
   [[nodiscard]] std::uint64_t seed_of_start() const { return start_seed.value_or(seed); }
   friend bool operator==(const Scenario&, const Scenario&) = default;
 };

@@ -25,14 +25,14 @@ class ScheduleDraw {
 
  private:
   using Kind = Fault::Kind;
-  static constexpr std::uint64_t kStreamOfOutages = 10;
+  static constexpr std::uint64_t kStreamOfOutages = 10, kStreamOfCompany = 14, kStreamOfClients = 15;
 
   /// Calls `happen` with each fault of the type. The fault has only its kind and its beginning.
   template <class Happen>
   void now_and_then(const FaultType& type, Random& random, Happen happen) const {
     const Time every = faults_.*type.pace.every;
     if (every <= 0) return;
-    for (Time at = random.waiting(every); at < duration_; at += 1 + random.waiting(every))
+    for (Time at = faults_.calm + random.waiting(every); at < duration_; at += 1 + random.waiting(every))
       happen(Fault{.kind = type.kind.value_or(Kind::command), .at = at});
   }
 
@@ -47,6 +47,7 @@ class ScheduleDraw {
 
   void draw(const FaultType& type) {
     Random random = random_.fork(type.pace.stream), outages = random_.fork(kStreamOfOutages);
+    Random company = random_.fork(kStreamOfCompany);
     if (type.kind == Kind::partition) return draw_partitions(type, random);
     if (type.kind == Kind::corrupt) return draw_damage(type, random);
     Time over = 0;
@@ -64,7 +65,19 @@ class ScheduleDraw {
       if (fault.kind == Kind::leave && fault.at < over) return;  // one at a time
       over = fault.until;
       (fault.kind == Kind::crash || fault.kind == Kind::replace ? down_ : schedule_).push_back(fault);
+      if (fault.kind == Kind::crash && company.chance(faults_.together)) take_others_along(fault, company);
     });
+  }
+
+  /// Most are back sooner. If all came back together, the one that knows most would bring the others up to date.
+  void take_others_along(const Fault& first, Random& random) {
+    const bool everybody = random.chance(0.6);
+    for (const Node node : cluster_.targets().without(first.node())) {
+      if (!everybody && random.chance(0.5)) continue;
+      Fault& crash = down_.emplace_back(first);
+      crash.nodes = {node};
+      if (random.chance(0.8)) crash.until = first.at + random.across(1 + (first.until - first.at) / 100, (first.until - first.at) / 4);
+    }
   }
 
   [[nodiscard]] Time clock_jump(Random& random) const {
@@ -81,12 +94,14 @@ class ScheduleDraw {
 
   void draw_partitions(const FaultType& type, Random& random) {
     if (reachable_ < 2) return;
+    Random clients = random_.fork(kStreamOfClients);
     now_and_then(type, random, [&](Fault fault) {
       fault.until = end_of(fault, random);
       fault.cut = static_cast<Cut>(random.below(5));
       fault.side = part_of(NodeSet::first(reachable_), random);
       fault.nodes = {node_at(random.below(reachable_))};
       fault.amount = 5 * kMillisecond + random.waiting(20 * kMillisecond);
+      fault.with_clients = clients.chance(faults_.with_clients);
       if (cluster_.groups().size() > 1) cut_along_roles(fault, random);
       schedule_.push_back(fault);
     });

@@ -12,7 +12,7 @@
 namespace clio::run {
 namespace {
 
-constexpr Time kScaleMin = kMillisecond, kScaleMax = 60 * kSecond;
+constexpr Time kSlowestMin = 100, kScaleMin = kMillisecond, kScaleMax = 60 * kSecond;
 
 const Swarm::Kind* kind_named(const std::vector<Swarm::Kind>& kinds, std::string_view name) {
   const auto found = std::find_if(kinds.begin(), kinds.end(), [&](const Swarm::Kind& kind) { return kind.name == name; });
@@ -23,14 +23,20 @@ const Swarm::Kind* kind_named(const std::vector<Swarm::Kind>& kinds, std::string
 
 const Swarm::Kind* Swarm::find(std::string_view name) const { return kind_named(kinds, name); }
 
-bool names_swarm(std::string_view list) {
-  const std::vector<std::string> items = split_at_commas(list);
-  return std::find(items.begin(), items.end(), "swarm") != items.end();
+std::string Swarm::text() const {
+  return list + (scale == 0 ? "" : ",scale=" + std::to_string(scale)) + (slowest == 0 ? "" : ",slowest=" + std::to_string(slowest));
 }
 
-std::vector<Swarm::Kind> with_aims(std::vector<Swarm::Kind> kinds) {
-  for (const char* name : {"hold", "at-leader", "at-election", "at-sync", "at-log"}) kinds.push_back({name});
-  return kinds;
+bool names_swarm(std::string_view list, bool or_rounds) {
+  const std::vector<std::string> items = split_at_commas(list);
+  return std::any_of(items.begin(), items.end(),
+                     [&](const std::string& item) { return item == "swarm" || (or_rounds && item == kRoundsName); });
+}
+
+bool is_word_of_swarm(std::string_view word) {
+  // Released lists name the moments at which faults were aimed. No subject has these.
+  constexpr std::string_view kWords[] = {kRoundsName, "hold", "with-clients", "at-leader", "at-election", "at-sync", "at-log"};
+  return std::find(std::begin(kWords), std::end(kWords), word) != std::end(kWords);
 }
 
 Result<Swarm, std::string> swarm_named(std::string_view list, const std::vector<Swarm::Kind>& offered) {
@@ -44,6 +50,11 @@ Result<Swarm, std::string> swarm_named(std::string_view list, const std::vector<
         return Unexpected("found \"" + item + "\"; expected scale= and a time from 1ms to 60s");
       continue;
     }
+    if (constexpr std::string_view kSlowest = "slowest="; item.starts_with(kSlowest)) {
+      if (!read_number_text(item.substr(kSlowest.size()), swarm.slowest) || swarm.slowest < kSlowestMin || swarm.slowest > kScaleMax)
+        return Unexpected("found \"" + item + "\"; expected slowest= and a time from 100us to 60s");
+      continue;
+    }
     said.push_back(item);
     std::string name = item.substr(item.starts_with('-') ? 1 : 0);
     if (kind_named(offered, name) == nullptr) name = in_table_words(name);  // a fault of the user's may be called kill
@@ -51,6 +62,10 @@ Result<Swarm, std::string> swarm_named(std::string_view list, const std::vector<
       fixed.push_back(in_table_words(item));
     } else if (kind_named(offered, name) != nullptr) {
       (item.starts_with('-') ? left_out : added).insert(name);
+    } else if (item == kRoundsName) {
+      return Unexpected<std::string>("found \"rounds\", which needs servers in the simulator; expected swarm");
+    } else if (is_word_of_swarm(name)) {
+      continue;
     } else if (item != "swarm" && faults_named(item + "=0.5")) {
       return Unexpected("found \"" + item + "\"; expected " + item + "= and a share from 0 to 1");
     } else if (item != "swarm") {
@@ -65,6 +80,11 @@ Result<Swarm, std::string> swarm_named(std::string_view list, const std::vector<
   }
   swarm.list = joined(said, ",");
   swarm.fixed = joined(fixed, ",");
+  swarm.only_rounds = !names_swarm(swarm.list, /*or_rounds=*/false);
+  // Rounds cut the network, and at a pace of their own.
+  const bool suit = swarm.find("partition") != nullptr && swarm.fixed.find("_every=") == std::string::npos;
+  if (!suit && !added.contains(kRoundsName))
+    std::erase_if(swarm.kinds, [](const Swarm::Kind& kind) { return kind.name == kRoundsName && !kind.own; });
   return swarm;
 }
 

@@ -14,7 +14,7 @@ namespace clio::run {
 
 /// What `--faults swarm,...` asks for: each seed draws a world of its own (docs/swarm.md).
 struct Swarm {
-  /// A kind of fault, or a way to aim faults, that a subject has.
+  /// A kind of fault, or a way to make faults, that a subject has.
   struct Kind {
     std::string name;
     std::string usual = {};  ///< what the name sets outside a swarm, as faults_named() reads it
@@ -24,21 +24,26 @@ struct Swarm {
     friend bool operator==(const Kind&, const Kind&) = default;
   };
 
-  std::string list;         ///< as it was given, without the scale
-  std::vector<Kind> kinds;  ///< those that a world may have
-  std::string fixed = {};   ///< members with values, which every world has
-  Time scale = 0;           ///< about how long service stops after a crash; 0: it is not measured yet
+  std::string list;          ///< as it was given, without the two measures
+  std::vector<Kind> kinds;   ///< those that a world may have
+  std::string fixed = {};    ///< members with values, which every world has
+  Time scale = 0;            ///< about how long service stops after a crash; 0: it is not measured yet
+  Time slowest = 0;          ///< no world has longer syncs, and packets take half of it; 0: it is not measured
+  bool only_rounds = false;  ///< every world is played in rounds
 
   [[nodiscard]] const Kind* find(std::string_view name) const;
-  [[nodiscard]] std::string text() const { return scale == 0 ? list : list + ",scale=" + std::to_string(scale); }
+  [[nodiscard]] Time slowest_sync() const { return slowest != 0 ? slowest : scale / 4; }
+  [[nodiscard]] std::string text() const;
   friend bool operator==(const Swarm&, const Swarm&) = default;
 };
 
-/// Whether a list of faults has the item "swarm".
-[[nodiscard]] bool names_swarm(std::string_view list);
+inline constexpr const char* kRoundsName = "rounds";
 
-/// The ways to aim faults. Every subject has them, beside its own kinds.
-[[nodiscard]] std::vector<Swarm::Kind> with_aims(std::vector<Swarm::Kind> kinds);
+/// Whether a list of faults has the item "swarm", or else "rounds" if that counts.
+[[nodiscard]] bool names_swarm(std::string_view list, bool or_rounds = true);
+
+/// Whether the word is no fault, and every swarm's list takes it. It has no effect on a subject that does not offer it.
+[[nodiscard]] bool is_word_of_swarm(std::string_view word);
 
 /// Reads such a list, whose times are in microseconds. Members with values go into `fixed` unchecked. The error says what was expected.
 [[nodiscard]] Result<Swarm, std::string> swarm_named(std::string_view list, const std::vector<Swarm::Kind>& offered);

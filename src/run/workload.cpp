@@ -13,17 +13,21 @@ std::size_t rotating_key(std::size_t keys, const Call& call, std::int64_t update
 
 }  // namespace
 
+Call CallDraw::next(std::size_t session, bool reads, Random& random) {
+  Call call{.session = session};
+  if (!reads) {
+    call.operation = random.chance(workload_.cas) ? Operation::cas : Operation::write;
+    call.value = ++value_;
+  }
+  call.key = static_cast<Key>(workload_.rotates ? rotating_key(workload_.keys, call, value_, random) : keys_.draw(random));
+  return call;
+}
+
 Plan draw_plan(const Workload& workload, Random random) {
   Plan plan;
-  const Zipf keys(workload.keys, workload.skew);
-  std::int64_t value = 0;
+  CallDraw calls(workload);
   for (std::size_t i = 0; i < workload.operations; ++i) {
-    Call& planned = plan.emplace_back(Call{.session = i % workload.sessions});
-    if (!random.chance(workload.reads)) {
-      planned.operation = random.chance(workload.cas) ? Operation::cas : Operation::write;
-      planned.value = ++value;
-    }
-    planned.key = static_cast<Key>(workload.rotates ? rotating_key(workload.keys, planned, value, random) : keys.draw(random));
+    Call& planned = plan.emplace_back(calls.next(i % workload.sessions, random.chance(workload.reads), random));
     planned.think = random.chance(workload.bursts) ? 0 : random.waiting(workload.think);
   }
   return plan;

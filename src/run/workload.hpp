@@ -22,8 +22,26 @@ struct Workload {
   bool final_reads = true;           ///< once everything has healed, each session reads each key
   std::string object = {};           ///< what keys hold: the name of an object, or the path of its script; empty: registers
   std::size_t transaction_max = 1;   ///< the most steps of a transaction; 1: plain operations
+  bool opening_reads = true;         ///< before the history, each session of servers waits for an answer, and reads each register
+  bool on_demand = false;            ///< if the run is played in rounds, these say when the sessions ask, and `operations` is only a limit
 
+  [[nodiscard]] bool has_registers() const { return object.empty() || object == "register"; }
   friend bool operator==(const Workload&, const Workload&) = default;
+};
+
+/// Draws one call after the other, without their times. It borrows the workload.
+class CallDraw {
+ public:
+  explicit CallDraw(const Workload& workload) : workload_(workload), keys_(workload.keys, workload.skew) {}
+
+  [[nodiscard]] Call next(std::size_t session, bool reads, Random& random);
+  /// The key of the next update, if the keys rotate.
+  [[nodiscard]] Key next_in_turn() const { return static_cast<Key>(static_cast<std::size_t>(value_ + 1) % workload_.keys); }
+
+ private:
+  const Workload& workload_;
+  Zipf keys_;
+  std::int64_t value_ = 0;
 };
 
 /// Draws a plan. Precondition: at least one session and one key.

@@ -17,7 +17,9 @@
 namespace clio::run {
 namespace {
 
-constexpr double kShareOfAll = 0.1, kShareUnaimed = 0.15;
+constexpr double kShareOfRounds = 0.7;
+constexpr double kShareOfAll = 0.1;  // of the other worlds
+constexpr Fault::Kind kDeposingKinds[] = {Fault::Kind::crash, Fault::Kind::partition, Fault::Kind::pause, Fault::Kind::clog};
 constexpr Time kLongestSetting = 3600 * kSecond;
 
 double hundredths(double ratio) { return std::round(100 * ratio) / 100; }
@@ -26,10 +28,19 @@ double ratio_between(Random& random, double from, double to) { return hundredths
 class WorldDraw {
  public:
   WorldDraw(const Scenario& scenario, std::uint64_t seed)
-      : swarm_(*scenario.faults.swarm), scale_(swarm_.scale), nodes_(scenario.nodes), random_(Random(seed).fork(kWorld)) {}
+      : swarm_(*scenario.faults.swarm),
+        scale_(swarm_.scale),
+        slowest_(swarm_.slowest_sync()),
+        nodes_(scenario.nodes),
+        can_play_(scenario.nodes > 1 && !scenario.cluster().targets().empty()),
+        random_(Random(seed).fork(kWorld)) {}
 
+  [[nodiscard]] bool has_rounds() const {
+    const Swarm::Kind* const rounds = swarm_.find(kRoundsName);
+    return rounds != nullptr && !rounds->own && can_play_ && stream("rounds").chance(swarm_.only_rounds ? 1 : kShareOfRounds);
+  }
   /// Whether this is the world of `--faults all`.
-  [[nodiscard]] bool is_all() const { return stream("all").chance(kShareOfAll); }
+  [[nodiscard]] bool is_all() const { return !has_rounds() && stream("all").chance(kShareOfAll); }
 
   [[nodiscard]] Faults faults() {
     if (is_all()) {
@@ -37,9 +48,10 @@ class WorldDraw {
     } else {
       draw_network();
       draw_disks_and_clocks();
-      draw_recurring();
-      draw_commands();
-      if (!faults_.aims.kinds.empty()) draw_aims();
+      has_rounds() ? draw_rounds() : draw_recurring();
+      // Data that only a minority has lost can be had again. So lost disks never come with the crash of a majority.
+      const bool replaces = faults_.replace_every != 0;
+      if (!replaces && stream("down").chance(0.85)) faults_.down_max = static_cast<std::uint32_t>(nodes_);
     }
     set(swarm_.fixed);
     faults_.swarm = swarm_;
@@ -53,9 +65,9 @@ class WorldDraw {
     };
     Workload& workload = scenario.workload;
     draw("clients", workload.sessions, std::max(static_cast<std::size_t>(random.across(3, 8)), majority(nodes_)));
-    draw("rotate-keys", workload.rotates, random.chance(0.6) && !fixed.contains("skew"));
+    draw("rotate-keys", workload.rotates, random.chance(0.6) && !fixed.contains("skew") && workload.object != "list");
     // Each client reads each key before and after the run.
-    const Time keys = workload.rotates ? random.across(4, 64 / static_cast<Time>(workload.sessions)) : random.across(1, 4);
+    const Time keys = workload.rotates ? random.across(4, static_cast<Time>(kDrawnKeysMax / workload.sessions)) : random.across(1, 4);
     draw("keys", workload.keys, static_cast<std::size_t>(keys));
     draw("read-ratio", workload.reads, ratio_between(random, 0.2, 0.8));
     draw("cas-ratio", workload.cas, std::max(0.0, ratio_between(random, -0.6, 0.6)));
@@ -75,6 +87,13 @@ class WorldDraw {
     // Operations that wait for faults make a run longer.
     const double expected = std::max(length, pauses * static_cast<double>(workload.think));
     draw("duration", scenario.duration, static_cast<Time>(std::min<double>(kLongestSetting, 3 * expected)));
+    draw("on-demand", workload.on_demand, has_rounds() && !fixed.contains("ops") && !fixed.contains("think") && !fixed.contains("bursts"));
+    if (workload.on_demand) {
+      constexpr std::size_t kCallsMax = 2000;
+      draw("ops", workload.operations, kCallsMax);
+      draw("read-ratio", workload.reads, ratio_between(random, 0.05, 0.6));
+      draw("duration", scenario.duration, std::min(kLongestSetting, 500 * scale_));
+    }
     draw("settle", scenario.settle, std::max(scenario.settle, 2 * scale_));
     draw("liveness", scenario.liveness, std::max(scenario.liveness, 30 * scale_));
   }
@@ -91,15 +110,12 @@ class WorldDraw {
     return swarm_.find(name) != nullptr && random.chance(share) ? std::optional(random) : std::nullopt;
   }
 
-  /// A kind whose times are given is not aimed, because that would draw others.
-  [[nodiscard]] bool has_fixed_pace(std::string_view kind) const { return swarm_.fixed.find(std::string(kind) + "_") != std::string::npos; }
-
   void set(std::string_view members) {
     if (!members.empty()) CLIO_ASSERT(set_faults(faults_, members));
   }
 
   void draw_network() {
-    if (auto random = having("delay", 0.5)) faults_.lag = random->across(1 + scale_ / 500, scale_ / 8);
+    if (auto random = having("delay", 0.5)) faults_.lag = random->across(1 + slowest_ / 125, slowest_ / 2);
     for (const FaultType& type : fault_table()) {
       std::optional<Random> random = type.chance.ratio == nullptr ? std::nullopt : having(type.name, type.chance.of_worlds);
       if (!random) continue;
@@ -112,13 +128,14 @@ class WorldDraw {
   void draw_disks_and_clocks() {
     if (auto random = having("disk", 0.9)) {
       set(swarm_.find("disk")->usual);
-      if (random->chance(0.8)) faults_.slow_sync = random->across(scale_ / 200, scale_ / 4);
+      if (random->chance(0.8)) faults_.slow_sync = random->across(1 + slowest_ / 50, slowest_);
       faults_.torn = ratio_between(*random, 0, 1);
       if (faults_.kills > 0) faults_.kills = std::max(0.0, ratio_between(*random, -0.4, 0.6));
     }
     if (auto random = having("clock", 0.3)) {
       set(swarm_.find("clock")->usual);
       faults_.skew_max = random->across(1 + scale_ / 10, 30 * scale_);
+      if (has_rounds()) faults_.clock_every = 0;
       if (faults_.clock_every == 0) return;
       faults_.clock_every = random->across(scale_, 10 * scale_);
       faults_.clock_for = random->across(scale_, 10 * scale_);
@@ -136,28 +153,19 @@ class WorldDraw {
   void draw_recurring() {
     // A world has at least one of the faults that can depose a leader.
     std::vector<std::string_view> deposing;
-    for (const Fault::Kind kind : kAimedKinds) {
+    for (const Fault::Kind kind : kDeposingKinds) {
       if (swarm_.find(name_of(kind)) != nullptr) deposing.push_back(name_of(kind));
     }
     const std::string_view certain = deposing.empty() ? "" : stream("certain").one_of(deposing);
-    const auto is_aim = [](const Swarm::Kind& kind) { return kind.name.starts_with("at-"); };
-    const bool aims = std::any_of(swarm_.kinds.begin(), swarm_.kinds.end(), is_aim) && !stream("unaimed").chance(kShareUnaimed);
-    for (const Fault::Kind kind : kAimedKinds) {
-      const std::optional<Random> random = having(name_of(kind), name_of(kind) == certain ? 1 : 0.5);
-      if (random && aims && !has_fixed_pace(name_of(kind))) {
-        faults_.aims.kinds.push_back(kind);
-      } else if (random) {
-        draw_pace(type_of(kind), *random);
-      }
-    }
     for (const FaultType& type : fault_table()) {
-      const bool is_drawn_elsewhere = std::count(deposing.begin(), deposing.end(), type.name) > 0 || type.kind == Fault::Kind::clock;
-      if (type.pace.every == nullptr || is_drawn_elsewhere) continue;
-      if (const std::optional<Random> random = having(type.name, 0.25)) draw_pace(type, *random);
+      if (type.pace.every == nullptr || type.kind == Fault::Kind::clock) continue;
+      const double share = type.name == certain ? 1 : std::count(deposing.begin(), deposing.end(), type.name) > 0 ? 0.5 : 0.25;
+      if (const std::optional<Random> random = having(type.name, share)) draw_pace(type, *random);
     }
-    if (aims && having("hold", 0.3) && nodes_ > 1) faults_.aims.kinds.push_back(Fault::Kind::hold);
-    // Data that only a minority has lost can be had again. So lost disks never come with the crash of a majority.
-    if (faults_.replace_every == 0 && stream("down").chance(0.85)) faults_.down_max = static_cast<std::uint32_t>(nodes_);
+    if (auto random = having("with-clients", 0.5)) faults_.with_clients = ratio_between(*random, 0.3, 1);
+    Random together = stream("together");
+    faults_.together = std::clamp(ratio_between(together, -0.6, 1.4), 0.0, 0.9);
+    draw_commands();
   }
 
   void draw_commands() {
@@ -168,36 +176,51 @@ class WorldDraw {
     Random random = stream("own commands");
     faults_.command_every = random.across(scale_, 10 * scale_);
     faults_.command_for = random.across(1 + scale_ / 4, 4 * scale_);
-    if (!faults_.aims.kinds.empty() && random.chance(0.5) && !has_fixed_pace("command")) faults_.aims.kinds.push_back(Fault::Kind::command);
   }
 
-  void draw_aims() {
-    Aims& aims = faults_.aims;
-    for (const auto& [name, moment] : {std::pair{"at-election", Moment::election}, {"at-sync", Moment::sync}, {"at-log", Moment::log}}) {
-      if (having(name, 0.5)) aims.moments.push_back(moment);
-    }
-    if (auto random = having("at-leader", 0.7)) aims.at_leader = 0.8 * random->fraction();
-    if (auto random = having("with-clients", 0.5)) aims.with_clients = 0.3 + 0.7 * random->fraction();
-    Random random = stream("aims");
-    aims.at_other = (1 - aims.at_leader) * 0.6 * random.fraction();
-    aims.focus = static_cast<double>(random.across(20, 100)) / 100;
-    aims.opening_every = random.across(scale_ / 4, 2 * scale_);
-    aims.every = random.across(1 + scale_ / 4, 3 * scale_);
-    aims.chance = 0.3 + 0.7 * random.fraction();
-    const Time step = faults_.delay_min + faults_.delay_mean + faults_.lag + std::max(faults_.sync, faults_.slow_sync);
-    aims.delay = random.across(step, 6 * step);
-    aims.length = random.across(scale_ / 2, 3 * scale_);
-    aims.together = std::clamp(2 * random.fraction() - 0.6, 0.0, 0.9);
-    aims.at_once = 1 + random.below(nodes_ / 2 + 2);
-    aims.replaces = random.chance(0.5);
-    aims.storm = static_cast<std::size_t>(random.across(1, 12));
-    aims.rest = static_cast<std::size_t>(random.across(1, 12));
-    aims.rest_max = 8 * scale_;
+  /// Many ranges reach beyond 0 or 1, so that some worlds never have a thing, and some always.
+  void draw_rounds() {
+    Random random = stream("odds");
+    const auto odds = [&](double from, double to) { return std::clamp(ratio_between(random, from, to), 0.0, 1.0); };
+    const auto odds_of = [&](std::string_view kind, double from, double to) {
+      return odds(from, to) * (swarm_.find(kind) != nullptr ? 1 : 0);
+    };
+    const Time usual_delay = faults_.delay_min + faults_.delay_mean, longest_hop = 1 + slowest_ / 4;
+    const Time hop = random.across(std::min(std::max(usual_delay, slowest_ / 75), longest_hop), longest_hop);
+    faults_.rounds = {.rounds = static_cast<std::size_t>(random.across(16, 64)),
+                      .scale = scale_,
+                      .hop = hop,
+                      .gap = random.chance(0.8) ? hop : 0,
+                      .commits = static_cast<double>(random.across(15, 45)) / 10,
+                      .stays = odds(-0.1, 0.4),
+                      .everybody = odds(-0.1, 0.2),
+                      .minority = odds(-0.2, 0.4),
+                      .deposes = odds(0.2, 0.9),
+                      .crashes = odds_of("crash", -0.3, 0.8),
+                      .together = odds(-0.5, 0.3),
+                      .can_pause = swarm_.find("pause") != nullptr,
+                      .freezes = odds_of("pause", 0.5, 1.7),
+                      .solos = odds_of("pause", -0.5, 0.8),
+                      .drops = odds_of("reset", -0.3, 1),
+                      .late = odds_of("hold", -0.3, 0.5),
+                      .overtakes = odds(-0.5, 1),
+                      .connects = random.chance(0.3),
+                      .bursts = odds(0, 0.8),
+                      .greets = odds(0, 1.5),
+                      .busy = odds(0, 1),
+                      .until_update = odds(-0.2, 0.3),
+                      .long_rounds = odds(-0.05, 0.2),
+                      .tours = random.chance(0.8)};
+    // A lost packet only stalls its connection, and rounds do that better.
+    faults_.loss = faults_.reordering = 0;
+    faults_.lag = swarm_.find("delay") != nullptr ? hop / 2 : 0;
+    faults_.slow_sync = swarm_.find("disk") != nullptr ? random.across(hop, 4 * hop) : 0;
   }
 
   const Swarm swarm_;
-  const Time scale_;
+  const Time scale_, slowest_;
   const std::size_t nodes_;
+  const bool can_play_;  ///< in rounds
   const Random random_;
   Faults faults_;
 };
@@ -206,7 +229,8 @@ class WorldDraw {
 
 void draw_world(Scenario& scenario, const SettingNames& fixed, std::int64_t operations_max) {
   // What the start uses is drawn from its seed (same_past.cpp).
-  WorldDraw of_start(scenario, scenario.seed_of_start()), own(scenario, scenario.seed);
+  WorldDraw of_start(scenario, scenario.seed_of_start()),
+      own(scenario, scenario.fewer_rounds ? scenario.fewer_rounds->world_seed : scenario.seed);
   Scenario start = scenario;
   of_start.draw_workload(start, fixed, operations_max);
   Workload& workload = scenario.workload;
@@ -218,6 +242,9 @@ void draw_world(Scenario& scenario, const SettingNames& fixed, std::int64_t oper
   const Faults first = of_start.faults();
   Faults& faults = scenario.faults = own.faults();
   faults.skew_max = first.skew_max, faults.drift_ppm = first.drift_ppm, faults.sync = first.sync, faults.forgets = first.forgets;
+  if (faults.rounds && scenario.fewer_rounds) faults.rounds->rounds = scenario.fewer_rounds->rounds;
+  // The first updates succeed in peace, so that the faults have something to take.
+  if (faults.swarm->slowest != 0 && workload.opening_reads) faults.calm = 3 * faults.swarm->scale;
 }
 
 Faults all_faults_of(const Swarm& swarm) {
@@ -232,6 +259,7 @@ Faults all_faults_of(const Swarm& swarm) {
 
 void add_asked(const Faults& faults, bool managed, FaultEffects& effects) {
   const Faults all = faults.swarm ? all_faults_of(*faults.swarm) : faults;
+  if (faults.rounds && faults.swarm && faults.swarm->only_rounds) return;
   add_asked(recurring_kinds(all, managed), effects);
   for (const std::string& name : all.commands) effects.try_emplace(name);
 }

@@ -15,8 +15,12 @@ namespace clio::run {
 using SettingNames = std::set<std::string, std::less<>>;
 
 /// The settings that draw_world() may change, beside the faults.
-inline constexpr std::string_view kDrawnSettings[] = {"clients",     "ops",   "keys",   "read-ratio", "cas-ratio", "skew",
-                                                      "rotate-keys", "think", "bursts", "duration",   "settle",    "liveness"};
+inline constexpr std::string_view kDrawnSettings[] = {"clients", "ops",         "keys",          "read-ratio", "cas-ratio",
+                                                      "skew",    "rotate-keys", "think",         "bursts",     "duration",
+                                                      "settle",  "liveness",    "opening-reads", "on-demand"};
+
+/// No world has more keys, unless they are given.
+inline constexpr std::size_t kDrawnKeysMax = 64;
 
 /// Draws the faults and the workload from the scenario's seed, but no setting that is `fixed`. The swarm stays among the faults, and
 /// drawing again gives the same faults. Runs with one start seed get one start. Precondition: the faults have a swarm with a scale.

@@ -63,6 +63,11 @@ Result<LinePatterns, std::string> LinePatterns::of(const std::vector<std::string
   return all;
 }
 
+std::optional<std::string> wrong_pattern(const std::string& pattern) {
+  const Result<LinePatterns, std::string> patterns = pattern.empty() ? LinePatterns() : LinePatterns::of({pattern});
+  return patterns ? std::nullopt : std::optional(patterns.error());
+}
+
 Result<LineGroups, std::string> LineGroups::of(const std::string& pattern) {
   constexpr std::size_t kGroupsMax = 2;
   const std::string found = "found \"" + pattern + "\"; expected ";

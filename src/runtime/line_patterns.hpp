@@ -24,6 +24,9 @@ class LinePatterns {
   std::vector<std::function<std::size_t(const std::string&)>> searches_;  ///< each returns a place in the line, or npos
 };
 
+/// Why LinePatterns refuses a pattern that may be left empty.
+[[nodiscard]] std::optional<std::string> wrong_pattern(const std::string& pattern);
+
 /// An extended regular expression between slashes, with one or two groups.
 class LineGroups {
  public:

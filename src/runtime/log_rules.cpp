@@ -6,8 +6,18 @@
 
 #include "adapters/text/utf8.hpp"
 #include "checker/support/decimal.hpp"
+#include "checker/support/number_text.hpp"
 
 namespace clio {
+namespace {
+
+/// A double would round the timestamps of some stores.
+std::optional<long double> number_in_group(const std::string& text) {
+  if (std::uint64_t whole = 0; read_number_text(text, whole)) return whole;
+  return decimal_of(text);
+}
+
+}  // namespace
 
 void LogRules::add(const LogRules& more) {
   for (const auto& [name, kind] : kLogRuleKinds) (this->*kind).insert((this->*kind).end(), (more.*kind).begin(), (more.*kind).end());
@@ -34,7 +44,7 @@ const RuleWatch::Line* RuleWatch::contradicted_by(const Line& line, Rule& rule) 
   constexpr std::size_t kQuotedMax = 300;
   const std::vector<std::string> groups = rule.groups.in(line.text);
   if (groups.empty()) return nullptr;
-  const std::optional<double> number = rule.is_about_order ? decimal_of(groups.back()) : 0.0;
+  const std::optional<long double> number = rule.is_about_order ? number_in_group(groups.back()) : 0;
   if (!number) {
     rule.had_unreadable_number = true;
     return nullptr;
@@ -53,6 +63,7 @@ const RuleWatch::Line* RuleWatch::contradicted_by(const Line& line, Rule& rule) 
   if (rule.keys.size() > kKeysMax) {
     rule.seen.erase(rule.keys.front());
     rule.keys.pop_front();
+    rule.has_forgotten = true;
   }
   return nullptr;
 }
@@ -72,12 +83,19 @@ std::map<std::string, std::uint64_t, std::less<>> RuleWatch::matches() const {
   return all;
 }
 
-std::vector<std::string> RuleWatch::with_unreadable_numbers() const {
-  std::vector<std::string> names;
+void RuleWatch::skip(const std::string& piece) {
+  for (Rule& rule : rules_) rule.had_long_line = rule.had_long_line || !rule.groups.in(piece).empty();
+}
+
+std::vector<Warning> RuleWatch::remarks() const {
+  std::vector<Warning> all;
   for (const Rule& rule : rules_) {
-    if (rule.had_unreadable_number) names.push_back(rule.name);
+    const auto add = [&](const char* code, const char* what) { all.push_back({code, "the rule " + rule.name + what}); };
+    if (rule.had_unreadable_number) add("rule-unreadable", " did not judge some lines, because their number is not decimal");
+    if (rule.had_long_line) add("rule-long-line", " did not judge some lines, because they have more than 4,096 bytes; print a digest");
+    if (rule.has_forgotten) add("rule-forgot", " had more than 100,000 first groups in one run, and forgot the oldest");
   }
-  return names;
+  return all;
 }
 
 }  // namespace clio

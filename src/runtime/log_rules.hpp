@@ -11,6 +11,7 @@
 #include <utility>
 #include <vector>
 
+#include "checker/history/warning.hpp"
 #include "src/run/ids.hpp"
 #include "src/runtime/line_patterns.hpp"
 
@@ -58,13 +59,15 @@ class RuleWatch {
   [[nodiscard]] std::optional<Breach> take(const Line& line);
   /// How many lines each rule has judged, by its name.
   [[nodiscard]] std::map<std::string, std::uint64_t, std::less<>> matches() const;
-  /// The names of the rules that matched a line but could not judge it, because its number is not decimal.
-  [[nodiscard]] std::vector<std::string> with_unreadable_numbers() const;
+  /// A line has come that is too long to be judged. `piece` is a part of it.
+  void skip(const std::string& piece);
+  /// What the rules have not judged, although it concerns them.
+  [[nodiscard]] std::vector<Warning> remarks() const;
 
  private:
   struct Seen {
-    std::size_t value = 0;  ///< a hash
-    double number = 0;
+    std::size_t value = 0;   ///< a hash
+    long double number = 0;  ///< it holds every integer of 64 bits
     Line line;
   };
   struct Rule {
@@ -72,7 +75,7 @@ class RuleWatch {
     bool is_about_order = false;
     LineGroups groups;
     std::uint64_t matches = 0;
-    bool had_unreadable_number = false;
+    bool had_unreadable_number = false, had_long_line = false, has_forgotten = false;
     std::unordered_map<std::string, Seen> seen = {};
     std::deque<std::string> keys = {};  ///< the oldest first
   };

@@ -321,10 +321,6 @@ class RealRuntime final : public Runtime {
         .who = [this, port](std::uint16_t from) { return who_connects(from, port); },
         .fate = [this](run::Endpoint from, run::Endpoint to) { return fate_between(from, to); },
         .client_fate = [this, node](bool to_node) { return links_.client_fate ? links_.client_fate(node, to_node, std::nullopt) : Fate(); },
-        .carries =
-            [this](run::Node from, bool to_client, std::size_t bytes) {
-              if (links_.carries) links_.carries(from, to_client, bytes);
-            },
         .trace =
             [this](run::TraceEvent event) {
               event.at = now();

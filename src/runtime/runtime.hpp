@@ -69,10 +69,12 @@ class Runtime {
     std::function<run::Network::Fate(run::Endpoint from, run::Endpoint to)> fate;
     /// The same between a node and a client; empty: without faults. Only the simulator knows Command::beside.
     std::function<run::Network::Fate(run::Endpoint node, bool to_node, std::optional<std::size_t> beside)> client_fate;
-    /// Told of data that a node sends, unless it is lost; may be empty.
-    std::function<void(run::Node from, bool to_client, std::size_t bytes)> carries;
+    /// As Network::lets_in(), in the simulator; may be empty. The arrival's time is on the runtime's clock.
+    std::function<std::optional<run::Time>(run::Arrival)> lets_in;
+    /// Likewise told of data that one node has got from another.
+    std::function<void(run::Arrival)> taken;
     /// Told when a node begins a sync in the simulator. It says how long that takes; may be empty.
-    std::function<run::Time(run::Node node, std::string_view file)> syncs;
+    std::function<run::Time(run::Node node)> syncs;
     /// As Network::split_at(), for what a connection carries to a node; may be empty.
     std::function<std::size_t(run::Endpoint from, run::Endpoint to, const run::Network::Fate& fate, std::size_t bytes)> split;
     /// Gets sent, delivered and dropped for what goes between nodes, with `at` on the runtime's clock; may be empty.
@@ -120,11 +122,16 @@ class Runtime {
   /// A program's text with real paths in place of those that programs see.
   [[nodiscard]] virtual std::string with_real_paths(std::string_view text) const = 0;
 
-  // Faults. The last two are the simulator's alone.
+  // Faults.
   /// Call it before the first server starts, and with empty functions before what they use goes.
   virtual void set_links(Links links) = 0;
   virtual void set_paused(std::size_t node, bool paused) = 0;
   virtual void reset_connections(std::size_t node) = 0;
+  // The rest is the simulator's alone.
+  /// Resets the connections between two nodes, and drops the datagrams that wait between them.
+  virtual void reset_link(std::size_t /*one*/, std::size_t /*other*/) {}
+  /// Asks Links::lets_in again about the packets that wait, after all calls that are due now.
+  virtual void ask_again() {}
   /// Moves the node's wall clock, forward or back.
   virtual void move_clock(std::size_t node, run::Time by) = 0;
   /// Null in real time.

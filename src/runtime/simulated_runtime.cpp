@@ -44,6 +44,15 @@ std::string packet_text(const Packet& packet) {
   return (packet.kind == Packet::Kind::datagram ? "datagram of " : "") + traffic_text(packet.bytes);
 }
 
+run::Arrival arrival_in_run(const tracer::Arrival& arrival) {
+  return {.from = run::node_at(arrival.from),
+          .to = run::node_at(arrival.to),
+          .ports = static_cast<std::uint32_t>(arrival.from_port) << 16 | arrival.to_port,
+          .bytes = arrival.bytes,
+          .is_handshake = arrival.kind == Packet::Kind::connect || arrival.kind == Packet::Kind::accept,
+          .at = arrival.at / tracer::kMicrosecond};
+}
+
 /// Throws tracer::Error if CLIO_SPIN_LIMIT is no duration.
 void read_simulator_variables(tracer::Options& options) {
   if (const char* path = std::getenv("CLIO_CALL_LOG")) options.call_log = path;
@@ -74,6 +83,13 @@ class SimulatedRuntime final : public Runtime {
     if (!roles_.empty()) options.host_names = config.cluster().names();
     options.fate = [this](const Packet& packet) { return fate_of(packet); };
     options.arrived = [this](const Packet& packet, const tracer::Fate& fate) { trace_arrival(packet, fate); };
+    options.lets_in = [this](const tracer::Arrival& arrival) -> std::optional<tracer::Nanos> {
+      const std::optional<run::Time> pause = links_.lets_in && is_between_nodes(arrival) ? links_.lets_in(arrival_in_run(arrival)) : 0;
+      return pause ? std::optional(*pause * tracer::kMicrosecond) : std::nullopt;
+    };
+    options.taken = [this](const tracer::Arrival& arrival) {
+      if (links_.taken && is_between_nodes(arrival)) links_.taken(arrival_in_run(arrival));
+    };
     options.stays = [this](const Packet& packet) {
       flood_.count(
           now(), [&] { return name_of(packet.from) + " sends to itself"; }, packet.bytes);
@@ -81,8 +97,8 @@ class SimulatedRuntime final : public Runtime {
     options.tracks_syncs = hits_disks(config);
     options.interrupted = [] { return StopOnSignal::asked().load(); };
     options.sync_time = config.faults.sync * tracer::kMicrosecond;
-    options.syncs = [this, usual = options.sync_time](HostId host, std::string_view file) {
-      return host < nodes_ && links_.syncs ? links_.syncs(run::node_at(host), file) * tracer::kMicrosecond : usual;
+    options.syncs = [this, usual = options.sync_time](HostId host) {
+      return host < nodes_ && links_.syncs ? links_.syncs(run::node_at(host)) * tracer::kMicrosecond : usual;
     };
     options.unlisted = [call_log = options.call_log](std::string_view name) { return name == call_log || is_own_output(name); };
     inputs_.apply_to(options);
@@ -153,6 +169,10 @@ class SimulatedRuntime final : public Runtime {
   void set_links(Links links) override { links_ = std::move(links); }
   void set_paused(std::size_t node, bool paused) override { simulator_->set_paused(static_cast<HostId>(node), paused); }
   void reset_connections(std::size_t node) override { simulator_->reset_connections(static_cast<HostId>(node)); }
+  void reset_link(std::size_t one, std::size_t other) override {
+    simulator_->reset_link(static_cast<HostId>(one), static_cast<HostId>(other));
+  }
+  void ask_again() override { simulator_->ask_again(); }
   [[nodiscard]] tracer::Machines* machines() override { return simulator_.get(); }
   [[nodiscard]] tracer::Snapshots* snapshots() override { return simulator_.get(); }
   void move_clock(std::size_t node, run::Time by) override {
@@ -286,6 +306,7 @@ class SimulatedRuntime final : public Runtime {
     return host;
   }
 
+  [[nodiscard]] bool is_between_nodes(const tracer::Arrival& arrival) const { return arrival.from < nodes_ && arrival.to < nodes_; }
   [[nodiscard]] std::string name_of(HostId host) const { return host < nodes_ ? node_name(run::node_at(host), roles_) : "a client"; }
 
   tracer::Fate fate_of(const Packet& packet) {
@@ -304,8 +325,6 @@ class SimulatedRuntime final : public Runtime {
     } else {
       return {};
     }
-    if (from_node && links_.carries && !packet.bytes.empty() && fate.loss == run::Network::Loss::none)
-      links_.carries(run::node_at(packet.from), !to_node, packet.bytes.size());
     return {.lost = fate.loss != run::Network::Loss::none,
             .delay = fate.delay * tracer::kMicrosecond,
             .second_delay = fate.second_delay * tracer::kMicrosecond,

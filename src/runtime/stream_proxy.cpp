@@ -72,8 +72,6 @@ struct StreamProxy::Link : std::enable_shared_from_this<StreamProxy::Link> {
     const bool cut = fate.loss != run::Network::Loss::none;
     if (!cut || !way.held_back) trace(What::sent, way, fate.number);
     if (cut && !std::exchange(way.held_back, true)) trace(What::dropped, way, fate.number);
-    const bool from_node = &way == &back || (node && node != kUnknown);
-    if (!cut && from_node && way.size > 0 && ways.carries) ways.carries(run::node_at(way.from), !node, way.size);
     if (!cut && fate.delay == 0) return write(way, fate.number);
     way.timer.expires_after(cut ? std::chrono::steady_clock::duration(kLookAgainAfter) : std::chrono::microseconds(fate.delay));
     way.timer.async_wait([self = shared_from_this(), &way, cut, number = fate.number](error_code error) {

@@ -27,10 +27,9 @@ class StreamProxy {
     /// The node that connects from this port; nothing: a client.
     std::function<std::optional<run::Endpoint>(std::uint16_t port)> who;
     std::function<run::Network::Fate(run::Endpoint from, run::Endpoint to)> fate;
-    std::function<run::Network::Fate(bool to_node)> client_fate = {};                     ///< empty: clients are served at once
-    std::function<void(run::Node from, bool to_client, std::size_t bytes)> carries = {};  ///< as in Runtime::Links
-    std::function<void(run::TraceEvent)> trace = {};            ///< of what goes between nodes, without its time; may be empty
-    std::function<void(std::span<char> bytes)> translate = {};  ///< may change what is sent to the server; may be empty
+    std::function<run::Network::Fate(bool to_node)> client_fate = {};  ///< empty: clients are served at once
+    std::function<void(run::TraceEvent)> trace = {};                   ///< of what goes between nodes, without its time; may be empty
+    std::function<void(std::span<char> bytes)> translate = {};         ///< may change what is sent to the server; may be empty
   };
   /// Listens on `port`; 0: on any.
   StreamProxy(boost::asio::io_context& io, Ways ways, std::uint16_t port = 0);

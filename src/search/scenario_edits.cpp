@@ -187,7 +187,7 @@ Scenario on_fewer_nodes(Scenario scenario, std::size_t nodes, std::size_t group)
     return after;
   };
   std::erase_if(*scenario.schedule, [&](const Fault& fault) {
-    const bool needs_side = fault.kind == Fault::Kind::hold || (fault.kind == Fault::Kind::partition && fault.cut != Cut::ring);
+    const bool needs_side = !fault.side.empty() && fault.kind != Fault::Kind::round && fault.cut != Cut::ring;
     return (needs_side && all_moved(fault.side).empty()) || (!fault.other_side.empty() && all_moved(fault.other_side).empty()) ||
            std::any_of(fault.nodes.begin(), fault.nodes.end(), [&](Node node) { return !kept.contains(node); });
   });
@@ -257,7 +257,7 @@ std::size_t fingerprint_of(const Scenario& scenario) {
   }
   for (const Fault& fault : *scenario.schedule) {
     add(fault.kind, fault.at, fault.until, fault.side, fault.cut, fault.amount, fault.torn, fault.kill, fault.in_sync, fault.sector,
-        fault.ratio, fault.with_clients, fault.other_side, fault.nodes.size(), fault.blocked.size());
+        fault.ratio, fault.with_clients, fault.other_side, fault.connects, fault.overtaken, fault.nodes.size(), fault.blocked.size());
     bytes += fault.name;
     for (const Node node : fault.nodes) add(node);
     for (const auto& [from, to] : fault.blocked) add(from, to);

@@ -49,14 +49,29 @@ std::string unusable_text(const Coverage& coverage) {
   return many(count, "answer") + " of clients could not be used" + (all.empty() ? "" : " (" + commonest->first + ")");
 }
 
+/// Names only what the runs have had.
+std::string advice_on_starving(const Coverage& coverage) {
+  const auto comes_and_goes = [](const auto& entry) {
+    const FaultType* const type = fault_type_named(entry.first);
+    return entry.second.came > 0 && (type == nullptr || (type->kind && type->chance.ratio == nullptr));
+  };
+  std::string advice;
+  if (coverage.slowest_us >= kMillisecond) {
+    advice = "; syncs took up to " + milliseconds_text(coverage.slowest_us) +
+             ", and if that is too slow, lower slow_sync among the faults, or slowest in a swarm";
+  }
+  const bool had_faults = std::any_of(coverage.faults.begin(), coverage.faults.end(), comes_and_goes);
+  return advice + (had_faults || advice.empty() ? "; if faults are the cause, try fewer or shorter ones" : "");
+}
+
 void add_shortfalls_of_operations(const Coverage& coverage, std::vector<Warning>& found) {
   const Coverage::Share all = coverage.all_operations();
   const auto never = names_where(coverage.operations, [](const Coverage::Share& share) { return share.answered == 0; });
   if (all.answered * 2 < all.asked) {
-    found.push_back(
-        {"unanswered", "only " + percentage(all) + " of the operations were answered; if faults are the cause, try fewer or shorter ones"});
-  } else if (coverage.quiet_runs * 2 > coverage.runs) {
-    found.push_back({"unanswered", "no update succeeded in " + with_commas(coverage.quiet_runs) + " of " + many(coverage.runs, "run")});
+    found.push_back({"unanswered", "only " + percentage(all) + " of the operations were answered" + advice_on_starving(coverage)});
+  } else if (coverage.quiet_runs * 2 > coverage.runs || (coverage.quiet_runs > 1 && coverage.quiet_runs * 10 > coverage.runs)) {
+    found.push_back({"unanswered", "no update succeeded in " + with_commas(coverage.quiet_runs) + " of " + many(coverage.runs, "run") +
+                                       advice_on_starving(coverage)});
   }
   if (!never.empty() && all.answered > 0) found.push_back({"kind-unanswered", "no " + listed(never, "or") + " ever succeeded"});
   if (!coverage.unusable_answers.empty() && coverage.unusable_ok == 0) found.push_back({"unusable-answers", unusable_text(coverage)});

@@ -17,6 +17,7 @@
 
 #include <initializer_list>
 
+#include "src/search/fewer_rounds.hpp"
 #include "src/search/passes.hpp"
 #include "src/search/scenario_edits.hpp"
 #include "src/text/joined.hpp"
@@ -81,8 +82,10 @@ std::string Shrunk::needed_text() const {
 Shrunk shrink(const Subject& subject, const Scenario& scenario, Trial failing, const ShrinkOptions& options) {
   const auto began = std::chrono::steady_clock::now();
   const bool keeps_calls = failing.finding.keeps == Finding::Keeps::all_calls;
-  Shrinker shrinker(subject, scenario, std::move(failing), options);
-  Shrunk shrunk{.whole = shrinker.best()};
+  Shrunk shrunk{.whole = as_run(scenario, failing.record)};
+  FailingDraw drawn{scenario, std::move(failing)};
+  if (scenario.calls_on_demand() && !keeps_calls) drawn = with_fewer_rounds(subject, std::move(drawn), options, began + options.limit / 2);
+  Shrinker shrinker(subject, drawn.scenario, std::move(drawn.trial), options);
 
   shrinker.set_deadline(began + options.limit / 5 * 4);  // the rest is for naming the faults of a run that could not be finished
   const bool smaller = keeps_calls ? passes::fewer_faults(shrinker) : passes::pin_and_cut(shrinker);
@@ -100,7 +103,7 @@ Shrunk shrink(const Subject& subject, const Scenario& scenario, Trial failing, c
   if (options.site.stopped()) shrunk.unfinished = "it was interrupted";
   if (!shrunk.repeats) shrunk.unfinished = "the run does not fail again";
   shrunk.smallest = shrinker.best();
-  shrunk.tried = shrinker.tried();
+  shrunk.tried = drawn.tried + shrinker.tried();
   shrunk.why_slow = shrinker.why_slow();
   return shrunk;
 }

@@ -90,8 +90,9 @@ class Subject {
   /// What reports say that it is, without passwords. Each member is empty if the subject has none.
   struct Description {
     std::string command = {}, client = {};
-    std::string options = {};  ///< of `clio record`, for the seed if one is given
-    Time scale = 0;            ///< of its swarm
+    std::string options = {};           ///< of `clio record`, for the seed if one is given
+    Time scale = 0;                     ///< of its swarm
+    std::vector<Warning> remarks = {};  ///< what its swarm has found out, and users should know
   };
 
   Subject(Traits traits, Reading reading) : traits_(std::move(traits)), reading_(std::move(reading)) {}

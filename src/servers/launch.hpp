@@ -71,6 +71,7 @@ struct Launch {
   std::vector<Choice> choices = {};
   std::vector<std::string> fail_on = {};  ///< as LinePatterns takes them
   LogRules rules = {};
+  std::string leader = {};  ///< as in ServersToRun
 
   [[nodiscard]] run::Cluster cluster() const { return {nodes, roles}; }
   /// Without roles, it has only defaults.

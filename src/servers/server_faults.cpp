@@ -51,7 +51,7 @@ std::string no_server_fault(std::string_view item, RuntimeKind runtime, const st
                                                                                         : "a time such as 2s";
     return "found \"" + std::string(item) + "\"; expected " + member + "= and " + value;
   }
-  if (item.starts_with('-') || item.starts_with("at-") || item == "hold" || item == "with-clients")
+  if (item.starts_with('-') || run::is_word_of_swarm(item))
     return "found \"" + std::string(item) + "\", which goes only with swarm, as in swarm,-clock";
   std::vector<std::string_view> names;
   for (const run::FaultType& type : run::fault_table()) {
@@ -82,6 +82,7 @@ void fit_partition(run::Fault& fault, const run::Scenario& config) {
   if (nodes > 2) return;
   fault.nodes.clear();
   if (nodes == 1) fault.side = run::NodeSet::first(1);
+  fault.with_clients = fault.with_clients && nodes > 1;
 }
 
 /// Checks an item that is neither "all" nor a fault of the user's, and returns it as the included store reads it.
@@ -90,9 +91,13 @@ Result<std::string, std::string> item_of_store(const std::string& item, RuntimeK
   const std::string sets = type != nullptr && type->name == item ? std::string(type->in_servers.value_or("")) : item;
   if (type == nullptr || !run::faults_named(sets)) return Unexpected(no_server_fault(item, runtime, own));
   if (!runtime_has(runtime, *type)) return Unexpected(needs_simulator(type->name));
+  if (runtime != RuntimeKind::sim && item.starts_with("with_clients=")) return Unexpected<std::string>("with_clients needs --runtime sim");
   if (const auto wrong = runtime == RuntimeKind::sim ? too_large_to_simulate(item) : std::nullopt) return Unexpected(*wrong);
   return sets;
 }
+
+/// A released server file may have a fault of this name.
+bool has_own_rounds(const std::vector<std::string>& own) { return std::find(own.begin(), own.end(), run::kRoundsName) != own.end(); }
 
 Result<run::Faults, std::string> swarm_of_servers(const std::string& list, RuntimeKind runtime, const std::vector<std::string>& own) {
   const bool simulated = runtime == RuntimeKind::sim;
@@ -102,9 +107,9 @@ Result<run::Faults, std::string> swarm_of_servers(const std::string& list, Runti
       kinds.push_back({std::string(type.name), std::string(*type.in_servers), !is_in_all(runtime, type)});
   }
   for (const std::string& name : own) kinds.push_back({.name = name, .own = true});
-  kinds = run::with_aims(std::move(kinds));
   if (simulated) kinds.push_back({"with-clients"});
-  if (!simulated) std::erase_if(kinds, [](const run::Swarm::Kind& kind) { return kind.name == "at-sync"; });
+  if (simulated) kinds.push_back({"hold"});
+  if (simulated && !has_own_rounds(own)) kinds.push_back({run::kRoundsName});
   Result<run::Swarm, std::string> swarm = run::swarm_named(list, kinds);
   if (!swarm) return Unexpected(swarm.error());
   for (const std::string& item : swarm->fixed.empty() ? std::vector<std::string>() : split_at_commas(swarm->fixed)) {
@@ -117,7 +122,7 @@ std::vector<std::string> unknown_names_in(std::string_view list) {
   std::vector<std::string> names;
   for (const std::string& item : split_at_commas(list)) {
     const std::string name = item.substr(item.starts_with('-') ? 1 : 0);
-    if (!is_name_of_fault(name) && name.find('=') == std::string::npos) names.push_back(name);
+    if (!is_name_of_fault(name) && name != run::kRoundsName && name.find('=') == std::string::npos) names.push_back(name);
   }
   return names;
 }
@@ -125,16 +130,17 @@ std::vector<std::string> unknown_names_in(std::string_view list) {
 }  // namespace
 
 bool is_name_of_fault(std::string_view word) {
-  constexpr std::string_view kOthers[] = {"none", "all", "swarm", "with-clients"};
-  const std::vector<run::Swarm::Kind> aims = run::with_aims({});
-  return run::fault_type_named(word) != nullptr || std::find(std::begin(kOthers), std::end(kOthers), word) != std::end(kOthers) ||
-         std::any_of(aims.begin(), aims.end(), [&](const run::Swarm::Kind& aim) { return aim.name == word; });
+  constexpr std::string_view kOthers[] = {"none", "all", "swarm"};
+  const run::FaultType* const type = run::fault_type_named(word);
+  if (type != nullptr) return type->kind != run::Fault::Kind::round;  // no list has it, and a released server file may use its name
+  return std::find(std::begin(kOthers), std::end(kOthers), word) != std::end(kOthers) ||
+         (run::is_word_of_swarm(word) && word != run::kRoundsName);
 }
 
 Result<run::Faults, std::string> faults_of_servers(std::string_view list, RuntimeKind runtime, const OwnFaultNames& own_faults) {
   if (list == "none") return run::Faults();
   const std::vector<std::string> own = own_faults ? *own_faults : unknown_names_in(list);
-  if (run::names_swarm(list)) return swarm_of_servers(faults_in_microseconds(list), runtime, own);
+  if (run::names_swarm(list, !has_own_rounds(own))) return swarm_of_servers(faults_in_microseconds(list), runtime, own);
   std::vector<std::string> items, commands;
   for (const std::string& item : split_at_commas(faults_in_microseconds(list))) {
     if (item == "all") {
@@ -158,7 +164,9 @@ Result<run::Faults, std::string> faults_of_servers(std::string_view list, Runtim
 }
 
 std::optional<std::string> beyond_runtime(const run::Scenario& config, RuntimeKind runtime) {
-  if (const auto faults = faults_of_servers(text_of(config.faults), runtime, std::nullopt); !faults) return faults.error();
+  run::Faults of_clio = config.faults;
+  of_clio.commands.clear();
+  if (const auto faults = of_clio.swarm ? run::Faults() : faults_of_servers(text_of(of_clio), runtime); !faults) return faults.error();
   if (!config.schedule) return std::nullopt;
   for (const run::Fault& fault : *config.schedule) {
     const run::FaultType& type = type_of(fault.kind);
@@ -168,6 +176,8 @@ std::optional<std::string> beyond_runtime(const run::Scenario& config, RuntimeKi
     if (fault.torn) return "a torn crash needs --runtime sim";
     if (fault.in_sync) return "a crash in a sync needs --runtime sim";
     if (fault.with_clients) return "a partition with clients needs --runtime sim";
+    if (fault.kind == run::Fault::Kind::hold && fault.amount == 0) return "a hold without an amount needs --runtime sim";
+    if (fault.kind == run::Fault::Kind::reset && !fault.side.empty()) return "a reset with a side needs --runtime sim";
   }
   return std::nullopt;
 }

@@ -301,6 +301,8 @@ Launch launch_in(Members& file, std::size_t nodes, const run::Roles& roles) {
   if (const auto patterns = LinePatterns::of(launch.fail_on); !patterns) throw WrongMember{"fail_on: " + patterns.error()};
   for (const auto& [name, kind] : kLogRuleKinds) launch.rules.*kind = file.texts(std::string(name));
   if (const auto wrong = wrong_rule_in(launch.rules)) throw WrongMember{wrong->first + ": " + wrong->second};
+  launch.leader = file.text("leader");
+  if (const auto wrong = wrong_pattern(launch.leader)) throw WrongMember{"leader: " + *wrong};
   (void)file.text("$schema");
   if (!roles.empty()) add_roles(launch, file);
   for (const std::string& port : launch.ports) expect_plain_name(port, "an entry of ports");

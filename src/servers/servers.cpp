@@ -15,7 +15,6 @@
 
 #include "adapters/text/utf8.hpp"
 #include "src/clients/client_run.hpp"
-#include "src/run/aimer.hpp"
 #include "src/run/fault_runner.hpp"
 #include "src/run/in_history.hpp"
 #include "src/run/time_units.hpp"
@@ -31,6 +30,7 @@
 #include "src/servers/run_folder.hpp"
 #include "src/servers/server_faults.hpp"
 #include "src/servers/server_nodes.hpp"
+#include "src/servers/watched_rounds.hpp"
 
 namespace clio {
 namespace {
@@ -55,6 +55,7 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
         readiness_(runtime, launch, "ready", launch.ready, config.liveness),
         init_(runtime, launch, "init", launch.init, config.liveness),
         disks_(runtime.machines(), config),
+        rounds_(runtime, config, launch.leader),
         own_faults_(runtime, launch, folder / "logs", faults_.as_run(), std::bind_front(&StartedServers::trace_line, this)),
         assertions_(launch.fail_on, launch.rules, folder / RunFolder::kAssertions, runtime.seen_folder() + "/" + RunFolder::kAssertions,
                     [this] { return began_ ? std::optional(now()) : std::nullopt; }) {
@@ -90,7 +91,6 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     network_.set_dormant(false);
     network_.set_chance(config_.faults, run::Random(config_.seed).fork(run::kNetwork));
     if (config_.seed != config_.seed_of_start()) reseed(config_.seed);
-    aimer_.emplace(config_, ends_of_network(config_), faults_, std::bind_front(&StartedServers::due, this));
     disks_.make_durable();
     for (std::size_t node = 0; node < launch_.nodes; ++node)
       trace({.what = What::started, .node = run::node_at(node), .text = config_.roles.empty() ? "" : nodes_[node].name});
@@ -107,7 +107,11 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     plan_faults();
   }
 
-  void served() override { aimer_->served(now()); }
+  void connect_rounds(ClientRunHooks& hooks) override {
+    hooks.began = [this](CallsOnDemand* sessions) { rounds_.begin(faults_, std::bind_front(&StartedServers::due, this), sessions); };
+    hooks.call_ended = std::bind_front(&WatchedRounds::call_ended, &rounds_);
+    hooks.had_round = std::bind_front(&WatchedRounds::had_round, &rounds_);
+  }
 
   std::optional<run::NodeSet> cut_minority() override {
     if (!faults_are_over()) return std::nullopt;
@@ -144,8 +148,9 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     for (const Met& met : met_) {
       result.faults.push_back(met.fault);
       if (!met.over) result.faults.back().until = now();
-      events_[met.event] = fault_in_words(result.faults.back(), config_.roles);
+      if (!met.is_of_round) events_[met.event] = fault_in_words(result.faults.back(), config_.roles);
     }
+    std::erase(events_, "");
     result.events = events_;
     if (result.has_unreadable_keys) result.unavailable += last_errors(nodes_, kReasonMax);
     if (!unavailable_.empty()) result.unavailable = unavailable_, result.majority_stalled = false;
@@ -157,6 +162,8 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     result.exits = exits_;
     result.losses = losses_;
     result.coverage.faults = fault_effects();
+    rounds_.finish(result);
+    result.coverage.slowest_us = config_.faults.slow_sync;
     result.coverage.exposed_us = std::min(healed_at_.value_or(now()), config_.duration);
     std::vector<run::TraceEvent> merged;
     std::merge(std::move_iterator(trace_.begin()), std::move_iterator(trace_.end()), std::move_iterator(result.trace.begin()),
@@ -167,8 +174,7 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     assertions_.look();
     result.assertion = assertions_.failed();
     result.coverage.rules = assertions_.rules().matches();
-    for (const std::string& rule : assertions_.rules().with_unreadable_numbers())
-      result.remarks.push_back({"rule-unreadable", "the rule " + rule + " did not judge some lines, because their number is not decimal"});
+    for (Warning& remark : assertions_.rules().remarks()) result.remarks.push_back(std::move(remark));
     result.coverage.goals = assertions_.goals();
   }
 
@@ -187,7 +193,8 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
   struct Met {
     const run::Fault* planned;
     run::Fault fault;
-    std::size_t event;  ///< its place in `events_`, which finish() fills in
+    std::size_t event;         ///< its place in `events_`, which finish() fills in
+    bool is_of_round = false;  ///< then the round's account stands for it
     bool over = false;
   };
 
@@ -207,13 +214,12 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     };
     links.translated = launch_.translated_ports;
     if (config_.trace) links.trace = [this](run::TraceEvent event) { trace(std::move(event)); };
-    links.carries = [this](run::Node from, bool to_client, std::size_t bytes) {
-      if (began_) to_client ? aimer_->replied(now(), from) : aimer_->sent(now(), from, bytes);
-    };
-    links.syncs = [this](run::Node node, std::string_view file) {
+    links.lets_in = [this](run::Arrival arrival) { return network_.lets_in(in_history(arrival), now()); };
+    links.taken = [this](run::Arrival arrival) { rounds_.taken(in_history(arrival)); };
+    links.syncs = [this](run::Node node) {
       const bool is_slow = now() < slow_until_ && config_.cluster().targets().contains(node);
       const run::Time takes = is_slow ? slow_sync_of(config_.faults, config_.seed, node) : config_.faults.sync;
-      if (began_) aimer_->see(now(), run::Moment::sync, node, file, takes);
+      rounds_.syncs(node, takes);
       return takes;
     };
     return links;
@@ -241,7 +247,8 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     process.log.watch([this, &node, &process](const std::string& written, const std::string& shown, bool is_whole) {
       if (!ending_) assertions_.logged(process.title, written, shown);  // servers may well complain when they are ended
       if (!ending_ && is_whole) assertions_.hold_to_rules(node.name, process.title, shown);
-      if (began_) aimer_->see(now(), run::Moment::log, run::node_at(node.number), shown);
+      if (!is_whole && written.size() >= ServerLog::kLineBytesMax) assertions_.skip_in_rules(shown);
+      if (!ending_) rounds_.logged(run::node_at(node.number), written);
     });
   }
 
@@ -435,8 +442,9 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
 
   void announce(const run::Fault& fault, bool begins) override {
     trace({.what = begins ? What::fault : What::healed, .text = text_of(fault, config_.roles)});
+    rounds_.announce(fault, begins);
     if (begins) {
-      met_.push_back({&fault, fault, events_.size()});
+      met_.push_back({&fault, fault, events_.size(), rounds_.tells_of(fault)});
       events_.emplace_back();
       met_.back().fault.at = really(fault.at);
       return;
@@ -506,13 +514,20 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
   }
 
   void run_command(const run::Fault& fault, bool begins) override { begins ? own_faults_.begin(fault) : own_faults_.end(fault); }
-  void reset_connections(run::Node node) override { runtime_.reset_connections(index(node)); }
+  void reset_connections(run::Node node, run::NodeSet only_to) override {
+    if (only_to.empty()) runtime_.reset_connections(index(node));
+    for (const run::Node other : only_to) runtime_.reset_link(index(node), index(other));
+  }
   void move_clock(run::Node node, run::Time by) override { runtime_.move_clock(index(node), by); }
 
   // Time and trace.
 
   /// On the history's clock.
   [[nodiscard]] run::Time now() const { return began_ ? runtime_.now() - *began_ : 0; }
+  [[nodiscard]] run::Arrival in_history(run::Arrival arrival) const {
+    arrival.at -= began_.value_or(arrival.at);
+    return arrival;
+  }
   [[nodiscard]] std::string at_time() const { return began_ ? " at " + milliseconds_text(now()) : ""; }
 
   /// It does nothing once the run is over.
@@ -541,9 +556,9 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
   const run::Scenario& config_;
   run::Network network_;
   run::FaultRunner faults_;
-  std::optional<run::Aimer> aimer_;  ///< once the history has begun
   Readiness readiness_, init_;
   NodeDisks disks_;
+  WatchedRounds rounds_;
   OwnFaults own_faults_;
   Assertions assertions_;
   std::deque<Node> nodes_;

@@ -12,6 +12,7 @@
 namespace clio {
 
 class Runtime;
+struct ClientRunHooks;
 struct ClientRunResult;
 
 /// The servers of a run: it starts them as the launch says, breaks them as the schedule says, and keeps their logs. Everything happens
@@ -31,8 +32,8 @@ class Servers {
   virtual void begin() = 0;
   /// Takes the scenario's schedule, which may have changed in what is still to come.
   virtual void reschedule() = 0;
-  /// An operation has succeeded.
-  virtual void served() = 0;
+  /// Fills in the hooks that rounds need. They borrow this object.
+  virtual void connect_rounds(ClientRunHooks& hooks) = 0;
   /// As ClientRunHooks::cut_minority. The cut lasts until healed() is asked.
   [[nodiscard]] virtual std::optional<run::NodeSet> cut_minority() = 0;
   /// Ends all faults when it is first asked. True once all servers take part again, or do not within `liveness`.

@@ -22,6 +22,7 @@ struct ServersToRun {
   std::string client = {};
   std::vector<std::string> choose = {};  ///< each is NAME=VALUE, and fixes a choice of the server file
 
+  std::string leader = {};             ///< the line by which a node says that it leads, as LinePatterns takes it
   std::vector<std::string> path = {};  ///< folders that come first on the PATH of all commands
   std::optional<std::string> key_prefix = {};
 

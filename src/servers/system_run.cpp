@@ -26,7 +26,8 @@ namespace {
 constexpr const char* kNotStarted = "the servers cannot be started: ";
 
 std::string settings_of_system(const ServersToRun& run, const run::Scenario& config) {
-  const std::string& object = config.workload.object;
+  const bool is_usual = config.workload.has_registers() && config.workload.transaction_max == 1;
+  const std::string object = is_usual ? "" : config.workload.object;
   return (run.reads.empty() ? "" : " --reads " + run.reads) + (object.empty() ? "" : " --object " + shell_quoted(object));
 }
 
@@ -102,7 +103,7 @@ Result<ClientRunResult, std::string> run_with_servers(const run::Scenario& confi
     return record(std::move(initial), std::move(clock));
   };
   hooks.healed = [&servers] { return servers->healed(); };
-  hooks.served = [&servers] { servers->served(); };
+  servers->connect_rounds(hooks);
   hooks.recovered = [&servers] { return servers->recovered(); };
   if (run.stops_at_exit) hooks.enough = [&servers] { return servers->has_failed(); };
   hooks.cut_minority = [&servers] { return servers->cut_minority(); };
@@ -188,6 +189,7 @@ Result<ClientRunResult, std::string> run_system(const run::Scenario& config, con
   }
   launch->fail_on.insert(launch->fail_on.end(), run.fail_on.begin(), run.fail_on.end());
   launch->rules.add(run.rules);
+  if (!servers.leader.empty()) launch->leader = servers.leader;
   const Result<run::Choices, std::string> choices = launch->choose(config);
   if (!choices) return Unexpected(choices.error());
   try {

@@ -26,9 +26,11 @@ bool may_stop_at_exit(const Site& site) {
   return site.keep == Site::Keep::nothing && wants_exit;
 }
 
-/// The options of `clio record`, without its outputs. `file` is a word of a shell.
+/// The options of `clio record`, without its outputs. `file` is a word of a shell. It has its own seed, because a shrunk run may have
+/// another.
 std::string replay_arguments(const TestDescription& test, const std::string& file) {
-  return file.empty() ? options_of(test, default_scenario(test)) : options_of(test, test.scenario) + " --scenario " + file;
+  return file.empty() ? options_of(test, default_scenario(test))
+                      : options_of(test, test.scenario, "", Seed::left_out) + " --scenario " + file;
 }
 
 }  // namespace
@@ -157,7 +159,8 @@ Subject::Description ServersSubject::describe(std::optional<std::uint64_t> seed)
   return {.command = command.empty() ? shown.client : command,
           .client = command.empty() ? "" : shown.client,
           .options = seed ? replay_arguments(without_passwords(worlds_.of_seed(*seed)), "") : fixed_choices,
-          .scale = worlds_.scale()};
+          .scale = worlds_.scale(),
+          .remarks = worlds_.remarks()};
 }
 
 std::optional<std::string> ServersSubject::refusal(const Site& /*site*/) const {

@@ -17,9 +17,10 @@ std::shared_ptr<const Subject> subject_of(const TestDescription& test) {
   return std::make_shared<ServersSubject>(test);
 }
 
-TestDescription world_of(const TestDescription& test, const Site& site) {
+TestDescription world_of(const TestDescription& test, const Site& site, std::vector<Warning>* remarks) {
   const auto drawn = [&](const auto& subject) {
     subject.prepare(site);
+    if (remarks != nullptr) *remarks = subject.worlds().remarks();
     return subject.worlds().of_seed(test.scenario.seed);
   };
   return test.is(kProtocol) ? drawn(IncludedStore(test)) : drawn(ServersSubject(test));

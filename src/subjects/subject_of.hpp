@@ -10,8 +10,8 @@ namespace clio::run {
 /// What makes the runs of a test.
 [[nodiscard]] std::shared_ptr<const Subject> subject_of(const TestDescription& test);
 
-/// The test with the settings that its own seed draws. Unless its swarm has a scale, the subject is first run to measure that.
-/// Precondition: it is of a protocol or has clients.
-[[nodiscard]] TestDescription world_of(const TestDescription& test, const Site& site);
+/// The test with the settings that its own seed draws. The subject is first run to find out what its swarm does not say; `remarks`
+/// gets those of Subject::Description. Precondition: it is of a protocol or has clients.
+[[nodiscard]] TestDescription world_of(const TestDescription& test, const Site& site, std::vector<Warning>* remarks = nullptr);
 
 }  // namespace clio::run

@@ -15,6 +15,7 @@ namespace clio::run {
 Worlds::Worlds(TestDescription test) : test_(std::move(test)), fixed_(test_.given.fixed), scale_(0) {
   if (const std::optional<Swarm>& swarm = test_.scenario.faults.swarm) scale_ = swarm->scale != 0 ? swarm->scale : kUsualScale;
   const bool has_cas = test_.is(kProtocol) ? test_.of_store().protocol->cas : test_.scenario.workload.transaction_max == 1;
+  if (test_.scenario.faults.swarm) slowest_ = test_.scenario.faults.swarm->slowest;
   if (!has_cas) fixed_.insert("cas-ratio");
 }
 
@@ -36,8 +37,16 @@ TestDescription Worlds::of_seed(std::uint64_t seed) const {
   if (test_.given.fills_duration) config.workload.operations = operations_for_duration(config);
   if (!config.faults.swarm) return test;
   config.faults.swarm->scale = scale_;
+  config.faults.swarm->slowest = slowest_;
   auto* const protocol = std::get_if<store::Setup>(&test.what);
   if (protocol == nullptr) {
+    constexpr double kShareOfLists = 0.75, kShareFromBoot = 0.2;
+    Workload& workload = config.workload;
+    // A replay names its object, so that it needs no survey.
+    if (workload.object.empty() && workload.transaction_max == 1)
+      workload.object = draws_lists_ && stream("object").chance(kShareOfLists) ? "list" : "register";
+    const bool needs_opening = !test.simulated() || (workload.has_registers() && !starts_empty_);
+    if (!fixed_.contains("opening-reads")) workload.opening_reads = needs_opening || !stream("opening-reads").chance(kShareFromBoot);
     draw_world(config, fixed_);
     return test;
   }
@@ -79,25 +88,47 @@ std::vector<std::vector<std::size_t>> Worlds::cluster_sizes() const {
   return all;
 }
 
+std::vector<Warning> Worlds::remarks() const {
+  if (!lacks_appends_) return {};
+  return {{"no-lists",
+           "the client did not append to a list and read it back, so the swarm draws only registers, which hide most lost writes. "
+           "Teach it to (docs/clients.md), or set the object to register"}};
+}
+
 void Worlds::survey(const Subject& subject, const Site& site, bool real_time) const {
   if (!test_.scenario.faults.swarm) return;
   std::call_once(surveyed_, [&] {
     Scenario calm = test_.scenario;
     calm.seed = 1;
     calm.majority_serves = false;
+    calm.workload.opening_reads = true;
     calm.faults = {.forgets = !test_.is(kProtocol) && !real_time ? 1U : 0U};
     // The peers of a node that loses power, or stands still, must wait for their timeouts.
     const Fault::Kind stop = real_time ? Fault::Kind::pause : Fault::Kind::crash;
     if (test_.scenario.faults.swarm->scale == 0) scale_ = time_scale_of(subject, site, calm, stop);
-    if (test_.is(kProtocol) || fixed_.contains("cas-ratio")) return;
-    calm.workload.object.clear();
-    const auto has_registers = [](const std::string& object) { return object.empty() || object == "register"; };
-    const auto lists_registers = [&](const auto& list) {
-      return list.first == "object" && std::ranges::any_of(list.second, has_registers);
-    };
-    const bool registers = has_registers(test_.scenario.workload.object) || std::ranges::any_of(test_.given.lists, lists_registers);
-    if (!registers || !takes_cas(subject, site, calm)) fixed_.insert("cas-ratio");
+    if (!test_.is(kProtocol)) survey_servers(subject, site, calm, real_time);
   });
+}
+
+void Worlds::survey_servers(const Subject& subject, const Site& site, Scenario calm, bool real_time) const {
+  if (slowest_ == 0) slowest_ = real_time ? scale_ / 4 : slowest_sync_of(subject, site, calm, scale_);
+  if (!fixed_.contains("object") && calm.workload.transaction_max == 1) {
+    draws_lists_ = takes_appends(subject, site, calm, scale_);
+    lacks_appends_ = !draws_lists_;
+  }
+  const auto lists = [&](std::string_view setting, std::string_view value) {
+    return std::ranges::any_of(test_.given.lists, [&](const auto& list) {
+      return list.first == setting && (value.empty() || std::ranges::count(list.second, value) > 0);
+    });
+  };
+  const bool registers = calm.workload.has_registers() || lists("object", "register");
+  calm.workload.object.clear();
+  if (!fixed_.contains("cas-ratio") && (!registers || !takes_cas(subject, site, calm))) fixed_.insert("cas-ratio");
+
+  // Lists begin at boot without this. The survey must read every register that a run may have.
+  if (real_time || draws_lists_ || !registers || fixed_.contains("opening-reads") || lists("keys", "")) return;
+  if (!fixed_.contains("keys")) calm.workload.keys = kDrawnKeysMax;
+  starts_empty_ = calm.workload.transaction_max == 1 && starts_empty(subject, site, calm);
 }
 
 }  // namespace clio::run

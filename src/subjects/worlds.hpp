@@ -32,12 +32,19 @@ class Worlds {
   [[nodiscard]] std::uint64_t seeds_per_start() const { return test_.given.seeds_per_start; }
   /// 0 without a swarm.
   [[nodiscard]] Time scale() const { return scale_; }
+  /// As in Subject::Description.
+  [[nodiscard]] std::vector<Warning> remarks() const;
 
  private:
+  void survey_servers(const Subject& subject, const Site& site, Scenario calm, bool real_time) const;
+
   const TestDescription test_;
   mutable SettingNames fixed_;  ///< what is given, and what the subject cannot do
   mutable std::once_flag surveyed_;
   mutable Time scale_;
+  mutable Time slowest_ = 0;  ///< as in Swarm
+  mutable bool draws_lists_ = false, lacks_appends_ = false;
+  mutable bool starts_empty_ = false;  ///< its registers
 };
 
 }  // namespace clio::run

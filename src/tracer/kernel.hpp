@@ -49,6 +49,8 @@ class Kernel final : public Simulator {
   void adopt_files(HostId id) override { files_->adopt_files(id); }
   void end_setup(HostId id) override { on_disk(id, &Disk::end_setup); }
   void reset_connections(HostId id) override { network_->reset_connections(id); }
+  void reset_link(HostId one, HostId other) override { network_->reset_link(one, other); }
+  void ask_again() override { network_->ask_again(); }
   void assign_port(std::uint16_t port, HostId id) override { network_->assign_port(port, id); }
   [[nodiscard]] bool listening(std::uint16_t port) const override { return network_->listening(port); }
   [[nodiscard]] std::vector<Listener> listeners(HostId id) const override { return network_->listeners(id); }

@@ -5,6 +5,7 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <optional>
 #include <stdexcept>
 #include <string>
 #include <string_view>
@@ -48,6 +49,15 @@ struct Fate {
   std::uint64_t number = 0;  ///< the caller's name for the packet, for Options::arrived
 };
 
+/// A packet that has reached another host.
+struct Arrival {
+  Packet::Kind kind = Packet::Kind::data;
+  HostId from = 0, to = 0;
+  std::uint16_t from_port = 0, to_port = 0;
+  std::size_t bytes = 0;
+  Nanos at = 0;
+};
+
 /// What a run has read outside its data folder, by the paths that programs see.
 struct Inputs {
   using Listing = std::map<std::string, unsigned char>;  ///< names, with their types as in readdir(3)
@@ -67,8 +77,8 @@ struct Options {
   std::function<void(const Packet&)> stays = {};  ///< likewise told of data that a host sends to itself
   bool tracks_syncs = false;                      ///< needed by all faults of disks
   Nanos sync_time = 100 * kMicrosecond;
-  /// Told when a sync begins, with the same limits. It says how long the sync takes, instead of `sync_time`. `file` has no folder.
-  std::function<Nanos(HostId, std::string_view file)> syncs = {};
+  /// Told when a sync begins, with the same limits. It says how long the sync takes, instead of `sync_time`.
+  std::function<Nanos(HostId)> syncs = {};
   /// Names that listings of the working folder leave out, so that the caller's own output does not change the next run.
   std::function<bool(std::string_view name)> unlisted;
   std::chrono::milliseconds spin_limit{10'000};  ///< the CPU time that a thread may use without waiting or any input or output
@@ -80,6 +90,10 @@ struct Options {
   /// The names of hosts 0, 1, ..., which must be distinct labels of DNS. Later hosts are called "client-<host>". Each host then has its own
   /// address, ports and /tmp. Without names, all hosts are called "localhost" and share the ports of one loopback interface.
   std::vector<std::string> host_names = {};
+  /// Asked before a packet is delivered, with the same limits as `fate`. If it gives nothing, the packet waits for ask_again(), and so does
+  /// the rest of its connection. Else it gives the pause between packets that have waited. Empty: none waits.
+  std::function<std::optional<Nanos>(const Arrival&)> lets_in = {};
+  std::function<void(const Arrival&)> taken = {};  ///< likewise told of data that a socket has got from another host
 };
 
 /// A command for /bin/sh. Its standard streams are pipes to the caller. When its first process ends, all that it started are killed.
@@ -148,6 +162,10 @@ class Simulator : public Machines, public Snapshots {
   virtual void set_clock_offset(HostId host, Nanos offset) = 0;
   /// Resets the host's open connections to other hosts, at both ends.
   virtual void reset_connections(HostId host) = 0;
+  /// The same between two hosts. Datagrams that wait between them are lost.
+  virtual void reset_link(HostId one, HostId other) = 0;
+  /// Asks Options::lets_in again about the packets that wait, after all other calls that are due now.
+  virtual void ask_again() = 0;
 
   /// Says whose port this is, also while nothing listens there. It has no effect in a run with Options::host_names.
   virtual void assign_port(std::uint16_t port, HostId host) = 0;

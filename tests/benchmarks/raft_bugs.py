@@ -1,10 +1,10 @@
 #!/usr/bin/env python3
-"""Prints how many CPU seconds a swarm needs to find each bug of a small Raft, without and with fail_on.
+"""Prints how many CPU seconds a swarm needs to find each bug of a small Raft, by the history alone.
 
 usage: raft_bugs.py --clio build/bin/clio --data FOLDER [BUG...]
 
 FOLDER has raftkv.cpp and its Makefile. The gate names only the commands, three or five nodes, and the faults.
-Each figure is the median over the ranges of seeds. It includes measuring the time scale, and one second of shrinking.
+Each figure is the median over the ranges of seeds. It includes the survey of the store, and one second of shrinking.
 """
 import argparse
 import concurrent.futures
@@ -21,10 +21,10 @@ import tempfile
 SEEDS_OF_RANGE = 100_000
 
 
-def search(options, folder, bug, first_seed, fail_on):
-    """The CPU seconds until the gate fails, or infinity, and the finding."""
+def search(options, folder, bug, first_seed):
+    """The CPU seconds until the gate fails, or infinity."""
     subject = {"name": bug, "server": f"exec ./raftkv node {{id}} {{folder}} {{ports}} {bug}", "client": "exec ./raftkv client {id} {ports}",
-               "nodes": [3, 5], "keeps": ["linearizable"], "fail_on": fail_on}
+               "nodes": [3, 5], "keeps": ["linearizable"]}
     config = {"clio_gate": 1, "seeds": {"from": first_seed, "seconds": options.seconds}, "stop": "first", "limits": {"shrink": 1},
               "faults": {"swarm": options.faults}, "subjects": [subject]}
     with tempfile.TemporaryDirectory() as out:
@@ -38,14 +38,8 @@ def search(options, folder, bug, first_seed, fail_on):
         sys.exit(f"{bug}: {case['complaints']}")
     found = case["failures"][0]["finding"] if gate.returncode == 1 else "nothing"
     seconds = usage.ru_utime + usage.ru_stime
-    print(f"{bug} from seed {first_seed}{' with fail_on' if fail_on else ''}: {found} after {case['runs']} runs, {seconds:.0f} s", file=sys.stderr)
-    return (seconds if gate.returncode == 1 else math.inf), found
-
-
-def both_searches(options, folder, bug, first_seed):
-    """The runs are the same in both, so the second is needed only if an assertion has ended the first."""
-    seconds, found = search(options, folder, bug, first_seed, ["assertion failed"])
-    return (search(options, folder, bug, first_seed, [])[0] if found == "assertion-failed" else seconds), seconds
+    print(f"{bug} from seed {first_seed}: {found} after {case['runs']} runs, {seconds:.0f} s", file=sys.stderr)
+    return seconds if gate.returncode == 1 else math.inf
 
 
 def main():
@@ -63,12 +57,12 @@ def main():
             shutil.copy(options.data / name, folder)
         subprocess.run(["make", "-s"], cwd=folder, check=True)
         bugs = options.bugs or subprocess.run(["./raftkv", "bugs"], cwd=folder, check=True, capture_output=True, text=True).stdout.split()[1:]
-        searches = {bug: [pool.submit(both_searches, options, folder, bug, (1 + i) * SEEDS_OF_RANGE) for i in range(options.ranges)]
+        searches = {bug: [pool.submit(search, options, folder, bug, (1 + i) * SEEDS_OF_RANGE) for i in range(options.ranges)]
                     for bug in bugs}
-        print("| bug | without `fail_on` | with it |\n| --- | ---: | ---: |")
+        print("| bug | CPU seconds |\n| --- | ---: |")
         for bug, ranges in searches.items():
-            medians = map(statistics.median, zip(*(one.result() for one in ranges)))
-            print(f"| `{bug}` | " + " | ".join("not found" if math.isinf(one) else f"{one:.0f} s" for one in medians) + " |", flush=True)
+            median = statistics.median(one.result() for one in ranges)
+            print(f"| `{bug}` | {'not found' if math.isinf(median) else round(median)} |", flush=True)
 
 
 if __name__ == "__main__":

@@ -29,7 +29,6 @@ TEST(MaelstromSwarm, DrawsTheOptionsThatAreNotGiven) {
       kinds.insert(fault.kind);
       EXPECT_LE(fault.until, test.time_limit / 3 * 2);
     }
-    EXPECT_EQ(std::ranges::count(world_of(test).faults.aims.kinds, Fault::Kind::crash), 0);
   }
   EXPECT_GT(latencies.size(), 10U);
   EXPECT_EQ(kinds.size(), nemeses().size() - 1);

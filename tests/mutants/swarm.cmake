@@ -2,12 +2,12 @@
 mutant(NAME assertions_are_not_heard TESTS clio_gate_tests FILE src/gate/run.cpp
   FIND "asserts_first ? !one.expect.breaks_invariant &&" REPLACE "asserts_first ? false &&"
   CAUGHT_BY "GateRun.FailsIfAServerBreaksAnAssertion")
-mutant(NAME rare_moments_are_hit_like_common_ones TESTS clio_search_tests FILE src/run/aimer.cpp
-  FIND "hash_of_words(what) * 8 +" REPLACE "hash_of(what) * 8 +"
-  CAUGHT_BY "Aiming.PrefersRareLinesWhateverTheirNumbers")
-mutant(NAME aimed_faults_are_not_recorded TESTS clio_search_tests FILE src/run/fault_runner.cpp
-  FIND "i < planned_ || begun_[i]" REPLACE "i < planned_"
-  CAUGHT_BY "Swarm.WritesAimedFaultsIntoAScenarioThatRepeatsTheRun")
+mutant(NAME heartbeats_are_steps TESTS clio_search_tests FILE src/run/signs.cpp
+  FIND "return differs || is_reply;" REPLACE "return true;"
+  CAUGHT_BY "Signs.TellHeartbeatsFromRequestsAndTheirReplies")
+mutant(NAME rounds_ignore_new_leaders TESTS clio_search_tests FILE src/run/rounds.cpp
+  FIND "count_steps(now, steps_after_election_);" REPLACE "count_steps(now, steps_left_);"
+  CAUGHT_BY "PlayedRounds.EndAFewStepsAfterALeaderAppears")
 mutant(NAME a_swarm_draws_what_is_given TESTS clio_search_tests FILE src/run/world.cpp
   FIND "if (!fixed.contains(name)) setting = value;" REPLACE "setting = value;"
   CAUGHT_BY "Swarm.DrawsTheSettingsThatAreNotFixed")

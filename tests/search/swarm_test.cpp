@@ -1,6 +1,7 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <map>
 #include <set>
 
 #include "src/run/time_scale.hpp"
@@ -23,7 +24,7 @@ std::vector<Scenario> worlds_of(const std::string& list, const GivenSettings& gi
 }
 
 bool world_crashes(const Scenario& world) {
-  return world.faults.crash_every > 0 || std::ranges::count(world.faults.aims.kinds, Fault::Kind::crash) > 0;
+  return world.faults.crash_every > 0 || (world.faults.rounds && world.faults.rounds->crashes > 0);
 }
 
 TEST(Swarm, LeavesKindsOutAndDrawsRatesOverOrdersOfMagnitude) {
@@ -41,7 +42,7 @@ TEST(Swarm, LeavesKindsOutAndDrawsRatesOverOrdersOfMagnitude) {
 TEST(Swarm, HasAllAsOneOfItsWorlds) {
   const Faults all = faults_of_servers("all", RuntimeKind::sim).value();
   const auto is_all = [&](Scenario world) { return world.faults.swarm.reset(), world.faults == all; };
-  const auto count = std::ranges::count_if(worlds_of("swarm"), is_all);
+  const auto count = std::ranges::count_if(worlds_of("swarm,-rounds"), is_all);
   EXPECT_GT(count, 10);
   EXPECT_LT(count, 60);
 }
@@ -83,7 +84,7 @@ TEST(Swarm, DrawsTheSettingsThatAreNotFixed) {
 TEST(Swarm, StretchesItsFaultsWithTheScale) {
   const std::vector<Scenario> quick = worlds_of("swarm,scale=100ms"), slow = worlds_of("swarm,scale=10s");
   Time of_quick = 0, of_slow = 0;
-  for (std::size_t i = 0; i < quick.size(); ++i) of_quick += quick[i].faults.aims.length, of_slow += slow[i].faults.aims.length;
+  for (std::size_t i = 0; i < quick.size(); ++i) of_quick += quick[i].faults.lag, of_slow += slow[i].faults.lag;
   EXPECT_NEAR(static_cast<double>(of_slow) / static_cast<double>(of_quick), 100, 20);
 }
 
@@ -123,7 +124,7 @@ TEST(TimeScale, IsHowLongUpdatesStop) {
 
 store::RunConfig swarm_of_protocol(std::string_view protocol) {
   store::RunConfig config = default_config(*store::protocol_named(protocol));
-  config.faults = swarm_of_store("swarm", true).value();
+  config.faults = swarm_of_store("swarm").value();
   return config;
 }
 
@@ -138,18 +139,51 @@ TEST(TimeScale, FollowsTheElectionTimeoutOfAStore) {
   EXPECT_LE(slow.worlds().scale(), 7 * kSecond);
 }
 
-TEST(Swarm, WritesAimedFaultsIntoAScenarioThatRepeatsTheRun) {
-  const IncludedStore subject(swarm_of_protocol("multi-paxos"));
-  subject.prepare({});
-  std::size_t aimed = 0;
-  for (std::uint64_t seed = 1; seed <= 40; ++seed) {
-    const Scenario world = subject.draw(seed);
-    const RunRecord first = subject.run(world, {}), again = subject.run(as_run(world, first), {});
-    aimed += world.faults.aims.kinds.empty() ? 0 : first.schedule.size();
-    ASSERT_EQ(first.invoked.size(), again.invoked.size()) << seed;
-    for (std::size_t i = 0; i < first.invoked.size(); ++i) ASSERT_EQ(first.invoked[i].ended, again.invoked[i].ended) << seed;
+long with_rounds(const std::vector<Scenario>& worlds) { return std::ranges::count_if(worlds, &Scenario::plays_rounds); }
+
+TEST(Swarm, PlaysRoundsInSomeWorldsOrInAllOrInNone) {
+  EXPECT_GT(with_rounds(worlds_of("swarm")), 150);
+  EXPECT_LT(with_rounds(worlds_of("swarm")), 250);
+  EXPECT_EQ(with_rounds(worlds_of("rounds")), 300);
+  EXPECT_EQ(with_rounds(worlds_of("rounds,-partition")), 300);
+  for (const char* list : {"swarm,-rounds", "swarm,-partition", "swarm,crash_every=2s"}) EXPECT_EQ(with_rounds(worlds_of(list)), 0) << list;
+  EXPECT_EQ(faults_of_servers("rounds", RuntimeKind::tcp).error(),
+            "found \"rounds\", which needs servers in the simulator; expected swarm");
+  EXPECT_FALSE(swarm_of_store("rounds"));
+  EXPECT_TRUE(swarm_of_store("swarm,-rounds"));
+}
+
+TEST(Swarm, LeavesTheNameRoundsToAFaultOfTheUsers) {
+  const OwnFaultNames own{{"rounds"}};
+  EXPECT_FALSE(is_name_of_fault("rounds") || is_name_of_fault("round"));
+  EXPECT_EQ(faults_of_servers("rounds", RuntimeKind::sim, own).value().commands, *own);
+  EXPECT_EQ(with_rounds(worlds_of("swarm", {}, own)), 0);
+}
+
+TEST(Swarm, StillTakesTheNamesOfAimedFaults) {
+  const std::string list = "swarm,-at-leader,-at-election,at-sync,-at-log,-hold,-with-clients";
+  EXPECT_TRUE(faults_of_servers(list, RuntimeKind::sim) && faults_of_servers(list, RuntimeKind::tcp) && swarm_of_store(list));
+}
+
+TEST(Swarm, LetsRoundsPaceOnlyClientsWhosePaceIsNotGiven) {
+  for (const Scenario& world : worlds_of("rounds")) EXPECT_TRUE(world.calls_on_demand());
+  for (const char* given : {"ops", "think", "bursts"}) {
+    for (const Scenario& world : worlds_of("rounds", {.fixed = {given}})) EXPECT_FALSE(world.calls_on_demand()) << given;
   }
-  EXPECT_GT(aimed, 200U);
+}
+
+TEST(Swarm, DrawsNoSlowerSyncsAndPacketsThanItIsTold) {
+  for (const Scenario& world : worlds_of("swarm,scale=20s,slowest=8ms")) {
+    EXPECT_LE(world.faults.slow_sync, 8 * kMillisecond + 4);
+    EXPECT_LE(world.faults.lag, 4 * kMillisecond);
+  }
+}
+
+TEST(Swarm, TakesOtherNodesAlongInSomeCrashes) {
+  const Faults faults = faults_of_servers("crash,together=1,down_max=3", RuntimeKind::sim).value();
+  std::map<Time, std::size_t> at_once;
+  for (const Fault& crash : draw_schedule(faults, 3, 3, false, 200 * kSecond, Random(1))) ++at_once[crash.at];
+  EXPECT_GT(std::ranges::count_if(at_once, [](const auto& moment) { return moment.second == 3; }), 5);
 }
 
 }  // namespace

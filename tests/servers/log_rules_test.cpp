@@ -56,6 +56,19 @@ TEST_F(Rules, ForgetTheOldestKeysFirst) {
   for (std::size_t term = 0; term <= RuleWatch::kKeysMax; ++term) ASSERT_EQ(logs("n0", "leads term " + std::to_string(term)), "");
   EXPECT_EQ(logs("n1", "leads term 1"), "n0: leads term 1");
   EXPECT_EQ(logs("n1", "leads term 0"), "");
+  EXPECT_EQ(watch_.remarks().at(0).code, "rule-forgot");
+}
+
+TEST_F(Rules, SeeTheSmallestFallOfALargeNumber) {
+  EXPECT_EQ(logs("n0", "commit index 18446744073709551615"), "");
+  EXPECT_EQ(logs("n0", "commit index 18446744073709551614"), "n0: commit index 18446744073709551615");
+}
+
+TEST_F(Rules, NameALongLineOnlyIfItConcernsThem) {
+  watch_.skip("a long dump");
+  EXPECT_TRUE(watch_.remarks().empty());
+  watch_.skip("entry 1 is a long dump");
+  EXPECT_EQ(watch_.remarks().at(0).code, "rule-long-line");
 }
 
 TEST_F(Rules, AreRefusedWithWhatToType) {

@@ -7,7 +7,6 @@
 
 #include "src/record/description.hpp"
 #include "src/record/scenario_file.hpp"
-#include "src/run/aimer.hpp"
 #include "src/search/scenario_edits.hpp"
 #include "src/servers/placeholders.hpp"
 #include "src/servers/server_file.hpp"
@@ -172,30 +171,6 @@ TEST_F(RolesOfServers, LoseAMinorityEachAndAreCutFromEachOther) {
   const NodeSet minority = minority_to_cut(scenario, schedule);
   for (const Cluster cluster = scenario.cluster(); const Cluster::Group& group : cluster.groups())
     EXPECT_EQ(minority.intersected(group.nodes()).size(), group.minority());
-}
-
-TEST_F(RolesOfServers, HoldForAimedFaultsToo) {
-  struct Nobody : FaultRunner::Nodes {
-    void announce(const Fault& /*fault*/, bool /*begins*/) override {}
-    void crash(Node /*node*/, const Fault& /*fault*/, std::size_t /*number*/) override {}
-    void restart(Node /*node*/) override {}
-    void set_paused(Node /*node*/, bool /*paused*/) override {}
-  } nobody;
-  std::size_t most = 0;
-  for (std::uint64_t seed = 1; seed <= 40; ++seed) {
-    Scenario scenario = under("swarm,scale=1s,down_max=0");
-    scenario.seed = seed;
-    draw_world(scenario, {});
-    Network network = network_of_servers(scenario);
-    FaultRunner runner({}, network, nobody);
-    Aimer aimer(scenario, scenario.nodes, runner, [](Time, std::size_t, bool) {});
-    for (Time now = 0; now < scenario.duration; now += 20 * kMillisecond) {
-      aimer.sent(now, node_at(static_cast<std::size_t>(now / (20 * kMillisecond)) % scenario.nodes), 100);
-      aimer.served(now);
-    }
-    most = std::max(most, check_schedule(scenario, {runner.schedule().begin(), runner.schedule().end()}));
-  }
-  EXPECT_EQ(most, 3U);
 }
 
 TEST_F(RolesOfServers, KeepTheNamesOfTheirNodesInScenariosAndWhenTheyShrink) {

@@ -95,7 +95,7 @@ TEST(FaultTable, TakesKillForCrash) {
   EXPECT_EQ(faults_named("kill,kill_for=1s"), faults_named("crash,crash_for=1s"));
   EXPECT_EQ(servers_under("kill,kill_every=1s").faults, servers_under("crash,crash_every=1s").faults);
   EXPECT_EQ(servers_under("swarm,-kill").faults.swarm->find("crash"), nullptr);
-  EXPECT_EQ(swarm_of_store("swarm,-kill", true).value().swarm->find("crash"), nullptr);
+  EXPECT_EQ(swarm_of_store("swarm,-kill").value().swarm->find("crash"), nullptr);
   const std::string schedule = R"("schedule": [{"fault": "kill", "node": 0, "at": 1, "until": 2}]})";
   EXPECT_EQ(read_scenario_of_servers("{" + schedule, RuntimeKind::tcp).value().config.schedule->front().kind, Fault::Kind::crash);
   EXPECT_TRUE(read_scenario(R"({"settings": {"protocol": "quorum"}, )" + schedule));

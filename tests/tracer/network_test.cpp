@@ -65,6 +65,7 @@ class SimulatedNetworkTest : public SimulatorTest {
       return chosen;
     };
     options.arrived = [this](const Packet& packet, const Fate&) { arrived_bytes += packet.bytes; };
+    options.lets_in = [this](const tracer::Arrival& arrival) { return lets_in(arrival); };
     run.emplace(std::move(options));
   }
 
@@ -94,12 +95,20 @@ class SimulatedNetworkTest : public SimulatorTest {
   void heal() {
     fate = [](const Packet&) { return Fate{}; };
   }
+  /// Data waits until the test has run for so long. Then it is let in with this pause.
+  void keep_data_for(tracer::Nanos time, tracer::Nanos pause) {
+    lets_in = [this, pause, until = simulator().now() + time](const tracer::Arrival& arrival) {
+      return arrival.bytes > 0 && simulator().now() < until ? std::nullopt : std::optional(pause);
+    };
+    simulator().at(simulator().now() + time, [this] { simulator().ask_again(); });
+  }
   [[nodiscard]] long lost_packets() const {
     return std::count_if(sent.begin(), sent.end(), [](const Sent& one) { return one.lost; });
   }
   tracer::Simulator& simulator() { return run->simulator(); }
 
   std::function<Fate(const Packet&)> fate = [](const Packet&) { return Fate{}; };
+  std::function<std::optional<tracer::Nanos>(const tracer::Arrival&)> lets_in = [](const tracer::Arrival&) { return 0; };
   std::vector<Sent> sent;
   std::string arrived_bytes;
   std::optional<Simulated> run;
@@ -247,6 +256,33 @@ TEST_F(SimulatedNetworkTest, DatagramsAreLostDoubledAndReordered) {
       server("s = socket(AF_INET, SOCK_DGRAM); s.bind(HERE)\nwhile select.select([s], [], [], 5)[0]: print(s.recv(9).decode())");
   client("s = socket(AF_INET, SOCK_DGRAM)\nfor word in b'late lost twice once'.split(): s.sendto(word, HERE)");
   EXPECT_EQ(printed(reader), "twice\nonce\ntwice\nlate\n");
+}
+
+TEST_F(SimulatedNetworkTest, PacketsThatWaitComeInOrderAndAPauseApart) {
+  keep_data_for(10 * kSecond, 2 * kSecond);
+  const auto& reader = server("s = accept(listener())\nfor part in iter(lambda: s.recv(9), b''): print(part.decode(), seconds())");
+  client("s = connected()\nfor word in b'a b c'.split(): s.send(word); time.sleep(1)");
+  EXPECT_EQ(printed(reader), "a 10\nb 12\nc 14\n") << "the end of the stream waits behind its data";
+}
+
+TEST_F(SimulatedNetworkTest, ADatagramOvertakesThoseThatWait) {
+  keep_data_for(10 * kSecond, 2 * kSecond);
+  const auto& reader = server("s = socket(AF_INET, SOCK_DGRAM); s.bind(HERE)\nfor _ in range(3): print(s.recv(9).decode(), seconds())");
+  client("s = socket(AF_INET, SOCK_DGRAM); s.sendto(b'a', HERE); s.sendto(b'b', HERE); time.sleep(11); s.sendto(b'c', HERE)");
+  EXPECT_EQ(printed(reader), "a 10\nc 11\nb 12\n");
+}
+
+TEST_F(SimulatedNetworkTest, AResetOfALinkDropsWhatWaitsThereAndSparesOtherLinks) {
+  keep_data_for(10 * kSecond, 0);
+  const auto& reader = server(R"(
+u = socket(AF_INET, SOCK_DGRAM); u.bind(HERE); door = listener(); first, second = accept(door), accept(door)
+print(attempt(first.recv, 9), second.recv(9), u.recv(9), select.select([u], [], [], 5)[0]))");
+  const std::string sends = "socket(AF_INET, SOCK_DGRAM).sendto(word, HERE); s = connected(); s.send(word); time.sleep(99)";
+  python(1, "word = b'lost'; " + sends);
+  python(2, "time.sleep(1); word = b'kept'; " + sends);
+  run->run_for(5 * kSecond);
+  simulator().reset_link(0, 1);
+  EXPECT_EQ(printed(reader), "ECONNRESET b'kept' b'kept' []\n");
 }
 
 TEST_F(SimulatedNetworkTest, OnlyAConnectedDatagramSocketHearsOfARefusal) {

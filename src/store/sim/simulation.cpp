@@ -52,7 +52,6 @@ RunResult Simulation::run() {
   run_.ended = now_;
   run_.fault_effects = faults_.effects();
   network_.add_effects(run_.fault_effects);
-  if (config_.faults.swarm) run_.schedule = faults_.as_run();
   if (!config_.schedule) add_asked(config_.faults, config_.protocol->managed, run_.fault_effects);
   return std::move(run_);
 }
@@ -199,7 +198,6 @@ void Simulation::perform(Node node, std::vector<Effect>& effects, std::size_t fr
         ++run_.count.syncs;
         Random disk = random_.fork(run::kDisks).fork((static_cast<std::uint64_t>(who) << 32) + run_.count.syncs);
         const Time takes = disk.waiting(faults_.healed() ? config_.faults.sync : slow_sync_of(config_.faults, config_.seed, node));
-        aimer_.see(now_, run::Moment::sync, node, {}, takes);
         if (takes == 0) {
           make_durable(machine);
           continue;
@@ -231,10 +229,8 @@ void Simulation::perform(Node node, std::vector<Effect>& effects, std::size_t fr
         continue;
       }
       if (config_.trace) trace({.at = now_, .what = TraceEvent::What::answered, .node = node, .token = reply->token, .text = text_of(reply->answer)});
-      aimer_.replied(now_, node);
       transmit(who, endpoint(reply->token.session), std::move(*reply));
     } else if (auto* note = std::get_if<Note>(&effect)) {
-      if (aimer_.watches()) aimer_.see(now_, run::Moment::log, node, name_of(note->what));
       if (config_.replay.hold_answers) note_held(node, *note);
       if (config_.trace) trace({.at = now_, .what = TraceEvent::What::noted, .node = node, .note = std::move(*note)});
     }
@@ -321,7 +317,6 @@ void Simulation::transmit(run::Endpoint from, run::Endpoint to, std::variant<std
     }
     return;
   }
-  if (bytes != nullptr && from != to) aimer_.sent(now_, node_at(from), bytes->size());
   const auto put = [&](MessageUnderWay message, Time delay) {
     std::uint64_t place = pool_.size();
     if (free_.empty()) {
@@ -389,8 +384,6 @@ void Simulation::invoked(std::size_t operation, const Token& token) {
 }
 
 void Simulation::completed(std::size_t operation, const Token& token) {
-  const Recorded& done = run_.operations[operation];
-  if (done.status == Completed::Status::ok) aimer_.served(now_);
   if (!config_.trace) return;
   trace({.at = now_, .what = TraceEvent::What::completed, .token = token, .operation = operation, .text = std::string(name_of(run_.operations[operation].status))});
 }

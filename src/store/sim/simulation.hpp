@@ -7,7 +7,6 @@
 #include <unordered_map>
 #include <vector>
 
-#include "src/run/aimer.hpp"
 #include "src/store/client/driver.hpp"
 #include "src/store/run/run.hpp"
 #include "src/store/sim/event_queue.hpp"
@@ -106,7 +105,6 @@ class Simulation final : private Driver::World, private run::FaultRunner::Nodes 
   EventQueue events_;
   run::Network network_;
   run::FaultRunner faults_{run_.schedule, network_, *this};
-  run::Aimer aimer_{config_, node_count(config_), faults_, [this](Time at, std::size_t fault, bool begins) { due(at, fault, begins); }};
   std::vector<Machine> machines_;
   std::vector<const Protocol*> protocols_;  ///< of the replicas, for the invariants
   std::unique_ptr<Invariants> invariants_;

@@ -85,8 +85,7 @@ void submit(FileSystem& files, Call& call, Address address) {
   const auto written = std::dynamic_pointer_cast<WrittenFile>(call.description(static_cast<int>(request.aio_fildes)));
   const Serial mark = disk == nullptr ? 0 : disk->begin_sync();
   call.agenda().at(
-      call.now() + (syncs ? files.time_of_sync(call, static_cast<int>(request.aio_fildes)) : kRequestTakes),
-      [=, context = context_of(call), key = key_of(file.status)] {
+      call.now() + (syncs ? files.time_of_sync(call) : kRequestTakes), [=, context = context_of(call), key = key_of(file.status)] {
         context->completed.push_back(event);
         const int error = disk == nullptr ? 0 : written ? written->end_sync(mark, *result.sync) : disk->end_sync(key, mark, *result.sync);
         if (error != 0) context->completed.back().res = error;

@@ -12,10 +12,10 @@ namespace clio::tracer {
 namespace {
 
 /// True once the sync that this call began has taken its time. Call::progress keeps the sync's mark meanwhile.
-bool sync_is_over(FileSystem& files, Call& call, int descriptor = -1) {
+bool sync_is_over(FileSystem& files, Call& call) {
   if (call.has_waited()) return call.times_out_after(0);
   call.progress = files.disk_of(call.host().id).begin_sync();
-  return call.times_out_after(files.time_of_sync(call, descriptor));
+  return call.times_out_after(files.time_of_sync(call));
 }
 
 Outcome write_at_offset(Call& call) {
@@ -96,7 +96,7 @@ Outcome sync_descriptor(FileSystem& files, Call& call) {
   const Place file = place_of_descriptor(call, call.integer(0));
   if (file.error != 0) return fail(file.error);
   if (!S_ISREG(file.status.st_mode) && !S_ISDIR(file.status.st_mode)) return fail(EINVAL);
-  if (!sync_is_over(files, call, call.integer(0))) return call.wait(Call::Signals::stay);
+  if (!sync_is_over(files, call)) return call.wait(Call::Signals::stay);
   Disk* const disk = files.disk_with(call, file.outside);
   if (disk == nullptr) return answer(0);
   if (call.number() == SYS_sync_file_range) {

@@ -38,8 +38,8 @@ struct FileSystem {
   [[nodiscard]] Disk& disk_of(HostId host);
   /// The caller's disk, if faults can hit the file that the tracer finds at this path; else null.
   [[nodiscard]] Disk* disk_with(const Call& call, const std::string& path);
-  /// How long a sync takes that the caller begins now. `descriptor` is negative if it is of no single file.
-  [[nodiscard]] Nanos time_of_sync(const Call& call, int descriptor) const;
+  /// How long a sync takes that the caller begins now.
+  [[nodiscard]] Nanos time_of_sync(const Call& call) const;
   /// The real path for one in /dev/shm. Each host has its own such folder, which this makes if it is missing.
   [[nodiscard]] std::string in_shared_memory(HostId host, std::string_view seen);
   /// As in Files.

@@ -166,14 +166,7 @@ Disk* FileSystem::disk_with(const Call& call, const std::string& path) {
   return options.tracks_syncs && is_within(resolved_path(path), folder_of(call.host().id)) ? &disk_of(call.host().id) : nullptr;
 }
 
-Nanos FileSystem::time_of_sync(const Call& call, int descriptor) const {
-  if (!options.syncs) return options.sync_time;
-  std::error_code unnamed;
-  const std::string path = descriptor < 0 ? "" : std::filesystem::read_symlink(call.path_of(descriptor), unnamed).string();
-  // Only these names are the same in every run.
-  const bool named = path.starts_with(paths.data() + "/");
-  return options.syncs(call.host().id, named ? std::string_view(path).substr(path.rfind('/') + 1) : "");
-}
+Nanos FileSystem::time_of_sync(const Call& call) const { return options.syncs ? options.syncs(call.host().id) : options.sync_time; }
 
 std::unique_ptr<Files> Files::make(Agenda& agenda, const Options& options) { return std::make_unique<SimulatedFiles>(agenda, options); }
 

@@ -100,7 +100,7 @@ Outcome WrittenFile::write_at(Call& call, const WriteRequest& request) {
     syncing_[&call] = result;
     if (disk != nullptr) call.progress = disk->begin_sync();
   }
-  if (!call.times_out_after(call.has_waited() ? 0 : files_.time_of_sync(call, request.descriptor))) return call.wait(Call::Signals::stay);
+  if (!call.times_out_after(call.has_waited() ? 0 : files_.time_of_sync(call))) return call.wait(Call::Signals::stay);
   const WriteResult result = syncing_.extract(&call).mapped();
   const int error = end_sync(call.progress, *result.sync);
   return answer(error != 0 ? error : result.count);

@@ -199,10 +199,15 @@ void Connection::retry_later(End& from) {
 }
 
 void Connection::arrive(End& from) {
-  const Segment segment = std::move(from.under_way.front());
+  const auto segment = std::make_shared<const Segment>(std::move(from.under_way.front()));
   from.under_way.pop_front();
-  wire_.arrived(packet(from, segment), segment.fate);
-  deliver(from, segment);
+  wire_.kept.arrive(&from, packet(from, *segment), [self = shared_from_this(), &from, segment] {
+    const End& to = self->peer_of(from);
+    const std::size_t unread = to.unread().size();
+    self->wire_.arrived(self->packet(from, *segment), segment->fate);
+    self->deliver(from, *segment);
+    return to.unread().size() > unread;
+  });
 }
 
 void Connection::deliver(End& from, const Segment& segment) {

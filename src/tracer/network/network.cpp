@@ -12,7 +12,7 @@ namespace {
 class SimulatedNetwork final : public Network {
  public:
   SimulatedNetwork(Agenda& agenda, const Options& options)
-      : wire_{agenda, {}, options.arrived, options.stays, !options.host_names.empty()} {
+      : wire_{agenda, {}, options.arrived, options.stays, KeptPackets(agenda, options), !options.host_names.empty()} {
     wire_.fate = [this, of_network = options.fate](const Packet& packet) {
       if (silent_.contains(packet.from)) return Fate{.lost = true};
       Fate fate = of_network ? of_network(packet) : Fate{};
@@ -52,6 +52,16 @@ class SimulatedNetwork final : public Network {
       if (const std::shared_ptr<Connection> connection = one.lock()) connection->reset_if_of(host);
     }
   }
+
+  void reset_link(HostId one, HostId other) override {
+    for (const std::weak_ptr<Connection>& each : wire_.connections) {
+      const std::shared_ptr<Connection> connection = each.lock();
+      if (connection && (connection->client().host == other || connection->server().host == other)) connection->reset_if_of(one);
+    }
+    wire_.kept.drop_datagrams(one, other);
+  }
+
+  void ask_again() override { wire_.kept.ask_again(); }
 
   void set_silent(HostId host, bool silent) override {
     if (!silent) return void(silent_.erase(host));

@@ -3,6 +3,7 @@
 #include <poll.h>
 
 #include <deque>
+#include <memory>
 #include <utility>
 
 #include "src/tracer/network/internet_socket.hpp"
@@ -18,11 +19,14 @@ void carry_datagram(Wire& wire, const Packet& packet, const std::function<void(s
   if (packet.from == packet.to) return wire.stays(packet), arrive(packet.bytes);
   const Fate fate = wire.fate(packet);
   if (fate.lost) return;
-  const auto deliver = [&wire, packet, fate, arrive, bytes = std::string(packet.bytes)] {
+  const auto deliver = [&wire, packet, fate, arrive, bytes = std::make_shared<const std::string>(packet.bytes)] {
     Packet copy = packet;
-    copy.bytes = bytes;
-    wire.arrived(copy, fate);
-    arrive(bytes);
+    copy.bytes = *bytes;
+    wire.kept.arrive(nullptr, copy, [&wire, copy, fate, arrive, bytes] {
+      wire.arrived(copy, fate);
+      arrive(*bytes);
+      return !bytes->empty();
+    });
   };
   wire.agenda.at(wire.agenda.now() + fate.delay, deliver);
   if (fate.second_delay > 0 && packet.kind == Packet::Kind::datagram) wire.agenda.at(wire.agenda.now() + fate.second_delay, deliver);

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "src/tracer/agenda.hpp"
+#include "src/tracer/network/kept_packets.hpp"
 #include "src/tracer/network/ports.hpp"
 #include "src/tracer/network/unix_names.hpp"
 
@@ -23,6 +24,7 @@ struct Wire {
   std::function<Fate(const Packet&)> fate;  ///< of Options, but never empty; so are the next two
   std::function<void(const Packet&, const Fate&)> arrived;
   std::function<void(const Packet&)> stays;
+  KeptPackets kept;
   bool has_named_hosts = false;
   std::map<HostId, PortSpace> port_spaces;             ///< hosts without names all use that of host 0
   std::vector<std::weak_ptr<Connection>> connections;  ///< oldest first

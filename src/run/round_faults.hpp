@@ -1,0 +1,59 @@
+#pragma once
+
+#include <cstddef>
+#include <functional>
+#include <map>
+#include <optional>
+
+#include "src/run/fault_runner.hpp"
+#include "src/run/scenario.hpp"
+
+namespace clio::run {
+
+/// The faults that rounds add to a running schedule. Each begins and ends a microsecond after it is asked for, so that a scenario which
+/// lists them makes the same run.
+class RoundFaults {
+ public:
+  /// Call FaultRunner::begin() or end() for this fault at that time, which is in the future.
+  using Due = std::function<void(Time at, std::size_t number, bool begins)>;
+
+  /// It borrows the scenario and the runner. Precondition: the scenario's faults have rounds.
+  RoundFaults(const Scenario& scenario, FaultRunner& runner, Due due);
+
+  /// Whether the run has ended all faults.
+  [[nodiscard]] bool healed() const { return runner_.healed(); }
+
+  /// From now on only these nodes hear each other, and those that take no faults. Packets that have waited come `gap` apart.
+  void let_talk(Time now, NodeSet side, Time gap = 0);
+  /// Keeps the link closed although its nodes may talk, until it is released or others may.
+  void hold(Time now, Node from, Node to, bool overtaken);
+  /// Opens the link that was held last. False if none is held.
+  bool release_one(Time now);
+  [[nodiscard]] bool holds_any() const { return !holds_.empty(); }
+  void reset(Time now, Node one, Node other);
+  /// Nothing happens if the node is down, or if too many others are.
+  void crash(Time now, Node node, Random& random);
+  void restart(Time now, Node node) { end(now, crashes_, node); }
+  [[nodiscard]] bool is_down(Node node) const { return crashes_.contains(node); }
+  void set_paused(Time now, Node node, bool paused);
+  /// Returns when the last one ends.
+  Time end_all(Time now);
+
+ private:
+  using ByNode = std::map<Node, std::size_t>;  ///< places in the schedule
+
+  std::size_t begin(Time now, Fault fault);
+  void end(Time now, std::size_t number);
+  void end(Time now, ByNode& faults, Node node);
+
+  const Scenario& scenario_;
+  const Cluster cluster_;
+  FaultRunner& runner_;
+  Due due_;
+  std::optional<std::size_t> round_;
+  std::vector<std::size_t> holds_;
+  ByNode crashes_, pauses_;
+  Time last_end_ = 0;
+};
+
+}  // namespace clio::run

@@ -1,0 +1,125 @@
+// Tested by tests/gate/rounds_test.cpp.
+#include "src/servers/watched_rounds.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "adapters/text/utf8.hpp"
+
+namespace clio {
+
+WatchedRounds::WatchedRounds(Runtime& runtime, const run::Scenario& config, std::string leader)
+    : runtime_(runtime),
+      config_(config),
+      leader_pattern_(std::move(leader)),
+      leader_lines_(leader_pattern_.empty() ? LinePatterns() : LinePatterns::of({leader_pattern_}).value()),
+      followed_(config.nodes) {
+  for (std::size_t node = 0; node < config.nodes; ++node) sync_ends_.emplace_back(runtime);
+}
+
+void WatchedRounds::begin(run::FaultRunner& runner, run::RoundFaults::Due due, CallsOnDemand* sessions) {
+  began_ = runtime_.now();
+  if (!config_.plays_rounds()) return;
+  run::Rounds::Hooks hooks{.due = std::move(due),
+                           .send = {},
+                           .wake_at = [this](run::Time at) { waking_.at(began_ + at, [this] { adversary_->wake(now()); }); },
+                           .over = [](run::Time) {}};
+  if (sessions != nullptr) {
+    hooks.send = std::bind_front(&CallsOnDemand::send, sessions);
+    hooks.over = std::bind_front(&CallsOnDemand::close, sessions);
+  }
+  adversary_.emplace(config_, runner, std::move(hooks));
+  if (said_leader_ != run::kNobody) adversary_->leads(now(), said_leader_, true);
+  adversary_->start(now());
+}
+
+void WatchedRounds::logged(run::Node node, const std::string& line) {
+  const bool can_lead = runtime_.kind() == RuntimeKind::sim && index(node) < config_.nodes;
+  if (!can_lead || !(leader_pattern_.empty() ? run::claims_lead(line) : leader_lines_.match(line).has_value())) return;
+  said_leader_ = node;
+  leads(node, true);
+}
+
+void WatchedRounds::syncs(run::Node node, run::Time takes) {
+  constexpr run::Time kBeforeEnd = 2;  // a crash then still comes in time to undo it
+  if (!adversary_) return;
+  sync_ends_[index(node)].after(std::max<run::Time>(0, takes - kBeforeEnd), [this, node] { adversary_->stepped(now(), node, true); });
+}
+
+void WatchedRounds::taken(const run::Arrival& arrival) {
+  if (under_way_ == 0) return;
+  if (!accounts_.empty() && arrival.at < accounts_.back().at) {
+    std::vector<run::RoundAccount::Late>& late = accounts_.back().late;
+    auto link = std::ranges::find_if(late, [&](const auto& one) { return one.from == arrival.from && one.to == arrival.to; });
+    if (link == late.end()) link = late.insert(link, {.from = arrival.from, .to = arrival.to, .since = arrival.at});
+    ++link->packets;
+    link->since = std::min(link->since, arrival.at);
+  } else if (said_leader_ == run::kNobody && followed_.changes_with(arrival)) {
+    leads(arrival.from, false);
+  }
+  if (adversary_ && traffic_.is_news(arrival)) adversary_->stepped(now(), arrival.to, false);
+}
+
+void WatchedRounds::call_ended(const EndedCall& ended) {
+  constexpr std::size_t kValueMax = 20;
+  const bool succeeded = ended.status == Status::ok;
+  if (!accounts_.empty() && under_way_ > 0 && ended.call.operation != run::Operation::read && ended.status != Status::fail)
+    accounts_.back().updates.push_back({ended.value.is_null() ? "" : shortened(ended.value.to_json(), kValueMax), succeeded});
+  if (adversary_) adversary_->call_ended(now(), ended.call, succeeded, ended.heard);
+}
+
+void WatchedRounds::announce(const run::Fault& fault, bool begins) {
+  if (fault.kind == run::Fault::Kind::crash && begins) sync_ends_[index(fault.node())].cancel();
+  if (fault.kind == run::Fault::Kind::round || fault.kind == run::Fault::Kind::hold) runtime_.ask_again();
+  if (fault.kind != run::Fault::Kind::round) return;
+  under_way_ += begins ? 1 : -1;
+  if (!begins) last_end_ = runtime_.now();
+  if (is_between_rounds(fault)) return;
+  if (begins) {
+    accounts_.push_back({.at = fault.at, .until = fault.until, .side = fault.side});
+    followed_ = run::FollowedNode(config_.nodes);
+  }
+  for (run::RoundAccount& account : accounts_) {
+    if (!begins && account.at == fault.at) account.until = std::min(fault.until, now());
+  }
+}
+
+bool WatchedRounds::tells_of(const run::Fault& fault) const {
+  using enum run::Fault::Kind;
+  if (fault.kind == round && !is_between_rounds(fault)) return true;
+  return adversary_ && (fault.kind == round || fault.kind == hold || fault.kind == reset || fault.kind == pause || fault.kind == crash);
+}
+
+void WatchedRounds::finish(ClientRunResult& result) {
+  waking_.cancel();
+  for (Alarm& alarm : sync_ends_) alarm.cancel();
+  // A link that opens late has often nothing to keep, and that is no sign of a wrong port.
+  const auto holds = result.coverage.faults.find(name_of(run::Fault::Kind::hold));
+  if (adversary_ && holds != result.coverage.faults.end() && holds->second.had_effect == 0) result.coverage.faults.erase(holds);
+  adversary_.reset();
+  if (!leader_pattern_.empty() && said_leader_ == run::kNobody && !accounts_.empty() && result.ok > 0)
+    result.remarks.push_back({"leader-unseen", "no line of a log matched the leader's pattern " + leader_pattern_ +
+                                                   ", so rounds guess the leader from the traffic"});
+  const std::optional<run::Swarm>& swarm = config_.faults.swarm;
+  if (!accounts_.empty() || (swarm && swarm->only_rounds)) {
+    run::FaultEffect& effect = result.coverage.faults[std::string(name_of(run::Fault::Kind::round))];
+    effect.came = accounts_.size();
+    effect.had_effect = effect.amount > 0 ? effect.came : 0;
+  }
+  result.rounds = std::move(accounts_);
+}
+
+bool WatchedRounds::is_between_rounds(const run::Fault& round) const {
+  return round.side.size() < 2 || round.side.intersected(config_.cluster().targets()).empty();
+}
+
+void WatchedRounds::leads(run::Node node, bool is_said) {
+  if (!accounts_.empty() && under_way_ > 0) {
+    run::RoundAccount& account = accounts_.back();
+    if (std::exchange(account.leaders_are_guessed, !is_said)) account.leaders.clear();
+    if (account.leaders.empty() || account.leaders.back() != node) account.leaders.push_back(node);
+  }
+  if (adversary_) adversary_->leads(now(), node, is_said);
+}
+
+}  // namespace clio

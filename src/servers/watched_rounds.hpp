@@ -1,0 +1,63 @@
+#pragma once
+
+#include <cstddef>
+#include <deque>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "src/clients/client_run.hpp"
+#include "src/run/rounds.hpp"
+#include "src/run/signs.hpp"
+#include "src/runtime/alarm.hpp"
+#include "src/runtime/line_patterns.hpp"
+
+namespace clio {
+
+/// Watches the servers of a run in rounds. It keeps the account of each round, and tells the adversary what happens if there is one. A
+/// scenario with rounds in its schedule has none.
+class WatchedRounds {
+ public:
+  /// The runtime and the scenario are borrowed. `leader` is a valid pattern for LinePatterns; empty: the usual words.
+  WatchedRounds(Runtime& runtime, const run::Scenario& config, std::string leader);
+
+  /// The history begins now. `sessions` may be null; they and the runner are borrowed.
+  void begin(run::FaultRunner& runner, run::RoundFaults::Due due, CallsOnDemand* sessions);
+
+  /// Call these from the start of the servers on.
+  void logged(run::Node node, const std::string& line);
+  void syncs(run::Node node, run::Time takes);
+  /// The arrival's time is that of the history.
+  void taken(const run::Arrival& arrival);
+  void call_ended(const EndedCall& ended);
+  void announce(const run::Fault& fault, bool begins);
+
+  /// As ClientRunHooks::had_round.
+  [[nodiscard]] bool had_round(run::Time since) const { return under_way_ > 0 || last_end_ > since; }
+  /// Whether a fault that begins now is a usual part of a round.
+  [[nodiscard]] bool tells_of(const run::Fault& fault) const;
+  /// Adds the accounts to the result, and corrects its count of rounds.
+  void finish(ClientRunResult& result);
+
+ private:
+  [[nodiscard]] run::Time now() const { return runtime_.now() - began_; }
+  [[nodiscard]] bool is_between_rounds(const run::Fault& round) const;
+  void leads(run::Node node, bool is_said);
+
+  Runtime& runtime_;
+  const run::Scenario& config_;
+  const std::string leader_pattern_;
+  const LinePatterns leader_lines_;
+  run::Time began_ = 0;  ///< on the runtime's clock
+  std::optional<run::Rounds> adversary_;
+  Alarm waking_{runtime_};
+  std::deque<Alarm> sync_ends_;  ///< by node
+  run::IdleTraffic traffic_;
+  run::FollowedNode followed_;
+  run::Node said_leader_ = run::kNobody;
+  std::vector<run::RoundAccount> accounts_;
+  std::size_t under_way_ = 0;
+  run::Time last_end_ = 0;  ///< on the runtime's clock
+};
+
+}  // namespace clio
