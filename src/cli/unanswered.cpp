@@ -6,6 +6,7 @@
 
 #include "adapters/text/utf8.hpp"
 #include "checker/history/updates.hpp"
+#include "src/search/shortfalls.hpp"
 #include "src/text/words.hpp"
 
 namespace clio {
@@ -19,10 +20,13 @@ constexpr std::size_t kReasonLengthMax = 300;
 std::vector<std::string> unanswered_warning(const ClientRunResult& run, const History& history,
                                             const std::function<std::string(std::string)>& without_secrets) {
   const std::size_t unanswered = run.failed + run.unknown;
-  if (unanswered <= run.ok && only_failed_updates(history).value_or(0) == 0) return {};
-  std::string headline = unanswered > run.ok ? "most operations did not succeed (" : "no write succeeded (";
+  const bool is_most = run::is_mostly_unanswered({run.ok + unanswered, run.ok}, !run.rounds.empty());
+  if (!is_most && only_failed_updates(history).value_or(0) == 0) return {};
+  std::string headline = is_most ? "most operations did not succeed (" : "no write succeeded (";
   headline += std::to_string(run.failed) + " failed and " + std::to_string(run.unknown) + " unknown of " +
               std::to_string(run.ok + unanswered) + "), so a model that holds says little";
+  if (run.coverage.slowest_us >= run::kMillisecond)
+    headline += "; syncs took up to " + milliseconds_text(run.coverage.slowest_us) + ", which slow_sync lowers";
   if (!run.faults.empty()) headline += "; if the faults are the cause, try fewer or shorter ones";
   std::vector<std::string> lines{headline};
 

@@ -269,8 +269,9 @@ class RecordedClients final : private run::PlanRunner::Sessions, private CallsOn
                       if (ok) take_answer(run::session_at(place), key, final, asked, answer);
                       const bool retries = !ok && (runner_.reading_finally() ? closing_.lacks_answer(key) || closing_.is_silent(place)
                                                                              : majority_.has_value());
-                      end_call({invoked.call, answer.status, value_of_request(asked), contacts_[id].heard}, invoked.place.has_value(),
-                               retries ? ClientSessions::kRetryAfter : 0);
+                      EndedCall ended{invoked.call, answer.status, value_of_request(asked), contacts_[id].heard};
+                      if (ok && asked.kind == Kind::cas && !answer.success) ended.call.operation = run::Operation::read;
+                      end_call(ended, invoked.place.has_value(), retries ? ClientSessions::kRetryAfter : 0);
                     });
     });
   }

@@ -106,7 +106,7 @@ class CallsOnDemand {
 
 /// A planned call that is over.
 struct EndedCall {
-  run::Call call;
+  run::Call call;  ///< a compare-and-set that has changed nothing counts as a read
   Status status = Status::fail;
   Value value = {};        ///< that its request has, if any
   run::NodeSet heard = {};  ///< the nodes that have answered it

@@ -82,9 +82,7 @@ void ClientSessions::probe(std::size_t place, std::size_t key, run::Time since, 
       return give_up("the run cannot begin, for the reason above");
     }
     // If no client has ever answered, or one misunderstands the protocol from the start, a new one would do no better.
-    // Without opening reads, even the first client may meet faults.
-    const bool may_work = some_client_answered_ || (!config_.workload.opening_reads && reply.error().garbled.empty());
-    const bool worth_another = may_work && (recording_ || reply.error().garbled.empty());
+    const bool worth_another = some_client_answered_ && (recording_ || reply.error().garbled.empty());
     const run::Time from = hooks_.had_round && hooks_.had_round(since) ? now() : since;
     if (worth_another && now() - from < config_.liveness)
       return session.alarm.after(kRetryAfter, [this, place, key, from, then] { probe(place, key, from, then); });

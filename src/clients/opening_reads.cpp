@@ -25,17 +25,15 @@ bool OpeningReads::need_values(const run::Scenario& config, const run::Plan& pla
 OpeningReads::OpeningReads(ClientSessions& sessions, const run::Scenario& config, const run::Plan& plan, const ClientRunHooks& hooks)
     : sessions_(sessions),
       config_(config),
-      need_values_(need_values(config, plan, hooks)),
+      need_values_(config.workload.opening_reads && need_values(config, plan, hooks)),
       fail_may_mean_missing_(!hooks.of_system),
       readers_(sessions.size()) {
-  finished_ = !config.workload.opening_reads;
-  if (finished_) return;
   std::vector<std::set<run::Key>> planned(readers_.size());
   for (const run::Call& call : plan) planned[call.session].insert(call.key);
   for (std::size_t place = 0; place < readers_.size(); ++place) {
     std::vector<bool> asked(config.workload.keys, config.workload.final_reads || (hooks.reads_all_keys && need_values_));
     for (const run::Key key : planned[place]) asked[key] = true;
-    if (hooks.workload != nullptr) asked = {true};  // one request shows that the client is ready
+    if (hooks.workload != nullptr || !config.workload.opening_reads) asked = {true};  // one request shows that the client is ready
     for (std::size_t key = 0; key < asked.size(); ++key) {
       if (asked[key]) readers_[place].keys.push_back(key);
     }

@@ -190,6 +190,9 @@ class Investigation {
     failure_.faults_before = shrunk.whole.schedule->size(), failure_.faults_after = shrunk.smallest.schedule->size();
     failure_.needed_faults = shrunk.needed;
     take_rounds(record, shrunk.smallest.roles);
+    // It may be another run than the first, with other nodes and times.
+    const run::Finding* const own = about_ == nullptr && shrunk.smallest.seed != run_.seed ? own_finding(run_, record.findings) : nullptr;
+    if (own != nullptr) failure_.remarks.push_back("In the smallest run, " + own->what + ".");
     if (!subject_.traits().in_memory) failure_.cause = shrunk.needed_text();
     subject_.report_smallest(kept_.site.folder, run_.seed);
     smallest_ = shrunk.smallest;

@@ -109,7 +109,9 @@ std::string failure_text(const GateResult& result, const CaseResult& one, const 
   const std::string block = above + story + picture + below;
   const bool spaced = !picture.empty() && static_cast<std::size_t>(std::count(block.begin(), block.end(), '\n')) + 2 <= kViolationLinesMax;
   text += story + (spaced ? "\n" + picture + "\n" : picture) + below;
-  if (failure.near_rounds.size() < failure.rounds.size()) text += paragraph("of " + counted(failure.rounds.size(), "round") + ", which report.html there tells, these are nearest:");
+  const bool has_all = failure.near_rounds.size() == failure.rounds.size();
+  const std::string of_run = failure.operations_after > 0 ? " of the smallest run" : "";
+  if (!failure.rounds.empty()) text += paragraph(has_all ? "the rounds" + of_run + ":" : "the nearest of the " + counted(failure.rounds.size(), "round") + of_run + " (report.html has all):");
   for (const std::uint64_t place : failure.near_rounds) {
     if (place < failure.rounds.size()) text += wrapped(printable(failure.rounds[place]), width, indent + "  ").substr(2) + "\n";
   }

@@ -131,6 +131,8 @@ std::optional<std::string> objection_to(const TestDescription& test, const Spell
     return name("transactions") + " needs " + name("object") + ": transactions of what? (list, register, ...)";
   if (const std::optional<std::string> need = scenario.plan ? std::nullopt : need_of_majority(scenario))
     return "the promise that a majority serves needs " + *need;
+  if (scenario.faults.swarm && scenario.faults.swarm->only_rounds && scenario.nodes < 2)
+    return "rounds need at least 2 nodes; a single one takes swarm";
   if (!test.simulated() && scenario.date != run::kUsualDate) return name("date") + " needs " + std::string(spelling.simulator);
   if (!test.simulated() && test.given.seeds_per_start > 1)
     return name("seeds_per_start") + " needs " + std::string(spelling.simulator) + ": only a simulated start can be shared";

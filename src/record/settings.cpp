@@ -111,7 +111,7 @@ const Setting kSettings[] = {
     {"opening-reads", "yes|no", kAsked, kStartedServers, "With --server or --launch, read every key before the run. Without them faults meet the servers at boot, and all keys must be empty", CLIO_CHOICE(c.workload.opening_reads, kYesNo)},
     {"on-demand", "yes|no", kAsked, kStartedServers, "In a run of rounds, clients ask when a round needs it. Then --ops is only a limit, and --think has no effect", CLIO_CHOICE(c.workload.on_demand, kYesNo)},
     {"majority-serves", "yes|no", kAsked, kStartedServers, "With --server or --launch, a majority must take an update while the other nodes stay cut off", CLIO_CHOICE(c.majority_serves, kYesNo)},
-    {"faults", "none|all|swarm|LIST", kCommon, kWithFaults | kMaelstrom, "Faults to inject, separated by commas, such as crash,loss=0.05. With swarm, the seed draws the faults and the workload",
+    {"faults", "none|all|swarm|LIST", kCommon, kWithFaults | kMaelstrom, "Faults to inject, separated by commas, such as crash,loss=0.05. With swarm or rounds, the seed draws the faults and the workload",
      CLIO_READ { return run::text_of(c.faults); },
      CLIO_WRITE {
        std::string unknown;

@@ -104,6 +104,7 @@ void Coverage::add(const Coverage& other) {
   gaps.add(other.gaps);
   for (const auto& [goal, times] : other.goals) goals[goal] += times;
   for (const auto& [rule, lines] : other.rules) rules[rule] += lines;
+  leader_named.add(other.leader_named);
   majority_served.add(other.majority_served);
 }
 

@@ -52,6 +52,7 @@ struct Coverage {
   Gaps gaps = {};
   ByName<std::uint64_t> goals = {};  ///< what the servers' assertions say must happen sometimes, and in how many runs it did
   ByName<std::uint64_t> rules = {};  ///< the rules over log lines, and how many lines each has judged
+  Share leader_named = {};           ///< the runs in rounds, and those in which a log named a leader
   Share majority_served = {};        ///< the runs in which a minority stayed cut off, and those in which the rest took an update
 
   /// Counts an operation of a single run. `answering` are those of `asked` that replied.

@@ -35,7 +35,7 @@ std::string fault_label(const Fault& fault, const Roles& roles, const std::strin
   }
   if (fault.kind == Fault::Kind::command) return text + " on " + node;
   if (fault.kind == Fault::Kind::round)
-    return fault.side.size() < 2 ? "hold of all packets" : "round of " + node_set_text(fault.side, roles);
+    return fault.side.size() < 2 ? "round in which no node talks" : "round of " + node_set_text(fault.side, roles);
   if (fault.kind == Fault::Kind::hold) {
     text += fault.amount != 0 ? " by " + amount : " of";
     return text + " what " + node + (fault.overtaken ? " has sent to " : " sends to ") + node_set_text(fault.side, roles);

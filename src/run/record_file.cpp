@@ -43,6 +43,7 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Call, session, operation, key, value, think, 
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Invoked, call, place, id, completion, began, ended, outcome)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Fault, kind, at, until, nodes, side, cut, amount, torn, blocked, ratio, kill, in_sync, sector,
                                    with_clients, name, other_side, connects, overtaken)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(RoundAccount::Lead, node, at)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(RoundAccount::Update, value, is_acknowledged)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(RoundAccount::Late, from, to, packets, since)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(RoundAccount, at, until, side, leaders, leaders_are_guessed, updates, late)

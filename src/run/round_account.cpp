@@ -34,12 +34,16 @@ class RoundWords {
   [[nodiscard]] std::string line(std::size_t place) const {
     const RoundAccount& round = rounds_[place];
     const Time end = place + 1 < rounds_.size() ? rounds_[place + 1].at : std::numeric_limits<Time>::max();
+    const std::string before = leaders(round, -1, round.at), afterwards = leaders(round, round.until, end);
     std::vector<std::string> parts{listed(round.side, "and", [this](Node node) { return name(node); }) + " could talk",
-                                   leaders(round),
+                                   before.empty() ? "" : "before, " + before,
+                                   leaders(round, round.at, round.until),
                                    updates(round, true),
                                    updates(round, false),
                                    late(round),
-                                   crashes(round.at, end)};
+                                   crashes(round.at, round.until, ""),
+                                   crashes(round.until, end, "afterwards "),
+                                   afterwards.empty() ? "" : "afterwards " + afterwards};
     std::erase(parts, "");
     return "round " + std::to_string(place + 1) + ", " + std::to_string(round.at / kMillisecond) + " to " + milliseconds_text(round.until) +
            ": " + joined(parts, "; ");
@@ -48,12 +52,13 @@ class RoundWords {
  private:
   [[nodiscard]] std::string name(Node node) const { return node_name(node, roles_); }
 
-  [[nodiscard]] std::string leaders(const RoundAccount& round) const {
-    if (round.leaders.empty()) return "";
-    if (round.leaders_are_guessed) return name(round.leaders.back()) + " seemed to lead";
+  [[nodiscard]] std::string leaders(const RoundAccount& round, Time from, Time to) const {
     std::vector<std::string> names;
-    for (const Node node : round.leaders) names.push_back(name(node));
-    return some_of(names) + " took the lead";
+    for (const RoundAccount::Lead& lead : round.leaders) {
+      if (lead.at >= from && lead.at < to) names.push_back(name(lead.node));
+    }
+    if (names.empty()) return "";
+    return round.leaders_are_guessed ? names.back() + " seemed to lead" : some_of(names) + " took the lead";
   }
 
   [[nodiscard]] static std::string updates(const RoundAccount& round, bool acknowledged) {
@@ -77,12 +82,12 @@ class RoundWords {
     return links.empty() ? "" : "late packets: " + some_of(links);
   }
 
-  [[nodiscard]] std::string crashes(Time from, Time to) const {
+  [[nodiscard]] std::string crashes(Time from, Time to, const std::string& when) const {
     std::vector<std::string> names;
     for (const Fault& fault : schedule_) {
       if (fault.kind == Fault::Kind::crash && fault.at >= from && fault.at < to) names.push_back(name(fault.node()));
     }
-    return names.empty() ? "" : some_of(names) + " crashed";
+    return names.empty() ? "" : when + some_of(names) + " crashed";
   }
 
   std::span<const RoundAccount> rounds_;

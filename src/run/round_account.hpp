@@ -12,6 +12,10 @@ namespace clio::run {
 
 /// What happened from the beginning of a round to that of the next.
 struct RoundAccount {
+  struct Lead {
+    Node node = kNobody;
+    Time at = 0;
+  };
   struct Update {
     std::string value;  ///< as JSON; empty if its request has none
     bool is_acknowledged = false;
@@ -25,7 +29,7 @@ struct RoundAccount {
 
   Time at = 0, until = 0;  ///< when the nodes of `side` could talk
   NodeSet side = {};
-  std::vector<Node> leaders = {};    ///< in the order in which they came
+  std::vector<Lead> leaders = {};    ///< by time. The first round also has the last one before it
   bool leaders_are_guessed = false;  ///< from the traffic
   std::vector<Update> updates = {};  ///< those that ended, unless they are known to have failed
   std::vector<Late> late = {};

@@ -36,8 +36,8 @@ void RoundFaults::crash(Time now, Node node, Random& random) {
   const Faults& faults = scenario_.faults;
   const Cluster::Group& group = cluster_.group_of(node);
   const std::size_t most = faults.down_max != 0 ? faults.down_max : std::max<std::size_t>(1, group.minority());
-  const auto down = std::count_if(crashes_.begin(), crashes_.end(), [&](const auto& one) { return group.nodes().contains(one.first); });
-  if (!group.takes_faults() || is_down(node) || static_cast<std::size_t>(down) >= most) return;
+  if (!group.takes_faults() || is_down(node) || recovering_.intersected(group.nodes()).without(node).size() >= most) return;
+  recovering_.insert(node);
   const bool kill = random.chance(faults.kills);
   crashes_[node] = begin(now, {.kind = Fault::Kind::crash, .nodes = {node}, .torn = !kill && random.chance(faults.torn), .kill = kill});
 }

@@ -31,9 +31,11 @@ class RoundFaults {
   bool release_one(Time now);
   [[nodiscard]] bool holds_any() const { return !holds_.empty(); }
   void reset(Time now, Node one, Node other);
-  /// Nothing happens if the node is down, or if too many others are.
+  /// Nothing happens if the node is down, or if too many others have not recovered.
   void crash(Time now, Node node, Random& random);
   void restart(Time now, Node node) { end(now, crashes_, node); }
+  /// An update has succeeded while these nodes could talk. Only now do they count as recovered from their crashes.
+  void served(NodeSet side) { recovering_ = recovering_.without(side); }
   [[nodiscard]] bool is_down(Node node) const { return crashes_.contains(node); }
   void set_paused(Time now, Node node, bool paused);
   /// Returns when the last one ends.
@@ -53,6 +55,7 @@ class RoundFaults {
   std::optional<std::size_t> round_;
   std::vector<std::size_t> holds_;
   ByNode crashes_, pauses_;
+  NodeSet recovering_;  ///< also those that are still down
   Time last_end_ = 0;
 };
 

@@ -21,7 +21,7 @@ namespace {
 constexpr std::size_t kUsualStepsOfCommit = 6, kStepsOfCommitMin = 3, kStepsOfCommitMax = 40;
 constexpr std::size_t kRoundsWithoutUpdateMax = 8, kFailedCalmRoundsMax = 2, kRoundsMax = 1000;
 constexpr std::size_t kTouredMax = 7, kTriesOnTour = 3;
-constexpr Time kScalesOfElection = 3, kScalesOfRecovery = 10;
+constexpr Time kScalesOfElection = 4, kScalesOfRecovery = 10;
 
 }  // namespace
 
@@ -69,6 +69,7 @@ void Rounds::call_ended(Time now, const Call& call, bool succeeded, NodeSet hear
   // With a workload of reads alone, those stand for updates.
   const bool updated = succeeded && (call.operation != Operation::read || scenario_.workload.reads == 1);
   if (updated) without_update_ = 0;
+  if (updated && (awaited_ == Awaited::steps || awaited_ == Awaited::updates)) faults_.served(side_);
   if (updated && awaited_ == Awaited::updates) {
     if (++calm_updates_ == 1) calm_steps_ = 0;
     if (calm_updates_ == (steps_of_commit_ ? 1 : 2)) go_on(now);
@@ -200,6 +201,7 @@ void Rounds::open_links(Time now) {
     works_ = true;
     steps_after_election_ = kLongRound * steps_max();
   }
+  opened_ = now;
   patience_ = random_.across(odds_.scale / 2, 2 * odds_.scale);
   if (works_ && (is_led() || !leaders_speak_)) clients_.work(now);
   awaited_ = is_led() ? Awaited::steps : Awaited::election;
@@ -211,11 +213,12 @@ void Rounds::open_links(Time now) {
 void Rounds::count_steps(Time now, std::size_t steps) {
   steps_left_ = steps;
   if (faults_.holds_any()) return wait(now, patience_ / 2, &Rounds::open_one_more, awaited_);
-  wait(now, awaited_ == Awaited::election ? kScalesOfElection * odds_.scale : patience_, &Rounds::next_round, awaited_);
+  wait(now, awaited_ == Awaited::election ? opened_ + kScalesOfElection * odds_.scale - now : patience_, &Rounds::next_round, awaited_);
 }
 
 void Rounds::open_one_more(Time now) {
   faults_.release_one(now);
+  opened_ = now;
   steps_to_release_ = some_steps(1, steps_max());
   count_steps(now, steps_left_);
 }

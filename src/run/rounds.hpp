@@ -93,6 +93,7 @@ class Rounds {
   std::size_t steps_left_ = 0, steps_after_election_ = 0, steps_to_release_ = 0;
   std::size_t calm_steps_ = 0, calm_updates_ = 0;
   bool works_ = false, ends_at_update_ = false;
+  Time opened_ = 0;    ///< its last link
   Time patience_ = 0;  ///< the round ends after so long without a step
 
   std::vector<Node> to_tour_;  ///< the next one last; a node stands there once for each try

@@ -30,23 +30,33 @@ bool claims_lead(std::string_view line) {
                                          "promoted self to leader",
                                          "candidate -> leader",
                                          "became primary",
+                                         "master mode enabled",
+                                         "selected new timeline",
+                                         "self is new jetstream",
                                          "became master"};
   std::string lower(line);
   for (char& letter : lower) letter = static_cast<char>(std::tolower(static_cast<unsigned char>(letter)));
-  return std::any_of(std::begin(kWords), std::end(kWords), [&](std::string_view words) { return lower.find(words) != std::string::npos; });
+  constexpr std::string_view kDenials[] = {"not ", "n't ", "never ", "failed to ", "unable to ", "trying to ", "waiting to "};
+  return std::any_of(std::begin(kWords), std::end(kWords), [&](std::string_view words) {
+    const std::size_t at = lower.find(words);
+    const auto denies = [&](std::string_view denial) { return std::string_view(lower).substr(0, at).ends_with(denial); };
+    return at != std::string::npos && std::none_of(std::begin(kDenials), std::end(kDenials), denies);
+  });
 }
 
-bool FollowedNode::changes_with(const Arrival& arrival) {
-  constexpr std::size_t kBytesCountedMax = 200;  // a snapshot is one packet among many
-  constexpr std::size_t kPacketsMin = 3;         // a request for a vote, the vote, and the leader's first word
-  constexpr double kLead = 1.5;
-  const double kept = 1 - 1 / (3 * static_cast<double>(sent_.size()));  // the last three packets of each node count most
-  for (double& weight : sent_) weight *= kept;
-  const double own = sent_[index(arrival.from)] += static_cast<double>(std::min(arrival.bytes, kBytesCountedMax));
-  const auto rivals = std::count_if(sent_.begin(), sent_.end(), [&](double weight) { return kLead * weight > own; });
-  if (++packets_ < kPacketsMin || arrival.from == node_ || rivals > 1) return false;
-  node_ = arrival.from;
-  return true;
+bool FollowedNode::shows_leader(Node from, Node to, Time now, bool is_late) {
+  constexpr Time kAtOnce = 2 * kMillisecond, kRoundTrips = 4;
+  if (const auto request = unanswered_.extract({to, from})) {
+    if (!request.mapped() || is_late) return false;
+    Asker& asker = askers_[to];
+    asker.answered.insert(from);
+    asker.goes_on_until = now + kAtOnce + kRoundTrips * (now - *request.mapped());
+    return false;
+  }
+  unanswered_[{from, to}] = is_late ? std::nullopt : std::optional(now);
+  const Asker& asker = askers_[from];
+  const bool goes_on = !is_late && asker.answered.size() + 1 >= quorum_ && now <= asker.goes_on_until;
+  return goes_on && !std::exchange(is_found_, true);
 }
 
 bool IdleTraffic::is_news(const Arrival& arrival) {

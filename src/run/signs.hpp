@@ -3,11 +3,10 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <set>
 #include <string_view>
-#include <tuple>
 #include <utility>
-#include <vector>
 
 #include "src/run/network.hpp"
 
@@ -17,18 +16,27 @@ namespace clio::run {
 /// Whether a line of a log has the usual words by which a node says that it has become the leader.
 [[nodiscard]] bool claims_lead(std::string_view line);
 
-/// Tells from the traffic which node the others follow. A leader sends to everybody, and sends the data. The others only answer it.
+/// Tells from the traffic which node the others follow. A leader asks, hears from a majority, and at once goes on. A candidate that has
+/// lost waits for its timeout instead.
 class FollowedNode {
  public:
-  explicit FollowedNode(std::size_t nodes) : sent_(nodes) {}
+  /// `quorum` is how many nodes must answer, the leader included.
+  explicit FollowedNode(std::size_t quorum) : quorum_(quorum) {}
 
-  /// Counts a packet, and says whether its sender now stands out for the first time since another did.
-  [[nodiscard]] bool changes_with(const Arrival& arrival);
+  /// Says whether the packet shows that its sender leads, if none has before. Later, followers that answer several
+  /// requests at once would look alike. A packet that `is_late` shows nothing.
+  [[nodiscard]] bool shows_leader(Node from, Node to, Time now, bool is_late);
 
  private:
-  std::vector<double> sent_;  ///< by node
-  std::size_t packets_ = 0;
-  Node node_ = kNobody;
+  struct Asker {
+    NodeSet answered = {};
+    Time goes_on_until = 0;
+  };
+
+  std::size_t quorum_;
+  std::map<std::pair<Node, Node>, std::optional<Time>> unanswered_;  ///< when the last request of a link came; nothing if it was late
+  std::map<Node, Asker> askers_;
+  bool is_found_ = false;
 };
 
 /// Tells the packets that do something from heartbeats. Those repeat the size of the packet before them on their connection. So do most

@@ -73,14 +73,17 @@ Result<Swarm, std::string> swarm_named(std::string_view list, const std::vector<
                         ", with - in front to leave it out, or a member with a value, such as down_max=1");
     }
   }
+  swarm.only_rounds = std::find(said.begin(), said.end(), "swarm") == said.end();
   for (const Swarm::Kind& kind : offered) {
     if (added.contains(kind.name) && left_out.contains(kind.name))
       return Unexpected("found both " + kind.name + " and -" + kind.name + "; expected one of them");
+    const bool comes_by_clock = kind.by_name || kind.own || kind.name == "clog" || kind.name == "loss";
+    if (swarm.only_rounds && comes_by_clock && added.contains(kind.name))
+      return Unexpected("found " + kind.name + ", which rounds do not have; expected swarm," + kind.name + ", which also has other worlds");
     if ((!kind.by_name || added.contains(kind.name)) && !left_out.contains(kind.name)) swarm.kinds.push_back(kind);
   }
   swarm.list = joined(said, ",");
   swarm.fixed = joined(fixed, ",");
-  swarm.only_rounds = !names_swarm(swarm.list, /*or_rounds=*/false);
   // Rounds cut the network, and at a pace of their own.
   const bool suit = swarm.find("partition") != nullptr && swarm.fixed.find("_every=") == std::string::npos;
   if (!suit && !added.contains(kRoundsName))

@@ -22,7 +22,7 @@ struct Workload {
   bool final_reads = true;           ///< once everything has healed, each session reads each key
   std::string object = {};           ///< what keys hold: the name of an object, or the path of its script; empty: registers
   std::size_t transaction_max = 1;   ///< the most steps of a transaction; 1: plain operations
-  bool opening_reads = true;         ///< before the history, each session of servers waits for an answer, and reads each register
+  bool opening_reads = true;         ///< before the history each session reads each register; else any one answer will do
   bool on_demand = false;            ///< if the run is played in rounds, these say when the sessions ask, and `operations` is only a limit
 
   [[nodiscard]] bool has_registers() const { return object.empty() || object == "register"; }

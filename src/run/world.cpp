@@ -203,14 +203,14 @@ class WorldDraw {
                       .solos = odds_of("pause", -0.5, 0.8),
                       .drops = odds_of("reset", -0.3, 1),
                       .late = odds_of("hold", -0.3, 0.5),
-                      .overtakes = odds(-0.5, 1),
+                      .overtakes = odds_of("reordering", -0.5, 1),
                       .connects = random.chance(0.3),
                       .bursts = odds(0, 0.8),
                       .greets = odds(0, 1.5),
                       .busy = odds(0, 1),
                       .until_update = odds(-0.2, 0.3),
                       .long_rounds = odds(-0.05, 0.2),
-                      .tours = random.chance(0.8)};
+                      .tours = random.chance(0.8) && swarm_.find("pause") != nullptr};
     // A lost packet only stalls its connection, and rounds do that better.
     faults_.loss = faults_.reordering = 0;
     faults_.lag = swarm_.find("delay") != nullptr ? hop / 2 : 0;

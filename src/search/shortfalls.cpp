@@ -67,7 +67,7 @@ std::string advice_on_starving(const Coverage& coverage) {
 void add_shortfalls_of_operations(const Coverage& coverage, std::vector<Warning>& found) {
   const Coverage::Share all = coverage.all_operations();
   const auto never = names_where(coverage.operations, [](const Coverage::Share& share) { return share.answered == 0; });
-  if (all.answered * 2 < all.asked) {
+  if (is_mostly_unanswered(all, coverage.faults.contains(name_of(Fault::Kind::round)))) {
     found.push_back({"unanswered", "only " + percentage(all) + " of the operations were answered" + advice_on_starving(coverage)});
   } else if (coverage.quiet_runs * 2 > coverage.runs || (coverage.quiet_runs > 1 && coverage.quiet_runs * 10 > coverage.runs)) {
     found.push_back({"unanswered", "no update succeeded in " + with_commas(coverage.quiet_runs) + " of " + many(coverage.runs, "run") +
@@ -156,6 +156,10 @@ std::string faults_line(const FaultEffects& faults) {
 
 }  // namespace
 
+bool is_mostly_unanswered(const Coverage::Share& operations, bool had_rounds) {
+  return operations.answered * (had_rounds ? 10 : 2) < operations.asked;
+}
+
 std::optional<Warning> why_untested(const Coverage& coverage, const Model& model) {
   if (coverage.runs == 0) return std::nullopt;
   if (coverage.unusable_ok > 0)
@@ -183,6 +187,11 @@ std::vector<Warning> shortfalls(const Coverage& coverage, std::span<const Model*
   for (const std::string& rule : names_where(coverage.rules, [](std::uint64_t lines) { return lines == 0; })) {
     found.push_back({"rule-untested",
                      "not tested: no whole line of a log matched the rule " + rule + "; servers must print such lines, and flush them"});
+  }
+  if (coverage.leader_named.asked > 0 && coverage.leader_named.answered == 0 && coverage.all_operations().answered > 0) {
+    found.push_back({"leader-unseen",
+                     "no line of a log named a new leader, so rounds guessed from the traffic, which finds less; set leader to a part of "
+                     "that line, or to none"});
   }
   if (coverage.majority_served.asked > 0 && coverage.majority_served.answered == 0)
     found.push_back({"majority-untested", "no update succeeded while a minority was cut off"});

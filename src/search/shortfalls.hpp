@@ -18,4 +18,7 @@ namespace clio::run {
 /// Up to three lines on what the runs have exercised: faults, operations, and recovery.
 [[nodiscard]] std::vector<std::string> coverage_lines(const Coverage& coverage);
 
+/// Whether so few succeeded that it is worth a warning. In rounds, clients often ask on purpose when nobody can answer.
+[[nodiscard]] bool is_mostly_unanswered(const Coverage::Share& operations, bool had_rounds);
+
 }  // namespace clio::run

@@ -15,6 +15,7 @@
 
 #include "src/search/shrink.hpp"
 
+#include <algorithm>
 #include <initializer_list>
 
 #include "src/search/fewer_rounds.hpp"
@@ -69,7 +70,10 @@ std::string Shrunk::needed_text() const {
     return smallest.majority_serves ? "It needs no fault but the minority that is cut off." : "It fails without any fault.";
   std::vector<std::string> sentences;
   if (needed.size() == 1) sentences.push_back("The smallest run does not fail without this fault: " + needed.front() + ".");
-  if (needed.size() > 1)
+  const bool has_rounds = smallest.schedule && std::ranges::count(*smallest.schedule, Fault::Kind::round, &Fault::kind) > 0;
+  if (needed.size() > kUntestedNamedMax && has_rounds)
+    sentences.push_back("The smallest run does not fail if any one of " + std::to_string(needed.size()) + " faults is left out.");
+  else if (needed.size() > 1)
     sentences.push_back("The smallest run does not fail if any one of these faults is left out: " + joined(needed, "; ") + ".");
   if (untested.size() > kUntestedNamedMax) {
     sentences.push_back("No replay has shown whether it needs " + std::to_string(untested.size()) + " of its faults.");

@@ -102,7 +102,8 @@ bool starts_empty(const Subject& subject, const Site& site, Scenario calm) {
   calm.schedule.emplace();
   calm.plan = Plan(1);
   const RunRecord record = survey_run(subject, site, calm);
-  return record.history && record.history->header().initial.is_null() && record.history->header().initial_of.empty() &&
+  // Another choice of the server file might give the keys other values.
+  return !record.choices && record.history && record.history->header().initial.is_null() && record.history->header().initial_of.empty() &&
          record.history->size() == 1 && has_succeeded(record.invoked.front());
 }
 

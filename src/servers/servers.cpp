@@ -148,7 +148,11 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     for (const Met& met : met_) {
       result.faults.push_back(met.fault);
       if (!met.over) result.faults.back().until = now();
-      if (!met.is_of_round) events_[met.event] = fault_in_words(result.faults.back(), config_.roles);
+    }
+    result.coverage.faults = fault_effects();
+    rounds_.finish(result);
+    for (std::size_t i = 0; i < met_.size(); ++i) {
+      if (!rounds_.tells_of(met_[i].fault)) events_[met_[i].event] = fault_in_words(result.faults[i], config_.roles);
     }
     std::erase(events_, "");
     result.events = events_;
@@ -161,8 +165,6 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     if (has_excused_) result.remarks.push_back({"stopped-by-disk", "a server exited because its disk was broken, which is no failure"});
     result.exits = exits_;
     result.losses = losses_;
-    result.coverage.faults = fault_effects();
-    rounds_.finish(result);
     result.coverage.slowest_us = config_.faults.slow_sync;
     result.coverage.exposed_us = std::min(healed_at_.value_or(now()), config_.duration);
     std::vector<run::TraceEvent> merged;
@@ -193,8 +195,7 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
   struct Met {
     const run::Fault* planned;
     run::Fault fault;
-    std::size_t event;         ///< its place in `events_`, which finish() fills in
-    bool is_of_round = false;  ///< then the round's account stands for it
+    std::size_t event;  ///< its place in `events_`, which finish() fills in
     bool over = false;
   };
 
@@ -444,7 +445,7 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     trace({.what = begins ? What::fault : What::healed, .text = text_of(fault, config_.roles)});
     rounds_.announce(fault, begins);
     if (begins) {
-      met_.push_back({&fault, fault, events_.size(), rounds_.tells_of(fault)});
+      met_.push_back({&fault, fault, events_.size()});
       events_.emplace_back();
       met_.back().fault.at = really(fault.at);
       return;

@@ -7,13 +7,32 @@
 #include "adapters/text/utf8.hpp"
 
 namespace clio {
+namespace {
+
+constexpr std::string_view kNoLeader = "none";
+
+/// With roles, nobody knows which of them elects a leader.
+std::size_t quorum_of(const run::Scenario& config) { return config.roles.empty() ? run::majority(config.nodes) : 2; }
+
+/// Only a scenario by hand has these. No account can say who could talk in them. The faults are sorted by their beginnings.
+bool have_overlapping_rounds(const std::vector<run::Fault>& faults) {
+  run::Time end = 0;
+  for (const run::Fault& fault : faults) {
+    if (fault.kind != run::Fault::Kind::round) continue;
+    if (fault.at + 1 < end) return true;
+    end = fault.until;
+  }
+  return false;
+}
+
+}  // namespace
 
 WatchedRounds::WatchedRounds(Runtime& runtime, const run::Scenario& config, std::string leader)
     : runtime_(runtime),
       config_(config),
       leader_pattern_(std::move(leader)),
       leader_lines_(leader_pattern_.empty() ? LinePatterns() : LinePatterns::of({leader_pattern_}).value()),
-      followed_(config.nodes) {
+      followed_(quorum_of(config)) {
   for (std::size_t node = 0; node < config.nodes; ++node) sync_ends_.emplace_back(runtime);
 }
 
@@ -34,7 +53,7 @@ void WatchedRounds::begin(run::FaultRunner& runner, run::RoundFaults::Due due, C
 }
 
 void WatchedRounds::logged(run::Node node, const std::string& line) {
-  const bool can_lead = runtime_.kind() == RuntimeKind::sim && index(node) < config_.nodes;
+  const bool can_lead = runtime_.kind() == RuntimeKind::sim && index(node) < config_.nodes && leader_pattern_ != kNoLeader;
   if (!can_lead || !(leader_pattern_.empty() ? run::claims_lead(line) : leader_lines_.match(line).has_value())) return;
   said_leader_ = node;
   leads(node, true);
@@ -48,15 +67,15 @@ void WatchedRounds::syncs(run::Node node, run::Time takes) {
 
 void WatchedRounds::taken(const run::Arrival& arrival) {
   if (under_way_ == 0) return;
-  if (!accounts_.empty() && arrival.at < accounts_.back().at) {
+  const bool is_late = !accounts_.empty() && arrival.at < accounts_.back().at;
+  if (is_late) {
     std::vector<run::RoundAccount::Late>& late = accounts_.back().late;
     auto link = std::ranges::find_if(late, [&](const auto& one) { return one.from == arrival.from && one.to == arrival.to; });
     if (link == late.end()) link = late.insert(link, {.from = arrival.from, .to = arrival.to, .since = arrival.at});
     ++link->packets;
     link->since = std::min(link->since, arrival.at);
-  } else if (said_leader_ == run::kNobody && followed_.changes_with(arrival)) {
-    leads(arrival.from, false);
   }
+  if (said_leader_ == run::kNobody && followed_.shows_leader(arrival.from, arrival.to, now(), is_late)) leads(arrival.from, false);
   if (adversary_ && traffic_.is_news(arrival)) adversary_->stepped(now(), arrival.to, false);
 }
 
@@ -77,7 +96,8 @@ void WatchedRounds::announce(const run::Fault& fault, bool begins) {
   if (is_between_rounds(fault)) return;
   if (begins) {
     accounts_.push_back({.at = fault.at, .until = fault.until, .side = fault.side});
-    followed_ = run::FollowedNode(config_.nodes);
+    followed_ = run::FollowedNode(quorum_of(config_));
+    if (accounts_.size() == 1 && said_leader_ != run::kNobody) accounts_.back().leaders.push_back({said_leader_, -1});
   }
   for (run::RoundAccount& account : accounts_) {
     if (!begins && account.at == fault.at) account.until = std::min(fault.until, now());
@@ -86,8 +106,10 @@ void WatchedRounds::announce(const run::Fault& fault, bool begins) {
 
 bool WatchedRounds::tells_of(const run::Fault& fault) const {
   using enum run::Fault::Kind;
+  if (accounts_.empty()) return false;
   if (fault.kind == round && !is_between_rounds(fault)) return true;
-  return adversary_ && (fault.kind == round || fault.kind == hold || fault.kind == reset || fault.kind == pause || fault.kind == crash);
+  return config_.plays_rounds() &&
+         (fault.kind == round || fault.kind == hold || fault.kind == reset || fault.kind == pause || fault.kind == crash);
 }
 
 void WatchedRounds::finish(ClientRunResult& result) {
@@ -97,16 +119,14 @@ void WatchedRounds::finish(ClientRunResult& result) {
   const auto holds = result.coverage.faults.find(name_of(run::Fault::Kind::hold));
   if (adversary_ && holds != result.coverage.faults.end() && holds->second.had_effect == 0) result.coverage.faults.erase(holds);
   adversary_.reset();
-  if (!leader_pattern_.empty() && said_leader_ == run::kNobody && !accounts_.empty() && result.ok > 0)
-    result.remarks.push_back({"leader-unseen", "no line of a log matched the leader's pattern " + leader_pattern_ +
-                                                   ", so rounds guess the leader from the traffic"});
-  const std::optional<run::Swarm>& swarm = config_.faults.swarm;
-  if (!accounts_.empty() || (swarm && swarm->only_rounds)) {
+  if (config_.plays_rounds() && leader_pattern_ != kNoLeader) result.coverage.leader_named = {1, said_leader_ != run::kNobody ? 1U : 0U};
+  if (!accounts_.empty()) {
     run::FaultEffect& effect = result.coverage.faults[std::string(name_of(run::Fault::Kind::round))];
     effect.came = accounts_.size();
     effect.had_effect = effect.amount > 0 ? effect.came : 0;
   }
-  result.rounds = std::move(accounts_);
+  if (have_overlapping_rounds(result.faults)) accounts_.clear();
+  result.rounds = accounts_;
 }
 
 bool WatchedRounds::is_between_rounds(const run::Fault& round) const {
@@ -114,10 +134,12 @@ bool WatchedRounds::is_between_rounds(const run::Fault& round) const {
 }
 
 void WatchedRounds::leads(run::Node node, bool is_said) {
-  if (!accounts_.empty() && under_way_ > 0) {
+  constexpr std::size_t kLeadersMax = 1000;
+  if (!accounts_.empty()) {
     run::RoundAccount& account = accounts_.back();
-    if (std::exchange(account.leaders_are_guessed, !is_said)) account.leaders.clear();
-    if (account.leaders.empty() || account.leaders.back() != node) account.leaders.push_back(node);
+    if (std::exchange(account.leaders_are_guessed, !is_said) && is_said) account.leaders.clear();
+    const bool is_new = account.leaders.empty() || account.leaders.back().node != node || account.leaders.back().at < 0;
+    if (is_new && account.leaders.size() < kLeadersMax) account.leaders.push_back({node, now()});
   }
   if (adversary_) adversary_->leads(now(), node, is_said);
 }

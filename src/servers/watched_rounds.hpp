@@ -18,7 +18,8 @@ namespace clio {
 /// scenario with rounds in its schedule has none.
 class WatchedRounds {
  public:
-  /// The runtime and the scenario are borrowed. `leader` is a valid pattern for LinePatterns; empty: the usual words.
+  /// The runtime and the scenario are borrowed. `leader` is a valid pattern for LinePatterns; empty: the usual words;
+  /// "none": only the traffic counts.
   WatchedRounds(Runtime& runtime, const run::Scenario& config, std::string leader);
 
   /// The history begins now. `sessions` may be null; they and the runner are borrowed.
@@ -34,10 +35,10 @@ class WatchedRounds {
 
   /// As ClientRunHooks::had_round.
   [[nodiscard]] bool had_round(run::Time since) const { return under_way_ > 0 || last_end_ > since; }
-  /// Whether a fault that begins now is a usual part of a round.
-  [[nodiscard]] bool tells_of(const run::Fault& fault) const;
-  /// Adds the accounts to the result, and corrects its count of rounds.
+  /// Adds the accounts to the result, and corrects its count of rounds. The result has its faults.
   void finish(ClientRunResult& result);
+  /// After finish(): whether the accounts stand for the fault, so that it needs no line of its own.
+  [[nodiscard]] bool tells_of(const run::Fault& fault) const;
 
  private:
   [[nodiscard]] run::Time now() const { return runtime_.now() - began_; }

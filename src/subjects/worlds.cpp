@@ -40,11 +40,11 @@ TestDescription Worlds::of_seed(std::uint64_t seed) const {
   config.faults.swarm->slowest = slowest_;
   auto* const protocol = std::get_if<store::Setup>(&test.what);
   if (protocol == nullptr) {
-    constexpr double kShareOfLists = 0.75, kShareFromBoot = 0.2;
+    constexpr double kShareFromBoot = 0.2;
     Workload& workload = config.workload;
-    // A replay names its object, so that it needs no survey.
-    if (workload.object.empty() && workload.transaction_max == 1)
-      workload.object = draws_lists_ && stream("object").chance(kShareOfLists) ? "list" : "register";
+    // The objects take turns, so that the second start already has registers. A replay names its object, and needs no survey.
+    const bool is_turn_of_lists = (seed - 1) / seeds_per_start() % 4 != 1;
+    if (workload.object.empty() && workload.transaction_max == 1) workload.object = draws_lists_ && is_turn_of_lists ? "list" : "register";
     const bool needs_opening = !test.simulated() || (workload.has_registers() && !starts_empty_);
     if (!fixed_.contains("opening-reads")) workload.opening_reads = needs_opening || !stream("opening-reads").chance(kShareFromBoot);
     draw_world(config, fixed_);
@@ -112,15 +112,16 @@ void Worlds::survey(const Subject& subject, const Site& site, bool real_time) co
 
 void Worlds::survey_servers(const Subject& subject, const Site& site, Scenario calm, bool real_time) const {
   if (slowest_ == 0) slowest_ = real_time ? scale_ / 4 : slowest_sync_of(subject, site, calm, scale_);
-  if (!fixed_.contains("object") && calm.workload.transaction_max == 1) {
-    draws_lists_ = takes_appends(subject, site, calm, scale_);
-    lacks_appends_ = !draws_lists_;
-  }
   const auto lists = [&](std::string_view setting, std::string_view value) {
     return std::ranges::any_of(test_.given.lists, [&](const auto& list) {
       return list.first == setting && (value.empty() || std::ranges::count(list.second, value) > 0);
     });
   };
+  const bool asks_for_cas = calm.workload.cas > 0 || lists("cas-ratio", "");
+  if (!fixed_.contains("object") && !asks_for_cas && calm.workload.transaction_max == 1) {
+    draws_lists_ = takes_appends(subject, site, calm, scale_);
+    lacks_appends_ = !draws_lists_;
+  }
   const bool registers = calm.workload.has_registers() || lists("object", "register");
   calm.workload.object.clear();
   if (!fixed_.contains("cas-ratio") && (!registers || !takes_cas(subject, site, calm))) fixed_.insert("cas-ratio");

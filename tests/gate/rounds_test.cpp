@@ -45,7 +45,10 @@ TEST_F(GateOfRounds, PassesTheCorrectStoreAndSaysIfTheLeadersLineNeverCame) {
   subject()["leader"] = "/took (over|charge)/";
   EXPECT_EQ(gate(), 0) << said();
   EXPECT_GT(result().cases.at(0).coverage.faults.at("round").had_effect, 60U);
-  EXPECT_TRUE(has_remark("leader-unseen")) << said();
+  EXPECT_TRUE(has_said("no line of a log named a new leader")) << said();
+  subject()["leader"] = "none";
+  EXPECT_EQ(gate(), 0) << said();
+  EXPECT_FALSE(has_said("no line of a log")) << said();
   subject()["leader"] = "/(/";
   EXPECT_EQ(gate(), 2);
   EXPECT_TRUE(has_said("\"leader\": found")) << said();
@@ -74,7 +77,7 @@ TEST_F(GateOfRounds, DrawListsIfTheClientAppendsAndSaySoOnceIfNot) {
   use_copying_store("");
   subject().erase("object");
   const std::string record =
-      "\"$clio\" record -o run.jsonl --faults swarm,-crash,scale=100ms,slowest=10ms --cas-ratio 0 --seed 2 --server " +
+      "\"$clio\" record -o run.jsonl --faults swarm,-crash,scale=100ms,slowest=10ms --cas-ratio 0 --seed 1 --server " +
       shell_quoted(subject()["server"].get<std::string>()) + " --client " + shell_quoted(subject()["client"].get<std::string>());
   EXPECT_EQ(shell(record), 0) << said();
   EXPECT_TRUE(has_said("--object list") && !has_said("did not append")) << said();

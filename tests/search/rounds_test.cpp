@@ -223,22 +223,22 @@ TEST(Signs, TellTheWordsOfALeaderFromThoseOfItsFollowers) {
   for (const char* line : {"raft2023/11/14 INFO: 8e9e05c5 became leader at term 2", "[INFO]  raft: entering leader state: leader=x",
                            "LEADING - LEADER ELECTION TOOK - 12 MS", "Failover election won: I'm the new master."})
     EXPECT_TRUE(claims_lead(line)) << line;
-  for (const char* line : {"raft.node: 91bc3c39 elected leader 8e9e05c5 at term 2", "FOLLOWING - LEADER ELECTION TOOK - 12 MS",
-                           "became follower", "no cluster leader", "stream leader is unknown"})
+  for (const char* line :
+       {"raft.node: 91bc3c39 elected leader 8e9e05c5 at term 2", "FOLLOWING - LEADER ELECTION TOOK - 12 MS", "became follower",
+        "failed to become leader", "will never become leader", "no cluster leader", "stream leader is unknown"})
     EXPECT_FALSE(claims_lead(line)) << line;
 }
 
-TEST(Signs, FindTheNodeThatSendsTheData) {
+TEST(Signs, FindTheNodeThatGoesOnOnceAMajorityHasAnswered) {
   FollowedNode followed(3);
-  std::vector<Node> found;
-  for (const std::size_t leader : {2, 0}) {
-    for (int i = 0; i < 10; ++i) {
-      const std::size_t other = (leader + 1 + i % 2) % 3;
-      if (followed.changes_with(packet(leader, other, 100))) found.push_back(node_at(leader));
-      if (followed.changes_with(packet(other, leader, 30))) found.push_back(node_at(other));
-    }
-  }
-  EXPECT_EQ(found, (std::vector{node_at(2), node_at(0)}));
+  const auto comes = [&](std::size_t from, std::size_t to, Time ms) {
+    return followed.shows_leader(node_at(from), node_at(to), ms * kMillisecond, false);
+  };
+  EXPECT_FALSE(comes(0, 1, 1) || comes(1, 0, 2) || comes(0, 1, 3)) << "one answer is no majority of five";
+  EXPECT_FALSE(comes(1, 0, 4) || comes(0, 2, 5) || comes(2, 0, 6) || comes(0, 1, 300)) << "it has waited, so it has lost";
+  EXPECT_FALSE(comes(1, 0, 301));
+  EXPECT_TRUE(comes(0, 2, 302));
+  EXPECT_FALSE(comes(0, 1, 302)) << "one is enough";
 }
 
 TEST(RoundsInNetwork, KeepAllPacketsButThoseOfTheSide) {
@@ -260,18 +260,22 @@ TEST(RoundsInNetwork, KeepAllPacketsButThoseOfTheSide) {
 }
 
 TEST(RoundAccounts, SayWhoTalkedAndLedWhatWasWrittenAndWhatCameLate) {
-  const std::vector<RoundAccount> rounds{
-      {.at = 1000, .until = 5000, .side = NodeSet::first(2), .leaders = {node_at(1)}, .updates = {{"4", true}, {"5", false}}},
-      {.at = 9000,
-       .until = 12'000,
-       .side = NodeSet::first(3).without(node_at(0)),
-       .leaders = {node_at(2)},
-       .leaders_are_guessed = true,
-       .late = {{node_at(1), node_at(2), 3, 2000}}}};
+  const std::vector<RoundAccount> rounds{{.at = 1000,
+                                          .until = 5000,
+                                          .side = NodeSet::first(2),
+                                          .leaders = {{node_at(0), 0}, {node_at(1), 2000}},
+                                          .updates = {{"4", true}, {"5", false}}},
+                                         {.at = 9000,
+                                          .until = 12'000,
+                                          .side = NodeSet::first(3).without(node_at(0)),
+                                          .leaders = {{node_at(2), 10'000}},
+                                          .leaders_are_guessed = true,
+                                          .late = {{node_at(1), node_at(2), 3, 2000}}}};
   const std::vector<Fault> schedule{{.kind = Fault::Kind::crash, .at = 5000, .until = 8000, .nodes = {node_at(1)}}};
   EXPECT_EQ(rounds_in_words(rounds, schedule, {}),
             (std::vector<std::string>{
-                "round 1, 1 to 5 ms: n0 and n1 could talk; n1 took the lead; clients wrote 4; clients may have written 5; n1 crashed",
+                "round 1, 1 to 5 ms: n0 and n1 could talk; before, n0 took the lead; n1 took the lead; clients wrote 4; clients may have "
+                "written 5; afterwards n1 crashed",
                 "round 2, 9 to 12 ms: n1 and n2 could talk; n2 seemed to lead; late packets: 3 from n1 to n2 (since round 1)"}));
 }
 

@@ -149,6 +149,7 @@ TEST(Swarm, PlaysRoundsInSomeWorldsOrInAllOrInNone) {
   for (const char* list : {"swarm,-rounds", "swarm,-partition", "swarm,crash_every=2s"}) EXPECT_EQ(with_rounds(worlds_of(list)), 0) << list;
   EXPECT_EQ(faults_of_servers("rounds", RuntimeKind::tcp).error(),
             "found \"rounds\", which needs servers in the simulator; expected swarm");
+  EXPECT_TRUE(faults_of_servers("rounds,corrupt", RuntimeKind::sim).error().starts_with("found corrupt, which rounds do not have"));
   EXPECT_FALSE(swarm_of_store("rounds"));
   EXPECT_TRUE(swarm_of_store("swarm,-rounds"));
 }

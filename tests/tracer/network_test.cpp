@@ -265,11 +265,16 @@ TEST_F(SimulatedNetworkTest, PacketsThatWaitComeInOrderAndAPauseApart) {
   EXPECT_EQ(printed(reader), "a 10\nb 12\nc 14\n") << "the end of the stream waits behind its data";
 }
 
-TEST_F(SimulatedNetworkTest, ADatagramOvertakesThoseThatWait) {
-  keep_data_for(10 * kSecond, 2 * kSecond);
-  const auto& reader = server("s = socket(AF_INET, SOCK_DGRAM); s.bind(HERE)\nfor _ in range(3): print(s.recv(9).decode(), seconds())");
-  client("s = socket(AF_INET, SOCK_DGRAM); s.sendto(b'a', HERE); s.sendto(b'b', HERE); time.sleep(11); s.sendto(b'c', HERE)");
-  EXPECT_EQ(printed(reader), "a 10\nc 11\nb 12\n");
+TEST_F(SimulatedNetworkTest, ADatagramOvertakesOnlyThoseThatAreRefused) {
+  lets_in = [this](const tracer::Arrival& arrival) {
+    return arrival.at < kSecond && simulator().now() < 10 * kSecond ? std::nullopt : std::optional(2 * kSecond);
+  };
+  simulator().at(10 * kSecond, [this] { simulator().ask_again(); });
+  const auto& reader = server("s = socket(AF_INET, SOCK_DGRAM); s.bind(HERE)\nfor _ in range(4): print(s.recv(9).decode(), seconds())");
+  client(
+      "s = socket(AF_INET, SOCK_DGRAM)\nfor word, pause in (b'a', 0), (b'b', 5), (b'c', 6), (b'd', 0): s.sendto(word, HERE); "
+      "time.sleep(pause)");
+  EXPECT_EQ(printed(reader), "c 5\na 10\nb 12\nd 14\n");
 }
 
 TEST_F(SimulatedNetworkTest, AResetOfALinkDropsWhatWaitsThereAndSparesOtherLinks) {

@@ -10,7 +10,8 @@ void KeptPackets::arrive(const void* stream, const Packet& packet, Deliver deliv
             std::move(deliver)};
   const Key key{stream, packet.from, packet.to};
   auto place = places_.find(key);
-  const bool is_behind = stream != nullptr && place != places_.end();
+  const bool has_queue = place != places_.end() && !place->second->packets.empty();
+  const bool is_behind = has_queue && (stream != nullptr || lets_in_(place->second->packets.front().arrival));
   if (!is_behind && (!lets_in_ || lets_in_(kept.arrival))) return void(hand_over(kept));
   if (place == places_.end()) place = places_.emplace(key, queues_.insert(queues_.end(), Queue{key})).first;
   place->second->packets.push_back(std::move(kept));

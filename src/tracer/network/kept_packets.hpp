@@ -19,7 +19,7 @@ class KeptPackets {
   KeptPackets(Agenda& agenda, const Options& options) : agenda_(agenda), lets_in_(options.lets_in), taken_(options.taken) {}
 
   /// Delivers the packet now or later. `stream` names one direction of a connection, whose packets keep their order. It is null for a
-  /// datagram, which may overtake those that wait.
+  /// datagram, which overtakes only those that are refused.
   void arrive(const void* stream, const Packet& packet, Deliver deliver);
   /// As in Simulator.
   void ask_again();
