@@ -21,7 +21,7 @@ struct RoundOdds {
   double deposes = 0;    ///< the leader is left out
 
   // Nodes.
-  double crashes = 0;   ///< at the end of a sync; at any other step it is a quarter of that
+  double crashes = 0;   ///< the round ends in a crash, mostly at the end of a sync
   double together = 0;  ///< of crashes, those that hit as many nodes as they may
   bool can_pause = false;
   double freezes = 0;  ///< a node that is left out stands still

@@ -4,7 +4,7 @@
 //
 // Each phase of a round is a member function, which ends by waiting for the next:
 //
-//     next_round -> strike -> burst -> choose_side -> let_solo_stand -> open_links -> next_round
+//     next_round -> strike -> burst -> choose_side -> let_solo_stand -> open_links -> choose_length -> next_round
 //
 // A calm round measures how many steps a commit takes. One also comes whenever updates have failed for long, so that no run starves.
 //
@@ -18,7 +18,6 @@
 namespace clio::run {
 namespace {
 
-constexpr std::size_t kUsualStepsOfCommit = 6, kStepsOfCommitMin = 3, kStepsOfCommitMax = 40;
 constexpr std::size_t kRoundsWithoutUpdateMax = 8, kFailedCalmRoundsMax = 2, kRoundsMax = 1000;
 constexpr std::size_t kTouredMax = 7, kTriesOnTour = 3;
 constexpr Time kScalesOfElection = 4, kScalesOfRecovery = 10;
@@ -44,12 +43,15 @@ void Rounds::wake(Time now) {
 }
 
 void Rounds::stepped(Time now, Node node, bool is_sync) {
-  ++calm_steps_;
+  ++(is_sync ? calm_steps_.syncs : calm_steps_.messages);
   if (awaited_ == Awaited::solo_sync && is_sync && node == solo_) return wait(now, random_.across(odds_.hop, odds_.scale), next_);
   if ((awaited_ != Awaited::steps && awaited_ != Awaited::election) || faults_.healed()) return;
+  // Unless its node crashes, a sync ends whether the round does or not. So it would only repeat the state after the step before.
+  if (is_sync && !ends_in_crash_) return;
   last_stepped_ = node;
-  last_was_sync_ = is_sync;
-  if (--steps_left_ == 0) return end_round(now);
+  const bool awaits_sync = steps_left_ == 1 && !is_sync && steps_to_sync_ > 0;
+  --(awaits_sync ? steps_to_sync_ : steps_left_);
+  if (steps_left_ == 0) return end_round(now);
   if (faults_.holds_any() && --steps_to_release_ == 0) return go_on(now);
   count_steps(now, steps_left_);
 }
@@ -59,7 +61,11 @@ void Rounds::leads(Time now, Node node, bool is_said) {
   have_led_.insert(node);
   leaders_speak_ = is_said;
   if (awaited_ == Awaited::new_leader) return go_on(now);
-  if (awaited_ != Awaited::election || !side_.contains(node) || faults_.healed()) return;
+  // A leader that has stayed may still be replaced.
+  const bool is_awaited = awaited_ == Awaited::election || (awaited_ == Awaited::steps && !has_elected_);
+  if (!is_awaited || !side_.contains(node) || faults_.healed()) return;
+  has_elected_ = true;
+  if (steps_after_election_ == 0) return end_round(now);
   if (works_ && is_said) clients_.work(now);
   awaited_ = Awaited::steps;
   count_steps(now, steps_after_election_);
@@ -71,10 +77,9 @@ void Rounds::call_ended(Time now, const Call& call, bool succeeded, NodeSet hear
   if (updated) without_update_ = 0;
   if (updated && (awaited_ == Awaited::steps || awaited_ == Awaited::updates)) faults_.served(side_);
   if (updated && awaited_ == Awaited::updates) {
-    if (++calm_updates_ == 1) calm_steps_ = 0;
-    if (calm_updates_ == (steps_of_commit_ ? 1 : 2)) go_on(now);
+    if (++calm_updates_ == 1) calm_steps_ = {};
+    if (calm_updates_ == (commit_ ? 1 : 2)) go_on(now);
   } else if (updated && ends_at_update_ && awaited_ == Awaited::steps) {
-    last_was_sync_ = true;  // a crash now is as telling
     end_round(now);
   } else if (succeeded && heard.size() == 1) {
     stepped(now, heard.at(0), false);
@@ -116,7 +121,7 @@ void Rounds::next_round(Time now) {
   ++played_;
   if (++without_update_ > kRoundsWithoutUpdateMax) return play_calmly(now);
   cut(now);
-  if (!random_.chance(last_was_sync_ ? odds_.crashes : odds_.crashes / 4)) return burst(now);
+  if (!std::exchange(ends_in_crash_, false)) return burst(now);
   random_.chance(0.3) ? wait(now, random_.across(1, odds_.hop), &Rounds::strike) : strike(now);
 }
 
@@ -129,8 +134,10 @@ void Rounds::play_calmly(Time now) {
 
 void Rounds::end_calm_round(Time now) {
   failed_calm_rounds_ = calm_updates_ == 0 ? failed_calm_rounds_ + 1 : 0;
-  if (calm_updates_ == 2)
-    steps_of_commit_ = std::clamp(1 + calm_steps_ * majority(scenario_.nodes) / scenario_.nodes, kStepsOfCommitMin, kStepsOfCommitMax);
+  const auto among_majority = [this](std::size_t steps) {
+    return (steps * majority(scenario_.nodes) + scenario_.nodes - 1) / scenario_.nodes;
+  };
+  if (calm_updates_ == 2) commit_ = {among_majority(calm_steps_.messages + 1), among_majority(calm_steps_.syncs)};  // with the answer
   next_round(now);
 }
 
@@ -190,11 +197,17 @@ void Rounds::open_links(Time now) {
   }
   faults_.let_talk(now, side_, odds_.gap);
   for (const auto& [from, to] : late) faults_.hold(now, from, to, random_.chance(odds_.overtakes));
-  steps_to_release_ = some_steps(1, steps_max());
+  choose_length(now);
+}
 
+void Rounds::choose_length(Time now) {
+  ends_in_crash_ = random_.chance(odds_.crashes);
+  steps_to_sync_ = ends_in_crash_ && random_.chance(0.6) ? steps_of_commit() : 0;
+  steps_to_release_ = some_steps(1, steps_max());
+  has_elected_ = false;
   constexpr std::size_t kLongRound = 8, kElection = 4;  // times a usual round, and a commit for each node
   const bool is_long = random_.chance(odds_.long_rounds);
-  steps_after_election_ = is_long ? some_steps(steps_max(), kLongRound * steps_max()) : some_steps(1, steps_max());
+  steps_after_election_ = is_long ? some_steps(steps_max(), kLongRound * steps_max()) : some_steps(1, steps_max() + 1) - 1;
   works_ = is_long || random_.chance(odds_.busy);
   ends_at_update_ = !is_long && random_.chance(odds_.until_update);
   if (ends_at_update_) {
@@ -205,8 +218,8 @@ void Rounds::open_links(Time now) {
   patience_ = random_.across(odds_.scale / 2, 2 * odds_.scale);
   if (works_ && (is_led() || !leaders_speak_)) clients_.work(now);
   awaited_ = is_led() ? Awaited::steps : Awaited::election;
-  count_steps(now, is_led() ? steps_after_election_ + random_.below(1 + steps_max() / 2)
-                            : kElection * scenario_.nodes * steps_of_commit_.value_or(kUsualStepsOfCommit));
+  count_steps(now,
+              is_led() ? 1 + steps_after_election_ + random_.below(1 + steps_max() / 2) : kElection * scenario_.nodes * steps_of_commit());
 }
 
 /// A link that is late also opens when nothing happens.
@@ -305,8 +318,15 @@ std::size_t Rounds::some_steps(std::size_t least, std::size_t most) {
   return static_cast<std::size_t>(random_.across(static_cast<Time>(least), static_cast<Time>(most)));
 }
 
+/// Those that count in the present round.
+std::size_t Rounds::steps_of_commit() const {
+  constexpr std::size_t kLeast = 3, kMost = 40;
+  const Steps steps = commit_.value_or(Steps{4, 2});
+  return std::clamp(steps.messages + (ends_in_crash_ ? steps.syncs : 0), kLeast, kMost);
+}
+
 std::size_t Rounds::steps_max() const {
-  return static_cast<std::size_t>(std::ceil(odds_.commits * static_cast<double>(steps_of_commit_.value_or(kUsualStepsOfCommit))));
+  return static_cast<std::size_t>(std::ceil(odds_.commits * static_cast<double>(steps_of_commit())));
 }
 
 /// The traffic shows anew in each round whether a leader has stayed.

@@ -35,6 +35,9 @@ class Rounds {
 
  private:
   using Phase = void (Rounds::*)(Time now);
+  struct Steps {
+    std::size_t messages = 0, syncs = 0;
+  };
   /// What ends the present wait early.
   enum class Awaited : std::uint8_t { nothing, solo_sync, election, steps, updates, new_leader, reads };
 
@@ -50,6 +53,7 @@ class Rounds {
   void choose_side(Time now);
   void let_solo_stand(Time now);
   void open_links(Time now);
+  void choose_length(Time now);
   void count_steps(Time now, std::size_t steps);
   void open_one_more(Time now);
   void finish(Time now);
@@ -64,6 +68,7 @@ class Rounds {
   void open_to_all(Time now);
   [[nodiscard]] NodeSet majorities(bool too_few, Node with, Node without);
   [[nodiscard]] std::size_t some_steps(std::size_t least, std::size_t most);
+  [[nodiscard]] std::size_t steps_of_commit() const;
   [[nodiscard]] std::size_t steps_max() const;
   [[nodiscard]] bool is_led() const;
 
@@ -83,16 +88,17 @@ class Rounds {
   NodeSet have_led_;  ///< and may still believe that they do
   bool leaders_speak_ = false;
   Node last_stepped_ = kNobody;
-  bool last_was_sync_ = false;
-  std::optional<std::size_t> steps_of_commit_;  ///< among a bare majority
+  std::optional<Steps> commit_;  ///< among a bare majority
   std::size_t played_ = 0, without_update_ = 0, failed_calm_rounds_ = 0;
 
   // The present round.
   NodeSet side_;
   Node solo_ = kNobody;  ///< runs alone at first
   std::size_t steps_left_ = 0, steps_after_election_ = 0, steps_to_release_ = 0;
-  std::size_t calm_steps_ = 0, calm_updates_ = 0;
-  bool works_ = false, ends_at_update_ = false;
+  std::size_t steps_to_sync_ = 0;  ///< so many more may come, so that the crash meets a sync
+  Steps calm_steps_;
+  std::size_t calm_updates_ = 0;
+  bool works_ = false, ends_at_update_ = false, ends_in_crash_ = false, has_elected_ = false;
   Time opened_ = 0;    ///< its last link
   Time patience_ = 0;  ///< the round ends after so long without a step
 

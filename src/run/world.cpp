@@ -135,7 +135,6 @@ class WorldDraw {
     if (auto random = having("clock", 0.3)) {
       set(swarm_.find("clock")->usual);
       faults_.skew_max = random->across(1 + scale_ / 10, 30 * scale_);
-      if (has_rounds()) faults_.clock_every = 0;
       if (faults_.clock_every == 0) return;
       faults_.clock_every = random->across(scale_, 10 * scale_);
       faults_.clock_for = random->across(scale_, 10 * scale_);
@@ -196,7 +195,7 @@ class WorldDraw {
                       .everybody = odds(-0.1, 0.2),
                       .minority = odds(-0.2, 0.4),
                       .deposes = odds(0.2, 0.9),
-                      .crashes = odds_of("crash", -0.3, 0.8),
+                      .crashes = odds_of("crash", -0.2, 0.5),
                       .together = odds(-0.5, 0.3),
                       .can_pause = swarm_.find("pause") != nullptr,
                       .freezes = odds_of("pause", 0.5, 1.7),

@@ -88,7 +88,7 @@ class Game final : private FaultRunner::Nodes {
 
   void step_of_new_leader() {
     ++steps_after_elections.back();
-    rounds_->stepped(now_, leader_, true);
+    rounds_->stepped(now_, leader_, false);
     in_round(kStep, &Game::step_of_new_leader);
   }
 
@@ -145,7 +145,7 @@ TEST(PlayedRounds, EndAFewStepsAfterALeaderAppears) {
   game.odds() = {.rounds = 8, .scale = 300 * kMillisecond, .hop = kMillisecond, .commits = 1, .deposes = 1};
   game.play();
   ASSERT_EQ(game.steps_after_elections.size(), 8U);
-  for (const std::size_t steps : game.steps_after_elections) EXPECT_LE(steps, 6U);
+  for (const std::size_t steps : game.steps_after_elections) EXPECT_LE(steps, 4U);
 }
 
 TEST(PlayedRounds, HaveOnlyTheFaultsOfTheirList) {
