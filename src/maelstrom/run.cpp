@@ -139,7 +139,6 @@ class Conductor final : private run::FaultRunner::Nodes {
   /// A fault that lasts until the time limit goes on until the last operation has completed, as in Maelstrom.
   bool main_phase() {
     run_.began = runtime_.now();
-    has_begun_ = true;
     if (const std::optional<run::Reseed> reseed = test_.scenario ? test_.scenario->reseed : std::nullopt) {
       runtime_.planned_at(run_.began + reseed->at, kRankOfReseed, [this, seed = reseed->seed] {
         network_.reseed(seed);
@@ -261,7 +260,6 @@ class Conductor final : private run::FaultRunner::Nodes {
   const LinePatterns fail_on_ = LinePatterns::of(test_.fail_on).value();
   const Scenario world_ = world_of(test_);
   run::FaultRunner fault_runner_;
-  bool has_begun_ = false;                   ///< the main phase
   std::map<run::Node, int> kills_, pauses_;  ///< how many are going on; in a scenario they may overlap
   std::deque<Node> nodes_;
   Run run_;

@@ -17,6 +17,18 @@ namespace {
 
 Micros scale_of(const Test& test) { return test.swarm->scale != 0 ? test.swarm->scale : run::kUsualScale; }
 
+/// Lists the links that a partition cuts.
+void list_blocked_links(Fault& fault, std::size_t nodes) {
+  if (fault.kind != Fault::Kind::partition) return;
+  for (std::size_t from = 0; from < nodes; ++from) {
+    for (std::size_t to = 0; to < nodes; ++to) {
+      if (run::cuts(fault, nodes, run::node_at(from), run::node_at(to), fault.at))
+        fault.blocked.emplace_back(run::node_at(from), run::node_at(to));
+    }
+  }
+  fault = {.kind = fault.kind, .at = fault.at, .until = fault.until, .blocked = std::move(fault.blocked)};
+}
+
 }  // namespace
 
 Result<run::Swarm, std::string> swarm_of_nodes(std::string_view list) {
@@ -71,17 +83,6 @@ Test with_seed(Test test, std::uint64_t seed) {
   draw("--latency-dist", test.latency_distribution, random.below(std::size(kLatencyDistributionNames)));
   draw("--latency", test.latency, world_of(test).faults.lag / kMillisecond * kMillisecond);
   return test;
-}
-
-void list_blocked_links(Fault& fault, std::size_t nodes) {
-  if (fault.kind != Fault::Kind::partition) return;
-  for (std::size_t from = 0; from < nodes; ++from) {
-    for (std::size_t to = 0; to < nodes; ++to) {
-      if (run::cuts(fault, nodes, run::node_at(from), run::node_at(to), fault.at))
-        fault.blocked.emplace_back(run::node_at(from), run::node_at(to));
-    }
-  }
-  fault = {.kind = fault.kind, .at = fault.at, .until = fault.until, .blocked = std::move(fault.blocked)};
 }
 
 std::vector<Fault> schedule_of(const Scenario& world) {

@@ -20,12 +20,10 @@ inline constexpr std::string_view kDrawnOptions[] = {"--concurrency", "--time-li
 /// The test under this seed, with the options that its swarm draws.
 [[nodiscard]] Test with_seed(Test test, std::uint64_t seed);
 
-/// The faults and aims of the test's swarm; without one it has none. They end before the time limit.
+/// The faults of the test's swarm; without one it has none. They end before the time limit.
 [[nodiscard]] Scenario world_of(const Test& test);
-/// The faults of a world that are not aimed.
+/// The schedule that a world draws.
 [[nodiscard]] std::vector<Fault> schedule_of(const Scenario& world);
-/// Lists the links that a partition cuts.
-void list_blocked_links(Fault& fault, std::size_t nodes);
 
 /// Makes one or two runs, as src/run/time_scale.hpp says.
 [[nodiscard]] Micros time_scale_of(Test test);

@@ -115,7 +115,10 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
 
   std::optional<run::NodeSet> cut_minority() override {
     if (!faults_are_over()) return std::nullopt;
-    lasting_cut_ = {.kind = run::Fault::Kind::partition, .at = now(), .side = minority_to_cut(config_, faults_.as_run())};
+    // A drawn schedule also has faults that never began. The scenario of the run lacks them, and must choose the same minority.
+    std::vector<run::Fault> faults = faults_.as_run();
+    if (!config_.schedule) std::erase_if(faults, [this](const run::Fault& fault) { return fault.at > healed_at_; });
+    lasting_cut_ = {.kind = run::Fault::Kind::partition, .at = now(), .side = minority_to_cut(config_, faults)};
     trace({.what = What::fault, .text = label_of(*lasting_cut_, config_.roles) + ", until the others serve"});
     network_.begin(*lasting_cut_);
     return lasting_cut_->side;

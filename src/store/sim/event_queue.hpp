@@ -23,7 +23,6 @@ struct Event {
 class EventQueue {
  public:
   void add(Event event) {
-    // An aimed fault is scheduled late. It must come in the same order as in a scenario that lists it from the start.
     const bool is_fault = event.kind == Event::Kind::fault_begins || event.kind == Event::Kind::fault_ends;
     event.order = ++scheduled_ + (is_fault ? 0 : std::uint64_t{1} << 62);
     heap_.push_back(event);
