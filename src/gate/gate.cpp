@@ -118,6 +118,7 @@ class Gate {
     for (std::size_t i = 0; i < config_.cases.size(); ++i) {
       name_weaker_seeds(i);
       name_untried_sizes(i);
+      name_untried_registers(i);
       if (excuse_quiet_runs(result_.cases[i])) drop_quiet_runs(i);
       const bool given_up = unusable_[i].load() && (config_.seeds.budget || result_.cases[i].runs < config_.seeds.count);
       if (given_up || (result_.interrupted && !caught_[i].load())) result_.cases[i].complete = false;
@@ -341,6 +342,17 @@ class Gate {
       const std::string of_role = roles.empty() ? "" : " of the role " + roles[group].name;
       for (const std::size_t size : left) known.remarks.push_back({"size-not-tried", "no run had " + counted(size, "node") + of_role + "; give more seeds, or lower seeds_per_start"});
     }
+  }
+
+  /// A swarm begins with lists, so a few seeds never send a write or a compare-and-set.
+  void name_untried_registers(std::size_t which) {
+    const Case& one = config_.cases[which];
+    CaseResult& known = result_.cases[which];
+    if (!one.scenario.faults.swarm || one.given.fixed.contains("object") || known.canary || known.runs == 0 || enough_.load()) return;
+    for (std::uint64_t i = 0; i < known.runs; ++i) {
+      if (one.runs->draw(config_.seeds.from + i).workload.has_registers()) return;
+    }
+    known.remarks.push_back({"no-registers", "all runs were on lists, so no write or compare-and-set was tested; give more seeds, or set the object to list"});
   }
 
   /// Fetches what a shard has kept of a real run.

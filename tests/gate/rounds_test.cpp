@@ -82,6 +82,9 @@ TEST_F(GateOfRounds, DrawListsIfTheClientAppendsAndSaySoOnceIfNot) {
   EXPECT_EQ(shell(record), 0) << said();
   EXPECT_TRUE(has_said("--object list") && !has_said("did not append")) << said();
 
+  EXPECT_EQ(gate(), 0) << said();
+  EXPECT_TRUE(has_remark("no-registers")) << said();
+
   set_flaws("");
   subject().update({{"nodes", 1}, {"client", "exec /usr/bin/python3 -S tiny_store.py client {ports}"}});
   config_.update({{"faults", {{"f", "swarm,scale=100ms"}}}, {"seeds", {{"count", 2}}}});
