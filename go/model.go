@@ -13,7 +13,7 @@ type Model struct {
 	// Init returns the state before any operation.
 	Init func() any
 	// Step says whether this output is right for this input in this state, and returns the next state.
-	// It must not change its arguments: copy a map or a slice first. Clio fails the check if it sees a state change.
+	// It must not change its arguments: copy a map or a slice first, also before append. Clio fails the check if it sees a state change.
 	Step func(state, input, output any) (bool, any)
 
 	// Partition splits a history into parts that share no state, such as the operations of each key. Each part begins with Init.

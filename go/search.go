@@ -35,17 +35,17 @@ type entry struct {
 type searchedOperation struct {
 	*row
 	hash      [2]uint64
-	rejecting []any // the first states in which the model rejected it
+	rejecting []*trace // the first states in which the model rejected it
 }
 
 type visit struct {
-	state   any
+	*trace
 	earlier int // 1 + the previous visit with this key, or 0
 }
 
 type choice struct {
 	call   int
-	before any // the state
+	before *trace
 }
 
 // A partSearch decides one part of a history. It can be interrupted after any step.
@@ -58,16 +58,18 @@ type partSearch struct {
 	furthest   int   // the last return at which the search had to go back
 	deepest    []int // the calls that it had taken then
 	shared     int   // how many of these begin choices too
-	state      any
+	current    *trace
 	set        [2]uint64
 	choices    []choice
 	latest     map[[2]uint64]int // 1 + a place in visits
 	visits     []visit
 	answer     Answer
+
+	hashesContents bool // its traces have their contents, which checkViolation needs
 }
 
 func newPartSearch(server *modelServer, rows []*row, random *rand.Rand) *partSearch {
-	p := &partSearch{server: server, state: server.model.Init(), latest: map[[2]uint64]int{}, at: 1, answer: Unknown}
+	p := &partSearch{server: server, hashesContents: server.model.Equal == nil}
 	byReturn := make([]int, len(rows))
 	for i, row := range rows {
 		p.operations = append(p.operations, searchedOperation{row: row, hash: [2]uint64{random.Uint64(), random.Uint64()}})
@@ -89,7 +91,21 @@ func newPartSearch(server *modelServer, rows []*row, random *rand.Rand) *partSea
 	for i := range p.list {
 		p.list[i].previous, p.list[i].next = (i+len(p.list)-1)%len(p.list), (i+1)%len(p.list)
 	}
+	p.start()
 	return p
+}
+
+// start begins the search. It can do so again after a violation, which leaves all operations in the list.
+func (p *partSearch) start() {
+	p.current = &trace{state: p.server.model.Init()}
+	if p.hashesContents {
+		p.current.contents = p.server.contentsOf(p.current.state)
+	}
+	for i := range p.operations {
+		p.operations[i].rejecting = nil
+	}
+	p.latest, p.visits = map[[2]uint64]int{}, nil
+	p.at, p.answer = 1, Unknown
 }
 
 func (p *partSearch) run(ctx context.Context, until time.Time) {
@@ -101,15 +117,15 @@ func (p *partSearch) run(ctx context.Context, until time.Time) {
 			p.goBack()
 		default:
 			operation := p.operationAt(p.at)
-			ok, next, cancelled := p.server.model.step(ctx, p.state, operation.Input, operation.Output)
+			ok, next, cancelled := p.server.model.step(ctx, p.current.state, operation.Input, operation.Output)
 			if cancelled {
 				return
 			}
 			if !ok && len(operation.rejecting) < rejectionsMax {
-				operation.rejecting = append(operation.rejecting, p.state)
+				operation.rejecting = append(operation.rejecting, p.current)
 			}
 			if ok && p.isNew(toggled(p.set, operation.hash), next) {
-				p.take(next)
+				p.take(p.visits[len(p.visits)-1].trace)
 			} else {
 				p.at = entry.next
 			}
@@ -125,14 +141,14 @@ func toggled(set, operation [2]uint64) [2]uint64 {
 	return [2]uint64{set[0] ^ operation[0], set[1] ^ operation[1]}
 }
 
-func (p *partSearch) take(next any) {
+func (p *partSearch) take(next *trace) {
 	for _, at := range [2]int{p.at, p.list[p.at].done} {
 		entry := p.list[at]
 		p.list[entry.previous].next, p.list[entry.next].previous = entry.next, entry.previous
 	}
 	p.count(p.at, -1)
-	p.choices = append(p.choices, choice{p.at, p.state})
-	p.state, p.at = next, p.list[0].next
+	p.choices = append(p.choices, choice{p.at, p.current})
+	p.current, p.at = next, p.list[0].next
 }
 
 func (p *partSearch) goBack() {
@@ -152,7 +168,7 @@ func (p *partSearch) goBack() {
 		p.list[entry.previous].next, p.list[entry.next].previous = at, at
 	}
 	p.count(last.call, +1)
-	p.choices, p.state, p.at = p.choices[:len(p.choices)-1], last.before, p.list[last.call].next
+	p.choices, p.current, p.at = p.choices[:len(p.choices)-1], last.before, p.list[last.call].next
 	if p.shared > len(p.choices) {
 		p.shared = len(p.choices)
 	}
@@ -169,8 +185,10 @@ func (p *partSearch) count(call, change int) {
 func (p *partSearch) isNew(key [2]uint64, state any) bool {
 	states := &p.server.states
 	for hashed := p.server.model.Equal == nil || p.server.model.Hash != nil; ; hashed = true {
+		var hash uint64
 		if hashed {
-			key[0] += states.hash(state) | 1
+			hash = states.hash(state)
+			key[0] += hash | 1
 		}
 		latest, scanned := p.latest[key], 0
 		for at := latest; at != 0; at, scanned = p.visits[at-1].earlier, scanned+1 {
@@ -179,7 +197,11 @@ func (p *partSearch) isNew(key [2]uint64, state any) bool {
 			}
 		}
 		if hashed || scanned < scannedMax {
-			p.visits = append(p.visits, visit{state, latest})
+			if p.hashesContents && p.server.model.Equal != nil {
+				hash = p.server.contentsOf(state)
+			}
+			reached := &trace{state: state, contents: hash, from: p.current, operation: p.operationAt(p.at).number}
+			p.visits = append(p.visits, visit{reached, latest})
 			p.latest[key] = len(p.visits)
 			return true
 		}

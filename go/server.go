@@ -3,7 +3,6 @@ package clio
 import (
 	"bufio"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"io"
 	"reflect"
@@ -21,7 +20,7 @@ const wordsMax = 200
 type modelServer struct {
 	model              *model
 	states, operations numbering
-	contents           []uint64 // by state, if the model has a Hash: that may miss a change
+	traces             []*trace // by state
 	rows               []row
 	turns
 }
@@ -37,26 +36,21 @@ func newModelServer(m *model) *modelServer {
 	} else if m.Hash == nil {
 		s.states.hash = hasher{targets: true}.of
 	}
-	s.numberOfState(m.Init())
+	s.numberOfState(trace{state: m.Init()})
 	return s
 }
 
-func (s *modelServer) numberOfState(state any) int {
-	number := s.states.numberOf(state)
-	if s.model.Hash != nil && s.model.Equal != nil && number == len(s.contents) {
-		s.contents = append(s.contents, hasher{targets: true}.of(state))
+func (s *modelServer) numberOfState(t trace) int {
+	number := s.states.numberOf(t.state)
+	if number == len(s.traces) {
+		kept := t
+		kept.contents = s.states.values[number].hash
+		if s.model.Hash != nil && s.model.Equal != nil {
+			kept.contents = s.contentsOf(t.state)
+		}
+		s.traces = append(s.traces, &kept)
 	}
 	return number
-}
-
-func (s *modelServer) hasChanged(state int) bool {
-	known := s.states.values[state]
-	if _, immutable := known.value.(string); immutable {
-		return false
-	} else if s.contents != nil {
-		return hasher{targets: true}.of(known.value) != s.contents[state]
-	}
-	return s.states.hash(known.value) != known.hash
 }
 
 func (s *modelServer) numberOf(operation Operation) int {
@@ -131,8 +125,6 @@ func (s *modelServer) reply(reply []byte, question string, numbers []int) ([]byt
 	return reply[:len(reply)-1], nil
 }
 
-var errChanged = errors.New("the model's Step has changed an earlier state; expected it to copy a map or a slice before it writes or appends")
-
 // step returns the number of the next state, or -1 if the model rejects the operation.
 func (s *modelServer) step(state, number int) (after int, err error) {
 	before, operation := s.states.values[state], s.operations.values[number].value.(inputAndOutput)
@@ -148,13 +140,15 @@ func (s *modelServer) step(state, number int) (after int, err error) {
 	if cancelled {
 		return 0, errTimeout
 	}
-	if s.hasChanged(state) {
-		return 0, errChanged
+	if err := s.checkUnchanged(s.traces[state]); err != nil || !ok {
+		return -1, err
 	}
-	if !ok {
-		return -1, nil
+	known := len(s.traces)
+	result := s.numberOfState(trace{state: next, from: s.traces[state], operation: number})
+	if result < known && result != state && s.model.Hash != nil { // a known state may be equal only because it has changed
+		return result, s.checkUnchanged(s.traces[result])
 	}
-	return s.numberOfState(next), nil
+	return result, nil
 }
 
 // shortened keeps both ends of a long text, since states mostly grow at their end.

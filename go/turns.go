@@ -13,7 +13,7 @@ import (
 
 var (
 	errFound   = errors.New("the search in this process has an answer")
-	errTimeout = errors.New("the timeout was reached in the model's StepContext")
+	errTimeout = errors.New("the timeout was reached in the model's steps")
 )
 
 // firstTurn is how long the search in this process has before the program starts. Tests shorten it.
@@ -120,6 +120,11 @@ func (s *modelServer) runOnce(command *exec.Cmd) error {
 	if err := s.serve(questions{&s.turns, asked}, replies); err != nil {
 		return err
 	}
+	for _, state := range s.traces {
+		if err := s.checkUnchanged(state); err != nil {
+			return err
+		}
+	}
 	served = true
 	return command.Wait()
 }
@@ -157,11 +162,14 @@ func (s *modelServer) found(reply []byte, operations, returns int) ([]byte, erro
 	return reply, nil
 }
 
-// replyViolated first repeats the steps that led furthest, and tries the open operations there. The search itself does not notice
-// if Step changes a state, which could make a correct history look wrong.
+// replyViolated first checks that no state has changed, which could make a correct history look wrong. It also repeats the steps
+// that led furthest, and tries the open operations there.
 func (s *modelServer) replyViolated(reply []byte, part *partSearch) ([]byte, error) {
 	wrong, state, taken := part.operationAt(part.furthest), 0, map[int]bool{}
-	var err error
+	err := part.checkViolation()
+	if err != nil {
+		return nil, err
+	}
 	for _, call := range part.deepest {
 		if state, err = s.stepAgain(state, part.operationAt(call)); err != nil {
 			return nil, err
@@ -182,7 +190,7 @@ func (s *modelServer) replyViolated(reply []byte, part *partSearch) ([]byte, err
 	}
 	reply = withNumber(reply, wrong.line)
 	for _, state := range wrong.rejecting {
-		reply = withNumber(reply, s.numberOfState(state))
+		reply = withNumber(reply, s.numberOfState(*state))
 	}
 	return reply, nil
 }
