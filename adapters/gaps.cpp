@@ -23,7 +23,7 @@ class GapFinder {
     if (&need == &needs::kAllAnswers) return !look_for_missing_answers(history_);
     if (&need == &needs::kAnswer) return any_ok([this](OpId op) { return answers(op); });
     if (&need == &needs::kUpdate) return !only_failed_updates(history_) || sees_an_update();  // one that timed out may have taken effect
-    if (&need == &needs::kSeenUpdate) return sees_an_update();
+    if (&need == &needs::kSeenUpdate) return sees_an_update() || prevents_a_conflict();
     if (&need == &needs::kContention) return !is_lock(history_) || shares_a_key();
     if (&need == &needs::kTransaction) return commits_a_transaction();
     if (&need == &needs::kOwnRead) return reads_after([this](OpId op) { return !is_read(history_, op); });
@@ -75,6 +75,40 @@ class GapFinder {
       own += is_read(history_, op) ? 0 : 1;
       return sees;
     });
+  }
+
+  /// Whether a transaction did not commit that could have made a write skew or a lost update, with the same answers. For each of its
+  /// reads it tries the nearest updates of that key, before and after it.
+  [[nodiscard]] bool prevents_a_conflict() const {
+    for (const bool forward : {true, false}) {
+      std::map<KeyId, TxnId> nearest;
+      std::set<std::pair<TxnId, TxnId>> tried;
+      for (std::size_t i = 0; i < history_.size() && history_.transactional(); ++i) {
+        const OpId op = id_at<OpId>(forward ? i : history_.size() - 1 - i);
+        if (has_updated(history_, op)) nearest[history_.key(op)] = history_.transaction(op);
+        const auto committed = nearest.find(history_.key(op));
+        if (history_.status(op) == Status::ok || !is_read(history_, op) || committed == nearest.end()) continue;
+        if (tried.emplace(history_.transaction(op), committed->second).second &&
+            updates_beside(history_.transaction(op), committed->second))
+          return true;
+      }
+    }
+    return false;
+  }
+
+  /// Whether the first transaction tries to update a key of the second, from another process and at the same time.
+  [[nodiscard]] bool updates_beside(TxnId one, TxnId other) const {
+    const OpId mine = history_.first_of(one), theirs = history_.first_of(other);
+    if (history_.process(mine) == history_.process(theirs)) return false;
+    if (history_.timed() && (history_.response(mine) < history_.call(theirs) || history_.response(theirs) < history_.call(mine)))
+      return false;
+    std::set<KeyId> keys;
+    for (std::size_t i = 0; i < history_.length_of(other); ++i) keys.insert(history_.key(id_at<OpId>(index(theirs) + i)));
+    for (std::size_t i = 0; i < history_.length_of(one); ++i) {
+      const OpId op = id_at<OpId>(index(mine) + i);
+      if (tries_to_update(history_, op) && keys.contains(history_.key(op))) return true;
+    }
+    return false;
   }
 
   /// Whether a built-in object's answer shows an update besides the `own` earlier ones of its transaction.
@@ -197,7 +231,7 @@ Gaps gaps_of(const History& history, std::span<const Model* const> models) {
   return gaps;
 }
 
-std::string untested_text(const Need& need) { return "it could not have been violated, because " + std::string(need.lack); }
+std::string untested_text(const Need& need) { return "it is not tested, because " + std::string(need.lack); }
 
 Warning warning_of(const Need& need) { return {std::string(need.code), std::string(need.lack) + "; " + std::string(need.advice)}; }
 

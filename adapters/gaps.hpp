@@ -29,7 +29,7 @@ struct Gaps {
 /// Looks for what these models need. Cost: O(n), but it usually ends after a few operations.
 [[nodiscard]] Gaps gaps_of(const History& history, std::span<const Model* const> models);
 
-/// "it could not have been violated, because ...".
+/// "it is not tested, because ...".
 [[nodiscard]] std::string untested_text(const Need& need);
 /// What is missing, and what to do.
 [[nodiscard]] Warning warning_of(const Need& need);

@@ -8,18 +8,30 @@
 
 namespace clio {
 
+/// Whether an update that was answered ok has changed its key. A compare-and-set must have matched, and a dequeue or pop must have found
+/// something.
+[[nodiscard]] inline bool changes_its_key(Kind update, bool matched, bool found) {
+  return update == Kind::dequeue || update == Kind::pop ? found : update != Kind::cas || matched;
+}
+
+[[nodiscard]] inline bool tries_to_update(const History& history, OpId op) {
+  return history.kind(op) != Kind::read && history.kind(op) != Kind::contains && !only_reads_user_object(history, op);
+}
+
+/// Whether the operation is an update that has succeeded.
+[[nodiscard]] inline bool has_updated(const History& history, OpId op) {
+  return history.status(op) == Status::ok && tries_to_update(history, op) &&
+         changes_its_key(history.kind(op), history.success(op), history.value(op) != kNull);
+}
+
 /// The number of updates if none of them succeeded, which may be 0. Nothing if one did. A history without a successful update says little
-/// about its store. A compare-and-set that did not match is no success, and neither is a dequeue or pop that found nothing.
+/// about its store.
 [[nodiscard]] inline std::optional<std::size_t> only_failed_updates(const History& history) {
   std::size_t updates = 0;
   for (std::size_t i = 0; i < history.size(); ++i) {
     const OpId op = id_at<OpId>(i);
-    const Kind kind = history.kind(op);
-    if (kind == Kind::read || kind == Kind::contains || only_reads_user_object(history, op)) continue;
-    ++updates;
-    if (history.status(op) != Status::ok) continue;
-    const bool takes = kind == Kind::dequeue || kind == Kind::pop;
-    if (takes ? history.value(op) != kNull : kind != Kind::cas || history.success(op)) return std::nullopt;
+    if (has_updated(history, op)) return std::nullopt;
+    updates += tries_to_update(history, op) ? 1 : 0;
   }
   return updates;
 }

@@ -87,7 +87,20 @@ class GateCommand final : public Command {
       throw UsageError("--base " + base_ + ": no such file or folder. --base takes the result of an earlier gate, not a commit.\n" +
                        "Run the gate in a checkout of that commit, then give --base CHECKOUT/clio-gate/latest");
     }
-    return usable(gate::read_result(usable(configuration_text(file))), file + ": ");
+    gate::GateResult base = usable(gate::read_result(usable(configuration_text(file))), file + ": ");
+    describe_old_cases(base, std::filesystem::path(file).replace_filename("configuration.json"));
+    return base;
+  }
+
+  /// Results of earlier versions have no descriptions, but their configuration is beside them. The files that it names are today's.
+  static void describe_old_cases(gate::GateResult& base, const std::filesystem::path& configuration) {
+    const Result<std::string, std::string> text = configuration_text(configuration.string());
+    const Result<gate::Config, std::string> config = gate::read_config(text ? *text : "");
+    for (gate::CaseResult& known : base.cases) {
+      if (!config || !known.description.empty()) continue;
+      const auto one = std::ranges::find(config->cases, known.name, &gate::Case::name);
+      if (one != config->cases.end()) known.description = gate::described_test(*one);
+    }
   }
 
   gate::GateResult rechecked() {

@@ -200,6 +200,10 @@ class ClientRecording {
     run::Coverage beside = run.coverage;
     for (const auto& [reason, times] : std::exchange(beside.unusable_answers, {})) beside.count_unusable(secrets_.hidden_in(reason), times);
     for (const auto& [goal, times] : std::exchange(beside.goals, {})) beside.goals[printable(secrets_.hidden_in(goal))] = times;
+    for (const auto& [line, times] : std::exchange(beside.sdk_unreadable, {})) beside.sdk_unreadable[secrets_.hidden_in(line)] = times;
+    for (auto& [choice, values] : beside.values) {
+      for (const auto& [value, runs] : std::exchange(values, {})) values[printable(secrets_.hidden_in(value))] += runs;
+    }
     coverage.add(beside);
     return coverage;
   }
@@ -369,9 +373,11 @@ class ClientRecording {
     print_troubles(run, out);
     for (const Warning& shortfall : run::shortfalls(coverage)) {
       if (shortfall.code == "no-fault-met" && config_.faults.swarm) continue;  // each world leaves some out
+      if (shortfall.code.ends_with("-not-tried")) continue;                    // a run has one value of each choice
       if (shortfall.code != "unanswered" && shortfall.code != "unusable-answers")
         print_lines("note: " + shortfall.text, out);  // those have warnings
     }
+    if (const std::string unread = run::unreadable_assertions(coverage); !unread.empty()) print_lines("note: " + unread, out);
     if (servers_.are_started()) advise(run, out);
   }
 

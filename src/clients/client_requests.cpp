@@ -4,7 +4,9 @@
 #include <algorithm>
 #include <utility>
 
+#include "adapters/gaps.hpp"
 #include "adapters/text/utf8.hpp"
+#include "checker/history/updates.hpp"
 #include "src/run/in_history.hpp"
 
 namespace clio {
@@ -23,6 +25,25 @@ Value call_with_result(const Value& call, const Value::Members& answer) {
     break;
   }
   return Value::object(std::move(all));
+}
+
+/// Whether an update of a user's object seems to have changed nothing. Scripts say that with false, or with a word of their own other than
+/// "ok", such as "conflict". A wrong guess leaves a promise untested, and fails no run.
+bool is_refusal(const UserObject& script, const Value& answered, const Value& process) {
+  const Value* const result = answered.member("result");
+  const std::string* const word = result != nullptr ? result->as_string() : nullptr;
+  const bool is_own_word = word != nullptr && *word != "ok" && script.source().find(*word) != std::string::npos;
+  if (!is_own_word && (result == nullptr || *result != Value(false))) return false;
+  try {  // it may be the answer of a first update
+    const std::unique_ptr<UserObject::Server> server = script.serve();
+    const UserObject::Call call{.request = answered, .process = process, .answer = result};
+    const std::string initial = server->initial(server->key_of(call), Value());
+    std::vector<std::string> after;
+    server->step(initial, call, after);
+    return std::ranges::count(after, initial) == std::ssize(after);
+  } catch (const UserObjectError&) {
+    return true;
+  }
 }
 
 }  // namespace
@@ -62,7 +83,12 @@ std::optional<ClientRequestLine> ClientRequests::read(std::size_t place, std::si
   return ClientRequestLine{.kind = Kind::read, .key = sessions_.name_of_key(key)};
 }
 
-std::optional<ClientRequestLine> ClientRequests::update(std::size_t place, std::size_t key, std::int64_t value) {
+std::optional<ClientRequestLine> ClientRequests::toward_update(std::size_t place, std::size_t& key, std::int64_t value) {
+  seeks_update_ = true;
+  if (const auto mismatch = mismatches_.find(place); mismatch != mismatches_.end()) {
+    key = mismatch->second.key;
+    if (!mismatch->second.is_read) return read(place, key);
+  }
   if (hooks_.workload == nullptr) {
     // Some stores have no plain write.
     const Kind kind = config_.workload.cas > 0 && of_final_reads_.choices.chance(config_.workload.cas) ? Kind::cas : Kind::write;
@@ -85,7 +111,26 @@ std::vector<std::size_t> ClientRequests::updated_keys(const ClientRequestLine& r
   return keys;
 }
 
-void ClientRequests::answered(std::size_t place, std::size_t key, const ClientRequestLine& request, const ClientAnswerLine& answer) {
+Service ClientRequests::answered(std::size_t place, std::size_t key, const ClientRequestLine& request, const ClientAnswerLine& answer) {
+  const bool is_lock = hooks_.script != nullptr && is_like_a_lock(*hooks_.script);
+  if (is_lock && request.kind != Kind::release && answer.status != Status::fail) ++holders_;
+  if (is_lock && request.kind == Kind::release && answer.status == Status::ok) --holders_;
+  if (answer.status != Status::ok) return is_lock && answer.status == Status::fail && holders_ > 0 ? Service::answer : Service::none;
+  remember(place, key, request, answer);
+
+  const Value process(static_cast<std::int64_t>(sessions_.name(place)));
+  const bool says_no = seeks_update_ && request.scripted && request.call.member("txn") == nullptr &&
+                       is_refusal(*hooks_.script, sessions_.seen(place, key), process);
+  if (!updated_keys(request, key).empty() && !says_no && changes_its_key(request.kind, answer.success, !answer.value.is_null())) {
+    mismatches_.erase(place);
+    return Service::update;
+  }
+  if (seeks_update_ && request.kind == Kind::cas) mismatches_[place] = {key};
+  if (request.kind == Kind::read && mismatches_.contains(place) && mismatches_[place].key == key) mismatches_[place].is_read = true;
+  return Service::answer;
+}
+
+void ClientRequests::remember(std::size_t place, std::size_t key, const ClientRequestLine& request, const ClientAnswerLine& answer) {
   Value& seen = sessions_.seen(place, key);
   if (!request.call.is_null()) {
     if (request.call.member("txn") == nullptr) seen = call_with_result(request.call, answer.answer);

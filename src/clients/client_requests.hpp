@@ -2,12 +2,20 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <vector>
 
 #include "src/clients/client_sessions.hpp"
 
 namespace clio {
+
+/// What an answer shows of a store.
+enum class Service : std::uint8_t {
+  none,
+  answer,  ///< it is right without changing anything: a read, a cas that does not match, or the refusal of a lock that may be held
+  update
+};
 
 /// Turns calls into requests. For other objects than registers, the object's text chooses the request, unless the call has one.
 class ClientRequests {
@@ -19,12 +27,13 @@ class ClientRequests {
   [[nodiscard]] std::optional<ClientRequestLine> planned(run::Call& call);
   /// What the session asks to see a key. Some objects have only operations that also change it, such as dequeue.
   [[nodiscard]] std::optional<ClientRequestLine> read(std::size_t place, std::size_t key);
-  /// An update with a value that the history lacks. Nothing if the object's text chooses something else.
-  [[nodiscard]] std::optional<ClientRequestLine> update(std::size_t place, std::size_t key, std::int64_t value);
+  /// The next request on the way to an update, with a value that the history lacks. Nothing if the object's text chooses something else.
+  /// After a cas that did not match, the session reads that key and tries there again; then `key` is changed.
+  [[nodiscard]] std::optional<ClientRequestLine> toward_update(std::size_t place, std::size_t& key, std::int64_t value);
   /// The keys that the request may change. `key` stands for one that is not among k0, k1, ...
   [[nodiscard]] std::vector<std::size_t> updated_keys(const ClientRequestLine& request, std::size_t key) const;
-  /// Updates what the session has seen of the key after the answer `ok`.
-  void answered(std::size_t place, std::size_t key, const ClientRequestLine& request, const ClientAnswerLine& answer);
+  /// Call it for each answer. It updates what the session has seen of the key.
+  Service answered(std::size_t place, std::size_t key, const ClientRequestLine& request, const ClientAnswerLine& answer);
 
  private:
   struct Draws {
@@ -32,6 +41,12 @@ class ClientRequests {
     std::int64_t values = 0;  ///< how many values the object's text has been given
   };
 
+  struct Mismatch {
+    std::size_t key = 0;
+    bool is_read = false;  ///< again, since then
+  };
+
+  void remember(std::size_t place, std::size_t key, const ClientRequestLine& request, const ClientAnswerLine& answer);
   [[nodiscard]] Value drawn(std::size_t place, std::size_t key, bool reads, Draws& draws);
   [[nodiscard]] Value adapted(const run::Call& call);
   [[nodiscard]] ObjectWorkload::Client client(std::size_t place, std::size_t key, std::int64_t value, bool reads) const;
@@ -44,6 +59,9 @@ class ClientRequests {
   std::int64_t values_after_;
   /// Final reads draw apart, so that they stay the same when a scenario holds the other requests.
   Draws of_plan_, of_final_reads_;
+  bool seeks_update_ = false;
+  std::map<std::size_t, Mismatch> mismatches_;  ///< by session, since then
+  std::int64_t holders_ = 0;                    ///< of locks, at most
 };
 
 /// Not so a lock, which may be held, or a user's object, of which nothing is known.

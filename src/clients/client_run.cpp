@@ -266,9 +266,11 @@ class RecordedClients final : private run::PlanRunner::Sessions, private CallsOn
                       const bool ok = answer.status == Status::ok;
                       if (runner_.reading_finally() && answer.status != Status::unknown) closing_.heard(place);
                       if (runner_.reading_finally() && !ok) closing_.failed(key, outcome_text(answer), now_() - began);
+                      const Service service = requests_.answered(place, key, asked, answer);
+                      if (majority_ && !invoked.place && !runner_.reading_finally()) majority_->take(service);
                       if (ok) take_answer(run::session_at(place), key, final, asked, answer);
-                      const bool retries = !ok && (runner_.reading_finally() ? closing_.lacks_answer(key) || closing_.is_silent(place)
-                                                                             : majority_.has_value());
+                      const bool retries = runner_.reading_finally() ? !ok && (closing_.lacks_answer(key) || closing_.is_silent(place))
+                                                                     : majority_ && service != Service::update;
                       EndedCall ended{invoked.call, answer.status, value_of_request(asked), contacts_[id].heard};
                       if (ok && asked.kind == Kind::cas && !answer.success) ended.call.operation = run::Operation::read;
                       end_call(ended, invoked.place.has_value(), retries ? ClientSessions::kRetryAfter : 0);
@@ -278,9 +280,7 @@ class RecordedClients final : private run::PlanRunner::Sessions, private CallsOn
 
   void take_answer(run::Session session, run::Key key, bool final, const ClientRequestLine& request, const ClientAnswerLine& answer) {
     has_answered_ = true;
-    requests_.answered(index(session), key, request, answer);
     if (!runner_.reading_finally()) {
-      if (majority_) majority_->succeeded();
       for (const std::size_t updated : requests_.updated_keys(request, key)) closing_.updated(updated);
     } else if (final) {
       closing_.read(now_(), key, answer.node);
@@ -312,12 +312,10 @@ class RecordedClients final : private run::PlanRunner::Sessions, private CallsOn
   bool awaits_recovery_ = false;
 };
 
-void note_closing_writes(const ClosingWrites& writes, const run::Scenario& config, const ClientRunHooks& hooks, ClientRunResult& result) {
+void note_closing_writes(const ClosingWrites& writes, const run::Scenario& config, ClientRunResult& result) {
   if (!writes.asked()) return;
   result.coverage.write_after_faults = {1, writes.succeeded() ? 1U : 0U};
-  // A lock whose holder is gone stays held, and a decided value stays. The coverage tells of it, if that is so in every run.
-  if (writes.succeeded() || writes.new_key_took_one() || (writes.refused() && hooks.script != nullptr && is_like_a_lock(*hooks.script)))
-    return;
+  if (writes.succeeded() || writes.is_excused()) return;  // the coverage tells of an excuse that every run has
   result.unavailable = not_recovered(config, "no update succeeded") + " (the last one: " + writes.last_failure() + ")";
 }
 
@@ -387,7 +385,7 @@ Result<ClientRunResult, std::string> probe_and_record(Runtime& runtime, const ru
   if (goes_on && result.unavailable.empty() && clients.awaits_recovery() && updates.count > 0) {
     writes.emplace(sessions, clients.requests(), config, updates.value_max);
     goes_on = reaches([&] { return writes->finished(); });
-    if (goes_on) note_closing_writes(*writes, config, hooks, result);
+    if (goes_on) note_closing_writes(*writes, config, result);
   }
   if (!config.workload.final_reads && hooks.recovered && config.faults != run::Faults())
     result.remarks.push_back({"recovery-untested", "final reads are off, so nothing shows that the servers recover from the faults"});

@@ -16,16 +16,20 @@ void ClosingWrites::ask(std::size_t place) {
   constexpr int kKnownKeysShare = 6;  // of `liveness`
   const bool tries_new_key =
       refused_ && !new_key_took_one_ && sessions_.now() - began_ > config_.liveness / kKnownKeysShare && tries_ % 2 == 1;
-  const std::size_t key = tries_new_key ? config_.workload.keys : tries_ / 2 % config_.workload.keys;
+  std::size_t key = tries_new_key ? config_.workload.keys : tries_ / 2 % config_.workload.keys;
   ++tries_;
-  sessions_.when_ready(place, 0, [this, place, key] {
-    std::optional<ClientRequestLine> request = requests_.update(place, key, ++value_);
+  sessions_.when_ready(place, 0, [this, place, key]() mutable {
+    std::optional<ClientRequestLine> request = requests_.toward_update(place, key, ++value_);
     if (!request) return ask_again(place);
     sessions_.ask(place, *std::move(request), [this, place, key](const ClientRequestLine& asked, const ClientAnswerLine& answer) {
       const bool evades = key == config_.workload.keys && always_takes_updates(config_.workload.object);
-      if (answer.status == Status::ok) (evades ? new_key_took_one_ : succeeded_) = true;
-      refused_ = refused_ || answer.status == Status::fail;
-      last_failure_ = described(asked) + ": " + outcome_text(answer);
+      const Service service = requests_.answered(place, key, asked, answer);
+      if (service == Service::update) (evades ? new_key_took_one_ : succeeded_) = true;
+      is_excused_ = is_excused_ || (service == Service::answer && !always_takes_updates(config_.workload.object));
+      refused_ = refused_ || answer.status == Status::fail || service == Service::answer;
+      const bool changes_nothing = answer.status == Status::ok && service == Service::answer;
+      if (asked.kind != Kind::read)
+        last_failure_ = described(asked) + ": " + (changes_nothing ? "it changed nothing" : outcome_text(answer));
       ask_again(place);
     });
   });

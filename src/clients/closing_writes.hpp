@@ -19,10 +19,8 @@ class ClosingWrites {
   /// False if the object has no update.
   [[nodiscard]] bool asked() const { return !last_failure_.empty() || succeeded_; }
   [[nodiscard]] bool succeeded() const { return succeeded_; }
-  /// Whether a key that the run has not used took an update, although the run's keys may not.
-  [[nodiscard]] bool new_key_took_one() const { return new_key_took_one_; }
-  /// Whether some request got the definite answer `fail`.
-  [[nodiscard]] bool refused() const { return refused_; }
+  /// Whether the run's keys may rightly take no more updates. A lock whose holder is gone stays held, and a decided value stays.
+  [[nodiscard]] bool is_excused() const { return is_excused_ || new_key_took_one_; }
   /// The last request and its outcome.
   [[nodiscard]] const std::string& last_failure() const { return last_failure_; }
 
@@ -36,7 +34,7 @@ class ClosingWrites {
   const run::Time began_;
   std::int64_t value_;
   std::size_t tries_ = 0, asking_ = 1;
-  bool all_ask_ = false, succeeded_ = false, refused_ = false, new_key_took_one_ = false;
+  bool all_ask_ = false, succeeded_ = false, refused_ = false, new_key_took_one_ = false, is_excused_ = false;
   std::string last_failure_;
 };
 

@@ -44,6 +44,8 @@ class Checks {
       of_finding("keeps its invariants", Grade::invariant_broken, CheckStanding::failed, "an invariant of the protocol is broken");
     if (validates) valid();
     if (one_.is().watches_exits || one_.simulated_servers || runs(Grade::assertion_failed) > 0) servers_run();
+    survey();
+    sdk();
     if (one_.expect.available || runs(Grade::not_available) > 0)
       of_finding("answers everything once healed", Grade::not_available, CheckStanding::failed,
                  one_.expect.majority ? "a majority did not serve by itself, or not everything was answered once the faults had healed"
@@ -164,6 +166,22 @@ class Checks {
       of_finding("keeps its assertions", Grade::assertion_failed, CheckStanding::failed, "a server broke an assertion");
   }
 
+  /// In real time, the run that is made in its place may well pass.
+  void survey() {
+    if (one_.survey_failure.empty()) return;
+    Check& check = add("passes the survey");
+    check.standing = CheckStanding::failed;
+    check.message = "a run of the swarm's survey failed, and takes the place of the first seed: " + one_.survey_failure;
+  }
+
+  void sdk() {
+    const std::string unreadable = unreadable_assertions(one_.coverage);
+    if (unreadable.empty()) return;
+    Check& check = add("writes assertions that can be read");
+    check.standing = CheckStanding::not_judged;
+    check.message = unreadable;
+  }
+
   /// Only who had all its seeds has survived them.
   void not_caught(Check& check, const std::string& what) const {
     if (!judged()) return none_judged(check);
@@ -244,7 +262,7 @@ std::vector<std::string> complaints_of(const CaseResult& one) {
 }
 
 std::vector<Warning> shortfalls_of(const CaseResult& one) {
-  return one.canary || !one.complete ? std::vector<Warning>() : shortfalls(one.coverage, one.expect.keeps);
+  return one.canary || !one.complete || !one.survey_failure.empty() ? std::vector<Warning>() : shortfalls(one.coverage, one.expect.keeps);
 }
 
 ExitStatus exit_status_of(Grade grade) {

@@ -12,13 +12,14 @@
 
 #include <algorithm>
 #include <cmath>
-#include <cstdio>
 #include <limits>
 #include <set>
 
+#include "src/gate/figures_compare.hpp"
 #include "src/gate/maelstrom_compare.hpp"
 #include "src/gate/report_words.hpp"
 #include "src/gate/run.hpp"
+#include "src/run/fault_table.hpp"
 #include "src/text/secrets.hpp"
 #include "src/text/words.hpp"
 
@@ -83,6 +84,15 @@ struct Group {
   }
 };
 
+/// Those of a member of the server file.
+std::vector<std::string> values_below(const Described& parts, const std::string& member) {
+  std::vector<std::string> values;
+  for (const auto& [name, value] : parts) {
+    if (name.starts_with("server_file/" + member)) values.push_back(value);
+  }
+  return values;
+}
+
 class Comparison {
  public:
   Comparison(GateResult& result, const GateResult& base, const Tolerances& tolerances)
@@ -133,8 +143,7 @@ class Comparison {
   }
 
   void compare(const CaseResult& before, const CaseResult& now) {
-    const std::string options_before = Secrets(before.options).command();  // an old result may hold a password
-    if (options_before != now.options) changed(now.name + ": is run otherwise now: " + now.options + "; before: " + options_before);
+    const bool has_same_load = descriptions(before, now);
     promises(before, now);
     if (before.is().validates && now.is().validates) compare_maelstrom_promises(before, now, result_);
     if (now.runs == 0 && before.runs > 0) return not_judged(now.name + ": was judged before, was not run now");
@@ -145,16 +154,46 @@ class Comparison {
       return expectations(before, now, {});
     }
     const Range a = range_of(base_, before), b = range_of(result_, now), common = common_range(before, now);
-    if (a.from != b.from || a.to != b.to) {
+    const bool has_same_seeds = a.from == b.from && a.to == b.to;
+    if (!has_same_seeds) {
       changed(now.name + ": " + text_of(a) + " before, " + text_of(b) + " now; runs are compared under " +
-              (common.size() == 0 ? "none" : counted(common.size(), "common seed")) +
-              (now.is().validates ? "" : ", measurements over all"));
+              (common.size() == 0 ? "none" : counted(common.size(), "common seed")));
     }
+    lost_faults(before, now);
     const std::set<std::string> weaker = strengths(before, now, common);
     models(before, now, common, weaker);
     expectations(before, now, classes_count(now) ? weaker : std::set<std::string>());
-    now.is().validates ? compare_maelstrom_figures(before, now, tolerances_, result_) : measurements(before, now);
+    if (common.size() > 0) compare_figures({before, now, has_same_seeds, has_same_load}, tolerances_, result_);
     if (before.staleness && now.staleness) staleness(*before.staleness, *now.staleness, now, common);
+  }
+
+  /// Lists how the tests differ. Returns whether they put the same load on the store, as far as that is known.
+  bool descriptions(const CaseResult& before, const CaseResult& now) {
+    if (before.description.empty() || now.description.empty()) {
+      const std::string options_before = Secrets(before.options).command();  // an old result may hold a password
+      if (options_before != now.options) changed(now.name + ": is run otherwise now: " + now.options + "; before: " + options_before);
+      return true;
+    }
+    const auto quoted = [](const std::string& value) { return value.empty() ? "not given" : "\"" + value + "\""; };
+    const std::vector<Difference> all = differences(before.description, now.description);
+    for (const Difference& one : all) changed(now.name + ": " + one.name + " was " + quoted(one.before) + " before, is " + quoted(one.now) + " now");
+    for (const char* member : {"fail_on", "agree", "never_falls"}) {
+      const std::vector<std::string> are = values_below(now.description, member);
+      for (const std::string& was : values_below(before.description, member)) {
+        if (std::ranges::count(are, was) == 0) weakened(now.name + ": its server file had " + member + " " + quoted(was) + " before, has not now");
+      }
+    }
+    return std::none_of(all.begin(), all.end(), std::mem_fn(&Difference::changes_the_load));
+  }
+
+  /// A kind that is still asked for has an entry, even if it never came.
+  void lost_faults(const CaseResult& before, const CaseResult& now) {
+    for (const auto& [kind, effect] : before.coverage.faults) {
+      const run::FaultType* const type = run::fault_type_named(kind);
+      const bool can_be_asked = type != nullptr ? !type->about.empty() : !run::is_word_of_swarm(kind);
+      if (can_be_asked && effect.came > 0 && now.coverage.runs > 0 && !now.coverage.faults.contains(kind))
+        weakened(now.name + ": had the fault " + kind + " before, has not now");
+    }
   }
 
   /// What is asked: less is a weakening of the gate.
@@ -191,10 +230,13 @@ class Comparison {
     flag(before.expect.breaks_invariant, now.expect.breaks_invariant, now.expect.invariants, "be caught at " + std::string(invariant_name(now)));
     flag(before.expect.available, now.expect.available, false, "answer everything once healed");
     flag(before.expect.majority, now.expect.majority, false, "serve with a majority alone");
-    for (const std::string& text : before.expect.fail_on) flag(true, std::ranges::count(now.expect.fail_on, text) > 0, false, "fail on \"" + text + "\"");
-    for (const auto& [name, kind] : kLogRuleKinds) {
-      for (const std::string& rule : before.expect.rules.*kind) flag(true, std::ranges::count(now.expect.rules.*kind, rule) > 0, false, "keep the rule " + std::string(name) + " " + rule);
-    }
+    const auto flags = [&](const std::vector<std::string>& were, const std::vector<std::string>& are, const std::string& what) {
+      std::set<std::string> all(were.begin(), were.end());
+      all.insert(are.begin(), are.end());
+      for (const std::string& text : all) flag(std::ranges::count(were, text) > 0, std::ranges::count(are, text) > 0, false, what + " \"" + text + "\"");
+    };
+    flags(before.expect.fail_on, now.expect.fail_on, "fail on");
+    for (const auto& [name, kind] : kLogRuleKinds) flags(before.expect.rules.*kind, now.expect.rules.*kind, "keep the rule " + std::string(name));
   }
 
   void canary(const CaseResult& before, const CaseResult& now) {
@@ -323,25 +365,6 @@ class Comparison {
     }
   }
 
-  void measurements(const CaseResult& before, const CaseResult& now) {
-    if (before.operations == 0 || now.operations == 0) return;
-    const double was = before.availability(), is = now.availability();
-    if (std::abs(is - was) > tolerances_.availability) {
-      const std::string text = now.name + ": availability " + percent(was) + " before, " + percent(is) + " now";
-      is < was ? weakened(text) : changed(text);
-    }
-    if (before.latency.count() > 0 && now.latency.count() > 0) {
-      for (const auto& [name, share] : {std::pair("p50", 0.50), std::pair("p95", 0.95), std::pair("p99", 0.99)}) {
-        relative(now, std::string("latency ") + name, static_cast<double>(before.latency.percentile(share)),
-                 static_cast<double>(now.latency.percentile(share)), tolerances_.latency, latency_text(before.latency, share),
-                 latency_text(now.latency, share), now.repeatable() && before.simulated_servers == now.simulated_servers);
-      }
-    }
-    relative(now, "messages an operation", static_cast<double>(before.messages) / static_cast<double>(before.operations),
-             static_cast<double>(now.messages) / static_cast<double>(now.operations), tolerances_.messages, messages_text(before),
-             messages_text(now), true);
-  }
-
   /// Growth fails the gate only where it is certain and somebody cares: the case is simulated and keeps a bound, and the base ran that seed.
   void staleness(const LeastBound& was, const LeastBound& is, const CaseResult& now, const Range& common) {
     using Kind = LeastBound::Kind;
@@ -355,16 +378,6 @@ class Comparison {
                              bound_text(was) + " before, now " + bound_and_read_text(is);
     const bool counts = simulated && classes_count(now) && contains(now.expect.keeps, &kBoundedStaleness) && common.contains(is.seed);
     grown && counts && ratio.value_or(1) > 1 + tolerances_.staleness ? weakened(text) : changed(text);
-  }
-
-  /// `counts`: more fails; in real time it does not, for another machine or a busy one takes longer too.
-  void relative(const CaseResult& one, const std::string& what, double before, double now, double tolerance, const std::string& before_text,
-                const std::string& now_text, bool counts) {
-    if (std::abs(now - before) <= tolerance * before) return;
-    char more[32] = "";
-    if (before > 0) std::snprintf(more, sizeof more, " (%+.0f%%)", 100 * (now - before) / before);
-    const std::string text = one.name + ": " + what + " " + before_text + " before, " + now_text + " now" + more;
-    now > before&& counts ? weakened(text) : changed(text);
   }
 
   GateResult& result_;

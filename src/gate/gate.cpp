@@ -49,7 +49,8 @@ std::mutex one_at_a_time;
 
 class Gate {
  public:
-  Gate(const Config& config, std::string_view configuration, const std::string& path, const GateOptions& options)
+  /// `first_seed` is that of all shards.
+  Gate(const Config& config, std::string_view configuration, const std::string& path, const GateOptions& options, std::uint64_t first_seed)
       : config_(config), options_(options), evidence_(options.folder, configuration), caught_(config.cases.size()), unusable_(config.cases.size()) {
     result_.name = config.name;
     result_.configuration = path;
@@ -59,7 +60,7 @@ class Gate {
     result_.seeds = config.seeds;
     result_.warnings = config.warnings;
     in_order<CaseResult>(
-        config.cases.size(), options.jobs, [&](std::size_t i) { return prepared(config.cases[i]); },
+        config.cases.size(), options.jobs, [&](std::size_t i) { return prepared(config.cases[i], first_seed); },
         [&](CaseResult blank) { result_.cases.push_back(std::move(blank)); });
   }
 
@@ -82,6 +83,8 @@ class Gate {
 
   /// Takes the runs of all shards as if they were made here.
   GateResult merge(const std::vector<ShardFile>& shards) {
+    const std::vector<Described>& tested = shards.front().descriptions();  // the files may be others here
+    for (std::size_t i = 0; i < std::min(tested.size(), result_.cases.size()); ++i) result_.cases[i].description = tested[i];
     for (const ShardFile& shard : shards) {
       shard.each_run(config_, [&](Made made) {
         if (!over(made.which)) evidence_.begins(config_.cases[made.which], made.run.seed);
@@ -94,10 +97,13 @@ class Gate {
   [[nodiscard]] const std::filesystem::path& folder() const { return evidence_.folder(); }
 
  private:
-  [[nodiscard]] CaseResult prepared(const Case& one) const {
+  [[nodiscard]] CaseResult prepared(const Case& one, std::uint64_t first_seed) const {
     std::unique_lock alone(one_at_a_time, std::defer_lock);
     if (!one.runs->traits().repeats) alone.lock();
-    one.runs->prepare(site_for(one, 1, ""));
+    run::Site site = site_for(one, 1, "");
+    site.first_seed = first_seed;
+    site.failure_in = [&](const run::RunRecord& record) { return signal() != 0 ? "" : failure_in_survey(record, one, config_); };
+    one.runs->prepare(site);
     return blank_result(one);
   }
 
@@ -117,8 +123,6 @@ class Gate {
   GateResult conclude() {
     for (std::size_t i = 0; i < config_.cases.size(); ++i) {
       name_weaker_seeds(i);
-      name_untried_sizes(i);
-      name_untried_registers(i);
       if (excuse_quiet_runs(result_.cases[i])) drop_quiet_runs(i);
       const bool given_up = unusable_[i].load() && (config_.seeds.budget || result_.cases[i].runs < config_.seeds.count);
       if (given_up || (result_.interrupted && !caught_[i].load())) result_.cases[i].complete = false;
@@ -178,7 +182,7 @@ class Gate {
     if (made.skipped) return made;
     const Case& one = config_.cases[which];
     const run::Subject& subject = *one.runs;
-    const std::uint64_t seed = scenario.seed;
+    const std::uint64_t seed = subject.is_of_survey(scenario) ? subject.survey_failure()->seed : scenario.seed;
     evidence_.begins(one, seed);
     if (!subject.traits().in_memory) {  // its files are evidence from the beginning
       made.folder = evidence_.run_folder("runs", one, seed);
@@ -218,7 +222,7 @@ class Gate {
     // What failed outside of the store is told by the command itself.
     if (!made.folder.empty() && (run.grade == Grade::not_run || run.grade == Grade::cut_short || run.grade == Grade::nothing_done))
       run.output = run::output_end(site.folder / run::kOutputFile);
-    made.warnings = std::move(record.remarks);
+    if (!subject.is_of_survey(scenario)) made.warnings = std::move(record.remarks);  // they would be about settings that nobody gave
     for (const std::int64_t latency : run.latencies) made.latency.add(latency);
     return made;
   }
@@ -249,7 +253,7 @@ class Gate {
     else if (known.warnings.empty()) known.warnings = made.warnings;
     note_strength(made.which, run);
     known.latency.add(made.latency);
-    if (known.is().validates && known.figures.size() < kRunFiguresMax)
+    if ((known.is().validates || !one.canary) && known.figures.size() < kRunFiguresMax)
       known.figures.push_back({run.seed, run.operations, run.ok, run.messages, usual_percentiles(made.latency), run.stable});
 
     const bool catches = one.canary && everything_caught(known);
@@ -327,32 +331,6 @@ class Gate {
       }
     }
     std::sort(weaker.begin(), weaker.end());
-  }
-
-  /// Seeds that share a start have the same number of nodes.
-  void name_untried_sizes(std::size_t which) {
-    const run::Subject& subject = *config_.cases[which].runs;
-    CaseResult& known = result_.cases[which];
-    if (!subject.shares_starts() || known.canary || known.runs == 0 || enough_.load()) return;
-    const std::vector<std::vector<std::size_t>> sizes = subject.cluster_sizes();
-    const run::Roles& roles = config_.cases[which].scenario.roles;
-    for (std::size_t group = 0; group < sizes.size(); ++group) {
-      std::vector<std::size_t> left = sizes[group];
-      for (std::uint64_t i = 0; i < known.runs && !left.empty(); ++i) std::erase(left, subject.draw(config_.seeds.from + i).cluster().groups()[group].size);
-      const std::string of_role = roles.empty() ? "" : " of the role " + roles[group].name;
-      for (const std::size_t size : left) known.remarks.push_back({"size-not-tried", "no run had " + counted(size, "node") + of_role + "; give more seeds, or lower seeds_per_start"});
-    }
-  }
-
-  /// A swarm begins with lists, so a few seeds never send a write or a compare-and-set.
-  void name_untried_registers(std::size_t which) {
-    const Case& one = config_.cases[which];
-    CaseResult& known = result_.cases[which];
-    if (!one.scenario.faults.swarm || one.given.fixed.contains("object") || known.canary || known.runs == 0 || enough_.load()) return;
-    for (std::uint64_t i = 0; i < known.runs; ++i) {
-      if (one.runs->draw(config_.seeds.from + i).workload.has_registers()) return;
-    }
-    known.remarks.push_back({"no-registers", "all runs were on lists, so no write or compare-and-set was tested; give more seeds, or set the object to list"});
   }
 
   /// Fetches what a shard has kept of a real run.
@@ -445,13 +423,13 @@ std::optional<std::string> refusal(const Config& config, const std::string& prog
 }
 
 GateResult run_gate(const Config& config, std::string_view configuration, const std::string& path, const GateOptions& options) {
-  return Gate(config, configuration, path, options).run();
+  return Gate(config, configuration, path, options, config.seeds.from).run();
 }
 
 SharePart run_shard(const Config& config, std::string_view configuration, const std::string& path, const GateOptions& options, const Shard& shard) {
   Config part = config;
   part.seeds = seeds_of(shard, config.seeds);
-  return Gate(part, configuration, path, options).run_shard(ShardFile::header(shard, config, path, version_and_commit()));
+  return Gate(part, configuration, path, options, config.seeds.from).run_shard(ShardFile::header(shard, config, path, version_and_commit()));
 }
 
 Result<GateResult, std::string> merge_shards(const std::vector<std::string>& folders, const GateOptions& options) {
@@ -460,7 +438,7 @@ Result<GateResult, std::string> merge_shards(const std::vector<std::string>& fol
   const Result<Config, std::string> config = shards->front().config();
   if (!config) return Unexpected(config.error());
   for (const ShardFile& shard : *shards) shard.each_run(*config, [](const Made&) {});  // a damaged one leaves no half result behind
-  return Gate(*config, shards->front().configuration(), shards->front().path(), options).merge(*shards);
+  return Gate(*config, shards->front().configuration(), shards->front().path(), options, config->seeds.from).merge(*shards);
 }
 
 }  // namespace clio::gate

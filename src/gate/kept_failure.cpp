@@ -75,6 +75,7 @@ KeptFailure::KeptFailure(const fs::path& folder, bool whole, run::Site site) try
   is_smallest_ = !whole && fs::exists(folder_ / traits.smallest.scenario);
   if (is_smallest_) scenario_file_ = folder_ / traits.smallest.scenario;
   if (!is_smallest_ && traits.validates && fs::exists(folder_ / traits.files.scenario)) scenario_file_ = folder_ / traits.files.scenario;
+  if (!is_smallest_ && fs::exists(folder_ / run::kSurveyFile)) scenario_file_ = folder_ / run::kSurveyFile;
   if (scenario_file_.empty() || traits.validates) subject().prepare(site_);
   scenario_ = scenario_file_.empty()
                   ? subject().draw(seed_)
@@ -126,7 +127,12 @@ KeptFailure::Replayed KeptFailure::replay() const {
   replayed.steps = steps_of_trace(folder.path() / traits.files.trace, replayed.nodes);
   if (record.history && !traits.validates) add_losses(*record.history, replayed.steps);
   const fs::path kept_history = folder_ / (is_smallest_ ? traits.smallest : traits.files).history;
-  replayed.differs = run::file_text(kept_history) != run::file_text(folder.path() / traits.files.history);
+  // The header names the scenario's file, which has another name for a run of the survey.
+  const auto text_of_history = [&](const fs::path& file) {
+    const std::string text = run::file_text(file);
+    return scenario_file_.filename() == run::kSurveyFile ? text.substr(text.find('\n') + 1) : text;
+  };
+  replayed.differs = text_of_history(kept_history) != text_of_history(folder.path() / traits.files.history);
   const auto is_call = [](const RunStep& step) { return step.kind == RunStep::Kind::call; };
   const auto first_call = std::find_if(replayed.steps.begin(), replayed.steps.end(), is_call);
   if (traits.validates && first_call != replayed.steps.end() && !record.invoked.empty())

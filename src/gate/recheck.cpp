@@ -199,7 +199,7 @@ GateResult recheck(const fs::path& folder, unsigned jobs) {
       const auto found = cases.find(before.name);
       if (found == cases.end()) continue;
       CaseResult& known = result.cases[found->second];
-      known.complete = before.complete, known.remarks = before.remarks;
+      known.complete = before.complete, known.remarks = before.remarks, known.survey_failure = before.survey_failure;
       if (before.coverage.runs > 0) known.coverage = before.coverage;  // the kept runs are only a sample
       for (const Failure& failure : before.failures) {
         if (!failure.folder.empty() && !there.contains(failure.folder)) not_judged(known, result, failure.folder, failure.seed, "the kept run " + failure.folder + " is gone, or its meta.json is");

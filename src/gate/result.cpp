@@ -76,11 +76,11 @@ std::array<std::uint64_t, 3> usual_percentiles(const Distribution& values) {
   return {at(0.50), at(0.95), at(0.99)};
 }
 
-// Its rate is known only roughly, most of all after one find. By Laplace's rule, the next run is clean with the chance
-// (clean runs + 1) / (runs + 2). The product of these chances is that of a clean series.
-std::uint64_t Bug::clean_runs(std::uint64_t all) const {
+// Its rate is known only roughly, most of all after one find. By Laplace's rule, the next start is clean with the chance
+// (clean starts + 1) / (starts + 2). The product of these chances is that of a clean series.
+std::uint64_t Bug::clean_starts(std::uint64_t all) const {
   std::uint64_t more = 0;
-  for (double chance = 1; chance > 0.01 && runs > 0 && runs <= all; ++more) chance *= static_cast<double>(all - runs + more + 1) / static_cast<double>(all + more + 2);
+  for (double chance = 1; chance > 0.01 && starts > 0 && starts <= all; ++more) chance *= static_cast<double>(all - starts + more + 1) / static_cast<double>(all + more + 2);
   return more;
 }
 
@@ -96,12 +96,14 @@ CaseResult blank_result(const Case& one) {
   const run::Subject::Description described = one.runs->describe(std::nullopt);
   return {.name = one.name(), .subject = one.subject, .workload = one.workload, .faults = one.faults, .source = one.source(), .canary = one.canary, .line = one.line,
           .options = described.command + described.options, .expect = one.expect, .simulated_servers = one.simulated_servers(), .remarks = described.remarks,
-          .scale_us = static_cast<std::uint64_t>(described.scale)};
+          .scale_us = static_cast<std::uint64_t>(described.scale), .seeds_per_start = one.given.seeds_per_start,
+          .survey_failure = one.runs->survey_failure() != nullptr ? one.runs->survey_failure()->what : "", .description = described_test(one)};
 }
 
 std::string strength_of(const Run& run) { return std::string(!run.strength_known ? "undecided" : run.strongest == nullptr ? "none" : run.strongest->id); }
 
 void count_run(CaseResult& known, const Run& run) {
+  if (known.runs == 0 || known.start_of(run.seed) != known.start_of(run.seed - 1)) ++known.starts;
   ++known.runs, ++known.grades[run.grade], ++known.strongest[strength_of(run)];
   if (run.broken && known.broken++ == 0) known.first_broken = run.seed;
   if (run.has_mechanism && !known.mechanism_seed) known.mechanism_seed = run.seed;
@@ -116,8 +118,12 @@ void count_run(CaseResult& known, const Run& run) {
   }
   known.coverage.add(run.coverage);
   const auto alike = std::find_if(known.bugs.begin(), known.bugs.end(), [&](const Bug& one) { return one.reason == run.bug; });
-  if (alike != known.bugs.end()) ++alike->runs;
-  else if (!run.bug.empty() && known.bugs.size() < kBugsMax) known.bugs.push_back({run.bug, 1, run.seed});
+  if (alike != known.bugs.end()) {
+    ++alike->runs;
+    if (known.start_of(std::exchange(alike->last_seed, run.seed)) != known.start_of(run.seed)) ++alike->starts;
+  } else if (!run.bug.empty() && known.bugs.size() < kBugsMax) {
+    known.bugs.push_back({.reason = run.bug, .runs = 1, .first_seed = run.seed, .starts = 1, .last_seed = run.seed});
+  }
   known.stable.runs += run.stable.runs, known.stable.median_ms += run.stable.median_ms, known.stable.greatest_ms += run.stable.greatest_ms;
   if (run.staleness) add_run(known.staleness, *run.staleness);
   if (run.lost_writes > 0 && known.losing++ == 0) known.first_losing = run.seed;

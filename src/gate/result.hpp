@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "checker/support/result.hpp"
+#include "src/gate/described.hpp"
 #include "src/gate/run.hpp"
 #include "src/judgement/judgement.hpp"
 #include "src/text/palette.hpp"
@@ -38,7 +39,7 @@ class Distribution {
 /// p50, p95 and p99.
 [[nodiscard]] std::array<std::uint64_t, 3> usual_percentiles(const Distribution& values);
 
-/// What was measured in one run of a maelstrom subject.
+/// What was measured in one run.
 struct RunFigures {
   std::uint64_t seed = 0, operations = 0, answered = 0, messages = 0;
   std::array<std::uint64_t, 3> latency_us = {};  ///< usual_percentiles(); 0 if nothing was answered
@@ -89,8 +90,9 @@ struct Failure {
 struct Bug {
   std::string reason;  ///< as Run::bug
   std::uint64_t runs = 0, first_seed = 0;
-  /// After so many further runs without it, the chance is 1 % that it has only been missed. `all` runs were made.
-  [[nodiscard]] std::uint64_t clean_runs(std::uint64_t all) const;
+  std::uint64_t starts = 0, last_seed = 0;  ///< how many starts its runs had. Only runs of different starts are independent
+  /// After so many further starts without it, the chance is 1 % that it has only been missed. `all` starts were made.
+  [[nodiscard]] std::uint64_t clean_starts(std::uint64_t all) const;
   bool operator==(const Bug&) const = default;
 };
 inline constexpr std::size_t kBugsMax = 20;
@@ -128,11 +130,16 @@ struct CaseResult {
   bool simulated_servers = false;                                    ///< as in Case
   std::vector<Warning> remarks = {};                                 ///< what the simulator of servers refused or cannot repeat, each once
   StableLatencies stable = {};
-  std::vector<RunFigures> figures = {};                              ///< of maelstrom: the first kRunFiguresMax runs
+  std::vector<RunFigures> figures = {};                              ///< of the first kRunFiguresMax runs
   run::Coverage coverage = {};
   std::vector<Bug> bugs = {};                                        ///< the first kBugsMax, in order of appearance
   std::uint64_t scale_us = 0;                                        ///< of its swarm
   std::optional<std::uint64_t> mechanism_seed = {};                  ///< the first seed with Run::has_mechanism
+  std::uint64_t seeds_per_start = 1, starts = 0;
+  std::string survey_failure = {};                                   ///< as SurveyFailure::what; empty: there is none
+  Described description = {};                                        ///< empty in results of earlier versions
+  [[nodiscard]] std::uint64_t start_of(std::uint64_t seed) const { return (seed + seeds_per_start - 1) / seeds_per_start; }
+  [[nodiscard]] std::uint64_t clean_runs(const Bug& bug) const { return bug.clean_starts(starts) * seeds_per_start; }
   [[nodiscard]] bool repeatable() const { return is().has_invariants || simulated_servers; }
   [[nodiscard]] const SourceTraits& is() const { return traits_of(source); }
   [[nodiscard]] bool passed() const { return complaints.empty(); }
@@ -185,12 +192,12 @@ struct Tolerances {
   double latency = 0.10, availability = 0.01, messages = 0.05, staleness = 0.10;  ///< relative, but for availability
 };
 /// Sets `result` against an earlier one over the same seeds: fills in weakenings and changes, which it empties first. Weakenings are: a seed whose
-/// run is less strong than before; a model violated that never was; an expectation no longer met or no longer asked; availability, latency
-/// percentiles and messages an operation that are worse by more than the tolerances (latencies in real time differ from machine to machine: of
-/// simulated cases only); a case that is gone; no seed in common. A staleness bound that has grown and a lost
+/// run is less strong than before; a model violated that never was; an expectation no longer met or no longer asked; a figure
+/// that is worse (figures_compare.hpp); a kind of fault or a case that is gone; no seed in common.
+/// A staleness bound that has grown and a lost
 /// eventual are weakenings only for a case that keeps the model (docs/gate.md). The opposite of each, and a case that is new, is a change. Where the seeds are
 /// not the same, this is said, and runs are compared under the common ones. Precondition: the seeds of a case are consecutive.
-/// Maelstrom subjects fail only on their expectations and on what maelstrom_compare.hpp finds.
+/// Maelstrom subjects fail only on their expectations, on their figures, and on what maelstrom_compare.hpp finds.
 void compare_to_base(GateResult& result, const GateResult& base, const Tolerances& tolerances = {});
 
 // Reports.

@@ -143,7 +143,11 @@ Json case_json(const CaseResult& one) {
   if (!one.expect.caught_by.empty()) json["expect"]["caught_by"] = one.expect.caught_by;
   if (one.mechanism_seed) json["mechanism_seed"] = *one.mechanism_seed;
   for (const Bug& bug : one.bugs)
-    json["bugs"].push_back({{"reason", bug.reason}, {"runs", bug.runs}, {"first_seed", bug.first_seed}, {"clean_runs", bug.clean_runs(one.runs)}});
+    json["bugs"].push_back({{"reason", bug.reason}, {"runs", bug.runs}, {"first_seed", bug.first_seed}, {"clean_runs", one.clean_runs(bug)},
+                            {"starts", bug.starts}, {"last_seed", bug.last_seed}});
+  if (one.starts != one.runs || one.seeds_per_start != 1) json.update({{"starts", one.starts}, {"seeds_per_start", one.seeds_per_start}});
+  if (!one.survey_failure.empty()) json["survey_failure"] = one.survey_failure;
+  if (!one.description.empty()) json["description"] = one.description;
   if (one.scale_us != 0) json["scale_us"] = one.scale_us;
   if (one.stable.runs > 0)
     json["stable_latencies"] = {{"runs", one.stable.runs}, {"median_ms_sum", one.stable.median_ms}, {"greatest_ms_sum", one.stable.greatest_ms}};
@@ -359,8 +363,17 @@ CaseResult read_case(const Json& json, const std::string& where) {
   if (const Json* bugs = members.find("bugs")) {
     for (const Json& bug : *bugs) {
       Required of_bug(bug, members.path("bugs"));
-      one.bugs.push_back({of_bug.text("reason"), of_bug.count("runs"), of_bug.count("first_seed")});
+      Bug& read = one.bugs.emplace_back(Bug{of_bug.text("reason"), of_bug.count("runs"), of_bug.count("first_seed")});
+      read.starts = of_bug.find("starts") != nullptr ? of_bug.count("starts") : read.runs;
+      read.last_seed = of_bug.find("last_seed") != nullptr ? of_bug.count("last_seed") : read.first_seed;
     }
+  }
+  one.starts = members.find("starts") != nullptr ? members.count("starts") : one.runs;
+  if (members.find("seeds_per_start") != nullptr) one.seeds_per_start = std::max<std::uint64_t>(1, members.count("seeds_per_start"));
+  one.survey_failure = members.text("survey_failure");
+  if (const Json* description = members.find("description")) {
+    Required parts(*description, members.path("description"));
+    for (const auto& part : description->items()) one.description[part.key()] = parts.words(part.key());
   }
   if (const Json* stable = members.find("stable_latencies")) {
     Required sums(*stable, members.path("stable_latencies"));

@@ -207,6 +207,13 @@ Run judge_run(const run::RunRecord& record, std::uint64_t seed, const Case& one,
   return run;
 }
 
+std::string failure_in_survey(const run::RunRecord& record, Case one, const Config& config) {
+  if (one.canary) return "";
+  std::erase(one.expect.keeps, &kKafka);  // it takes a message for lost that final polls would have returned
+  const Run run = judge_run(record, 1, one, config);
+  return exit_status_of(run.grade) == ExitStatus::violated ? run.what : "";
+}
+
 void mark_not_the_same(Run& run) {
   if (run.grade == Grade::passed || run.grade > Grade::not_the_same) run.grade = Grade::not_the_same, run.what.clear();
   run.what += (run.what.empty() ? "" : "; ") + std::string("the same seed gave another run");

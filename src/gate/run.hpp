@@ -53,6 +53,9 @@ struct Run : run::Figures {
 /// measures its staleness, and says what that and the subject's own findings mean for the case.
 [[nodiscard]] Run judge_run(const run::RunRecord& record, std::uint64_t seed, const Case& one, const Config& config);
 
+/// How a run of a swarm's survey fails the case; empty if it does not. Such a run has no final reads.
+[[nodiscard]] std::string failure_in_survey(const run::RunRecord& record, Case one, const Config& config);
+
 /// Names the limit that a finding of the grade cut_short is about.
 [[nodiscard]] std::string limit_text(const run::Finding& cut_short);
 

@@ -152,6 +152,8 @@ std::string line_of(const Made& made, const Config& config) {
 }
 
 std::string ShardFile::header(const Shard& shard, const Config& config, const std::string& path, std::string_view program) {
+  std::vector<Described> descriptions;
+  for (const Case& one : config.cases) descriptions.push_back(described_test(one));
   return json_line(Json{{"clio_gate_shard", kShardVersion},
                         {"shard", text_of(shard)},
                         {"program", program},
@@ -161,7 +163,8 @@ std::string ShardFile::header(const Shard& shard, const Config& config, const st
                         {"timeout_ms", config.cases.front().limits.timeout.count()},
                         {"memory_mib", config.cases.front().limits.memory_mib},
                         {"objects", hash_of_objects(config)},
-                        {"asynchronous_models", true}});
+                        {"asynchronous_models", true},
+                        {"descriptions", descriptions}});
 }
 
 std::string ShardFile::end(std::uint64_t elapsed_ms, const std::string& interruption) {
@@ -186,6 +189,7 @@ Result<ShardFile, std::string> ShardFile::open(const fs::path& folder) {
     file.shard_ = *shard;
     file.program_ = members.text("program"), file.path_ = members.text("configuration");
     file.objects_ = members.text("objects");
+    if (const Json* const descriptions = members.find("descriptions")) descriptions->get_to(file.descriptions_);
     file.asynchronous_models_ = members.truth("asynchronous_models", false);
     file.seeds_.from = static_cast<std::uint64_t>(members.number("from", 0, std::numeric_limits<std::int64_t>::max()));
     file.seeds_.count = static_cast<std::uint64_t>(members.number("count", 0, std::numeric_limits<std::int64_t>::max()));
@@ -199,6 +203,8 @@ Result<ShardFile, std::string> ShardFile::open(const fs::path& folder) {
     file.elapsed_ms_ = end.value("elapsed_ms", std::uint64_t{0});
   } catch (const WrongMember& wrong) {
     return Unexpected(path + ": " + wrong.message);
+  } catch (const Json::exception&) {
+    return Unexpected(path + " is damaged: run that shard again");
   }
   if (file.path_ == kSelfTest) return file;
   Result<std::string, std::string> text = configuration_text((folder / "configuration.json").string());
@@ -214,6 +220,10 @@ std::string ShardFile::difference(const ShardFile& other) const {
   if (objects_ != other.objects_) return "scripts of objects";
   if (!(seeds_ == other.seeds_)) return "seeds";
   if (timeout_ms_ != other.timeout_ms_ || memory_mib_ != other.memory_mib_) return "limits";
+  for (std::size_t i = 0; i < std::min(descriptions_.size(), other.descriptions_.size()); ++i) {
+    const std::vector<Difference> all = differences(descriptions_[i], other.descriptions_[i]);
+    if (!all.empty()) return "values of " + all.front().name + " (\"" + all.front().before + "\" and \"" + all.front().now + "\")";
+  }
   return shard_.of != other.shard_.of ? "numbers of shards" : "";
 }
 

@@ -56,6 +56,8 @@ class ShardFile {
   /// The gate's whole configuration, as all shards had it; with its text and its path.
   [[nodiscard]] Result<Config, std::string> config() const;
   [[nodiscard]] const std::string& configuration() const { return configuration_; }
+  /// By case; empty in shards of earlier versions.
+  [[nodiscard]] const std::vector<Described>& descriptions() const { return descriptions_; }
   [[nodiscard]] const std::string& path() const { return path_; }
 
   /// Calls `take` with each run in order. Throws UnwritableEvidence where a line is damaged, missing, doubled or out of order.
@@ -67,6 +69,7 @@ class ShardFile {
   std::string configuration_, path_, program_;
   std::string objects_;               ///< a hash of the scripts of the subjects' objects; empty in shards of earlier versions
   bool asynchronous_models_ = false;  ///< whether the program that made it knew them
+  std::vector<Described> descriptions_;
   Seeds seeds_;
   std::int64_t timeout_ms_ = 0;
   std::size_t memory_mib_ = 0;

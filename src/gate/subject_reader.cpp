@@ -297,7 +297,7 @@ class SubjectReader {
     if (one.reading.object_name.empty() && !lists_objects) load_object(one.scenario.workload.object, "the object of " + with, one);
     read_expectation(subject_, one);
     one.reading.staleness = one.expect.staleness;
-    const auto judges_cas = [](const Model* model) { return model == &kLinearizable || model == &kSequential; };
+    using run::judges_cas;
     if (!one.is(kProtocol) && !(std::ranges::all_of(one.expect.keeps, judges_cas) && std::ranges::all_of(one.expect.caught, judges_cas)))
       one.given.fixed.insert({"cas-ratio", "object"});
     one.runs = run::subject_of(one);

@@ -161,6 +161,7 @@ class Conductor final : private run::FaultRunner::Nodes {
   }
 
   void logged(Address node, const std::string& written, const std::string& line) {
+    run_.has_logged = true;
     if (!fail_on_.match(written)) return;
     mistakes_.add({.kind = "assertion-failed",
                    .weight = Mistake::Weight::invalid,
@@ -194,7 +195,7 @@ class Conductor final : private run::FaultRunner::Nodes {
 
   [[nodiscard]] run::FaultEffects fault_effects() const {
     run::FaultEffects effects = fault_runner_.effects();
-    if (!test_.scenario) add_asked(test_.nemeses, effects), add_asked(world_.faults, /*managed=*/false, effects);
+    if (!test_.scenario) add_asked(test_.nemeses, effects), add_asked(world_, /*managed=*/false, effects);
     // All messages go through this network. If the nodes send each other none, then its faults have missed nothing.
     for (const Fault::Kind kind : {Fault::Kind::partition, Fault::Kind::loss, Fault::Kind::duplication}) {
       if (!network_.nodes_have_talked()) effects.erase(std::string(name_of(kind)));

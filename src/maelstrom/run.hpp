@@ -33,6 +33,7 @@ struct Run {
   /// history.txt of a kafka run of Maelstrom's. Its history.edn lacks what the final polls returned.
   std::string printed_history = {};
   run::FaultEffects fault_effects = {};
+  bool has_logged = false;     ///< some node has written a line to its standard error
   bool reached_limit = false;  ///< `abandoned` names a limit
 };
 

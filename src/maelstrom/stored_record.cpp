@@ -9,6 +9,7 @@
 #include "adapters/formats/jepsen/read_maps.hpp"
 #include "checker/history/duration.hpp"
 #include "checker/history/final_reads.hpp"
+#include "checker/history/updates.hpp"
 #include "src/maelstrom/run_record.hpp"
 #include "src/maelstrom/store_folder.hpp"
 #include "src/run/coverage_json.hpp"
@@ -69,7 +70,7 @@ run::AnsweredShare last_updates(const History& history) {
   for (std::size_t i = history.size(); i-- > 0 && failed < kLast;) {
     const OpId op = id_at<OpId>(i);
     if (is_read(history, op)) continue;
-    if (history.status(op) == Status::ok) return {1, 1};
+    if (has_updated(history, op)) return {1, 1};
     ++failed;
   }
   return {failed == kLast ? 1U : 0U, 0};
@@ -94,11 +95,13 @@ run::Coverage coverage_of(const Test& test, const Run& run) {
   } else {
     for (const run::Invoked& one : run.invoked) {
       const run::Coverage::Names node{test.nodes[node_of(one.call.session)]};
-      coverage.count(invocation_of(one.call).f, one.outcome == "ok", node, node);
+      coverage.count(invocation_of(one.call).f, one.outcome == "ok" ? run::Coverage::Outcome::ok : run::Coverage::Outcome::none, node,
+                     node);
     }
   }
   coverage.operations.erase("crash");  // kafka's replacement of a client never succeeds
   coverage.faults = run.fault_effects;
+  if (!test.fail_on.empty()) coverage.logs_heard = {1, run.has_logged ? 1U : 0U};
   coverage.exposed_us = test.duration();
   return coverage;
 }

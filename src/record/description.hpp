@@ -35,7 +35,7 @@ struct GivenSettings {
   run::SettingNames fixed = {};                                              ///< a swarm does not draw these
   std::vector<std::pair<std::string, std::vector<std::string>>> lists = {};  ///< each seed takes one of the values; all are valid
   bool fills_duration = false;                                               ///< the number of operations follows from the duration
-  std::uint64_t seeds_per_start = 1;  ///< of servers: seeds 1 to this have the start of seed 1, and so on
+  std::uint64_t seeds_per_start = 1;  ///< of servers: seeds 1 to this have the start of seed 1, the next that of seed 2
 };
 
 /// What a subject must be, over all its runs.

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "checker/history/final_reads.hpp"
+#include "checker/history/updates.hpp"
 
 namespace clio::run {
 namespace {
@@ -37,7 +38,7 @@ void add_final_reads(const History& history, const std::function<Coverage::Names
   std::map<KeyId, Coverage::Names> written;
   for (std::size_t i = 0; i < history.size(); ++i) {
     const OpId op = id_at<OpId>(i);
-    if (history.status(op) == Status::ok && !is_read(history, op) && !history.marked_final(op)) written[history.key(op)];
+    if (has_updated(history, op) && !history.marked_final(op)) written[history.key(op)];
   }
   for (std::size_t i = 0; i < history.size(); ++i) {
     const OpId op = id_at<OpId>(i);
@@ -57,15 +58,20 @@ void add_final_reads(const History& history, const std::function<Coverage::Names
 
 }  // namespace
 
-void Coverage::count(std::string_view kind, bool ok, const Names& asked, const Names& answering, bool final) {
-  entry_for(operations, kind).add({1, ok ? 1U : 0U});
+void Coverage::count(std::string_view kind, Outcome outcome, const Names& asked, const Names& answering, bool final) {
+  entry_for(operations, kind).add({1, outcome != Outcome::none ? 1U : 0U});
   for (const std::string& name : asked) {
-    const bool served = ok && std::find(answering.begin(), answering.end(), name) != answering.end();
+    const bool answered = outcome != Outcome::none && std::find(answering.begin(), answering.end(), name) != answering.end();
+    const bool served = answered && outcome == Outcome::ok;
     OfNode& node = entry_for(nodes, name, kNodesMax);
     entry_for(node.operations, kind).add({1, served ? 1U : 0U});
     node.final_reads += served && final ? 1 : 0;
-    node.at_end = {1, served || node.final_reads > 0 ? 1U : 0U};
+    node.at_end = {1, answered || node.final_reads > 0 ? 1U : 0U};
   }
+}
+
+void Coverage::count_value(const std::string& setting, const Names& all, const std::string& its) {
+  for (const std::string& value : all) values[setting][value] = value == its ? 1 : 0;
 }
 
 void Coverage::drop_unasked_roles(const Cluster& cluster) {
@@ -106,6 +112,14 @@ void Coverage::add(const Coverage& other) {
   for (const auto& [rule, lines] : other.rules) rules[rule] += lines;
   leader_named.add(other.leader_named);
   majority_served.add(other.majority_served);
+  for (const auto& [setting, theirs] : other.values) {
+    for (const auto& [value, times] : theirs) values[setting][value] += times;
+  }
+  for (const auto& [kind, times] : other.left_out) left_out[kind] += times;
+  logs_heard.add(other.logs_heard);
+  sdk_heard.add(other.sdk_heard);
+  sdk_cut_off += other.sdk_cut_off;
+  for (const auto& [line, times] : other.sdk_unreadable) entry_for(sdk_unreadable, line, kReasonsKeptMax) += times;
 }
 
 Coverage::Share Coverage::all_operations() const {
@@ -127,8 +141,13 @@ Coverage coverage_of(const History& history, std::span<const std::string> nodes,
   for (std::size_t i = 0; i < history.transaction_count(); ++i) {
     const OpId op = history.first_of(id_at<TxnId>(i));
     const bool final = history.marked_final(op);
-    const bool answered = history.status(op) == Status::ok || (refusals_answer && history.status(op) == Status::fail);
-    coverage.count(kind_of(history, op), answered, names(op, &Contacts::asked), names(op, &Contacts::heard), final);
+    const bool is_refused = refusals_answer && history.status(op) == Status::fail && history.kind(op) != Kind::release;
+    using enum Coverage::Outcome;
+    coverage.count(kind_of(history, op),
+                   history.status(op) == Status::ok ? ok
+                   : is_refused                     ? refused
+                                                    : none,
+                   names(op, &Contacts::asked), names(op, &Contacts::heard), final);
   }
   const auto is_known = [&](const std::string& node) { return coverage.nodes.contains(node); };
   if ((coverage.nodes.empty() && contacts) || std::any_of(nodes.begin(), nodes.end(), is_known)) {

@@ -36,6 +36,8 @@ struct Coverage {
   using Names = std::vector<std::string>;
   using Share = AnsweredShare;
   using OfNode = NodeCoverage;
+  /// A lock may rightly be `refused`. That is an answer, but a node that only refuses has served nobody.
+  enum class Outcome : std::uint8_t { none, refused, ok };
 
   std::uint64_t runs = 0;                       ///< 0: nothing is known, as in the results of earlier versions
   std::uint64_t quiet_runs = 0;                 ///< no update succeeded in them, but nothing shows that the store stayed broken
@@ -50,13 +52,21 @@ struct Coverage {
   Share written_keys = {};         ///< all, and those that have a final read
   ByName<Names> final_reads = {};  ///< of a single run: for each written key, the nodes that answered one ("?": an unknown node)
   Gaps gaps = {};
-  ByName<std::uint64_t> goals = {};  ///< what the servers' assertions say must happen sometimes, and in how many runs it did
-  ByName<std::uint64_t> rules = {};  ///< the rules over log lines, and how many lines each has judged
-  Share leader_named = {};           ///< the runs in rounds, and those in which a log named a leader
-  Share majority_served = {};        ///< the runs in which a minority stayed cut off, and those in which the rest took an update
+  ByName<std::uint64_t> goals = {};           ///< what the servers' assertions say must happen sometimes, and in how many runs it did
+  ByName<std::uint64_t> rules = {};           ///< the rules over log lines, and how many lines each has judged
+  Share leader_named = {};                    ///< the runs in rounds, and those in which a log named a leader
+  Share majority_served = {};                 ///< the runs in which a minority stayed cut off, and those in which the rest took an update
+  ByName<ByName<std::uint64_t>> values = {};  ///< by setting or choice: each value that the test asks for, and how many runs had it
+  ByName<std::uint64_t> left_out = {};  ///< the operations that a swarm did not draw because the client lacks them, and in how many runs
+  Share logs_heard = {};                ///< the runs whose logs were searched, and those in which a server printed a line
+  Share sdk_heard = {};                 ///< the runs in which the Antithesis SDK opened its file, and those in which it wrote a line
+  std::uint64_t sdk_cut_off = 0;        ///< how often a process ended in the middle of such a line
+  ByName<std::uint64_t> sdk_unreadable = {};  ///< its whole lines that could not be read
 
   /// Counts an operation of a single run. `answering` are those of `asked` that replied.
-  void count(std::string_view kind, bool ok, const Names& asked, const Names& answering, bool final = false);
+  void count(std::string_view kind, Outcome outcome, const Names& asked, const Names& answering, bool final = false);
+  /// Notes which of a setting's values a single run had.
+  void count_value(const std::string& setting, const Names& all, const std::string& its);
   void count_unusable(const std::string& reason, std::uint64_t times = 1);
   /// Clients need not ask every role: the others serve through those that they do ask.
   void drop_unasked_roles(const Cluster& cluster);

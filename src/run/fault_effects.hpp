@@ -23,6 +23,9 @@ struct FaultEffect {
 /// By the name of the kind. A kind that was asked for has an entry even if it never came.
 using FaultEffects = std::map<std::string, FaultEffect, std::less<>>;
 
+/// The entry that counts power failures.
+inline constexpr const char* kPowerFailures = "disk";
+
 inline void add_asked(const std::vector<Fault::Kind>& kinds, FaultEffects& effects) {
   for (const Fault::Kind kind : kinds) effects.try_emplace(std::string(name_of(kind)));
 }

@@ -32,7 +32,10 @@ class ScheduleDraw {
   void now_and_then(const FaultType& type, Random& random, Happen happen) const {
     const Time every = faults_.*type.pace.every;
     if (every <= 0) return;
-    for (Time at = faults_.calm + random.waiting(every); at < duration_; at += 1 + random.waiting(every))
+    Time first = random.waiting(every);
+    // A swarm's world meets each of its kinds. Its operations may be over after a third of the duration.
+    if (faults_.swarm) first %= 1 + duration_ / 9;
+    for (Time at = faults_.calm + first; at < duration_; at += 1 + random.waiting(every))
       happen(Fault{.kind = type.kind.value_or(Kind::command), .at = at});
   }
 

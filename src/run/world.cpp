@@ -2,7 +2,8 @@
 // prepared. So each seed leaves some kinds out, and draws the rates of the others over orders of magnitude. All times are multiples of the
 // swarm's scale.
 //
-// Each kind draws from a stream of its own, so leaving one out changes little else.
+// Each kind draws from a stream of its own, so leaving one out changes little else. The kinds are dealt out over a few worlds at a time,
+// so the first eight seeds meet all of them.
 //
 // Tested by tests/search/swarm_test.cpp.
 #include "src/run/world.hpp"
@@ -12,18 +13,26 @@
 #include <optional>
 
 #include "checker/support/assert.hpp"
+#include "src/run/deal.hpp"
 #include "src/run/fault_table.hpp"
 
 namespace clio::run {
 namespace {
 
-constexpr double kShareOfRounds = 0.7;
-constexpr double kShareOfAll = 0.1;  // of the other worlds
+// Of each 16 seeds, three have faults by the clock, and the others are played in rounds. The first two of these share all kinds out.
+constexpr std::uint64_t kCycle = 16, kFirstByClock = 2, kSecondByClock = 6, kThirdByClock = 12;
+constexpr std::size_t kWorldsOfDeal = 4;  // in a swarm without rounds
+constexpr double kShareOfAll = 0.1;       // of the worlds by the clock
 constexpr Fault::Kind kDeposingKinds[] = {Fault::Kind::crash, Fault::Kind::partition, Fault::Kind::pause, Fault::Kind::clog};
 constexpr Time kLongestSetting = 3600 * kSecond;
 
 double hundredths(double ratio) { return std::round(100 * ratio) / 100; }
 double ratio_between(Random& random, double from, double to) { return hundredths(from + (to - from) * random.fraction()); }
+
+bool can_play_rounds(const Scenario& scenario) {
+  const Swarm::Kind* const rounds = scenario.faults.swarm->find(kRoundsName);
+  return rounds != nullptr && !rounds->own && scenario.nodes > 1 && !scenario.cluster().targets().empty();
+}
 
 class WorldDraw {
  public:
@@ -32,12 +41,13 @@ class WorldDraw {
         scale_(swarm_.scale),
         slowest_(swarm_.slowest_sync()),
         nodes_(scenario.nodes),
-        can_play_(scenario.nodes > 1 && !scenario.cluster().targets().empty()),
+        can_play_(can_play_rounds(scenario)),
+        seed_(seed),
         random_(Random(seed).fork(kWorld)) {}
 
   [[nodiscard]] bool has_rounds() const {
-    const Swarm::Kind* const rounds = swarm_.find(kRoundsName);
-    return rounds != nullptr && !rounds->own && can_play_ && stream("rounds").chance(swarm_.only_rounds ? 1 : kShareOfRounds);
+    const std::uint64_t place = seed_ % kCycle;
+    return can_play_ && (swarm_.only_rounds || (place != kFirstByClock && place != kSecondByClock && place != kThirdByClock));
   }
   /// Whether this is the world of `--faults all`.
   [[nodiscard]] bool is_all() const { return !has_rounds() && stream("all").chance(kShareOfAll); }
@@ -70,7 +80,7 @@ class WorldDraw {
     const Time keys = workload.rotates ? random.across(4, static_cast<Time>(kDrawnKeysMax / workload.sessions)) : random.across(1, 4);
     draw("keys", workload.keys, static_cast<std::size_t>(keys));
     draw("read-ratio", workload.reads, ratio_between(random, 0.2, 0.8));
-    draw("cas-ratio", workload.cas, std::max(0.0, ratio_between(random, -0.6, 0.6)));
+    draw("cas-ratio", workload.cas, ratio_between(random, 0.05, 0.6) * static_cast<double>(dealt("cas-ratio", seed_ - 1, 2)));
     draw("skew", workload.skew, std::max(0.0, ratio_between(random, -4, 2)));
     draw("bursts", workload.bursts, std::max(0.0, ratio_between(random, -1, 0.6)));
 
@@ -107,7 +117,17 @@ class WorldDraw {
   /// The kind's stream, if this world has the kind.
   [[nodiscard]] std::optional<Random> having(std::string_view name, double share) const {
     Random random = stream(name);
-    return swarm_.find(name) != nullptr && random.chance(share) ? std::optional(random) : std::nullopt;
+    const bool is_drawn = random.chance(share);
+    return swarm_.find(name) != nullptr && is_dealt(name, share).value_or(is_drawn) ? std::optional(random) : std::nullopt;
+  }
+
+  /// Nothing if this world takes no part in a deal.
+  [[nodiscard]] std::optional<bool> is_dealt(std::string_view name, double share) const {
+    const std::uint64_t place = seed_ % kCycle;
+    if (can_play_ && (swarm_.only_rounds || (place != kFirstByClock && place != kSecondByClock))) return std::nullopt;
+    const std::size_t worlds = can_play_ ? 2 : kWorldsOfDeal;
+    const std::uint64_t turn = can_play_ ? seed_ / kCycle * 2 + (place == kFirstByClock ? 0 : 1) : seed_ - 1;
+    return static_cast<long>(dealt(name, turn, worlds)) < std::max(1L, std::lround(share * static_cast<double>(worlds)));
   }
 
   void set(std::string_view members) {
@@ -119,7 +139,9 @@ class WorldDraw {
     for (const FaultType& type : fault_table()) {
       std::optional<Random> random = type.chance.ratio == nullptr ? std::nullopt : having(type.name, type.chance.of_worlds);
       if (!random) continue;
-      faults_.*type.chance.ratio = static_cast<double>(random->across(type.chance.least, type.chance.most)) / 1000;
+      // A short gate may have only this world with the kind, and few messages.
+      const std::int64_t least = seed_ % kCycle <= kSecondByClock && !has_rounds() ? type.chance.most / 2 : type.chance.least;
+      faults_.*type.chance.ratio = static_cast<double>(random->across(least, type.chance.most)) / 1000;
       if (type.chance.ratio == &Faults::reordering) faults_.reordering_max = random->across(1 + scale_ / 50, scale_);
     }
   }
@@ -220,6 +242,7 @@ class WorldDraw {
   const Time scale_, slowest_;
   const std::size_t nodes_;
   const bool can_play_;  ///< in rounds
+  const std::uint64_t seed_;
   const Random random_;
   Faults faults_;
 };
@@ -238,9 +261,9 @@ void draw_world(Scenario& scenario, const SettingNames& fixed, std::int64_t oper
   settled.insert({"clients", "keys", "rotate-keys"});
   own.draw_workload(scenario, settled, operations_max);
 
-  const Faults first = of_start.faults();
+  const Faults first = of_start.faults(), all = all_faults_of(*scenario.faults.swarm);
   Faults& faults = scenario.faults = own.faults();
-  faults.skew_max = first.skew_max, faults.drift_ppm = first.drift_ppm, faults.sync = first.sync, faults.forgets = first.forgets;
+  faults.skew_max = first.skew_max, faults.drift_ppm = first.drift_ppm, faults.sync = first.sync, faults.forgets = all.forgets;
   if (faults.rounds && scenario.fewer_rounds) faults.rounds->rounds = scenario.fewer_rounds->rounds;
   // The first updates succeed in peace, so that the faults have something to take.
   if (faults.swarm->slowest != 0 && workload.opening_reads) faults.calm = 3 * faults.swarm->scale;
@@ -256,11 +279,36 @@ Faults all_faults_of(const Swarm& swarm) {
   return faults;
 }
 
-void add_asked(const Faults& faults, bool managed, FaultEffects& effects) {
-  const Faults all = faults.swarm ? all_faults_of(*faults.swarm) : faults;
-  if (faults.rounds && faults.swarm && faults.swarm->only_rounds) return;
-  add_asked(recurring_kinds(all, managed), effects);
+void add_asked(const Scenario& scenario, bool managed, FaultEffects& effects) {
+  const std::optional<Swarm>& swarm = scenario.faults.swarm;
+  const Faults all = swarm ? all_faults_of(*swarm) : scenario.faults;
+  const bool has_rounds = swarm && can_play_rounds(scenario);
+  std::vector<Fault::Kind> kinds = recurring_kinds(all, managed);
+  if (has_rounds) kinds.push_back(Fault::Kind::round);
+  if (has_rounds && swarm->only_rounds) {
+    std::erase(kinds, Fault::Kind::partition);
+    std::erase(kinds, Fault::Kind::clog);
+  }
+  add_asked(kinds, effects);
   for (const std::string& name : all.commands) effects.try_emplace(name);
+  if (has_power_failures(all)) effects.try_emplace(kPowerFailures);
+  for (const FaultType& type : fault_table()) {
+    const bool is_left_out = has_rounds && swarm->only_rounds && (type.name == "loss" || type.name == "reordering");
+    if (type.chance.ratio != nullptr && all.*type.chance.ratio > 0 && !is_left_out) effects.try_emplace(std::string(type.name));
+  }
+}
+
+std::vector<std::string_view> lasting_kinds(const Faults& faults) {
+  const Faults none;
+  const auto is_set = [&](const FaultMember& member) {
+    return member.lasts && std::visit([&](auto field) { return faults.*field != none.*field; }, member.field);
+  };
+  std::vector<std::string_view> names;
+  for (const FaultType& type : fault_table()) {
+    const bool is_counted = type.chance.ratio != nullptr || (type.pace.every != nullptr && faults.*type.pace.every != 0);
+    if (!is_counted && std::any_of(type.members.begin(), type.members.end(), is_set)) names.push_back(type.name);
+  }
+  return names;
 }
 
 Faults lasting_faults(const Faults& faults) {

@@ -5,6 +5,7 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "src/run/fault_effects.hpp"
 #include "src/run/scenario.hpp"
@@ -28,8 +29,14 @@ void draw_world(Scenario& scenario, const SettingNames& fixed, std::int64_t oper
 
 /// Every kind of the swarm, each at its usual pace.
 [[nodiscard]] Faults all_faults_of(const Swarm& swarm);
-/// Gives an entry to each kind that comes now and then, in this run or in other worlds of its swarm. `managed` is as for draw_schedule().
-void add_asked(const Faults& faults, bool managed, FaultEffects& effects);
+[[nodiscard]] inline bool has_power_failures(const Faults& faults) {
+  return faults.crash_every > 0 && faults.forgets != 0 && faults.kills < 1;
+}
+/// Gives an entry to each kind whose effects are counted, if this run or another world of its swarm may have it. `managed` is as for
+/// draw_schedule().
+void add_asked(const Scenario& scenario, bool managed, FaultEffects& effects);
+/// The names of the other kinds that these faults have. They act on the whole run, as delay does.
+[[nodiscard]] std::vector<std::string_view> lasting_kinds(const Faults& faults);
 
 /// The faults of a world for a scenario that lists its schedule: only what happens to every message, clock and disk.
 [[nodiscard]] Faults lasting_faults(const Faults& faults);

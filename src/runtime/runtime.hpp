@@ -40,6 +40,7 @@ class Runtime {
     std::optional<std::size_t> beside;  ///< of a client: its own node
     std::function<void(std::string_view bytes)> output, errors;
     bool errors_with_output = false;                ///< both streams go to `output`, in the order in which they were written
+    bool by_lines = false;                          ///< in the simulator, as in tracer::Command
     std::function<void(const run::Ending&)> ended;  ///< after its last output
   };
 

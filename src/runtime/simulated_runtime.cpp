@@ -197,7 +197,8 @@ class SimulatedRuntime final : public Runtime {
                                 .name = std::move(command.name),
                                 .line = (command.errors_with_output ? "exec 2>&1; " : "") + command.line,
                                 .environment = std::move(command.environment),
-                                .inherits_all = command.inherits_all};
+                                .inherits_all = command.inherits_all,
+                                .by_lines = command.by_lines};
       state_->output = std::move(command.output);
       state_->errors = command.errors_with_output ? state_->output : std::move(command.errors);
       state_->ended = std::move(command.ended);

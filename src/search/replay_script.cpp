@@ -57,7 +57,7 @@ class ReplayScriptWriter {
 
  private:
   [[nodiscard]] Replay whole(const std::string& folder) const {
-    return subject_.replay(script_.scenario, script_.scenario.plan ? "\"$here\"/" + subject_.traits().files.scenario : "", folder);
+    return subject_.replay(script_.scenario, script_.scenario.plan ? "\"$here\"/" + subject_.file_of(script_.scenario) : "", folder);
   }
   [[nodiscard]] Replay smallest(const std::string& folder) const {
     return subject_.replay(script_.scenario, "\"$here\"/" + subject_.traits().smallest.scenario, folder);

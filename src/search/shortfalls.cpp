@@ -73,7 +73,8 @@ void add_shortfalls_of_operations(const Coverage& coverage, std::vector<Warning>
     found.push_back({"unanswered", "no update succeeded in " + with_commas(coverage.quiet_runs) + " of " + many(coverage.runs, "run") +
                                        advice_on_starving(coverage)});
   }
-  if (!never.empty() && all.answered > 0) found.push_back({"kind-unanswered", "no " + listed(never, "or") + " ever succeeded"});
+  if (!never.empty() && all.answered > 0)
+    found.push_back({"kind-unanswered", "no " + listed(never, "or") + " ever succeeded; read the clients' why, or give more ops or seeds"});
   if (!coverage.unusable_answers.empty() && coverage.unusable_ok == 0) found.push_back({"unusable-answers", unusable_text(coverage)});
 }
 
@@ -85,9 +86,13 @@ void add_shortfalls_of_nodes(const Coverage& coverage, bool compares_replicas, s
                                         ": the last requests there failed or got no answer"});
   }
   const auto idle = names_where(coverage.nodes, [](const Coverage::OfNode& node) { return !serves(node); });
-  if (silent.empty() && !idle.empty() && idle.size() < coverage.nodes.size())
-    found.push_back({"idle-node", "no answer came from " + listed(idle, "or") +
-                                      "; let clients ask every node, or make the others fail once all are ready"});
+  if (silent.empty() && !idle.empty() && idle.size() < coverage.nodes.size()) {
+    const bool were_asked =
+        std::all_of(idle.begin(), idle.end(), [&](const std::string& node) { return coverage.nodes.at(node).at_end.asked > 0; });
+    found.push_back({"idle-node", were_asked ? listed(idle) + " only refused; read the clients' why"
+                                             : "no answer came from " + listed(idle, "or") +
+                                                   "; let clients ask every node, or make the others fail once all are ready"});
+  }
   const auto asked = names_where(coverage.nodes, [](const Coverage::OfNode& node) { return !node.operations.empty(); });
   if (asked.empty() && !coverage.nodes.empty() && coverage.all_operations().answered > 0)
     found.push_back({"no-node-asked", "no client sent anything to a node's port, so the answers may not come from the servers"});
@@ -103,7 +108,8 @@ void add_shortfalls_of_nodes(const Coverage& coverage, bool compares_replicas, s
 }
 
 void add_shortfalls_of_faults(const Coverage& coverage, std::vector<Warning>& found) {
-  if (const auto absent = names_where(coverage.faults, [](const FaultEffect& effect) { return effect.came == 0; }); !absent.empty()) {
+  if (auto absent = names_where(coverage.faults, [](const FaultEffect& effect) { return effect.came == 0; }); !absent.empty()) {
+    std::replace(absent.begin(), absent.end(), std::string(kPowerFailures), std::string("power failure"));
     const Time exposed = coverage.exposed_us / static_cast<Time>(coverage.runs);
     found.push_back(
         {"no-fault-met", "no " + listed(absent, "or") + " came in the " + milliseconds_text(exposed) +
@@ -113,7 +119,7 @@ void add_shortfalls_of_faults(const Coverage& coverage, std::vector<Warning>& fo
                              (exposed < run::kMillisecond ? ". A duration is in microseconds unless it has a unit, as in 10s" : "")});
   }
   auto idle = names_where(coverage.faults, [](const FaultEffect& effect) { return effect.came > 0 && effect.had_effect == 0; });
-  std::erase(idle, "disk");  // a server that syncs everything rightly loses nothing
+  std::erase(idle, kPowerFailures);  // a server that syncs everything rightly loses nothing
   std::vector<std::string> own, of_files, of_links;
   for (const std::string& name : idle) {
     const FaultType* const type = fault_type_named(name);
@@ -128,6 +134,29 @@ void add_shortfalls_of_faults(const Coverage& coverage, std::vector<Warning>& fo
   if (!of_links.empty()) {
     found.push_back({"no-traffic", "no message was hit by " + listed(of_links, "or") +
                                        "; nodes must reach each other at {ports} or {peer_ports}, and runs must be long enough"});
+  }
+}
+
+void add_shortfalls_of_values(const Coverage& coverage, std::vector<Warning>& found) {
+  for (const auto& [setting, values] : coverage.values) {
+    const std::vector<std::string> untried = names_where(values, [](std::uint64_t runs) { return runs == 0; });
+    if (untried.empty()) continue;
+    const bool is_size = setting == "nodes" || setting.ends_with(".nodes");
+    found.push_back({is_size ? "size-not-tried" : "value-not-tried",
+                     "no run had " + setting + " = " + listed(untried, "or") + "; give more seeds, or lower seeds_per_start"});
+  }
+}
+
+void add_shortfalls_of_hearing(const Coverage& coverage, std::vector<Warning>& found) {
+  if (coverage.logs_heard.asked > 0 && coverage.logs_heard.answered == 0) {
+    found.push_back({"logs-unheard",
+                     "no server printed a line, so fail_on and rules had nothing to judge. Output to a pipe may wait in a buffer until the "
+                     "server is killed; flush each line or use standard error, and print one at the start"});
+  }
+  if ((coverage.sdk_heard.asked > 0 && coverage.sdk_heard.answered == 0) || coverage.sdk_cut_off > 0) {
+    found.push_back({"sdk-unheard", std::string("the file of the Antithesis SDK ") +
+                                        (coverage.sdk_cut_off > 0 ? "ended in the middle of a line" : "was opened, but stayed empty") +
+                                        ", so broken assertions may have died in a buffer; use an SDK that flushes (docs/swarm.md)"});
   }
 }
 
@@ -166,14 +195,28 @@ std::optional<Warning> why_untested(const Coverage& coverage, const Model& model
     return Warning{"unusable-answers", unusable_text(coverage) + ", and a violation may hide in them; mend the server or its client"};
   const Need* const need = coverage.gaps.first(&model);
   if (need == nullptr) {
+    const auto transactions = coverage.operations.find("txn");
+    if (model.unit == Unit::transaction && (transactions == coverage.operations.end() || transactions->second.asked == 0)) {
+      return Warning{std::string(needs::kTransaction.code),
+                     std::string(model.id) +
+                         " is not tested: no run had a transaction of several operations; set transactions, or keep a "
+                         "model of single operations, such as linearizable"};
+    }
     const auto reads = coverage.operations.find("read");
     if (reads == coverage.operations.end() || reads->second.answered > 0 || &model == &kEventual) return std::nullopt;
     return Warning{std::string(needs::kAnswer.code), "no read was answered while the runs went on; find out why they get no answer"};
   }
   Warning warning = warning_of(*need);
-  warning.text.insert(0, (need->concerns == nullptr ? "no model" : std::string(model.id)) +
-                             (need->concerns == nullptr ? " could" : " could not") + " have been violated: ");
+  warning.text.insert(0, need->concerns == nullptr ? "no model is tested: " : std::string(model.id) + " is not tested: ");
   return warning;
+}
+
+std::string unreadable_assertions(const Coverage& coverage) {
+  std::uint64_t count = 0;
+  for (const auto& [line, times] : coverage.sdk_unreadable) count += times;
+  if (count == 0) return "";
+  return many(count, "line") +
+         " of the Antithesis SDK could not be read, and a broken assertion may hide there: " + coverage.sdk_unreadable.begin()->first;
 }
 
 std::vector<Warning> shortfalls(const Coverage& coverage, std::span<const Model* const> keeps) {
@@ -183,6 +226,8 @@ std::vector<Warning> shortfalls(const Coverage& coverage, std::span<const Model*
   add_shortfalls_of_operations(coverage, found);
   add_shortfalls_of_nodes(coverage, is_kept(kEventual) && !is_kept(kLinearizable), found);
   add_shortfalls_of_faults(coverage, found);
+  add_shortfalls_of_values(coverage, found);
+  add_shortfalls_of_hearing(coverage, found);
   add_shortfalls_of_assertions(coverage, found);
   for (const std::string& rule : names_where(coverage.rules, [](std::uint64_t lines) { return lines == 0; })) {
     found.push_back({"rule-untested",
@@ -210,6 +255,9 @@ std::vector<std::string> coverage_lines(const Coverage& coverage) {
   if (const std::size_t serving = names_where(coverage.nodes, serves).size(); coverage.nodes.size() > 1)
     lines.back() += ", by " + (serving == coverage.nodes.size() ? "all " : with_commas(serving) + " of ") +
                     many(coverage.nodes.size(), "node") + (has_roles ? " that clients ask" : "");
+  if (const auto kinds = names_where(coverage.left_out, [](std::uint64_t runs) { return runs > 0; }); !kinds.empty())
+    lines.push_back("no " + listed(kinds, "or") +
+                    ", which needs a client that answers it, and no kept model but linearizable or sequential");
   std::vector<std::string> at_end;
   if (const Coverage::Share& keys = coverage.written_keys; keys.answered > 0)
     at_end.push_back("a final read of " + with_commas(keys.answered) + " of " + many(keys.asked, "written key"));

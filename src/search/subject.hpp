@@ -46,6 +46,9 @@ struct Site {
   const Finding* wanted = nullptr;     ///< what the run is expected to show
   KeptSnapshots* snapshots = nullptr;  ///< from the subject's snapshots(); null: the run starts anew. That changes only its speed
   Time shared_until = 0;               ///< later runs will be like this one up to there
+  /// For prepare(): says how a run of the survey fails, or nothing. The first one that fails takes the place of `first_seed`.
+  std::function<std::string(const RunRecord&)> failure_in = {};
+  std::uint64_t first_seed = 1;
 
   [[nodiscard]] bool stopped() const { return stop && stop(); }
 };
@@ -60,6 +63,15 @@ inline constexpr const char* kOutputFile = "output.txt";
 
 /// What a simulated run has read of the machine; see CLIO_INPUTS in docs/runs.md.
 inline constexpr const char* kInputsFile = "inputs.json";
+
+/// A run of a swarm's survey that has failed.
+struct SurveyFailure {
+  Scenario scenario;
+  std::string what;
+  std::uint64_t seed = 1;  ///< draw() gives the scenario for it
+};
+/// The file of that scenario.
+inline constexpr const char* kSurveyFile = "survey.json";
 
 /// What commands call Clio.
 inline constexpr std::string_view kClio = "\"$clio\"";
@@ -102,6 +114,15 @@ class Subject {
 
   /// Call it before the first draw(), and before threads share the subject. It may make a few runs.
   virtual void prepare(const Site& /*site*/) const {}
+  /// Null if all those runs have passed.
+  [[nodiscard]] virtual const SurveyFailure* survey_failure() const { return nullptr; }
+  [[nodiscard]] bool is_of_survey(const Scenario& scenario) const {
+    return survey_failure() != nullptr && survey_failure()->scenario == scenario;
+  }
+  /// Where a run keeps a scenario with a plan.
+  [[nodiscard]] std::string file_of(const Scenario& scenario) const {
+    return is_of_survey(scenario) ? kSurveyFile : traits_.files.scenario;
+  }
   /// The scenario that a seed stands for. It leaves calls and faults to the run.
   [[nodiscard]] virtual Scenario draw(std::uint64_t seed) const { return {.seed = seed}; }
   /// Makes a run. One that fails, hangs or writes nonsense is a finding. If the scenario has a plan, its file is among those of the run.

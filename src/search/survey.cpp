@@ -5,40 +5,70 @@
 #include <optional>
 
 #include "adapters/input/temporary.hpp"
-#include "checker/check.hpp"
-#include "checker/models/catalogue.hpp"
+#include "src/run/fault_table.hpp"
 #include "src/run/time_scale.hpp"
+#include "src/run/world.hpp"
 
 namespace clio::run {
 namespace {
-
-RunRecord survey_run(const Subject& subject, Site site, Scenario scenario) try {
-  std::optional<TemporaryFolder> folder;
-  if (!subject.traits().in_memory) site.folder = folder.emplace().path();
-  site.keep = Site::Keep::nothing;
-  scenario.workload.final_reads = false;
-  if (!subject.traits().in_memory) scenario.choices.emplace();
-  RunRecord record = subject.run(scenario, site);
-  return record.why_unfinished() == nullptr ? record : RunRecord();
-} catch (const std::runtime_error& error) {  // the first seed's run will say the same
-  return RunRecord::unfinished(Grade::not_run, error.what());
-}
 
 constexpr Time kTimeToStart = 3 * kSecond;  // a first election may still be under way
 
 bool has_succeeded(const Invoked& one) { return one.outcome == "ok"; }
 
-bool is_linearizable(const RunRecord& record) {
-  return record.history && check(*record.history, kLinearizable, {.explain = false}).answer == Answer::satisfied;
+bool reads_an_element(const History& history) {
+  for (std::size_t i = 0; i < history.size(); ++i) {
+    const OpId op = id_at<OpId>(i);
+    if (history.kind(op) == Kind::read && history.status(op) == Status::ok && !history.value_at(history.value(op)).as_array()->empty())
+      return true;
+  }
+  return false;
 }
 
-/// The shares of a pace's updates that succeed in time, before and after a forced election.
-struct Service {
-  double before = 0, after = 0;
-};
+bool gives_times(const Swarm& swarm) {
+  const auto is_given_time = [&](const FaultMember* member) {
+    return std::holds_alternative<Time Faults::*>(member->field) && !member->name.ends_with("_every") &&
+           swarm.fixed.find(member->name + "=") != std::string::npos;
+  };
+  return std::ranges::any_of(fault_members(), is_given_time);
+}
+
+}  // namespace
+
+Survey::Survey(const Subject& subject, const Site& site, const Swarm& swarm, std::size_t sessions_max)
+    : subject_(subject), site_(site), allowed_(all_faults_of(swarm)), has_given_times_(gives_times(swarm)), sessions_max_(sessions_max) {}
+
+/// Completes the scenario, so that it makes the same run again.
+RunRecord Survey::run(Scenario& scenario) const try {
+  Site site = site_;
+  std::optional<TemporaryFolder> folder;
+  if (!subject_.traits().in_memory) site.folder = folder.emplace().path();
+  site.keep = Site::Keep::nothing;
+  scenario.workload.final_reads = false;
+  if (!subject_.traits().in_memory) scenario.choices.emplace();
+  RunRecord record = subject_.run(scenario, site);
+  if (record.why_unfinished() != nullptr) record.invoked.clear();
+  return record;
+} catch (const std::runtime_error& error) {  // the first seed's run will say the same
+  return RunRecord::unfinished(Grade::not_run, error.what());
+}
+
+void Survey::judge(const Scenario& scenario, const RunRecord& record) {
+  const bool has_faults = !scenario.schedule->empty() || scenario.faults.slow_sync > 0;
+  if (failure_ || !site_.failure_in || scenario.workload.sessions > sessions_max_ || (has_faults && has_given_times_)) return;
+  if (std::string what = site_.failure_in(record); !what.empty()) failure_ = {scenario, std::move(what), site_.first_seed};
+}
+
+/// Nobody has promised that a server survives an operation which it does not know.
+Survey::Ability Survey::ability(bool has_it, const Scenario& scenario, const RunRecord& record) {
+  if (has_it) judge(scenario, record);
+  const Finding* const assertion = record.find(Grade::assertion_failed);
+  const Finding* const trouble = assertion != nullptr ? assertion : record.find(Grade::server_exited);
+  return {has_it, has_it || trouble == nullptr ? "" : trouble->what};
+}
 
 /// All sessions update at once, twice in each time scale. In between no node hears another for a while.
-Service service_under(const Subject& subject, const Site& site, Scenario scenario, Time scale, Time slowest) {
+Survey::Success Survey::success_under(Scenario scenario, Time scale, Time slowest) {
   constexpr Time kWindow = 4, kSilence = 3, kElection = 3;  // in time scales
   const Time window = kWindow * scale, second_window = (kWindow + kSilence + kElection) * scale;
   scenario.faults.slow_sync = 2 * slowest;  // most nodes get less
@@ -55,34 +85,35 @@ Service service_under(const Subject& subject, const Site& site, Scenario scenari
     (*scenario.plan)[i].think = 0;
     (*scenario.plan)[i].at = i < workload.operations / 2 ? at : at - window + second_window;
   }
-  Service service;
-  for (const Invoked& one : survey_run(subject, site, scenario).invoked) {
+  const RunRecord record = run(scenario);
+  const bool may_cut = scenario.nodes == 1 || allowed_.partition_every > 0;
+  if (may_cut && (slowest == 0 || (allowed_.forgets != 0 && allowed_.delay_mean != Faults().delay_mean))) judge(scenario, record);
+  Success success;
+  for (const Invoked& one : record.invoked) {
     const double share = has_succeeded(one) ? 2 / static_cast<double>(workload.operations) : 0;
-    if (one.ended <= window) service.before += share;
-    if (one.call.at >= second_window && one.ended <= scenario.duration) service.after += share;
+    if (one.ended <= window) success.before += share;
+    if (one.call.at >= second_window && one.ended <= scenario.duration) success.after += share;
   }
-  return service;
+  return success;
 }
 
-}  // namespace
-
-Time slowest_sync_of(const Subject& subject, const Site& site, Scenario calm, Time scale) {
+Time Survey::slowest_sync(Scenario calm, Time scale) {
   constexpr Time kStep = 3, kSlowestMin = 100;
   constexpr int kStepsMax = 5;
   calm.workload.sessions = std::max<std::size_t>(calm.workload.sessions, majority(calm.nodes));
-  std::optional<Service> usual;  // measured only if it is needed
+  std::optional<Success> usual;  // measured only if it is needed
   Time slowest = scale / 4;
   for (int steps = 0; steps < kStepsMax && slowest / kStep >= kSlowestMin; ++steps, slowest /= kStep) {
-    const Service service = service_under(subject, site, calm, scale, slowest);
-    const auto is_half_of = [&](const Service& other) { return 2 * service.before >= other.before && 2 * service.after >= other.after; };
+    const Success success = success_under(calm, scale, slowest);
+    const auto is_half_of = [&](const Success& other) { return 2 * success.before >= other.before && 2 * success.after >= other.after; };
     if (!usual && is_half_of({1, 1})) break;
-    if (!usual) usual = service_under(subject, site, calm, scale, 0);
+    if (!usual) usual = success_under(calm, scale, 0);
     if (is_half_of(*usual)) break;
   }
   return std::max(slowest, kSlowestMin);
 }
 
-bool takes_appends(const Subject& subject, const Site& site, Scenario calm, Time scale) {
+Survey::Ability Survey::appends(Scenario calm, Time scale) {
   const Time start = std::max(kTimeToStart, 2 * scale);
   calm.workload.object = "list";
   calm.workload.sessions = calm.workload.keys = 1;
@@ -92,26 +123,32 @@ bool takes_appends(const Subject& subject, const Site& site, Scenario calm, Time
                {.operation = Operation::write, .value = 2, .think = scale},
                {.operation = Operation::write, .value = 3},
                {.think = scale}};
-  const RunRecord record = survey_run(subject, site, calm);
-  return record.invoked.size() == calm.plan->size() && std::all_of(record.invoked.begin() + 1, record.invoked.end(), has_succeeded) &&
-         is_linearizable(record);
+  const RunRecord record = run(calm);
+  const bool is_answered =
+      record.invoked.size() == calm.plan->size() && std::all_of(record.invoked.begin() + 1, record.invoked.end(), has_succeeded);
+  return ability(is_answered && reads_an_element(*record.history), calm, record);
 }
 
-bool starts_empty(const Subject& subject, const Site& site, Scenario calm) {
+bool Survey::starts_empty(Scenario calm) {
   calm.workload.sessions = 1;
   calm.schedule.emplace();
   calm.plan = Plan(1);
-  const RunRecord record = survey_run(subject, site, calm);
+  const RunRecord record = run(calm);
+  judge(calm, record);
   // Another choice of the server file might give the keys other values.
   return !record.choices && record.history && record.history->header().initial.is_null() && record.history->header().initial_of.empty() &&
-         record.history->size() == 1 && has_succeeded(record.invoked.front());
+         record.history->size() == 1 && record.invoked.size() == 1 && has_succeeded(record.invoked.front());
 }
 
-Time time_scale_of(const Subject& subject, const Site& site, Scenario calm, Fault::Kind stop) {
+Time Survey::time_scale(Scenario calm, bool real_time) {
+  // The peers of a node that loses power, or stands still, must wait for their timeouts.
+  const bool crashes = !real_time && (allowed_.crash_every > 0 || allowed_.pause_every == 0);
+  const bool is_allowed = (crashes ? allowed_.crash_every : allowed_.pause_every) > 0;
+  if (crashes && is_allowed && !has_power_failures(allowed_)) calm.faults.forgets = 0;
   calm.workload.sessions = std::max<std::size_t>(3, calm.nodes);
   calm.workload.reads = 0;
   return time_scale_of(
-      calm.nodes, stop,
+      calm.nodes, crashes ? Fault::Kind::crash : Fault::Kind::pause,
       [&](const Outages& outages) {
         calm.schedule = outages.schedule;
         calm.duration = outages.duration;
@@ -119,21 +156,29 @@ Time time_scale_of(const Subject& subject, const Site& site, Scenario calm, Faul
         calm.plan = draw_plan(calm.workload, Random(calm.seed).fork(kPlan));
         Time at = 0;
         for (Call& call : *calm.plan) call.think = 0, call.at = at += outages.between_calls;
-        return survey_run(subject, site, calm).invoked;
+        RunRecord record = run(calm);
+        if (is_allowed) judge(calm, record);
+        return std::move(record.invoked);
       },
       calm.roles);
 }
 
-bool takes_cas(const Subject& subject, const Site& site, Scenario calm) {
-  calm.workload.sessions = 2;
+Survey::Ability Survey::cas(Scenario calm) {
+  calm.workload.sessions = std::min<std::size_t>(2, sessions_max_);
+  const std::size_t other = calm.workload.sessions - 1;
   calm.schedule.emplace();
-  // The second session expects nothing in the key, so its cas must not succeed.
+  // A second session expects nothing in the key, so its cas must not succeed.
   calm.plan = {{.operation = Operation::write, .value = 1, .at = kTimeToStart},
                {.operation = Operation::cas, .value = 2},
-               {.session = 1, .operation = Operation::cas, .value = 3, .at = 2 * kTimeToStart},
-               {.session = 1}};
-  const RunRecord record = survey_run(subject, site, calm);
-  return std::all_of(record.invoked.begin(), record.invoked.end(), has_succeeded) && is_linearizable(record);
+               {.session = other, .operation = Operation::cas, .value = 3, .at = 2 * kTimeToStart},
+               {.session = other}};
+  const RunRecord record = run(calm);
+  const auto is_answered_cas = [](const Invoked& one) { return one.call.operation == Operation::cas && has_succeeded(one); };
+  // Some clients answer a cas that does not match with fail. One answer is enough, because it may be wrong.
+  const Ability found = ability(std::any_of(record.invoked.begin(), record.invoked.end(), is_answered_cas), calm, record);
+  // A cas that is refused must not write. A client that takes it for a write gives no usable answer.
+  if (!found.has_it && found.trouble.empty() && record.coverage.unusable_answers.empty()) judge(calm, record);
+  return found;
 }
 
 }  // namespace clio::run

@@ -1,24 +1,57 @@
 #pragma once
 
+#include <optional>
+#include <string>
+#include <utility>
+
 #include "src/search/subject.hpp"
 
 namespace clio::run {
 
-// What a swarm must know of a subject. `calm` gives the nodes and the workload, and has no faults that come by themselves.
+/// Finds out what a swarm must know of a subject. `calm` gives the nodes and the workload, and has no faults that come by themselves.
+/// Its runs are judged as the site says, unless they need more than the test allows: other faults, or more clients.
+class Survey {
+ public:
+  /// What came of asking for an operation that the subject need not have.
+  struct Ability {
+    bool has_it = false;
+    std::string trouble = {};  ///< if it lacks it: a sentence on a server that exited or broke an assertion over it
+  };
 
-/// As in src/run/time_scale.hpp.
-[[nodiscard]] Time time_scale_of(const Subject& subject, const Site& site, Scenario calm, Fault::Kind stop);
+  /// It borrows the subject and the site. No run of the swarm has more than `sessions_max` sessions.
+  Survey(const Subject& subject, const Site& site, const Swarm& swarm, std::size_t sessions_max);
 
-/// The longest syncs under which servers still commit and elect, if packets take half as long. It is at most a quarter of the scale.
-[[nodiscard]] Time slowest_sync_of(const Subject& subject, const Site& site, Scenario calm, Time scale);
+  /// As in src/run/time_scale.hpp.
+  [[nodiscard]] Time time_scale(Scenario calm, bool real_time);
+  /// The longest syncs under which servers still commit and elect, if packets take half as long. It is at most a quarter of the scale.
+  [[nodiscard]] Time slowest_sync(Scenario calm, Time scale);
+  /// Whether the subject appends to a list, and reads something of that back.
+  [[nodiscard]] Ability appends(Scenario calm, Time scale);
+  /// Whether the subject answers a compare-and-set, rightly or not.
+  [[nodiscard]] Ability cas(Scenario calm);
+  /// Whether all registers of the workload are empty at first.
+  [[nodiscard]] bool starts_empty(Scenario calm);
 
-/// Whether the subject appends to a list, and reads it back.
-[[nodiscard]] bool takes_appends(const Subject& subject, const Site& site, Scenario calm, Time scale);
+  /// The first run that has failed.
+  [[nodiscard]] const std::optional<SurveyFailure>& failure() const { return failure_; }
 
-/// Whether all registers of the workload are empty at first.
-[[nodiscard]] bool starts_empty(const Subject& subject, const Site& site, Scenario calm);
+ private:
+  /// The shares of a pace's updates that succeed in time, before and after a forced election.
+  struct Success {
+    double before = 0, after = 0;
+  };
 
-/// Whether the subject answers a compare-and-set, and does so rightly when nothing fails.
-[[nodiscard]] bool takes_cas(const Subject& subject, const Site& site, Scenario calm);
+  [[nodiscard]] Success success_under(Scenario scenario, Time scale, Time slowest);
+  [[nodiscard]] RunRecord run(Scenario& scenario) const;
+  void judge(const Scenario& scenario, const RunRecord& record);
+  [[nodiscard]] Ability ability(bool has_it, const Scenario& scenario, const RunRecord& record);
+
+  const Subject& subject_;
+  const Site& site_;
+  const Faults allowed_;
+  const bool has_given_times_;  ///< of faults, which those of the survey may exceed
+  const std::size_t sessions_max_;
+  std::optional<SurveyFailure> failure_;
+};
 
 }  // namespace clio::run

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "adapters/text/utf8.hpp"
+#include "src/servers/launch.hpp"
 
 namespace clio {
 namespace {
@@ -25,6 +26,7 @@ Assertions::Assertions(const std::vector<std::string>& fail_on, const LogRules& 
                        std::string seen_folder, Clock now)
     : patterns_(checked_patterns(fail_on)),
       has_patterns_(!fail_on.empty()),
+      searches_logs_(has_patterns_ || rules != LogRules()),
       rules_(rules),
       folder_(std::move(folder)),
       seen_folder_(std::move(seen_folder)),
@@ -36,11 +38,14 @@ std::string Assertions::prepare(const std::string& title) {
   look();
   finders_.erase(title);
   rules_.begin_life(title);
-  outputs_.try_emplace(title, folder_ / name).first->second.remove();
+  SdkOutput& output = outputs_.try_emplace(title, folder_ / name).first->second;
+  take_rest(title, output);
+  output.remove();
   return seen_folder_ + "/" + name;
 }
 
 void Assertions::logged(const std::string& title, const std::string& written, const std::string& shown) {
+  if (searches_logs_ && !title.starts_with(kSetupName)) heard_.logs_heard.answered = 1;
   if (!has_patterns_) return;
   CrashFinder& finder = finders_[title];
   if (failed_) {
@@ -84,12 +89,37 @@ void Assertions::add_later_line(CrashFinder& finder, const std::string& line) {
 
 void Assertions::look() {
   for (auto& [title, output] : outputs_) {
-    for (const SdkOutput::Said& said : output.read()) {
-      const std::string message = shortened(said.message, kAssertionBytesMax);
-      if (said.broken && !failed_) failed_ = {title, message + shortened(said.more, kAssertionBytesMax), message + said.place, now_()};
-      if (goals_.size() < kGoalsMax || goals_.contains(message)) goals_[message] |= said.met ? 1U : 0U;
-    }
+    for (const SdkOutput::Said& said : output.read()) take(title, said);
   }
+}
+
+void Assertions::take(const std::string& title, const SdkOutput::Said& said) {
+  const std::string message = shortened(said.unreadable ? printable(said.message) : said.message, kAssertionBytesMax);
+  if (said.unreadable) {
+    ++heard_.sdk_unreadable[heard_.sdk_unreadable.empty() ? message : heard_.sdk_unreadable.begin()->first];  // the first stands for all
+    return;
+  }
+  if (said.broken && !failed_) failed_ = {title, message + shortened(said.more, kAssertionBytesMax), message + said.place, now_()};
+  if (heard_.goals.size() < kGoalsMax || heard_.goals.contains(message)) heard_.goals[message] |= said.met ? 1U : 0U;
+}
+
+void Assertions::take_rest(const std::string& title, const SdkOutput& output) {
+  for (const SdkOutput::Said& said : output.rest()) {
+    if (said.unreadable) ++heard_.sdk_cut_off;
+    if (!said.unreadable) take(title, said);
+  }
+}
+
+void Assertions::finish(run::Coverage& coverage) {
+  look();
+  for (const auto& [title, output] : outputs_) {
+    take_rest(title, output);
+    if (output.is_opened()) heard_.sdk_heard.asked = 1;
+    if (output.has_lines()) heard_.sdk_heard.answered = 1;
+  }
+  heard_.logs_heard.asked = searches_logs_ ? 1 : 0;
+  heard_.rules = rules_.matches();
+  coverage.add(heard_);
 }
 
 }  // namespace clio

@@ -35,18 +35,22 @@ class Assertions {
   void skip_in_rules(const std::string& shown) { rules_.skip(shown); }
   /// Reads what the SDK has written meanwhile.
   void look();
+  /// Call it once, when all processes have ended. It reads the rest, and says what was heard.
+  void finish(run::Coverage& coverage);
+  /// Whether the lines of logs are judged.
+  [[nodiscard]] bool searches_logs() const { return searches_logs_; }
 
   /// The first one that has failed.
   [[nodiscard]] const std::optional<FailedAssertion>& failed() const { return failed_; }
-  /// As in run::Coverage.
-  [[nodiscard]] const run::Coverage::ByName<std::uint64_t>& goals() const { return goals_; }
   [[nodiscard]] const RuleWatch& rules() const { return rules_; }
 
  private:
+  void take(const std::string& title, const SdkOutput::Said& said);
+  void take_rest(const std::string& title, const SdkOutput& output);
   void add_later_line(CrashFinder& finder, const std::string& line);
 
   const LinePatterns patterns_;
-  const bool has_patterns_;
+  const bool has_patterns_, searches_logs_;
   RuleWatch rules_;
   const std::filesystem::path folder_;
   const std::string seen_folder_;
@@ -55,7 +59,7 @@ class Assertions {
   std::map<std::string, CrashFinder> finders_;  ///< likewise
   std::optional<FailedAssertion> failed_;
   int lines_to_search_ = 0;  ///< after that one, for its place
-  run::Coverage::ByName<std::uint64_t> goals_;
+  run::Coverage heard_;      ///< only its goals, and what it says of logs and the SDK
 };
 
 }  // namespace clio

@@ -12,6 +12,7 @@
 
 #include "adapters/text/shell_word.hpp"
 #include "checker/platform/platform.hpp"
+#include "src/run/deal.hpp"
 #include "src/runtime/runtime.hpp"
 #include "src/servers/server_file.hpp"
 
@@ -65,8 +66,7 @@ std::optional<std::string> Launch::fix(const std::string& assignment) {
 Result<run::Choices, std::string> Launch::choose(const run::Scenario& scenario) {
   run::Choices asked = scenario.choices.value_or(run::Choices()), unusual;
   for (Choice& choice : choices) {
-    run::Random random = run::Random(scenario.seed_of_start()).fork(run::kChoices).fork(run::hash_of(choice.name));
-    choice.chosen = scenario.choices ? 0 : random.below(choice.values.size());
+    choice.chosen = scenario.choices ? 0 : run::dealt(choice.name, scenario.seed_of_start() - 1, choice.values.size());
     if (auto given = asked.extract(choice.name)) {  // it need not be among those of the file
       choice.chosen = choice.values.size();
       choice.values.push_back(std::move(given.mapped()));

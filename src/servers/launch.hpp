@@ -81,7 +81,8 @@ struct Launch {
 
   /// Makes VALUE the only value of a choice, given NAME=VALUE. Returns what is wrong with that. ROLE.nodes=N has been applied before.
   [[nodiscard]] std::optional<std::string> fix(const std::string& assignment);
-  /// Takes the scenario's choices, or draws them. Returns those that have not their first value. The error names one that it lacks.
+  /// Takes the scenario's choices, or deals them out over the starts. Returns those that have not their first value. The error names one
+  /// that it lacks.
   [[nodiscard]] Result<run::Choices, std::string> choose(const run::Scenario& scenario);
 };
 

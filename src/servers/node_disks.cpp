@@ -55,7 +55,7 @@ std::string NodeDisks::crash(std::size_t node, const run::Fault& fault, const Ki
   machines_->go_silent(host_of_node(node));
   kill();
   auto [losses, format] = machines_->forget_unsynced(host_of_node(node), {fault.torn, config_.faults.garbage});
-  run::FaultEffect& effect = effects_["disk"];
+  run::FaultEffect& effect = effects_[run::kPowerFailures];
   ++effect.came;
   effect.had_effect += losses.empty() ? 0 : 1;
   for (const tracer::Loss& loss : losses) effect.amount += loss.bytes;

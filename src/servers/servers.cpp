@@ -176,11 +176,11 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
                [](const auto& one, const auto& other) { return one.at < other.at; });
     result.trace = std::move(merged);
     end_all();
-    assertions_.look();
+    assertions_.finish(result.coverage);
     result.assertion = assertions_.failed();
-    result.coverage.rules = assertions_.rules().matches();
     for (Warning& remark : assertions_.rules().remarks()) result.remarks.push_back(std::move(remark));
-    result.coverage.goals = assertions_.goals();
+    for (const Launch::Choice& choice : launch_.choices)
+      result.coverage.count_value("{" + choice.name + "}", choice.values, choice.values[choice.chosen]);
   }
 
  private:
@@ -283,6 +283,7 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
                                    .node = node.number < launch_.nodes ? std::optional(node.number) : std::nullopt,
                                    .output = [&process](std::string_view bytes) { process.log.take(bytes); },
                                    .errors_with_output = true,
+                                   .by_lines = assertions_.searches_logs(),
                                    .ended = [this, &node, &process](const run::Ending& how) { ended(node, process, how); }});
     if (!program) return ended(node, process, run::Ending::lost("could not be started (" + program.error() + ")"));
     process.program = std::move(program).value();
@@ -440,7 +441,7 @@ class StartedServers final : public Servers, private run::FaultRunner::Nodes {
     network_.add_effects(effects);
     disks_.add_effects(effects);
     own_faults_.set_effects(effects);
-    if (!config_.schedule) add_asked(config_.faults, /*managed=*/true, effects);
+    if (!config_.schedule) add_asked(config_, /*managed=*/true, effects);
     return effects;
   }
 

@@ -68,10 +68,8 @@ IncludedStore::IncludedStore(const TestDescription& test)
 
 void IncludedStore::prepare(const Site& site) const {
   if (traits().in_memory) return worlds_.survey(*this, site, false);
-  worlds_.survey(IncludedStore(worlds_.test().of_store()), site, false);
+  worlds_.survey(IncludedStore(worlds_.test().of_store()), {}, false);  // those runs are not of this subject, so they are not judged
 }
-
-Scenario IncludedStore::draw(std::uint64_t seed) const { return worlds_.of_seed(seed).scenario; }
 
 RunRecord IncludedStore::run(const Scenario& scenario, const Site& site) const {
   if (traits().in_memory) return simulated(scenario, site);
@@ -79,6 +77,7 @@ RunRecord IncludedStore::run(const Scenario& scenario, const Site& site) const {
   const Result<Ending, RunRecord> end = run_order({.test = worlds_.of(scenario), .outputs = outputs}, site, Runs::other);
   if (!end || !(end->has_status(0) || end->has_status(1))) return end ? failed_command(*end) : end.error();
   RunRecord record = stored(site.folder / traits().files.history, reading());
+  worlds_.account_for(scenario, record.coverage);
   if (end->has_status(1))
     record.findings.push_back({.grade = Grade::not_available, .what = "not everything was answered once faults had healed"});
   return record;
@@ -98,7 +97,7 @@ RunRecord IncludedStore::simulated(const Scenario& scenario, const Site& site) c
     if (site.wanted != nullptr) header.about = file.about = "The smallest run that fails like it: " + site.wanted->what + ".";
     if (site.wanted != nullptr && site.wanted->grade == Grade::violated) file.expect.emplace_back(site.wanted->model, false);
     add_expectations(header, file);
-    write_file(site.folder / traits().files.scenario, scenario_json(file));
+    write_file(site.folder / file_of(scenario), scenario_json(file));
   }
   RunRecord record = record_of(history_of(made, config, header));
   if (config.trace) {
@@ -109,6 +108,7 @@ RunRecord IncludedStore::simulated(const Scenario& scenario, const Site& site) c
   }
   add_calls(config, made, record);
   if (site.wanted == nullptr) record.coverage = clio::coverage_of(made, config, *record.history);  // shrinking has no use for it
+  worlds_.account_for(scenario, record.coverage);
   add_bound(record, reading().staleness);
   record.schedule = made.schedule;
   record.healed_at = healed_at(made, config) + 1;

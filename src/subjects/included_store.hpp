@@ -19,7 +19,8 @@ class IncludedStore final : public Subject {
   [[nodiscard]] const Worlds& worlds() const { return worlds_; }
 
   void prepare(const Site& site) const override;
-  [[nodiscard]] Scenario draw(std::uint64_t seed) const override;
+  [[nodiscard]] const SurveyFailure* survey_failure() const override { return worlds_.survey_failure(); }
+  [[nodiscard]] Scenario draw(std::uint64_t seed) const override { return worlds_.draw(seed); }
   [[nodiscard]] RunRecord run(const Scenario& scenario, const Site& site) const override;
   [[nodiscard]] RunRecord stored(const std::filesystem::path& history, const Reading& reading) const override;
   [[nodiscard]] Replay replay(const Scenario& scenario, const std::string& file, const std::string& folder) const override;

@@ -37,12 +37,10 @@ std::string replay_arguments(const TestDescription& test, const std::string& fil
 
 ServersSubject::ServersSubject(const TestDescription& test) : Subject({.repeats = test.simulated()}, test.reading), worlds_(test) {}
 
-Scenario ServersSubject::draw(std::uint64_t seed) const { return worlds_.of_seed(seed).scenario; }
-
 Order ServersSubject::order_of(const Scenario& scenario, const Site& site, const fs::path& folder, const fs::path& data) const {
   const RunFiles& files = traits().files;
   Order order{.test = worlds_.of(scenario),
-              .scenario_file = scenario.plan ? site.folder / files.scenario : "",
+              .scenario_file = scenario.plan ? site.folder / file_of(scenario) : "",
               .outputs = {.history = folder / files.history, .record = data / "record.json"}};
   if (!servers().are_started()) return order;
   order.outputs.folder = data;
@@ -57,12 +55,15 @@ std::unique_ptr<KeptSnapshots> ServersSubject::snapshots(std::size_t starts) con
 }
 
 RunRecord ServersSubject::run(const Scenario& scenario, const Site& site) const {
-  if (scenario.plan) write_file(site.folder / traits().files.scenario, scenario_json(ServersScenario{{}, scenario, servers().reads}));
-  if (site.snapshots != nullptr && site.keep != Site::Keep::everything) {
-    if (std::optional<RunRecord> record = run_from_snapshot(scenario, site)) return *std::move(record);
+  if (scenario.plan) write_file(site.folder / file_of(scenario), scenario_json(ServersScenario{{}, scenario, servers().reads}));
+  std::optional<RunRecord> record;
+  if (site.snapshots != nullptr && site.keep != Site::Keep::everything) record = run_from_snapshot(scenario, site);
+  if (!record) {
+    const TemporaryFolder data;
+    record = record_after(run_order(order_of(scenario, site, site.folder, data.path()), site, runs_of(*this)), data.path(), site);
   }
-  const TemporaryFolder data;
-  return record_after(run_order(order_of(scenario, site, site.folder, data.path()), site, runs_of(*this)), data.path(), site);
+  worlds_.account_for(scenario, record->coverage);
+  return *std::move(record);
 }
 
 std::optional<RunRecord> ServersSubject::run_from_snapshot(const Scenario& scenario, const Site& site) const {

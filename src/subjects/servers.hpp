@@ -17,7 +17,8 @@ class ServersSubject final : public Subject {
   [[nodiscard]] const Worlds& worlds() const { return worlds_; }
 
   void prepare(const Site& site) const override { worlds_.survey(*this, site, !traits().repeats); }
-  [[nodiscard]] Scenario draw(std::uint64_t seed) const override;
+  [[nodiscard]] const SurveyFailure* survey_failure() const override { return worlds_.survey_failure(); }
+  [[nodiscard]] Scenario draw(std::uint64_t seed) const override { return worlds_.draw(seed); }
   /// Its files hold no password. The servers' data is removed. If `clio record` gave up, the finding has its message as the remark.
   [[nodiscard]] RunRecord run(const Scenario& scenario, const Site& site) const override;
   [[nodiscard]] std::unique_ptr<KeptSnapshots> snapshots(std::size_t starts) const override;

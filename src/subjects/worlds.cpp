@@ -5,12 +5,24 @@
 
 #include "checker/support/assert.hpp"
 #include "checker/support/sort_and_unique.hpp"
+#include "src/run/deal.hpp"
 #include "src/run/same_past.hpp"
 #include "src/run/time_scale.hpp"
-#include "src/search/survey.hpp"
 #include "src/store/run/settling.hpp"
 
 namespace clio::run {
+namespace {
+
+std::size_t sessions_max_of(const TestDescription& test) {
+  std::size_t most = test.given.fixed.contains("clients") ? test.scenario.workload.sessions : SIZE_MAX;
+  for (const auto& [name, values] : test.given.lists) {
+    for (std::size_t i = 0; name == "clients" && i < values.size(); ++i)
+      most = std::max<std::size_t>(i == 0 ? 0 : most, std::stoul(values[i]));
+  }
+  return most;
+}
+
+}  // namespace
 
 Worlds::Worlds(TestDescription test) : test_(std::move(test)), fixed_(test_.given.fixed), scale_(0) {
   if (const std::optional<Swarm>& swarm = test_.scenario.faults.swarm) scale_ = swarm->scale != 0 ? swarm->scale : kUsualScale;
@@ -19,19 +31,22 @@ Worlds::Worlds(TestDescription test) : test_(std::move(test)), fixed_(test_.give
   if (!has_cas) fixed_.insert("cas-ratio");
 }
 
+std::uint64_t Worlds::start_of(std::uint64_t seed) const { return seed == 0 ? 0 : (seed - 1) / seeds_per_start() + 1; }
+
+const std::string& Worlds::value_of(const std::string& setting, const std::vector<std::string>& values, std::uint64_t seed) const {
+  const bool of_start = std::ranges::count(kSettingsOfStart, setting) > 0;
+  return values[dealt(setting, (of_start ? start_of(seed) : seed) - 1, values.size())];
+}
+
 TestDescription Worlds::of_seed(std::uint64_t seed) const {
   TestDescription test = test_;
   Scenario& config = test.scenario;
   config.seed = seed;
-  if (const std::uint64_t after_start = seed == 0 ? 0 : (seed - 1) % seeds_per_start(); after_start != 0)
-    config.start_seed = seed - after_start;
-  const auto stream = [&](std::string_view setting) {
-    const bool of_start = std::find(std::begin(kSettingsOfStart), std::end(kSettingsOfStart), setting) != std::end(kSettingsOfStart);
-    return Random(of_start ? config.seed_of_start() : seed).fork(kChoices).fork(hash_of(setting));
-  };
-  for (const auto& [name, values] : test_.given.lists) CLIO_ASSERT(!setting_named(name)->set(config, stream(name).one_of(values)));
+  if (start_of(seed) != seed) config.start_seed = start_of(seed);
+  for (const auto& [name, values] : test_.given.lists) CLIO_ASSERT(!setting_named(name)->set(config, value_of(name, values, seed)));
   for (std::size_t i = 0; i < test_.role_counts.size(); ++i) {
-    config.roles[i].nodes = stream("nodes").fork(hash_of(config.roles[i].name)).one_of(test_.role_counts[i]);
+    const std::vector<std::size_t>& counts = test_.role_counts[i];
+    config.roles[i].nodes = counts[dealt(config.roles[i].name, config.seed_of_start() - 1, counts.size())];
     config.nodes = nodes_in(config.roles);
   }
   if (test_.given.fills_duration) config.workload.operations = operations_for_duration(config);
@@ -40,22 +55,56 @@ TestDescription Worlds::of_seed(std::uint64_t seed) const {
   config.faults.swarm->slowest = slowest_;
   auto* const protocol = std::get_if<store::Setup>(&test.what);
   if (protocol == nullptr) {
-    constexpr double kShareFromBoot = 0.2;
+    constexpr std::size_t kStartsPerBoot = 5;
     Workload& workload = config.workload;
     // The objects take turns, so that the second start already has registers. A replay names its object, and needs no survey.
-    const bool is_turn_of_lists = (seed - 1) / seeds_per_start() % 4 != 1;
+    const bool is_turn_of_lists = start_of(seed) % 4 != 2;
     if (workload.object.empty() && workload.transaction_max == 1) workload.object = draws_lists_ && is_turn_of_lists ? "list" : "register";
     const bool needs_opening = !test.simulated() || (workload.has_registers() && !starts_empty_);
-    if (!fixed_.contains("opening-reads")) workload.opening_reads = needs_opening || !stream("opening-reads").chance(kShareFromBoot);
+    if (!fixed_.contains("opening-reads"))
+      workload.opening_reads = needs_opening || dealt("opening-reads", config.seed_of_start() - 1, kStartsPerBoot) != 0;
     draw_world(config, fixed_);
     return test;
   }
   constexpr std::int64_t kOperationsMax = 2000;  // they cost far less than those of servers
   draw_world(config, fixed_, kOperationsMax);
   if (!fixed_.contains("snapshot-every"))
-    protocol->options.snapshot_every = static_cast<std::size_t>(stream("snapshot-every").across(2, 200));
+    protocol->options.snapshot_every = static_cast<std::size_t>(Random(seed).fork(kChoices).fork(hash_of("snapshot-every")).across(2, 200));
   config.settle = std::max(config.settle, store::settling_time(test.of_store()));
   return test;
+}
+
+Scenario Worlds::draw(std::uint64_t seed) const {
+  return survey_failure_ && survey_failure_->seed == seed ? survey_failure_->scenario : of_seed(seed).scenario;
+}
+
+void Worlds::account_for(const Scenario& scenario, Coverage& coverage) const {
+  if (scenario.plan || coverage.runs == 0) return;
+  for (const auto& [name, values] : test_.given.lists) coverage.count_value(name, values, value_of(name, values, scenario.seed));
+  for (std::size_t i = 0; i < test_.role_counts.size(); ++i) {
+    Coverage::Names counts;
+    for (const std::size_t count : test_.role_counts[i]) counts.push_back(std::to_string(count));
+    coverage.count_value(scenario.roles[i].name + ".nodes", counts, std::to_string(scenario.roles[i].nodes));
+  }
+
+  const Workload& workload = scenario.workload;
+  if (workload.transaction_max > 1) {
+    coverage.operations["txn"];
+  } else if (workload.has_registers()) {
+    const bool draws_cas = scenario.faults.swarm && !fixed_.contains("cas-ratio");
+    if (workload.reads > 0) coverage.operations["read"];
+    if (workload.reads < 1 && workload.cas < 1) coverage.operations["write"];
+    if (workload.reads < 1 && (workload.cas > 0 || draws_cas)) coverage.operations["cas"];
+    const bool suits_models = std::ranges::all_of(test_.expect.keeps, judges_cas) || test_.is(kProtocol);
+    if (lacks_cas_ || (scenario.faults.swarm && !suits_models && workload.cas == 0)) coverage.left_out["cas"] = 1;
+  }
+
+  if (!scenario.faults.swarm) return;
+  if (draws_lists_) coverage.count_value("object", {"list", "register"}, workload.object);
+  const std::vector<std::string_view> its = lasting_kinds(scenario.faults);
+  for (const std::string_view kind : lasting_kinds(all_faults_of(*scenario.faults.swarm))) {
+    coverage.values["faults"][std::string(kind)] = std::ranges::count(its, kind) > 0 ? 1 : 0;
+  }
 }
 
 TestDescription Worlds::of(const Scenario& scenario) const {
@@ -88,13 +137,6 @@ std::vector<std::vector<std::size_t>> Worlds::cluster_sizes() const {
   return all;
 }
 
-std::vector<Warning> Worlds::remarks() const {
-  if (!lacks_appends_) return {};
-  return {{"no-lists",
-           "the client did not append to a list and read it back, so the swarm draws only registers, which hide most lost writes. "
-           "Teach it to (docs/clients.md), or set the object to register"}};
-}
-
 void Worlds::survey(const Subject& subject, const Site& site, bool real_time) const {
   if (!test_.scenario.faults.swarm) return;
   std::call_once(surveyed_, [&] {
@@ -103,15 +145,15 @@ void Worlds::survey(const Subject& subject, const Site& site, bool real_time) co
     calm.majority_serves = false;
     calm.workload.opening_reads = true;
     calm.faults = {.forgets = !test_.is(kProtocol) && !real_time ? 1U : 0U};
-    // The peers of a node that loses power, or stands still, must wait for their timeouts.
-    const Fault::Kind stop = real_time ? Fault::Kind::pause : Fault::Kind::crash;
-    if (test_.scenario.faults.swarm->scale == 0) scale_ = time_scale_of(subject, site, calm, stop);
-    if (!test_.is(kProtocol)) survey_servers(subject, site, calm, real_time);
+    Survey survey(subject, site, *test_.scenario.faults.swarm, sessions_max_of(test_));
+    if (test_.scenario.faults.swarm->scale == 0) scale_ = survey.time_scale(calm, real_time);
+    if (!test_.is(kProtocol)) survey_servers(survey, calm, real_time);
+    survey_failure_ = survey.failure();
   });
 }
 
-void Worlds::survey_servers(const Subject& subject, const Site& site, Scenario calm, bool real_time) const {
-  if (slowest_ == 0) slowest_ = real_time ? scale_ / 4 : slowest_sync_of(subject, site, calm, scale_);
+void Worlds::survey_servers(Survey& survey, Scenario calm, bool real_time) const {
+  if (slowest_ == 0) slowest_ = real_time ? scale_ / 4 : survey.slowest_sync(calm, scale_);
   const auto lists = [&](std::string_view setting, std::string_view value) {
     return std::ranges::any_of(test_.given.lists, [&](const auto& list) {
       return list.first == setting && (value.empty() || std::ranges::count(list.second, value) > 0);
@@ -119,17 +161,30 @@ void Worlds::survey_servers(const Subject& subject, const Site& site, Scenario c
   };
   const bool asks_for_cas = calm.workload.cas > 0 || lists("cas-ratio", "");
   if (!fixed_.contains("object") && !asks_for_cas && calm.workload.transaction_max == 1) {
-    draws_lists_ = takes_appends(subject, site, calm, scale_);
-    lacks_appends_ = !draws_lists_;
+    const Survey::Ability appends = survey.appends(calm, scale_);
+    draws_lists_ = appends.has_it;
+    if (!draws_lists_) {
+      remarks_.push_back({"no-lists",
+                          "the client did not append to a list and read it back, so the swarm draws only registers, which hide most lost "
+                          "writes. Teach it to (docs/clients.md), or set the object to register" +
+                              (appends.trouble.empty() ? "" : ". When it was asked to, " + appends.trouble)});
+    }
   }
   const bool registers = calm.workload.has_registers() || lists("object", "register");
   calm.workload.object.clear();
-  if (!fixed_.contains("cas-ratio") && (!registers || !takes_cas(subject, site, calm))) fixed_.insert("cas-ratio");
+  if (!fixed_.contains("cas-ratio") && registers) {
+    const Survey::Ability cas = survey.cas(calm);
+    lacks_cas_ = !cas.has_it;
+    if (!cas.trouble.empty())
+      remarks_.push_back(
+          {"no-cas", "the swarm draws no cas. Mend it, or set cas-ratio to 0: when the client was asked for one, " + cas.trouble});
+  }
+  if (lacks_cas_ || !registers) fixed_.insert("cas-ratio");
 
   // Lists begin at boot without this. The survey must read every register that a run may have.
   if (real_time || draws_lists_ || !registers || fixed_.contains("opening-reads") || lists("keys", "")) return;
   if (!fixed_.contains("keys")) calm.workload.keys = kDrawnKeysMax;
-  starts_empty_ = calm.workload.transaction_max == 1 && starts_empty(subject, site, calm);
+  starts_empty_ = calm.workload.transaction_max == 1 && survey.starts_empty(calm);
 }
 
 }  // namespace clio::run

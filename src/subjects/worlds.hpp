@@ -7,9 +7,12 @@
 #include <vector>
 
 #include "src/record/description_rules.hpp"
-#include "src/search/subject.hpp"
+#include "src/search/survey.hpp"
 
 namespace clio::run {
+
+/// A swarm draws lists and compare-and-set only for these models.
+[[nodiscard]] inline bool judges_cas(const Model* model) { return model == &kLinearizable || model == &kSequential; }
 
 /// The settings of a subject under each seed.
 class Worlds {
@@ -19,8 +22,12 @@ class Worlds {
   /// Before anything is drawn.
   [[nodiscard]] const TestDescription& test() const { return test_; }
   [[nodiscard]] TestDescription of_seed(std::uint64_t seed) const;
+  /// As Subject::draw().
+  [[nodiscard]] Scenario draw(std::uint64_t seed) const;
   /// The scenario, with the other settings of its seed.
   [[nodiscard]] TestDescription of(const Scenario& scenario) const;
+  /// Notes what the test asks for, and which part of that this run had. Faults and choices are counted where the run is made.
+  void account_for(const Scenario& scenario, Coverage& coverage) const;
   /// Why some seed can make no run.
   [[nodiscard]] std::optional<std::string> objection(const Spelling& spelling) const;
   /// As Subject::cluster_sizes().
@@ -29,21 +36,27 @@ class Worlds {
   /// Finds out what a swarm must know of the subject, by a few runs of it. Only the first call counts. `real_time`: its nodes cannot
   /// lose power.
   void survey(const Subject& subject, const Site& site, bool real_time) const;
+  [[nodiscard]] const SurveyFailure* survey_failure() const { return survey_failure_ ? &*survey_failure_ : nullptr; }
   [[nodiscard]] std::uint64_t seeds_per_start() const { return test_.given.seeds_per_start; }
   /// 0 without a swarm.
   [[nodiscard]] Time scale() const { return scale_; }
   /// As in Subject::Description.
-  [[nodiscard]] std::vector<Warning> remarks() const;
+  [[nodiscard]] const std::vector<Warning>& remarks() const { return remarks_; }
 
  private:
-  void survey_servers(const Subject& subject, const Site& site, Scenario calm, bool real_time) const;
+  [[nodiscard]] std::uint64_t start_of(std::uint64_t seed) const;
+  /// Which of a list's values the seed gets.
+  [[nodiscard]] const std::string& value_of(const std::string& setting, const std::vector<std::string>& values, std::uint64_t seed) const;
+  void survey_servers(Survey& survey, Scenario calm, bool real_time) const;
 
   const TestDescription test_;
   mutable SettingNames fixed_;  ///< what is given, and what the subject cannot do
   mutable std::once_flag surveyed_;
   mutable Time scale_;
   mutable Time slowest_ = 0;  ///< as in Swarm
-  mutable bool draws_lists_ = false, lacks_appends_ = false;
+  mutable bool draws_lists_ = false, lacks_cas_ = false;
+  mutable std::vector<Warning> remarks_;
+  mutable std::optional<SurveyFailure> survey_failure_;
   mutable bool starts_empty_ = false;  ///< its registers
 };
 

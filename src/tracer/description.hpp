@@ -38,6 +38,8 @@ class Description : public std::enable_shared_from_this<Description> {
   /// For fstat(2): S_IFSOCK, S_IFIFO, S_IFCHR, or 0 for the likes of epoll. S_IFREG and S_IFDIR mean that the descriptor is real, and
   /// that calls which the simulator has no reason to answer go to the kernel.
   [[nodiscard]] virtual mode_t type() const { return 0; }
+  /// As Command::by_lines.
+  [[nodiscard]] virtual bool looks_like_terminal() const { return false; }
   /// For FIONREAD.
   [[nodiscard]] virtual std::size_t unread() const { return 0; }
   /// For SIOCOUTQ.

@@ -188,7 +188,7 @@ std::shared_ptr<Program> Kernel::program_with(ProgramId id) const {
 }
 
 std::shared_ptr<Description> Kernel::output_of(Program& program, bool errors) {
-  return output_pipe([this, errors, id = program.id](std::string_view bytes) {
+  return output_pipe(program.command.by_lines, [this, errors, id = program.id](std::string_view bytes) {
     if (const std::shared_ptr<Program> writer = program_with(id)) add_output(*writer, {errors, std::string(bytes)});
   });
 }

@@ -105,6 +105,8 @@ struct Command {
   /// On top of the few variables that are passed on, such as PATH.
   std::vector<std::pair<std::string, std::string>> environment;
   bool inherits_all = false;  ///< also the caller's other variables are passed on, unless they describe its terminal or session
+  /// fstat(2) takes its output for a terminal, so glibc flushes each line. isatty(3) does not, so logs keep their form.
+  bool by_lines = false;
   std::function<void(std::string_view bytes)> output, errors;
   std::function<void(int wait_status)> ended;  ///< after its last output; never after kill()
 };

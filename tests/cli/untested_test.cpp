@@ -1,6 +1,7 @@
 // A history that could not have violated a model does not pass: neither whole, nor in shards, nor joined, nor watched.
 #include <gtest/gtest.h>
 
+#include <nlohmann/json.hpp>
 #include <string>
 #include <vector>
 
@@ -32,7 +33,7 @@ class Untested : public testing::Test {
     arguments.insert(arguments.begin(), {"check", "--json"});
     const test::Said said = test::run_clio(arguments);
     EXPECT_EQ(said.status, 2) << said.text;
-    EXPECT_NE(said.text.find("could not have been violated, because " + std::string(need.lack)), std::string::npos) << said.text;
+    EXPECT_NE(said.text.find("is not tested, because " + std::string(need.lack)), std::string::npos) << said.text;
     arguments.emplace_back("--allow-untested");
     EXPECT_EQ(test::run_clio(arguments).status, 0) << need.code;
   }
@@ -54,6 +55,27 @@ TEST_F(Untested, EveryModelNeedsUpdatesThatAnswersShow) {
   expect_refusal(needs::kUpdate, {"-m", "linearizable", rounds({kFailedWrite, kReadOfNothing})});
   expect_refusal(needs::kUpdate, {"-m", "linearizable", rounds({kFailedWrite})});
   expect_refusal(needs::kSeenUpdate, {"-m", "sequential", rounds({kWrite, kReadOfNothing})});
+}
+
+TEST_F(Untested, AConflictThatWasPreventedIsATest) {
+  const auto history = [&](int other_process, int other_call) {
+    std::string text;
+    for (int round = 0; round < 4; ++round) {
+      const std::string a = "a" + std::to_string(round), b = "b" + std::to_string(round);
+      const auto taking = [&](int process, const std::string& key, int call, const char* status) {
+        const nlohmann::json steps{{{"op", "read"}, {"key", a}, {"value", nullptr}},
+                                   {{"op", "read"}, {"key", b}, {"value", nullptr}},
+                                   {{"op", "write"}, {"key", key}, {"value", 1}}};
+        text +=
+            nlohmann::json{{"process", process}, {"txn", steps}, {"call", call}, {"return", call + 5}, {"status", status}}.dump() + "\n";
+      };
+      taking(0, a, 100 * round, "ok");
+      taking(other_process, b, 100 * round + other_call, "fail");
+    }
+    return folder_.write("h.jsonl", text);
+  };
+  EXPECT_EQ(status("serializable", history(1, 1)), 0);
+  expect_refusal(needs::kSeenUpdate, {"-m", "serializable", history(1, 50)});
 }
 
 TEST_F(Untested, SomeModelsNeedMore) {

@@ -145,9 +145,9 @@ TEST_F(AssertingServers, ListWhatNoRunHasMet) {
 }
 
 TEST(Bug, NeedsMoreCleanRunsTheRarerAndTheLessKnownItIs) {
-  EXPECT_EQ((Bug{.reason = "", .runs = 1}.clean_runs(1)), 13U);  // 2 / ((m + 1)(m + 2)) <= 0.01
-  EXPECT_NEAR(static_cast<double>(Bug{.reason = "", .runs = 1}.clean_runs(100)), 905, 5);
-  EXPECT_NEAR(static_cast<double>(Bug{.reason = "", .runs = 1000}.clean_runs(100'000)), 458, 3);  // 0.99 ^ 458 = 0.01
+  EXPECT_EQ((Bug{.reason = "", .starts = 1}.clean_starts(1)), 13U);  // 2 / ((m + 1)(m + 2)) <= 0.01
+  EXPECT_NEAR(static_cast<double>(Bug{.reason = "", .starts = 1}.clean_starts(100)), 905, 5);
+  EXPECT_NEAR(static_cast<double>(Bug{.reason = "", .starts = 1000}.clean_starts(100'000)), 458, 3);  // 0.99 ^ 458 = 0.01
 }
 
 }  // namespace

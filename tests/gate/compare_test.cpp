@@ -46,6 +46,7 @@ void canary(CaseResult& one) {
   violates(one, "linearizable", 1, 7);
 }
 
+constexpr const char* kNoFigures = "figures are not compared, because none are kept of a common seed";
 const std::string kCase = "quorum / mixed / all: ";
 
 class Compared : public testing::TestWithParam<Row> {};
@@ -156,7 +157,7 @@ INSTANTIATE_TEST_SUITE_P(
               one.strongest = {{"linearizable", 149}, {"causal", 1}};
               one.weaker = {{120, "causal"}};
             },
-            {}, {"seeds 1 to 100 before, seeds 1 to 150 now; runs are compared under 100 common seeds, measurements over all"}},
+            {}, {"seeds 1 to 100 before, seeds 1 to 150 now; runs are compared under 100 common seeds", kNoFigures}},
         Row{"a violation under seeds that the base did not run", nothing,
             [](CaseResult& one) {
               one.runs = 150;
@@ -164,8 +165,8 @@ INSTANTIATE_TEST_SUITE_P(
               violates(one, "causal", 1, 120);
             },
             {},
-            {"seeds 1 to 100 before, seeds 1 to 150 now; runs are compared under 100 common seeds, measurements over all",
-             "causal never violated before, in 1 of 150 runs now (first under seed 120), which the base did not run"}}));
+            {"seeds 1 to 100 before, seeds 1 to 150 now; runs are compared under 100 common seeds",
+             "causal never violated before, in 1 of 150 runs now (first under seed 120), which the base did not run", kNoFigures}}));
 
 TEST(Compare, CallsACaseThatIsGoneAWeakeningAndANewOneAChange) {
   GateResult result = gate_of({test::made_case("new")});

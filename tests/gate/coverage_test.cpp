@@ -48,7 +48,7 @@ TEST_F(GateOfServers, MaelstromPrintsTheWarningsOfAGate) {
   EXPECT_NE(said().find("no key of the run took an update"), std::string::npos) << said();
 }
 
-TEST(Coverage, ANodeThatSaysALockIsHeldServes) {
+TEST(Coverage, ARefusalOfALockIsAnAnswerButNoService) {
   const std::string text = R"({"clio":1,"object":"mutex"}
 {"process":0,"op":"acquire","node":0,"call":0,"return":1}
 {"process":1,"op":"acquire","node":1,"call":2,"return":3,"status":"fail"}
@@ -56,7 +56,7 @@ TEST(Coverage, ANodeThatSaysALockIsHeldServes) {
   const std::string padded = text + std::string(kPaddingBytes, '\0');
   const History history = read_native(std::string_view(padded).substr(0, text.size())).value();
   const std::vector<std::string> nodes{"n0", "n1", "n2"};
-  EXPECT_EQ(coverage_lines(run::coverage_of(history, nodes)).at(1), "100 % of 2 operations answered, by 2 of 3 nodes");
+  EXPECT_EQ(coverage_lines(run::coverage_of(history, nodes)).at(1), "100 % of 2 operations answered, by 1 of 3 nodes");
 }
 
 TEST(Coverage, AGapOfOneRunIsClosedByAnother) {

@@ -92,7 +92,7 @@ TEST_F(MaelstromAgainstBase, FailsOnWhatEveryRunShowsThoughSeedsDifferMore) {
     run.stable.greatest_ms += 450;
     run.messages = 800;
   }
-  EXPECT_EQ(weakenings(), (Texts{"s: availability 100.0% before, 90.0% now", "s: latency p99 0.8 ms before, 4.0 ms now (+400%)",
+  EXPECT_EQ(weakenings(), (Texts{"s: availability 100.0% before, 90.0% now", "s: latency p99 800 us before, 4.00 ms now (+400%)",
                                  "s: greatest stable latency 750 ms before, 1200 ms now (+60%)",
                                  "s: messages an operation 4.0 before, 8.0 now (+100%)"}));
   now_.simulated_servers = false;

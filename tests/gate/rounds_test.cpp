@@ -83,7 +83,7 @@ TEST_F(GateOfRounds, DrawListsIfTheClientAppendsAndSaySoOnceIfNot) {
   EXPECT_TRUE(has_said("--object list") && !has_said("did not append")) << said();
 
   EXPECT_EQ(gate(), 0) << said();
-  EXPECT_TRUE(has_remark("no-registers")) << said();
+  EXPECT_NE(said().find("no run had object = register"), std::string::npos) << said();
 
   set_flaws("");
   subject().update({{"nodes", 1}, {"client", "exec /usr/bin/python3 -S tiny_store.py client {ports}"}});

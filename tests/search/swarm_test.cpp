@@ -142,8 +142,7 @@ TEST(TimeScale, FollowsTheElectionTimeoutOfAStore) {
 long with_rounds(const std::vector<Scenario>& worlds) { return std::ranges::count_if(worlds, &Scenario::plays_rounds); }
 
 TEST(Swarm, PlaysRoundsInSomeWorldsOrInAllOrInNone) {
-  EXPECT_GT(with_rounds(worlds_of("swarm")), 150);
-  EXPECT_LT(with_rounds(worlds_of("swarm")), 250);
+  EXPECT_EQ(with_rounds(worlds_of("swarm")), 243);
   EXPECT_EQ(with_rounds(worlds_of("rounds")), 300);
   EXPECT_EQ(with_rounds(worlds_of("rounds,-partition")), 300);
   for (const char* list : {"swarm,-rounds", "swarm,-partition", "swarm,crash_every=2s"}) EXPECT_EQ(with_rounds(worlds_of(list)), 0) << list;

@@ -52,7 +52,7 @@ RunResult Simulation::run() {
   run_.ended = now_;
   run_.fault_effects = faults_.effects();
   network_.add_effects(run_.fault_effects);
-  if (!config_.schedule) add_asked(config_.faults, config_.protocol->managed, run_.fault_effects);
+  if (!config_.schedule) add_asked(config_, config_.protocol->managed, run_.fault_effects);
   return std::move(run_);
 }
 

@@ -152,9 +152,10 @@ class UnlimitedInput final : public InputPipe {
 
 class UnlimitedOutput final : public PipeEnd {
  public:
-  explicit UnlimitedOutput(std::function<void(std::string_view)> take)
-      : PipeEnd(std::make_shared<PipeBuffer>(), O_WRONLY), take_(std::move(take)) {}
+  UnlimitedOutput(bool looks_like_terminal, std::function<void(std::string_view)> take)
+      : PipeEnd(std::make_shared<PipeBuffer>(), O_WRONLY), looks_like_terminal_(looks_like_terminal), take_(std::move(take)) {}
 
+  [[nodiscard]] bool looks_like_terminal() const override { return looks_like_terminal_; }
   [[nodiscard]] unsigned events() const override { return kPipeWritable; }
   [[nodiscard]] Outcome write(Call& call, const Buffers& from) override {
     const std::string bytes = call.gather(from, 0, size_of(from));
@@ -163,6 +164,7 @@ class UnlimitedOutput final : public PipeEnd {
   }
 
  private:
+  bool looks_like_terminal_;
   std::function<void(std::string_view)> take_;
 };
 
@@ -193,8 +195,8 @@ InputEnds input_pipe() {
   return {std::make_unique<UnlimitedInput>(buffer), std::make_shared<PipeReader>(buffer, 0)};
 }
 
-std::shared_ptr<Description> output_pipe(std::function<void(std::string_view bytes)> take) {
-  return std::make_shared<UnlimitedOutput>(std::move(take));
+std::shared_ptr<Description> output_pipe(bool looks_like_terminal, std::function<void(std::string_view bytes)> take) {
+  return std::make_shared<UnlimitedOutput>(looks_like_terminal, std::move(take));
 }
 
 Outcome control_pipe_size(Call& call) {

@@ -22,7 +22,7 @@ struct InputEnds {
 [[nodiscard]] InputEnds input_pipe();
 
 /// The writing end of a pipe that is never full. `take` is called inside the writer's system call.
-[[nodiscard]] std::shared_ptr<Description> output_pipe(std::function<void(std::string_view bytes)> take);
+[[nodiscard]] std::shared_ptr<Description> output_pipe(bool looks_like_terminal, std::function<void(std::string_view bytes)> take);
 
 /// F_GETPIPE_SZ and F_SETPIPE_SZ of fcntl(2).
 [[nodiscard]] Outcome control_pipe_size(Call& call);

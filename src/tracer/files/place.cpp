@@ -1,5 +1,6 @@
 // Finds out what a program's path leads to. The tracer looks for itself, through /proc, which is cheaper than a second stop of the program.
 
+#include <sys/sysmacros.h>
 #include <unistd.h>
 
 #include <cerrno>
@@ -98,7 +99,10 @@ Place place_of_path(FileSystem& files, const Call& call, int folder, const std::
 }  // namespace
 
 Place Place::simulated(std::shared_ptr<Description> description) {
-  const FileStatus status = Inodes::invented(description->type() | S_IRUSR | S_IWUSR);
+  constexpr unsigned kPseudoTerminals = 136;  // the major number of /dev/pts
+  const bool is_terminal = description->looks_like_terminal();
+  FileStatus status = Inodes::invented((is_terminal ? S_IFCHR : description->type()) | S_IRUSR | S_IWUSR);
+  if (is_terminal) status.st_rdev = makedev(kPseudoTerminals, 0);
   return {.kind = Kind::simulated, .status = status, .description = std::move(description)};
 }
 
