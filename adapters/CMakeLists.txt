@@ -29,7 +29,7 @@ add_custom_target(clio_shipped_objects DEPENDS ${clio_shipped})
 
 # What looks at a file once, or at few lines of it, and formats whose files are small.
 clio_cold_sources(clio_adapters clio_adapters_sources adapters/format adapters/gaps asked_durations moved_times folder_contents session_files "input/[a-z_]+" "names/[a-z_]+" configuration_text shell_word
-  shipped object_workload "formats/[a-z]+/write_[a-z]+" "formats/(axe|awdit|dbcop|etcd|fastlin|jepsen_log|lecture|limo|maelstrom|porcupine|timekiller|viper)/[a-z_]+" "table/(columns|command|read_as|skipped_lines|spellings)"
+  shipped object_workload "formats/[a-z]+/write_[a-z]+" "formats/(axe|awdit|dbcop|etcd|fastlin|jepsen_log|lecture|limo|maelstrom|porcupine|schedule|timekiller|viper)/[a-z_]+" "table/(columns|command|read_as|skipped_lines|spellings)"
   "jepsen/(advice|beginning|closing_reads|drains|form|learned_values|locks|log|nemesis|words)" recording/torn)
 add_library(clio_adapters STATIC ${clio_adapters_sources} ${clio_shipped})
 target_include_directories(clio_adapters SYSTEM PRIVATE ${CLIO_LUA_HEADERS})

@@ -123,6 +123,14 @@ bool is_log_of_run(const std::string& file, const Format& format) {
   return text && format.recognises(text->text());
 }
 
+/// Such as the notes of a nemesis. Only a log whose beginning has no invocation is read for this.
+bool is_log_without_operations(const std::string& file, std::string_view beginning) {
+  const Format* const format = recognise("", beginning);
+  if (format->id != "jepsen-log" || beginning.find("invoke") != std::string_view::npos) return false;
+  const Result<Loaded, std::vector<InputError>> loaded = load(file, format);
+  return loaded && loaded->history.empty();
+}
+
 /// Sorts files while the folders that hold them are visited, each before those in it.
 class Sorter {
  public:
@@ -163,7 +171,7 @@ class Sorter {
     if (!text || text->text().empty()) return called_so != nullptr;
     const std::string_view beginning = text->text().substr(0, kBeginningBytes);
     if (is_report(beginning) || is_finding(beginning)) return false;
-    if (is_recognised(beginning)) return true;
+    if (is_recognised(beginning)) return !is_log_without_operations(file, beginning);
     return called_so != nullptr && (!name_of(file).ends_with(".log") || is_log_of_run(file, *called_so));
   }
 

@@ -24,6 +24,7 @@
 #include "adapters/formats/plume/plume.hpp"
 #include "adapters/formats/porcupine/porcupine_kv.hpp"
 #include "adapters/formats/recording/recording.hpp"
+#include "adapters/formats/schedule/schedule.hpp"
 #include "adapters/formats/timekiller/timekiller.hpp"
 #include "adapters/formats/viper/viper.hpp"
 #include "adapters/input/compressed.hpp"
@@ -73,6 +74,8 @@ const std::array kFormats{
            .read = read_native, .write = write_native},
     Format{.id = "columnar", .title = "Clio's binary columns", .extensions = kColumnarExtensions, .recognises = recognises_columnar,
            .read = read_columnar, .write = write_columnar},
+    Format{.id = "schedule", .title = "a schedule of transactions, as in textbooks", .extensions = {}, .recognises = recognises_schedule,
+           .read = read_schedule, .write = nullptr},
     Format{.id = "lecture", .title = "lecture notation", .extensions = kLectureExtensions, .recognises = recognises_lecture,
            .read = read_lecture, .write = write_lecture},
     Format{.id = "jepsen-log", .title = "what Jepsen prints", .extensions = kJepsenLogExtensions,
@@ -193,6 +196,27 @@ HistoryOrErrors read_as_object(const Format& format, std::string_view text, cons
   return !history || history->header().user ? std::move(history) : native::as_calls(*history, options.object);
 }
 
+/// A log of statements is a table, even if its members have the native format's names.
+bool is_log_of_statements(std::string_view text) {
+  const auto has = [&](std::string_view word) { return text.find(word) != std::string_view::npos; };
+  const std::size_t member = text.find("\"txn\"");
+  const std::size_t value = member == std::string_view::npos ? member : text.find_first_not_of(": \t", member + std::string_view("\"txn\"").size());
+  const bool names_transactions = value != std::string_view::npos && (text[value] == '"' || (text[value] >= '0' && text[value] <= '9'));
+  return !has("\"clio\"") && (names_transactions || has("\"commit\"") || has("\"COMMIT\""));
+}
+
+/// Jepsen prints its test and the setup first, and those may look like JSON.
+bool is_late_jepsen_log(std::string_view text) {
+  constexpr std::size_t kSetupBytesMax = std::size_t{1} << 20;
+  return text.substr(0, kBeginningBytes).find("jepsen.") != std::string_view::npos && recognises_jepsen_log(text.substr(0, kSetupBytesMax));
+}
+
+/// Only a user's object has a table as its state. Some files choose such an object themselves, so this is known only after reading.
+HistoryOrErrors unless_initial_is_wrong(HistoryOrErrors history, const ReadOptions& options) {
+  if (!history || history->header().user || !options.initial || !options.initial->to_json().starts_with('{')) return history;
+  return whole_file("--initial " + options.initial->to_json() + " is a table, which only a user's object takes; expected one value for all keys");
+}
+
 /// Whether a text that the guessed format has refused is clearly something else, so that the reader's error would mislead.
 bool was_wrong_guess(const Format& format, std::string_view text, const InputError& error) {
   const std::string_view beginning = text.substr(0, kBeginningBytes);
@@ -233,6 +257,7 @@ Result<Loaded, std::vector<InputError>> load_input(const std::string& path, Resu
     if (const std::string other = about_other_file(text, path); !other.empty()) return whole_file(other);
     format = recognise(path, text.substr(0, kBeginningBytes));
   }
+  if (!given && (!format || format->id == "json") && is_late_jepsen_log(text)) format = format_named("jepsen-log");
   if (!format && blank) format = format_named("native");  // empty in every format
   if (!format && is_somehow_json(text)) format = format_named("json");
   if (!options.columns.empty()) {
@@ -256,7 +281,7 @@ Result<Loaded, std::vector<InputError>> load_input(const std::string& path, Resu
     options.progress->phase = "reading";
   }
   HistoryOrErrors history = read_as_object(*format, text, with_owner);
-  if (!history && !given && !options.object && format == &kFormats.front() && names_in_json(text) == JsonNames::operations) {  // names of its own stand further below, such as an "error"
+  if (!history && !given && !options.object && format == &kFormats.front() && (names_in_json(text) == JsonNames::operations || is_log_of_statements(text))) {  // names of its own stand further below, such as an "error"
     format = format_named("json");
     history = format->read(text, with_owner);
   }
@@ -266,6 +291,7 @@ Result<Loaded, std::vector<InputError>> load_input(const std::string& path, Resu
     const std::string message = "found a text with samples of operations, as in a manual; expected a history. If this is a log, add --format ";
     return Unexpected(std::vector<InputError>{{line, message + std::string(format->id)}});
   }
+  history = unless_initial_is_wrong(std::move(history), options);
   if (history) history = with_asked_durations(*std::move(history), format, options);
   if (!history) return Unexpected(naming_the_encoding(std::move(history).error(), path));
   if (options.wanted_key) return Loaded{only_wanted(*std::move(history), options), format, std::move(read_as)};
@@ -280,7 +306,7 @@ Result<Loaded, std::vector<InputError>> load_input(const std::string& path, Resu
 }  // namespace
 
 HistoryOrErrors read_text(const Format& format, std::string_view text, const ReadOptions& options) {
-  HistoryOrErrors history = read_as_object(format, text, options);
+  HistoryOrErrors history = unless_initial_is_wrong(read_as_object(format, text, options), options);
   return history ? with_asked_durations(*std::move(history), &format, options) : std::move(history);
 }
 
@@ -295,6 +321,7 @@ Result<Loaded, std::vector<InputError>> load(const std::string& path, const Form
     if (!folder) return folder;
     HistoryOrErrors history = std::move(folder->history);
     if (options.object && !history->header().user) history = native::as_calls(*history, options.object);
+    history = unless_initial_is_wrong(std::move(history), options);
     if (history) history = with_asked_durations(*std::move(history), folder->format, options);
     if (!history) return Unexpected(std::move(history).error());
     return Loaded{std::move(history).value(), folder->format};

@@ -16,6 +16,7 @@
 #include "adapters/lint_tally.hpp"
 #include "adapters/missing_answers.hpp"
 #include "adapters/text/blanks.hpp"
+#include "adapters/unread_members.hpp"
 #include "adapters/unwritten_reads.hpp"
 #include "checker/explain/short_values.hpp"
 #include "checker/history/duration.hpp"
@@ -84,6 +85,8 @@ void Linter::look_for_the_end() {
 
 void Linter::look_for_notes() {
   for (const Warning& note : notes_of(history_.header())) findings_.push_back({kReaderNote, note.text, std::nullopt, 1, note.brief, note.code});
+  if (const std::optional<UnreadMember> unread = unread_member_of(history_))
+    report("unread-members", {unread->first, 1}, unread->text + " (first: " + op_text(unread->first) + "), so no verdict depends on it", unread->text);
 }
 
 void Linter::look_for_times() {

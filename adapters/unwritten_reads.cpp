@@ -118,7 +118,9 @@ class Detective {
 
     std::vector<OpId> first;
     for (const OpId op : unwritten) {
-      if (!compare_with_written(op, observed(op)) && !overwritten_before(op)) first.push_back(op);
+      // A read that misses a stated value has found no data from elsewhere.
+      const bool misses_stated = observed(op).is_null();
+      if (!compare_with_written(op, observed(op)) && !overwritten_before(op) && !misses_stated) first.push_back(op);
     }
     if (std::none_of(early.begin(), early.end(),
                      [&](OpId op) { return overwritten_before(op); })) {  // else times are wrong, which explains them all

@@ -35,7 +35,7 @@ fi
 
 seconds=${1:-60}
 [ $# -eq 0 ] || shift
-readers=${*:-native columnar lecture jepsen_log recording plume awdit dbcop_json dbcop_text dbcop_bincode cobra etcd viper timekiller limo axe fastlin fptlin csv json jepsen_edn jepsen_json maelstrom porcupine_kv any frames store_messages certificate maelstrom_scenario}
+readers=${*:-native columnar schedule lecture jepsen_log recording plume awdit dbcop_json dbcop_text dbcop_bincode cobra etcd viper timekiller limo axe fastlin fptlin csv json jepsen_edn jepsen_json maelstrom porcupine_kv any frames store_messages certificate maelstrom_scenario}
 cmake --preset fuzz >/dev/null
 cmake --build --preset fuzz --target clio_fuzzers
 rm -f build-fuzz/logs/*.failed

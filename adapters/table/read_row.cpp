@@ -99,6 +99,7 @@ std::string TableReader::say_what_words_mean(Field field) const {
   for (const std::string& word : words) {
     if (mapping.size() == kMappedMax || (field == Field::op ? names_.operation(word).has_value() : names_.status(word).has_value()))
       continue;
+    if (field == Field::op && Statements::boundary_named(word)) continue;
     mapping.emplace_back(field == Field::op ? guess_operation(word) : guess_outcome(word, ok_known), word);
     ok_known = ok_known || mapping.back().first == "ok";
   }
@@ -121,6 +122,8 @@ std::string TableReader::read_kind(Operation& row) {
   const std::string_view word = cell(Field::op).text;
   if (word.empty()) return "found an empty operation; expected read, write, cas, delete or one of another object";
   const std::optional<Kind> kind = kind_of(word);
+  if (!kind && Statements::boundary_named(word))
+    return "found " + shown(word) + " among events; expected one row for each statement where there are transactions";
   if (!kind && calls_) return unknown_operation(*options_.object, word);
   if (!kind)
     return "found the operation " + shown(word) +
@@ -129,14 +132,22 @@ std::string TableReader::read_kind(Operation& row) {
   return {};
 }
 
-/// Operation, process and key.
-std::string TableReader::begin(Operation& row) {
-  if (std::string wrong = read_kind(row); !wrong.empty()) return wrong;
-  row.final = is_marked();
+/// And the line.
+std::string TableReader::read_process(Operation& row) {
   Value name_read;
   if (!given(Field::process)) return "found an empty process; expected an integer or a name";
   if (std::string wrong = read_name(cell(Field::process), name_read); !wrong.empty()) return "as the process " + wrong;
   row.process = name_read.as_int() ? builder_.process(*name_read.as_int()) : builder_.process(name_read);
+  row.line = static_cast<std::uint32_t>(std::min<std::size_t>(source_.line(), std::numeric_limits<std::uint32_t>::max()));
+  return {};
+}
+
+/// Operation, process and key.
+std::string TableReader::begin(Operation& row) {
+  if (std::string wrong = read_kind(row); !wrong.empty()) return wrong;
+  row.final = is_marked();
+  if (std::string wrong = read_process(row); !wrong.empty()) return wrong;
+  Value name_read;
   if (calls_) {
     // Its own function says of which key a call is.
   } else if (!columns_.has(Field::key)) {
@@ -148,11 +159,11 @@ std::string TableReader::begin(Operation& row) {
     if (std::string wrong = read_name(cell(Field::key), name_read); !wrong.empty()) return "as the key " + wrong;
     row.key = name_read.as_int() ? builder_.key(*name_read.as_int()) : builder_.key(name_read);
   }
-  row.line = static_cast<std::uint32_t>(std::min<std::size_t>(source_.line(), std::numeric_limits<std::uint32_t>::max()));
   return {};
 }
 
 std::string TableReader::read_operation() {
+  if (const std::optional<Statements::Boundary> boundary = boundary_of(cell(Field::op).text)) return read_boundary(*boundary);
   Operation row;
   if (std::string wrong = begin(row); !wrong.empty()) return wrong;
   if (std::string wrong = read_times(row); !wrong.empty()) return wrong;
@@ -406,29 +417,37 @@ std::string TableReader::add(const Operation& read) {
       return "found the version " + shown(cell(Field::version).text) + "; expected an integer of 64 bits";
   }
   kinds_ |= 1u << static_cast<unsigned>(row.kind);
-  const std::string txn(given(Field::txn) ? cell(Field::txn).text : std::string_view());
-  const bool goes_on = !txn.empty() && !transaction_.empty() && txn == transaction_name_ && row.process == transaction_.front().process;
-  if (!goes_on) end_transaction();
-  if (txn.empty()) {
-    builder_.add(row);
-    return {};
-  }
-  if (!goes_on) {
-    if (!transactions_.emplace(row.process, txn).second)
-      return "found transaction " + shown(txn) + " of this process again; expected its rows to stand together";
-    transaction_name_ = txn;
-  } else if (const Operation& first = transaction_.front();
-             row.status != first.status || row.call != first.call || row.response != first.response) {
-    return "found other times or another status than in the first row of the transaction, line " + std::to_string(first.line) +
-           "; expected the same";
-  }
-  transaction_.push_back(row);
+  if (given(Field::txn)) return statements_.add(row, cell(Field::txn).text);
+  if (statements_.in_use()) return statements_.add(row, {});
+  builder_.add(row);
   return {};
 }
 
-void TableReader::end_transaction() {
-  if (!transaction_.empty()) builder_.add_transaction(transaction_);
-  transaction_.clear();
+/// An operation of that name is no boundary.
+std::optional<Statements::Boundary> TableReader::boundary_of(std::string_view word) {
+  return kind_of(word) ? std::nullopt : Statements::boundary_named(word);
+}
+
+std::string TableReader::read_boundary(Statements::Boundary boundary) {
+  if (given(Field::key) || given(Field::value))
+    return "found a key or a value of " + shown(cell(Field::op).text) +
+           "; expected neither, or else say what it is, such as: " + type("write", cell(Field::op).text);
+  Operation row{.kind = Kind::write};
+  if (std::string wrong = read_process(row); !wrong.empty()) return wrong;
+  if (std::string wrong = read_times(row); !wrong.empty()) return wrong;
+  if (std::string wrong = read_outcome(row); !wrong.empty()) return wrong;
+  for (std::size_t c = 0; c < cells_.size(); ++c) {
+    const std::string& column = columns_[c].name;
+    if (c == columns_.of(Field::success) && truth_of(cells_[c]) == false) row.status = Status::fail;
+    if (row.status != Status::ok || names::plain_word(cells_[c].text) != "false" || names_.maps_field(column)) continue;
+    return "found false in the column " + shown(column) + " of " + shown(cell(Field::op).text) +
+           ". If it failed, type: " + type("success", column) + " (if that does not matter: " + typed("ignore", column) + ")";
+  }
+  // PostgreSQL answers with the command that it has carried out.
+  const std::optional<Statements::Boundary> answered = Statements::boundary_named(cell(Field::result).text);
+  if (answered == Statements::Boundary::rollback) row.status = Status::fail;
+  if (std::string wrong = answered ? std::string() : read_result_of_change(row); !wrong.empty()) return wrong;
+  return statements_.add(boundary, row, given(Field::txn) ? cell(Field::txn).text : std::string_view());
 }
 
 std::string TableReader::read_event() {

@@ -47,7 +47,7 @@ HistoryOrErrors TableReader::read() {
     if (!wrong.empty()) error(std::move(wrong));
   }
   if (!full() && !source_.fault().empty()) error(source_.fault());
-  end_transaction();
+  statements_.finish(builder_);
   if (errors_.empty()) add_events();
   if (errors_.empty()) settle_object();
   if (errors_.empty()) look_at_answers();

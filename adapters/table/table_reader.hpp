@@ -17,6 +17,7 @@
 #include "adapters/table/columns.hpp"
 #include "adapters/table/skipped_lines.hpp"
 #include "adapters/table/spellings.hpp"
+#include "adapters/table/statements.hpp"
 #include "adapters/table/times.hpp"
 
 namespace clio::table {
@@ -125,7 +126,9 @@ class TableReader {
   void fill_calls();
   std::string read_point();
   std::string add(const Operation& row);
-  void end_transaction();
+  std::string read_boundary(Statements::Boundary boundary);
+  [[nodiscard]] std::optional<Statements::Boundary> boundary_of(std::string_view word);
+  std::string read_process(Operation& row);
 
   // After them.
   void add_events();
@@ -233,9 +236,7 @@ class TableReader {
   std::vector<std::pair<std::string, std::size_t>> members_;  ///< what its operations are asked with, and in which columns
   std::vector<events::Call> event_calls_;                     ///< by operation, where rows are events
 
-  std::vector<Operation> transaction_;
-  std::string transaction_name_;
-  std::set<std::pair<ProcessId, std::string>> transactions_;
+  Statements statements_;
 
   struct Event {
     std::uint32_t called_at = 0, returned_at = 0;  ///< 1-based positions among the events

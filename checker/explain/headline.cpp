@@ -399,9 +399,29 @@ class HeadlineWriter {
         std::any_of(misses.begin(), misses.end(), [&](const MissedWrite& miss) { return !only(miss.known, Relation::real_time).empty(); });
     const MissedWrite& second =
         *std::max_element(misses.begin() + 1, misses.end(), [&](const auto& a, const auto& b) { return less_suspect(a.read, b.read); });
-    return about_misses(clause(misses.front()) + ", and " + clause(second) + ". No single order " + (timed ? "that keeps real time " : "") +
-                            "allows " + (misses.size() == 2 ? "both" : "these and " + how_many(misses.size() - 2, "more such read")),
+    // Two misses alone may well fit one order. Then the dependencies between them belong to the story.
+    const Trail between = misses.size() == 2 ? untold_between(misses) : Trail();
+    const std::string steps = between.size() == 1 && is(between.front(), Relation::reads_from) ? steps_of(between) : "";
+    const std::string what = misses.size() > 2 ? "these and " + how_many(misses.size() - 2, "more such read")
+                             : between.empty() ? "both"
+                             : steps.empty()   ? std::string("both and the dependencies between them")
+                                               : "all of that";
+    return about_misses(clause(misses.front()) + ", and " + clause(second) + (steps.empty() ? "" : ", though " + steps) +
+                            ". No single order " + (timed ? "that keeps real time " : "") + "allows " + what,
                         {misses.front(), second});
+  }
+  /// The reads-from and orders of writes on the ways to these reads, unless a miss's own clause tells them.
+  [[nodiscard]] Trail untold_between(const std::vector<MissedWrite>& misses) const {
+    std::set<std::size_t> links;
+    for (const MissedWrite& miss : misses) {
+      for (const std::size_t i : direct(miss) ? Trail() : miss.known) {
+        if (is(i, Relation::reads_from) || is(i, Relation::write_order)) links.insert(i);
+      }
+    }
+    for (const MissedWrite& miss : misses) {
+      if (direct(miss) && last_seen(miss)) links.erase(*last_seen(miss));
+    }
+    return {links.begin(), links.end()};
   }
 
   /// The order of two writes is open, and each order closes a cycle.

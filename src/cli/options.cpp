@@ -169,7 +169,7 @@ ReadOptions InputOptions::read_options() const {
   ReadOptions options;
   if (initial_option_ != nullptr && initial_option_->count() > 0) {
     std::optional<Value> json = value_of_json(initial_);
-    if (!json && !object_.empty()) {  // the state of a user's object, such as the accounts of a bank
+    if (!json && (!object_.empty() || initial_.starts_with('{'))) {  // the state of a user's object, such as the accounts of a bank
       if (const Result<Json, JsonFault> members = parse_json(initial_)) json = to_value(*members);
     }
     if (!json && initial_.find_first_of("{[\"") == 0) throw UsageError("--initial: " + initial_ + " is neither a value in JSON nor a bare word");

@@ -20,6 +20,7 @@
 #include "adapters/text/shell_word.hpp"
 #include "checker/history/user_object.hpp"
 #include "checker/models/catalogue.hpp"
+#include "checker/support/decimal.hpp"
 #include "src/judgement/parts_of_a_run.hpp"
 #include "src/judgement/time_scale.hpp"
 #include "src/judgement/violations.hpp"
@@ -107,6 +108,42 @@ void require_same_types(const std::vector<JoinedFile>& files) {
       throw CannotJoin("the " + found->first + " is a string in " + (*found->second.begin())->path + ", but not in " + file.path +
                        "; expected one type in all files");
     });
+  }
+}
+
+/// The spellings in a table's text of each fraction that its history has as a key or value.
+std::map<double, std::set<std::string>> spellings_of_fractions(const JoinedFile& file) {
+  std::map<double, std::set<std::string>> spellings;
+  if (file.format->id != "csv" && file.format->id != "json") return spellings;
+  const auto note = [&](const Value& word) {
+    if (const auto* const fraction = std::get_if<double>(&word.data())) spellings[*fraction];
+  };
+  for (std::size_t i = 0; i < file.history.key_count(); ++i) note(file.history.key_name(id_at<KeyId>(i)));
+  for (std::size_t i = 0; i < file.history.size(); ++i) note(file.history.value_at(file.history.value(id_at<OpId>(i))));
+  if (spellings.empty()) return spellings;
+  const Result<InputText, InputError> input = InputText::file(file.path);
+  if (input && input->text().find("\":") != std::string_view::npos) return {};  // JSON keeps its types, unlike logfmt
+  for (std::string_view text = input ? input->text() : std::string_view(); !text.empty();) {
+    const std::string_view word = text.substr(0, text.find_first_not_of("-.0123456789"));
+    const std::optional<double> number = word.empty() ? std::nullopt : decimal_of(word);
+    if (number && spellings.contains(*number)) spellings[*number].emplace(word);
+    text.remove_prefix(std::max<std::size_t>(word.size(), 1));
+  }
+  return spellings;
+}
+
+/// Refuses 1.10 in one table beside 1.1 in another, as the reader does within one.
+void require_same_spellings(const std::vector<JoinedFile>& files) {
+  std::map<double, std::pair<std::set<std::string>, const JoinedFile*>> first;
+  for (const JoinedFile& file : files) {
+    for (const auto& [number, spellings] : spellings_of_fractions(file)) {
+      if (spellings.empty()) continue;
+      const auto& [known, where] = first.try_emplace(number, spellings, &file).first->second;
+      if (known == spellings) continue;
+      throw CannotJoin(
+          "found " + joined(known, " and ") + " in " + where->path + ", but " + joined(spellings, " and ") + " in " + file.path +
+          ", which may or may not be the same. If they differ, add --columns exact=COLUMN ; if they are the same: loose=COLUMN");
+    }
   }
 }
 
@@ -204,6 +241,7 @@ class Joiner {
   }
 
   [[nodiscard]] History history(const ReadOptions& reading) {
+    if (!reading.columns.contains("loose")) require_same_spellings(files_);
     const Header& first = files_.front().history.header();
     HistoryBuilder builder(Header{.object = first.object, .initial = first.initial, .initial_of = first.initial_of, .user = first.user});
     builder.set_timed(timed_);

@@ -8,6 +8,7 @@
 
 #include "adapters/gaps.hpp"
 #include "adapters/lint.hpp"
+#include "adapters/unread_members.hpp"
 #include "checker/history/user_object.hpp"
 #include "checker/schedule.hpp"
 #include "checker/support/async.hpp"
@@ -56,6 +57,16 @@ void warn(Judgement& judgement, const Question& question, const std::vector<Lint
     judgement.warnings.push_back({"models-left-out",
                                   "models that a short search did not decide are left out; to search in full, add -m " + ids,
                                   "some models are left out after a short search; add -m " + ids});
+  }
+  const auto holds_of_transactions = [](const Verdict& verdict) {
+    return verdict.answer == Answer::satisfied && verdict.model->unit == Unit::transaction;
+  };
+  if (!judgement.history().transactional() && !judgement.history().empty() &&
+      std::any_of(judgement.verdicts.begin(), judgement.verdicts.end(), holds_of_transactions)) {
+    const std::string what = "each operation was judged as a transaction of its own";
+    judgement.warnings.push_back({"no-transactions",
+                                  what + "; to group them, use brackets in the lecture's notation, and \"txn\" in JSON or CSV",
+                                  what + "; group them with brackets or \"txn\""});
   }
   // If nothing was decided, the advice tells of repeated values, and no verdict is there for them to weaken.
   const std::size_t open = open_models(judgement.verdicts).models.size();
@@ -130,10 +141,18 @@ void answer(Judgement& judgement, const BaseRelations& relations, const Question
   const auto unmet_need = [&](const Verdict& verdict) {
     return refuses && verdict.answer == Answer::satisfied ? gaps.refusal(*verdict.model) : nullptr;
   };
+  // A script that lacks an argument judges another question.
+  const auto unless_misread = [&](const Verdict& verdict) {
+    const auto unread = refuses && verdict.answer == Answer::violated ? unread_member_of(relations.history()) : std::nullopt;
+    if (!unread || !unread->may_be_argument) return verdict;
+    const std::string advice = "; use the arguments that the script names, or add --allow-untested if this one does not matter";
+    return Verdict{.model = verdict.model, .reason = unread->text + advice, .applies = false, .spent = verdict.spent};
+  };
   if (question.decided) {
     options.decided = [&](const Verdict& verdict) {
       const Need* const need = unmet_need(verdict);
-      need == nullptr ? question.decided(judgement, verdict) : question.decided(judgement, untested(verdict, *need));
+      if (need != nullptr) return question.decided(judgement, untested(verdict, *need));
+      verdict.answer == Answer::violated ? question.decided(judgement, unless_misread(verdict)) : question.decided(judgement, verdict);
     };
   }
   judgement.verdicts = judgement.classified ? classify(relations, options) : check(relations, question.models, options);
@@ -143,6 +162,7 @@ void answer(Judgement& judgement, const BaseRelations& relations, const Question
     return;
   }
   for (Verdict& verdict : judgement.verdicts) {
+    if (verdict.answer == Answer::violated) verdict = unless_misread(verdict);
     const Need* const need = unmet_need(verdict);
     if (need == nullptr) continue;
     verdict = untested(verdict, *need);

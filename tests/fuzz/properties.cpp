@@ -188,6 +188,7 @@ void check_recording(std::string_view input) {
 }
 
 void check_plume(std::string_view input) { check_format(*format_named("plume"), input); }
+void check_schedule(std::string_view input) { check_format(*format_named("schedule"), input); }
 void check_awdit(std::string_view input) { check_format(*format_named("awdit"), input); }
 void check_dbcop_json(std::string_view input) { check_format(*format_named("dbcop-json"), input); }
 void check_dbcop_text(std::string_view input) { check_format(*format_named("dbcop-text"), input); }

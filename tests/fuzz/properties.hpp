@@ -16,6 +16,7 @@ void check_lecture(std::string_view input);
 void check_jepsen_log(std::string_view input);
 void check_recording(std::string_view input);
 void check_plume(std::string_view input);
+void check_schedule(std::string_view input);
 void check_awdit(std::string_view input);
 void check_dbcop_json(std::string_view input);
 void check_dbcop_text(std::string_view input);

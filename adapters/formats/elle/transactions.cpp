@@ -20,7 +20,8 @@ std::optional<Kind> micro_operation(const Lexer& lexer) {
   if (!is_name(lexer)) return std::nullopt;
   const std::string_view name = lexer.text();
   if (name == "r" || name == "read") return Kind::read;
-  if (name == "w" || name == "write") return Kind::write;
+  if (name == "w" || name == "write" || name == "insert") return Kind::write;
+  if (name == "delete") return Kind::erase;
   if (name == "append") return Kind::append;
   return std::nullopt;
 }
@@ -39,7 +40,7 @@ bool any_micro_operation(std::string_view value, Lexer& lexer, Visit visit) {
     const std::size_t depth = lexer.depth();
     lexer.next();
     const std::optional<Kind> kind = micro_operation(lexer);
-    if (!kind || lexer.next() == Token::close || !lexer.skip() || (lexer.next() == Token::close && *kind != Kind::read)) return false;
+    if (!kind || lexer.next() == Token::close || !lexer.skip() || (lexer.next() == Token::close && *kind != Kind::read && *kind != Kind::erase)) return false;
     if (visit(*kind, lexer)) return true;
     while (lexer.depth() >= depth) {
       if (lexer.next() == Token::fault) return false;
@@ -59,7 +60,7 @@ Object object_of(const jepsen::Log& log, std::string_view text, Lexer& lexer) {
   std::optional<Object> object;
   const auto look = [&](Kind kind, const Lexer& at) {
     if (kind == Kind::append) object = Object::list;
-    else if (kind == Kind::write) object = Object::register_;
+    else if (kind != Kind::read) object = Object::register_;
     else vector_read |= opens_vector(at);
     return object.has_value();
   };
@@ -93,8 +94,10 @@ bool TransactionReader::row_of(bool answers, std::vector<Operation>& rows) {
   lexer_.next();
   const std::optional<Kind> kind = micro_operation(lexer_);
   if (!kind) {
-    return wrong("found " + lexer_.description() + " at the beginning of a micro-operation; expected " + (edn ? ":r, :w or :append" : "\"r\", \"w\" or \"append\""));
+    return wrong("found " + lexer_.description() + " at the beginning of a micro-operation; expected " + (edn ? ":r, :w, :append, :insert or :delete" : "\"r\", \"w\", \"append\", \"insert\" or \"delete\""));
   }
+  if (*kind == Kind::erase && !builder_.header().initial.is_null())
+    return wrong("found a delete beside an initial value, so a read of nil may mean either; expected keys that start empty");
   Operation row{.kind = *kind};
   const auto short_of = [&] { return wrong("found a micro-operation of fewer than three elements; expected its name, a key and a value"); };
   if (lexer_.next() == Token::close) return short_of();
@@ -104,12 +107,14 @@ bool TransactionReader::row_of(bool answers, std::vector<Operation>& rows) {
   if (!key) return wrong(values_.message());
   row.key = *key;
   if (lexer_.next() == Token::close) {
-    if (*kind != Kind::read) return short_of();
-    if (answers) unsaid_.push_back(rows.size());
+    if (*kind != Kind::read && *kind != Kind::erase) return short_of();
+    if (answers && *kind == Kind::read) unsaid_.push_back(rows.size());
     rows.push_back(row);
     return true;
   }
-  if (*kind != Kind::read) {
+  if (*kind == Kind::erase) {
+    if (lexer_.token() != Token::nil) return wrong("found " + lexer_.description() + " as the value of a delete; expected only its key");
+  } else if (*kind != Kind::read) {
     const std::optional<ValueId> value = values_.value(lexer_);
     if (!value) return wrong(values_.message());
     row.value = *value;

@@ -107,6 +107,7 @@ class MapReader {
                          [](const FurtherMember& a, const FurtherMember& b) { return a.position < b.position; });
     }
     if (log && !unknown_.empty()) log->notes.push_back(about_unknown());
+    if (log && !result_left_out_.empty()) log->notes.push_back(result_left_out_);
     if (log) words_.report(options_);
     if (log) log->time_unit = time_unit();
     return log;
@@ -168,6 +169,7 @@ class MapReader {
   };
   std::array<Member, kFieldCount> members_;  ///< of the event, by field
   Span result_, success_;
+  std::string result_left_out_;         ///< a note, if any was
   std::string denial_;                  ///< a member of the event that is not known and says false
   std::string further_name_;            ///< of the member at hand, where its field is `further`
   std::vector<FurtherMember> further_;  ///< of all events
@@ -368,6 +370,9 @@ void MapReader::take_result() {
     error("found the answer " + shown(result) + " in " + field_text(name) + " beside " + shown(value) + " in " + field_text("value") +
           "; expected the answer in one of them. If " + field_text(name) +
           " does not matter, type: " + table::command(options_, {{"ignore", name}}));
+  } else if (!reads && result_left_out_.empty() && !words_.names().outcome(result.substr(result.starts_with(':') ? 1 : 0))) {
+    result_left_out_ = "what updates answered in " + field_text(members_[static_cast<std::size_t>(Field::result)].name) +
+                       " was left out, such as " + shown(result);
   }
 }
 

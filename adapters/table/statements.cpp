@@ -1,0 +1,137 @@
+// A transaction whose end the log does not show is unknown, because no model condemns that.
+//
+// Tested by tests/adapters/statements_test.cpp.
+#include "adapters/table/statements.hpp"
+
+#include <algorithm>
+
+#include "adapters/names/names.hpp"
+#include "adapters/table/table.hpp"
+
+namespace clio::table {
+namespace {
+
+std::string in_line(const Operation& row) { return "in line " + std::to_string(row.line); }
+
+}  // namespace
+
+std::optional<Statements::Boundary> Statements::boundary_named(std::string_view word) {
+  const std::string plain = names::plain_word(word);
+  if (plain == "begin" || plain == "begintransaction" || plain == "starttransaction") return Boundary::begin;
+  if (plain == "commit") return Boundary::commit;
+  if (plain == "rollback" || plain == "abort") return Boundary::rollback;
+  return std::nullopt;
+}
+
+Statements::Transaction* Statements::open_one(ProcessId process) {
+  const auto last = last_.find(process);
+  Transaction* const transaction = last == last_.end() ? nullptr : &transactions_[last->second];
+  return transaction == nullptr || transaction->end || transaction->is_plain ? nullptr : transaction;
+}
+
+std::string Statements::open(const Operation& first, std::string_view name) {
+  if (!name.empty() && !names_.emplace(first.process, name).second)
+    return "found transaction " + shown(name) + " of this process again; expected all its rows before the process's next transaction";
+  last_[first.process] = transactions_.size();
+  transactions_.push_back({.name = std::string(name), .call = first.call, .last_call = first.call, .response = first.call});
+  return {};
+}
+
+std::string Statements::extend(Transaction& transaction, const Operation& statement) {
+  if (statement.call < transaction.last_call)
+    return "found an earlier call than in the transaction's row before; expected its statements in their order";
+  transaction.last_call = statement.call;
+  transaction.response = std::max(transaction.response, statement.response == kNever ? statement.call : statement.response);
+  return {};
+}
+
+std::string Statements::add(const Operation& statement, std::string_view name) {
+  Transaction* transaction = open_one(statement.process);
+  const bool is_enclosed = transaction != nullptr && transaction->has_begin;
+  if (is_enclosed && transaction->name.empty()) transaction->name = name;
+  if (transaction == nullptr || (name.empty() ? !is_enclosed : transaction->name != name)) {
+    if (std::string wrong = open(statement, name); !wrong.empty()) return wrong;
+    transaction = &transactions_.back();
+    transaction->is_plain = name.empty();
+  }
+  transaction->rows.push_back(statement);
+  return extend(*transaction, statement);
+}
+
+std::string Statements::add(Boundary boundary, const Operation& statement, std::string_view name) {
+  if (boundary != Boundary::begin) return end(boundary, statement, name);
+  if (statement.status != Status::ok)
+    return "found a begin that did not succeed, so the next statements may have committed one by one; remove its row, or its status";
+  // MySQL commits the open one then, and PostgreSQL goes on with it.
+  if (const Transaction* const earlier = open_one(statement.process);
+      earlier != nullptr && earlier->has_begin && (name.empty() || name == earlier->name))
+    return "found begin inside a transaction of this process; expected its commit or rollback first";
+  if (std::string wrong = open(statement, name); !wrong.empty()) return wrong;
+  transactions_.back().has_begin = true;
+  return extend(transactions_.back(), statement);
+}
+
+std::string Statements::end(Boundary boundary, const Operation& statement, std::string_view name) {
+  const bool commits = boundary == Boundary::commit;
+  Transaction* const transaction = open_one(statement.process);
+  if (transaction == nullptr) {
+    const auto last = last_.find(statement.process);
+    const bool follows_failure = last != last_.end() && transactions_[last->second].end.value_or(Status::ok) != Status::ok;
+    if (!commits && follows_failure) return {};  // clients roll back after a commit that has failed
+    return std::string("found ") + (commits ? "commit" : "rollback") +
+           " outside of a transaction; expected a row begin before its first statement, or a column txn that names it";
+  }
+  if (!name.empty() && !transaction->name.empty() && name != transaction->name)
+    return "found the end of transaction " + shown(name) + "; expected that of " + shown(transaction->name);
+  const auto not_ok =
+      std::find_if(transaction->rows.begin(), transaction->rows.end(), [](const Operation& row) { return row.status != Status::ok; });
+  if (commits && statement.status == Status::ok && not_ok != transaction->rows.end()) {
+    return "found a commit after the statement " + in_line(*not_ok) +
+           ", which did not succeed. Some databases then undo the statement, and others the transaction: remove that row, or write "
+           "rollback here";
+  }
+  names_.erase({statement.process, transaction->name});  // a retry may have the same one
+  has_commits_ = has_commits_ || commits;
+  transaction->end = commits ? statement.status : Status::fail;
+  return extend(*transaction, statement);
+}
+
+void Statements::finish(HistoryBuilder& builder) {
+  std::string without_end;  // where the first one stands
+  bool lacks_commits = false;
+  for (Transaction& transaction : transactions_) {
+    std::vector<Operation>& rows = transaction.rows;
+    if (transaction.is_plain) builder.add(rows.front());
+    if (transaction.is_plain || rows.empty()) continue;
+
+    const auto has_first_status = [&](const Operation& row) { return row.status == rows.front().status; };
+    const bool rows_tell = !has_commits_ && !transaction.has_begin && std::all_of(rows.begin(), rows.end(), has_first_status);
+    const Status status = transaction.end.value_or(rows_tell ? rows.front().status : Status::unknown);
+    if (!transaction.end && !rows_tell && without_end.empty()) without_end = in_line(rows.front());
+    if (!transaction.end && status == Status::ok && rows.front().call != rows.back().call) lacks_commits = true;
+    // A statement that has failed has no effect, whatever becomes of the others.
+    const auto has_failed = [](const Operation& row) { return row.status == Status::fail; };
+    if (status == Status::unknown) std::erase_if(rows, has_failed);
+    if (rows.empty()) continue;
+    for (Operation& row : rows) {
+      row.status = status;
+      row.call = transaction.call;
+      row.response = status == Status::unknown || !builder.timed() ? kNever : transaction.response;
+    }
+    builder.add_transaction(rows);
+  }
+  if (!without_end.empty()) {
+    add_note(builder.header(),
+             {"no-end", "transactions that neither commit nor roll back are taken as unknown (first: " + without_end + ")",
+              "transactions without a commit or rollback are taken as unknown"});
+  }
+  if (lacks_commits) {
+    add_note(builder.header(),
+             {"no-commits",
+              "no row says commit, so each transaction ends with its last statement; if it committed later, real time may be wrong",
+              "no row says commit, so each transaction ends with its last statement"});
+  }
+  transactions_.clear();
+}
+
+}  // namespace clio::table

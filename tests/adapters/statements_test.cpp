@@ -1,0 +1,74 @@
+// Transactions that are written statement by statement: in tables, and as schedules.
+#include <gtest/gtest.h>
+
+#include "adapters/formats/csv/csv.hpp"
+#include "adapters/formats/schedule/schedule.hpp"
+#include "tests/adapters/native_text.hpp"
+
+namespace clio {
+namespace {
+
+std::string native_of_log(const std::string& text) { return test::written_native(test::history_of(read_csv, text, {})); }
+
+std::string error_in_log(const std::string& text) {
+  const std::string padded = text + std::string(kPaddingBytes, '\0');
+  const HistoryOrErrors history = read_csv(std::string_view(padded).substr(0, text.size()));
+  return history ? "" : history.error().front().message;
+}
+
+/// Of the first operation.
+Status status_in_log(const std::string& rows) {
+  return test::history_of(read_csv, "session,txn,op,key,value,status\n" + rows, {}).status(OpId{});
+}
+
+TEST(StatementLogs, InterleaveSessionsWithTimesForEachStatement) {
+  const std::string expected = R"({"clio":1}
+{"process":"a","txn":[{"op":"read","key":"x","value":null},{"op":"write","key":"x","value":1}],"call":0,"return":9}
+{"process":"b","txn":[{"op":"write","key":"x","value":2}],"call":2,"return":7}
+)";
+  EXPECT_EQ(native_of_log("session,op,key,value,start,end\na,BEGIN,,,0,1\nb,begin,,,2,3\na,read,x,,2,3\nb,write,x,2,4,5\n"
+                          "b,commit,,,6,7\na,write,x,1,6,7\na,commit,,,8,9\n"),
+            expected);
+  EXPECT_EQ(native_of_log("session,txn,op,key,value,start,end\na,1,read,x,,0,3\nb,1,write,x,2,2,7\na,1,write,x,1,6,9\n"), expected);
+}
+
+TEST(StatementLogs, TakeTheOutcomeOfTheEnd) {
+  const std::string write = "a,,begin,,,ok\na,,write,x,1,ok\n";
+  EXPECT_EQ(status_in_log(write + "a,,commit,,,ok\n"), Status::ok);
+  EXPECT_EQ(status_in_log(write + "a,,rollback,,,ok\n"), Status::fail);
+  EXPECT_EQ(status_in_log(write + "a,,commit,,,fail\na,,rollback,,,ok\n"), Status::fail);
+  EXPECT_EQ(status_in_log(write + "a,,commit,,,timeout\n"), Status::unknown);
+  EXPECT_EQ(status_in_log(write), Status::unknown);
+  EXPECT_EQ(status_in_log("a,1,write,x,1,ok\na,1,rollback,,,ok\na,1,write,x,2,ok\na,1,commit,,,ok\n"), Status::fail);
+  const std::string refused = "a,begin,,,\na,write,x,1,\na,commit,,,false\n";
+  EXPECT_EQ(test::history_of(read_csv, "session,op,key,value,success\n" + refused, {}).status(OpId{}), Status::fail);
+  EXPECT_TRUE(error_in_log("session,op,key,value,stuck\n" + refused).starts_with("found false in the column 'stuck'"));
+  EXPECT_EQ(status_in_log("a,1,write,x,1,ok\na,2,write,x,2,ok\na,2,commit,,,ok\n"), Status::unknown);
+  EXPECT_EQ(status_in_log("a,1,write,x,1,ok\na,1,write,y,1,fail\n"), Status::unknown);
+  EXPECT_EQ(test::history_of(read_csv, "session,op,key,value,result\na,begin,,,\na,write,x,1,\na,commit,,,ROLLBACK\n", {}).status(OpId{}),
+            Status::fail);
+}
+
+TEST(StatementLogs, RefuseWhatDatabasesReadDifferently) {
+  const std::string head = "session,op,key,value,status\n";
+  EXPECT_TRUE(error_in_log(head + "a,write,x,1,ok\na,commit,,,ok\n").starts_with("found commit outside of a transaction"));
+  EXPECT_TRUE(error_in_log(head + "a,begin,,,ok\na,write,x,1,ok\na,begin,,,ok\n").starts_with("found begin inside"));
+  EXPECT_TRUE(
+      error_in_log(head + "a,begin,,,ok\na,write,x,1,fail\na,commit,,,ok\n").starts_with("found a commit after the statement in line 3"));
+}
+
+TEST(Schedules, AreTransactionsInTheOrderOfTheirSteps) {
+  const std::string expected = R"({"clio":1,"initial":{"x":8}}
+{"process":"T1","txn":[{"op":"read","key":"x","value":8}],"call":2,"return":9,"status":"fail"}
+{"process":"T2","txn":[{"op":"write","key":"x","value":7}],"call":4,"return":7}
+)";
+  for (const char* text : {"r1[x=8] w2[x=7] c2 a1", "r1[x=8]w2[x=7]c2a1", "H1: R1(x,8), W2(x, 7); C2 ... A1.",
+                           "# initial: x=8\nr_1[x=8]w_2[x=7]\nc_2 a_1 # done"}) {
+    EXPECT_TRUE(recognises_schedule(text)) << text;
+    EXPECT_EQ(test::written_native(test::history_of(read_schedule, text, {})), expected) << text;
+  }
+  for (const char* text : {"w1(x,1) r2(x,1)", "P1: W(x)1 R(x)1", "c1,c2\n1,2", "a1"}) EXPECT_FALSE(recognises_schedule(text)) << text;
+}
+
+}  // namespace
+}  // namespace clio
