@@ -61,7 +61,7 @@ TEST(Accounts, NameEachKindOfFaultThatNeverCame) {
     const run::Worlds worlds(test);
     add_asked(worlds.draw(1), /*managed=*/true, coverage.faults);
     worlds.account_for(worlds.draw(1), coverage);
-    if (coverage.values["faults"].contains(name)) continue;  // it lasts all run, so a world that has it has met it
+    if (name == "delay" && coverage.values["faults"].contains(name)) continue;  // it lasts all run, so a world that has it has met it
     EXPECT_NE(warnings_after_seed_1(test).find(name == "disk" ? "power failure" : name), std::string::npos) << name;
   }
   EXPECT_NE(warnings_after_seed_1(test_of_servers("rounds")).find("crash"), std::string::npos);
