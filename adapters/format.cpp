@@ -36,6 +36,7 @@
 #include "adapters/session_files.hpp"
 #include "adapters/text/encoding.hpp"
 #include "adapters/text/plain_text.hpp"
+#include "checker/history/scan.hpp"
 
 namespace clio {
 namespace {
@@ -211,9 +212,12 @@ bool is_late_jepsen_log(std::string_view text) {
   return text.substr(0, kBeginningBytes).find("jepsen.") != std::string_view::npos && recognises_jepsen_log(text.substr(0, kSetupBytesMax));
 }
 
-/// Only a user's object has a table as its state. Some files choose such an object themselves, so this is known only after reading.
+/// A table is the state of a user's object, or the values by key. Some files choose such an object themselves, and only some formats
+/// take values by key, so this is known only after reading.
 HistoryOrErrors unless_initial_is_wrong(HistoryOrErrors history, const ReadOptions& options) {
   if (!history || history->header().user || !options.initial || !options.initial->to_json().starts_with('{')) return history;
+  const Header& header = history->header();
+  if (header.initial.is_null() && Value::object({header.initial_of.begin(), header.initial_of.end()}) == *options.initial) return history;
   return whole_file("--initial " + options.initial->to_json() + " is a table, which only a user's object takes; expected one value for all keys");
 }
 
@@ -294,6 +298,7 @@ Result<Loaded, std::vector<InputError>> load_input(const std::string& path, Resu
   history = unless_initial_is_wrong(std::move(history), options);
   if (history) history = with_asked_durations(*std::move(history), format, options);
   if (!history) return Unexpected(naming_the_encoding(std::move(history).error(), path));
+  if (options.wanted_key && history->has_scans()) return whole_file(std::string(kScansSpanKeys));
   if (options.wanted_key) return Loaded{only_wanted(*std::move(history), options), format, std::move(read_as)};
   if (history->empty() && !blank) {
     HistoryBuilder builder(history->header());

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <map>
+#include <optional>
 #include <utility>
 #include <vector>
 
@@ -10,6 +11,7 @@
 #include "checker/history/final_reads.hpp"
 #include "checker/history/predicate_object.hpp"
 #include "checker/history/updates.hpp"
+#include "checker/scans/expansion.hpp"
 
 namespace clio {
 namespace {
@@ -221,7 +223,8 @@ const Need* Gaps::refusal(const Model& model) const {
 }
 
 Gaps gaps_of(const History& history, std::span<const Model* const> models) {
-  const GapFinder finder(history);
+  const std::optional<SubHistory> reads = history.has_scans() ? std::optional(scans::with_reads(history)) : std::nullopt;
+  const GapFinder finder(reads ? reads->history : history);
   Gaps gaps{.operations = history.size(), .tried_to_read = finder.tries_to_read()};
   for (const Need* need : needs::kAll) {
     const auto concerns = [need](const Model* model) { return need->concerns(*model); };

@@ -21,7 +21,10 @@
 #include "checker/explain/short_values.hpp"
 #include "checker/history/duration.hpp"
 #include "checker/history/final_reads.hpp"
+#include "checker/history/scan.hpp"
 #include "checker/kafka/kafka.hpp"
+#include "checker/scans/expansion.hpp"
+#include "checker/scans/read_of_scan.hpp"
 
 namespace clio {
 namespace {
@@ -58,12 +61,12 @@ class Linter {
   [[nodiscard]] bool is_register() const { return history_.object() == Object::register_; }
   [[nodiscard]] bool reads_exactly(OpId op) const { return base_.participates(op) && base_.reads(op) && !base_.reads_other(op); }
   [[nodiscard]] std::string of_key(OpId op) const {
-    const Value& name = history_.key_name(history_.key(op));
+    const Value& name = name_in_file(history_.key_name(history_.key(op)));
     return name.is_null() ? std::string() : " of key " + shortened(name).to_json();
   }
   /// Clio records every timeout of its own as unknown and goes on with the process, so it needs no advice about either.
   [[nodiscard]] bool recorded_by_clio() const { return history_.header().about.starts_with("clio record "); }
-  static std::string op_text(OpId op) { return "operation " + std::to_string(index(op)); }
+  [[nodiscard]] std::string op_text(OpId op) const { return "operation " + std::to_string(index(history_.id_in_file(op))); }
   template <class Visit>
   void for_each_operation(Visit visit) const {
     for (std::size_t i = 0; i < history_.size(); ++i) visit(id_at<OpId>(i));
@@ -324,7 +327,8 @@ void Linter::look_at_sessions() {
       if (base_.optional(op)) {
         if (history_.transaction(op) != history_.transaction(session.back())) abandoned.add(op);
       }
-      if (before != kNoOp && history_.transaction(before) != history_.transaction(op) && !base_.before_in_real_time(before, op)) touching.add(op);
+      if (before != kNoOp && history_.transaction(before) != history_.transaction(op) && !are_of_one_scan(history_, before, op) &&
+          !base_.before_in_real_time(before, op)) touching.add(op);
       if (!base_.optional(op)) before = op;
     }
   }
@@ -457,6 +461,19 @@ Warning warning_of(const LintFinding& finding) {
 
 std::vector<LintFinding> lint(const History& history) { return lint(BaseRelations(history)); }
 
-std::vector<LintFinding> lint(const BaseRelations& relations) { return Linter(relations).run(); }
+std::vector<LintFinding> lint(const BaseRelations& relations) {
+  if (!relations.history().has_scans()) return Linter(relations).run();
+  const SubHistory reads = scans::with_reads(relations.history());
+  std::vector<LintFinding> findings = lint(reads.history);
+  for (LintFinding& finding : findings) {
+    if (finding.first) finding.first = reads.origin[index(*finding.first)];
+  }
+  if (scans::can_match_nothing(relations.history(), reads.history)) {
+    const std::string what = "no scan could have returned any row of this history";
+    findings.push_back({"scans-match-nothing", what + ": \"to\" is not included, a prefix has no wildcards, and \"1\" is not 1",
+                        first_scan(relations.history()), 1, what + "; check their ranges and predicates"});
+  }
+  return findings;
+}
 
 }  // namespace clio

@@ -60,8 +60,6 @@ std::string as_argument(const Value& value) {
   return quoted + "'";
 }
 
-std::string op_text(OpId op) { return "operation " + std::to_string(index(op)); }
-
 class Detective {
  public:
   explicit Detective(const BaseRelations& relations) : base_(relations), history_(relations.history()) {}
@@ -82,6 +80,7 @@ class Detective {
   }
 
  private:
+  [[nodiscard]] std::string op_text(OpId op) const { return "operation " + std::to_string(index(history_.id_in_file(op))); }
   void report(std::string_view rule, const Tally& tally, std::string message, std::string brief) {
     found_.findings.push_back({rule, std::move(message), tally.first, tally.count, std::move(brief)});
   }
@@ -118,15 +117,14 @@ class Detective {
 
     std::vector<OpId> first;
     for (const OpId op : unwritten) {
-      // A read that misses a stated value has found no data from elsewhere.
-      const bool misses_stated = observed(op).is_null();
-      if (!compare_with_written(op, observed(op)) && !overwritten_before(op) && !misses_stated) first.push_back(op);
+      if (!compare_with_written(op, observed(op)) && !overwritten_before(op)) first.push_back(op);
     }
     if (std::none_of(early.begin(), early.end(),
                      [&](OpId op) { return overwritten_before(op); })) {  // else times are wrong, which explains them all
       first.insert(first.end(), early.begin(), early.end());
       std::sort(first.begin(), first.end());
     }
+    std::erase_if(first, [&](OpId op) { return observed(op).is_null(); });  // finding nothing is no data from elsewhere
     found_.too_early = std::move(early);
     const bool alike = agree(first) && !some_key_was_empty();
     for (const OpId op : unwritten) {
@@ -329,8 +327,8 @@ class Detective {
     } else {
       report("earlier-data", tally,
              what + "what nobody in this history had written yet" + where + " found " + describe(value) +
-                 "): was it left by an earlier run? --initial is one value for all keys; so begin each run with an empty store or new "
-                 "keys, or name in the header's \"initial\" what each key held",
+                 "): was it left by an earlier run? Begin each run with an empty store or new keys, or say what each key held, as in "
+                 "--initial '{\"x\":1}'",
              what + "data from outside this run; start with an empty store");
     }
   }

@@ -13,6 +13,8 @@
 #include "checker/engines/counter_bounds.hpp"
 #include "checker/judged_as.hpp"
 #include "checker/kafka/kafka.hpp"
+#include "checker/scans/scans.hpp"
+#include "checker/unsure_cas.hpp"
 
 namespace clio {
 namespace {
@@ -29,10 +31,27 @@ bool judged_for(const Model& model, const History& history) {
   return false;
 }
 
+std::vector<Verdict> decide_with_doubts(const BaseRelations& relations, std::span<const Model* const> models, const CheckOptions& options, Chosen chosen) {
+  const History& history = relations.history();
+  CheckOptions own = options;
+  if (options.decided && history.transactional()) {
+    own.decided = [&](const Verdict& verdict) {
+      if (!verdict.counterexample) return options.decided(verdict);
+      Verdict doubted = verdict;
+      doubt_unsure_cas(history, doubted);
+      options.decided(doubted);
+    };
+  }
+  std::vector<Verdict> verdicts = decide_models(relations, models, own, kTinyHistoryMax, chosen);
+  for (Verdict& verdict : verdicts) doubt_unsure_cas(history, verdict);
+  return verdicts;
+}
+
 }  // namespace
 
 std::string not_applicable(const History& history, const Model& model) {
   if (model == kKafka || kafka::is_kafka(history.header())) return kafka::not_applicable(history, model);
+  if (std::string why = history.transactional() ? "" : scans::not_applicable(history, model); !why.empty()) return why;
   if (model.change != Change::none) return asynchronous::not_applicable(history, model);
   if (model.needs_times && !history.timed() && !history.empty()) return "the history has no times";
   const Object object = history.object();
@@ -63,7 +82,7 @@ std::vector<Verdict> check(const History& history, std::span<const Model* const>
 }
 
 std::vector<Verdict> check(const BaseRelations& relations, std::span<const Model* const> models, const CheckOptions& options) {
-  return decide_models(relations, models, options);
+  return decide_with_doubts(relations, models, options, Chosen::by_name);
 }
 
 std::vector<Verdict> classify(const History& history, const CheckOptions& options) { return classify(BaseRelations(history), options); }
@@ -85,7 +104,7 @@ std::vector<Verdict> classify(const BaseRelations& relations, const CheckOptions
   own.decided = [&](const Verdict& verdict) {
     if (options.decided && !left_out(verdict)) options.decided(verdict);
   };
-  std::vector<Verdict> verdicts = decide_models(relations, models, own, kTinyHistoryMax, Chosen::by_classification);
+  std::vector<Verdict> verdicts = decide_with_doubts(relations, models, own, Chosen::by_classification);
   std::erase_if(verdicts, left_out);
   return verdicts;
 }

@@ -21,6 +21,7 @@
 #include "checker/judged_as.hpp"
 #include "checker/kafka/kafka.hpp"
 #include "checker/platform/platform.hpp"
+#include "checker/scans/scans.hpp"
 #include "checker/schedule.hpp"
 #include "checker/speculation.hpp"
 #include "checker/support/assert.hpp"
@@ -347,6 +348,7 @@ void decide_by_stages(const BaseRelations& relations, std::vector<Verdict*> verd
 
 std::vector<Verdict> decide_models(const BaseRelations& relations, std::span<const Model* const> models, const CheckOptions& options,
                                    std::size_t at_once_max, Chosen chosen) {
+  if (relations.history().has_scans()) return scans::decide(relations.history(), models, options);
   std::vector<Verdict> verdicts(models.size());
   std::vector<Verdict*> staged;
   Verdict* linearizable = nullptr;

@@ -51,6 +51,9 @@ enum class Anomaly : std::uint8_t {
   write_skew,                ///< two transactions each missed the other's write
   // Of single operations.
   lost_write,                ///< an acknowledged update that later reads keep missing, or that a final read lacks
+  // Of scans.
+  phantom,                   ///< a scan missed a row, and no order of the transactions lets it
+  predicate_many_preceders,  ///< one scan of a transaction shows what another transaction did, and another scan of it does not
 };
 
 /// Adya's class of a cycle (1999; Cerone and Gotsman's G-nonadjacent), or of a read whose value should not have been seen. "Process": session order is part of the cycle; "realtime": real time is.
@@ -63,6 +66,7 @@ enum class Phenomenon : std::uint8_t {
   g_single, g_single_process, g_single_realtime,                ///< with one anti-dependency
   g_nonadjacent, g_nonadjacent_process, g_nonadjacent_realtime, ///< with several, no two of them in a row
   g2_item, g2_item_process, g2_item_realtime,                   ///< with two in a row
+  g2, g2_process, g2_realtime,                                  ///< the same, where a scan missed a row
 };
 
 [[nodiscard]] std::string_view name_of(Answer answer);

@@ -60,7 +60,7 @@ _OBJECTS = {
 _GIVEN: Dict[str, Tuple[str, ...]] = {  # every other operation is given a value
     "cas": ("expected", "value"), "read": (), "delete": (), "dequeue": (), "pop": (), "acquire": (), "release": (),
 }
-_ANSWERED = {"read": "value", "dequeue": "value", "pop": "value", "cas": "success", "contains": "success"}
+_ANSWERED = {"read": "value", "dequeue": "value", "pop": "value", "scan": "value", "cas": "success", "contains": "success"}
 
 
 class Operation:
@@ -184,6 +184,17 @@ class Recorder:
         fields.update((name, _value(value, objects=True)) for name, value in given.items())
         return self._invoke(process, op, fields)
 
+    def scan(self, process: Name, start: Optional[Name] = None, end: Optional[Name] = None, *, prefix: Optional[str] = None,
+             limit: Optional[int] = None, where: Json = None) -> Operation:
+        """The same for a scan of the registers from `start` up to, not including, `end`. Its answer is a list of (key, value)."""
+        if "cas" not in self._operations:
+            raise ValueError("only registers can be scanned")
+        asked = {"from": start, "to": end, "prefix": prefix, "limit": limit}
+        fields: Dict[str, Any] = {name: _name(given) for name, given in asked.items() if given is not None}
+        if where is not None:
+            fields["where"] = _value(where)
+        return self._invoke(process, "scan", {"process": _name(process), "op": "scan", **fields})
+
     def _invoke(self, process: Name, op: str, fields: Dict[str, Any]) -> Operation:
         rest = _json(fields)[1:-1]
         who = _json(process)
@@ -208,8 +219,8 @@ class Recorder:
         """
         if operation._recorder is not self:
             raise RuntimeError("an operation is marked after its completion, or by another recorder")
-        if self._operations and operation._op not in ("read", "contains", "dequeue"):
-            raise ValueError(f"only read, contains and dequeue can be final, not {operation._op}")
+        if self._operations and operation._op not in ("read", "contains", "dequeue", "scan"):
+            raise ValueError(f"only read, scan, contains and dequeue can be final, not {operation._op}")
         operation._final = True
 
     def ok(self, operation: Operation, *answer: Json, node: Optional[Name] = None, version: Optional[int] = None) -> None:
@@ -647,7 +658,8 @@ def _judged_by_program(source: _Source, models: str, columns: Optional[Dict[str,
 
 # Fields of a native history.
 _OF_HEADER = {"clio", "name", "about", "object", "initial", "expect", "clock", "time_unit", "staleness"}
-_OF_OPERATION = {"process", "op", "key", "expected", "value", "success", "call", "return", "status", "node", "version", "txn", "final"}
+_OF_OPERATION = {"process", "op", "key", "expected", "value", "success", "call", "return", "status", "node", "version", "txn", "final",
+                 "from", "to", "prefix", "limit", "where"}
 
 
 def _operations(source: _Source, ids: List[int]) -> List[Dict[str, Any]]:

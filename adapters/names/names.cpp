@@ -11,6 +11,7 @@
 
 #include "adapters/format.hpp"
 #include "adapters/text/plain_text.hpp"
+#include "checker/history/scan.hpp"
 #include "checker/history/user_object.hpp"
 
 namespace clio::names {
@@ -162,7 +163,9 @@ std::optional<Field> time_called(std::string word) {
 std::string known_words() {
   std::string text;
   for (const std::string_view name : kFieldNames) text += std::string(text.empty() ? "" : ", ") + std::string(name);
-  return text + ", answer, final, exact, loose, ties, an operation (read, write, ...), or ok, fail, unknown or invoke";
+  return text +
+         ", from, to, prefix, limit, where, answer, final, exact, loose, ties, an operation (read, write, ...), begin, commit, "
+         "rollback, or ok, fail, unknown or invoke";
 }
 
 /// "call_ms": one of Clio's words for times, with the unit of the file's.
@@ -319,6 +322,12 @@ Names::Names(const ReadOptions& options) : object_(options.object) {
       add(calls_, clio, words, clio);
     } else if (const std::optional<Kind> kind = kind_named(clio)) {
       add(operations_, clio, words, *kind);
+    } else if (clio == "scan" && !object_) {
+      add(operations_, clio, words, Kind::scan);
+    } else if (is_member_of_scan(clio) && !object_) {
+      add(parts_of_scans_, clio, words, clio);
+    } else if (clio == "begin" || clio == "commit" || clio == "rollback") {
+      add(statements_, clio, words, clio);
     } else if (const std::optional<Outcome> outcome = outcome_named(clio)) {
       add(outcomes_, clio, words, *outcome);
     } else if (clio == "answer") {
@@ -341,7 +350,7 @@ Names::Names(const ReadOptions& options) : object_(options.object) {
 std::optional<Field> Names::field(std::string_view word) const {
   constexpr std::size_t kLongest = 200;  // bytes: no known name comes near, and text without end is looked at once
   if (const Field* mapped = find(fields_, word)) return *mapped;
-  if (word.size() > kLongest || is_member(word)) return std::nullopt;
+  if (word.size() > kLongest || is_member(word) || find(parts_of_scans_, word) != nullptr) return std::nullopt;
   if (const auto half = half_width(word)) return field(*half);
   const std::string whole = plain_word(word);
   if (const auto field = in_table(kFieldWords, whole)) return field;
@@ -411,6 +420,17 @@ bool Names::is_member(std::string_view word) const {
     if (behind != '_' && std::isalnum(static_cast<unsigned char>(behind)) == 0) return true;
   }
   return false;
+}
+
+std::optional<std::string> Names::part_of_scan(std::string_view column) const {
+  if (const std::string* mapped = find(parts_of_scans_, column)) return *mapped;
+  const std::string plain = plain_word(column);
+  return is_member_of_scan(plain) && !maps_field(column) ? std::optional(plain) : std::nullopt;
+}
+
+std::string_view Names::statement(std::string_view word) const {
+  const std::string* const mapped = find(statements_, word);
+  return mapped != nullptr ? *mapped : word;
 }
 
 std::optional<Outcome> Names::outcome(std::string_view word) const {

@@ -106,6 +106,10 @@ class Names {
   [[nodiscard]] std::optional<std::string> call(std::string_view word) const;
   /// Whether that object asks for a member of this name, which then is one, whatever it means elsewhere.
   [[nodiscard]] bool is_member(std::string_view word) const;
+  /// Which part of a scan's request a column holds: "from", "to", "prefix", "limit" or "where".
+  [[nodiscard]] std::optional<std::string> part_of_scan(std::string_view column) const;
+  /// "begin", "commit" or "rollback" if the mapping gives the word that meaning, and otherwise the word.
+  [[nodiscard]] std::string_view statement(std::string_view word) const;
   [[nodiscard]] std::optional<Outcome> outcome(std::string_view word) const;
   /// The same in a column of outcomes, where a number can be a code of HTTP: 200 went well, and after 503 nobody knows.
   [[nodiscard]] std::optional<Outcome> status(std::string_view word) const;
@@ -143,7 +147,7 @@ class Names {
   Mapping<int> units_;
   Mapping<Kind> operations_;
   Mapping<Outcome> outcomes_;
-  Mapping<std::string> calls_;
+  Mapping<std::string> calls_, parts_of_scans_, statements_;
   std::shared_ptr<const UserObject> object_;
   std::string wrong_;
   Mapping<Spelling> spellings_;

@@ -68,7 +68,7 @@ class PostgresClient final : public Client {
         own_(session() % settings.at.size()) {}
 
   Answer ask(const Request& request) override {
-    const bool reads = request.op() == "read", elsewhere = reads && settings_.reads != "primary";
+    const bool reads = request.op() == "read" || request.op() == "scan", elsewhere = reads && settings_.reads != "primary";
     const std::size_t server = settings_.reads == "sticky" ? own_ : random_() % servers_.size();
     std::unique_ptr<Connection>& connection = elsewhere ? servers_[server] : primary_;
     try {
@@ -103,6 +103,7 @@ class PostgresClient final : public Client {
   Answer operation(Connection& connection, const Request& request) {
     const std::string op = request.op();
     if (op == "read") return Answer::done("value", read(connection, request.key()));
+    if (op == "scan") return Answer::done("value", scan(connection, request["from"], request["to"]));
     if (op != "cas") {
       write(connection, op, request.key(), request.text("value"));
       return Answer::done();
@@ -123,11 +124,13 @@ class PostgresClient final : public Client {
     try {
       connection.ask("BEGIN ISOLATION LEVEL " + level);
       for (Json& operation : operations) {
-        const std::string op = operation.at("op"), key = operation.at("key");
+        const std::string op = operation.at("op");
         if (op == "read")
-          operation["value"] = read(connection, key);
+          operation["value"] = read(connection, operation.at("key"));
+        else if (op == "scan")
+          operation["value"] = scan(connection, operation.at("from"), operation.at("to"));
         else
-          write(connection, op, key, operation.at("value").dump());
+          write(connection, op, operation.at("key"), operation.at("value").dump());
       }
     } catch (const Lost& lost) {
       throw Refused{lost.why};  // without a COMMIT it is rolled back
@@ -136,15 +139,26 @@ class PostgresClient final : public Client {
     return Answer::done("txn", operations);
   }
 
-  Json read(Connection& connection, const std::string& key) {
-    const Rows rows = connection.ask(
-        std::string("SELECT value, ") + kApplied + ", pg_is_in_recovery() FROM (SELECT 1) one LEFT JOIN clio_values ON key = $1", {key});
+  /// One row, with `what` in its first column.
+  Rows select(Connection& connection, const std::string& what, const std::string& from, const std::vector<std::string>& values) {
+    Rows rows = connection.ask("SELECT " + what + ", " + kApplied + ", pg_is_in_recovery() FROM " + from, values);
     // Behind a pooler, a connection can move to another server.
     if (&connection == primary_.get() && text_at(rows, 2) == "t") throw Refused{connection.address() + " now leads to a standby"};
     position_ = number_at(rows, 1);
-    const std::string text = text_at(rows, 0);
+    return rows;
+  }
+
+  Json read(Connection& connection, const std::string& key) {
+    const std::string text = text_at(select(connection, "value", "(SELECT 1) one LEFT JOIN clio_values ON key = $1", {key}), 0);
     if (settings_.object == "list") return value_of("[" + text + "]");
     return text.empty() ? Json() : value_of(text);
+  }
+
+  Json scan(Connection& connection, const std::string& from, const std::string& to) {
+    const std::string what = "coalesce(json_agg(json_build_array(key, value)), '[]')";
+    Json rows = Json::parse(text_at(select(connection, what, "clio_values WHERE key >= $1 AND key < $2", {from, to}), 0));
+    for (Json& row : rows) row[1] = value_of(row[1].get<std::string>());
+    return rows;
   }
 
   void write(Connection& connection, const std::string& op, const std::string& key, const std::string& value) {

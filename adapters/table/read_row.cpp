@@ -76,6 +76,11 @@ std::string TableReader::see_names() {
 
 /// A guess at what a word for an operation means; "true" in a column such as is_write has the column's meaning.
 std::string TableReader::guess_operation(const std::string& word) const {
+  const std::string plain = names::plain_word(word);
+  for (const char* boundary : {"begin", "commit", "rollback"}) {
+    if (plain.starts_with(boundary)) return boundary;
+  }
+  if (plain.find("range") != std::string::npos || plain.find("scan") != std::string::npos) return "scan";
   const std::optional<bool> truth = truth_of({Cell::Type::bare, word});
   const std::string said(names::likely_operation(truth ? columns_[Field::op].name : word));
   return truth != false ? said : said == "read" ? "write" : "read";
@@ -99,7 +104,7 @@ std::string TableReader::say_what_words_mean(Field field) const {
   for (const std::string& word : words) {
     if (mapping.size() == kMappedMax || (field == Field::op ? names_.operation(word).has_value() : names_.status(word).has_value()))
       continue;
-    if (field == Field::op && Statements::boundary_named(word)) continue;
+    if (field == Field::op && (Statements::boundary_named(names_.statement(word)) || names::plain_word(word) == "scan")) continue;
     mapping.emplace_back(field == Field::op ? guess_operation(word) : guess_outcome(word, ok_known), word);
     ok_known = ok_known || mapping.back().first == "ok";
   }
@@ -122,7 +127,7 @@ std::string TableReader::read_kind(Operation& row) {
   const std::string_view word = cell(Field::op).text;
   if (word.empty()) return "found an empty operation; expected read, write, cas, delete or one of another object";
   const std::optional<Kind> kind = kind_of(word);
-  if (!kind && Statements::boundary_named(word))
+  if (!kind && Statements::boundary_named(names_.statement(word)))
     return "found " + shown(word) + " among events; expected one row for each statement where there are transactions";
   if (!kind && calls_) return unknown_operation(*options_.object, word);
   if (!kind)
@@ -150,6 +155,10 @@ std::string TableReader::begin(Operation& row) {
   Value name_read;
   if (calls_) {
     // Its own function says of which key a call is.
+  } else if (row.kind == Kind::scan ||
+             (row.kind == Kind::read && columns_.has(Field::key) && !given(Field::key) && first_part_of_scan() != Columns::kNone)) {
+    row.kind = Kind::scan;
+    return read_range(row);
   } else if (!columns_.has(Field::key)) {
     row.key = builder_.key(Value());
   } else {
@@ -157,6 +166,8 @@ std::string TableReader::begin(Operation& row) {
     if (key.type != Cell::Type::string && (key.text.empty() || (key.type == Cell::Type::json && is_blank(key))))
       return "found an empty key; expected an integer or a name, or no column of keys";
     if (std::string wrong = read_name(cell(Field::key), name_read); !wrong.empty()) return "as the key " + wrong;
+    if (keys_are_strings_ && key.type == Cell::Type::bare) name_read = Value(std::string(key.text));
+    note_stray_range(row.kind);
     row.key = name_read.as_int() ? builder_.key(*name_read.as_int()) : builder_.key(name_read);
   }
   return {};
@@ -425,7 +436,7 @@ std::string TableReader::add(const Operation& read) {
 
 /// An operation of that name is no boundary.
 std::optional<Statements::Boundary> TableReader::boundary_of(std::string_view word) {
-  return kind_of(word) ? std::nullopt : Statements::boundary_named(word);
+  return kind_of(word) ? std::nullopt : Statements::boundary_named(names_.statement(word));
 }
 
 std::string TableReader::read_boundary(Statements::Boundary boundary) {
@@ -505,13 +516,16 @@ std::string TableReader::finish_event(std::size_t position, const Operation& eve
   if (given(Field::op)) {
     Operation again;
     if (std::string wrong = read_kind(again); !wrong.empty()) return wrong;
-    if (again.kind != row.kind) return "found the answer of " + std::string(name_of(again.kind)) + call;
+    if (again.kind != row.kind && !(again.kind == Kind::read && row.kind == Kind::scan))
+      return "found the answer of " + std::string(name_of(again.kind)) + call;
   }
   if (given(Field::key)) {
     Value key;
-    if (!read_name(cell(Field::key), key).empty() || builder_.key(key) != row.key)
-      return "found the answer for the key " + shown(cell(Field::key).text) + call;
+    const bool is_name = read_name(cell(Field::key), key).empty();
+    if (keys_are_strings_ && cell(Field::key).type == Cell::Type::bare) key = Value(std::string(cell(Field::key).text));
+    if (!is_name || builder_.key(key) != row.key) return "found the answer for the key " + shown(cell(Field::key).text) + call;
   }
+  if (std::string wrong = row.kind == Kind::scan ? compare_range(row) : std::string(); !wrong.empty()) return wrong;
   row.status = event.status;
   row.response = event.response;
   if (std::string wrong = read_outcome(row); !wrong.empty()) return wrong;

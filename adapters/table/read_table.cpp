@@ -75,6 +75,9 @@ std::string TableReader::prepare() {
   find_marks();
   unknown_ = columns_.unknown();
   if (calls_) find_members();
+  std::copy_if(unknown_.begin(), unknown_.end(), std::back_inserter(parts_of_scans_),
+               [&](std::size_t c) { return names_.part_of_scan(columns_[c].name).has_value(); });
+  keys_are_strings_ = !parts_of_scans_.empty() && names_.spelling_of(columns_[Field::key].name) == names::Spelling::exact;
   group_spellings();
   if (std::string wrong = look_at_returns(); !wrong.empty()) return wrong;
   if (std::string wrong = survey_results(); !wrong.empty()) return wrong;
@@ -392,6 +395,7 @@ void TableReader::settle_object() {
 
 /// Operations without a value, and in the same rows a column that nobody knows: that is where the values are, or why there are none.
 void TableReader::look_at_answers() {
+  if (stray_range_ && (kinds_ >> static_cast<unsigned>(Kind::scan) & 1U) != 0) errors_.push_back(*stray_range_);
   for (std::size_t kind = 0; kind < beside_.size(); ++kind) {
     for (std::size_t i = 0; i < unknown_.size(); ++i) {
       const std::string& column = columns_[unknown_[i]].name;

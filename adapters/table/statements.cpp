@@ -118,7 +118,7 @@ void Statements::finish(HistoryBuilder& builder) {
       row.call = transaction.call;
       row.response = status == Status::unknown || !builder.timed() ? kNever : transaction.response;
     }
-    builder.add_transaction(rows);
+    builder.add_statements(rows);
   }
   if (!without_end.empty()) {
     add_note(builder.header(),

@@ -25,7 +25,9 @@ namespace clio::table {
 using names::Outcome;
 
 /// Whether the operation is answered with a value.
-[[nodiscard]] inline bool reads(Kind kind) { return kind == Kind::read || kind == Kind::dequeue || kind == Kind::pop; }
+[[nodiscard]] inline bool reads(Kind kind) {
+  return kind == Kind::read || kind == Kind::dequeue || kind == Kind::pop || kind == Kind::scan;
+}
 
 /// Remembers what a few words mean that stand in many rows.
 template <class Meaning>
@@ -113,6 +115,10 @@ class TableReader {
   [[nodiscard]] Field field_of_answer() const;
   std::string see_names();
   std::string read_given(Operation& row);
+  [[nodiscard]] std::size_t first_part_of_scan() const;
+  std::string read_range(Operation& row);
+  std::string compare_range(const Operation& call);
+  void note_stray_range(Kind kind);
   std::string read_answer(Operation& row);
   std::string read_success(Operation& row);
   std::string read_result_of_change(Operation& row);
@@ -150,7 +156,10 @@ class TableReader {
     return outcomes_.of(word, [&](std::string_view w) { return names_.outcome(w); });
   }
   [[nodiscard]] std::optional<Kind> kind_of(std::string_view word) {
-    return kinds_known_.of(word, [&](std::string_view w) { return names_.operation(w); });
+    return kinds_known_.of(word, [&](std::string_view w) {
+      const std::optional<Kind> kind = names_.operation(w);
+      return !kind && !calls_ && names::plain_word(w) == "scan" ? Kind::scan : kind;
+    });
   }
   /// Reads the value in a field, unless its spelling leaves it open.
   std::string value(Field field, Spellings::Use use, ValueId& out) {
@@ -237,6 +246,9 @@ class TableReader {
   std::vector<events::Call> event_calls_;                     ///< by operation, where rows are events
 
   Statements statements_;
+  std::vector<std::size_t> parts_of_scans_;  ///< the columns from, to, prefix, limit and where
+  bool keys_are_strings_ = false;            ///< beside such columns, `exact` applies to integers too
+  std::optional<InputError> stray_range_;    ///< the first row that fills one of them and is no scan
 
   struct Event {
     std::uint32_t called_at = 0, returned_at = 0;  ///< 1-based positions among the events

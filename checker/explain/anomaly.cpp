@@ -7,6 +7,8 @@
 #include <algorithm>
 #include <vector>
 
+#include "checker/scans/read_of_scan.hpp"
+
 namespace clio {
 namespace {
 
@@ -29,6 +31,47 @@ class Namer {
   }
 
   [[nodiscard]] Anomaly name() const {
+    const Anomaly of_items = name_of_items();
+    if (!has_miss_of_scan()) return of_items;
+    switch (of_items) {
+      case Anomaly::non_repeatable_read: return has_two_scans() ? Anomaly::predicate_many_preceders : Anomaly::phantom;
+      case Anomaly::fractured_read: return has_two_scans() ? Anomaly::predicate_many_preceders : of_items;
+      case Anomaly::write_skew:
+      case Anomaly::read_skew:
+      case Anomaly::other_cycle: return Anomaly::phantom;
+      default: return of_items;
+    }
+  }
+
+  [[nodiscard]] std::optional<Phenomenon> phenomenon() const {
+    if (!has_miss_of_scan()) return it_.phenomenon;
+    if (it_.phenomenon == Phenomenon::g2_item) return Phenomenon::g2;
+    if (it_.phenomenon == Phenomenon::g2_item_process) return Phenomenon::g2_process;
+    return it_.phenomenon == Phenomenon::g2_item_realtime ? Phenomenon::g2_realtime : it_.phenomenon;
+  }
+
+ private:
+  /// The reads that the cycle hangs on.
+  [[nodiscard]] std::vector<OpId> reads() const {
+    std::vector<OpId> reads;
+    for (const std::size_t i : with_reasons(it_.links, cycle_)) {
+      if (link(i).read) reads.push_back(case_.read(*link(i).read).op);
+    }
+    return reads;
+  }
+  [[nodiscard]] bool has_miss_of_scan() const {
+    const std::vector<OpId> all = reads();
+    return std::any_of(all.begin(), all.end(), [&](OpId read) { return is_miss_of_scan(case_.core().history(), read); });
+  }
+  [[nodiscard]] bool has_two_scans() const {
+    const History& history = case_.core().history();
+    std::vector<OpId> all = reads();
+    std::erase_if(all, [&](OpId read) { return !is_read_of_scan(history, read); });
+    return std::any_of(all.begin(), all.end(), [&](OpId read) { return !are_of_one_scan(history, all.front(), read); });
+  }
+
+  /// As if the reads of scans were reads of single keys.
+  [[nodiscard]] Anomaly name_of_items() const {
     const bool transactions = case_.core().over_transactions();
     if (transactions && derived_.empty())
       return has(cycle_, Relation::reads_from) ? Anomaly::circular_information_flow : Anomaly::dirty_write;
@@ -54,7 +97,6 @@ class Namer {
     return transactions ? several_transactions() : several_operations();
   }
 
- private:
   [[nodiscard]] const Link& link(std::size_t i) const { return it_.links[i]; }
   [[nodiscard]] bool is(std::size_t i, Relation relation) const { return link(i).relation == relation; }
   [[nodiscard]] static bool all(const Trail& trail, auto property) { return std::all_of(trail.begin(), trail.end(), property); }
@@ -141,5 +183,7 @@ class Namer {
 }  // namespace
 
 Anomaly anomaly_of(const Case& at, const Contradiction& contradiction) { return Namer(at, contradiction).name(); }
+
+std::optional<Phenomenon> phenomenon_of(const Case& at, const Contradiction& contradiction) { return Namer(at, contradiction).phenomenon(); }
 
 }  // namespace clio

@@ -5,6 +5,7 @@
 
 #include "checker/history/initial_spelling.hpp"
 #include "checker/history/user_object.hpp"
+#include "checker/scans/read_of_scan.hpp"
 #include "checker/support/unprintable.hpp"
 
 namespace clio {
@@ -34,12 +35,13 @@ char letter_of(Kind kind, Object object) {
     case Kind::append: return object == Object::list || object == Object::text ? 'A' : '?';
     case Kind::acquire: return 'L';
     case Kind::release: return 'F';
-    case Kind::call: break;  // has a name
+    case Kind::call:
+    case Kind::scan: break;  // has a name
   }
   return '?';
 }
 
-bool has_value(Kind kind) { return kind != Kind::erase && kind != Kind::acquire && kind != Kind::release && kind != Kind::cas && kind != Kind::call; }
+bool has_value(Kind kind) { return kind != Kind::erase && kind != Kind::acquire && kind != Kind::release && kind != Kind::cas && !has_request(kind); }
 
 /// What a read, dequeue or pop returned, as the pictures show it: "-" is the initial value, except of a counter; nothing where nothing came back.
 std::string result_text(const History& history, OpId op, const ShortValues& shown) {
@@ -48,6 +50,7 @@ std::string result_text(const History& history, OpId op, const ShortValues& show
   if (history.kind(op) != Kind::read) return whole_text(shown(value));
   const bool collection = history.object() == Object::set || history.object() == Object::list;
   const Value initial = collection ? Value(Value::Array{}) : history.value_at(history.initial(history.key(op)));
+  if (is_miss_of_scan(history, op)) return "-";
   return value == initial && history.object() != Object::counter && !spells_initial_value(history.header()) ? "-" : whole_text(shown(value));
 }
 
@@ -71,11 +74,29 @@ std::string whole_text(const Value& value) {
 std::string describe(const Value& value) { return whole_text(shortened(value)); }
 
 std::string describe(const History& history, ProcessId process) {
-  const Value& name = history.process_name(process);
+  const Value& name = name_in_file(history.process_name(process));
   return (name.as_string() ? "" : "process ") + describe(name);
 }
 
+std::string range_text(const Scan& scan) {
+  std::string text = scan.prefix != nullptr ? "the prefix " + describe(*scan.prefix) : "";
+  if (scan.from != nullptr || scan.to != nullptr) {
+    text += text.empty() ? "" : " in ";
+    text += scan.to == nullptr     ? describe(*scan.from) + " and above"
+            : scan.from == nullptr ? "the keys below " + describe(*scan.to)
+                                   : describe(*scan.from) + " to " + describe(*scan.to);
+  }
+  if (scan.where == nullptr) return text.empty() ? "all keys" : text;
+  const Value::Array& test = *scan.where->as_array();
+  const std::string operands = describe(test[1]) + (test.size() == 3 ? " = " + describe(test[2]) : "");
+  return text + (text.empty() ? "" : " for ") + "values " + *test.front().as_string() + " " + operands;
+}
+
 std::string request_text(const History& history, OpId op, const ShortValues& shown) {
+  if (history.kind(op) == Kind::scan) {
+    const Scan scan(history, op);
+    return "scan(" + range_text(scan) + (scan.limit == 0 ? "" : ", limit " + std::to_string(scan.limit)) + ")";
+  }
   Value number;
   if (std::string own = history.header().user->describe(call_of(history, op, number)); !own.empty()) return own;
   const Value& request = history.values().entry(history.expected(op));
@@ -99,9 +120,9 @@ std::string describe(const History& history, OpId op) { return describe(history,
 std::string describe(const History& history, OpId op, const ShortValues& shown) {
   const auto text_of = [&](ValueId value) { return whole_text(shown(history.value_at(value))); };
   const Kind kind = history.kind(op);
-  const Value& key = history.key_name(history.key(op));
+  const Value& key = name_in_file(history.key_name(history.key(op)));
   std::string text = describe(history, history.process(op)) + " ";
-  if (kind == Kind::call) {
+  if (has_request(kind)) {
     text += call_text(history, op, shown);
   } else {
     text += std::string(1, letter_of(kind, history.object())) + "(" + (key.is_null() ? "" : whole_text(shown(key))) + ")";
@@ -111,7 +132,7 @@ std::string describe(const History& history, OpId op, const ShortValues& shown) 
   } else if (kind == Kind::read || kind == Kind::dequeue || kind == Kind::pop) {
     text += result_text(history, op, shown);
   } else if (has_value(kind)) {
-    text += text_of(history.value(op));
+    text += text_of(value_in_file(history, op));
   }
   if ((kind == Kind::cas || kind == Kind::contains) && !history.success(op)) text += ":no";
   if (history.status(op) == Status::unknown) text += "?";

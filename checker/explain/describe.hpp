@@ -4,6 +4,7 @@
 
 #include "checker/explain/short_values.hpp"
 #include "checker/history/history.hpp"
+#include "checker/history/scan.hpp"
 #include "checker/verdict.hpp"
 
 namespace clio {
@@ -28,5 +29,11 @@ namespace clio {
 
 /// What an edge stands for, and on which key: "write-order on x".
 [[nodiscard]] std::string describe_relation(const History& history, const Edge& edge);
+
+/// Whether request_text() and call_text() describe it, because it has no single key.
+[[nodiscard]] inline bool has_request(Kind kind) { return kind == Kind::call || kind == Kind::scan; }
+
+/// What a scan is of: "m to n", "all keys", "the prefix p for values > 3".
+[[nodiscard]] std::string range_text(const Scan& scan);
 
 }  // namespace clio

@@ -19,6 +19,7 @@
 #include "checker/explain/small.hpp"
 #include "checker/explain/story.hpp"
 #include "checker/explain/version_words.hpp"
+#include "checker/scans/read_of_scan.hpp"
 #include "checker/support/listed.hpp"
 
 namespace clio {
@@ -42,7 +43,13 @@ class HeadlineWriter {
 
   [[nodiscard]] Headline headline() const {
     if (it_.orders > 1) return answers_that_clash();
-    return it_.other.empty() ? of_cycle(it_.cycle) : of_either_order();
+    Headline headline = it_.other.empty() ? of_cycle(it_.cycle) : of_either_order();
+    const std::vector<OpId> untold = untold_reads();
+    if (untold.size() > 2) headline.text += "; " + how_many(untold.size(), "other read") + " matter too";
+    if (untold.empty() || untold.size() > 2) return headline;
+    headline.text += "; it also matters that " + say_.finding(untold.front(), kNoOp);
+    if (untold.size() == 2) headline.text += ", and that " + say_.finding(untold.back(), kNoOp);
+    return headline;
   }
 
  private:
@@ -99,6 +106,7 @@ class HeadlineWriter {
                      [&](const auto& a, const auto& b) { return earlier_in_program(history_, a.read, b.read); });
     return misses;
   }
+  [[nodiscard]] bool by_scan(const MissedWrite& miss) const { return is_miss_of_scan(history_, miss.read); }
   /// False if the write left the value that was read: then only the choice of a source makes it a miss.
   [[nodiscard]] bool visible(const MissedWrite& miss) const { return !say_.agrees(miss.read, miss.write); }
 
@@ -111,10 +119,27 @@ class HeadlineWriter {
     return say_.agrees(other.op_from, other.op_to) ? nullptr : &other;
   }
 
+  /// The reads that the contradiction needs and that no phrase has told so far. Without them the story would fit the model. Only reads of
+  /// registers in transactions count: elsewhere the file or the lists show the order of the writes.
+  [[nodiscard]] std::vector<OpId> untold_reads() const {
+    std::set<OpId> reads;
+    for (const Trail* cycle : {&it_.cycle, &it_.other}) {
+      for (const std::size_t i : registers() && history_.transactional() ? with_reasons(it_.links, *cycle) : Trail()) {
+        if (link(i).read && !say_.has_told(case_.read(*link(i).read).op)) reads.insert(case_.read(*link(i).read).op);
+      }
+    }
+    return {reads.begin(), reads.end()};
+  }
+  /// For a sentence that counts the reads that it leaves out.
+  void note_all_told() const {
+    for (const OpId read : untold_reads()) say_.note_told(read);
+  }
+
   /// Whether `a` is less to blame than `b`: the suspect comes last, and the others in their order.
   [[nodiscard]] bool less_suspect(OpId a, OpId b) const { return a != suspect_ && (b == suspect_ || earlier_in_program(history_, a, b)); }
   /// `reads` are those that the text names. `others` may hold kNoOp, and the least important come last.
   [[nodiscard]] Headline about(std::string text, std::vector<OpId> reads, const std::vector<OpId>& others) const {
+    for (const OpId read : reads) say_.note_told(read);
     const auto blamed = std::max_element(reads.begin(), reads.end(), [&](OpId a, OpId b) { return less_suspect(a, b); });
     Headline headline{.text = std::move(text), .blamed = blamed == reads.end() ? kNoOp : *blamed, .operations = std::move(reads)};
     std::vector<OpId>& all = headline.operations;
@@ -256,7 +281,10 @@ class HeadlineWriter {
     const OpId read = miss.read, write = miss.write;
     const Phrasing how{.after = read, .past = true, .newer = newer};
     const bool timed = !only(miss.known, Relation::real_time).empty();
-    const auto after = [&](OpId op) { return say_.finding(read, write) + set_off(timed ? words_.after(op, read) : "after"); };
+    const auto after = [&](OpId op) {
+      if (are_of_one_scan(history_, read, op)) return say_.finding(read, write) + ", although ";
+      return say_.finding(read, write) + set_off(timed ? words_.after(op, read) : "after");
+    };
     if (const std::optional<std::size_t> seen = last_seen(miss))
       return after(link(*seen).op_to) + say_.finding(link(*seen).op_to, link(*seen).op_from, how);
     if (const std::string node = words_.node(write); timed && !node.empty()) {
@@ -291,15 +319,16 @@ class HeadlineWriter {
     }
     if (const std::optional<std::size_t> seen = last_seen(miss)) {
       const OpId other = link(*seen).op_to, shown = link(*seen).op_from;
-      if (shown == write) return read_twice(read, other, write);
+      if (shown == write || are_one_write(history_, shown, write)) return read_twice(read, other, write);
       const Trail before(miss.known.begin(), std::find(miss.known.begin(), miss.known.end(), *seen));
       const std::string first = !together(other, read)
                                     ? read_after(miss, false)
                                     : actor(read) + " " + say_.answer(other, shown) + " but " + say_.answer(read, write, {.after = other});
       return first + ". " + with_capital(ordered(write, before, shown));
     }
-    const std::string missed = actor(read) + (registers() ? " " + say_.answer(read, write) + " and so" : "") + " missed " +
-                               the_write_of(write, registers() ? read : kNoOp);
+    const std::string missed = by_scan(miss) ? say_.missed_by_scan(read, write)
+                                             : actor(read) + (registers() ? " " + say_.answer(read, write) + " and so" : "") + " missed " +
+                                                   the_write_of(write, registers() ? read : kNoOp);
     const Link& last = link(miss.known.back());
     if (miss.known.size() == 1 && last.relation == Relation::write_order) {
       return missed + ", though its own " + say_.change(last.op_to) + " took effect after " +
@@ -310,6 +339,8 @@ class HeadlineWriter {
   }
   [[nodiscard]] std::string read_twice(OpId one, OpId other, OpId write) const {
     const auto [first, second] = std::minmax(one, other);
+    if (is_miss_of_scan(history_, first) && !say_.agrees(first, write))
+      return say_.missed_by_scan(first, write) + ", but then the same transaction " + say_.answer(second, write);
     return actor(first) + " read " + words_.key(first) + " twice: first it " + say_.answer(first, write, {.after = first}) + ", then it " +
            say_.answer(second, write, {.after = first});
   }
@@ -318,6 +349,7 @@ class HeadlineWriter {
 
   /// Two transactions or compare-and-sets that changed one key, and each missed the other.
   [[nodiscard]] std::optional<std::string> lost_update(const MissedWrite& a, const MissedWrite& b) const {
+    if (by_scan(a) || by_scan(b)) return std::nullopt;
     if (a.link->place != b.link->place || !together(a.read, b.write) || !together(b.read, a.write) || together(a.read, b.read))
       return std::nullopt;
     if (!history_.transactional()) {
@@ -371,6 +403,7 @@ class HeadlineWriter {
     if (reads.size() + only(cycle, Relation::session_order).size() + 2 != cycle.size()) return std::nullopt;
     if (reads.empty()) {  // write skew, or store buffering
       const auto half = [&](const MissedWrite& miss, OpId write) {
+        if (by_scan(miss) && cycle.size() == 2) return say_.missed_by_scan(miss.read, miss.write);
         return words_.process(write) + " " + say_.wrote(write) + " and " + say_.answer(miss.read, miss.write) + say_.where(miss.read);
       };
       return half(a, b.write) + "; " + half(b, a.write) + ". Each missed the other's " + (registers() ? "write" : "change");
@@ -379,6 +412,7 @@ class HeadlineWriter {
       return std::any_of(reads.begin(), reads.end(), [&](std::size_t i) { return link(i).op_from == write && own(link(i).op_to, reader); });
     };
     if (reads.size() != 2 || !saw(a.read, b.write) || !saw(b.read, a.write)) return std::nullopt;
+    for (const std::size_t i : reads) say_.note_told(link(i).op_to);
     return say_.who(a.read) + " saw " + write_for(a.read, b.write) + " but not " + write_for(a.read, a.write) + ". " +  // long fork
            with_capital(say_.who(b.read)) + " saw the second but not the first";
   }
@@ -393,6 +427,7 @@ class HeadlineWriter {
     }
     const auto clause = [&](const MissedWrite& miss) {
       if (direct(miss)) return read_after(miss, false);
+      if (by_scan(miss)) return say_.missed_by_scan(miss.read, miss.write);
       return say_.who(miss.read) + " missed " + write_for(miss.read, miss.write);
     };
     const bool timed =
@@ -402,13 +437,14 @@ class HeadlineWriter {
     // Two misses alone may well fit one order. Then the dependencies between them belong to the story.
     const Trail between = misses.size() == 2 ? untold_between(misses) : Trail();
     const std::string steps = between.size() == 1 && is(between.front(), Relation::reads_from) ? steps_of(between) : "";
+    const std::string told = clause(misses.front()) + ", and " + clause(second) + (steps.empty() ? "" : ", though " + steps);
+    for (const MissedWrite& miss : misses) say_.note_told(miss.read);
+    const bool is_whole = (between.empty() || !steps.empty()) && untold_reads().empty();
     const std::string what = misses.size() > 2 ? "these and " + how_many(misses.size() - 2, "more such read")
-                             : between.empty() ? "both"
-                             : steps.empty()   ? std::string("both and the dependencies between them")
+                             : !is_whole       ? std::string("both and the dependencies between them")
+                             : steps.empty()   ? "both"
                                                : "all of that";
-    return about_misses(clause(misses.front()) + ", and " + clause(second) + (steps.empty() ? "" : ", though " + steps) +
-                            ". No single order " + (timed ? "that keeps real time " : "") + "allows " + what,
-                        {misses.front(), second});
+    return about_misses(told + ". No single order " + (timed ? "that keeps real time " : "") + "allows " + what, {misses.front(), second});
   }
   /// The reads-from and orders of writes on the ways to these reads, unless a miss's own clause tells them.
   [[nodiscard]] Trail untold_between(const std::vector<MissedWrite>& misses) const {
@@ -489,6 +525,7 @@ class HeadlineWriter {
 
   /// The last resort: the answers of the counterexample, process by process. If there are many, the two that are most to blame.
   [[nodiscard]] Headline answers_that_clash() const {
+    note_all_told();
     std::vector<OpId> reads;
     std::set<ProcessId> readers;
     for (const OpId op : case_.core().operations()) {

@@ -15,6 +15,7 @@
 #include "checker/explain/phrases.hpp"
 #include "checker/explain/small.hpp"
 #include "checker/explain/version_words.hpp"
+#include "checker/scans/read_of_scan.hpp"
 
 namespace clio {
 namespace {
@@ -145,6 +146,8 @@ class ImpossibleRead {
                   {cas});
     }
     const bool own = sets_register(history_, read_) && value_of(read_) == *value;
+    if (is_miss_of_scan(history_, read_))
+      return told(Anomaly::thin_air_read, found + ", but that row was there from the start, and nobody removed it");
     if (is_register() && value->is_null())
       return told(Anomaly::thin_air_read, found + ", but nobody deleted the initial " + words_.text(history_.initial(history_.key(read_))));
     return told(Anomaly::thin_air_read, found + ", but nobody " + (own ? "else " : "") + put() + " " + text + there);
@@ -158,8 +161,9 @@ class ImpossibleRead {
       const OpId last = *std::find_if(all.rbegin(), all.rend(), [&](OpId op) { return same_place(op, write); });
       if (say_.agrees(read_, last)) continue;
       return told(Anomaly::intermediate_read,
-                  say_.finding(read_, write) + ", a value from the middle of a transaction: " + words_.process(write) + " " +
-                      say_.wrote(write, {.after = read_}) + " and then " + say_.wrote(last, {.after = read_}) + words_.place(write),
+                  say_.finding(read_, write) + (is_miss_of_scan(history_, read_) ? ", which fits only" : ",") +
+                      " a value from the middle of a transaction: " + words_.process(write) + " " + say_.wrote(write, {.after = read_}) +
+                      " and then " + say_.wrote(last, {.after = read_}) + words_.place(write),
                   {write, last}, Phenomenon::g1b);
     }
     return told(Anomaly::intermediate_read, words_.event(read_) + ", a value from the middle of another transaction", {}, Phenomenon::g1b);

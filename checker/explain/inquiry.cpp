@@ -33,6 +33,7 @@
 
 #include "checker/explain/small.hpp"
 #include "checker/graph/graph.hpp"
+#include "checker/scans/read_of_scan.hpp"
 
 namespace clio {
 namespace {
@@ -255,7 +256,9 @@ class Inquiry {
       case Visibility::adjacent: return composed(from, reader, std::array{either}, form);
       case Visibility::read_earlier: {
         const Trail earlier = composed(from, reader, std::array{wr}, form);
-        return earlier.empty() || link(earlier.front()).op_to < link(missed).op_from ? earlier : Trail{};
+        if (earlier.empty()) return earlier;
+        const OpId first = link(earlier.front()).op_to, second = link(missed).op_from;
+        return first < second && !are_of_one_scan(case_.core().history(), first, second) ? earlier : Trail{};
       }
       case Visibility::session: return composed(from, reader, std::array{so}, form);
       case Visibility::read_then_session: return composed(from, reader, std::array{wr, so}, form);

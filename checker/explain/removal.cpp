@@ -201,6 +201,7 @@ bool Removal::observes(OpId op) const {
     case Kind::contains:
     case Kind::acquire:
     case Kind::release:
+    case Kind::scan:
     case Kind::call: return true;
     case Kind::dequeue:
     case Kind::pop: return history_->status(op) == Status::ok;

@@ -15,6 +15,7 @@
 #include "checker/explain/phrases.hpp"
 #include "checker/explain/small.hpp"
 #include "checker/explain/version_words.hpp"
+#include "checker/scans/read_of_scan.hpp"
 #include "checker/support/listed.hpp"
 
 namespace clio {
@@ -187,6 +188,8 @@ class Speaker {
   }
   [[nodiscard]] std::string source_reason(const Link& link) const {
     const std::string what = written_by(link.op_from, link.op_to), who = process(link.op_to);
+    if (is_miss_of_scan(case_.core().history(), link.op_to))
+      return who + " found " + words_.answer(link.op_to, false) + ", which fits " + what;
     if (object() == Object::list) return who + " read a list that ends with " + what;
     if (object() == Object::set)
       return who + (history().kind(link.op_from) == Kind::remove ? " did not find " : " found ") + what + words_.of_key(link.op_to, "in");

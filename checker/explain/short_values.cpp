@@ -179,7 +179,7 @@ std::optional<History> with_short_values(const History& history) {
     }
     rows.push_back(row);
     if (i + 1 < all.size() && history.transaction(all[i + 1]) == history.transaction(all[i])) continue;
-    builder.add_transaction(rows);
+    builder.add_statements(rows);
     rows.clear();
   }
   Result<History, std::vector<InputError>> built = std::move(builder).build();

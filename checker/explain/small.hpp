@@ -10,7 +10,8 @@ namespace clio {
 /// Whether it can matter: ok, or unknown and able to change something.
 [[nodiscard]] inline bool takes_part(const History& history, OpId op) {
   if (history.status(op) == Status::ok) return true;
-  return history.status(op) == Status::unknown && history.kind(op) != Kind::read && history.kind(op) != Kind::contains;
+  return history.status(op) == Status::unknown && history.kind(op) != Kind::read && history.kind(op) != Kind::contains &&
+         history.kind(op) != Kind::scan;
 }
 
 [[nodiscard]] inline bool is_failed_cas(const History& history, OpId op) {

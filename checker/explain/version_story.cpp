@@ -20,6 +20,7 @@
 #include "checker/explain/suspect.hpp"
 #include "checker/history/bare_part.hpp"
 #include "checker/judged_as.hpp"
+#include "checker/scans/read_of_scan.hpp"
 #include "checker/support/listed.hpp"
 #include "checker/support/sort_and_unique.hpp"
 
@@ -52,7 +53,7 @@ Story story_of_case(const Core& core, Contradiction contradiction, OpId suspect,
   Story story{.anomaly = anomaly_of(at, contradiction),
               .proof = sentence_of(at, contradiction, words),
               .cycle = edges_of(at, contradiction, words),
-              .phenomenon = contradiction.phenomenon,
+              .phenomenon = phenomenon_of(at, contradiction),
               .shown = {whole.begin(), whole.end()}};
   if (whole.empty() || whole.size() > kShownOperationsMax) story.shown = operations_in(at, contradiction);
   contradiction.cases = 1;
@@ -96,6 +97,7 @@ void count_the_rest(const History& history, std::span<const OpId> operations, Op
   const std::span<const OpId> shown = story.shown.empty() ? operations : std::span<const OpId>(story.shown);
   const auto left_out = [&](OpId op) { return std::find(shown.begin(), shown.end(), op) == shown.end(); };
   const bool read_a_value = history.object() == Object::register_ && reading != kNoOp && !is_failed_cas(history, reading) &&
+                            !is_miss_of_scan(history, reading) &&
                             (history.kind(reading) == Kind::read || history.kind(reading) == Kind::cas);
   std::size_t others = 0;
   for (std::size_t i = 0; read_a_value && i < history.size(); ++i) {

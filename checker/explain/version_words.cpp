@@ -3,6 +3,8 @@
 #include <algorithm>
 
 #include "checker/explain/small.hpp"
+#include "checker/history/scan.hpp"
+#include "checker/scans/read_of_scan.hpp"
 
 namespace clio {
 
@@ -18,7 +20,8 @@ bool VersionWords::shows(OpId read, const Value& element) const {
 }
 
 bool VersionWords::agrees(OpId read, OpId write) const {
-  if (history_.object() == Object::register_) return may_observe(history_, read, history_.value(write));
+  if (is_miss_of_scan(history_, read)) return !matches(Scan(history_, read).where, history_.value_at(value_in_file(history_, write)));
+  if (history_.object() == Object::register_) return may_observe(history_, read, value_in_file(history_, write));
   return shows(read, history_.value_at(history_.value(write))) != (history_.kind(write) == Kind::remove);
 }
 
@@ -53,13 +56,16 @@ std::string VersionWords::subject(OpId op, Phrasing how) const {
 }
 
 std::string VersionWords::answer(OpId read, OpId write, Phrasing how) const {
+  told_.insert(read);
   const std::string had = how.past ? "had " : "", in_key = of_key(read, "in", how);
   const std::string not_found = how.past ? "had not found " : "did not find ";
   if (history_.object() != Object::register_) {
     const Value element = history_.value_at(history_.value(write));
     return (shows(read, element) ? had + "found " : not_found) + words_.text(element) + in_key;
   }
+  if (is_miss_of_scan(history_, read)) return not_returned(read, write, how) + words_.in_scan(read);
   const ValueId value = observed_value(history_, read);
+  if (is_read_of_scan(history_, read)) return had + "read " + value_text(value, how) + of_key(read, "from", how) + words_.in_scan(read);
   if (is_failed_cas(history_, read)) return (value == kNull ? had + "found a value" : not_found + words_.text(value)) + in_key;
   const std::string found = history_.status(read) == Status::unknown ? "must have found " : had + "found ";
   if (value == kNull) return found + "no value" + in_key;
@@ -68,7 +74,24 @@ std::string VersionWords::answer(OpId read, OpId write, Phrasing how) const {
 }
 
 std::string VersionWords::finding(OpId read, OpId write, Phrasing how) const {
+  if (is_miss_of_scan(history_, read)) return the_scan(read, how) + " " + not_returned(read, write, how) + where(read);
   return subject(read, how) + " " + answer(read, write, how) + where(read);
+}
+
+std::string VersionWords::the_scan(OpId read, Phrasing how) const {
+  return (same_process(read, how) ? "its " : words_.process(read) + "'s ") + words_.scan(read);
+}
+
+std::string VersionWords::not_returned(OpId read, OpId write, Phrasing how) const {
+  told_.insert(read);
+  const bool was_there = write != kNoOp && !agrees(read, write);
+  return (was_there ? (how.past ? "had missed " : "missed ") : how.past ? "had not returned " : "did not return ") + words_.key(read);
+}
+
+std::string VersionWords::missed_by_scan(OpId read, OpId write) const {
+  const bool is_new = history_.initial(history_.key(write)) == kNull && Scan(history_, read).where == nullptr;
+  return the_scan(read) + where(read) + " missed " + words_.key(read) + ", which " + words_.process(write) + " had " +
+         (is_new ? "inserted" : "set to " + words_.written(write)) + words_.place(write);
 }
 
 std::string VersionWords::the_read(OpId read, Phrasing how) const {
@@ -87,7 +110,7 @@ std::string VersionWords::noun(OpId write) const {
 }
 
 std::string VersionWords::wrote(OpId write, Phrasing how) const {
-  const std::string had = how.past ? "had " : "", value = value_text(history_.value(write), how);
+  const std::string had = how.past ? "had " : "", value = value_text(value_in_file(history_, write), how);
   switch (history_.kind(write)) {
     case Kind::erase: return had + "deleted " + words_.key(write);
     case Kind::remove: return had + "removed " + value + of_key(write, "from", how);
@@ -103,7 +126,8 @@ std::string VersionWords::the_write(OpId write, Phrasing how) const {
 std::string VersionWords::change(OpId write, Phrasing how) const {
   const std::string start = noun(write);
   if (history_.kind(write) == Kind::erase) return start + of_key(write, "of", how);
-  return start + " of " + value_text(history_.value(write), how) + of_key(write, history_.kind(write) == Kind::remove ? "from" : "to", how);
+  return start + " of " + value_text(value_in_file(history_, write), how) +
+         of_key(write, history_.kind(write) == Kind::remove ? "from" : "to", how);
 }
 
 std::string VersionWords::order_in_list(OpId read, OpId first, OpId second, Phrasing how) const {

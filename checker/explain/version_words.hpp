@@ -1,5 +1,6 @@
 #pragma once
 
+#include <set>
 #include <span>
 #include <string>
 #include <string_view>
@@ -39,6 +40,8 @@ class VersionWords {
   [[nodiscard]] std::string answer(OpId read, OpId write, Phrasing how = {}) const;
   /// The same as a clause: "P2 read 6 from x at n1 (line 7)".
   [[nodiscard]] std::string finding(OpId read, OpId write, Phrasing how = {}) const;
+  /// "P1's scan of m to n (line 1) missed m1, which P2 had inserted (line 2)". Precondition: the read is a miss of a scan.
+  [[nodiscard]] std::string missed_by_scan(OpId read, OpId write) const;
   /// "P2's read of x (line 7)".
   [[nodiscard]] std::string the_read(OpId read, Phrasing how = {}) const;
   /// "wrote 7 to x", "had appended 7", "deleted x".
@@ -52,13 +55,20 @@ class VersionWords {
   /// "P3 found 1 before 2 in l (line 7)" or "P3 found 1 but not 2 in l (line 7)", for a result of read_that_orders().
   [[nodiscard]] std::string order_in_list(OpId read, OpId first, OpId second, Phrasing how = {}) const;
 
+  /// Whether a phrase has said what this read returned.
+  [[nodiscard]] bool has_told(OpId read) const { return told_.contains(read); }
+  void note_told(OpId read) const { told_.insert(read); }
+
  private:
   [[nodiscard]] bool same_process(OpId op, Phrasing how) const;
+  [[nodiscard]] std::string the_scan(OpId read, Phrasing how = {}) const;
+  [[nodiscard]] std::string not_returned(OpId read, OpId write, Phrasing how) const;
   [[nodiscard]] std::string of_key(OpId op, std::string_view preposition, Phrasing how) const;
   [[nodiscard]] std::string value_text(ValueId value, Phrasing how) const;
 
   const History& history_;
   const Words& words_;
+  mutable std::set<OpId> told_;
 };
 
 }  // namespace clio

@@ -5,6 +5,7 @@
 #include "checker/explain/describe.hpp"
 #include "checker/explain/phrases.hpp"
 #include "checker/explain/small.hpp"
+#include "checker/scans/read_of_scan.hpp"
 
 namespace clio {
 namespace {
@@ -14,7 +15,7 @@ bool has_crowded_lines(const History& history) {
   constexpr std::size_t kSampled = 64;
   for (std::size_t i = 1; i < std::min(history.size(), kSampled); ++i) {
     const OpId a = id_at<OpId>(i - 1), b = id_at<OpId>(i);
-    const bool together = history.transaction(a) == history.transaction(b) || (history.timed() && history.call(a) == history.call(b));
+    const bool together = history.transaction(a) == history.transaction(b) || are_of_one_scan(history, a, b) || (history.timed() && history.call(a) == history.call(b));
     if (history.line(a) == history.line(b) && !together) return true;
   }
   return false;
@@ -103,38 +104,43 @@ std::string Words::of_key(OpId op, std::string_view preposition) const {
 }
 
 std::string Words::key(OpId op) const {
-  const Value& name = history_->key_name(history_->key(op));
+  const Value& name = name_in_file(history_->key_name(history_->key(op)));
   if (name.is_null()) return "the key";
   const std::string shown = text(name);
   return (shown.find_first_of("-0123456789") == 0 || shown.find_first_not_of("\"0123456789") == std::string::npos ? "key " : "") + shown;
 }
 
-std::string Words::written(OpId write) const { return text(history_->kind(write) == Kind::erase ? kNull : history_->value(write)); }
+std::string Words::scan(OpId read) const { return "scan of " + range_text(Scan(*history_, read)); }
+
+std::string Words::written(OpId write) const { return text(history_->kind(write) == Kind::erase ? kNull : value_in_file(*history_, write)); }
 
 std::string Words::answer(OpId reading, bool initial) const {
   if (is_failed_cas(*history_, reading)) return "something other than " + text(history_->expected(reading));
+  if (is_miss_of_scan(*history_, reading)) return Scan(*history_, reading).where == nullptr ? "no row" : "no matching row";
   const ValueId id = observed_value(*history_, reading);
   if (!initial) return text(id);
   return id == kNull ? "no value" : "the initial " + text(id);
 }
 
 std::string Words::observed(OpId reading, bool initial) const {
-  if (history_->kind(reading) != Kind::cas) return (initial && observed_value(*history_, reading) == kNull ? "found " : "read ") + answer(reading, initial);
+  if (history_->kind(reading) != Kind::cas) return met(reading, initial);
   if (is_failed_cas(*history_, reading)) return "found " + answer(reading, initial);
   return "replaced " + answer(reading, initial) + " with " + text(history_->value(reading));
 }
 
 std::string Words::met(OpId reading, bool initial) const {
-  const bool plain = history_->kind(reading) == Kind::read && !(initial && observed_value(*history_, reading) == kNull);
+  const bool plain = history_->kind(reading) == Kind::read && !is_miss_of_scan(*history_, reading) && !(initial && observed_value(*history_, reading) == kNull);
   return (plain ? "read " : "found ") + answer(reading, initial);
 }
 
 std::string Words::phrase(OpId op, bool past) const {
   const Kind kind = history_->kind(op);
   const auto verb = [&](const char* done, const char* had) { return past ? "had " + std::string(had) : std::string(done); };
-  const std::string given = text(history_->value(op));
+  const std::string given = text(value_in_file(*history_, op));
   switch (kind) {
     case Kind::read:
+      if (is_miss_of_scan(*history_, op)) return verb("found", "found") + " " + answer(op, false) + " for " + key(op) + in_scan(op);
+      if (is_read_of_scan(*history_, op)) return verb("read", "read") + " " + given + " from " + key(op) + in_scan(op);
       if (history_->object() == Object::register_ && history_->value(op) == kNull && history_->initial(history_->key(op)) == kNull) {
         return verb("found", "found") + " no value" + of_key(op, "in");
       }
@@ -159,7 +165,8 @@ std::string Words::phrase(OpId op, bool past) const {
     case Kind::append: return verb("appended", "appended") + " " + given + of_key(op, "to");
     case Kind::acquire: return verb("acquired", "acquired") + " the lock" + of_key(op, "of");
     case Kind::release: return verb("released", "released") + " the lock" + of_key(op, "of");
-    case Kind::call: {
+    case Kind::call:
+    case Kind::scan: {
       const std::string request = request_text(*history_, op, shown_);
       const bool answered = history_->status(op) == Status::ok && history_->success(op);
       return answered ? verb("got", "got") + " " + given + " from " + request : verb("asked for", "asked for") + " " + request;

@@ -67,6 +67,9 @@ class Words {
   [[nodiscard]] std::string of_key(OpId op, std::string_view preposition) const;
   /// "x", "key 3", or "the key" if it has no name.
   [[nodiscard]] std::string key(OpId op) const;
+  /// "scan of m to n". Precondition: it is a read of a scan.
+  [[nodiscard]] std::string scan(OpId read) const;
+  [[nodiscard]] std::string in_scan(OpId read) const { return " in its " + scan(read); }
   /// How a value gets in: "written", "appended", "enqueued".
   [[nodiscard]] std::string_view put() const;
   /// "a", "[1,2]": shortened where it is long, so that it differs from the other values of these operations.

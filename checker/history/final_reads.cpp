@@ -3,10 +3,12 @@
 #include "checker/history/final_reads.hpp"
 
 #include <algorithm>
+#include <limits>
 #include <map>
 #include <set>
 #include <utility>
 
+#include "checker/history/scan.hpp"
 #include "checker/history/user_object.hpp"
 
 namespace clio {
@@ -88,11 +90,33 @@ std::vector<bool> broken_drains(const History& history) {
   return broken;
 }
 
+/// Each read with its key. A scan comes once for each key of its range.
+std::vector<std::pair<OpId, KeyId>> with_keys(const History& history, const std::vector<OpId>& reads) {
+  std::map<Value, KeyId> keys;
+  for (std::size_t k = 0; history.has_scans() && k < history.key_count(); ++k)
+    keys.emplace(history.key_name(id_at<KeyId>(k)), id_at<KeyId>(k));
+  std::vector<std::pair<OpId, KeyId>> pairs;
+  for (const OpId read : reads) {
+    if (history.kind(read) != Kind::scan) {
+      pairs.emplace_back(read, history.key(read));
+      continue;
+    }
+    const Scan scan(history, read);
+    const Value* const last = cut_at(history, read);
+    const Value* const first = scan.from != nullptr ? scan.from : scan.prefix;
+    for (auto key = first == nullptr ? keys.begin() : keys.lower_bound(*first); key != keys.end(); ++key) {
+      if (scan.ends_before(key->first) || (last != nullptr && *last < key->first)) break;
+      if (!scan.starts_after(key->first)) pairs.emplace_back(read, key->second);
+    }
+  }
+  return pairs;
+}
+
 }  // namespace
 
 bool is_read(const History& history, OpId op) {
   const Kind kind = history.kind(op);
-  return kind == Kind::read || kind == Kind::contains || (kind == Kind::call && only_reads_user_object(history, op));
+  return kind == Kind::read || kind == Kind::contains || kind == Kind::scan || (kind == Kind::call && only_reads_user_object(history, op));
 }
 
 FinalReads final_reads(const History& history) {
@@ -107,21 +131,21 @@ FinalReads final_reads(const History& history) {
     const OpId op = id_at<OpId>(i);
     if (is_acknowledged_write(history, op)) last_of_process[{history.process(op), history.key(op)}] = op;
   }
-  const auto blamed_for = [&](OpId read) {
-    const OpId write = last[index(history.key(read))];
+  const auto blamed_for = [&](OpId read, KeyId key) {
+    const OpId write = last[index(key)];
     if (history.timed()) return write != kNoOp && !precedes_in_time(history, write, read) ? write : kNoOp;
-    const auto own = last_of_process.find({history.process(read), history.key(read)});
+    const auto own = last_of_process.find({history.process(read), key});
     return own != last_of_process.end() && own->second > read ? own->second : kNoOp;
   };
   FinalReads result;
   std::vector<bool> has_final(history.key_count());
   const std::vector<bool> broken = broken_drains(history);
-  for (const OpId read : marked) {
-    if (const OpId update = blamed_for(read); update != kNoOp) {
+  for (const auto& [read, key] : with_keys(history, marked)) {
+    if (const OpId update = blamed_for(read, key); update != kNoOp) {
       result.early.push_back({read, update});
-    } else if (!broken[index(history.key(read))]) {
-      result.reads.push_back(read);
-      has_final[index(history.key(read))] = true;
+    } else if (!broken[index(key)]) {
+      if (result.reads.empty() || result.reads.back() != read) result.reads.push_back(read);
+      has_final[index(key)] = true;
     }
   }
   drop_partly_read(history, result.reads, has_final);
@@ -136,9 +160,11 @@ std::vector<OpId> settled_reads(const History& history, Time after) {
   const std::vector<OpId> last = last_writes(history);
   const std::span<const Time> calls = history.columns().call.all();
   const Time begin = *std::min_element(calls.begin(), calls.end());
+  const auto returned = [&](OpId write) { return write == kNoOp ? std::numeric_limits<Time>::min() : history.response(write); };
+  const OpId last_of_all = *std::max_element(last.begin(), last.end(), [&](OpId a, OpId b) { return returned(a) < returned(b); });
   std::vector<OpId> reads;
   for (std::size_t i = 0; i < history.size(); ++i) {
-    const OpId op = id_at<OpId>(i), write = last[index(history.key(op))];
+    const OpId op = id_at<OpId>(i), write = history.kind(op) == Kind::scan ? last_of_all : last[index(history.key(op))];
     const bool found_empty = history.kind(op) == Kind::dequeue && history.value(op) == kNull;
     if (history.status(op) != Status::ok || !(is_read(history, op) || found_empty)) continue;
     if (write != kNoOp && !precedes_in_time(history, write, op)) continue;

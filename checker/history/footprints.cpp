@@ -97,6 +97,7 @@ void Footprints::read(OpId op) {
     case Kind::pop:
     case Kind::acquire:
     case Kind::release:
+    case Kind::scan:
     case Kind::call:
       break;  // of no object that has footprints
   }

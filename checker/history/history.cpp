@@ -5,6 +5,7 @@
 #include <limits>
 #include <tuple>
 
+#include "checker/history/scan.hpp"
 #include "checker/history/user_initial.hpp"
 #include "checker/support/assert.hpp"
 #include "checker/support/listed.hpp"
@@ -15,8 +16,8 @@ namespace {
 constexpr std::size_t kSmallNames = 1u << 16;
 
 constexpr std::array<std::string_view, 9> kObjectNames{"register", "counter", "set", "queue", "stack", "list", "mutex", "text", "user's object"};
-constexpr std::array<std::string_view, 15> kKindNames{"read",    "write",   "cas",  "delete", "add",    "remove",  "contains",
-                                                      "enqueue", "dequeue", "push", "pop",    "append", "acquire", "release", "call"};
+constexpr std::array<std::string_view, 16> kKindNames{"read",    "write",   "cas",  "delete", "add",    "remove",  "contains",
+                                                      "enqueue", "dequeue", "push", "pop",    "append", "acquire", "release", "call", "scan"};
 constexpr std::array<std::string_view, 3> kStatusNames{"ok", "fail", "unknown"};
 
 template <class Enum, std::size_t N>
@@ -66,12 +67,12 @@ std::optional<Object> object_named(std::string_view name) {
 }
 std::optional<Kind> kind_named(std::string_view name) {
   const std::optional<Kind> kind = member_named<Kind>(kKindNames, name);
-  return kind == Kind::call ? std::nullopt : kind;
+  return kind == Kind::call || kind == Kind::scan ? std::nullopt : kind;
 }
 
 bool has_operation(Object object, Kind kind) {
   switch (object) {
-    case Object::register_: return kind == Kind::read || kind == Kind::write || kind == Kind::cas || kind == Kind::erase;
+    case Object::register_: return kind == Kind::read || kind == Kind::write || kind == Kind::cas || kind == Kind::erase || kind == Kind::scan;
     case Object::counter: return kind == Kind::add || kind == Kind::read;
     case Object::set: return kind == Kind::add || kind == Kind::remove || kind == Kind::contains || kind == Kind::read;
     case Object::queue: return kind == Kind::enqueue || kind == Kind::dequeue;
@@ -87,7 +88,7 @@ bool has_operation(Object object, Kind kind) {
 std::string operations_of(Object object) {
   std::vector<std::string_view> names;
   for (std::size_t k = 0; k < kKindNames.size(); ++k) {
-    if (has_operation(object, static_cast<Kind>(k))) names.push_back(kKindNames[k]);
+    if (has_operation(object, static_cast<Kind>(k)) && static_cast<Kind>(k) != Kind::scan) names.push_back(kKindNames[k]);
   }
   return listed(names, "or");
 }
@@ -144,6 +145,26 @@ History changed_view(const History& history, HistoryColumns changed, Time clock_
   view.initial_ = history.initial_;
   view.borrowed_values_ = &history.values();
   return view;
+}
+
+History rearranged(const History& history, HistoryColumns columns, std::span<const Value> processes, std::span<const std::pair<Value, ValueId>> keys) {
+  History other;
+  other.header_ = history.header_;
+  other.timed_ = history.timed_;
+  other.transactional_ = !columns.txn_begin.empty();
+  other.columns_ = std::move(columns);
+  other.processes_ = history.processes_;
+  other.processes_.insert(other.processes_.end(), processes.begin(), processes.end());
+  other.nodes_ = history.nodes_;
+  other.keys_ = history.keys_;
+  other.initial_ = history.initial_;
+  for (const auto& [name, initial] : keys) {
+    other.keys_.push_back(name);
+    other.initial_.push_back(initial);
+    if (initial != kNull) other.header_.initial_of[name.to_json()] = history.value_at(initial);
+  }
+  other.borrowed_values_ = &history.values();
+  return other;
 }
 
 HistoryBuilder::HistoryBuilder(Header header) { history_.header_ = std::move(header); }
@@ -228,7 +249,8 @@ bool HistoryBuilder::push(const Operation& operation, bool starts_transaction) {
   History& h = history_;
   if (wanted_) {
     const OpId id = id_at<OpId>(seen_++);
-    if (!wants(operation.key)) return false;
+    if (operation.kind == Kind::scan && !line_of_unwanted_scan_) line_of_unwanted_scan_ = operation.line;
+    if (operation.kind == Kind::scan || !wants(operation.key)) return false;
     h.columns_.id_in_file.push_back(id);
   }
   const std::size_t position = h.columns_.kind.size();
@@ -239,7 +261,7 @@ bool HistoryBuilder::push(const Operation& operation, bool starts_transaction) {
   h.columns_.key.push_back(operation.key);
   h.columns_.value.push_back(operation.value);
   h.columns_.line.push_back(operation.line);
-  const bool expects = operation.kind == Kind::cas || operation.kind == Kind::call;
+  const bool expects = operation.kind == Kind::cas || operation.kind >= Kind::call || (may_overlap_ && operation.expected != kNull);  // a part keeps all
   if (expects && h.columns_.expected.empty()) h.columns_.expected.resize(position, kNull);
   if (expects || !h.columns_.expected.empty()) h.columns_.expected.push_back(operation.expected);
   if (operation.node != kNoNode && h.columns_.node.empty()) h.columns_.node.resize(position, kNoNode);
@@ -273,7 +295,11 @@ void HistoryBuilder::keep_transactions() {
   }
 }
 
-void HistoryBuilder::add_transaction(std::span<const Operation> operations) {
+void HistoryBuilder::add_transaction(std::span<const Operation> operations) { push_transaction(operations, false); }
+
+void HistoryBuilder::add_statements(std::span<const Operation> operations) { push_transaction(operations, true); }
+
+void HistoryBuilder::push_transaction(std::span<const Operation> operations, bool keeps_lines) {
   CLIO_ASSERT(!operations.empty());
   keep_transactions();
   const Operation& first = operations.front();
@@ -281,7 +307,7 @@ void HistoryBuilder::add_transaction(std::span<const Operation> operations) {
   for (Operation operation : operations) {
     operation.process = first.process;
     operation.status = first.status;
-    operation.line = first.line;
+    if (!keeps_lines) operation.line = first.line;
     operation.call = first.call;
     operation.response = first.response;
     starts = !push(operation, starts) && starts;
@@ -431,7 +457,7 @@ void HistoryBuilder::append(const HistoryBuilder& part, std::size_t lines_before
   extend(h.columns_.kind, p.columns_.kind);  // the last: its length is the history's
 }
 
-void HistoryBuilder::check_rows(std::vector<InputError>& errors) const {
+void HistoryBuilder::check_rows(std::vector<InputError>& errors) {
   const History& h = history_;
   const bool any_value = h.object() == Object::register_ || h.object() == Object::mutex || h.object() == Object::user;
   std::array<bool, kKindNames.size()> possible{};
@@ -442,7 +468,10 @@ void HistoryBuilder::check_rows(std::vector<InputError>& errors) const {
       errors.push_back({h.line(op), "a " + std::string(name_of(h.object())) + " has no operation \"" + std::string(name_of(h.kind(op))) +
                                         "\"; expected " + operations_of(h.object())});
     }
-    if (h.marked_final(op) && h.kind(op) != Kind::read && h.kind(op) != Kind::contains && h.kind(op) != Kind::dequeue && h.kind(op) != Kind::call) {
+    if (h.kind(op) == Kind::scan) {
+      history_.has_scans_ = true;
+      if (std::string wrong = wrong_scan(h, op); !wrong.empty()) errors.push_back({h.line(op), std::move(wrong)});
+    } else if (h.marked_final(op) && h.kind(op) != Kind::read && h.kind(op) != Kind::contains && h.kind(op) != Kind::dequeue && h.kind(op) != Kind::call) {
       errors.push_back({h.line(op), "\"" + std::string(name_of(h.kind(op))) + "\" is marked final; expected the mark on reads and dequeues only"});
     }
     if (!any_value) {
@@ -517,6 +546,11 @@ Result<History, std::vector<InputError>> HistoryBuilder::build(std::size_t error
   std::vector<InputError> errors;
   check_rows(errors);
   if (!may_overlap_) check_sessions(errors);
+  if (line_of_unwanted_scan_) errors.push_back({*line_of_unwanted_scan_, std::string(kScansSpanKeys)});
+  if (h.has_scans_ && errors.empty()) {
+    name_scanned_keys(h, *this);
+    if (std::optional<InputError> doubt = may_overlap_ ? std::nullopt : ambiguity_of_scans(h)) errors.push_back(*std::move(doubt));
+  }
   if (!errors.empty()) {
     std::stable_sort(errors.begin(), errors.end(), [](const InputError& a, const InputError& b) { return a.line < b.line; });
     if (errors_max != 0 && errors.size() > errors_max) errors.resize(errors_max);
@@ -568,7 +602,7 @@ SubHistory retold(const History& history, std::span<const OpId> operations, Head
     }
     rows.push_back(copy(op));
     if (i + 1 < operations.size() && history.transaction(operations[i + 1]) == history.transaction(op)) continue;
-    builder.add_transaction(rows);
+    builder.add_statements(rows);
     rows.clear();
   }
   Result<History, std::vector<InputError>> built = std::move(builder).build();

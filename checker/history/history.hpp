@@ -35,7 +35,8 @@ enum class Kind : std::uint8_t {
   push, pop,                // stack
   append,                   // list, text
   acquire, release,         // mutex
-  call                      // any operation of a user's object; operation_name() says which
+  call,                     // any operation of a user's object; operation_name() says which
+  scan                      // register: reads a range of keys at once (scan.hpp)
 };
 
 /// What is known of an operation's effect: it took effect; it certainly did not; nobody knows.
@@ -45,7 +46,7 @@ enum class Status : std::uint8_t { ok, fail, unknown };
 [[nodiscard]] std::string_view name_of(Kind kind);  ///< as in the native format: erase is "delete"
 [[nodiscard]] std::string_view name_of(Status status);
 [[nodiscard]] std::optional<Object> object_named(std::string_view name);  ///< of the built-in ones
-[[nodiscard]] std::optional<Kind> kind_named(std::string_view name);
+[[nodiscard]] std::optional<Kind> kind_named(std::string_view name);  ///< of the operations on one key of a built-in object
 /// Whether an object of this type has the operation.
 [[nodiscard]] bool has_operation(Object object, Kind kind);
 /// How one reads that in a message: "read, write, cas or delete".
@@ -54,7 +55,8 @@ enum class Status : std::uint8_t { ok, fail, unknown };
 /// One operation, as a row. What a kind does not use stays at its default:
 /// - read: `value` is what was returned; write, add, remove, enqueue, push, append: what was given; dequeue, pop: the result (null: empty);
 ///   contains: `value` asked for, `success` the answer; cas: `expected`, `value` the new one, `success`; erase, acquire, release: null;
-///   call: `expected` is the request with its members, `value` the answer, `success` whether there is one.
+///   call: `expected` is the request with its members, `value` the answer, `success` whether there is one;
+///   scan: `expected` is the request and `value` the rows, as scan.hpp describes them; `key` means nothing.
 struct Operation {
   Kind kind = Kind::read;
   Status status = Status::ok;
@@ -62,7 +64,7 @@ struct Operation {
   ProcessId process{};
   KeyId key{};
   ValueId value = kNull;
-  ValueId expected = kNull;  ///< of cas and call
+  ValueId expected = kNull;  ///< of cas, call and scan
   Time call = 0;             ///< meaningful in timed histories only
   Time response = kNever;    ///< kNever exactly for unknown operations of timed histories
   NodeId node = kNoNode;     ///< replica that answered
@@ -136,7 +138,7 @@ struct HistoryColumns {
   HistoryColumn<ProcessId> process;
   HistoryColumn<KeyId> key;
   HistoryColumn<ValueId> value;
-  HistoryColumn<ValueId> expected;      ///< empty without cas and call
+  HistoryColumn<ValueId> expected;      ///< empty without cas, call and scan
   HistoryColumn<Time> call, response;   ///< empty without times
   HistoryColumn<NodeId> node;           ///< empty where no operation names one
   HistoryColumn<std::int64_t> version;  ///< likewise; kNoVersion: none
@@ -164,6 +166,8 @@ class History {
   [[nodiscard]] std::span<const Annotation> annotations() const { return header_.annotations; }
   /// Whether operations have times; without them program order is the order of appearance and nothing is known of real time.
   [[nodiscard]] bool timed() const { return timed_; }
+  /// If so, the keys include those that only rows or initial values name.
+  [[nodiscard]] bool has_scans() const { return has_scans_; }
 
   [[nodiscard]] std::size_t size() const { return columns_.kind.size(); }  ///< operations, failed ones included
   [[nodiscard]] bool empty() const { return columns_.kind.empty(); }
@@ -213,12 +217,14 @@ class History {
   friend History with_final_marks(History history, std::span<const OpId> reads);
   friend History with_staleness(History history, Time bound);
   friend History changed_view(const History& history, HistoryColumns changed, Time clock_uncertainty);
+  friend History rearranged(const History& history, HistoryColumns columns, std::span<const Value> processes, std::span<const std::pair<Value, ValueId>> keys);
   friend struct SubHistory sub_history(const History& history, std::span<const OpId> operations, std::span<const OpId> ids);
   friend struct SubHistory retold(const History& history, std::span<const OpId> operations, Header header, const std::function<void(Operation&, HistoryBuilder&)>& retell);
 
   Header header_;
   bool timed_ = false;
   bool transactional_ = false;
+  bool has_scans_ = false;
   HistoryColumns columns_;
   std::vector<Value> processes_, keys_, nodes_;
   std::vector<ValueId> initial_;  // by key
@@ -233,6 +239,9 @@ class History {
 /// The same operations under the same ids, with the kinds, flags, calls and responses that `changed` has; an empty column stays as it is.
 /// Operations of one process may overlap in it, so only real time orders them. Borrows `history`. Precondition: no transactions.
 [[nodiscard]] History changed_view(const History& history, HistoryColumns changed, Time clock_uncertainty);
+/// Other operations with the same names and values, and with more `processes` and `keys`, each key with its initial value. Operations of one
+/// process may overlap in it. Borrows `history`. Precondition: the columns are well-formed, and hold no scan.
+[[nodiscard]] History rearranged(const History& history, HistoryColumns columns, std::span<const Value> processes, std::span<const std::pair<Value, ValueId>> keys);
 
 struct SubHistory;
 
@@ -294,6 +303,8 @@ class HistoryBuilder {
   OpId add(const Operation& operation);
   /// Adds the operations as one transaction; process, status, times and line are taken from the first. Precondition: not empty.
   void add_transaction(std::span<const Operation> operations);
+  /// Like add_transaction(), but each operation keeps its own line.
+  void add_statements(std::span<const Operation> operations);
   /// Takes all operations at once; ids in the columns are this builder's. Precondition: nothing was added and nothing is added afterwards.
   void adopt(TransactionColumns columns);
   /// The same for a whole table as it is; that is timed where it has calls. Precondition, besides: every id is one that this builder gave, columns are as long as they say, transactions
@@ -313,10 +324,11 @@ class HistoryBuilder {
 
   bool push(const Operation& operation, bool starts_transaction);  ///< false: it is left out
   bool wants(KeyId key);
+  void push_transaction(std::span<const Operation> operations, bool keeps_lines);
   void append_wanted(const HistoryBuilder& part, std::size_t lines_before);
   void drop_unused_keys();
   void keep_transactions();
-  void check_rows(std::vector<InputError>& errors) const;
+  void check_rows(std::vector<InputError>& errors);
   void check_sessions(std::vector<InputError>& errors) const;
 
   History history_;
@@ -335,6 +347,7 @@ class HistoryBuilder {
   std::vector<std::uint32_t> small_process_ids_, small_key_ids_;  // by integer name; entries are id + 1
   std::function<bool(const Value& name)> wanted_;                 // empty: all keys are
   std::vector<char> wanted_known_;                                // by key: 0, or whether it is wanted + 1
+  std::optional<std::uint32_t> line_of_unwanted_scan_;            // a scan cannot be left out by its key
   std::size_t seen_ = 0;                                          // operations, with those left out
   bool may_overlap_ = false;                                      // operations of one process, as in a part of a changed_view()
 };

@@ -53,6 +53,7 @@ bool SequentialObjects::take(OpId op) {
       held.holder = {};
       return true;
     case Kind::call: return held.user->apply(op);
+    case Kind::scan: break;  // it is of no single object
     case Kind::cas:
     case Kind::erase:
     case Kind::remove:

@@ -15,7 +15,8 @@ namespace clio {
 }
 
 [[nodiscard]] inline bool tries_to_update(const History& history, OpId op) {
-  return history.kind(op) != Kind::read && history.kind(op) != Kind::contains && !only_reads_user_object(history, op);
+  const Kind kind = history.kind(op);
+  return kind != Kind::read && kind != Kind::contains && kind != Kind::scan && !only_reads_user_object(history, op);
 }
 
 /// Whether the operation is an update that has succeeded.

@@ -137,7 +137,7 @@ class BoundSearch {
 }  // namespace
 
 std::optional<LeastStaleness> least_staleness(const History& history, const Limits& limits) try {
-  if (!asynchronous::why_no_staleness(history).empty()) return std::nullopt;
+  if (history.has_scans() || !asynchronous::why_no_staleness(history).empty()) return std::nullopt;
   Budget budget(limits);
   return BoundSearch(history, budget).of_whole();
 } catch (const std::bad_alloc&) {

@@ -236,7 +236,7 @@ std::optional<Staleness> measure_staleness(const History& history) { return meas
 
 std::optional<Staleness> measure_staleness(const BaseRelations& relations) {
   const History& history = relations.history();
-  if (!history.timed() || history.transactional() || history.object() != Object::register_) return std::nullopt;
+  if (!history.timed() || history.transactional() || history.has_scans() || history.object() != Object::register_) return std::nullopt;
   Staleness result;
   const Sources sources(relations);
   const StaleKeys stale_keys(relations, sources, result);

@@ -519,6 +519,7 @@ Atomicity decide_atomicity(const BaseRelations& relations, const Limits& limits)
   if (!history.timed()) return {.reason = "the history has no times"};
   if (history.object() != Object::register_) return {.reason = "it is defined for registers"};
   if (history.transactional()) return {.reason = "it is defined for single operations, and the history has transactions"};
+  if (history.has_scans()) return {.reason = "it is not defined for scans"};
   Budget budget(limits);
   const Finding linearizable = decide_linearizable(relations, budget);
   if (linearizable.answer == Answer::satisfied) return {.k = Bound::one};

@@ -13,6 +13,7 @@
 #include "checker/history/final_reads.hpp"
 #include "checker/history/parts.hpp"
 #include "checker/measures/missed_writes.hpp"
+#include "checker/scans/expansion.hpp"
 
 namespace clio {
 namespace {
@@ -97,6 +98,12 @@ std::optional<LostWrites> lost_writes(const History& history) {
   const FinalReads finals = final_reads(history);
   if (finals.reads.empty()) return std::nullopt;
   if (const std::optional<History> twin = built_in_twin(history)) return lost_writes(*twin);
+  if (history.has_scans()) {
+    const SubHistory reads = scans::with_reads(history);
+    std::optional<LostWrites> lost = lost_writes(reads.history);
+    for (std::size_t i = 0; lost && i < lost->writes.size(); ++i) lost->writes[i] = reads.origin[index(lost->writes[i])];
+    return lost;
+  }
   if (!has_measured_writes(history)) return std::nullopt;
   LostWrites lost{.unread_keys = finals.unread.size()};
   std::vector<bool> has_final(history.key_count());
@@ -137,7 +144,7 @@ std::vector<OpId> duplicate_dequeues(const History& history) {
 }
 
 std::optional<std::vector<WriteDelay>> write_delays(const History& history) {
-  if (!history.timed()) return std::nullopt;
+  if (!history.timed() || history.has_scans()) return std::nullopt;
   if (const std::optional<History> twin = built_in_twin(history)) return write_delays(*twin);
   if (!has_measured_writes(history) || history.object() == Object::queue) return std::nullopt;
   const std::vector<OpId> finals = final_reads(history).reads;

@@ -46,7 +46,6 @@ constexpr std::array kNoRows{
     NoRow{"parallel-snapshot-isolation", "snapshots that need not grow in one order", &kAdyaSnapshotIsolation, &kAdyaReadCommitted},
     NoRow{"strong-session-PL-2", "PL-2 with each session in its own order", &kReadCommitted, &kAdyaReadCommitted},
     NoRow{"strong-session-read-committed", "PL-2 with each session in its own order", &kReadCommitted, &kAdyaReadCommitted},
-    NoRow{"strong-snapshot-isolation", "snapshot isolation in which a snapshot holds all that committed before in real time", &kStrictSerializable, &kSnapshotIsolation},
     NoRow{"convergence", "replicas end up equal, whatever they have lost or shown before", &kEventual, nullptr},
 };
 

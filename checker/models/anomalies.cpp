@@ -4,7 +4,7 @@
 // - G1c is a circle of wr and ww, which arb extends in every row with wr in its base; one that needs session order besides, in those with so too.
 // - One anti-dependency, or several apart: the snapshot isolations forbid (B ∪ ww);rw? to be a circle; Adya's has no so in B. Two in a row: only the serializable rows.
 // - Rows between read-committed and prefix forbid fewer shapes; the names that are about them say which (Biswas and Enea 2019; Cerone, Bernardi and Gotsman 2015).
-// - Real time is part of strict-serializable alone.
+// - Real time is part of strict-serializable and strong-snapshot-isolation alone.
 // Tested by tests/evidence/anomaly_table_test.cpp, each row on its classic history.
 
 #include "checker/models/anomalies.hpp"
@@ -28,21 +28,24 @@ std::vector<AnomalyRow> rows() {
       {"G0", kAdya, "Transactions overwrite each other in a circle.", "txn_dirty_write", every_row()},
       {"G0-process", kForms, "A circle of overwriting and session order.", "txn_g0_process",
        {&kReadCommitted, &kReadYourWrites, &kMonotonicReads, &kMonotonicWrites, &kWritesFollowReads}},
-      {"G0-realtime", kForms, "A circle of overwriting and real time.", "txn_g0_realtime", {&kStrictSerializable}},
+      {"G0-realtime", kForms, "A circle of overwriting and real time.", "txn_g0_realtime", {&kStrongSnapshotIsolation}},
       {"G1a", kAdya, "A transaction read what only a failed one wrote.", "txn_aborted_read", every_row()},
       {"G1b", kAdya, "A transaction read what its writer overwrote itself.", "txn_intermediate_read", every_row()},
       {"G1c", kAdya, "Information flows in a circle: transactions overwrite and read from each other.", "txn_circular_information_flow", {&kAdyaReadCommitted}},
       {"G1c-process", kForms, "A circle of reading, overwriting and session order.", "txn_g1c_process", {&kReadCommitted}},
-      {"G1c-realtime", kForms, "A circle of reading, overwriting and real time.", "txn_g1c_realtime", {&kStrictSerializable}},
+      {"G1c-realtime", kForms, "A circle of reading, overwriting and real time.", "txn_g1c_realtime", {&kStrongSnapshotIsolation}},
       {"G-single", "Adya 1999; Cerone and Gotsman 2016", "A circle with one anti-dependency.", "txn_lost_update", {&kAdyaSnapshotIsolation}},
       {"G-single-process", kForms, "A circle with one anti-dependency, and session order.", "txn_g_single_process", {&kSnapshotIsolation}},
-      {"G-single-realtime", kForms, "A circle with one anti-dependency, and real time.", "txn_g_single_realtime", {&kStrictSerializable}},
+      {"G-single-realtime", kForms, "A circle with one anti-dependency, and real time.", "txn_g_single_realtime", {&kStrongSnapshotIsolation}},
       {"G-nonadjacent", "Cerone and Gotsman 2016", "A circle with several anti-dependencies, no two of them in a row.", "txn_g_nonadjacent", {&kAdyaSnapshotIsolation}},
       {"G-nonadjacent-process", "Cerone and Gotsman 2016; Kingsbury and Alvaro 2020", "The same, with session order.", "txn_g_nonadjacent_process", {&kSnapshotIsolation}},
-      {"G-nonadjacent-realtime", "Cerone and Gotsman 2016; Kingsbury and Alvaro 2020", "The same, with real time.", "txn_g_nonadjacent_realtime", {&kStrictSerializable}},
+      {"G-nonadjacent-realtime", "Cerone and Gotsman 2016; Kingsbury and Alvaro 2020", "The same, with real time.", "txn_g_nonadjacent_realtime", {&kStrongSnapshotIsolation}},
       {"G2-item", kAdya, "A circle with two anti-dependencies in a row.", "txn_write_skew", {&kAdyaSerializable}},
       {"G2-item-process", kForms, "A circle with two anti-dependencies in a row, and session order.", "txn_g2_item_process", {&kSerializable}},
       {"G2-item-realtime", kForms, "A circle with two anti-dependencies in a row, and real time.", "txn_g2_item_realtime", {&kStrictSerializable}},
+      {"G2", kAdya, "A cycle with two anti-dependencies in a row, in which a scan missed a row.", "txn_phantom", {&kAdyaSerializable}},
+      {"G2-process", kForms, "The same, with session order.", "txn_g2_process", {&kSerializable}},
+      {"G2-realtime", kForms, "The same, with real time.", "txn_g2_realtime", {&kStrictSerializable}},
 
       {"thin-air-read", "Adya 1999; Biswas and Enea 2019", "A value that nobody wrote.", "txn_thin_air_read", every_row()},
       {"aborted-read", "Adya 1999 (G1a)", "A value that only a failed transaction wrote.", "txn_aborted_read", every_row()},
@@ -63,7 +66,10 @@ std::vector<AnomalyRow> rows() {
       {"long-fork", "Sovran et al. 2011; Cerone et al. 2015", "Two transactions each saw one of two independent writes and missed the other.", "txn_long_fork",
        {&kPrefix, &kAdyaSnapshotIsolation}},
       {"write-skew", "Berenson et al. 1995 (A5B)", "Two transactions each missed the other's write.", "txn_write_skew", {&kAdyaSerializable}},
-      {"stale-read", "Crooks et al. 2017", "An overwritten value, after the overwrite had been answered.", "txn_g_single_realtime", {&kStrictSerializable}},
+      {"phantom", "Eswaran et al. 1976; Berenson et al. 1995 (P3)", "A scan missed a row, and no serial order lets it.", "txn_phantom", {&kAdyaSerializable}},
+      {"predicate-many-preceders", "Bailis et al. 2013", "One scan of a transaction shows what another transaction did, and another scan does not.",
+       "txn_predicate_many_preceders", {&kReadAtomic, &kAdyaSnapshotIsolation}},
+      {"stale-read", "Crooks et al. 2017", "An overwritten value, after the overwrite had been answered.", "txn_g_single_realtime", {&kStrongSnapshotIsolation}},
       {"read-your-writes-violation", "Terry et al. 1994", "A process missed its own write.", "txn_read_your_writes", {&kReadYourWrites}},
       {"non-monotonic-read", "Terry et al. 1994", "A process went back from a newer value to an older one.", "txn_monotonic_reads", {&kMonotonicReads}},
       {"monotonic-writes-violation", "Terry et al. 1994", "A write was seen without an earlier one of its process.", "txn_monotonic_writes", {&kMonotonicWrites}},

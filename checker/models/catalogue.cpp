@@ -73,6 +73,11 @@ const Model kSerializable{
     .meaning = "Transactions seem to run one after the other, each session's in its own order.",
     .sees = Visibility::arbitrated_before, .extends = Base::causal, .agreed_by = Agreement::everyone, .scope = Scope::all_keys,
     .unit = Unit::transaction, .needs_times = false, .judged = Judged::any_object};
+const Model kStrongSnapshotIsolation{
+    .id = "strong-snapshot-isolation", .title = "Strong snapshot isolation", .abbreviation = "Strong SI", .cite = "Daudjee and Salem 2006",
+    .meaning = "Snapshot isolation in which a snapshot holds every transaction that returned before its own was called.",
+    .sees = Visibility::snapshot, .extends = Base::causal_and_real_time, .agreed_by = Agreement::everyone, .scope = Scope::all_keys,
+    .unit = Unit::transaction, .needs_times = true, .judged = Judged::versioned};
 const Model kSnapshotIsolation{
     .id = "snapshot-isolation", .title = "Snapshot isolation", .abbreviation = "SI", .cite = "Berenson et al. 1995; Biswas and Enea 2019",
     .meaning = "Each transaction reads from a snapshot, and of two that overlap and write one key only one commits.",
@@ -134,7 +139,7 @@ namespace {
 
 constexpr std::array kCatalogue{&kLinearizable, &kSequential,     &kCache,          &kCausalConvergent, &kCausal,           &kWeakCausal,
                                 &kPram,         &kReadYourWrites, &kMonotonicReads, &kMonotonicWrites,  &kWritesFollowReads,
-                                &kStrictSerializable, &kSerializable, &kSnapshotIsolation, &kPrefix, &kReadAtomic, &kReadCommitted,
+                                &kStrictSerializable, &kSerializable, &kStrongSnapshotIsolation, &kSnapshotIsolation, &kPrefix, &kReadAtomic, &kReadCommitted,
                                 &kAdyaSerializable, &kAdyaSnapshotIsolation, &kAdyaReadCommitted, &kRegular, &kBoundedStaleness, &kEventual,
                                 &kKafka};
 
@@ -165,6 +170,7 @@ constexpr std::array kImplications{
     Implication{&kSnapshotIsolation, &kAdyaSnapshotIsolation, false}, Implication{&kAdyaSnapshotIsolation, &kAdyaReadCommitted, false},
     Implication{&kLinearizable, &kRegular, false},          Implication{&kLinearizable, &kBoundedStaleness, false},
     Implication{&kLinearizable, &kEventual, false},
+    Implication{&kStrictSerializable, &kStrongSnapshotIsolation, false}, Implication{&kStrongSnapshotIsolation, &kSnapshotIsolation, false},
 };
 
 }  // namespace

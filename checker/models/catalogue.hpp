@@ -99,12 +99,12 @@ struct Model {
 
 extern const Model kLinearizable, kSequential, kCache, kCausalConvergent, kCausal, kWeakCausal, kPram, kReadYourWrites, kMonotonicReads,
     kMonotonicWrites, kWritesFollowReads, kStrictSerializable, kSerializable, kSnapshotIsolation, kPrefix, kReadAtomic, kReadCommitted, kAdyaSerializable,
-    kAdyaSnapshotIsolation, kAdyaReadCommitted, kRegular, kBoundedStaleness, kEventual;
+    kAdyaSnapshotIsolation, kAdyaReadCommitted, kRegular, kBoundedStaleness, kEventual, kStrongSnapshotIsolation;
 
 /// All models, strongest first, in table order.
 [[nodiscard]] std::span<const Model* const> catalogue();
 /// The rows by which histories are classified: those without transactions (linearizable to writes-follow-reads), and those with (strict-serializable to adya-read-committed, with
-/// causal-convergent and the session guarantees between them). Strongest first.
+/// causal-convergent and the session guarantees between them). Strongest first. Strong snapshot isolation has to be asked for.
 [[nodiscard]] std::span<const Model* const> operation_models();
 [[nodiscard]] std::span<const Model* const> transaction_models();
 /// The rows that change the history first: regular, bounded-staleness and eventual.

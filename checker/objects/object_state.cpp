@@ -41,6 +41,7 @@ bool ObjectSpace::only_observes(const History& history, OpId op) {
     case Kind::append:
     case Kind::acquire:
     case Kind::release: return false;
+    case Kind::scan: return true;
     case Kind::call: return only_reads_user_object(history, op);
   }
   return false;

@@ -8,7 +8,7 @@
 #include <algorithm>
 #include <unordered_map>
 
-#include "checker/history/user_object.hpp"
+#include "checker/history/updates.hpp"
 #include "checker/support/async.hpp"
 #include "checker/support/assert.hpp"
 
@@ -19,7 +19,7 @@ bool can_matter(const History& history, OpId op) {
   switch (history.status(op)) {
     case Status::ok: return true;
     case Status::fail: return false;
-    case Status::unknown: return history.kind(op) != Kind::read && history.kind(op) != Kind::contains && !only_reads_user_object(history, op);
+    case Status::unknown: return tries_to_update(history, op);
   }
   return false;
 }
@@ -185,6 +185,7 @@ void BaseRelations::number_cells() {
     if (!can_matter(h, op)) continue;
     const Kind kind = h.kind(op);
     const KeyId key = h.key(op);
+    if (kind == Kind::scan) continue;  // the engines get its reads instead (checker/scans)
     if (kind == Kind::read) {
       read_cell_[i] = numbers.number(key, h.value(op));
       continue;

@@ -86,6 +86,7 @@ class ObjectPart {
       case Kind::contains:
       case Kind::acquire:
       case Kind::release:
+      case Kind::scan:
       case Kind::call: return true;
       case Kind::dequeue:
       case Kind::pop: return history_.status(op) == Status::ok;

@@ -459,7 +459,7 @@ class Search {
       case Visibility::causal: return causal_.has(t2, r.by);
       case Visibility::adjacent: return base_.has(t2, r.by);
       case Visibility::read_earlier:
-        return std::any_of(readings_.begin(), readings_.end(), [&](const Reading& other) { return other.by == r.by && other.op < r.op && other.source == static_cast<int>(t2); });
+        return std::any_of(readings_.begin(), readings_.end(), [&](const Reading& other) { return other.by == r.by && other.op < r.op && !at_once(history_, other.op, r.op) && other.source == static_cast<int>(t2); });
       case Visibility::session: return so_.has(t2, r.by);
       case Visibility::read_then_session: return any([&](std::size_t t) { return wr_.has(t2, t) && so_.has(t, r.by); });
       case Visibility::session_then_read: return any([&](std::size_t t) { return so_.has(t2, t) && reaches_by_read(t, r.by); });

@@ -167,7 +167,7 @@ class Readers {
     least_from_.assign(reads_.size() + 1, kNoPlace);
     for (std::size_t i = reads_.size(); i-- > 0;) least_from_[i] = std::min(least_from_[i + 1], reads_[i].source);
     for (std::size_t begin = 0; begin < reads_.size(); begin = end) {  // what one operation reads, it reads at once
-      for (end = begin; end < reads_.size() && reads_[end].op == reads_[begin].op; ++end) {
+      for (end = begin; end < reads_.size() && at_once(order_.history(), reads_[begin].op, reads_[end].op); ++end) {
         if (misfits(reads_[end])) return &reads_[end];
       }
       for (std::size_t i = begin; i < end; ++i) mark(reads_[i], least_from_[end]);
@@ -239,7 +239,7 @@ class Readers {
   }
   /// Whether the later read sees what the earlier one read from, and that comes after its own source.
   [[nodiscard]] bool contradicts(const SessionRead& earlier, const SessionRead& later) const {
-    if (sees_ == Visibility::read_earlier && earlier.op == later.op) return false;
+    if (sees_ == Visibility::read_earlier && at_once(order_.history(), earlier.op, later.op)) return false;
     return earlier.source > later.source && writers_->writes(earlier.source - 1, later.variable);
   }
 

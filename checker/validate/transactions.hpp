@@ -19,6 +19,11 @@ inline constexpr std::uint32_t kNoPlace = std::numeric_limits<std::uint32_t>::ma
 [[nodiscard]] inline bool extends_session_order(const Model& model) { return model.extends != Base::real_time && model.extends != Base::reads_from; }
 [[nodiscard]] inline bool extends_real_time(const Model& model) { return model.extends == Base::real_time || model.extends == Base::causal_and_real_time; }
 
+/// Whether two reads are of one operation in the file: a read of a set, or a scan, whose reads have its request.
+[[nodiscard]] inline bool at_once(const History& history, OpId a, OpId b) {
+  return a == b || (history.kind(a) == Kind::read && history.expected(a) != kNull && history.id_in_file(a) == history.id_in_file(b));
+}
+
 /// An order of the transactions that took effect, as a witness has it. Lifetime: borrows both.
 class Order {
  public:

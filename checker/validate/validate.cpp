@@ -71,6 +71,7 @@ Confirmation confirm_on_script(const History& history, const Model& model, std::
 
 WitnessCheck check_witness(const History& history, const Model& model, std::span<const OpId> witness, std::span<const OpId> sources, unsigned jobs, Budget* budget) try {
   CLIO_ASSERT(model.change == Change::none);
+  if (history.has_scans()) return {.undecided = "the history has scans"};
   if (model.agreed_by != Agreement::everyone) return {.wrong = "the row " + std::string(model.id) + " has no order for everyone"};
   if (judged_over_transactions(model, history)) return validate::check_transactions(history, model, witness, sources, {.jobs = jobs, .budget = budget});
   if (model.sees != Visibility::arbitrated_before) return validate::check_arbitration(history, witness, sources, {.budget = budget});
@@ -90,6 +91,7 @@ Confirmation validate_counterexample(const History& history, const Model& model,
 
 Confirmation validate_counterexample(const History& history, const Model& model, std::span<const OpId> operations, std::uint64_t steps_max, Budget* budget) try {
   CLIO_ASSERT(model.change == Change::none);
+  if (history.has_scans()) return Confirmation::too_large;  // the operations do not say which keys of the scans count
   const bool fit = std::all_of(operations.begin(), operations.end(), [&](OpId op) { return index(op) < history.size() && validate::participates(history, op); });
   const bool ascending = std::adjacent_find(operations.begin(), operations.end(), std::greater_equal<>()) == operations.end();
   if (!fit || !ascending || operations.empty()) return Confirmation::refuted;

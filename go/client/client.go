@@ -18,6 +18,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"sort"
 	"time"
 )
 
@@ -37,6 +38,8 @@ type Client struct {
 	ReadList func(ctx context.Context, key string) ([]int64, error)
 	// Cas gets nil if the key must be missing.
 	Cas func(ctx context.Context, key string, expected *int64, value int64) (bool, error)
+	// Scan returns the registers from start up to, not including, end.
+	Scan func(ctx context.Context, start, end string) (map[string]int64, error)
 	// Other gets every other operation with all its fields, and returns its answer or nil.
 	Other func(ctx context.Context, operation map[string]any) (any, error)
 	// Begin and Commit surround the operations of a transaction. After an error between them, Connect must end it.
@@ -129,7 +132,7 @@ func (s *session) ask(ctx context.Context, request, answer object) error {
 		answer["txn"] = request["txn"]
 		return s.transaction(ctx, request["txn"].([]any))
 	default:
-		s.atRisk = name != "read" && name != "contains"
+		s.atRisk = name != "read" && name != "contains" && (name != "scan" || s.Scan == nil)
 		return s.apply(ctx, request, answer)
 	}
 }
@@ -168,6 +171,8 @@ func (s *session) apply(ctx context.Context, operation, answer object) (err erro
 		err = s.Append(ctx, key, *value)
 	case name == "cas" && s.Cas != nil && value != nil:
 		answer["success"], err = s.Cas(ctx, key, integer(operation["expected"]), *value)
+	case name == "scan" && s.Scan != nil:
+		answer["value"], err = s.scan(ctx, operation)
 	case s.Other != nil:
 		var result any
 		result, err = s.Other(ctx, operation)
@@ -180,6 +185,18 @@ func (s *session) apply(ctx context.Context, operation, answer object) (err erro
 		err = Refused(fmt.Errorf("the client has no function for %s", name))
 	}
 	return err
+}
+
+func (s *session) scan(ctx context.Context, operation object) ([][2]any, error) {
+	start, _ := operation["from"].(string)
+	end, _ := operation["to"].(string)
+	found, err := s.Scan(ctx, start, end)
+	rows := [][2]any{}
+	for key, value := range found {
+		rows = append(rows, [2]any{key, value})
+	}
+	sort.Slice(rows, func(a, b int) bool { return rows[a][0].(string) < rows[b][0].(string) })
+	return rows, err
 }
 
 var answersIn = map[string]string{"read": "value", "dequeue": "value", "pop": "value", "cas": "success", "contains": "success"}

@@ -39,6 +39,8 @@ func TestAnswers(t *testing.T) {
 		{`"op":"write","key":"slow","value":5`, `{"id":1,"status":"unknown","why":"context deadline exceeded"}`, nil, 2},
 		{`"op":"cas","key":"k","expected":null,"value":5`, `{"id":1,"status":"ok","success":true}`, nil, 1},
 		{`"op":"cas","key":"k","expected":0,"value":5`, `{"id":1,"status":"ok","success":false}`, nil, 1},
+		{`"op":"scan","from":"a","to":"c"`, `{"id":1,"status":"ok","value":[["a",1],["ab",2]]}`, nil, 1},
+		{`"op":"scan","from":"broken","to":"c"`, `{"id":1,"status":"fail","why":"broken"}`, nil, 2},
 		{`"op":"append","key":"k","value":5`, `{"id":1,"status":"fail","why":"the client has no function for append"}`, nil, 1},
 		{`"op":"pop","key":"k"`, `{"id":1,"status":"fail","why":"the client has no function for pop"}`, nil, 1},
 		{`"op":"txn","txn":[{"op":"read","key":"k"}]`, `{"id":1,"status":"ok","txn":[{"key":"k","op":"read","value":null}]}`, nil, 1},
@@ -56,6 +58,9 @@ func TestAnswers(t *testing.T) {
 			Begin:   func(context.Context) error { return nil },
 			Commit:  func(context.Context) error { return test.commit },
 			Timeout: time.Millisecond,
+			Scan: func(ctx context.Context, start, _ string) (map[string]int64, error) {
+				return map[string]int64{start + "b": 2, start: 1}, outcome(ctx, start)
+			},
 		}.Serve(strings.NewReader(`{"id":1,`+test.request+"}\n"+`{"id":2,"op":"ready"}`), &answers)
 		if first, _, _ := strings.Cut(answers.String(), "\n"); err != nil || first != test.answer || connects != test.connects {
 			t.Errorf("%s: got %s after %d connects (%v); expected %s after %d", test.request, first, connects, err, test.answer, test.connects)

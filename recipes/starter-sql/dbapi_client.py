@@ -1,4 +1,4 @@
-# A client for a server that speaks SQL. Each key is a row that holds a list of numbers.
+# A client for a server that speaks SQL. Each key is a row: of lists for append and read, of numbers for write and scan.
 #     dbapi_client.py PORT
 import sys
 from typing import Any, List
@@ -21,6 +21,14 @@ class Client:
     def read(self, key: str) -> List[Any]:
         self.cursor.execute("SELECT items FROM lists WHERE name = %s", (key,))
         return [value_of(item) for items, in self.cursor.fetchall() for item in items.split()]
+
+    # Beside scans, Clio writes only keys that are new.
+    def write(self, key: str, value: int) -> None:
+        self.cursor.execute("INSERT INTO numbers VALUES (%s, %s)", (key, value))
+
+    def scan(self, start: str, end: str) -> Any:
+        self.cursor.execute("SELECT name, number FROM numbers WHERE name >= %s AND name < %s", (start, end))
+        return self.cursor.fetchall()
 
     def begin(self) -> None:
         self.cursor.execute("BEGIN")

@@ -273,6 +273,7 @@ Text of_bounded_staleness(const History& history, const Verdict& verdict, Budget
 
 Result<std::string, std::string> make(const History& history, const Verdict& verdict, Budget& budget) try {
   if (verdict.answer == Answer::unknown) return because(verdict.applies ? "nothing was decided" : verdict.reason);
+  if (history.has_scans()) return because("certificates cannot hold scans");
   if (verdict.model->change == Change::reads_earlier) return of_bounded_staleness(history, verdict, budget);
   if (verdict.model->change != Change::none) {
     return because(std::string(verdict.model->id) + " explains each read by an order of its own, which certificates cannot hold (docs/certificates.md)");

@@ -256,6 +256,7 @@ class CheckCommand final : public Command {
     question.options.limits = question.models.empty() ? limits_.limits_of_classifying() : limits_.limits();
     question.options.limits.explain_briefly = !proof_ && certificate_.empty();  // these need a small counterexample
     question.options.explain = !no_explain_;
+    question.allows_phantoms = allows_phantoms(models_);
     question.slice = slice_.slice();
     question.refuses_untested = !allow_untested_ && shard_.empty();  // --merge looks at all shards together
     question.measure_staleness = json_ || !report_.empty();

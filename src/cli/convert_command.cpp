@@ -70,6 +70,8 @@ class ConvertCommand final : public Command {
       console.err << error_text(in_, loaded.error().front()) << '\n';
       return ExitStatus::unusable;
     }
+    if (loaded->history.has_scans() && to.id != "native")
+      throw UsageError(in_ + " has scans, which Clio writes only in its native format; use --to native");
     const std::vector<std::string> lost = to.write(loaded->history, out.stream(), {.lossy = lossy_});
     console.out << std::flush;
     progress.clear();

@@ -105,7 +105,7 @@ class DrawCommand final : public Command {
   }
 
   Judgement judged(Console& console, const History& history, const std::vector<const Model*>& models) const {
-    Question question{.models = models, .warn = false};
+    Question question{.models = models, .warn = false, .allows_phantoms = allows_phantoms({model_})};
     ProgressLine progress(console, 1);
     question.options.limits = limits_.limits();
     question.options.limits.progress = progress.engine();
@@ -129,7 +129,7 @@ class DrawCommand final : public Command {
     if (!undecided.empty() && (!model_.empty() || what_ == "counterexample")) return Unexpected("nothing to draw: " + undecided);
     if (what_ == "counterexample") return Unexpected("nothing to draw: " + (model_.empty() ? "no model is violated" : model_ + " is not violated") + ", so there is no counterexample");
     if (judgement.verdicts.size() == 1 && judgement.verdicts.front().answer == Answer::violated) return Unexpected("nothing to draw: " + model_ + " is violated, so there is no witness");
-    return Unexpected("nothing to draw: " + (model_.empty() ? std::string("no satisfied model") : model_ + ", which is satisfied,") + " has one order for everyone as its witness");
+    return Unexpected("nothing to draw: " + (model_.empty() ? std::string("no satisfied model has") : model_ + " is satisfied, but does not have") + " one order for everyone as its witness");
   }
 
   [[nodiscard]] std::string rendered(const draw::Picture& picture, const std::string& form, Console& console) const {
@@ -141,6 +141,7 @@ class DrawCommand final : public Command {
 
   /// A history in lecture notation; what that cannot hold is said aloud.
   [[nodiscard]] std::string notation(Console& console, const History& history) const {
+    if (history.has_scans()) throw UsageError("lecture notation cannot hold scans; choose another form");
     std::ostringstream text;
     for (const std::string& what : write_lecture(history, text, {.lossy = true})) console.err << printable(path_) << ": lecture notation cannot hold " << what << "; left out\n";
     return printable_text(std::move(text).str());

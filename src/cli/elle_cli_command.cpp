@@ -15,6 +15,7 @@
 #include "adapters/formats/elle/elles_reading.hpp"
 #include "adapters/formats/jepsen/read_maps.hpp"
 #include "adapters/input/input_text.hpp"
+#include "checker/history/scan.hpp"
 #include "src/cli/command.hpp"
 #include "src/cli/elle_cli_names.hpp"
 #include "src/cli/known_words.hpp"
@@ -314,6 +315,12 @@ class ElleCliCommand final : public Command {
       judged.judgement.error = InputError{.line = 0,
                                           .message = "found operations of a " + std::string(name_of(history.object())) + "; --model " +
                                                      model_ + " expects those of a " + std::string(name_of(checker.object))};
+      return judged;
+    }
+    if (history.has_scans()) {
+      judged.judgement.path = file;
+      judged.judgement.error =
+          InputError{.line = history.line(first_scan(history)), .message = "found a scan, which only 'clio check' judges"};
       return judged;
     }
     Question question;

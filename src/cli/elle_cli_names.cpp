@@ -82,7 +82,7 @@ void require_ruled_out(const std::string& anomalies, std::span<const ElleModel> 
     const Model* const row = entry_named(kElleAnomalies, name, "--anomalies").ruled_out_by;
     const auto rules_it_out = [&](const ElleModel& model) {
       if (name == "lost-update" && forbids_lost_updates(model)) return true;
-      return row == nullptr || (model.violated_with != nullptr && implies_for_elle(*model.violated_with, *row));
+      return row == nullptr || (model.violated_with != nullptr && implies(*model.violated_with, *row));
     };
     if (std::any_of(models.begin(), models.end(), rules_it_out)) continue;
     const std::vector<ElleModel> all = elle_models();

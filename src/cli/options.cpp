@@ -132,6 +132,11 @@ std::vector<const Model*> models_named(const std::vector<std::string>& lists) {
   return models;
 }
 
+bool allows_phantoms(const std::vector<std::string>& lists) {
+  const auto names_it = [](const std::string& list) { return CLI::detail::to_lower(list).find("pl-2.99") != std::string::npos; };
+  return std::any_of(lists.begin(), lists.end(), names_it);
+}
+
 void InputOptions::add_paths(CLI::App& command) {
   command.add_option("PATH", paths_, "A history file, a folder of histories, or - for standard input")->type_name("")->required();
 }
@@ -140,7 +145,7 @@ void InputOptions::add_reading(CLI::App& command, FormatOption format) {
   if (format == FormatOption::present) {
     command.add_option("--format", format_, "Read the files in this format; 'clio convert --help' lists all formats")->default_str("detected")->type_name("FORMAT")->group(kReading);
   }
-  initial_option_ = command.add_option("--initial", initial_, "The value of every key before the first write, as JSON or a plain word")->default_str("as the file says, else empty")
+  initial_option_ = command.add_option("--initial", initial_, "The value of every key before the first write, as JSON or a plain word; a JSON object gives it by key")->default_str("as the file says, else empty")
                         ->type_name("VALUE")
                         ->group(kReading);
   command.add_option("--object", object_, "The type of object that the operations act on: a name from 'clio models', or a Lua script that describes it")->default_str("detected")->type_name("FILE|NAME")->group(kReading);

@@ -79,6 +79,8 @@ class ColourOption {
 
 /// The models of comma-separated lists, each once, in the order asked. Throws UsageError naming the known ones; an empty name is not one.
 [[nodiscard]] std::vector<const Model*> models_named(const std::vector<std::string>& lists);
+/// Whether one of these names is Adya's PL-2.99.
+[[nodiscard]] bool allows_phantoms(const std::vector<std::string>& lists);
 /// A format of the table. Throws UsageError naming the nearest ones.
 [[nodiscard]] const Format* known_format(const std::string& id);
 

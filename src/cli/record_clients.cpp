@@ -267,7 +267,7 @@ class ClientRecording {
     const auto key = [&](std::size_t number) { return hooks.key_prefix + "k" + std::to_string(number) + hooks.keys_end; };
     const std::size_t keys = config_.workload.keys;
     console_.err << "clio: this run uses the " << printable(keys == 1 ? "key " + key(0) : "keys " + key(0) + " to " + key(keys - 1))
-                 << " and no others\n"
+                 << (config_.workload.scans ? ", each followed by x and a number," : "") << " and no others\n"
                  << std::flush;
   }
 

@@ -19,6 +19,15 @@ std::string refusal_of_read(Object object, const Value& value) {
   return history.error().front().message + (value.is_null() ? std::string(", and ") + empty + " for a key that holds nothing" : "");
 }
 
+/// Why no history can hold these rows of a scan.
+std::string refusal_of_scan(const Value& request, const Value& rows) {
+  HistoryBuilder builder;
+  const Value range = Value::object({{"from", *request.member("from")}, {"to", *request.member("to")}});
+  builder.add({.kind = Kind::scan, .process = builder.process(0), .value = builder.value(rows), .expected = builder.value(range)});
+  const auto history = std::move(builder).build();
+  return history ? "" : history.error().front().message;
+}
+
 }  // namespace
 
 std::string AnswerCheck::objection(const ClientRequestLine& request, const ClientAnswerLine& answer) {
@@ -35,6 +44,7 @@ std::string AnswerCheck::objection(const ClientRequestLine& request, const Clien
 
 std::string AnswerCheck::objection_to_step(const Value& request, const Value& answer) {
   const std::string& op = *request.member("op")->as_string();
+  if (built_in_ && op == "scan") return refusal_of_scan(request, *answer.member("value"));
   if (built_in_) return op == "read" ? refusal_of_read(*object_named(script_->name()), *answer.member("value")) : "";
   const std::string_view usual = answer_member(op);
   if (answer.member("result") != nullptr || (!usual.empty() && answer.member(usual) != nullptr)) return "";

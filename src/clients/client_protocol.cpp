@@ -17,7 +17,8 @@ std::string_view answer_of(Kind kind) {
   switch (kind) {
     case Kind::read:
     case Kind::dequeue:
-    case Kind::pop: return "value";
+    case Kind::pop:
+    case Kind::scan: return "value";
     case Kind::cas:
     case Kind::contains: return "success";
     default: return {};
@@ -31,7 +32,7 @@ std::string read_transaction(const Json& told, const ClientRequestLine& request,
   Value::Array operations;
   for (std::size_t i = 0; i < asked.size(); ++i) {
     const std::string& op = *asked[i].member("op")->as_string();
-    const std::string expected(answer_of(kind_named(op).value_or(Kind::call)));
+    const std::string expected(answer_of(op == "scan" && !request.scripted ? Kind::scan : kind_named(op).value_or(Kind::call)));
     const Json* const found = told.items[i].type == Json::Type::object && !expected.empty() ? told.items[i].find(expected) : nullptr;
     if (!expected.empty() && found == nullptr) return "has no \"" + expected + "\" for operation " + std::to_string(i) + ", a " + op;
     if (found != nullptr && !native::wrong_as_value(*found).empty()) return "has a \"" + expected + "\" that " + native::wrong_as_value(*found);

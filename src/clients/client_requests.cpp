@@ -27,6 +27,13 @@ Value call_with_result(const Value& call, const Value::Members& answer) {
   return Value::object(std::move(all));
 }
 
+/// The rows of k0 are k0x1, k0x2, ... Every collation puts these, and no others, between k0x and k0y. A row is inserted once and never
+/// deleted, because PostgreSQL lets a transaction insert a key that another one has deleted meanwhile.
+Value on_range(const std::string& name, bool reads, std::int64_t value) {
+  if (reads) return Value::object({{"op", "scan"}, {"from", name + "x"}, {"to", name + "y"}});
+  return Value::object({{"op", "write"}, {"key", name + "x" + std::to_string(value)}, {"value", value}});
+}
+
 /// Whether an update of a user's object seems to have changed nothing. Scripts say that with false, or with a word of their own other than
 /// "ok", such as "conflict". A wrong guess leaves a promise untested, and fails no run.
 bool is_refusal(const UserObject& script, const Value& answered, const Value& process) {
@@ -54,6 +61,7 @@ ClientRequests::ClientRequests(ClientSessions& sessions, const run::Scenario& co
       config_(config),
       hooks_(hooks),
       values_after_(values_after),
+      is_lock_(hooks.script != nullptr && is_like_a_lock(*hooks.script)),
       of_plan_{run::Random(config.seed).fork(3)},
       of_final_reads_{run::Random(config.seed).fork(3).fork(1)} {}
 
@@ -106,16 +114,15 @@ std::vector<std::size_t> ClientRequests::updated_keys(const ClientRequestLine& r
   std::vector<std::size_t> keys;
   const Value* const steps = request.call.member("txn");
   for (const Value& step : steps == nullptr ? Value::Array{request.call} : *steps->as_array()) {
-    if (!hooks_.workload->only_reads(step)) keys.push_back(sessions_.key_named(*step.member("key")).value_or(key));
+    if (!is_scan(step) && !hooks_.workload->only_reads(step)) keys.push_back(sessions_.key_named(*step.member("key")).value_or(key));
   }
   return keys;
 }
 
 Service ClientRequests::answered(std::size_t place, std::size_t key, const ClientRequestLine& request, const ClientAnswerLine& answer) {
-  const bool is_lock = hooks_.script != nullptr && is_like_a_lock(*hooks_.script);
-  if (is_lock && request.kind != Kind::release && answer.status != Status::fail) ++holders_;
-  if (is_lock && request.kind == Kind::release && answer.status == Status::ok) --holders_;
-  if (answer.status != Status::ok) return is_lock && answer.status == Status::fail && holders_ > 0 ? Service::answer : Service::none;
+  if (is_lock_ && request.kind != Kind::release && answer.status != Status::fail) ++holders_;
+  if (is_lock_ && request.kind == Kind::release && answer.status == Status::ok) --holders_;
+  if (answer.status != Status::ok) return is_lock_ && answer.status == Status::fail && holders_ > 0 ? Service::answer : Service::none;
   remember(place, key, request, answer);
 
   const Value process(static_cast<std::int64_t>(sessions_.name(place)));
@@ -150,6 +157,7 @@ ObjectWorkload::Client ClientRequests::client(std::size_t place, std::size_t key
 }
 
 Value ClientRequests::drawn(std::size_t place, std::size_t key, bool reads, Draws& draws) {
+  if (config_.workload.scans) return on_range(sessions_.name_of_key(key), reads, ++draws.values);
   return hooks_.workload->next(client(place, key, ++draws.values, reads),
                                [&draws](std::size_t count) { return static_cast<std::size_t>(draws.choices.below(count)); });
 }
@@ -191,10 +199,14 @@ Value ClientRequests::transaction(std::size_t place) {
 
 std::optional<ClientRequestLine> ClientRequests::request_of(const Value& call, std::size_t key) const {
   if (call.is_null()) return std::nullopt;
-  const std::optional<Kind> kind = hooks_.built_in ? kind_named(*call.member("op")->as_string()) : std::nullopt;
+  const std::optional<Kind> kind = is_scan(call)     ? Kind::scan
+                                   : hooks_.built_in ? kind_named(*call.member("op")->as_string())
+                                                     : std::nullopt;
   return ClientRequestLine{
       .kind = kind.value_or(Kind::call), .key = sessions_.name_of_key(key), .call = call, .scripted = !hooks_.built_in};
 }
+
+bool ClientRequests::is_scan(const Value& step) const { return config_.workload.scans && *step.member("op") == Value("scan"); }
 
 bool always_takes_updates(const std::string& object) {
   const std::optional<Object> built_in = object.empty() ? Object::register_ : object_named(object);

@@ -48,6 +48,7 @@ class ClientRequests {
 
   void remember(std::size_t place, std::size_t key, const ClientRequestLine& request, const ClientAnswerLine& answer);
   [[nodiscard]] Value drawn(std::size_t place, std::size_t key, bool reads, Draws& draws);
+  [[nodiscard]] bool is_scan(const Value& step) const;
   [[nodiscard]] Value adapted(const run::Call& call);
   [[nodiscard]] ObjectWorkload::Client client(std::size_t place, std::size_t key, std::int64_t value, bool reads) const;
   [[nodiscard]] Value transaction(std::size_t place);
@@ -57,6 +58,7 @@ class ClientRequests {
   const run::Scenario& config_;
   const ClientRunHooks& hooks_;
   std::int64_t values_after_;
+  bool is_lock_;
   /// Final reads draw apart, so that they stay the same when a scenario holds the other requests.
   Draws of_plan_, of_final_reads_;
   bool seeks_update_ = false;

@@ -249,7 +249,8 @@ class RecordedClients final : private run::PlanRunner::Sessions, private CallsOn
       invoked.began = now_();
       invoked.id = log_.invoke(name, request);
       // A client may know nothing but transactions. The history has the read itself, because only that can be marked final.
-      const bool wraps = !invoked.place && config_.workload.transaction_max > 1 && request.kind == Kind::read;
+      const bool wraps =
+          !invoked.place && config_.workload.transaction_max > 1 && (request.kind == Kind::read || request.kind == Kind::scan);
       const ClientRequestLine sent = wraps ? as_transaction(request) : request;
       if (wraps) invoked.call.request = sent.call;
       const std::uint64_t id = invoked.id;

@@ -47,7 +47,8 @@ std::optional<std::size_t> ClientSessions::key_named(const Value& name) const {
   std::size_t key = 0;
   if (text == nullptr || text->size() <= digits) return std::nullopt;
   std::from_chars(text->data() + digits, text->data() + text->size(), key);
-  return key < config_.workload.keys && name_of_key(key) == *text ? std::optional(key) : std::nullopt;
+  const bool is_its = config_.workload.scans ? text->starts_with(name_of_key(key)) : name_of_key(key) == *text;
+  return key < config_.workload.keys && is_its ? std::optional(key) : std::nullopt;
 }
 
 bool ClientSessions::start_client(Session& session) {

@@ -14,14 +14,16 @@ namespace {
 void refuse_wrong_members(const Value& step, const std::string& where) {
   const std::string& op = *step.member("op")->as_string();
   std::vector<std::string> wanted{"op", "key"};
+  if (op == "scan") wanted = {"op", "from", "to"};
   if (op == "cas") wanted.emplace_back("expected");
-  if (op != "read" && op != "delete" && op != "dequeue" && op != "pop" && op != "acquire" && op != "release") wanted.emplace_back("value");
+  if (op != "scan" && op != "read" && op != "delete" && op != "dequeue" && op != "pop" && op != "acquire" && op != "release")
+    wanted.emplace_back("value");
   const auto given = [&](const std::string& name) { return step.member(name) != nullptr; };
   if (std::get<Value::Array>(step.data()).size() != 2 * wanted.size() || !std::all_of(wanted.begin(), wanted.end(), given))
     throw UsageError(where + "has " + step.to_json() + "; expected the members " + joined(wanted, ", "));
 }
 
-void refuse_foreign_requests(const run::Plan& plan, const KeyObject& object) {
+void refuse_foreign_requests(const run::Plan& plan, const KeyObject& object, bool scans) {
   const UserObject* const script = object.script.get();  // null for plain registers
   for (std::size_t i = 0; i < plan.size(); ++i) {
     const run::Call& call = plan[i];
@@ -31,7 +33,7 @@ void refuse_foreign_requests(const run::Plan& plan, const KeyObject& object) {
     const std::vector<std::string>& known = script->operations();
     for (const Value& step : call.steps() != nullptr ? *call.steps() : Value::Array{call.request}) {
       const Value& op = *step.member("op");
-      if (!known.empty() && !std::binary_search(known.begin(), known.end(), *op.as_string()))
+      if (!known.empty() && !(scans && op == Value("scan")) && !std::binary_search(known.begin(), known.end(), *op.as_string()))
         throw UsageError(where + "asks for " + op.to_json() + "; a " + script->name() + " has " + joined(known, ", "));
       if (object.built_in) refuse_wrong_members(step, where);
     }
@@ -43,7 +45,7 @@ KeyObject named_key_object(const run::Workload& workload) {
   KeyObject object;
   if (workload.transaction_max > 1 && name.empty())
     throw UsageError("--transactions needs --object: transactions of what? (list, register, ...)");
-  if (name.empty() || (name == name_of(Object::register_) && workload.transaction_max == 1)) return object;
+  if (workload.is_plain()) return object;
   object.built_in = object_named(name).has_value();
   object.script = object.built_in ? object_named_or_built_in(name) : nullptr;
   if (!object.script) {
@@ -64,7 +66,7 @@ KeyObject named_key_object(const run::Workload& workload) {
 
 KeyObject key_object_of(const run::Scenario& scenario) {
   KeyObject object = named_key_object(scenario.workload);
-  if (scenario.plan) refuse_foreign_requests(*scenario.plan, object);
+  if (scenario.plan) refuse_foreign_requests(*scenario.plan, object, scenario.workload.scans);
   return object;
 }
 

@@ -23,7 +23,7 @@ bool is_keyless(const History& history, OpId op) { return history.key_name(histo
 
 /// "R(x)2", but "read 2" without a key, and "R(x)[]" for an empty set or list. "-" stands only for no value.
 std::string plain_operation(const History& history, OpId op, const ShortValues& short_values) {
-  if (history.kind(op) == Kind::call) return call_text(history, op, short_values);
+  if (has_request(history.kind(op))) return call_text(history, op, short_values);
   const std::string text = lecture::answer_text(history, op);
   const Value& key = history.key_name(history.key(op));
   const std::size_t head = std::string_view("R()").size() + (key.is_null() ? 0 : lecture::text_of(key).size());
@@ -41,7 +41,7 @@ std::vector<std::string> elements_of(const History& history) {
   std::vector<std::string> elements;
   for (std::size_t i = 0; i < history.size(); ++i) {
     const OpId op = id_at<OpId>(i);
-    if (history.kind(op) == Kind::read || history.kind(op) == Kind::call) continue;
+    if (history.kind(op) == Kind::read || has_request(history.kind(op))) continue;
     const Value value = history.value_at(history.value(op));
     elements.push_back(value.as_string() != nullptr ? printable(*value.as_string()) : lecture::text_of(value));
   }
@@ -82,7 +82,7 @@ std::optional<std::vector<std::string>> labels_of(const History& history, const 
     if (history.kind(op) == Kind::call) {
       labels[i] = texts[i];
       if (texts[i].find("…") != texts[i].rfind("…")) return std::nullopt;
-    } else if (is_keyless(history, op) && !labels[i].starts_with(name_of(history.kind(op)))) {
+    } else if (history.kind(op) != Kind::scan && is_keyless(history, op) && !labels[i].starts_with(name_of(history.kind(op)))) {
       return std::nullopt;
     }
   }

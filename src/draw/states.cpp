@@ -50,6 +50,7 @@ void take_effect(const History& history, OpId op, State& state) {
   const Value value = history.value_at(history.value(op));
   switch (history.kind(op)) {
     case Kind::read:
+    case Kind::scan:
     case Kind::contains: break;
     case Kind::write: state.value = value; break;
     case Kind::cas:
@@ -95,6 +96,7 @@ std::vector<std::string> states_after(const History& history, const std::vector<
     const std::size_t length = transactions ? history.length_of(history.transaction(first)) : 1;
     for (std::size_t i = 0; i < length; ++i) {
       const OpId op = id_at<OpId>(index(first) + i);
+      if (history.kind(op) == Kind::scan) continue;
       const KeyId key = history.key(op);
       const auto [state, fresh] = states.try_emplace(key);
       if (fresh) state->second.value = history.value_at(history.initial(key));

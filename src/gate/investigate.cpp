@@ -246,7 +246,8 @@ class Investigation {
     } else {
       failure_.command = shell_quoted(folder + "/repro.sh");
     }
-    if (!core_.empty() && about_ == &kBoundedStaleness) {  // a drawing keeps the order of times, but not how far they are apart
+    // A drawing keeps the order of times, but not how far they are apart. Nor can its scans be read back.
+    if (!core_.empty() && (about_ == &kBoundedStaleness || history_->has_scans())) {
       Header header = history_->header();
       header.expect = {{std::string(about_->id), false}};
       std::ostringstream core;
@@ -282,6 +283,7 @@ void explain_failure(const History& history, const Counterexample& counterexampl
   std::set<std::string> keys;
   for (const OpId op : counterexample.operations) {
     failure.operations.push_back(index(history.id_in_file(op)));
+    if (history.kind(op) == Kind::scan) continue;
     const Value key = history.key_name(history.key(op));
     keys.insert(key.as_string() != nullptr ? *key.as_string() : json_of(key).dump());
   }

@@ -28,7 +28,7 @@ std::vector<ElleModel> elle_models_listed(const std::string& list) {
 bool asks_as_much(const ElleModel& now, const ElleModel& before) {
   if (before.holds_with == &kReadUncommitted) return true;
   if (now.holds_with == &kReadUncommitted) return false;  // implies() takes it for read committed
-  const auto covers = [](const Model* is, const Model* was) { return was == nullptr || (is != nullptr && implies_for_elle(*is, *was)); };
+  const auto covers = [](const Model* is, const Model* was) { return was == nullptr || (is != nullptr && implies(*is, *was)); };
   return covers(now.holds_with, before.holds_with) && covers(now.violated_with, before.violated_with);
 }
 

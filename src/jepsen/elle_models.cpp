@@ -11,19 +11,6 @@
 
 namespace clio {
 
-const Model kStrongSnapshotIsolation{
-    .id = "strong-snapshot-isolation",
-    .title = "Strong snapshot isolation",
-    .abbreviation = "Strong SI",
-    .cite = "Daudjee and Salem 2006",
-    .meaning = "Snapshot isolation in which a snapshot holds every transaction that returned before its own was called.",
-    .sees = Visibility::snapshot,
-    .extends = Base::causal_and_real_time,
-    .agreed_by = Agreement::everyone,
-    .scope = Scope::all_keys,
-    .unit = Unit::transaction,
-    .needs_times = true,
-    .judged = Judged::versioned};
 const Model kReadUncommitted{.id = "read-uncommitted",
                              .title = "Adya's PL-1",
                              .abbreviation = "PL-1",
@@ -69,12 +56,6 @@ constexpr std::string_view kWithoutLostUpdates[] = {"cursor-stability",        "
 
 }  // namespace
 
-bool implies_for_elle(const Model& stronger, const Model& weaker) {
-  if (stronger == weaker) return true;
-  return implies(stronger == kStrongSnapshotIsolation ? kSnapshotIsolation : stronger,
-                 weaker == kStrongSnapshotIsolation ? kStrictSerializable : weaker);
-}
-
 bool forbids_lost_updates(const ElleModel& model) {
   return std::find(std::begin(kWithoutLostUpdates), std::end(kWithoutLostUpdates), model.name) != std::end(kWithoutLostUpdates);
 }
@@ -103,7 +84,7 @@ std::vector<const Model*> rows_of(std::span<const ElleModel> models) {
 }
 
 bool below_snapshots(std::span<const Model* const> rows) {
-  return std::none_of(rows.begin(), rows.end(), [](const Model* row) { return implies_for_elle(*row, kAdyaSnapshotIsolation); });
+  return std::none_of(rows.begin(), rows.end(), [](const Model* row) { return implies(*row, kAdyaSnapshotIsolation); });
 }
 
 Answer answer_by_rows(const ElleModel& model, std::span<const Verdict> verdicts) {

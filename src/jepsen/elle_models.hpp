@@ -9,13 +9,8 @@
 
 namespace clio {
 
-/// Snapshot isolation in which each snapshot holds every transaction that returned before its own was called.
-extern const Model kStrongSnapshotIsolation;
 /// Adya's PL-1. It has the columns of PL-2, and means PL-1 only for a history that write_orders_alone() made.
 extern const Model kReadUncommitted;
-
-/// Like implies(), but it knows kStrongSnapshotIsolation too.
-[[nodiscard]] bool implies_for_elle(const Model& stronger, const Model& weaker);
 
 /// A consistency model as Elle means it. Where the table has its row, both models are that row. Other names lie between two rows: a history
 /// that satisfies `holds_with` satisfies them, and one that violates `violated_with` (nullptr: there is none) violates them.

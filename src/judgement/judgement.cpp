@@ -9,6 +9,7 @@
 #include "adapters/gaps.hpp"
 #include "adapters/lint.hpp"
 #include "adapters/unread_members.hpp"
+#include "checker/history/scan.hpp"
 #include "checker/history/user_object.hpp"
 #include "checker/schedule.hpp"
 #include "checker/support/async.hpp"
@@ -207,6 +208,12 @@ Judgement judge(std::string path, const History& history, const Question& questi
   Judgement judgement;
   judgement.path = std::move(path);
   judgement.subject = &history;
+  if (question.allows_phantoms && history.has_scans()) {
+    judgement.error =
+        InputError{history.line(first_scan(history)),
+                   "found a scan, and Clio has PL-2.99 only without scans; use -m PL-3, which also forbids phantoms, or -m PL-2"};
+    return judgement;
+  }
   try {
     if (!question.slice.everything()) {
       Result<SubHistory, std::string> slice = slice_of(history, question.slice);

@@ -24,6 +24,8 @@ struct Question {
   bool warn = true;  ///< look for what makes the verdicts weaker than they look
   /// A model of `models` that holds does not apply if the history could not have violated it (checker/models/needs.hpp).
   bool refuses_untested = false;
+  /// Adya's PL-2.99 was asked for. It is adya-serializable only in a history without scans.
+  bool allows_phantoms = false;
 };
 
 /// Everything that a report says about one history: the verdicts with their evidence, or why there are none.

@@ -1,5 +1,7 @@
 #include "src/judgement/slice.hpp"
 
+#include "checker/history/scan.hpp"
+
 namespace clio {
 namespace {
 
@@ -34,6 +36,7 @@ void append(std::string& text, std::string_view label, const std::string& what) 
 }  // namespace
 
 Result<SubHistory, std::string> slice_of(const History& history, const Slice& slice) {
+  if (history.has_scans() && !slice.keys.empty()) return Unexpected(std::string(kScansSpanKeys));
   std::vector<bool> keys, processes;
   if (const auto unknown = mark<KeyId>(
           slice.keys, history.key_count(), [&](KeyId k) { return history.key_name(k); }, keys)) {

@@ -75,7 +75,7 @@ Statistics statistics_of(const History& history) {
     ++statistics.by_kind[history.kind(op)];
     if (history.kind(op) == Kind::call) ++statistics.calls[std::string(operation_name(history, op))];
     ++statistics.by_process[index(history.process(op))];
-    ++statistics.by_key[index(history.key(op))];
+    if (history.kind(op) != Kind::scan) ++statistics.by_key[index(history.key(op))];
     if (history.node(op) != kNoNode) ++statistics.by_node[index(history.node(op))];
   }
   if (history.timed() && !history.empty()) measure_times(history, statistics);

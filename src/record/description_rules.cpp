@@ -129,6 +129,10 @@ std::optional<std::string> objection_to(const TestDescription& test, const Spell
   if (const auto wrong = wrong_rule_in(test.expect.rules)) return name(wrong->first) + ": " + wrong->second;
   if (scenario.workload.transaction_max > 1 && scenario.workload.object.empty())
     return name("transactions") + " needs " + name("object") + ": transactions of what? (list, register, ...)";
+  if (scenario.workload.scans && scenario.workload.object != name_of(Object::register_))
+    return name("scans") + " needs " + name("object") + " to be given as register";
+  if (scenario.workload.scans && scenario.workload.cas > 0)
+    return name("cas-ratio") + " does not go with " + name("scans") + ", whose writes only insert";
   if (const std::optional<std::string> need = scenario.plan ? std::nullopt : need_of_majority(scenario))
     return "the promise that a majority serves needs " + *need;
   if (scenario.faults.swarm && scenario.faults.swarm->only_rounds && scenario.nodes < 2)

@@ -71,6 +71,7 @@ Value operation_in(OrderedJson json, const std::string& where, run::Key key) {
   const bool named = json.is_object() && json.contains("op") && json["op"].is_string();
   if (!named || json["op"] == "txn" || json["op"] == "ready" || json.contains("id") || json.contains("txn"))
     expected(where, json, R"(an operation without an id, such as {"op": "append", "key": "k0", "value": 1})");
+  if (json["op"] == "scan" && !json.contains("key")) return value_in(json, where);
   if (!json.contains("key")) json["key"] = "k" + std::to_string(key);
   if (!json["key"].is_string()) expected(where + ".key", json["key"], "the name of a key, such as \"k0\"");
   return value_in(json, where);

@@ -96,6 +96,7 @@ const Setting kSettings[] = {
        return std::nullopt;
      }},
     {"transactions", "N", kAsked, kWithClients, "With --object, send transactions of up to N operations, at most 100", CLIO_NUMBER(c.workload.transaction_max, 1, 100)},
+    {"scans", "yes|no", kAsked, kWithClients, "With --object register, reads scan ranges, and writes insert new keys", CLIO_CHOICE(c.workload.scans, kYesNo)},
     {"nodes", "N", kCommon, kWithFaults, "Number of replicas", CLIO_NUMBER(c.nodes, 1, store::kNodesMax - 1)},
     {"clients", "N", kCommon, kWithWorkload, "Number of concurrent clients", CLIO_NUMBER(c.workload.sessions, 1, 10'000)},
     {"ops", "N", kCommon, kWithWorkload, "Number of operations of all clients together, not counting final reads", CLIO_NUMBER(c.workload.operations, 0, kMany)},
@@ -222,7 +223,7 @@ std::optional<std::string> contradiction_in(const RunConfig& config) {
     if (!known) return name + " has no mutant \"" + config.options.mutant + "\"; " + (hint.empty() ? "it has " + joined(names, ", ") : hint);
   }
   if (config.workload.cas > 0 && !protocol.cas) return name + " takes no compare-and-set";
-  if (!config.workload.object.empty() || config.workload.transaction_max > 1) return "the included store holds registers, and takes no other object and no transactions";
+  if (!config.workload.object.empty() || !config.workload.is_plain()) return "the included store holds registers, and takes no other object, no transactions and no scans";
   if (const std::string_view member = run::member_only_for_servers(config.faults); !member.empty())
     return "the included store has no " + std::string(member) + "; that is for --server and --system";
   for (const Setting& setting : settings()) {

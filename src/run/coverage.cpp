@@ -5,6 +5,7 @@
 
 #include "checker/history/final_reads.hpp"
 #include "checker/history/updates.hpp"
+#include "checker/scans/expansion.hpp"
 
 namespace clio::run {
 namespace {
@@ -35,6 +36,11 @@ std::string node_named(const Value& name, std::span<const std::string> nodes) {
 }
 
 void add_final_reads(const History& history, const std::function<Coverage::Names(OpId)>& answering, Coverage& coverage) {
+  if (history.has_scans()) {
+    const SubHistory reads = scans::with_reads(history);
+    return add_final_reads(
+        reads.history, [&](OpId op) { return answering(reads.origin[index(op)]); }, coverage);
+  }
   std::map<KeyId, Coverage::Names> written;
   for (std::size_t i = 0; i < history.size(); ++i) {
     const OpId op = id_at<OpId>(i);

@@ -12,7 +12,7 @@ namespace {
 /// If it does not, the reads before the history depend on the plan.
 bool reads_anything(const Scenario& scenario) {
   const auto reads = [](const Call& call) { return call.operation != Operation::write; };
-  return scenario.workload.final_reads || !scenario.workload.has_registers() || scenario.workload.transaction_max > 1 ||
+  return scenario.workload.final_reads || !scenario.workload.is_plain() ||
          (scenario.plan && std::any_of(scenario.plan->begin(), scenario.plan->end(), reads));
 }
 
@@ -20,8 +20,9 @@ auto what_the_start_uses(const Scenario& scenario) {
   const Workload& workload = scenario.workload;
   const Faults& faults = scenario.faults;
   return std::tuple(scenario.seed_of_start(), scenario.nodes, scenario.roles, scenario.choices, scenario.settle, scenario.liveness,
-                    scenario.trace, workload.sessions, workload.keys, workload.object, workload.transaction_max, workload.opening_reads,
-                    faults.skew_max, faults.drift_ppm, faults.sync, faults.forgets, hits_disks(scenario), scenario.date);
+                    scenario.trace, workload.sessions, workload.keys, workload.object, workload.transaction_max, workload.scans,
+                    workload.opening_reads, faults.skew_max, faults.drift_ppm, faults.sync, faults.forgets, hits_disks(scenario),
+                    scenario.date);
 }
 
 /// Of the items from the first difference on.

@@ -22,10 +22,13 @@ struct Workload {
   bool final_reads = true;           ///< once everything has healed, each session reads each key
   std::string object = {};           ///< what keys hold: the name of an object, or the path of its script; empty: registers
   std::size_t transaction_max = 1;   ///< the most steps of a transaction; 1: plain operations
+  bool scans = false;                ///< each key stands for a range of registers: reads scan it, and updates insert a new key into it
   bool opening_reads = true;         ///< before the history each session reads each register; else any one answer will do
   bool on_demand = false;            ///< if the run is played in rounds, these say when the sessions ask, and `operations` is only a limit
 
   [[nodiscard]] bool has_registers() const { return object.empty() || object == "register"; }
+  /// Whether calls are single reads, writes and compare-and-sets, which need no object to choose them.
+  [[nodiscard]] bool is_plain() const { return has_registers() && transaction_max == 1 && !scans; }
   friend bool operator==(const Workload&, const Workload&) = default;
 };
 

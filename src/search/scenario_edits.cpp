@@ -21,6 +21,7 @@ std::vector<std::string> keys_of_call(const Call& call) {
   for (const Value& step : call.steps() != nullptr ? *call.steps() : Value::Array{call.request}) {
     const Value::Array* const parts = step.as_array();
     const Value* const key = parts != nullptr && parts->size() == 3 ? &(*parts)[1] : step.member("key");
+    if (key == nullptr && step.member("from") != nullptr) return {};  // a scan
     if (key != nullptr) keys.push_back(key->to_json());
   }
   return keys;

@@ -26,8 +26,7 @@ namespace {
 constexpr const char* kNotStarted = "the servers cannot be started: ";
 
 std::string settings_of_system(const ServersToRun& run, const run::Scenario& config) {
-  const bool is_usual = config.workload.has_registers() && config.workload.transaction_max == 1;
-  const std::string object = is_usual ? "" : config.workload.object;
+  const std::string object = config.workload.is_plain() ? "" : config.workload.object;
   return (run.reads.empty() ? "" : " --reads " + run.reads) + (object.empty() ? "" : " --object " + shell_quoted(object));
 }
 

@@ -26,7 +26,8 @@ std::size_t sessions_max_of(const TestDescription& test) {
 
 Worlds::Worlds(TestDescription test) : test_(std::move(test)), fixed_(test_.given.fixed), scale_(0) {
   if (const std::optional<Swarm>& swarm = test_.scenario.faults.swarm) scale_ = swarm->scale != 0 ? swarm->scale : kUsualScale;
-  const bool has_cas = test_.is(kProtocol) ? test_.of_store().protocol->cas : test_.scenario.workload.transaction_max == 1;
+  const bool has_cas =
+      test_.is(kProtocol) ? test_.of_store().protocol->cas : test_.scenario.workload.transaction_max == 1 && !test_.scenario.workload.scans;
   if (test_.scenario.faults.swarm) slowest_ = test_.scenario.faults.swarm->slowest;
   if (!has_cas) fixed_.insert("cas-ratio");
 }
@@ -92,7 +93,7 @@ void Worlds::account_for(const Scenario& scenario, Coverage& coverage) const {
     coverage.operations["txn"];
   } else if (workload.has_registers()) {
     const bool draws_cas = scenario.faults.swarm && !fixed_.contains("cas-ratio");
-    if (workload.reads > 0) coverage.operations["read"];
+    if (workload.reads > 0) coverage.operations[workload.scans ? "scan" : "read"];
     if (workload.reads < 1 && workload.cas < 1) coverage.operations["write"];
     if (workload.reads < 1 && (workload.cas > 0 || draws_cas)) coverage.operations["cas"];
     const bool suits_models = std::ranges::all_of(test_.expect.keeps, judges_cas) || test_.is(kProtocol);
@@ -184,7 +185,7 @@ void Worlds::survey_servers(Survey& survey, Scenario calm, bool real_time) const
   // Lists begin at boot without this. The survey must read every register that a run may have.
   if (real_time || draws_lists_ || !registers || fixed_.contains("opening-reads") || lists("keys", "")) return;
   if (!fixed_.contains("keys")) calm.workload.keys = kDrawnKeysMax;
-  starts_empty_ = calm.workload.transaction_max == 1 && survey.starts_empty(calm);
+  starts_empty_ = calm.workload.is_plain() && survey.starts_empty(calm);
 }
 
 }  // namespace clio::run

@@ -6,7 +6,6 @@
 #include <array>
 #include <charconv>
 #include <new>
-#include <optional>
 
 #include "checker/history/digest.hpp"
 #include "checker/history/sequential_objects.hpp"
@@ -312,6 +311,7 @@ std::string checked(const History& history, std::string_view text, Steps& steps,
 }  // namespace
 
 Answer verify(const History& history, std::string_view certificate, std::uint64_t steps_max, const std::function<void()>& poll) {
+  if (history.has_scans()) return {Ruling::refused, 0, "the history has scans, which certificates cannot hold"};
   std::size_t line = 0;
   try {
     Steps steps{steps_max, poll};

@@ -21,6 +21,7 @@
 #include <chrono>
 #include <utility>
 
+#include "checker/history/scan.hpp"
 #include "checker/kafka/kafka.hpp"
 #include "checker/platform/platform.hpp"
 #include "src/watch/closed_part.hpp"
@@ -112,6 +113,9 @@ std::optional<InputError> Watch::refusal(const History& history) const {
     return InputError{
         .line = 0,
         .message = "found a transaction; expected single operations ('clio check' judges transactions, once the recording has ended)"};
+  if (history.has_scans())
+    return InputError{.line = history.line(first_scan(history)),
+                      .message = "found a scan, which 'clio check' judges once the recording has ended"};
   const bool others =
       std::any_of(standings_.begin(), standings_.end(), [](const Standing& standing) { return !standing.model->needs_times; });
   if (history.object() != Object::register_ && others) {

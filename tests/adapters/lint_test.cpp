@@ -174,8 +174,8 @@ TEST(Lint, MessagesSayWhatIsMeant) {
             "2 first reads found 0, which nobody had written yet (first: operation 0 at x): if keys hold that before any write, say so with --initial 0, or in the header");
   EXPECT_NE(message_of("initial-value", "P1: R(x)\"0\"").find("--initial '\"0\"',"), std::string::npos);
   EXPECT_EQ(message_of("earlier-data", "P1: R(x)7 R(y)8"),
-            "2 first reads found what nobody in this history had written yet (first: operation 0 at x found 7): was it left by an earlier run? --initial is one value for all keys; so begin "
-            "each run with an empty store or new keys, or name in the header's \"initial\" what each key held");
+            "2 first reads found what nobody in this history had written yet (first: operation 0 at x found 7): was it left by an earlier run? Begin "
+            "each run with an empty store or new keys, or say what each key held, as in --initial '{\"x\":1}'");
   EXPECT_EQ(message_of("number-and-text", "P1: W(x)1 R(x)\"1\""),
             "1 was written and \"1\" read at x (operation 1): a number is no string; did the recorder or the client convert one into the other?");
   EXPECT_EQ(message_of("other-key", "P1: W(b)16 W(c)1 R(c)16"), "16 was written to b, not to c, where operation 2 read it: were keys mixed up, in the store or in the recording?");

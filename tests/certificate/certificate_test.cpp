@@ -34,6 +34,10 @@ TEST_P(SampleCertificates, AreMadeAndAcceptedForEveryModelThatIsJudged) {
     const Verdict verdict = check(history, *model, {.witness = true});
     Budget budget({});
     const auto certificate = certificate::make(history, verdict, budget);
+    if (history.has_scans()) {
+      EXPECT_EQ(certificate ? "made" : certificate.error(), "certificates cannot hold scans");
+      continue;
+    }
     if (history.object() == Object::counter && model->unit == Unit::either) {
       EXPECT_EQ(certificate ? "made" : certificate.error(), "a counter has no sources, and the model asks for sources");
       continue;

@@ -140,8 +140,8 @@ TEST(Verifier, StopsWhenItsStepsAreSpent) {
   EXPECT_LT(refused, 2000u);
 }
 
-TEST(Verifier, KnowsEveryModelOfTheTableButRegularEventualAndKafka) {
-  for (const Model* model : catalogue()) EXPECT_EQ(row_named(model->id) == nullptr, model == &kRegular || model == &kEventual || model->id == "kafka") << model->id;
+TEST(Verifier, KnowsEveryModelOfTheTableButFour) {
+  for (const Model* model : catalogue()) EXPECT_EQ(row_named(model->id) == nullptr, model == &kRegular || model == &kEventual || model == &kStrongSnapshotIsolation || model->id == "kafka") << model->id;
 }
 
 TEST(Digests, DependOnWhatVerdictsDependOnAndOnNothingElse) {

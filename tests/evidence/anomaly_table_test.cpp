@@ -8,6 +8,8 @@
 #include <set>
 #include <sstream>
 
+#include "adapters/format.hpp"
+#include "checker/check.hpp"
 #include "checker/models/anomalies.hpp"
 #include "tests/evidence/brute.hpp"
 #include "tests/support/histories.hpp"
@@ -21,7 +23,11 @@ namespace {
 
 using test::decide_transactions;
 
-std::string path_of(std::string_view classic) { return test::source_dir() + "/histories/classics/" + std::string(classic) + ".history"; }
+/// Lecture notation has no scans.
+std::string path_of(std::string_view classic) {
+  const std::string stem = test::source_dir() + "/histories/classics/" + std::string(classic);
+  return stem + (std::filesystem::exists(stem + ".jsonl") ? ".jsonl" : ".history");
+}
 std::string text_of(const std::string& path) {
   std::ostringstream text;
   text << std::ifstream(path, std::ios::binary).rdbuf();
@@ -29,6 +35,7 @@ std::string text_of(const std::string& path) {
 }
 
 bool violated(const History& history, const Model& model) {
+  if (history.has_scans()) return check(history, model).answer == Answer::violated;  // the test of the samples has the reference
   const Limits limits;
   Budget budget(limits);
   return decide_transactions(history, model, budget).answer == Answer::violated;
@@ -58,11 +65,10 @@ TEST_P(Anomalies, RuleOutExactlyWhatTheirClassicHistoryViolates) {
   const AnomalyRow& row = GetParam();
   const std::string path = path_of(row.classic);
   ASSERT_TRUE(std::filesystem::exists(path)) << path;
-  const History history = test::history_of(text_of(path));
+  const History history = load(path).value().history;
   ASSERT_GT(history.size(), 0u);
-  if (std::getenv("CLIO_UPDATE_EXPECTED") != nullptr) write_expectations(path, history);
+  if (std::getenv("CLIO_UPDATE_EXPECTED") != nullptr && !history.has_scans()) write_expectations(path, history);
   std::map<std::string, bool, std::less<>> expected(history.header().expect.begin(), history.header().expect.end());
-  bool one_weakest = false;
   for (const Model* model : transaction_models()) {
     if (!applies(history, *model)) continue;
     const bool no = violated(history, *model);
@@ -71,14 +77,13 @@ TEST_P(Anomalies, RuleOutExactlyWhatTheirClassicHistoryViolates) {
       ASSERT_TRUE(expected.contains(model->id)) << model->id;
       EXPECT_EQ(expected.find(model->id)->second, !no) << model->id;
     }
-    one_weakest = one_weakest || (no && std::find(row.weakest.begin(), row.weakest.end(), model) != row.weakest.end());
   }
-  EXPECT_TRUE(one_weakest);
+  EXPECT_TRUE(std::any_of(row.weakest.begin(), row.weakest.end(), [&](const Model* model) { return violated(history, *model); }));
 }
 
 TEST_P(Anomalies, AreWhatExplainingCallsThem) {
   const AnomalyRow& row = GetParam();
-  const History history = test::history_of(text_of(path_of(row.classic)));
+  const History history = load(path_of(row.classic)).value().history;
   std::set<std::string> names;
   for (const Model* model : transaction_models()) {
     if (!applies(history, *model) || !violated(history, *model)) continue;
@@ -86,7 +91,8 @@ TEST_P(Anomalies, AreWhatExplainingCallsThem) {
     for (std::size_t i = 0; i < history.size(); ++i) {
       if (history.status(id_at<OpId>(i)) != Status::fail) all.push_back(id_at<OpId>(i));
     }
-    const Counterexample found = explain(history, *model, all, decide_transactions, {});
+    const Counterexample found =
+        history.has_scans() ? *check(history, *model).counterexample : explain(history, *model, all, decide_transactions, {});
     names.insert(std::string(name_of(found.anomaly)));
     if (found.phenomenon) names.insert(std::string(name_of(*found.phenomenon)));
   }

@@ -49,7 +49,7 @@ TEST(Accounts, CoverEveryMemberOfADescription) {
                                 caught_by] = expect;
   [[maybe_unused]] const auto& [agree, never_falls] = rules;
   [[maybe_unused]] const auto& [sessions, operations, keys, reads, cas, skew, rotates, think, bursts, final_reads, object, transaction_max,
-                                opening_reads, on_demand] = scenario.workload;
+                                scans, opening_reads, on_demand] = scenario.workload;
   EXPECT_EQ(fixed, run::SettingNames{"faults"});
 }
 
@@ -87,6 +87,8 @@ TEST(Accounts, NameEachListedValueThatNoRunHad) {
 TEST(Accounts, NameEachKindOfOperationThatNeverSucceeded) {
   EXPECT_NE(warnings_after_seed_1(test_of_servers("swarm")).find("no cas or write ever succeeded"), std::string::npos);
   TestDescription test = test_of_servers();
+  test.scenario.workload.scans = true;
+  EXPECT_NE(warnings_after_seed_1(test).find("no scan or write ever succeeded"), std::string::npos);
   test.scenario.workload.transaction_max = 3;
   EXPECT_NE(warnings_after_seed_1(test).find("no txn ever succeeded"), std::string::npos);
 }

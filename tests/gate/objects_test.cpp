@@ -49,6 +49,21 @@ TEST_F(GateOfObjects, ShrinksWithinTransactions) {
   expect_replay();
 }
 
+TEST_F(GateOfObjects, ShrinksToAnInsertAndTheScanThatMissesIt) {
+  workload().update({{"object", "register"}, {"scans", "yes"}, {"transactions", 4}});
+  subject().update({{"server", kServer}, {"keeps", {"strict-serializable"}}});
+  ASSERT_EQ(gate(), 1) << said();
+  const nlohmann::json plan = smallest_plan();
+  ASSERT_EQ(plan.size(), 2U) << plan;
+  for (const nlohmann::json& call : plan) EXPECT_EQ(call["request"]["txn"].size(), 1U) << plan;
+  EXPECT_EQ(plan[0]["request"]["txn"][0]["op"], "write");
+  EXPECT_EQ(plan[1]["request"]["txn"][0]["op"], "scan");
+  expect_replay();
+
+  config_.erase("faults");
+  EXPECT_EQ(gate(), 0) << said();
+}
+
 TEST_F(GateOfObjects, ShrinksTheOperationsOfAUsersObject) {
   workload()["object"] = "cell.lua";
   subject()["server"] = kServer;

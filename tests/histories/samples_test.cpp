@@ -120,7 +120,7 @@ TEST_P(Sample, IsReadAgainFromItsPicture) {
 
 TEST_P(Sample, IsListedInTheReadme) {
   const std::string name = fs::path(GetParam()).filename().string();
-  if (name.rfind("separates_", 0) == 0) return;  // one entry for all of them
+  if (name.rfind("separates_", 0) == 0 || relative(GetParam()).starts_with("hermitage/")) return;  // one entry for all of them
   EXPECT_NE(text_of(kFolder / "README.md").find("`" + relative(GetParam()) + "`"), std::string::npos);
 }
 

@@ -87,6 +87,7 @@ void record(Draft& draft, Atomic& state, Object object) {
       break;
     case Kind::acquire:
     case Kind::release:
+    case Kind::scan:
     case Kind::call: break;
   }
 }

@@ -64,6 +64,7 @@ std::optional<std::vector<int>> serve(Object object, const RunStep& step, int pr
       if (state[0] != (step.kind == Kind::acquire ? 0 : process + 1)) return std::nullopt;
       state[0] = step.kind == Kind::acquire ? process + 1 : 0;
       break;
+    case Kind::scan:
     case Kind::call: answer = std::exchange(state, {step.argument}); break;
   }
   return answer;

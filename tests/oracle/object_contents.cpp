@@ -83,6 +83,7 @@ bool perform(const History& h, OpId op, Contents& held) {
       held.clear();
       return true;
     case Kind::call: return call(h, op, held);
+    case Kind::scan: break;  // it is of no single object
     case Kind::write:
     case Kind::erase: write_only(h, op, held); return true;
     case Kind::cas:

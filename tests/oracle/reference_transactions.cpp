@@ -18,6 +18,7 @@
 
 #include "checker/support/assert.hpp"
 #include "tests/oracle/reference_evaluator.hpp"
+#include "tests/oracle/reference_scans.hpp"
 
 namespace clio::oracle {
 namespace {
@@ -92,6 +93,9 @@ void TransactionReference::parse(TxnId txn, std::vector<OpId> operations) {
       case Kind::contains:
         if (!unknown) parse_read(own, appended, op, position);
         break;
+      case Kind::scan:
+        if (!unknown) parse_scan(own, op, position);
+        break;
       case Kind::cas:
         if (!unknown) parse_read(own, appended, op, position);
         if (unknown || h.success(op)) own[place(op)] = static_cast<State>(h.value(op));
@@ -136,11 +140,21 @@ void TransactionReference::parse_read(std::map<Place, State>& own, std::map<Plac
   if (mine.empty()) appended.erase(place(op));
 }
 
+void TransactionReference::parse_scan(const std::map<Place, State>& own, OpId op, std::size_t position) {
+  for (const ScannedKey& scanned : keys_scanned_by(*history_, op)) {
+    Read read{.reader = transactions_.size(), .op = op, .position = position, .place = index(scanned.key)};
+    read.other = !scanned.any_but.empty();
+    read.wanted = static_cast<State>(read.other ? scanned.any_but.front() : scanned.value);
+    for (const ValueId value : scanned.any_but) read.nor.push_back(static_cast<State>(value));
+    observe(own, std::move(read));
+  }
+}
+
 /// A read of a place that the transaction has written is internal, and is right or wrong at once.
 void TransactionReference::observe(const std::map<Place, State>& own, Read read) {
   if (const auto mine = own.find(read.place); mine == own.end()) {
     reads_.push_back(std::move(read));
-  } else if ((mine->second == read.wanted) == read.other) {
+  } else if (!read.fits(mine->second)) {
     inconsistent_ = true;
   }
 }
@@ -206,14 +220,14 @@ bool TransactionReference::some_choice(const Consider& consider) const {
 bool TransactionReference::can_read(const Read& read, std::size_t writer) const {
   const auto& finally = transactions_[writer].finally;
   const auto left = finally.find(read.place);
-  return writer != read.reader && left != finally.end() && (left->second == read.wanted) != read.other;
+  return writer != read.reader && left != finally.end() && read.fits(left->second);
 }
 
 bool TransactionReference::some_sources(const Consider& consider, Choice& choice, std::size_t next) const {
   if (next == reads_.size()) return consider(choice);
   const Read& read = reads_[next];
   choice.source[next] = kInitial;
-  if ((initially(read.place) == read.wanted) != read.other && some_sources(consider, choice, next + 1)) return true;
+  if (read.fits(initially(read.place)) && some_sources(consider, choice, next + 1)) return true;
   for (std::size_t writer = 0; writer < transactions_.size(); ++writer) {
     if (!has(choice.effective, writer) || !can_read(read, writer)) continue;
     choice.source[next] = writer;
@@ -465,7 +479,7 @@ bool TransactionReference::hopeless(OpId op) const {
     if (std::adjacent_find(members.begin(), members.end()) != members.end()) return true;
   }
   return std::any_of(reads_.begin(), reads_.end(), [&](const Read& read) {
-    if (read.op != op || (initially(read.place) == read.wanted) != read.other) return false;
+    if (read.op != op || read.fits(initially(read.place))) return false;
     for (std::size_t writer = 0; writer < transactions_.size(); ++writer) {
       if (can_read(read, writer)) return false;
     }
@@ -569,6 +583,7 @@ bool TransactionReference::wanted_value(OpId write, std::span<const OpId> operat
 }
 
 bool satisfied_by_definition(const History& history, const Model& model) {
+  if (history.has_scans()) return verdict_with_scans(history, model).value();
   if (model.unit == Unit::transaction || history.transactional()) return TransactionReference(history).satisfies(model);
   return Reference(history).satisfies(model);
 }

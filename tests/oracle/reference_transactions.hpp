@@ -1,5 +1,6 @@
 #pragma once
 
+#include <algorithm>
 #include <array>
 #include <functional>
 #include <map>
@@ -67,6 +68,9 @@ class TransactionReference {
     State wanted = 0;
     bool other = false;    ///< a failed cas: any value but `wanted`
     std::vector<Value> list = {};
+    std::vector<State> nor = {};  ///< a row that a scan with a predicate missed: nor any of these
+
+    [[nodiscard]] bool fits(State state) const { return (state == wanted) != other && std::count(nor.begin(), nor.end(), state) == 0; }
   };
   /// What is chosen once for everyone before orders are looked for.
   struct Choice {
@@ -82,6 +86,7 @@ class TransactionReference {
   void name_elements();
   void parse(TxnId txn, std::vector<OpId> operations);
   void parse_read(std::map<Place, State>& own, std::map<Place, std::vector<Value>>& appended, OpId op, std::size_t position);
+  void parse_scan(const std::map<Place, State>& own, OpId op, std::size_t position);
   void observe(const std::map<Place, State>& own, Read read);
   [[nodiscard]] Place place(OpId op) const;
   [[nodiscard]] Place place_of_element(KeyId key, const Value& element) const;

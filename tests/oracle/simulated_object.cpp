@@ -83,6 +83,7 @@ void answer(Dice& dice, const Plan& plan, Step& step, Simulated& held) {
       if (possible && step.kind == Kind::release) held.clear();
       break;
     }
+    case Kind::scan:
     case Kind::call: break;  // not drawn here
   }
 }

@@ -17,7 +17,9 @@ namespace {
 class TransactionsCompared final : public Comparison {
  public:
   explicit TransactionsCompared(const Plan& plan) : Comparison(plan), reference_(history_) {
-    for (const Model* model : transaction_models()) {
+    std::vector<const Model*> models(transaction_models().begin(), transaction_models().end());
+    models.push_back(&kStrongSnapshotIsolation);
+    for (const Model* model : models) {
       if (reference_.applies(*model) && judged_over_transactions(*model, history_)) rows_.push_back(model);
     }
     holds_ = reference_.satisfied(rows_);

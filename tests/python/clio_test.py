@@ -87,6 +87,16 @@ class RecordingTest(ClioTest):
         self.assertEqual(len(self.lines()), 1 + 2 * 2000)
         self.assertTrue(clio.check(recorder, "linearizable"))
 
+    def test_a_scan_that_misses_a_row_is_in_the_counterexample(self):
+        recorder = self.recorder(clock=iter(range(100)).__next__)
+        recorder.ok(recorder.invoke("a", "write", "b", 1))
+        recorder.ok(recorder.scan("a", "a", "m", limit=5), [("b", 1)])
+        self.assertTrue(clio.check(recorder, "linearizable"))
+        recorder.ok(recorder.scan("b", prefix="b"), [])
+        missed = clio.check(recorder, "linearizable").operations[-1]
+        self.assertEqual((missed["op"], missed["prefix"], missed["value"]), ("scan", "b", []))
+        self.assertRaises(ValueError, self.recorder("lists.rec", object="list").scan, "a")
+
     def test_a_read_can_be_marked_final(self):
         recorder = self.recorder()
         self.assertRaises(ValueError, recorder.mark_final, recorder.invoke("a", "write", "x", 1))

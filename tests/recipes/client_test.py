@@ -32,6 +32,7 @@ class Client:
     def read(self, key): return happen(key) or connects
     def read_list(self, key): return [connects]
     def write(self, key, value): happen(key)
+    def scan(self, start, end): return happen(start) or [(start, 1)]
     def dequeue(self, key): happen(key)
     def cas(self, key, expected, value): return expected is None
     def acquire(self, key, seconds): return seconds
@@ -78,6 +79,7 @@ class Answers(unittest.TestCase):
 
     def test_what_changes_nothing_fails(self):
         self.expect({"op": "read", "key": "broken"}, {"status": "fail"}, 2)
+        self.expect({"op": "scan", "from": "broken", "to": "c"}, {"status": "fail"}, 2)
         self.expect({"op": "append", "key": "k", "value": 5}, {"status": "fail"}, 1)
         self.expect(write("k"), {"status": "fail"}, None, connect="broken")
 
@@ -90,6 +92,7 @@ class Answers(unittest.TestCase):
 
     def test_each_operation_answers_in_its_field(self):
         self.expect({"op": "dequeue", "key": "k"}, {"status": "ok", "value": None}, 1)
+        self.expect({"op": "scan", "from": "a", "to": "c"}, {"status": "ok", "value": [["a", 1]]}, 1)
         self.expect({"op": "cas", "key": "k", "expected": 1, "value": 2}, {"status": "ok", "success": False}, 1)
         self.expect({"op": "acquire", "key": "k", "seconds": 3}, {"status": "ok", "result": 3}, 1)
 

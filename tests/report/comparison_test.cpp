@@ -57,6 +57,8 @@ TEST(ModelComparison, ShowsAHistoryThatSeparatesEachPair) {
                                                       "snapshot-isolation_from_causal",
                                                       "snapshot-isolation_from_pram",
                                                       "snapshot-isolation_from_sequential"};
+  // No sample of single operations was searched for the one model that a classification leaves out.
+  std::erase_if(open, [](const std::string& pair) { return pair.starts_with("strong-snapshot-isolation_from_"); });
   EXPECT_EQ(open, without_rule_or_example);
 }
 

@@ -3,7 +3,7 @@
     python3 -S object_store.py server PORT [--collections]    with the option, a key starts as an empty list or set
     python3 -S object_store.py client PORT
 
-It has registers, lists, sets, locks and transactions. The client hands each request of docs/clients.md to the server.
+It has registers, scans, lists, sets, locks and transactions. The client hands each request of docs/clients.md to the server.
 """
 import _socket
 import json
@@ -21,6 +21,8 @@ def apply(request):
         return {"txn": [{**step, **apply(step)} for step in request["txn"]]}
     if name == "read":
         return {"value": values.get(key, empty)}
+    if name == "scan":
+        return {"value": sorted(row for row in values.items() if request["from"] <= row[0] < request["to"])}
     if name == "contains":
         return {"success": request["value"] in values.get(key, [])}
     if name == "get":

@@ -16,10 +16,11 @@ std::string difference(const History& a, const History& b) {
   for (std::size_t i = 0; i < a.size(); ++i) {
     const auto op = id_at<OpId>(i);
     Operation row = a.at(op), other = b.at(op);
+    const bool keyed = row.kind != Kind::scan;
     const bool values = a.value_at(row.value) == b.value_at(other.value) && a.value_at(row.expected) == b.value_at(other.expected) &&
-                        a.value_at(a.initial(row.key)) == b.value_at(b.initial(other.key));
+                        (!keyed || a.value_at(a.initial(row.key)) == b.value_at(b.initial(other.key)));
     const bool nodes = (row.node == kNoNode) == (other.node == kNoNode) && (row.node == kNoNode || a.node_name(row.node) == b.node_name(other.node));
-    const bool names = a.process_name(row.process) == b.process_name(other.process) && a.key_name(row.key) == b.key_name(other.key) && nodes;
+    const bool names = a.process_name(row.process) == b.process_name(other.process) && (!keyed || a.key_name(row.key) == b.key_name(other.key)) && nodes;
     row.value = other.value, row.expected = other.expected, row.line = other.line;
     row.process = other.process, row.key = other.key, row.node = other.node;
     if (!values || !names || !(row == other) || a.transaction(op) != b.transaction(op)) return "operation " + std::to_string(i);

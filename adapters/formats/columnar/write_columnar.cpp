@@ -132,6 +132,9 @@ class ColumnarWriter {
 
 }  // namespace
 
-std::vector<std::string> write_columnar(const History& history, std::ostream& out, const WriteOptions& options) { return ColumnarWriter(history, out).write(options.lossy); }
+std::vector<std::string> write_columnar(const History& history, std::ostream& out, const WriteOptions& options) {
+  if (history.has_scans()) return {"scans"};
+  return ColumnarWriter(history, out).write(options.lossy);
+}
 
 }  // namespace clio

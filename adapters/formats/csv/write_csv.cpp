@@ -102,6 +102,7 @@ void write_operation(const History& h, OpId op, const Columns& c, std::ostream& 
 }  // namespace
 
 std::vector<std::string> write_csv(const History& h, std::ostream& out, const WriteOptions& options) {
+  if (h.has_scans()) return {"scans"};
   const Columns c = columns_of(h);
   std::vector<std::string> lost = lost_of(h, c);
   if (!lost.empty() && !options.lossy) return lost;

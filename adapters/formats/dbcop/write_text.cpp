@@ -147,6 +147,7 @@ class DbcopTextWriter {
 }  // namespace
 
 std::vector<std::string> write_dbcop_text(const History& history, std::ostream& out, const WriteOptions& options) {
+  if (history.has_scans()) return {"scans"};
   DbcopTextWriter writer(history, out);
   std::vector<std::string> lost = writer.lost();
   if (lost.empty() || options.lossy) writer.write();

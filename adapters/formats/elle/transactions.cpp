@@ -23,6 +23,7 @@ std::optional<Kind> micro_operation(const Lexer& lexer) {
   if (name == "w" || name == "write" || name == "insert") return Kind::write;
   if (name == "delete") return Kind::erase;
   if (name == "append") return Kind::append;
+  if (name == "rp") return Kind::scan;
   return std::nullopt;
 }
 
@@ -40,7 +41,7 @@ bool any_micro_operation(std::string_view value, Lexer& lexer, Visit visit) {
     const std::size_t depth = lexer.depth();
     lexer.next();
     const std::optional<Kind> kind = micro_operation(lexer);
-    if (!kind || lexer.next() == Token::close || !lexer.skip() || (lexer.next() == Token::close && *kind != Kind::read && *kind != Kind::erase)) return false;
+    if (!kind || lexer.next() == Token::close || !lexer.skip() || (lexer.next() == Token::close && *kind != Kind::read && *kind != Kind::erase && *kind != Kind::scan)) return false;
     if (visit(*kind, lexer)) return true;
     while (lexer.depth() >= depth) {
       if (lexer.next() == Token::fault) return false;
@@ -85,6 +86,57 @@ bool TransactionReader::read_answer(Operation& row) {
   return true;
 }
 
+/// At its first token.
+bool TransactionReader::read_map(Value::Array& pairs) {
+  if (lexer_.syntax() != Syntax::edn || lexer_.token() != Token::open || lexer_.bracket() != '{')
+    return wrong("found " + lexer_.description() + "; expected keys with their values in EDN, such as {:x 1, :y 2}");
+  while (lexer_.next() != Token::close) {
+    const std::optional<KeyId> key = values_.key(lexer_);
+    if (key && lexer_.next() == Token::close) return wrong("found a key without a value in a map; expected both");
+    const std::optional<ValueId> value = key ? values_.value(lexer_) : std::nullopt;
+    if (!value) return wrong(values_.message());
+    pairs.emplace_back(Value::Array{builder_.key_name(*key), builder_.value_at(*value)});
+  }
+  return true;
+}
+
+/// [:rp [:mod 2 0] {:x 4}], at its predicate.
+bool TransactionReader::predicate_read(bool answers, std::vector<Operation>& rows) {
+  if (apart_) return wrong("found a predicate read under an independent key; expected one database");
+  Value::Members request;
+  if (lexer_.token() != Token::keyword || lexer_.text() != "true") {
+    const std::optional<ValueId> predicate = values_.value(lexer_);
+    if (!predicate) return wrong(values_.message());
+    request.emplace_back("where", builder_.value_at(*predicate));
+  }
+  Operation row{.kind = Kind::scan, .expected = builder_.value(Value::object(std::move(request)))};
+  const bool has_third = lexer_.next() != Token::close;
+  if (answers) {
+    Value::Array found;
+    if (!read_map(found)) return false;
+    row.value = builder_.value(Value(std::move(found)));
+  } else if (has_third) {
+    lexer_.skip();
+  }
+  if (has_third && lexer_.next() != Token::close)
+    return wrong("found " + lexer_.description() + " as the fourth element of a predicate read; expected :rp, a predicate and the rows");
+  rows.push_back(row);
+  return true;
+}
+
+bool TransactionReader::read_initial(const Recorded& recorded) {
+  if (recorded.outcome != Outcome::ok) return wrong("found an :init that was not ok; expected to know what the keys hold at first");
+  lexer_.restart((recorded.asked.absent() ? recorded.answered : recorded.asked).of(text_));
+  lexer_.next();
+  Value::Array pairs;
+  if (!read_map(pairs)) return false;
+  for (const Value& pair : pairs) {
+    const Value& key = pair.as_array()->front();
+    builder_.header().initial_of[key.as_string() != nullptr ? *key.as_string() : key.to_json()] = pair.as_array()->back();
+  }
+  return true;
+}
+
 bool TransactionReader::row_of(bool answers, std::vector<Operation>& rows) {
   const bool edn = lexer_.syntax() == Syntax::edn;
   if (!opens_vector(lexer_)) {
@@ -94,13 +146,14 @@ bool TransactionReader::row_of(bool answers, std::vector<Operation>& rows) {
   lexer_.next();
   const std::optional<Kind> kind = micro_operation(lexer_);
   if (!kind) {
-    return wrong("found " + lexer_.description() + " at the beginning of a micro-operation; expected " + (edn ? ":r, :w, :append, :insert or :delete" : "\"r\", \"w\", \"append\", \"insert\" or \"delete\""));
+    return wrong("found " + lexer_.description() + " at the beginning of a micro-operation; expected " + (edn ? ":r, :w, :append, :insert, :delete or :rp" : "\"r\", \"w\", \"append\", \"insert\" or \"delete\""));
   }
   if (*kind == Kind::erase && !builder_.header().initial.is_null())
     return wrong("found a delete beside an initial value, so a read of nil may mean either; expected keys that start empty");
   Operation row{.kind = *kind};
   const auto short_of = [&] { return wrong("found a micro-operation of fewer than three elements; expected its name, a key and a value"); };
   if (lexer_.next() == Token::close) return short_of();
+  if (*kind == Kind::scan) return predicate_read(answers, rows);
   std::optional<KeyId> key;
   if (!database_.empty() && (lexer_.token() == Token::number || is_name(lexer_) || lexer_.token() == Token::string)) key = builder_.key(std::string_view(database_ + std::string(lexer_.text())));
   else key = values_.key(lexer_);
@@ -161,7 +214,7 @@ bool TransactionReader::read(const Recorded& recorded, std::vector<Operation>& r
   if (!says(recorded.answered)) return wrong("found an ok transaction without a value; expected its micro-operations with what was read");
   if (!rows_of(recorded.answered.of(text_), true, rows)) return false;
   // What the invocation left open, the store has chosen.
-  const auto same = [](const Operation& a, const Operation& b) { return a.kind == b.kind && a.key == b.key && (a.kind == Kind::read || a.value == kNull || a.value == b.value); };
+  const auto same = [](const Operation& a, const Operation& b) { return a.kind == b.kind && a.key == b.key && a.expected == b.expected && (a.kind == Kind::read || a.value == kNull || a.value == b.value); };
   if (asked && recorded.called && !std::equal(asked_.begin(), asked_.end(), rows.begin(), rows.end(), same)) ++rewritten_;
   for (auto read = unsaid_.rbegin(); read != unsaid_.rend(); ++read) rows.erase(rows.begin() + static_cast<std::ptrdiff_t>(*read));
   return true;

@@ -16,7 +16,7 @@ namespace clio::elle {
 /// What the transactions work on: lists where one appends, registers where one writes; where they only read, lists if something that was read is a vector.
 [[nodiscard]] Object object_of(const jepsen::Log& log, std::string_view text, edn::Lexer& lexer);
 
-/// Reads transactions as Elle has them: vectors of micro-operations [:r key answer], [:r key], [:w key value] or [:append key value] (:read and :write too).
+/// Reads transactions as Elle has them: vectors of micro-operations [:r key answer], [:r key], [:w key value], [:append key value] or [:rp predicate rows] (:read and :write too).
 class TransactionReader {
  public:
   TransactionReader(std::string_view text, edn::Lexer& lexer, HistoryBuilder& builder, jepsen::ValueReader& values, const ReadOptions& options)
@@ -29,6 +29,8 @@ class TransactionReader {
   /// reads say nothing. A nil that was read is the initial value (for a list the empty one), or with `read_nil` unknown the read is left out.
   /// Rows is empty for a transaction that says nothing. Otherwise message() says what was found and what was expected.
   [[nodiscard]] bool read(const jepsen::Recorded& recorded, std::vector<Operation>& rows);
+  /// Takes the map of an operation :init for the initial values.
+  [[nodiscard]] bool read_initial(const jepsen::Recorded& recorded);
   [[nodiscard]] const std::string& message() const { return message_; }
   /// How many were completed with other micro-operations than they were invoked with, so far.
   [[nodiscard]] std::size_t rewritten() const { return rewritten_; }
@@ -37,6 +39,8 @@ class TransactionReader {
   bool rows_of(std::string_view value, bool answers, std::vector<Operation>& rows);
   bool row_of(bool answers, std::vector<Operation>& rows);
   bool read_answer(Operation& row);
+  bool read_map(Value::Array& pairs);
+  bool predicate_read(bool answers, std::vector<Operation>& rows);
   bool wrong(std::string message) {
     message_ = std::move(message);
     return false;

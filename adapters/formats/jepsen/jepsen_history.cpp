@@ -152,6 +152,16 @@ HistoryOrErrors HistoryReader::read(jepsen::Log log) {
 
 /// Finds out what the file is about, and when its operations ran.
 bool HistoryReader::prepare() {
+  std::vector<Recorded>& all = log_.operations;
+  if (all.size() > 1 && all[0].name.of(text_) == ":init" && all[1].function == Function::txn) {  // as Elle's tests of predicates begin
+    if (!transactions_.read_initial(all[0])) return wrong(all[0].line, transactions_.message());
+    if (all[1].called && all[1].called_at < all[0].returned_at) return wrong(all[1].line, "found a transaction before :init had ended; expected it afterwards");
+    all.erase(all.begin());
+  }
+  const bool begins_with_transaction = !all.empty() && all.front().function == Function::txn;
+  for (std::size_t i = 1; begins_with_transaction && i < all.size(); ++i) {
+    if (all[i].function != Function::txn && all[i].name.of(text_) == ":init" && all[i].asked.of(text_).starts_with('{')) return wrong(all[i].line, "found :init after a transaction; expected it first");
+  }
   Result<Form, InputError> form = jepsen::find_form(log_, text_, lexer_, dialect_);
   if (!form) {
     errors_.push_back(std::move(form).error());

@@ -27,6 +27,7 @@ Function function_of(Kind kind) {
     case Kind::append: return Function::append;
     case Kind::acquire: return Function::acquire;
     case Kind::release: return Function::release;
+    case Kind::scan:
     case Kind::call: return Function::call;
     case Kind::contains: break;
   }

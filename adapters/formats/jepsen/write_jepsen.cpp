@@ -49,6 +49,7 @@ bool gives(Kind kind) {
     case Kind::pop:
     case Kind::acquire:
     case Kind::release:
+    case Kind::scan:
     case Kind::call: return false;
   }
   return false;
@@ -490,6 +491,7 @@ class EventWriter {
 };
 
 std::vector<std::string> write(const History& history, std::ostream& out, const WriteOptions& options, Syntax syntax) {
+  if (history.has_scans()) return {"scans"};
   std::vector<std::string> problems = Objections(history, syntax).all();
   if (!problems.empty() && !options.lossy) return problems;
   EventWriter(history, out, syntax).write();

@@ -20,6 +20,7 @@
 #include "adapters/table/table.hpp"
 #include "adapters/text/refused.hpp"
 #include "adapters/text/utf8.hpp"
+#include "checker/history/scan.hpp"
 
 namespace clio {
 namespace {
@@ -346,6 +347,20 @@ bool is_native_header(std::string_view first_member) {
          native::is_header({.type = Json::Type::object, .scalar = {}, .items = {}, .members = {{std::string(first_member), {}}}});
 }
 
+/// Whether an operation in the array at the cursor has a known name other than the native format's. It moves the cursor.
+bool has_own_operation(JsonCursor& cursor, const Names& names) {
+  for (bool more = cursor.take('['); more && cursor.take('{'); more = cursor.take('}') && cursor.take(',')) {
+    do {
+      const auto name = cursor.plain_string();
+      if (!name || !cursor.take(':')) return false;
+      const auto word = name == "op" ? cursor.plain_string() : std::nullopt;
+      if (word && !kind_named(*word) && names.operation(*word)) return true;
+      if (!word && !cursor.skip_value()) return false;
+    } while (cursor.take(','));
+  }
+  return false;
+}
+
 /// Whether the native format has a member of this name, with a value like that at the cursor, which stays where it is. Words in keys and
 /// values may be anything; an operation that nobody knows is the native reader's to refuse.
 bool is_native(JsonCursor& cursor, std::string_view name, const Names& names) {
@@ -356,6 +371,8 @@ bool is_native(JsonCursor& cursor, std::string_view name, const Names& names) {
   bool fits = true;
   if (field == native::Field::op)
     fits = !word || kind_named(*word) || !names.operation(*word);
+  else if (field == native::Field::txn)
+    fits = word || !has_own_operation(cursor, names);
   else if (field == native::Field::status)
     fits = word && native::status_named(*word);
   else if (field == native::Field::call || field == native::Field::response)
@@ -463,7 +480,7 @@ JsonNames names_in_json(std::string_view text) {
     (void)cursor.take('{');
     if (cursor.next() != '"' && cursor.next() != '}' && !cursor.at_end()) return JsonNames::none;
     bool native = true, header = true, whole = true, jepsen_type = false, transactions = false, process = false, op = false,
-         others_names = false, columns = false, date = false;
+         others_names = false, columns = false, date = false, scan = false, range = false;
     while (whole && cursor.next() == '"') {
       const auto name = cursor.plain_string();
       if (!name || !cursor.take(':')) break;
@@ -471,7 +488,8 @@ JsonNames names_in_json(std::string_view text) {
         return spreads(object) ? JsonNames::operations : JsonNames::native;
       if (!array && *name == "annotation") return JsonNames::native;
       const auto field = names.field(*name);
-      native = native && is_native(cursor, *name, names);
+      range = range || is_member_of_scan(*name);
+      native = native && (is_member_of_scan(*name) || is_native(cursor, *name, names));
       header = header && is_native_header(*name);
       process = process || field == names::Field::process;
       op = op || field == names::Field::op;
@@ -480,12 +498,14 @@ JsonNames names_in_json(std::string_view text) {
                 field == names::Field::response;  // Jepsen has none of them
       const JsonCursor::Place value = cursor.place();
       const auto word = cursor.plain_string();
+      if (*name == "op") scan = word == "scan";
       if (*name == "type") jepsen_type = word == "invoke" || word == "ok" || word == "fail" || word == "info";
       if (*name == "time") date = word && word->find(':') != std::string_view::npos;  // Jepsen's times are numbers
       if (*name == "value") transactions = !word && cursor.take('[') && cursor.next() == '[';
       cursor.go_to(value);
       whole = (cursor.take_word("NaN") || cursor.skip_value()) && (cursor.take(',') || cursor.next() == '}');
     }
+    native = native && (scan || !range);
     if (transactions && !op && !whole) return JsonNames::jepsen;  // the first transaction is longer than the beginning
     if (!native && !(header && !array)) {
       if (!(others_names && columns) && ((jepsen_type && !date) || transactions)) return JsonNames::jepsen;

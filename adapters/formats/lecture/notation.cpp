@@ -155,6 +155,7 @@ Operand operand_of(Kind kind) {
     case Kind::erase:
     case Kind::acquire:
     case Kind::release:
+    case Kind::scan:
     case Kind::call: return Operand::none;
     case Kind::write:
     case Kind::add:

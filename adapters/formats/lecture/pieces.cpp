@@ -62,7 +62,7 @@ std::vector<Time> levels_of(const History& history) {
 
 std::string answer_text(const History& history, OpId op) {
   const Kind kind = history.kind(op);
-  if (kind == Kind::call) return call_text(history, op, ShortValues());
+  if (has_request(kind)) return call_text(history, op, ShortValues());
   const Status status = history.status(op);
   const Value value = history.value_at(history.value(op));
   std::string text(1, letter_of(history.object(), kind).value_or('?'));

@@ -175,6 +175,7 @@ std::vector<std::string> what_it_cannot_hold(const History& history, const Piece
 }  // namespace
 
 std::vector<std::string> write_lecture(const History& history, std::ostream& out, const WriteOptions& options) {
+  if (history.has_scans()) return {"scans"};
   const Pieces pieces = pieces_of(history);
   const std::optional<Layout> exact = history.header().staleness && history.timed() ? at_own_times(pieces, history.process_count()) : std::nullopt;
   const Layout layout = exact ? *exact : lay_out(pieces.blocks, history.process_count());

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "adapters/objects/lua_text.hpp"
+#include "checker/history/scan.hpp"
 
 namespace clio::native {
 namespace {
@@ -109,6 +110,8 @@ void CallLineReader::read(const Json& json, HistoryBuilder& builder, Line& line,
 }
 
 HistoryOrErrors as_calls(const History& history, const std::shared_ptr<const UserObject>& object) {
+  if (history.has_scans())
+    return Unexpected(std::vector<InputError>{{history.line(first_scan(history)), "found a scan of registers; expected no --object"}});
   CallRows calls(object);
   HistoryBuilder builder(history.header());
   builder.header().object = Object::user;

@@ -13,6 +13,7 @@
 #include "adapters/names/names.hpp"
 #include "adapters/table/table.hpp"
 #include "adapters/text/utf8.hpp"
+#include "checker/history/scan.hpp"
 #include "checker/support/listed.hpp"
 
 namespace clio::native {
@@ -31,6 +32,7 @@ std::string_view value_words(Kind kind) {
     case Kind::read: return "the value that was read";
     case Kind::dequeue:
     case Kind::pop: return "the result, null where it was empty";
+    case Kind::scan: return "the rows, such as [[\"b\",1],[\"c\",7]], or []";
     case Kind::contains: return "the value that was asked for";
     case Kind::cas: return "the new value";
     case Kind::append: return "the value that was appended";
@@ -97,18 +99,32 @@ class CarefulReader {
 
   /// A field that is wrong still counts as seen, so that it is not also reported as missing; but an unknown op leaves the kind open.
   void fields(const Json& object, Fields expected, std::string_view what, Operation& row, Fields& seen) {
+    const Json* const op = object.find("op");
+    const bool scans = op != nullptr && op->scalar == Value("scan") && builder_.header().object == Object::register_;
+    Value::Members request;
     for (const auto& [name, json] : object.members) {
+      if (scans && is_member_of_scan(name)) {
+        if (json.type != Json::Type::null) request.emplace_back(name, to_value(json));
+        continue;
+      }
       const std::optional<Field> field = field_named(name);
+      if (scans && (!field || field == Field::key || field == Field::expected)) {
+        error(place() + "found the field " + in_quotes(name) + " of a scan; expected from, to, prefix, limit or where, and its rows in value");
+        continue;
+      }
       const bool reported = field == Field::op && !inner_ && !expected.has(Field::op);  // "op" beside "txn" has a message of its own
       if (reported) continue;
       if (!field || !expected.has(*field)) {
         error(place() + "found the unknown field " + in_quotes(name) + " of " + std::string(what) + "; expected " + list_of(expected));
         continue;
       }
-      if (*field == Field::op && !kind(json, row)) continue;
+      if (*field == Field::op && !scans && !kind(json, row)) continue;
       seen.add(*field);
       take(*field, json, row);
     }
+    if (!scans) return;
+    row.kind = Kind::scan;
+    row.expected = builder_.moved_value(Value::object(std::move(request)));
   }
 
   bool kind(const Json& json, Operation& row) {

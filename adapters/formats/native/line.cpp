@@ -33,6 +33,7 @@ Fields allowed_fields(Kind kind) {
     case Kind::acquire:
     case Kind::release:
     case Kind::call: return Fields(Field::key);
+    case Kind::scan: return Fields(Field::value);
   }
   return {};
 }
@@ -48,7 +49,8 @@ Fields required_fields(Kind kind, Status status) {
     case Kind::append: return Fields(Field::value);
     case Kind::read:
     case Kind::dequeue:
-    case Kind::pop: return observed ? Fields(Field::value) : Fields();
+    case Kind::pop:
+    case Kind::scan: return observed ? Fields(Field::value) : Fields();
     case Kind::contains: return observed ? Fields(Field::value, Field::success) : Fields(Field::value);
     case Kind::cas: return observed ? Fields(Field::expected, Field::value, Field::success) : Fields(Field::expected, Field::value);
     case Kind::erase:

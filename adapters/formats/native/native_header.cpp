@@ -202,9 +202,18 @@ std::string wrong_as_initial(Object object, const Value& initial) {
 
 std::string override_initial(Header& header, const ReadOptions& options) {
   if (!options.initial) return {};
-  const std::string wrong = wrong_as_initial(header.object, *options.initial);
-  header.initial = *options.initial;
+  std::string wrong;
   header.initial_of.clear();
+  if (options.initial->is_object() && !header.user) {
+    header.initial = Value();
+    options.initial->each_member([&](const std::string& key, const Value& value) {
+      header.initial_of[key] = value;
+      if (wrong.empty()) wrong = value.is_object() ? "is " + value.to_json() + "; expected no table" : wrong_as_initial(header.object, value);
+    });
+  } else {
+    header.initial = *options.initial;
+    wrong = wrong_as_initial(header.object, *options.initial);
+  }
   return wrong.empty() ? wrong : "the initial value that was asked for " + wrong;
 }
 

@@ -218,6 +218,7 @@ class NativeReader {
     }
     bool key_error = false;
     for (std::size_t i = 0; i < line_.rows.size() && !key_error; ++i) {
+      if (line_.rows[i].kind == Kind::scan) continue;
       const bool named = line_.row_seen[i].has(Field::key);
       key_error = !keys_.agrees(named, line_number_);
       if (!named && !key_error) line_.rows[i].key = no_key();

@@ -188,7 +188,14 @@ class NativeWriter {
     const native::Fields allowed = native::allowed_fields(kind);
     const native::Fields required = native::required_fields(kind, history_.status(op));
     field(Field::op), block_ += '"', block_ += clio::name_of(kind), block_ += '"';
-    if (const Value& key = history_.key_name(history_.key(op)); !key.is_null() || history_.key_count() > 1) field(Field::key), name(key);
+    if (kind == Kind::scan) {
+      const Value& request = history_.values().entry(history_.expected(op));
+      for (const std::string_view member : {"from", "to", "prefix", "limit", "where"}) {
+        if (const Value* const given = request.member(member)) field(member), json(*given);
+      }
+    } else if (const Value& key = history_.key_name(history_.key(op)); !key.is_null() || history_.key_count() > 1) {
+      field(Field::key), name(key);
+    }
     if (allowed.has(Field::expected)) field(Field::expected), json(history_.expected(op));
     if (required.has(Field::value) || (allowed.has(Field::value) && history_.value(op) != kNull)) field(Field::value), json(history_.value(op));
     if (allowed.has(Field::success) && (observed || !history_.success(op))) field(Field::success), block_ += history_.success(op) ? "true" : "false";
@@ -239,7 +246,7 @@ std::vector<std::string> what_cannot_be_held(const History& history) {
     if (key.is_null()) ++unnamed;
     else check_name("key", key);
   }
-  if (unnamed != 0 && history.key_count() > 1) problems.push_back("operations without a key beside operations with one");
+  if (unnamed != 0 && history.key_count() > 1 && !history.has_scans()) problems.push_back("operations without a key beside operations with one");
   for (std::size_t i = 0; i < history.node_count(); ++i) check_name("node", history.node_name(id_at<NodeId>(i)));
   const std::vector<std::string> of_header = native::what_a_header_cannot_hold(history.header());
   problems.insert(problems.end(), of_header.begin(), of_header.end());

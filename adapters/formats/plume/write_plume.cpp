@@ -155,6 +155,7 @@ class PlumeWriter {
 }  // namespace
 
 std::vector<std::string> write_plume(const History& history, std::ostream& out, const WriteOptions& options) {
+  if (history.has_scans()) return {"scans"};
   PlumeWriter writer(history, out);
   std::vector<std::string> lost = writer.lost();
   if (lost.empty() || options.lossy) writer.write();

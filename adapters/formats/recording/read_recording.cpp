@@ -27,6 +27,7 @@
 #include "adapters/text/line_cursor.hpp"
 #include "adapters/text/refused.hpp"
 #include "adapters/text/utf8.hpp"
+#include "checker/history/scan.hpp"
 #include "checker/history/user_object.hpp"
 #include "checker/support/listed.hpp"
 
@@ -45,7 +46,8 @@ Fields answer_of(Kind kind) {
   switch (kind) {
     case Kind::read:
     case Kind::dequeue:
-    case Kind::pop: return Fields(Field::value);
+    case Kind::pop:
+    case Kind::scan: return Fields(Field::value);
     case Kind::contains:
     case Kind::cas: return Fields(Field::success);
     case Kind::write:
@@ -194,12 +196,16 @@ class RecordingReader {
     for (std::string& message : messages_) error(std::move(message));
   }
 
+  static bool is_of_scan(const Json& line, std::string_view member) {
+    return is_member_of_scan(member) && line.find("op") != nullptr && line.find("op")->scalar == Value("scan");
+  }
+
   /// Reports the fields that a line of this sort has not; whether there are none.
   template <std::size_t N>
   bool known_fields(const Json& json, const std::array<std::string_view, N>& known, std::string_view what) {
     bool all = true;
     for (const auto& [name, value] : json.members) {
-      if (std::find(known.begin(), known.end(), name) != known.end()) continue;
+      if (std::find(known.begin(), known.end(), name) != known.end() || is_of_scan(json, name)) continue;
       error("found the unknown field " + in_quotes(name) + " of " + std::string(what) + "; expected " + listed(known, "or"));
       all = false;
     }
@@ -241,7 +247,7 @@ class RecordingReader {
     Json tree{.type = Json::Type::object};
     for (const auto& [name, value] : invocation.members) {
       const bool own = name == "invoke" || name == "time";
-      if (!own && (users_object() || std::find(kInvocationFields.begin(), kInvocationFields.end(), name) != kInvocationFields.end())) tree.members.push_back({name, value});
+      if (!own && (users_object() || is_of_scan(invocation, name) || std::find(kInvocationFields.begin(), kInvocationFields.end(), name) != kInvocationFields.end())) tree.members.push_back({name, value});
     }
     tree.members.push_back({"call", {.type = Json::Type::number, .scalar = Value(called)}});
     return tree;
@@ -263,7 +269,7 @@ class RecordingReader {
     if (!line_.transaction && line_.seen.has(Field::value) && answer_of(row.kind).has(Field::value)) {
       error("found \"value\" on the invocation of " + in_quotes(name_of(row.kind)) + "; expected it on the completion, as the answer");
     }
-    const bool named = line_.transaction || line_.seen.has(Field::key);
+    const bool named = line_.transaction || row.kind == Kind::scan || line_.seen.has(Field::key);
     if (!keys_.agrees(named, line_number_)) {
       error(keys_.wanted() ? "\"key\" is missing, but " + keys_.first_line() + " names one; expected a key on all operations or on none"
                            : "found a \"key\", but " + keys_.first_line() + " names none; expected a key on all operations or on none");
@@ -379,8 +385,18 @@ class RecordingReader {
     }
   }
 
+  static std::vector<ValueId> scans_in(const std::vector<Operation>& transaction) {
+    std::vector<ValueId> requests;
+    for (const Operation& operation : transaction) {
+      if (operation.kind == Kind::scan) requests.push_back(operation.expected);
+    }
+    return requests;
+  }
+
   /// Replaces a row by what take() has read.
   void keep_taken(std::size_t position) {
+    if (const auto invoked = transactions_.find(position); invoked != transactions_.end() && scans_in(invoked->second) != scans_in(line_.rows))
+      return error("found other scans than in the invocation in " + line_text(rows_[position].line) + "; expected each with the same range");
     Operation row = line_.rows.front();
     if (!users_object()) row.key = rows_[position].key;
     row.line = rows_[position].line;

@@ -14,6 +14,7 @@
 
 #include "checker/engines/transactional/constraints.hpp"
 #include "checker/engines/transactional/reads_by_place.hpp"
+#include "checker/scans/read_of_scan.hpp"
 
 namespace clio::transactional {
 namespace {
@@ -50,8 +51,9 @@ class ReadCommitted {
   }
 
  private:
-  /// Whether two reads are of one operation: of a set, all of whose elements are read at once.
+  /// Whether two reads are of one operation: of a set, all of whose elements are read at once, or of a scan.
   [[nodiscard]] bool one_operation(Node reader, std::uint32_t a, std::uint32_t b) const {
+    if (has_requests_) return are_of_one_scan(t_.history(), t_.read_op(reader, a), t_.read_op(reader, b));
     return t_.history().object() == Object::set && t_.read_op(reader, a) == t_.read_op(reader, b);
   }
 
@@ -60,6 +62,7 @@ class ReadCommitted {
   std::vector<Node> read_by_;           // by node: who read from it last
   std::vector<bool> first_of_source_;   // by read of the present reader: the first from its source
   ReadsByPlace next_;
+  bool has_requests_ = t_.history().object() == Object::register_ && !t_.history().columns().expected.empty();
 };
 
 }  // namespace

@@ -5,6 +5,8 @@
 
 #include "checker/engines/transactional/source_search.hpp"
 
+#include "checker/engines/transactional/local_conflicts.hpp"
+
 namespace clio::transactional {
 namespace {
 
@@ -38,6 +40,7 @@ class TransactionSources final : public SourceProblem {
     if (ordered_) transactions.guess_times(likelihood_.guessed_times());
     Ruling ruling = clio::transactional::judge(transactions, model_, budget, Wanted::several);
     SourceRuling answer{.spent = ruling.spent, .reason = std::move(ruling.reason), .conflicts = std::move(ruling.conflicts), .order = {}};
+    if (!answer.conflicts.empty()) add_local_conflicts(sources, only, budget, answer.conflicts);
     for (const Node node : ruling.order) answer.order.push_back(transactions.op(node));
     return answer;
   }
@@ -53,10 +56,21 @@ class TransactionSources final : public SourceProblem {
   }
 
  private:
+  /// Only in a long history, and once the search has shown that several guesses are wrong.
+  void add_local_conflicts(const std::vector<OpId>& sources, std::span<const OpId> only, Budget& budget, std::vector<std::vector<OpId>>& conflicts) const {
+    constexpr std::size_t kRulingsBefore = 3, kPartLength = 128;
+    const History& history = accesses_.history();
+    if (++refuted_ <= kRulingsBefore || !history.transactional() || history.object() != Object::register_) return;
+    if (history.transaction_count() < 16 * kPartLength) return;
+    const TimeParts parts{likelihood_.guessed_times(), kPartLength, refuted_ * 53 % kPartLength};
+    for (std::vector<OpId>& conflict : local_conflicts(accesses_, model_, sources, only, parts, budget)) conflicts.push_back(std::move(conflict));
+  }
+
   const Accesses& accesses_;
   Likelihood likelihood_;
   const Model& model_;
-  bool ordered_;  // an order stands for time
+  bool ordered_;                     // an order stands for time
+  mutable std::size_t refuted_ = 0;  // choices so far
 };
 
 }  // namespace

@@ -233,7 +233,7 @@ bool add_write_cycle(const Evidence& evidence, Judgement& judgement) {
   const auto is_weak = [](const Verdict& verdict) { return *verdict.model == kReadUncommitted || *verdict.model == kAdyaReadCommitted; };
   const auto weak = std::find_if(judgement.verdicts.begin(), judgement.verdicts.end(), is_weak);
   const auto settles = [](const Verdict& verdict) {
-    return verdict.answer == Answer::satisfied && implies_for_elle(*verdict.model, kAdyaSnapshotIsolation);
+    return verdict.answer == Answer::satisfied && implies(*verdict.model, kAdyaSnapshotIsolation);
   };
   if (weak == judgement.verdicts.end() || weak->answer != Answer::satisfied ||
       std::any_of(judgement.verdicts.begin(), judgement.verdicts.end(), settles))

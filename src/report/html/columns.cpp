@@ -217,8 +217,8 @@ std::string operation_columns(const History& history) {
   std::int64_t line_before = 0, id_before = -1;
   for (std::size_t i = 0; i < size; ++i) {
     const OpId op = id_at<OpId>(i);
-    const bool called = history.kind(op) == Kind::call;
-    kinds += called ? '*' : lecture::letter_of(history.object(), history.kind(op)).value_or('?');
+    const bool called = has_request(history.kind(op));
+    kinds += history.kind(op) == Kind::scan ? 'S' : called ? '*' : lecture::letter_of(history.object(), history.kind(op)).value_or('?');
     outcomes += outcome(history, op);
     if (history.marked_final(op)) finals.number(static_cast<std::int64_t>(i));
     has_final = has_final || history.marked_final(op);

@@ -3,7 +3,7 @@
 const NO_SOURCE = -1, INITIAL = -2, SEVERAL = -3;
 
 const WORDS = {
-  register: { R: "read", W: "write", C: "compare-and-set", D: "delete" },
+  register: { R: "read", W: "write", C: "compare-and-set", D: "delete", S: "scan" },
   counter: { A: "add", R: "read" },
   set: { A: "add", X: "remove", H: "contains", R: "read" },
   queue: { E: "enqueue", Q: "dequeue" },
@@ -12,7 +12,7 @@ const WORDS = {
   mutex: { L: "acquire", F: "release" },
   text: { W: "write", A: "append", R: "read" },
 };
-const OBSERVERS = "RHQO*";  // kinds that answer with something; *: any operation of a user's object, whose value is its whole text
+const OBSERVERS = "RHQOS*";  // kinds that answer with something; *: any operation of a user's object. The value of S and * is their whole text
 
 class History {
   constructor(document) {
@@ -139,6 +139,7 @@ class History {
     return this.names.processes[this.process[op]];
   }
   keyText(op) {
+    if (this.kind[op] === "S") return "";
     return this.names.keys[this.key[op]];
   }
   nodeText(op) {
@@ -164,7 +165,7 @@ class History {
   label(op) {
     const kind = this.kind[op], outcome = this.outcome[op], value = this.valueText(this.value[op]);
     const end = (this.final.has(op) ? ":final" : "") + (outcome === "u" ? "?" : outcome === "f" ? "!" : "");
-    if (kind === "*") return isolated(value) + end;
+    if (kind === "*" || kind === "S") return isolated(value) + end;
     let text = `${kind}(${isolated(this.keyText(op))})`;
     if (kind === "C") text += `${isolated(this.valueText(this.expected[op]))}>${isolated(value)}`;
     else if (kind === "R") text += outcome !== "o" && value === "null" ? "" : this.isInitial(op) && !this.spellsInitial ? "-" : isolated(value);

@@ -1,0 +1,237 @@
+// Tested by tests/scans/request_test.cpp.
+#include "checker/history/scan.hpp"
+
+#include <algorithm>
+#include <charconv>
+#include <compare>
+#include <set>
+#include <type_traits>
+#include <variant>
+#include <vector>
+
+namespace clio {
+namespace {
+
+bool is_integer(const Value& value) { return value.as_int() != nullptr || std::holds_alternative<std::uint64_t>(value.data()); }
+
+bool is_key(const Value& value) { return is_integer(value) || value.as_string() != nullptr; }
+
+std::optional<long double> number_in(const Value& value) {
+  return std::visit(
+      [](const auto& data) -> std::optional<long double> {
+        using Data = std::decay_t<decltype(data)>;
+        if constexpr (std::is_arithmetic_v<Data> && !std::is_same_v<Data, bool>) return static_cast<long double>(data);
+        return std::nullopt;
+      },
+      value.data());
+}
+
+std::string cut_text(const Value& value) {
+  constexpr std::size_t kBytesMax = 60;
+  std::string text = value.to_json();
+  if (text.size() <= kBytesMax) return text;
+  std::size_t end = kBytesMax;
+  while ((static_cast<unsigned char>(text[end]) & 0xC0U) == 0x80U) --end;  // within a character
+  return text.substr(0, end) + "...";
+}
+
+bool is_predicate(const Value& where) {
+  const Value::Array* const parts = where.as_array();
+  if (parts == nullptr || parts->size() < 2 || parts->front().as_string() == nullptr) return false;
+  const std::string& test = *parts->front().as_string();
+  if (test == "mod") {
+    const std::int64_t* const modulus = (*parts)[1].as_int();
+    const std::int64_t* const remainder = parts->back().as_int();
+    return parts->size() == 3 && modulus != nullptr && remainder != nullptr && *remainder >= 0 && *remainder < *modulus;
+  }
+  if (parts->size() != 2) return false;
+  if (test == "=" || test == "!=") return !parts->back().is_null();
+  return (test == "<" || test == "<=" || test == ">" || test == ">=") && number_in(parts->back());
+}
+
+std::string wrong_member(const std::string& name, const Value& value) {
+  const auto unless = [&](bool right, const char* expected) {
+    return right ? std::string() : "\"" + name + "\" of a scan is " + cut_text(value) + "; expected " + expected;
+  };
+  if (name == "from") return unless(is_key(value), "a key: an integer or a string");
+  if (name == "to") return unless(is_key(value) && value != Value(""), "a key: an integer or a string that is not empty");
+  if (name == "prefix") return unless(value.as_string() != nullptr, "a string");
+  if (name == "limit") return unless(value.as_int() != nullptr && *value.as_int() > 0, "an integer above 0, or no limit");
+  if (name == "where") return unless(is_predicate(value), R"(a test of the value, such as ["=",2], [">=",10] or ["mod",5,0])");
+  return unless(false, "only from, to, prefix, limit and where");
+}
+
+std::string wrong_rows(const Scan& scan, const Value& answer) {
+  const auto is_row = [](const Value& row) {
+    return row.as_array() != nullptr && row.as_array()->size() == 2 && is_key(row.as_array()->front());
+  };
+  const Value::Array* const rows = answer.as_array();
+  if (rows == nullptr || !std::all_of(rows->begin(), rows->end(), is_row))
+    return "a scan has the rows " + cut_text(answer) + R"(; expected keys with their values, such as [["b",1],["c",7]], or [])";
+  if (scan.limit != 0 && rows->size() > scan.limit)
+    return "a scan returned " + std::to_string(rows->size()) + " rows; expected at most its limit of " + std::to_string(scan.limit);
+  std::vector<const Value*> keys;
+  for (const Value& row : *rows) {
+    const Value& key = row.as_array()->front();
+    if (scan.starts_after(key) || scan.ends_before(key)) {
+      return "a scan returned the key " + cut_text(key) +
+             R"(, which is outside its range; expected "from" to be included and "to" not, with strings ordered by their bytes)";
+    }
+    if (row.as_array()->back().is_null())
+      return "a scan returned the row " + cut_text(row) + "; expected another value, because a key that holds null is no row";
+    if (scan.where != nullptr && !matches(scan.where, row.as_array()->back()))
+      return "a scan returned the row " + cut_text(row) + "; expected only values that match " + cut_text(*scan.where);
+    keys.push_back(&key);
+  }
+  const auto less = [](const Value* a, const Value* b) { return *a < *b; };
+  if (scan.limit != 0 && !std::is_sorted(keys.begin(), keys.end(), less))
+    return "a scan with a limit returned the rows " + cut_text(answer) + "; expected their keys in ascending order";
+  std::sort(keys.begin(), keys.end(), less);
+  const auto twice = std::adjacent_find(keys.begin(), keys.end(), [](const Value* a, const Value* b) { return *a == *b; });
+  return twice == keys.end() ? "" : "a scan returned the key " + cut_text(**twice) + " twice; expected each key once";
+}
+
+/// The integer that a header spells so.
+std::optional<Value> integer_named(const std::string& name) {
+  std::int64_t number = 0;
+  std::from_chars(name.data(), name.data() + name.size(), number);
+  return std::to_string(number) == name ? std::optional(Value(number)) : std::nullopt;
+}
+
+}  // namespace
+
+Scan::Scan(const History& history, OpId op) {
+  const Value& request = history.values().entry(history.expected(op));
+  from = request.member("from");
+  to = request.member("to");
+  prefix = request.member("prefix");
+  where = request.member("where");
+  if (const Value* const most = request.member("limit"))
+    limit = static_cast<std::size_t>(std::min<std::int64_t>(*most->as_int(), INT32_MAX));
+}
+
+bool Scan::starts_after(const Value& key) const { return (from != nullptr && key < *from) || (prefix != nullptr && key < *prefix); }
+
+bool Scan::ends_before(const Value& key) const {
+  if (to != nullptr && !(key < *to)) return true;
+  return prefix != nullptr && *prefix < key && (key.as_string() == nullptr || !key.as_string()->starts_with(*prefix->as_string()));
+}
+
+bool matches(const Value* where, const Value& value) {
+  if (where == nullptr || value.is_null()) return !value.is_null();
+  const Value::Array& parts = *where->as_array();
+  const std::string& test = *parts.front().as_string();
+  if (test == "=" || test == "!=") return (value == parts.back()) == (test == "=");
+  if (test == "mod") {
+    const std::int64_t modulus = *parts[1].as_int();
+    const std::int64_t wanted = *parts.back().as_int();
+    if (const auto* const large = std::get_if<std::uint64_t>(&value.data()))
+      return *large % static_cast<std::uint64_t>(modulus) == static_cast<std::uint64_t>(wanted);
+    return value.as_int() != nullptr && (*value.as_int() % modulus == wanted || *value.as_int() % modulus == wanted - modulus);
+  }
+  if (!number_in(value)) return false;
+  const std::partial_ordering order =
+      is_integer(value) && is_integer(parts.back()) ? value <=> parts.back() : *number_in(value) <=> *number_in(parts.back());
+  return std::is_eq(order) ? test.back() == '=' : std::is_lt(order) == (test.front() == '<');
+}
+
+bool is_member_of_scan(std::string_view name) {
+  return name == "from" || name == "to" || name == "prefix" || name == "limit" || name == "where";
+}
+
+const Value::Array& rows_of(const History& history, OpId scan) {
+  static const Value::Array kNone;
+  return history.status(scan) == Status::ok ? *history.values().entry(history.value(scan)).as_array() : kNone;
+}
+
+const Value* cut_at(const History& history, OpId scan) {
+  const Value::Array& rows = rows_of(history, scan);
+  return !rows.empty() && rows.size() == Scan(history, scan).limit ? &rows.back().as_array()->front() : nullptr;
+}
+
+OpId first_scan(const History& history) {
+  for (std::size_t i = 0; history.has_scans() && i < history.size(); ++i) {
+    if (history.kind(id_at<OpId>(i)) == Kind::scan) return id_at<OpId>(i);
+  }
+  return kNoOp;
+}
+
+std::string wrong_scan(const History& history, OpId scan) {
+  Value small;
+  const Value& request = history.values().at(history.expected(scan), small);
+  if (!request.is_object()) return "a scan has no request; expected its range";
+  std::string wrong;
+  request.each_member([&](const std::string& name, const Value& value) {
+    if (wrong.empty()) wrong = wrong_member(name, value);
+  });
+  if (!wrong.empty()) return wrong;
+  const Scan asked(history, scan);
+  if (asked.from != nullptr && asked.to != nullptr && *asked.to < *asked.from)
+    return "a scan goes from " + cut_text(*asked.from) + " down to " + cut_text(*asked.to) + "; expected the lower key in \"from\"";
+  return history.status(scan) == Status::ok ? wrong_rows(asked, history.values().at(history.value(scan), small)) : "";
+}
+
+void name_scanned_keys(const History& history, HistoryBuilder& builder) {
+  bool has_strings = false;
+  for (std::size_t i = 0; i < history.size(); ++i) {
+    const OpId op = id_at<OpId>(i);
+    if (history.kind(op) != Kind::scan) continue;
+    const Scan scan(history, op);
+    for (const Value* bound : {scan.from, scan.to, scan.prefix}) has_strings = has_strings || (bound != nullptr && !is_integer(*bound));
+    for (const Value& row : rows_of(history, op)) {
+      static_cast<void>(builder.key(row.as_array()->front()));
+      static_cast<void>(builder.value(row.as_array()->back()));
+    }
+  }
+  // A header names an integer key by its digits.
+  std::set<std::string> named;
+  bool has_integers = false;
+  for (std::size_t k = 0; k < history.key_count() && !history.header().initial_of.empty(); ++k) {
+    const Value& key = history.key_name(id_at<KeyId>(k));
+    has_strings = has_strings || key.as_string() != nullptr;
+    has_integers = has_integers || is_integer(key);
+    named.insert(key.as_string() != nullptr ? *key.as_string() : key.to_json());
+  }
+  for (const auto& [name, initial] : history.header().initial_of) {
+    if (named.contains(name)) continue;
+    static_cast<void>(builder.key(has_integers || !has_strings ? integer_named(name).value_or(Value(name)) : Value(name)));
+  }
+  if (history.key_count() == 0) static_cast<void>(builder.key(Value()));  // the column of keys needs one
+}
+
+std::optional<InputError> ambiguity_of_scans(const History& history) {
+  if (!history.header().initial.is_null()) {
+    return InputError{history.line(first_scan(history)),
+                      "found a scan, and the initial value " + cut_text(history.header().initial) +
+                          R"( for all keys; expected it only for the rows that exist at first, such as --initial '{"a":0}')"};
+  }
+  bool has_integers = false;
+  bool has_strings = false;
+  for (std::size_t k = 0; k < history.key_count(); ++k) {
+    has_integers = has_integers || is_integer(history.key_name(id_at<KeyId>(k)));
+    has_strings = has_strings || history.key_name(id_at<KeyId>(k)).as_string() != nullptr;
+  }
+  for (std::size_t i = 0; i < history.size(); ++i) {
+    const OpId op = id_at<OpId>(i);
+    if (history.kind(op) != Kind::scan) {
+      if (is_key(history.key_name(history.key(op)))) continue;
+      return InputError{history.line(op), "found an operation without a key beside scans; expected an integer or a string as its key"};
+    }
+    const Scan scan(history, op);
+    if (has_integers && has_strings && (scan.from != nullptr || scan.to != nullptr || scan.prefix != nullptr || scan.limit != 0)) {
+      return InputError{history.line(op),
+                        "found a range or a limit, but some keys are integers and others strings; expected one type. In a table, "
+                        "--columns exact=COLUMN reads that column's keys, and the ranges, as strings"};
+    }
+    for (const Value* bound : {scan.from, scan.to, scan.prefix}) {
+      if (bound == nullptr || has_integers == has_strings || is_integer(*bound) == has_integers) continue;
+      return InputError{history.line(op),
+                        "found " + cut_text(*bound) + " in the range of a scan, but all keys are " +
+                            (has_integers ? "integers; expected an integer"
+                                          : "strings; expected a string. In a table, add --columns exact=COLUMN for the keys")};
+    }
+  }
+  return std::nullopt;
+}
+
+}  // namespace clio

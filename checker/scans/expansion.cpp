@@ -1,0 +1,364 @@
+// Tested by tests/scans/agreement_test.cpp.
+#include "checker/scans/expansion.hpp"
+
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <unordered_map>
+
+#include "checker/engines/likelihood.hpp"
+#include "checker/history/parts.hpp"
+#include "checker/history/scan.hpp"
+#include "checker/relations/base_relations.hpp"
+#include "checker/scans/read_of_scan.hpp"
+#include "checker/support/assert.hpp"
+#include "checker/support/sort_and_unique.hpp"
+
+namespace clio::scans {
+namespace {
+
+/// Whether the operation may have written its key.
+bool may_write(const History& history, OpId op) {
+  const Kind kind = history.kind(op);
+  if (kind == Kind::read || kind == Kind::scan || history.status(op) == Status::fail) return false;
+  return kind != Kind::cas || history.status(op) == Status::unknown || history.success(op);
+}
+
+}  // namespace
+
+/// The keys that misses read under predicates.
+class Shadows {
+ public:
+  explicit Shadows(const History& history) : history_(history) {}
+
+  /// The key whose null stands for the values of `key` that do not match. Nothing if no value of it matches.
+  std::optional<KeyId> of(const Value& where, KeyId key) {
+    const auto predicate = predicates_.try_emplace(where).first;
+    const auto [entry, is_new] = predicate->second.try_emplace(key);
+    if (is_new) entry->second = make(predicate->first, key);
+    return entry->second;
+  }
+
+  /// Visits each shadow of a key with what it holds for the value.
+  template <class Visit>
+  void each(KeyId key, ValueId value, Visit visit) const {
+    const auto [first, last] = of_key_.equal_range(key);
+    for (auto shadow = first; shadow != last; ++shadow) visit(shadow->second.first, held(*shadow->second.second, value));
+  }
+
+  std::vector<std::pair<Value, ValueId>> keys;  ///< names and initial values, for the ids after the history's
+
+ private:
+  [[nodiscard]] ValueId held(const Value& where, ValueId value) const {
+    Value small;
+    return matches(&where, history_.values().at(value, small)) ? value : kNull;
+  }
+
+  std::optional<KeyId> make(const Value& where, KeyId key) {
+    if (values_.empty()) list_values();
+    bool some_match = false;
+    bool all_match = true;
+    for (const ValueId value : values_[index(key)]) {
+      some_match = some_match || held(where, value) != kNull;
+      all_match = all_match && held(where, value) == value;
+    }
+    if (!some_match || all_match) return some_match ? std::optional(key) : std::nullopt;
+    const KeyId shadow = id_at<KeyId>(history_.key_count() + keys.size());
+    keys.emplace_back(shadow_name(history_.key_name(key), keys.size()), held(where, history_.initial(key)));
+    of_key_.emplace(key, std::pair(shadow, &where));
+    return shadow;
+  }
+
+  void list_values() {
+    for (std::size_t k = 0; k < history_.key_count(); ++k) values_.push_back({history_.initial(id_at<KeyId>(k))});
+    for (std::size_t i = 0; i < history_.size(); ++i) {
+      const OpId op = id_at<OpId>(i);
+      if (may_write(history_, op)) values_[index(history_.key(op))].push_back(history_.value(op));
+    }
+  }
+
+  const History& history_;
+  std::vector<std::vector<ValueId>> values_;  // by key
+  std::map<Value, std::unordered_map<KeyId, std::optional<KeyId>>> predicates_;
+  std::multimap<KeyId, std::pair<KeyId, const Value*>> of_key_;  // the shadow and its predicate
+};
+
+/// One call of Expander::expand().
+class Expansion {
+ public:
+  Expansion(const Expander& expander, Reading reading)
+      : expander_(expander), history_(expander.history_), reading_(reading), shadows_(history_) {}
+
+  SubHistory make(const Misses& misses) {
+    std::vector<std::size_t> ends;  // of each scan's reads
+    for (const Expander::Range& range : expander_.ranges_) {
+      list_reads(range, misses);
+      ends.push_back(reads_.size());
+    }
+    name_processes();
+    // A scan without reads keeps its place in a witness by reading a key that nobody writes.
+    const KeyId unwritten = id_at<KeyId>(history_.key_count() + shadows_.keys.size());
+    shadows_.keys.emplace_back(shadow_name(Value(), 0), kNull);
+    std::size_t scans = 0;
+    for (std::size_t i = 0; i < history_.size(); ++i) {
+      const OpId op = id_at<OpId>(i);
+      if (is_atomic() && history_.first_of(history_.transaction(op)) == op) columns_.txn_begin.push_back(id_at<OpId>(origin_.size()));
+      if (history_.kind(op) != Kind::scan) {
+        add_with_shadows(op);
+        continue;
+      }
+      const std::size_t begin = scans == 0 ? 0 : ends[scans - 1];
+      const std::size_t end = ends[scans++];
+      if (begin == end) add(op, Kind::read, unwritten, kNull, history_.expected(op));
+      for (int passes = reading_ == Reading::twice && end - begin > 1 ? 2 : 1; passes > 0; --passes) {
+        for (std::size_t r = begin; r < end; ++r) add(op, Kind::read, reads_[r].first, reads_[r].second, history_.expected(op));
+      }
+    }
+    if (is_atomic()) columns_.txn_begin.push_back(id_at<OpId>(origin_.size()));
+    if (!expander_.versions_.empty()) {
+      std::vector<std::int64_t> versions;
+      for (const OpId op : origin_) versions.push_back(expander_.versions_[index(op)]);
+      columns_.version = std::move(versions);
+    }
+    return {rearranged(history_, std::move(columns_), more_processes_, shadows_.keys), std::move(origin_)};
+  }
+
+ private:
+  using Rank = Expander::Rank;
+
+  [[nodiscard]] bool is_atomic() const { return reading_ == Reading::at_once || reading_ == Reading::in_real_time; }
+
+  void list_reads(const Expander::Range& range, const Misses& misses) {
+    const auto first_row = expander_.rows_.begin() + static_cast<std::ptrdiff_t>(range.first_row);
+    const auto end_row = expander_.rows_.begin() + static_cast<std::ptrdiff_t>(range.end_row);
+    ranks_.clear();
+    if (misses.all || history_.marked_final(range.scan)) {
+      for (Rank rank = range.begin; rank < range.end; ++rank) ranks_.push_back(rank);
+    } else {
+      for (auto row = first_row; row != end_row; ++row) ranks_.push_back(row->first);
+      auto miss = std::lower_bound(misses.some.begin(), misses.some.end(), Miss{range.scan});
+      for (; miss != misses.some.end() && miss->scan == range.scan; ++miss) ranks_.push_back(expander_.ranks_[index(miss->key)]);
+      sort_and_unique(ranks_);
+    }
+    const Value* const where = Scan(history_, range.scan).where;
+    auto row = first_row;
+    for (const Rank rank : ranks_) {
+      const KeyId key = expander_.keys_[rank];
+      if (row != end_row && row->first == rank) {
+        reads_.emplace_back(key, (row++)->second);
+      } else if (const std::optional<KeyId> read = where == nullptr ? key : shadows_.of(*where, key)) {
+        reads_.emplace_back(*read, kNull);
+      }
+    }
+  }
+
+  /// After this, real time contains session order.
+  void name_processes() {
+    if (reading_ != Reading::in_real_time) return;
+    const BaseRelations relations(history_);
+    if (relations.gaps()) return;
+    const std::span<const ProcessId> recorded = history_.columns().process.all();
+    processes_.assign(recorded.begin(), recorded.end());
+    for (std::size_t p = 0; p < history_.process_count(); ++p) {
+      ProcessId current = id_at<ProcessId>(p);
+      OpId last_ok = kNoOp;
+      for (const OpId op : relations.session(id_at<ProcessId>(p))) {
+        if (last_ok != kNoOp && !relations.before_in_real_time(last_ok, op)) {
+          current = id_at<ProcessId>(history_.process_count() + more_processes_.size());
+          more_processes_.push_back(shadow_name(history_.process_name(id_at<ProcessId>(p)), more_processes_.size()));
+        }
+        processes_[index(op)] = current;
+        if (!relations.optional(op)) last_ok = op;
+      }
+    }
+  }
+
+  void add_with_shadows(OpId op) {
+    const ValueId value = history_.value(op);
+    add(op, history_.kind(op), history_.key(op), value, history_.expected(op));
+    if (!may_write(history_, op)) return;
+    shadows_.each(history_.key(op), value, [&](KeyId shadow, ValueId held) {
+      add(op, value == kNull ? Kind::erase : Kind::write, shadow, held, held == value ? kNull : value);
+    });
+  }
+
+  void add(OpId op, Kind kind, KeyId key, ValueId value, ValueId expected) {
+    CLIO_ASSERT(origin_.size() + 1 < index(kNoOp));
+    origin_.push_back(op);
+    columns_.kind.push_back(kind);
+    columns_.key.push_back(key);
+    columns_.value.push_back(value);
+    columns_.expected.push_back(expected);
+    columns_.process.push_back(processes_.empty() ? history_.process(op) : processes_[index(op)]);
+    columns_.id_in_file.push_back(history_.id_in_file(op));
+    if (is_atomic()) columns_.txn_of.push_back(history_.transaction(op));
+    const auto copy = [&](auto column) {
+      const auto& recorded = history_.columns().*column;
+      if (!recorded.empty()) (columns_.*column).push_back(recorded[index(op)]);
+    };
+    copy(&HistoryColumns::flags);
+    copy(&HistoryColumns::call);
+    copy(&HistoryColumns::response);
+    copy(&HistoryColumns::node);
+    copy(&HistoryColumns::version);
+    copy(&HistoryColumns::line);
+  }
+
+  const Expander& expander_;
+  const History& history_;
+  Reading reading_;
+  Shadows shadows_;
+  std::vector<Rank> ranks_;                       // that the current scan reads
+  std::vector<std::pair<KeyId, ValueId>> reads_;  // of all scans
+  std::vector<ProcessId> processes_;              // by operation; empty: as recorded
+  std::vector<Value> more_processes_;
+  HistoryColumns columns_;
+  std::vector<OpId> origin_;
+};
+
+Expander::Expander(const History& history) : history_(history), ranks_(history.key_count()) {
+  for (std::size_t k = 0; k < history.key_count(); ++k) keys_.push_back(id_at<KeyId>(k));
+  std::sort(keys_.begin(), keys_.end(), [&](KeyId a, KeyId b) { return history.key_name(a) < history.key_name(b); });
+  for (Rank rank = 0; rank < keys_.size(); ++rank) ranks_[index(keys_[rank])] = rank;
+  // The first rank from `begin` up to `end` whose key does not have the property.
+  const auto first_without = [&](Rank begin, Rank end, const auto& property) {
+    const auto has_it = [&](KeyId key) { return property(history.key_name(key)); };
+    return static_cast<Rank>(std::partition_point(keys_.begin() + begin, keys_.begin() + end, has_it) - keys_.begin());
+  };
+  const auto count = static_cast<Rank>(keys_.size());
+  for (std::size_t i = 0; i < history.size(); ++i) {
+    const OpId op = id_at<OpId>(i);
+    if (history.kind(op) != Kind::scan) continue;
+    Range& range = ranges_.emplace_back(Range{.scan = op, .first_row = rows_.size(), .end_row = rows_.size()});
+    if (history.status(op) != Status::ok) continue;
+    const Scan scan(history, op);
+    const Value* const last = cut_at(history, op);
+    range.begin = first_without(0, count, [&](const Value& key) { return scan.starts_after(key); });
+    range.end =
+        first_without(range.begin, count, [&](const Value& key) { return last != nullptr ? key <= *last : !scan.ends_before(key); });
+    covered_ += range.end - range.begin;
+    for (const Value& row : rows_of(history, op)) {
+      ValueId value{};
+      CLIO_ASSERT(history.values().find(row.as_array()->back(), value));
+      rows_.emplace_back(first_without(range.begin, range.end, [&](const Value& key) { return key < row.as_array()->front(); }), value);
+    }
+    range.end_row = rows_.size();
+    std::sort(rows_.begin() + static_cast<std::ptrdiff_t>(range.first_row), rows_.end());
+  }
+  // Beside recorded nodes, guessed versions would become false causes of a violation.
+  if (history.node_count() == 0 && history.columns().version.empty() && !sessions_listed_apart(history)) guess_versions();
+}
+
+/// Whether the scan's answer for a key in its range is right if the key holds this value.
+bool Expander::fits(const Range& range, const Value* where, Rank rank, ValueId value) const {
+  const auto end = rows_.begin() + static_cast<std::ptrdiff_t>(range.end_row);
+  const auto row = std::lower_bound(rows_.begin() + static_cast<std::ptrdiff_t>(range.first_row), end, std::pair(rank, ValueId{}));
+  Value small;
+  return row != end && row->first == rank ? row->second == value : !matches(where, history_.values().at(value, small));
+}
+
+/// A miss of a row that lived only briefly may have come before its insert or after its delete, and times alone often guess wrongly. So
+/// transactions are numbered as they returned, and a scan gets the number of the state during its transaction that fits it best.
+void Expander::guess_versions() {
+  constexpr std::size_t kWritesBackMax = 512;
+  const auto returned = [&](OpId op) {
+    return !history_.timed() ? Time{0} : history_.status(op) == Status::unknown ? history_.call(op) : history_.response(op);
+  };
+  std::vector<OpId> order = all_operations(history_);
+  std::stable_sort(order.begin(), order.end(), [&](OpId a, OpId b) { return returned(a) < returned(b); });
+  std::vector<ValueId> state;
+  for (std::size_t k = 0; k < history_.key_count(); ++k) state.push_back(history_.initial(id_at<KeyId>(k)));
+  std::vector<std::pair<OpId, ValueId>> writes;  // with what each overwrote
+  versions_.assign(history_.size(), HistoryColumns::kNoVersion);
+  std::int64_t version = 0;
+  for (const OpId op : order) {
+    version += history_.first_of(history_.transaction(op)) == op ? 1 : 0;
+    if (may_write(history_, op)) {
+      versions_[index(op)] = version;
+      writes.emplace_back(op, std::exchange(state[index(history_.key(op))], history_.value(op)));
+    }
+    if (history_.kind(op) != Kind::scan) continue;
+    const Range& range = *std::partition_point(ranges_.begin(), ranges_.end(), [&](const Range& other) { return other.scan < op; });
+    const Value* const where = Scan(history_, op).where;
+    versions_[index(op)] = version - 1;
+    int gain = 0;  // of undoing the writes since the best state so far
+    for (std::size_t i = writes.size(); i-- > 0 && writes.size() - i <= kWritesBackMax;) {
+      const auto [write, before] = writes[i];
+      if (versions_[index(write)] == version) continue;
+      if (history_.timed() ? returned(write) < history_.call(op) : history_.process(write) == history_.process(op)) break;
+      const Rank rank = ranks_[index(history_.key(write))];
+      if (rank >= range.begin && rank < range.end)
+        gain += (fits(range, where, rank, before) ? 1 : 0) - (fits(range, where, rank, history_.value(write)) ? 1 : 0);
+      if (gain <= 0 || (i > 0 && versions_[index(writes[i - 1].first)] == versions_[index(write)])) continue;
+      versions_[index(op)] = versions_[index(write)] - 1;
+      gain = 0;
+    }
+  }
+}
+
+bool Expander::has_few_misses() const {
+  constexpr std::uint64_t kAlwaysFew = 100'000;
+  return covered_ <= kAlwaysFew + 3 * (std::uint64_t{history_.size()} + rows_.size());
+}
+
+SubHistory Expander::expand(Reading reading, const Misses& misses) const { return Expansion(*this, reading).make(misses); }
+
+bool Expander::add_misses_of_seen_writes(Misses& misses, std::size_t most) const {
+  const TxnId initial = id_at<TxnId>(history_.transaction_count());
+  std::vector<std::pair<TxnId, Rank>> written;
+  for (std::size_t i = 0; i < history_.size(); ++i) {
+    const OpId op = id_at<OpId>(i);
+    if (may_write(history_, op)) written.emplace_back(history_.transaction(op), ranks_[index(history_.key(op))]);
+  }
+  for (const KeyId key : keys_) {
+    if (history_.initial(key) != kNull) written.emplace_back(initial, ranks_[index(key)]);
+  }
+  sort_and_unique(written);
+
+  // A new miss may read from a delete, whose transaction the next scan has then seen.
+  for (std::size_t before = SIZE_MAX; before != misses.some.size(); sort_and_unique(misses.some)) {
+    before = misses.some.size();
+    const SubHistory expanded = expand(Reading::at_once, misses);
+    const BaseRelations relations(expanded.history);
+    for (const Range& range : ranges_) {
+      const TxnId own = history_.transaction(range.scan);
+      std::vector<TxnId> seen{initial, own};
+      for (std::size_t i = index(expanded.history.first_of(own)); expanded.origin[i] != range.scan; ++i) {
+        if (!relations.reads(id_at<OpId>(i))) continue;
+        const CellId cell = relations.read_cell(id_at<OpId>(i));
+        const bool any_value = relations.reads_other(id_at<OpId>(i));
+        for (const OpId source : any_value ? relations.on_key(relations.key_of(cell)) : relations.writers(cell))
+          seen.push_back(expanded.history.transaction(source));
+      }
+      sort_and_unique(seen);
+      for (const TxnId writer : seen) {
+        auto write = std::lower_bound(written.begin(), written.end(), std::pair(writer, range.begin));
+        for (; write != written.end() && *write < std::pair(writer, range.end); ++write)
+          misses.some.push_back({range.scan, keys_[write->second]});
+      }
+      if (misses.some.size() > before + most) {
+        misses.some.resize(before);
+        return false;
+      }
+    }
+  }
+  return true;
+}
+
+SubHistory with_reads(const History& history) {
+  const Expander expander(history);
+  return expander.expand(history.transactional() ? Reading::at_once : Reading::key_by_key, {.all = expander.has_few_misses()});
+}
+
+bool can_match_nothing(const History& history, const History& reads) {
+  bool some_is_ok = false;
+  for (std::size_t i = 0; i < reads.size(); ++i) {
+    const OpId op = id_at<OpId>(i);
+    if (!is_read_of_scan(reads, op) || reads.status(op) != Status::ok) continue;
+    if (!name_in_file(reads.key_name(reads.key(op))).is_null()) return false;
+    some_is_ok = true;
+  }
+  return some_is_ok && Expander(history).has_few_misses();
+}
+
+}  // namespace clio::scans

@@ -1,0 +1,85 @@
+#pragma once
+
+#include <compare>
+#include <cstddef>
+#include <cstdint>
+#include <span>
+#include <utility>
+#include <vector>
+
+#include "checker/history/history.hpp"
+
+namespace clio::scans {
+
+/// A key in the range of a scan that the scan has not returned.
+struct Miss {
+  OpId scan{};
+  KeyId key{};
+
+  friend auto operator<=>(const Miss&, const Miss&) = default;
+};
+
+/// Which misses become reads. Those of a scan that is marked final always do.
+struct Misses {
+  bool all = false;
+  std::vector<Miss> some = {};  ///< sorted; it may also have keys that were returned
+};
+
+/// How the reads of a scan hang together.
+enum class Reading : std::uint8_t {
+  in_real_time,  ///< as at_once, but a process goes on under another name where real time does not order its operations
+  at_once,       ///< they are in one transaction, which is the scan's own if it stands alone
+  key_by_key,    ///< each is an operation with the scan's times
+  twice,         ///< the same, and then all once more
+};
+
+/// Turns scans into reads: one of each row, and one of null for each miss (docs/semantics.md, "Scans").
+///
+/// Under a predicate, a miss may have found any value that does not match. So it reads null from a *shadow* of the key, which each write of
+/// the key writes too: with its value if that matches, and otherwise with null.
+/// Lifetime: it borrows the history, and so do its expansions. Precondition: the history has scans.
+class Expander {
+ public:
+  /// Cost: O((keys + operations + rows) log keys).
+  explicit Expander(const History& history);
+
+  /// The keys in the ranges of all ok scans together.
+  [[nodiscard]] std::uint64_t covered() const { return covered_; }
+  /// Whether all misses make the history only a few times as long.
+  [[nodiscard]] bool has_few_misses() const;
+
+  /// Every operation leaves at least one. Keys and transactions keep their ids. Cost: linear in the result and the keys.
+  [[nodiscard]] SubHistory expand(Reading reading, const Misses& misses) const;
+
+  /// Adds the misses that cannot be taken for reads of the initial value under `read-committed`: of keys that exist at first, that the
+  /// scan's transaction writes, or that a possible source of its earlier reads writes. False if they are more than `most`.
+  [[nodiscard]] bool add_misses_of_seen_writes(Misses& misses, std::size_t most) const;
+
+ private:
+  friend class Expansion;
+  using Rank = std::uint32_t;  ///< the place of a key in the order of keys
+
+  struct Range {
+    OpId scan{};
+    Rank begin = 0, end = 0;
+    std::size_t first_row = 0, end_row = 0;
+  };
+
+  void guess_versions();
+  [[nodiscard]] bool fits(const Range& range, const Value* where, Rank rank, ValueId value) const;
+
+  const History& history_;
+  std::vector<KeyId> keys_;                     // by rank
+  std::vector<Rank> ranks_;                     // by key
+  std::vector<Range> ranges_;                   // of all scans in the file's order; empty unless the scan is ok
+  std::vector<std::pair<Rank, ValueId>> rows_;  // of each scan by rank
+  std::uint64_t covered_ = 0;
+  std::vector<std::int64_t> versions_;  // by operation, to steer the engines' guesses of sources; empty: the history's stay
+};
+
+/// The history with reads for its scans, for what only counts or warns. If the misses are many, it has only those of final scans.
+[[nodiscard]] SubHistory with_reads(const History& history);
+/// Whether some scan is ok, and no key or value of the history fits the request of any. `reads` is with_reads() of the history.
+[[nodiscard]] bool can_match_nothing(const History& history, const History& reads);
+
+}  // namespace clio::scans

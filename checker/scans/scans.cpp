@@ -1,0 +1,324 @@
+// Decides a history with scans by deciding one in which reads stand for them.
+//
+// With a read for every miss that is exact, but it costs scans times keys. So if the misses are many, it starts with none. Fewer reads ask
+// for less, so a violation stands. An order that satisfies them is run on whole states, which shows the misses that it contradicts, and
+// the next round has these too. A model without such an order follows from a stronger one if it can.
+//
+// Tested by tests/scans/agreement_test.cpp.
+#include "checker/scans/scans.hpp"
+
+#include <algorithm>
+#include <new>
+#include <optional>
+#include <utility>
+
+#include "checker/decisions.hpp"
+#include "checker/explain/describe.hpp"
+#include "checker/history/scan.hpp"
+#include "checker/platform/platform.hpp"
+#include "checker/scans/expansion.hpp"
+#include "checker/scans/read_of_scan.hpp"
+#include "checker/support/assert.hpp"
+#include "checker/support/limit_reached.hpp"
+#include "checker/support/listed.hpp"
+#include "checker/support/sort_and_unique.hpp"
+#include "checker/validate/scans.hpp"
+
+namespace clio::scans {
+namespace {
+
+constexpr int kRoundsMax = 100;
+constexpr std::size_t kReadsMax = 10'000'000;
+constexpr std::size_t kBytesOfARead = 150;  // in the history, its relations and an engine's tables
+
+Reading reading_for(const Model& model) {
+  if (model == kLinearizable) return Reading::in_real_time;
+  if (model == kSequential || model.unit != Unit::operation) return Reading::at_once;
+  return model.scope == Scope::per_key ? Reading::key_by_key : Reading::twice;
+}
+
+/// The model that asks the same of the reads.
+const Model& stand_in(const Model& model) {
+  return model == kLinearizable ? kStrictSerializable : model == kSequential ? kSerializable : model;
+}
+
+/// Whether a witness says on which whole state each transaction ran.
+bool has_states(const Model& model) {
+  const Visibility sees = model.sees;
+  return stand_in(model).unit == Unit::transaction &&
+         (sees == Visibility::arbitrated_before || sees == Visibility::snapshot || sees == Visibility::prefix);
+}
+
+/// Whether Expander::add_misses_of_seen_writes() gives it all the misses that matter.
+bool sees_few_writes(const Model& model) { return model == kReadCommitted || model == kAdyaReadCommitted || model == kEventual; }
+
+/// A stronger model that is easier to decide in rounds. Without sessions a snapshot may be very old, and it takes many rounds to move it.
+const Model* helper_of(const Model& model) {
+  if (model == kAdyaSnapshotIsolation) return &kSnapshotIsolation;
+  if (has_states(model) || sees_few_writes(model)) return nullptr;
+  return model.change != Change::none ? &kLinearizable : model.unit == Unit::operation ? &kSequential : &kPrefix;
+}
+
+/// Whether each read of a scan has at most one possible source. Then a scan that reads the same twice has seen one state.
+bool has_certain_sources(const BaseRelations& relations) {
+  for (std::size_t i = 0; i < relations.history().size(); ++i) {
+    const OpId op = id_at<OpId>(i);
+    if (!relations.reads(op) || !is_read_of_scan(relations.history(), op)) continue;
+    if (relations.writers(relations.read_cell(op)).size() > (relations.is_initial(relations.read_cell(op)) ? 0U : 1U)) return false;
+  }
+  return true;
+}
+
+class ScanDecisions {
+ public:
+  ScanDecisions(const History& history, std::span<const Model* const> models, const CheckOptions& options, Method method)
+      : history_(history),
+        options_(options),
+        expander_(history),
+        replay_(history),
+        at_once_(method == Method::automatic && expander_.has_few_misses()),
+        asked_(models.size()) {
+    for (const Model* model : models) rows_.push_back({.verdict = {.model = model}});
+    for (const Model* model : models) {
+      const Model* const helper = at_once_ && reading_for(*model) != Reading::twice ? nullptr : helper_of(*model);
+      const auto is_helper = [&](const Row& row) { return row.verdict.model == helper; };
+      if (helper != nullptr && clio::not_applicable(history, *model).empty() && std::none_of(rows_.begin(), rows_.end(), is_helper))
+        rows_.push_back({.verdict = {.model = helper}, .asked = false});
+    }
+  }
+
+  std::vector<Verdict> run() {
+    for (Row& row : rows_) {
+      const std::string why = clio::not_applicable(history_, *row.verdict.model);
+      if (!why.empty()) close(row, {.reason = why, .applies = false});
+    }
+    for (const Reading reading : {Reading::in_real_time, Reading::at_once, Reading::key_by_key, Reading::twice}) {
+      try {
+        if (!at_once_) decide_with_few_misses(reading);
+        decide_with_all_misses(open_rows(reading));
+      } catch (const std::bad_alloc&) {
+        platform::give_back_memory();
+        for (Row* row : open_rows(reading)) close(*row, {.reason = "out of memory", .limit = SpentLimit{SpentLimit::Kind::process_memory}});
+      }
+    }
+    std::vector<Verdict> verdicts;
+    for (std::size_t i = 0; i < asked_; ++i) verdicts.push_back(std::move(rows_[i].verdict));
+    return verdicts;
+  }
+
+ private:
+  struct Row {
+    Verdict verdict;
+    bool asked = true;
+    bool open = true;
+  };
+  using Rows = std::vector<Row*>;
+
+  /// The strongest first.
+  Rows open_rows(Reading reading) {
+    Rows rows;
+    for (const Model* model : catalogue()) {
+      for (Row& row : rows_) {
+        if (row.open && *row.verdict.model == *model && reading_for(*model) == reading) rows.push_back(&row);
+      }
+    }
+    return rows;
+  }
+
+  void decide_with_few_misses(Reading reading) {
+    for (Row* row : open_rows(reading)) {
+      if (has_states(*row->verdict.model)) decide_in_rounds(*row);
+    }
+    Rows rows = open_rows(reading);
+    const bool needs_seen = std::any_of(rows.begin(), rows.end(), [](const Row* row) { return sees_few_writes(*row->verdict.model); });
+    has_seen_misses_ = has_seen_misses_ || (needs_seen && expander_.add_misses_of_seen_writes(misses_, kReadsMax));
+    std::erase_if(rows, [](const Row* row) { return has_states(*row->verdict.model); });
+    decide(rows, misses_);
+  }
+
+  void decide_in_rounds(Row& row) {
+    Budget budget(options_.limits);
+    for (int round = 0; row.open && round < kRoundsMax; ++round) {
+      if (budget.spent_now()) return close(row, {.reason = budget.reason(), .limit = budget.limit()});
+      const std::size_t before = misses_.some.size();
+      decide({&row}, misses_);
+      if (misses_.some.size() == before) return;
+    }
+  }
+
+  void decide_with_all_misses(const Rows& rows) {
+    if (rows.empty()) return;
+    Budget budget(options_.limits);
+    if (!at_once_ && expander_.covered() <= kReadsMax) budget.hold(kBytesOfARead * static_cast<std::size_t>(expander_.covered()));
+    if (at_once_ || (expander_.covered() <= kReadsMax && !budget.spent_now())) return decide(rows, {.all = true});
+    const std::string why = budget.spent_now() && !budget.out_of_memory()
+                                ? budget.reason()
+                                : "the ranges of the scans hold " + std::to_string(expander_.covered()) +
+                                      " keys in all, which is too many for this model; scan narrower ranges, or record shorter histories";
+    for (Row* row : rows) close(*row, {.reason = why, .limit = budget.limit()});
+  }
+
+  /// Closes the rows that these misses decide. Precondition: the rows have one reading.
+  void decide(const Rows& rows, const Misses& misses) {
+    if (rows.empty()) return;
+    const Budget::Clock::time_point start = Budget::Clock::now();
+    const Reading reading = reading_for(*rows.front()->verdict.model);
+    const SubHistory expanded = expander_.expand(reading, misses);
+    const BaseRelations relations(expanded.history, options_.limits.jobs);
+    rows.front()->verdict.spent += Budget::Clock::now() - start;
+    std::vector<const Model*> models;
+    for (const Row* row : rows) models.push_back(&stand_in(*row->verdict.model));
+    CheckOptions options = options_;
+    options.decided = nullptr;
+    options.keep_witnesses = true;
+    options.witness = options.witness || (reading == Reading::at_once && !history_.transactional());  // for sequential's own replay
+    options.explain = options.explain && std::any_of(rows.begin(), rows.end(), [](const Row* row) { return row->asked; });
+    std::vector<Verdict> verdicts = decide_models(relations, models, options);
+    for (std::size_t i = 0; i < rows.size(); ++i) {
+      Row& row = *rows[i];
+      Verdict& verdict = verdicts[i];
+      row.verdict.spent += verdict.spent;
+      in_file(verdict, expanded, *row.verdict.model);
+      if (verdict.answer != Answer::satisfied) {
+        if (row.open) close(row, std::move(verdict));
+      } else if (has_states(*row.verdict.model)) {
+        replay(row, std::move(verdict), misses.all);
+      } else if (misses.all && reading == Reading::twice && !has_certain_sources(relations)) {
+        close(row, {.reason = "a scan has several possible sources for a key, and then this model is decided only if sequential holds"});
+      } else if (misses.all || (has_seen_misses_ && sees_few_writes(*row.verdict.model))) {
+        close(row, std::move(verdict));
+      }
+    }
+  }
+
+  /// Closes the row if its order is right on whole states, and otherwise adds the misses that the order contradicts.
+  void replay(Row& row, Verdict verdict, bool has_all_misses) {
+    const Model& model = *row.verdict.model;
+    const bool is_serial = model.sees == Visibility::arbitrated_before;
+    if (verdict.witness.empty() || (!is_serial && verdict.snapshots.empty())) {
+      if (has_all_misses) close(row, std::move(verdict));  // it follows from a stronger model, whose order is replayed
+      return;
+    }
+    const Budget::Clock::time_point start = Budget::Clock::now();
+    Budget budget(options_.limits);
+    try {
+      const validate::ScanReplay::Outcome outcome = replay_.run(verdict.witness, verdict.snapshots, UnknownCas::wrote, budget);
+      if (!outcome.wrong.empty()) assertion_failed("witness is valid: " + outcome.wrong, __FILE__, __LINE__);
+      CLIO_ASSERT(outcome.missed.empty() || !has_all_misses);
+      for (const auto& [scan, key] : outcome.missed) misses_.some.push_back({scan, key});
+      sort_and_unique(misses_.some);
+      row.verdict.spent += Budget::Clock::now() - start;
+      if (!outcome.missed.empty()) return;
+      if (model.unknown_cas == UnknownCas::found_expected && !cas_finds_expected(verdict.witness, budget))
+        verdict = {.reason = "in the order that was found, a timed-out compare-and-set writes without finding what it expects"};
+    } catch (const LimitReached&) {
+      verdict = {.reason = budget.reason(), .limit = budget.limit()};
+    }
+    close(row, std::move(verdict));
+  }
+
+  /// The stand-in of a model over operations lets such a compare-and-set write whatever it finds.
+  bool cas_finds_expected(std::span<const OpId> order, Budget& budget) {
+    const auto is_unknown_cas = [&](OpId op) { return history_.kind(op) == Kind::cas && history_.status(op) == Status::unknown; };
+    if (std::none_of(order.begin(), order.end(), is_unknown_cas)) return true;
+    const validate::ScanReplay::Outcome outcome = replay_.run(order, {}, UnknownCas::found_expected, budget);
+    return outcome.wrong.empty() && outcome.missed.empty();
+  }
+
+  /// Turns a verdict on the reads into one of `model` on the history.
+  void in_file(Verdict& verdict, const SubHistory& expanded, const Model& model) const {
+    const auto map = [&](OpId& op) { op = op == kNoOp ? op : expanded.origin[index(op)]; };
+    if (stand_in(model).unit == Unit::operation) verdict.witness.clear();  // it has each scan in pieces
+    std::for_each(verdict.witness.begin(), verdict.witness.end(), map);
+    if (verdict.implied_by != nullptr && *verdict.implied_by == stand_in(model)) verdict.implied_by = nullptr;
+    if (!verdict.counterexample) return;
+    Counterexample& found = *verdict.counterexample;
+    note_scanned_keys(found, expanded);
+    for (std::vector<OpId>* operations : {&found.operations, &found.shown}) {
+      std::for_each(operations->begin(), operations->end(), map);
+      sort_and_unique(*operations);
+    }
+    map(found.blamed);
+    for (Edge& edge : found.cycle) {
+      map(edge.from);
+      map(edge.to);
+      if (edge.key && index(*edge.key) >= history_.key_count())
+        edge.key = history_.key(history_.kind(edge.to) == Kind::scan ? edge.from : edge.to);
+    }
+    if (!history_.transactional() && model.unit != Unit::transaction) found.phenomenon.reset();
+  }
+
+  /// Has the validator confirm that the scans say what the counterexample's reads do.
+  void note_scanned_keys(Counterexample& found, const SubHistory& expanded) const {
+    constexpr std::size_t kNamedMax = 6;
+    const History& reads = expanded.history;
+    std::vector<std::string> keys;
+    for (const OpId op : found.operations) {
+      const Value& key = name_in_file(reads.key_name(reads.key(op)));
+      if (!is_read_of_scan(reads, op) || key.is_null()) continue;
+      CLIO_ASSERT(replay_.says(expanded.origin[index(op)], key, reads.value_at(reads.value(op))));
+      keys.push_back(describe(key));
+    }
+    sort_and_unique(keys);
+    if (keys.empty() || !options_.explain) return;
+    found.proof += std::string(found.proof.empty() ? "" : "\n") + "Each scan counts here as reads of " +
+                   (keys.size() > kNamedMax ? std::to_string(keys.size()) + " keys" : listed(keys)) + " at most.";
+  }
+
+  /// Whether a history that satisfies the first model satisfies the second. Eventual may turn out not to apply, so it is always decided.
+  [[nodiscard]] static bool follows(const Model& stronger, const Model& weaker) {
+    if (weaker == kEventual) return false;
+    return implies(stronger, weaker, false) || (stronger == kSequential && implies(kSerializable, weaker));
+  }
+
+  /// Also answers the rows that the verdict settles.
+  void close(Row& row, Verdict verdict) {
+    if (!row.open && row.verdict.answer != Answer::unknown && verdict.witness.empty()) return;
+    const bool was_open = std::exchange(row.open, false);
+    verdict.model = row.verdict.model;
+    verdict.spent = row.verdict.spent;
+    if (!options_.witness && !options_.keep_witnesses) verdict.witness = {};
+    if (verdict.witness.empty()) verdict.snapshots = {};
+    row.verdict = std::move(verdict);
+    const Verdict& by = row.verdict;
+    if (was_open && row.asked && options_.decided) options_.decided(by);
+    if (by.answer == Answer::unknown) return;
+    const bool holds = by.answer == Answer::satisfied;
+    for (Row& other : rows_) {
+      if (other.verdict.answer != Answer::unknown || !other.verdict.applies || (!holds && other.open)) continue;
+      if (!(holds ? follows(*by.model, *other.verdict.model) : follows(*other.verdict.model, *by.model))) continue;
+      close(other, {.answer = by.answer,
+                    .unchecked = by.unchecked,
+                    .counterexample = by.counterexample,
+                    .engine = std::string(by.model->id) + (holds ? " holds" : " is violated"),
+                    .implied_by = by.model});
+    }
+  }
+
+  const History& history_;
+  const CheckOptions& options_;
+  Expander expander_;
+  validate::ScanReplay replay_;
+  bool at_once_;       // with all misses
+  std::size_t asked_;  // the first rows; helpers follow
+  std::vector<Row> rows_;
+  Misses misses_;  // those that have mattered so far
+  bool has_seen_misses_ = false;
+};
+
+}  // namespace
+
+std::vector<Verdict> decide(const History& history, std::span<const Model* const> models, const CheckOptions& options, Method method) {
+  return ScanDecisions(history, models, options, method).run();
+}
+
+std::string not_applicable(const History& history, const Model& model) {
+  if (!history.has_scans() || reading_for(model) == Reading::at_once || model == kLinearizable) return {};
+  for (std::size_t i = 0; i < history.size(); ++i) {
+    const OpId op = id_at<OpId>(i);
+    if (history.kind(op) == Kind::scan && Scan(history, op).where != nullptr) return "it is not defined for scans with a predicate";
+  }
+  return {};
+}
+
+}  // namespace clio::scans

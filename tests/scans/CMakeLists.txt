@@ -1,0 +1,1 @@
+target_link_libraries(clio_scans_tests PRIVATE clio_oracle)
