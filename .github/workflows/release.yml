@@ -1,4 +1,4 @@
-# Builds the packages of a tag, tries them on an old Linux, and attaches them to the tag's release.
+# Builds the packages of a tag and tries them on an old Linux. If the nightly checks pass too, it attaches them to the tag's release.
 name: release
 on: {push: {tags: ['v*']}}
 permissions: {}
@@ -42,8 +42,11 @@ jobs:
             test "$status" = 1
           done
           venv/bin/python -c 'import clio; assert clio.check("stale.jsonl", "linearizable").answer == "violated"'
+  nightly:
+    permissions: {contents: read}
+    uses: ./.github/workflows/nightly.yml
   publish:
-    needs: try
+    needs: [try, nightly]
     runs-on: ubuntu-24.04
     permissions: {contents: write}  # this job runs none of the project's code
     env:

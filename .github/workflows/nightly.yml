@@ -1,0 +1,33 @@
+# Runs .ci/nightly, each of its parts on a machine of its own. A release runs it too.
+name: nightly
+on:
+  schedule: [{cron: '17 1 * * *'}]
+  workflow_dispatch: {}
+  workflow_call: {}
+permissions: {contents: read}
+jobs:
+  list:
+    runs-on: ubuntu-24.04
+    outputs: {parts: '${{ steps.list.outputs.parts }}'}
+    steps:
+      - {uses: actions/checkout@v7, with: {persist-credentials: false}}
+      - id: list
+        run: echo "parts=$(sed -n 's/^part=\([a-z][a-z]*\)$/\1/p' .ci/nightly | jq -Rcn '[inputs]')" >>"$GITHUB_OUTPUT"
+  run:
+    needs: list
+    strategy:
+      fail-fast: false
+      matrix: {part: '${{ fromJSON(needs.list.outputs.parts) }}'}
+    runs-on: ubuntu-24.04
+    container:
+      image: debian:12
+      options: --init --privileged  # the simulator turns off address randomisation, and the disk's tests mount images
+    env: {CLIO_PART: '${{ matrix.part }}'}
+    steps:
+      - run: |
+          apt-get update -qq
+          apt-get install -qq --no-install-recommends ca-certificates git
+          git config --global --add safe.directory "$GITHUB_WORKSPACE"  # the program names its commit
+      - {uses: actions/checkout@v7, with: {persist-credentials: false, fetch-depth: 0}}
+      - {uses: mamba-org/setup-micromamba@v2, with: {init-shell: none}, if: matrix.part == 'recipes'}
+      - run: .ci/nightly
