@@ -21,8 +21,8 @@ function(clio_platform_object target platform)
 endfunction()
 clio_platform_object(clio_platform ${CLIO_PLATFORM})
 
-# Homebrew and the BSDs' ports put headers where the compiler does not look.
-if(clio_usual_platform STREQUAL "posix" AND NOT EMSCRIPTEN)
+# Homebrew, conda and the BSDs' ports put headers where the compiler does not look.
+if(NOT EMSCRIPTEN)
   find_path(CLIO_CADICAL_HEADERS cadical.hpp)
   find_path(CLIO_XXHASH_HEADERS xxhash.h)
   foreach(folder IN ITEMS ${CLIO_CADICAL_HEADERS} ${CLIO_XXHASH_HEADERS})

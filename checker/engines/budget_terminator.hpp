@@ -16,4 +16,10 @@ class BudgetTerminator final : public CaDiCaL::Terminator {
   Budget* budget_;
 };
 
+/// Keeps the solver from printing, and from adding variables of its own (CaDiCaL 3), which the caller's next ones would collide with.
+inline void set_usual_options(CaDiCaL::Solver& solver) {
+  solver.set("quiet", 1);
+  solver.set("factor", 0);
+}
+
 }  // namespace clio

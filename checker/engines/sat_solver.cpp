@@ -25,7 +25,7 @@ struct SatSolver::Body {
 };
 
 SatSolver::SatSolver(Budget& budget, First first) : budget_(&budget), body_(std::make_unique<Body>(budget)), reservation_(budget) {
-  body_->solver.set("quiet", 1);
+  set_usual_options(body_->solver);
   if (first == First::preferences) body_->solver.set("lucky", 0);
 }
 
@@ -42,7 +42,11 @@ int SatSolver::new_variable() {
       reservation_.remove(for_a_moment);
     }
   }
+#if CADICAL_MAJOR >= 3
+  if (!full_) body_->solver.resize(variables_);
+#else
   if (!full_) body_->solver.reserve(variables_);
+#endif
   return variables_;
 }
 

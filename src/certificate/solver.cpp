@@ -26,7 +26,7 @@ void add_to(CaDiCaL::Solver& solver, const Clause& clause) {
 
 struct Solver::Parts {
   explicit Parts(Budget& budget) : stop(budget) {
-    solver.set("quiet", 1);  // it speaks on standard output
+    set_usual_options(solver);
     solver.connect_terminator(&stop);
   }
   BudgetTerminator stop;
@@ -47,7 +47,7 @@ bool Solver::is_true(int variable) const { return parts_->solver.val(variable) >
 std::optional<std::vector<std::size_t>> contradicting(const std::vector<Clause>& clauses, int variables, Budget& budget) {
   BudgetTerminator stop(budget);
   CaDiCaL::Solver solver;
-  solver.set("quiet", 1);
+  set_usual_options(solver);
   solver.connect_terminator(&stop);
   for (std::size_t i = 0; i < clauses.size(); ++i) {
     const int asked = variables + 1 + static_cast<int>(i);
@@ -74,7 +74,7 @@ std::optional<std::string> proof_of(const std::vector<Clause>& clauses, Budget& 
     BudgetTerminator stop(budget);
     CaDiCaL::Solver solver;
     solver.configure("plain");
-    solver.set("quiet", 1);
+    set_usual_options(solver);
     solver.set("binary", 0);
     solver.connect_terminator(&stop);
     solver.trace_proof(memory, "proof");
