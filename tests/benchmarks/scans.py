@@ -12,7 +12,6 @@ import random
 import subprocess
 import sys
 import tempfile
-import time
 from typing import Any, Dict, Iterator, List, Set, Tuple
 
 Json = Dict[str, Any]
@@ -62,12 +61,12 @@ def main() -> None:
             with tempfile.NamedTemporaryFile("w", suffix=".jsonl") as file:
                 file.writelines(json.dumps(one, separators=(",", ":")) + "\n" for one in transactions(count, level))
                 file.flush()
-                start = time.monotonic()
                 process = subprocess.Popen([sys.argv[1], "check", "--json", "-m", level, file.name], stdout=subprocess.PIPE)
                 assert process.stdout is not None
                 result = json.load(process.stdout)["results"][0]
                 usage = os.wait4(process.pid, 0)[2]
-                print(f"{count} {level}: {result['verdict']} in {time.monotonic() - start:.1f} s, {usage.ru_maxrss // 1024} MiB", flush=True)
+                seconds = usage.ru_utime + usage.ru_stime
+                print(f"{count} {level}: {result['verdict']} in {seconds:.1f} CPU s, {usage.ru_maxrss // 1024} MiB", flush=True)
 
 
 if __name__ == "__main__":
