@@ -5,6 +5,7 @@
 
 #include "adapters/lint.hpp"
 #include "adapters/moved_times.hpp"
+#include "checker/explain/rounded_time.hpp"
 #include "checker/history/final_reads.hpp"
 #include "checker/history/parts.hpp"
 
@@ -53,7 +54,7 @@ Warning why_none_settled(const History& history, Time after) {
     (settled_reads(history, middle).empty() ? marks_none : marks_some) = middle;
   }
   const TimeUnit& unit = history.header().time_unit;
-  const std::string longest = "; the longest duration that marks one is " + duration_text(marks_some, unit);
+  const std::string longest = "; the longest duration that marks one is " + typable_time(marks_some, unit, Rounding::down);
   return {code,
           none + ": none was called " + duration_text(after, unit) + " or more after the last ok update of its key had returned" + longest,
           none + longest};

@@ -18,6 +18,7 @@
 #include "adapters/text/blanks.hpp"
 #include "adapters/unread_members.hpp"
 #include "adapters/unwritten_reads.hpp"
+#include "checker/explain/rounded_time.hpp"
 #include "checker/explain/short_values.hpp"
 #include "checker/history/duration.hpp"
 #include "checker/history/final_reads.hpp"
@@ -225,7 +226,7 @@ void Linter::look_at_slow_failures() {
   const std::string subject = counted(tally.count, "failed operation", "failed operations");
   report("slow-failures", tally,
          subject + " took more than ten times as long as half of the ok ones, and longer than 99 of 100 (first: " +
-             op_text(*tally.first) + ", " + duration_text(duration(*tally.first), history_.header().time_unit) +
+             op_text(*tally.first) + ", " + measured_time(duration(*tally.first), history_.header().time_unit) +
              "): was a timeout recorded as a failure? That hides writes that took effect; a timeout is \"unknown\"",
          subject + " took very long; record a timeout as \"unknown\"");
 }
@@ -430,8 +431,8 @@ void Linter::look_at_the_bound() {
   const TimeUnit& unit = history_.header().time_unit;
   report("long-staleness", {std::nullopt, 1},
          "the staleness bound is " + duration_text(*bound, unit) + (marked ? ", but the history without its final reads lasts " : ", but the whole history lasts ") +
-             duration_text(static_cast<Time>(length), unit) + (marked ? ": no other read" : ": no read") + " can be too old, so bounded-staleness says little; record for longer, or check the unit of the bound",
-         "the staleness bound of " + duration_text(*bound, unit) + " says little of a run that lasts " + duration_text(static_cast<Time>(length), unit));
+             measured_time(static_cast<Time>(length), unit) + (marked ? ": no other read" : ": no read") + " can be too old, so bounded-staleness says little; record for longer, or check the unit of the bound",
+         "the staleness bound of " + duration_text(*bound, unit) + " says little of a run that lasts " + measured_time(static_cast<Time>(length), unit));
 }
 
 std::vector<LintFinding> Linter::run() && {

@@ -11,7 +11,7 @@ endif()
 # What finds words for a violation that has been found, and what works on few operations.
 clio_cold_sources(clio_checker clio_checker_sources "explain/(objects/)?[a-z]+_(story|teller)" explain/anomaly explain/cause explain/contradiction explain/describe explain/headline
   explain/impossible_read explain/sentence explain/short_values explain/words explain/version_words asynchronous/stories asynchronous/counterexamples "models/[a-z_]+"
-  "explain/(ambiguous_cas|difference|explain|explaining_time|inquiry|offered_answers|phrases|right_answers|story|suspect)" "kafka/[a-z_]+" checker/inference
+  "explain/(ambiguous_cas|difference|explain|explaining_time|inquiry|offered_answers|phrases|right_answers|rounded_time|story|suspect)" "kafka/[a-z_]+" checker/inference
   checker/unsure_cas checker/verdict history/duration history/notes scans/scans support/assert support/nearest)
 add_library(clio_checker STATIC ${clio_checker_sources} $<TARGET_OBJECTS:clio_platform>)
 add_library(clio::checker ALIAS clio_checker)

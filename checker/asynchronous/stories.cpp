@@ -13,6 +13,7 @@
 #include "checker/explain/describe.hpp"
 #include "checker/explain/object_story.hpp"
 #include "checker/explain/objects/key_teller.hpp"
+#include "checker/explain/rounded_time.hpp"
 #include "checker/history/duration.hpp"
 #include "checker/history/final_reads.hpp"
 #include "checker/history/parts.hpp"
@@ -290,7 +291,8 @@ Story with_bound(const History& history, const LeastStaleness& needed, Story sto
   const auto missed = [&](OpId op) { return age_of(history, op, needed.read) == needed.at_least; };
   if (needed.outcome == LeastStaleness::Outcome::exact && story.blamed == needed.read && story.blamed != kNoOp &&
       story.explanation.find(". ") == std::string::npos && std::any_of(story.shown.begin(), story.shown.end(), missed)) {
-    const std::string age = duration_text(needed.at_least, unit);
+    const bool is_far = rounded_time(needed.at_least, unit, Rounding::down) > *history.header().staleness;
+    const std::string age = is_far ? measured_time(needed.at_least, unit) : duration_text(needed.at_least, unit);
     const bool has_age = has_elements(history.object()) && unit.exponent && history.header().order_for_times.empty();
     story.explanation += (has_age ? " The" : " The read is at least " + age + " stale, and the") + " bound is " + bound + ".";
     return story;

@@ -17,6 +17,7 @@
 
 #include "adapters/input/temporary.hpp"
 #include "checker/check.hpp"
+#include "checker/explain/rounded_time.hpp"
 #include "checker/history/duration.hpp"
 #include "checker/measures/least_staleness.hpp"
 #include "checker/platform/platform.hpp"
@@ -132,10 +133,7 @@ class StalenessOfRuns {
   [[nodiscard]] Cell bound() const {
     if (!bound_) return Cell::nothing();
     if (unbounded_) return Cell::word("no bound");
-    Time step = 1;
-    while (*bound_ / step >= 1000) step *= 10;
-    return Cell::word(exact_ ? duration_text((*bound_ + step - 1) / step * step, unit_)
-                             : "at least " + duration_text(*bound_ / step * step, unit_));
+    return Cell::word(exact_ ? typable_time(*bound_, unit_, Rounding::up) : "at least " + typable_time(*bound_, unit_, Rounding::down));
   }
 
  private:

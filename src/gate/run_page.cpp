@@ -57,7 +57,7 @@ void write_page(const KeptRun& of, const Failure* failure, const History* smalle
     extras.title = name + ": the smallest run that fails like it";
     extras.account = failure->rounds.empty() ? failure->chain : failure->rounds;
     if (!failure->cause.empty()) extras.account.insert(extras.account.begin(), failure->cause);
-    if (one.simulated_servers()) extras.account.push_back("To look inside, in this page's folder: " + joined(debug_commands("."), "; "));
+    if (one.simulated_servers()) extras.commands = debug_commands(".");
     const Judgement judgement = classified(traits.smallest.history, *smallest, of);
     add_trace(extras, site.folder / traits.smallest.trace, judgement);
     report.add(judgement, extras);

@@ -11,6 +11,7 @@
 #include <nlohmann/json.hpp>
 
 #include "checker/explain/describe.hpp"
+#include "checker/explain/rounded_time.hpp"
 #include "checker/history/duration.hpp"
 #include "checker/measures/least_staleness.hpp"
 #include "src/json/members.hpp"
@@ -66,7 +67,11 @@ std::optional<double> bound_ratio(const std::string& before, const std::string& 
 
 std::string bound_text(const LeastBound& least) {
   if (least.kind == LeastBound::Kind::none) return "no bound";
-  return (least.kind == LeastBound::Kind::at_least ? "at least " : "") + least.bound;
+  const bool is_lower = least.kind == LeastBound::Kind::at_least;
+  const Duration bound = duration_of(least.bound).value();
+  const Rounding rounding = is_lower ? Rounding::down : Rounding::up;
+  return (is_lower ? "at least " : "") +
+         (bound.in_seconds ? typable_time(bound.digits, {.exponent = bound.exponent}, rounding) : least.bound);
 }
 
 std::string bound_and_read_text(const LeastBound& least) {

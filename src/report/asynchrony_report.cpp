@@ -4,6 +4,7 @@
 #include <cmath>
 #include <nlohmann/json.hpp>
 
+#include "checker/explain/rounded_time.hpp"
 #include "checker/history/duration.hpp"
 #include "src/text/words.hpp"
 
@@ -11,13 +12,15 @@ namespace clio {
 namespace {
 
 NumberText least_bound_text(const History& history, const LeastStaleness& least) {
-  const auto time = [&](Time length) { return duration_text(length, history.header().time_unit); };
+  const TimeUnit& unit = history.header().time_unit;
+  const bool is_round = rounded_time(least.at_least, unit, Rounding::up) == least.at_least;
   const std::string read = least.read == kNoOp ? "" : some_operations(history, {least.read});
   NumberText text{.label = "least bound"};
   switch (least.outcome) {
     case LeastStaleness::Outcome::exact:
       text.lines = {least.at_least == 0 ? "0: linearizable"
-                                        : time(least.at_least) + ": bounded-staleness holds with this bound and no less"};
+                                        : typable_time(least.at_least, unit, Rounding::up) + ": bounded-staleness holds with this bound" +
+                                              (is_round ? " and no less" : ", which is rounded up")};
       if (least.at_least > 0 && !read.empty()) text.lines.push_back("needed by " + read);
       break;
     case LeastStaleness::Outcome::none:
@@ -26,15 +29,16 @@ NumberText least_bound_text(const History& history, const LeastStaleness& least)
       break;
     case LeastStaleness::Outcome::undecided:
       text.lines = {"undecided: " + least.reason};
-      if (least.at_least > 0) text.lines.push_back("at least " + time(least.at_least) + (read.empty() ? "" : ", needed by " + read));
-      if (least.at_most) text.lines.push_back("at most " + time(*least.at_most));
+      if (least.at_least > 0)
+        text.lines.push_back("at least " + measured_time(least.at_least, unit) + (read.empty() ? "" : ", needed by " + read));
+      if (least.at_most) text.lines.push_back("at most " + typable_time(*least.at_most, unit, Rounding::up));
       break;
   }
   return text;
 }
 
 NumberText visible_after_text(const History& history, const Spread& spread, const WriteDelay& slowest) {
-  const auto time = [&](Time length) { return duration_text(length, history.header().time_unit); };
+  const auto time = [&](Time length) { return measured_time(length, history.header().time_unit); };
   NumberText text{.label = "visible in",
                   .lines = {counted(spread.count, "write") + ": median " + time(spread.p50) + ", p99 " + time(spread.p99) + ", max " +
                             time(spread.max) + " (lower bounds)"}};

@@ -4,6 +4,7 @@
 #include <array>
 
 #include "adapters/lint.hpp"
+#include "checker/explain/rounded_time.hpp"
 #include "checker/history/duration.hpp"
 #include "checker/history/user_object.hpp"
 #include "src/report/asynchrony_report.hpp"
@@ -77,7 +78,7 @@ std::string staleness_rows(const Palette& palette, const Staleness& staleness, b
   std::vector<std::int64_t> ages;
   for (const StaleRead& read : staleness.stale) ages.push_back(read.time);
   const Spread age = spread_of(std::move(ages));
-  const auto of = [&](Time time) { return unit.exponent ? duration_text(time, unit) : std::to_string(time); };
+  const auto of = [&](Time time) { return unit.exponent ? measured_time(time, unit) : std::to_string(time); };
   if (!places) text += row(palette, "",
               "of the stale: p50 " + of(age.p50) + ", p90 " + of(age.p90) + ", p99 " + of(age.p99) + ", max " + of(age.max) +
                   (unit.exponent ? "" : " in time"));

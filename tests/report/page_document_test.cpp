@@ -226,10 +226,12 @@ TEST(PageDocument, CarriesFiguresAndWhatLedToTheViolation) {
   PageExtras extras;
   extras.figures.push_back({.title = "Staleness", .svg = "<svg xmlns=\"http://www.w3.org/2000/svg\"/>"});
   extras.account = {"t=1 n0 answers", "t=2 n1 applies it"};
+  extras.commands = {"clio debug . --when"};
   const Json page = Json::parse(page_document(test::made_judgement(), extras));
   EXPECT_EQ(page["figures"][0]["title"], "Staleness");
   EXPECT_EQ(page["figures"][0]["svg"], extras.figures[0].svg);
   EXPECT_EQ(page["account"], Json({"t=1 n0 answers", "t=2 n1 applies it"}));
+  EXPECT_EQ(page["commands"], Json::array({"clio debug . --when"}));
 }
 
 TEST(PageDocument, PlotsWhatCanBeMeasuredOfManyOperationsWithTheFaultsOfTheTraceShaded) {

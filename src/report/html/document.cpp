@@ -84,6 +84,7 @@ class Page {
               {"orders", orders()},
               {"failed", extras_.failed},
               {"account", extras_.account},
+              {"commands", extras_.commands},
               {"figures", OrderedJson::array()}};
     for (const Warning& warning : judgement_.warnings) json["warnings"].push_back(warning.text);
     for (const Figure& figure : extras_.figures) json["figures"].push_back({{"title", figure.title}, {"svg", figure.svg}});

@@ -47,6 +47,7 @@ struct PageExtras {
   std::string trace_problem;     ///< why a trace that was there is not shown
   std::vector<Figure> figures;
   std::vector<std::string> account;  ///< what led to the violation, event by event, where somebody has found that out
+  std::vector<std::string> commands = {};  ///< those that look inside the run, from the page's folder
   std::string longer_search = {};    ///< the command that goes on with the models that stayed unknown; may be empty
   Limits limits = {};                ///< the search for the least staleness bound stays within these, and within 2 s
   std::optional<TestOutcome> outcome = {};

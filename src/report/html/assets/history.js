@@ -127,9 +127,15 @@ class History {
   steps(length) {
     return grouped(this.millisecond ? (length / this.millisecond).toFixed(3).replace(/\.000$/, "") : length);
   }
-  /** A length of time: "12 ms", "12 × 100us" or "12 units of time". */
+  /** A length of time, rounded down to three digits because most are lower bounds: "12.8 s", or "12 units of time". */
   duration(length) {
-    return `${this.steps(length)} ${/^\d/.test(this.timeUnit) ? "× " : ""}${this.timeUnit || "units of time"}`;
+    const [, factor, name] = /^(\d*)(ns|us|ms|s)$/.exec(this.timeUnit) || [];
+    if (!name) return `${this.steps(length)} ${/^\d/.test(this.timeUnit) ? "× " : ""}${this.timeUnit || "units of time"}`;
+    const names = ["ns", "us", "ms", "s"];
+    const nanoseconds = Math.round(length * Number(factor || 1) * 1000 ** names.indexOf(name) / (this.millisecond || 1));
+    if (nanoseconds <= 0) return `0 ${name}`;
+    const digits = Math.floor(Math.log10(nanoseconds)), step = 10 ** Math.max(0, digits - 2), unit = Math.min(3, Math.floor(digits / 3));
+    return `${grouped(Math.floor(nanoseconds / step) * step / 1000 ** unit)} ${names[unit]}`;
   }
 
   valueText(code) {

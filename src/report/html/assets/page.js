@@ -152,7 +152,7 @@ class HistoryPage {
             gapsOf(this))
         : null,
       adviceOf(data),
-      accountOf(data));
+      accountOf(data), commandsOf(data));
     replace(this.measures, measuresOf(history));
 
     replace(this.suggestions, ["is:unknown", "is:failed", "is:stale", ...(history.final.size ? ["is:final"] : [])].map((value) => h("option", { value })), history.names.keys.slice(0, 100).map((key) => h("option", { value: `key:${key}` })), history.names.processes.slice(0, 100).map((process) => h("option", { value: /\s/.test(process) ? `process:"${process}"` : `process:${process}` })));

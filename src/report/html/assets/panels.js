@@ -93,6 +93,12 @@ function accountOf(document) {
   return h("section", { "aria-label": "What led to it" }, h("h2", {}, "What led to it"), h("ol", { class: "account" }, document.account.map((line) => h("li", {}, quoted(shown(line))))));
 }
 
+function commandsOf(document) {
+  if (!document.commands.length) return null;
+  return h("section", { "aria-label": "Look inside" }, h("h2", {}, "Look inside"), h("p", {}, "Run these in this page's folder:"),
+    h("pre", { class: "body" }, document.commands.map(shown).join("\n")));
+}
+
 function measuresOf(history) {
   const { document } = history, { staleness, numbers } = document, parts = [];
   if (numbers) parts.push(h("dl", { class: "facts" }, numbers.map(({ label, lines }) => h("div", {}, h("dt", {}, label), h("dd", {}, lines.map((line, i) => h("div", { class: i ? "sub" : null }, quoted(shown(line)))))))));
@@ -128,7 +134,7 @@ function operationDetails(page, op) {
   else if (!"DLF".includes(history.kind[op])) row(history.observes(op) && history.kind[op] !== "H" ? "returned" : "value", quoted(history.valueText(history.value[op])));
   row("outcome", history.outcomeText(op));
   if (history.final.has(op)) row("marked final", "made after the store had time to settle");
-  if (history.timed) row(history.timeHeading("from, to"), `${history.time(history.call[op])}, ${isFinite(history.end[op]) ? `${history.time(history.end[op])} (${history.steps(history.end[op] - history.call[op])})` : "never answered"}`);
+  if (history.timed) row(history.timeHeading("from, to"), `${history.time(history.call[op])}, ${isFinite(history.end[op]) ? `${history.time(history.end[op])} (${history.timeUnit ? history.duration(history.end[op] - history.call[op]) : history.steps(history.end[op] - history.call[op])})` : "never answered"}`);
   if (history.nodeText(op)) row("answered by", quoted(history.nodeText(op)), history.version && history.version[op] !== null ? `, which had applied version ${grouped(history.version[op])}` : null);
   if (history.transactional) {
     const unit = history.unit[op], ops = Array.from({ length: history.length[unit] }, (_, i) => history.first[unit] + i);
