@@ -15,11 +15,15 @@ models_in() {
 
 # show NAME...: draws these histories and prints a section for each. Its title omits the topic, which the heading above it names.
 show() {
-  local name history picture title verdicts strongest weakest
+  local name history picture shown title verdicts strongest weakest
   for name in "$@"; do
     history=histories/lecture/$name.history
     picture=$docs/pictures/$name.svg
-    "$clio" draw "$history" --what counterexample --whole -o "$picture" 2>/dev/null || "$clio" draw "$history" --what witness -o "$picture"
+    shown="The violation"
+    if ! "$clio" draw "$history" --what counterexample --whole -o "$picture" 2>/dev/null; then
+      shown="The order"
+      "$clio" draw "$history" --what witness -o "$picture"
+    fi
     verdicts=$("$clio" check --json "$history" || true)
     strongest=$(models_in strongest "$verdicts")
     weakest=$(models_in weakest_violated "$verdicts")
@@ -33,106 +37,121 @@ show() {
     echo
     echo "Holds: ${strongest:-none}.${weakest:+ Violated: $weakest.}"
     echo
-    echo "![$title](pictures/$name.svg)"
+    echo "![$shown](pictures/$name.svg)"
   done
 }
 
 {
   cat <<'EOF'
-# The lecture's histories
+# The lecture on replication
 
-This page shows replication and consistency by example. To have an example explained, open it in the [playground](playground.md), or run:
+This page follows the notes "Lecture 011 - Replication", and reconstructs their examples. Services are replicated to survive failures and to answer faster. The price is that copies can disagree. A *consistency model* says which answers clients may then get:
 
-    clio check histories/lecture/causal_negative_1.history
+| model | all answers are explained by |
+| --- | --- |
+| `linearizable` | one order of the operations that respects real time, as with a single copy |
+| `sequential` | one order that respects each client's own order |
+| `causal` | an order for each client, in which causes precede their effects |
+| `eventual` | some order of the writes, but only final reads count |
 
-A line is a client, and time runs to the right. `W(x)1` wrote 1 to x, `R(x)1` read 1, and `R(x)-` found nothing. `?` marks a timeout, and `:final` a read after the store had settled ([notation](../adapters/formats/lecture/README.md)).
+There are [more models](models.md), and a [glossary](../GLOSSARY.md). In a history, each line is a client, and time runs to the right:
 
-Each example names the strongest models that hold and the weakest that are violated. Its picture shows the violation, usually as a cycle of "came before" arrows, or else an order that explains every answer.
+| [notation](../adapters/formats/lecture/README.md) | meaning |
+| --- | --- |
+| `W(x)1`, `R(x)1`, `R(x)-` | wrote 1 to x; read 1; found nothing |
+| `C(x)2>3` | compare-and-set: found 2 in x, and replaced it with 3 |
+| `---`, `?` | still running; timed out |
+| `:final` | read after the store had settled |
 
-Addresses such as `#/store/paxos` go after the playground's `clio.html`. [`clio explore`](store.md#all-schedules) tries all schedules of a protocol.
+Each example names the strongest models that hold and the weakest that are violated. Its picture shows a violation, usually as a cycle of "came before" arrows, or else an order that explains every answer. `clio check histories/lecture` explains them all.
 
-## Typing a textbook's diagram
+On the manual's site, links to exercises and runs open the [playground](playground.md). Elsewhere, point at a link to see its address, and append that to your `clio.html`.
 
-Type it [as your course does](../adapters/formats/lecture/README.md#as-courses-write-it). A list like this has no real time, so Clio skips linearizability:
+## Causal consistency
 
-    P1: write(x, 1) -> read(y) = 0
-    P2: write(y, 1) -> read(x) = 0
+A write depends on everything that its client had written or read before. Every client must see a write after those that it depends on, but may see independent writes in any order. So an answer never appears before its question, and yet no write waits for another replica.
 
-Three commands help with exercises:
-
-- `clio outcomes -m sequential FILE` lists the answers that the model allows, if you leave the reads' answers out.
-- `clio check -m causal --witness FILE` prints [the order in which each process saw the writes](models.md#an-order-for-each-process).
-- `clio models causal sequential` shows how two models differ.
+Try [exercise 4](playground.md "#/exercise/4") and [exercise 5](playground.md "#/exercise/5").
+EOF
+  show causal_positive_1 causal_positive_2 causal_negative_1 causal_negative_2 causal_converges causal_never_delivered
+  cat <<'EOF'
 
 ## Read-only replicas
+
+One origin takes all writes and copies serve the reads, as in a CDN. Writes cannot conflict, but a copy can be stale. How stale depends on what is sent (the new state, the operation or an invalidation) and when: the origin *pushes* each change, or a replica *pulls* when its copy expires.
+
+Try [exercise 1](playground.md "#/exercise/1"), or [compare the costs](store.md#push-against-pull).
 EOF
   show read_only_push read_only_pull read_only_invalidate read_only_invalidation_overtaken read_only_two_replicas read_only_converges
   cat <<'EOF'
 
 ## Primary-backup
 
-In this remote-write protocol, the primary orders the writes and answers when every backup has them.
+In the remote-write protocol, one primary orders the writes and answers when every backup has them. So a backup can take over without losing an acknowledged write, but each write waits for the slowest backup. Nodes are assumed to stop rather than lie. A manager detects that, with some delay, and replaces them.
 
-    #/store/primary-backup
-    #/scenario/remote_write_primary_crash
+[Run it by hand](playground.md "#/store/primary-backup"), or [watch the primary crash](playground.md "#/scenario/remote_write_primary_crash").
 EOF
   show remote_write_at_primary remote_write_at_backups remote_write_change_of_backup remote_write_failover remote_write_failover_undone
   cat <<'EOF'
 
 ## Asynchronous replication
 
-The primary answers before its backups have the write.
+The primary answers before its backups have the write. Writes become fast, but backups lag, and a failover can lose an acknowledged write. [Several real stores](findings.md#asynchronous-replication) do this by default.
 
-    #/store/async-primary-backup
-    #/scenario/async_failover
-    #/exercise/11
+[Run it by hand](playground.md "#/store/async-primary-backup"), [watch a failover](playground.md "#/scenario/async_failover"), or [lose a write yourself](playground.md "#/exercise/11").
 EOF
   show async_reads_at_primary async_stale_read async_read_your_writes async_reordered_replication async_lost_unacknowledged_write \
     async_lost_write async_lost_write_noticed async_failover_lost_for_good async_two_primaries
   cat <<'EOF'
 
-## Causal consistency
-EOF
-  show causal_positive_1 causal_positive_2 causal_negative_1 causal_negative_2 causal_converges causal_never_delivered
-  cat <<'EOF'
-
 ## Quorums
 
-Each operation waits for a majority. Any two majorities share a node, so a read finds the newest acknowledged write.
+Without a primary, an operation goes to all replicas and waits for a majority. So 2f + 1 replicas keep serving while f are down, with no pause for a failover. Any two majorities share a node, so a read finds the newest acknowledged write.
 
-    #/store/quorum
-    #/scenario/quorum_f_plus_1_down
+[Run it by hand](playground.md "#/store/quorum"), or [watch it lose its majority](playground.md "#/scenario/quorum_f_plus_1_down").
 EOF
   show quorum_of_too_few quorum_without_write_back
   cat <<'EOF'
 
 ## Consensus
+
+Replicas that apply the same commands in the same order stay equal: they form a *replicated state machine*. Consensus makes them agree on that order, the log. Fischer, Lynch and Paterson proved that no deterministic algorithm always reaches agreement if messages can take any time and one node may crash. So practical algorithms never disagree, but may stall.
 EOF
   show replicated_write_without_order replicated_log
   cat <<'EOF'
 
-### Bad approaches to consensus
+## Paxos
 
-| approach | what goes wrong | try it |
-| --- | --- | --- |
-| `single-acceptor` | Nothing is decided while that node is down. | `#/exercise/12` |
-| `accept-first` | The vote can split, so no value gets a majority. | `#/exercise/13` |
-| `accept-every` | Two values get a majority, one after the other. | `#/exercise/14` |
+Basic Paxos chooses one of several proposed values, once. Each node is both a *proposer*, which offers values, and an *acceptor*, which votes. Simpler approaches fail:
 
-### Paxos
+| approach | what goes wrong |
+| --- | --- |
+| [a single acceptor](playground.md "#/exercise/12") | Nothing is decided while that node is down. |
+| [accept the first value](playground.md "#/exercise/13") | The vote can split, so no value gets a majority. |
+| [accept every value](playground.md "#/exercise/14") | Two values get a majority, one after the other. |
 
-A proposer first collects promises for its ProposalSN from a majority. If any report accepted values, it adopts the one with the highest ProposalSN. Then it asks a majority to accept. So once a value is chosen, later proposers can propose no other.
+So Paxos orders proposals by a unique number, the ProposalSN. A proposer first has a majority promise to refuse lower numbers. If any report accepted values, it adopts the one with the highest ProposalSN. Then it asks a majority to accept. Once a value is chosen, later proposers can propose no other.
 
-    #/store/paxos
-    #/exercise/16
+[Run it by hand](playground.md "#/store/paxos"), or [try to make it decide two values](playground.md "#/exercise/16"). [`clio explore`](store.md#all-schedules) tries all schedules of a small cluster.
 
 ### Paxos is not live
 
-Two proposers can outbid each other forever. Random back-off makes that unlikely, but not impossible.
+Two proposers can [outbid each other forever](playground.md "#/scenario/paxos_not_live"). [Random back-off](playground.md "#/scenario/paxos_back_off") makes that unlikely, but not impossible. [Start such a duel](playground.md "#/exercise/15").
 
-    #/exercise/15
-    #/scenario/paxos_not_live
-    #/scenario/paxos_back_off
+### From one value to a log
+
+Multi-Paxos runs one instance for each entry of the log. A leader collects promises once for all entries, so a command then needs one round trip. [Compare it](store.md#synchronous-asynchronous-and-consensus-replication) with the other protocols.
+
+## Your own exercises
+
+Type a diagram [as your course does](../adapters/formats/lecture/README.md#as-courses-write-it). A list like this has no real time, so Clio skips linearizability:
+
+    P1: write(x, 1) -> read(y) = 0
+    P2: write(y, 1) -> read(x) = 0
+
+- `clio outcomes -m sequential FILE` lists the answers that the model allows, if you leave the reads' answers out.
+- `clio check -m causal --witness FILE` prints [the order in which each process saw the writes](models.md#an-order-for-each-process).
+- `clio models causal sequential` shows how two models differ.
 EOF
 } >"$docs/lecture.md"
 

@@ -20,6 +20,7 @@ ROOT = Path(__file__).resolve().parents[1]
 PLAYGROUND = Path(os.environ.get("CLIO_PLAYGROUND", ROOT / "build" / "clio.html"))
 FOLDERS_OF_PAGES = ("adapters", "checker", "docs", "histories", "recipes", "src")
 LINK = re.compile(r"\]\(([^)#:\s]+)")
+INTO_PLAYGROUND = re.compile(r'playground\.md "(#/[^"]+)"\)')
 
 
 def _pages() -> List[Path]:
@@ -61,6 +62,11 @@ def on_files(files: Any, config: Any) -> Any:
         raise PluginError(f"{PLAYGROUND} is missing; scripts/playground.sh builds it")
     files.append(playground)
     return files
+
+
+def on_page_markdown(markdown: str, **_: Any) -> str:
+    """Makes [text](playground.md "#/exercise/4") open that address. Only the site has the playground; elsewhere the link leads to its manual."""
+    return INTO_PLAYGROUND.sub(r"../playground.html\1)", markdown)
 
 
 def on_page_content(content: str, page: Any, **_: Any) -> str:

@@ -28,7 +28,7 @@ is_complete() {
     [[ $page == */CONTRIBUTING.md || $page == */ARCHITECTURE.md || $page == */tests/* ]] && continue  # for those who have the sources
     [[ $link =~ \.(cpp|hpp|sh|go|py)$|(^|/)go/?$ ]] && continue  # source code
     [[ $link == http* || -e $pages/${page%/*}/$link ]] || fail "$page links to $link, which is not installed"
-  done < <(cd "$pages" && grep -roE '\]\([a-zA-Z.][^):#]*' --include=*.md . | sed 's/](//')
+  done < <(cd "$pages" && grep -roE '\]\([a-zA-Z.][^):# ]*' --include=*.md . | sed 's/](//')
   for page in man/man1/clio.1 bash-completion/completions/clio zsh/site-functions/_clio fish/vendor_completions.d/clio.fish doc/clio/README.md clio/recipes/mysql/sql_client.py; do
     [[ -f $root$prefix/share/$page || -f $root$prefix/share/$page.gz ]] || fail "share/$page is not installed"
   done

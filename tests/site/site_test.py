@@ -45,6 +45,11 @@ class Site(unittest.TestCase):
         self.assertIn("one.txt", (site / "histories/some/index.html").read_text())
         self.assertIn("docs/more.html#a-heading", (site / "search/search_index.json").read_text())
 
+    def test_a_link_with_an_address_opens_the_playground(self):
+        status, said, site = self.build('# Clio\n\n[a](docs/playground.md "#/exercise/4")\n')
+        self.assertEqual(status, 0, said)
+        self.assertIn('href="playground.html#/exercise/4"', (site / "index.html").read_text())
+
     def test_it_fails_on_a_broken_link_or_list(self):
         for text, message in (("[a](docs/less.md)", "docs/less.md"), ("[a](docs/more.md#none)", "docs/more.html#none"),
                               ("[a](histories/none)", "histories/none"), ("A list:\n- one", "needs an empty line")):
