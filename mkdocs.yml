@@ -28,6 +28,7 @@ nav:
       - Replace elle-cli: docs/elle-cli.md
   - Test servers:
       - In ten minutes: docs/own-server.md
+      - From a red gate to the fix: docs/red-gate.md
       - Runs, faults and replays: docs/runs.md
       - Swarm: docs/swarm.md
       - The gate: docs/gate.md
@@ -52,6 +53,7 @@ nav:
       - Exit status: docs/exit-status.md
       - Models: docs/models.md
       - Definitions: docs/semantics.md
+      - Glossary: GLOSSARY.md
       - Warnings: docs/lint.md
       - Formats of histories: adapters/formats/README.md
       - The native format: adapters/formats/native/README.md
@@ -73,4 +75,3 @@ nav:
   - Work on Clio:
       - CONTRIBUTING.md
       - ARCHITECTURE.md
-      - GLOSSARY.md
