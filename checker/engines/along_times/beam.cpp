@@ -146,7 +146,7 @@ class Beam {
   }
 
   void reserve_memory() {
-    next_account_ = moves_.work() + (1u << 18);
+    next_account_ = moves_.work() + (1u << 18) + 32 * moves_.key_count();  // counting the bytes visits every key
     std::size_t bytes =
         moves_.bytes() + (by_update_.capacity() + by_unknown_.capacity()) * sizeof(Offer) + order_.capacity() * sizeof(OpId);
     for (const Checkpoint& point : checkpoints_)

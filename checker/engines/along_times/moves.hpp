@@ -79,6 +79,7 @@ class Moves {
   [[nodiscard]] std::uint64_t work() const { return work_; }
   /// Cost: O(keys).
   [[nodiscard]] std::size_t bytes() const;
+  [[nodiscard]] std::size_t key_count() const { return spaces_.size(); }
 
  private:
   static constexpr std::uint32_t kNoLane = ~std::uint32_t{0};
