@@ -255,7 +255,7 @@ class Inquiry {
         return way(from, reader, missed, [&](std::size_t i) { return is_base(model_, link(i).relation) && allowed(i, form); });
       case Visibility::adjacent: return composed(from, reader, std::array{either}, form);
       case Visibility::read_earlier: {
-        const Trail earlier = composed(from, reader, std::array{wr}, form);
+        Trail earlier = composed(from, reader, std::array{wr}, form);
         if (earlier.empty()) return earlier;
         const OpId first = link(earlier.front()).op_to, second = link(missed).op_from;
         return first < second && !are_of_one_scan(case_.core().history(), first, second) ? earlier : Trail{};

@@ -38,6 +38,7 @@ namespace clio {
   const Value* const known = name.member("shadow of");
   return known != nullptr ? *known : name;
 }
+const Value& name_in_file(const Value&& name) = delete;  // the result may be the argument
 
 /// The value that the client wrote. The shadow of a key gets null instead of a value that does not match.
 [[nodiscard]] inline ValueId value_in_file(const History& history, OpId op) {
