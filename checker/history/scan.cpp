@@ -132,7 +132,7 @@ bool matches(const Value* where, const Value& value) {
   if (!number_in(value)) return false;
   const std::partial_ordering order =
       is_integer(value) && is_integer(parts.back()) ? value <=> parts.back() : *number_in(value) <=> *number_in(parts.back());
-  return std::is_eq(order) ? test.back() == '=' : std::is_lt(order) == (test.front() == '<');
+  return order == std::partial_ordering::equivalent ? test.back() == '=' : (order == std::partial_ordering::less) == (test.front() == '<');
 }
 
 bool is_member_of_scan(std::string_view name) {

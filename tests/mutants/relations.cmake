@@ -5,7 +5,7 @@ mutant(NAME failed_operations_take_part FILE ${file}
   FIND "case Status::fail: return false;" REPLACE "case Status::fail: return true;"
   CAUGHT_BY "Registers/AllHistories.AreJudgedAsDefined/*UnknownAndFailedWrites*")
 mutant(NAME unknown_reads_count TESTS clio_history_tests FILE ${file}
-  FIND "return history.kind(op) != Kind::read && history.kind(op) != Kind::contains && !only_reads_user_object(history, op);" REPLACE "return true;"
+  FIND "return tries_to_update(history, op);" REPLACE "return true;"
   CAUGHT_BY "SessionOrder.LeavesOutFailedOperationsAndUnknownReads")
 mutant(NAME failed_cas_reads_what_it_expected FILE ${file}
   FIND "read_cell_[i] = expected | kOther;" REPLACE "read_cell_[i] = expected;"
