@@ -1,5 +1,6 @@
 #pragma once
 
+#include "checker/history/history.hpp"
 #include "checker/verdict.hpp"
 
 namespace clio {

@@ -9,6 +9,7 @@
 #include "checker/history/scan.hpp"
 #include "checker/support/limit_reached.hpp"
 #include "checker/validate/specification.hpp"
+#include "checker/validate/witness.hpp"
 
 namespace clio::validate {
 
