@@ -56,9 +56,15 @@ TEST(ModelComparison, ShowsAHistoryThatSeparatesEachPair) {
                                                       "snapshot-isolation_from_cache",
                                                       "snapshot-isolation_from_causal",
                                                       "snapshot-isolation_from_pram",
-                                                      "snapshot-isolation_from_sequential"};
-  // No sample of single operations was searched for the one model that a classification leaves out.
-  std::erase_if(open, [](const std::string& pair) { return pair.starts_with("strong-snapshot-isolation_from_"); });
+                                                      "snapshot-isolation_from_sequential",
+                                                      "strong-snapshot-isolation_from_bounded-staleness",
+                                                      "strong-snapshot-isolation_from_cache",
+                                                      "strong-snapshot-isolation_from_causal",
+                                                      "strong-snapshot-isolation_from_eventual",
+                                                      "strong-snapshot-isolation_from_linearizable",
+                                                      "strong-snapshot-isolation_from_pram",
+                                                      "strong-snapshot-isolation_from_regular",
+                                                      "strong-snapshot-isolation_from_sequential"};
   EXPECT_EQ(open, without_rule_or_example);
 }
 
