@@ -6,19 +6,17 @@
 #include <algorithm>
 #include <span>
 
+#include "checker/history/updates.hpp"
+
 namespace clio {
 namespace {
-
-bool may_write(const History& history, OpId op) {
-  return history.kind(op) == Kind::write || history.kind(op) == Kind::erase || history.kind(op) == Kind::cas;
-}
 
 bool has_surely_written(const History& history, std::span<const OpId> operations, OpId cas) {
   if (history.value(cas) == history.initial(history.key(cas))) return false;
   bool is_read = false;
   for (const OpId op : operations) {
     if (op == cas || history.key(op) != history.key(cas) || history.value(op) != history.value(cas)) continue;
-    if (may_write(history, op)) return false;
+    if (tries_to_update(history, op)) return false;
     is_read = is_read || (history.kind(op) == Kind::read && history.status(op) == Status::ok);
   }
   return is_read;
@@ -32,7 +30,7 @@ void doubt_unsure_cas(const History& history, Verdict& verdict) {
   const auto is_unsure = [&](OpId cas) {
     if (history.kind(cas) != Kind::cas || history.status(cas) != Status::unknown) return false;
     const auto writes_beside_it = [&](OpId op) {
-      return op != cas && history.transaction(op) == history.transaction(cas) && may_write(history, op);
+      return op != cas && history.transaction(op) == history.transaction(cas) && tries_to_update(history, op);
     };
     return std::any_of(operations.begin(), operations.end(), writes_beside_it) && !has_surely_written(history, operations, cas);
   };

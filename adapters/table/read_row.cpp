@@ -147,6 +147,13 @@ std::string TableReader::read_process(Operation& row) {
   return {};
 }
 
+std::string TableReader::read_key(Value& name) const {
+  const Cell& key = cell(Field::key);
+  std::string wrong = read_name(key, name);
+  if (keys_are_strings_ && key.type == Cell::Type::bare) name = Value(std::string(key.text));
+  return wrong;
+}
+
 /// Operation, process and key.
 std::string TableReader::begin(Operation& row) {
   if (std::string wrong = read_kind(row); !wrong.empty()) return wrong;
@@ -165,8 +172,7 @@ std::string TableReader::begin(Operation& row) {
     const Cell& key = cell(Field::key);
     if (key.type != Cell::Type::string && (key.text.empty() || (key.type == Cell::Type::json && is_blank(key))))
       return "found an empty key; expected an integer or a name, or no column of keys";
-    if (std::string wrong = read_name(cell(Field::key), name_read); !wrong.empty()) return "as the key " + wrong;
-    if (keys_are_strings_ && key.type == Cell::Type::bare) name_read = Value(std::string(key.text));
+    if (std::string wrong = read_key(name_read); !wrong.empty()) return "as the key " + wrong;
     note_stray_range(row.kind);
     row.key = name_read.as_int() ? builder_.key(*name_read.as_int()) : builder_.key(name_read);
   }
@@ -521,9 +527,8 @@ std::string TableReader::finish_event(std::size_t position, const Operation& eve
   }
   if (given(Field::key)) {
     Value key;
-    const bool is_name = read_name(cell(Field::key), key).empty();
-    if (keys_are_strings_ && cell(Field::key).type == Cell::Type::bare) key = Value(std::string(cell(Field::key).text));
-    if (!is_name || builder_.key(key) != row.key) return "found the answer for the key " + shown(cell(Field::key).text) + call;
+    if (!read_key(key).empty() || builder_.key(key) != row.key)
+      return "found the answer for the key " + shown(cell(Field::key).text) + call;
   }
   if (std::string wrong = row.kind == Kind::scan ? compare_range(row) : std::string(); !wrong.empty()) return wrong;
   row.status = event.status;

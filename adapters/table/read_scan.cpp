@@ -24,13 +24,10 @@ std::string TableReader::read_range(Operation& row) {
     const std::optional<std::string> part = names_.part_of_scan(column);
     if (!part) {
       const bool has_rows = given(Field::value) || given(Field::result) || !cells_[c].text.starts_with('[');
+      const char* const next_bound = request.empty() ? "from" : "to";
       return "found the column " + shown(column) +
              " of a scan; expected from, to, prefix, limit, where or result. Say which it is, such as: " +
-             type(!has_rows         ? "result"
-                  : request.empty() ? "from"
-                                    : "to",
-                  column) +
-             " (if it does not matter: " + typed("ignore", column) + ")";
+             type(has_rows ? next_bound : "result", column) + " (if it does not matter: " + typed("ignore", column) + ")";
     }
     columns_.use(c);
     ValueId member = kNull;

@@ -135,6 +135,7 @@ class TableReader {
   std::string read_boundary(Statements::Boundary boundary);
   [[nodiscard]] std::optional<Statements::Boundary> boundary_of(std::string_view word);
   std::string read_process(Operation& row);
+  std::string read_key(Value& name) const;
 
   // After them.
   void add_events();
@@ -247,7 +248,7 @@ class TableReader {
 
   Statements statements_;
   std::vector<std::size_t> parts_of_scans_;  ///< the columns from, to, prefix, limit and where
-  bool keys_are_strings_ = false;            ///< beside such columns, `exact` applies to integers too
+  bool keys_are_strings_ = false;            ///< the mapping calls the keys exact, and the table has ranges
   std::optional<InputError> stray_range_;    ///< the first row that fills one of them and is no scan
 
   struct Event {
