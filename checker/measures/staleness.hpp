@@ -31,7 +31,7 @@ struct Staleness {
   Time time_max = 0;
 };
 
-/// Measures every read against real time (DESIGN section 3): a write w2 lies certainly between the write w and the read r when w responded before
+/// Measures every read against real time: a write w2 lies certainly between the write w and the read r when w responded before
 /// w2 was called and w2 responded before r was called, clock uncertainty considered. Where several writes may have been the source, the most
 /// favourable one counts (the one that responded last). Unknown writes are never certain. Nothing where there is no real time to measure by:
 /// no times, not a register, or transactions.

@@ -70,7 +70,7 @@ enum class Change : std::uint8_t {
   settled,          ///< ok updates come before the final reads in any order; every other read may see any of the updates called before it returned
 };
 
-/// A consistency model: one row of the table (DESIGN section 3; over transactions, docs/semantics.md). A history satisfies it when reads-from can be chosen and an order arb
+/// A consistency model: one row of the table (docs/semantics.md). A history satisfies it when reads-from can be chosen and an order arb
 /// exists, extending `extends`, acyclic, agreed by `agreed_by` over `scope`, such that for each read r of key k from write w, every
 /// other write of k that r `sees` comes before w in arb; a read of the initial value sees no write of k.
 struct Model {

@@ -1,30 +1,14 @@
 #pragma once
 
 #include <CLI/CLI.hpp>
-#include <iosfwd>
 #include <memory>
 #include <vector>
 
+#include "src/cli/console.hpp"
 #include "src/judgement/judgement.hpp"
 #include "src/text/usage_error.hpp"
 
 namespace clio {
-
-/// The streams behind a command's words, which pass everything on: for the content of files, and for the program's own control of a terminal.
-struct RawConsole {
-  std::ostream& out;
-  std::ostream& err;
-  bool coloured = false;  ///< whether words may hold colours
-};
-
-/// Where a command's words go, and whether somebody watches.
-struct Console {
-  std::ostream& out;
-  std::ostream& err;
-  bool out_is_terminal = false;
-  bool err_is_terminal = false;
-  RawConsole* raw = nullptr;  ///< run_program() sets it, and lets `out` and `err` pass only what can be printed
-};
 
 /// One command of the program: its options are members that CLI11 fills in; then it runs once.
 class Command {

@@ -3,11 +3,11 @@
 #include <span>
 #include <string>
 
-#include "src/cli/command.hpp"
+#include "src/cli/console.hpp"
 
 namespace clio {
 
-/// Runs the program on its arguments (without its name) and answers the exit status: DESIGN section 5's, whatever happens. Never throws.
+/// Runs the program on its arguments (without its name) and returns one of the statuses in docs/exit-status.md. Never throws.
 [[nodiscard]] int run_program(std::span<const std::string> arguments, Console& console);
 
 }  // namespace clio
