@@ -27,11 +27,15 @@ add_custom_command(OUTPUT ${clio_shipped}
 
 add_custom_target(clio_shipped_objects DEPENDS ${clio_shipped})
 
-# What looks at a file once, or at few lines of it, and formats whose files are small.
-clio_cold_sources(clio_adapters clio_adapters_sources adapters/format adapters/gaps asked_durations moved_times folder_contents session_files "input/[a-z_]+" "names/[a-z_]+" configuration_text shell_word
-  shipped object_workload "formats/[a-z]+/write_[a-z]+" "formats/(axe|awdit|dbcop|etcd|fastlin|jepsen_log|lecture|limo|maelstrom|porcupine|schedule|timekiller|viper)/[a-z_]+" "table/(columns|command|read_as|skipped_lines|spellings)"
-  "jepsen/(advice|beginning|closing_reads|drains|form|learned_values|locks|log|nemesis|words)" recording/torn)
-add_library(clio_adapters STATIC ${clio_adapters_sources} ${clio_shipped})
+clio_tiered_library(clio_adapters SOURCES ${clio_adapters_sources}
+  HOT adapters/lint unwritten_reads edn/lexer events/pairing json/fast_json "text/(line_cursor|utf8)" table/read_row
+      read_columnar "csv/(csv_rows|read_csv)" elle/transactions "jepsen/(jepsen_history|plain_event)" read_recording
+      "native/(fast_call_line|fast_line|line|native_reader|plain_line)" "plume/(plume_line|read_plume)" "lua_(machine|values)"
+  # What looks at a file once, or at few lines of it, and formats whose files are small.
+  ONCE adapters/format asked_durations moved_times folder_contents session_files "input/(files|other_files|temporary|unrecognised)"
+       configuration_text shell_word shipped object_workload native_header recording/torn "jepsen/(advice|nemesis)"
+       "formats/(axe|etcd|fastlin|lecture|limo|maelstrom|porcupine|schedule|viper)/[a-z_]+" "table/(command|read_as|skipped_lines)")
+target_sources(clio_adapters PRIVATE ${clio_shipped})
 target_include_directories(clio_adapters SYSTEM PRIVATE ${CLIO_LUA_HEADERS})
 add_library(clio::adapters ALIAS clio_adapters)
 set_target_properties(clio_adapters PROPERTIES EXPORT_NAME adapters)

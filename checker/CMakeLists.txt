@@ -8,12 +8,21 @@ if(NOT Boost_FOUND OR NOT CLIO_CADICAL)
   return()
 endif()
 
-# What finds words for a violation that has been found, and what works on few operations.
-clio_cold_sources(clio_checker clio_checker_sources "explain/(objects/)?[a-z]+_(story|teller)" explain/anomaly explain/cause explain/contradiction explain/describe explain/headline
-  explain/impossible_read explain/sentence explain/short_values explain/words explain/version_words asynchronous/stories asynchronous/counterexamples "models/[a-z_]+"
-  "explain/(ambiguous_cas|difference|explain|explaining_time|inquiry|offered_answers|phrases|right_answers|rounded_time|story|suspect)" "kafka/[a-z_]+" checker/inference
-  checker/unsure_cas checker/verdict history/duration history/notes scans/scans support/assert support/nearest)
-add_library(clio_checker STATIC ${clio_checker_sources} $<TARGET_OBJECTS:clio_platform>)
+clio_tiered_library(clio_checker SOURCES ${clio_checker_sources}
+  HOT "asynchronous/(changed_histories|sweep)" "along_times/(beam|moves)" engines/merged_order sequential/key_clusters
+      "causal/(arbitration_order|causal_past|events|process_order|replicas|session_guarantees|sources)"
+      "linearizable/(chains|eager|insertion|lifo_search|object_search|object_system|register_[a-z]+|time_order|zones)"
+      "transactional/(causal_past|list_accesses|order_graph|orders|read_atomic|read_committed|register_accesses)"
+      "transactional/(session_guarantees|transactional|transactions)"
+      "explain/(first_wrong|removal|removal_sources)" scans/expansion objects/certain_order "history/(final_reads|history|value|value_bytes)" checker/limits
+      "measures/(missed_writes|staleness|two_atomicity)" "objects/(counter|register|user)_space" base_relations
+      "validate/(causality|closed|closed_reads|definition|reads_apart|replay|snapshots|transactions)"
+  # What finds words for a violation that has been found, and what works on few operations.
+  ONCE "explain/(objects/)?[a-z]+_(story|teller)" "asynchronous/(counterexamples|stories)" "models/[a-z_]+"
+       "explain/(ambiguous_cas|anomaly|cause|contradiction|core|describe|difference|explain|explaining_time|headline|inquiry)"
+       "explain/(offered_answers|phrases|right_answers|rounded_time|sentence|short_values|story|suspect|version_words|words)"
+       "checker/(check|decisions|inference|unsure_cas|verdict)" history/duration history/notes support/assert support/nearest)
+target_sources(clio_checker PRIVATE $<TARGET_OBJECTS:clio_platform>)
 add_library(clio::checker ALIAS clio_checker)
 set_target_properties(clio_checker PROPERTIES EXPORT_NAME checker)
 target_include_directories(clio_checker PUBLIC $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}>)

@@ -22,9 +22,9 @@ endif()
 option(CLIO_UNITY "Compile the sources of a library several at once" ON)
 set(CMAKE_UNITY_BUILD ${CLIO_UNITY})
 set(CMAKE_UNITY_BUILD_BATCH_SIZE 48)
-# A megabyte of code takes GCC 12 about five parts of time at -O3 or -O2, three at -O1 and two at -Og. So only the loops over operations get -O3.
-# Cold code mostly waits for the system, or sees few operations.
-set(clio_cold_code $<$<CONFIG:Release>:-O1>)
+# GCC 12 needs about five parts of time at -O3 or -O2, three at -O1 and two at -Og.
+# Code then runs a fifth more instructions at -O1, and half more at -Og. So only sources that are hot in a benchmark get -O3.
+set(clio_cold_code $<$<CONFIG:Release>:-O1> $<$<CONFIG:Release>:-fstrict-aliasing>)
 # clio_optimise_little(LIBRARY [ONCE]): compiles a cold library in one piece. ONCE: its code runs once for a command or a run.
 function(clio_optimise_little library)
   if(ARGV1 STREQUAL "ONCE" AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
@@ -34,17 +34,33 @@ function(clio_optimise_little library)
   endif()
   set_target_properties(${library} PROPERTIES UNITY_BUILD_BATCH_SIZE 0)
 endfunction()
-# clio_cold_sources(LIBRARY LIST PATTERN...): takes the sources that match, without ".cpp", out of a library's list, and compiles them so.
-function(clio_cold_sources library list)
-  list(JOIN ARGN "|" patterns)
-  set(cold ${${list}})
-  list(FILTER cold INCLUDE REGEX "/(${patterns})\\.cpp$")
-  list(REMOVE_ITEM ${list} ${cold})
-  add_library(${library}_cold OBJECT ${cold})
-  target_include_directories(${library}_cold PRIVATE $<TARGET_PROPERTY:${library},INCLUDE_DIRECTORIES>)
-  target_link_libraries(${library}_cold PRIVATE clio_build_options)
-  clio_optimise_little(${library}_cold)
-  set(${list} ${${list}} $<TARGET_OBJECTS:${library}_cold> PARENT_SCOPE)
+# clio_tiered_library(NAME SOURCES file... HOT pattern... [ONCE pattern...]): a static library with up to three levels of optimisation.
+# A pattern matches the end of a path without ".cpp". The sources that match none are cold, and make the object library NAME_cold.
+function(clio_tiered_library name)
+  cmake_parse_arguments(PARSE_ARGV 1 given "" "" "SOURCES;HOT;ONCE")
+  set(cold ${given_SOURCES})
+  foreach(kind IN ITEMS hot once)
+    string(TOUPPER ${kind} keyword)
+    set(${kind} ${cold})
+    foreach(pattern IN LISTS given_${keyword})
+      list(FILTER cold EXCLUDE REGEX "/${pattern}\\.cpp$")
+    endforeach()
+    list(REMOVE_ITEM ${kind} ${cold})
+  endforeach()
+  add_library(${name} STATIC ${hot})
+  set_target_properties(${name} PROPERTIES UNITY_BUILD_BATCH_SIZE 32)
+  foreach(kind IN ITEMS cold once)
+    if(NOT ${kind})
+      continue()
+    endif()
+    add_library(${name}_${kind} OBJECT ${${kind}})
+    target_include_directories(${name}_${kind} PRIVATE $<TARGET_PROPERTY:${name},INCLUDE_DIRECTORIES>)
+    target_compile_definitions(${name}_${kind} PRIVATE $<TARGET_PROPERTY:${name},COMPILE_DEFINITIONS>)
+    target_link_libraries(${name}_${kind} PRIVATE clio_build_options)
+    string(TOUPPER ${kind} keyword)
+    clio_optimise_little(${name}_${kind} ${keyword})
+    target_sources(${name} PRIVATE $<TARGET_OBJECTS:${name}_${kind}>)
+  endforeach()
 endfunction()
 
 # Checkouts in different folders share the compiler cache: ccache makes paths relative, and -ffile-prefix-map keeps them out of the objects.
@@ -65,6 +81,9 @@ endif()
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   # GCC collects garbage only from twice this many KiB on. That saves up to a tenth of the time of a large unit, and costs about 400 MB.
   target_compile_options(clio_build_options INTERFACE --param=ggc-min-heapsize=500000)
+  # Below -O2, GCC does not see that a variant's or an optional's value is read only where it is set.
+  target_compile_options(clio_build_options INTERFACE $<$<CONFIG:Debug>:-Wno-maybe-uninitialized>)
+  target_compile_definitions(clio_build_options INTERFACE $<$<CONFIG:Debug>:XXH_NO_INLINE_HINTS=1>)  # -Og cannot inline what xxHash forces
 endif()
 if(CLIO_WERROR)
   target_compile_options(clio_build_options INTERFACE -Werror)

@@ -29,9 +29,8 @@ file(GLOB clio_run_sources CONFIGURE_DEPENDS run/*.cpp json/*.cpp)
 if(EMSCRIPTEN)
   list(FILTER clio_run_sources EXCLUDE REGEX "/run/(finding|record|record_file)\\.cpp$")
 endif()
-add_library(clio_run STATIC)
-clio_cold_sources(clio_run clio_run_sources coverage members record_file time_units)
-target_sources(clio_run PRIVATE ${clio_run_sources})
+add_library(clio_run STATIC ${clio_run_sources})
+clio_optimise_little(clio_run)
 target_link_libraries(clio_run PUBLIC clio_adapters clio_checker nlohmann_json::nlohmann_json PRIVATE clio_build_options)
 add_subdirectory(store)
 add_subdirectory(playground)
@@ -55,25 +54,25 @@ target_link_libraries(clio_verify PUBLIC clio_checker PRIVATE clio_build_options
 file(GLOB clio_certificate_sources CONFIGURE_DEPENDS certificate/*.cpp)
 add_library(clio_certificate STATIC ${clio_certificate_sources})
 target_link_libraries(clio_certificate PUBLIC clio_verify clio_checker PRIVATE ${CLIO_CADICAL} clio_build_options)
-clio_optimise_little(clio_certificate)
+clio_optimise_little(clio_certificate ONCE)
 
 # What `clio record` runs: the runtimes, clients and servers, and its settings and scenario files.
 file(GLOB clio_record_sources CONFIGURE_DEPENDS runtime/*.cpp clients/*.cpp servers/*.cpp record/*.cpp)
 add_library(clio_record STATIC ${clio_record_sources})
 target_link_libraries(clio_record PUBLIC clio_store clio_store_net clio_tracer clio_adapters clio_checker PRIVATE nlohmann_json::nlohmann_json clio_build_options)
-clio_optimise_little(clio_record)
+clio_optimise_little(clio_record ONCE)
 
 # Jepsen's checkers, and Elle's names and view of histories.
 file(GLOB clio_jepsen_sources CONFIGURE_DEPENDS jepsen/*.cpp)
 add_library(clio_jepsen STATIC ${clio_jepsen_sources})
 target_link_libraries(clio_jepsen PUBLIC clio_report PRIVATE clio_build_options)
-clio_optimise_little(clio_jepsen)
+clio_optimise_little(clio_jepsen ONCE)
 
 # Tests of programs that speak Maelstrom's protocol.
 file(GLOB_RECURSE clio_maelstrom_sources CONFIGURE_DEPENDS maelstrom/*.cpp)
 add_library(clio_maelstrom STATIC ${clio_maelstrom_sources})
 target_link_libraries(clio_maelstrom PUBLIC clio_jepsen clio_record clio_report PRIVATE nlohmann_json::nlohmann_json clio_build_options)
-clio_optimise_little(clio_maelstrom)
+clio_optimise_little(clio_maelstrom ONCE)
 
 # Subjects, and what is written once against them: seeds, second runs, shrinking and replay scripts.
 file(GLOB clio_search_sources CONFIGURE_DEPENDS search/*.cpp subjects/*.cpp)
@@ -96,6 +95,7 @@ clio_optimise_little(clio_compare ONCE)
 # Judges a recording while it is written.
 file(GLOB clio_watch_sources CONFIGURE_DEPENDS watch/*.cpp)
 add_library(clio_watch STATIC ${clio_watch_sources})
+clio_optimise_little(clio_watch)
 target_link_libraries(clio_watch PUBLIC clio_report PRIVATE nlohmann_json::nlohmann_json clio_build_options)
 
 file(GLOB clio_program_sources CONFIGURE_DEPENDS cli/*.cpp)
@@ -104,11 +104,13 @@ add_library(clio_program STATIC ${clio_program_sources})
 
 target_link_libraries(clio_program PUBLIC clio_report clio_record clio_compare clio_gate clio_jepsen clio_maelstrom clio_watch clio_certificate CLI11::CLI11 PRIVATE clio_build_options)
 clio_optimise_little(clio_program ONCE)
-set_source_files_properties(cli/shard_identity.cpp PROPERTIES COMPILE_OPTIONS "${clio_cold_code}")  # it hashes whole files, and xxHash refuses -Og
+set_source_files_properties(cli/shard_identity.cpp PROPERTIES COMPILE_OPTIONS -O1)  # it hashes whole files, and xxHash refuses -Og
 
 # Of a template that several objects instantiate, the linker keeps the first copy. So the optimised objects come first.
 set(clio_hot_objects $<TARGET_OBJECTS:clio_checker> $<TARGET_OBJECTS:clio_adapters>)
-add_executable(clio cli/main.cpp ${clio_hot_objects} $<TARGET_OBJECTS:clio_store> $<TARGET_OBJECTS:clio_watch>)
+set(clio_cold_objects $<TARGET_OBJECTS:clio_checker_cold> $<TARGET_OBJECTS:clio_adapters_cold>)
+add_executable(clio cli/main.cpp ${clio_hot_objects} $<TARGET_OBJECTS:clio_store> ${clio_cold_objects}
+  $<TARGET_OBJECTS:clio_store_cold> $<TARGET_OBJECTS:clio_run> $<TARGET_OBJECTS:clio_watch>)
 if(NOT CLIO_SANITIZE)
   target_sources(clio PRIVATE cli/large_allocations.cpp)
 endif()
@@ -116,7 +118,8 @@ target_link_libraries(clio PRIVATE clio_program clio_build_options)
 add_subdirectory(launcher)
 
 # libclio.so: the C interface alone is visible, everything else is inside.
-add_library(clio_c SHARED c_api/clio_c.cpp c_api/function_object.cpp ${clio_hot_objects})
+add_library(clio_c SHARED c_api/clio_c.cpp c_api/function_object.cpp ${clio_hot_objects} ${clio_cold_objects})
+clio_optimise_little(clio_c)
 add_library(clio::c ALIAS clio_c)
 set_target_properties(clio_c PROPERTIES OUTPUT_NAME clio EXPORT_NAME c VERSION ${PROJECT_VERSION} SOVERSION ${PROJECT_VERSION_MAJOR}
   CXX_VISIBILITY_PRESET hidden VISIBILITY_INLINES_HIDDEN ON INSTALL_RPATH "${clio_origin}/clio" PUBLIC_HEADER ${CMAKE_CURRENT_SOURCE_DIR}/c_api/clio.h)
