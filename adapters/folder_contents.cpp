@@ -125,8 +125,9 @@ bool is_log_of_run(const std::string& file, const Format& format) {
 
 /// Such as the notes of a nemesis. Only a log whose beginning has no invocation is read for this.
 bool is_log_without_operations(const std::string& file, std::string_view beginning) {
+  if (beginning.find("invoke") != std::string_view::npos) return false;
   const Format* const format = recognise("", beginning);
-  if (format->id != "jepsen-log" || beginning.find("invoke") != std::string_view::npos) return false;
+  if (format->id != "jepsen-log") return false;
   const Result<Loaded, std::vector<InputError>> loaded = load(file, format);
   return loaded && loaded->history.empty();
 }

@@ -107,7 +107,11 @@ constexpr std::array<Words<Outcome>, 4> kOutcomeWords{{
 }};
 
 bool is_among(std::string_view words, std::string_view plain) {
-  return !plain.empty() && words.find(" " + std::string(plain) + " ") != std::string_view::npos;
+  if (plain.empty()) return false;
+  for (std::size_t at = words.find(plain, 1); at != std::string_view::npos; at = words.find(plain, at + 1)) {
+    if (words[at - 1] == ' ' && words.substr(at + plain.size()).starts_with(' ')) return true;
+  }
+  return false;
 }
 
 template <class Table>
