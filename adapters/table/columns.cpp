@@ -16,7 +16,6 @@ namespace clio::table {
 namespace {
 
 constexpr std::size_t kWordsMax = 32;
-constexpr std::size_t kListedMax = 8;
 
 constexpr std::array kRequired{Field::process, Field::op};
 /// The fields that columns had before names with one meaning were known; a column of such a name is that field, whatever it holds.
@@ -477,6 +476,8 @@ std::string Columns::missing() const {
     if (empty != columns_.end() && guesses.empty())
       return "found nothing in the column " + shown(empty->name) + "; expected the " + std::string(name_of(field)) + " in each row";
     fields += (fields.empty() ? "" : " and no ") + std::string("column for the ") + std::string(name_of(field));
+    // Processes and operations repeat, and the ids of requests do not.
+    std::stable_partition(left.begin(), left.end(), [&](std::size_t c) { return columns_[c].repeats; });
     const auto likely = std::find_if(left.begin(), left.end(), [&](std::size_t c) {
       const Column& column = columns_[c];
       if (column.words.front().starts_with('{') || column.words.front().starts_with('[')) return false;

@@ -40,6 +40,7 @@ struct Column {
 /// leaves it open, the words below it decide.
 class Columns {
  public:
+  static constexpr std::size_t kListedMax = 8;  ///< how many columns a message names
   Columns(const ReadOptions& options, const Names& names) : options_(options), names_(names) { of_.fill(kNone); }
 
   /// Takes a row into the sample.

@@ -306,9 +306,11 @@ std::string TableReader::look_for_keys() const {
     if (open.size() < 2) return {};  // that is where the values are
     const auto fewer = [&](std::size_t a, std::size_t b) { return columns_[a].words.size() < columns_[b].words.size(); };
     const std::size_t key = *std::min_element(open.begin(), open.end(), fewer);
-    const std::size_t value = *std::find_if(open.begin(), open.end(), [&](std::size_t c) { return c != key; });
+    // Values that were read repeat, and the ids of requests do not.
+    auto value = std::find_if(open.begin(), open.end(), [&](std::size_t c) { return c != key && columns_[c].repeats; });
+    if (value == open.end()) value = std::find_if(open.begin(), open.end(), [&](std::size_t c) { return c != key; });
     return "found no columns for the key and the value; the others are " + columns_.list(open) +
-           ". Say which they are, such as: " + command(options_, {{"key", columns_[key].name}, {"value", columns_[value].name}}) +
+           ". Say which they are, such as: " + command(options_, {{"key", columns_[key].name}, {"value", columns_[*value].name}}) +
            " (what says nothing of the operations: ignore=COLUMN)";
   }
   for (const std::size_t c : unknown_) {
@@ -450,10 +452,14 @@ void TableReader::write_notes() {
     const std::string& first = columns_[left_out.front()].name;
     const std::string what =
         "the column" + std::string(one ? " " : "s ") + columns_.list(left_out) + (one ? " was" : " were") + " left out";
+    std::vector<std::pair<std::string, std::string>> ignored;
+    for (std::size_t i = 0; i < std::min(left_out.size(), Columns::kListedMax); ++i) {
+      ignored.emplace_back("ignore", columns_[left_out[i]].name);
+    }
     add_note(header, {"unknown-columns",
                       what + ", as Clio does not need or know " + (one ? "it" : "them") + ": --columns says what a column holds, such as " +
                           type("ignore", first),
-                      what + "; to confirm that, add " + columns_option(options_, {{"ignore", first}})});
+                      what + "; to confirm that, add " + columns_option(options_, ignored)});
   }
   if (errors_said_ != 0) {
     const std::string what = std::to_string(errors_said_) + (errors_said_ == 1 ? " operation is" : " operations are") + " taken as unknown";
@@ -485,12 +491,14 @@ void TableReader::write_notes() {
              shown(columns_[Field::duration].name) + " either is enough: " + type("return", name) + " (as logs have it), or call=" + name,
          "no real time; if the times are of returns, add " + columns_option(options_, {{"return", name}}) + " (else call=" + name + ")"});
   } else if (!timed_ && builder_.size() != 0) {
+    const std::string first = point_ == Field::call ? columns_[Field::call].name : "COLUMN";
+    const std::string both = columns_option(options_, {{"call", first}, {"return", "COLUMN"}});
     add_note(header, {"no-time-columns",
                       (point_ ? "the column " + shown(columns_[*point_].name) +
                                     " holds one time for each operation, not those of its call and its return"
                               : std::string("no columns hold the times of calls and returns")) +
-                          ", so linearizable and all models of real time are left out: name them with --columns call=COLUMN,return=COLUMN",
-                      "no times of calls and returns, so no real time; add --columns call=COLUMN,return=COLUMN"});
+                          ", so linearizable and all models of real time are left out: name them with " + both,
+                      "linearizable needs the times of calls and of returns; name them with " + both});
   }
 }
 

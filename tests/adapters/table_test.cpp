@@ -152,6 +152,15 @@ TEST(Table, AsksWhatFalseSaysOfAWrite) {
             "{\"process\":0,\"op\":\"write\",\"value\":1,\"status\":\"unknown\"}\n");
 }
 
+TEST(Table, SuggestsMappingsThatKeepTheUsersAndSkipIdsOfRequests) {
+  const char* text = "ticket,app,statement,account,balance,sent,received\nr1,a,put,x,1,0,1\nr2,a,get,x,1,2,3\nr3,b,get,x,2,4,5\n";
+  EXPECT_TRUE(read(text).ends_with("--columns process=app,op=statement FILE")) << read(text);
+  ReadOptions options{.columns = {{"process", "app"}, {"op", "statement"}}};
+  EXPECT_NE(read(text, options).find("key=account,value=balance FILE"), std::string::npos) << read(text, options);
+  options.columns = {{"process", "app"}, {"op", "statement"}, {"ignore", "ticket"}, {"key", "account"}, {"value", "balance"}};
+  EXPECT_TRUE(notes(text, options).back().ends_with("value=balance,call=sent,return=COLUMN")) << notes(text, options).back();
+}
+
 TEST(Table, NamesWhatItLeavesOut) {
   const char* text = "process,op,value,colour,call,return\n0,write,1,red,0,1\n";
   ASSERT_EQ(notes(text).size(), 1u);
