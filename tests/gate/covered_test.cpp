@@ -136,6 +136,7 @@ TEST_F(CoveredGate, TakesAHeldLockForUntestedButNotForUnavailable) {
 TEST_F(CoveredGate, TakesNoRefusalOfAScriptForAnUpdate) {
   use_moody_store("alone conflicts");
   ask_majority({{"keys", 1}, {"object", "versioned-register"}});
+  config_["limits"]["shrink"] = 1;
   gate();
   EXPECT_EQ(result().cases.at(0).coverage.majority_served, (run::Coverage::Share{1, 0})) << said();
 }

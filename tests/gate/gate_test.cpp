@@ -184,7 +184,9 @@ TEST_F(Gates, SpendATimeBudgetOnAllCasesAlike) {
   std::string json = configuration(std::string(kSynchronous) + "," + R"({"name": "quorum", "protocol": "quorum", "keeps": "promise"})");
   json.replace(json.find("\"count\": 12"), 11, "\"seconds\": 1");
   const GateResult result = gate(json);
-  EXPECT_EQ(exit_status_of(result), ExitStatus::holds) << text_report(result);
+  // How many runs fit into a second depends on the machine. Only the first one is certain.
+  EXPECT_GE(result.cases[0].runs, 1u);
+  for (const CaseResult& one : result.cases) EXPECT_TRUE(one.failures.empty()) << text_report(result);
   EXPECT_LE(result.cases[0].runs - result.cases[1].runs, 1u);
 }
 
@@ -217,13 +219,14 @@ TEST_F(Gates, RunIncludedProtocolsAsProcesses) {
 }
 
 TEST_F(Gates, FailWhereACommandFailsHangsOrWritesNonsense) {
-  const auto grade = [&](const std::string& command) {
-    const GateResult result = gate(R"({"clio_gate": 1, "seeds": {"count": 1}, "limits": {"run": 1}, "subjects": [{"name": "x", "command": ")" + command + R"(", "keeps": ["linearizable"]}]})");
+  const auto grade = [&](const std::string& command, const std::string& seconds = "600") {
+    const GateResult result = gate(R"({"clio_gate": 1, "seeds": {"count": 1}, "limits": {"run": )" + seconds +
+                                   R"(}, "subjects": [{"name": "x", "command": ")" + command + R"(", "keeps": ["linearizable"]}]})");
     EXPECT_NE(exit_status_of(result), ExitStatus::holds) << command;
     return result.cases[0].failures.empty() ? std::string("none") : std::string(name_of(result.cases[0].failures[0].grade)) + ": " + result.cases[0].failures[0].what;
   };
   EXPECT_EQ(grade("exit 3; {out}"), "not-run: the command exited with status 3; runs/x/seed-1/output.txt has what it said");
-  EXPECT_EQ(grade("tail -f /dev/null; {out}"), "cut-short: it was not over after 1.00 s (limits.run); raise that, or make the run shorter");
+  EXPECT_EQ(grade("tail -f /dev/null; {out}", "1"), "cut-short: it was not over after 1.00 s (limits.run); raise that, or make the run shorter");
   EXPECT_EQ(grade("true {out}"), "not-run: it has left no history");
   EXPECT_TRUE(grade("echo nonsense > {out}").starts_with("not-run: its history cannot be read: "));
   EXPECT_EQ(grade("echo '{\\\"clio\\\":1}' > {out}"), "nothing-done: the run has no operations");

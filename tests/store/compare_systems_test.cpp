@@ -1,6 +1,7 @@
 // The comparison of real stores, with runs that are made up.
 
 #include <gtest/gtest.h>
+#include <unistd.h>
 
 #include <filesystem>
 #include <fstream>
@@ -151,17 +152,18 @@ TEST(ComparedSystems, CountUnknownNeitherAsHeldNorAsViolated) {
 }
 
 TEST(ComparedSystems, KeepTheFirstViolationOfThePromiseBehindAnAllowedAnomaly) {
-  constexpr std::uint64_t kFirstSeed = 900'031;
+  // The recordings are named after their seeds, so two checkouts need different ones.
+  const std::uint64_t first_seed = 1'000'000 + 3 * static_cast<std::uint64_t>(getpid());
   std::vector<std::string> recordings;
-  for (std::uint64_t seed = kFirstSeed; seed < kFirstSeed + 3; ++seed)
+  for (std::uint64_t seed = first_seed; seed < first_seed + 3; ++seed)
     recordings.push_back(std::filesystem::temp_directory_path() / ("clio-zookeeper-sticky-" + std::to_string(seed) + ".rec"));
   const auto record = [&](std::uint64_t seed, const SystemWay&) -> Result<History, run::Finding> {
-    return seed == kFirstSeed ? run_with({1, 2}) : run_with({2, 1});
+    return seed == first_seed ? run_with({1, 2}) : run_with({2, 1});
   };
-  const Table table = compare_made_up(kFirstSeed, 3, record, {kRowOfZookeeperSticky}, true);
+  const Table table = compare_made_up(first_seed, 3, record, {kRowOfZookeeperSticky}, true);
   EXPECT_EQ(held_violated_unknown(table), "1 2 0");
   const std::string first = table.at(0, "promise_violation").text();
-  EXPECT_TRUE(first.starts_with("sequential: ") && first.ends_with(", seed 900032")) << first;
+  EXPECT_TRUE(first.starts_with("sequential: ") && first.ends_with(", seed " + std::to_string(first_seed + 1))) << first;
   EXPECT_EQ(table.at(0, "recording").text(), recordings[1]);
   EXPECT_TRUE(std::filesystem::remove(recordings[0])) << "the first anomaly";
   EXPECT_TRUE(std::filesystem::remove(recordings[1]));
