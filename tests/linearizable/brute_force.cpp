@@ -107,6 +107,8 @@ bool PlainObject::apply(const History& h, OpId op) {
       if (holder_ != static_cast<long>(index(h.process(op)))) return false;
       holder_ = -1;
       return true;
+    case Kind::call:
+    case Kind::scan: break;
   }
   return false;
 }

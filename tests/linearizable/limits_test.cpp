@@ -128,6 +128,7 @@ History long_history(const Long& which, int pairs) {
         second.process = first.process;
         first.value = second.value = kNull;
         break;
+      case Object::user: break;
     }
     builder.add(first);
     builder.add(second);

@@ -53,8 +53,11 @@ TEST_P(Specifications, AllowWhatThePlainObjectAllowsAndNumberItsStates) {
         const Object object = GetParam().object;
         const bool merges = object == Object::queue || object == Object::stack || object == Object::text || object == Object::list;
         for (const auto& [text, id] : known) {
-          if (text == plain.print()) ASSERT_EQ(id, state) << print(history) << text;
-          else if (!merges) ASSERT_NE(id, state) << print(history) << text << " and " << plain.print();
+          if (text == plain.print()) {
+            ASSERT_EQ(id, state) << print(history) << text;
+          } else if (!merges) {
+            ASSERT_NE(id, state) << print(history) << text << " and " << plain.print();
+          }
         }
         known.emplace_back(plain.print(), state);
       }

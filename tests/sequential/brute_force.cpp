@@ -75,6 +75,7 @@ bool apply(const History& h, OpId op, Contents& key) {
       key.items.clear();
       return true;
     }
+    case Object::user: break;
   }
   return false;
 }

@@ -64,7 +64,9 @@ Answer soon(const History& history) {
   const BaseRelations relations(history);
   Budget budget(Limits{.memory_bytes = std::size_t{1} << 20});
   const Finding finding = decide_sequential(relations, budget, Path::complete);
-  if (finding.answer == Answer::satisfied) EXPECT_EQ(replay(history, finding.witness), "");
+  if (finding.answer == Answer::satisfied) {
+    EXPECT_EQ(replay(history, finding.witness), "");
+  }
   return finding.answer;
 }
 
