@@ -132,7 +132,7 @@ Basic Paxos chooses one of several proposed values, once. Each node is both a *p
 
 So Paxos orders proposals by a unique number, the ProposalSN. A proposer first has a majority promise to refuse lower numbers. If any report accepted values, it adopts the one with the highest ProposalSN. Then it asks a majority to accept. Once a value is chosen, later proposers can propose no other.
 
-[Run it by hand](playground.md "#/store/paxos"), or [try to make it decide two values](playground.md "#/exercise/16"). [`clio explore`](store.md#all-schedules) tries all schedules of a small cluster.
+[Run it by hand](playground.md "#/store/paxos"), or [try to make it decide two values](playground.md "#/exercise/16"). In a terminal, run a [scenario](store.md#scenarios-and-traces) such as `paxos_back_off.json`, or let [`clio explore`](store.md#all-schedules) try all schedules.
 
 ### Paxos is not live
 
