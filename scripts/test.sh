@@ -1,18 +1,48 @@
 #!/usr/bin/env bash
-# Installs what is missing, builds everything, and runs all tests at their bounded sizes.
-# usage: scripts/test.sh [--quick] [CTEST OPTION...]
-# --quick leaves out the tests that need a browser, a real store, a package or a mutant, and the slow ones that tests/CMakeLists.txt lists.
+# Installs what is missing, builds the tests, and runs them.
+# usage: scripts/test.sh [CTEST OPTION...]                 all but tests/long-tests.txt and what needs a browser, a real store or a package
+#        scripts/test.sh --all [CTEST OPTION...]           all tests
+#        scripts/test.sh --quick FOLDER [CTEST OPTION...]  the tests of tests/FOLDER, compiled a file at a time in build-dev
 set -euo pipefail
 cd "$(dirname "$0")/.."
-configure=(-DCLIO_BUILD_TESTS=ON) select=()
-if [[ ${1:-} == --quick ]]; then
-  shift
-  scripts/install-dependencies.sh
-  configure+=(-DCLIO_BUILD_MUTANTS=OFF)
-  select=(--build-config quick --label-regex '^(quick|c_api|python|mutants)$')  # of `mutants`, the checks of their tables and rules remain
-else
-  scripts/install-dependencies.sh --browser
-fi
-cmake --preset release "${configure[@]}" >/dev/null
-cmake --build build
-exec ctest --test-dir build --output-on-failure --no-tests=error --parallel "$(nproc)" "${select[@]}" "$@"
+cores=$(getconf _NPROCESSORS_ONLN)
+
+# announce CPU_MINUTES: docs/speed.md has the measurements.
+announce() {
+  local minutes=$((($1 + cores - 1) / cores))
+  echo "With $cores processors, the first run after scripts/demo.sh takes about $((minutes < 5 ? 5 : minutes)) minutes."
+}
+
+run_tests() { exec ctest --output-on-failure --no-tests=error --parallel "$cores" "$@"; }
+
+case ${1:-} in
+  --quick)
+    folder=$(basename -- "${2:-.}")
+    if [[ $folder == .* || ! -d tests/$folder ]]; then
+      echo "clio: --quick needs one of these folders: $(cd tests && printf '%s ' */ | tr -d /)" >&2
+      exit 2
+    fi
+    targets=(clio clio_c)  # what scripts test
+    ! compgen -G "tests/$folder/*_test.c*" >/dev/null || targets=("clio_${folder}_tests")
+    if [[ ! -f build-dev/build.ninja ]]; then
+      scripts/install-dependencies.sh
+      cmake --preset dev >/dev/null
+    fi
+    cmake --build build-dev --target "${targets[@]}"
+    run_tests --test-dir build-dev --label-regex "^$folder\$" "${@:3}"
+    ;;
+  --all)
+    announce 80
+    scripts/install-dependencies.sh --browser
+    cmake --preset release -DCLIO_BUILD_TESTS=ON >/dev/null
+    cmake --build build
+    run_tests --test-dir build "${@:2}"
+    ;;
+  *)
+    announce 34
+    scripts/install-dependencies.sh
+    cmake --preset release -DCLIO_BUILD_TESTS=ON >/dev/null
+    cmake --build build --target clio_short_tests
+    run_tests --test-dir build --build-config short --label-regex '^(short|c_api|python)$' "$@"
+    ;;
+esac

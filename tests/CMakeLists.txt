@@ -22,12 +22,13 @@ set_source_files_properties(oracle/enumerate_transactions.cpp PROPERTIES SKIP_UN
 target_link_libraries(clio_oracle PUBLIC clio_test_support PRIVATE clio_build_options)
 target_compile_options(clio_oracle PRIVATE $<$<CONFIG:Debug>:-O1>)
 
-# `scripts/test.sh --quick` runs each program as one test, because a process for each of thousands of tests costs more than most tests do. It leaves out these slow ones.
-string(JOIN ":" clio_slow_tests
-  "All/Documents.ShowWhatTheProgramDoes/store" "All/Documents.ShowWhatTheProgramDoes/own_server" "ExampleStore.*"
-  "All/Documents.ShowWhatTheProgramDoes/maelstrom"
-  "Comparisons.*" "Formats/Hostile.*" "PlantedChange.FailsInTheLayoutThatTheDocumentsShow"
-  "Registers/AllHistories.AreJudgedAsDefined/4Operations*")
+# scripts/test.sh builds this target, and runs each program as one test of the configuration `short`, without the long tests.
+# A process for each of thousands of tests costs more than most tests do. With --all, each test is one of its own.
+add_custom_target(clio_short_tests)
+add_dependencies(clio_short_tests clio clio_c clio_documents)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS long-tests.txt)
+file(STRINGS long-tests.txt clio_long_tests REGEX "^[^#]")
+list(JOIN clio_long_tests ":" clio_long_tests)
 
 # Mutants of a header compile these again, and leave their objects out.
 set_source_files_properties(causal/session_guarantees_test.cpp linearizable/methods_test.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
@@ -50,11 +51,13 @@ foreach(folder IN LISTS clio_test_folders)
     endforeach()
     if(TARGET clio_program AND of_the_program)
       target_link_libraries(clio_${folder}_tests PRIVATE clio_program)
+      add_dependencies(clio_${folder}_tests clio)
     endif()
     gtest_discover_tests(clio_${folder}_tests DISCOVERY_MODE PRE_TEST PROPERTIES LABELS ${folder} TIMEOUT 3600)
     if(NOT folder STREQUAL systems)
-      add_test(NAME Quick.${folder} CONFIGURATIONS quick COMMAND clio_${folder}_tests --gtest_brief=1 --gtest_filter=-${clio_slow_tests})
-      set_tests_properties(Quick.${folder} PROPERTIES LABELS quick TIMEOUT 3600)
+      add_dependencies(clio_short_tests clio_${folder}_tests)
+      add_test(NAME Short.${folder} CONFIGURATIONS short COMMAND clio_${folder}_tests --gtest_brief=1 --gtest_filter=-${clio_long_tests})
+      set_tests_properties(Short.${folder} PROPERTIES LABELS short TIMEOUT 3600)
     endif()
   endif()
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt)

@@ -13,4 +13,4 @@ add_executable(clio_planted "${PROJECT_SOURCE_DIR}/src/cli/main.cpp" "${CMAKE_CU
 target_link_libraries(clio_planted PRIVATE clio_program clio_build_options)
 target_link_options(clio_planted PRIVATE "${take_the_patched_one}")
 set_target_properties(clio_planted PROPERTIES UNITY_BUILD OFF RUNTIME_OUTPUT_DIRECTORY "${CMAKE_CURRENT_BINARY_DIR}")
-add_dependencies(clio_gate_tests clio clio_planted)
+add_dependencies(clio_gate_tests clio_planted)

@@ -7,7 +7,7 @@ mutant(NAME heartbeats_are_steps TESTS clio_search_tests FILE src/run/signs.cpp
   CAUGHT_BY "Signs.TellHeartbeatsFromRequestsAndTheirReplies")
 mutant(NAME rounds_ignore_new_leaders TESTS clio_search_tests FILE src/run/rounds.cpp
   FIND "count_steps(now, steps_after_election_);" REPLACE "count_steps(now, steps_left_);"
-  CAUGHT_BY "PlayedRounds.EndAFewStepsAfterALeaderAppears")
+  CAUGHT_BY "PlayedRounds.EndAFewStepsAfterALeaderAppears" FEW)
 mutant(NAME a_swarm_draws_what_is_given TESTS clio_search_tests FILE src/run/world.cpp
   FIND "if (!fixed.contains(name)) setting = value;" REPLACE "setting = value;"
   CAUGHT_BY "Swarm.DrawsTheSettingsThatAreNotFixed")

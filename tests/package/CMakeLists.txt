@@ -34,4 +34,4 @@ add_test(NAME Package.IncludesThePlaygroundWhereItWasBuilt
 set_tests_properties(Package.IncludesThePlaygroundWhereItWasBuilt PROPERTIES LABELS package TIMEOUT 600)
 
 add_test(NAME Package.KeepsEveryReleasedName COMMAND ${PROJECT_SOURCE_DIR}/scripts/public_names.py)
-set_tests_properties(Package.KeepsEveryReleasedName PROPERTIES LABELS "package;quick" TIMEOUT 120)
+set_tests_properties(Package.KeepsEveryReleasedName PROPERTIES LABELS "package;short" TIMEOUT 120)
