@@ -32,7 +32,7 @@ case ${1:-} in
     run_tests --test-dir build-dev --label-regex "^$folder\$" "${@:3}"
     ;;
   --all)
-    announce 80
+    announce 77
     scripts/install-dependencies.sh --browser
     cmake --preset release -DCLIO_BUILD_TESTS=ON >/dev/null
     cmake --build build
