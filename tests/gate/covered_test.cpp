@@ -136,7 +136,7 @@ TEST_F(CoveredGate, TakesAHeldLockForUntestedButNotForUnavailable) {
 TEST_F(CoveredGate, TakesNoRefusalOfAScriptForAnUpdate) {
   use_moody_store("alone conflicts");
   ask_majority({{"keys", 1}, {"object", "versioned-register"}});
-  config_["limits"]["shrink"] = 1;
+  config_["limits"]["timeout"] = 1;  // no verdict is needed, and the search is long
   gate();
   EXPECT_EQ(result().cases.at(0).coverage.majority_served, (run::Coverage::Share{1, 0})) << said();
 }
