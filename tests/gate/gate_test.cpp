@@ -188,6 +188,9 @@ TEST_F(Gates, SpendATimeBudgetOnAllCasesAlike) {
   EXPECT_GE(result.cases[0].runs, 1u);
   for (const CaseResult& one : result.cases) EXPECT_TRUE(one.failures.empty()) << text_report(result);
   EXPECT_LE(result.cases[0].runs - result.cases[1].runs, 1u);
+  if (result.cases[1].runs >= 12) {  // with fewer runs, a promise may be untested
+    EXPECT_EQ(exit_status_of(result), ExitStatus::holds) << text_report(result);
+  }
 }
 
 // Real systems.
