@@ -5,9 +5,9 @@
 #        scripts/test.sh --quick FOLDER [CTEST OPTION...]  the tests of tests/FOLDER, compiled a file at a time in build-dev
 set -euo pipefail
 cd "$(dirname "$0")/.."
-cores=$(getconf _NPROCESSORS_ONLN)
+cores=$(nproc)
 
-# announce CPU_MINUTES: docs/speed.md has the measurements.
+# announce CPU_MINUTES: says how long that takes here. docs/speed.md has the measurements.
 announce() {
   local minutes=$((($1 + cores - 1) / cores))
   echo "With $cores processors, the first run after scripts/demo.sh takes about $((minutes < 5 ? 5 : minutes)) minutes."
@@ -22,7 +22,7 @@ case ${1:-} in
       echo "clio: --quick needs one of these folders: $(cd tests && printf '%s ' */ | tr -d /)" >&2
       exit 2
     fi
-    targets=(clio clio_c)  # what scripts test
+    targets=(clio clio_c)  # for a folder whose tests are scripts
     ! compgen -G "tests/$folder/*_test.c*" >/dev/null || targets=("clio_${folder}_tests")
     if [[ ! -f build-dev/build.ninja ]]; then
       scripts/install-dependencies.sh
