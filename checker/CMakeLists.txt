@@ -9,7 +9,8 @@ if(NOT Boost_FOUND OR NOT CLIO_CADICAL)
 endif()
 
 clio_tiered_library(clio_checker SOURCES ${clio_checker_sources}
-  HOT "asynchronous/(changed_histories|sweep)" "along_times/(beam|moves)" engines/merged_order sequential/key_clusters
+  HOT "asynchronous/(changed_histories|sweep)" "along_times/(beam|moves)" sequential/key_clusters
+      "engines/(merged_order|specification_search|state_set)"
       "causal/(arbitration_order|causal_past|events|process_order|replicas|session_guarantees|sources)"
       "linearizable/(chains|eager|insertion|lifo_search|object_search|object_system|register_[a-z]+|time_order|zones)"
       "transactional/(causal_past|list_accesses|order_graph|orders|read_atomic|read_committed|register_accesses)"
