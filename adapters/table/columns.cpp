@@ -476,8 +476,8 @@ std::string Columns::missing() const {
     if (empty != columns_.end() && guesses.empty())
       return "found nothing in the column " + shown(empty->name) + "; expected the " + std::string(name_of(field)) + " in each row";
     fields += (fields.empty() ? "" : " and no ") + std::string("column for the ") + std::string(name_of(field));
-    // Processes and operations repeat, and the ids of requests do not.
-    std::stable_partition(left.begin(), left.end(), [&](std::size_t c) { return columns_[c].repeats; });
+    // Processes and operations repeat and vary. The ids of requests do not repeat, and a label of the whole log does not vary.
+    std::stable_partition(left.begin(), left.end(), [&](std::size_t c) { return columns_[c].repeats && columns_[c].words.size() > 1; });
     const auto likely = std::find_if(left.begin(), left.end(), [&](std::size_t c) {
       const Column& column = columns_[c];
       if (column.words.front().starts_with('{') || column.words.front().starts_with('[')) return false;

@@ -304,13 +304,16 @@ std::string TableReader::look_for_keys() const {
     std::copy_if(unknown_.begin(), unknown_.end(), std::back_inserter(open),
                  [&](std::size_t c) { return !names_.field(columns_[c].name); });
     if (open.size() < 2) return {};  // that is where the values are
-    const auto fewer = [&](std::size_t a, std::size_t b) { return columns_[a].words.size() < columns_[b].words.size(); };
-    const std::size_t key = *std::min_element(open.begin(), open.end(), fewer);
-    // Values that were read repeat, and the ids of requests do not.
-    auto value = std::find_if(open.begin(), open.end(), [&](std::size_t c) { return c != key && columns_[c].repeats; });
-    if (value == open.end()) value = std::find_if(open.begin(), open.end(), [&](std::size_t c) { return c != key; });
+    // Among more than two columns Clio names none: a wrong one for the value can make a violated history pass.
+    std::string key = "COLUMN";
+    std::string value = "COLUMN";
+    if (open.size() == 2) {
+      key = columns_[open[0]].name;
+      value = columns_[open[1]].name;
+      if (columns_[open[1]].words.size() < columns_[open[0]].words.size()) std::swap(key, value);
+    }
     return "found no columns for the key and the value; the others are " + columns_.list(open) +
-           ". Say which they are, such as: " + command(options_, {{"key", columns_[key].name}, {"value", columns_[*value].name}}) +
+           ". Say which they are, such as: " + command(options_, {{"key", key}, {"value", value}}) +
            " (what says nothing of the operations: ignore=COLUMN)";
   }
   for (const std::size_t c : unknown_) {

@@ -156,9 +156,16 @@ TEST(Table, SuggestsMappingsThatKeepTheUsersAndSkipIdsOfRequests) {
   const char* text = "ticket,app,statement,account,balance,sent,received\nr1,a,put,x,1,0,1\nr2,a,get,x,1,2,3\nr3,b,get,x,2,4,5\n";
   EXPECT_TRUE(read(text).ends_with("--columns process=app,op=statement FILE")) << read(text);
   ReadOptions options{.columns = {{"process", "app"}, {"op", "statement"}}};
-  EXPECT_NE(read(text, options).find("key=account,value=balance FILE"), std::string::npos) << read(text, options);
+  EXPECT_NE(read(text, options).find("key=COLUMN,value=COLUMN FILE"), std::string::npos) << read(text, options);
   options.columns = {{"process", "app"}, {"op", "statement"}, {"ignore", "ticket"}, {"key", "account"}, {"value", "balance"}};
   EXPECT_TRUE(notes(text, options).back().ends_with("value=balance,call=sent,return=COLUMN")) << notes(text, options).back();
+}
+
+TEST(Table, SuggestsNoConstantColumnAsTheProcessOrTheValue) {
+  const std::string process = read("app,env,op,key,value\na,prod,read,x,1\nb,prod,write,x,1\n");
+  EXPECT_TRUE(process.ends_with("--columns process=app FILE")) << process;
+  const std::string value = read("process,op,account,balance,attempt\na,write,x,5,1\nb,read,x,7,1\n");
+  EXPECT_NE(value.find("--columns key=COLUMN,value=COLUMN FILE"), std::string::npos) << value;
 }
 
 TEST(Table, NamesWhatItLeavesOut) {
