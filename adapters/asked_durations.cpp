@@ -54,7 +54,7 @@ Warning why_none_settled(const History& history, Time after) {
     (settled_reads(history, middle).empty() ? marks_none : marks_some) = middle;
   }
   const TimeUnit& unit = history.header().time_unit;
-  const std::string longest = "; the longest duration that marks one is " + typable_time(marks_some, unit, Rounding::down);
+  const std::string longest = "; " + typable_time(marks_some, unit, Rounding::down) + " would mark one";
   return {code,
           none + ": none was called " + duration_text(after, unit) + " or more after the last ok update of its key had returned" + longest,
           none + longest};

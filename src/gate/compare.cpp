@@ -374,8 +374,10 @@ class Comparison {
     const bool simulated = now.repeatable();
     if (ratio && std::abs(*ratio - 1) <= (simulated ? 0 : tolerances_.staleness)) return;
     const bool grown = ratio.value_or(1) > 1 && was.kind != Kind::at_least, shrunk = ratio.value_or(1) < 1 && is.kind != Kind::at_least;
-    const std::string text = now.name + ": the least staleness bound " + (grown ? "has grown" : shrunk ? "has shrunk" : "may have changed") + ": " +
-                             bound_text(was) + " before, now " + bound_and_read_text(is);
+    std::string change = grown ? "has grown" : shrunk ? "has shrunk" : "may have changed";
+    if ((grown || shrunk) && bound_text(was) == bound_text(is)) change += " by less than 1 %";
+    const std::string text =
+        now.name + ": the least staleness bound " + change + ": " + bound_text(was) + " before, now " + bound_and_read_text(is);
     const bool counts = simulated && classes_count(now) && contains(now.expect.keeps, &kBoundedStaleness) && common.contains(is.seed);
     grown && counts && ratio.value_or(1) > 1 + tolerances_.staleness ? weakened(text) : changed(text);
   }

@@ -208,7 +208,7 @@ TEST(AskedDurations, TheyOverrideTheBoundAndAddMarks) {
   EXPECT_EQ(history_in("native", text, {.staleness = typed_duration("2.9ms")}).header().staleness, 2);
   EXPECT_EQ(marks_of(history_in("native", text, {.settled_after = typed_duration("5ms")})), ".FF");
   EXPECT_EQ(marks_of(history_in("native", text, {.settled_after = typed_duration("5.1ms")})), "..F");
-  EXPECT_TRUE(has_note(history_in("native", text, {.settled_after = typed_duration("1s")}), "longest duration that marks one is 25ms"));
+  EXPECT_TRUE(has_note(history_in("native", text, {.settled_after = typed_duration("1s")}), "; 25ms would mark one"));
   const History plain = history_in("native", text, {.settled_after = typed_duration("5")});
   EXPECT_TRUE(has_note(plain, "it is 5ms"));
   EXPECT_EQ(marks_of(plain), ".FF");

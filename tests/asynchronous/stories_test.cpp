@@ -3,6 +3,7 @@
 
 #include <string>
 
+#include "adapters/format.hpp"
 #include "checker/check.hpp"
 #include "tests/support/histories.hpp"
 
@@ -102,6 +103,18 @@ TEST(TooStale, GivesTheSumThatACounterMustHaveReached) {
 TEST(TooStale, NamesTheElementThatAReadMisses) {
   EXPECT_EQ(story(kBoundedStaleness, "# object: set\n# staleness: 3\nP1: A(s)1 A(s)2           R(s)[1]"),
             "stale-read: P1 did not find 2, though P1 itself had added it before. The read is at least 12 stale, and the bound is 3.");
+}
+
+TEST(TooStale, GivesMoreDigitsCloseToTheBound) {
+  const auto explanation = [](const std::string& bound) {
+    const std::string text = R"({"clio":1,"object":"list","time_unit":"ms","staleness":")" + bound + R"("}
+{"process":0,"op":"append","key":"x","value":1,"call":0,"return":5}
+{"process":1,"op":"read","key":"x","value":[],"call":12405,"return":12406}
+)";
+    return check(load_bytes("stale.jsonl", text).value().history, kBoundedStaleness).counterexample.value().explanation;
+  };
+  EXPECT_TRUE(explanation("12.2s").ends_with(" The read is at least 12.4 s stale, and the bound is 12.2s.")) << explanation("12.2s");
+  EXPECT_TRUE(explanation("1s").ends_with(" The bound is 1s.")) << explanation("1s");
 }
 
 TEST(Eventual, NeverPassesWithoutAFinalReadOfEveryWrittenKey) {

@@ -262,6 +262,8 @@ TEST(StalenessAgainstABase, FailsOnlyForASimulatedCaseThatKeepsABound) {
   EXPECT_EQ(against_base(needing(ten, "1s", Source::client), needing(bit_more, "1s", Source::client)), "");
   EXPECT_EQ(against_base(needing(ten), needing(bit_more)), "the least staleness bound has grown: 10ms before, now 10.5ms (seed 2)");
   EXPECT_EQ(against_base(needing(twenty), needing(ten)), "the least staleness bound has shrunk: 20ms before, now 10ms (seed 2)");
+  EXPECT_EQ(against_base(needing(LeastBound{.bound = "9.999ms"}), needing(ten)),
+            "the least staleness bound has grown by less than 1 %: 10ms before, now 10ms (seed 2)");
   EXPECT_EQ(against_base(needing(std::nullopt), needing(ten)), "");
   EXPECT_EQ(against_base(needing(ten), needing(ten)), "");
   EXPECT_EQ(against_base(needing(LeastBound{.kind = LeastBound::Kind::at_least}), needing(ten)),
