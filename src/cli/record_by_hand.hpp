@@ -3,7 +3,9 @@
 #include <span>
 #include <string>
 
+#include "src/cli/console.hpp"
 #include "src/cli/record_request.hpp"
+#include "src/judgement/judgement.hpp"
 #include "src/record/scenario_file.hpp"
 
 namespace clio {

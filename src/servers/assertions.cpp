@@ -7,6 +7,7 @@
 
 #include "adapters/text/utf8.hpp"
 #include "src/servers/launch.hpp"
+#include "src/text/words.hpp"
 
 namespace clio {
 namespace {
