@@ -60,7 +60,7 @@ enum class Backlog : std::uint8_t { none, some };
 ///
 ///     Watch watch({.models = {&kLinearizable}});
 ///     watch.feed(piece);                                                    // cut anywhere
-///     for (const Violation& violation : watch.judge().value()) ...
+///     const std::vector<Violation> violations = watch.judge().value();
 ///
 /// Holds the lines that may still matter and judges them with check(), so its answers are those of check() on the whole recording, or
 /// unknown. Lines go when nothing later can concern them (needed_later()), or when there is no room for them; then the models that they may

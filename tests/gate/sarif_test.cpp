@@ -108,7 +108,9 @@ TEST(SarifReport, GivesEachFindingAFingerprintThatCodeScanningUses) {
 
 /// What GitHub's page on SARIF calls required of a rule, and how long it may be.
 TEST(SarifReport, DescribesItsRulesAsCodeScanningNeedsThem) {
-  for (const SarifJson& rule : report_of(GateResult{})["runs"][0]["tool"]["driver"]["rules"]) {
+  const SarifJson rules = report_of(GateResult{})["runs"][0]["tool"]["driver"]["rules"];
+  ASSERT_FALSE(rules.empty());
+  for (const SarifJson& rule : rules) {
     for (const char* text : {"shortDescription", "fullDescription", "help"}) {
       const std::string said = rule[text]["text"];
       EXPECT_FALSE(said.empty()) << rule["id"];
