@@ -415,7 +415,7 @@ class Gate {
 
 std::optional<std::string> refusal(const Config& config, const std::string& program) try {
   for (const Case& one : config.cases) {
-    if (const auto why = one.runs->refusal({.program = program, .limit = one.limits.run})) return "\"" + one.name() + "\" cannot be run: " + *why;
+    if (const auto why = one.runs->refusal({.program = program})) return "\"" + one.name() + "\" cannot be run: " + *why;
   }
   return std::nullopt;
 } catch (const std::runtime_error& error) {
