@@ -25,6 +25,7 @@ case ${1:-} in
     targets=(clio clio_c)  # for a folder whose tests are scripts
     ! compgen -G "tests/$folder/*_test.c*" >/dev/null || targets=("clio_${folder}_tests")
     if [[ ! -f build-dev/build.ninja ]]; then
+      echo "The first build compiles each file alone. With $cores processors that can take $(((100 + cores - 1) / cores)) minutes."
       scripts/install-dependencies.sh
       cmake --preset dev >/dev/null
     fi
