@@ -304,14 +304,10 @@ std::string TableReader::look_for_keys() const {
     std::copy_if(unknown_.begin(), unknown_.end(), std::back_inserter(open),
                  [&](std::size_t c) { return !names_.field(columns_[c].name); });
     if (open.size() < 2) return {};  // that is where the values are
-    // Among more than two columns Clio names none: a wrong one for the value can make a violated history pass.
-    std::string key = "COLUMN";
-    std::string value = "COLUMN";
-    if (open.size() == 2) {
-      key = columns_[open[0]].name;
-      value = columns_[open[1]].name;
-      if (columns_[open[1]].words.size() < columns_[open[0]].words.size()) std::swap(key, value);
-    }
+    // A wrong suggestion can make a violated history pass. So Clio names only two columns whose order and variety both suit key and value.
+    const bool is_clear = open.size() == 2 && columns_[open[0]].words.size() <= columns_[open[1]].words.size();
+    const std::string key = is_clear ? columns_[open[0]].name : "COLUMN";
+    const std::string value = is_clear ? columns_[open[1]].name : "COLUMN";
     return "found no columns for the key and the value; the others are " + columns_.list(open) +
            ". Say which they are, such as: " + command(options_, {{"key", key}, {"value", value}}) +
            " (what says nothing of the operations: ignore=COLUMN)";

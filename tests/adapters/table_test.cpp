@@ -168,6 +168,11 @@ TEST(Table, SuggestsNoConstantColumnAsTheProcessOrTheValue) {
   EXPECT_NE(value.find("--columns key=COLUMN,value=COLUMN FILE"), std::string::npos) << value;
 }
 
+TEST(Table, DoesNotSuggestTheKeyAsTheValueWhereValuesAreFewer) {
+  const std::string said = read("process,op,account,balance\na,write,x,5\nb,read,y,5\n");
+  EXPECT_NE(said.find("--columns key=COLUMN,value=COLUMN FILE"), std::string::npos) << said;
+}
+
 TEST(Table, NamesWhatItLeavesOut) {
   const char* text = "process,op,value,colour,call,return\n0,write,1,red,0,1\n";
   ASSERT_EQ(notes(text).size(), 1u);
