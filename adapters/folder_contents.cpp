@@ -13,6 +13,7 @@
 
 #include "adapters/edn/lexer.hpp"
 #include "adapters/formats/json/json.hpp"
+#include "adapters/formats/schedule/schedule.hpp"
 #include "adapters/input/compressed.hpp"
 #include "adapters/input/files.hpp"
 #include "adapters/input/input_text.hpp"
@@ -132,6 +133,11 @@ bool is_log_without_operations(const std::string& file, std::string_view beginni
   return loaded && loaded->history.empty();
 }
 
+/// A heading in Markdown looks like a schedule's comment, so a note that opens with an example looks like a schedule.
+bool is_note_with_a_schedule(const std::string& file, std::string_view beginning) {
+  return name_of(file).ends_with(".md") && recognises_schedule(beginning);
+}
+
 /// Sorts files while the folders that hold them are visited, each before those in it.
 class Sorter {
  public:
@@ -172,6 +178,7 @@ class Sorter {
     if (!text || text->text().empty()) return called_so != nullptr;
     const std::string_view beginning = text->text().substr(0, kBeginningBytes);
     if (is_report(beginning) || is_finding(beginning)) return false;
+    if (is_note_with_a_schedule(file, beginning)) return false;
     if (is_recognised(beginning)) return !is_log_without_operations(file, beginning);
     return called_so != nullptr && (!name_of(file).ends_with(".log") || is_log_of_run(file, *called_so));
   }

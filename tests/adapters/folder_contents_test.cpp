@@ -67,6 +67,14 @@ TEST_F(FolderOfHistories, AreNotWhatPeopleKeepBesideThem) {
                             "warnings.json"}));
 }
 
+TEST_F(FolderOfHistories, AreNotNotesThatOpenWithASchedule) {
+  file("README.md", "# Lost updates\n\n    r1[x=8] w1[x=6] c1\n\nEach file here has one.\n");
+  file("first", "r1[x=8] w1[x=6] c1\n");
+  look();
+  EXPECT_EQ(histories_, Names{"first"});
+  EXPECT_EQ(others_, Names{"README.md"});
+}
+
 TEST_F(FolderOfHistories, AreNotWhatClioWroteAboutThem) {
   file("run.jsonl", kNative);
   file("verdicts.jsonl", "{\"schema\":1,\"history\":\"run.jsonl\",\"operations\":1}\n");
