@@ -291,8 +291,8 @@ Story with_bound(const History& history, const LeastStaleness& needed, Story sto
   const auto missed = [&](OpId op) { return age_of(history, op, needed.read) == needed.at_least; };
   if (needed.outcome == LeastStaleness::Outcome::exact && story.blamed == needed.read && story.blamed != kNoOp &&
       story.explanation.find(". ") == std::string::npos && std::any_of(story.shown.begin(), story.shown.end(), missed)) {
-    const bool is_far = rounded_time(needed.at_least, unit, Rounding::down) > *history.header().staleness;
-    const std::string age = is_far ? measured_time(needed.at_least, unit) : duration_text(needed.at_least, unit);
+    const bool can_round = rounded_time(needed.at_least, unit, Rounding::down) > *history.header().staleness;
+    const std::string age = can_round ? measured_time(needed.at_least, unit) : duration_text(needed.at_least, unit);
     // A story about elements has the age already, but with two digits. Close to the bound, that may look like less than the bound.
     const bool is_close = needed.at_least - needed.at_least / 10 <= *history.header().staleness;
     const bool has_age = !is_close && has_elements(history.object()) && unit.exponent && history.header().order_for_times.empty();
