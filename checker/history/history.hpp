@@ -14,6 +14,7 @@
 
 #include "checker/history/history_column.hpp"
 #include "checker/history/ids.hpp"
+#include "checker/history/typed.hpp"
 #include "checker/history/value.hpp"
 #include "checker/history/warning.hpp"
 #include "checker/support/result.hpp"
@@ -111,6 +112,7 @@ struct Header {
   TimeUnit time_unit = {};
   std::optional<Time> staleness = std::nullopt;            ///< the bound of bounded-staleness, in the unit of the operations' times; not negative
   CodedNotes coded_notes = {};                             ///< add_note() fills this and `notes`; an entry counts only while its text is in `notes`
+  Typed typed = {};
 
   friend bool operator==(const Header&, const Header&) = default;
 };
