@@ -19,8 +19,8 @@ clio_tiered_library(clio_checker SOURCES ${clio_checker_sources}
       "measures/(missed_writes|staleness|two_atomicity)" "objects/(counter|register|user)_space" base_relations
       "validate/(causality|closed|closed_reads|definition|reads_apart|replay|snapshots|transactions)"
   # What finds words for a violation that has been found, and what works on few operations.
-  ONCE "explain/(objects/)?[a-z]+_(story|teller)" "asynchronous/(counterexamples|stories)" "models/[a-z_]+"
-       "explain/(ambiguous_cas|anomaly|cause|contradiction|core|describe|difference|explain|explaining_time|headline|inquiry)"
+  ONCE "explain/(objects/)?[a-z_]+_(story|teller)" "asynchronous/(counterexamples|stories)" "(models|textbook)/[a-z_]+" validate/schedules
+       "explain/(ambiguous_cas|anomaly|cause|complete_picture|contradiction|core|describe|difference|explain|explaining_time|headline|inquiry)"
        "explain/(offered_answers|phrases|right_answers|rounded_time|sentence|short_values|story|suspect|version_words|words)"
        "checker/(check|decisions|inference|unsure_cas|verdict)" history/duration history/notes support/assert support/nearest)
 target_sources(clio_checker PRIVATE $<TARGET_OBJECTS:clio_platform>)

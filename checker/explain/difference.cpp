@@ -30,6 +30,19 @@ std::string excerpt_of(const std::string& text, std::size_t position) {
   return Value((begin > 0 ? "…" : "") + text.substr(begin, end - begin) + (end < text.size() ? "…" : "")).to_json();
 }
 
+/// The elements that each list has exactly once, in the order of the first.
+Value::Array only_once_in_both(const Value::Array& first, const Value::Array& second) {
+  const std::multiset<Value> in_first(first.begin(), first.end()), in_second(second.begin(), second.end());
+  const auto once = [](const std::multiset<Value>& all, const Value& element) {
+    const auto [begin, end] = all.equal_range(element);
+    return begin != end && std::next(begin) == end;
+  };
+  Value::Array common;
+  std::copy_if(first.begin(), first.end(), std::back_inserter(common),
+               [&](const Value& element) { return once(in_first, element) && once(in_second, element); });
+  return common;
+}
+
 class ValueComparison {
  public:
   std::vector<Difference> found;
@@ -103,6 +116,8 @@ class ValueComparison {
       found.resize(before);
     }
     found.insert(found.end(), by_element.begin(), by_element.end());
+    if (only_once_in_both(got, expected) != only_once_in_both(expected, got))
+      found.push_back({.got = "another order" + place, .expected = {}});
   }
 };
 

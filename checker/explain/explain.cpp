@@ -16,9 +16,11 @@
 #include "checker/explain/ambiguous_cas.hpp"
 #include "checker/explain/answer_story.hpp"
 #include "checker/explain/cause.hpp"
+#include "checker/explain/complete_picture.hpp"
 #include "checker/explain/explaining_time.hpp"
 #include "checker/explain/few_elements.hpp"
 #include "checker/explain/likeliest_sources.hpp"
+#include "checker/explain/long_list_story.hpp"
 #include "checker/explain/object_story.hpp"
 #include "checker/explain/phrases.hpp"
 #include "checker/explain/shrink.hpp"
@@ -141,6 +143,7 @@ class Explainer {
       explain_built_in();
     }
     counterexample_.cause = cause_of(history_, counterexample_);
+    complete_picture(history_, model_, decide_, limits_, counterexample_);
   }
 
  private:
@@ -227,7 +230,8 @@ class Explainer {
       if (!budget_.spent_now()) story = story_of_versions(told, model_, operations, decide_, budget_);
       if (!story && budget_.spent_now()) degrade(counterexample_, "no cycle: " + budget_.reason());
     }
-    return story;
+    if (object != Object::list || !told.transactional() || (story && operations.size() <= kFewOperations)) return story;
+    return story_of_long_lists(history_, model_, operations, std::move(story), decide_, budget_);
   }
 
   /// These tellers get the recorded history, also where the reads of a set were cut down for shrinking.

@@ -7,7 +7,7 @@
 
 #include "checker/explain/explain.hpp"
 
-// Cuts a violation on sets or lists down to the few elements that show it. The history has no transactions.
+// Cuts a violation on sets or lists down to the few elements that show it. Only projected() and blamed_elements() take transactions.
 namespace clio {
 
 /// Some operations, as if the object had only some elements: other elements have no operations, and reads do not show them.

@@ -19,8 +19,8 @@ namespace clio {
 /// The usual ways in which a counter, set, queue, stack, list, text or mutex is violated, looked for in a violating core of any size. Nothing if
 /// it is none of them. Throws LimitReached once `budget` is spent.
 ///
-/// `history` is the whole history as it was recorded, without transactions: its other reads tell a lost update from a stale read. Where the
-/// object has elements, the model may be an asynchronous one. Cost: near-linear in the size of the history.
+/// `history` is the whole history as it was recorded: its other reads tell a lost update from a stale read. Only lists may have transactions.
+/// Where the object has elements, the model may be an asynchronous one. Cost: near-linear in the size of the history.
 [[nodiscard]] std::optional<Story> story_of_object(const History& history, const Model& model, std::span<const OpId> operations, const Words& words, Budget& budget);
 
 }  // namespace clio

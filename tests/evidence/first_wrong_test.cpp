@@ -236,7 +236,7 @@ TEST(FirstWrongAnswer, OfALongHistoryOfABankTakesOneSearchAndNoShrinking) {
   EXPECT_EQ(found.shown, std::vector{OpId{799}});
   EXPECT_EQ(found.operations.size(), 800U);
   EXPECT_EQ(decide_by_schedule(sub_history(history, found.operations).history, kLinearizable, budget).answer, Answer::violated);
-  EXPECT_LE(decisions, 2U);
+  EXPECT_LE(decisions, 3U);  // the last is about the picture
 }
 
 TEST(FirstWrongAnswer, WithTheUsualTotalShowsWhereItDiffers) {

@@ -95,13 +95,13 @@ TEST(VersionHeadlines, NameTheElementOfAnImpossibleRead) {
       decide_transactions);
 }
 
-TEST(VersionHeadlines, BlameAndShowWhatTheyNameOfALongCycle) {
+TEST(VersionHeadlines, NameAPartOfALongCycleAndShowAllOfIt) {
   const Counterexample found =
       explained(history_of("P1: W(a)1 R(b)-\nP2: W(b)2 R(c)-\nP3: W(c)3 R(d)-\nP4: W(d)4 R(e)-\nP5: W(e)5 R(a)-\n"), kSequential);
   EXPECT_EQ(found.explanation,
             "P1 missed P2's write of 2 to b, and P5 missed P1's write of 1 to a. No single order allows these and 3 more such reads.");
   EXPECT_EQ(found.blamed, OpId{9});
-  EXPECT_EQ(found.shown, (std::vector{OpId{0}, OpId{1}, OpId{2}, OpId{9}}));
+  EXPECT_EQ(found.shown, found.operations);
 }
 
 TEST(VersionHeadlines, BlameAnAbortedReadAndShowTheFailedWrite) {
