@@ -238,12 +238,10 @@ std::string headline_text(const Failure& failure) {
   if (failure.explanation.empty() || failure.model == nullptr) return failure.what;
   const std::string violated = std::string(failure.model->id) + " is violated";
   const std::string title = !failure.title.empty() ? failure.title : violated + (failure.anomaly.empty() ? "" : ": " + failure.anomaly);
-  if (failure.what.empty() || failure.what == violated) return title;
-  for (const std::string_view others : {", and so is ", ", and so are "}) {
-    const std::string begin = violated + std::string(others);
-    if (failure.what.starts_with(begin)) return title + "; also violated: " + failure.what.substr(begin.size());
-  }
-  return failure.what + "; " + title;
+  if (failure.what.empty()) return title;
+  if (!failure.what.starts_with(violated)) return failure.what + "; " + title;
+  // The run's other violated models are left out, because the picture need not violate them.
+  return title + failure.what.substr(std::min(failure.what.find("; "), failure.what.size()));
 }
 
 std::vector<std::string> cause_paragraphs(const Failure& failure) {

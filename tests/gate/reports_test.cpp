@@ -119,5 +119,14 @@ TEST(Words, ListAtMostTwentyOperations) {
   EXPECT_TRUE(has(violation_text({}, failure), "18, 19 and 10 more of runs/async/17/history.jsonl"));
 }
 
+TEST(Headline, NamesOnlyTheModelOfThePicture) {
+  Failure failure{.what = "eventual is violated, and so are linearizable and causal", .model = &kEventual};
+  failure.title = "eventual is violated: lost write";
+  failure.explanation = "Process 3 found no value.";
+  EXPECT_EQ(headline_text(failure), "eventual is violated: lost write");
+  failure.what += "; n0 exited";
+  EXPECT_EQ(headline_text(failure), "eventual is violated: lost write; n0 exited");
+}
+
 }  // namespace
 }  // namespace clio::gate
