@@ -175,7 +175,7 @@ const Format* recognise(std::string_view path, std::string_view beginning) {
   }
   if (kFormats.front().recognises(beginning)) return &kFormats.front();
   const Format* claimed = claiming(path);
-  return claimed || !is_table(beginning) ? claimed : format_named("csv");  // whose reader says which names it lacks
+  return claimed || !is_table(beginning) || lecture::resembles_lecture(beginning) ? claimed : format_named("csv");  // whose reader says which names it lacks
 }
 
 namespace {
@@ -272,6 +272,7 @@ Result<Loaded, std::vector<InputError>> load_input(const std::string& path, Resu
     if (!format->takes_columns) return whole_file("--columns says what the names of tables and JSON mean (formats csv and json); this is " + std::string(format->title) + ", whose names are fixed");
     if (options.columns.contains("final") && !options.object && format->id != "csv" && format->id != "json") return whole_file("--columns final=... names a column of a table; in this format, mark a read with :final? true");
   }
+  if (!format && resembles_schedule(text.substr(0, kBeginningBytes))) format = format_named("schedule");
   if (!format && lecture::resembles_lecture(text.substr(0, kBeginningBytes))) format = format_named("lecture");  // its reader names the mistake
   if (!format) return unknown_format(text, path);
   ReadOptions with_owner = options;
@@ -288,6 +289,10 @@ Result<Loaded, std::vector<InputError>> load_input(const std::string& path, Resu
   if (!history && !given && !options.object && format == &kFormats.front() && (names_in_json(text) == JsonNames::operations || is_log_of_statements(text))) {  // names of its own stand further below, such as an "error"
     format = format_named("json");
     history = format->read(text, with_owner);
+  }
+  if (!history && !given && format->id == "lecture" && resembles_schedule(text.substr(0, kBeginningBytes))) {
+    format = format_named("schedule");
+    history = read_as_object(*format, text, with_owner);
   }
   if (!history && !given && options.columns.empty() && was_wrong_guess(*format, text, history.error().front())) return unknown_format(text, path);
   const bool skips_lines = format->id == "json" || format->id == "jepsen-log";

@@ -34,7 +34,7 @@ constexpr std::size_t kOkForDurationsMin = 20;  // fewer say nothing about what 
 
 class Linter {
  public:
-  explicit Linter(const BaseRelations& relations) : history_(relations.history()), base_(relations), clocked_(relations.history().timed() && !times_are_places(relations.history())) {}
+  explicit Linter(const BaseRelations& relations) : history_(relations.history()), base_(relations), clocked_(relations.history().timed() && !times_are_places(relations.history()) && !is_typed(relations.history())) {}
 
   std::vector<LintFinding> run() &&;
 
@@ -66,7 +66,7 @@ class Linter {
     return name.is_null() ? std::string() : " of key " + shortened(name).to_json();
   }
   /// Clio records every timeout of its own as unknown and goes on with the process, so it needs no advice about either.
-  [[nodiscard]] bool recorded_by_clio() const { return history_.header().about.starts_with("clio record "); }
+  [[nodiscard]] bool recorded_by_clio() const { return clio::recorded_by_clio(history_); }
   [[nodiscard]] std::string op_text(OpId op) const { return "operation " + std::to_string(index(history_.id_in_file(op))); }
   template <class Visit>
   void for_each_operation(Visit visit) const {
@@ -141,6 +141,15 @@ void Linter::look_for_similar_names() {
       report("similar-names", {std::nullopt, 1}, message, message);
       return;
     }
+    std::map<std::string, const std::string*> by_small_letters;
+    for (std::size_t i = 0; i < count && is_typed(history_); ++i) {
+      const std::string* text = name_of_position(i).as_string();
+      const std::string* other = text == nullptr ? text : by_small_letters.emplace(in_small_letters(*text), text).first->second;
+      if (other == text) continue;
+      const std::string message = *other + " and " + *text + " differ only in capitals, and are judged as two; spell the " + std::string(what) + " one way";
+      report("similar-names", {std::nullopt, 1}, message, message);
+      return;
+    }
     std::unordered_set<std::int64_t> integers;
     for (std::size_t i = 0; i < count; ++i) {
       if (const std::int64_t* n = name_of_position(i).as_int()) integers.insert(*n);
@@ -189,11 +198,11 @@ void Linter::look_at_failed_writes() {
   }
   if (tally.count == 0) return;
   const std::string subject = counted(tally.count, "read", "reads");
-  const bool own = recorded_by_clio();
+  const bool own = recorded_by_clio() || is_typed(history_);
   report("failed-writes-observed", tally,
          subject + " returned a value that only a failed write wrote (first: " + op_text(*tally.first) + " that of " +
              op_text(first_write) + "): this violates every model; " +
-             (own ? "the answer \"fail\" promises that a write never takes effect" : "was a timeout recorded as a failure? A timeout is \"unknown\""),
+             (own ? "a write that failed never takes effect" : "was a timeout recorded as a failure? A timeout is \"unknown\""),
          subject + " saw a failed write" + (own ? "" : "; if that timed out, record it as \"unknown\""));
 }
 
@@ -348,6 +357,10 @@ void Linter::look_at_sessions() {
                (uncertainty != 0 ? " plus the clock uncertainty" : "") + " (first: " + op_text(*touching.first) +
                "): in real time they are concurrent, so that linearizable does not keep the order of the process",
            subject + " concurrent with the process's previous one; a coarse clock?");
+  }
+  if (touching.count != 0 && history_.header().typed.as == Typed::As::diagram) {
+    const std::string brief = "operations of one process share a column, so linearizable does not keep their order";
+    report("touching-operations", touching, brief + " (first: " + op_text(*touching.first) + ")", brief);
   }
   if (abandoned.count != 0 && !recorded_by_clio()) {
     report("abandoned-operations", abandoned,

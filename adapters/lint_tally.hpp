@@ -31,6 +31,17 @@ struct Tally {
   return std::to_string(count) + ' ' + std::string(count == 1 ? one : many);
 }
 
+/// Whether somebody typed the history as a diagram or a schedule. Then no clock, recorder or store is behind it.
+[[nodiscard]] inline bool is_typed(const History& history) { return history.header().typed.as != Typed::As::nothing; }
+
+[[nodiscard]] inline bool recorded_by_clio(const History& history) { return history.header().about.starts_with("clio record "); }
+
+/// The text in small letters, as far as it is ASCII.
+[[nodiscard]] inline std::string in_small_letters(std::string text) {
+  for (char& c : text) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+  return text;
+}
+
 struct KeyValue {
   KeyId key;
   ValueId value;

@@ -60,6 +60,18 @@ std::string as_argument(const Value& value) {
   return quoted + "'";
 }
 
+/// Whether Clio started the store of this run, which it does in empty folders.
+bool started_by_clio(const History& history) {
+  const bool ran_already = history.header().name.starts_with("clients, ") || history.header().about.find(" --at ") != std::string::npos;
+  return recorded_by_clio(history) && !ran_already;
+}
+
+/// Whether two names or values are words that differ in their capitals alone.
+bool differ_in_capitals(const Value& a, const Value& b) {
+  return a.as_string() != nullptr && b.as_string() != nullptr && a != b &&
+         in_small_letters(*a.as_string()) == in_small_letters(*b.as_string());
+}
+
 class Detective {
  public:
   explicit Detective(const BaseRelations& relations) : base_(relations), history_(relations.history()) {}
@@ -117,8 +129,10 @@ class Detective {
 
     std::vector<OpId> first;
     for (const OpId op : unwritten) {
-      if (!compare_with_written(op, observed(op)) && !overwritten_before(op)) first.push_back(op);
+      if (!compare_with_written(op, observed(op)) && !is_slip_of_capitals(op) && !overwritten_before(op)) first.push_back(op);
     }
+    // In a diagram a read may stand left of its write by accident. Only a 0 suggests an initial value.
+    if (is_typed(history_)) std::erase_if(early, [&](OpId op) { return observed(op) != Value(0); });
     if (std::none_of(early.begin(), early.end(),
                      [&](OpId op) { return overwritten_before(op); })) {  // else times are wrong, which explains them all
       first.insert(first.end(), early.begin(), early.end());
@@ -128,10 +142,29 @@ class Detective {
     found_.too_early = std::move(early);
     const bool alike = agree(first) && !some_key_was_empty();
     for (const OpId op : unwritten) {
+      if (is_slip_of_capitals(op)) continue;
       if (!alike || !std::binary_search(first.begin(), first.end(), op)) look_elsewhere(op, observed(op));
     }
     report_confusions();
     report_first_reads(first, alike);
+  }
+  /// Whether a typed read has a write whose key or value is spelled with other capitals. Similar keys are reported by lint.cpp.
+  bool is_slip_of_capitals(OpId read) {
+    constexpr std::size_t kComparedMax = 1000;  // operations
+    if (!is_typed(history_) || history_.size() > kComparedMax) return false;
+    const Value key = history_.key_name(history_.key(read)), value = observed(read);
+    for (std::size_t i = 0; i < history_.size(); ++i) {
+      const OpId op = id_at<OpId>(i);
+      if (!puts_in(history_.kind(op))) continue;
+      const Value written = history_.value_at(history_.value(op));
+      if (written == value && differ_in_capitals(history_.key_name(history_.key(op)), key)) return true;
+      if (history_.key(op) != history_.key(read) || !differ_in_capitals(written, value)) continue;
+      const std::string message =
+          describe(written) + " and " + describe(value) + " differ only in capitals, and are judged as two; spell the value one way";
+      if (capitals_.count == 0 && capitals_.add(read)) report("similar-names", capitals_, message, message);
+      return true;
+    }
+    return false;
   }
   [[nodiscard]] bool comes_later(OpId write, OpId read) const {
     return history_.timed() ? base_.before_in_real_time(read, write) || (history_.transactional() && base_.session_ordered(read, write))
@@ -198,12 +231,23 @@ class Detective {
     });
     report_unwritten(unwritten);
     report_confusions();
-    if (left.count == 0) return;
+    if (left.count == 0 || is_typed(history_) || started_by_clio(history_) || seen_empty_before(*left.first)) return;
     const std::string subject = counted(left.count, "operation", "operations");
     report("earlier-data", left,
            subject + " found what nobody in this history had put there (first: " + op_text(*left.first) + at_key(*left.first) +
                "): was it left by an earlier run? Then begin each run with an empty store, or with new keys",
            subject + " found data from outside this run; start with an empty store");
+  }
+
+  /// Whether a read of the same key had found it empty.
+  [[nodiscard]] bool seen_empty_before(OpId later) const {
+    const std::span<const OpId> on_key = base_.on_key(history_.key(later));
+    return std::any_of(on_key.begin(), on_key.end(), [&](OpId op) {
+      if (history_.kind(op) != Kind::read || history_.status(op) != Status::ok || !in_real_time_order(history_, op, later)) return false;
+      Value small;
+      const Value::Array* const elements = history_.values().at(history_.value(op), small).as_array();
+      return elements != nullptr && elements->empty();
+    });
   }
 
   /// Reads of counters and texts that ended before anything was changed.
@@ -305,7 +349,9 @@ class Detective {
       report("other-key", elsewhere_,
              other_key_ + ", where " + op_text(*elsewhere_.first) + " read it" +
                  (elsewhere_.count == 1 ? "" : " (and " + std::to_string(elsewhere_.count - 1) + " more such reads)") +
-                 (key_confused_ ? ": a number is no string" : ": were keys mixed up, in the store or in the recording?"),
+                 (key_confused_        ? ": a number is no string"
+                  : is_typed(history_) ? ""
+                                       : ": were keys mixed up, in the store or in the recording?"),
              other_key_ + ", where it was read" + (key_confused_ ? ": a number is no string" : "; were keys mixed up?"));
     }
   }
@@ -313,7 +359,7 @@ class Detective {
     return std::all_of(reads.begin(), reads.end(), [&](OpId op) { return observed(op) == observed(reads.front()); });
   }
   void report_first_reads(const std::vector<OpId>& first, bool alike) {
-    if (first.empty()) return;
+    if (first.empty() || (!alike && started_by_clio(history_))) return;
     Tally tally;
     for (const OpId op : first) tally.add(op);
     const Value value = observed(*tally.first);
@@ -324,6 +370,9 @@ class Detective {
              what + describe(value) + ", which nobody had written yet" + where +
                  "): if keys hold that before any write, say so with --initial" + as_argument(value) + ", or in the header",
              what + describe(value) + "; if keys start with that, add --initial" + as_argument(value));
+    } else if (is_typed(history_)) {
+      const std::string advice = "; if keys start with values, write them above, as in \"# initial: x=1\"";
+      report("initial-value", tally, what + "a value that nobody wrote" + where + ")" + advice, "nobody wrote " + describe(value) + advice);
     } else {
       report("earlier-data", tally,
              what + "what nobody in this history had written yet" + where + " found " + describe(value) +
@@ -349,7 +398,7 @@ class Detective {
   OpsByValue put_;
   std::optional<FailedPuts> failed_;
   std::unordered_map<std::uint32_t, Place> places_;  // by value: a key that it was put into
-  Tally converted_, elsewhere_;
+  Tally converted_, elsewhere_, capitals_;
   std::string conversion_, other_key_;
   bool key_confused_ = false;  // the other key is the same number as a string, or the reverse
   UnwrittenReads found_;

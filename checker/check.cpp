@@ -14,6 +14,7 @@
 #include "checker/judged_as.hpp"
 #include "checker/kafka/kafka.hpp"
 #include "checker/scans/scans.hpp"
+#include "checker/textbook/textbook.hpp"
 #include "checker/unsure_cas.hpp"
 
 namespace clio {
@@ -50,6 +51,7 @@ std::vector<Verdict> decide_with_doubts(const BaseRelations& relations, std::spa
 }  // namespace
 
 std::string not_applicable(const History& history, const Model& model) {
+  if (textbook::is_schedule_model(model)) return textbook::not_applicable(history);
   if (model == kKafka || kafka::is_kafka(history.header())) return kafka::not_applicable(history, model);
   if (std::string why = history.transactional() ? "" : scans::not_applicable(history, model); !why.empty()) return why;
   if (model.change != Change::none) return asynchronous::not_applicable(history, model);
@@ -89,6 +91,7 @@ std::vector<Verdict> classify(const History& history, const CheckOptions& option
 
 std::vector<Verdict> classify(const BaseRelations& relations, const CheckOptions& options) {
   std::vector<const Model*> models;
+  if (textbook::not_applicable(relations.history()).empty()) models = {&kConflictSerializable, &kViewSerializable};
   for (const Model* model : relations.history().transactional() ? transaction_models() : operation_models()) {
     if (not_applicable(relations.history(), *model).empty()) models.push_back(model);
   }

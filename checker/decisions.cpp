@@ -25,6 +25,7 @@
 #include "checker/schedule.hpp"
 #include "checker/speculation.hpp"
 #include "checker/support/assert.hpp"
+#include "checker/textbook/textbook.hpp"
 #include "checker/validate/validate.hpp"
 #include "checker/views/process_views.hpp"
 
@@ -355,7 +356,10 @@ std::vector<Verdict> decide_models(const BaseRelations& relations, std::span<con
   const auto by_offsets = [&](const Model& model) { return model == kKafka || kafka::is_kafka(relations.history().header()); };
   for (std::size_t i = 0; i < models.size(); ++i) {
     verdicts[i].model = models[i];
-    if (by_offsets(*models[i])) {
+    if (textbook::is_schedule_model(*models[i])) {
+      verdicts[i] = textbook::decide(relations.history(), *models[i], options);
+      if (options.decided) options.decided(verdicts[i]);
+    } else if (by_offsets(*models[i])) {
       verdicts[i] = kafka::decide(relations, *models[i]);
       if (std::optional<Counterexample>& found = verdicts[i].counterexample; found && !options.explain) {
         found = Counterexample{.operations = found->operations, .degraded = "not explained and not validated, as was asked"};

@@ -24,6 +24,14 @@ constexpr std::array kAliases{
     Alias{"delta-atomic", &kBoundedStaleness},
     Alias{"delta-atomicity", &kBoundedStaleness},
     Alias{"eventual-consistency", &kEventual},
+    // As courses call them.
+    Alias{"atomic", &kLinearizable},
+    Alias{"atomic-consistency", &kLinearizable},
+    Alias{"SC", &kSequential},
+    Alias{"coherence", &kCache},
+    Alias{"coherent", &kCache},
+    Alias{"cache-coherence", &kCache},
+    Alias{"fifo", &kPram},
 };
 
 constexpr std::array kNoRows{
@@ -47,6 +55,10 @@ constexpr std::array kNoRows{
     NoRow{"strong-session-PL-2", "PL-2 with each session in its own order", &kReadCommitted, &kAdyaReadCommitted},
     NoRow{"strong-session-read-committed", "PL-2 with each session in its own order", &kReadCommitted, &kAdyaReadCommitted},
     NoRow{"convergence", "replicas end up equal, whatever they have lost or shown before", &kEventual, nullptr},
+    NoRow{"strict", "in courses on replication, each read returns the most recent write", nullptr, &kLinearizable},
+    NoRow{"strong", "courses mean one of two models", &kLinearizable, &kSequential},
+    NoRow{"processor", "pram, with one order of the writes of each key", &kSequential, &kPram},
+    NoRow{"safe", "a read that overlaps no write returns the last one", &kRegular, nullptr},
 };
 
 bool same(std::string_view a, std::string_view b) {
@@ -69,7 +81,7 @@ std::string nearest_models(std::string_view name) {
   const auto found = std::find_if(kNoRows.begin(), kNoRows.end(), [&](const NoRow& row) { return same(row.name, name); });
   if (found == kNoRows.end()) return {};
   if (found->stronger == &kEventual) return "Clio has no model " + std::string(name) + "; use -m eventual";
-  std::string text = "\"" + std::string(name) + "\" is no row of the table (" + std::string(found->meaning) + "); the nearest: ";
+  std::string text = "Clio has no model \"" + std::string(name) + "\" (" + std::string(found->meaning) + "); the nearest: ";
   if (found->stronger != nullptr) text += std::string(found->stronger->id) + ", which is at least as strong";
   if (found->stronger != nullptr && found->weaker != nullptr) text += ", and ";
   if (found->weaker != nullptr) text += std::string(found->weaker->id) + ", which is weaker";

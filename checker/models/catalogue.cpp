@@ -134,6 +134,17 @@ const Model kKafka{
     .meaning = "Each message has one offset, clients send and poll in the order of offsets and skip nothing, and every acknowledged message is polled in the end.",
     .sees = Visibility::nothing, .extends = Base::session_order, .agreed_by = Agreement::each_process, .scope = Scope::all_keys,
     .unit = Unit::operation, .needs_times = false, .judged = Judged::registers};
+// The columns do not define these two rows either: checker/textbook does.
+const Model kConflictSerializable{
+    .id = "conflict-serializable", .title = "Conflict serializability", .abbreviation = "CSR", .cite = "Eswaran, Gray, Lorie and Traiger 1976",
+    .meaning = "Some serial order of a schedule's transactions keeps the order of all conflicting steps: the precedence graph has no cycle.",
+    .sees = Visibility::nothing, .extends = Base::reads_from, .agreed_by = Agreement::everyone, .scope = Scope::all_keys,
+    .unit = Unit::transaction, .needs_times = false, .judged = Judged::registers};
+const Model kViewSerializable{
+    .id = "view-serializable", .title = "View serializability", .abbreviation = "VSR", .cite = "Bernstein, Hadzilacos and Goodman 1987",
+    .meaning = "Some serial order of a schedule's transactions gives each read the same write, and each key the same last write.",
+    .sees = Visibility::nothing, .extends = Base::reads_from, .agreed_by = Agreement::everyone, .scope = Scope::all_keys,
+    .unit = Unit::transaction, .needs_times = false, .judged = Judged::registers};
 
 namespace {
 
@@ -141,10 +152,11 @@ constexpr std::array kCatalogue{&kLinearizable, &kSequential,     &kCache,      
                                 &kPram,         &kReadYourWrites, &kMonotonicReads, &kMonotonicWrites,  &kWritesFollowReads,
                                 &kStrictSerializable, &kSerializable, &kStrongSnapshotIsolation, &kSnapshotIsolation, &kPrefix, &kReadAtomic, &kReadCommitted,
                                 &kAdyaSerializable, &kAdyaSnapshotIsolation, &kAdyaReadCommitted, &kRegular, &kBoundedStaleness, &kEventual,
-                                &kKafka};
+                                &kKafka, &kConflictSerializable, &kViewSerializable};
 
 constexpr std::size_t kOperationModels = 11;    // the first of them
 constexpr std::size_t kAsynchronousModels = 3;  // the last before kafka
+constexpr std::size_t kModelsFromKafka = 3;
 
 constexpr std::array kTransactionModels{&kStrictSerializable, &kSerializable,   &kSnapshotIsolation, &kPrefix,         &kCausalConvergent,
                                         &kReadAtomic,         &kReadCommitted,  &kReadYourWrites,    &kMonotonicReads, &kMonotonicWrites,
@@ -171,6 +183,7 @@ constexpr std::array kImplications{
     Implication{&kLinearizable, &kRegular, false},          Implication{&kLinearizable, &kBoundedStaleness, false},
     Implication{&kLinearizable, &kEventual, false},
     Implication{&kStrictSerializable, &kStrongSnapshotIsolation, false}, Implication{&kStrongSnapshotIsolation, &kSnapshotIsolation, false},
+    Implication{&kConflictSerializable, &kViewSerializable, false},
 };
 
 }  // namespace
@@ -178,7 +191,7 @@ constexpr std::array kImplications{
 std::span<const Model* const> catalogue() { return kCatalogue; }
 std::span<const Model* const> operation_models() { return std::span(kCatalogue).first(kOperationModels); }
 std::span<const Model* const> transaction_models() { return kTransactionModels; }
-std::span<const Model* const> asynchronous_models() { return std::span(kCatalogue).last(kAsynchronousModels + 1).first(kAsynchronousModels); }
+std::span<const Model* const> asynchronous_models() { return std::span(kCatalogue).last(kAsynchronousModels + kModelsFromKafka).first(kAsynchronousModels); }
 
 const Model* model_named(std::string_view id) {
   const auto found = std::find_if(kCatalogue.begin(), kCatalogue.end(), [&](const Model* m) { return m->id == id; });

@@ -20,6 +20,7 @@
 #include "checker/history/user_object.hpp"
 #include "checker/models/catalogue.hpp"
 #include "checker/support/ordered_work.hpp"
+#include "checker/textbook/textbook.hpp"
 #include "src/certificate/certificate.hpp"
 #include "src/cli/live_verdicts.hpp"
 #include "src/cli/longer_search.hpp"
@@ -92,6 +93,16 @@ class ViolationTally {
   std::string_view most_violated_;
   std::size_t most_ = 0, violating_ = 0, satisfying_ = 0;
 };
+
+/// Steps with values and without a commit are the lecture's notation too. Whoever asks for a model of schedules means a schedule.
+Result<Loaded, std::vector<InputError>> load_for(const Question& question, const std::string& path, const Format* format, const ReadOptions& reading) {
+  const auto is_of_schedules = [](const Model* model) { return textbook::is_schedule_model(*model); };
+  if (format == nullptr && std::any_of(question.models.begin(), question.models.end(), is_of_schedules)) {
+    Result<Loaded, std::vector<InputError>> schedule = load(path, format_named("schedule"), reading);
+    if (schedule || path == "-") return schedule;  // standard input can be read only once
+  }
+  return load(path, format, reading);
+}
 
 class CheckCommand final : public Command {
  public:
@@ -317,7 +328,7 @@ class CheckCommand final : public Command {
     }
     try {
       if (!input.error && inputs.size() > 1) return judge_together(inputs, format, reading, question);
-      if (!input.error) return judge(input.path, load(input.path, format, reading), question);
+      if (!input.error) return judge(input.path, load_for(question, input.path, format, reading), question);
       failed.error = input.error;
     } catch (const UserObjectError& wrong) {
       failed.error = InputError{.line = 0, .message = wrong.what()};

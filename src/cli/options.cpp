@@ -49,7 +49,6 @@ std::string instead_of_model(const std::string& name) {
     if (CLI::detail::to_lower(name) == CLI::detail::to_lower(std::string(model->abbreviation))) return unknown + "did you mean " + std::string(model->id) + "?";
   }
   const std::string asked = name.substr(0, name.find("consisten"));  // "causal-consistency" is causal, not causal-convergent
-  if (CLI::detail::to_lower(asked).starts_with("fifo")) return unknown + "did you mean pram?";  // Tanenbaum's name for it
   const std::vector<std::string_view> ids = ids_of(catalogue(), [](const Model* m) { return m->id; });
   std::vector<std::string_view> names = ids;
   for (const Alias& alias : aliases()) names.push_back(alias.name);

@@ -13,6 +13,8 @@
 #include "adapters/formats/lecture/pieces.hpp"
 #include "checker/explain/describe.hpp"
 #include "checker/history/parts.hpp"
+#include "checker/textbook/steps.hpp"
+#include "checker/textbook/textbook.hpp"
 #include "src/judgement/asynchrony.hpp"
 #include "src/judgement/violations.hpp"
 #include "src/text/fitting.hpp"
@@ -140,11 +142,15 @@ std::string Step::state_and_snapshot() const {
   return state + (*snapshot == 0 ? ", from an empty snapshot" : ", from the snapshot after " + std::to_string(*snapshot));
 }
 
+SubHistory part_to_draw(const History& history, const Model& model, std::span<const OpId> operations) {
+  return textbook::is_schedule_model(model) ? textbook::step_by_step(history, operations) : sub_history(history, operations);
+}
+
 Result<Picture, std::string> picture_of(const History& history) { return lanes_and_pieces(history); }
 
 Result<Picture, std::string> picture_of(const History& history, const Model& model, const Counterexample& counterexample, bool whole) {
   const DrawnOperations chosen = drawn_operations(history, model, counterexample, kPiecesMax);
-  const SubHistory drawn = sub_history(history, whole ? all_operations(history) : chosen.operations);
+  const SubHistory drawn = part_to_draw(history, model, whole ? all_operations(history) : chosen.operations);
   Result<Picture, std::string> picture = lanes_and_pieces(drawn.history, whole);
   if (!picture) return picture;
   if (whole) {

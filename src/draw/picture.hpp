@@ -73,6 +73,9 @@ inline constexpr std::size_t kPartsMax = 12;
 inline constexpr std::size_t kPiecesMax = 200;      ///< beyond, nobody sees anything in a picture
 inline constexpr std::size_t kLanesMax = 60;
 
+/// The sorted operations as a history of their own. For a model of schedules they stand in the order of their steps.
+[[nodiscard]] SubHistory part_to_draw(const History& history, const Model& model, std::span<const OpId> operations);
+
 /// The history alone. All three answer an error in words where there is too much to draw.
 [[nodiscard]] Result<Picture, std::string> picture_of(const History& history);
 /// The counterexample of a verdict on `history`: its operations and its cycle; with `whole` the history's other operations beside them.

@@ -100,12 +100,12 @@ bool fits_room(std::string_view text, const SketchForm& form) {
 
 }  // namespace
 
-std::string sketch_of(const History& history, const Counterexample& counterexample, const std::vector<OpId>& operations,
+std::string sketch_of(const History& history, const Model& model, const Counterexample& counterexample, const std::vector<OpId>& operations,
                       const SketchForm& form) {
   constexpr std::size_t kNameColumns = 20;
   constexpr std::array<std::size_t, 4> kOperationColumns{44, 32, 24, 16};
   if (operations.empty() || operations.size() > kPiecesMax) return {};
-  const SubHistory drawn = sub_history(history, operations);
+  const SubHistory drawn = part_to_draw(history, model, operations);
   const ShortValues short_values(history, operations);
   std::vector<std::string> texts;
   std::vector<std::string> names;

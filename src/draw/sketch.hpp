@@ -21,7 +21,7 @@ struct SketchForm {
 /// A few operations of a counterexample as lanes of text, with a line that explains the signs. Long values and names are cut to where
 /// they matter. Ends with a newline; empty if the operations do not fit into the room.
 /// Preconditions: `operations` are sorted; with arrows, they include those of the cycle.
-[[nodiscard]] std::string sketch_of(const History& history, const Counterexample& counterexample, const std::vector<OpId>& operations,
-                                    const SketchForm& form);
+[[nodiscard]] std::string sketch_of(const History& history, const Model& model, const Counterexample& counterexample,
+                                    const std::vector<OpId>& operations, const SketchForm& form);
 
 }  // namespace clio::draw

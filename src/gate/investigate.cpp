@@ -292,7 +292,7 @@ void explain_failure(const History& history, const Counterexample& counterexampl
   failure.shown_lines.erase(std::unique(failure.shown_lines.begin(), failure.shown_lines.end()), failure.shown_lines.end());
   failure.title = violation_title(history, *failure.model, counterexample);
   const std::vector<OpId>& shown = counterexample.shown.empty() ? counterexample.operations : counterexample.shown;
-  if (shown.size() <= kDrawnOperationsMax) failure.picture = draw::sketch_of(history, counterexample, shown, {.width = 94, .lines_max = 8});
+  if (shown.size() <= kDrawnOperationsMax) failure.picture = draw::sketch_of(history, *failure.model, counterexample, shown, {.width = 94, .lines_max = 8});
   failure.recorded_cause = counterexample.cause.value_or("");
   failure.meanwhile = meanwhile_text(history, counterexample);
   failure.remarks.insert(failure.remarks.end(), counterexample.remarks.begin(), counterexample.remarks.end());

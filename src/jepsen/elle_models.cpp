@@ -64,6 +64,8 @@ std::vector<ElleModel> elle_models() {
   std::vector<ElleModel> all(std::begin(kMeantByElle), std::end(kMeantByElle));
   for (const Alias& alias : aliases()) all.push_back({alias.name, alias.model, alias.model});
   for (const NoRow& row : models_without_row()) all.push_back({row.name, row.stronger, row.weaker});
+  const auto is_of_courses = [](const Model* row) { return row != nullptr && row->unit == Unit::operation && row->change == Change::none; };
+  std::erase_if(all, [&](const ElleModel& model) { return is_of_courses(model.violated_with); });
   return all;
 }
 

@@ -13,9 +13,11 @@
 #include "checker/history/user_object.hpp"
 #include "checker/schedule.hpp"
 #include "checker/support/async.hpp"
+#include "checker/textbook/textbook.hpp"
 #include "checker/validate/validate.hpp"
 #include "src/judgement/advice.hpp"
 #include "src/judgement/asynchrony.hpp"
+#include "src/judgement/exercises.hpp"
 #include "src/judgement/out_of_memory.hpp"
 
 namespace clio {
@@ -77,6 +79,7 @@ void warn(Judgement& judgement, const Question& question, const std::vector<Lint
   }
   if (!question.warn) return;
   for (Warning& warning : warnings_beside_eventual(judgement)) judgement.warnings.push_back(std::move(warning));
+  for (Warning& warning : warnings_on_an_exercise(judgement, question.options.limits)) judgement.warnings.push_back(std::move(warning));
 }
 
 /// k = 1 is linearizability, which may be known already, or known to be beyond the limits. A measure beside the verdicts gets less than
@@ -140,7 +143,8 @@ void answer(Judgement& judgement, const BaseRelations& relations, const Question
   const bool refuses = question.refuses_untested && !judgement.classified;
   const Gaps gaps = refuses ? gaps_of(relations.history(), question.models) : Gaps();
   const auto unmet_need = [&](const Verdict& verdict) {
-    return refuses && verdict.answer == Answer::satisfied ? gaps.refusal(*verdict.model) : nullptr;
+    const bool needs_answers = !textbook::is_schedule_model(*verdict.model);
+    return refuses && needs_answers && verdict.answer == Answer::satisfied ? gaps.refusal(*verdict.model) : nullptr;
   };
   // A script that lacks an argument judges another question.
   const auto unless_misread = [&](const Verdict& verdict) {

@@ -8,7 +8,9 @@
 #include "checker/explain/describe.hpp"
 #include "checker/relations/base_relations.hpp"
 #include "checker/support/sort_and_unique.hpp"
+#include "checker/textbook/textbook.hpp"
 #include "src/judgement/asynchrony.hpp"
+#include "src/judgement/picture_check.hpp"
 #include "src/text/words.hpp"
 
 namespace clio {
@@ -23,8 +25,13 @@ bool same_fault(const Counterexample& told, const Counterexample& other) {
   return told.anomaly == other.anomaly && std::any_of(told.shown.begin(), told.shown.end(), [&](OpId op) { return has(other.shown, op); });
 }
 
+/// The models that people know by name. Of those over transactions the weakest says most.
+constexpr std::array kKnownModels{&kCausal,       &kLinearizable,       &kSequential, &kReadCommitted,   &kSnapshotIsolation,
+                                  &kSerializable, &kStrictSerializable, &kEventual,   &kBoundedStaleness};
+
 /// True if a reader of both would hear the same twice.
 bool same_reason(const Verdict& first, const Verdict& second, bool classified) {
+  if (textbook::is_schedule_model(*first.model) || textbook::is_schedule_model(*second.model)) return false;
   const Counterexample &a = *first.counterexample, &b = *second.counterexample;
   const bool same_operations = a.operations == b.operations || (!a.shown.empty() && a.shown == b.shown);
   if (same_operations && !a.explanation.empty() && a.explanation == b.explanation) return true;
@@ -63,14 +70,12 @@ void rename_if_its_guarantee_holds(TellingViolation& violation, const Judgement&
 }
 
 const Model* best_known(const TellingViolation& violation, bool gaps) {
-  // Of the models over transactions the weakest says most. Linearizable headlines only its own story.
-  static constexpr std::array kKnown{&kCausal,       &kLinearizable,       &kSequential, &kReadCommitted,   &kSnapshotIsolation,
-                                     &kSerializable, &kStrictSerializable, &kEventual,   &kBoundedStaleness};
+  // Linearizable headlines only its own story.
   const Model* const own = violation.verdicts.front()->model;
   // Our read-committed also forbids some fractured reads. What databases call so is Adya's level.
   const bool below_adya = std::any_of(violation.verdicts.begin(), violation.verdicts.end(), [](const Verdict* v) { return *v->model == kAdyaReadCommitted; });
   const auto misleads = [&](const Model& model) { return model == kReadCommitted && !below_adya; };
-  if (!misleads(*own) && std::any_of(kKnown.begin(), kKnown.end(), [&](const Model* known) { return *known == *own; })) return own;
+  if (!misleads(*own) && std::any_of(kKnownModels.begin(), kKnownModels.end(), [&](const Model* known) { return *known == *own; })) return own;
   std::vector<const Model*> refuted;
   for (const Verdict* verdict : violation.verdicts) {
     if (verdict->counterexample->operations != violation.counterexample->operations) continue;
@@ -78,7 +83,7 @@ const Model* best_known(const TellingViolation& violation, bool gaps) {
     std::copy_if(violation.implied.begin(), violation.implied.end(), std::back_inserter(refuted),
                  [&](const Model* stronger) { return *stronger != kLinearizable && implies(*stronger, *verdict->model, gaps); });
   }
-  for (const Model* known : kKnown) {
+  for (const Model* known : kKnownModels) {
     if (misleads(*known) || (*known == kCausal && !is_about_causality(violation.counterexample->anomaly))) continue;
     const auto found = std::find_if(refuted.begin(), refuted.end(), [&](const Model* model) { return *model == *known; });
     if (found != refuted.end()) return *found;
@@ -97,8 +102,46 @@ bool is_weakest(const Verdict& verdict, const Judgement& judgement, bool gaps) {
   return std::none_of(judgement.verdicts.begin(), judgement.verdicts.end(), [&](const Verdict& other) { return follows_from(verdict, other, gaps); });
 }
 
+/// True if the story's picture violates the verdict's model too.
+bool shows(const TellingViolation& story, const Verdict& verdict, const History& history) {
+  const Counterexample& own = *verdict.counterexample;
+  const bool same_picture = own.shown == story.counterexample->shown && (!own.shown.empty() || own.operations == story.counterexample->operations);
+  return same_picture || also_shows(history, *story.counterexample, *verdict.model);
+}
+
+/// True if the story's picture violates the verdict's model because it violates a weaker one.
+bool shows_by_implication(const TellingViolation& story, const Verdict& verdict, const History& history, bool gaps) {
+  const auto implies_it = [&](const Verdict* told) { return follows_from(verdict, *told, gaps); };
+  if (std::none_of(story.verdicts.begin(), story.verdicts.end(), implies_it)) return false;
+  return *verdict.model != kCache || history.object() != Object::list || shows(story, verdict, history);  // several lists are an exception
+}
+
+/// True if the verdict violates a model that people know, and none of the stories shows why.
+bool fills_a_gap(const Verdict& verdict, const std::vector<TellingViolation>& stories, const Judgement& judgement, bool gaps) {
+  return std::any_of(kKnownModels.begin(), kKnownModels.end(), [&](const Model* model) {
+    const Verdict* const known = verdict_on(judgement, *model);
+    if (known == nullptr || !known->counterexample || !implies(*model, *verdict.model, gaps)) return false;
+    return std::none_of(stories.begin(), stories.end(), [&](const TellingViolation& story) {
+      return std::any_of(story.verdicts.begin(), story.verdicts.end(), [&](const Verdict* told) { return implies(*model, *told->model, gaps); });
+    });
+  });
+}
+
+/// Drops the story of linearizable if a weaker model tells of the same stale read. That story's picture violates both.
+void drop_repeated_stale_read(std::vector<TellingViolation>& stories, bool gaps) {
+  if (stories.empty() || *stories.front().verdicts.front()->model != kLinearizable || stories.front().verdicts.size() > 1) return;
+  const Counterexample& first = *stories.front().counterexample;
+  const auto repeats = [&](const TellingViolation& other) {
+    return other.counterexample->blamed == first.blamed && follows_from(*stories.front().verdicts.front(), *other.verdicts.front(), gaps) &&
+           other.verdicts.front()->model->change == Change::none;
+  };
+  if (first.anomaly == Anomaly::stale_read && std::any_of(stories.begin() + 1, stories.end(), repeats)) stories.erase(stories.begin());
+}
+
 /// The anomaly in the words of the object.
-std::string fault_in_words(const History& history, const Counterexample& counterexample) {
+std::string fault_in_words(const History& history, const Model& model, const Counterexample& counterexample) {
+  if (model == kConflictSerializable) return "cycle in the precedence graph";
+  if (model == kViewSerializable) return "no equivalent serial order";
   if (counterexample.blamed != kNoOp) {
     const Kind kind = history.kind(counterexample.blamed);
     const bool twice = counterexample.anomaly == Anomaly::double_success;
@@ -130,7 +173,8 @@ std::vector<TellingViolation> telling_violations(const Judgement& judgement, con
   if (violated.empty()) return {};
   const auto asked_first = [&](const Verdict* verdict) { return first != nullptr && *verdict->model == *first; };
   std::stable_partition(violated.begin(), violated.end(), asked_first);
-  const bool gaps = has_gaps(judgement.history());
+  const History& history = judgement.history();
+  const bool gaps = has_gaps(history);
   const auto weakest = [&](const Verdict* verdict) { return is_weakest(*verdict, judgement, gaps); };
   const auto says_more = [&](const Verdict* verdict) {
     return *verdict->model == kLinearizable && std::any_of(violated.begin(), violated.end(), [&](const Verdict* other) {
@@ -140,21 +184,21 @@ std::vector<TellingViolation> telling_violations(const Judgement& judgement, con
 
   std::vector<TellingViolation> telling;
   for (const Verdict* verdict : violated) {
-    if (judgement.classified && !asked_first(verdict) && !weakest(verdict) && !says_more(verdict)) continue;
-    const auto same =
-        std::find_if(telling.begin(), telling.end(), [&](const TellingViolation& t) { return same_reason(*t.verdicts.front(), *verdict, judgement.classified); });
+    const bool wanted = !judgement.classified || asked_first(verdict) || textbook::is_schedule_model(*verdict->model);
+    if (!wanted && !weakest(verdict) && !says_more(verdict)) continue;
+    const auto is_alike = [&](const TellingViolation& t) { return same_reason(*t.verdicts.front(), *verdict, judgement.classified); };
+    const auto same = std::find_if(telling.begin(), telling.end(), [&](const TellingViolation& t) { return is_alike(t) && shows(t, *verdict, history); });
     if (same != telling.end()) {
       same->verdicts.push_back(verdict);
-    } else {
+    } else if (wanted || std::none_of(telling.begin(), telling.end(), is_alike) || fills_a_gap(*verdict, telling, judgement, gaps)) {
       telling.push_back({.counterexample = &*verdict->counterexample, .verdicts = {verdict}, .implied = {}});
     }
   }
+  if (judgement.classified && (first == nullptr || *first != kLinearizable)) drop_repeated_stale_read(telling, gaps);
   for (TellingViolation& violation : telling) {
     for (const Verdict* other : violated) {
       const bool told_here = std::find(violation.verdicts.begin(), violation.verdicts.end(), other) != violation.verdicts.end();
-      const bool follows =
-          std::any_of(violation.verdicts.begin(), violation.verdicts.end(), [&](const Verdict* v) { return follows_from(*other, *v, gaps); });
-      if (judgement.classified && !told_here && follows) violation.implied.push_back(other->model);
+      if (judgement.classified && !told_here && shows_by_implication(violation, *other, history, gaps)) violation.implied.push_back(other->model);
     }
     violation.headline = asked_first(violation.verdicts.front()) ? violation.verdicts.front()->model : best_known(violation, gaps);
     rename_if_its_guarantee_holds(violation, judgement);
@@ -180,7 +224,7 @@ std::string anomaly_in_words(std::string name) {
 
 std::string violation_title(const History& history, const Model& model, const Counterexample& counterexample) {
   const std::string bound = bound_text(history, model);
-  return std::string(model.id) + (bound.empty() ? "" : " (" + bound + ")") + " is violated: " + fault_in_words(history, counterexample) +
+  return std::string(model.id) + (bound.empty() ? "" : " (" + bound + ")") + " is violated: " + fault_in_words(history, model, counterexample) +
          (counterexample.phenomenon ? " (" + std::string(name_of(*counterexample.phenomenon)) + ")" : "");
 }
 

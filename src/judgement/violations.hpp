@@ -9,7 +9,7 @@
 
 namespace clio {
 
-/// One fault worth telling, and the models that it violates.
+/// One fault worth telling, and the models that its picture violates.
 struct TellingViolation {
   const Counterexample* counterexample;  ///< that of the first verdict; borrowed from the judgement
   std::vector<const Verdict*> verdicts;  ///< their counterexamples are about the same fault, but may need other operations
@@ -24,7 +24,8 @@ struct TellingViolation {
 };
 
 /// The violations of a judgement without repetition. If models were asked for, verdicts that share a counterexample are told once.
-/// Otherwise each fault that violates a weakest model is told once, in the words of linearizable where real time says more.
+/// Otherwise each fault that violates a weakest model is told once, in the words of linearizable where real time says more. It is told
+/// again if a well-known model such as sequential or causal would be left without a picture. A lesser one may then be in no story.
 /// In the order of the verdicts; but what violates `first` comes before everything else, in that model's own words.
 [[nodiscard]] std::vector<TellingViolation> telling_violations(const Judgement& judgement, const Model* first = nullptr);
 

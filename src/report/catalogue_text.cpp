@@ -13,6 +13,7 @@
 #include "checker/models/aliases.hpp"
 #include "checker/models/anomalies.hpp"
 #include "checker/models/catalogue.hpp"
+#include "checker/textbook/textbook.hpp"
 #include "checker/verdict.hpp"
 #include "src/text/words.hpp"
 
@@ -70,6 +71,7 @@ std::string_view text_of(Agreement agreement) {
 /// What a row asks, by its columns.
 std::string definition_text(const Model& model) {
   if (model == kKafka) return "by the offsets that sends and polls returned; needs final polls; the object kafka";
+  if (textbook::is_schedule_model(model)) return "by the order of the steps of the transactions that commit; needs a schedule, such as r1(A) w2(A) w1(A)";
   switch (model.change) {
     case Change::none: break;
     case Change::each_read_alone: return "linearizable with each read alone; per key; needs times; any object with reads";
@@ -177,6 +179,7 @@ std::string catalogue_text(const Palette& palette) {
     if (*model == kStrictSerializable) text += "\n" + palette.strong("Over transactions (with those above that are over either)") + "\n";
     if (model == asynchronous_models().front()) text += "\n" + palette.strong("What asynchronous stores promise (over operations)") + "\n";
     if (*model == kKafka) text += "\n" + palette.strong("What a log with offsets promises") + "\n";
+    if (*model == kConflictSerializable) text += "\n" + palette.strong("Of schedules in textbooks") + "\n";
     text += palette.strong(model->id) + palette.faint("  " + std::string(model->title) + " (" + std::string(model->cite) + ")") + "\n  " +
             std::string(model->meaning) + "\n";
     text += palette.faint("  " + definition_text(*model) + (is_counter_guarantee(*model) ? ", counters whose adds have one sign" : "")) + "\n";

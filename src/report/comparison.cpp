@@ -11,8 +11,10 @@
 #include <vector>
 
 #include "adapters/formats/lecture/lecture.hpp"
+#include "adapters/formats/schedule/schedule.hpp"
 #include "checker/check.hpp"
 #include "checker/support/assert.hpp"
+#include "checker/textbook/textbook.hpp"
 
 namespace clio {
 namespace {
@@ -89,6 +91,7 @@ bool is_among(std::span<const Model* const> models, const Model& model) {
 /// strict-serializable is linearizable with session order.
 bool implies_where_both_judge(const Model& from, const Model& to, bool gaps) {
   if (implies(from, to, gaps)) return true;
+  if (textbook::is_schedule_model(from) || textbook::is_schedule_model(to)) return false;
   if (from.unit == Unit::operation && to.unit == Unit::transaction) {
     const bool orders_each_key = from == kLinearizable || from == kBoundedStaleness || implies(from, kCache);
     if (orders_each_key && implies(kAdyaSerializable, to)) return true;  // one key after the other, since sessions do not count
@@ -100,7 +103,7 @@ bool implies_where_both_judge(const Model& from, const Model& to, bool gaps) {
 }
 
 std::optional<SeparatingHistory> separating(std::string text, const Model& from, const Model& to, bool gaps) {
-  HistoryOrErrors history = read_lecture(text);
+  HistoryOrErrors history = recognises_schedule(text) ? read_schedule(text) : read_lecture(text);
   CLIO_ASSERT(history.has_value());
   if (BaseRelations(*history).gaps() != gaps || check(*history, from, {.explain = false}).answer != Answer::satisfied) return std::nullopt;
   Verdict verdict = check(*history, to);
@@ -110,6 +113,7 @@ std::optional<SeparatingHistory> separating(std::string text, const Model& from,
 
 /// `gaps`: whether the operations of each process lie apart in time.
 std::optional<SeparatingHistory> first_separating(const Model& from, const Model& to, bool gaps) {
+  if (from == kViewSerializable && to == kConflictSerializable) return separating("r1(A) w2(A) w1(A) w3(A)\n", from, to, gaps);
   const bool of_operations = is_among(operation_models(), from) && is_among(operation_models(), to);
   const bool of_transactions = is_among(transaction_models(), from) && is_among(transaction_models(), to);
   const std::string header = from == kBoundedStaleness ? "# staleness: 100\n" : to == kBoundedStaleness ? "# staleness: 1\n" : "";

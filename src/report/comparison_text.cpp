@@ -7,6 +7,7 @@
 
 #include "checker/kafka/kafka.hpp"
 #include "checker/relations/base_relations.hpp"
+#include "checker/textbook/textbook.hpp"
 #include "src/report/comparison.hpp"
 #include "src/report/json.hpp"
 #include "src/report/violation_text.hpp"
@@ -70,6 +71,10 @@ std::string comparison_answer(const ModelRelation& forth, const ModelRelation& b
   if (*forth.from == *forth.to) return "Both are the same model.";
   if (*forth.from == kKafka || *forth.to == kKafka) {
     return first + " and " + second + " cannot be compared: kafka judges only logs with offsets, and no other model judges those.";
+  }
+  if (textbook::is_schedule_model(*forth.from) != textbook::is_schedule_model(*forth.to)) {
+    return first + " and " + second +
+           " cannot be compared: one judges the order of a schedule's steps, and the other the values that reads returned.";
   }
   std::string text;
   if (forth.implies == Implies::always && back.implies == Implies::always) {

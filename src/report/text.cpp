@@ -7,11 +7,14 @@
 #include "checker/explain/describe.hpp"
 #include "checker/history/user_object.hpp"
 #include "checker/judged_as.hpp"
+#include "checker/textbook/textbook.hpp"
 #include "src/judgement/advice.hpp"
 #include "src/judgement/asynchrony.hpp"
+#include "src/judgement/exercises.hpp"
 #include "src/judgement/violations.hpp"
 #include "src/report/warning_lines.hpp"
 #include "src/text/fitting.hpp"
+#include "src/text/joined.hpp"
 #include "src/text/words.hpp"
 
 namespace clio {
@@ -34,12 +37,20 @@ std::string sizes(const History& history) {
   return text;
 }
 
+/// "in the order T1, T3, T2", if a model of schedules holds and the order is short. Otherwise empty.
+std::string serial_order_text(const History& history, const Verdict& verdict) {
+  constexpr std::size_t kTransactionsMax = 10;
+  if (!textbook::is_schedule_model(*verdict.model) || verdict.witness.empty() || verdict.witness.size() > kTransactionsMax) return {};
+  return "in the order " + joined(verdict.witness, ", ", [&](OpId op) { return describe(history, history.process(op)); });
+}
+
 std::string verdict_line(const History& history, const Verdict& verdict, std::size_t name_width, const TextOptions& options) {
   const Palette& palette = options.palette;
   std::string line = "  " + palette.sign(verdict.answer) + " " + padded(verdict.model->id, name_width) + "  " +
                      palette.of(verdict.answer, padded(name_of(verdict.answer), 9)) + "  " + palette.faint(duration_text(verdict.spent));
   std::string note;
   if (const std::string bound = bound_text(history, *verdict.model); !bound.empty()) note += "  " + bound;
+  if (const std::string order = serial_order_text(history, verdict); !order.empty()) note += "  " + order;
   if (verdict.answer == Answer::unknown) note += "  " + verdict.reason;
   if (!verdict.unchecked.empty()) note += "  not validated: " + verdict.unchecked;
   const std::size_t before_note = name_width + 24;  // with the longest duration
@@ -120,8 +131,25 @@ std::string answer_lines(const Judgement& judgement, const TextOptions& options,
   return text;
 }
 
-/// A line for each verdict that has not been printed yet. Where the answer says it all, only for those that have a note.
-std::string table_text(const Judgement& judgement, const TextOptions& options, bool notes_only) {
+/// The answer to an exercise: yes or no for each of the models that it asks about.
+std::string exercise_lines(const Judgement& judgement, std::span<const Model* const> models, const TextOptions& options) {
+  const History& history = judgement.history();
+  std::size_t name_width = 0;
+  for (const Model* model : models) name_width = std::max(name_width, model->id.size());
+  std::string text;
+  for (const Model* model : models) {
+    const Verdict* const verdict = verdict_on(judgement, *model);
+    const Answer answer = verdict == nullptr ? Answer::unknown : verdict->answer;
+    std::string words = options.palette.of(answer, answer == Answer::satisfied ? "yes" : answer == Answer::violated ? "no" : "unknown");
+    if (const std::string why = verdict == nullptr ? not_applicable(history, *model) : ""; !why.empty()) words = "not judged: " + printable(why);
+    if (const std::string order = verdict == nullptr ? "" : serial_order_text(history, *verdict); !order.empty()) words += ", " + order;
+    text += "  " + options.palette.sign(answer) + " " + padded(model->id, name_width) + "  " + words + "\n";
+  }
+  return text;
+}
+
+/// A line for each verdict that has not been printed yet. Of the models in `answered`, only for those that have a note.
+std::string table_text(const Judgement& judgement, const TextOptions& options, std::span<const Model* const> answered = {}) {
   const History& history = judgement.history();
   std::size_t name_width = 0;
   for (const Verdict& verdict : judgement.verdicts) name_width = std::max(name_width, verdict.model->id.size());
@@ -129,7 +157,8 @@ std::string table_text(const Judgement& judgement, const TextOptions& options, b
   for (const Verdict& verdict : judgement.verdicts) {
     const auto same = [&](const Told& one) { return one.model == verdict.model && one.answer == verdict.answer; };
     if (std::any_of(options.told.begin(), options.told.end(), same)) continue;
-    if (notes_only && verdict.unchecked.empty() && bound_text(history, *verdict.model).empty()) continue;
+    const bool is_answered = std::find(answered.begin(), answered.end(), verdict.model) != answered.end();
+    if (is_answered && verdict.unchecked.empty() && bound_text(history, *verdict.model).empty()) continue;
     text += options.told.empty() ? verdict_line(history, verdict, name_width, options) : verdict_text(history, verdict, options);
   }
   return text;
@@ -141,10 +170,17 @@ ViolationForm violation_form(const Judgement& judgement, const TextOptions& opti
           .folder = std::filesystem::is_directory(judgement.path, ignored), .offers_proof = options.offers_proof};
 }
 
-/// The models beside a headline. If one violation breaks all models, the answer has said so.
+/// The models beside a headline, first those that an exercise asks about. If one violation breaks all models, the answer has said so.
 std::vector<const Model*> also_broken(const Judgement& judgement, const TellingViolation& violation) {
   const bool all = judgement.classified && violation.verdicts.size() + violation.implied.size() == judgement.verdicts.size();
-  return all && all_agree(judgement) ? std::vector<const Model*>() : violation.besides_headline();
+  if (all && all_agree(judgement)) return {};
+  std::vector<const Model*> models;
+  for (const Model* model : {&kSequential, &kCausal}) {
+    const bool implied = std::find(violation.implied.begin(), violation.implied.end(), model) != violation.implied.end();
+    if (implied && model != violation.headline && !models_of_an_exercise(judgement.history()).empty()) models.push_back(model);
+  }
+  for (const Model* model : violation.besides_headline()) models.push_back(model);
+  return models;
 }
 
 /// Empty with --no-explain.
@@ -190,13 +226,15 @@ std::string judgement_text(const Judgement& judgement, const TextOptions& option
   std::string text;
   std::string table;  // if it follows the violations
   if (!options.told.empty()) {  // the table has been growing for a while, and the answer closes it
-    text = table_text(judgement, options, false) + (judgement.classified ? "\n" + answer_lines(judgement, options) : "");
+    text = table_text(judgement, options) + (judgement.classified ? "\n" + answer_lines(judgement, options) : "");
   } else if (judgement.classified) {
-    text = title_text(judgement, options.palette) + answer_lines(judgement, options) + "  " + sizes(history) + "\n";
-    table = table_text(judgement, options, all_agree(judgement));
+    const std::vector<const Model*> asked = models_of_an_exercise(history);
+    text = title_text(judgement, options.palette) + exercise_lines(judgement, asked, options) +
+           (asked.empty() || all_agree(judgement) ? answer_lines(judgement, options) : "") + "  " + sizes(history) + "\n";
+    table = table_text(judgement, options, all_agree(judgement) ? catalogue() : asked);
   } else {
     const bool headline_says_it = judgement.verdicts.size() == 1 && !violations.empty();
-    text = head_text(judgement, options) + (headline_says_it ? "" : table_text(judgement, options, false));
+    text = head_text(judgement, options) + (headline_says_it ? "" : table_text(judgement, options));
   }
   text += read_as_text(judgement, options.palette) + warnings.likely_causes;
   for (const TellingViolation& violation : violations) {

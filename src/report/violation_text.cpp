@@ -32,6 +32,7 @@ class ViolationBlock {
  public:
   ViolationBlock(const History& history, const Model& model, const Counterexample& counterexample, const ViolationForm& form)
       : history_(history),
+        model_(model),
         counterexample_(counterexample),
         form_(form),
         width_(std::max(form.width, kNarrowestBlock)),
@@ -73,7 +74,7 @@ class ViolationBlock {
 
   [[nodiscard]] std::string picture(std::size_t lines) const {
     const auto sketch = [&](const std::vector<OpId>& operations, bool arrows, std::size_t lines_max) {
-      return draw::sketch_of(history_, counterexample_, operations,
+      return draw::sketch_of(history_, model_, counterexample_, operations,
                              {.width = width_ - kDeepIndent.size(), .lines_max = lines_max, .arrows = arrows, .palette = form_.palette});
     };
     std::string drawn;
@@ -188,6 +189,7 @@ class ViolationBlock {
   }
 
   const History& history_;
+  const Model& model_;
   const Counterexample& counterexample_;
   const ViolationForm& form_;
   std::size_t width_;

@@ -34,7 +34,7 @@ struct ViolationForm {
                                              const Counterexample& counterexample, const ViolationForm& form);
 
 /// One violation, each thing once: the headline, the explanation, the cause, the remarks, a picture, and the lines in the file.
-/// `also` are the other models that the same fault violates; the story need not prove that. Ends with a newline.
+/// `also` are the other models that its picture violates. Ends with a newline.
 [[nodiscard]] std::string violation_text(const History& history, const Model& model, const std::vector<const Model*>& also,
                                          const Counterexample& counterexample, const ViolationForm& form);
 

@@ -65,6 +65,9 @@ bool is_needless(std::string_view code, const Judgement& judgement) {
     return std::none_of(judgement.verdicts.begin(), judgement.verdicts.end(),
                         [](const Verdict& verdict) { return verdict.answer == Answer::satisfied; });
   }
+  if (judgement.history().header().typed.as == Typed::As::schedule) {  // its order is its time, and it may be about writes alone
+    if (code == "order-for-times" || (code == "no-reads" && exit_status_of(judgement) != ExitStatus::unusable)) return true;
+  }
   if (code != "unwritten-values") return false;
   const std::vector<TellingViolation> told = telling_violations(judgement);
   return std::any_of(told.begin(), told.end(), [](const TellingViolation& violation) {
@@ -80,7 +83,7 @@ constexpr std::array<std::string_view, 13> kLikelyCauses{"unused-initial",  "sim
 
 bool would_explain(std::string_view code, const Judgement& judgement, const Model& model, const Counterexample& counterexample) {
   const History& history = judgement.history();
-  if (code == "reads-from-the-future") return model.needs_times;
+  if (code == "reads-from-the-future" || code == "rows-start-together") return model.needs_times;
   if (code == "several-hosts") return model.needs_times && counterexample.anomaly == Anomaly::future_read;
   if (code == "touching-operations") {
     const Verdict* const linearizable = verdict_on(judgement, kLinearizable);

@@ -129,6 +129,18 @@ TEST(Lint, GivesNoAdviceAboutHowClioRecords) {
   }
 }
 
+TEST(Lint, SuspectsNoEarlierRunOfAStoreThatBeganEmpty) {
+  const auto suspects = [](const std::string& header, const std::string& first_read) {
+    const History history = native(R"({"clio":1,"object":"list",)" + header + "}\n" + first_read +
+                                   R"({"process":0,"op":"read","key":"x","value":["BUSY"],"call":3,"return":4})");
+    return rules_of(history).find("earlier-data") != std::string::npos;
+  };
+  EXPECT_FALSE(suspects(R"("name":"servers, seed 1","about":"clio record --server ./s --client ./c")", ""));
+  EXPECT_TRUE(suspects(R"("name":"clients, seed 1","about":"clio record --client ./c")", ""));
+  EXPECT_TRUE(suspects(R"("name":"redis, seed 1","about":"clio record --system redis --at db:6379")", ""));
+  EXPECT_FALSE(suspects(R"("name":"mine")", "{\"process\":0,\"op\":\"read\",\"key\":\"x\",\"value\":[],\"call\":1,\"return\":2}\n"));
+}
+
 TEST(Lint, IsSilentOnClocksWhereTheOrderOfEventsStandsForTimes) {
   for (const char* why : {"", "no event has a :time"}) {
     HistoryBuilder builder;

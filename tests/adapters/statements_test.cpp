@@ -1,8 +1,7 @@
-// Transactions that are written statement by statement: in tables, and as schedules.
+// Transactions that are written statement by statement in tables.
 #include <gtest/gtest.h>
 
 #include "adapters/formats/csv/csv.hpp"
-#include "adapters/formats/schedule/schedule.hpp"
 #include "tests/adapters/native_text.hpp"
 
 namespace clio {
@@ -55,19 +54,6 @@ TEST(StatementLogs, RefuseWhatDatabasesReadDifferently) {
   EXPECT_TRUE(error_in_log(head + "a,begin,,,ok\na,write,x,1,ok\na,begin,,,ok\n").starts_with("found begin inside"));
   EXPECT_TRUE(
       error_in_log(head + "a,begin,,,ok\na,write,x,1,fail\na,commit,,,ok\n").starts_with("found a commit after the statement in line 3"));
-}
-
-TEST(Schedules, AreTransactionsInTheOrderOfTheirSteps) {
-  const std::string expected = R"({"clio":1,"initial":{"x":8}}
-{"process":"T1","txn":[{"op":"read","key":"x","value":8}],"call":2,"return":9,"status":"fail"}
-{"process":"T2","txn":[{"op":"write","key":"x","value":7}],"call":4,"return":7}
-)";
-  for (const char* text : {"r1[x=8] w2[x=7] c2 a1", "r1[x=8]w2[x=7]c2a1", "H1: R1(x,8), W2(x, 7); C2 ... A1.",
-                           "# initial: x=8\nr_1[x=8]w_2[x=7]\nc_2 a_1 # done"}) {
-    EXPECT_TRUE(recognises_schedule(text)) << text;
-    EXPECT_EQ(test::written_native(test::history_of(read_schedule, text, {})), expected) << text;
-  }
-  for (const char* text : {"w1(x,1) r2(x,1)", "P1: W(x)1 R(x)1", "c1,c2\n1,2", "a1"}) EXPECT_FALSE(recognises_schedule(text)) << text;
 }
 
 }  // namespace

@@ -15,7 +15,7 @@ TEST(Catalogue, NamesEveryModelOnceAndFindsItByName) {
     EXPECT_FALSE(model->cite.empty());
     EXPECT_FALSE(model->meaning.empty());
   }
-  EXPECT_EQ(ids.size(), 25u);
+  EXPECT_EQ(ids.size(), 27u);
   EXPECT_EQ(operation_models().size(), 11u);
   EXPECT_EQ(transaction_models().size(), 14u);
   EXPECT_EQ(asynchronous_models().size(), 3u);
@@ -32,6 +32,8 @@ TEST(Aliases, AreNamesOfTheRowsThatTheyAreExactly) {
   EXPECT_EQ(model_called("PL-SI"), &kAdyaSnapshotIsolation);
   EXPECT_EQ(model_called("PL-2"), &kAdyaReadCommitted);
   EXPECT_EQ(model_called("Delta-Atomic"), &kBoundedStaleness);
+  EXPECT_EQ(model_called("Coherence"), &kCache);
+  EXPECT_EQ(model_called("atomic"), &kLinearizable);
   EXPECT_EQ(model_called("Serializable"), nullptr);
   EXPECT_EQ(model_called(""), nullptr);
 }
@@ -46,13 +48,13 @@ TEST(Aliases, AreNoOtherNamesIdsAndEachIsThereOnce) {
   for (const NoRow& row : models_without_row()) {
     EXPECT_TRUE(names.insert(row.name).second) << row.name;
     EXPECT_EQ(model_called(row.name), nullptr) << row.name;
-    EXPECT_TRUE(row.weaker == nullptr || implies(*row.stronger, *row.weaker)) << row.name;
+    EXPECT_TRUE(row.weaker == nullptr || row.stronger == nullptr || implies(*row.stronger, *row.weaker)) << row.name;
   }
 }
 
 TEST(Aliases, OfWhatIsNoRowTheNearestAreNamed) {
   EXPECT_EQ(nearest_models("PL-2+"),
-            "\"PL-2+\" is no row of the table (no cycle with a single anti-dependency); the nearest: adya-snapshot-isolation, which is at least as strong, and "
+            "Clio has no model \"PL-2+\" (no cycle with a single anti-dependency); the nearest: adya-snapshot-isolation, which is at least as strong, and "
             "adya-read-committed, which is weaker");
   EXPECT_NE(nearest_models("pl-1").find("adya-read-committed, which is at least as strong"), std::string::npos);
   EXPECT_TRUE(nearest_models("eventual").empty());

@@ -13,6 +13,7 @@
 
 #include "checker/check.hpp"
 #include "checker/kafka/kafka.hpp"
+#include "checker/textbook/textbook.hpp"
 #include "src/report/comparison_text.hpp"
 #include "src/report/views_report.hpp"
 #include "tests/report/json_schema.hpp"
@@ -31,7 +32,8 @@ TEST(ModelComparison, ShowsAHistoryThatSeparatesEachPair) {
       const std::string pair = std::string(from->id) + "_from_" + std::string(to->id);
       SCOPED_TRACE(pair);
       const ModelRelation relation = relation_between(*from, *to);
-      if (relation.implies == Implies::unknown && *from != kKafka && *to != kKafka) open.insert(pair);
+      const bool comparable = *from != kKafka && *to != kKafka && textbook::is_schedule_model(*from) == textbook::is_schedule_model(*to);
+      if (relation.implies == Implies::unknown && comparable) open.insert(pair);
       std::ifstream sample(test::source_dir() + "/histories/classics/separates_" + pair + ".history");
       if (!relation.example) {
         EXPECT_TRUE(!sample && relation.implies != Implies::no);

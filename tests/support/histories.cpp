@@ -8,6 +8,7 @@
 #include <sstream>
 
 #include "adapters/formats/lecture/lecture.hpp"
+#include "adapters/formats/schedule/schedule.hpp"
 #include "tests/support/paths.hpp"
 
 namespace clio::test {
@@ -15,11 +16,14 @@ namespace clio::test {
 History history_of(std::string_view lecture_notation) {
   std::string padded(lecture_notation);
   padded.append(kPaddingBytes, '\0');
-  HistoryOrErrors read = read_lecture(std::string_view(padded).substr(0, lecture_notation.size()));
+  const std::string_view text = std::string_view(padded).substr(0, lecture_notation.size());
+  HistoryOrErrors read = recognises_schedule(text) ? read_schedule(text) : read_lecture(text);
   if (!read) {
     ADD_FAILURE() << "line " << read.error().front().line << ": " << read.error().front().message << "\n" << lecture_notation;
     return {};
   }
+  // Tests type what a recorder would write. Those about typed texts use load_bytes().
+  if (read->header().typed.as == Typed::As::diagram) const_cast<Header&>(read->header()).typed = {};
   return std::move(read).value();
 }
 

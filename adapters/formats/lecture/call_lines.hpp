@@ -8,6 +8,7 @@
 namespace clio::lecture {
 
 /// An operation whose call and answer stand in lines of their own, as in Herlihy and Shavit: "P: x.read()", and later "P: x:4".
+/// Herlihy and Wing write the same as "x Read() P" and "x Ok(4) P".
 struct CallLine {
   std::string row;          ///< the same in one line: "P: x.read() -> 4"
   std::size_t answered_in;  ///< the line of the answer; 0: there is none

@@ -45,6 +45,7 @@ struct Diagram {
   bool by_head = false;         ///< some have it from the head of their column
   bool shared_line = false;     ///< a line has several labels
   bool outside_table = false;   ///< a line with operations has no table separator
+  bool nameless = false;        ///< a line was refused because its operations have no process
 };
 
 /// Adds one line to the diagram. Returns its errors, at most `errors_max` unless that is 0. Precondition: valid UTF-8.
@@ -53,8 +54,9 @@ struct Diagram {
 /// How the entries got their times.
 struct Timing {
   bool timed = true;
-  bool columns = true;  ///< times are the columns of the text
-  std::string note;     ///< tells the user; empty for a picture whose columns are plain to see
+  bool columns = true;   ///< times are the columns of the text
+  std::string note;      ///< tells the user; empty for a picture whose columns are plain to see
+  bool by_text = false;  ///< the operations stand in one sequence, as the steps of a schedule do
 };
 /// Sets the call and the response of each entry.
 [[nodiscard]] Timing assign_times(Diagram& diagram);

@@ -43,6 +43,13 @@ std::string example_line(Object object) {
   return "P1: W(x)1 R(x)1";
 }
 
+/// Whether the line or a column belongs to a transaction such as T1, as in the tables of textbooks on databases.
+bool names_transactions(std::string_view line, const lecture::Diagram& diagram) {
+  const auto names_one = [](std::string_view text) { return text.size() > 1 && text[0] == 'T' && text[1] >= '0' && text[1] <= '9'; };
+  const auto heads_one = [&](const Value& head) { return head.as_string() != nullptr && names_one(*head.as_string()); };
+  return names_one(line.substr(std::min(line.find_first_not_of("| \t"), line.size()))) || std::any_of(diagram.heads.begin(), diagram.heads.end(), heads_one);
+}
+
 /// A line such as "Initially x = y = 0" as the content of "# initial:". Nothing for any other line.
 std::optional<std::string> initial_sentence(std::string_view line) {
   Cursor cursor(line);
@@ -72,7 +79,10 @@ std::optional<std::string> initial_sentence(std::string_view line) {
 
 class LectureReader {
  public:
-  explicit LectureReader(const ReadOptions& options, std::vector<OperationPlace>* places = nullptr) : options_(options), places_(places) { builder_.set_timed(true); }
+  explicit LectureReader(const ReadOptions& options, std::vector<OperationPlace>* places = nullptr) : options_(options), places_(places) {
+    builder_.set_timed(true);
+    builder_.header().typed.as = Typed::As::diagram;
+  }
 
   HistoryOrErrors read(std::string_view text);
   Result<lecture::Program, std::vector<InputError>> read_program(std::string_view text);
@@ -317,7 +327,10 @@ void LectureReader::read_row(std::string_view line) {
   std::vector<std::string> errors = lecture::read_row(line, line_number_, diagram_, options_.errors_max);
   if (!in_operations_ && (!errors.empty() || !diagram_.processes.empty())) finish_headers();  // headers may follow a fence or a rule
   for (std::string& error : errors) {
-    if (!std::exchange(example_shown_, true)) error += "; a correct line is \"" + example_line(diagram_.object) + '"';
+    if (!std::exchange(example_shown_, true)) {
+      error += "; a correct line is \"" + example_line(diagram_.object) + '"';
+      if (names_transactions(line, diagram_) && !diagram_.program) error += ", and a schedule is one sequence of steps: \"r1(A) w2(A) w1(A) c1 c2\"";
+    }
     fail(std::move(error));
   }
 }
@@ -333,6 +346,7 @@ void LectureReader::finish_diagram() {
     const lecture::Timing timing = call_lines_.empty() ? lecture::assign_times(diagram_) : by_lines;
     builder_.set_timed(timing.timed);
     if (!timing.note.empty()) header.notes.push_back(timing.note);
+    if (timing.by_text && header.object == Object::register_ && !diagram_.program) header.notes.emplace_back("the numbers name processes; if they name transactions, add --format schedule");
     if (header.staleness && !timing.columns) errors_.push_back({0, "found \"# staleness:\", which counts columns; expected a diagram whose columns are time"});
   }
   for (const Value& process : diagram_.processes) (void)builder_.process(process);
@@ -421,7 +435,7 @@ bool lecture::resembles_lecture(std::string_view beginning) {
     if (first_invalid_utf8(line)) return false;
     if (!line.empty() && line.front() != '#' && !lecture::read_row(line, 0, diagram, 1).empty()) ++lines;
   }
-  return !diagram.entries.empty() && !diagram.entries.front().operations.front().spaced;
+  return diagram.entries.empty() ? diagram.nameless : !diagram.entries.front().operations.front().spaced;
 }
 
 bool recognises_lecture(std::string_view beginning) {

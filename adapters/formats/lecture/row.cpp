@@ -148,6 +148,7 @@ class RowReader {
       at.take(':');
       at.skip_blanks();
       take_arrow(at);
+      if (at.peek() == '(' || at.peek() == ',') skip_aside(at);
       heads.back() = *std::move(head);
       ++named;
     }
@@ -157,6 +158,16 @@ class RowReader {
     if (names_a_process(*first) && std::none_of(first + 1, heads.end(), names_a_process)) return false;
     diagram_.heads = std::move(heads);
     return true;
+  }
+
+  /// Goes over the words behind the name of a column, such as "(left to right)" or ", in order". Stops at what may be an operation.
+  void skip_aside(Cursor& at) const {
+    for (bool in_word = line_.text()[at.byte() - 1] != ' '; in_word || !at_operation(at);) {
+      const bool letter = is_ascii_letter(at.peek());
+      if (letter) at.advance();
+      if (!letter && (in_word || !at.take('(')) && !take_any(at, {" ", ",", ")", "-", ">", "/", "→"})) return;
+      in_word = letter;
+    }
   }
 
   /// Goes over one separator of cells.
@@ -203,7 +214,10 @@ class RowReader {
       if (!(at_operation(next) || take_pipe(next) || take_rule(next) > 0 || take_any(next, {"&", "\t", "[", "<", "├"}) ||
             (next.at_end() && cell_ > 0))) {
         cursor_ = at;
-        fail("a colon after the process " + shortened(text_of(*label), 40) + ", or a # before a line of text");
+        const std::optional<Value> beside = take_label(next, diagram_.object);
+        fail(names_a_process(*label) && beside && names_a_process(*beside)
+                 ? "a line for each process, or a | between the columns of every line"
+                 : "a colon after the process " + shortened(text_of(*label), 40) + ", or a # before a line of text");
         return false;
       }
     }
@@ -285,12 +299,12 @@ class RowReader {
     return true;
   }
 
-  /// "P1: W(x)1; P2: R(x)1".
+  /// "P1: W(x)1; P2: R(x)1", or the same without colons.
   bool take_next_label() {
     Cursor at = cursor_;
-    if (!has_entries() || !colon_ || !errors_.empty() || at_operation(at)) return false;
+    if (!has_entries() || !errors_.empty() || at_operation(at)) return false;
     std::optional<Value> label = take_label(at, diagram_.object);
-    if (!label || !at.take(':')) return false;
+    if (!label || label_.is_null() || !(at.take(':') || (names_a_process(*label) && at.take(' ') && at_operation(at)))) return false;
     name_processes();
     first_ = diagram_.entries.size();
     label_ = *std::move(label);
@@ -463,6 +477,7 @@ class RowReader {
         entry->process = own.front() <= '9' ? "P" + own : own;
         diagram_.by_subscript = true;
       } else {
+        diagram_.nameless = diagram_.nameless || !entry->operations.front().spaced;
         return fail_at(entry->in_file.begin,
                        "found an operation without a process; expected a name and a colon before it, or a subscript as in w1(x)");
       }

@@ -81,7 +81,10 @@ Timing assign_times(Diagram& diagram) {
   }
   if (diagram.by_subscript && !diagram.bars && is_schedule(entries)) {
     std::size_t step = 0;
-    return by_steps(entries, "the order of the text: each operation ends before the next begins", [&](const Entry&) { return ++step; });
+    Timing timing =
+        by_steps(entries, "the order of the text: each operation ends before the next begins", [&](const Entry&) { return ++step; });
+    timing.by_text = true;
+    return timing;
   }
   const bool by_tabs = !diagram.bars && all([](const Entry& entry) { return entry.after_tab; });
   if (diagram.listed && !diagram.bars && !is_staggered(entries, by_tabs)) return without_times("the lines are lists");

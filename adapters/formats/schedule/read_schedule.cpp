@@ -1,89 +1,66 @@
-// Each step is a statement of its transaction, and its place in the text is its time.
+// Each step is a statement of its transaction, and its place in the text is its time. The steps are read first, because what a schedule
+// leaves out depends on all of them: the values, the initial values and the commits.
 //
-// Tested by tests/adapters/statements_test.cpp, malformed_test.cpp and tests/fuzz/.
+// Tested by tests/adapters/schedule_test.cpp, malformed_test.cpp and tests/fuzz/.
 #include <algorithm>
-#include <cctype>
 #include <map>
+#include <memory>
 #include <set>
+#include <vector>
 
 #include "adapters/formats/schedule/schedule.hpp"
+#include "adapters/formats/schedule/steps.hpp"
 #include "adapters/formats/some_operation.hpp"
 #include "adapters/names/names.hpp"
 #include "adapters/table/statements.hpp"
-#include "adapters/text/line_cursor.hpp"
 #include "adapters/text/plain_text.hpp"
-#include "checker/support/decimal.hpp"
-#include "checker/support/number_text.hpp"
+#include "adapters/text/utf8.hpp"
 
 namespace clio {
+namespace schedule {
 namespace {
 
 using Boundary = table::Statements::Boundary;
 
-struct ScheduleStep {
-  char letter = 0;  ///< in lower case
-  std::uint64_t transaction = 0;
-  std::string_view key = {};
-  Value value = {};
-};
+constexpr std::size_t kQuotedMax = 40;  // characters
 
-/// A number, null, or a word. Nothing for anything else, such as x+1.
-std::optional<Value> value_in_schedule(std::string_view word) {
-  if (std::int64_t number = 0; read_number_text(word, number)) return number;
-  if (word == "null" || word == "nil" || word == "NIL") return Value();
-  const auto is_in_word = [](unsigned char letter) { return std::isalnum(letter) != 0 || letter == '_' || letter == '\''; };
-  if (!word.empty() && std::isalpha(static_cast<unsigned char>(word[0])) != 0 && std::all_of(word.begin(), word.end(), is_in_word))
-    return Value(std::string(word));
-  const std::optional<double> fraction = word.find('.') == std::string_view::npos ? std::nullopt : decimal_of(word);
-  return fraction ? std::optional(Value(*fraction)) : std::nullopt;
+std::string transaction_name(const Step& step) { return "T" + std::to_string(step.transaction); }
+
+bool lacks_value(const Step& step) { return step.has_key() && !step.value; }
+
+/// Letters, digits and the like. The bytes E2 begin arrows and subscripts.
+bool is_plain_key(std::string_view key) {
+  return std::all_of(key.begin(), key.end(), [](char c) {
+    return continues_identifier(c) || c == '\'' || c == '.' || (static_cast<unsigned char>(c) >= 0x80 && c != '\xE2');
+  });
 }
 
-/// Skips what may stand before a step, and says whether one follows.
-bool has_further_step(LineCursor& cursor) {
-  while (cursor.take(',') || cursor.take(';') || cursor.take('.')) continue;
-  return !cursor.at_end() && cursor.next() != '#';
+/// "A1" for T1's first write of A, and "A1_2" for its second.
+Value name_of_write(const Step& step, std::size_t count) {
+  const std::string between = is_digit(step.key.back()) ? "_" : "";
+  return std::string(step.key) + between + std::to_string(step.transaction) + (count == 1 ? "" : "_" + std::to_string(count));
 }
 
-/// Takes a label such as "H1:".
-bool take_label(LineCursor& cursor) {
-  const std::size_t begin = cursor.position();
-  if (!cursor.word(":=[(#").empty() && (cursor.take(':') || cursor.take('='))) return true;
-  cursor.go_to(begin);
-  return false;
-}
-
-/// Its letter and its number.
-std::optional<ScheduleStep> take_head(LineCursor& cursor) {
-  const char letter = cursor.next();
-  const std::size_t begin = cursor.position();
-  const char small = static_cast<char>(std::tolower(static_cast<unsigned char>(letter)));
-  if (std::string_view("rwdbca").find(small) != std::string_view::npos && cursor.take(letter)) {
-    cursor.take('_');
-    if (const std::optional<std::uint64_t> number = cursor.natural()) return ScheduleStep{small, *number};
+/// A key that seems to be a version of another, as in w1[x1=5] r2[x1=5] w2[x2=6]; empty if there is none. Then each written key ends with
+/// its transaction's number, and nobody reads it before that write.
+std::string_view key_of_a_version(const std::vector<Step>& steps) {
+  std::map<std::string_view, std::string_view> by_stem;  // the first written key
+  std::set<std::string_view> unwritten_reads;
+  std::set<std::string_view> written;
+  std::string_view version;
+  for (const Step& step : steps) {
+    if (step.does == Step::Does::read && !written.contains(step.key)) unwritten_reads.insert(step.key);
+    if (step.does != Step::Does::write) continue;
+    const std::string number = std::to_string(step.transaction);
+    if (!step.key.ends_with(number)) return {};
+    written.insert(step.key);
+    if (by_stem.emplace(step.key.substr(0, step.key.size() - number.size()), step.key).first->second != step.key) version = step.key;
   }
-  cursor.go_to(begin);
-  return std::nullopt;
-}
-
-Result<ScheduleStep, std::string> take_step(LineCursor& cursor) {
-  const std::optional<ScheduleStep> head = take_head(cursor);
-  if (!head) return Unexpected(cursor.wrong("a step such as r1[x=8], w1[x=7], d1[x], b1, c1 or a1"));
-  ScheduleStep step = *head;
-  if (step.letter == 'b' || step.letter == 'c' || step.letter == 'a') return step;
-  const char closing = cursor.take('[') ? ']' : cursor.take('(') ? ')' : '\0';
-  if (closing != '\0') step.key = cursor.word("=,])");
-  if (step.key.empty()) return Unexpected(cursor.wrong("a key in brackets"));
-  if (step.letter != 'd') {
-    if (!cursor.take('=') && !cursor.take(','))
-      return Unexpected(cursor.wrong("= and the value, as in r1[x=8]: Clio judges what reads returned"));
-    const std::size_t begin = cursor.position();
-    const std::optional<Value> value = value_in_schedule(cursor.word("])"));
-    if (!value) cursor.go_to(begin);
-    if (!value) return Unexpected(cursor.wrong("one value: a number, null or a word"));
-    step.value = *value;
+  for (const std::string_view key : unwritten_reads) {
+    if (key.ends_with('0')) return key;
+    if (written.contains(key)) version = {};
   }
-  if (!cursor.take(closing)) return Unexpected(cursor.wrong(std::string(1, closing)));
-  return step;
+  return version;
 }
 
 class ScheduleReader {
@@ -95,11 +72,11 @@ class ScheduleReader {
 
   HistoryOrErrors read() {
     while (const auto line = lines_.next()) read_line(LineCursor(*line));
-    if (writes_versions_ && !first_version_.empty())
-      lines_.error_at(
-          0, "found keys such as " + first_version_ + ", which seem to name versions; expected keys without the numbers of versions");
+    if (const std::string key(key_of_a_version(steps_)); !key.empty())
+      lines_.error_at(0, "found keys such as " + key + ", which seem to name versions; expected keys without the numbers of versions");
     set_initial_values();
-    statements_.finish(builder_);
+    if (std::any_of(steps_.begin(), steps_.end(), lacks_value) && !refuses_to_fill_in()) fill_in_values();
+    if (!lines_.failed()) add_steps();
     return lines_.finish(std::move(builder_));
   }
 
@@ -107,10 +84,13 @@ class ScheduleReader {
   void read_line(LineCursor cursor) {
     if (!cursor.is_utf8()) return lines_.error(cursor.wrong("UTF-8"));
     if (cursor.take('#')) return read_header(cursor);
-    if (take_label(cursor) && !begun_.empty()) return lines_.error("found a label after the first step; expected one schedule in a file");
-    while (has_further_step(cursor)) {
-      const Result<ScheduleStep, std::string> step = take_step(cursor);
-      if (const std::string wrong = step ? add(*step) : step.error(); !wrong.empty()) return lines_.error(wrong);
+    if (take_label(cursor) && !steps_.empty())
+      return lines_.error("found a label after the first step; expected one schedule in a file, and no line numbers");
+    constexpr std::size_t kGapColumns = 6;  // room for a step of another line
+    for (std::size_t last_end = std::string::npos; has_further_step(cursor); last_end = cursor.position()) {
+      has_gaps_ = has_gaps_ || (last_end != std::string::npos && cursor.position() >= last_end + kGapColumns);
+      const Result<Step, std::string> step = take_step(cursor);
+      if (const std::string wrong = step ? keep(*step) : step.error(); !wrong.empty()) return lines_.error(wrong);
     }
   }
 
@@ -122,7 +102,7 @@ class ScheduleReader {
     while (name == "initial" && has_further_step(cursor)) {
       const std::string_view first = cursor.word("=,;");
       const bool is_key = cursor.take('=');
-      const std::optional<Value> value = value_in_schedule(is_key ? cursor.word("=,;") : first);
+      const std::optional<Value> value = value_of_word(is_key ? cursor.word("=,;") : first);
       if (first.empty() || !value || (!is_key && has_initial_for_all_))
         return lines_.error("found other words in # initial:; expected one value for all keys, or values such as x=8 y=0");
       (is_key ? builder_.header().initial_of[std::string(first)] : builder_.header().initial) = *value;
@@ -130,25 +110,17 @@ class ScheduleReader {
     }
   }
 
-  std::string add(const ScheduleStep& step) {
-    const std::string name = std::to_string(step.transaction);
-    time_ += 2;
-    Operation row{.process = builder_.process(Value("T" + name)), .call = time_, .response = time_ + 1, .line = lines_.short_number()};
-    if (ended_.contains(step.transaction)) return "found a step of T" + name + " after its end; expected another number";
-    const bool is_first = begun_.insert(step.transaction).second;
-    if (is_first) (void)statements_.add(Boundary::begin, row, name);  // a new session has nothing open
-    if (step.letter == 'b') return is_first ? "" : "found b" + name + " after a step of T" + name + "; expected it first";
-    if (step.letter == 'c' || step.letter == 'a') {
-      ended_.insert(step.transaction);
-      return statements_.add(step.letter == 'c' ? Boundary::commit : Boundary::rollback, row, name);
-    }
-    row.kind = step.letter == 'r' ? Kind::read : step.letter == 'w' ? Kind::write : Kind::erase;
-    row.key = builder_.key(step.key);
-    row.value = builder_.value(step.value);
-    if (row.kind == Kind::write) writes_versions_ = writes_versions_ && step.key.ends_with(name);
-    if (row.kind == Kind::read && step.key.ends_with('0')) first_version_ = step.key;
-    if (keys_.emplace(step.key).second && row.kind == Kind::read) first_reads_.emplace(step.key, step.value);
-    return statements_.add(row, name);
+  /// Returns what is wrong with the step's place, or nothing.
+  std::string keep(Step step) {
+    if (ended_.contains(step.transaction)) return "found a step of " + transaction_name(step) + " after its end; expected another number";
+    if (last_steps_.contains(step.transaction) && step.does == Step::Does::begin)
+      return "found b" + std::to_string(step.transaction) + " after a step of " + transaction_name(step) + "; expected it first";
+    if (step.ends()) ended_.insert(step.transaction);
+    last_steps_[step.transaction] = steps_.size();
+    step.line = lines_.short_number();
+    if (step.does == Step::Does::erase) step.value = Value();
+    steps_.push_back(std::move(step));
+    return {};
   }
 
   void set_initial_values() {
@@ -159,48 +131,132 @@ class ScheduleReader {
     }
     if (options_.initial || has_initial_for_all_) return;
     const std::size_t given = header.initial_of.size();
-    header.initial_of.merge(first_reads_);
+    std::map<std::string_view, std::vector<const Step*>> writes;  // before the key's first read
+    std::set<std::string_view> read_keys;
+    for (const Step& step : steps_) {
+      if (!step.has_key() || read_keys.contains(step.key)) continue;
+      std::vector<const Step*>& before = writes[step.key];
+      const auto is_undone = [&](const Step* write) {
+        const Step& end = steps_[last_steps_[write->transaction]];
+        return end.does == Step::Does::abort && &end < &step && write->value != step.value;
+      };
+      if (step.does != Step::Does::read) {
+        before.push_back(&step);
+      } else if (read_keys.insert(step.key).second && step.value && std::all_of(before.begin(), before.end(), is_undone)) {
+        header.initial_of.emplace(step.key, *step.value);
+      }
+    }
     if (header.initial_of.size() == given) return;
     add_note(header,
              {"initial-from-reads", "a key whose first step is a read starts with the value that was read; # initial: overrides that",
               "keys start with the values of their first reads"});
   }
 
+  /// Without values, nothing else would show that a step was misread. True if there is an error.
+  bool refuses_to_fill_in() {
+    const bool reads_have_values =
+        std::any_of(steps_.begin(), steps_.end(), [](const Step& step) { return step.does == Step::Does::read && step.value; });
+    std::set<std::string_view> keys;
+    for (const Step& step : steps_) keys.insert(step.key);
+    for (const Step& step : steps_) {
+      const std::string* const word = step.value ? step.value->as_string() : nullptr;
+      if (reads_have_values && lacks_value(step)) {
+        lines_.error_at(step.line, "found a step of " + transaction_name(step) +
+                                       " without a value; expected a value in every read and write, or in no read");
+      } else if (!is_plain_key(step.key)) {
+        lines_.error_at(step.line, "found the key " + shortened(step.key, kQuotedMax) + "; expected one word, as in w1(A)");
+      } else if (word != nullptr && keys.contains(*word)) {
+        lines_.error_at(step.line, "found a step of " + transaction_name(step) + " with two keys; expected a step for each");
+      } else if (has_gaps_ && step.line != steps_.front().line) {
+        lines_.error_at(step.line, "found rows with gaps; expected one sequence of steps, since columns are not time in a schedule");
+      }
+      if (lines_.failed()) return true;
+    }
+    return false;
+  }
+
+  /// Names a write without a value after its key and transaction. A read without one sees the last write that no abort has undone by then.
+  void fill_in_values() {
+    const Header& header = builder_.header();
+    std::map<std::string_view, std::vector<const Step*>> writes;
+    std::map<std::pair<std::uint64_t, std::string_view>, std::size_t> counts;
+    std::set<std::uint64_t> aborted;
+    for (Step& step : steps_) {
+      if (step.does == Step::Does::abort) aborted.insert(step.transaction);
+      if (!step.has_key()) continue;
+      std::vector<const Step*>& before = writes[step.key];
+      if (step.does == Step::Does::read) {
+        while (!before.empty() && aborted.contains(before.back()->transaction)) before.pop_back();
+        const auto own = header.initial_of.find(step.key);
+        step.value = !before.empty() ? before.back()->value : own != header.initial_of.end() ? own->second : header.initial;
+        continue;
+      }
+      const std::size_t count = ++counts[{step.transaction, step.key}];
+      if (!step.value) step.value = name_of_write(step, count);
+      before.push_back(&step);
+    }
+    add_note(builder_.header(), {"no-values", "each read sees the last write before it; A1 is the value that T1 writes to A"});
+  }
+
+  void add_steps() {
+    const bool has_commits = std::any_of(steps_.begin(), steps_.end(), [](const Step& step) { return step.does == Step::Does::commit; });
+    table::Statements statements;
+    std::map<std::uint64_t, std::size_t> numbers;    // of the transactions, in the order of their beginnings
+    std::vector<std::vector<std::uint32_t>> places;  // by that number: of its reads and writes
+    Time time = 0;
+    for (std::uint32_t place = 0; place < steps_.size(); ++place) {
+      const Step& step = steps_[place];
+      const std::string name = transaction_name(step);
+      time += 2;
+      Operation row{.process = builder_.process(Value(name)), .call = time, .response = time + 1, .line = step.line};
+      // keep() has refused all that the statements could refuse.
+      if (numbers.emplace(step.transaction, places.size()).second) {
+        places.emplace_back();
+        (void)statements.add(Boundary::begin, row, name);
+      }
+      if (step.has_key()) {
+        row.kind = step.does == Step::Does::read ? Kind::read : step.does == Step::Does::write ? Kind::write : Kind::erase;
+        row.key = builder_.key(step.key);
+        row.value = builder_.value(step.value.value_or(Value()));
+        (void)statements.add(row, name);
+        places[numbers[step.transaction]].push_back(place);
+      }
+      if (last_steps_[step.transaction] != place) continue;
+      if (has_commits && !step.ends()) row.status = Status::unknown;
+      (void)statements.add(step.does == Step::Does::abort ? Boundary::rollback : Boundary::commit, row, name);
+    }
+    statements.finish(builder_);
+    note_missing_ends(has_commits);
+    auto by_operation = std::make_shared<std::vector<std::uint32_t>>();
+    for (const std::vector<std::uint32_t>& some : places) by_operation->insert(by_operation->end(), some.begin(), some.end());
+    builder_.header().typed = {.as = Typed::As::schedule, .steps = std::move(by_operation)};
+  }
+
+  void note_missing_ends(bool has_commits) {
+    const auto open = std::find_if(steps_.begin(), steps_.end(), [&](const Step& step) { return !ended_.contains(step.transaction); });
+    if (open == steps_.end()) return;
+    const std::string which = transaction_name(*open) + (last_steps_.size() - ended_.size() == 1 ? " never ends" : " and others never end");
+    add_note(builder_.header(),
+             has_commits
+                 ? Warning{"no-end", which + ", and only what commits must be serializable; add c" + std::to_string(open->transaction)}
+                 : Warning{"implied-commits", "no step commits, so each transaction that does not abort commits at its end"});
+  }
+
   const ReadOptions& options_;
   Lines lines_;
   HistoryBuilder builder_;
-  table::Statements statements_;
-  Time time_ = 0;
-  std::set<std::uint64_t> begun_, ended_;
-  std::set<std::string, std::less<>> keys_;
-  std::map<std::string, Value, std::less<>> first_reads_;
+  std::vector<Step> steps_;
+  std::map<std::uint64_t, std::size_t> last_steps_;  // by transaction: the place of its last step so far
+  std::set<std::uint64_t> ended_;
   bool has_initial_for_all_ = false;
-  bool writes_versions_ = true;  ///< each written key ends with its transaction's number, as in w1[x1=5]
-  std::string first_version_;    ///< a key such as x0 that was read
+  bool has_gaps_ = false;  // between the steps of a line
 };
 
 }  // namespace
+}  // namespace schedule
 
 HistoryOrErrors read_schedule(std::string_view text, const ReadOptions& options) {
-  return with_some_operation(ScheduleReader(text, options).read(), text);
-}
-
-bool recognises_schedule(std::string_view beginning) {
-  bool has_steps = false;
-  for (const std::string_view line : lines_of(beginning)) {
-    LineCursor cursor(line);
-    take_label(cursor);
-    while (has_further_step(cursor)) {
-      // The reader names what is wrong inside of a step.
-      const char letter = take_head(cursor).value_or(ScheduleStep()).letter;
-      const bool has_key = cursor.take('[') || cursor.take('(');
-      if (!has_key && (letter == 'c' || letter == 'a')) return has_steps;
-      if (has_key ? letter != 'r' && letter != 'w' && letter != 'd' : letter != 'b') return false;
-      while (has_key && !cursor.at_end() && !cursor.take(']') && !cursor.take(')')) (void)cursor.word("])");
-      has_steps = has_steps || has_key;
-    }
-  }
-  return false;
+  return with_some_operation(schedule::ScheduleReader(text, options).read(), text);
 }
 
 }  // namespace clio
