@@ -1,6 +1,7 @@
 // Tested by tests/playground/store_test.cpp.
 #include "src/playground/scene.hpp"
 
+#include <map>
 #include <sstream>
 
 #include "adapters/formats/native/native.hpp"
@@ -15,6 +16,9 @@ namespace clio {
 namespace {
 
 using OrderedJson = nlohmann::ordered_json;
+using EventKind = run::TraceEvent::What;
+
+constexpr const char* kClientPrefix = "c";
 
 std::string value_in_words(const store::Value& value) { return value ? std::to_string(*value) : "nothing"; }
 
@@ -86,12 +90,25 @@ History history_so_far(const Scene& scene, const ScenarioFile& scenario) {
   if (!scenario.about.empty()) header.about = scenario.about;
   add_expectations(header, scenario);
   if (scene.position < scene.story.size()) header.expect.clear();  // they are about the whole run
-  return history_of(scene.run, scenario.config, header);
+  return history_of(scene.run, scenario.config, header, kClientPrefix);
+}
+
+/// The trace, with requests worded as in the rest of the scene.
+std::string trace_in_words(const store::RunResult& run, const store::RunConfig& config) {
+  std::vector<run::TraceEvent> trace = run.trace;
+  std::map<store::Token, store::Command> commands;
+  for (run::TraceEvent& event : trace) {
+    if (event.what == EventKind::invoked) commands[event.token] = run.operations[event.operation].command;
+    if (event.what == EventKind::asked) event.text = scene_request(commands[event.token], config);
+    const std::string_view ok = name_of(store::Outcome::ok);  // the operation's bar shows the result
+    if (event.what == EventKind::answered && event.text.starts_with(ok)) event.text = ok;
+  }
+  return run::json_lines(trace);
 }
 
 }  // namespace
 
-std::string scene_client(store::Session session) { return "c" + std::to_string(store::index(session)); }
+std::string scene_client(store::Session session) { return kClientPrefix + std::to_string(store::index(session)); }
 
 std::string scene_request(const store::Command& command, const store::RunConfig& config) {
   const std::string value = value_in_words(command.value), key = key_in_words(command, config);
@@ -106,7 +123,7 @@ std::string scene_outcome(const store::Recorded& operation, const store::RunConf
   if (operation.status == store::Completed::Status::fail) return scene_request(command, config) + ": refused";
   if (command.operation == store::Operation::read) return "read " + value_in_words(operation.value) + key_in_words(command, config);
   if (command.operation == store::Operation::write) return "wrote " + value_in_words(command.value) + key_in_words(command, config);
-  return scene_request(command, config) + (operation.success ? ": chosen" : ": another value was chosen");
+  return scene_request(command, config) + (operation.success ? ": chosen" : ": not chosen");
 }
 
 std::string scene_json(const Scene& scene, const ScenarioFile& scenario) {
@@ -129,7 +146,7 @@ std::string scene_json(const Scene& scene, const ScenarioFile& scenario) {
   json["history"] = std::move(native).str();
   std::string text = json_line(json);
   text.pop_back();
-  return text + ",\"page\":" + playground_page(history, run::json_lines(scene.run.trace)) + "}";
+  return text + ",\"page\":" + playground_page(history, trace_in_words(scene.run, scenario.config)) + "}";
 }
 
 }  // namespace clio

@@ -136,6 +136,9 @@ void StoreStory::tell(const std::vector<bool>& chosen) {
                               event_of(over_.back() - 1)->token == event_of(i)->token;
     if (follows_call) sentences_.pop_back(), over_.pop_back();
     add(sentence(i), i + 1);
+    for (const std::string& more : {timeline_.episodes[i].why, timeline_.episodes[i].chosen}) {
+      if (!more.empty()) sentences_.back() += " " + more;
+    }
   }
   add("The run ends", count);
 }
@@ -245,6 +248,9 @@ Scene StoreStory::scene(std::size_t position) const {
           {.from = message.from, .to = message.to, .number = message.number, .name = message.name, .gist = message.gist});
   }
   scene.run = position == length() ? timeline_.run : run_until(over);
+  for (run::TraceEvent& event : scene.run.trace) {  // worded as in the history, or the page would draw each fault twice
+    if (event.what == EventKind::fault || event.what == EventKind::healed) event.text = label_of(fault_of(event, timeline_.run));
+  }
   scene.stuck = scene.run.unavailable;
   return scene;
 }

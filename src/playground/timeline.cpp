@@ -12,6 +12,7 @@
 #include <utility>
 
 #include "src/store/manager/membership.hpp"
+#include "src/store/protocols/chosen_values.hpp"
 
 namespace clio {
 namespace {
@@ -22,11 +23,13 @@ struct StepMark {
   store::Node node{};
   std::size_t traced = 0;
   std::optional<std::vector<store::Fact>> facts;
+  std::string why;
 };
 
 class TimelineCutter {
  public:
-  explicit TimelineCutter(RunTimeline& timeline) : timeline_(timeline), trace_(timeline.run.trace) {}
+  TimelineCutter(RunTimeline& timeline, const store::RunConfig& config)
+      : timeline_(timeline), trace_(timeline.run.trace), chosen_(config) {}
 
   void cut(std::vector<StepMark>& marks) {
     for (StepMark& mark : marks) {
@@ -36,6 +39,7 @@ class TimelineCutter {
       take_until(mark.traced);
       RunTimeline::Episode& episode = timeline_.episodes[latest_.at(mark.node)];
       episode.facts = std::move(mark.facts);
+      episode.why = std::move(mark.why);
       episode.traced = mark.traced;
     }
     take_until(trace_.size());
@@ -75,6 +79,7 @@ class TimelineCutter {
     if (event.what == EventKind::answered && event.text.starts_with(name_of(store::Outcome::ok))) episode.answers = true;
     if (event.what == EventKind::noted && event.note.what == store::Note::What::view) episode.view = event.note.version;
     if (event.what == EventKind::noted && event.note.what == store::Note::What::leads) episode.leads = true;
+    if (event.what == EventKind::noted) chosen_.watch(event.node, event.note, episode.chosen);
     if (event.what != EventKind::sent) return;
     RunTimeline::Message& message = timeline_.messages[sent_];
     message.from = event.node;
@@ -100,6 +105,7 @@ class TimelineCutter {
 
   RunTimeline& timeline_;
   const std::vector<run::TraceEvent>& trace_;
+  store::ChosenValues chosen_;
   std::size_t next_ = 0, sent_ = 0;
   std::map<store::Node, std::size_t> latest_;  ///< each node's last step
   std::map<std::tuple<store::Node, store::Node, std::uint64_t>, std::size_t> by_link_;
@@ -112,6 +118,8 @@ RunTimeline timeline_of(store::RunConfig config) {
   std::vector<StepMark> marks;
   std::vector<std::vector<store::Fact>> known(store::node_count(config));
   const std::unique_ptr<store::Protocol> reader = config.protocol->replica(store::node_at(0), config.protocol_options());
+  std::string why;
+  config.explanation = &why;
   config.trace = true;
   config.stop_when_broken = false;  // as in `clio record`
   config.watch_messages = [&](std::string_view bytes) {
@@ -121,12 +129,12 @@ RunTimeline timeline_of(store::RunConfig config) {
   config.watch_nodes = [&](store::Node node, const store::Protocol& protocol, std::size_t traced) {
     if (marks.size() == RunTimeline::kStepsMax)
       throw std::length_error("this run is too long for the page; use clio record --scenario FILE");
-    marks.push_back({.node = node, .traced = traced, .facts = {}});
+    marks.push_back({.node = node, .traced = traced, .facts = {}, .why = std::exchange(why, {})});
     std::vector<store::Fact> facts = protocol.facts();
     if (facts != known[store::index(node)]) marks.back().facts = known[store::index(node)] = std::move(facts);
   };
   timeline.run = store::simulate(config);
-  TimelineCutter(timeline).cut(marks);
+  TimelineCutter(timeline, config).cut(marks);
   return timeline;
 }
 

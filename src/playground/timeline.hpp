@@ -36,6 +36,8 @@ struct RunTimeline {
     bool leads = false;                                  ///< the node begins to serve as primary or leader
     std::optional<store::Version> view = {};             ///< the node installs this view
     std::optional<std::vector<store::Fact>> facts = {};  ///< the node's, if the step has changed them
+    std::string why = {};                                ///< the node's explanation of the step
+    std::string chosen = {};                             ///< says that a value is chosen, if the step does that
   };
 
   store::RunResult run;

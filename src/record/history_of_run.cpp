@@ -57,7 +57,7 @@ Header header_of(const store::RunConfig& config) {
   return header;
 }
 
-History history_of(const store::RunResult& run, const store::RunConfig& config, const Header& header) {
+History history_of(const store::RunResult& run, const store::RunConfig& config, const Header& header, std::string_view client_prefix) {
   HistoryBuilder builder(header);
   builder.set_timed(true);
   builder.reserve(run.operations.size());
@@ -68,9 +68,13 @@ History history_of(const store::RunResult& run, const store::RunConfig& config, 
   std::vector<KeyId> keys;
   for (std::size_t i = 0; i < config.workload.keys; ++i) keys.push_back(builder.key(std::string_view("k" + std::to_string(i))));
   const auto value = [&](const store::Value& v) { return v ? builder.value(*v) : kNull; };
+  const auto process = [&](store::Session session) {
+    const auto number = static_cast<std::int64_t>(store::index(session));
+    return client_prefix.empty() ? builder.process(number) : builder.process(Value(std::string(client_prefix) + std::to_string(number)));
+  };
   for (const store::Recorded& recorded : run.operations) {
     Operation operation{.kind = kind_of(recorded.command.operation), .status = status_of(recorded.status),
-                        .process = builder.process(static_cast<std::int64_t>(store::index(recorded.session))),
+                        .process = process(recorded.session),
                         .key = keys[recorded.command.key], .call = recorded.call, .final = settled && recorded.final_read};
     if (operation.status != Status::unknown) operation.response = recorded.response;
     const bool answered = operation.status == Status::ok;

@@ -9,7 +9,9 @@ namespace clio {
 
 /// The history that the clients of a simulated run recorded: processes are sessions 0, 1, ..., keys "k0", "k1", ..., nodes "n0", "n1", ...,
 /// times virtual microseconds. `header` is its header; ids are the positions in `run.operations`. The run's faults are its annotations.
-[[nodiscard]] History history_of(const store::RunResult& run, const store::RunConfig& config, const Header& header);
+/// With a `client_prefix` such as "c", the processes are called c0, c1, ...
+[[nodiscard]] History history_of(const store::RunResult& run, const store::RunConfig& config, const Header& header,
+                                 std::string_view client_prefix = {});
 /// A header that names the run and says how it is had again.
 [[nodiscard]] Header header_of(const store::RunConfig& config);
 

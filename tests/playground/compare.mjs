@@ -127,7 +127,7 @@ const differentBefore = different;
 scenarios.forEach((scenario, number) => {
   const path = join(folder, `scenario${number}.json`), told = store(scenario);
   writeFileSync(path, JSON.stringify(scenario));
-  if (!told.problem && told.history === run("record", "--scenario", path, "-o", "-")) return;
+  if (!told.problem && told.history.replace(/"process":"c(\d+)"/g, '"process":$1') === run("record", "--scenario", path, "-o", "-")) return;
   if (++different <= differentBefore + 5) console.log(`${path} differs ${told.problem?.message ?? ""}`);
 });
 console.log(`${scenarios.length} runs of the store compared, ${different - differentBefore} differ`);

@@ -20,7 +20,7 @@ TEST(PlaygroundStore, OffersTheFirstStepsAndHasNoHistoryYet) {
   EXPECT_EQ(start["position"], 0);
   EXPECT_EQ(start["length"], 1);
   EXPECT_EQ(start["byHand"], true);
-  EXPECT_EQ(start["story"], json({"c0 asks n0 to propose 1."}));
+  EXPECT_TRUE(start["story"].at(0).get<std::string>().starts_with("c0 asks n0 to propose 1. "));
   EXPECT_EQ(start["messages"], json::array());
   EXPECT_EQ(start["reached"], json::array());
   ASSERT_EQ(start["nodes"].size(), 3U);
@@ -75,6 +75,12 @@ TEST(PlaygroundStore, JudgesTheHistoryAndShowsItsTrace) {
   EXPECT_EQ(verdicts["linearizable"], "violated");
   EXPECT_EQ(verdicts["sequential"], "satisfied");
   EXPECT_TRUE(now["page"].contains("trace"));
+}
+
+TEST(PlaygroundStore, TheHistoryNamesClientsAndRequestsAsTheSceneDoes) {
+  json page = paxos_with_a_proposal().end()["page"];
+  EXPECT_EQ(page["operations"]["names"]["processes"], json({"c0"}));
+  EXPECT_EQ(page["trace"]["texts"][page["trace"]["exchanges"][0][4].get<std::size_t>()], "propose 1");
 }
 
 TEST(PlaygroundStore, OffersNothingAfterTheLongestRun) {

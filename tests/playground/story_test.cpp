@@ -53,7 +53,7 @@ TEST_P(LectureStory, EndsWithTheHistoryOfTheSimulator) {
   header.about = scenario_.about;
   add_expectations(header, scenario_);
   std::ostringstream native;
-  ASSERT_TRUE(write_native(history_of(store::simulate(config), config, header), native).empty());
+  ASSERT_TRUE(write_native(history_of(store::simulate(config), config, header, "c"), native).empty());
   json end = store_answer({{"scenario", file_}});
   EXPECT_EQ(end["history"], native.str());
   EXPECT_EQ(end["byHand"], false);
@@ -108,6 +108,16 @@ TEST(StoreStory, ShowsAnOperationThatWaitsAsUnknown) {
 
 TEST(StoreStory, TellsOfANewView) {
   EXPECT_FALSE(moment_with("async_failover", "The manager makes view 2.")["nodes"][3]["changed"].empty());
+}
+
+TEST(StoreStory, SaysWhyAndWhenAValueIsChosen) {
+  EXPECT_EQ(moment_with("async_failover", "without waiting for n1, n2.")["messages"].size(), 2U);
+  EXPECT_LT(moment_with("paxos_back_off", " is chosen.")["position"], moment_with("paxos_back_off", " decides ")["position"]);
+  EXPECT_EQ(store_answer({{"scenario", lecture_scenario("paxos_not_live")}})["story"].dump().find(" is chosen."), std::string::npos);
+}
+
+TEST(StoreStory, ShowsTheWriteThatWaitsForItsCause) {
+  EXPECT_EQ(moment_with("causal_checked", "n2 keeps a write back")["nodes"][2]["facts"][2], json::array({"kept back", "1 write"}));
 }
 
 TEST(StoreStory, SaysWhereItSkipsALongDuel) {

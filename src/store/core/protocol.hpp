@@ -132,6 +132,8 @@ class Effects {
   [[nodiscard]] std::vector<Effect>& list() { return list_; }
   void clear() { list_.clear(); }
 
+  std::string* explanation = nullptr;  ///< if set, the node appends why it acts as it does (protocols/explain.hpp)
+
  private:
   std::vector<Effect> list_;
 };

@@ -112,6 +112,7 @@ void Cluster::step(Node node, const Input& input, Listener& listener, std::vecto
   Host& mine = own(node);
   if (mine.protocol.use_count() > 1) mine.protocol = mine.protocol->copy();
   Effects effects;
+  effects.explanation = listener.explanation();
   std::const_pointer_cast<Protocol>(mine.protocol)->step(mine.clock, input, effects);
   for (Effect& effect : effects.list()) {
     if (auto* send = std::get_if<Send>(&effect)) {

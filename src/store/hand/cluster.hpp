@@ -27,6 +27,8 @@ class Cluster {
     virtual void replied(Node from, const Reply& reply) = 0;
     virtual void noted(Node /*node*/, const Note& /*note*/) {}
     virtual void stepped(Node /*node*/) {}
+    /// Effects::explanation for the next step.
+    virtual std::string* explanation() { return nullptr; }
   };
 
   /// One machine.

@@ -55,7 +55,8 @@ HandRun::HandRun(RunConfig config)
       cluster_(*config_.protocol, config_.protocol_options()),
       invariants_(config_.protocol->invariants(config_.protocol_options())),
       sent_on_link_(cluster_.size() * cluster_.size()),
-      clients_(config_.workload.sessions, config_.reads) {
+      clients_(config_.workload.sessions, config_.reads),
+      chosen_(config_) {
   Recorder recorder(*this);
   for (std::size_t i = 0; i < cluster_.size(); ++i) {
     recorder.started(node_at(i));

@@ -9,6 +9,7 @@
 #include "src/store/hand/clients.hpp"
 #include "src/store/hand/cluster.hpp"
 #include "src/store/hand/step.hpp"
+#include "src/store/protocols/chosen_values.hpp"
 #include "src/store/run/run.hpp"
 
 namespace clio::store {
@@ -60,7 +61,7 @@ class HandRun {
   /// The operation that a client waits for, as a place in result().operations.
   [[nodiscard]] std::optional<std::size_t> waiting(Session client) const { return clients_.waiting(client); }
   [[nodiscard]] const HandClients& clients() const { return clients_; }
-  /// For each step so far, what happened, as a sentence: "n1 receives prepare (ProposalSN 1.0) from n0."
+  /// For each step so far, what happened and why: "n1 receives prepare (ProposalSN 1.0) from n0. n1 promises ..."
   [[nodiscard]] const std::vector<std::string>& story() const { return story_; }
 
  private:
@@ -77,6 +78,7 @@ class HandRun {
   std::vector<Message> in_flight_;
   std::vector<std::uint64_t> sent_on_link_;
   HandClients clients_;
+  ChosenValues chosen_;
   std::vector<Step> steps_;
   std::vector<std::string> story_;
   RunResult result_;

@@ -37,7 +37,7 @@ void HandRun::Recorder::trace(TraceEvent event) {
   run_.result_.trace.push_back(std::move(event));
 }
 
-void HandRun::Recorder::tell(const std::string& sentence) { story_ += (story_.empty() ? "" : " ") + sentence + '.'; }
+void HandRun::Recorder::tell(const std::string& sentence) { add_sentence(story_, sentence); }
 
 void HandRun::Recorder::sent(Node from, const Send& message) {
   const Protocol& sender = *run_.cluster_.host(from).protocol;
@@ -107,6 +107,7 @@ void HandRun::Recorder::completed(Session client, std::size_t operation) {
 
 void HandRun::Recorder::noted(Node node, const Note& note) {
   trace({.at = kReaction, .what = TraceEvent::What::noted, .node = node, .note = note});
+  run_.chosen_.watch(node, note, story_);
   if (note.what == Note::What::leads) tell(node_name(node) + " now serves as primary");
   if (index(node) < run_.cluster_.replicas()) return;
   if (note.what == Note::What::waits) tell("The manager makes no view: " + note.text);

@@ -16,6 +16,7 @@ class HandRun::Recorder final : public Cluster::Listener {
   void replied(Node from, const Reply& reply) override;
   void noted(Node node, const Note& note) override;
   void stepped(Node node) override;
+  std::string* explanation() override { return &story_; }
 
   [[nodiscard]] ClientRequest begin(const Step& step);
   void give_up(Session client);

@@ -66,6 +66,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "src/store/protocols/explain.hpp"
+
 namespace clio::store {
 namespace {
 
@@ -276,6 +278,9 @@ Node Manager::choose_primary(Time now, NodeSet candidates) const {
 }
 
 void Manager::install(Time now, Node primary, NodeSet members, Effects& effects) {
+  for (const Node member : current_.view.members) {
+    if (!alive(now, member)) explain(effects, "The failure detector takes ", member, " for dead, because no heartbeat has come in time");
+  }
   if (const Node former = current_.view.primary; former != kNobody && former != primary) {  // whom it did not reach says little about whom the next one reaches
     for (Known& node : known_) node.shunned_until = kLongAgo;
     if (!known_[index(former)].handed_over) known_[index(former)].shunned_until = now + kShunned * timing_.suspect_after;

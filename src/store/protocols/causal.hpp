@@ -91,6 +91,7 @@ class Replica final : public Protocol {
   void step(Time now, const Input& input, Effects& effects) override;
   [[nodiscard]] std::string describe(std::string_view bytes) const override;
   [[nodiscard]] std::string state() const override;
+  [[nodiscard]] std::vector<Fact> facts() const override;
 
   // For the invariants.
   [[nodiscard]] std::uint64_t life() const { return life_; }

@@ -3,9 +3,12 @@
 
 #include "src/store/core/wire.hpp"
 #include "src/store/manager/manager.hpp"
+#include "src/store/protocols/causal.hpp"
+#include "src/store/protocols/explain.hpp"
 #include "src/store/protocols/paxos.hpp"
 #include "src/store/protocols/primary_backup.hpp"
 #include "src/store/protocols/quorum.hpp"
+#include "src/store/protocols/read_only_replicas.hpp"
 
 namespace clio::store {
 namespace {
@@ -15,9 +18,8 @@ std::string numbered_words(std::uint64_t number, Node node) {
   return number == 0 ? "none" : std::to_string(number) + '.' + std::to_string(index(node));
 }
 std::string ballot_words(const Ballot& ballot) { return numbered_words(ballot.round, ballot.node); }
-std::string proposal_words(const Ballot& ballot) { return "ProposalSN " + ballot_words(ballot); }
 std::string accepted_words(const Ballot& ballot, const paxos::Choice& choice) {
-  return ballot.round == 0 ? "nothing accepted" : "accepted " + value_words(choice.value) + " in " + ballot_words(ballot);
+  return ballot.round == 0 ? "nothing accepted" : "accepted " + value_words(choice.value) + " with " + ballot_words(ballot);
 }
 std::string written_words(const quorum::Written& written) {
   if (written.timestamp.counter == 0) return "no value";
@@ -32,11 +34,11 @@ std::string entry_words(const primary_backup::LogEntry& entry) {
   return std::string(name_of(command.operation)) + ' ' + key + value_words(command.value);
 }
 
-std::string gist_of(const paxos::Prepare& one) { return proposal_words(one.ballot); }
-std::string gist_of(const paxos::Promised& one) { return proposal_words(one.ballot) + ", " + accepted_words(one.accepted, one.choice); }
-std::string gist_of(const paxos::Accept& one) { return proposal_words(one.ballot) + ", value " + value_words(one.choice.value); }
-std::string gist_of(const paxos::Accepted& one) { return proposal_words(one.ballot); }
-std::string gist_of(const paxos::Rejected& one) { return proposal_words(one.ballot) + ", has promised " + ballot_words(one.promised); }
+std::string gist_of(const paxos::Prepare& one) { return words_of(one.ballot); }
+std::string gist_of(const paxos::Promised& one) { return words_of(one.ballot) + ", " + accepted_words(one.accepted, one.choice); }
+std::string gist_of(const paxos::Accept& one) { return words_of(one.ballot) + ", value " + value_words(one.choice.value); }
+std::string gist_of(const paxos::Accepted& one) { return words_of(one.ballot); }
+std::string gist_of(const paxos::Rejected& one) { return words_of(one.ballot) + ", has promised " + ballot_words(one.promised); }
 std::string gist_of(const paxos::Ask&) { return {}; }
 std::string gist_of(const paxos::Told& one) { return accepted_words(one.accepted, one.choice); }
 std::string gist_of(const paxos::Decided& one) { return "value " + value_words(one.choice.value); }
@@ -64,6 +66,12 @@ std::string gist_of_bytes(std::string_view bytes) {
 
 }  // namespace
 
+std::string words_of(const Ballot& ballot) { return "ProposalSN " + ballot_words(ballot); }
+
+std::string words_of(const Majority& some) {
+  return (some.nodes.size() >= majority(some.all) ? "a majority (" : "a mere minority (") + words_of(some.nodes) + ")";
+}
+
 std::string paxos::Replica::gist(std::string_view bytes) const { return gist_of_bytes<Message>(bytes); }
 
 std::vector<Fact> paxos::Replica::facts() const {
@@ -71,9 +79,8 @@ std::vector<Fact> paxos::Replica::facts() const {
     const std::string count = count_words(one.answered, deciders_);
     switch (one.phase) {
       case Phase::asking: return "reads, " + count + " answers";
-      case Phase::preparing: return "prepares " + ballot_words(one.ballot) + ", " + count + " promises";
-      case Phase::accepting:
-        return "proposes " + value_words(one.choice.value) + " in " + ballot_words(one.ballot) + ", " + count + " accepted";
+      case Phase::preparing: return "prepares " + ballot_words(one.ballot) + ", has " + count + " promises";
+      case Phase::accepting: return "proposes " + value_words(one.choice.value) + ", has " + count + " acceptors";
       case Phase::backing_off: return "outbid, waits for its timer";
       case Phase::idle: break;
     }
@@ -112,10 +119,26 @@ std::vector<Fact> PrimaryBackup::facts() const {
   std::string log = list_words(log_, entry_words);
   if (base_ > 0) log = "a snapshot of " + writes_words(base_) + (log_.empty() ? "" : ", " + log);
   return {{"role", role},
-          {"view", view_.number == 0 ? "none" : std::to_string(view_.number) + ", led by " + node_name(view_.primary)},
+          {"view", view_.number == 0 ? "none" : std::to_string(view_.number) + ", primary " + node_name(view_.primary)},
           {"log", log},
           {"applied", writes_words(applied_)},
           {"value", per_key_words(state_.values, value_words)}};
+}
+
+std::vector<Fact> read_only::Origin::facts() const { return {{"role", "origin"}, {"value", per_key_words(state_.values, value_words)}}; }
+
+std::vector<Fact> read_only::Replica::facts() const {
+  const auto copied = [](const Copy& copy) { return value_words(copy.value) + (copy.version < copy.newer ? ", invalidated" : ""); };
+  return {{"role", "read-only replica"},
+          {"value", what_ == What::operation ? per_key_words(state_.values, value_words) : per_key_words(copies_, copied)}};
+}
+
+std::vector<Fact> causal::Replica::facts() const {
+  Version kept_back = 0;
+  for (const auto& of_one_node : arrived_) kept_back += of_one_node.size();
+  return {{"value", per_key_words(held_.values, [](const Register& one) { return value_words(one.value); })},
+          {"applied", writes_words(version())},
+          {"kept back", writes_words(kept_back)}};
 }
 
 std::vector<Fact> Manager::facts() const {

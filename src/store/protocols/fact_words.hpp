@@ -10,6 +10,8 @@ namespace clio::store {
 
 [[nodiscard]] inline std::string value_words(const Value& value) { return value ? std::to_string(*value) : "none"; }
 
+inline void add_sentence(std::string& text, const std::string& sentence) { text += (text.empty() ? "" : " ") + sentence + '.'; }
+
 /// "a, b, c", or "none".
 template <class Range, class Words>
 [[nodiscard]] std::string list_words(const Range& range, const Words& words) {

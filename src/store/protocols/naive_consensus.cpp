@@ -15,7 +15,7 @@
 #include <algorithm>
 
 #include "src/store/core/wire.hpp"
-#include "src/store/protocols/fact_words.hpp"
+#include "src/store/protocols/explain.hpp"
 #include "src/store/protocols/fingerprint.hpp"
 #include "src/store/protocols/paxos.hpp"
 
@@ -140,7 +140,11 @@ class NaiveReplica final : public ConsensusReplica {
   void take(Key key, const Choice& choice, Effects& effects) {
     if (choice.token.request == 0) return;
     Choice& held = held_[key];
-    if (held == choice || (held.token.request != 0 && options_.approach != Approach::accept_every)) return;
+    const bool first = held.token.request == 0;
+    if (held == choice) return explain(effects, self_, " has accepted ", held.value, " already");
+    if (!first && options_.approach != Approach::accept_every) return explain(effects, self_, " refuses this proposal: it keeps the first value that it accepted, ", held.value);
+    if (first) explain(effects, self_, " accepts ", choice.value, ", the first value that it is offered");
+    else explain(effects, self_, " accepts every value, so ", choice.value, " replaces ", held.value);
     held = choice;
     effects.persist(key, wire::encode(held));
     effects.note({.what = Note::What::applied, .token = held.token, .key = key, .value = held.value, .version = 1, .node = kNobody, .text = {}});
@@ -148,6 +152,7 @@ class NaiveReplica final : public ConsensusReplica {
 
   void receive(Node from, const Offer& offer, Effects& effects) {
     if (!acceptors_.contains(self_)) return;
+    if (offer.choice.token.request == 0) explain(effects, self_, " reports what it has accepted");
     take(offer.key, offer.choice, effects);
     effects.send(from, wire::encode(NaiveMessage(Holds{offer.key, offer.number, held_[offer.key]})));
   }
@@ -155,13 +160,14 @@ class NaiveReplica final : public ConsensusReplica {
   void receive(Node from, const Holds& holds, Effects& effects) {
     for (std::size_t i = 0; i < works_.size(); ++i) {
       if (works_[i].number != holds.number) continue;
+      if (works_[i].answered.contains(from)) return explain(effects, self_, " ignores it: it has counted ", from, " already");
       hear(works_[i], from, holds.choice);
       return conclude(i, effects);
     }
+    explain(effects, self_, " ignores it: it answers a request that is over");
   }
 
   static void hear(Work& work, Node from, const Choice& choice) {
-    if (work.answered.contains(from)) return;
     work.answered.insert(from);
     work.held.push_back(choice);
   }
@@ -172,11 +178,16 @@ class NaiveReplica final : public ConsensusReplica {
     for (const Choice& choice : work.held) {
       if (static_cast<std::size_t>(std::count(work.held.begin(), work.held.end(), choice)) < deciders_) continue;
       const bool nothing = choice.token.request == 0;
+      const char* const who = acceptors_.size() == 1 ? "the only acceptor" : "a majority";
+      if (nothing) explain(effects, self_, " has heard from ", who, " that nothing is accepted");
+      else explain(effects, self_, " now knows that ", who, " has accepted ", choice.value, ", and decides it");
       if (!nothing) decided_[work.request.command.key] = choice;
       effects.reply(work.request.token, nothing ? answer_undecided(work.request) : answer_of(work.request, choice));
       works_.erase(works_.begin() + static_cast<std::ptrdiff_t>(position));
       return;
     }
+    if (work.answered == acceptors_) explain(effects, "All have answered, but the votes are split: ", self_, " sees no majority");
+    else explain(effects, self_, " waits for an answer from ", acceptors_.without(work.answered));
   }
 
   const Node self_;

@@ -34,6 +34,7 @@
 #include <utility>
 
 #include "src/store/core/wire.hpp"
+#include "src/store/protocols/explain.hpp"
 
 namespace clio::store::paxos {
 namespace {
@@ -97,19 +98,24 @@ void Replica::start(const Started& started, Effects&) {
 void Replica::request(const ClientRequest& request, Effects& effects) {
   if (!takes(request)) return effects.reply(request.token, {.outcome = Outcome::refused, .success = false});
   const Key key = request.command.key;
-  if (const auto decided = decided_.find(key); decided != decided_.end()) return effects.reply(request.token, answer_of(request, decided->second));
+  if (const auto decided = decided_.find(key); decided != decided_.end()) {
+    explain(effects, self_, " has decided ", decided->second.value, " already, so it asks nobody");
+    return effects.reply(request.token, answer_of(request, decided->second));
+  }
   Proposer& proposer = proposers_[key];
   for (const ClientRequest& waiting : proposer.waiting) {
     if (waiting.token == request.token) return;  // under way
   }
   proposer.waiting.push_back(request);
-  if (proposer.phase == Phase::idle) begin(key, proposer, effects);
+  if (proposer.phase == Phase::idle) return begin(key, proposer, effects);
+  explain(effects, self_, " is busy with an earlier request, so this one waits");
 }
 
 void Replica::fired(Key key, Effects& effects) {
   Proposer& proposer = proposers_[key];
   if (proposer.phase == Phase::idle) return;
   if (proposer.phase == Phase::backing_off) return begin(key, proposer, effects);
+  explain(effects, self_, " asks again those who have not answered");
   send_phase(key, proposer, effects);
 }
 
@@ -125,9 +131,8 @@ void Replica::begin(Key key, Proposer& proposer, Effects& effects) {
   own ? prepare(key, proposer, effects) : ask(key, proposer, effects);
 }
 
-/// Takes in what an acceptor has accepted, itself included.
+/// Takes in what an acceptor has accepted, itself included. Precondition: it has not answered yet.
 void Replica::told(Proposer& proposer, Node from, const Ballot& accepted, const Choice& choice) {
-  if (proposer.answered.contains(from)) return;
   proposer.answered.insert(from);
   if (accepted > proposer.highest) proposer.highest = accepted, proposer.choice = choice, proposer.agreeing = 0;
   if (accepted == proposer.highest) ++proposer.agreeing;
@@ -136,6 +141,7 @@ void Replica::told(Proposer& proposer, Node from, const Ballot& accepted, const 
 void Replica::ask(Key key, Proposer& proposer, Effects& effects) {
   proposer.phase = Phase::asking;
   proposer.question = ++questions_;
+  explain(effects, self_, " asks the acceptors what they have accepted");
   proposer.answered.clear();
   proposer.highest = {}, proposer.agreeing = 0;
   told(proposer, self_, acceptors_[key].accepted, acceptors_[key].choice);
@@ -144,13 +150,14 @@ void Replica::ask(Key key, Proposer& proposer, Effects& effects) {
 }
 
 void Replica::conclude_asking(Key key, Proposer& proposer, Effects& effects) {
-  if (proposer.answered.size() < deciders_) return;
-  if (proposer.highest.round == 0) return conclude_undecided(key, proposer, effects);
-  if (proposer.agreeing >= deciders_) {
-    send_to_others(Decided{key, proposer.choice}, effects);
-    return decide(key, Choice(proposer.choice), effects);
+  if (proposer.answered.size() < deciders_) return explain(effects, self_, " has ", proposer.answered.size(), " of the ", deciders_, " answers that it needs");
+  if (proposer.highest.round == 0) {
+    explain(effects, self_, " has heard from ", Majority{proposer.answered, all_.size()}, ", and none of them reports an accepted value");
+    return conclude_undecided(key, proposer, effects);
   }
-  prepare(key, proposer, effects);  // perhaps chosen, perhaps not: completes it
+  if (proposer.agreeing >= deciders_) return announce(key, proposer, effects);
+  explain(effects, "The answers differ, so ", self_, " cannot tell whether ", proposer.choice.value, " is chosen");
+  prepare(key, proposer, effects);  // completes it
 }
 
 /// Nothing was chosen when the phase began: that answers what was waiting then, but for proposals.
@@ -171,6 +178,7 @@ void Replica::prepare(Key key, Proposer& proposer, Effects& effects) {
   proposer.ballot = {std::max(acceptor.promised.round, proposer.outbid.round) + 1, self_};
   proposer.answered.clear();
   proposer.highest = {}, proposer.agreeing = 0;
+  explain(effects, self_, " picks ", proposer.ballot, ", promises it itself, and asks the others for their promises");
   promise(key, acceptor, proposer.ballot, effects);
   told(proposer, self_, acceptor.accepted, acceptor.choice);
   send_phase(key, proposer, effects);
@@ -179,26 +187,43 @@ void Replica::prepare(Key key, Proposer& proposer, Effects& effects) {
 
 /// Phase 2.
 void Replica::propose(Key key, Proposer& proposer, Effects& effects) {
-  if (proposer.highest.round == 0 || options_.has("adopted-value-ignored")) {
-    const auto own = std::find_if(proposer.waiting.begin(), proposer.waiting.end(), proposes);
-    if (own != proposer.waiting.end()) proposer.choice = {own->token, own->command.value};
-    else if (proposer.highest.round == 0) return conclude_undecided(key, proposer, effects);
+  const auto own = std::find_if(proposer.waiting.begin(), proposer.waiting.end(), proposes);
+  const bool has_own = own != proposer.waiting.end(), reported = proposer.highest.round != 0;
+  explain(effects, self_, " has promises from ", Majority{proposer.answered, all_.size()});
+  if (reported) explain(effects, "The highest proposal that they report as accepted has ", proposer.highest, " and value ", proposer.choice.value);
+  else explain(effects, "None of them reports an accepted value");
+  if (!reported && !has_own) return conclude_undecided(key, proposer, effects);
+  if (has_own && (!reported || options_.has("adopted-value-ignored"))) {
+    explain(effects, reported ? "Because of a bug, " : "So ", self_, " is free to propose its own ", own->command.value);
+    proposer.choice = {own->token, own->command.value};
+  } else if (has_own && own->command.value != proposer.choice.value) {
+    explain(effects, "In case that is chosen, ", self_, " must adopt ", proposer.choice.value, " instead of its own ", own->command.value);
+  } else {
+    explain(effects, "In case that is chosen, ", self_, " must propose ", proposer.choice.value);
   }
   Acceptor& acceptor = acceptors_[key];
   if (acceptor.promised > proposer.ballot) return lose(key, proposer, acceptor.promised, effects);
   proposer.phase = Phase::accepting;
   proposer.answered = NodeSet().with(self_);
   if (options_.has("lies-about-completion")) effects.reply(proposer.choice.token, {});
+  explain(effects, self_, " accepts ", proposer.choice.value, " itself, and asks the others to accept it");
   accept(key, acceptor, proposer.ballot, proposer.choice, effects);
   send_phase(key, proposer, effects);
-  if (proposer.answered.size() < deciders_) return;
+  if (proposer.answered.size() >= deciders_) announce(key, proposer, effects);
+}
+
+/// Precondition: enough acceptors have accepted the proposer's choice in one ballot.
+void Replica::announce(Key key, const Proposer& proposer, Effects& effects) {
+  explain(effects, self_, " now knows that ", Majority{proposer.answered, all_.size()}, " has accepted ", proposer.choice.value, ", and tells the others");
   send_to_others(Decided{key, proposer.choice}, effects);
   decide(key, Choice(proposer.choice), effects);
 }
 
 void Replica::lose(Key key, Proposer& proposer, const Ballot& to, Effects& effects) {
   proposer.outbid = std::max(proposer.outbid, to);
+  explain(effects, self_, " gives up ", proposer.ballot, ", because the higher ", to, " has been promised");
   if (!options_.back_off) return begin(key, proposer, effects);
+  explain(effects, "It backs off until its timer fires");
   proposer.phase = Phase::backing_off;
   const Time unit = options_.timing.retry / 8;
   effects.set_timer(Timer{key}, unit, unit << std::min(proposer.losses++, kBackOffDoublings));
@@ -217,32 +242,47 @@ void Replica::send_phase(Key key, const Proposer& proposer, Effects& effects) {
   effects.set_timer(Timer{key}, options_.timing.retry);
 }
 
+/// Says why an answer comes too late.
+void Replica::ignore(Key key, Effects& effects) const {
+  explain(effects, self_, " ignores it: ", decided_.contains(key) ? "it has decided already" : "it answers an attempt that is over");
+}
+
+bool Replica::is_repeated(const Proposer& proposer, Node from, Effects& effects) const {
+  if (!proposer.answered.contains(from)) return false;
+  explain(effects, self_, " ignores it: it has counted ", from, " already");
+  return true;
+}
+
 void Replica::receive(Node from, const Promised& promised, Effects& effects) {
   Proposer& proposer = proposers_[promised.key];
-  if (proposer.phase != Phase::preparing || promised.ballot != proposer.ballot) return;
+  if (proposer.phase == Phase::accepting && promised.ballot == proposer.ballot) return explain(effects, self_, " ignores it: it has enough promises already");
+  if (proposer.phase != Phase::preparing || promised.ballot != proposer.ballot) return ignore(promised.key, effects);
+  if (is_repeated(proposer, from, effects)) return;
   told(proposer, from, promised.accepted, promised.choice);
-  if (proposer.answered.size() >= deciders_) propose(promised.key, proposer, effects);
+  if (proposer.answered.size() >= deciders_) return propose(promised.key, proposer, effects);
+  explain(effects, self_, " has ", proposer.answered.size(), " of the ", deciders_, " promises that it needs");
 }
 
 void Replica::receive(Node from, const Accepted& accepted, Effects& effects) {
   Proposer& proposer = proposers_[accepted.key];
-  if (proposer.phase != Phase::accepting || accepted.ballot != proposer.ballot) return;
+  if (proposer.phase != Phase::accepting || accepted.ballot != proposer.ballot) return ignore(accepted.key, effects);
+  if (is_repeated(proposer, from, effects)) return;
   proposer.answered.insert(from);
-  if (proposer.answered.size() < deciders_) return;
-  send_to_others(Decided{accepted.key, proposer.choice}, effects);
-  decide(accepted.key, Choice(proposer.choice), effects);
+  if (proposer.answered.size() >= deciders_) return announce(accepted.key, proposer, effects);
+  explain(effects, self_, " knows of ", proposer.answered.size(), " of the ", deciders_, " acceptors that it needs");
 }
 
 void Replica::receive(Node, const Rejected& rejected, Effects& effects) {
   Proposer& proposer = proposers_[rejected.key];
   const bool proposing = proposer.phase == Phase::preparing || proposer.phase == Phase::accepting;
-  if (!proposing || rejected.ballot != proposer.ballot) return;
+  if (!proposing || rejected.ballot != proposer.ballot) return ignore(rejected.key, effects);
   lose(rejected.key, proposer, rejected.promised, effects);
 }
 
 void Replica::receive(Node from, const Told& message, Effects& effects) {
   Proposer& proposer = proposers_[message.key];
-  if (proposer.phase != Phase::asking || message.question != proposer.question) return;
+  if (proposer.phase != Phase::asking || message.question != proposer.question) return ignore(message.key, effects);
+  if (is_repeated(proposer, from, effects)) return;
   told(proposer, from, message.accepted, message.choice);
   conclude_asking(message.key, proposer, effects);
 }
@@ -253,14 +293,22 @@ void Replica::receive(Node from, const Told& message, Effects& effects) {
 bool Replica::knows(Node from, Key key, Effects& effects) const {
   const auto decided = decided_.find(key);
   if (decided == decided_.end()) return false;
+  explain(effects, self_, " has decided ", decided->second.value, " already, and answers with that");
   effects.send(from, wire::encode(Message(Decided{key, decided->second})));
   return true;
+}
+
+void Replica::reject(Node from, const Rejected& rejected, Effects& effects) const {
+  explain(effects, self_, " rejects it, because it has promised the higher ", rejected.promised);
+  effects.send(from, wire::encode(Message(rejected)));
 }
 
 void Replica::receive(Node from, const Prepare& prepare, Effects& effects) {
   if (prepare.ballot.node != from || knows(from, prepare.key, effects)) return;
   Acceptor& acceptor = acceptors_[prepare.key];
-  if (prepare.ballot < acceptor.promised) return effects.send(from, wire::encode(Message(Rejected{prepare.key, prepare.ballot, acceptor.promised})));
+  if (prepare.ballot < acceptor.promised) return reject(from, {prepare.key, prepare.ballot, acceptor.promised}, effects);
+  explain(effects, self_, " promises to accept no lower ProposalSN");
+  if (acceptor.accepted.round != 0) explain(effects, "It reports that it has accepted ", acceptor.choice.value, " with ", acceptor.accepted);
   promise(prepare.key, acceptor, prepare.ballot, effects);
   effects.send(from, wire::encode(Message(Promised{prepare.key, prepare.ballot, acceptor.accepted, acceptor.choice})));
   // A proposer that does not back off is impatient, too: it bids higher as soon as its own acceptor has heard of a higher bid.
@@ -273,9 +321,10 @@ void Replica::receive(Node from, const Prepare& prepare, Effects& effects) {
 void Replica::receive(Node from, const Accept& message, Effects& effects) {
   if (message.ballot.node != from || knows(from, message.key, effects)) return;
   Acceptor& acceptor = acceptors_[message.key];
-  if (message.ballot < acceptor.promised && !options_.has("forgotten-promise")) {
-    return effects.send(from, wire::encode(Message(Rejected{message.key, message.ballot, acceptor.promised})));
-  }
+  const bool outbid = message.ballot < acceptor.promised;
+  if (outbid && !options_.has("forgotten-promise")) return reject(from, {message.key, message.ballot, acceptor.promised}, effects);
+  if (message.ballot == acceptor.accepted) explain(effects, self_, " has accepted this ProposalSN already, and says so again");
+  else explain(effects, self_, " accepts ", message.choice.value, outbid ? ", although it has promised a" : ", because it has promised no", " higher ProposalSN");
   accept(message.key, acceptor, message.ballot, message.choice, effects);
   effects.send(from, wire::encode(Message(Accepted{message.key, message.ballot})));
 }
@@ -283,6 +332,7 @@ void Replica::receive(Node from, const Accept& message, Effects& effects) {
 void Replica::receive(Node from, const Ask& ask, Effects& effects) {
   if (knows(from, ask.key, effects)) return;
   const Acceptor& acceptor = acceptors_[ask.key];
+  explain(effects, self_, " reports what it has accepted, and promises nothing");
   effects.send(from, wire::encode(Message(Told{ask.key, ask.question, acceptor.accepted, acceptor.choice})));
 }
 
@@ -305,11 +355,13 @@ void Replica::accept(Key key, Acceptor& acceptor, const Ballot& ballot, const Ch
 // Learner.
 
 void Replica::receive(Node, const Decided& message, Effects& effects) {
-  if (!decided_.contains(message.key)) decide(message.key, message.choice, effects);
+  if (decided_.contains(message.key)) return ignore(message.key, effects);
+  decide(message.key, message.choice, effects);
 }
 
 /// Learns what is chosen. That the disk remembers it is convenient, not necessary.
 void Replica::decide(Key key, const Choice& choice, Effects& effects) {
+  explain(effects, self_, " decides ", choice.value);
   decided_[key] = choice;
   Acceptor& acceptor = acceptors_[key];
   if (acceptor.choice == choice) {

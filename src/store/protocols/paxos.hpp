@@ -173,10 +173,13 @@ class Replica final : public ConsensusReplica {
   void prepare(Key key, Proposer& proposer, Effects& effects);
   void propose(Key key, Proposer& proposer, Effects& effects);
   void told(Proposer& proposer, Node from, const Ballot& accepted, const Choice& choice);
+  [[nodiscard]] bool is_repeated(const Proposer& proposer, Node from, Effects& effects) const;
   void conclude_asking(Key key, Proposer& proposer, Effects& effects);
   void conclude_undecided(Key key, Proposer& proposer, Effects& effects);
   void lose(Key key, Proposer& proposer, const Ballot& to, Effects& effects);
   void send_phase(Key key, const Proposer& proposer, Effects& effects);
+  void ignore(Key key, Effects& effects) const;
+  void announce(Key key, const Proposer& proposer, Effects& effects);
   void receive(Node from, const Promised& promised, Effects& effects);
   void receive(Node from, const Accepted& accepted, Effects& effects);
   void receive(Node from, const Rejected& rejected, Effects& effects);
@@ -186,6 +189,7 @@ class Replica final : public ConsensusReplica {
   void receive(Node from, const Prepare& prepare, Effects& effects);
   void receive(Node from, const Accept& accept, Effects& effects);
   void receive(Node from, const Ask& ask, Effects& effects);
+  void reject(Node from, const Rejected& rejected, Effects& effects) const;
   void promise(Key key, Acceptor& acceptor, const Ballot& ballot, Effects& effects);
   void accept(Key key, Acceptor& acceptor, const Ballot& ballot, const Choice& choice, Effects& effects);
   [[nodiscard]] bool knows(Node from, Key key, Effects& effects) const;

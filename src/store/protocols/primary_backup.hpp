@@ -98,10 +98,12 @@ class PrimaryBackup final : public ManagedProtocol {
   void on(Time now, Node from, const primary_backup::Replicate& replicate, Effects& effects);
   void on(Time now, Node from, const primary_backup::Held& held, Effects& effects);
   [[nodiscard]] bool from_my_primary(Node from, std::uint64_t view) const;
+  void ignore(std::uint64_t view, Effects& effects) const;
 
   void append(const primary_backup::LogEntry& entry, Effects& effects);
   void establish_if_all_are_brought();
   void commit(Time now, Effects& effects);
+  void explain_commit(Effects& effects) const;
   void apply_up_to(Version version, Time now, Effects& effects);
   void persist_record(Effects& effects);
   void replicate(Node to, Version previous, Effects& effects) const;

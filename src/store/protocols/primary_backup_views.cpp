@@ -23,6 +23,7 @@
 #include <limits>
 #include <utility>
 
+#include "src/store/protocols/explain.hpp"
 #include "src/store/protocols/primary_backup.hpp"
 
 namespace clio::store {
@@ -134,10 +135,18 @@ bool PrimaryBackup::from_my_primary(Node from, std::uint64_t view) const {
   return view == view_.number && from == view_.primary;
 }
 
+/// Says why a message of this view is of no use.
+void PrimaryBackup::ignore(std::uint64_t view, Effects& effects) const {
+  if (view_.number == 0) explain(effects, self_, " ignores it: it knows no view yet");
+  else if (view != view_.number) explain(effects, self_, " ignores it: it is in view ", view_.number, ", not in view ", view);
+  else explain(effects, self_, " ignores it: it does not fit its own log");
+}
+
 // As primary.
 
 void PrimaryBackup::on(Time, Node from, const Report& report, Effects& effects) {
-  if (!leads() || report.view != view_.number || !view_.members.contains(from)) return;
+  if (!leads() || report.view != view_.number || !view_.members.contains(from)) return ignore(report.view, effects);
+  explain(effects, self_, " sends its log, because a view serves only when all its members have the same");
   Bring bring{.view = view_.number, .from = report.applied, .snapshot = std::nullopt, .entries = {}};
   if (!matches(report)) {
     bring.from = applied_;
@@ -153,15 +162,17 @@ bool PrimaryBackup::matches(const Report& report) const {
 }
 
 void PrimaryBackup::on(Time now, Node from, const Held& held, Effects& effects) {
-  if (!leads() || held.view != view_.number || !view_.members.contains(from) || held.version > end()) return;
+  if (!leads() || held.view != view_.number || !view_.members.contains(from) || held.version > end()) return ignore(held.view, effects);
   Backup& backup = backups_[index(from)];
   const bool news = !backup.brought || held.version > backup.held;
   backup.brought = true;
-  if (!news) return;
+  if (!news) return explain(effects, self_, " ignores it: it knows that already");
+  explain(effects, self_, " now knows that ", from, " holds ", held.version == end() ? "its whole log" : "a part of its log");
   backup.held = held.version;
   backup.waiting_since = now;
   establish_if_all_are_brought();
   commit(now, effects);
+  if (serves()) explain_commit(effects);
 }
 
 void PrimaryBackup::establish_if_all_are_brought() {
@@ -184,10 +195,29 @@ Version PrimaryBackup::committable() const {
   return held[wanted - 1];
 }
 
+/// Says why the primary commits more of its log now, or why it cannot.
+void PrimaryBackup::explain_commit(Effects& effects) const {
+  if (effects.explanation == nullptr) return;
+  const Version committed = committable();
+  NodeSet lacking;
+  for (const Node member : view_.members.without(self_)) {
+    if (backups_[index(member)].held < std::max(committed, applied_ + 1)) lacking.insert(member);
+  }
+  if (committed <= applied_) {
+    if (applied_ < end()) explain(effects, self_, " cannot commit log entry ", applied_ + 1, " yet: it has no confirmation from ", lacking);
+  } else if (lacking.empty()) {
+    explain(effects, "Every backup has confirmed log entry ", committed, ", so ", self_, " commits it");
+  } else {
+    explain(effects, self_, " commits log entry ", committed, " without waiting for ", lacking);
+  }
+}
+
 void PrimaryBackup::commit(Time now, Effects& effects) {
   if (!serves()) return;
   const Version before = applied_;
-  apply_up_to(committable(), now, effects);
+  const Version committed = committable();
+  if (committed > before) explain_commit(effects);
+  apply_up_to(committed, now, effects);
   if (applied_ == before || !policy_.synchronous) return;
   for (const Node member : view_.members.without(self_)) replicate(member, end(), effects);
 }
@@ -227,18 +257,19 @@ void PrimaryBackup::report(Effects& effects) const {
 }
 
 void PrimaryBackup::on(Time now, Node from, const Bring& bring, Effects& effects) {
-  if (!from_my_primary(from, bring.view) || bring.view != view_.number) return;
+  if (!from_my_primary(from, bring.view) || bring.view != view_.number) return ignore(bring.view, effects);
   if (!brought_) {
     if (bring.snapshot) {
-      if (bring.snapshot->version != bring.from) return;
+      if (bring.snapshot->version != bring.from) return ignore(bring.view, effects);
       state_ = bring.snapshot->state;
       applied_ = base_ = bring.from;
       base_view_ = bring.snapshot->view;
       log_.clear();
       effects.note({.what = Note::What::applied, .value = {}, .version = applied_, .node = from, .text = "a snapshot"});
     } else if (bring.from != applied_) {
-      return;  // an answer to a report of an earlier life
+      return ignore(bring.view, effects);  // an answer to a report of an earlier life
     }
+    explain(effects, self_, " replaces its log with the primary's, and confirms that");
     log_.erase(log_.begin() + static_cast<std::ptrdiff_t>(applied_ - base_), log_.end());
     log_.insert(log_.end(), bring.entries.begin(), bring.entries.end());
     brought_ = true;
@@ -248,17 +279,21 @@ void PrimaryBackup::on(Time now, Node from, const Bring& bring, Effects& effects
     persist_record(effects);
     if (!policy_.synchronous) apply_up_to(end(), now, effects);
     else answer_parked(now, effects);
+  } else {
+    explain(effects, self_, " has the primary's log already, and says so again");
   }
   effects.send(from, wire::encode(primary_backup::Message(Held{.view = bring.view, .version = end()})));
 }
 
 void PrimaryBackup::on(Time now, Node from, const Replicate& message, Effects& effects) {
-  if (!from_my_primary(from, message.view) || !brought_) return;
+  if (!from_my_primary(from, message.view)) return ignore(message.view, effects);
+  if (!brought_) return explain(effects, self_, " ignores it: it must first get the log of its view's primary");
   heard_ = true;
   if (bugs_.no_state_transfer && message.previous > end()) {  // the deliberate bug: as if it held what it was never brought
     applied_ = base_ = message.previous;
     log_.clear();
   }
+  const Version had = end();
   Version version = message.previous;
   for (const LogEntry& entry : message.entries) {
     ++version;
@@ -270,10 +305,15 @@ void PrimaryBackup::on(Time now, Node from, const Replicate& message, Effects& e
     if (next.key() == end() + 1) append(next.mapped(), effects);
   }
   if (!message.entries.empty()) {
+    if (end() > had) explain(effects, self_, " extends its log to entry ", end(), ", and confirms that");
+    else explain(effects, self_, version > end() ? " cannot use it yet, because an earlier write is missing" : " holds that already, and says so again");
     const Version held = bugs_.lies_about_completion ? std::max(version, end()) : end();
     effects.send(from, wire::encode(primary_backup::Message(Held{.view = message.view, .version = held})));
   }
-  apply_up_to(!policy_.synchronous ? end() : std::min(message.committed, end()), now, effects);
+  const Version shown = !policy_.synchronous ? end() : std::min(message.committed, end());
+  if (shown > applied_) explain(effects, self_, " applies its log up to entry ", shown, policy_.synchronous ? ", because the primary has committed it" : " at once");
+  else if (message.entries.empty()) explain(effects, self_, " has nothing new to apply");
+  apply_up_to(shown, now, effects);
 }
 
 void PrimaryBackup::append(const LogEntry& entry, Effects& effects) {

@@ -39,6 +39,7 @@
 #include <utility>
 
 #include "src/store/core/wire.hpp"
+#include "src/store/protocols/explain.hpp"
 
 namespace clio::store::quorum {
 namespace {
@@ -131,23 +132,34 @@ void Replica::add(Work work, Effects& effects) {
 void Replica::advance(std::size_t position, Effects& effects) {
   Work& work = works_[position];
   if (work.phase == Phase::asking) {
-    if (work.answered.size() < sizes_.read) return;
+    if (work.answered.size() < sizes_.read) return explain(effects, self_, " needs the timestamps of ", sizes_.read, " replicas, and has those of ", work.answered);
+    if (work.command.operation == Operation::write && options_.has("stale-counter")) explain(effects, "Because of a bug, ", self_, " asks nobody");
+    else explain(effects, self_, " has heard from a read quorum (", work.answered, ")");
     work.phase = Phase::storing;
     if (work.command.operation == Operation::write) {
       choose_timestamp(work, effects);
+      explain(effects, "It gives ", work.newest.value, " a timestamp above all that it has seen");
       if (options_.has("lies-about-completion")) {
         const Work told = work;
         send_phase(told, effects);
         return finish(position, effects);
       }
     } else {
+      if (work.newest.timestamp.counter == 0) explain(effects, "None of them reports a value");
+      else explain(effects, "The value with the newest timestamp is ", work.newest.value);
       if (work.newest.timestamp.counter == 0 || options_.has("no-read-write-back")) return finish(position, effects);
       apply(work.command.key, work.newest, effects);
       work.holders.insert(self_);
     }
-    if (work.holders.size() < sizes_.write) return send_phase(work, effects);
+    if (work.holders.size() < sizes_.write) {
+      const bool read = work.command.operation == Operation::read;
+      explain(effects, "Before it answers, it must ", read ? "write that back to " : "store that at ", sizes_.write, " replicas");
+      return send_phase(work, effects);
+    }
   }
-  if (work.holders.size() >= sizes_.write) finish(position, effects);
+  if (work.holders.size() < sizes_.write) return explain(effects, self_, " knows of ", work.holders.size(), " of the ", sizes_.write, " copies that it needs");
+  explain(effects, "A write quorum (", work.holders, ") has stored ", work.newest.value, " or a newer value");
+  finish(position, effects);
 }
 
 void Replica::choose_timestamp(Work& work, Effects& effects) {
@@ -201,14 +213,16 @@ void Replica::receive(Node from, std::string_view bytes, Effects& effects) {
 }
 
 void Replica::receive(Node from, const Query& query, Effects& effects) {
+  explain(effects, self_, " reports its value and timestamp");
   effects.send(from, wire::encode(Message(Found{query.work, held(query.key)})));
 }
 
 void Replica::receive(Node from, const Found& found, Effects& effects) {
   const std::size_t position = position_of(found.work);
-  if (position == works_.size()) return;
+  if (position == works_.size()) return explain(effects, self_, " ignores it: it answers a request that is over");
   Work& work = works_[position];
-  if (work.phase != Phase::asking || work.answered.contains(from)) return;
+  if (work.phase != Phase::asking) return explain(effects, self_, " ignores it: it has heard from a read quorum already");
+  if (work.answered.contains(from)) return explain(effects, self_, " ignores it: it has counted ", from, " already");
   work.answered.insert(from);
   if (found.written.timestamp > work.newest.timestamp) work.newest = found.written, work.holders.clear();
   if (found.written.timestamp == work.newest.timestamp) work.holders.insert(from);
@@ -216,6 +230,8 @@ void Replica::receive(Node from, const Found& found, Effects& effects) {
 }
 
 void Replica::receive(Node from, const Store& store, Effects& effects) {
+  const bool newer = store.written.timestamp > held(store.key).timestamp;
+  explain(effects, self_, newer ? " stores it, because the timestamp is newer than its own" : " only confirms it, because its own timestamp is at least as new");
   apply(store.key, store.written, effects);
   effects.note({.what = Note::What::acknowledged, .token = store.written.token, .key = store.key, .value = store.written.value, .version = applied_, .node = from, .text = {}});
   effects.send(from, wire::encode(Message(Stored{store.work})));
@@ -223,7 +239,8 @@ void Replica::receive(Node from, const Store& store, Effects& effects) {
 
 void Replica::receive(Node from, const Stored& stored, Effects& effects) {
   const std::size_t position = position_of(stored.work);
-  if (position == works_.size() || works_[position].phase != Phase::storing) return;
+  if (position == works_.size() || works_[position].phase != Phase::storing) return explain(effects, self_, " ignores it: it answers a request that is over");
+  if (works_[position].holders.contains(from)) return explain(effects, self_, " ignores it: it has counted ", from, " already");
   works_[position].holders.insert(from);
   advance(position, effects);
 }
@@ -233,6 +250,7 @@ void Replica::retransmit(Time now, Effects& effects) {
   for (std::size_t i = works_.size(); i-- > 0;) {
     Work& work = works_[i];
     if (now - work.since >= kGiveUpAfterRetries * options_.timing.retry) {
+      explain(effects, self_, " gives up a request, because it has found no quorum in time");
       const Outcome outcome = work.command.operation == Operation::read ? Outcome::refused : Outcome::uncertain;
       effects.reply(work.token, {.outcome = outcome, .success = false, .value = {}, .version = applied_, .redirect = kNobody, .context = {}});
       drop(i);

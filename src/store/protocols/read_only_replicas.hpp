@@ -26,6 +26,7 @@ class Origin final : public Protocol {
   void step(Time now, const Input& input, Effects& effects) override;
   [[nodiscard]] std::string describe(std::string_view bytes) const override;
   [[nodiscard]] std::string state() const override;
+  [[nodiscard]] std::vector<Fact> facts() const override;
 
   // For invariants and tests.
   [[nodiscard]] Version version() const { return version_; }
@@ -81,6 +82,7 @@ class Replica final : public Protocol {
   void step(Time now, const Input& input, Effects& effects) override;
   [[nodiscard]] std::string describe(std::string_view bytes) const override;
   [[nodiscard]] std::string state() const override;
+  [[nodiscard]] std::vector<Fact> facts() const override;
 
   // For invariants and tests.
   [[nodiscard]] std::uint64_t life() const { return life_; }

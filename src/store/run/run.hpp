@@ -43,6 +43,7 @@ struct Setup {
   std::function<void(std::string_view)> watch_messages;  ///< the simulator hands it each message that a node sends to another, for who measures
   /// It is handed each node after each of its steps, and how many events the trace has then.
   std::function<void(Node, const Protocol&, std::size_t traced)> watch_nodes;
+  std::string* explanation = nullptr;  ///< Effects::explanation for every step in the simulator
 };
 
 /// Everything that decides a simulated run. The same configuration gives the same run, byte for byte.

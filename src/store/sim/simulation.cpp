@@ -163,6 +163,7 @@ void Simulation::crash(Node node, const Fault& fault, std::size_t number) {
 void Simulation::step(Node node, const Input& input) {
   Machine& machine = machines_[index(node)];
   effects_.clear();
+  effects_.explanation = config_.explanation;
   machine.protocol->step(machine.clock(now_), input, effects_);
   ++run_.count.steps;
   if (machine.step_time > 0) {
