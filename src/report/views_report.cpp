@@ -25,6 +25,8 @@ std::string sight_text(const Model& model) {
   return "the writes that causally precede it";
 }
 
+}  // namespace
+
 std::string views_heading(const ProcessViews& views) {
   const Model& model = *views.model;
   const std::vector<ProcessView>& all = views.witness.views;
@@ -45,6 +47,8 @@ std::string views_heading(const ProcessViews& views) {
   return text +
          (model.extends == Base::causal ? "All orders keep causal order." : "All orders keep the writes of each process in their order.");
 }
+
+namespace {
 
 /// Sets operations in lines, and breaks a line only between two of them.
 class ViewLines {

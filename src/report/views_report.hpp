@@ -14,6 +14,9 @@ namespace clio {
 /// The views of each satisfied model that has some, in the order of the verdicts. `limits` apply to each model.
 [[nodiscard]] std::vector<ProcessViews> views_of(const Judgement& judgement, const Limits& limits);
 
+/// Says what the orders of these views mean.
+[[nodiscard]] std::string views_heading(const ProcessViews& views);
+
 /// Adds the views to the verdict of their model, as docs/schema/check.schema.json describes it.
 void add_views(nlohmann::ordered_json& verdict, const History& history, const ProcessViews& views);
 

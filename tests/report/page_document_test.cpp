@@ -199,6 +199,35 @@ TEST(PageDocument, BeginsWithTheModelThatHadToHold) {
   EXPECT_EQ(first_model(extras), "sequential");
 }
 
+TEST(PageDocument, HasAStoryForEveryViolatedModel) {
+  std::string padding;  // makes the history long
+  for (int i = 0; i < 300; ++i) padding += " W(z)" + std::to_string(i);
+  for (const std::string& more : {std::string(), "P4:" + padding + "\n"}) {
+    const Json page = document(test::history_of("P1: W(x)1 W(x)2\nP2:             R(x)1\nP3:       R(x)2 R(x)1\n" + more));
+    std::set<std::size_t> headlines, listed;
+    for (const char* member : {"violations", "pickedViolations"}) {
+      for (const Json& story : page[member]) {
+        headlines.insert(story["headline"].get<std::size_t>());
+        for (const char* list : {"models", "implied"}) listed.merge(story[list].get<std::set<std::size_t>>());
+      }
+    }
+    std::set<std::size_t> violated;
+    for (std::size_t i = 0; i < page["models"].size(); ++i) {
+      if (page["models"][i]["verdict"] == "violated") violated.insert(i);
+    }
+    EXPECT_GT(violated.size(), 5u);
+    EXPECT_EQ(more.empty() ? headlines : listed, violated);
+  }
+}
+
+TEST(PageDocument, HasEachProcesssOrderWhereCausalHolds) {
+  const Json page = document(test::history_of("P1: W(x)a\nP2: W(x)b\nP3: R(x)b R(x)a\nP4: R(x)a R(x)b\n"));
+  const Json& views = page["views"].at(0);
+  EXPECT_EQ(page["models"][views["model"].get<std::size_t>()]["id"], "causal");
+  EXPECT_EQ(views["orders"][2], Json({{"process", 2}, {"order", {1, 2, 0, 3}}}));
+  EXPECT_EQ(views["orders"][3], Json({{"process", 3}, {"order", {0, 4, 1, 5}}}));
+}
+
 TEST(PageDocument, HasOneOrderOverAllKeysThatKeepsRealTime) {
   const History history = test::history_of("P1: W(x)1       R(y)2  W(x)3\nP2:      W(y)2  R(x)1         R(x)3\n");
   const Json page = document(history, {.options = {.keep_witnesses = true}});

@@ -5,6 +5,7 @@
 #include "src/report/html/document.hpp"
 
 #include <algorithm>
+#include <iterator>
 #include <nlohmann/json.hpp>
 #include <set>
 
@@ -20,14 +21,17 @@
 #include "src/report/html/shades.hpp"
 #include "src/report/html/trace_json.hpp"
 #include "src/report/json.hpp"
+#include "src/report/views_report.hpp"
 
 namespace clio {
 namespace {
 
 using OrderedJson = nlohmann::ordered_json;
 
+constexpr std::chrono::milliseconds kViewsTimeMax{100};  // for each model
 constexpr std::size_t kStaleReadsMax = 20'000;
 constexpr std::size_t kListedOnPageMax = 200;  // of a counterexample without a cycle
+constexpr std::size_t kShortHistoryMax = 200;  // operations; up to here, each model has an explanation of its own
 constexpr std::size_t kAnnotationsMax = 1000;     // of more, the timeline has only those near violations
 
 /// [begin, end or null, text]
@@ -62,7 +66,8 @@ std::vector<const Model*> shown_models(const Judgement& judgement) {
 
 class Page {
  public:
-  Page(const Judgement& judgement, const PageExtras& extras) : judgement_(judgement), history_(judgement.history()), extras_(extras), models_(shown_models(judgement)) {}
+  Page(const Judgement& judgement, const PageExtras& extras) : judgement_(judgement), history_(judgement.history()), extras_(extras), models_(shown_models(judgement)),
+        telling_(telling_violations(judgement, extras.promise)), gaps_(history_.timed() && BaseRelations(history_).gaps()) {}
 
   std::string document() {
     OrderedJson json{{"schema", kPageSchema},
@@ -80,8 +85,10 @@ class Page {
               {"models", models()},
               {"lattice", lattice()},
               {"violations", violations()},
+              {"pickedViolations", picked_violations()},
               {"annotations", annotations()},
               {"orders", orders()},
+              {"views", views()},
               {"failed", extras_.failed},
               {"account", extras_.account},
               {"commands", extras_.commands},
@@ -102,6 +109,7 @@ class Page {
   }
 
  private:
+  [[nodiscard]] bool is_short() const { return history_.size() <= kShortHistoryMax; }
   [[nodiscard]] std::size_t place(const Model* model) const {
     return static_cast<std::size_t>(std::find_if(models_.begin(), models_.end(), [&](const Model* one) { return *one == *model; }) - models_.begin());
   }
@@ -135,7 +143,6 @@ class Page {
 
   /// The steps of the lattice between the shown models, without those that follow from others: [stronger, weaker], and a 0 where the step is not valid for this history.
   [[nodiscard]] OrderedJson lattice() const {
-    const bool gaps = history_.timed() && BaseRelations(history_).gaps();
     OrderedJson list = OrderedJson::array();
     for (const Model* stronger : models_) {
       for (const Model* weaker : models_) {
@@ -145,39 +152,55 @@ class Page {
         });
         if (follows) continue;
         OrderedJson step{place(stronger), place(weaker)};
-        if (!implies(*stronger, *weaker, gaps)) step.push_back(0);
+        if (!implies(*stronger, *weaker, gaps_)) step.push_back(0);
         list.push_back(std::move(step));
       }
     }
     return list;
   }
 
+  [[nodiscard]] OrderedJson story(const TellingViolation& violation) const {
+    const Counterexample& counterexample = *violation.counterexample;
+    OrderedJson json{{"anomaly", name_of(counterexample)}, {"models", OrderedJson::array()}, {"implied", places(violation.implied)}, {"explanation", counterexample.explanation}};
+    for (const Verdict* verdict : violation.verdicts) json["models"].push_back(place(verdict->model));
+    json["operations"] = OrderedJson::array();
+    const Excerpt excerpt = excerpt_of(history_, *violation.verdicts.front()->model, counterexample, kListedOnPageMax);
+    for (const OpId op : excerpt.operations) json["operations"].push_back(index(op));
+    if (excerpt.updates_left_out > 0) json["updatesLeftOut"] = excerpt.updates_left_out;
+    json["cycle"] = OrderedJson::array();
+    for (const Edge& edge : counterexample.cycle) {
+      json["cycle"].push_back({{"from", index(edge.from)}, {"to", index(edge.to)}, {"relation", name_of(edge.relation)}, {"key", edge.key ? OrderedJson(index(*edge.key)) : OrderedJson(-1)}, {"because", edge.because}});
+    }
+    json["minimal"] = counterexample.minimal, json["validated"] = counterexample.validated;
+    if (!counterexample.degraded.empty()) json["degraded"] = counterexample.degraded;
+    if (counterexample.cause) json["cause"] = *counterexample.cause;
+    json["title"] = violation_title(history_, *violation.headline, counterexample), json["headline"] = place(violation.headline);
+    json["focus"] = focus_of(history_, *violation.verdicts.front()->model, counterexample);
+    json["remarks"] = counterexample.remarks, json["proof"] = counterexample.proof;
+    if (counterexample.blamed != kNoOp) json["blamed"] = index(counterexample.blamed);
+    json["meanwhile"] = OrderedJson::array();
+    for (const NearbyAnnotation& nearby : annotations_near(history_, counterexample)) {
+      json["meanwhile"].push_back({{"phrase", nearby.phrase}, {"annotation", annotation_json(nearby.annotation)}});
+    }
+    return json;
+  }
+
   [[nodiscard]] OrderedJson violations() const {
     OrderedJson list = OrderedJson::array();
-    for (const TellingViolation& violation : telling_violations(judgement_, extras_.promise)) {
-      const Counterexample& counterexample = *violation.counterexample;
-      OrderedJson json{{"anomaly", name_of(counterexample)}, {"models", OrderedJson::array()}, {"implied", places(violation.implied)}, {"explanation", counterexample.explanation}};
-      for (const Verdict* verdict : violation.verdicts) json["models"].push_back(place(verdict->model));
-      json["operations"] = OrderedJson::array();
-      const Excerpt excerpt = excerpt_of(history_, *violation.verdicts.front()->model, counterexample, kListedOnPageMax);
-      for (const OpId op : excerpt.operations) json["operations"].push_back(index(op));
-      if (excerpt.updates_left_out > 0) json["updatesLeftOut"] = excerpt.updates_left_out;
-      json["cycle"] = OrderedJson::array();
-      for (const Edge& edge : counterexample.cycle) {
-        json["cycle"].push_back({{"from", index(edge.from)}, {"to", index(edge.to)}, {"relation", name_of(edge.relation)}, {"key", edge.key ? OrderedJson(index(*edge.key)) : OrderedJson(-1)}, {"because", edge.because}});
-      }
-      json["minimal"] = counterexample.minimal, json["validated"] = counterexample.validated;
-      if (!counterexample.degraded.empty()) json["degraded"] = counterexample.degraded;
-      if (counterexample.cause) json["cause"] = *counterexample.cause;
-      json["title"] = violation_title(history_, *violation.headline, counterexample), json["headline"] = place(violation.headline);
-      json["focus"] = focus_of(history_, *violation.verdicts.front()->model, counterexample);
-      json["remarks"] = counterexample.remarks, json["proof"] = counterexample.proof;
-      if (counterexample.blamed != kNoOp) json["blamed"] = index(counterexample.blamed);
-      json["meanwhile"] = OrderedJson::array();
-      for (const NearbyAnnotation& nearby : annotations_near(history_, counterexample)) {
-        json["meanwhile"].push_back({{"phrase", nearby.phrase}, {"annotation", annotation_json(nearby.annotation)}});
-      }
-      list.push_back(std::move(json));
+    for (const TellingViolation& violation : telling_) list.push_back(story(violation));
+    return list;
+  }
+
+  /// Stories that the page shows only when their model is picked. With them, every violated model is in some story. In a short history it
+  /// is even the headline of one.
+  [[nodiscard]] OrderedJson picked_violations() const {
+    OrderedJson list = OrderedJson::array();
+    for (const Verdict& verdict : judgement_.verdicts) {
+      const auto tells = [&](const TellingViolation& one) {
+        return *one.headline == *verdict.model || (!is_short() && (std::count(one.verdicts.begin(), one.verdicts.end(), &verdict) > 0 ||
+                                                                   std::count(one.implied.begin(), one.implied.end(), verdict.model) > 0));
+      };
+      if (verdict.counterexample && std::none_of(telling_.begin(), telling_.end(), tells)) list.push_back(story(telling_violations(judgement_, verdict.model).front()));
     }
     return list;
   }
@@ -208,7 +231,7 @@ class Page {
     return list;
   }
 
-  /// The order that proves the strongest satisfied model that has one.
+  /// The order that proves the strongest satisfied model that has one. `proves` has the models that follow from it.
   [[nodiscard]] OrderedJson orders() const {
     OrderedJson list = OrderedJson::array();
     for (const Verdict& verdict : judgement_.verdicts) {
@@ -221,8 +244,29 @@ class Page {
       OrderedJson json{{"model", place(verdict.model)}, {"perKey", !merge && verdict.model->scope == Scope::per_key}, {"transactions", transactions}, {"order", OrderedJson::array()}};
       for (const OpId op : merge ? merged_order(history_, verdict.witness) : verdict.witness) json["order"].push_back(index(op));
       if (!verdict.snapshots.empty()) json["snapshots"] = verdict.snapshots;
+      std::vector<const Model*> proves;
+      std::copy_if(models_.begin(), models_.end(), std::back_inserter(proves), [&](const Model* model) { return implies(*verdict.model, *model, gaps_); });
+      json["proves"] = places(proves);
       list.push_back(std::move(json));
       break;
+    }
+    return list;
+  }
+
+  /// Of a short history: each process's order, for the satisfied models that allow each process its own.
+  [[nodiscard]] OrderedJson views() const {
+    OrderedJson list = OrderedJson::array();
+    if (!is_short()) return list;
+    Limits limits = extras_.limits;
+    limits.time = kViewsTimeMax;
+    for (const ProcessViews& views : views_of(judgement_, limits)) {
+      if (!views.missing.empty()) continue;
+      OrderedJson orders = OrderedJson::array();
+      for (const ProcessView& view : views.witness.views) {
+        orders.push_back({{"process", index(view.process)}, {"order", view.order}});
+        if (!view.serial) orders.back()["reads"] = view.reads;
+      }
+      list.push_back({{"model", place(views.model)}, {"about", views_heading(views)}, {"agreed", views.witness.agreed}, {"orders", std::move(orders)}});
     }
     return list;
   }
@@ -242,7 +286,7 @@ class Page {
   /// The reads that somebody will ask about: stale ones, and those of the counterexamples.
   [[nodiscard]] std::vector<OpId> asked_about() const {
     std::set<OpId> reads;
-    for (const TellingViolation& violation : telling_violations(judgement_, extras_.promise)) reads.insert(violation.counterexample->operations.begin(), violation.counterexample->operations.end());
+    for (const TellingViolation& violation : telling_) reads.insert(violation.counterexample->operations.begin(), violation.counterexample->operations.end());
     if (judgement_.staleness) {
       for (const StaleRead& read : judgement_.staleness->stale) reads.insert(read.read);
     }
@@ -260,6 +304,8 @@ class Page {
   const History& history_;
   const PageExtras& extras_;
   std::vector<const Model*> models_;
+  std::vector<TellingViolation> telling_;
+  bool gaps_;
 };
 
 char letter_of(Answer answer) {
