@@ -14,9 +14,11 @@
 #include "adapters/format.hpp"
 #include "adapters/formats/lecture/diagram.hpp"
 #include "adapters/formats/lecture/lecture.hpp"
+#include "adapters/formats/schedule/schedule.hpp"
 #include "adapters/input/input_text.hpp"
 #include "adapters/text/shell_word.hpp"
 #include "src/judgement/judgement.hpp"
+#include "src/playground/open_reads.hpp"
 #include "src/report/html/document.hpp"
 #include "src/report/json.hpp"
 
@@ -149,14 +151,27 @@ OrderedJson plain_spelling(const History& history) {
   return {{"text", text}, {"operations", operations_json(by_id)}};
 }
 
+/// A schedule has no columns that could be dragged, so its operations get no places.
+std::string answer_schedule(std::string_view text) {
+  const Result<InputText, InputError> input = InputText::of(text);
+  if (!input) return problem(input.error());
+  const HistoryOrErrors history = read_schedule(input->text());
+  if (!history) return problem(history.error().front());
+  if (history->size() > kOperationsMax) return too_large({}, history->size());
+  return answer(judge({}, *history, question()), {{"text", text}});
+}
+
 std::string answer_typed(std::string_view text) {
+  if (recognises_schedule(text)) return answer_schedule(text);
   std::vector<OperationPlace> places;
   const HistoryOrErrors history = read_notation(text, places);
-  if (!history) return problem(history.error().front());
+  const std::string outcomes = outcomes_of_open_reads(text);
+  if (!history) return outcomes.empty() ? problem(history.error().front()) : json_line({{"outcomes", outcomes}});
   if (history->size() > kOperationsMax) return too_large({}, history->size());
   const Judgement judgement = with_regular(judge({}, *history, question()));
   OrderedJson beside{{"text", text}, {"operations", operations_json(places)}};
   if (!lecture::is_plain_lecture(text)) beside["plain"] = plain_spelling(*history);
+  if (!outcomes.empty()) beside["outcomes"] = outcomes;
   return answer(judgement, beside);
 }
 

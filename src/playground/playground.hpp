@@ -7,7 +7,8 @@
 
 namespace clio {
 
-/// What the playground's page shows of a history. `name` is a file's name, or empty for text that somebody types: lecture notation.
+/// What the playground's page shows of a history. `name` is a file's name, or empty for text that somebody types: lecture notation
+/// or a textbook's schedule.
 ///
 /// The answer is one JSON object:
 ///
@@ -15,10 +16,11 @@ namespace clio {
 ///     {"problem": {"line": 2, "column": 7, "message": "..."}}
 ///     {"too_large": {"operations": 200000, "command": "clio check FILE"}}
 ///
-/// `page` is what page_document() gives. `text` is a short history in lecture notation, and `leftOut` what that lacks of a file. Only typed
-/// text has `operations`: where each stands, in columns that count code points from 1, ends exclusive; in a transaction, `whole` has the
-/// columns of that. If the text is not in Clio's own spelling, `plain` has the `text` and `operations` of that spelling, or is null.
-/// A problem has line and column where they are known. What takes a search of more than half a second is unknown.
+/// `page` is what page_document() gives. `text` is a short history in lecture notation, and `leftOut` what that lacks of a file. Only a
+/// typed diagram has `operations`: where each stands, in columns that count code points from 1, ends exclusive; in a transaction, `whole`
+/// has the columns of that. If the text is not in Clio's own spelling, `plain` has the `text` and `operations` of that spelling, or is
+/// null. If typed reads lack their answers, `outcomes` is the text of open_reads.hpp. It stands alone unless the text is a history too. A
+/// problem has line and column where they are known. What takes a search of more than half a second is unknown.
 [[nodiscard]] std::string playground_answer(std::string_view name, std::string_view bytes);
 
 /// The member `page` of such an answer for a run of the store, with its trace (docs/formats/trace.md). The page asks after every step, so

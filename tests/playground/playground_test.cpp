@@ -81,6 +81,26 @@ TEST(Playground, SaysWhereOperationsStand) {
   EXPECT_EQ(answer["operations"], expected);
 }
 
+TEST(Playground, ListsWhatReadsWithoutAnAnswerMayReturn) {
+  const Json asked = typed("A: W(x)1 R(y)?\nB: W(y)1 R(x)?\n");
+  EXPECT_NE(asked["outcomes"].get<std::string>().find("sequential allows 3 and forbids 1"), std::string::npos) << asked["outcomes"];
+  EXPECT_TRUE(asked.contains("page"));  // it is also a history in which two reads timed out
+  EXPECT_EQ(typed("A: W(x)1 R(y)\nB: W(y)1 R(x)\n"), Json({{"outcomes", asked["outcomes"]}}));
+  EXPECT_FALSE(typed("A: W(x)1 R(x)1?\n").contains("outcomes"));
+}
+
+TEST(Playground, DoesNotListTooManyOutcomes) {
+  std::string text = "A: W(x)1 W(x)2 W(x)3\nB:";
+  for (int i = 0; i < 10; ++i) text += " R(x)?";
+  EXPECT_TRUE(typed(text)["outcomes"].get<std::string>().starts_with("This is too much to list here."));
+}
+
+TEST(Playground, ReadsATypedScheduleAsOne) {
+  const Json answer = typed("r1[x=0] r2[x=0] w1[x=1] w2[x=2] c1 c2\n");
+  EXPECT_EQ(verdict(answer, "serializable"), "violated");
+  EXPECT_FALSE(answer.contains("operations"));
+}
+
 TEST(Playground, SaysWhereATextIsWrong) {
   EXPECT_EQ(typed("P1: W(x)1\nP2: R(x)1 Z(x)1\n"), Json::parse(R"({"problem": {"line": 2, "column": 11, "message":
     "found 'Z(x)1'; expected an operation of a register: W (write), R (read), C (cas) or D (delete), then its key in parentheses; a correct line is \"P1: W(x)1 R(x)1\""}})"));
